@@ -110,6 +110,8 @@ class Audience:
 
     def show(self, meeting: Meeting, events: Sequence[Event], committed: float = 0.0) -> None:
         """Show what happened; bursts of presses wait for the next picture."""
+        if meeting.privacy.airings is not self._meeting.privacy.airings:
+            self._owed.update(dict.fromkeys(meeting.people))  # anybody may know more now
         self._meeting, self._committed = meeting, self._committed or committed
         for happened in events:
             self._owed.update(dict.fromkeys(happened.touches(meeting)))

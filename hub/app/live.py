@@ -99,7 +99,8 @@ class LiveMeeting:
         They come back at once, with the eyes they have now.
         """
         rooms = meeting.rooms.values()
-        rights = (meeting.people, *((room.presiding, room.secretary) for room in rooms))
+        closed = meeting.privacy.veils and (len(meeting.privacy.veils), meeting.attendance)
+        rights = (meeting.people, closed, *((room.presiding, room.secretary) for room in rooms))
         if rights == self._rights:
             return
         self._rights = rights

@@ -391,6 +391,7 @@ export type RefusalReason =
   | "unknown_summary"
   | "unknown_vote"
   | "vote_annulled"
+  | "vote_held_in_private"
   | "vote_interrupted"
   | "vote_not_carried"
   | "vote_not_closed"
@@ -3867,6 +3868,7 @@ export const BEHIND: { readonly [R in RefusalReason]?: Ground } = {
   undo_too_late: "undo",
   unknown_rule: "voting_rules",
   vote_annulled: "result_stands",
+  vote_held_in_private: "closed_sitting",
   vote_interrupted: "interruption",
   vote_not_carried: "questioning_decided",
   vote_not_closed: "result_stands",

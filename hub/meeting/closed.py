@@ -97,8 +97,7 @@ def sits_in_private(meeting: Meeting) -> bool:
 
 def hidden_from_eyes(meeting: Meeting, eyes: Eyes) -> bool:
     """Say whether a closed sitting is under way that these eyes may not see."""
-    stopped = EYES_STOPPED_BY.get(eyes)
-    return stopped is not None and sits_in_private(meeting) and stops(meeting, stopped)
+    return eyes in shut_out(meeting)
 
 
 def hidden_from(meeting: Meeting, roles: AbstractSet[Role], *, remote: bool = False) -> bool:
@@ -134,10 +133,17 @@ def was_private(meeting: Meeting, at: int) -> bool:
     )
 
 
-def kept_from(meeting: Meeting, eyes: Eyes, at: int) -> bool:
-    """Say whether what happened at this time happened in private, away from these eyes."""
-    stopped = EYES_STOPPED_BY.get(eyes)
-    return stopped is not None and stops(meeting, stopped) and was_private(meeting, at)
+def shut_out(meeting: Meeting) -> frozenset[Eyes]:
+    """Return the eyes that a closed sitting shuts out just now."""
+    if not sits_in_private(meeting):
+        return frozenset()
+    return frozenset(eyes for eyes, setting in EYES_STOPPED_BY.items() if stops(meeting, setting))
+
+
+def eyes_in(meeting: Meeting, room: str, eyes: Eyes) -> frozenset[Eyes]:
+    """Return as whom a closed sitting treats a screen: a wall or guest afar is remote as well."""
+    afar = eyes in EYES_STOPPED_BY and meeting.rooms[room].kind == "remote"
+    return frozenset({eyes, Eyes.REMOTE} if afar else {eyes})
 
 
 def stops(meeting: Meeting, setting: str) -> bool:

@@ -6,28 +6,24 @@ from collections import Counter
 from typing import TYPE_CHECKING
 
 from hub.meeting import group_shapes as shapes
-from hub.meeting.closed import kept_from
 from hub.meeting.discussion import group_rooms, groups_places, plenary_of, summary_key
 from hub.meeting.kinds import RequestKind, RequestStage
 
 if TYPE_CHECKING:
-    from hub.meeting.eyes import Eyes
     from hub.meeting.procedure_state import Summary
     from hub.meeting.state import Meeting
 
 TURNS = frozenset({RequestStage.SPOKEN, RequestStage.SPEAKING})
 
 
-def groups_part(meeting: Meeting, eyes: Eyes) -> shapes.GroupsPart | None:
+def groups_part(meeting: Meeting) -> shapes.GroupsPart | None:
     """Return every group's room and summary; nothing where no groups meet in rooms."""
     members = Counter(groups_places(meeting).values())
     rooms = {key: _room(meeting, key, members[key]) for key in group_rooms(meeting)}
     if not rooms:
         return None
     summaries = {
-        key: _summary(meeting, key, one)
-        for key, one in meeting.procedure.summaries.items()
-        if not kept_from(meeting, eyes, one.at)
+        key: _summary(meeting, key, one) for key, one in meeting.procedure.summaries.items()
     }
     order = tuple(sorted(summaries, key=lambda key: [*rooms].index(summaries[key].room)))
     return shapes.GroupsPart(

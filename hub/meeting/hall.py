@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, ClassVar
 
 from hub.meeting.agenda_tree import next_item
 from hub.meeting.conditions import MESSAGE, business_room, checked_text, refuse_joined_room
+from hub.meeting.eyes import Eyes
 from hub.meeting.kinds import SceneKind, Stage, VoteStage
 from hub.meeting.people import Role
 from hub.meeting.question_stages import TURNS, latest_round
@@ -86,6 +87,8 @@ def check_scene(meeting: Meeting, room: str, scene: Scene) -> None:
     if not _can_show(vote, scene.kind):
         missing = "vote_not_declared" if scene.kind is SceneKind.RESULT else "vote_not_running"
         raise Refused(missing)
+    if any(Eyes.HALL in veil.eyes and veil.held(vote.id) for veil in meeting.privacy.veils):
+        raise Refused("vote_held_in_private")
 
 
 class SceneShown(Event, frozen=True):

@@ -7,10 +7,11 @@ from typing import TYPE_CHECKING
 from msgspec.structs import replace
 
 from hub.meeting.admission import own_admission
-from hub.meeting.closed import hidden_from_eyes
+from hub.meeting.closed import eyes_in, shut_out
 from hub.meeting.discussion import discussing_in
 from hub.meeting.floor_shapes import can_write, own_request
 from hub.meeting.notices import own_notices
+from hub.meeting.outside import known_outside
 from hub.meeting.question_views import own_questions
 from hub.meeting.roll import own_attendance, whereabouts
 from hub.meeting.room_hands import own_hands
@@ -34,7 +35,9 @@ def own_part(meeting: Meeting, person: str, room: str, eyes: Eyes) -> Shape:
     if known is None:
         return NOTHING
     roles = tuple(sorted(meeting.roles_of(person, room)))
-    hidden = hidden_from_eyes(meeting, eyes)
+    looking = eyes_in(meeting, room, eyes)
+    hidden = bool(looking & shut_out(meeting))
+    meeting = meeting if hidden else known_outside(meeting, meeting.privacy.kept_from(looking))
     notices, order = ({}, ()) if hidden else own_notices(meeting, person)
     mine = OwnPart(
         person=person,

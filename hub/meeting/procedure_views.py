@@ -1,4 +1,4 @@
-"""Votes that belong together, and amendments, as these eyes may see them."""
+"""Votes that belong together, and amendments, as screens show them."""
 
 from __future__ import annotations
 
@@ -7,7 +7,6 @@ from typing import TYPE_CHECKING, Any
 from msgspec import to_builtins
 
 from hub.meeting import procedure_shapes as shapes
-from hub.meeting.closed import kept_from
 from hub.meeting.guidance import next_step
 from hub.meeting.kinds import Outcome, SeriesKind, SubjectKind, VoteStage
 from hub.meeting.shapes import StepShape
@@ -15,26 +14,16 @@ from hub.meeting.vote_state import Subject
 from hub.meeting.vote_subjects import deciding, of_amendment, outcome_of, vote_about
 
 if TYPE_CHECKING:
-    from hub.meeting.eyes import Eyes
     from hub.meeting.procedure_state import Amendment, Draft, Series
     from hub.meeting.state import Meeting
-    from hub.meeting.vote_state import Vote
     from hub.meeting.words import Command
 
 
-def proceedings_part(meeting: Meeting, eyes: Eyes) -> shapes.ProceedingsPart | None:
-    """Return what belongs together, without what came up in private, away from these eyes."""
+def proceedings_part(meeting: Meeting) -> shapes.ProceedingsPart | None:
+    """Return what belongs together, and what has become of it."""
     procedure = meeting.procedure
-    series = {
-        one.id: _series(meeting, one, eyes)
-        for one in procedure.series.values()
-        if not one.dropped and not kept_from(meeting, eyes, one.at)
-    }
-    amendments = {
-        key: _amendment(meeting, procedure.amendments[key], eyes)
-        for key in procedure.order
-        if not kept_from(meeting, eyes, procedure.amendments[key].at)
-    }
+    series = {one.id: _series(meeting, one) for one in procedure.series.values() if not one.dropped}
+    amendments = {key: _amendment(meeting, procedure.amendments[key]) for key in procedure.order}
     if not series and not amendments:
         return None
     return shapes.ProceedingsPart(
@@ -66,7 +55,7 @@ def _asked(command: Command | None) -> dict[str, Any] | None:
     return {name: value for name, value in said.items() if value is not None}
 
 
-def _series(meeting: Meeting, series: Series, eyes: Eyes) -> shapes.SeriesShape:
+def _series(meeting: Meeting, series: Series) -> shapes.SeriesShape:
     consent = series.kind is SeriesKind.CONSENT
     kind = SubjectKind.CONSENT if consent else SubjectKind.WHOLE
     about = Subject(kind=kind, of=series.id)
@@ -75,8 +64,8 @@ def _series(meeting: Meeting, series: Series, eyes: Eyes) -> shapes.SeriesShape:
         id=series.id,
         kind=series.kind,
         title=series.title,
-        outcome=_seen(meeting, vote, eyes),
-        parts={key: _part(meeting, series, part, eyes) for key, part in series.parts.items()},
+        outcome=outcome_of(vote),
+        parts={key: _part(meeting, series, part) for key, part in series.parts.items()},
         order=tuple(series.parts),
         open=(consent and (vote is None or vote.stage is VoteStage.PREPARED)) or None,
         item=series.item,
@@ -84,19 +73,19 @@ def _series(meeting: Meeting, series: Series, eyes: Eyes) -> shapes.SeriesShape:
     )
 
 
-def _part(meeting: Meeting, series: Series, part: Draft, eyes: Eyes) -> shapes.DraftShape:
+def _part(meeting: Meeting, series: Series, part: Draft) -> shapes.DraftShape:
     vote = vote_about(meeting, deciding(series, part))
     return shapes.DraftShape(
         id=part.id,
         title=part.title,
-        outcome=_seen(meeting, vote, eyes),
+        outcome=outcome_of(vote),
         item=part.item,
         vote=vote.id if vote else None,
         out_by=part.out_by,
     )
 
 
-def _amendment(meeting: Meeting, amendment: Amendment, eyes: Eyes) -> shapes.AmendmentShape:
+def _amendment(meeting: Meeting, amendment: Amendment) -> shapes.AmendmentShape:
     vote = vote_about(meeting, of_amendment(amendment))
     gone = bool(amendment.withdrawn)
     return shapes.AmendmentShape(
@@ -104,16 +93,9 @@ def _amendment(meeting: Meeting, amendment: Amendment, eyes: Eyes) -> shapes.Ame
         item=amendment.item,
         text=amendment.text,
         place=amendment.place,
-        outcome=Outcome.WITHDRAWN if gone else _seen(meeting, vote, eyes),
+        outcome=Outcome.WITHDRAWN if gone else outcome_of(vote),
         person=amendment.person,
         body=amendment.body or None,
         vote=vote.id if vote else None,
         reason=amendment.withdrawn or None,
     )
-
-
-def _seen(meeting: Meeting, vote: Vote | None, eyes: Eyes) -> Outcome:
-    """Return what a vote came to, unless it was taken in private, away from these eyes."""
-    if vote is not None and vote.opened_at and kept_from(meeting, eyes, vote.opened_at):
-        return Outcome.UNDER_WAY
-    return outcome_of(vote)

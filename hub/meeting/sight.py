@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from hub.meeting.eyes import Eyes
 from hub.meeting.people import Role
+from hub.meeting.roll import is_remote
 
 if TYPE_CHECKING:
     from hub.meeting.state import Meeting
@@ -20,10 +21,18 @@ def eyes_for(screen: str, roles: frozenset[Role], meeting: Meeting, person: str)
         case "desk":
             return _at_desk(roles)
         case "tablet":
-            return _at_tablet(roles, meeting, person)
+            eyes = _at_tablet(roles, meeting, person)
+            return Eyes.REMOTE if eyes and _misses_more_afar(meeting, person, eyes) else eyes
         case "hall":
             return Eyes.HALL if roles & {Role.DISPLAY, Role.TECHNICIAN} else None
     return None
+
+
+def _misses_more_afar(meeting: Meeting, person: str, eyes: Eyes) -> bool:
+    """Say whether closed times shut somebody out by where they are today, not by what they are."""
+    kept_from = meeting.privacy.kept_from
+    more = kept_from(frozenset({Eyes.REMOTE})) > kept_from(frozenset({eyes}))
+    return more and person in meeting.people and is_remote(meeting, person)
 
 
 def _at_desk(roles: frozenset[Role]) -> Eyes | None:

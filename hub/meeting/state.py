@@ -26,6 +26,7 @@ from hub.meeting.procedure_state import Procedure
 from hub.meeting.question_state import Questioning
 from hub.meeting.settings import Settings
 from hub.meeting.sheets import Committee
+from hub.meeting.veil_state import Privacy
 from hub.meeting.vote_state import Rule, Vote
 from hub.meeting.words import HALL, HUB_ACTOR
 
@@ -269,6 +270,7 @@ class Meeting(Struct, frozen=True, kw_only=True):
     notices: dict[str, Notice] = {}
     copies: Copies = Copies()
     hours: Hours = Hours()
+    privacy: Privacy = Privacy()
 
     def roles_of(self, person: str, room: str = HALL) -> frozenset[Role]:
         """Return every role a person has just now, presiding included."""

@@ -9,6 +9,7 @@ from msgspec.structs import replace
 from hub.meeting.closed import hidden_from
 from hub.meeting.roll import is_remote
 from hub.meeting.session import PlanSession
+from hub.meeting.veils import with_privacy
 from hub.meeting.words import Refused
 
 if TYPE_CHECKING:
@@ -39,7 +40,7 @@ def roles_in_force(meeting: Meeting, asked: Asked, room: str) -> frozenset[Role]
 def happen(meeting: Meeting, event: Event, stamp: Stamp) -> Meeting:
     """Return the meeting after one event, numbered and dated."""
     after = event.apply(meeting, stamp)
-    return replace(after, number=stamp.number, at=stamp.at)
+    return with_privacy(meeting, event, replace(after, number=stamp.number, at=stamp.at))
 
 
 def decide(meeting: Meeting, asked: Asked, command: Command) -> tuple[int, list[Event]]:

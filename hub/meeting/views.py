@@ -1,7 +1,8 @@
 """Who sees what: the whole secrecy of a meeting is this file and the tables it names.
 
 A part is shown to eyes only when the table lists them. A sitting that is closed to some eyes leaves
-them the part `session` alone, marked hidden. What may be seen of a vote is in `vote_sight.py`.
+them the part `session` alone, marked hidden; afterwards their parts are made of the meeting as it
+is known outside (`outside.py`). What may be seen of a vote is in `vote_sight.py`.
 
 A part is made of the meeting and of what `sees` tells about the eyes, and of nothing else: eyes of
 whom it tells the same see the same part, and it can be made once for all of them.
@@ -24,7 +25,7 @@ from hub.meeting import (
     vote_shapes,
 )
 from hub.meeting.agenda import agenda_part
-from hub.meeting.closed import hidden_from_eyes
+from hub.meeting.closed import eyes_in, shut_out
 from hub.meeting.conditions import business_room
 from hub.meeting.desk_part import desk_part
 from hub.meeting.election_shapes import ElectionsPart, elections_part
@@ -34,6 +35,7 @@ from hub.meeting.group_views import groups_part
 from hub.meeting.hall import scene_of, scene_part
 from hub.meeting.membership import people_part
 from hub.meeting.notices import notices_part
+from hub.meeting.outside import known_outside
 from hub.meeting.own_views import NOTHING, own_part
 from hub.meeting.procedure_views import proceedings_part, proceedings_reads
 from hub.meeting.question_views import questioning_part, questions_part
@@ -80,6 +82,19 @@ class Look(NamedTuple):
         """The room whose business is looked at: its own, or that of the room it joins."""
         return self.meeting.rooms[business_room(self.meeting, self.room)]
 
+    @property
+    def hidden(self) -> bool:
+        """Whether a closed sitting shuts them out just now."""
+        outside = shut_out(self.meeting)
+        return bool(outside and outside & eyes_in(*self))
+
+
+class Seen(NamedTuple):
+    """All that a part depends on beside the meeting: closed times that were missed, and `sees`."""
+
+    veils: frozenset[int]
+    told: Hashable
+
 
 class View(NamedTuple):
     """A part: its shape, who may see it, the pieces of state it reads, and how it is made.
@@ -120,7 +135,7 @@ def _scene(meeting: Meeting, place: str) -> Shape:
 VIEWS: dict[str, View] = {
     "session": View(
         shapes.SessionPart, EVERYBODY, session_reads,
-        lambda look: hidden_from_eyes(look.meeting, look.eyes),
+        lambda look: look.hidden,
         lambda meeting, hidden: session_part(meeting, hidden=hidden),
     ),
     "agenda": View(shapes.AgendaPart, EVERYBODY, agenda_reads, _place, agenda_part),
@@ -160,7 +175,7 @@ VIEWS: dict[str, View] = {
     ),
     "proceedings": View(
         procedure_shapes.ProceedingsPart, EVERYBODY, lambda look: proceedings_reads(look.meeting),
-        lambda look: look.eyes, proceedings_part,
+        _everything, lambda meeting, _: proceedings_part(meeting),
     ),
     "versions": View(
         version_shapes.VersionsPart, EVERYBODY,
@@ -171,7 +186,7 @@ VIEWS: dict[str, View] = {
     "groups": View(
         group_shapes.GroupsPart, SEATED,
         lambda look: (*all_of(look), *people_reads(look), look.meeting.procedure),
-        lambda look: look.eyes, groups_part,
+        _everything, lambda meeting, _: groups_part(meeting),
     ),
     "scene": View(
         shapes.ScenePart, SEATED, lambda look: (*all_of(look), look.meeting.votes), _place, _scene,
@@ -201,22 +216,37 @@ def parts_for(eyes: Eyes) -> tuple[str, ...]:
     return tuple(name for name, view in VIEWS.items() if eyes in view.eyes)
 
 
+def _known(name: str, look: Look) -> tuple[frozenset[int], Look]:
+    """Return the closed times that a part leaves out, and the look at the meeting without them."""
+    meeting = look.meeting
+    if not meeting.privacy.veils or look.hidden:
+        return frozenset(), look
+    eyes = eyes_in(*look)
+    if name == "scene" and Eyes.HALL not in shut_out(meeting):
+        eyes |= {Eyes.HALL}  # the desk's preview shows no more than the wall
+    veils = meeting.privacy.kept_from(eyes)
+    return veils, Look(known_outside(meeting, veils), look.room, look.eyes)
+
+
 def reads(name: str, look: Look) -> tuple[object, ...]:
     """Return the pieces of state a part is made of; the same objects give the same part."""
-    meeting = look.meeting
-    return (meeting.sitting, meeting.sittings, meeting.settings, *VIEWS[name].reads(look))
+    meeting, (_, known) = look.meeting, _known(name, look)
+    return (meeting.sitting, meeting.sittings, meeting.settings, *VIEWS[name].reads(known))
 
 
-def sees(name: str, look: Look) -> Hashable:
+def sees(name: str, look: Look) -> Seen | None:
     """Return what these eyes see of a part; with the same answer they see the same part."""
-    hidden = name != "session" and hidden_from_eyes(look.meeting, look.eyes)
-    nothing = hidden or look.eyes not in VIEWS[name].eyes
-    return NOTHING if nothing else VIEWS[name].sees(look)
+    if look.eyes not in VIEWS[name].eyes or (name != "session" and look.hidden):
+        return None
+    veils, known = _known(name, look)
+    return Seen(veils, VIEWS[name].sees(known))
 
 
-def part(name: str, meeting: Meeting, seen: Hashable) -> Shape:
+def part(name: str, meeting: Meeting, seen: Seen | None) -> Shape:
     """Return one part as eyes see it of whom `sees` has told this; empty where it is nothing."""
-    return NOTHING if seen is NOTHING else VIEWS[name].show(meeting, seen) or NOTHING
+    if seen is None:
+        return NOTHING
+    return VIEWS[name].show(known_outside(meeting, seen.veils), seen.told) or NOTHING
 
 
 def show(name: str, look: Look) -> Json:

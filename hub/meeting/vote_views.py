@@ -5,7 +5,6 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from hub.meeting import vote_shapes
-from hub.meeting.closed import kept_from
 from hub.meeting.kinds import Form, Visibility, VoteStage
 from hub.meeting.sheet_views import entries_shape, sheet_result, sheet_shape
 from hub.meeting.thresholds import percent, rules_of
@@ -80,9 +79,7 @@ def past_votes(meeting: Meeting, eyes: Eyes) -> vote_shapes.VotesPart:
     over = [
         vote
         for vote in meeting.votes.values()
-        if vote.stage in OVER
-        and vote.annulled_from is not VoteStage.PREPARED
-        and not kept_from(meeting, eyes, vote.opened_at or 0)
+        if vote.stage in OVER and vote.annulled_from is not VoteStage.PREPARED
     ]
     return vote_shapes.VotesPart(
         votes={vote.id: _past(vote, sight(eyes, vote)) for vote in over},

@@ -25,7 +25,7 @@ if TYPE_CHECKING:
 
 def elections(meeting: Meeting, chronicle: Chronicle, reader: Reader) -> tuple[ElectionRecord, ...]:
     """Return the elections; the public learns of those whose list the council has closed."""
-    all_of = meeting.elections.values()
+    all_of = reader.known.elections.values()
     told = (Told(meeting, one, chronicle.elections[one.id], reader) for one in all_of)
     return tuple(one.record() for one in told if one.may_be_told())
 

@@ -7,10 +7,12 @@ from typing import TYPE_CHECKING
 from msgspec.structs import replace
 
 from hub.meeting.agenda import ItemStarted
-from hub.meeting.closed import kept_from_export
+from hub.meeting.closed import PrivacyDecided, kept_from_export
 from hub.meeting.day_count import day_of
 from hub.meeting.eyes import Eyes
+from hub.meeting.outside import known_outside
 from hub.meeting.programme import ItemChanged, ItemInserted
+from hub.meeting.sittings import SittingClosed
 from hub.record.moments import moment
 
 if TYPE_CHECKING:
@@ -30,6 +32,9 @@ class Reader:
         self.eyes = Eyes.PUBLIC if public else Eyes.DESK
         self._meeting = meeting
         self._chronicle = chronicle
+        kept = public and meeting.settings.closed_stops_export
+        self._veils = meeting.privacy.veils if kept else ()
+        self.known = known_outside(meeting, frozenset(range(len(self._veils))))
         self._hidden = {key for key in meeting.agenda if self._hides(meeting.items[key])}
 
     def may_know(self, *moments: int | None) -> bool:
@@ -63,7 +68,11 @@ class Reader:
 
     def acts(self, acts: Iterable[Act]) -> list[Act]:
         """Return those of the acts that may be told of."""
-        return [act for act in acts if self.may_know(act.stamp.at)]
+        return [act for act in acts if self._told(act)]
+
+    def reason(self, act: Act) -> str:
+        """Return why something was done, unless that was put down in private."""
+        return "" if self._veiled(act) else act.reason
 
     def sees_item(self, item: str | None) -> bool:
         """Say whether an agenda item may be named."""
@@ -81,7 +90,11 @@ class Reader:
             vote.annulled_at is not None and vote.opened_at is not None
         )
         moments = (vote.prepared_at, vote.opened_at, vote.closed_at)
-        return over and self.may_know(*moments, vote.declared_at, vote.annulled_at)
+        return (
+            over
+            and vote.id in self.known.votes
+            and self.may_know(*moments, vote.declared_at, vote.annulled_at)
+        )
 
     def as_told(self, item: Item) -> Item:
         """Return an item without what was said of it in private."""
@@ -120,7 +133,11 @@ class Reader:
         return sitting is not None and sitting.closed
 
     def _told(self, act: Act) -> bool:
-        return self.may_know(act.stamp.at)
+        ends = isinstance(act.event, PrivacyDecided | SittingClosed)  # the doors are seen to open
+        return self.may_know(act.stamp.at) and (ends or not self._veiled(act))
+
+    def _veiled(self, act: Act) -> bool:
+        return any(veil.covers(act.stamp.number) for veil in self._veils)
 
     def _acts_on(self, item: Item) -> list[Act]:
         return self._chronicle.items.get(item.id, [])

@@ -8,6 +8,7 @@ from hub.catalogue import text
 from hub.meeting.kinds import RequestKind, RequestStage
 from hub.meeting.question_stages import ASKS, stage_of, turns_by_question
 from hub.meeting.question_state import GroupStage, QuestionStage
+from hub.meeting.sieve import among
 from hub.meeting.written_answers import words_of
 from hub.record.question_shapes import (
     IssueGroupRecord,
@@ -41,8 +42,8 @@ class Found(TypedDict):
 def of_session(meeting: Meeting, chronicle: Chronicle, reader: Reader) -> Found:
     """Return the groups of issues, the questions and the promises this reader may know."""
     return Found(
-        issue_groups=groups(meeting, reader),
-        questions=questions(meeting, chronicle, reader),
+        issue_groups=groups(reader.known, reader),
+        questions=questions(reader.known, chronicle, reader),
         promises=promises(meeting, reader),
     )
 
@@ -159,7 +160,7 @@ def _promise(one: Promise, reader: Reader) -> PromiseRecord:
         person=one.person,
         text=one.wording.text,
         due=one.wording.due,
-        question=one.question,
+        question=among(one.question, reader.known.questioning.questions),
         item=one.item,
         room=one.room,
         answer=one.answer,

@@ -21,7 +21,7 @@ def told(acts: Iterable[Act], reader: Reader) -> tuple[ActRecord, ...]:
             at=reader.moment(act.stamp.at),
             event=type(act.event).__name__,
             by=None if reader.public else act.stamp.actor,
-            reason=act.reason,
+            reason=reader.reason(act),
             detail={} if reader.public else act.detail,
         )
         for act in reader.acts(acts)

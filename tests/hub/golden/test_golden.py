@@ -6,10 +6,16 @@ from typing import Any
 
 import msgspec
 import pytest
+from msgspec.structs import replace
 
 from db.journal import GENESIS, Entry, digest_of
 from hub.meeting.acts import EVENTS, decode_event, encode_event
-from tests.hub.golden.journals import FOLDER, lines_of, pictures, replayed
+from hub.meeting.closed import was_private
+from hub.meeting.eyes import Eyes
+from hub.meeting.state import Meeting
+from hub.meeting.veil_state import Privacy
+from tests.hub.golden.journals import FOLDER, lines_of, pictures, replayed, steps
+from tests.hub.meeting.confidences import Confidences
 
 JOURNALS = sorted(path for path in FOLDER.glob("*.jsonl") if ".seen" not in path.name)
 
@@ -54,6 +60,24 @@ def test_its_events_are_read_and_would_be_written_with_all_they_said(path: Path)
 
 @pytest.mark.parametrize("path", JOURNALS, ids=lambda path: path.stem)
 def test_whoever_looks_sees_what_was_seen_then(path: Path) -> None:
-    now = msgspec.to_builtins(pictures(replayed(lines_of(path))), str_keys=True)
+    meeting = replayed(lines_of(path))
+    # Of closed times those versions left out only past votes that were opened in one. All else is
+    # compared whole, and the next test sees to what is taken out of it today.
+    now = msgspec.to_builtins(pictures(replace(meeting, privacy=Privacy())), str_keys=True)
+    private = {
+        key for key, one in meeting.votes.items() if was_private(meeting, one.opened_at or 0)
+    }
+    for past in filter(None, (now["hall votes"], now["public votes"])):
+        past["order"] = [key for key in past["order"] if key not in private]
     for key, then in lines_of(path.with_suffix(".seen.jsonl")):
         assert missing(then, json.loads(json.dumps(now[key])), key) == []
+
+
+@pytest.mark.parametrize("path", JOURNALS, ids=lambda path: path.stem)
+def test_its_closed_times_are_kept_like_new_ones(path: Path) -> None:
+    confidences, meeting = Confidences(), Meeting()
+    for event, after in steps(lines_of(path)):
+        confidences.hear(event, meeting, after)
+        meeting = after
+    for key, part in pictures(meeting).items():
+        assert not confidences.betrayed(Eyes(key.split()[0]), part), key

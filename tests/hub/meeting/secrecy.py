@@ -28,7 +28,7 @@ OF_ONESELF = {"person", "name", "roles", "room", "may_vote", "entitled", "notice
 
 def betrayals(meeting: Meeting, eyes: Eyes, person: str, parts: Parts) -> Iterator[str]:
     """Yield everything these parts show that whoever looks at them may not see."""
-    if _shut_out(meeting, eyes):
+    if is_shut_out(meeting, eyes):
         yield from _of_a_closed_sitting(parts)
     for place, shown in _votes(parts):
         yield from (f"{place}: {what}" for what in _of_a_vote(meeting, eyes, place, shown))
@@ -36,7 +36,7 @@ def betrayals(meeting: Meeting, eyes: Eyes, person: str, parts: Parts) -> Iterat
     yield from _of_messages(meeting, eyes, person, parts)
 
 
-def _shut_out(meeting: Meeting, eyes: Eyes) -> bool:
+def is_shut_out(meeting: Meeting, eyes: Eyes) -> bool:
     sitting = meeting.sittings.get(meeting.sitting or "")
     setting = SHUT_OUT.get(eyes)
     if sitting is None or setting is None:

@@ -203,7 +203,7 @@ def test_a_vote_in_private_is_not_told_to_the_public_afterwards() -> None:
         for eyes in (Eyes.PUBLIC, Eyes.DESK)
     }
     assert outcomes[Eyes.DESK] == [Outcome.ADOPTED, Outcome.ADOPTED]
-    assert outcomes[Eyes.PUBLIC] == [Outcome.ADOPTED, Outcome.UNDER_WAY]
+    assert outcomes[Eyes.PUBLIC] == [Outcome.ADOPTED, Outcome.WAITING]
 
 
 def test_without_a_series_nothing_is_shown_of_any() -> None:

@@ -1,0 +1,100 @@
+"""The meeting as those know it whom closed times have shut out; all they see is made of this.
+
+They learn who belongs and attends, how far the programme has come, and who speaks and waits now.
+Of the business they learn what was done before them, and what `airing.py` says was taken up since.
+A field of the meeting that is not named here is empty for them.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from msgspec.structs import replace
+
+from hub.meeting.outside_floor import known_questioning, known_requests, known_speaking
+from hub.meeting.outside_votes import known_decisions
+from hub.meeting.sieve import Sieve, among, those_among
+from hub.meeting.state import Meeting, Scene
+
+if TYPE_CHECKING:
+    from hub.meeting.state import Item, Room
+
+STANDING = (
+    *("number", "at", "mark", "simulation", "session", "settings", "rules", "citations"),
+    *("people", "groups", "plan", "sittings", "sitting", "attendance", "admitted", "hours"),
+)
+PROGRESS = ("stage", "started_at", "used", "sitting", "parent")
+MOST_REMEMBERED = 16
+
+_last: dict[frozenset[int], tuple[Meeting, Meeting]] = {}
+
+
+def known_outside(meeting: Meeting, veils: frozenset[int]) -> Meeting:
+    """Return the meeting without what happened behind the veils in these places."""
+    if not veils:
+        return meeting
+    whole, known = _last.get(veils, (None, meeting))
+    if whole is not meeting:
+        known = _sharing(_sifted(Sieve(meeting, veils)), known)
+        if len(_last) >= MOST_REMEMBERED:
+            _last.clear()
+        _last[veils] = meeting, known
+    return known
+
+
+def _sharing(made: Meeting, earlier: Meeting) -> Meeting:
+    """Return a meeting with the earlier one's pieces where they are equal: no part is made anew."""
+    names = (name for name in Meeting.__struct_fields__ if name not in STANDING)
+    pieces = ((name, getattr(earlier, name)) for name in names)
+    return replace(made, **{name: one for name, one in pieces if one == getattr(made, name)})
+
+
+def _sifted(sieve: Sieve) -> Meeting:
+    whole, items = sieve.meeting, _items(sieve)
+    known = Meeting(
+        **{name: getattr(whole, name) for name in STANDING},
+        items=items,
+        agenda=those_among(whole.agenda, items),
+        notices=sieve.sift("notice", lambda meeting: meeting.notices),
+        requests=known_requests(sieve, items),
+        speaking=known_speaking(sieve),
+    )
+    known = known_questioning(sieve, known_decisions(sieve, known))
+    rooms = {key: _room(sieve, known, room) for key, room in whole.rooms.items()}
+    return replace(known, rooms=rooms)
+
+
+def _items(sieve: Sieve) -> dict[str, Item]:
+    """Return the known items; one under an unknown heading hangs under the next known one."""
+    known = sieve.sift("item", lambda meeting: meeting.items, PROGRESS)
+    for key, item in known.items():
+        while item.parent is not None and item.parent not in known:
+            item = known[key] = replace(item, parent=sieve.meeting.items[item.parent].parent)
+    return known
+
+
+def _room(sieve: Sieve, known: Meeting, room: Room) -> Room:
+    return replace(
+        room,
+        item=among(room.item, known.items),
+        vote=among(room.vote, known.votes),
+        parked=those_among(room.parked, known.requests),
+        scene=room.scene if _may_show(sieve, known, room) else Scene(style=room.scene.style),
+        undoable=None,
+    )
+
+
+def _may_show(sieve: Sieve, known: Meeting, room: Room) -> bool:
+    """Say whether the scene that the desk has fixed tells nothing of a closed time."""
+    scene = room.scene
+    if scene.summary and scene.summary not in known.procedure.summaries:
+        return False
+    return not scene.text or not any(
+        _words(veil.before, room.id) != scene.text == _words(veil.after, room.id)
+        and not sieve.aired(("words", scene.text), veil)
+        for veil in sieve.veils
+    )
+
+
+def _words(meeting: Meeting, room: str) -> str:
+    return meeting.rooms[room].scene.text if room in meeting.rooms else ""

@@ -1,0 +1,137 @@
+"""Random sittings go in and out of private: no screen outside and no public export ever tells."""
+
+from __future__ import annotations
+
+import random
+from collections import Counter
+from contextlib import suppress
+from typing import TYPE_CHECKING
+
+import pytest
+from msgspec.structs import replace
+
+from db.journal import Head
+from hub.meeting import views
+from hub.meeting.closed import DecidePrivacy, sits_in_private
+from hub.meeting.eyes import Eyes
+from hub.meeting.kinds import VoteStage
+from hub.meeting.programme import InsertItem
+from hub.meeting.step import decide
+from hub.meeting.veil_state import Privacy
+from hub.meeting.words import HALL, SECOND, Asked, Refused
+from hub.record.chronicle import Chronicle
+from hub.record.export import export
+from hub.record.proof import Proven
+from hub.record.replay import Step
+from tests.hub.meeting.anybody import Crowd, is_over
+from tests.hub.meeting.confidences import Confidences
+from tests.hub.test_everything import Glass, House
+
+if TYPE_CHECKING:
+    from hub.meeting.words import Command, Event
+
+RUNS, ASKS, LOOK_EVERY = 8, 400, 25
+TURNS = 0.04  # how likely the chair closes or opens the doors at each step
+
+pytestmark = pytest.mark.usefixtures("untraced")
+
+
+class Overheard(House):
+    """A house in which every screen is searched for secrets after every event."""
+
+    def __init__(self, chance: random.Random) -> None:
+        super().__init__(chance)
+        self.confidences, self.chronicle = Confidences(), Chronicle()
+        self.chronicle.planned = self.meeting.items
+        self.in_private: set[str] = set()
+
+    def happened(self, actor: str, at: int, events: list[Event]) -> None:
+        for event in events:
+            before, stamp = self.meeting, self.stamp(at, actor)
+            super().happened(actor, at, [event])
+            self.confidences.hear(event, before, self.meeting)
+            self.chronicle.see(Step(stamp, event, before, self.meeting))
+            self.in_private |= {type(event).__name__} if sits_in_private(before) else set()
+        self.audience.refresh(self.screens[-1])
+        for screen in self.screens:
+            assert isinstance(screen.line, Glass)
+            for name, part in screen.line.parts.items():
+                told = self.confidences.betrayed(screen.eyes, part)
+                assert not told, f"betrayed to {screen.eyes} in {name} at {events}: {told}"
+
+    def turn(self, reason: str) -> None:
+        """Close the doors or open them, if the chair can just now."""
+        sitting, closed = self.meeting.sitting or "", not sits_in_private(self.meeting)
+        with suppress(Refused):
+            self.do(DecidePrivacy(sitting=sitting, closed=closed, reason=reason))
+
+    def do(self, command: Command) -> None:
+        """Let whoever presides ask something."""
+        chair = self.meeting.rooms[HALL].presiding or ""
+        self.happened(chair, *decide(self.meeting, Asked(chair, self.now), command))
+
+    def looks(self) -> None:
+        """Beside all else: those inside miss nothing, and a public vote reaches everybody."""
+        super().looks()
+        meeting, plain = self.meeting, replace(self.meeting, privacy=Privacy())
+        for name in set(views.VIEWS) - {"scene"}:
+            inside, whole = (views.Look(one, HALL, Eyes.FLOOR) for one in (meeting, plain))
+            assert views.show(name, inside) == views.show(name, whole)
+        vote = meeting.votes.get(meeting.rooms[HALL].vote or "")
+        if vote and vote.stage is VoteStage.OPEN and not sits_in_private(meeting):
+            shown = views.show("vote", views.Look(meeting, HALL, Eyes.REMOTE))
+            assert (shown["title"], shown["stage"]) == (vote.title, "open")
+
+    def publish(self) -> None:
+        """Search the public export, unless the chair has decided that it tells all."""
+        # The house begins with an election that no event has planned.
+        planned = {key: one for key, one in self.meeting.elections.items() if key != "bau"}
+        meeting = replace(self.meeting, elections=planned)
+        made = export(Proven(meeting, Head(0, b""), frozenset()), self.chronicle, public=True)
+        for name in made.__struct_fields__ if meeting.settings.closed_stops_export else ():
+            told = self.confidences.betrayed(Eyes.PUBLIC, getattr(made, name))
+            assert not told, f"betrayed in the export's {name}: {told}"
+
+
+def walk(seed: int, done: Counter[str]) -> Overheard:
+    """Let a crowd loose on a sitting whose doors are closed and opened again and again."""
+    chance = random.Random(seed)
+    house, crowd = Overheard(chance), Crowd(chance, done)
+    for number in range(ASKS):
+        house.now += chance.choice((1, 1, SECOND, 2 * SECOND, 20 * SECOND))
+        if chance.random() < TURNS:
+            house.turn(crowd.words())
+        elif told := crowd.ask(house.meeting, house.now):
+            house.happened(told[0].actor, *told[2:])
+        if number % LOOK_EVERY == 0:
+            house.looks()
+            house.publish()
+        if is_over(house.meeting):
+            break
+    assert house.replayed() == house.meeting
+    done.update(crowd.accepted)
+    return house
+
+
+@pytest.mark.timeout(300)
+async def test_nothing_of_a_closed_time_is_told_at_any_later_moment() -> None:
+    done: Counter[str] = Counter()
+    in_private = {name for seed in range(RUNS) for name in walk(seed, done).in_private}
+    assert in_private >= {"VoteOpened", "ResultDeclared", "ItemInserted", "CandidateNominated"}
+    assert in_private >= {"FloorGiven", "MessageSent", "SceneShown", "AgendaChangeProposed"}
+
+
+async def test_the_search_finds_secrets_in_what_those_inside_are_shown() -> None:
+    house = Overheard(random.Random(0))
+    house.turn("Nhân sự")
+    house.do(InsertItem(title="Nội dung 1", reason="Nhân sự"))
+    house.turn("Đã xong")
+    inside = views.Look(house.meeting, HALL, Eyes.FLOOR)
+    shown = [views.show(name, inside) for name in views.parts_for(Eyes.PUBLIC)]
+    assert "Nội dung 1" in house.confidences.betrayed(Eyes.PUBLIC, shown)
+
+
+@pytest.mark.soak
+@pytest.mark.parametrize("seed", range(RUNS, 30 * RUNS))
+async def test_nor_is_it_told_in_hundreds_of_sittings(seed: int) -> None:
+    walk(seed, Counter())
