@@ -5,6 +5,7 @@ import { Key } from "../../hub/client/parts/Key.tsx";
 import { pictureOf } from "../../hub/client/scenes/picture.ts";
 import { Preview } from "../../hub/client/scenes/Preview.tsx";
 import type { Desk } from "./desk.ts";
+import { asOnWall } from "./privacy.ts";
 import { say } from "./words.ts";
 
 export function HallPanel({ desk }: { desk: Desk }): JSX.Element {
@@ -17,7 +18,7 @@ export function HallPanel({ desk }: { desk: Desk }): JSX.Element {
         <small>{say(scene?.follow === false ? "desk.fixed" : "desk.follows")}</small>
       </div>
       <div class="hp">
-        {scene && <Preview picture={pictureOf(desk.live.parts)} now={desk.live.now} label={say(`desk.scene.${scene.kind}`)} />}
+        {scene && <Preview picture={asOnWall(pictureOf(desk.live.parts), f.wall)} now={desk.live.now} label={say(`desk.scene.${scene.kind}`)} />}
         <div class="row">
           {f.may("ShowScene") && <Key icon="screen" onPress={() => desk.run({ open: { is: "scene" } })}>{say("desk.change_scene")}</Key>}
           <Key onPress={() => desk.show("notices")}>{say("desk.notices")}</Key>

@@ -6,6 +6,7 @@ import type { Command, SceneKind } from "../../hub/client/protocol.ts";
 import { pictureOf, pictureWith } from "../../hub/client/scenes/picture.ts";
 import { Preview } from "../../hub/client/scenes/Preview.tsx";
 import type { Desk } from "./desk.ts";
+import { asOnWall } from "./privacy.ts";
 import type { Facts } from "./facts.ts";
 import { FormFrame } from "./FormFrame.tsx";
 import { FOLLOW, type Offer, happening, scenes } from "./scenes.ts";
@@ -27,7 +28,7 @@ export function SceneForm({ desk }: { desk: Desk }): JSX.Element {
   const [text, write] = useState(f.scene?.text ?? "");
   const shows = kind === FOLLOW ? happening(f) : kind;
   const vote = shows === "vote" || shows === "result" ? f.vote : undefined;
-  const picture = pictureWith(pictureOf(desk.live.parts), { kind: shows, style, text }, vote);
+  const picture = pictureWith(asOnWall(pictureOf(desk.live.parts), f.wall), { kind: shows, style, text }, vote);
   return (
     <FormFrame desk={desk} title={say("desk.change_scene")} submit={say("desk.show_scene")} onSubmit={() => desk.ask(commandOf(kind, f, style, text))} wide>
       <div class="scenes">

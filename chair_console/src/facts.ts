@@ -81,6 +81,11 @@ export function queueOf(f: Shown): readonly QueueShape[] {
   return (f.floor?.order ?? []).flatMap((id) => f.floor?.queue[id] ?? []);
 }
 
+/** Whom a closed sitting shuts out keeps their place until it is public again. */
+export function nextToSpeak(f: Shown): QueueShape | undefined {
+  return queueOf(f).find(({ shut_out }) => !shut_out);
+}
+
 export function presidingOf(f: Shown, room = "hall"): string | undefined {
   return f.session?.rooms[room]?.presiding;
 }

@@ -4,9 +4,10 @@ import { date, hour, oclock } from "../../hub/client/format.ts";
 import type { CommandName, SittingShape } from "../../hub/client/protocol.ts";
 import { type NextAct, DUE, NOT_DUE, onwards } from "./act.ts";
 import { type Doing, closeSession } from "./asking.ts";
-import { type Facts, MINUTE, itemOf, nameOf, plannedAt, plannedHour, queueOf, sittingOf } from "./facts.ts";
+import { type Facts, MINUTE, itemOf, nameOf, nextToSpeak, plannedAt, plannedHour, queueOf, sittingOf } from "./facts.ts";
 import { guided } from "./guidance.ts";
 import { type Phase, phaseOf } from "./phase.ts";
+import { discreet } from "./privacy.ts";
 import { isQuestioning, questioningAct } from "./questioning.ts";
 import { votingAct } from "./voting-act.ts";
 import type { Line } from "./words.ts";
@@ -23,7 +24,7 @@ export function nextAct(f: Facts): NextAct | undefined {
   const phase = phaseOf(f);
   if (!f.fresh) return resting(f.rests ?? "stale");
   const act = ACTS[phase]?.(f) ?? votingAct(f, phase);
-  return act && permitted(f, act);
+  return act && permitted(f, discreet(f, act));
 }
 
 /** While the desk is cut off, or the hub can't record, the one thing to do is to go on by word. */
@@ -106,7 +107,7 @@ function proceeding(f: Facts): NextAct | undefined {
   const item = itemOf(f, f.agenda?.under_way);
   const questioned = isQuestioning(f) ? questioningAct(f) : undefined;
   if (questioned) return questioned;
-  const first = queueOf(f)[0];
+  const first = nextToSpeak(f);
   if (first) return inviting(f, ["desk.invite_next"], ["desk.waiting", { count: queueOf(f).length }]);
   if (item === undefined) return undefined;
   const used = item.used + (item.started_at === undefined ? 0 : f.now - item.started_at);
@@ -125,9 +126,9 @@ function preparing(item: string): NextAct {
 }
 
 function inviting(f: Facts, reason: Line, bold: Line): NextAct | undefined {
-  const first = queueOf(f)[0];
+  const first = nextToSpeak(f);
   return first && {
-    mode: "now", act: `floor:${first.id}`, number: 1, label: nameOf(f, first.person), reason, small: DUE, bold,
+    mode: "now", act: `floor:${first.id}`, number: queueOf(f).indexOf(first) + 1, label: nameOf(f, first.person), reason, small: DUE, bold,
     does: { command: { do: "GiveFloor", request: first.id } },
   };
 }

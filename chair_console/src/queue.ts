@@ -17,7 +17,7 @@ export function queueFacts(f: Facts, request: QueueShape): readonly Words[] {
   const minutes = Math.max(0, Math.floor((f.now - request.asked_at) / MINUTE));
   const kind: readonly Words[] = request.kind === "discussion" ? [] : [[`desk.kind.${request.kind}`]];
   const room = f.session?.rooms[f.people?.people[request.person]?.room ?? ""];
-  const site: readonly Words[] = request.remote && room?.kind === "remote" ? [room.name] : [];
+  const site: readonly Words[] = request.shut_out ? [["desk.shut_out"]] : request.remote && room?.kind === "remote" ? [room.name] : [];
   return [shortGroup(f, request.person), ["desk.waits", { minutes }], ...kind, ...site, spokenWords(f.desk?.speaking[request.person])];
 }
 

@@ -590,7 +590,8 @@ export interface AttendancePart {
 /**
  * A waiting request; `turns` is how often the person has spoken in the session.
  *
- * `question` is the question it is about, in part `questioning`.
+ * `question` is the question it is about, in part `questioning`. `shut_out`: a closed sitting
+ * keeps the person from speaking just now.
  */
 export interface QueueShape {
   readonly id: string;
@@ -600,6 +601,7 @@ export interface QueueShape {
   readonly attempt: number;
   readonly turns: number;
   readonly remote: boolean;
+  readonly shut_out?: boolean;
   readonly question?: string;
 }
 
@@ -1188,6 +1190,21 @@ export interface ScenePart {
   readonly next_person?: string;
   readonly next_item?: string;
   readonly resumes_at?: number;
+}
+
+/**
+ * Part `wall`: other parts as hall displays have them; empty until there is a closed time.
+ *
+ * `hidden`: they are shut out just now. `vote` is the id of the vote that they know of.
+ */
+export interface WallPart {
+  readonly hidden: boolean;
+  readonly vote?: string;
+  readonly agenda?: AgendaPart;
+  readonly floor?: FloorPart;
+  readonly questioning?: QuestioningPart;
+  readonly proceedings?: ProceedingsPart;
+  readonly groups?: GroupsPart;
 }
 
 /** A call or a message. */
@@ -3340,12 +3357,13 @@ export interface Parts {
   readonly versions: VersionsPart;
   readonly groups: GroupsPart;
   readonly scene: ScenePart;
+  readonly wall: WallPart;
   readonly notices: NoticesPart;
   readonly desk: DeskPart;
   readonly own: OwnPart;
 }
 export type PartName = keyof Parts;
-export const PART_NAMES: readonly PartName[] = ["session", "agenda", "people", "plan", "attendance", "floor", "vote", "questioning", "questions", "votes", "elections", "proceedings", "versions", "groups", "scene", "notices", "desk", "own"];
+export const PART_NAMES: readonly PartName[] = ["session", "agenda", "people", "plan", "attendance", "floor", "vote", "questioning", "questions", "votes", "elections", "proceedings", "versions", "groups", "scene", "wall", "notices", "desk", "own"];
 
 /** Every command that can be asked. */
 export type Command =

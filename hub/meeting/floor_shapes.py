@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from hub.meeting.clocks import allowed_time
+from hub.meeting.closed import hidden_from
 from hub.meeting.conditions import business_room
 from hub.meeting.kept import kept
 from hub.meeting.kinds import RequestKind, RequestStage
@@ -54,6 +55,8 @@ def floor_part(meeting: Meeting, room: str) -> FloorPart:
 
 def queued(meeting: Meeting, request: Request) -> QueueShape:
     """Return a request as it stands in the queue."""
+    remote = is_remote(meeting, request.person)
+    roles = meeting.roles_of(request.person, request.room)
     return QueueShape(
         id=request.id,
         person=request.person,
@@ -61,7 +64,8 @@ def queued(meeting: Meeting, request: Request) -> QueueShape:
         asked_at=request.asked_at,
         attempt=request.attempt,
         turns=meeting.speaking.get(request.person, NOTHING_SPOKEN).turns,
-        remote=is_remote(meeting, request.person),
+        remote=remote,
+        shut_out=hidden_from(meeting, roles, remote=remote) or None,
         question=request.question,
     )
 

@@ -14,16 +14,17 @@ from msgspec.structs import replace
 from hub.meeting.outside_floor import known_questioning, known_requests, known_speaking
 from hub.meeting.outside_votes import known_decisions
 from hub.meeting.sieve import Sieve, among, those_among
-from hub.meeting.state import Meeting, Scene
+from hub.meeting.state import Item, Meeting, Scene
 
 if TYPE_CHECKING:
-    from hub.meeting.state import Item, Room
+    from hub.meeting.state import Room
 
 STANDING = (
     *("number", "at", "mark", "simulation", "session", "settings", "rules", "citations"),
     *("people", "groups", "plan", "sittings", "sitting", "attendance", "admitted", "hours"),
 )
-PROGRESS = ("stage", "started_at", "used", "sitting", "parent")
+PROGRESS = ("stage", "started_at", "used", "minutes", "sitting", "parent")
+UNNAMED = "Nội dung họp kín"  # in the language of the programme it stands in
 MOST_REMEMBERED = 16
 
 _last: dict[frozenset[int], tuple[Meeting, Meeting]] = {}
@@ -50,13 +51,13 @@ def _sharing(made: Meeting, earlier: Meeting) -> Meeting:
 
 
 def _sifted(sieve: Sieve) -> Meeting:
-    whole, items = sieve.meeting, _items(sieve)
+    whole = sieve.meeting
     known = Meeting(
         **{name: getattr(whole, name) for name in STANDING},
-        items=items,
-        agenda=those_among(whole.agenda, items),
+        items=_items(sieve),
+        agenda=whole.agenda,
         notices=sieve.sift("notice", lambda meeting: meeting.notices),
-        requests=known_requests(sieve, items),
+        requests=known_requests(sieve),
         speaking=known_speaking(sieve),
     )
     known = known_questioning(sieve, known_decisions(sieve, known))
@@ -65,18 +66,18 @@ def _sifted(sieve: Sieve) -> Meeting:
 
 
 def _items(sieve: Sieve) -> dict[str, Item]:
-    """Return the known items; one under an unknown heading hangs under the next known one."""
+    """Return the items; an unknown one keeps its place, so that all screens number them alike."""
     known = sieve.sift("item", lambda meeting: meeting.items, PROGRESS)
-    for key, item in known.items():
-        while item.parent is not None and item.parent not in known:
-            item = known[key] = replace(item, parent=sieve.meeting.items[item.parent].parent)
-    return known
+    return {key: known.get(key) or _unnamed(item) for key, item in sieve.meeting.items.items()}
+
+
+def _unnamed(item: Item) -> Item:
+    return Item(id=item.id, title=UNNAMED, **{name: getattr(item, name) for name in PROGRESS})
 
 
 def _room(sieve: Sieve, known: Meeting, room: Room) -> Room:
     return replace(
         room,
-        item=among(room.item, known.items),
         vote=among(room.vote, known.votes),
         parked=those_among(room.parked, known.requests),
         scene=room.scene if _may_show(sieve, known, room) else Scene(style=room.scene.style),

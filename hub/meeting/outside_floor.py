@@ -20,16 +20,17 @@ if TYPE_CHECKING:
     from hub.meeting.state import Meeting, Request
 
 
-def known_requests(sieve: Sieve, items: Collection[str]) -> dict[str, Request]:
+def known_requests(sieve: Sieve) -> dict[str, Request]:
     """Return who speaks and waits now, and the requests that were dealt with in public."""
     whole = sieve.meeting
     present = {key for room in whole.rooms.values() for key in room.queue}
     present |= {key for key, one in whole.requests.items() if one.stage is RequestStage.SPEAKING}
     known = sieve.sift("request", lambda meeting: meeting.requests, present=present)
-    return {
-        key: one if one.item in items else replace(one, item=None)
+    stages = {key: whole.requests[key].stage for key in known}
+    return {  # a speech that began in public is known, wherever it ended
+        key: replace(one, stage=stages[key])
         for key, one in known.items()
-        if one.stage is whole.requests[key].stage
+        if one.stage in (stages[key], RequestStage.SPEAKING)
     }
 
 
@@ -64,10 +65,7 @@ def known_questioning(sieve: Sieve, known: Meeting) -> Meeting:
 
 def _groups(sieve: Sieve, known: Meeting) -> dict[str, IssueGroup]:
     groups = sieve.sift("issues", lambda meeting: meeting.questioning.groups)
-    return {
-        key: replace(one, item=among(one.item, known.items), vote=among(one.vote, known.votes))
-        for key, one in groups.items()
-    }
+    return {key: replace(one, vote=among(one.vote, known.votes)) for key, one in groups.items()}
 
 
 def _questions(sieve: Sieve, known: Meeting, groups: Collection[str]) -> dict[str, Question]:
@@ -76,7 +74,6 @@ def _questions(sieve: Sieve, known: Meeting, groups: Collection[str]) -> dict[st
         key: replace(
             one,
             group=among(one.group, groups),
-            item=among(one.item, known.items),
             request=among(one.request, known.requests),
         )
         for key, one in questions.items()

@@ -25,7 +25,7 @@ WORDING = tuple(name for name in COMPARED if name != "sitting")
 
 def known_decisions(sieve: Sieve, known: Meeting) -> Meeting:
     """Return the known meeting with its votes, and with what they are about."""
-    procedure = _procedure(sieve, known)
+    procedure = _procedure(sieve)
     planned = sieve.sift("election", lambda meeting: meeting.elections, ("candidates",))
     elections = {key: _with_candidates(sieve, one) for key, one in planned.items()}
     known = replace(known, votes=_votes(sieve))  # last: it asks what the others have withheld
@@ -62,37 +62,32 @@ def _would_tell(sieve: Sieve, vote: Vote, known: dict[str, Vote]) -> bool:
     return not sieve.withheld.isdisjoint(matters_of(sieve.meeting, vote))
 
 
-def _procedure(sieve: Sieve, known: Meeting) -> Procedure:
-    whole, items = sieve.meeting.procedure, known.items
+def _procedure(sieve: Sieve) -> Procedure:
+    whole = sieve.meeting.procedure
     series = sieve.sift("series", lambda meeting: meeting.procedure.series, ("parts",))
-    handed_in = sieve.sift("amendment", lambda meeting: meeting.procedure.amendments)
-    amendments = {key: one for key, one in handed_in.items() if one.item in items}
+    amendments = sieve.sift("amendment", lambda meeting: meeting.procedure.amendments)
     summaries = sieve.sift("summary", lambda meeting: meeting.procedure.summaries)
     return Procedure(
         series={
-            key: replace(one, parts=_parts(sieve, known, one), item=among(one.item, items))
+            key: replace(one, parts=_parts(sieve, one))
             for key, one in series.items()
             if not _names_withheld_item(sieve, one)
         },
         amendments=amendments,
         order=those_among(whole.order, amendments),
         proposals=sieve.sift("agenda", lambda meeting: meeting.procedure.proposals, ("reason",)),
-        discussed={item: rooms for item, rooms in whole.discussed.items() if item in items},
-        summaries={key: one for key, one in summaries.items() if one.item in items},
+        discussed=whole.discussed,
+        summaries=summaries,
     )
 
 
-def _parts(sieve: Sieve, known: Meeting, series: Series) -> dict[str, Draft]:
+def _parts(sieve: Sieve, series: Series) -> dict[str, Draft]:
     def shelf(meeting: Meeting) -> dict[str, Draft]:
         then = meeting.procedure.series.get(series.id)
         return then.parts if then else {}
 
     parts = sieve.sift(f"part of {series.id}", shelf)
-    return {
-        key: replace(one, item=among(one.item, known.items))
-        for key, one in parts.items()
-        if not _names_withheld_item(sieve, one)
-    }
+    return {key: one for key, one in parts.items() if not _names_withheld_item(sieve, one)}
 
 
 def _names_withheld_item(sieve: Sieve, draft: Draft | Series) -> bool:
@@ -116,13 +111,11 @@ def _version(sieve: Sieve, known: Meeting, version: Version) -> Version:
         for key, item in veil.after.items.items()
         if _reworded(veil.before.items.get(key), item)
     }
-    agenda = those_among(version.agenda, known.items)
     return replace(
         version,
         voted=tuple(one for one in version.voted if one.item not in worded),
         unvoted=tuple(one for one in version.unvoted if one.item not in worded),
-        items={key: (known.items if key in worded else version.items)[key] for key in agenda},
-        agenda=agenda,
+        items=version.items | {key: known.items[key] for key in worded},
     )
 
 
@@ -150,7 +143,6 @@ def _with_results(sieve: Sieve, known: Meeting, election: Election) -> Election:
     election = counted.elections[key]
     return replace(
         election,
-        item=among(election.item, known.items),
         ballots=ballots,
         closed_by=among(election.closed_by, known.votes),
         approvals=_approvals(sieve, election),

@@ -43,7 +43,7 @@ def agenda_reads(look: Look) -> tuple[object, ...]:
 def floor_reads(look: Look) -> tuple[object, ...]:
     """Return what says who speaks and who waits."""
     meeting = look.meeting
-    asked = (meeting.requests, meeting.attendance, meeting.speaking)
+    asked = (meeting.requests, meeting.attendance, meeting.speaking, meeting.people)
     return (*programme(look), *asked, *of_rooms(look, _FLOOR))
 
 

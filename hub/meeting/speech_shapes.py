@@ -9,7 +9,8 @@ from hub.meeting.shape import Shape
 class QueueShape(Shape, frozen=True):
     """A waiting request; `turns` is how often the person has spoken in the session.
 
-    `question` is the question it is about, in part `questioning`.
+    `question` is the question it is about, in part `questioning`. `shut_out`: a closed sitting
+    keeps the person from speaking just now.
     """
 
     id: str
@@ -19,6 +20,7 @@ class QueueShape(Shape, frozen=True):
     attempt: int
     turns: int
     remote: bool
+    shut_out: bool | None = None
     question: str | None = None
 
 

@@ -59,6 +59,7 @@ from hub.meeting.vote_views import (
     past_votes,
     vote_part,
 )
+from hub.meeting.wall_part import WallPart, wall_part
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Hashable
@@ -131,6 +132,18 @@ def _scene(meeting: Meeting, place: str) -> Shape:
     return replace(scene_part(meeting, place), vote=_vote(meeting, in_hall))
 
 
+def _wall_sees(look: Look) -> tuple[str, bool] | None:
+    ever = any(sitting.private for sitting in look.meeting.sittings.values())
+    return (look.place.id, Eyes.HALL in shut_out(look.meeting)) if ever else None
+
+
+def _wall_reads(look: Look) -> tuple[object, ...]:
+    if _wall_sees(look) is None:
+        return ()
+    meeting = look.meeting
+    return (*all_of(look), *people_reads(look), meeting.speaking, *proceedings_reads(meeting))
+
+
 # fmt: off
 VIEWS: dict[str, View] = {
     "session": View(
@@ -191,6 +204,10 @@ VIEWS: dict[str, View] = {
     "scene": View(
         shapes.ScenePart, SEATED, lambda look: (*all_of(look), look.meeting.votes), _place, _scene,
     ),
+    "wall": View(
+        WallPart, OPERATED, _wall_reads, _wall_sees,
+        lambda meeting, seen: seen and wall_part(meeting, seen[0], hidden=seen[1]),
+    ),
     "notices": View(
         shapes.NoticesPart, OPERATED, lambda look: (look.meeting.notices,),
         _everything, lambda meeting, _: notices_part(meeting),
@@ -222,7 +239,7 @@ def _known(name: str, look: Look) -> tuple[frozenset[int], Look]:
     if not meeting.privacy.veils or look.hidden:
         return frozenset(), look
     eyes = eyes_in(*look)
-    if name == "scene" and Eyes.HALL not in shut_out(meeting):
+    if name in ("scene", "wall") and Eyes.HALL not in shut_out(meeting):
         eyes |= {Eyes.HALL}  # the desk's preview shows no more than the wall
     veils = meeting.privacy.kept_from(eyes)
     return veils, Look(known_outside(meeting, veils), look.room, look.eyes)

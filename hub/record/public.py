@@ -72,7 +72,7 @@ class Reader:
 
     def reason(self, act: Act) -> str:
         """Return why something was done, unless that was put down in private."""
-        return "" if self._veiled(act) else act.reason
+        return "" if self._veiled(act.stamp.number) else act.reason
 
     def sees_item(self, item: str | None) -> bool:
         """Say whether an agenda item may be named."""
@@ -128,16 +128,23 @@ class Reader:
             return True
         begun = [act for act in acts if isinstance(act.event, ItemStarted)]
         if begun:
-            return not self._told(begun[0])
+            return not self._told(begun[0]) and not self._taken_up(item)
         sitting = self._meeting.sittings.get(item.sitting)
-        return sitting is not None and sitting.closed
+        if sitting is None or not sitting.closed:
+            return False
+        return all(stretch.since == sitting.opened_at for stretch in sitting.private)
+
+    def _taken_up(self, item: Item) -> bool:
+        """Say whether an item was begun, spoken on or voted on in public after a closed time."""
+        airings = (one for one in self._meeting.privacy.airings if ("item", item.id) in one.matters)
+        return any(not self._veiled(one.number) for one in airings)
 
     def _told(self, act: Act) -> bool:
         ends = isinstance(act.event, PrivacyDecided | SittingClosed)  # the doors are seen to open
-        return self.may_know(act.stamp.at) and (ends or not self._veiled(act))
+        return self.may_know(act.stamp.at) and (ends or not self._veiled(act.stamp.number))
 
-    def _veiled(self, act: Act) -> bool:
-        return any(veil.covers(act.stamp.number) for veil in self._veils)
+    def _veiled(self, number: int) -> bool:
+        return any(veil.covers(number) for veil in self._veils)
 
     def _acts_on(self, item: Item) -> list[Act]:
         return self._chronicle.items.get(item.id, [])

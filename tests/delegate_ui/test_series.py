@@ -8,6 +8,7 @@ import pytest
 
 from hub.meeting.agenda import StartItem
 from hub.meeting.amendments import ProposeAmendment
+from hub.meeting.floor import GiveFloorTo
 from hub.meeting.kinds import SeriesKind, SubjectKind
 from hub.meeting.series import Part, PrepareSeries
 from hub.meeting.vote_opening import OpenVote, PrepareVote
@@ -70,3 +71,14 @@ async def test_the_list_fits_upright_and_on_a_phone(hall: Hall, size: tuple[int,
     tablet = await hall.tablet(size=size, color_scheme="dark")
     await tablet.page.locator(".list .oc").first.wait_for()
     await looked_over(tablet, f"series-list-{size[0]}")
+
+
+async def test_on_a_phone_the_speaker_stands_above_a_long_list(hall: Hall) -> None:
+    await hall.open(*SITTING, (CHAIR, LIST), (CHAIR, GiveFloorTo(person=YEN)))
+    tablet = await hall.tablet(size=PHONE)
+    speaker = await tablet.page.locator(".now > .sp").bounding_box()
+    drafts = await tablet.page.locator(".now .list").first.bounding_box()
+    assert speaker is not None
+    assert drafts is not None
+    assert speaker["y"] + speaker["height"] <= drafts["y"] + 1
+    await looked_over(tablet, "series-list-speaker")

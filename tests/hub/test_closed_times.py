@@ -71,12 +71,15 @@ class Overheard(House):
         self.happened(chair, *decide(self.meeting, Asked(chair, self.now), command))
 
     def looks(self) -> None:
-        """Beside all else: those inside miss nothing, and a public vote reaches everybody."""
+        """Those inside miss nothing, the preview is the wall, a public vote reaches everybody."""
         super().looks()
         meeting, plain = self.meeting, replace(self.meeting, privacy=Privacy())
         for name in set(views.VIEWS) - {"scene"}:
             inside, whole = (views.Look(one, HALL, Eyes.FLOOR) for one in (meeting, plain))
             assert views.show(name, inside) == views.show(name, whole)
+        desk, wall = (views.Look(meeting, HALL, eyes) for eyes in (Eyes.DESK, Eyes.HALL))
+        for name, previewed in views.show("wall", desk).items():
+            assert name in ("hidden", "vote") or previewed == views.show(name, wall)
         vote = meeting.votes.get(meeting.rooms[HALL].vote or "")
         if vote and vote.stage is VoteStage.OPEN and not sits_in_private(meeting):
             shown = views.show("vote", views.Look(meeting, HALL, Eyes.REMOTE))

@@ -24,7 +24,7 @@ if TYPE_CHECKING:
     from hub.meeting.words import Event
 
 SAID = re.compile(rf"(?:{'|'.join(WORDS)}) \d+")
-IDS = re.compile(r'(?<!"was":)(?<!"now":)(?<!"number":)"(?:new-)?(\d\d+)"')
+IDS = re.compile(r'(?<!"was":)(?<!"now":)(?<!"number":)"(\d\d+)"')
 WHY = re.compile(r'"(?:reason|withdrawn|dropped|decision)":"[^"]*"')
 HOLDING = ("VoteOpened", "VoteClosed", "ResultDeclared", "SheetDeclared", "VoteAnnulled")
 

@@ -12,6 +12,7 @@ from hub.meeting.attendance import CheckInCard
 from hub.meeting.closed import DecidePrivacy
 from hub.meeting.election_results import RecordApproval
 from hub.meeting.eyes import Eyes
+from hub.meeting.floor import GiveFloor
 from hub.meeting.hall import ShowScene
 from hub.meeting.kinds import SceneKind, SubjectKind
 from hub.meeting.outside import MOST_REMEMBERED, known_outside
@@ -106,8 +107,8 @@ def test_an_item_put_in_privately_is_named_once_it_is_begun_in_public_but_never_
     world = hall().given(SHUT, (CHAIR, INSERT))
     item = world.meeting.agenda[-1]
     world.given((CHAIR, MoveItem(item="3", parent=item, reason=WHY)), OPEN)
-    assert item not in str(seen(world))
-    assert seen(world)["agenda"]["items"]["3"]["depth"] == 0
+    assert SECRET not in str(seen(world))
+    assert seen(world)["agenda"]["order"] == seen(world, Eyes.DESK)["agenda"]["order"]
     world.given((CHAIR, MoveItem(item="3", reason="Như cũ")), (CHAIR, StartItem(item=item)))
     assert SECRET in str(seen(world))
     assert WHY not in str(seen(world))
@@ -174,6 +175,20 @@ def test_a_question_registered_in_private_is_told_when_it_is_put_in_public() -> 
     shown = seen(askings.asks(world, "A5"))["questioning"]
     assert [one["topic"] for one in shown["questions"].values()] == [SECRET]
     assert shown["round"]["questions"] == shown["order"]
+
+
+def test_a_question_begun_in_public_stays_known_though_it_ends_in_private() -> None:
+    world = askings.called(askings.questioning("A5"), "A5")
+    world.given((CHAIR, GiveFloor(request=askings.question(world, "A5").request or "")), SHUT)
+    askings.ends(world).given(OPEN)
+    assert seen(world)["questioning"] == seen(world, Eyes.FLOOR)["questioning"]
+
+
+def test_the_desk_sees_who_in_the_queue_is_shut_out() -> None:
+    world = Voting(speak_only_present=False)
+    world.given((CHAIR, StartItem(item="2")), (CHAIR, OpenRegistration()), ask("A82"), ask("A5"))
+    queue = seen(world.given(SHUT), Eyes.DESK)["floor"]["queue"].values()
+    assert {one["person"]: one.get("shut_out") for one in queue} == {"A82": True, "A5": None}
 
 
 def test_who_was_elected_in_private_is_told_neither_by_the_list_nor_by_an_approval() -> None:

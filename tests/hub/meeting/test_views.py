@@ -18,14 +18,14 @@ ALL = {"session", "agenda", "vote", "votes", "proceedings", "versions"}
 SEATED = ALL | {"groups", "people", "plan", "attendance", "floor", "scene"}
 SEATED |= {"questioning", "elections"}
 SEEN = {
-    Eyes.DESK: SEATED | {"notices", "desk", "questions"},
-    Eyes.CLERK: SEATED | {"notices", "desk", "questions"},
+    Eyes.DESK: SEATED | {"notices", "wall", "desk", "questions"},
+    Eyes.CLERK: SEATED | {"notices", "wall", "desk", "questions"},
     Eyes.HALL: SEATED,
     Eyes.FLOOR: SEATED,
     Eyes.REMOTE: SEATED,
     Eyes.GUEST: SEATED,
     Eyes.OBSERVER: SEATED,
-    Eyes.TECHNICIAN: SEATED | {"notices", "desk"},
+    Eyes.TECHNICIAN: SEATED | {"notices", "wall", "desk"},
     Eyes.PUBLIC: ALL,
 }
 

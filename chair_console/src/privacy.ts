@@ -1,0 +1,32 @@
+/** After a closed time the wall knows less than the desk: what it shows, and which act would tell it more. */
+
+import type { Command, WallPart } from "../../hub/client/protocol.ts";
+import type { Picture } from "../../hub/client/scenes/picture.ts";
+import type { NextAct } from "./act.ts";
+import { type Facts, itemOf } from "./facts.ts";
+
+/** The desk's own picture, with what the wall has in place of what the desk has. */
+export function asOnWall(picture: Picture, wall: WallPart | undefined): Picture {
+  if (wall === undefined) return picture;
+  const { hidden, agenda, floor, questioning, proceedings, groups } = wall;
+  return { ...picture, session: picture.session && { ...picture.session, hidden }, agenda, floor, questioning, proceedings, groups };
+}
+
+/** What would make a closed matter public says so, and has to be held: it can't be taken back. */
+export function discreet(f: Facts, act: NextAct): NextAct {
+  const command = act.does && "command" in act.does ? act.does.command : undefined;
+  if (f.wall === undefined || f.wall.hidden || command === undefined || act.mode === "locked") return act;
+  if (command.do === "DeclareResult" && f.wall.vote !== command.vote) return { ...act, bold: ["desk.result_stays_private"] };
+  return tells(f, f.wall, command) ? { ...act, mode: "allowed", bold: ["desk.makes_public"] } : act;
+}
+
+function tells(f: Facts, wall: WallPart, command: Command): boolean {
+  const isKept = (id: string | undefined): boolean => itemOf(f, id)?.title !== wall.agenda?.items[id ?? ""]?.title;
+  switch (command.do) {
+    case "OpenVote": return wall.vote !== command.vote;
+    case "StartItem": return isKept(command.item);
+    case "GiveFloor": return isKept(f.agenda?.under_way) || f.floor?.queue[command.request]?.question !== wall.floor?.queue[command.request]?.question;
+    case "GiveAnswer": return wall.questioning?.questions[command.question] === undefined;
+    default: return false;
+  }
+}

@@ -1,0 +1,50 @@
+"""What the wall knows once there has been a closed time: the desk's preview must not know more."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from hub.meeting.agenda import agenda_part
+from hub.meeting.floor_shapes import floor_part
+from hub.meeting.group_shapes import GroupsPart
+from hub.meeting.group_views import groups_part
+from hub.meeting.procedure_shapes import ProceedingsPart
+from hub.meeting.procedure_views import proceedings_part
+from hub.meeting.question_shapes import QuestioningPart
+from hub.meeting.question_views import questioning_part
+from hub.meeting.shape import Shape
+from hub.meeting.shapes import AgendaPart
+from hub.meeting.speech_shapes import FloorPart
+
+if TYPE_CHECKING:
+    from hub.meeting.state import Meeting
+
+
+class WallPart(Shape, frozen=True):
+    """Part `wall`: other parts as hall displays have them; empty until there is a closed time.
+
+    `hidden`: they are shut out just now. `vote` is the id of the vote that they know of.
+    """
+
+    hidden: bool
+    vote: str | None = None
+    agenda: AgendaPart | None = None
+    floor: FloorPart | None = None
+    questioning: QuestioningPart | None = None
+    proceedings: ProceedingsPart | None = None
+    groups: GroupsPart | None = None
+
+
+def wall_part(known: Meeting, place: str, *, hidden: bool) -> WallPart:
+    """Return what the wall of a room is drawn from, given the meeting as walls know it."""
+    if hidden:
+        return WallPart(hidden=True)
+    return WallPart(
+        hidden=False,
+        vote=known.rooms[place].vote,
+        agenda=agenda_part(known, place),
+        floor=floor_part(known, place),
+        questioning=questioning_part(known, place),
+        proceedings=proceedings_part(known),
+        groups=groups_part(known),
+    )

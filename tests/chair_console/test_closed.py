@@ -1,0 +1,46 @@
+"""In and after a closed time the desk shows the wall as it is, and warns before it tells more."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+import pytest
+
+from hub.meeting.agenda import StartItem
+from hub.meeting.closed import DecidePrivacy
+from hub.meeting.floor import GiveFloorTo
+from hub.meeting.hall import ShowScene
+from hub.meeting.kinds import SceneKind
+from hub.meeting.programme import InsertItem
+from hub.meeting.registration import OpenRegistration
+from hub.meeting.speakers import AskToSpeak
+from tests.chair_console.chamber import OPENED, PRESENT, present
+from tests.chair_console.page import says, sound
+from tests.delegate_ui.sitting import CHAIR, SITTING, YEN
+
+if TYPE_CHECKING:
+    from tests.chair_console.chamber import Chamber
+
+pytestmark = [pytest.mark.browser, pytest.mark.timeout(120)]
+SECRET = "Xem xét kỷ luật cán bộ"
+
+
+async def test_the_preview_names_a_private_item_no_sooner_than_the_wall(chamber: Chamber) -> None:
+    shut = DecidePrivacy(sitting=SITTING, closed=True, reason="Nhân sự")
+    await chamber.open(OPENED, present(*PRESENT), (CHAIR, shut))
+    inserted = await chamber.ask(CHAIR, InsertItem(title=SECRET, minutes=10, reason="Có đơn"))
+    await chamber.ask(CHAIR, StartItem(item=f"new-{inserted['number']}"))
+    await chamber.ask(CHAIR, OpenRegistration())
+    await chamber.ask(YEN, AskToSpeak(), "tablet")
+    page = await chamber.desk()
+    preview = page.locator(".hall .w-preview")
+    await preview.get_by_text("Phiên họp kín").wait_for()
+    await sound(page, "closed")
+    await chamber.ask(CHAIR, DecidePrivacy(sitting=SITTING, closed=False, reason="Đã xong"))
+    await preview.get_by_text("Nội dung họp kín").wait_for()
+    await says(page, "Nội dung họp kín này sẽ hiện công khai")
+    assert SECRET not in await preview.inner_text()
+    await sound(page, "closed-over")
+    await chamber.ask(CHAIR, GiveFloorTo(person=YEN))
+    await chamber.ask(CHAIR, ShowScene(kind=SceneKind.ITEM))
+    await preview.get_by_text(SECRET).wait_for()

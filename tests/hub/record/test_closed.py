@@ -1,0 +1,21 @@
+"""What a public export tells of a sitting that was closed for a time."""
+
+from __future__ import annotations
+
+from hub.meeting.agenda import StartItem
+from hub.meeting.closed import DecidePrivacy
+from hub.meeting.floor import GiveFloorTo
+from hub.meeting.sittings import CloseSitting
+from tests.hub.meeting.sentences import CHAIR
+from tests.hub.record.exported import exported, file_of
+from tests.hub.record.records import Recorded
+
+
+def test_what_was_public_too_stays_in_though_the_sitting_ends_in_private() -> None:
+    record = Recorded()
+    record.opened()
+    shut, opened = (DecidePrivacy(sitting="B1", closed=it, reason="Mật") for it in (True, False))
+    record.ask(CHAIR, shut, StartItem(item="2"), opened, GiveFloorTo(person="I1"))
+    record.ask(CHAIR, shut, StartItem(item="1"), CloseSitting(sitting="B1"))
+    assert [item.id for item in exported(record, public=True).agenda] == ["2", "3", "4"]
+    assert "Mật" not in file_of(record, public=True).decode()
