@@ -193,7 +193,8 @@ class Cluster:
         conf.write_text(
             NGINX.format(folder=self.folder, hubs=hubs, port=self.port), encoding="utf-8"
         )
-        nginx = Part("nginx", ("nginx", "-p", self.folder, "-c", conf), signal.SIGTERM)
+        programme = shutil.which("nginx") or "/usr/sbin/nginx"  # on Debian in root's PATH alone
+        nginx = Part("nginx", (programme, "-p", self.folder, "-c", conf), signal.SIGTERM)
         self._begin(nginx, lambda: _answers(f"http://127.0.0.1:{self.port}/healthz"))
 
     def _begin(self, part: Part, answers: Callable[[], bool]) -> None:

@@ -6,7 +6,7 @@ import re
 from pathlib import Path
 
 DOCS = Path(__file__).parents[2] / "docs"
-SHOWN = re.compile(r"^(?P<before>[^\n]*):\n```\n(?P<text>.*?)^```$", re.MULTILINE | re.DOTALL)
+SHOWN = re.compile(r"^(?P<before>[^\n]*):\n```\w+\n(?P<text>.*?)^```$", re.MULTILINE | re.DOTALL)
 NAMED = re.compile(r"`(/etc/[^`\s]+|settings\.toml)`")
 
 

@@ -7,6 +7,8 @@ from typing import TYPE_CHECKING
 
 import pytest
 
+from tests.docs.pages import commands
+from tests.docs.table import ON_TWO_PCS, answer
 from tests.pcs import PC, some_pcs, typed_in
 from tests.servers import wait_until
 
@@ -38,7 +40,7 @@ def blocks(part: str) -> Iterator[tuple[str, str]]:
 
 def ready(pc: PC) -> bool:
     """Say whether a PC's hub can record."""
-    return "200" in pc.run("curl -s -o /dev/null -w '%{http_code}' localhost:8101/readyz").stdout
+    return pc.run(answer("http://127.0.0.1:8101/readyz")).returncode == 0
 
 
 @pytest.fixture
@@ -50,19 +52,51 @@ def pcs() -> Iterator[dict[str, PC]]:
 
 
 def test_two_pcs_follow_each_other_and_take_over(pcs: dict[str, PC]) -> None:
+    type_the_page(pcs)
+
+
+def type_the_page(pcs: dict[str, PC]) -> None:
+    """Set both up, lose the one and then the other, and leave out no command."""
+    a, b = pcs.values()
+    set_up(pcs)
+    lose_the_standby(a, b)
+    lose_the_primary(a, b)
+    assert [one for one in commands(ON_TWO_PCS) if one.command not in a.typed + b.typed] == []
+
+
+def set_up(pcs: dict[str, PC]) -> None:
     a, b = pcs.values()
     said = ""
     for where, typed in blocks("Setting it up"):
         for pc in pcs.values() if where == "On both PCs" else [pcs[where]]:
-            said = pc.done(typed)
+            said = pc.done(typed, 400)
     assert "here: standby, streaming\nthere: primary, reign 1, two copies" in said
     for pc in (a, b):
         wait_until(lambda pc=pc: ready(pc), READY_SECONDS)  # type: ignore[misc]
     said = a.done("deploy/upgrade")
     assert said == "the hub on port 8101 is back\nthe hub on port 8102 is back\n"
 
-    (_, back), (_, lost), (_, repaired) = blocks("When something is lost")
+
+def lose_the_standby(a: PC, b: PC) -> None:
+    ((alone, _),) = typed_in("standby.md", "Going on with one copy")
+    (_, back), _, _ = blocks("When something is lost")
+    server = "postgresql@$(pg_lsclusters --no-header | awk '{ print $1 }')-main"
+    b.done(f"systemctl stop {server}")
+    a.done(alone)
+    wait_until(lambda: ready(a), READY_SECONDS)
+    wait_until(lambda: know_of_one_copy(b) == 2, READY_SECONDS)
+    b.done(f"systemctl start {server}")
     b.done(back)
+    wait_until(lambda: know_of_one_copy(b) == 0, READY_SECONDS)
+
+
+def know_of_one_copy(pc: PC) -> int:
+    """Return how many hubs of a PC have noted that the primary goes on alone."""
+    return pc.done("cat /var/lib/nghitruong/*/reign.json").count('"alone":true')
+
+
+def lose_the_primary(a: PC, b: PC) -> None:
+    _, (_, lost), (_, repaired) = blocks("When something is lost")
     assert "primary answers" in b.run(lost).stderr
     a.cut()
     b.done(lost)

@@ -1,6 +1,6 @@
 """A clean Debian in a folder, and machines that begin as one: apart from this one in all but name.
 
-A machine has processes, mounts and a network of its own, on which there is nobody else. Only a
+A machine has systemd, mounts and a network of its own, on which there is nobody else. Only a
 command that brings packages sees this machine's network, to reach the registries as it does.
 """
 
@@ -10,11 +10,13 @@ import os
 import re
 import shutil
 import subprocess
+from contextlib import ExitStack
 from pathlib import Path
 from typing import NamedTuple, Self
 
 from tests.browsing import ROOT
-from tests.servers import children
+from tests.pcs import BOOT_SECONDS, PATH, Booted, tool
+from tests.servers import wait_until
 
 RELEASE = "bookworm"
 PERSON = "thuky"  # an ordinary user, who may use sudo
@@ -26,18 +28,6 @@ FROM_HERE = (
 )
 LONGEST = 1200.0  # seconds for one command, on a busy machine
 TERMINAL = "terminal"  # where what a command prints is kept
-PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
-BEGIN = """
-set -e
-mount --make-rprivate /
-mount -t overlay overlay -o "lowerdir=$1,upperdir=$2/own,workdir=$2/work" "$2/root"
-mount -t proc proc "$2/root/proc"
-mount --rbind /dev "$2/root/dev"
-ip link set lo up
-hostname hoi-truong
-echo ready
-exec sleep infinity
-"""
 # What a command leaves to the next: the folder it ended in and the variables it set.
 TYPED = """
 cd "$(cat ~/.folder 2>/dev/null || echo ~)"
@@ -61,7 +51,13 @@ def bootstrap(folder: Path) -> Path:
     """Make a clean Debian from the mirror that this machine uses."""
     asked = ["apt-get", "indextargets", "--format", "$(REPO_URI)", f"Codename: {RELEASE}"]
     mirrors = subprocess.run(asked, capture_output=True, text=True, timeout=60, check=True).stdout
-    command = ["debootstrap", "--variant=minbase", "--include=sudo", RELEASE, str(folder)]
+    command = [
+        "debootstrap",
+        "--variant=minbase",
+        "--include=sudo,systemd-sysv",
+        RELEASE,
+        str(folder),
+    ]
     subprocess.run(
         [*command, *mirrors.split()[:1]], stdout=subprocess.DEVNULL, check=True, timeout=LONGEST
     )
@@ -80,11 +76,10 @@ def _settle(debian: Path) -> None:
     for file in Path("/etc/apt/apt.conf.d").iterdir():
         if "Acquire::" in file.read_text(encoding="utf-8"):
             shutil.copy(file, debian / "etc/apt/apt.conf.d")
-    # Whoever installs says yes; no service is started while this machine's network is there.
+    # Whoever installs says yes, and no disk here has to outlast a power cut.
     (debian / "etc/apt/apt.conf.d/90yes").write_text('APT::Get::Assume-Yes "true";\n')
-    never = debian / "usr/sbin/policy-rc.d"
-    never.write_text("#!/bin/sh\nexit 101\n")
-    never.chmod(0o755)
+    (debian / "etc/dpkg/dpkg.cfg.d/quick").write_text("force-unsafe-io\n")
+    (debian / "etc/hostname").write_text("hoi-truong\n")
     (debian / "etc/hosts").write_text("127.0.0.1 localhost hoi-truong\n::1 localhost\n")
     (debian / "etc/sudoers.d/person").write_text(f"{PERSON} ALL=(ALL) NOPASSWD: ALL\n")
     add = ["chroot", str(debian), "useradd", "--create-home", "--shell", "/bin/bash", PERSON]
@@ -118,19 +113,21 @@ class Machine:
             (folder / name).mkdir(parents=True)
 
     def __enter__(self) -> Self:
-        apart = ["unshare", "--mount", "--pid", "--net", "--ipc", "--uts", "--fork", "--kill-child"]
-        below = ":".join(map(str, self.below))
-        self._holder = subprocess.Popen(
-            [*apart, "sh", "-c", BEGIN, "sh", below, str(self.folder)], stdout=subprocess.PIPE
-        )
-        assert self._holder.stdout is not None
-        assert self._holder.stdout.readline() == b"ready\n"
-        [self._first] = children(self._holder.pid)
+        below, root = ":".join(map(str, self.below)), self.folder / "root"
+        layers = f"lowerdir={below},upperdir={self.folder}/own,workdir={self.folder}/work"
+        with ExitStack() as stack:
+            tool("mount", "-t", "overlay", "-o", layers, "overlay", str(root))
+            stack.callback(tool, "umount", "--lazy", str(root))
+            self._booted = Booted(root, "--private-network")
+            stack.callback(self._booted.cut)
+            wait_until(self._booted.has_systemd, BOOT_SECONDS)
+            up = "systemctl is-active multi-user.target"
+            wait_until(lambda: self.type(up, "root").status == 0, BOOT_SECONDS)
+            self._ending = stack.pop_all()
         return self
 
     def __exit__(self, *_: object) -> None:
-        self._holder.kill()  # and with its first process everything that runs there
-        self._holder.wait()
+        self._ending.close()
 
     def type(self, command: str, user: str, *, online: bool = False, log: str = TERMINAL) -> Done:
         """Type a command and wait until it has ended."""
@@ -141,13 +138,12 @@ class Machine:
         self, command: str, user: str, *, online: bool = False, log: str = TERMINAL
     ) -> subprocess.Popen[bytes]:
         """Type a command and leave it alone."""
-        spaces = ["--mount", "--pid", "--ipc", "--uts", *([] if online else ["--net"])]
+        spaces = ["--mount", "--pid", "--ipc", "--uts", "--cgroup", *([] if online else ["--net"])]
         known = {name: value for name, value in os.environ.items() if CERTIFICATES.search(name)}
         known |= {"LANG": "C.UTF-8", "DEBIAN_FRONTEND": "noninteractive"}
         with (self.folder / log).open("wb") as told:
             return subprocess.Popen(
-                ["nsenter", "--target", str(self._first), *spaces,
-                 "chroot", str(self.folder / "root"),
+                ["nsenter", "--target", str(self._booted.first()), *spaces,
                  "runuser", "--login", user, "--whitelist-environment", ",".join(known),
                  "--session-command", TYPED.format(command=command)],
                 env=known | {"PATH": PATH}, stdin=subprocess.DEVNULL, stdout=told, stderr=told,

@@ -4,14 +4,16 @@ from __future__ import annotations
 
 import os
 import re
+import shlex
 import signal
+import tempfile
 from contextlib import suppress
 from pathlib import Path
 from typing import TYPE_CHECKING
 
 from tests.docs import debian, table
 from tests.docs.debian import Machine
-from tests.docs.pages import commands
+from tests.docs.pages import Written, commands, steps
 from tests.servers import wait_until
 
 if TYPE_CHECKING:
@@ -20,7 +22,7 @@ if TYPE_CHECKING:
     from tests.docs.pages import Typed
 
 LAST = 1500  # characters of what a command said that went wrong
-READY_SECONDS, END_SECONDS = 300.0, 60.0
+READY_SECONDS, SERVICE_SECONDS, END_SECONDS = 300.0, 90.0, 60.0
 ADDRESS = re.compile(r"https?://[^\s)]+")
 # Every address that was printed is opened, by whatever certificate.
 OPEN = """python3 -c 'import ssl, sys, urllib.request
@@ -38,16 +40,29 @@ class Reader:
 
     def read(self, page: str, section: str = "") -> list[str]:
         """Type what a page, or a section of it, says; return what did not go as it says."""
-        begins = table.BEGINS[page]
+        begins = table.SECTIONS.get((page, section)) or table.BEGINS[page]
         below = self._after(*begins.after) if begins.after else (self._clean,)
-        name = re.sub(r"\W+", "-", f"{page} {section}").strip("-")
-        with Machine(self._folder / name, *below) as machine:
-            desk = Desk(machine, begins.user)
-            left_out = table.LEFT_OUT.get(page, {})
-            typed = [one for one in commands(page, section) if one.command not in left_out]
-            faults = [f"{page}:{one.line}: {fault}" for one in typed if (fault := desk.type(one))]
-        self._left[page, section] = machine.layers
+        todo = steps(page, section)
+        if begins.after and begins.after[0] == page:  # it goes on where that section ends
+            todo = [one for one in todo if one.line > steps(*begins.after)[-1].line]
+        with self._machine(f"{page} {section}", below) as machine:
+            desk = Desk(machine, begins.user, page)
+            faults = [f"{page}:{one.line}: {fault}" for one in todo if (fault := desk.do(one))]
+        if not faults:
+            self._left[page, section] = machine.layers
         return faults
+
+    def disk_for(self, page: str) -> tuple[Path, ...]:
+        """Return the disk of a PC without Internet, the page's packages fetched beforehand."""
+        with self._machine(page, self._after(*table.INSTALL)) as machine:
+            for fetch in filter(None, (_brought(one.command) for one in commands(page))):
+                done = machine.type(fetch, "root", online=True)
+                assert done.status == 0, done.told
+        return machine.layers
+
+    def _machine(self, name: str, below: tuple[Path, ...]) -> Machine:
+        folder = tempfile.mkdtemp(prefix=re.sub(r"\W+", "-", name), dir=self._folder)
+        return Machine(Path(folder), *below)
 
     def _after(self, page: str, section: str) -> tuple[Path, ...]:
         if (page, section) not in self._left:
@@ -59,9 +74,31 @@ class Reader:
 class Desk:
     """Somebody at the terminal of a machine."""
 
-    def __init__(self, machine: Machine, user: str) -> None:
+    def __init__(self, machine: Machine, user: str, page: str) -> None:
+        self._page = page
         self._machine = machine
         self._user = user
+
+    def do(self, step: Typed | Written) -> str:
+        """Do one thing that the page says; return what was wrong with it, or nothing."""
+        if isinstance(step, Written):
+            file = Path(table.DATA, step.name)
+            write = f"mkdir -p {file.parent} && printf %s {shlex.quote(step.text)} >{file}"
+            return self._end(f"sudo sh -c {shlex.quote(write)}", online=False)
+        if step.command in table.LEFT_OUT.get(self._page, {}):
+            return ""
+        return self.type(step) or self._follows(step.command)
+
+    def _follows(self, command: str) -> str:
+        """Wait for what a command is good for: systemctl is content before anything serves."""
+        proof = table.THEN.get(command)
+        try:
+            wait_until(lambda: not proof or not self._end(proof, online=False), SERVICE_SECONDS)
+        except TimeoutError:
+            told = self._machine.told()[-LAST:]
+            log = self._machine.type("journalctl -o cat -u 'ng*' -u coturn", "root").told
+            return f"{command}\n  is not followed by {proof}:\n{told}\n{log[-LAST:]}"
+        return ""
 
     def type(self, typed: Typed) -> str:
         """Type a command as it is written; return what was wrong with it, or nothing."""
@@ -107,6 +144,8 @@ class Desk:
 
 def _brought(command: str) -> str | None:
     """Return what brings the packages of a command that serves as well."""
+    if "apt-get install" in command:
+        return f"{command} --download-only"
     first = (bring for start, bring in table.BROUGHT.items() if command.startswith(start))
     return next(first, None)
 

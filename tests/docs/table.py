@@ -1,4 +1,4 @@
-"""What a machine without screen, neighbours and systemd needs told to type our pages.
+"""Who types which page, what they have of their own, and what must come of it.
 
 `LEFT_OUT` names every command that is not run, and why. It only ever gets shorter.
 """
@@ -8,7 +8,7 @@ from __future__ import annotations
 from typing import NamedTuple
 
 from tests.docs.debian import PERSON, SOURCES
-from tests.docs.pages import MAKEFILE
+from tests.docs.pages import MAKEFILE, commands
 
 
 class Begins(NamedTuple):
@@ -18,35 +18,88 @@ class Begins(NamedTuple):
     after: tuple[str, str] | None = None  # a page, and the section of it that is meant
 
 
-INSTALLED = Begins("root", ("docs/deploy.md", "Install"))
-CLONED = Begins(PERSON, ("README.md", ""))
+DATA = "/var/lib/nghitruong"
+INSTALL = "docs/deploy.md", "Install"
+FIRST_SESSION = "docs/deploy.md", "The first session"
+SERVICE = "docs/deploy.md", "As a service"
+TRY = "README.md", "Try it"
+INSTALLED, SERVING = Begins("root", FIRST_SESSION), Begins("root", SERVICE)
+CLONED = Begins(PERSON, TRY)
+# Sections on which other pages build.
+SECTIONS = {
+    TRY: Begins(PERSON),
+    INSTALL: Begins("root"),
+    FIRST_SESSION: Begins("root", INSTALL),
+    SERVICE: INSTALLED,
+}
+ON_TWO_PCS = "docs/standby.md"
 BEGINS = {
-    "README.md": Begins(PERSON),
+    "README.md": CLONED,
     MAKEFILE: CLONED,
-    "docs/deploy.md": Begins("root"),
+    "docs/backup.md": SERVING,
+    "docs/cluster.md": INSTALLED,
+    "docs/deploy.md": SERVING,
+    "docs/media.md": CLONED,
     "docs/export.md": INSTALLED,
     "docs/performance.md": CLONED,
     "docs/recordings.md": INSTALLED,
     "docs/rehearsal.md": INSTALLED,
     "docs/reliability.md": CLONED,
-    "docs/rules.md": CLONED,
+    "docs/rules.md": INSTALLED,
 }
 
 # What stands on a page for something that every reader has of their own.
-FILLED_IN = {"<this repository>": SOURCES, "--data DIR": "--data /var/lib/nghitruong"}
+FILLED_IN = {
+    "<this repository>": SOURCES,
+    "--data DIR": f"--data {DATA}",
+    "session.xlsx": "hub/demo/council.json",
+}
 
-# Typed before a command, where a page has said it in words, or a desk would have it at hand.
+# Typed before a command: what its page says that the reader has, or what has happened to them.
 BEFORE = {
-    "python3 -m venv /opt/nghitruong": f"""
-        apt-get install python3-venv git && git clone {SOURCES} ~/nghitruong && cd ~/nghitruong
-        cp hub/demo/council.json session.xlsx  # a session's file is known by its content
-        ln -s /opt/nghitruong/bin/nghitruong /usr/local/bin/  # other pages type the name alone
+    "systemctl reload nginx": """
+        [ -e /etc/ssl/hoidong.pem ] || openssl req -x509 -newkey rsa:2048 -nodes \\
+            -subj /CN=hoidong.example -keyout /etc/ssl/hoidong.key -out /etc/ssl/hoidong.pem
     """,
-    'make cluster ARGS="--port 8000"': "sudo apt-get install postgresql redis-server nginx",
+    "/opt/nghitruong/deploy/restore /media/usb": f"rm -r {DATA}",
+    f"cp -rpu {DATA}/recordings /media/usb/": f"install -d -o nghitruong {DATA}/recordings/1",
+    # The Makefile names the servers; docs/cluster.md has the command.
+    'make cluster ARGS="--port 8000"': commands("docs/cluster.md")[0].command,
+}
+
+
+def answer(*addresses: str, host: str = "hoidong.example") -> str:
+    """Return a command that goes well when all these addresses answer with 200."""
+    return f"""python3 -c 'import ssl, sys, urllib.request as web
+for address in sys.argv[1:]:
+    asked = web.Request(address, headers=dict(Host="{host}"))
+    web.urlopen(asked, timeout=10, context=ssl._create_unverified_context())
+' {" ".join(addresses)}"""
+
+
+HUBS = "nghitruong@8101 nghitruong@8102 nghitruong@8103"
+ONE_READY = answer("https://localhost:8000/readyz", host="localhost:8000")
+ALL_READY = answer("http://127.0.0.1:810{1,2,3}/readyz")
+# What must go well soon after a command.
+THEN = {
+    "systemctl enable --now nghitruong": ONE_READY,
+    "systemctl start nghitruong": ONE_READY,
+    "systemctl restart nghitruong": answer("http://127.0.0.1:8000/readyz"),
+    "systemctl reload nginx": "nginx -t && " + answer("https://localhost/readyz"),
+    "systemctl enable --now nftables": "nft list table inet nghitruong",
+    "systemctl enable --now nghitruong-backup.timer": "systemctl start nghitruong-backup",
+    f"systemctl enable --now nghitruong-media {HUBS}": (
+        f"test -S /run/nghitruong-media/media.sock && {ALL_READY}"
+    ),
+    "systemctl enable --now nghitruong-edge@8201 nghitruong-edge@8202": answer(
+        "http://127.0.0.1:820{1,2}/readyz", host="truc-tiep.hoidong.example"
+    ),
+    f"systemctl start {HUBS}": ALL_READY,
+    "sudo systemctl restart coturn": "(: </dev/tcp/127.0.0.1/443)",
 }
 
 # These bring packages and do nothing else, so they see the registries; whatever is served does not.
-BRING = r"^(sudo )?(apt-get|\S*pip install|make (check|fix)\b)"
+BRING = r"^((deploy|scripts)/install|scripts/debian-packages|make (check|fix))\b"
 BROUGHT = {"make demo": "scripts/install", "make cluster": "scripts/install"}
 
 # These serve until Ctrl-C.
@@ -59,18 +112,22 @@ ENDS: dict[str, tuple[tuple[int, ...], str]] = {
     ".venv/bin/python -m bench cold --quick": ((0, 3), '"cold_start_s"'),  # 3: too busy a machine
 }
 
-SYSTEMD = "needs systemd"
 LEFT_OUT = {
     MAKEFILE: {
         "make test": "what every change is tried with",
         "make soak": "is what runs this",
         "make lock": "resolves all dependencies anew: what comes of it depends on the day",
     },
+    "docs/cluster.md": {
+        "docker compose --file deploy/compose.yaml up --build --detach": (
+            "needs Docker's engine and images from its registry, which Debian does not bring"
+        ),
+    },
     "docs/reliability.md": {
         "make test": "what every change is tried with",
         "make soak": "is what runs this",
-        ".venv/bin/python -m tests.faults --faults 216 --seed 8": "takes an hour",
+        ".venv/bin/python -m tests.faults --faults 216 --seed 8": (
+            "`make soak` plays these very faults in tests/faults, for up to an hour"
+        ),
     },
 }
-# Being rewritten: their blocks don't say yet which of them are typed.
-NOT_YET = {f"docs/{name}.md" for name in ("backup", "cluster", "deploy", "media", "standby")}

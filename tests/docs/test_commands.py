@@ -5,21 +5,29 @@
 
 from __future__ import annotations
 
+import re
 import tempfile
 from pathlib import Path
 from typing import TYPE_CHECKING
 
 import pytest
 
-from tests.docs.pages import PAGES, commands
+from tests.browsing import ROOT
+from tests.deploy.test_standby_page import type_the_page
+from tests.docs.pages import FENCE, NOT_TYPED, PAGES, SESSION, TYPED, commands, steps
 from tests.docs.reader import Reader
-from tests.docs.table import BEGINS, LEFT_OUT, NOT_YET
+from tests.docs.table import BEFORE, BEGINS, ENDS, LEFT_OUT, ON_TWO_PCS, SECTIONS, THEN
+from tests.pcs import some_pcs
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-TYPED = [page for page in PAGES if page not in NOT_YET and commands(page)]
-MOST_LEFT_OUT = sum(map(len, LEFT_OUT.values()))
+LIKE_A_COMMAND = re.compile(
+    r"^ *(\$ |(sudo|apt-get|systemctl|make|nghitruong|python3?|pip) "
+    r"|(deploy|scripts|\.venv|/opt)/)",
+    re.MULTILINE,
+)
+RESOLVES = re.compile(r"\bpip3? install(?!.*--no-deps)|\bnpm (install|update)")
 
 
 @pytest.fixture(scope="module")
@@ -29,14 +37,51 @@ def reader() -> Iterator[Reader]:
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("page", TYPED)
+@pytest.mark.parametrize("page", BEGINS)
 def test_a_page_can_be_typed_as_it_is_written(reader: Reader, page: str) -> None:
     faults = reader.read(page)
     assert faults == [], "\n".join(faults)
 
 
-def test_every_page_has_its_reader_and_nothing_else_is_left_out() -> None:
-    assert [page for page in TYPED if page not in BEGINS] == []
+@pytest.mark.soak
+def test_the_standby_page_can_be_typed_on_two_clean_pcs(reader: Reader) -> None:
+    with some_pcs("192.168.10.2", "192.168.10.3", below=reader.disk_for(ON_TWO_PCS)) as (a, b):
+        type_the_page({"At A": a, "At B": b})
+
+
+def test_every_page_with_commands_has_its_reader() -> None:
+    assert {page for page in PAGES if commands(page)} == {*BEGINS, ON_TWO_PCS}
+
+
+def test_a_page_that_is_read_in_sections_loses_nothing_before_or_between_them() -> None:
+    for page in {page for page, _ in SECTIONS}:
+        first = [step for one in SECTIONS if one[0] == page for step in steps(*one)]
+        assert steps(page)[: len(first)] == first
+
+
+def test_the_table_names_no_command_that_is_gone() -> None:
     known = {page: [typed.command for typed in commands(page)] for page in PAGES}
-    gone = [one for page, rows in LEFT_OUT.items() for one in rows if one not in known[page]]
-    assert gone == []
+    assert [one for page, rows in LEFT_OUT.items() for one in rows if one not in known[page]] == []
+    assert {*BEFORE, *THEN, *ENDS} - {one for rows in known.values() for one in rows} == set()
+
+
+@pytest.mark.parametrize("page", PAGES)
+def test_no_command_hides_in_a_block_that_is_not_typed(page: str) -> None:
+    text = (ROOT / page).read_text(encoding="utf-8")
+    assert "```" not in FENCE.sub("", text)
+    for block in FENCE.finditer(text):
+        if block["kind"] not in (*TYPED, SESSION):
+            assert block["kind"] in NOT_TYPED
+            assert not LIKE_A_COMMAND.search(block["text"])
+
+
+def test_no_way_to_install_resolves_anything_anew() -> None:
+    texts = [one.command for page in PAGES for one in commands(page)]
+    texts += [one.read_text("utf-8") for one in (ROOT / "deploy").rglob("*") if one.is_file()]
+    assert [text for text in texts if RESOLVES.search(text)] == []
+
+
+def test_the_readme_says_on_its_first_screen_how_to_try_and_to_test() -> None:
+    first = "\n".join((ROOT / "README.md").read_text(encoding="utf-8").splitlines()[:24])
+    assert "make demo" in first
+    assert "make test" in first
