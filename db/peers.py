@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import os
 import pwd
+import stat
 from contextlib import contextmanager
+from pathlib import Path
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
@@ -23,9 +25,19 @@ def peer_of(address: str) -> str | None:
     if os.geteuid() != 0 or not (host.startswith("/") or not host):
         return None
     try:
-        return pwd.getpwnam(name).pw_name
+        user = pwd.getpwnam(name)
     except KeyError:
         return None
+    return None if host and _shut(Path(host), user.pw_uid) else user.pw_name
+
+
+def _shut(sockets: Path, user: int) -> bool:
+    """Say whether a folder is somebody else's alone, as that of `make cluster` is."""
+    try:
+        found = sockets.stat()
+    except OSError:
+        return False
+    return found.st_uid != user and not found.st_mode & (stat.S_IXGRP | stat.S_IXOTH)
 
 
 @contextmanager

@@ -1,0 +1,20 @@
+"""Root comes to a database as the hubs' user only where that user can reach it."""
+
+from __future__ import annotations
+
+import os
+from typing import TYPE_CHECKING
+
+import pytest
+
+from db.peers import peer_of
+
+if TYPE_CHECKING:
+    from pathlib import Path
+
+
+@pytest.mark.skipif(os.geteuid() != 0, reason="only root can act for another")
+@pytest.mark.parametrize(("mode", "peer"), [(0o755, "nobody"), (0o700, None)])
+def test_root_stays_root_before_a_shut_folder(tmp_path: Path, mode: int, peer: str | None) -> None:
+    tmp_path.chmod(mode)
+    assert peer_of(f"postgresql://nobody@/postgres?host={tmp_path}") == peer
