@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
+import os
 import shutil
 import subprocess
 from pathlib import Path
 
 LIBRARIES = sorted(Path("/usr/lib").glob("*/faketime/libfaketime.so.1"))
+# libfaketime takes the place of what scripts/on-day has loaded, so it is told of that day.
+ON_DAY = int(os.environ.get("ON_DAY_AHEAD") or 0)
 
 
 class Clock:
@@ -20,9 +23,9 @@ class Clock:
         self.set(0)
 
     def set(self, ahead: int) -> None:
-        """Set it so many seconds ahead of the true time, or behind."""
+        """Set it so many seconds ahead of the test's own time, or behind."""
         fresh = self._file.with_suffix(".new")
-        fresh.write_text(f"{ahead:+d}\n")
+        fresh.write_text(f"{ON_DAY + ahead:+d}\n")
         fresh.chmod(0o644)
         fresh.replace(self._file)
 
@@ -74,4 +77,5 @@ class Sleeper:
 
     def environment(self) -> dict[str, str]:
         """Return what a process must be started with to live on this machine."""
-        return {"LD_PRELOAD": str(self._library), "SLEPT": str(self._slept)}
+        libraries = f"{self._library} {os.environ.get('LD_PRELOAD', '')}"
+        return {"LD_PRELOAD": libraries, "SLEPT": str(self._slept)}
