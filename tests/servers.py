@@ -225,6 +225,8 @@ class RedisServer(Server):
     def __init__(self, copy_of: int | None = None) -> None:
         super().__init__()
         self._more = () if copy_of is None else ("--replicaof", "127.0.0.1", str(copy_of))
+        # One that follows another writes down what it is sent, whatever it is told of saving.
+        self._folder = Path(tempfile.mkdtemp(prefix="nt-redis-"))
 
     @property
     def address(self) -> str:
@@ -239,9 +241,15 @@ class RedisServer(Server):
         except RedisError:
             return False
 
+    def close(self) -> None:
+        """End it for good and leave nothing behind."""
+        super().close()
+        shutil.rmtree(self._folder, ignore_errors=True)
+
     def _launch(self) -> subprocess.Popen[bytes]:
+        (self._folder / "dump.rdb").unlink(missing_ok=True)
         command = ["redis-server", "--port", str(self.port), "--bind", "127.0.0.1"]
-        command += ["--save", "", "--appendonly", "no", *self._more]
+        command += ["--save", "", "--appendonly", "no", "--dir", str(self._folder), *self._more]
         quiet = subprocess.DEVNULL
         return subprocess.Popen(command, stdout=quiet, stderr=quiet, start_new_session=True)
 
