@@ -70,6 +70,10 @@ class JournalClock:
         """Return the time of the journal, in microseconds."""
         return self._clock.steady() + self._ahead
 
+    def by_machine(self, ahead: int) -> int:
+        """Return what it would be had it never stood still, being so far `ahead` of the machine."""
+        return max(self.now(), self._clock.now() + ahead)
+
     def go_on(self, at: int) -> None:
         """Go on from this time."""
         self._ahead = at - self._clock.steady()

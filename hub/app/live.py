@@ -112,7 +112,7 @@ class LiveMeeting:
 
         Where others may serve it, only what none of them has closed: nobody could vote to the end.
         """
-        before = self.keeper.clock.now() - LEFT_OPEN
+        before = self.keeper.clock.by_machine(self.keeper.meeting.hours.last.machine) - LEFT_OPEN
         for vote in self.keeper.meeting.votes.values():
             left = alone or (vote.closes_at is not None and vote.closes_at < before)
             if left and vote.stage is VoteStage.OPEN and vote.interrupted_at is None:

@@ -27,7 +27,7 @@ def reason(language: str, failure: OSError) -> str:
     """Return why it did not work, and what to do; what is rare in the system's own words."""
     kind = _KINDS.get(failure.errno or 0)
     if kind is None:
-        return failure.strerror or type(failure).__name__
+        return failure.strerror or str(failure) or type(failure).__name__
     return text(language, f"cli.error_{kind}", user=user())
 
 

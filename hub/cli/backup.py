@@ -83,7 +83,7 @@ def back_up(arguments: Namespace) -> int:
     folder: Path = arguments.to
     proven, copy = taken(arguments.data, folder)
     if arguments.keep:
-        backups.keep(folder, arguments.keep)
+        backups.keep(folder, arguments.keep, copy)
     kept = len(backups.known(folder))
     tell(proven, as_json=arguments.json, copy=str(copy), kept=kept)
     if not arguments.json:

@@ -13,8 +13,11 @@ from hub.cli import Passing, Stopped
 FREE_FROM = Path("/proc/sys/net/ipv4/ip_unprivileged_port_start")
 
 
-def refuse_unusable(host: str, port: int) -> None:
-    """Raise Stopped where a server could not listen, with what would help."""
+def refuse_unusable(host: str, port: int, *, may_come: bool = False) -> None:
+    """Raise Stopped where a server could not listen, with what would help.
+
+    `may_come`: the server waits at an address that the machine does not have yet.
+    """
     address = f"{host}:{port}"
     try:
         for family, kind, _, _, place in _places(host, port):
@@ -26,6 +29,8 @@ def refuse_unusable(host: str, port: int) -> None:
         if failure.errno == errno.EADDRINUSE:
             raise Stopped("cli.port_used", address=address, port=port) from failure
         # A network may get its address a little later than a machine starts its services.
+        if may_come and failure.errno == errno.EADDRNOTAVAIL:
+            return
         own = ", ".join((*lan_addresses(), "127.0.0.1"))
         raise Passing("cli.address_elsewhere", address=address, host=host, own=own) from failure
 

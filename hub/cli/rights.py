@@ -39,7 +39,8 @@ def attended(run: Run) -> Run:
             try:
                 return run(arguments)
             except OSError as shut:
-                if shut.errno not in UNWRITABLE:
+                # How a hub ends says whether its service is started again: see `hub.service`.
+                if shut.errno not in UNWRITABLE or arguments.command == "serve":
                     raise
                 raise _told(data, shut) from shut
 
@@ -59,11 +60,13 @@ def _recordings(data: Path) -> list[Path]:
 
 def _told(data: Path, shut: OSError) -> Stopped:
     file = Path(shut.filename or data)
+    if shut.errno in FULL_DISK and shut.filename is None:
+        return Stopped("cli.refused", reason=shut).ending(FULL)
     if shut.errno in FULL_DISK:
-        return Stopped("cli.not_written", file=file, reason=shut.strerror).ending(FULL)
+        return Stopped("cli.not_written", file=file, reason=shut).ending(FULL)
     if isinstance(shut, PermissionError) and file.absolute().is_relative_to(data.absolute()):
         return denied(data, file)
-    return Stopped("cli.no_file", file=file, reason=shut.strerror).ending(DENIED)
+    return Stopped("cli.no_file", file=file, reason=shut).ending(DENIED)
 
 
 @contextmanager

@@ -102,7 +102,7 @@ def serve(house: House, ready: Told, moved: Told = unheeded) -> int:
     `ready` is called once it answers, `moved` when links lead elsewhere from now on.
     """
     try:
-        refuse_unusable(house.settings.host, house.settings.port)
+        refuse_unusable(house.settings.host, house.settings.port, may_come=True)
     except Stopped:
         house.close()
         raise

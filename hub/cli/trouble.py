@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy.exc import DBAPIError
 
-from hub.cli import Stopped, settings_in
+from hub.cli import Passing, Stopped, settings_in
 from hub.cli.rights import DENIED, FULL, denied
 from hub.record.dump import NoTool, ToolFailed
 from hub.record.taking import NotTheSame
@@ -39,7 +39,8 @@ def unusable(data: Path, database: str, failure: Exception) -> Stopped:
     reason = " ".join(str(cause).split())
     match trouble_of(cause, data):
         case Trouble.AWAY:
-            return Stopped("cli.record_away", data=place, reason=reason).ending(AWAY)
+            away = Stopped("cli.record_away", data=place, reason=reason).ending(AWAY)
+            return _wrongly_named(cause) or away
         case Trouble.BUSY:
             return Stopped("cli.record_busy", data=place).ending(AWAY)
         case Trouble.FULL:
@@ -52,6 +53,16 @@ def unusable(data: Path, database: str, failure: Exception) -> Stopped:
             return Stopped("cli.record_foreign", data=place)
         case _:
             return Stopped("cli.record_damaged", data=place)
+
+
+def _wrongly_named(cause: BaseException | None) -> Stopped | None:
+    """Return what is wrong with a database's address, where asking again would not help."""
+    import psycopg  # a record in a file of its own needs none of it
+
+    from hub.cli.databases import refused_by
+
+    told = refused_by(cause) if isinstance(cause, psycopg.Error) else None
+    return None if isinstance(told, Passing) else told
 
 
 def not_done(failure: NotWritten | NotTheSame | NoTool | ToolFailed) -> Stopped:

@@ -76,7 +76,8 @@ def new_name(folder: Path, now: datetime) -> str:
     """Return a name that nothing in the folder has yet."""
     plain = f"nghitruong-{now.strftime(STAMP)}"
     taken = {path.name.split(".")[0] for path in folder.iterdir()}
-    again = 0
+    # A name that was given up is not taken again: the newest would count as the oldest.
+    again = max((one.again for one in known(folder) if one.path.name.startswith(plain)), default=0)
     while (name := f"{plain}-{again}" if again else plain) in taken:
         again += 1
     return name
@@ -87,9 +88,9 @@ def beside(path: Path, end: str) -> Path:
     return path.with_name(path.name.removesuffix(DUMP) + end)
 
 
-def keep(folder: Path, count: int) -> None:
-    """Remove all but the newest."""
-    for old in known(folder)[:-count]:
+def keep(folder: Path, count: int, taken: Path) -> None:
+    """Remove all but the newest; the one just taken is among them, whatever the clock says."""
+    for old in sorted(known(folder), key=lambda one: one.path.name == taken.name)[:-count]:
         remove(old.path)
         remove(beside(old.path, HEADS))
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import sqlite3
-from datetime import datetime
 from typing import TYPE_CHECKING
 
 from sqlalchemy.exc import DBAPIError
@@ -77,7 +76,7 @@ def is_taken(data: Path) -> bool:
 
 def put(staged: Path, copy: Path, data: Path) -> Path | None:
     """Put a staged record into its folder; return where the one before it is kept, if any."""
-    aside = data / f"before-{datetime.now().strftime(backups.STAMP)}"
+    aside = data / f"before-{backups.hour_now().strftime(backups.STAMP)}"
     for end in ENDS:
         _move(data / f"{LIVE_FILE}{end}", aside)
     for end in ENDS:

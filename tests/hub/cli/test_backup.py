@@ -8,12 +8,12 @@ import re
 import shutil
 import sqlite3
 from contextlib import closing
-from datetime import datetime, timedelta
+from datetime import timedelta
 from typing import TYPE_CHECKING
 
 import pytest
 
-from hub.record.backups import STAMP
+from hub.record.backups import STAMP, hour_now, new_name
 from tests.hub.cli.typed import asked, done, stopped
 from tests.servers import AS_ROOT, Disk
 
@@ -80,13 +80,26 @@ def test_only_the_newest_are_kept(folder: Path, stick: Path) -> None:
     assert (told["kept"], told["copy"]) == (3, str(copies(stick)[-1]))
 
 
+def test_the_copy_just_taken_is_kept_though_the_clock_is_behind(folder: Path, stick: Path) -> None:
+    done(asked("backup", "--data", folder, stick))
+    copies(stick)[0].rename(stick / f"nghitruong-{hour_now() + timedelta(days=9):{STAMP}}")
+    told = json.loads(done(asked("backup", "--data", folder, "--keep", "1", "--json", stick)))
+    assert [str(one) for one in copies(stick)] == [told["copy"]]
+
+
+def test_a_name_given_up_in_the_same_second_is_not_taken_again(stick: Path) -> None:
+    now = hour_now()
+    (stick / f"nghitruong-{now:{STAMP}}-2.dump").touch()
+    assert new_name(stick, now) == f"nghitruong-{now:{STAMP}}-3"
+
+
 def test_it_is_told_how_old_the_newest_is(folder: Path, stick: Path) -> None:
     none = asked("backup", stick, "--max-age", "24")
     assert (none.returncode, "no proven copy" in none.stdout) == (1, True)
     done(asked("backup", "--data", folder, stick))
     assert "0 minutes old" in done(asked("backup", stick, "--max-age", "24"))
     (copy,) = copies(stick)
-    before = datetime.now() - timedelta(days=2, hours=3, minutes=1)
+    before = hour_now() - timedelta(days=2, hours=3, minutes=1)
     copy.rename(stick / f"nghitruong-{before.strftime(STAMP)}")
     old = asked("backup", stick, "--max-age", "24")
     assert (old.returncode, "2 days and 3 hours old" in old.stdout) == (1, True)

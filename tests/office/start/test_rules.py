@@ -6,9 +6,10 @@ from msgspec.structs import replace
 
 from hub.auth.accounts import Account
 from hub.meeting.kinds import ItemKind
+from hub.meeting.outline import Outline
 from hub.meeting.people import Person, Role
-from hub.meeting.state import Item, Meeting, Room, Seat, SeatPlan
-from office.start.rules import checklist, next_step
+from hub.meeting.state import Item, Meeting, Room, Seat, SeatPlan, Session
+from office.start.rules import by_year, checklist, next_step
 
 AN = Person(id="A1", name="Lê An", roles=(Role.DELEGATE,), mandate=True, seat="S1")
 CLERK = Person(id="C1", name="Võ Thư", roles=(Role.CLERK,))
@@ -57,3 +58,10 @@ def test_where_groups_discuss_the_delegates_have_to_be_shared_out() -> None:
     assert next_of(meeting, known, 1, True) == "groups"
     room = Room(id="to1", name="Tổ 1", kind="group", members=("A1",))
     assert next_of(replace(meeting, rooms={"to1": room}), known, 1, True) == "nothing"
+
+
+def test_sessions_stand_under_their_years_the_latest_first() -> None:
+    days = ("2025-07-09", "", "2026-01-01", "2025-12-31")
+    years = by_year(enumerate(Outline(session=Session(starts=day)) for day in days))
+    numbers = [(year, [number for number, _ in held]) for year, held in years]
+    assert numbers == [("2026", [2]), ("2025", [0, 3]), ("", [1])]
