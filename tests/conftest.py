@@ -8,13 +8,14 @@ from typing import TYPE_CHECKING
 
 import pytest
 import pytest_asyncio
-from hypothesis import settings
+from hypothesis import HealthCheck, settings
 from playwright.sync_api import sync_playwright
 
 import hatch_build
 from tests.browsing import QUICK, ROOT, started
 from tests.hub.forked import ForkedHub
 from tests.hub.served import Hub, a_hub
+from tests.pace import Pace
 from tests.servers import Postgres, RedisServer, running
 
 if TYPE_CHECKING:
@@ -29,8 +30,15 @@ if TYPE_CHECKING:
 os.environ["NGHITRUONG_MEDIA"] = "off"
 
 # How long an example takes says something about the machine; a test's own time limit ends it.
-settings.register_profile("any-machine", deadline=None)
-settings.load_profile("any-machine")
+settings.register_profile(
+    "exploring", deadline=None, derandomize=False, suppress_health_check=[HealthCheck.too_slow]
+)
+settings.register_profile(
+    "repeatable", settings.get_profile("exploring"), derandomize=True, database=None
+)
+settings.load_profile("exploring" if "EXPLORE" in os.environ else "repeatable")
+
+BUSY = 4  # a test's time limit ends what hangs: a busy machine may take so many times as long
 
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
@@ -41,6 +49,21 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
             item.add_marker(pytest.mark.asyncio(loop_scope="session"), append=False)
         if "browser" in fixtures or "chromium" in fixtures:
             item.add_marker(pytest.mark.browser)
+        if not item.get_closest_marker("soak"):
+            _allow_for_a_busy_machine(item)
+
+
+def _allow_for_a_busy_machine(item: pytest.Item) -> None:
+    own = item.get_closest_marker("timeout")
+    usual = item.config.getoption("timeout")
+    usual = item.config.getini("timeout") if usual is None else usual
+    item.add_marker(pytest.mark.timeout(BUSY * float(own.args[0] if own else usual)), append=False)
+
+
+@pytest.fixture(params=["any_pace", pytest.param("timed", marks=pytest.mark.soak)])
+def pace(request: pytest.FixtureRequest) -> Pace:
+    """The bars of time and smoothness, which hold where the test has the machine to itself."""
+    return Pace(judged=request.param == "timed")
 
 
 @pytest_asyncio.fixture(scope="session", loop_scope="session")

@@ -7,6 +7,6 @@ from datetime import timedelta
 from hub.clock import Clock, hall_time
 
 
-def day_ahead(days: int = 1) -> str:
-    """Return a day to come, as the hall's calendar has it."""
+def day_ahead(days: int = 2) -> str:
+    """Return a day of the hall's calendar; not tomorrow, which may begin while a test runs."""
     return (hall_time(Clock().now()) + timedelta(days=days)).date().isoformat()

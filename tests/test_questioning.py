@@ -26,6 +26,7 @@ from hub.meeting.words import HALL
 from tests.browsing import ROOT, grave, pictured
 from tests.chair_console.chamber import OPENED, Chamber, present
 from tests.chair_console.page import press_gold, sound
+from tests.days import day_ahead
 from tests.delegate_ui.conftest import LANDSCAPE, PHONE, PORTRAIT, Tablet
 from tests.delegate_ui.sitting import (
     CHAIR,
@@ -41,6 +42,7 @@ from tests.delegate_ui.sitting import (
     council,
 )
 from tests.delegate_ui.test_look import looked_over
+from tests.pace import PATIENCE_MS
 
 if TYPE_CHECKING:
     from collections.abc import AsyncIterator
@@ -136,7 +138,7 @@ class Round(Chamber):
         chosen = f"localStorage['nghitruong.theme']='{theme}';"
         await context.add_init_script(chosen + f"localStorage['nghitruong.language']='{language}'")
         page = await context.new_page()
-        page.set_default_timeout(10_000)
+        page.set_default_timeout(PATIENCE_MS)
         page.on("pageerror", lambda error: self.complaints.append(str(error)))
         await page.goto(f"{url}/{path}")
         return page
@@ -212,7 +214,7 @@ async def promised(hall: Round) -> None:
     await secretary.get_by_role("button", name="Ghi lời hứa").click()
     form = secretary.locator("dialog[open]")
     await form.get_by_label("Nội dung hứa").fill("Giải ngân hết vốn hỗ trợ trong quý I")
-    await form.get_by_label("Thời hạn").fill("2027-03-31")
+    await form.get_by_label("Thời hạn").fill(day_ahead(100))
     await pictured(secretary, ARTEFACTS / "desk-promise.png")
     assert await grave(secretary) == []
     await form.get_by_role("button", name="Ghi", exact=False).last.click()

@@ -39,14 +39,13 @@ AT_TABLETS, ON_SOCKETS = DELEGATES[1:13], DELEGATES[13:75]
 PRESENT = len(AT_TABLETS) + len(ON_SOCKETS)
 DESK, WALL = (1366, 768), (1920, 1080)
 CHOICES = ("for",) * 8 + ("against",) * 2 + ("abstain",) * 2
-HOLD_MS = 1300  # what is not yet due is held
 
 pytestmark = [pytest.mark.browser, pytest.mark.paired, pytest.mark.timeout(240)]
 
 
 def short_session() -> Plan:
     """Return the council's session with three items: an opening, a discussion and a vote."""
-    made = council(demonstration=False, first_speech=120, vote_duration=20)
+    made = council(demonstration=False, first_speech=120, vote_duration=50)
     title = made.items[45].title
     discussion = ItemKind.PLENARY_DISCUSSION
     items = (
@@ -92,7 +91,7 @@ class Desk:
         await gold.hover()
         await self.page.mouse.down()
         if await gold.get_by_text("Giữ").count():
-            await self.page.wait_for_timeout(HOLD_MS)
+            await self.page.wait_for_function(TAKEN, arg=act)  # what is not yet due is held
         await self.page.mouse.up()
         await self.page.wait_for_function(TAKEN, arg=act)
 

@@ -32,10 +32,12 @@ if TYPE_CHECKING:
     from collections.abc import Callable
     from pathlib import Path
 
+    from tests.pace import Pace
+
     Figures = dict[str, Any]
 
 pytestmark = [
-    *(pytest.mark.paired, pytest.mark.timeout(120)),
+    *(pytest.mark.heavy, pytest.mark.timeout(120)),
     pytest.mark.usefixtures("bundled"),
 ]
 
@@ -44,6 +46,7 @@ pytestmark = [
 def unhurried(monkeypatch: pytest.MonkeyPatch) -> None:
     """Take a few rounds only, on a machine that may be busy with other tests."""
     monkeypatch.setattr(rounds, "FLOOR_MOST", 1e9)
+    monkeypatch.setattr(rounds, "BUSY_MOST", 1e9)
     for module in (fanout, ballots, tally, dead, cold, restart, reconnect, edge):
         monkeypatch.setattr(module, "QUICK_ROUNDS", 1)
     monkeypatch.setattr(fanout, "QUICK_MANY_ROUNDS", 1)
@@ -73,9 +76,9 @@ def test_dead_screens_are_compared_by_the_middle_of_both_rooms() -> None:
     assert (figures["dead_ratio"], figures["dead_cpu_ratio"]) == (1.1, 1.5)
 
 
-def test_a_cold_start_takes_longer_than_python_alone(tmp_path: Path) -> None:
+def test_a_cold_start_takes_longer_than_python_alone(tmp_path: Path, pace: Pace) -> None:
     figures: Figures = cold.measure(tmp_path, quick=True)
-    assert figures["x_bare_python"] > 1
+    assert 0 < 1 / figures["x_bare_python"] < pace.bar(1)
     assert figures["product"]["processor_ms"] > 0
 
 

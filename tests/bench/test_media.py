@@ -12,8 +12,9 @@ if TYPE_CHECKING:
     from pathlib import Path
     from types import ModuleType
 
+    from tests.pace import Pace
+
 pytestmark = [
-    pytest.mark.paired,
     pytest.mark.browser,
     pytest.mark.timeout(120),
     pytest.mark.usefixtures("loopback_kept"),
@@ -34,7 +35,7 @@ def shorten(monkeypatch: pytest.MonkeyPatch, bench: ModuleType) -> None:
 
 
 def test_it_tells_every_ratio_that_has_a_bar(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, pace: Pace
 ) -> None:
     shorten(monkeypatch, media)
     for module, name, value in (
@@ -50,12 +51,12 @@ def test_it_tells_every_ratio_that_has_a_bar(
     assert figures["after_cut"] == 0
     forwarding = figures["forwarding"]
     assert isinstance(forwarding, dict)
-    assert forwarding["packets"] > 20
-    assert 0 < forwarding["core"] < 1
+    assert forwarding["packets"] > (20 if pace.judged else 0)
+    assert 0 < forwarding["core"] < pace.bar(1)
 
 
 def test_it_tells_what_a_packet_costs_beside_janus(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, pace: Pace
 ) -> None:
     shorten(monkeypatch, media_janus)
     figures = media_janus.measure(tmp_path, quick=True, watching=2)
@@ -63,11 +64,11 @@ def test_it_tells_what_a_packet_costs_beside_janus(
     for engine in ("embedded", "janus"):
         passed = figures[engine]
         assert isinstance(passed, dict)
-        assert passed["packets"] > 20
+        assert passed["packets"] > (20 if pace.judged else 0)
 
 
 def test_it_tells_how_two_processes_share_beside_one(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, pace: Pace
 ) -> None:
     shorten(monkeypatch, media_many)
     figures = media_many.measure(tmp_path, quick=True, watching=2)
@@ -75,5 +76,5 @@ def test_it_tells_how_two_processes_share_beside_one(
     for processes in ("one", "two"):
         shared = figures[processes]
         assert isinstance(shared, dict)
-        assert shared["packets"] > 20
+        assert shared["packets"] > (20 if pace.judged else 0)
     assert figures["after_cut"] == 0

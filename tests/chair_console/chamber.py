@@ -15,6 +15,7 @@ from hub.meeting.kinds import AttendanceKind
 from hub.meeting.session import OpenSitting
 from tests.delegate_ui.sitting import CHAIR, CLERK, DELEGATES, DISCUSSION, SITTING, council
 from tests.delegate_ui.wire import Wire
+from tests.pace import PATIENCE_MS
 
 if TYPE_CHECKING:
     from contextlib import AsyncExitStack
@@ -28,7 +29,6 @@ if TYPE_CHECKING:
 
 SMALL, LARGE = (1366, 768), (1920, 1080)
 ARTEFACTS = Path(__file__).resolve().parents[2] / "artefacts/console"
-PATIENCE_MS = 10_000
 PRESENT = DELEGATES[:80]
 OPENED = (CHAIR, OpenSitting(sitting=SITTING))
 DISCUSSED = (CHAIR, StartItem(item=DISCUSSION))

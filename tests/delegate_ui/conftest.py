@@ -27,6 +27,7 @@ from tests.delegate_ui.sitting import (
     council,
 )
 from tests.delegate_ui.wire import Wire
+from tests.pace import PATIENCE_MS
 
 if TYPE_CHECKING:
     from collections.abc import AsyncIterator
@@ -40,7 +41,6 @@ if TYPE_CHECKING:
 
 ROOT = Path(__file__).resolve().parents[2]
 LANDSCAPE, PORTRAIT, PHONE = (1280, 800), (800, 1280), (390, 844)
-PATIENCE_MS = 10_000
 # A gold key ignores presses for 400 ms after its meaning has changed.
 RESTED = "() => new Promise((rested) => setTimeout(rested, 420))"
 
@@ -177,7 +177,7 @@ class Tablet:
         """Wait until the vote's own edge says this of my ballot."""
         await self.page.locator(".cover .bs", has_text=words).wait_for()
 
-    async def closed(self, within_ms: int = PATIENCE_MS) -> None:
+    async def closed(self, within_ms: float = PATIENCE_MS) -> None:
         """Wait until no vote covers the screen."""
         await self.page.locator(".cover").wait_for(state="detached", timeout=within_ms)
 

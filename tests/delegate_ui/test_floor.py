@@ -15,6 +15,7 @@ from hub.meeting.notices import AnswerCall, SendMessage
 from hub.meeting.queue import RejectRequest, SkipRequest
 from hub.meeting.registration import OpenDebate, OpenRegistration
 from hub.meeting.speakers import AskFor
+from hub.meeting.vote_closing import CloseVote
 from tests.delegate_ui.conftest import DISCUSSED, OPENED, OTHERS, PHONE, present
 from tests.delegate_ui.sitting import CHAIR, HA, INVITEE, SECRETARY, SON, YEN
 
@@ -154,8 +155,9 @@ async def test_an_opinion_outlives_a_reload_another_item_and_a_vote(hall: Hall) 
     await opinion.press("End")
     await hall.ask(StartItem(item="29"))
     await hall.ask(AskFor(person=YEN, kind=RequestKind.POINT_OF_ORDER), SECRETARY)
-    await hall.vote(seconds=5)
+    vote = await hall.vote()
     await tablet.page.locator(".cover").wait_for()
+    await hall.ask(CloseVote(vote=vote))
     await tablet.closed()
     await tablet.page.keyboard.type(" Xin cảm ơn.")
     assert await opinion.input_value() == f"{text} Xin cảm ơn."

@@ -16,6 +16,7 @@ from tests.delegate_ui.conftest import OPENED, OTHERS, Tablet, present
 from tests.delegate_ui.sitting import CHAIR, HA, RESOLUTION, RESOLUTION_TITLE, council
 from tests.hub.forked import ForkedHub
 from tests.hub.served import Hub, a_hub
+from tests.pace import PATIENCE_MS
 
 if TYPE_CHECKING:
     from pathlib import Path
@@ -44,7 +45,7 @@ async def signed_in(hub: Hub, browser: Browser, person: str, door: Door, path: s
         secret = {"name": f"__Host-{name}", "value": value, "url": hub.url, "secure": True}
         await context.add_cookies([secret])  # type: ignore[list-item]
     page = await context.new_page()
-    page.set_default_timeout(10_000)
+    page.set_default_timeout(PATIENCE_MS)
     await page.goto(f"{hub.url}{path}")
     return page
 

@@ -18,6 +18,7 @@ from tests.delegate_ui.sitting import CHAIR, HA, INVITEE, RESOLUTION, SITTING
 
 if TYPE_CHECKING:
     from tests.delegate_ui.conftest import Hall, Tablet
+    from tests.pace import Pace
 
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(60)]
 
@@ -174,13 +175,17 @@ async def test_a_second_device_takes_over_and_the_first_one_says_so(hall: Hall) 
     await recorded(hall, vote, Choice.AGAINST)
 
 
-async def test_who_is_signed_out_is_told_within_the_second_and_led_to_the_door(hall: Hall) -> None:
+async def test_who_is_signed_out_is_told_within_the_second_and_led_to_the_door(
+    hall: Hall, pace: Pace
+) -> None:
     await hall.open(OPENED, present(*OTHERS, HA), DISCUSSED)
     tablet = await hall.tablet()
     now = hall.hub.clock.now()
     (session,) = sessions.of_person(hall.hub.doors, HA, now)
     sessions.revoke(hall.hub.doors, session.id, By(CHAIR, ""), now)
-    await tablet.page.get_by_text("Máy này đã được đăng xuất").wait_for(timeout=3_000)
+    await tablet.page.get_by_text("Máy này đã được đăng xuất").wait_for(
+        timeout=pace.within(3) * 1000
+    )
     assert (
         await tablet.page.get_by_role("link", name="Đăng nhập").get_attribute("href") == "/sign-in"
     )

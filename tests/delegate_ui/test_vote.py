@@ -226,15 +226,15 @@ async def test_a_secret_ballot_is_cast_once_and_its_choice_is_nowhere(hall: Hall
 
 async def test_in_the_last_seconds_whoever_has_not_voted_is_called(hall: Hall) -> None:
     await hall.open(*VOTING)
-    await hall.vote(seconds=13)
     waiting = await hall.tablet()
+    await hall.vote(seconds=13)
     await waiting.mine("Sắp hết giờ, chưa có lựa chọn")
     await waiting.page.locator("[role=alert]", has_text="Sắp hết giờ").first.wait_for(
         state="attached"
     )
     await waiting.choice("for").click()
     await waiting.mine("Đã ghi nhận")
-    await waiting.closed(within_ms=20_000)
+    await waiting.closed()
 
 
 async def test_who_is_not_on_the_roll_is_told_why(hall: Hall) -> None:

@@ -17,6 +17,8 @@ from tests.faults.play import HEALED_SECONDS, Act, chosen, play
 if TYPE_CHECKING:
     from pathlib import Path
 
+    from tests.pace import Pace
+
 SHORT = (
     "hub killed",
     "database killed",
@@ -39,11 +41,10 @@ def tell(act: Act) -> None:
 
 @pytest.mark.heavy
 @pytest.mark.timeout(240)
-async def test_what_fails_most_often(tmp_path: Path) -> None:
+async def test_what_fails_most_often(tmp_path: Path, pace: Pace) -> None:
     played = await play(tmp_path, SHORT, SEED, tell)
     assert len(played.acts) == played.tally.votes == len(SHORT)
-    # Beside all other tests a single act may take longer; alone (`make soak`) none does.
-    assert median(act.agreed for act in played.acts) <= HEALED_SECONDS
+    assert median(act.agreed for act in played.acts) <= pace.bar(HEALED_SECONDS)
 
 
 @pytest.mark.soak

@@ -9,11 +9,13 @@ from typing import TYPE_CHECKING, Any, Self
 
 from websockets.frames import Frame, Opcode
 
+from tests.pace import PATIENCE
+
 if TYPE_CHECKING:
     from tests.hub.served import Hub
 
 KEY = "dGhlIHNhbXBsZSBub25jZQ=="
-HALL_SECONDS = 20.0
+HALL_SECONDS = PATIENCE
 TINY = 4096
 
 

@@ -13,7 +13,7 @@ import time
 import urllib.request
 from collections.abc import Callable
 from contextlib import contextmanager, suppress
-from typing import TYPE_CHECKING, Protocol, TypeVar
+from typing import TYPE_CHECKING, Any, Protocol, TypeVar
 from urllib.error import URLError
 
 from sqlalchemy.exc import InternalError, OperationalError
@@ -32,6 +32,7 @@ from hub.meeting.session import PlanSession
 from hub.meeting.state import Meeting
 from hub.meeting.words import HUB_ACTOR, Asked, Command
 from tests.hub.meeting.sentences import ADMIN, plan
+from tests.pace import PATIENCE
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator
@@ -45,10 +46,19 @@ Sort = TypeVar("Sort", bound=SocketScreen)
 Done = TypeVar("Done")
 Launch = Callable[[list[str], dict[str, str]], "Process"]
 
-START_SECONDS = 20.0
+START_SECONDS = PATIENCE
 STOP_SECONDS = 5.0
 TRIES = 3
 DOORS = {"tablet": Door.SEAT, "desk": Door.DESK, "hall": Door.WALL}
+
+
+class PatientScreen(SocketScreen):
+    """A screen that waits as long as a busy machine may take."""
+
+    async def until(
+        self, true: Callable[[dict[str, Any]], bool], seconds: float = PATIENCE
+    ) -> None:
+        await super().until(true, seconds)
 
 
 def free_port() -> int:
@@ -189,7 +199,7 @@ class Hub:
 
     def screen_with(self, cookies: dict[str, str], kind: str, **more: str) -> SocketScreen:
         """Return a screen that comes with cookies it already has."""
-        return self.screen_of(SocketScreen, cookies, kind, **more)
+        return self.screen_of(PatientScreen, cookies, kind, **more)
 
     def screen_of(self, sort: type[Sort], cookies: dict[str, str], kind: str, **more: str) -> Sort:
         """Return a screen of a test's own sort."""

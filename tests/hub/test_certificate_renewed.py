@@ -14,13 +14,13 @@ import pytest
 from hub.auth.certificates import authority_file
 from tests.clocks import LIBRARIES, Clock
 from tests.hub.served import START_SECONDS, Hub, a_hub
+from tests.pace import PATIENCE
 from tests.servers import wait_until
 
 if TYPE_CHECKING:
     from pathlib import Path
 
 pytestmark = pytest.mark.skipif(not LIBRARIES, reason="libfaketime is not installed")
-SOON = 8.0
 DAY = 86_400
 
 
@@ -36,7 +36,9 @@ class Tablet:
         at = str(int(time.time()) + ahead)
         command = ["openssl", "s_client", "-connect", f"127.0.0.1:{self.port}", "-attime", at]
         command += ["-CAfile", str(self.trusted), "-verify_ip", "127.0.0.1", "-verify_return_error"]
-        told = subprocess.run(command, input=b"", capture_output=True, timeout=10, check=False)
+        told = subprocess.run(
+            command, input=b"", capture_output=True, timeout=PATIENCE, check=False
+        )
         return b"Verify return code: 0 (ok)" in told.stdout
 
 
@@ -51,7 +53,7 @@ def test_a_hub_serves_for_longer_than_its_certificate_lives(tmp_path: Path) -> N
         assert tablet.trusts()
         assert not tablet.trusts(400 * DAY)
         clock.set(400 * DAY)
-        wait_until(lambda: tablet.trusts(400 * DAY), SOON)
+        wait_until(lambda: tablet.trusts(400 * DAY), PATIENCE)
         assert opens(before), "whoever is connected stays so"
         before.close()
 
@@ -68,7 +70,7 @@ def test_a_clock_that_was_wrong_at_the_first_start_is_put_right(tmp_path: Path, 
         tablet = Tablet(hub, tmp_path)
         assert not tablet.trusts()
         clock.set(0)
-        wait_until(tablet.trusts, SOON)
+        wait_until(tablet.trusts, PATIENCE)
 
 
 def opens(line: HTTPSConnection) -> bool:
@@ -81,4 +83,4 @@ def opens(line: HTTPSConnection) -> bool:
 def listens(port: int) -> bool:
     """Say whether anybody answers there, trusted or not."""
     command = ["openssl", "s_client", "-connect", f"127.0.0.1:{port}"]
-    return subprocess.run(command, input=b"", capture_output=True, timeout=10).returncode == 0
+    return subprocess.run(command, input=b"", capture_output=True, timeout=PATIENCE).returncode == 0

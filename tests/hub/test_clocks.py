@@ -23,6 +23,7 @@ from hub.meeting.words import SECOND
 from tests.clocks import COMPILER, LIBRARIES, Clock, Sleeper
 from tests.hub.meeting.sentences import CHAIR, CLERK, plan
 from tests.hub.served import Hub, by_command
+from tests.pace import PATIENCE
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
@@ -31,14 +32,14 @@ if TYPE_CHECKING:
     from hub.demo.screen import SocketScreen
     from tests.hub.served import Launch, Process
 
-pytestmark = [pytest.mark.skipif(not LIBRARIES, reason="needs libfaketime"), pytest.mark.paired]
+pytestmark = [pytest.mark.skipif(not LIBRARIES, reason="needs libfaketime"), pytest.mark.heavy]
 
 HOUR, YEAR = 3600, 365 * 86_400
 PRESENT = RecordAttendance(
     sitting="B1", people=tuple(f"A{n}" for n in range(1, 60)), kind=AttendanceKind.PRESENT
 )
 VOTE_SECONDS = 5
-NEAR, PATIENCE = 3, 20  # seconds: beats come every two
+NEAR = 3  # seconds: beats come every two
 
 
 @contextmanager
@@ -101,7 +102,7 @@ async def vote_and_speech(desk: SocketScreen, turn: Clock, *sets: int) -> None:
     began = time.monotonic()
     await desk.ask(OpenVote(vote=desk.parts["vote"]["id"]))
     turn.set(sets[-1])
-    await desk.until(lambda parts: parts["vote"]["stage"] == "closed", VOTE_SECONDS + 10)
+    await desk.until(lambda parts: parts["vote"]["stage"] == "closed", PATIENCE)
     assert time.monotonic() - began >= VOTE_SECONDS
 
 
@@ -134,12 +135,12 @@ async def test_a_machine_that_sleeps_in_a_vote(tmp_path: Path) -> None:
         async with hub.screen(CHAIR, "desk") as desk:
             await desk.ask(OpenSitting(sitting="B1"))
             await desk.ask(StartItem(item="3"))
-            await desk.ask(PrepareVote(title="Ngân sách", seconds=100))
+            await desk.ask(PrepareVote(title="Ngân sách", seconds=600))
             await desk.until(lambda parts: parts["vote"].get("stage") == "prepared")
             await desk.ask(OpenVote(vote=desk.parts["vote"]["id"]))
             machine.sleep(30)
             await shows(desk, None, 30)
-            assert 0 < desk.parts["vote"]["closes_at"] - desk.beat["now"] < 70 * SECOND
+            assert 0 < desk.parts["vote"]["closes_at"] - desk.beat["now"] < 570 * SECOND
             machine.sleep(HOUR)
             await desk.until(lambda parts: "interrupted_at" in parts["vote"])
             assert desk.parts["vote"]["stage"] == "open", "nobody could vote: the chair decides"
@@ -163,7 +164,7 @@ async def test_who_came_in_by_a_flat_battery_stays_when_it_is_put_right(tmp_path
         cookies = hub.cookies(CHAIR, Door.DESK)
         async with hub.screen_with(cookies, "desk") as desk:
             told = {"amiss": "slow", "count": 26, "unit": "years"}
-            await shows(desk, told, 0, near=60)  # it goes on from the last event
+            await shows(desk, told, 0, near=2 * PATIENCE)  # it goes on from the last event
             clock.set(0)
             await shows(desk, None, 0)
             await asyncio.sleep(2)  # the doors look twice a second

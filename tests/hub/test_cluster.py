@@ -30,6 +30,7 @@ from tests.hub.crowd import all_ask, all_see, council, open_vote, prepare_vote, 
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.hub.past import hold
+from tests.pace import PATIENCE, Pace
 from tests.servers import Postgres, RedisServer, running
 
 if TYPE_CHECKING:
@@ -124,6 +125,7 @@ async def test_a_secret_vote_over_three_hubs_is_counted_once(
 
 async def test_a_clock_that_runs_out_ends_a_vote_once_though_its_hub_is_dead(
     hubs: list[Hub],
+    pace: Pace,
 ) -> None:
     prepare_vote(hubs[0], seconds=LEAST_SECONDS)
     for hub in hubs:
@@ -132,7 +134,9 @@ async def test_a_clock_that_runs_out_ends_a_vote_once_though_its_hub_is_dead(
         await open_vote(desk)
         hubs[0].kill()
         for screen in (desk, tablet):
-            await screen.until(lambda parts: parts["vote"]["stage"] == "closed", LEAST_SECONDS + 3)
+            await screen.until(
+                lambda parts: parts["vote"]["stage"] == "closed", pace.within(LEAST_SECONDS + 3)
+            )
     with hubs[1].engine.connect() as connection:
         closed = [row for row in journal.read(connection, 1) if row.name == "VoteClosed"]
     assert len(closed) == 1
@@ -175,7 +179,7 @@ async def test_a_session_made_while_they_serve_is_one_at_all_hubs(hubs: list[Hub
 
 @pytest.mark.parametrize("bus", [True, False])
 async def test_a_session_that_ends_at_one_hub_ends_at_all(
-    hubs: list[Hub], redis: RedisServer, bus: bool
+    hubs: list[Hub], redis: RedisServer, bus: bool, pace: Pace
 ) -> None:
     hubs[0].prepare()
     for hub in hubs:
@@ -185,7 +189,7 @@ async def test_a_session_that_ends_at_one_hub_ends_at_all(
     async with hubs[1].screen("A2") as tablet:
         doors, now = hubs[0].doors, hubs[0].clock.now()
         sessions.revoke_person(doors, "A2", By(CLERK, ""), now)
-        async with asyncio.timeout(1.0):
+        async with asyncio.timeout(pace.within(1.0)):
             await tablet.closed.wait()
     assert tablet.gone == "revoked"
 
@@ -242,7 +246,7 @@ def refused_by(database: str, data: Path) -> str:
     environment = os.environ | {"DATABASE_URL": database, "LANG": "en"}
     command = [sys.executable, "-m", "hub", "serve", "--data", str(data)]
     told = subprocess.run(
-        command, env=environment, capture_output=True, text=True, timeout=20, check=False
+        command, env=environment, capture_output=True, text=True, timeout=PATIENCE, check=False
     )
     assert told.returncode == 2
     return told.stderr

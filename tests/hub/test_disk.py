@@ -26,6 +26,7 @@ if TYPE_CHECKING:
 
     from hub.demo.screen import SocketScreen
     from tests.hub.served import Hub
+    from tests.pace import Pace
 
 pytestmark = [
     pytest.mark.heavy,
@@ -79,48 +80,60 @@ async def turn(hub: Hub, desk: SocketScreen) -> Turn:
     return went, desk.beat.get("trouble", ""), ready(hub)
 
 
-async def plays(hub: Hub, fill: Callable[[], None], empty: Callable[[], None]) -> None:
+async def plays(hub: Hub, fill: Callable[[], None], empty: Callable[[], None], pace: Pace) -> None:
     async with hub.screen(CHAIR, "desk") as desk:
         assert await turn(hub, desk) == ("", "", 200)
         fill()
         while not await outcome(desk):  # what was set aside for the record is used up first
             pass
-        await desk.until(lambda _: desk.beat.get("trouble") == "disk_full", NOTICED_SECONDS)
+        await desk.until(
+            lambda _: desk.beat.get("trouble") == "disk_full", pace.within(NOTICED_SECONDS)
+        )
         assert {await turn(hub, desk) for _ in range(ASKED)} == {("disk_full", "disk_full", 503)}
         empty()
-        await desk.until(lambda _: not desk.beat.get("unreachable"), BACK_SECONDS)
+        await desk.until(lambda _: not desk.beat.get("unreachable"), pace.within(BACK_SECONDS))
         assert {await turn(hub, desk) for _ in range(ASKED)} == {("", "", 200)}
 
 
-async def test_a_full_disk_is_called_one_until_there_is_room(hub: Hub, disk: Disk) -> None:
-    await plays(hub, disk.fill, disk.empty)
+async def test_a_full_disk_is_called_one_until_there_is_room(
+    hub: Hub, disk: Disk, pace: Pace
+) -> None:
+    await plays(hub, disk.fill, disk.empty, pace)
 
 
-async def test_a_little_room_is_not_enough_to_go_on(hub: Hub, disk: Disk, tmp_path: Path) -> None:
+async def test_a_little_room_is_not_enough_to_go_on(
+    hub: Hub, disk: Disk, tmp_path: Path, pace: Pace
+) -> None:
     little = tmp_path / "disk" / "little"
     little.write_bytes(bytes(1 << 20))
     async with hub.screen(CHAIR, "desk") as desk:
         disk.fill()
-        await desk.until(lambda _: desk.beat.get("trouble") == "disk_full", NOTICED_SECONDS)
+        await desk.until(
+            lambda _: desk.beat.get("trouble") == "disk_full", pace.within(NOTICED_SECONDS)
+        )
         little.unlink()
         assert {await turn(hub, desk) for _ in range(ASKED)} == {("disk_full", "disk_full", 503)}
 
 
-async def test_a_database_on_a_full_disk_is_no_database_that_is_away(tmp_path: Path) -> None:
+async def test_a_database_on_a_full_disk_is_no_database_that_is_away(
+    tmp_path: Path, pace: Pace
+) -> None:
     with (
         running(Postgres(disk=200)) as postgres,
         a_cluster(tmp_path, postgres.address(), "", 1, ForkedHub) as (hub,),
     ):
         hub.prepare()
         hub.start()
-        await plays(hub, postgres.fill_disk, postgres.empty_disk)
+        await plays(hub, postgres.fill_disk, postgres.empty_disk, pace)
 
 
-def test_pages_are_read_on_a_full_disk_and_say_why_nothing_is_kept(hub: Hub, disk: Disk) -> None:
+def test_pages_are_read_on_a_full_disk_and_say_why_nothing_is_kept(
+    hub: Hub, disk: Disk, pace: Pace
+) -> None:
     chair = hub.cookies(CHAIR, Door.DESK) | {"nt-language": "en"}
     technician = hub.cookies(ADMIN, Door.DESK)
     disk.fill()
-    wait_until(lambda: ready(hub) == 503, NOTICED_SECONDS)
+    wait_until(lambda: ready(hub) == 503, pace.within(NOTICED_SECONDS))
     assert httpx.get(f"{hub.url}/desk", cookies=chair).status_code == 200
     assert httpx.get(f"{hub.url}/watch/now", cookies=technician).json()["disk"] == "disk_full"
 
@@ -137,12 +150,12 @@ def few(tmp_path: Path) -> Iterator[Path]:
     subprocess.run(["umount", "-l", folder], check=True)
 
 
-def test_a_disk_without_room_for_another_file_is_full(few: Path) -> None:
+def test_a_disk_without_room_for_another_file_is_full(few: Path, pace: Pace) -> None:
     with a_hub(few / "data", ForkedHub) as hub:
         hub.prepare()
         hub.start()
         for number in range(os.statvfs(few).f_favail):
             (few / str(number)).touch()
-        wait_until(lambda: ready(hub) == 503, NOTICED_SECONDS)
+        wait_until(lambda: ready(hub) == 503, pace.within(NOTICED_SECONDS))
         (few / "0").unlink()
-        wait_until(lambda: ready(hub) == 200, BACK_SECONDS)
+        wait_until(lambda: ready(hub) == 200, pace.within(BACK_SECONDS))

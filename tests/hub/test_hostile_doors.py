@@ -17,6 +17,7 @@ from tests.hub.crowd import open_vote, prepare_vote
 from tests.hub.meeting.sentences import CHAIR, DELEGATES
 from tests.hub.rude import connected, knock, never_reading
 from tests.hub.served import Hub, a_hub
+from tests.pace import PATIENCE, Pace
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -74,17 +75,16 @@ def end_sessions(hub: Hub, person: str) -> None:
         sessions.revoke(hub.doors, session.id, ADMIN, hub.clock.now())
 
 
-@pytest.mark.alone
-async def test_a_session_that_ends_closes_its_sockets_within_a_second(hub: Hub) -> None:
+async def test_a_session_that_ends_closes_its_sockets_within_a_second(hub: Hub, pace: Pace) -> None:
     cookies = hub.cookies("A11")
     tablets = [hub.screen_with(cookies, "tablet") for _ in range(2)]
     async with tablets[0], tablets[1], hub.screen("A12") as neighbour:
         await asyncio.to_thread(end_sessions, hub, "A11")
         since = time.monotonic()
         for tablet in tablets:
-            await asyncio.wait_for(tablet.closed.wait(), 10)
+            await asyncio.wait_for(tablet.closed.wait(), PATIENCE)
             assert tablet.gone == "revoked"
-        assert time.monotonic() - since < SHOWN_OUT_SECONDS
+        assert time.monotonic() - since < pace.bar(SHOWN_OUT_SECONDS)
         assert not neighbour.closed.is_set()
 
 

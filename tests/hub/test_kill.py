@@ -23,6 +23,7 @@ from tests.hub.crowd import all_see, council, open_vote, prepare_vote
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR
 from tests.hub.served import DOORS, Hub, a_hub
+from tests.pace import PATIENCE, Pace
 
 if TYPE_CHECKING:
     from collections.abc import AsyncIterator
@@ -126,7 +127,7 @@ class Hall:
                 await desk.ask(ContinueVote(vote=vote))
             await asyncio.sleep(seconds)  # the moment is left to chance
             await asyncio.to_thread(self.hub.kill)
-            await asyncio.wait_for(desk.closed.wait(), 10)
+            await asyncio.wait_for(desk.closed.wait(), PATIENCE)
         for delegate in self.delegates:
             delegate.inside.clear()
         await asyncio.to_thread(self.hub.start)
@@ -148,7 +149,9 @@ async def a_hall(hub: Hub, chance: random.Random) -> AsyncIterator[Hall]:
             delegate.stopping = True
 
 
-async def test_no_acknowledged_ballot_is_lost_or_doubled_by_thirty_kills(tmp_path: Path) -> None:
+async def test_no_acknowledged_ballot_is_lost_or_doubled_by_thirty_kills(
+    tmp_path: Path, pace: Pace
+) -> None:
     chance = random.Random(8)
     with a_hub(tmp_path, ForkedHub) as hub:
         prepare_vote(hub)
@@ -166,7 +169,7 @@ async def test_no_acknowledged_ballot_is_lost_or_doubled_by_thirty_kills(tmp_pat
             await all_see([desk], "vote", closed["number"])
             tally = desk.parts["vote"]["tally"]
         compare(hub, hall.delegates, tally)
-        assert hall.slowest < BACK_SECONDS
+        assert hall.slowest < pace.bar(BACK_SECONDS)
 
 
 def compare(hub: Hub, delegates: list[Delegate], tally: dict[str, Any]) -> None:

@@ -13,6 +13,7 @@ import pytest
 from hub.auth.certificates import authority_file
 from tests.hub.placed import PlacedHub
 from tests.hub.served import START_SECONDS
+from tests.pace import PATIENCE
 from tests.places import places, tool
 from tests.servers import wait_until
 
@@ -22,7 +23,6 @@ if TYPE_CHECKING:
 
     from tests.places import Place
 
-SOON = 8.0  # seconds on a busy machine; a hub looks once a second
 FIRST, SECOND, MODERN = "10.77.0.2", "10.78.0.2", "fd77::2"
 TABLETS = "10.77.0.9", "10.78.0.9", "fd77::9"
 
@@ -83,8 +83,8 @@ def test_a_network_that_comes_later_is_answered_within_seconds(tmp_path: Path) -
         hub.start()
         assert not hub.says(f"https://{FIRST}")
         plugged_in(hub, tablet, FIRST)
-        wait_until(lambda: tablet.opens(FIRST), SOON)
-        wait_until(lambda: hub.says(f"https://{FIRST}:{hub.port}\n"), SOON)
+        wait_until(lambda: tablet.opens(FIRST), PATIENCE)
+        wait_until(lambda: hub.says(f"https://{FIRST}:{hub.port}\n"), PATIENCE)
         with tablet.line(FIRST) as line:
             assert asked(line, Host=f"rebound.example:{hub.port}") == 421
 
@@ -96,13 +96,13 @@ def test_addresses_and_names_that_change_turn_nobody_away(tmp_path: Path) -> Non
         with tablet.line(FIRST) as before:
             assert asked(before) == 200
             hub.place.take(f"{SECOND}/24")
-            wait_until(lambda: tablet.opens(SECOND), SOON)
+            wait_until(lambda: tablet.opens(SECOND), PATIENCE)
             assert hub.process is not None
             tool("nsenter", "--target", str(hub.process.pid), "--uts", "hostname", "Phong-Hop")
-            wait_until(lambda: tablet.opens(FIRST, name="phong-hop.local"), SOON)
+            wait_until(lambda: tablet.opens(FIRST, name="phong-hop.local"), PATIENCE)
             assert asked(before) == 200, "whoever is connected stays so"
         hub.place.lose(f"{FIRST}/24")
-        wait_until(lambda: hub.says(f"https://{SECOND}:{hub.port}\n"), SOON)
+        wait_until(lambda: hub.says(f"https://{SECOND}:{hub.port}\n"), PATIENCE)
         for known_once in (FIRST, socket.gethostname().lower()):
             assert tablet.opens(SECOND, name=known_once)
 
@@ -117,4 +117,4 @@ def test_it_listens_where_it_is_told_to_before_that_is_there(
         assert ("does not have the address" in hub.told.read_text("utf-8")) == (listens == FIRST)
         plugged_in(hub, tablet, *addresses)
         for address in addresses:
-            wait_until(lambda address=address: tablet.opens(address), SOON)  # type: ignore[misc]
+            wait_until(lambda address=address: tablet.opens(address), PATIENCE)  # type: ignore[misc]

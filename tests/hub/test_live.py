@@ -20,6 +20,7 @@ from hub.meeting.session import OpenSitting
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR, people
 from tests.hub.served import Hub, a_hub
+from tests.pace import PATIENCE
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -59,7 +60,7 @@ async def test_a_tablet_opened_with_a_pin_gives_its_chair_no_desk(hub: Hub) -> N
 
 async def test_nobody_comes_in_without_a_session(hub: Hub) -> None:
     async with hub.screen_with({"nt-seat": "made up"}, "tablet") as screen:
-        await asyncio.wait_for(screen.closed.wait(), 5)
+        await asyncio.wait_for(screen.closed.wait(), PATIENCE)
         assert screen.parts == {}
         with pytest.raises(ConnectionClosed) as closed:
             await screen._socket.recv()
@@ -71,7 +72,7 @@ async def test_a_killed_hub_goes_on_with_all_it_acknowledged(hub: Hub) -> None:
     async with hub.screen(CHAIR, "desk") as desk:
         told = await desk.ask(OpenSitting(sitting="B1"), command_id="c" * 32)
         hub.kill()
-        await asyncio.wait_for(desk.closed.wait(), 5)
+        await asyncio.wait_for(desk.closed.wait(), PATIENCE)
     hub.start()
     async with hub.screen(CHAIR, "desk") as desk:
         await desk.until(lambda parts: parts["session"]["stage"] == "open")
@@ -83,17 +84,17 @@ async def test_whose_rights_change_comes_back_with_the_eyes_they_have_now(hub: H
     plain = replace(person, roles=(Role.DELEGATE,))
     async with hub.screen("S1", "desk") as secretary, hub.screen("A3", "desk") as desk:
         await secretary.ask(ChangePerson(was=person, person=plain, reason="thôi"))
-        await asyncio.wait_for(desk.closed.wait(), 5)
+        await asyncio.wait_for(desk.closed.wait(), PATIENCE)
         assert desk.gone == "rights_changed"
     async with hub.screen("A3", "desk") as desk:
-        await asyncio.wait_for(desk.closed.wait(), 5)
+        await asyncio.wait_for(desk.closed.wait(), PATIENCE)
         assert desk.parts == {}
 
 
 async def test_a_session_brought_in_while_the_hub_serves_is_served(hub: Hub) -> None:
     number = await asyncio.to_thread(hub.prepare)
     parts: dict[str, dict[str, object]] = {}
-    async with asyncio.timeout(15):
+    async with asyncio.timeout(PATIENCE):
         while not parts:  # the hub looks for new sessions every two seconds
             async with hub.screen("A5", session=str(number)) as tablet:
                 parts = tablet.parts

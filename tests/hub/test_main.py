@@ -8,6 +8,8 @@ import sys
 
 import pytest
 
+from tests.pace import PATIENCE
+
 COMMANDS = ("demo", "serve", "import", "verify", "export", "backup", "restore")
 
 
@@ -15,7 +17,7 @@ def nghitruong(*arguments: str, language: str = "vi_VN.UTF-8") -> subprocess.Com
     environment = {**os.environ, "NGHITRUONG_LANGUAGE": language, "PYTHONUTF8": "1"}
     command = [sys.executable, "-m", "hub", *arguments]
     return subprocess.run(
-        command, env=environment, capture_output=True, text=True, check=False, timeout=15
+        command, env=environment, capture_output=True, text=True, check=False, timeout=PATIENCE
     )
 
 

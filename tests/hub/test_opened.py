@@ -30,6 +30,7 @@ from hub.web.sessions import StillOpening
 from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES, plan
 from tests.hub.past import hold
 from tests.hub.served import Hub, a_hub
+from tests.pace import PATIENCE
 from tests.servers import wait_until
 
 if TYPE_CHECKING:
@@ -38,7 +39,6 @@ if TYPE_CHECKING:
 
     from hub.app.live import LiveMeeting
 
-PATIENCE = 30.0
 HELD = 6
 NOW = HELD + 1  # the number of the session that is under way
 

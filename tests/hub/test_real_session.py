@@ -144,7 +144,7 @@ class Course:
             await people.by_hands(vote, 74, 2)
             return
         by_clock = name in BY_CLOCK
-        vote = await people.prepared(item["title"], name, seconds=5 if by_clock else None)
+        vote = await people.prepared(item["title"], name, seconds=20 if by_clock else None)
         await people.opened(vote, self.here)
         if name == ANNULLED:
             await people.cast(vote, dict.fromkeys(self.here[:9], AGAINST))

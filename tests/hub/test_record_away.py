@@ -15,7 +15,6 @@ from hub.demo.screen import Refusal
 from hub.meeting.ballots import CastBallot
 from hub.meeting.hall import ShowScene
 from hub.meeting.kinds import Choice, SceneKind
-from hub.meeting.vote_opening import LEAST_SECONDS
 from tests.cluster import a_cluster
 from tests.hub.crowd import open_vote, prepare_vote
 from tests.hub.forked import ForkedHub
@@ -28,12 +27,14 @@ if TYPE_CHECKING:
 
     from hub.demo.screen import SocketScreen
     from tests.hub.served import Hub
+    from tests.pace import Pace
 
 pytestmark = [pytest.mark.heavy, pytest.mark.timeout(120)]
 
 NOTICED_SECONDS = 5.0
 BACK_SECONDS = 5.0
 AT_ONCE = 0.5
+VOTE_SECONDS = 15  # in which one ballot is cast and the server killed
 GRACE = 1_500_000  # microseconds: after these the hub would have closed the vote
 
 
@@ -47,7 +48,7 @@ def postgres() -> Iterator[Postgres]:
 @pytest.fixture
 def hub(tmp_path: Path, postgres: Postgres) -> Iterator[Hub]:
     with a_cluster(tmp_path, postgres.address(), "", 1, ForkedHub) as (made,):
-        prepare_vote(made, seconds=LEAST_SECONDS)
+        prepare_vote(made, seconds=VOTE_SECONDS)
         yield made.start()
 
 
@@ -56,15 +57,15 @@ def away(screen: SocketScreen) -> bool:
     return bool(screen.beat.get("unreachable"))
 
 
-async def told(screen: SocketScreen, *, unreachable: bool) -> None:
+async def told(screen: SocketScreen, pace: Pace, *, unreachable: bool) -> None:
     """Wait until the hub says to a screen that the record can't be reached, or can again."""
-    await screen.until(lambda _: away(screen) == unreachable, NOTICED_SECONDS)
+    await screen.until(lambda _: away(screen) == unreachable, pace.within(NOTICED_SECONDS))
 
 
-async def refused(desk: SocketScreen) -> str:
+async def refused(desk: SocketScreen, pace: Pace) -> str:
     """Ask for another scene; return why it was refused, or nothing."""
     try:
-        async with asyncio.timeout(NOTICED_SECONDS + BACK_SECONDS):
+        async with asyncio.timeout(pace.within(NOTICED_SECONDS + BACK_SECONDS)):
             await desk.ask(ShowScene(kind=SceneKind.BLANK))
     except Refusal as refusal:
         return refusal.reason
@@ -72,60 +73,66 @@ async def refused(desk: SocketScreen) -> str:
 
 
 @pytest.mark.parametrize("how", ["killed", "paused"])
-async def test_it_is_told_at_once_and_mends_itself(hub: Hub, postgres: Postgres, how: str) -> None:
+async def test_it_is_told_at_once_and_mends_itself(
+    hub: Hub, postgres: Postgres, how: str, pace: Pace
+) -> None:
     async with hub.screen(CHAIR, "desk") as desk, hub.screen("W1", "hall") as hall:
         postgres.pause() if how == "paused" else postgres.kill()
         for screen in (desk, hall):
-            await told(screen, unreachable=True)
+            await told(screen, pace, unreachable=True)
         since = time.monotonic()
-        assert await refused(desk) == "record_unreachable"
-        assert time.monotonic() - since < AT_ONCE
+        assert await refused(desk, pace) == "record_unreachable"
+        assert time.monotonic() - since < pace.bar(AT_ONCE)
         postgres.resume() if how == "paused" else postgres.start()
         for screen in (desk, hall):
-            await told(screen, unreachable=False)
-        assert await refused(desk) == ""
+            await told(screen, pace, unreachable=False)
+        assert await refused(desk, pace) == ""
         await hall.until(lambda parts: parts["scene"]["kind"] == "blank")
 
 
 async def test_a_vote_whose_end_nobody_could_record_is_left_to_the_chair(
-    hub: Hub, postgres: Postgres
+    hub: Hub, postgres: Postgres, pace: Pace
 ) -> None:
     async with hub.screen(CHAIR, "desk") as desk, hub.screen("A1") as tablet:
         vote = await open_vote(desk)
         await tablet.ask(CastBallot(vote=vote, choice=Choice.FOR, replaces=0))
         postgres.kill()
         closes_at = desk.parts["vote"]["closes_at"]
-        await desk.until(lambda _: away(desk), NOTICED_SECONDS)
-        await desk.until(lambda _: desk.beat["now"] > closes_at + GRACE, LEAST_SECONDS + 5)
+        await desk.until(lambda _: away(desk), pace.within(NOTICED_SECONDS))
+        await desk.until(
+            lambda _: desk.beat["now"] > closes_at + GRACE, pace.within(VOTE_SECONDS + 5)
+        )
         postgres.start()
-        await desk.until(lambda parts: "interrupted_at" in parts["vote"], BACK_SECONDS)
+        await desk.until(lambda parts: "interrupted_at" in parts["vote"], pace.within(BACK_SECONDS))
         assert desk.parts["vote"]["stage"] == "open"
         assert desk.parts["vote"]["pressed"] == 1
 
 
-def test_a_page_says_that_the_record_is_away(hub: Hub, postgres: Postgres) -> None:
+def test_a_page_says_that_the_record_is_away(hub: Hub, postgres: Postgres, pace: Pace) -> None:
     page, cookies = f"{hub.url}/desk", hub.cookies(CHAIR, Door.DESK) | {"nt-language": "vi"}
     postgres.kill()
     told = httpx.get(page, cookies=cookies, timeout=20)
     assert told.status_code == 503
     assert "Hồ sơ tạm thời không truy cập được" in told.text
-    wait_until(lambda: httpx.get(f"{hub.url}/readyz").status_code == 503, NOTICED_SECONDS)
+    wait_until(
+        lambda: httpx.get(f"{hub.url}/readyz").status_code == 503, pace.within(NOTICED_SECONDS)
+    )
     postgres.start()
-    wait_until(lambda: httpx.get(f"{hub.url}/readyz").status_code == 200, BACK_SECONDS)
+    wait_until(lambda: httpx.get(f"{hub.url}/readyz").status_code == 200, pace.within(BACK_SECONDS))
     assert httpx.get(page, cookies=cookies).status_code == 200
 
 
 async def test_a_hub_told_to_stop_ends_though_its_record_never_answers(
-    hub: Hub, postgres: Postgres
+    hub: Hub, postgres: Postgres, pace: Pace
 ) -> None:
     async with hub.screen(CHAIR, "desk") as desk:
         postgres.pause()
-        asking = asyncio.create_task(refused(desk))
+        asking = asyncio.create_task(refused(desk, pace))
         await asyncio.sleep(0)
         assert hub.process is not None
         hub.process.terminate()
         since = time.monotonic()
-        await asyncio.to_thread(hub.process.wait, 20)
-        assert time.monotonic() - since < END_SECONDS + 3
+        await asyncio.to_thread(hub.process.wait, pace.within(20))
+        assert time.monotonic() - since < pace.bar(END_SECONDS + 3)
         asking.cancel()
     postgres.resume()

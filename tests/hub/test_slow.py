@@ -22,8 +22,9 @@ if TYPE_CHECKING:
     from pathlib import Path
 
     from hub.demo.screen import SocketScreen
+    from tests.pace import Pace
 
-pytestmark = [pytest.mark.paired, pytest.mark.timeout(180)]
+pytestmark = [pytest.mark.heavy, pytest.mark.timeout(180)]
 
 READING, DEAF = 90, 10
 MEASURED = 30
@@ -89,7 +90,9 @@ async def slower(room: Desks, other: Desks) -> float:
     return median(one for one, _ in pairs) / median(two for _, two in pairs)
 
 
-async def test_ten_that_never_read_delay_nobody_and_are_dropped(hubs: tuple[Hub, Hub]) -> None:
+async def test_ten_that_never_read_delay_nobody_and_are_dropped(
+    hubs: tuple[Hub, Hub], pace: Pace
+) -> None:
     hub = hubs[0]
     deaf = hub.all_cookies([f"deaf{number}" for number in range(DEAF)], DOORS["hall"])
     async with a_room(hub) as room, a_room(hubs[1]) as other:
@@ -100,6 +103,6 @@ async def test_ten_that_never_read_delay_nobody_and_are_dropped(hubs: tuple[Hub,
             while room.links() != ["slow"] * DEAF:
                 assert room.shown < MOST_EVENTS
                 await room.show()
-            assert await slower(room, other) < SLOWER_AT_MOST
-            await room.desks[0].until(lambda _: not room.links(), DROPPED_SECONDS)
+            assert await slower(room, other) < pace.bar(SLOWER_AT_MOST)
+            await room.desks[0].until(lambda _: not room.links(), pace.within(DROPPED_SECONDS))
         assert sum(hall.refreshes for hall in room.halls) == 0

@@ -16,6 +16,7 @@ from websockets.frames import Opcode
 from hub.auth.certificates import authority_file
 from tests.hub.rude import frame, knock
 from tests.hub.served import DOORS, Hub, Process, a_hub, free_port
+from tests.pace import PATIENCE
 from tests.servers import wait_until
 
 if TYPE_CHECKING:
@@ -74,7 +75,7 @@ def test_ctrl_c_ends_it_without_a_word_of_an_error(tmp_path: Path) -> None:
         hub.prepare()
         process = hub.start().process
         assert process is not None
-        wait_until(lambda: "can be reached: True" in said.read_text("utf-8"), 40)
+        wait_until(lambda: "can be reached: True" in said.read_text("utf-8"), PATIENCE)
         os.killpg(process.pid, signal.SIGINT)
         assert process.wait(20) == 0
     assert "Traceback" not in said.read_text("utf-8")

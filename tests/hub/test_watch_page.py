@@ -16,6 +16,7 @@ from hub.meeting.session import OpenSitting
 from tests.browsing import ROOT, grave, looks, pictured
 from tests.hub.cli.typed import typed
 from tests.hub.meeting.sentences import CHAIR, TECHNICIAN
+from tests.pace import PATIENCE
 
 if TYPE_CHECKING:
     from collections.abc import AsyncIterator
@@ -27,7 +28,7 @@ if TYPE_CHECKING:
 
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(90)]
 
-SECONDS = 15.0
+SECONDS = PATIENCE
 ARTEFACTS = ROOT / "artefacts/watch"
 LOOKS = (
     ("desktop", (1366, 768), "light", "vi"),

@@ -27,6 +27,7 @@ from media.engine import Place, Publishing, Subscribing
 from media.janus.engine import Janus
 from media.janus.servers import Servers
 from media.orders import RENEWED, Passing
+from tests.pace import PATIENCE
 
 if TYPE_CHECKING:
     from collections.abc import AsyncIterator, Callable, Iterable
@@ -38,7 +39,6 @@ if TYPE_CHECKING:
     from tests.media.servers import Server
 
 RATE, SAMPLES = 48_000, 960
-PATIENCE = 10.0
 MEETING, HALL = "kh31", "hall"
 
 

@@ -20,13 +20,13 @@ from media.engine import Place, Publishing, Subscribing
 from tests.media.devices import HALL, MEETING
 from tests.media.packets import LEVEL_ID, packet
 from tests.media.test_stun import knock
+from tests.pace import PATIENCE
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
     from hub.meeting.people import Party
 
-PATIENCE = 10.0
 VOICE_TYPE, PICTURE_TYPE, REPEATED_TYPE = 111, 96, 97
 WRITTEN = {
     "audio": (

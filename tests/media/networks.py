@@ -10,6 +10,7 @@ from itertools import count, pairwise
 from typing import TYPE_CHECKING
 
 from tests.hub.served import by_command
+from tests.pace import PATIENCE_MS
 from tests.places import TOOLS_SECONDS, at, lines, skip_without, tool
 
 if TYPE_CHECKING:
@@ -19,8 +20,6 @@ if TYPE_CHECKING:
     from playwright.async_api import Page
 
     from tests.hub.served import Process
-
-PATIENCE_MS = 30_000
 
 
 class Network:

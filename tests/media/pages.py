@@ -130,7 +130,7 @@ function seen() {
   return blue > 150 && red < 90 ? "blue" : `${red},${green},${blue}`;
 }
 async function comes(wanted) {
-  const last = performance.now() + 10000;
+  const last = performance.now() + 60000;
   while (performance.now() < last) {
     if (await wanted()) return true;
     await new Promise((later) => setTimeout(later, 15));

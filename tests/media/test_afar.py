@@ -26,6 +26,7 @@ from tests.media.from_afar import discussing
 from tests.media.pages import talking_browser
 from tests.media.test_browsers import a_tone
 from tests.media.through_hub import Hall, HybridScreen, a_hall
+from tests.pace import PATIENCE_MS
 
 if TYPE_CHECKING:
     from collections.abc import AsyncIterator
@@ -40,7 +41,6 @@ pytestmark = [
 ]
 ARTEFACTS = Path(__file__).resolve().parents[2] / "artefacts/afar"
 SIZES = {"tablet": (1280, 800), "portrait": (800, 1280), "phone": (390, 844)}
-PATIENCE_MS = 20_000
 RECORDED = "Đang ghi"  # on small screens and on the wall; else "Đang ghi âm, ghi hình"
 # What the wall lets the hall hear: the loudest frequency of all voices that come.
 LISTEN = """() => {

@@ -17,6 +17,7 @@ from media.embedded import Embedded
 from media.exchange import Exchange
 from media.stream.parcel import CLOCK, GONE, HERE, PACKET, WANTED, Name, Parcel, Parcels
 from tests.media.devices import World, until
+from tests.pace import PATIENCE
 
 if TYPE_CHECKING:
     from collections.abc import AsyncIterator
@@ -79,7 +80,7 @@ async def test_whoever_asks_in_no_known_words_is_cut_off(pair: Pair) -> None:
     reader, writer = await pair.take()
     writer.write(Parcel(WANTED, NAME).written())  # of a track that has gone
     writer.write(b"\0" * 100)
-    async with asyncio.timeout(10):
+    async with asyncio.timeout(PATIENCE):
         assert await reader.read() == b""
     writer.close()
 
@@ -108,14 +109,14 @@ async def test_what_a_device_publishes_is_told_and_taken_back(
         speaker = await world.speaker("A82")
         told: list[Parcel] = []
         parcels = Parcels()
-        async with asyncio.timeout(10):
+        async with asyncio.timeout(PATIENCE):
             while CLOCK not in {one.kind for one in told}:
                 told += parcels.feed(await reader.read(1 << 16))
         assert told[0].kind == HERE
         assert Name.read(told[0].name)[1:3] == (Party(person="A82").key, Track.VOICE)
         assert {one.number for one in told if one.kind in (PACKET, CLOCK)} == {1}
         await world.engine.kick(speaker.connection)
-        async with asyncio.timeout(10):
+        async with asyncio.timeout(PATIENCE):
             while GONE not in {one.kind for one in told}:
                 told += parcels.feed(await reader.read(1 << 16))
         assert told[-1] == Parcel(GONE, told[0].name)

@@ -13,7 +13,7 @@ import pytest_asyncio
 from hub.meeting.gates import Track
 from media.embedded import Embedded
 from media.engine import Gone
-from tests.media.devices import MEETING, PATIENCE, RATE, World, a_world, until
+from tests.media.devices import MEETING, RATE, World, a_world, until
 from tests.media.pages import BrowserDevice, a_device, talking_browser
 
 if TYPE_CHECKING:
@@ -26,6 +26,7 @@ if TYPE_CHECKING:
     from media.fanout import Listener
     from tests.media.pages import BrowserDevice
     from tests.media.servers import Server
+    from tests.pace import Pace
 
 pytestmark = [
     pytest.mark.browser,
@@ -68,9 +69,8 @@ async def changed(stage: World, to: BrowserDevice, who: str) -> None:
     await stage.show(to, 1, who, THUMBNAIL)
 
 
-@pytest.mark.alone  # a busy machine freezes pictures by itself
 async def test_a_stage_changes_from_speaker_to_speaker_and_a_cut_is_a_cut(
-    stage: World, talking: Browser
+    stage: World, talking: Browser, pace: Pace
 ) -> None:
     one, other, chair = [await a_device(talking, who) for who in ("A82", "A83", "A1")]
     await one.publish(stage.engine, "published(440, 'red')", VOICE, THUMBNAIL)
@@ -83,7 +83,8 @@ async def test_a_stage_changes_from_speaker_to_speaker_and_a_cut_is_a_cut(
         await chair.sees(colour)
     picture = await chair.counted("video")
     most = 0 if isinstance(stage.engine, Embedded) else 2  # Janus shows nothing until it is whole
-    assert (picture["freezeCount"] <= most, picture["packetsLost"]) == (True, 0)
+    assert picture["freezeCount"] <= pace.bar(most)
+    assert picture["packetsLost"] == 0
     await cut(stage, chair, one, other)
 
 
@@ -188,10 +189,9 @@ class Lossy:
         return None if self._sent % 10 == 0 else self._deliver(data, address)
 
 
-@pytest.mark.alone  # a busy machine freezes pictures by itself
 @pytest.mark.parametrize("server", ["embedded"], indirect=True)  # the one that packets pass here
 async def test_ten_packets_of_a_hundred_lost_freeze_no_picture(
-    stage: World, talking: Browser
+    stage: World, talking: Browser, pace: Pace
 ) -> None:
     speaker, chair = await a_device(talking, "A82"), await a_device(talking, "A1")
     await speaker.publish(stage.engine, "published(440, 'red')", VOICE, THUMBNAIL)
@@ -201,9 +201,10 @@ async def test_ten_packets_of_a_hundred_lost_freeze_no_picture(
     await chair.sees("red")
     (to,) = stage.incoming(speaker, THUMBNAIL).listeners
     line = Lossy(to)
-    await until(lambda: line.loses() and to.sent_again >= 4, 3 * PATIENCE)
+    await until(lambda: line.loses() and to.sent_again >= 4)
     figures = await chair.counted("video")
-    assert (figures["freezeCount"], figures["pliCount"] <= 2) == (0, True)
+    assert figures["freezeCount"] <= pace.bar(0)
+    assert figures["pliCount"] <= pace.bar(2)
     assert figures["nackCount"] >= 1
     subscriber = stage.engine._exchanges[MEETING].subscribers[chair.connection]
     assert subscriber.peer.measured > 0  # it has asked how far away we are

@@ -17,7 +17,8 @@ from media.door import Doors
 from media.engine import Comes, Gone, Place, Publishing, Subscribing, Turned
 from media.peer import MEASURED
 from media.stream.distance import ASKS, EXTENDED
-from tests.media.devices import MEETING, PATIENCE, Grey, Tone, until
+from tests.media.devices import MEETING, Grey, Tone, until
+from tests.pace import PATIENCE
 
 if TYPE_CHECKING:
     from tests.media.devices import World

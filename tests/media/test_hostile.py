@@ -20,9 +20,10 @@ from media.peer import MOST_SENDERS, MOST_WAYS
 from media.stream.allowance import Allowance
 from media.stream.keyframes import INTERVAL
 from media.subscriber import AGAIN_AT_ONCE
-from tests.media.devices import MEETING, PATIENCE, Grey, Tone, until
+from tests.media.devices import MEETING, Grey, Tone, until
 from tests.media.packets import packet
 from tests.media.test_stun import knock
+from tests.pace import PATIENCE
 
 if TYPE_CHECKING:
     from media.publisher import Publisher
@@ -159,7 +160,7 @@ async def test_what_is_not_understood_is_said_and_opens_no_way(world: World) -> 
             assert doors._ways == ways
             data = knock(f"{name}:x", guest.password(name), more=more)
             stranger.sendto(data, doors.addresses[0])
-            said = await asyncio.wait_for(loop.sock_recv(stranger, 2048), 5)
+            said = await asyncio.wait_for(loop.sock_recv(stranger, 2048), PATIENCE)
             assert int.from_bytes(said[:2], "big") == kind
     assert len(doors._ways) == len(ways) + 1
 

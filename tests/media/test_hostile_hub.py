@@ -24,6 +24,7 @@ from tests.hub.meeting.test_gates import without_operator
 from tests.media.devices import MEETING, Grey, Tone, until
 from tests.media.test_stun import knock
 from tests.media.through_hub import Hall, HybridScreen, TurnedAway, a_hall, media_process, reached
+from tests.pace import PATIENCE
 
 if TYPE_CHECKING:
     from collections.abc import AsyncIterator
@@ -105,7 +106,7 @@ async def test_descriptions_too_long_or_too_many_are_turned_away(heard: Heard) -
     await heard.goes_on()
     giant = await heard.hall.screen("A83", device="another")
     await giant.send(json.dumps(publishing("x" * 70_000)))
-    await asyncio.wait_for(giant.closed.wait(), 10)
+    await asyncio.wait_for(giant.closed.wait(), PATIENCE)
     await heard.goes_on()
 
 

@@ -19,6 +19,7 @@ from tests.hub.served import free_port
 from tests.media.devices import MEETING, Device, Grey, Tone, World, a_world, until
 from tests.media.servers import a_janus, reachable
 from tests.media.test_process import A1, A82, OPEN, Hub, a_process, started
+from tests.pace import PATIENCE
 
 if TYPE_CHECKING:
     from collections.abc import AsyncIterator
@@ -252,6 +253,6 @@ async def test_a_janus_that_is_not_there_is_said(tmp_path: Path) -> None:
     settings = 'media_engine = "janus"\nmedia_janus = ["/usr/bin/no-janus"]\n'
     (tmp_path / "settings.toml").write_text(settings, encoding="utf-8")
     process = await started(tmp_path)
-    _, error = await asyncio.wait_for(process.communicate(), 10)
+    _, error = await asyncio.wait_for(process.communicate(), PATIENCE)
     assert process.returncode == 2
     assert b"/usr/bin/no-janus: no such program" in error

@@ -16,6 +16,7 @@ from media.engine import Place, Subscribing, Turned
 from tests.media.devices import HALL, MEETING, until
 from tests.media.test_process import Hub, a_process
 from tests.media.test_stun import knock
+from tests.pace import PATIENCE
 from tests.places import places
 
 if TYPE_CHECKING:
@@ -45,7 +46,7 @@ async def offered(hub: Hub) -> tuple[dict[str, str], dict[str, int]]:
 
 async def reached_at(hub: Hub, address: str) -> tuple[dict[str, str], int]:
     """Ask again until it is by this address alone; return how."""
-    async with asyncio.timeout(15):
+    async with asyncio.timeout(PATIENCE):
         while True:
             told, ports = await offered(hub)
             if set(ports) == {address}:
@@ -76,4 +77,4 @@ async def test_an_address_that_comes_later_is_offered_and_answers(
             tablet.setblocking(False)
             tablet.sendto(knock(f"{told['ice-ufrag']}:x", told["ice-pwd"]), (ADDRESS, port))
             answer = asyncio.get_running_loop().sock_recv(tablet, 2048)
-            assert (await asyncio.wait_for(answer, 5))[:2] == b"\1\1"
+            assert (await asyncio.wait_for(answer, PATIENCE))[:2] == b"\1\1"

@@ -28,6 +28,8 @@ if TYPE_CHECKING:
 
     from playwright.async_api import Browser
 
+    from tests.pace import Pace
+
 pytestmark = [
     pytest.mark.alone,
     pytest.mark.browser,
@@ -82,7 +84,7 @@ async def a_wall(hall: Hall, browser: Browser) -> tuple[HybridScreen, BrowserDev
     return screen, device
 
 
-async def hears_only(wall: BrowserDevice, *who: str) -> None:
+async def hears_only(wall: BrowserDevice, pace: Pace, *who: str) -> None:
     """Wait until exactly these are heard; then look again and again whether that is so.
 
     Where a packet came late there may be a click, which is many tones at once for a moment, or no
@@ -94,14 +96,16 @@ async def hears_only(wall: BrowserDevice, *who: str) -> None:
     await wall.until(f"{heard} === '{wanted}'")
     looks = f"async () => {{ const all = []; for (let n = 0; n < 3; n++) {{ all.push({heard}); "
     looks += "await new Promise((later) => setTimeout(later, 180)); } return all; }"
-    seen: list[str] = await wall.page.evaluate(looks)
     least = wanted.count(",") + CLICK
-    late = [look for look in seen if look != wanted and (not look or look.count(",") >= least)]
-    assert len(late) <= 1
-    assert set(seen) - set(late) == {wanted}
+    seen: list[str] = []
+    while seen.count(wanted) < 2:
+        seen += await wall.page.evaluate(looks)
+        late = [look for look in seen if look != wanted and (not look or look.count(",") >= least)]
+        assert len(late) <= pace.bar(1)
+        assert set(seen) - set(late) <= {wanted}
 
 
-async def test_exactly_those_are_heard_and_seen_whom_the_chair_lets(hall: Hall) -> None:
+async def test_exactly_those_are_heard_and_seen_whom_the_chair_lets(hall: Hall, pace: Pace) -> None:
     desk = await hall.screen(CHAIR, "desk")
     await reached(desk)
     async with started(WHOLE | {"args": [*WHOLE["args"], *FLAGS]}) as browser:
@@ -113,15 +117,15 @@ async def test_exactly_those_are_heard_and_seen_whom_the_chair_lets(hall: Hall) 
         await desk.until(lambda parts: len(parts["link"]["connected"]) == len(AFAR))
         _screen, wall = await a_wall(hall, browser)
         await desk.ask(Admit(people=tuple(AFAR)))
-        await hears_only(wall)
+        await hears_only(wall, pace)
         for who in AFAR:
             await desk.ask(GiveFloorTo(person=who))
-            await hears_only(wall, who)
+            await hears_only(wall, pace, who)
             level = (GREYS[who] - 16) * 255 / 219
             await wall.until(f"Math.abs(brightness() - {level}) < 5")
             if who != AFAR[-1]:
                 await desk.ask(EndSpeech(speech=desk.parts["floor"]["speech"]["id"]))
         await desk.ask(ApproveMicrophone(person=AFAR[0]))
-        await hears_only(wall, AFAR[-1], AFAR[0])
+        await hears_only(wall, pace, AFAR[-1], AFAR[0])
         await desk.ask(EndSpeech(speech=desk.parts["floor"]["speech"]["id"]))
-        await hears_only(wall, AFAR[0])
+        await hears_only(wall, pace, AFAR[0])

@@ -30,8 +30,9 @@ if TYPE_CHECKING:
 
     from playwright.async_api import Browser, Page
 
+    from tests.pace import Pace
+
 pytestmark = [
-    pytest.mark.paired,
     pytest.mark.browser,
     pytest.mark.timeout(120),
     pytest.mark.usefixtures("bundled"),
@@ -120,15 +121,17 @@ async def speaks(hall: Hall, tablet: Page) -> None:
     await desk.leave()
 
 
-async def test_another_network_is_heard_within_three_seconds(afar: Afar) -> None:
+async def test_another_network_is_heard_within_three_seconds(afar: Afar, pace: Pace) -> None:
     before = await afar.floor()
     for way in (2, 1):
         silent = await afar.ear.silence(afar.network.change(way))
-        assert silent < BACK
+        assert silent < pace.bar(BACK)
     assert await afar.floor() == before
 
 
-async def test_a_device_that_slept_and_woke_elsewhere_is_heard_again(afar: Afar) -> None:
+async def test_a_device_that_slept_and_woke_elsewhere_is_heard_again(
+    afar: Afar, pace: Pace
+) -> None:
     before, sleeping = await afar.floor(), afar.network.processes()
     for process in sleeping:
         os.kill(process, signal.SIGSTOP)
@@ -138,25 +141,25 @@ async def test_a_device_that_slept_and_woke_elsewhere_is_heard_again(afar: Afar)
     for process in sleeping:
         os.kill(process, signal.SIGCONT)
     silent = await afar.ear.silence(woke)
-    assert silent < BACK
+    assert silent < pace.bar(BACK)
     afar.network.change(1)
     assert await afar.floor() == before
 
 
-async def test_a_hub_that_falls_and_starts_again_is_hardly_heard(afar: Afar) -> None:
+async def test_a_hub_that_falls_and_starts_again_is_hardly_heard(afar: Afar, pace: Pace) -> None:
     before = await afar.floor()
     fell = time.time()
     await asyncio.to_thread(afar.hall.hub.kill)
     await asyncio.to_thread(afar.hall.hub.start)
     silent = await afar.ear.silence(fell, 6.0)
-    assert silent < BACK
+    assert silent < pace.bar(BACK)
     assert await afar.floor() == before
 
 
-async def test_sound_that_falls_is_back_within_three_seconds(afar: Afar) -> None:
+async def test_sound_that_falls_is_back_within_three_seconds(afar: Afar, pace: Pace) -> None:
     before = await afar.floor()
     fell = time.time()
     afar.hall.kill_media()
     silent = await afar.ear.silence(fell)
-    assert silent < BACK
+    assert silent < pace.bar(BACK)
     assert await afar.floor() == before

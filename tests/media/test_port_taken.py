@@ -11,8 +11,8 @@ import pytest
 from hub.auth.doors import Door
 from tests.hub.meeting.sentences import ADMIN, CHAIR
 from tests.hub.meeting.test_gates import without_operator
-from tests.media.devices import PATIENCE
 from tests.media.through_hub import a_hall, media_process, reached
+from tests.pace import PATIENCE
 
 if TYPE_CHECKING:
     from pathlib import Path

@@ -23,6 +23,7 @@ from media.frames import InForce, Levels
 from media.orders import Passing
 from media.steering import Steering
 from tests.media.devices import HALL, MEETING, Device, Tone, until
+from tests.pace import PATIENCE, Pace
 
 if TYPE_CHECKING:
     from asyncio.subprocess import Process
@@ -105,7 +106,7 @@ async def a_process(data: Path) -> AsyncIterator[Process]:
     finally:
         if process.returncode is None:
             process.terminate()
-        await asyncio.wait_for(process.communicate(), 10)
+        await asyncio.wait_for(process.communicate(), PATIENCE)
 
 
 async def test_hubs_steer_it_and_one_dead_hub_cuts_nobody(data: Path, loopback: None) -> None:
@@ -135,7 +136,7 @@ async def test_hubs_steer_it_and_one_dead_hub_cuts_nobody(data: Path, loopback: 
 
 
 async def test_a_cut_is_confirmed_at_once_and_what_is_older_is_not(
-    data: Path, loopback: None
+    data: Path, loopback: None, pace: Pace
 ) -> None:
     async with a_process(data):
         hub, late = Hub(data), Hub(data)
@@ -145,7 +146,7 @@ async def test_a_cut_is_confirmed_at_once_and_what_is_older_is_not(
         began = asyncio.get_running_loop().time()
         hub.steering.order(MEETING, 9, Passing())
         await until(lambda: InForce(MEETING, 9) in hub.heard)
-        assert asyncio.get_running_loop().time() - began < 1
+        assert asyncio.get_running_loop().time() - began < pace.bar(1)
         late.steering.order(MEETING, 8, OPEN)
         await until(lambda: hub.heard.count(InForce(MEETING, 9)) > 3)
         after = hub.heard[hub.heard.index(InForce(MEETING, 9)) :]
@@ -183,7 +184,7 @@ async def test_a_question_has_one_answer_and_nonsense_ends_the_line(data: Path) 
             reader, writer = await asyncio.open_unix_connection(data / "media.sock")
             frames.said(await reader.readline())
             writer.write(nonsense)
-            async with asyncio.timeout(10):
+            async with asyncio.timeout(PATIENCE):
                 assert await reader.read() == b""
             writer.close()
         assert await hub.steering.ask(lambda id: frames.Kick(id, "c")) == ""
@@ -196,7 +197,7 @@ async def test_it_says_good_bye_to_devices_when_it_is_stopped(data: Path, loopba
         await until(lambda: not hub.away)
         speaker = await hub.publish(Device(A82), 440)
         process.send_signal(signal.SIGTERM)
-        assert await asyncio.wait_for(process.wait(), 10) == 0
+        assert await asyncio.wait_for(process.wait(), PATIENCE) == 0
         await until(lambda: Gone(MEETING, speaker.connection, "stopped") in hub.heard)
         await until(lambda: speaker.pc.connectionState == "closed")
         await hub.die()
@@ -207,7 +208,7 @@ async def test_a_port_that_is_taken_is_said(data: Path) -> None:
         hub = Hub(data)
         await until(lambda: not hub.away)
         second = await started(data)
-        _, error = await asyncio.wait_for(second.communicate(), 10)
+        _, error = await asyncio.wait_for(second.communicate(), PATIENCE)
         assert second.returncode == 2
         [(_, port)] = hub.steering.addresses
         assert re.fullmatch(rf".* UDP (port )?{port}\b.*\n", error.decode())
@@ -217,7 +218,7 @@ async def test_a_port_that_is_taken_is_said(data: Path) -> None:
 async def test_an_unknown_setting_is_said(data: Path) -> None:
     (data / "settings.toml").write_text("media_gate = 1\n", encoding="utf-8")
     process = await started(data)
-    _, error = await asyncio.wait_for(process.communicate(), 10)
+    _, error = await asyncio.wait_for(process.communicate(), PATIENCE)
     assert process.returncode == 2
     assert b"media_gate" in error
     assert os.listdir(data) == ["settings.toml"]

@@ -22,6 +22,7 @@ if TYPE_CHECKING:
 
     from media.incoming import Incoming
     from media.stream.packet import Packet
+    from tests.pace import Pace
 
 pytestmark = pytest.mark.timeout(60)  # a busy machine takes its time to connect devices
 VOICE, FULL = Track.VOICE, Track.FULL
@@ -49,7 +50,7 @@ def longest(files: list[Path]) -> Path:
     return max(files, key=lambda file: file.stat().st_size)
 
 
-async def test_each_voice_has_a_file_of_its_own(tape: Taped) -> None:
+async def test_each_voice_has_a_file_of_its_own(tape: Taped, pace: Pace) -> None:
     tones = {"A82": 440, "A83": 700, "A84": 1000}
     devices = [await tape.world.speaker(who, tone) for who, tone in tones.items()]
     before = time.monotonic()
@@ -64,10 +65,10 @@ async def test_each_voice_has_a_file_of_its_own(tape: Taped) -> None:
         file = longest(voices(tape, who))
         heard = recorded.sound(file)
         assert heard.tone(tone) > 0.9
-        assert 1 < heard.seconds < after - before + 1
+        assert 1 < heard.seconds < after - before + pace.within(1)
         assert stat.S_IMODE(file.stat().st_mode) == 0o600
         began = int(file.name.split("-")[1]) / 1e6
-        assert before - 1 < began < after
+        assert before - pace.within(1) < began < after
         assert file.name == f"voice-{file.name.split('-')[1]}-p-{who}.opus"
     assert stat.S_IMODE(tape.folder().stat().st_mode) == 0o700
     assert {"file", "kind", "party", "began"} == set(recorded.index(tape.folder())[0])
@@ -143,7 +144,7 @@ def loses(incoming: Incoming, lost: int) -> None:
     incoming.take = lossy  # type: ignore[method-assign]
 
 
-@pytest.mark.alone  # a device that the machine holds up sends when it can
+@pytest.mark.soak  # nothing but time: a device that the machine holds up sends when it can
 async def test_second_t_of_a_file_is_the_moment_t_after_it_began(tape: Taped) -> None:
     pips = Pips(1000)
     speaker = await tape.world.device(A82).publish(tape.world.engine, {VOICE: pips})

@@ -21,6 +21,7 @@ from media.orders import Passing
 from tests.media import recorded
 from tests.media.devices import HALL, MEETING, Device, Grey, Tone, until
 from tests.media.test_process import A1, A82, ROOT, Hub, a_process, data
+from tests.pace import PATIENCE
 
 if TYPE_CHECKING:
     from collections.abc import AsyncIterator
@@ -114,7 +115,7 @@ async def on_a_small_disk(data: Path) -> AsyncIterator[Path]:
         yield Path(f"/proc/{process.pid}/root{folder}")
     finally:
         process.terminate()
-        await asyncio.wait_for(process.wait(), 10)
+        await asyncio.wait_for(process.wait(), PATIENCE)
 
 
 @pytest.fixture

@@ -22,6 +22,7 @@ from media.orders import Passing
 from media.stream import shares
 from tests.media.devices import HALL, Device, Grey, Tone, until
 from tests.media.test_process import ROOT
+from tests.pace import PATIENCE
 
 if TYPE_CHECKING:
     from collections.abc import AsyncIterator, Iterator
@@ -139,7 +140,7 @@ def hall(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Hall]:
 @pytest.fixture
 async def hub(hall: Hall, loopback: None) -> AsyncIterator[Hub]:
     hub = Hub(hall.data)
-    await until(lambda: all(hub.there), 20)
+    await until(lambda: all(hub.there), PATIENCE)
     yield hub
     await hub.die()
 
@@ -223,7 +224,7 @@ async def test_one_that_is_killed_leaves_the_other_session_alone(hall: Hall, hub
     await speaker.sends_on(30)  # long confirmed where it works
     assert waits not in hub.heard
     hall.start(0)
-    await until(lambda: waits in hub.heard, 20)
+    await until(lambda: waits in hub.heard, PATIENCE)
     await asyncio.gather(speaker.close(), home.close())
 
 
@@ -237,7 +238,7 @@ async def test_one_that_is_started_anew_sends_and_receives_as_before(hall: Hall,
     hall.processes[0].wait(10)
     hall.start(0)
     await until(lambda: not all(hub.there))
-    await until(lambda: all(hub.there), 20)
+    await until(lambda: all(hub.there), PATIENCE)
     again, far = await hub.publish(880, meeting=OTHER), await hub.subscribe(0)
     await far.hears(440)
     await across.hears(880)

@@ -18,9 +18,10 @@ from hub.meeting.people import Party
 from hub.meeting.session import OpenSitting
 from tests.hub.meeting.sentences import CHAIR, SECRETARY, TECHNICIAN, plan
 from tests.hub.meeting.test_gates import without_operator
-from tests.media.devices import PATIENCE, Grey, Tone
+from tests.media.devices import Grey, Tone
 from tests.media.servers import reachable
 from tests.media.through_hub import Hall, HybridScreen, TurnedAway, a_hall, reached
+from tests.pace import PATIENCE, Pace
 
 if TYPE_CHECKING:
     from collections.abc import AsyncIterator
@@ -211,14 +212,14 @@ async def test_a_disk_without_room_is_told_at_the_desk_and_no_screen_says_it_is_
         assert not tablet.parts.get("recording", {}).get("on")
 
 
-async def test_whose_session_has_ended_is_cut_off_at_once(hall: Hall) -> None:
+async def test_whose_session_has_ended_is_cut_off_at_once(hall: Hall, pace: Pace) -> None:
     desk = await hall.screen(CHAIR, "desk")
     await reached(desk)
     a82 = await hall.screen("A82")
     await speaking(a82, A82, 440, 90)
     await desk.until(lambda parts: parts["link"]["connected"] == ["person/A82"])
     hall.end_session("A82")
-    await desk.until(lambda parts: parts["link"]["connected"] == [], 5)
+    await desk.until(lambda parts: parts["link"]["connected"] == [], pace.within(5))
 
 
 async def test_a_screen_that_comes_back_finds_its_connection(hall: Hall) -> None:

@@ -17,7 +17,8 @@ from hub.auth.audit import By
 from hub.demo.screen import SocketScreen
 from tests.hub.forked import ForkedHub
 from tests.hub.served import DOORS, Hub, free_port
-from tests.media.devices import PATIENCE, Device, until
+from tests.media.devices import Device, until
+from tests.pace import PATIENCE
 
 if TYPE_CHECKING:
     from collections.abc import AsyncIterator

@@ -28,6 +28,7 @@ from tests.office.importing.test_pages import session_file
 from tests.office.paper.test_sheet_counts import current, enters, rated
 from tests.office.questioning.test_pages import answered
 from tests.office.secretariat import ONE
+from tests.pace import PATIENCE_MS
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -74,7 +75,7 @@ PAGES = {
 @pytest.fixture
 def context(chromium: Browser, office: Secretariat) -> Iterator[BrowserContext]:
     made = chromium.new_context(base_url=office.hub.url, accept_downloads=True)
-    made.set_default_timeout(20_000)
+    made.set_default_timeout(PATIENCE_MS)
     complaints: list[str] = []
     made.on("weberror", lambda fault: complaints.append(str(fault.error)))
     made.on("console", lambda said: complaints.append(said.text) if wrong(said) else None)

@@ -21,6 +21,7 @@ from hub.meeting.vote_closing import CloseVote
 from hub.meeting.vote_opening import OpenVote, PrepareVote
 from hub.meeting.vote_results import DeclareResult
 from hub.meeting.words import HALL, HUB_ACTOR, Asked
+from tests.pace import PATIENCE_MS
 from tests.room_display.council import CHAIR, CLERK, DISPLAY, SITTING, council, ids
 
 if TYPE_CHECKING:
@@ -36,7 +37,6 @@ if TYPE_CHECKING:
 
 ROOT = Path(__file__).resolve().parents[2]
 HD = (1920, 1080)
-PATIENCE_MS = 10_000
 ABSENT = 5
 
 

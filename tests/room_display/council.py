@@ -136,7 +136,7 @@ def council(
     """Return the prepared session of one sitting."""
     day = day_ahead()
     return Plan(
-        session=replace(SESSION, starts=day, ends=day_ahead(3)),
+        session=replace(SESSION, starts=day, ends=day_ahead(4)),
         sittings=(
             Sitting(id=SITTING, title="Phiên sáng", starts=f"{day}T08:00", ends=f"{day}T11:30"),
         ),

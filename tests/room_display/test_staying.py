@@ -21,6 +21,7 @@ from tests.room_display.council import DISCUSSION, DISPLAY, LONGEST_NAME, SHORT
 if TYPE_CHECKING:
     from playwright.async_api import Page, WebSocketRoute
 
+    from tests.pace import Pace
     from tests.room_display.conftest import Chamber
 
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(90)]
@@ -57,8 +58,9 @@ async def test_the_hub_away_the_picture_stays_and_its_clock_goes_on(chamber: Cha
     assert await wall.evaluate("document.getAnimations().length") == 0
 
 
-@pytest.mark.paired
-async def test_the_hub_back_the_wall_is_back_within_three_seconds(chamber: Chamber) -> None:
+async def test_the_hub_back_the_wall_is_back_within_three_seconds(
+    chamber: Chamber, pace: Pace
+) -> None:
     wall = await speaking(chamber)
     for _ in range(3):
         chamber.hub.kill()
@@ -69,7 +71,7 @@ async def test_the_hub_back_the_wall_is_back_within_three_seconds(chamber: Chamb
         for kind in (SceneKind.BLANK, SceneKind.ATTENDANCE):
             await chamber.ask(ShowScene(kind=kind))
         await shows(wall, "attendance")
-        assert time.monotonic() - began < BACK_SECONDS
+        assert time.monotonic() - began < pace.bar(BACK_SECONDS)
         await chamber.ask(ShowScene(kind=SceneKind.SPEAKER))
         await shows(wall, "speaker")
         assert LONGEST_NAME in await wall.locator(".w-who").inner_text()

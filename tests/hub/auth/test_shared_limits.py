@@ -12,6 +12,7 @@ from hub.auth.shared_limits import SharedTries
 
 if TYPE_CHECKING:
     from hub.auth.limits import Limit
+    from tests.pace import Pace
     from tests.servers import RedisServer
 
 NOW = 1_796_000_000_000_000
@@ -53,10 +54,10 @@ def test_a_good_try_is_given_back_and_a_clerk_gives_back_all(redis: RedisServer)
 
 @pytest.mark.parametrize("how", ["killed", "paused"])
 def test_without_redis_each_hub_counts_by_itself_and_waits_for_nobody(
-    redis: RedisServer, how: str
+    redis: RedisServer, how: str, pace: Pace
 ) -> None:
     limits = two_hubs(redis)
     redis.pause() if how == "paused" else redis.kill()
     since = time.monotonic()
     assert taken(limits, 20) == 2 * MOST
-    assert time.monotonic() - since < 2.0
+    assert time.monotonic() - since < pace.bar(2.0)

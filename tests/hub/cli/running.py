@@ -13,13 +13,14 @@ from typing import TYPE_CHECKING, Any
 from urllib.error import HTTPError
 
 from tests.hub.cli.typed import ENVIRONMENT, command
+from tests.pace import PATIENCE
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
     from pathlib import Path
 
 STOP_SECONDS = 30
-GONE_SECONDS = 10.0
+GONE_SECONDS = PATIENCE
 
 
 class Running:

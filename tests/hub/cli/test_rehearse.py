@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any
 
 import pytest
 
+from hub.rehearsal.figures import LIMIT_MS
 from hub.rehearsal.notes import Ballot, Phase, StepBegan, Strike, Struck, kept, of
 from tests.hub.cli.running import children_of, gone, running
 from tests.hub.cli.typed import asked, done, stopped, typed
@@ -20,6 +21,7 @@ if TYPE_CHECKING:
     from pathlib import Path
 
     from tests.hub.cli.running import Running
+    from tests.pace import Pace
 
 pytestmark = [pytest.mark.heavy, pytest.mark.timeout(150)]
 
@@ -34,7 +36,7 @@ def rehearse(data: Path, *more: str) -> list[str]:
     return ["rehearse", *folders, *here, "--json", *more]
 
 
-def answer_of(served: Running, seconds: float = 100) -> tuple[int, dict[str, Any], str]:
+def answer_of(served: Running, seconds: float | None = None) -> tuple[int, dict[str, Any], str]:
     """Return the status of a rehearsal at its end, its one line, and what it said meanwhile."""
     said, complained = served.process.communicate(timeout=seconds)
     assert said.count("\n") == 1, complained
@@ -57,17 +59,27 @@ def nowhere() -> Iterator[str]:
         yield f"postgresql://127.0.0.1:{port}/real"
 
 
-@pytest.mark.paired
+def deserved(answer: dict[str, Any], pace: Pace) -> tuple[int, str]:
+    """Return status and verdict of a faultless rehearsal: a slow machine is rightly not ready."""
+    first = answer["figures"]["steps"][0]
+    assert (first["over"], first["missing"]) == (True, 0)
+    assert first["worst"] <= pace.bar(LIMIT_MS)
+    if first["worst"] > LIMIT_MS:
+        return 1, "not_ready"
+    assert answer["capacity"] >= DELEGATES
+    return 0, "notes"
+
+
 def test_a_whole_sitting_is_rehearsed_with_every_fault_and_proven(
-    tmp_path: Path, nowhere: str
+    tmp_path: Path, nowhere: str, pace: Pace
 ) -> None:
     data = tmp_path / "rehearsal"
-    words = rehearse(data, "--delegates", str(DELEGATES), "--minutes", "0.4")
+    words = rehearse(
+        data, "--delegates", str(DELEGATES), "--minutes", "0.4" if pace.judged else "9"
+    )
     with running(*words, DATABASE_URL=nowhere) as served:
         status, answer, said = answer_of(served)
-    assert status == 0, said
-    assert answer["verdict"] == "notes"
-    assert answer["capacity"] >= DELEGATES
+    assert (status, answer["verdict"]) == deserved(answer, pace), said
     assert answer["figures"]["proven"]["lost"] == 0
     [file] = data.glob("*.jsonl")
     notes = kept(file)
@@ -85,13 +97,13 @@ def test_a_whole_sitting_is_rehearsed_with_every_fault_and_proven(
     assert "REHEARSAL" in read_pdf((tmp_path / answer["report"]).read_bytes())
 
 
-def test_stopped_half_way_it_still_writes_what_it_saw(tmp_path: Path) -> None:
+def test_stopped_half_way_it_still_writes_what_it_saw(tmp_path: Path, pace: Pace) -> None:
     data, file = tmp_path / "rehearsal", tmp_path / "bericht.pdf"
     with running(*rehearse(data, "--delegates", "8", "--report", str(file))) as served:
         wait_for(BROKEN, served)
         served.process.send_signal(signal.SIGINT)
         children = children_of(served.process.pid)
-        status, answer, said = answer_of(served, STOPPED_SECONDS)
+        status, answer, said = answer_of(served, pace.within(STOPPED_SECONDS))
     assert (status, answer["verdict"]) == (1, "not_ready"), said
     assert "Traceback" not in said
     assert answer["report"] == str(file)
@@ -146,12 +158,16 @@ def test_where_nobody_can_listen_nothing_can_be_rehearsed(tmp_path: Path) -> Non
     assert f"127.0.0.1:{port}" in answer.stderr
 
 
-def test_it_ends_when_its_minutes_are_over_wherever_it_is(tmp_path: Path) -> None:
+def test_an_address_that_the_machine_lacks_is_not_waited_for(tmp_path: Path) -> None:
+    answer = typed(*rehearse(tmp_path / "rehearsal", "--delegates", "8", "--host", "192.0.2.77"))
+    assert "this machine has no address 192.0.2.77" in stopped(answer)
+
+
+def test_it_ends_when_its_minutes_are_over_wherever_it_is(tmp_path: Path, pace: Pace) -> None:
     words = rehearse(tmp_path / "rehearsal", "--delegates", "8", "--minutes", "0.12")
     with running(*words) as served:
-        wait_for(BEGUN, served)
-        status, answer, said = answer_of(served, STOPPED_SECONDS)
+        status, answer, said = answer_of(served, pace.within(STOPPED_SECONDS))
     assert (status, answer["verdict"]) == (1, "not_ready"), said
     assert answer["figures"]["ended"]["ending"] == "time"
-    assert answer["figures"]["ended"]["at"] < 10
+    assert answer["figures"]["ended"]["at"] < pace.bar(10)
     assert "No sitting with all delegates was completed." in answer["reasons"]

@@ -5,9 +5,11 @@ from __future__ import annotations
 import asyncio
 import os
 import pwd
+import shutil
 import sqlite3
 from contextlib import closing, contextmanager
 from pathlib import Path
+from tempfile import TemporaryDirectory
 from typing import TYPE_CHECKING
 
 import pytest
@@ -15,6 +17,7 @@ import pytest
 from db.engine import live_engine
 from db.migrate import upgrade
 from tests.hub.cli.typed import asked, done, stopped
+from tests.pace import PATIENCE
 from tests.servers import AS_ROOT, Disk
 
 if TYPE_CHECKING:
@@ -130,11 +133,18 @@ def test_a_full_disk_says_nothing_against_the_record(folder: Path, tmp_path: Pat
         disk.close()
 
 
+@pytest.fixture
+def within_reach(folder: Path) -> Iterator[Path]:
+    """The record where another user can get to it: pytest keeps its own folders shut."""
+    with TemporaryDirectory() as place:
+        Path(place).chmod(0o755)
+        yield Path(shutil.copytree(folder, Path(place) / "data"))
+
+
 @by_root
-def test_who_may_not_read_is_told_whose_it_is_and_the_cure(folder: Path) -> None:
+def test_who_may_not_read_is_told_whose_it_is_and_the_cure(within_reach: Path) -> None:
+    folder = within_reach
     folder.chmod(0o755)
-    for above in folder.parents[:3]:
-        above.chmod(above.stat().st_mode | 0o055)
     done(asked("verify", "--data", folder))
     owned(folder, STRANGER)
     os.chown(folder / "live.sqlite3", 0, 0)
@@ -174,7 +184,7 @@ async def test_a_hub_that_root_has_started_leaves_nothing_shut_when_it_is_killed
     owned(hub.data, STRANGER)
     (hub.data / "serving.lock").unlink(missing_ok=True)
     hub.start()
-    async with asyncio.timeout(10):
+    async with asyncio.timeout(PATIENCE):
         while (hub.data / "serving.lock").stat().st_uid == 0:  # noqa: ASYNC110 - a file tells nobody
             await asyncio.sleep(0.05)
     hub.kill()

@@ -10,12 +10,13 @@ from contextlib import redirect_stderr, redirect_stdout
 from typing import TYPE_CHECKING
 
 from hub.__main__ import main
+from tests.pace import PATIENCE
 
 if TYPE_CHECKING:
     from pathlib import Path
 
 ENVIRONMENT = {"NGHITRUONG_LANGUAGE": "en", "PYTHONUTF8": "1"}
-SECONDS = 20
+SECONDS = PATIENCE
 
 
 def command(*arguments: str | Path) -> list[str]:

@@ -16,11 +16,12 @@ from websockets.exceptions import ConnectionClosed
 from websockets.http11 import Request, Response
 from websockets.sync.server import Server, ServerConnection, serve
 
+from tests.pace import PATIENCE
+
 if TYPE_CHECKING:
     from pathlib import Path
 
 Json = dict[str, Any]
-PATIENCE = 10.0
 BEAT_SECONDS = 2.0
 AHEAD = 1_000_000_000_000  # the hub's clock is far from every device's own, microseconds
 PAGE = """<!doctype html><html><head><meta charset="utf-8"></head>

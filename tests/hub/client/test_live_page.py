@@ -10,6 +10,7 @@ import pytest
 
 from tests.hub.client.looking import until, value
 from tests.hub.client.scripted_hub import ScriptedHub, Talk
+from tests.pace import PATIENCE_MS, Pace
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -36,7 +37,7 @@ def hub(script: Path) -> Iterator[ScriptedHub]:
 @pytest.fixture
 def page(chromium: Browser, hub: ScriptedHub) -> Iterator[Page]:
     opened = chromium.new_page()
-    opened.set_default_timeout(10_000)
+    opened.set_default_timeout(PATIENCE_MS)
     opened.goto(hub.url)
     yield opened
     opened.close()
@@ -87,10 +88,9 @@ def test_a_missing_patch_asks_once_for_everything_and_the_snapshot_mends_it(
     assert [frame["say"] for frame in heard] == ["ask"]  # no second refresh went before it
 
 
-@pytest.mark.paired
 @pytest.mark.parametrize("away", [0.2, 4.0])
 def test_a_screen_is_back_within_three_seconds_of_the_hub(
-    page: Page, hub: ScriptedHub, away: float
+    page: Page, hub: ScriptedHub, away: float, pace: Pace
 ) -> None:
     live(page, hub)
     hub.stop()
@@ -102,7 +102,7 @@ def test_a_screen_is_back_within_three_seconds_of_the_hub(
     hub.start()
     returned = time.monotonic()
     until(page, "live.link.value.open")
-    assert time.monotonic() - returned <= 3.0
+    assert time.monotonic() - returned <= pace.bar(3.0)
     until(page, f"{WAITING} === 30")
 
 
@@ -113,25 +113,23 @@ TURNS = """void live.link.subscribe(({ level }) => {
 })"""
 
 
-@pytest.mark.paired
 def test_silence_is_late_after_three_seconds_and_stale_after_five_and_ends_in_a_new_socket(
-    page: Page, hub: ScriptedHub
+    page: Page, hub: ScriptedHub, pace: Pace
 ) -> None:
     talk = live(page, hub)
     for _ in range(4):
         talk.hears("ping")
     hub.beating = False
     page.evaluate(TURNS)
-    talk.tell(say="beat", number=10, now=hub.now())
-    last = hub.now()
-    heard = time.time() * 1000
-    until(page, "live.link.value.level === 'late'")
+    last, heard = hub.now(), time.time() * 1000
+    talk.tell(say="beat", number=10, now=last)
+    until(page, "window.turned.late !== undefined")
     hub.mute = True  # the next sockets are taken and nothing is said: the hub hangs
     until(page, "live.link.value.level === 'stale'")
     turned = value(page, "window.turned")
-    assert 3000 <= turned["late"] - heard <= 3600
-    assert 4900 <= turned["stale"] - heard <= 5600
-    assert abs(value(page, "live.link.value.heardAt") - last) < 200_000
+    assert 3000 <= turned["late"] - heard <= pace.bar(3600)
+    assert 4900 <= turned["stale"] - heard <= pace.bar(5600)
+    assert abs(value(page, "live.link.value.heardAt") - last) < pace.bar(200_000)
     assert value(page, f"live.ask({{do: '{OPEN['do']}', sitting: 's1'}})") == {
         "is": "refused", "reason": "stale", "values": {},
     }  # fmt: skip
@@ -254,13 +252,16 @@ def test_an_upgrade_waits_until_the_vote_is_over(page: Page, hub: ScriptedHub) -
     assert value(page, "document.body.dataset.build") == "b2"
 
 
-def test_the_hubs_time_holds_whatever_the_devices_clock_says(page: Page, hub: ScriptedHub) -> None:
+def test_the_hubs_time_holds_whatever_the_devices_clock_says(
+    page: Page, hub: ScriptedHub, pace: Pace
+) -> None:
     live(page, hub)
     until(page, "live.trip.value !== undefined")
     value(page, "(Date.now = () => 0) && 1")
     before = hub.now()
     told = value(page, "live.hubNow()")
-    assert before - 100_000 <= told <= hub.now() + 100_000
+    near = pace.within(0.1) * 1_000_000
+    assert before - near <= told <= hub.now() + near
     value(page, "window.from = live.now.value")
     until(page, "live.now.value - window.from > 300_000")
 

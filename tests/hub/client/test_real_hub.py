@@ -13,6 +13,7 @@ from hub.meeting.session import OpenSitting
 from tests.hub.client.looking import until, value
 from tests.hub.meeting.sentences import CHAIR, DELEGATES
 from tests.hub.served import Hub, a_hub
+from tests.pace import PATIENCE_MS
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -40,7 +41,7 @@ def looking(chromium: Browser, hub: Hub, script: Path, person: str, kind: str) -
         [{"name": k, "value": v, "url": hub.url} for k, v in hub.cookies(person, door).items()]
     )
     page = context.new_page()
-    page.set_default_timeout(15_000)
+    page.set_default_timeout(PATIENCE_MS)
     page.route("**/static/**/main-*.js", lambda route: route.fulfill(path=script))
     page.goto(f"{hub.url}/{kind}")
     until(page, "live.link.value.open")

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import datetime
 from typing import TYPE_CHECKING
 
 import pytest
@@ -9,7 +10,7 @@ import pytest
 from db.engine import live_engine
 from db.migrate import upgrade
 from hub.app.making import new_session
-from hub.clock import Clock, hall_time
+from hub.clock import hall_time
 from hub.demo.story import Story, demonstration_plan, moved
 from hub.meeting.consequences import Consequence
 from hub.meeting.discussion import group_rooms, groups_places
@@ -31,12 +32,16 @@ if TYPE_CHECKING:
     from hub.meeting.words import Command
 
 
-@pytest.fixture(scope="module")
-def told(tmp_path_factory: pytest.TempPathFactory) -> Meeting:
+# A morning, a Sunday just after midnight, the first and the last minutes of a year.
+HOURS = ("2026-07-09T09:30", "2026-03-01T00:01", "2034-01-01T00:20", "2028-12-31T23:59")
+
+
+@pytest.fixture(scope="module", params=HOURS)
+def told(tmp_path_factory: pytest.TempPathFactory, request: pytest.FixtureRequest) -> Meeting:
     """Return the demonstration's session as it is when it is served for the first time."""
     engine = live_engine(tmp_path_factory.mktemp("story"))
     upgrade(engine)
-    now = Clock().now()
+    now = int(datetime.fromisoformat(f"{request.param}+07:00").timestamp()) * 1_000_000
     story = Story(moved(demonstration_plan(), hall_time(now)), now)
     meeting = new_session(engine, story.tell).meeting
     engine.dispose()

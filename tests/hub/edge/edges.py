@@ -13,19 +13,20 @@ from urllib.error import HTTPError, URLError
 from redis import Redis
 
 from hub.auth.doors import Door
-from hub.demo.screen import SocketScreen
 from tests.hub.forked import ForkedHub
-from tests.hub.served import STOP_SECONDS, free_port
+from tests.hub.served import STOP_SECONDS, PatientScreen, free_port
+from tests.pace import PATIENCE
 from tests.servers import wait_until
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
     from pathlib import Path
 
+    from hub.demo.screen import SocketScreen
     from tests.hub.served import Hub, Launch, Process
     from tests.servers import RedisServer
 
-READY_SECONDS = 15.0
+READY_SECONDS = PATIENCE
 USER, PASSWORD = "edge", "only-the-feed"
 RULES = (
     f"on >{PASSWORD} %R~{{prefix}}:feed:* &{{prefix}}:feed:* "
@@ -94,7 +95,7 @@ class Edge:
     def screen(self, kind: str, cookies: dict[str, str] | None = None, **more: str) -> SocketScreen:
         """Return a screen at this edge, with the cookies of a full hub."""
         query = "&".join(f"{key}={value}" for key, value in {"screen": kind, **more}.items())
-        return SocketScreen(f"ws://127.0.0.1:{self.port}/live?{query}", cookies or {}, self.url)
+        return PatientScreen(f"ws://127.0.0.1:{self.port}/live?{query}", cookies or {}, self.url)
 
     def close(self) -> None:
         """Stop whatever still runs; stopped in good order, it writes what was measured of it."""

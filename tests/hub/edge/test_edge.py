@@ -30,6 +30,7 @@ from tests.servers import RedisServer, running, wait_until
 if TYPE_CHECKING:
     from hub.demo.screen import SocketScreen
     from tests.hub.edge.conftest import Halls
+    from tests.pace import Pace
 
 pytestmark = [pytest.mark.heavy, pytest.mark.timeout(120)]
 
@@ -79,7 +80,7 @@ async def test_a_vote_is_seen_at_the_edges_as_it_is_in_the_hall(halls: Halls) ->
         assert sum(screen.refreshes for screen in (*there, *public)) == 0
 
 
-async def test_another_hub_feeds_when_the_one_that_did_is_killed(halls: Halls) -> None:
+async def test_another_hub_feeds_when_the_one_that_did_is_killed(halls: Halls, pace: Pace) -> None:
     prepare_vote(halls.hubs[0])
     edge = halls.start().edges[0]
     feeding = halls.feeding()
@@ -92,14 +93,18 @@ async def test_another_hub_feeds_when_the_one_that_did_is_killed(halls: Halls) -
         number = public.numbers["vote"]
         feeding.kill()
         vote = await open_vote(desk)
-        await hall.until(lambda parts: parts["vote"]["id"] == vote, TAKEN_OVER_SECONDS)
-        await public.until(lambda parts: parts["vote"]["stage"] == "open", TAKEN_OVER_SECONDS)
+        await hall.until(lambda parts: parts["vote"]["id"] == vote, pace.within(TAKEN_OVER_SECONDS))
+        await public.until(
+            lambda parts: parts["vote"]["stage"] == "open", pace.within(TAKEN_OVER_SECONDS)
+        )
         assert public.numbers["vote"] > number
         assert not public.beat.get("unreachable")
         assert edge.feeder.endswith(f":{other.port}")
 
 
-async def test_a_hub_that_comes_back_from_a_pause_disturbs_nothing(halls: Halls) -> None:
+async def test_a_hub_that_comes_back_from_a_pause_disturbs_nothing(
+    halls: Halls, pace: Pace
+) -> None:
     prepare_vote(halls.hubs[0])
     edge = halls.start().edges[0]
     feeding = halls.feeding()
@@ -107,19 +112,21 @@ async def test_a_hub_that_comes_back_from_a_pause_disturbs_nothing(halls: Halls)
     async with edge.screen("hall", wall(other)) as hall, other.screen(CHAIR, "desk") as desk:
         assert feeding.process is not None
         feeding.process.send_signal(signal.SIGSTOP)
-        await alike_after(desk, hall, "một")
+        await alike_after(desk, hall, "một", pace)
         feeding.process.send_signal(signal.SIGCONT)
-        await alike_after(desk, hall, "hai")
+        await alike_after(desk, hall, "hai", pace)
         assert edge.feeder.endswith(f":{other.port}")
 
 
-async def alike_after(desk: SocketScreen, hall: SocketScreen, text: str) -> None:
+async def alike_after(desk: SocketScreen, hall: SocketScreen, text: str, pace: Pace) -> None:
     """Show a notice and wait until a display of an edge has it."""
     await notice(desk, text)
-    await hall.until(lambda parts: parts["scene"].get("text") == text, BACK_SECONDS)
+    await hall.until(lambda parts: parts["scene"].get("text") == text, pace.within(BACK_SECONDS))
 
 
-async def test_while_redis_is_away_an_edge_says_that_it_may_be_old(halls: Halls) -> None:
+async def test_while_redis_is_away_an_edge_says_that_it_may_be_old(
+    halls: Halls, pace: Pace
+) -> None:
     prepare_vote(halls.hubs[0])
     edge = halls.start().edges[0]
     async with edge.screen("public") as public, halls.hubs[0].screen(CHAIR, "desk") as desk:
@@ -133,9 +140,11 @@ async def test_while_redis_is_away_an_edge_says_that_it_may_be_old(halls: Halls)
         assert await refused(edge.screen("hall", wall(halls.hubs[0]))) == 1013
         halls.redis.start()
         let_edges_read(halls.redis, prefix_of(halls.hubs[0]))
-        await public.until(lambda parts: parts["vote"]["stage"] == "open", BACK_SECONDS)
+        await public.until(
+            lambda parts: parts["vote"]["stage"] == "open", pace.within(BACK_SECONDS)
+        )
         await public.until(lambda _: not public.beat.get("unreachable"))
-        wait_until(lambda: edge.status("/readyz") == 200, BACK_SECONDS)
+        wait_until(lambda: edge.status("/readyz") == 200, pace.within(BACK_SECONDS))
 
 
 async def refused(screen: SocketScreen) -> int | None:
@@ -146,7 +155,7 @@ async def refused(screen: SocketScreen) -> int | None:
         return screen.close_code
 
 
-async def test_what_was_lost_on_the_way_is_read_anew(halls: Halls) -> None:
+async def test_what_was_lost_on_the_way_is_read_anew(halls: Halls, pace: Pace) -> None:
     """The edge's connection is cut: what was told meanwhile it finds beside the feed."""
     prepare_vote(halls.hubs[0])
     edge = halls.start().edges[0]
@@ -154,7 +163,9 @@ async def test_what_was_lost_on_the_way_is_read_anew(halls: Halls) -> None:
         with Redis.from_url(halls.redis.address) as admin:
             admin.client_kill_filter(_type="pubsub", skipme=False)
         await open_vote(desk)
-        await public.until(lambda parts: parts["vote"]["stage"] == "open", BACK_SECONDS)
+        await public.until(
+            lambda parts: parts["vote"]["stage"] == "open", pace.within(BACK_SECONDS)
+        )
 
 
 async def test_an_edge_may_be_fed_by_a_copy_of_redis(halls: Halls) -> None:
@@ -199,14 +210,14 @@ def hidden(parts: dict[str, Any]) -> set[str]:
     return set(parts) - {"session", "own", "presence"}
 
 
-async def test_a_display_that_is_not_paired_any_more_is_sent_away(halls: Halls) -> None:
+async def test_a_display_that_is_not_paired_any_more_is_sent_away(halls: Halls, pace: Pace) -> None:
     halls.hubs[0].prepare(None, (CHAIR, OpenSitting(sitting="B1")))
     edge = halls.start().edges[0]
     cookie = wall(halls.hubs[0])
     hub = halls.hubs[0]
     async with edge.screen("hall", cookie) as hall, edge.screen("public") as public:
         sessions.revoke_person(hub.doors, "W1", By(CHAIR, ""), hub.clock.now())
-        async with asyncio.timeout(BACK_SECONDS):
+        async with asyncio.timeout(pace.within(BACK_SECONDS)):
             await hall.closed.wait()
         assert hall.gone == "revoked"
         assert not public.closed.is_set()
@@ -226,7 +237,7 @@ async def test_health_and_figures(halls: Halls) -> None:
         assert f'nghitruong_edge_info{{feeder="{edge.feeder}"}} 1.0' in text
 
 
-async def test_the_next_session_is_followed(halls: Halls) -> None:
+async def test_the_next_session_is_followed(halls: Halls, pace: Pace) -> None:
     hub, edge = halls.hubs[0], halls.edges[0]
     sat = ((CHAIR, OpenSitting(sitting="B1")), (CHAIR, CloseSitting(sitting="B1")))
     first = hub.prepare(None, *sat)
@@ -235,10 +246,10 @@ async def test_the_next_session_is_followed(halls: Halls) -> None:
     async with edge.screen("public") as public, hub.screen(CHAIR, "desk") as desk:
         await desk.ask(CloseSession())
         second = hub.prepare()
-        async with asyncio.timeout(BACK_SECONDS):
+        async with asyncio.timeout(pace.within(BACK_SECONDS)):
             await public.closed.wait()
         assert public.gone == "rights_changed"
-    wait_until(lambda: edge.status("/readyz") == 200, BACK_SECONDS)
+    wait_until(lambda: edge.status("/readyz") == 200, pace.within(BACK_SECONDS))
     assert await refused(edge.screen("public", session=str(first))) == 4403
     async with edge.screen("public", session=str(second)) as public:
         assert public.parts["agenda"]

@@ -25,6 +25,7 @@ from hub.meeting.vote_closing import CloseVote
 from tests.hub.crowd import open_vote, prepare_vote
 from tests.hub.edge.edges import let_edges_read, prefix_of, wall
 from tests.hub.meeting.sentences import CHAIR
+from tests.pace import PATIENCE
 from tests.servers import wait_until
 
 if TYPE_CHECKING:
@@ -64,7 +65,7 @@ async def test_whoever_is_neither_public_nor_a_display_is_refused_with_the_reaso
     told = []
     for kind, person, door, more, *_ in REFUSED:
         cookies = hub.cookies(person, door) if person else {}
-        async with edge.screen(kind, cookies, **more) as screen, asyncio.timeout(5):
+        async with edge.screen(kind, cookies, **more) as screen, asyncio.timeout(PATIENCE):
             await screen.closed.wait()
             assert screen.parts == screen.welcome == {}
             told.append((screen.close_code, screen.close_reason))
@@ -96,7 +97,7 @@ async def test_an_edge_has_no_pages(halls: Halls) -> None:
 async def test_an_edge_leaves_nothing_behind_and_is_not_ready_unfed(halls: Halls) -> None:
     edge = halls.edges[0].start(ready=False)
     assert edge.status("/readyz") == 503
-    async with edge.screen("public") as public, asyncio.timeout(5):
+    async with edge.screen("public") as public, asyncio.timeout(PATIENCE):
         await public.closed.wait()
     assert (public.close_code, public.close_reason) == (1013, "record_unreachable")
     assert not edge.data.exists()
@@ -108,7 +109,7 @@ def test_hubs_feed_nobody_unless_they_are_told_to(halls: Halls) -> None:
     hub.prepare()
     hub.start()
     with Redis.from_url(halls.redis.address) as admin:
-        wait_until(lambda: admin.pubsub_numsub(f"{prefix_of(hub)}:beat")[0][1] == 1, 5)
+        wait_until(lambda: admin.pubsub_numsub(f"{prefix_of(hub)}:beat")[0][1] == 1, PATIENCE)
         edge.start(ready=False)
         assert admin.keys("*feed*") == []
     assert edge.status("/readyz") == 503

@@ -15,6 +15,7 @@ from tests.hub.edge.edges import wall
 from tests.hub.meeting.sentences import CHAIR
 from tests.hub.served import by_command, free_port
 from tests.media.through_hub import HybridScreen, media_process
+from tests.pace import PATIENCE
 
 if TYPE_CHECKING:
     from tests.hub.edge.conftest import Halls
@@ -22,7 +23,6 @@ if TYPE_CHECKING:
 
 pytestmark = [pytest.mark.heavy, pytest.mark.timeout(120)]
 
-PATIENCE = 15.0
 OFF = {"on": False}
 
 

@@ -17,6 +17,7 @@ from hub.demo.screen import SocketScreen
 from hub.meeting.words import HUB_ACTOR
 from tests.hub.forked import ForkedHub
 from tests.hub.served import a_hub
+from tests.pace import PATIENCE
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -27,7 +28,7 @@ if TYPE_CHECKING:
 
 HIDDEN = re.compile(r'type="hidden" name="(\w+)" value="([^"]*)"')
 THE_HUB = By(HUB_ACTOR, "")
-SECONDS = 10
+SECONDS = PATIENCE
 
 
 @contextmanager

@@ -20,6 +20,7 @@ from hub.meeting.vote_opening import OpenVote, PrepareVote
 from hub.meeting.vote_results import DeclareResult
 from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES
 from tests.hub.protocol.programme import a_hall, at_desk, pin_of
+from tests.pace import PATIENCE
 
 if TYPE_CHECKING:
     from pathlib import Path
@@ -40,7 +41,7 @@ def example() -> str:
 async def told(program: asyncio.subprocess.Process, line: str) -> None:
     """Wait until the programme prints exactly this line next."""
     assert program.stdout is not None
-    heard = await asyncio.wait_for(program.stdout.readline(), 20)
+    heard = await asyncio.wait_for(program.stdout.readline(), PATIENCE)
     assert heard.decode() == f"{line}\n"
 
 

@@ -23,6 +23,7 @@ from hub.protocol import terms
 from hub.settings import Settings
 from tests.hub.meeting.sentences import CLERK, people
 from tests.hub.protocol.programme import THE_HUB, Programme, a_hall, at_desk, pin_of
+from tests.pace import PATIENCE
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -80,7 +81,7 @@ DOORS = {"hall": as_display, "tablet": as_delegate, "desk": as_staff}
 
 
 async def first_parts(socket: ClientConnection) -> Any:
-    frames = [json.loads(await asyncio.wait_for(socket.recv(), 5)) for _ in range(2)]
+    frames = [json.loads(await asyncio.wait_for(socket.recv(), PATIENCE)) for _ in range(2)]
     assert [frame["say"] for frame in frames] == ["welcome", "snapshot"]
     return frames[1]["parts"]
 
@@ -131,7 +132,7 @@ def test_a_page_for_others_is_forbidden(programme: Programme) -> None:
 async def closing(programme: Programme, query: str) -> tuple[int | None, str | None]:
     async with programme.socket(query) as socket:
         with pytest.raises(ConnectionClosed):
-            await asyncio.wait_for(socket.recv(), 5)
+            await asyncio.wait_for(socket.recv(), PATIENCE)
         return socket.close_code, socket.close_reason
 
 
@@ -178,7 +179,7 @@ async def hear_out(socket: ClientConnection, said: list[Any]) -> None:
     """Listen until the hub closes the socket."""
     with suppress(ConnectionClosed):
         while True:
-            said.append(json.loads(await asyncio.wait_for(socket.recv(), 5)))
+            said.append(json.loads(await asyncio.wait_for(socket.recv(), PATIENCE)))
 
 
 @pytest.mark.parametrize("reason", WAYS_TO_GO)

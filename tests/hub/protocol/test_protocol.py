@@ -20,6 +20,7 @@ from hub.meeting import acts, views
 from hub.meeting.shape import Shape
 from hub.protocol import __main__ as command
 from hub.protocol import as_guide, as_typescript, terms
+from tests.pace import PATIENCE
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -67,7 +68,7 @@ def test_the_document_is_what_the_standard_asks_for(document: Json) -> None:
 def test_the_command_writes_what_it_checks(tmp_path: Path) -> None:
     def run(act: str) -> subprocess.CompletedProcess[str]:
         arguments = [sys.executable, "-m", "hub.protocol", act, "--root", str(tmp_path)]
-        return subprocess.run(arguments, cwd=ROOT, capture_output=True, text=True, timeout=20)
+        return subprocess.run(arguments, cwd=ROOT, capture_output=True, text=True, timeout=PATIENCE)
 
     missing = run("check")
     assert missing.returncode == 1

@@ -16,6 +16,7 @@ from hub.rehearsal.notes import Phase, TabletShowed, Told, kept, of
 from tests.browsing import ROOT, pictured_now
 from tests.hub.cli.running import running
 from tests.hub.served import free_port
+from tests.pace import PATIENCE_MS, Pace
 
 if TYPE_CHECKING:
     from pathlib import Path
@@ -24,10 +25,9 @@ if TYPE_CHECKING:
 
     from tests.hub.cli.running import Running
 
-pytestmark = [pytest.mark.timeout(150), pytest.mark.paired]
+pytestmark = pytest.mark.timeout(150)
 
 LINK = re.compile(r"https://\S+/in/\S+")
-PATIENCE_MS = 20_000
 PICTURES = ROOT / "artefacts/rehearsal"
 
 
@@ -91,24 +91,27 @@ def looked_at(chromium: Browser, links: list[str]) -> None:
 
 @pytest.mark.usefixtures("bundled")
 def test_a_tablet_takes_part_by_itself_and_every_screen_says_what_it_is(
-    chromium: Browser, tmp_path: Path
+    chromium: Browser, tmp_path: Path, pace: Pace
 ) -> None:
     data = tmp_path / "rehearsal"
     where = ["--data", str(data), "--real", str(data / "none"), "--host", "127.0.0.1"]
-    bounds = ["--delegates", "8", "--tablets", "3", "--minutes", "0.8"]
+    # A tablet that never comes is waited for a third of the minutes, which must be few then.
+    never, minutes = (1, "0.8") if pace.judged else (0, "9")
+    bounds = ["--delegates", "8", "--tablets", str(2 + never), "--minutes", minutes]
     words = ["rehearse", *where, *bounds, "--port", str(free_port()), "--json"]
     with running(*words, NGHITRUONG_LANGUAGE="vi") as served:
         looked_at(chromium, links_of(served))
-        said, complained = served.process.communicate(timeout=100)
+        said, complained = served.process.communicate()
     assert "Traceback" not in complained
     found = json.loads(said)["figures"]
-    weak = {one["name"]: one["weak"] for one in found["tablets"]}
+    excused = set() if pace.judged else {"slow"}
+    weak = {one["name"]: sorted(set(one["weak"]) - excused) for one in found["tablets"]}
     assert weak == {"Máy tính bảng 1": ["lost"], "Máy tính bảng 2": []}
-    assert found["never"] == 1
+    assert found["never"] == never
     [file] = data.glob("*.jsonl")
     notes = kept(file)
     messages = [note for note in of(Told, notes) if note.phase is Phase.MESSAGE]
     shown = [note for note in of(TabletShowed, notes) if note.tablet == "tablet-002"]
     assert len(messages) - 1 <= len(shown) <= len(messages)
-    assert all(0 < note.wait < 2000 for note in shown)
+    assert all(0 < note.wait < pace.bar(2000) for note in shown)
     assert ballots_of(data, "tablet-002") >= 2

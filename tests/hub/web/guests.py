@@ -23,6 +23,7 @@ from hub.web.pages import PAGES
 from hub.web.rendering import dressed
 from hub.web.visit import Here, Site
 from tests.hub.auth.hall import ADMIN, CLERK, HA, SON, Hall
+from tests.pace import PATIENCE
 
 if TYPE_CHECKING:
     from pathlib import Path
@@ -33,7 +34,7 @@ if TYPE_CHECKING:
 
     from hub.auth.doors import Door
 
-SECONDS = 10
+SECONDS = PATIENCE
 OWN_PAGES = {route.path for route in doors.PAGES}
 # Pages that are not the doors' own: only who reaches them is looked at here.
 PLAIN = tuple(path for path in PAGES if path not in OWN_PAGES and not path.startswith("/static"))

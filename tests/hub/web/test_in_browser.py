@@ -14,6 +14,7 @@ from hub.auth.links import Purpose
 from hub.web.visit import device_id
 from tests.browsing import ROOT, faults, looks, pictured_now
 from tests.hub.auth.hall import ADMIN, CLERK, HA, SON, THE_HUB, at
+from tests.pace import PATIENCE_MS
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -44,7 +45,7 @@ SIDEWAYS = "() => document.documentElement.scrollWidth - document.documentElemen
 @pytest.fixture
 def visitor(chromium: Browser, house: House) -> Iterator[BrowserContext]:
     context = chromium.new_context(base_url=house.origin)
-    context.set_default_timeout(10_000)
+    context.set_default_timeout(PATIENCE_MS)
     complaints: list[str] = []
     context.on("weberror", lambda wrong: complaints.append(str(wrong.error)))
     context.on("console", lambda said: complaints.append(said.text) if _bad(said) else None)

@@ -15,6 +15,7 @@ from hub.meeting.session import OpenSitting
 from hub.meeting.words import Refused
 from tests.hub.meeting.sentences import CHAIR
 from tests.office.secretariat import ONE
+from tests.pace import PATIENCE
 
 if TYPE_CHECKING:
     from tests.office.secretariat import Secretariat
@@ -27,7 +28,7 @@ NEW: dict[str, str | list[str] | None] = {
     "role": ["invitee"],
     "title": "Giám đốc Sở",
 }
-SECONDS = 10.0
+SECONDS = PATIENCE
 
 
 def test_list_is_found_without_marks_and_by_given_name(office: Secretariat) -> None:

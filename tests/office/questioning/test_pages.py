@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import timedelta
+from datetime import date, timedelta
 from typing import TYPE_CHECKING
 
 import pytest
@@ -22,6 +22,7 @@ from hub.meeting.questions import AskInWriting, SortQuestion
 from hub.meeting.session import OpenSitting
 from hub.meeting.settings import Settings
 from hub.meeting.written_answers import DeferAnswer
+from tests.days import day_ahead
 from tests.hub.meeting.askings import FARMING, FINANCE, QUESTIONING, questioning_plan
 from tests.hub.meeting.sentences import CHAIR, CLERK, SECRETARY
 from tests.office.secretariat import ONE, read_pdf
@@ -97,10 +98,10 @@ def test_the_clerk_lists_proposes_enters_and_sorts(office: Secretariat) -> None:
     clerk.open(PAGE)
     clerk.fill_in(act("group"), title="Sạt lở", respondents=[FARMING], item=QUESTIONING)
     clerk.open(PAGE)
-    clerk.fill_in(act("question"), person="A5", to=FARMING, topic="Kè sông", text=WORDS,
-                  day="2026-11-20")  # fmt: skip
+    day = day_ahead(-10)
+    clerk.fill_in(act("question"), person="A5", to=FARMING, topic="Kè sông", text=WORDS, day=day)
     clerk.open(PAGE)
-    assert "Form of 20/11/2026" in clerk.text()
+    assert f"Form of {date.fromisoformat(day):%d/%m/%Y}" in clerk.text()
     group = next(iter(office.meeting().questioning.groups))
     clerk.fill_in(act("sort"), group=group)
     assert (question(office).group, question(office).entered_by) == (group, CLERK)

@@ -17,6 +17,7 @@ from tests.hub.web.test_in_browser import SIDEWAYS, SIZES
 from tests.office.recordings.recorded import held, recorded
 from tests.office.recordings.test_pages import B1, clips, make, until
 from tests.office.test_in_browser import GOLD, SMALL
+from tests.pace import PATIENCE_MS
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -51,7 +52,7 @@ def page_in(browser: Browser, office: Secretariat, *look: str) -> tuple[BrowserC
     context = browser.new_context(
         base_url=office.hub.url, viewport={"width": width, "height": height}
     )
-    context.set_default_timeout(20_000)
+    context.set_default_timeout(PATIENCE_MS)
     cookies = office.hub.cookies("C1", Door.DESK, f"C1-{size}")
     cookies |= {"nt-theme": theme, "nt-language": language}
     context.add_cookies(
