@@ -99,8 +99,9 @@ def write_film(file: Path, seconds: int) -> None:
     chance = random.Random(7)
     with av.open(str(file), "w", format="webm") as output:
         stream = output.add_stream("libvpx", rate=25, options={"cpu-used": "16"})
-        stream.width, stream.height, stream.pix_fmt = 640, 360, "yuv420p"
-        stream.bit_rate = 1_250_000
+        codec = stream.codec_context
+        codec.width, codec.height, codec.pix_fmt = 640, 360, "yuv420p"
+        codec.bit_rate = 1_250_000
         for number in range(25 * seconds):
             frame = VideoFrame(640, 360, "yuv420p")
             for plane in frame.planes:

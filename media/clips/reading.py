@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from contextlib import closing, suppress
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 import av
 import av.error
@@ -22,6 +22,8 @@ if TYPE_CHECKING:
 SECOND = 1_000_000
 LEAD = 100_000  # an Opus decoder needs a moment before what it says is right
 LEAST = SECOND // 100
+# A damaged tag must not cost the sound. PyAV 18 has to be told so; 19 refuses to be told.
+ANY_TAGS: dict[str, Any] = {"metadata_errors": "ignore"} if av.__version__.startswith("18.") else {}
 
 
 class Unreadable(Exception):
@@ -41,7 +43,7 @@ def length_of(file: Path) -> int:
 def opened(file: Path) -> InputContainer:
     """Open a recorded file; raise Unreadable."""
     try:
-        return av.open(str(file), "r", metadata_errors="ignore")
+        return av.open(str(file), "r", **ANY_TAGS)
     except (av.error.FFmpegError, OSError) as wrong:
         raise Unreadable(file.name) from wrong
 

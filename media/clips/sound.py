@@ -127,7 +127,7 @@ class Writing:
         self._output.metadata.update({key: value for key, value in tags.items() if value})
         stream = self._output.add_stream(codec, rate=RATE, layout="mono", options=EFFORT)
         assert isinstance(stream, AudioStream)
-        stream.bit_rate = rate
+        stream.codec_context.bit_rate = rate
         self._stream = stream
 
     def __enter__(self) -> Self:

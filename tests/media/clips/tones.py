@@ -40,7 +40,7 @@ def write_opus(file: Path, sound: bytes) -> None:
     options = {"page_duration": "200000"}
     with av.open(str(file), "w", format="ogg", options=options) as output:
         stream = output.add_stream("libopus", rate=RATE, layout="mono")
-        stream.bit_rate = 64_000
+        stream.codec_context.bit_rate = 64_000
         for frame in frames(sound):
             output.mux(stream.encode(frame))
         output.mux(stream.encode(None))
@@ -79,7 +79,8 @@ class Recording:
         file = self.folder / f"stage-{began}.webm"
         with av.open(str(file), "w", format="webm", options={"live": "1"}) as output:
             stream = output.add_stream("libvpx", rate=10, options={"cpu-used": "8"})
-            stream.width, stream.height, stream.pix_fmt = 64, 48, "yuv420p"
+            codec = stream.codec_context
+            codec.width, codec.height, codec.pix_fmt = 64, 48, "yuv420p"
             for number, colour in enumerate(c for c in colours for _ in range(10)):
                 frame = VideoFrame(64, 48, "yuv420p")
                 for plane, value in zip(frame.planes, (colour, 128, 128), strict=True):
