@@ -71,12 +71,14 @@ def store(arguments: Namespace, plan: Plan) -> int:
     """Write the session into the folder's journal and let its people in; return its number."""
     chosen = settings_in(arguments.data)
     engine, now = live_engine(chosen.data_dir, chosen.database_url), Clock().now()
-    upgrade(engine)
     try:
+        upgrade(engine)
         made = new_session(engine, lambda ask: ask(Asked(HUB_ACTOR, now), PlanSession(plan=plan)))
     except Refused as refusal:
         reason = text(spoken_language(), f"refusals.{refusal.reason}", **refusal.values)
         raise Stopped("cli.refused", reason=reason) from refusal
-    enrol(Doors(engine, load_key(chosen.keys_dir), chosen), made.meeting, now)
-    engine.dispose()
+    else:
+        enrol(Doors(engine, load_key(chosen.keys_dir), chosen), made.meeting, now)
+    finally:
+        engine.dispose()
     return made.number

@@ -12,6 +12,7 @@ from msgspec import inspect as types
 from hub.meeting.eyes import Eyes
 from hub.protocol import terms
 from hub.protocol.as_guide import word
+from hub.protocol.terms import unindent
 from hub.record.shapes import Export
 
 if TYPE_CHECKING:
@@ -22,10 +23,12 @@ if TYPE_CHECKING:
 
 def schema() -> str:
     """Return `docs/export.schema.json`."""
+    shapes = msgspec.json.schema(Export)
+    unindent(shapes["$defs"])
     made = {
         "$schema": "https://json-schema.org/draft/2020-12/schema",
         "title": "Nghị Trường: an exported session",
-        **msgspec.json.schema(Export),
+        **shapes,
     }
     return json.dumps(made, ensure_ascii=False, indent=2) + "\n"
 
