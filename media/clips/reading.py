@@ -43,9 +43,10 @@ def length_of(file: Path) -> int:
 def opened(file: Path) -> InputContainer:
     """Open a recorded file; raise Unreadable."""
     try:
-        return av.open(str(file), "r", **ANY_TAGS)
+        container: InputContainer = av.open(str(file), "r", **ANY_TAGS)
     except (av.error.FFmpegError, OSError) as wrong:
         raise Unreadable(file.name) from wrong
+    return container
 
 
 def sounding(container: InputContainer) -> AudioStream:

@@ -1,4 +1,4 @@
-"""Records that a test opens are closed after it: from 3.13 on Python warns of one left open."""
+"""Records that tests open are closed after them: from 3.13 on Python warns of one left open."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterator
 
 
-@pytest.fixture(autouse=True)
+@pytest.fixture(scope="module", autouse=True)
 def records_closed() -> Iterator[None]:
     used: set[Engine] = set()
 
