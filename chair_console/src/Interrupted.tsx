@@ -12,7 +12,7 @@ import { say } from "./words.ts";
 export function Interrupted({ desk, vote }: { desk: Desk; vote: VotePart }): JSX.Element {
   const f = desk.facts.value;
   const why = explain({ reason: "vote_interrupted" }, f.session?.citations);
-  const off = f.fresh && f.may("ContinueVote") ? {} : { off: say("desk.chair_does"), onWhy: () => desk.tellWhy(why) };
+  const off = f.fresh && f.may("ContinueVote") ? {} : { off: say(f.fresh ? "desk.chair_does" : "words.locked"), onWhy: () => desk.tellWhy(why) };
   const seconds = f.desk?.preparing.continue_s ?? 0;
   return (
     <div class="interrupted">

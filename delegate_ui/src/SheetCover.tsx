@@ -15,6 +15,7 @@ import { nextWanting, progressOf, validityOf } from "./marking.ts";
 import { ReviewKeys, SheetReview } from "./SheetReview.tsx";
 import { SheetLines, goTo } from "./SheetLines.tsx";
 import type { Tablet } from "./tablet.ts";
+import { ticking } from "./vote-clock.ts";
 import { VoteHead } from "./VotePanel.tsx";
 import { Interrupted, MyEdge } from "./VoteCover.tsx";
 import { ballotFace, troubleOf } from "./voting-face.ts";
@@ -46,9 +47,7 @@ export function SheetCover(props: SheetProps): JSX.Element {
 }
 
 function Head({ tablet, vote, sheet }: SheetProps): JSX.Element {
-  const { live, fresh } = tablet;
-  const stands = vote.interrupted_at !== undefined;
-  const ends = vote.closes_at ?? 0;
+  const { live } = tablet;
   return (
     <div class="sheethead">
       <div class="vt">
@@ -57,8 +56,7 @@ function Head({ tablet, vote, sheet }: SheetProps): JSX.Element {
       </div>
       <DrumClock
         times="vote" total={vote.seconds * 1000} size={5.5} figure={1.25}
-        state={stands ? "paused" : fresh.value ? "running" : "estimated"}
-        remaining={() => (ends - (stands ? (vote.interrupted_at ?? 0) : live.now.value)) / 1000}
+        {...ticking(tablet, vote)}
       />
     </div>
   );

@@ -18,6 +18,7 @@ import { Away } from "./Away.tsx";
 import { Marked } from "./Header.tsx";
 import { Listed, aboutVote } from "./Series.tsx";
 import type { Tablet } from "./tablet.ts";
+import { ticking } from "./vote-clock.ts";
 import { VoteHead } from "./VotePanel.tsx";
 import { ballotFace, hurry, type Trouble, troubleOf } from "./voting-face.ts";
 import { reasonText, say } from "./words.ts";
@@ -64,14 +65,10 @@ function Title({ vote }: { vote: VotePart }): JSX.Element {
 }
 
 function VoteClock({ tablet, vote }: { tablet: Tablet; vote: VotePart }): JSX.Element {
-  const { live, fresh } = tablet;
-  const stands = vote.interrupted_at !== undefined;
-  const ends = vote.closes_at ?? 0;
   return (
     <DrumClock
       times="vote" total={vote.seconds * 1000} size={8.25} figure={2.125}
-      state={stands ? "paused" : fresh.value ? "running" : "estimated"}
-      remaining={() => (ends - (stands ? (vote.interrupted_at ?? 0) : live.now.value)) / 1000}
+      {...ticking(tablet, vote)}
     />
   );
 }

@@ -15,6 +15,7 @@ import { itemOf } from "../../hub/client/series.ts";
 import { numberOf } from "./agenda.ts";
 import { RoomHands } from "./RoomHands.tsx";
 import type { Tablet } from "./tablet.ts";
+import { ticking } from "./vote-clock.ts";
 import { aboutWords } from "../../hub/client/series-words.ts";
 import { aboutVote } from "./Series.tsx";
 import { countsOf, FORMS, whyNot } from "./voting-face.ts";
@@ -56,19 +57,12 @@ function Standing({ tablet, vote }: { tablet: Tablet; vote: VotePart }): JSX.Ele
 function Open({ tablet, vote }: { tablet: Tablet; vote: VotePart }): JSX.Element {
   const own = tablet.live.parts.own.value;
   const why = own && whyNot(own, vote);
-  const { closes_at } = vote;
-  const state = vote.interrupted_at !== undefined ? "paused" : tablet.fresh.value ? "running" : "estimated";
   return (
     <div class="vo">
-      {closes_at !== undefined && (
-        <DrumClock
-          times="vote" total={vote.seconds * 1000} size={8.25} state={state}
-          remaining={() => (closes_at - tablet.live.now.value) / 1000}
-        />
-      )}
+      {vote.closes_at !== undefined && <DrumClock times="vote" total={vote.seconds * 1000} size={8.25} {...ticking(tablet, vote)} />}
       <div>
         {why && <p class="whynot"><Icon name="danger" /><span>{said(why)}</span></p>}
-        {closes_at !== undefined && <p class="l">{say("tablet.pressed", { pressed: vote.pressed, present: vote.present })}</p>}
+        {vote.closes_at !== undefined && <p class="l">{say("tablet.pressed", { pressed: vote.pressed, present: vote.present })}</p>}
       </div>
     </div>
   );

@@ -30,6 +30,11 @@ export function isFresh(link: Link): boolean {
   return link.open && link.level !== "stale" && !link.unreachable;
 }
 
+/** Since when (µs) the hub is there and can't record: no ballot counts meanwhile, so a vote's clock stands. */
+export function haltedAt(link: Link): number | undefined {
+  return link.open && link.unreachable ? link.heardAt : undefined;
+}
+
 /** Why nothing is sent from here: this screen is cut off, or the hub is there and can't record. */
 export function restsFor(link: Link): RefusalReason {
   const known = link.open && link.unreachable ? UNRECORDED.find((reason) => reason === link.trouble) : undefined;
