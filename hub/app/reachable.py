@@ -8,6 +8,7 @@ from datetime import UTC, datetime
 from typing import TYPE_CHECKING
 
 from hub.auth import certificates
+from hub.clock import hall_time
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -24,12 +25,15 @@ log = logging.getLogger(__name__)
 class Reachable:
     """What a server answers to, and the certificate that vouches for it.
 
-    The certificate is of the `authority` given, else of the folder's own.
+    The certificate is of the `authority` given, else of the folder's own. `recorded` is the hour of
+    the record's last event.
     """
 
-    def __init__(self, settings: Settings, authority: Pair | None = None) -> None:
+    def __init__(
+        self, settings: Settings, authority: Pair | None = None, recorded: int = 0
+    ) -> None:
         self._origins, self._folder = settings.reached, settings.keys_dir
-        self._authority = authority
+        self._authority, self._recorded = authority, hall_time(recorded)
         self._certified: frozenset[str] = frozenset()
         self._trouble = ""
         https = settings.tls and not settings.behind_proxy
@@ -69,10 +73,8 @@ class Reachable:
 
     def _issue(self) -> Pair:
         now, names = datetime.now(UTC), self._origins.names
-        if self._authority is None:
-            pair = certificates.server(self._folder, COUNCIL, names, now)
-        else:
-            pair = certificates.server_by(self._authority, self._folder, names, now)
+        issuer = self._authority or certificates.authority(self._folder, COUNCIL, now)
+        pair = certificates.server_by(issuer, self._folder, names, now, self._recorded)
         self._certified, self._in_force = names, certificates.in_force(pair.certificate)
         return pair
 

@@ -135,7 +135,9 @@ def server(
     raise_descriptor_limit()
     made: Server | None = None
     app = application(house, lambda: made.fail() if made else None)
-    reachable = Reachable(house.settings, authority)
+    held = (live.keeper.meeting for live in house.meetings.values())
+    recorded = max((one.hours.of(one.at) for one in held), default=0)
+    reachable = Reachable(house.settings, authority, recorded)
     files: dict[str, Any] = {}
     if reachable.pair is not None:
         pair = reachable.pair

@@ -40,7 +40,7 @@ class Pair(Struct, frozen=True):
 def authority(folder: Path, council: str, now: datetime) -> Pair:
     """Return the authority's files, made at the first start."""
     files, now = _files(folder, AUTHORITY), max(now, UNSET)
-    if not (files.certificate.exists() and files.key.exists()):
+    if not files.certificate.exists():
         name = x509.Name(
             [
                 x509.NameAttribute(NameOID.ORGANIZATION_NAME, council[:64]),
@@ -70,14 +70,19 @@ def server(folder: Path, council: str, hosts: Iterable[str], now: datetime) -> P
     return server_by(authority(folder, council, now), folder, hosts, now)
 
 
-def server_by(issuer: Pair, folder: Path, hosts: Iterable[str], now: datetime) -> Pair:
-    """Return the hub's own files in a folder, from an authority that lies where it does."""
+def server_by(
+    issuer: Pair, folder: Path, hosts: Iterable[str], now: datetime, recorded: datetime = UNSET
+) -> Pair:
+    """Return the hub's own files in a folder, from an authority that lies where it does.
+
+    `recorded` is when the record was last written, for a clock that was never set.
+    """
     if _found(issuer) is None:  # made anew, no tablet would trust it
         raise BadKey("cli.key_authority", issuer.key)
     files = _files(folder, SERVER)
     wanted, before = {_name(host) for host in hosts}, _found(files)
     if now < UNSET:  # that is no time: it is at least as late as when the last one was made
-        now = before.not_valid_before_utc + EARLY if before else UNSET
+        now = max(recorded, before.not_valid_before_utc + EARLY if before else UNSET)
     if before is None or not _still_good(before, issuer, wanted, now):
         key = _key_of(files) if before else ec.generate_private_key(ec.SECP256R1())
         _write(files, _signed(issuer, wanted, key, now), key)

@@ -78,6 +78,11 @@ def load_key(folder: Path, environment: Mapping[str, str] = os.environ) -> Key:
         raise BadKey("cli.key_variable", VARIABLE) from wrong
 
 
+def is_lost(folder: Path) -> bool:
+    """Say whether a hub has served with this folder, and its key is there no more."""
+    return VARIABLE not in os.environ and any(folder.glob("*.pem")) and not (folder / FILE).exists()
+
+
 def shut(folder: Path) -> list[Path]:
     """Let nobody else read the private keys of a folder; return those that others could read."""
     found = [file for file in sorted(folder.glob("*.key")) if file.stat().st_mode & OTHERS]

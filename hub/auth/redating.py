@@ -6,7 +6,8 @@ from db.accounts import device, link
 from db.engine import write
 from db.sessions import session
 from hub.auth.doors import MINUTE, Doors
-from hub.meeting.comparing import FIRST_DAY, LONGEST_REST
+from hub.meeting.comparing import LONGEST_REST
+from hub.meeting.hours import FIRST_DAY
 
 DATED = ((session, session.c.created_at), (link, link.c.made_at))
 

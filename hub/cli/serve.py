@@ -18,7 +18,7 @@ from hub.addresses import is_absent
 from hub.app.house import House
 from hub.app.serving import server, unheeded
 from hub.auth import links
-from hub.auth.keys import shut
+from hub.auth.keys import FILE, is_lost, shut
 from hub.catalogue import text
 from hub.cli import Stopped, command_parser, filled, settings_in, spoken_language
 from hub.cli.clock import tell_clock
@@ -91,6 +91,8 @@ def look_at(chosen: Settings) -> None:
     if kind := share_of(chosen.data_dir):
         told = text(language, "cli.on_a_share", data=chosen.data_dir, kind=kind)
         print(told, file=sys.stderr)
+    if is_lost(chosen.keys_dir):
+        print(text(language, "cli.key_lost", place=chosen.keys_dir / FILE), file=sys.stderr)
     if opened := shut(chosen.keys_dir):
         files = ", ".join(map(str, opened))
         print(text(language, "cli.keys_were_open", files=files), file=sys.stderr)

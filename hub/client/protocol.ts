@@ -134,6 +134,7 @@ export type RefusalReason =
   | "candidate_no_mandate"
   | "changed_meanwhile"
   | "citation_versions"
+  | "clock_never_set"
   | "clock_runs"
   | "clock_stands"
   | "committee_needed"

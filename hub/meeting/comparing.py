@@ -11,7 +11,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, NamedTuple
 
 from hub.meeting.closed import UNDER_WAY
-from hub.meeting.hours import DAY, SLIGHT, CompareClocks
+from hub.meeting.hours import DAY, FIRST_DAY, SLIGHT, CompareClocks
 from hub.meeting.words import SECOND
 
 if TYPE_CHECKING:
@@ -20,7 +20,6 @@ if TYPE_CHECKING:
 
 AT_ONCE = SECOND // 2
 AGREE = 120 * SECOND  # as far as people's own clocks are apart
-FIRST_DAY = 1_767_225_600 * SECOND  # 2026: whatever says that it is earlier has a flat battery
 LONGEST_REST = 3650 * DAY  # and whatever says that nobody came for ten years
 LONGEST_STRETCH = DAY // 2  # nothing that runs in a sitting runs for longer without a hub
 

@@ -21,6 +21,7 @@ if TYPE_CHECKING:
 
 SLIGHT = 30 * SECOND  # two clocks that differ by less are not worth a word
 DAY = 24 * 3600 * SECOND
+FIRST_DAY = 1_767_225_600 * SECOND  # 2026: whatever says that it is earlier has a flat battery
 UNITS = (
     (Unit.YEARS, 365 * DAY),
     (Unit.DAYS, DAY),
@@ -65,6 +66,8 @@ class ConfirmHour(Command, frozen=True):
         if known.together or known.sure:
             raise Refused("nothing_changed")
         right = known.machine
+        if asked.now - right < FIRST_DAY:
+            raise Refused("clock_never_set")
         return [ClocksCompared(ahead=right, machine=right, since=known.since, sure=True)]
 
 

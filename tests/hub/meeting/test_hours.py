@@ -236,3 +236,7 @@ def test_another_hub_is_first_and_a_closed_session_stays_as_it_is() -> None:
     for sitting in ("B1", "B2"):
         hall.given((CHAIR, OpenSitting(sitting=sitting)), (CHAIR, CloseSitting(sitting=sitting)))
     hall.given((CHAIR, CloseSession())).refused(HUB_ACTOR, CompareClocks(), "session_closed")
+
+
+def test_nobody_can_say_that_it_is_1970() -> None:
+    opened().starts(HOUR).refused(CHAIR, ConfirmHour(), "clock_never_set")
