@@ -48,6 +48,8 @@ def _sources(root: Path) -> list[Path]:
     ]
     # Folders count as well: their date changes when a file is taken away.
     found = [path for folder in folders for path in (folder, *folder.rglob("*"))]
+    # Python's own files are in no bundle, and are compiled while hubs serve it.
+    found = [path for path in found if path.suffix != ".py" and "__pycache__" not in path.parts]
     return [*found, *(root / name for name in SINGLE_SOURCES)]
 
 

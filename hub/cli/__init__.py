@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Self
 
@@ -67,6 +68,9 @@ def settings_in(data: Path, **given: Any) -> Settings:
     try:
         return settings.load(data, **given)
     except settings.BadSettings as wrong:
+        shut = wrong.__cause__
+        if isinstance(shut, PermissionError) and not os.access(data, os.X_OK, effective_ids=True):
+            raise PermissionError(shut.errno, shut.strerror, data) from wrong  # the whole folder
         raise Stopped("cli.bad_settings", reason=wrong.told(spoken_language())) from wrong
 
 

@@ -42,6 +42,7 @@ if TYPE_CHECKING:
     from tests.media.through_hub import HybridScreen
 
 pytestmark = [
+    pytest.mark.paired,  # five screens with moving pictures
     pytest.mark.browser,
     pytest.mark.timeout(120),
     pytest.mark.usefixtures("bundled"),

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import date, timedelta
+from datetime import date
 from typing import TYPE_CHECKING
 
 import pytest
@@ -152,10 +152,10 @@ def test_a_written_answer_is_noted_with_its_day(office: Secretariat) -> None:
     office.opens(questioning_plan(), *answered())
     clerk = office.visitor(CLERK)
     clerk.open(PAGE)
-    today = day_of(office.hub.clock.now())
+    today = day_of(office.meeting().at)  # midnight may have passed since
     due = due_after(today, 20, Settings())
     assert f"In writing until {due:%d/%m/%Y}" in clerk.text()
-    late = (today + timedelta(days=1)).isoformat()
+    late = day_ahead()
     assert clerk.fill_in(act("receive"), day=late).status_code == 400
     clerk.open(PAGE)
     clerk.fill_in(act("receive"), day=today.isoformat(), document="12/BC-SNN")
