@@ -25,6 +25,7 @@ from tests.delegate_ui.conftest import Hall, Tablet
 from tests.delegate_ui.sitting import CHAIR, DELEGATES, SITTING, council
 from tests.delegate_ui.wire import Wire
 from tests.hub.served import a_hub
+from tests.pace import PATIENCE_MS
 
 if TYPE_CHECKING:
     from collections.abc import AsyncIterator, Sequence
@@ -119,6 +120,7 @@ async def opened(hall: Hall, who: str, door: Door, size: tuple[int, int], path: 
     """Open a page for somebody who has come through this door."""
     context = await hall.context(who, size, door=door, device=f"{who}-{door}")
     page = await context.new_page()
+    page.set_default_timeout(2 * PATIENCE_MS)  # it waits for a vote's clock too
     page.on("pageerror", lambda error: hall.complaints.append(str(error)))
     await page.goto(f"{hall.wire.url}{path}")
     return page
