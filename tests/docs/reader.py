@@ -138,6 +138,8 @@ class Desk:
 
     def _opens(self) -> bool:
         found = ADDRESS.findall(self._machine.told())
+        replaced = [one for one in found if "/set-up/" in one][:-1]  # each hub's ends the last
+        found = [one for one in found if one not in replaced]
         opened = OPEN.format(" ".join(f"'{address}'" for address in found))
         return bool(found) and self._machine.type(opened, self._user, log="opened").status == 0
 
