@@ -26,7 +26,10 @@ def newest(folder: Path) -> str:
 
 def aged(backup: backups.Backup) -> str:
     """Say how old a copy is, in the largest units that mean something."""
-    minutes = int(backup.age(backups.hour_now()).total_seconds()) // 60
+    age = backup.age(backups.hour_now())
+    if age is None:
+        return text(spoken_language(), "cli.backup_age_unknown", copy=backup.path)
+    minutes = int(age.total_seconds()) // 60
     days, hours = divmod(minutes // 60, 24)
     unit = "days" if days else "hours" if hours else "minutes"
     about = {"copy": backup.path, "days": days, "hours": hours, "minutes": minutes % 60}
@@ -34,12 +37,13 @@ def aged(backup: backups.Backup) -> str:
 
 
 def told_age(folder: Path, hours: int, *, as_json: bool) -> int:
-    """Say how old the newest copy is; 1 when that is too old, or there is none."""
+    """Say how old the newest copy is; 1 when that is too old or not known, or there is none."""
     known = backups.known(folder)
-    fresh = bool(known) and known[-1].age(backups.hour_now()) <= timedelta(hours=hours)
+    age = known[-1].age(backups.hour_now()) if known else None
+    fresh = age is not None and age <= timedelta(hours=hours)
     if as_json:
         last = known[-1] if known else None
-        seconds = int(last.age(backups.hour_now()).total_seconds()) if last else None
+        seconds = None if age is None else int(age.total_seconds())
         print(
             json.dumps(
                 {"copy": str(last.path) if last else None, "seconds": seconds, "fresh": fresh}

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import sys
 from contextlib import contextmanager
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -18,6 +19,7 @@ from hub.cli import Stopped, command_parser, settings_in, spoken_language
 from hub.cli.copy import place_at
 from hub.cli.trouble import not_done, unreadable
 from hub.cli.verify import add_witness, tell, told_misfit, witness_of
+from hub.record import backups
 from hub.record.dump import NoTool
 from hub.record.folder import Place
 from hub.record.moving import NotMoved, move
@@ -53,6 +55,8 @@ def run(arguments: Namespace) -> int:
     copy = copy_at(arguments.source)
     if copy is None:
         raise Stopped("cli.restore_none", source=arguments.source)
+    if copy.parent == arguments.source and not arguments.json:
+        tell_choice(copy)
     try:
         if chosen.database_url:
             proven, aside = into_database(chosen, copy, witness), None
@@ -68,6 +72,18 @@ def run(arguments: Namespace) -> int:
     if not arguments.json:
         tell_rest(chosen, copy, aside)
     return 0
+
+
+def tell_choice(copy: Path) -> None:
+    """Say so where the names in a folder mislead, or are all that its newest was chosen by."""
+    known, listed = backups.known(copy.parent), backups.listed(copy.parent)
+    if len(known) <= 1:
+        return
+    if any(one.path.name not in listed for one in known):
+        print(text(spoken_language(), "cli.restore_by_date", copy=copy), file=sys.stderr)
+    elif (other := max(known).path) != copy:
+        told = text(spoken_language(), "cli.restore_by_order", copy=copy, other=other.name)
+        print(told, file=sys.stderr)
 
 
 def into_folder(

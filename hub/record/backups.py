@@ -2,7 +2,8 @@
 
 A backup is a folder with the record's file, or one file of PostgreSQL's; beside it lie its digests.
 Only what was proven has such a name: what is being written, or broke off, ends with `.part`, and
-what is no more sound than the record itself ends with `.unproven`.
+what is no more sound than the record itself ends with `.unproven`. Which is the newest stands in a
+list beside them, not in their names: the clock may have been wrong.
 """
 
 from __future__ import annotations
@@ -28,6 +29,8 @@ STAMP = "%Y%m%dT%H%M%S"
 _NAME = re.compile(r"nghitruong-(\d{8}T\d{6})(?:-(\d+))?(?:\.dump)?")
 ABANDONED_SECONDS = 3600.0
 PRIVATE = 0o600
+ORDER = "nghitruong.order"
+DRIFT = timedelta(minutes=5)  # by so much two clocks may differ without one being wrong
 
 
 class Backup(NamedTuple):
@@ -37,13 +40,46 @@ class Backup(NamedTuple):
     again: int  # of several in one second
     path: Path
 
-    def age(self, now: datetime) -> timedelta:
-        """Return how old it is; the clock may have been set back since."""
-        return max(now - self.at, timedelta())
+    def age(self, now: datetime) -> timedelta | None:
+        """Return how old it is; nobody knows that of one whose date is still to come."""
+        return None if self.at - now > DRIFT else max(now - self.at, timedelta())
 
 
 def known(folder: Path) -> list[Backup]:
-    """Return the backups in a folder, the newest last."""
+    """Return the backups in a folder, in the order in which they were made.
+
+    Of one that an older version made, or that was carried here, only its date is known.
+    """
+    dated, places = _by_date(folder), listed(folder)
+    found = [one for one in dated if one.path.name in places]
+    found.sort(key=lambda one: places[one.path.name])
+    for one in dated:
+        if one.path.name not in places:
+            later = (place for place, other in enumerate(found) if other > one)
+            found.insert(next(later, len(found)), one)
+    return found
+
+
+def listed(folder: Path) -> dict[str, int]:
+    """Return the place of each name in a folder's list; of one that stands twice, the last."""
+    file = folder / ORDER
+    names = file.read_text(encoding="ascii", errors="replace").split() if file.is_file() else ()
+    return {name: place for place, name in enumerate(names)}
+
+
+def enlist(copy: Path) -> None:
+    """Write down that a copy comes after all that its folder holds.
+
+    The list is only added to: neither a stick pulled out nor a second backup spoils what it says.
+    """
+    before = [one.path.name for one in known(copy.parent)]
+    names = [copy.name] if listed(copy.parent).keys() >= set(before) else [*before, copy.name]
+    with (copy.parent / ORDER).open("a", encoding="utf-8") as file:
+        file.write("".join(f"\n{name}" for name in names))  # the last line may have broken off
+    settle([copy.parent / ORDER])
+
+
+def _by_date(folder: Path) -> list[Backup]:
     found = []
     for path in folder.iterdir() if folder.is_dir() else ():
         name = _NAME.fullmatch(path.name)

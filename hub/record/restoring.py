@@ -19,6 +19,7 @@ from hub.record.taking import SETTINGS, NotWritten, copy_record
 from hub.record.wholeness import check_version
 
 if TYPE_CHECKING:
+    from datetime import datetime
     from pathlib import Path
 
     from hub.record.taking import Heads
@@ -76,7 +77,7 @@ def is_taken(data: Path) -> bool:
 
 def put(staged: Path, copy: Path, data: Path) -> Path | None:
     """Put a staged record into its folder; return where the one before it is kept, if any."""
-    aside = data / f"before-{backups.hour_now().strftime(backups.STAMP)}"
+    aside = place_aside(data, backups.hour_now())
     for end in ENDS:
         _move(data / f"{LIVE_FILE}{end}", aside)
     for end in ENDS:
@@ -89,6 +90,16 @@ def put(staged: Path, copy: Path, data: Path) -> Path | None:
         _move(data / "keys" / f"box-{name.meeting}-{name.vote}.key", aside)
     backups.settle([data / LIVE_FILE, data])
     return aside if aside.exists() else None
+
+
+def place_aside(data: Path, now: datetime) -> Path:
+    """Return where a replaced record is kept; a clock may show the same time twice."""
+    plain = f"before-{now.strftime(backups.STAMP)}"
+    aside, again = data / plain, 0
+    while aside.exists():
+        again += 1
+        aside = data / f"{plain}-{again}"
+    return aside
 
 
 def _useless(data: Path) -> set[BoxName]:

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 from sqlalchemy.exc import DBAPIError
 
 from db.engine import LIVE_FILE, reading_engine
-from hub.record.backups import HEADS, PART, UNPROVEN, beside, remove, settle
+from hub.record.backups import HEADS, PART, UNPROVEN, beside, enlist, remove, settle
 from hub.record.dump import dump, read_back
 from hub.record.folder import Place, prove_all
 from hub.record.replay import Misfit
@@ -74,6 +74,7 @@ def _give_name(part: Path, wanted: Path, heads: str) -> None:
     try:
         beside(wanted, HEADS).write_text(heads, encoding="utf-8")
         settle([beside(wanted, HEADS)])
+        enlist(wanted)
         part.rename(wanted)
         settle([wanted.parent])
     except OSError as failure:

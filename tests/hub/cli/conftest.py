@@ -35,3 +35,9 @@ def folder(hub: Hub) -> Path:
             )
     hub.engine.dispose()
     return hub.data
+
+
+@pytest.fixture
+def stick(tmp_path: Path) -> Path:
+    (tmp_path / "stick").mkdir()
+    return tmp_path / "stick"

@@ -28,12 +28,6 @@ COPY = re.compile(r"nghitruong-\d{8}T\d{6}(-\d+)?")
 
 
 @pytest.fixture
-def stick(tmp_path: Path) -> Path:
-    (tmp_path / "stick").mkdir()
-    return tmp_path / "stick"
-
-
-@pytest.fixture
 def small_stick(stick: Path) -> Iterator[tuple[Path, Disk]]:
     """A stick on which there is room for nothing but a name."""
     if not AS_ROOT:
@@ -75,7 +69,7 @@ def test_only_the_newest_are_kept(folder: Path, stick: Path) -> None:
     for _ in range(4):
         done(asked("backup", "--data", folder, "--keep", "2", stick))
     assert len(copies(stick)) == 2
-    assert len(list(stick.iterdir())) == 4  # and the digests of each
+    assert len(list(stick.iterdir())) == 5  # and the digests of each, and their order
     told = json.loads(done(asked("backup", "--data", folder, "--json", stick)))
     assert (told["kept"], told["copy"]) == (3, str(copies(stick)[-1]))
 
