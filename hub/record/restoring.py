@@ -14,7 +14,6 @@ from db.migrate import upgrade
 from hub.record import backups
 from hub.record.dump import read_back
 from hub.record.folder import Place, prove_all, sessions
-from hub.record.replay import Misfit
 from hub.record.taking import SETTINGS, NotWritten, copy_record
 from hub.record.wholeness import check_version
 
@@ -52,12 +51,7 @@ def _write(copy: Path, folder: Path) -> None:
     if copy.is_dir():
         with reading_engine(copy).connect() as connection:
             check_version(connection)
-        try:
-            copy_record(copy, folder / LIVE_FILE)
-        except sqlite3.OperationalError:
-            raise
-        except sqlite3.DatabaseError as damaged:
-            raise Misfit(0, "file", told=str(damaged)) from damaged
+        copy_record(copy, folder / LIVE_FILE)
     else:
         read_back(copy, folder)
     engine = live_engine(folder)

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy.exc import DBAPIError
 
+from db.damage import damage_in
 from db.engine import LIVE_FILE, reading_engine
 from hub.record.backups import HEADS, PART, UNPROVEN, beside, enlist, remove, settle
 from hub.record.dump import dump, read_back
@@ -103,13 +104,25 @@ def copy_file(data: Path, part: Path) -> None:
         raise NotWritten(part.parent, failure) from failure
     try:
         copy_record(data, part / LIVE_FILE)
-    except sqlite3.OperationalError as failure:  # a damaged record is a DatabaseError
+    except sqlite3.OperationalError as failure:
         raise NotWritten(part.parent, failure) from failure
     _settle(part, *part.iterdir())
 
 
 def copy_record(data: Path, file: Path) -> None:
-    """Write the record of a folder, which is only read, to a new file."""
+    """Write the record of a folder, which is only read, to a new file; Misfit if it is damaged."""
+    try:
+        _write_anew(data, file)
+    except (sqlite3.DatabaseError, MemoryError) as failure:
+        # Led astray by a damaged page, SQLite says "disk is full" of a disk that has room.
+        if told := damage_in(data):
+            raise Misfit(0, "file", told=told) from failure
+        if isinstance(failure, sqlite3.OperationalError | MemoryError):
+            raise
+        raise Misfit(0, "file", told=str(failure)) from failure
+
+
+def _write_anew(data: Path, file: Path) -> None:
     engine = reading_engine(data)
     with closing(engine.raw_connection()) as connection:
         asked = connection.cursor()

@@ -15,8 +15,8 @@ if TYPE_CHECKING:
 
 SMALLEST = 1 << 20  # with less than this free nothing can be read for sure
 # The classes of PostgreSQL's states: https://www.postgresql.org/docs/current/errcodes-appendix.html
-_STATES = {"XX": "damaged", "58": "damaged", "42": "foreign", "53": "full", "22": "damaged"}
-_DENIED, _TOO_MANY = "42501", "53300"
+_STATES = {"XX": "damaged", "58": "damaged", "42": "foreign", "22": "damaged"}
+_DENIED, _FULL = "42501", "53100"  # the rest of class 53 is want of memory or of connections
 _CODES = {
     "SQLITE_CORRUPT": "damaged",
     "SQLITE_NOTADB": "foreign",
@@ -52,7 +52,7 @@ def trouble_of(failure: BaseException | None, data: Path) -> Trouble:
     state = str(getattr(cause, "sqlstate", None) or "")
     if state == _DENIED:
         return Trouble.DENIED
-    return Trouble(_STATES.get(state[:2], "away")) if state != _TOO_MANY else Trouble.AWAY
+    return Trouble(_STATES.get(state[:2], "away")) if state != _FULL else Trouble.FULL
 
 
 def _of_system(cause: OSError) -> Trouble:
