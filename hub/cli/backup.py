@@ -7,19 +7,18 @@ import sys
 from argparse import ArgumentTypeError
 from contextlib import suppress
 from functools import partial
-from pathlib import Path
 from threading import Timer
 from typing import TYPE_CHECKING
 
 import psycopg
 from sqlalchemy.exc import DBAPIError, SQLAlchemyError
 
-from db.engine import live_engine
+from db.engine import LIVE_FILE, live_engine
 from db.postgres import Lines, engine_of
 from db.succession import Succession
 from hub.auth.backups import note_backup
 from hub.catalogue import text
-from hub.cli import Stopped, command_parser, settings_in, spoken_language
+from hub.cli import Stopped, command_parser, path, settings_in, spoken_language
 from hub.cli.backup_age import newest, told_age
 from hub.cli.rights import for_their_owner
 from hub.cli.trouble import not_done, unreadable
@@ -33,6 +32,7 @@ from hub.record.wholeness import NotReadable
 
 if TYPE_CHECKING:
     from argparse import Namespace
+    from pathlib import Path
 
     from hub.cli import Subparsers
     from hub.record.proof import Proven
@@ -44,11 +44,13 @@ NOTED_SECONDS = 5.0
 def add_parser(subparsers: Subparsers) -> None:
     parser = command_parser(subparsers, "backup", run)
     language = spoken_language()
-    parser.add_argument("to", type=Path, metavar="TO", help=text(language, "cli.backup_to"))
+    parser.add_argument("to", type=path, metavar="TO", help=text(language, "cli.backup_to"))
     about = text(language, "cli.backup_keep")
     parser.add_argument("--keep", type=at_least_one, metavar="N", help=about)
     about = text(language, "cli.backup_max_age")
     parser.add_argument("--max-age", type=at_least_one, metavar="HOURS", help=about)
+    about = text(language, "cli.backup_make_folder")
+    parser.add_argument("--make-folder", action="store_true", help=about)
 
 
 def at_least_one(typed: str) -> int:
@@ -61,10 +63,12 @@ def at_least_one(typed: str) -> int:
 def run(arguments: Namespace) -> int:
     """Take a copy and prove it; whatever goes wrong, say how old the newest good one is."""
     folder: Path = arguments.to
-    if not folder.is_dir():
+    if not folder.is_dir() and not arguments.make_folder:
         raise Stopped("cli.backup_no_folder", to=folder)
     if arguments.max_age is not None:
         return told_age(folder, arguments.max_age, as_json=arguments.json)
+    if not folder.is_dir():
+        make_folder(folder)
     try:
         with for_their_owner(folder):
             return back_up(arguments)
@@ -78,6 +82,22 @@ def run(arguments: Namespace) -> int:
     return status
 
 
+def make_folder(folder: Path) -> None:
+    """Make the folder and say so: its name may be mistyped, or its disk not be in."""
+    try:
+        folder.mkdir(mode=0o700, parents=True, exist_ok=True)
+    except OSError as failure:
+        raise not_done(NotWritten(folder, failure)) from failure
+    print(text(spoken_language(), "cli.backup_folder_made", to=folder), file=sys.stderr)
+
+
+def on_same_disk(data: Path, folder: Path) -> bool:
+    """Say whether a folder is known to be lost together with the record."""
+    if settings_in(data).database_url:
+        return False
+    return (data / LIVE_FILE).stat().st_dev == folder.stat().st_dev
+
+
 def back_up(arguments: Namespace) -> int:
     """Take a copy, remove those that are too many, and tell."""
     folder: Path = arguments.to
@@ -85,9 +105,12 @@ def back_up(arguments: Namespace) -> int:
     if arguments.keep:
         backups.keep(folder, arguments.keep, copy)
     kept = len(backups.known(folder))
-    tell(proven, as_json=arguments.json, copy=str(copy), kept=kept)
+    same_disk = on_same_disk(arguments.data, folder)
+    tell(proven, as_json=arguments.json, copy=str(copy), kept=kept, same_disk=same_disk)
     if not arguments.json:
         print(text(spoken_language(), "cli.backup_taken", copy=copy, count=kept))
+        if same_disk:
+            print(text(spoken_language(), "cli.backup_same_disk", to=folder))
     return 0
 
 

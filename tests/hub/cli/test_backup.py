@@ -103,7 +103,7 @@ def test_a_full_stick_keeps_the_good_copy_and_nothing_half(
     folder: Path, small_stick: tuple[Path, Disk]
 ) -> None:
     stick, disk = small_stick
-    done(asked("backup", "--data", folder, stick))
+    assert "own disk" not in done(asked("backup", "--data", folder, stick))
     before = {path: path.stat().st_mtime for path in stick.rglob("*")}
     disk.fill()
     told = asked("backup", "--data", folder, stick)
