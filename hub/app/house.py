@@ -12,6 +12,7 @@ from sqlalchemy.exc import SQLAlchemyError
 
 from db.box import SecretBox
 from db.box_settling import unsettled
+from db.damage import is_damage
 from hub.app.clocks import ClockWatch
 from hub.app.copying import CopyWatch
 from hub.app.enrolling import Enrolling
@@ -134,6 +135,7 @@ class House:
         return (
             self.bus.run,
             self.record.keep,
+            self.record.check,
             self.visitors.watch,
             self.enrolling.run,
             self.opened.run,
@@ -221,7 +223,7 @@ class House:
 
     def is_ready(self) -> bool:
         """Say whether commands can be recorded just now."""
-        if self.hindrance.disk or self.copies.missing:
+        if self.hindrance.disk or self.copies.missing or self.record.damaged:
             return False
         keepers = [meeting.keeper for meeting in self.meetings.values()]
         return all(keeper.readable for keeper in keepers) if keepers else not self.hindrance.away
@@ -279,6 +281,8 @@ async def again_and_again(work: Callable[[], Awaitable[None]]) -> None:
         try:
             await work()
         except (SQLAlchemyError, OSError) as failure:
+            if is_damage(failure):  # the record has said so, and it does not pass
+                return
             log.warning("begins anew after: %s", type(failure).__name__)
             await asyncio.sleep(AGAIN_SECONDS)
         else:

@@ -2,25 +2,36 @@
 
 from __future__ import annotations
 
+import asyncio
 import fcntl
+import logging
 import os
+import sqlite3
+from threading import Event
 from typing import TYPE_CHECKING
 
-from db.engine import live_engine
+from sqlalchemy import event
+
+from db.damage import Damaged, damage_in, is_damage
+from db.engine import LIVE_FILE, live_engine
 from db.migrate import upgrade
 from db.trouble import disk_trouble
+from hub.catalogue import spoken_language, text
 from hub.clock import Clock, machine_time
 
 if TYPE_CHECKING:
     from pathlib import Path
 
     from sqlalchemy import Engine
+    from sqlalchemy.engine import ExceptionContext
 
     from db.copies import Copies
     from db.trouble import Trouble
     from hub.settings import Settings
 
 LOCK_FILE = "serving.lock"
+CHECKED_AT_ONCE = 32 << 20  # bytes; no hall waits for a larger file to be looked through
+log = logging.getLogger(__name__)
 
 
 class AlreadyServed(Exception):
@@ -35,6 +46,7 @@ class Record:
     """What both have in common: where it is written, and the clock of whatever is written."""
 
     shared = False
+    damaged = False
 
     def __init__(self, settings: Settings) -> None:
         self.clock = Clock()
@@ -57,6 +69,9 @@ class Record:
 
     async def keep(self) -> None:
         """Stay on the roll of hubs until cancelled."""
+
+    async def check(self) -> None:
+        """Look for damage, where that would have held up the start."""
 
     async def look_around(self) -> None:
         """Follow the record when another server becomes it, until cancelled."""
@@ -82,7 +97,38 @@ class OwnRecord(Record):
     def __init__(self, settings: Settings) -> None:
         self._lock = lock(settings.data_dir)
         super().__init__(settings)
+        self._data = settings.data_dir
+        self._large = (self._data / LIVE_FILE).stat().st_size > CHECKED_AT_ONCE
+        if not self._large and damage_in(self._data):
+            self.close()
+            raise Damaged(self._data)
         upgrade(self.engine)
+
+    def enter(self) -> bool:
+        """Begin to serve, and heed damage from now on, whoever comes upon it."""
+        event.listen(self.engine, "handle_error", self._failed)
+        return True
+
+    async def check(self) -> None:
+        """Look through a large file while it is served."""
+        over = Event()
+        try:
+            if self._large and await asyncio.to_thread(damage_in, self._data, over.is_set):
+                self._tell_damage()
+        except sqlite3.Error as failure:
+            log.warning("the record was not looked through: %s", type(failure).__name__)
+        finally:
+            over.set()
+
+    def _failed(self, context: ExceptionContext) -> None:
+        if is_damage(context.original_exception):
+            self._tell_damage()
+
+    def _tell_damage(self) -> None:
+        """Say it once; when to break off a sitting is for people to decide."""
+        known, self.damaged = self.damaged, True
+        if not known:
+            log.critical(text(spoken_language(), "cli.file_damaged", data=self._data))
 
     def look(self, again: bool) -> Trouble | None:
         """Ask the disk by the file that holds the lock: it is open, empty, and lies there."""

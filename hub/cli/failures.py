@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 from sqlalchemy.exc import DBAPIError
 from sqlalchemy.exc import TimeoutError as PoolTimeout
 
+from db.damage import Damaged
 from db.migrate import NewerTables
 from db.postgres import LEAST, TooOld, Unfit
 from db.trouble import Trouble, trouble_of
@@ -45,7 +46,7 @@ def explained(failure: BaseException, data: Path) -> Stopped | None:
             return Stopped("cli.broken", session=session, event=event)
         case OSError() if not isinstance(failure, PoolTimeout):
             return _by_system(failure)
-        case DBAPIError() | sqlite3.Error() | PoolTimeout():
+        case DBAPIError() | sqlite3.Error() | Damaged() | PoolTimeout():
             return _by_record(getattr(failure, "orig", None) or failure, data)
         case _ if type(failure).__module__.startswith("psycopg"):  # loaded only where it is needed
             return _by_record(failure, data)
@@ -60,8 +61,11 @@ def _by_system(failure: OSError) -> Stopped:
 
 
 def _by_record(failure: BaseException, data: Path) -> Stopped:
+    code = getattr(failure, "sqlite_errorcode", 0) & 0xFF
+    if isinstance(failure, Damaged) or code == sqlite3.SQLITE_CORRUPT:
+        return Stopped("cli.file_damaged", data=data)
     if isinstance(failure, sqlite3.Error):
-        if getattr(failure, "sqlite_errorcode", 0) & 0xFF in BUSY:
+        if code in BUSY:
             return Passing("cli.record_busy", data=data)
         if trouble_of(failure) is Trouble.FULL:
             return Passing("cli.refused_place", place=data, reason=OSError(errno.ENOSPC, ""))

@@ -2,16 +2,23 @@
 
 from __future__ import annotations
 
+import os
 import sqlite3
 from contextlib import closing
 from random import Random
 from typing import TYPE_CHECKING
 
+import pytest
 from psycopg.errors import DiskFull, OutOfMemory
 
 from db.engine import LIVE_FILE
+from hub.app.record import CHECKED_AT_ONCE
 from hub.record.trouble import Trouble, trouble_of
-from tests.hub.cli.typed import asked, stopped
+from tests.hub.cli.running import running, status_of
+from tests.hub.cli.typed import asked, done, stopped, typed
+from tests.hub.served import free_port
+from tests.pace import PATIENCE
+from tests.servers import running, wait_until
 
 if TYPE_CHECKING:
     from pathlib import Path
@@ -40,3 +47,32 @@ def test_damage_is_no_full_disk(folder: Path, stick: Path) -> None:
 def test_a_server_without_memory_has_no_full_disk(tmp_path: Path) -> None:
     assert trouble_of(OutOfMemory(), tmp_path) is Trouble.AWAY
     assert trouble_of(DiskFull(), tmp_path) is Trouble.FULL
+
+
+def serving(data: Path, port: int) -> tuple[str | Path, ...]:
+    return ("serve", "--data", data, "--host", "127.0.0.1", "--port", str(port))
+
+
+@pytest.mark.parametrize("cut", [False, True])
+def test_no_hub_starts_on_it_and_the_cure_works(folder: Path, stick: Path, cut: bool) -> None:
+    done(asked("backup", "--data", folder, stick))
+    overwrite(folder, TIDIED)
+    if cut:
+        os.truncate(folder / LIVE_FILE, 60_000)
+    (said,) = stopped(typed(*serving(folder, free_port()))).splitlines()
+    assert "is damaged or cut short" in said
+    done(asked(*said.partition(": nghitruong ")[2].split()[:-1], stick))
+    done(asked("verify", "--data", folder))
+
+
+@pytest.mark.parametrize("place", [TIDIED, "never_read"])
+def test_a_large_one_is_found_out_while_it_is_served(folder: Path, place: str) -> None:
+    with closing(sqlite3.connect(folder / LIVE_FILE)) as record:
+        record.execute(f"CREATE TABLE never_read AS SELECT zeroblob({CHECKED_AT_ONCE})")
+    overwrite(folder, place)
+    port = free_port()
+    with running(*serving(folder, port)) as hub:
+        scheme = "https" if "https://" in hub.line() else "http"
+        wait_until(lambda: status_of(f"{scheme}://127.0.0.1:{port}/readyz") == 503, PATIENCE)
+        status, log = hub.stop()
+    assert (status, log.count("--replace"), log.count("begins anew")) == (0, 1, 0)
