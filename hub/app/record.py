@@ -111,9 +111,11 @@ class OwnRecord(Record):
 
     async def check(self) -> None:
         """Look through a large file while it is served."""
+        if not self._large:
+            return
         over = Event()
         try:
-            if self._large and await asyncio.to_thread(damage_in, self._data, over.is_set):
+            if await asyncio.to_thread(damage_in, self._data, over.is_set):
                 self._tell_damage()
         except sqlite3.Error as failure:
             log.warning("the record was not looked through: %s", type(failure).__name__)

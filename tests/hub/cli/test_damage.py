@@ -18,7 +18,7 @@ from tests.hub.cli.running import running, status_of
 from tests.hub.cli.typed import asked, done, stopped, typed
 from tests.hub.served import free_port
 from tests.pace import PATIENCE
-from tests.servers import running, wait_until
+from tests.servers import wait_until
 
 if TYPE_CHECKING:
     from pathlib import Path
@@ -27,21 +27,25 @@ PAGE = 4096
 TIDIED = "ix_office_upload_expires_at"  # no session needs it; a hub reads it when it tidies up
 
 
-def overwrite(data: Path, name: str, seed: int = 1) -> None:
+def overwrite(data: Path, name: str) -> None:
     """Put noise in the place of the first page of a table or an index."""
     with closing(sqlite3.connect(data / LIVE_FILE)) as record:
         record.execute("PRAGMA wal_checkpoint(TRUNCATE)")
         ((page,),) = record.execute("SELECT rootpage FROM sqlite_master WHERE name = ?", (name,))
     with (data / LIVE_FILE).open("r+b") as file:
         file.seek((page - 1) * PAGE)
-        file.write(Random(seed).randbytes(PAGE))
+        file.write(Random(1).randbytes(PAGE))
 
 
 def test_damage_is_no_full_disk(folder: Path, stick: Path) -> None:
-    for seed in range(8):  # what SQLite makes of it depends on the noise
-        overwrite(folder, "event", seed)
-        assert "damaged" in stopped(asked("backup", "--data", folder, stick))
-        assert "damaged" in stopped(asked("restore", "--data", stick.with_name("new"), folder))
+    with closing(sqlite3.connect(folder / LIVE_FILE)) as record, record:
+        record.execute("UPDATE event SET body = ? WHERE number = 40", (b"~" * 4 * PAGE,))
+    content = bytearray((folder / LIVE_FILE).read_bytes())
+    at = content.index(b"~" * (PAGE - 4)) // PAGE * PAGE
+    content[at : at + 4] = b"\xff" * 4  # a long event goes on in a page that no file can have
+    (folder / LIVE_FILE).write_bytes(content)
+    assert "damaged" in stopped(asked("backup", "--data", folder, stick))
+    assert "damaged" in stopped(asked("restore", "--data", stick.with_name("new"), folder))
 
 
 def test_a_server_without_memory_has_no_full_disk(tmp_path: Path) -> None:
