@@ -14,11 +14,11 @@ from db.migrate import upgrade
 from hub.record import backups
 from hub.record.dump import read_back
 from hub.record.folder import Place, prove_all, sessions
-from hub.record.replay import Misfit
 from hub.record.taking import SETTINGS, NotWritten, copy_record
 from hub.record.wholeness import check_version
 
 if TYPE_CHECKING:
+    from datetime import datetime
     from pathlib import Path
 
     from hub.record.taking import Heads
@@ -51,12 +51,7 @@ def _write(copy: Path, folder: Path) -> None:
     if copy.is_dir():
         with reading_engine(copy).connect() as connection:
             check_version(connection)
-        try:
-            copy_record(copy, folder / LIVE_FILE)
-        except sqlite3.OperationalError:
-            raise
-        except sqlite3.DatabaseError as damaged:
-            raise Misfit(0, "file", told=str(damaged)) from damaged
+        copy_record(copy, folder / LIVE_FILE)
     else:
         read_back(copy, folder)
     engine = live_engine(folder)
@@ -76,7 +71,7 @@ def is_taken(data: Path) -> bool:
 
 def put(staged: Path, copy: Path, data: Path) -> Path | None:
     """Put a staged record into its folder; return where the one before it is kept, if any."""
-    aside = data / f"before-{backups.hour_now().strftime(backups.STAMP)}"
+    aside = place_aside(data, backups.hour_now())
     for end in ENDS:
         _move(data / f"{LIVE_FILE}{end}", aside)
     for end in ENDS:
@@ -89,6 +84,16 @@ def put(staged: Path, copy: Path, data: Path) -> Path | None:
         _move(data / "keys" / f"box-{name.meeting}-{name.vote}.key", aside)
     backups.settle([data / LIVE_FILE, data])
     return aside if aside.exists() else None
+
+
+def place_aside(data: Path, now: datetime) -> Path:
+    """Return where a replaced record is kept; a clock may show the same time twice."""
+    plain = f"before-{now.strftime(backups.STAMP)}"
+    aside, again = data / plain, 0
+    while aside.exists():
+        again += 1
+        aside = data / f"{plain}-{again}"
+    return aside
 
 
 def _useless(data: Path) -> set[BoxName]:
