@@ -33,10 +33,9 @@ def note_backup(engine: Engine, folder: str, now: int, *, proven: bool) -> None:
 
 def last_backup(engine: Engine) -> Backups:
     """Return how it stands with the backups."""
-    asked = select(audit.c.act, func.max(audit.c.at).label("at")).where(
-        audit.c.act.in_(ACTS.values())
-    )
+    # By their numbers: the machine's clock may have been wrong at any of them.
+    newest = select(func.max(audit.c.number)).where(audit.c.act.in_(ACTS.values()))
+    asked = select(audit.c.act, audit.c.at).where(audit.c.number.in_(newest.group_by(audit.c.act)))
     with engine.connect() as connection:
-        last = {row.act: row.at for row in connection.execute(asked.group_by(audit.c.act))}
-    good = last.get(Act.BACKED_UP)
-    return Backups(at=good, failed=last.get(Act.BACKUP_FAILED, 0) > (good or 0))
+        last = {row.act: row.at for row in connection.execute(asked.order_by(audit.c.number))}
+    return Backups(at=last.get(Act.BACKED_UP), failed=[*last][-1:] == [Act.BACKUP_FAILED])

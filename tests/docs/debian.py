@@ -143,7 +143,8 @@ class Machine:
         known |= {"LANG": "C.UTF-8", "DEBIAN_FRONTEND": "noninteractive"}
         with (self.folder / log).open("wb") as told:
             return subprocess.Popen(
-                ["nsenter", "--target", str(self._booted.first()), *spaces,
+                ["env", "--default-signal",  # Ctrl-C works though the tests run in the background
+                 "nsenter", "--target", str(self._booted.first()), *spaces,
                  "runuser", "--login", user, "--whitelist-environment", ",".join(known),
                  "--session-command", TYPED.format(command=command)],
                 env=known | {"PATH": PATH}, stdin=subprocess.DEVNULL, stdout=told, stderr=told,
