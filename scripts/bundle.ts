@@ -29,7 +29,7 @@ async function bundle(name: string): Promise<Screen> {
     minify: true,
     format: "esm",
     target: BROWSERS,
-    sourcemap: "linked",
+    sourcemap: "external", // no script names its map: wheels carry none
     metafile: true,
     loader: { ".woff2": "file", ".svg": "dataurl", ".png": "file" },
     logLevel: "warning",

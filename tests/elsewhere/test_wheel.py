@@ -1,0 +1,24 @@
+"""The wheel holds what pages load, and neither their sources nor a word of where those are."""
+
+from __future__ import annotations
+
+import zipfile
+from typing import TYPE_CHECKING
+
+import pytest
+
+from hatch_build import SCREENS
+
+if TYPE_CHECKING:
+    from pathlib import Path
+
+pytestmark = [pytest.mark.elsewhere, pytest.mark.timeout(300)]
+
+
+def test_it_has_no_source_maps_and_names_none(wheel: Path) -> None:
+    with zipfile.ZipFile(wheel) as packed:
+        names = packed.namelist()
+        naming = [name for name in names if b"sourceMappingURL" in packed.read(name)]
+    assert {name.split("/")[0] for name in names if name.endswith(".js")} >= set(SCREENS)
+    assert [name for name in names if name.endswith((".map", ".ts", ".tsx", "/meta.json"))] == []
+    assert naming == []
