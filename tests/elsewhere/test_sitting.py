@@ -193,7 +193,7 @@ async def fetched(page: Page, path: str) -> bytes:
 def prove(machine: Machine) -> None:
     """Export the record, and see that its copy holds all that was exported."""
     machine.typed("export --data data --output session.json")
-    [copy] = (machine.home / "copies").glob("nghitruong-*")
+    [copy] = (machine.home / "copies").glob("nghitruong-*[0-9]")
     machine.typed(f"verify --data copies/{copy.name} --witness session.json")
     record = json.loads((machine.home / "session.json").read_bytes())
     [speech], [held] = record["speeches"], record["votes"]
