@@ -76,7 +76,8 @@ def open_demonstration(chosen: Settings) -> House:
 def simulation() -> Iterator[subprocess.Popen[str]]:
     """Start the simulated delegates' process; it ends with its standard input, so with us."""
     command = [sys.executable, "-m", "hub.demo.simulation"]
-    child = subprocess.Popen(command, stdin=subprocess.PIPE, text=True)
+    # Apart from the terminal: Ctrl-C is for the hub, and the child ends with its input.
+    child = subprocess.Popen(command, stdin=subprocess.PIPE, text=True, start_new_session=True)
     try:
         yield child
     finally:
