@@ -119,7 +119,7 @@ async def test_a_silent_hub_is_told_and_a_press_waits_as_unanswered(hall: Hall) 
     tablet = await hall.tablet()
     hall.wire.silence()
     await tablet.choice("for").click()
-    await tablet.mine("Đã gửi nhưng chưa có trả lời")
+    await tablet.mine("Đã gửi, máy chủ chưa xác nhận")
     assert await tablet.key("Không gửi nữa").count() == 0
     await tablet.page.locator(".cover .away").wait_for()
     hall.wire.mend()

@@ -127,7 +127,7 @@ def everywhere(arguments: list[str], environment: dict[str, str]) -> Process:
 
 # Every twentieth of a second: whether the loudest of all that is heard is the tone.
 EAR = """(tone) => {
-  const sound = new AudioContext(), known = new WeakSet();
+  const sound = new AudioContext(), known = new Map();
   const ear = new AnalyserNode(sound, {fftSize: 2048, smoothingTimeConstant: 0});
   const powers = new Float32Array(ear.frequencyBinCount);
   window.heard = [];
@@ -135,8 +135,8 @@ EAR = """(tone) => {
     const tracks = [...document.querySelectorAll("audio")]
       .flatMap((one) => one.srcObject?.getAudioTracks() ?? []);
     for (const track of tracks.filter((one) => !known.has(one))) {
-      known.add(track);
-      sound.createMediaStreamSource(new MediaStream([track])).connect(ear);
+      known.set(track, sound.createMediaStreamSource(new MediaStream([track])));
+      known.get(track).connect(ear);
     }
     ear.getFloatFrequencyData(powers);
     const loudest = powers.indexOf(Math.max(...powers));

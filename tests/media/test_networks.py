@@ -33,6 +33,7 @@ if TYPE_CHECKING:
     from tests.pace import Pace
 
 pytestmark = [
+    pytest.mark.paired,  # two whole browsers that send and play
     pytest.mark.browser,
     pytest.mark.timeout(120),
     pytest.mark.usefixtures("bundled"),

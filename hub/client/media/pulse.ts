@@ -3,6 +3,8 @@
 export const LOOK_MS = 250;
 export const SILENT_MS = 1_100;
 const TRIES = 2;
+/** A browser tries a handshake that nobody answers for minutes, and calls that connecting. */
+export const CONNECTING_MS = 15_000;
 /** A look so much too late means that this page itself slept: the silence was ours. */
 const SLEPT_MS = 1_000;
 
@@ -36,7 +38,10 @@ export class Pulse {
 /** Feels a connection's pulse once it is there, until it is closed; `hopeless` is a way that other ways did not mend. */
 export function feel(pc: RTCPeerConnection, silent: (hopeless: boolean) => void): void {
   const pulse = new Pulse((times) => silent(times > TRIES));
+  let connecting = 0;
   const timer = setInterval(() => {
+    connecting = pc.connectionState === "connecting" ? connecting + LOOK_MS : 0;
+    if (connecting === CONNECTING_MS) silent(true);
     if (pc.connectionState === "closed") clearInterval(timer);
     else if (pc.connectionState !== "new" && pc.connectionState !== "connecting") void count(pc).then((come) => pulse.felt(come, performance.now()));
   }, LOOK_MS);

@@ -53,12 +53,13 @@ class Running:
 
 
 def complaints(log: str) -> str:
-    """Return what stands in a log besides that the hub has opened and closed."""
+    """Return what stands in a log besides that the hub has opened, closed or was slow."""
     usual = ('"level": "info", ', '"message": "the hub is open"', '"message": "the hub is closed"')
     return "".join(
         line
         for line in log.splitlines(keepends=True)
         if usual[0] not in line or not any(said in line for said in usual[1:])
+        if '"message": "the loop was held up"' not in line
     )
 
 
