@@ -88,6 +88,8 @@ def certificate_of(chosen: Settings, real_keys: Path) -> Pair | None:
     issuer, hosts = authority_of(real_keys), chosen.reached.names
     now, keys = datetime.now(UTC), chosen.keys_dir
     if issuer is None:
+        if authority_of(keys) is None:  # only shown here by an earlier rehearsal
+            certificates.authority_file(keys).unlink(missing_ok=True)
         return certificates.server(keys, "Nghị Trường", hosts, now)
     pair = certificates.server_by(issuer, keys, hosts, now)
     # Ours to show; its key stays where it is, and one of an earlier rehearsal would not fit it.

@@ -113,8 +113,9 @@ def test_it_listens_where_it_is_told_to_before_that_is_there(
 ) -> None:
     with a_late_hub(tmp_path, listens) as (hub, tablet):
         hub.launched()
-        wait_until(lambda: "Serving at" in hub.told.read_text("utf-8"), START_SECONDS)
-        assert ("does not have the address" in hub.told.read_text("utf-8")) == (listens == FIRST)
+        last = "does not have the address" if listens == FIRST else "Serving at"
+        wait_until(lambda: last in hub.told.read_text("utf-8"), START_SECONDS)
         plugged_in(hub, tablet, *addresses)
         for address in addresses:
             wait_until(lambda address=address: tablet.opens(address), PATIENCE)  # type: ignore[misc]
+        assert ("does not have the address" in hub.told.read_text("utf-8")) == (listens == FIRST)
