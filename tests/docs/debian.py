@@ -129,6 +129,14 @@ class Machine:
     def __exit__(self, *_: object) -> None:
         self._ending.close()
 
+    def plug_in(self, address: str) -> None:
+        """Give it a network card with an address; the cable leads nowhere."""
+        inside = ("nsenter", "--target", str(self._booted.first()), "--net", "ip")
+        tool(*inside, "link", "add", "hall", "type", "veth", "peer", "name", "nowhere")
+        tool(*inside, "address", "add", f"{address}/32", "dev", "hall")
+        for end in ("hall", "nowhere"):
+            tool(*inside, "link", "set", end, "up")
+
     def type(self, command: str, user: str, *, online: bool = False, log: str = TERMINAL) -> Done:
         """Type a command and wait until it has ended."""
         typed = self.start(command, user, online=online, log=log)

@@ -46,6 +46,8 @@ class Reader:
         if begins.after and begins.after[0] == page:  # it goes on where that section ends
             todo = [one for one in todo if one.line > steps(*begins.after)[-1].line]
         with self._machine(f"{page} {section}", below) as machine:
+            if page in table.ADDRESSES:
+                machine.plug_in(table.ADDRESSES[page])
             desk = Desk(machine, begins.user, page)
             faults = [f"{page}:{one.line}: {fault}" for one in todo if (fault := desk.do(one))]
         if not faults:

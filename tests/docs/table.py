@@ -48,6 +48,9 @@ BEGINS = {
     "docs/rules.md": INSTALLED,
 }
 
+# Other pages are typed without a network; coturn does not start so.
+ADDRESSES = {"docs/media.md": "192.168.10.2"}
+
 # What stands on a page for something that every reader has of their own.
 FILLED_IN = {
     "<this repository>": SOURCES,
