@@ -110,7 +110,7 @@ async def vote_and_speech(desk: SocketScreen, turn: Clock, *sets: int) -> None:
     ("behind", "told"),
     [
         (HOUR, {"amiss": "behind", "count": 60, "unit": "minutes"}),
-        (200 * 86_400, {"amiss": "behind", "count": 200, "unit": "days"}),
+        (50 * HOUR, {"amiss": "behind", "count": 2, "unit": "days"}),
     ],
 )
 async def test_a_machine_behind_its_record(
