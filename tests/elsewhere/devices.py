@@ -38,6 +38,7 @@ SWITCHES = (
     "--use-fake-device-for-media-stream=fps=2",  # a camera and a microphone, not leave to use them
     *(("--no-sandbox",) if os.geteuid() == 0 else ()),  # root can't start it otherwise
 )
+SAME_DAY = {"LD_PRELOAD": os.environ.get("LD_PRELOAD", "")}  # under scripts/on-day
 
 
 class Devices:
@@ -141,7 +142,7 @@ async def ordinary_devices(home: Path, authority: Path, voice: Path) -> AsyncIte
             executable_path=CHROMIUM,
             ignore_default_args=True,
             args=[*SWITCHES, *own, "about:blank"],
-            env={"PATH": os.defpath, "HOME": str(home), "TZ": "UTC"},
+            env={"PATH": os.defpath, "HOME": str(home), "TZ": "UTC"} | SAME_DAY,
         )
         assert first.browser is not None
         devices = Devices(first.browser)

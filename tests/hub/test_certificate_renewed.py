@@ -68,9 +68,9 @@ def test_a_clock_that_was_wrong_at_the_first_start_is_put_right(tmp_path: Path, 
         hub.process = hub.launch(arguments, os.environ | hub.environment)
         wait_until(lambda: listens(hub.port), START_SECONDS)
         tablet = Tablet(hub, tmp_path)
-        assert not tablet.trusts()
+        assert not tablet.trusts(300 * DAY)
         clock.set(0)
-        wait_until(tablet.trusts, PATIENCE)
+        wait_until(lambda: tablet.trusts() and tablet.trusts(300 * DAY), PATIENCE)
 
 
 def opens(line: HTTPSConnection) -> bool:
