@@ -149,7 +149,7 @@ def promises(meeting: Meeting, reader: Reader) -> tuple[PromiseRecord, ...]:
 
 def _public(promise: Promise, reader: Reader) -> bool:
     known = reader.may_know(promise.said_at, *(wording.at for wording in promise.wordings))
-    return known and reader.sees_item(promise.item)
+    return known and promise.answer in reader.known.requests and reader.sees_item(promise.item)
 
 
 def _promise(one: Promise, reader: Reader) -> PromiseRecord:

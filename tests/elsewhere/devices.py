@@ -142,7 +142,7 @@ async def ordinary_devices(home: Path, authority: Path, voice: Path) -> AsyncIte
             executable_path=CHROMIUM,
             ignore_default_args=True,
             args=[*SWITCHES, *own, "about:blank"],
-            env={"PATH": os.defpath, "HOME": str(home), "TZ": "UTC"} | SAME_DAY,
+            env={"PATH": os.defpath, "HOME": str(home), "TZ": "UTC", **SAME_DAY},
         )
         assert first.browser is not None
         devices = Devices(first.browser)
