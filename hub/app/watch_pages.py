@@ -47,6 +47,7 @@ class Now(Struct, frozen=True, kw_only=True):
     backups: Backups | None = None  # none where nothing real is recorded
     clock: ClockShape | None = None
     disk: str = ""  # what keeps the record's disk from taking anything
+    damaged: bool = False
     media_port_taken: int = 0
 
 
@@ -88,6 +89,7 @@ class WatchPages:
             backups=watch.backups if current and current.keeper.meeting.mark is None else None,
             clock=clock_shape(current.keeper.meeting) if current else None,
             disk=self._house.hindrance.disk or "",
+            damaged=self._house.record.damaged,
             media_port_taken=self._house.media.steering.port_taken if self._house.media else 0,
         )
 

@@ -14,6 +14,7 @@ from hub.auth.doors import Door
 from hub.meeting.attendance import CheckIn
 from hub.meeting.session import OpenSitting
 from tests.browsing import ROOT, grave, looks, pictured
+from tests.hub.cli.test_damage import enlarge, overwrite
 from tests.hub.cli.typed import typed
 from tests.hub.meeting.sentences import CHAIR, TECHNICIAN
 from tests.pace import PATIENCE
@@ -207,3 +208,12 @@ async def test_at_every_size_for_every_eye(
         await page.wait_for_selector("#stale:visible")
         assert await grave(page) == []
         await pictured(page, ARTEFACTS / f"{name}-{theme}-{language}-old.png")
+
+
+async def test_damage_found_while_serving_is_told_with_its_cure(browser: Browser, hub: Hub) -> None:
+    hub.prepare()
+    hub.engine.dispose()
+    enlarge(hub.data)
+    overwrite(hub.data, "never_read")
+    async with watching(browser, hub.start()) as page:
+        await page.locator("#copies.wrong", has_text="restore --replace").wait_for()

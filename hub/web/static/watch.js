@@ -132,7 +132,8 @@ function tell(id, text) {
 }
 
 /** What is amiss with the record's disk, or on how many machines the record is; nothing where nobody ever spoke of a second one. */
-function tellRecord({ copies, copy_missing: missing, disk }) {
+function tellRecord({ copies, copy_missing: missing, disk: hindrance, damaged }) {
+  const disk = damaged ? "record_damaged" : hindrance;
   const { two, since, by = "", reason = "" } = copies ?? {};
   const known = copies ? say(two ? "copies_two" : "copies_one", { time: time(since), by: by || words.none, reason: reason || words.none }) : "";
   tell("copies", disk ? words[disk] : missing ? words.copies_missing : known);

@@ -37,6 +37,12 @@ def overwrite(data: Path, name: str) -> None:
         file.write(Random(1).randbytes(PAGE))
 
 
+def enlarge(data: Path) -> None:
+    """Make a record too large to be checked before it is served."""
+    with closing(sqlite3.connect(data / LIVE_FILE)) as record:
+        record.execute(f"CREATE TABLE never_read AS SELECT zeroblob({CHECKED_AT_ONCE})")
+
+
 def test_damage_is_no_full_disk(folder: Path, stick: Path) -> None:
     with closing(sqlite3.connect(folder / LIVE_FILE)) as record, record:
         record.execute("UPDATE event SET body = ? WHERE number = 40", (b"~" * 4 * PAGE,))
@@ -71,8 +77,7 @@ def test_no_hub_starts_on_it_and_the_cure_works(folder: Path, stick: Path, cut: 
 
 @pytest.mark.parametrize("place", [TIDIED, "never_read"])
 def test_a_large_one_is_found_out_while_it_is_served(folder: Path, place: str) -> None:
-    with closing(sqlite3.connect(folder / LIVE_FILE)) as record:
-        record.execute(f"CREATE TABLE never_read AS SELECT zeroblob({CHECKED_AT_ONCE})")
+    enlarge(folder)
     overwrite(folder, place)
     port = free_port()
     with running(*serving(folder, port)) as hub:
