@@ -20,6 +20,8 @@ from cryptography.x509.oid import ExtendedKeyUsageOID, NameOID
 from msgspec import Struct
 
 from hub.auth.keys import BadKey, write_private
+from hub.meeting.hours import FIRST_DAY
+from hub.meeting.words import SECOND
 
 AUTHORITY = "authority"
 SERVER = "server"
@@ -27,7 +29,7 @@ AUTHORITY_LIFE = timedelta(days=3652)
 SERVER_LIFE = timedelta(days=397)  # browsers refuse longer ones
 RENEW_BEFORE = timedelta(days=30)
 EARLY = timedelta(days=1)  # a tablet's clock may be behind
-UNSET = datetime(2025, 1, 1, tzinfo=UTC)  # a clock that shows an earlier day was never set
+UNSET = datetime.fromtimestamp(FIRST_DAY // SECOND, UTC)
 
 
 class Pair(Struct, frozen=True):
