@@ -137,3 +137,15 @@ def test_a_table_a_spreadsheet_opens_and_none_of_its_cells_is_a_formula() -> Non
     assert book["Lời hứa"]["D2"].data_type == "s"
     assert book["Chất vấn"].max_column == len(QUESTIONS)
     assert book["Chất vấn"]["C2"].value == sitting.meeting.people[FARMING].name
+
+
+def test_a_promise_of_a_private_answer_stays_private_though_it_is_noted_in_public() -> None:
+    sitting = Written(questioning_plan())
+    questioning(sitting=sitting).after(5)
+    sitting.given((CHAIR, DecidePrivacy(sitting="B1", closed=True, reason="Bí mật")))
+    sitting.given(register("A5", topic="Kè sông"))
+    key = answer(answering(asks(sitting, "A5"), "A5").after(20)).id
+    ends(sitting).given((CHAIR, DecidePrivacy(sitting="B1", closed=False, reason="Đã xong")))
+    sitting.after(5).given((SECRETARY, CapturePromise(answer=key, text=PROMISED)))
+    assert len(told(sitting).promises) == 1
+    assert told(sitting, public=True).promises == ()
