@@ -144,7 +144,7 @@ async def why_it_ended_so(page: Page) -> None:
 
 
 # Paper: the council has 80 present; 78 ballots come back, one of them invalid.
-PAPERS = {"Phiếu phát ra": 80, "Phiếu thu vào": 78, "Phiếu hợp lệ": 77, "Phiếu không hợp lệ": 1}
+PAPERS = {"Phiếu phát ra": 80, "Phiếu thu về": 78, "Phiếu hợp lệ": 77, "Phiếu không hợp lệ": 1}
 AGREED = (70, 60, 50, 20)
 
 
@@ -178,7 +178,7 @@ async def test_the_same_on_paper_is_counted_by_two_and_recorded_ready_to_sign(
     await looked_at(hall.desk_page, "desk-paper-open")
     await printed(hall, vote)
     await counted_twice(hall, path)
-    await hall.press("Xác nhận kết quả kiểm đếm")
+    await hall.press("Xác nhận kết quả kiểm phiếu")
     await hall.press("Công bố kết quả")
     await on_the_wall(hall, "hall-paper-declared", STANDING[1][1], "Trúng cử", "Không quá nửa")
     await recorded(hall, vote)
@@ -202,7 +202,7 @@ async def printed(hall: Electing, vote: str) -> None:
 async def counted_twice(hall: Electing, path: str) -> None:
     """Two people enter their figures; what can't be is refused, what differs is shown."""
     clerk = await hall.office(CLERK, path)
-    await entered(clerk, *AGREED, **{"Phiếu thu vào": 81})
+    await entered(clerk, *AGREED, **{"Phiếu thu về": 81})
     await clerk.get_by_role("alert").wait_for()
     await look_over(clerk, "office-impossible")
     await entered(clerk, *AGREED)

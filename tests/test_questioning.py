@@ -179,7 +179,7 @@ async def test_a_round_from_registering_to_asking_again(hall: Round) -> None:
     await tablet.says("Vị trí thứ 3")
     desk = await hall.desk()
     await sound_at(desk, "desk-registered")
-    await press_gold(desk, "Gọi lượt 1: 3 đại biểu")
+    await press_gold(desk, "Mời lượt 1: 3 đại biểu")
     await asked(desk, wall)
     await tablet.says("Đã chất vấn, chờ trả lời")
     for _ in range(2):

@@ -50,7 +50,7 @@ function Ask({ desk, asking }: { desk: Desk; asking: Asking }): JSX.Element {
   const reason = asking.reason && { label: say("desk.reason"), required: asking.reason === "required", longest: 300 };
   return (
     <Dialog
-      title={told(asking.title)} consequence={told(asking.consequence)} danger={told(asking.danger)} safe={say("desk.leave")}
+      title={told(asking.title)} consequence={told(asking.consequence)} danger={told(asking.danger)} safe={say("desk.go_back")}
       {...(reason ? { reason } : {})}
       onSafe={close}
       onDanger={(text) => {

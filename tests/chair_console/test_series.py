@@ -77,7 +77,7 @@ async def test_issues_and_amendments_are_entered_and_voted_on_before_the_whole(
     await first_issue(chamber)
     await page.locator(".series .oc").get_by_text("Thông qua", exact=True).wait_for()
     await gold(page).get_by_text("Chuẩn bị biểu quyết sửa đổi").wait_for()
-    await says(page, "Sửa đổi được biểu quyết trước toàn bộ dự thảo")
+    await says(page, "Sửa đổi được biểu quyết trước toàn văn dự thảo")
     await sound(page, "series-panel")
     await page.get_by_role("button", name="Bỏ qua gợi ý").click()
     await gold(page).get_by_text("Nghị quyết về nội dung thứ 47").wait_for()

@@ -158,7 +158,9 @@ async def test_a_hub_that_was_away_leaves_three_equal_keys_and_no_gold(chamber: 
     await asyncio.to_thread(chamber.hub.start)
     keys = page.get_by_role("group", name="Chủ tọa quyết định").get_by_role("button")
     await keys.nth(2).wait_for()
-    await page.get_by_text("12/80 đại biểu đã bấm, mọi phiếu đã ghi nhận còn nguyên").wait_for()
+    await page.get_by_text(
+        "12/80 đại biểu đã biểu quyết, mọi phiếu đã ghi nhận còn nguyên"
+    ).wait_for()
     assert await gold(page).count() == 0
     widths = {round(box["width"]) for key in await keys.all() if (box := await key.bounding_box())}
     assert len(widths) == 1
@@ -231,7 +233,7 @@ async def test_hands_are_entered_by_one_and_confirmed_by_another(chamber: Chambe
     vote = await vote_of(chamber, "prepared")
     page, clerk = await asyncio.gather(chamber.desk(), chamber.desk(CLERK))
     await press_gold(page, "Mở biểu quyết")
-    await press_gold(clerk, "Nhập kết quả kiểm đếm")
+    await press_gold(clerk, "Nhập kết quả kiểm phiếu")
     await clerk.get_by_label("Tán thành", exact=True).fill("61")
     await clerk.get_by_label("Không tán thành").fill("30")
     await clerk.get_by_role("button", name="Ghi nhận").click()
@@ -242,7 +244,7 @@ async def test_hands_are_entered_by_one_and_confirmed_by_another(chamber: Chambe
     await clerk.get_by_label("Không tán thành").fill("9")
     await clerk.get_by_role("button", name="Ghi nhận").click()
     await clerk.locator(".gold.lock").get_by_text("Chờ người thứ hai xác nhận").wait_for()
-    await press_gold(page, "Xác nhận kết quả kiểm đếm")
+    await press_gold(page, "Xác nhận kết quả kiểm phiếu")
     await press_gold(page, "Công bố kết quả")
     await page.locator(".stage").get_by_text("cần 43/85, có 61", exact=True).wait_for()
     assert vote == await vote_of(chamber, "declared")
@@ -264,8 +266,8 @@ async def test_a_secret_vote_names_nobody_at_the_desk_and_who_has_not_only_to_th
     await page.get_by_text("Phiếu kín: không ai thấy lựa chọn").wait_for()
     await sound(page, "secret-open")
     assert await page.locator(".plan .pr").count() == 0
-    assert await page.get_by_role("heading", name="Chưa bấm").count() == 0
-    await clerk.get_by_role("heading", name="Chưa bấm 68 đại biểu").wait_for()
+    assert await page.get_by_role("heading", name="Chưa biểu quyết").count() == 0
+    await clerk.get_by_role("heading", name="Chưa biểu quyết 68 đại biểu").wait_for()
     await hold(page, "Chỉ bàn điều hành thấy số liệu này")
     await press_gold(page, "Công bố kết quả")
     await page.locator(".stage").get_by_text("KHÔNG THÔNG QUA", exact=True).wait_for()

@@ -26,7 +26,7 @@ NAMED = {
     PHONG: "Phạm Hữu Hồng Phong",
     YEN: "Trương Kim Ngọc Yến",
 }
-DISTRICTS = ("Thành phố Vinh", "Huyện Nghi Lộc", "Huyện Diễn Châu", "Huyện Quỳnh Lưu")
+DISTRICTS = ("Thành phố Vinh", "Xã Nghi Lộc", "Xã Diễn Châu", "Xã Quỳnh Lưu")
 TITLES = {
     27: "Báo cáo tổng hợp ý kiến thảo luận của Tổ thảo luận số 4",
     28: "Thảo luận tại hội trường về kinh tế - xã hội và các báo cáo, dự thảo nghị quyết trình "

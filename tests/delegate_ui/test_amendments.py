@@ -129,8 +129,8 @@ async def test_once_the_draft_is_put_to_the_vote_it_is_said_why_not(hall: Hall) 
     await written(tablet)
     await hall.vote(opened=False)
     await page.locator(".gold", has_text="dự thảo đã được đưa ra biểu quyết").click(force=True)
-    await page.get_by_text("Toàn bộ dự thảo đã được đưa ra biểu quyết").wait_for()
-    await page.get_by_text("trước khi toàn bộ dự thảo được đưa ra biểu quyết").wait_for()
+    await page.get_by_text("Toàn văn dự thảo đã được đưa ra biểu quyết").wait_for()
+    await page.get_by_text("trước khi toàn văn dự thảo được đưa ra biểu quyết").wait_for()
     await tablet.key("Trở lại").click()
     assert await page.get_by_label("Nội dung đề nghị sửa đổi").input_value() == TEXT
 

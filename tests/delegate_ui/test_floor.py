@@ -134,7 +134,7 @@ async def test_a_microphone_is_opened_by_the_room_s_mode(hall: Hall) -> None:
     tablet = await hall.tablet()
     await tablet.other("Xin mở micro")
     await tablet.says("đã xin mở micro, chờ chủ tọa")
-    await tablet.key("Thôi xin mở micro").click()
+    await tablet.key("Hủy xin mở micro").click()
     await hall.ask(SetMicrophoneMode(mode=MicrophoneMode.OPEN, limit=2))
     await tablet.key("Mở micro").click()
     await tablet.says("micro đang mở")

@@ -166,7 +166,7 @@ async def counts_hands(tablet: Page, desk: Page, chair: HybridScreen) -> None:
     await tablet.get_by_role("button", name="Báo số giơ tay").click()
     await tablet.get_by_text("Đã báo bàn thư ký: 1 đại biểu.").wait_for()
     await desk.evaluate(RESTED)
-    await desk.get_by_role("button", name="Nhập kết quả kiểm đếm").click()
+    await desk.get_by_role("button", name="Nhập kết quả kiểm phiếu").click()
     await desk.get_by_text("1 tán thành, 0 không tán thành, 0 không biểu quyết").wait_for()
     await desk.get_by_label("Tán thành", exact=True).fill("1")
     await picture(desk, "desk-hands")

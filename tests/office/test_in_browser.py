@@ -262,7 +262,7 @@ def test_two_people_enter_and_confirm_a_count(
     page.goto(f"{ONE}/counts")
     for label, number in {
         "Số phiếu phát ra": "60",
-        "Số phiếu thu vào": "60",
+        "Số phiếu thu về": "60",
         "Số phiếu không hợp lệ": "0",
         "Tán thành": "55",
         "Không tán thành": "3",

@@ -21,7 +21,7 @@ MIDDLE = ("Kim Ngọc", "Công Văn", "Hữu Hồng", "Đình Viết", "Thị Th
 GIVEN = ("Yến", "Khánh", "Phong", "Tuấn", "Quỳnh", "Hiền", "Đạt", "Duyên", "Nghĩa", "Quyền", "Sơn")
 LONGEST_NAME = "Trương Anh Minh Kiên"
 NAMED = {"D001": "Lý Minh Đạt", "D002": "Phạm Hữu Hồng Phong", "D003": LONGEST_NAME}
-DISTRICTS = ("Thành phố Vinh", "Huyện Nghi Lộc", "Huyện Diễn Châu", "Huyện Quỳnh Lưu")
+DISTRICTS = ("Thành phố Vinh", "Xã Nghi Lộc", "Xã Diễn Châu", "Xã Quỳnh Lưu")
 SITES = (("ks", "Điểm cầu Kỳ Sơn"), ("cc", "Điểm cầu Con Cuông"))
 PER_SITE = 3
 

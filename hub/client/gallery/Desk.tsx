@@ -122,7 +122,7 @@ function Marks(): JSX.Element {
         <LinkState link={{ kind: "unreachable", since: MORNING }} />
       </div>
       <LinkBanner link={{ kind: "lost", since: MORNING }} attempt={3} act={<Key icon="bell" onPress={nothing}>Gọi kỹ thuật</Key>}>
-        Hội trường vẫn giữ hình cuối. Chưa có lệnh nào đang treo.
+        Hội trường vẫn giữ hình cuối. Không có lệnh nào đang chờ gửi.
       </LinkBanner>
     </Specimen>
   );
@@ -182,7 +182,7 @@ function Plans(): JSX.Element {
       <Specimen title="Đại biểu nhìn lên">
         <div class="planbox"><SeatPlan plan={PLAN} view="floor" stateOf={stateOf("talk")} nameOf={nameOf} /></div>
       </Specimen>
-      <Specimen title="Đang biểu quyết: đã bấm, chưa bấm">
+      <Specimen title="Đang biểu quyết: đã biểu quyết, chưa biểu quyết">
         <div class="planbox"><SeatPlan plan={PLAN} view="chair" stateOf={stateOf("open")} nameOf={nameOf} /></div>
         <SeatLegend
           entries={[

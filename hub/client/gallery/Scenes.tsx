@@ -33,7 +33,7 @@ const PICTURE: Picture = {
       D05: { id: "D05", name: "Phạm Hữu Hồng Phong", mandate: true, title: "", room: "hall", group: "G8" },
       E09: { id: "E09", name: "Trương Kim Ngọc Yến", mandate: true, title: "", room: "hall", group: "G8" },
     },
-    order: ["D05", "E09"], groups: { G8: "Tổ đại biểu số 8 - Huyện Nghi Lộc" },
+    order: ["D05", "E09"], groups: { G8: "Tổ đại biểu số 8 - Xã Nghi Lộc" },
   },
   proceedings: undefined, groups: undefined,
   plan: undefined,

@@ -81,7 +81,7 @@ def test_it_says_what_it_is_and_where_the_record_ends(record: Recorded, export: 
 def test_a_demonstration_is_marked() -> None:
     marked = exported(Recorded(demonstration=True))
     assert marked.demonstration
-    assert marked.mark.startswith("Bản trình diễn")
+    assert marked.mark.startswith("Bản dùng thử")
 
 
 def test_attendance_stands_there_with_what_it_replaced(sitting: Recorded) -> None:

@@ -56,7 +56,7 @@ def test_issues_and_the_whole_stand_with_their_declared_figures() -> None:
     assert [row[:3] for row in rows(made)] == [
         ("1", "Mức chi", "Thông qua"),
         ("2", "Thời hạn", "Không thông qua"),
-        ("", "Toàn bộ dự thảo", "Chưa biểu quyết"),
+        ("", "Toàn văn dự thảo", "Chưa biểu quyết"),
     ]
     assert rows(made)[1][3].startswith("20 (23,53")
     assert rows(made)[2][3:] == ("–", "–", "–")
@@ -98,7 +98,7 @@ def test_the_minutes_of_the_vote_on_the_whole_list_its_issues() -> None:
     world = Series().decided(SubjectKind.ISSUE, "1").decided(SubjectKind.ISSUE, "2")
     world.decided(SubjectKind.WHOLE)
     made = paper(world, "minutes", vote=world.vote)
-    assert [row[1] for row in rows(made)] == ["Mức chi", "Thời hạn", "Toàn bộ dự thảo"]
+    assert [row[1] for row in rows(made)] == ["Mức chi", "Thời hạn", "Toàn văn dự thảo"]
     plain = Voting().here(["A1"]).prepared(Form.HANDS)
     assert not [
         one for one in paper(plain, "minutes", vote=plain.vote).blocks if isinstance(one, Grid)

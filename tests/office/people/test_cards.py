@@ -32,7 +32,7 @@ PRINTING = Printing(
     session="Kỳ họp thứ 31 khóa XVIII, nhiệm kỳ 2021 - 2026",
     language="vi",
     issued="Cấp lúc 07:30:00 08/12/2026",
-    mark="BẢN TRÌNH DIỄN",
+    mark="BẢN DÙNG THỬ",
     now=1_796_000_000_000_000,
 )
 

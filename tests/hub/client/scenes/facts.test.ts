@@ -25,7 +25,7 @@ test("a break leads back to the item it interrupted, or on to the next", () => {
 });
 
 test("under a name stand the group's two lines; a remote room takes the last", () => {
-  assert.deepEqual(belonging(PICTURE, person({ group: "G8" })), ["Tổ đại biểu số 8", "Huyện Nghi Lộc"]);
+  assert.deepEqual(belonging(PICTURE, person({ group: "G8" })), ["Tổ đại biểu số 8", "Xã Nghi Lộc"]);
   assert.deepEqual(belonging(PICTURE, person({ group: "G8", room: "ks" })), ["Tổ đại biểu số 8", "Điểm cầu Kỳ Sơn"]);
   assert.deepEqual(belonging(PICTURE, person({ title: "Giám đốc Sở" })), ["Giám đốc Sở"]);
   assert.deepEqual(belonging(PICTURE, undefined), []);

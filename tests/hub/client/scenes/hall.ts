@@ -34,7 +34,7 @@ export const PICTURE: Picture = {
       V1: { id: "V1", name: "E", mandate: false, title: "", room: "hall", seat: "T1" },
     },
     order: ["A1", "A2", "A3", "A4", "V1"],
-    groups: { G8: "Tổ đại biểu số 8 - Huyện Nghi Lộc" },
+    groups: { G8: "Tổ đại biểu số 8 - Xã Nghi Lộc" },
   },
   plan: {
     width: 10, height: 10,
