@@ -95,7 +95,7 @@ function Line({ desk, f, entry, may, over, hover }: LineProps): JSX.Element {
 }
 
 function facts({ item, state }: Entry): string {
-  const words = { done: say("words.item_done"), now: say("words.item_now"), next: "", dropped: say("desk.item_dropped") }[state];
+  const words = { done: say("words.item_done"), now: say("words.item_now"), next: "", unvoted: say("words.item_unvoted"), dropped: say("desk.item_dropped") }[state];
   return [say(`desk.item.${item.kind}`), item.presenter, words, item.reason ? say("desk.reason_was", { reason: item.reason }) : ""].filter(Boolean).join(" · ");
 }
 

@@ -4,7 +4,7 @@ import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { Command, ElectionShape, Nomination, SheetStyle } from "../../hub/client/protocol.ts";
 import { sayBallot } from "../../hub/client/sheet-words.ts";
-import { openVotes, unrecorded } from "./committee.ts";
+import { openVotes } from "./committee.ts";
 import type { Desk } from "./desk.ts";
 import { type ElectionForm, postsIn } from "./election-acts.ts";
 import { itemOf } from "./facts.ts";
@@ -14,7 +14,7 @@ import { say } from "./words.ts";
 
 export function ElectionForms({ desk, opened }: { desk: Desk; opened: ElectionForm }): JSX.Element {
   switch (opened.form) {
-    case "plan": return <Plan desk={desk} />;
+    case "plan": return <Plan desk={desk} item={opened.item ?? desk.facts.value.agenda?.under_way} />;
     case "nominate": return <Nominating desk={desk} election={opened.election} />;
     case "close": return <Closing desk={desk} election={opened.election} />;
     case "ballot": return <Ballot desk={desk} election={opened.election} />;
@@ -23,14 +23,14 @@ export function ElectionForms({ desk, opened }: { desk: Desk; opened: ElectionFo
 }
 
 /** The fields of a form in one object; a field is named as its word is. */
-function useFields<T extends object>(begun: () => T): readonly [T, (changes: Partial<T>) => void] {
+export function useFields<T extends object>(begun: () => T): readonly [T, (changes: Partial<T>) => void] {
   const [fields, write] = useState(begun);
   return [fields, (changes) => write({ ...fields, ...changes })];
 }
 
 interface TextProps { word: string; value: string; required?: boolean; onText: (text: string) => void; type?: "text" | "date" | "number" }
 
-function Text({ word, value, required, onText, type }: TextProps): JSX.Element {
+export function Text({ word, value, required, onText, type }: TextProps): JSX.Element {
   const shared = { value, required: required === true, onInput: (event: { currentTarget: HTMLInputElement }) => onText(event.currentTarget.value) };
   return (
     <label class="inp"><span>{word}</span>
@@ -44,9 +44,8 @@ function LongText({ word, value, onText }: Pick<TextProps, "word" | "value" | "o
   return <label class="inp"><span>{word}</span><textarea rows={3} required maxLength={1000} value={value} onInput={(event) => onText(event.currentTarget.value)} /></label>;
 }
 
-function Plan({ desk }: { desk: Desk }): JSX.Element {
+function Plan({ desk, item }: { desk: Desk; item: string | undefined }): JSX.Element {
   const f = desk.facts.value;
-  const item = f.agenda?.under_way;
   const [at, change] = useFields(() => ({ title: itemOf(f, item)?.title ?? "", posts: "", style: "tick" as SheetStyle, own: false }));
   const command = (): Command => ({ do: "PlanElection", title: at.title, posts: postsIn(at.posts, at.own), style: at.style, ...(item === undefined ? {} : { item }) });
   return (
@@ -67,7 +66,8 @@ const HOW: readonly Nomination[] = ["proposer", "delegate", "self"];
 
 function Nominating({ desk, election }: { desk: Desk; election: ElectionShape }): JSX.Element {
   const f = desk.facts.value;
-  const first = election.posts[0];
+  const named = Object.values(election.candidates).filter(({ withdrawn }) => withdrawn === undefined);
+  const first = election.posts.find(({ id, seats }) => named.filter(({ post }) => post === id).length < seats) ?? election.posts[0];
   const [at, change] = useFields(() => ({ post: first?.id ?? "", name: "", posts: "", born: "", how: "proposer" as Nomination, by: first?.proposer ?? "" }));
   const known = personsIn(at.name, f.people)[0]?.person;
   const by = personsIn(at.by, f.people)[0]?.person ?? at.by;
@@ -94,7 +94,7 @@ function Nominating({ desk, election }: { desk: Desk; election: ElectionShape })
 function Closing({ desk, election }: { desk: Desk; election: ElectionShape }): JSX.Element {
   const f = desk.facts.value;
   const votes = openVotes(f);
-  const [vote, choose] = useState((unrecorded(f, election.item) ?? votes[0])?.id ?? "");
+  const [vote, choose] = useState((votes.find(({ about }) => about?.of === election.id) ?? votes[0])?.id ?? "");
   return (
     <FormFrame desk={desk} title={sayBallot("ballots.election.close")} about={sayBallot("ballots.election.close_then")} submit={say("desk.record")} onSubmit={() => desk.ask({ do: "CloseCandidates", election: election.id, vote })}>
       <label class="inp"><span>{sayBallot("ballots.election.closed_by")}</span>

@@ -3,12 +3,14 @@
 import type { JSX } from "preact";
 import { Dialog } from "../../hub/client/parts/Dialog.tsx";
 import type { Asking } from "./asking.ts";
+import { ClosingQuestion } from "./ClosingQuestion.tsx";
 import { CommitteeForm } from "./CommitteeForm.tsx";
 import { CorrectForm, CountForm } from "./CountForms.tsx";
 import type { Desk } from "./desk.ts";
 import { ElectionForms } from "./ElectionForms.tsx";
 import { ItemForm, MoveForm } from "./ItemForms.tsx";
 import { PersonnelForm } from "./PersonnelForm.tsx";
+import { PersonsForm, ReliefForm } from "./PersonsForms.tsx";
 import { PrepareForm } from "./PrepareForm.tsx";
 import { AnswererForm, DeferForm, PromiseForm, RoundForm } from "./QuestionForms.tsx";
 import { AmendmentForm, ConsentForm, IssuesForm, TakeOutForm } from "./SeriesForms.tsx";
@@ -34,7 +36,10 @@ export function Forms({ desk }: { desk: Desk }): JSX.Element | null {
     case "count": return <CountForm desk={desk} />;
     case "committee": return <CommitteeForm desk={desk} />;
     case "election": return <ElectionForms desk={desk} opened={opened} />;
-    case "personnel": return <PersonnelForm desk={desk} />;
+    case "personnel": return <PersonnelForm desk={desk} {...opened} />;
+    case "persons": return <PersonsForm desk={desk} />;
+    case "relief": return <ReliefForm desk={desk} />;
+    case "closing": return <ClosingQuestion desk={desk} sitting={opened.sitting} />;
     case "issues": return <IssuesForm desk={desk} item={opened.item} />;
     case "amendment": return <AmendmentForm desk={desk} item={opened.item} />;
     case "consent": return <ConsentForm desk={desk} />;

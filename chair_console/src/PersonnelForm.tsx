@@ -33,11 +33,11 @@ function commandOf(f: Facts, draft: Draft): PrepareRating | PrepareConfidenceVot
   };
 }
 
-export function PersonnelForm({ desk }: { desk: Desk }): JSX.Element {
+export function PersonnelForm({ desk, kind = "confidence_rating", persons = "" }: { desk: Desk; kind?: Kind; persons?: string }): JSX.Element {
   const f = desk.facts.value;
   const [draft, write] = useState<Draft>(() => ({
-    kind: "confidence_rating", title: itemOf(f, f.agenda?.under_way)?.title ?? "", how: "paper",
-    minutes: Math.round((f.desk?.preparing.sheet_s ?? 900) / 60), persons: "", excluded: "",
+    kind, title: persons === "" ? itemOf(f, f.agenda?.under_way)?.title ?? "" : sayBallot(`ballots.kind.${kind}`), how: "paper",
+    minutes: Math.round((f.desk?.preparing.sheet_s ?? 900) / 60), persons, excluded: "",
   }));
   const change = (changes: Partial<Draft>): void => write({ ...draft, ...changes });
   return (

@@ -6,7 +6,8 @@ import type { Form, PrepareVote, Visibility, VotePart } from "../../hub/client/p
 import type { Desk } from "./desk.ts";
 import { type Facts, itemOf } from "./facts.ts";
 import { FormFrame } from "./FormFrame.tsx";
-import { type Question, somethingFirst } from "./series.ts";
+import { stepsOf } from "./guidance.ts";
+import { type Question, readsAs } from "./series.ts";
 import { ruleName, say, told } from "./words.ts";
 
 const FORMS: readonly Form[] = ["named", "secret", "hands", "paper"];
@@ -18,8 +19,8 @@ interface Draft {
   readonly rule: string;
   readonly seconds: number;
   readonly visibility: Visibility;
-  /** How to go on, not the draft itself. */
-  readonly procedural: boolean;
+  /** Another matter than the item under way; until somebody says so, the wording decides. */
+  readonly aside?: boolean;
 }
 
 function begun(f: Facts, from: VotePart | undefined, question: Question | undefined): Draft {
@@ -31,13 +32,24 @@ function begun(f: Facts, from: VotePart | undefined, question: Question | undefi
     rule: from?.rule.id ?? first ?? "",
     seconds: from?.seconds || known?.seconds || 30,
     visibility: from?.visibility ?? known?.visibility ?? "live",
-    procedural: from?.about?.kind === "procedure",
   };
+}
+
+function isAside(f: Facts, draft: Draft): boolean {
+  const item = itemOf(f, f.agenda?.under_way);
+  return item !== undefined && (draft.aside ?? !readsAs(draft.title, item.title));
+}
+
+/** The item's own vote is about what the gold key's would be: the programme, or a draft taken out of its list. */
+function subjectOf(f: Facts, draft: Draft): PrepareVote["about"] {
+  if (isAside(f, draft)) return { kind: "procedure" };
+  const own = stepsOf(f).find(({ kind, item }) => (kind === "vote" || kind === "adopt_agenda") && item === f.agenda?.under_way)?.command;
+  return own?.do === "PrepareVote" ? own.about : undefined;
 }
 
 function commandOf(f: Facts, draft: Draft, from: VotePart | undefined, question: Question | undefined): PrepareVote {
   const item = from ? from.item : question?.item ?? f.agenda?.under_way;
-  const about = draft.procedural ? { kind: "procedure" as const } : question?.about ?? from?.about;
+  const about = question ?? from ? question?.about ?? from?.about : subjectOf(f, draft);
   const repeats = from?.repeats;
   const timed = draft.form === "named" || draft.form === "secret";
   return {
@@ -62,12 +74,7 @@ export function PrepareForm({ desk, from, question }: { desk: Desk; from: VotePa
       <label class="inp"><span>{say("desk.question")}</span>
         <textarea rows={4} required maxLength={2000} value={draft.title} onInput={(event) => change({ title: event.currentTarget.value })} />
       </label>
-      {question === undefined && (draft.procedural || somethingFirst(f, f.agenda?.under_way)) && (
-        <label class="pick">
-          <input type="checkbox" checked={draft.procedural} onChange={(event) => change({ procedural: event.currentTarget.checked })} />
-          <span>{say("desk.procedural")}</span>
-        </label>
-      )}
+      {question === undefined && from === undefined && <About f={f} draft={draft} change={change} />}
       <HowTaken f={f} draft={draft} change={change} />
       <Rules f={f} draft={draft} change={change} />
       <Times f={f} draft={draft} change={change} />
@@ -79,6 +86,21 @@ interface PartProps {
   f: Facts;
   draft: Draft;
   change: (changes: Partial<Draft>) => void;
+}
+
+function About({ f, draft, change }: PartProps): JSX.Element | null {
+  if (f.agenda?.under_way === undefined) return null;
+  return (
+    <fieldset class="picks">
+      <legend>{say("desk.vote_about")}</legend>
+      {[false, true].map((aside) => (
+        <label class="pick" key={String(aside)}>
+          <input type="radio" name="about" checked={isAside(f, draft) === aside} onChange={() => change({ aside })} />
+          <span>{say(aside ? "desk.procedural" : "desk.vote_on_item")}</span>
+        </label>
+      ))}
+    </fieldset>
+  );
 }
 
 /** How long it is open, and when the hall sees how it stands. */

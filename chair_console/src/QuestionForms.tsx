@@ -79,7 +79,7 @@ function officeOf(f: Facts, person: string): string {
   return holder ? `${holder.office} · ${holder.body}` : groupOf(f, person);
 }
 
-const WHY = ["verification", "out_of_time", "other_topic"] as const;
+const WHY = ["verification", "out_of_time", "other_topic", "absent"] as const;
 
 export function DeferForm({ desk, question }: { desk: Desk; question: string }): JSX.Element {
   const f = desk.facts.value;

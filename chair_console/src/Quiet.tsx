@@ -2,6 +2,7 @@
 
 import type { JSX } from "preact";
 import { hour, of } from "../../hub/client/format.ts";
+import { stateOf } from "../../hub/client/item-state.ts";
 import { HalfDrum } from "../../hub/client/parts/HalfDrum.tsx";
 import { budget } from "./delay.ts";
 import type { Desk } from "./desk.ts";
@@ -105,7 +106,7 @@ function Respondent({ f }: { f: Facts }): JSX.Element {
 
 function Idle({ f }: { f: Facts }): JSX.Element {
   const next = itemOf(f, f.agenda?.next);
-  const done = Object.values(f.agenda?.items ?? {}).filter(({ stage }) => stage === "finished").length;
+  const done = Object.values(f.agenda?.items ?? {}).filter((item) => stateOf(f.agenda, item) === "done").length;
   return (
     <>
       <Head kind={[next ? "desk.next_item" : "desk.no_item_under_way"]} title={next?.title ?? shortName(f.session?.name ?? "")} number={numberOf(f.agenda, next?.id)} folded />

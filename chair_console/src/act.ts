@@ -4,7 +4,7 @@ import type { GoldMode } from "../../hub/client/parts/gold.ts";
 import type { IconName } from "../../hub/client/parts/Icon.tsx";
 import type { Why } from "../../hub/client/why.ts";
 import { type Doing, closeSitting } from "./asking.ts";
-import { type Facts, inGroup, itemOf, numberOf, sittingOf } from "./facts.ts";
+import { type Facts, inGroup, isLastSitting, itemOf, numberOf, sittingOf } from "./facts.ts";
 import type { Line, Words } from "./words.ts";
 
 export interface NextAct {
@@ -27,25 +27,35 @@ export interface NextAct {
 
 export const DUE: Line = ["desk.next_act"];
 export const NOT_DUE: Line = ["desk.nothing_due"];
-/** To the next item, or to the end of the sitting when nothing is left. */
+/** An act named so is a suggestion that the desk can pass over. */
+export const STEP = "step:";
+
+/** Passed over, it comes up again after another item: nothing is forgotten for good. */
+const returnTo = (f: Facts, item: string): string => `${STEP}return:${item}:${f.agenda?.under_way ?? ""}`;
+
+/** To the next item, back to one that lacks its vote, or to the end of the sitting when nothing is left. */
 export function onwards(f: Facts, bold: Line, ready = true): NextAct | undefined {
-  const next = itemOf(f, f.agenda?.next);
-  const mode = ready ? "now" : "allowed";
-  const small = ready ? DUE : NOT_DUE;
-  if (next === undefined) return closing(f, mode, small);
+  const ahead = [f.agenda?.next, ...f.desk?.ahead?.items ?? []];
+  const next = itemOf(f, ahead.find((id) => id !== undefined && !f.passedOver?.has(returnTo(f, id))));
+  const owed = f.desk?.ahead?.owed === true;
+  const shared = ready && !owed ? { mode: "now" as const, small: DUE } : { mode: "allowed" as const, small: NOT_DUE };
+  const why: Line = owed ? ["desk.still_unvoted"] : bold;
+  if (next === undefined) return closing(f, shared, owed || !ready ? why : undefined);
   const number = numberOf(f.agenda, next.id);
+  const back = next.unvoted ?? (number ?? 0) < (numberOf(f.agenda, f.agenda?.under_way) ?? 0);
   return {
-    mode, act: `start:${next.id}`, label: next.title, small, bold,
-    reason: f.agenda?.under_way === undefined ? ["desk.start_item"] : ["words.next_item"],
+    ...shared, act: back ? returnTo(f, next.id) : `start:${next.id}`, label: next.title, bold: why,
+    reason: next.unvoted ? ["desk.back_to_unvoted"] : back ? ["desk.back_to_skipped"] : f.agenda?.under_way === undefined ? ["desk.start_item"] : ["words.next_item"],
     ...(number === undefined ? {} : { number }),
     does: { command: { do: "StartItem", item: next.id } },
   };
 }
 
-function closing(f: Facts, mode: GoldMode, small: Line): NextAct | undefined {
+function closing(f: Facts, shared: Pick<NextAct, "mode" | "small">, why: Line | undefined): NextAct | undefined {
   const sitting = inGroup(f) ? undefined : sittingOf(f);
+  const count = (f.desk?.ahead?.items.length ?? 0) + (f.desk?.ahead?.in_groups.length ?? 0);
   return sitting && {
-    mode, act: `close:${sitting.id}`, icon: "done", reason: sitting.title, label: ["desk.close_sitting"],
-    small, bold: ["desk.programme_done"], does: closeSitting(sitting),
+    ...shared, act: `close:${sitting.id}`, icon: "done", reason: ["desk.next_step"], label: [isLastSitting(f) ? "desk.close_session" : "desk.close_sitting"],
+    bold: why ?? (count > 0 ? ["desk.left.count", { count }] : ["desk.programme_done"]), does: closeSitting(sitting),
   };
 }

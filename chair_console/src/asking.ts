@@ -1,10 +1,10 @@
 /** What is asked once before it is done: the question, what follows, and the reason that is recorded with it. */
 
-import type { Command, DraftShape, ItemShape, PromiseShape, SeriesShape, SittingShape, VotePart } from "../../hub/client/protocol.ts";
+import type { Command, CommandName, DraftShape, ItemShape, PromiseShape, SeriesShape, SittingShape, VotePart } from "../../hub/client/protocol.ts";
 import type { ElectionForm } from "./election-acts.ts";
 import { type Facts, isAdopted, nameOf, numberOf } from "./facts.ts";
 import type { Question } from "./series.ts";
-import type { Line, Words } from "./words.ts";
+import { type Line, type Words, say } from "./words.ts";
 
 export interface Asking {
   readonly title: Words;
@@ -26,22 +26,31 @@ export type Opened =
   | { readonly is: "correct"; readonly person: string }
   | { readonly is: "answerer" | "defer"; readonly question: string }
   | { readonly is: "promise"; readonly answer: string; readonly saidAt: number; readonly before?: PromiseShape }
+  | { readonly is: "closing"; readonly sitting: SittingShape }
+  | { readonly is: "personnel"; readonly kind?: "confidence_rating" | "confidence_vote"; readonly persons?: string }
   | ElectionForm
   | { readonly is: "round" }
-  | { readonly is: "scene" | "suspend" | "count" | "personnel" | "consent" | "committee" | "explain" };
+  | { readonly is: "scene" | "suspend" | "count" | "persons" | "relief" | "consent" | "committee" | "explain" };
 
 /** What a key does: asks the hub at once, or opens something first. */
 export type Doing = { readonly command: Command } | { readonly open: Opened };
 
+const FORMS: { readonly [Is in Opened["is"]]?: CommandName } = {
+  prepare: "PrepareVote", persons: "PrepareVote", relief: "PrepareVote", election: "PlanElection", committee: "ChooseCommittee",
+  summary: "SendSummary", explain: "GiveFloorTo", closing: "CloseSitting",
+  answerer: "GiveAnswer", defer: "DeferAnswer", round: "CallRound", promise: "CapturePromise",
+};
+
+/** Whether this desk may ask for it; a form that is not named above is asked about by its own key. */
+export function mayDo(f: Facts, does: Doing): boolean {
+  const name = "command" in does ? does.command.do : does.open.is === "ask" ? does.open.asking.run("").do : FORMS[does.open.is];
+  return name === undefined || f.may(name);
+}
+
 const asks = (asking: Asking): Doing => ({ open: { is: "ask", asking } });
 
 export function closeSitting(sitting: SittingShape): Doing {
-  return asks({
-    title: ["desk.ask_close_sitting", { sitting: sitting.title }],
-    consequence: ["desk.ask_close_sitting_then"],
-    danger: ["desk.close_sitting"],
-    run: () => ({ do: "CloseSitting", sitting: sitting.id }),
-  });
+  return { open: { is: "closing", sitting } };
 }
 
 export function closeSession(): Doing {
@@ -93,9 +102,9 @@ export function annul(vote: VotePart): Doing {
   return asks({
     title: [prepared ? "desk.ask_put_away" : "desk.ask_annul"],
     consequence: [prepared ? "desk.ask_put_away_then" : "desk.ask_annul_then"],
-    reason: "required",
+    reason: prepared ? "wanted" : "required",
     danger: annulWord(vote),
-    run: (reason) => ({ do: "AnnulVote", vote: vote.id, reason }),
+    run: (reason) => ({ do: "AnnulVote", vote: vote.id, reason: reason || say("desk.put_away") }),
   });
 }
 

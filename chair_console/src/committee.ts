@@ -12,10 +12,10 @@ export function openVotes(f: Facts): readonly PastVoteShape[] {
   return all.filter(({ form, result }) => (form === "named" || form === "hands") && result?.passed === true).reverse();
 }
 
-/** The newest of them on a matter of procedure of this item that nothing was recorded of yet. */
+/** The newest of them on a board under this item, unless its members are put down. */
 export function unrecorded(f: Facts, item: string | undefined): PastVoteShape | undefined {
-  const used = new Set(Object.values(f.elections?.elections ?? {}).map(({ closed_by }) => closed_by).concat(f.desk?.committee?.vote));
-  return openVotes(f).find((vote) => vote.about?.kind === "procedure" && vote.item === item && !used.has(vote.id));
+  const newest = openVotes(f).find((vote) => vote.about?.part === "board" && vote.item === item);
+  return newest?.id === f.desk?.committee?.vote ? undefined : newest;
 }
 
 /** Whether figures of paper are still to be entered or confirmed, and this desk's user has to do with it. */
@@ -28,7 +28,7 @@ export function waitsForFigures(f: Facts, vote: VotePart): boolean {
 /** Who stands on a ballot that is prepared, or for a post: nobody of them counts. By id, or by name alone. */
 export function standing(f: Facts): ReadonlySet<string> {
   const lines = f.vote?.stage === "prepared" ? f.vote.sheet?.lines ?? [] : [];
-  const candidates = Object.values(f.elections?.elections ?? {}).filter(({ item }) => item === f.agenda?.under_way)
+  const candidates = Object.values(f.elections?.elections ?? {}).filter(({ posts }) => posts.some(({ free }) => free > 0))
     .flatMap((election) => Object.values(election.candidates)).filter(({ withdrawn }) => withdrawn === undefined);
   return new Set([...lines, ...candidates].map(({ person, name }) => person ?? name));
 }
@@ -53,5 +53,5 @@ export function choosingBoard(f: Facts, vote: VotePart): NextAct {
 
 /** The vote by which the council chooses it. */
 export function board(item: string | undefined): ReturnType<typeof prepares> {
-  return prepares({ title: say("desk.counting_board_title"), about: { kind: "procedure" }, ...(item === undefined ? {} : { item }) });
+  return prepares({ title: say("desk.counting_board_title"), about: { kind: "procedure", part: "board" }, ...(item === undefined ? {} : { item }) });
 }

@@ -5,7 +5,7 @@ import type { Doing } from "./asking.ts";
 
 /** The forms of an election, and what each is about. */
 export type ElectionForm =
-  | { readonly is: "election"; readonly form: "plan" }
+  | { readonly is: "election"; readonly form: "plan"; readonly item?: string }
   | { readonly is: "election"; readonly form: "nominate" | "close" | "ballot"; readonly election: ElectionShape }
   | { readonly is: "election"; readonly form: "approve"; readonly election: ElectionShape; readonly candidate: CandidateShape };
 

@@ -81,9 +81,19 @@ export function queueOf(f: Shown): readonly QueueShape[] {
   return (f.floor?.order ?? []).flatMap((id) => f.floor?.queue[id] ?? []);
 }
 
-/** Whom a closed sitting shuts out keeps their place until it is public again. */
+/** No other sitting is planned: the session ends with this one. */
+export function isLastSitting(f: Shown): boolean {
+  return Object.values(f.session?.sittings ?? {}).every(({ id, stage }) => stage !== "planned" || id === sittingOf(f)?.id);
+}
+
+/** Absent, gone or shut out; told of those who wait and those who can be questioned. */
+export function isAway(f: Shown, person: string): boolean {
+  return f.desk?.ahead?.away.includes(person) === true;
+}
+
+/** Whoever is not there keeps their place until they are back. */
 export function nextToSpeak(f: Shown): QueueShape | undefined {
-  return queueOf(f).find(({ shut_out }) => !shut_out);
+  return queueOf(f).find(({ shut_out, person }) => !shut_out && !isAway(f, person));
 }
 
 export function presidingOf(f: Shown, room = "hall"): string | undefined {

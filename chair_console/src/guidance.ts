@@ -1,79 +1,85 @@
 /** The usual next step, as the hub works it out: on the gold key where nothing presses more, and never forced. */
 
-import { type NextAct, DUE, NOT_DUE } from "./act.ts";
-import { adopting } from "./agenda-vote.ts";
-import type { Doing } from "./asking.ts";
-import { board, unrecorded } from "./committee.ts";
-import { type Facts, itemOf, numberOf } from "./facts.ts";
+import { fold } from "../../hub/client/names.ts";
+import type { StepKind, StepShape } from "../../hub/client/protocol.ts";
+import { type NextAct, DUE, NOT_DUE, STEP } from "./act.ts";
+import { adopting, changing } from "./agenda-vote.ts";
+import { type Doing, annul } from "./asking.ts";
+import { board } from "./committee.ts";
+import { type Facts, itemOf } from "./facts.ts";
 import { prepares } from "./series.ts";
-import { say } from "./words.ts";
-import type { ElectionShape, StepShape } from "../../hub/client/protocol.ts";
+import { type Line, say } from "./words.ts";
 
-const STEP = "step:";
-
-/** One step on one item: passed over once, it is not offered again there. */
-export function stepName(step: StepShape, said: string = step.kind): string {
-  return `${STEP}${said}:${step.item}`;
+/** One step on one matter: passed over once, it is not offered again there. */
+export function stepName(step: StepShape): string {
+  const about = step.command?.do === "PrepareVote" ? step.command.about : undefined;
+  return STEP + [said(step), step.item, step.of, about?.of, about?.part].filter(Boolean).join(":");
 }
 
 export function isStep(act: string): boolean {
   return act.startsWith(STEP);
 }
 
+/** The hub's steps that this desk has not passed over. Going on to the next item is `onwards`. */
+export function stepsOf(f: Facts): readonly StepShape[] {
+  const all = f.desk?.step ? [f.desk.step, ...f.desk.ahead?.steps ?? []] : [];
+  return all.filter((step) => step.kind !== "next_item" && !f.passedOver?.has(stepName(step)));
+}
+
 /** What the key does: the hub's own command, or what has to be said first. */
 function does(f: Facts, step: StepShape): Doing | undefined {
   if (step.command !== undefined) return { command: step.command };
+  const proposal = f.versions?.proposals[step.of ?? ""];
   switch (step.kind) {
     case "adopt_agenda": return prepares(adopting());
-    case "close_list": return closing(f, step.item);
-    case "counting_board": return unrecorded(f, step.item) === undefined ? board(step.item) : f.may("ChooseCommittee") ? { open: { is: "committee" } } : undefined;
-    case "election_ballot": return onBallot(f, step.item);
-    case "summary": return f.may("SendSummary") ? { open: { is: "summary", item: step.item } } : undefined;
-    case "explain": return f.may("GiveFloorTo") ? { open: { is: "explain" } } : undefined;
-    default: return undefined;
+    case "change_agenda": return proposal && prepares(changing(proposal));
+    case "counting_board": return step.vote === undefined ? board(step.item) : { open: { is: "committee" } };
+    case "plan_election": return { open: { is: "election", form: "plan", item: step.of ?? step.item } };
+    case "name_persons": return { open: { is: "persons" } };
+    case "relief": return { open: { is: "relief" } };
+    case "put_away": return f.vote && annul(f.vote);
+    case "summary": return { open: { is: "summary", item: step.item } };
+    case "explain": return { open: { is: "explain" } };
+    default: return inElection(f, step);
   }
 }
 
-function electionOn(f: Facts, item: string, listed: boolean): ElectionShape | undefined {
-  return Object.values(f.elections?.elections ?? {}).find((one) => one.item === item && (one.closed_by !== undefined) === listed && one.posts.some(({ free }) => free > 0));
+function inElection(f: Facts, step: StepShape): Doing | undefined {
+  const election = f.elections?.elections[step.of ?? ""];
+  if (election === undefined) return undefined;
+  if (step.kind !== "close_list") return { open: { is: "election", form: step.kind === "nominate" ? "nominate" : "ballot", election } };
+  return prepares({ title: say("desk.close_list_title"), about: { kind: "procedure", part: "candidates", of: election.id }, item: step.item });
 }
 
-/** The council votes on the list; once it has agreed, that is put down. */
-function closing(f: Facts, item: string): Doing | undefined {
-  const election = electionOn(f, item, false);
-  if (unrecorded(f, item) === undefined || election === undefined) return prepares({ title: say("desk.close_list_title"), about: { kind: "procedure" }, item });
-  return f.may("CloseCandidates") ? { open: { is: "election", form: "close", election } } : undefined;
-}
-
-function onBallot(f: Facts, item: string): Doing | undefined {
-  const election = electionOn(f, item, true);
-  return election && f.may("PrepareElection") ? { open: { is: "election", form: "ballot", election } } : undefined;
-}
-
-type Said = StepShape["kind"] | "record_close_list" | "record_counting_board";
+type Said = StepKind | "record_close_list" | "record_counting_board";
 
 /** What the council has agreed to is only put down any more: that is called otherwise. */
-function sayStep(step: StepShape, what: Doing): Said {
-  const puts = "open" in what && what.open.is !== "prepare";
-  if (puts && (step.kind === "close_list" || step.kind === "counting_board")) return `record_${step.kind}`;
-  return step.kind;
+function said({ kind, vote }: StepShape): Said {
+  return vote !== undefined && (kind === "close_list" || kind === "counting_board") ? `record_${kind}` : kind;
 }
 
-/** Undefined where nothing is usual, or the desk has passed it over. `ready`: what is presented has been heard. */
-export function guided(f: Facts, ready = true): NextAct | undefined {
-  const step = f.desk?.step;
-  if (step === undefined) return undefined;
-  const what = does(f, step);
-  if (what === undefined) return undefined;
-  const said = sayStep(step, what);
-  const name = stepName(step, said);
-  if (f.passedOver?.has(name)) return undefined;
-  const next = step.command?.do === "StartItem" ? itemOf(f, step.command.item) : undefined;
-  const number = numberOf(f.agenda, next?.id);
+/** Minutes, a list of names or a procedure are no draft. */
+function label(f: Facts, step: StepShape): Line {
+  const item = itemOf(f, step.item);
+  const draft = item?.kind === "draft_resolution" || /nghi quyet|du thao/u.test(fold(item?.title ?? ""));
+  if (step.kind === "vote" && step.item === f.desk?.ahead?.minutes) return ["desk.step.minutes"];
+  return step.kind === "vote" && !draft ? ["desk.prepare_vote"] : [`desk.step.${said(step)}`];
+}
+
+/** These wait for the end of a presentation; everything else is the item's own business. */
+const AFTER_PRESENTING: ReadonlySet<StepKind> = new Set(["adopt_agenda", "discuss", "vote", "change_agenda", "to_groups"]);
+const TALKED: ReadonlySet<string | undefined> = new Set(["group_discussion", "plenary_discussion", "questioning"]);
+
+/** Undefined where nothing is usual, or the desk has passed it over. `presented`: the item has been heard. */
+export function guided(f: Facts, presented = true): NextAct | undefined {
+  const step = stepsOf(f)[0];
+  const what = step && does(f, step);
+  if (step === undefined || what === undefined) return undefined;
+  const waits = !presented && AFTER_PRESENTING.has(step.kind) && !TALKED.has(itemOf(f, step.item)?.kind);
+  // It cuts short what goes on in other rooms, and can't be taken back.
+  const held = waits || step.kind === "end_groups";
   return {
-    mode: ready ? "now" : "allowed", act: name, reason: ["desk.next_step"],
-    label: next?.title ?? [`desk.step.${said}`], small: ready ? DUE : NOT_DUE,
-    bold: ready ? [`desk.step_why.${said}`] : ["desk.when_presented"],
-    ...(number === undefined ? {} : { number }), does: what,
+    mode: held ? "allowed" : "now", act: stepName(step), reason: ["desk.next_step"], label: label(f, step), does: what,
+    small: held ? NOT_DUE : DUE, bold: waits ? ["desk.when_presented"] : [`desk.step_why.${said(step)}`],
   };
 }

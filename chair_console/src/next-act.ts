@@ -1,15 +1,16 @@
 /** The one sensible next act, as the gold key says it: what, on whom, whether it is time, and what stands beside it. */
 
 import { date, hour, oclock } from "../../hub/client/format.ts";
-import type { CommandName, SittingShape } from "../../hub/client/protocol.ts";
+import type { SittingShape } from "../../hub/client/protocol.ts";
 import { type NextAct, DUE, NOT_DUE, onwards } from "./act.ts";
-import { type Doing, closeSession } from "./asking.ts";
-import { type Facts, MINUTE, itemOf, nameOf, nextToSpeak, plannedAt, plannedHour, queueOf, sittingOf } from "./facts.ts";
-import { guided } from "./guidance.ts";
+import { type Doing, closeSession, mayDo } from "./asking.ts";
+import { type Facts, MINUTE, isAway, itemOf, nameOf, nextToSpeak, plannedAt, plannedHour, queueOf, sittingOf } from "./facts.ts";
+import { guided, stepsOf } from "./guidance.ts";
 import { type Phase, phaseOf } from "./phase.ts";
 import { discreet } from "./privacy.ts";
 import { isQuestioning, questioningAct } from "./questioning.ts";
 import { votingAct } from "./voting-act.ts";
+import { lawAsks } from "./ways-on.ts";
 import type { Line } from "./words.ts";
 
 /** The door may be opened for a sitting this long before its time. */
@@ -17,6 +18,7 @@ const EARLY = 30 * MINUTE;
 
 const ACTS: { readonly [P in Phase]?: (f: Facts) => NextAct | undefined } = {
   planned: opening, suspended: resuming, over: ending, idle: starting, item: proceeding, speech: thanking,
+  ready: guided, declared: afterVote, annulled: afterVote,
 };
 
 /** Undefined: nothing on the desk needs anybody. */
@@ -36,15 +38,9 @@ function resting(reason: string): NextAct {
   };
 }
 
-function commandOf(does: Doing): CommandName | undefined {
-  if ("command" in does) return does.command.do;
-  return does.open.is === "ask" ? does.open.asking.run("").do : does.open.is === "prepare" ? "PrepareVote" : undefined;
-}
-
 /** Whoever may not do it sees what is next all the same, locked. */
 function permitted(f: Facts, act: NextAct): NextAct {
-  const name = act.does && commandOf(act.does);
-  if (name === undefined || f.may(name)) return act;
+  if (act.does === undefined || mayDo(f, act.does)) return act;
   return { ...act, mode: "locked", act: `${act.act}:other`, others: true, why: { reason: "not_allowed" } };
 }
 
@@ -103,26 +99,31 @@ function starting(f: Facts): NextAct | undefined {
 }
 
 /** An item is under way and nobody has the floor. */
-function proceeding(f: Facts): NextAct | undefined {
+function proceeding(f: Facts, presented = false): NextAct | undefined {
   const item = itemOf(f, f.agenda?.under_way);
   const questioned = isQuestioning(f) ? questioningAct(f) : undefined;
   if (questioned) return questioned;
   const first = nextToSpeak(f);
-  if (first) return inviting(f, ["desk.invite_next"], ["desk.waiting", { count: queueOf(f).length }]);
+  if (first) return inviting(f, ["desk.invite_next"], ["desk.waiting", { count: queueOf(f).filter(({ person }) => !isAway(f, person)).length }]);
   if (item === undefined) return undefined;
   const used = item.used + (item.started_at === undefined ? 0 : f.now - item.started_at);
-  const done = item.minutes === 0 || item.kind === "vote" || used >= item.minutes * MINUTE;
+  const done = presented || item.minutes === 0 || item.kind === "vote" || used >= item.minutes * MINUTE;
   const step = guided(f, done);
   if (step) return step;
-  if (item.kind === "vote" && f.vote?.item !== item.id) return preparing(item.id);
-  return onwards(f, [done ? "desk.nobody_waits" : "desk.when_presented"], done);
+  return onwards(f, [done || f.floor?.registration ? "desk.nobody_waits" : "desk.when_presented"], done);
 }
 
-function preparing(item: string): NextAct {
-  return {
-    mode: "now", act: `prepare:${item}`, icon: "vote", label: ["desk.prepare_vote"], reason: ["desk.vote_on_item"],
-    small: DUE, bold: ["desk.not_prepared"], does: { open: { is: "prepare" } },
-  };
+/** A vote that is over ends no business by itself: who waits is heard, unless the item was just decided. */
+function afterVote(f: Facts): NextAct | undefined {
+  const { vote } = f;
+  if (vote === undefined) return undefined;
+  const order = nextToSpeak(f)?.kind === "point_of_order";
+  if (!order && stepsOf(f)[0]?.kind === "repeat") return guided(f);
+  const item = itemOf(f, f.agenda?.under_way);
+  const aside = vote.about?.kind === "procedure" || vote.about?.kind === "agenda" && vote.about.of !== undefined;
+  const goesOn = aside && item?.kind !== "vote" && item?.kind !== "personnel";
+  if (item && (order || goesOn || f.desk?.ahead?.owed || vote.stage === "annulled")) return proceeding(f, !goesOn);
+  return guided(f) ?? onwards(f, lawAsks(vote) ?? ["desk.declared"]);
 }
 
 function inviting(f: Facts, reason: Line, bold: Line): NextAct | undefined {

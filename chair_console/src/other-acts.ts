@@ -1,11 +1,10 @@
 /** "Việc khác": everything that is not due just now, by phase and as far as this desk may. */
 
 import type { IconName } from "../../hub/client/parts/Icon.tsx";
-import { type Doing, annul, annulWord, closeSitting, decidePrivacy, openPrivately } from "./asking.ts";
+import { type Doing, annul, annulWord, closeSitting, decidePrivacy, mayDo, openPrivately } from "./asking.ts";
 import type { Panel } from "./desk.ts";
 import { type Facts, inGroup, itemOf, sittingOf } from "./facts.ts";
 import { type Phase, isVoting } from "./phase.ts";
-import { mayDo } from "./queue.ts";
 import type { Line } from "./words.ts";
 
 export interface OtherAct {

@@ -21,8 +21,10 @@ function undecided(vote: VotePart | undefined): Phase | undefined {
 /** A result stands until something else has begun since: another item, or a speech. */
 function standing(f: Shown, vote: VotePart): boolean {
   const over = vote.declared_at ?? vote.annulled_at;
-  if (over === undefined || (vote.item !== f.agenda?.under_way && vote.about === undefined)) return false;
-  const begun = [itemOf(f, f.agenda?.under_way)?.started_at, f.floor?.speech?.started_at];
+  const item = itemOf(f, f.agenda?.under_way);
+  const heldUnderIt = item !== undefined && (item.started_at ?? 0) < (vote.opened_at ?? 0);
+  if (over === undefined || (vote.item !== item?.id && vote.about === undefined && !heldUnderIt)) return false;
+  const begun = [item?.started_at, f.floor?.speech?.started_at];
   return begun.every((at) => (at ?? 0) <= over);
 }
 

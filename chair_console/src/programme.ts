@@ -1,25 +1,20 @@
 /** The agenda as the desk works with it: its lines by sitting, and where a moved item can go. */
 
+import { type ItemState, stateOf } from "../../hub/client/item-state.ts";
 import type { AgendaPart, ItemShape, SessionPart, SittingShape } from "../../hub/client/protocol.ts";
 
 export interface Entry {
   readonly item: ItemShape;
   /** A dropped item keeps its number, so that the others keep theirs. */
   readonly number: number;
-  readonly state: "done" | "now" | "next" | "dropped";
+  readonly state: ItemState | "dropped";
 }
 
 export function entries(agenda: AgendaPart | undefined): readonly Entry[] {
   return (agenda?.order ?? []).flatMap((id, index) => {
     const item = agenda?.items[id];
-    return item === undefined ? [] : [{ item, number: index + 1, state: stateOf(agenda, item) }];
+    return item === undefined ? [] : [{ item, number: index + 1, state: item.stage === "dropped" ? "dropped" : stateOf(agenda, item) }];
   });
-}
-
-function stateOf(agenda: AgendaPart | undefined, item: ItemShape): Entry["state"] {
-  if (item.id === agenda?.under_way) return "now";
-  if (item.stage === "dropped") return "dropped";
-  return item.stage === "finished" ? "done" : "next";
 }
 
 /** What the narrow list shows: nothing that was dropped. */

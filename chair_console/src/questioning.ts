@@ -2,11 +2,11 @@
 
 import type { IconName } from "../../hub/client/parts/Icon.tsx";
 import type { QuestionShape } from "../../hub/client/protocol.ts";
-import { day, heard, nextToAnswer, nextToAsk, roundOf } from "../../hub/client/questioning.ts";
+import { day, heard, nextToAnswer, roundOf } from "../../hub/client/questioning.ts";
 import { type NextAct, DUE } from "./act.ts";
-import type { Doing } from "./asking.ts";
-import { type Facts, nameOf, queueOf } from "./facts.ts";
-import { type RowAct, mayDo } from "./queue.ts";
+import { type Doing, mayDo } from "./asking.ts";
+import { type Facts, isAway, nameOf, nextToSpeak, queueOf } from "./facts.ts";
+import type { RowAct } from "./queue.ts";
 import type { Line, Words } from "./words.ts";
 
 /** The item under way questions somebody. */
@@ -24,7 +24,7 @@ export function registered(f: Facts): readonly QuestionShape[] {
 
 /** Of those who wait, the ones a round can be made of: all ask one person, whoever answers just now first. */
 export function candidates(f: Facts): readonly QuestionShape[] {
-  const waiting = registered(f);
+  const waiting = registered(f).filter(({ person }) => !isAway(f, person));
   const respondent = f.questioning?.respondent;
   const to = waiting.some((one) => one.to === respondent) ? respondent : waiting[0]?.to;
   return waiting.filter((one) => one.to === to);
@@ -62,14 +62,7 @@ export function questionActs(f: Facts, question: QuestionShape): readonly RowAct
     const questions = round.questions.filter((id) => id !== question.id);
     acts.push(act("leave", ["desk.leave_round"], "skip", { command: { do: "ChangeRound", round: round.id, questions } }));
   }
-  return acts.filter(({ does }) => may(f, does));
-}
-
-const FORMS: Readonly<Record<string, Parameters<Facts["may"]>[0]>> = { answerer: "GiveAnswer", defer: "DeferAnswer", round: "CallRound", promise: "CapturePromise" };
-
-export function may(f: Facts, does: Doing): boolean {
-  const form = "open" in does ? FORMS[does.open.is] : undefined;
-  return form === undefined ? mayDo(f, does) : f.may(form);
+  return acts.filter(({ does }) => mayDo(f, does));
 }
 
 // The gold key.
@@ -79,7 +72,9 @@ export function questioningAct(f: Facts): NextAct | undefined {
   const part = f.questioning;
   const speech = f.floor?.speech;
   const asking = speech && speech.kind !== "answer" ? heard(part, speech) : undefined;
-  return calling(f, nextToAsk(part)) ?? answering(f, nextToAnswer(part, asking)) ?? urgent(f) ?? anotherRound(f);
+  const asker = roundOf(part).find(({ stage, person }) => stage === "registered" && !isAway(f, person));
+  if (nextToSpeak(f)?.kind === "point_of_order") return urgent(f);
+  return calling(f, asker) ?? answering(f, nextToAnswer(part, asking)) ?? urgent(f) ?? anotherRound(f);
 }
 
 const thanks = (f: Facts, silent: Line, speaking: Line): Line => (f.floor?.speech ? speaking : silent);
@@ -98,17 +93,29 @@ function calling(f: Facts, question: QuestionShape | undefined): NextAct | undef
 function answering(f: Facts, question: QuestionShape | undefined): NextAct | undefined {
   if (question === undefined) return undefined;
   const asker = nameOf(f, question.person);
+  if (isAway(f, question.to)) return f.floor?.speech ? undefined : inWriting(f, question);
+  // Invitees often sit in the hall without having checked in: the chair looks before the clock runs.
+  const unseen = f.attendance?.people[question.to] === undefined && f.floor?.speech?.person !== question.to;
   return {
-    mode: "now", act: `answer:${question.id}`, icon: "call", label: nameOf(f, question.to),
+    mode: unseen ? "allowed" : "now", act: `answer:${question.id}`, icon: "call", label: nameOf(f, question.to),
     reason: thanks(f, ["desk.call_to_answer"], ["desk.thank_call_to_answer"]),
-    small: DUE, bold: ["desk.answers_whom", { name: asker }],
+    small: DUE, bold: unseen ? ["desk.respondent_unseen"] : ["desk.answers_whom", { name: asker }],
     does: { command: { do: "GiveAnswer", question: question.id } },
+  };
+}
+
+function inWriting(f: Facts, question: QuestionShape): NextAct {
+  const away = isAway(f, question.to) ? question.to : question.person;
+  return {
+    mode: "allowed", act: `defer:${question.id}`, icon: "page", label: ["desk.answer_in_writing"],
+    reason: ["desk.answers_whom", { name: nameOf(f, question.person) }], small: DUE, bold: ["desk.not_there", { name: nameOf(f, away) }],
+    does: { command: { do: "DeferAnswer", question: question.id, why: "absent" } },
   };
 }
 
 /** Whoever asks again, debates or raises a point of order comes before the next round. */
 function urgent(f: Facts): NextAct | undefined {
-  const first = queueOf(f)[0];
+  const first = nextToSpeak(f);
   if (first === undefined || first.kind === "question") return undefined;
   return {
     mode: "now", act: `floor:${first.id}`, number: 1, label: nameOf(f, first.person),
@@ -121,6 +128,9 @@ function urgent(f: Facts): NextAct | undefined {
 function anotherRound(f: Facts): NextAct | undefined {
   const questions = usualRound(f);
   if (f.floor?.speech) return undefined;
+  // Whoever wanted to ask again and is there was called before; the round can't end on an open question.
+  const left = roundOf(f.questioning).find(({ stage }) => stage === "follow_up");
+  if (left) return inWriting(f, left);
   const round = f.questioning?.round;
   if (questions.length > 0) {
     return {

@@ -3,7 +3,7 @@
 import { span } from "../../hub/client/format.ts";
 import type { IconName } from "../../hub/client/parts/Icon.tsx";
 import type { QueueShape, SpokenShape } from "../../hub/client/protocol.ts";
-import { type Doing, reject } from "./asking.ts";
+import { type Doing, mayDo, reject } from "./asking.ts";
 import { type Facts, MINUTE, queueOf } from "./facts.ts";
 import { shortGroup } from "./lists.ts";
 import type { Line, Words } from "./words.ts";
@@ -53,12 +53,6 @@ export function rowActs(f: Facts, request: QueueShape): readonly RowAct[] {
     { id: "reject", label: ["desk.reject"], icon: "refuse", danger: true, does: reject(f, request.id, request.person) },
   ];
   return all.filter(({ does }) => mayDo(f, does));
-}
-
-/** Whether this desk may ask for it; a form that opens first is asked about by its own key. */
-export function mayDo(f: Facts, does: Doing): boolean {
-  if ("command" in does) return f.may(does.command.do);
-  return does.open.is !== "ask" || f.may(does.open.asking.run("").do);
 }
 
 /** Passed over on this item; they can be called again or put back. */

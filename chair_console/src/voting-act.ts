@@ -2,11 +2,10 @@
 
 import type { RefusalReason, VotePart } from "../../hub/client/protocol.ts";
 import type { Why } from "../../hub/client/why.ts";
-import { type NextAct, DUE, NOT_DUE, onwards } from "./act.ts";
+import { type NextAct, DUE, NOT_DUE } from "./act.ts";
 import type { Doing } from "./asking.ts";
 import { boardMissing, choosingBoard } from "./committee.ts";
 import { type Facts, SECOND } from "./facts.ts";
-import { guided } from "./guidance.ts";
 import type { Phase } from "./phase.ts";
 import type { Line } from "./words.ts";
 
@@ -18,8 +17,6 @@ export function votingAct(f: Facts, phase: Phase): NextAct | undefined {
     case "open": return byPeople(vote) ? countingOf(f, vote) : closing(f, vote);
     case "counting": return waiting("counting", ["desk.counting"], ["desk.counting_then"], "vote_not_closed");
     case "closed": return byPeople(vote) && !isCounted(vote) ? countingOf(f, vote) : declaring(vote);
-    case "declared": return guided(f) ?? onwards(f, ["desk.declared"]);
-    case "annulled": return repeating(vote);
     // Interrupted: three equal keys stand in the middle, none of them gold.
     default: return undefined;
   }
@@ -116,11 +113,4 @@ function declaring(vote: VotePart): NextAct {
     ? ["desk.for_needed", { count: tally.in_favour, needed: vote.needed, base: vote.base }]
     : ["desk.closed"];
   return { mode: "now", act: `declare:${vote.id}`, icon: "call", label: ["words.declare"], reason: counts, small: DUE, bold: ["desk.only_desk_sees"], does };
-}
-
-function repeating(vote: VotePart): NextAct {
-  return {
-    mode: "now", act: `repeat:${vote.id}`, icon: "undo", label: ["desk.repeat_vote"], reason: ["desk.annulled"],
-    small: DUE, bold: ["desk.repeat_when_ready"], does: { command: { do: "RepeatVote", vote: vote.id } },
-  };
 }

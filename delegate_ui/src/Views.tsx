@@ -25,7 +25,7 @@ export function ItemView({ tablet, id }: { tablet: Tablet; id: string }): JSX.El
   const agenda = tablet.live.parts.agenda.value;
   const item = agenda?.items[id];
   const number = numberOf(agenda, id);
-  const stage = item && say(`tablet.item_${item.stage}`);
+  const stage = item && say(`tablet.item_${item.unvoted ? "unvoted" : item.decided ? "finished" : item.stage}`);
   return (
     <Panel tablet={tablet} title={number === undefined ? "" : text("words.item", { number })} {...(stage ? { note: stage } : {})}>
       <div class="it">

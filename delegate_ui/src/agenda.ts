@@ -1,13 +1,14 @@
 /** The agenda as the delegate reads it: numbered, without what was dropped, with the item under way in view. */
 
-import type { AgendaPart, ItemShape } from "../../hub/client/protocol.ts";
+import { type ItemState, stateOf } from "../../hub/client/item-state.ts";
+import type { AgendaPart } from "../../hub/client/protocol.ts";
 
 export interface Entry {
   readonly id: string;
   /** Its place in the programme; a dropped item keeps its number, so that the others keep theirs. */
   readonly number: number;
   readonly title: string;
-  readonly state: "done" | "now" | "next";
+  readonly state: ItemState;
 }
 
 export function entries(agenda: AgendaPart): readonly Entry[] {
@@ -16,11 +17,6 @@ export function entries(agenda: AgendaPart): readonly Entry[] {
     if (item === undefined || item.stage === "dropped") return [];
     return [{ id, number: index + 1, title: item.title, state: stateOf(agenda, item) }];
   });
-}
-
-function stateOf(agenda: AgendaPart, item: ItemShape): Entry["state"] {
-  if (item.id === agenda.under_way) return "now";
-  return item.stage === "finished" ? "done" : "next";
 }
 
 export function numberOf(agenda: AgendaPart | undefined, id: string | undefined): number | undefined {

@@ -23,7 +23,7 @@ export type Form = "named" | "secret" | "hands" | "paper";
 export type GroupStage = "proposed" | "adopted" | "dropped";
 
 /** Why a question is answered in writing. */
-export type InWriting = "other_topic" | "verification" | "out_of_time";
+export type InWriting = "other_topic" | "verification" | "out_of_time" | "absent";
 
 /** What sort of business an agenda item is. */
 export type ItemKind = "opening" | "report" | "appraisal_report" | "submission" | "draft_resolution" | "group_discussion" | "plenary_discussion" | "questioning" | "personnel" | "vote" | "closing" | "other";
@@ -77,7 +77,7 @@ export type SheetStyle = "tick" | "strike";
 export type Stage = "planned" | "open" | "suspended" | "closed";
 
 /** What is usual next on an item. */
-export type StepKind = "adopt_agenda" | "next_item" | "discuss" | "explain" | "amendment" | "issue" | "consent" | "vote" | "counting_board" | "secret_vote" | "close_list" | "election_ballot" | "end_discussion" | "summary";
+export type StepKind = "adopt_agenda" | "next_item" | "discuss" | "explain" | "amendment" | "issue" | "consent" | "vote" | "counting_board" | "secret_vote" | "close_list" | "election_ballot" | "end_discussion" | "summary" | "plan_election" | "nominate" | "name_persons" | "relief" | "repeat" | "put_away" | "change_agenda" | "to_groups" | "end_groups";
 
 /** What a vote is about, where it is one of several that belong together. */
 export type SubjectKind = "procedure" | "issue" | "whole" | "consent" | "amendment" | "agenda";
@@ -489,7 +489,11 @@ export interface SessionPart {
   readonly hours?: readonly HourShape[];
 }
 
-/** An agenda item; while it is under way its used time is `used` + (now - `started_at`). */
+/**
+ * An agenda item; while it is under way its used time is `used` + (now - `started_at`).
+ *
+ * `unvoted`: finished without its vote. `decided`: not begun, and decided already, as in a list.
+ */
 export interface ItemShape {
   readonly id: string;
   readonly title: string;
@@ -504,6 +508,8 @@ export interface ItemShape {
   readonly parent?: string;
   readonly started_at?: number;
   readonly reason?: string;
+  readonly unvoted?: boolean;
+  readonly decided?: boolean;
 }
 
 /**
@@ -1273,11 +1279,35 @@ export interface ClockShape {
   readonly unit: Unit;
 }
 
-/** What is usual next on the item under way; without `command` the desk asks something first. */
+/**
+ * What is usual next on an item; without `command` the desk asks something first.
+ *
+ * `of` is the election, proposal, vote or other item that it concerns. With `vote` the council has
+ * agreed already, and that is only to be put down.
+ */
 export interface StepShape {
   readonly kind: StepKind;
   readonly item: string;
   readonly command?: Command;
+  readonly of?: string;
+  readonly vote?: string;
+}
+
+/**
+ * What a room has before it in this sitting.
+ *
+ * `steps` follow where the desk's `step` is passed over, then `items`, in the order of advice.
+ * `in_groups` are discussions not yet ended there. `owed`: the item under way lacks its vote.
+ * `minutes` is the item that has yet to adopt them. `away` wait or can be questioned, and are
+ * absent or shut out.
+ */
+export interface AheadShape {
+  readonly steps: readonly StepShape[];
+  readonly items: readonly string[];
+  readonly in_groups: readonly string[];
+  readonly away: readonly string[];
+  readonly owed: boolean;
+  readonly minutes?: string;
 }
 
 /** Who counts the ballots, the head first, and the open vote that chose them. */
@@ -1302,6 +1332,7 @@ export interface DeskPart {
   readonly copies?: CopiesShape;
   readonly clock?: ClockShape;
   readonly step?: StepShape;
+  readonly ahead?: AheadShape;
   readonly committee?: CommitteeShape;
 }
 
@@ -1919,6 +1950,12 @@ export interface DropSheet {
   readonly do: "DropSheet";
   readonly vote: string;
   readonly marks: string;
+  readonly room?: string;
+}
+
+/** End what the groups discuss, and record as held what was due and not begun at their desks. */
+export interface EndGroupDiscussions {
+  readonly do: "EndGroupDiscussions";
   readonly room?: string;
 }
 
@@ -2930,7 +2967,11 @@ export interface SortQuestion {
   readonly room?: string;
 }
 
-/** Begin an item in a room; whoever speaks there is thanked, what is under way is finished. */
+/**
+ * Begin an item in a room; whoever speaks there is thanked, what is under way is finished.
+ *
+ * An item that was left without its vote can be begun again.
+ */
 export interface StartItem {
   readonly do: "StartItem";
   readonly item: string;
@@ -2984,7 +3025,8 @@ export interface TellShown {
 /**
  * Take back the desk's last act, named by its number, while it can be; chair and secretary may.
  *
- * What a vote has been opened on since stands.
+ * What a vote has been opened on since stands. The next item, a prepared vote and a break are
+ * taken back by whoever presides or did it.
  */
 export interface Undo {
   readonly do: "Undo";
@@ -3424,6 +3466,7 @@ export type Command =
   | DropSecretBallot
   | DropSeries
   | DropSheet
+  | EndGroupDiscussions
   | EndSpeech
   | EnterCorrection
   | EnterHands
@@ -3605,6 +3648,7 @@ export const ALLOWED: { readonly [N in CommandName]: readonly Role[] } = {
   DropSecretBallot: ["delegate"],
   DropSeries: ["clerk", "presiding", "secretary"],
   DropSheet: ["delegate"],
+  EndGroupDiscussions: ["presiding"],
   EndSpeech: ["presiding"],
   EnterCorrection: ["clerk", "secretary"],
   EnterHands: ["clerk", "secretary"],

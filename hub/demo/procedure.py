@@ -21,6 +21,7 @@ from hub.meeting.sheets import LineTally, SheetLine, SheetMark
 from hub.meeting.vote_opening import OpenVote, PrepareVote
 from hub.meeting.vote_results import DeclareResult
 from hub.meeting.vote_state import Subject
+from hub.meeting.vote_subjects import of_candidates
 from hub.meeting.words import HALL
 
 if TYPE_CHECKING:
@@ -133,7 +134,10 @@ class Procedure:
             )
             self._ask(self._secretary, nominated, 20)
         item = self._order[told.planned]
-        self._by_hands(PrepareVote(title=told.list, item=item, form=Form.HANDS), told.against)
+        put = PrepareVote(
+            title=told.list, item=item, form=Form.HANDS, about=of_candidates(election)
+        )
+        self._by_hands(put, told.against)
         self._ask(self._clerk, CloseCandidates(election=election, vote=self._vote()), 10)
 
     def _elect(self, item: Item) -> None:

@@ -123,7 +123,9 @@ class Story:
         self._at = self._local(sitting.starts) - 15 * MINUTE
         clerk = self._somebody(Role.CLERK)
         delegates = [person for person in self._plan.people if person.mandate]
-        absent = self._chance.sample(delegates[40:], ABSENT)
+        holders = self._meeting.questioning.office_holders
+        free = [one for one in delegates[40:] if one.id not in holders]
+        absent = self._chance.sample(free, ABSENT)
         here = [person for person in delegates if person not in absent]
         kinds = {
             AttendanceKind.PRESENT: tuple(one.id for one in here if one.room == HALL),

@@ -6,13 +6,7 @@ from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace
 
-from hub.meeting.agenda_tree import (
-    belongs,
-    headings,
-    known_item,
-    next_item,
-    without_agenda_undo,
-)
+from hub.meeting.agenda_tree import belongs, headings, known_item, without_agenda_undo
 from hub.meeting.conditions import (
     adopted_reason,
     business_room,
@@ -27,7 +21,9 @@ from hub.meeting.floor import floor_cleared
 from hub.meeting.forecast import budget
 from hub.meeting.kept import Kept
 from hub.meeting.kinds import ItemStage, RequestStage
+from hub.meeting.onwards import next_item
 from hub.meeting.people import Role
+from hub.meeting.progress import decided_ahead, left_unvoted
 from hub.meeting.shapes import AgendaPart, ItemShape
 from hub.meeting.speakers import floor_for_item
 from hub.meeting.words import HALL, Asked, Command, Event, Refused, Stamp
@@ -42,7 +38,10 @@ PAST = frozenset({RequestStage.SPOKEN, RequestStage.WITHDRAWN})
 
 
 class StartItem(Command, frozen=True):
-    """Begin an item in a room; whoever speaks there is thanked, what is under way is finished."""
+    """Begin an item in a room; whoever speaks there is thanked, what is under way is finished.
+
+    An item that was left without its vote can be begun again.
+    """
 
     allowed: ClassVar = CHAIR
     item: str
@@ -53,7 +52,8 @@ class StartItem(Command, frozen=True):
         refuse_open_vote(meeting, self.room)
         refuse_agenda_vote(meeting)
         item = known_item(meeting, self.item)
-        if item.stage is not ItemStage.PLANNED and not may_join(meeting, item, self.room):
+        again = item.id in left_unvoted(meeting) or may_join(meeting, item, self.room)
+        if item.stage is not ItemStage.PLANNED and not again:
             raise Refused(f"item_{item.stage.value}")
         if self.item in headings(meeting.items):
             raise Refused("item_has_parts")
@@ -205,7 +205,7 @@ def _with_item(meeting: Meeting, item: Item) -> Meeting:
 def agenda_part(meeting: Meeting, room: str) -> AgendaPart:
     """Return the programme with its time budget, as seen from a room."""
     room = business_room(meeting, room)
-    stands = budget(meeting, room)
+    stands = budget(_without_decided(meeting), room)
     return AgendaPart(
         items=_SHAPES.of(_lying(meeting)),
         order=meeting.agenda,
@@ -219,17 +219,26 @@ def agenda_part(meeting: Meeting, room: str) -> AgendaPart:
     )
 
 
-def _lying(meeting: Meeting) -> dict[str, tuple[Item, int]]:
+def _without_decided(meeting: Meeting) -> Meeting:
+    """Return the meeting in which what was decided ahead of its turn takes no more time."""
+    items = meeting.items
+    done = {key: replace(items[key], stage=ItemStage.FINISHED) for key in decided_ahead(meeting)}
+    return replace(meeting, items=items | done) if done else meeting
+
+
+def _lying(meeting: Meeting) -> dict[str, tuple[Item, int, bool, bool]]:
     """Return the items in order, each with how deep it lies: a parent stands before its parts."""
-    lying: dict[str, tuple[Item, int]] = {}
+    lying: dict[str, tuple[Item, int, bool, bool]] = {}
+    unvoted, decided = left_unvoted(meeting), decided_ahead(meeting)
     for key in meeting.agenda:
         item = meeting.items[key]
-        lying[key] = item, lying[item.parent][1] + 1 if item.parent else 0
+        depth = lying[item.parent][1] + 1 if item.parent else 0
+        lying[key] = item, depth, key in unvoted, key in decided
     return lying
 
 
-def _shape(lying: tuple[Item, int]) -> ItemShape:
-    item, depth = lying
+def _shape(lying: tuple[Item, int, bool, bool]) -> ItemShape:
+    item, depth, unvoted, decided = lying
     return ItemShape(
         id=item.id,
         title=item.title,
@@ -244,6 +253,8 @@ def _shape(lying: tuple[Item, int]) -> ItemShape:
         parent=item.parent,
         started_at=item.started_at,
         reason=item.reason or None,
+        unvoted=unvoted or None,
+        decided=decided or None,
     )
 
 

@@ -1,16 +1,14 @@
-"""The agenda as a tree: what lies under what, where something may be put, what comes next."""
+"""The agenda as a tree: what lies under what, where something may be put, whose it is."""
 
 from __future__ import annotations
 
-from itertools import chain
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
-from hub.meeting.conditions import business_room
-from hub.meeting.discussion import GROUP_ROOM, joinable
+from hub.meeting.discussion import GROUP_ROOM, group_rooms
 from hub.meeting.kept import kept
-from hub.meeting.kinds import ItemKind, ItemStage, Stage
+from hub.meeting.kinds import ItemKind, ItemStage
 from hub.meeting.words import Refused
 
 if TYPE_CHECKING:
@@ -122,60 +120,4 @@ def belongs(meeting: Meeting, item: Item, room: str) -> bool:
     for_groups = item.kind is ItemKind.GROUP_DISCUSSION
     if meeting.rooms[room].kind == GROUP_ROOM:
         return for_groups
-    has_groups = any(other.kind == GROUP_ROOM for other in meeting.rooms.values())
-    return not (for_groups and has_groups)
-
-
-def next_item(meeting: Meeting, room: str) -> str | None:
-    """Return the item that comes next in a room: of this sitting, else left over from an earlier.
-
-    Papers without minutes were only handed out; nobody presents them.
-    """
-    room = business_room(meeting, room)
-    after = _reached(meeting, room) + 1
-    later_first = (*meeting.agenda[after:], *meeting.agenda[:after])
-    here = (key for key in later_first if meeting.items[key].sitting == meeting.sitting)
-    left = (key for key in meeting.agenda if _carried_over(meeting, meeting.items[key]))
-    ahead = (key for key in chain(here, left) if _waits(meeting, meeting.items[key], room))
-    # Looked for no further than the first: the hall's picture asks this of every event.
-    return next(ahead, None) or joinable(meeting, room)
-
-
-def _waits(meeting: Meeting, item: Item, room: str) -> bool:
-    presented = item.minutes > 0 or item.kind not in PAPERS
-    return (
-        item.stage is ItemStage.PLANNED
-        and presented
-        and belongs(meeting, item, room)
-        and item.id not in with_any_parts(meeting.items)
-    )
-
-
-def _reached(meeting: Meeting, room: str) -> int:
-    """Return how far the sitting has come in a room, as a place in the agenda."""
-    running = meeting.rooms[room].item
-    if running is not None:
-        return meeting.agenda.index(running)
-    done = (
-        place
-        for place in _finished(meeting.items, meeting.agenda, meeting.sitting)
-        if belongs(meeting, meeting.items[meeting.agenda[place]], room)
-    )
-    return next(done, -1)
-
-
-@kept
-def _finished(
-    items: Mapping[str, Item], agenda: tuple[str, ...], sitting: str | None
-) -> tuple[int, ...]:
-    """Return the places of what is finished of a sitting, the last first."""
-    return tuple(
-        place
-        for place in reversed(range(len(agenda)))
-        if (item := items[agenda[place]]).stage is ItemStage.FINISHED and item.sitting == sitting
-    )
-
-
-def _carried_over(meeting: Meeting, item: Item) -> bool:
-    sitting = meeting.sittings.get(item.sitting)
-    return sitting is not None and sitting.stage is Stage.CLOSED
+    return not (for_groups and group_rooms(meeting))

@@ -9,12 +9,13 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from hub.meeting.agenda import ItemStarted
+from hub.meeting.drafts import OF_A_SERIES, deciding
 from hub.meeting.floor import FloorGiven
 from hub.meeting.hall import SceneShown
 from hub.meeting.question_stages import groups_on, latest_round
 from hub.meeting.summaries import SummarySent
 from hub.meeting.vote_opening import VoteOpened
-from hub.meeting.vote_subjects import OF_A_SERIES, deciding
+from hub.meeting.vote_subjects import of_candidates
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -57,6 +58,10 @@ def matters_of(meeting: Meeting, vote: Vote) -> Iterator[Matter]:
 
 
 def _of_subject(meeting: Meeting, about: Subject) -> Iterator[Matter]:
+    if about == of_candidates(about.of) and about.of in meeting.elections:
+        yield "election", about.of
+        named = meeting.elections[about.of].candidates.values()
+        yield from (("candidate", one.id) for one in named if not one.withdrawn)
     if about.kind not in OF_A_SERIES:
         yield about.kind.value, about.of
         return

@@ -8,15 +8,11 @@ from msgspec.structs import replace
 
 from hub.meeting.agenda_tree import known_item
 from hub.meeting.conditions import checked_text, refuse_closed_session, refuse_outside_hall
+from hub.meeting.drafts import draft_decided, drafts
 from hub.meeting.kinds import ItemStage, Outcome
 from hub.meeting.people import Role
 from hub.meeting.procedure_state import Amendment
-from hub.meeting.vote_subjects import (
-    amendment_outcome,
-    draft_decided,
-    drafts,
-    known_amendment,
-)
+from hub.meeting.vote_subjects import amendment_outcome, known_amendment
 from hub.meeting.votes import OVER
 from hub.meeting.words import Asked, Command, Event, Refused, Stamp
 

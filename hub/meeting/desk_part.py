@@ -2,8 +2,13 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
+from msgspec import to_builtins
+
+from hub.meeting.advice_shapes import AheadShape, StepShape
+from hub.meeting.agenda_tree import belongs
+from hub.meeting.calling import away
 from hub.meeting.copies import copies_shape
 from hub.meeting.floor_shapes import (
     groups_speaking,
@@ -12,17 +17,24 @@ from hub.meeting.floor_shapes import (
     speaking_times,
     undo_shape,
 )
+from hub.meeting.guidance import next_steps
 from hub.meeting.hours import clock_shape
-from hub.meeting.procedure_views import step_shape
+from hub.meeting.onwards import ahead, turn_of_groups, waiting
+from hub.meeting.progress import progress
+from hub.meeting.purposes import Purpose
 from hub.meeting.shapes import DeskPart
 from hub.meeting.sheet_views import committee_shape
 from hub.meeting.vote_views import preparing
+from hub.meeting.words import HALL
 
 if TYPE_CHECKING:
     from hub.meeting.state import Meeting
+    from hub.meeting.steps import Step
+    from hub.meeting.words import Command
 
 
 def desk_part(meeting: Meeting, place: str) -> DeskPart:
+    steps = [_step(step) for step in next_steps(meeting, place)]
     return DeskPart(
         speaking=speaking_times(meeting),
         groups_speaking=groups_speaking(meeting),
@@ -32,6 +44,33 @@ def desk_part(meeting: Meeting, place: str) -> DeskPart:
         undo=undo_shape(meeting, place),
         copies=copies_shape(meeting),
         clock=clock_shape(meeting),
-        step=step_shape(meeting, place),
+        step=steps[0] if steps else None,
+        ahead=_ahead(meeting, place, steps[1:]),
         committee=committee_shape(meeting),
     )
+
+
+def _ahead(meeting: Meeting, place: str, steps: list[StepShape]) -> AheadShape:
+    now = progress(meeting)
+    items = (*turn_of_groups(meeting), *waiting(meeting))
+    minutes = (key for key, purpose in now.purposes.items() if purpose is Purpose.MINUTES)
+    return AheadShape(
+        steps=tuple(steps),
+        items=tuple(item.id for item in ahead(meeting, place)),
+        in_groups=tuple(dict.fromkeys(one.id for one in items if not belongs(meeting, one, HALL))),
+        away=away(meeting, place),
+        owed=meeting.rooms[place].item in now.owed,
+        minutes=next((key for key in minutes if key in now.owed), None),
+    )
+
+
+def _step(step: Step) -> StepShape:
+    return StepShape(step.kind, step.item, _asked(step.command), step.of, step.vote)
+
+
+def _asked(command: Command | None) -> dict[str, Any] | None:
+    """Return a command as it is asked: what is left out is left out, a patch can't say nothing."""
+    if command is None:
+        return None
+    said: dict[str, Any] = to_builtins(command)
+    return {name: value for name, value in said.items() if value is not None}

@@ -94,16 +94,6 @@ def may_join(meeting: Meeting, item: Item, room: str) -> bool:
     return begun and room not in meeting.procedure.discussed.get(item.id, ())
 
 
-def joinable(meeting: Meeting, room: str) -> str | None:
-    """Return the discussion of this sitting that other groups have begun and this one has not."""
-    own = any(room in rooms for rooms in meeting.procedure.discussed.values())
-    if meeting.rooms[room].kind != GROUP_ROOM or meeting.rooms[room].item or own:
-        return None
-    items = (meeting.items[key] for key in meeting.agenda)
-    here = (item for item in items if item.sitting == meeting.sitting)
-    return next((item.id for item in here if may_join(meeting, item, room)), None)
-
-
 def with_discussed(meeting: Meeting, item: str, room: str) -> Meeting:
     """Return the meeting in which this room has ended its discussion of an item."""
     if meeting.rooms[room].kind != GROUP_ROOM:

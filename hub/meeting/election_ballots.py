@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
-from hub.meeting.election_results import find_election
+from hub.meeting.election_results import find_election, is_postponed, posts_left
 from hub.meeting.elections import refuse_ineligible
 from hub.meeting.sheet_preparing import SheetQuestion
 from hub.meeting.sheets import (
@@ -101,13 +101,7 @@ def posts_to_come(meeting: Meeting, election: Election) -> tuple[str, ...]:
     undecided = any(vote.stage not in OVER for vote in _ballots(meeting, election))
     if election.closed_by is None or undecided:
         return ()
-    return tuple(
-        post.id
-        for post in election.posts
-        if election.free(post.id) > 0
-        and election.standing(post.id)
-        and not _postponed(meeting, election, post.id)
-    )
+    return posts_left(meeting, election)
 
 
 def _ballots(meeting: Meeting, election: Election) -> list[Vote]:
@@ -119,17 +113,8 @@ def _ballots(meeting: Meeting, election: Election) -> list[Vote]:
 def _refuse_postponed(meeting: Meeting, election: Election, parts: tuple[str, ...]) -> None:
     """Raise Refused when the council postpones a post for which nobody got enough votes."""
     for part in parts:
-        if _postponed(meeting, election, part):
+        if is_postponed(meeting, election, part):
             raise Refused("election_postponed", post=election.post(part).name)
-
-
-def _postponed(meeting: Meeting, election: Election, part: str) -> bool:
-    """Say whether a post waits for another session: nobody got enough votes in the last round."""
-    if meeting.settings.election_no_majority == "next_round" or not election.last:
-        return False
-    on_it = [one for one in election.candidates.values() if one.post == part]
-    ends = {election.last.get(one.id) for one in on_it}
-    return bool(ends - {None}) and not ends & {"elected", "tied"}
 
 
 def _line(one: Candidate) -> SheetLine:

@@ -73,6 +73,26 @@ def unelected(meeting: Meeting, vote: Vote) -> Meeting:
     return with_election(meeting, vote.election, elected=kept, last=last)
 
 
+def posts_left(meeting: Meeting, election: Election) -> tuple[str, ...]:
+    """Return the posts with a free seat to which somebody can still be elected."""
+    return tuple(
+        post.id
+        for post in election.posts
+        if election.free(post.id) > 0
+        and election.standing(post.id)
+        and not is_postponed(meeting, election, post.id)
+    )
+
+
+def is_postponed(meeting: Meeting, election: Election, part: str) -> bool:
+    """Say whether a post waits for another session: nobody got enough votes in the last round."""
+    if meeting.settings.election_no_majority == "next_round" or not election.last:
+        return False
+    on_it = [one for one in election.candidates.values() if one.post == part]
+    ends = {election.last.get(one.id) for one in on_it}
+    return bool(ends - {None}) and not ends & {"elected", "tied"}
+
+
 class RecordApproval(Command, frozen=True):
     """Record the document by which an election that needs it was approved."""
 

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from hub.meeting.clocks import allowed_time
 from hub.meeting.closed import hidden_from
 from hub.meeting.conditions import business_room
+from hub.meeting.floor_state import SpeakingTime
 from hub.meeting.kept import kept
 from hub.meeting.kinds import RequestKind, RequestStage
 from hub.meeting.microphones import heard
@@ -20,7 +21,7 @@ from hub.meeting.speech_shapes import (
     SpokenShape,
     UndoShape,
 )
-from hub.meeting.state import SpeakingTime
+from hub.meeting.step_back import step_back
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -112,7 +113,7 @@ def _skipped(requests: Mapping[str, Request]) -> tuple[Request, ...]:
 
 def undo_shape(meeting: Meeting, room: str) -> UndoShape | None:
     """Return the desk's last act that can be taken back, until `until`."""
-    kept = meeting.rooms[room].undoable
+    kept = step_back(meeting, room) or meeting.rooms[room].undoable
     if kept is None:
         return None
     return UndoShape(number=kept.number, act=kept.act, until=kept.until, actor=kept.actor)

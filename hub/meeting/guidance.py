@@ -1,139 +1,217 @@
-"""The usual next step of every kind of item, offered to whoever presides and never forced.
+"""The usual next steps in a room, offered to whoever presides and never forced.
 
-`USUAL` is the whole of it: for each kind of item the steps in their order. A step is a question to
-the meeting: is this what comes next, and by which command? The first that says yes is offered.
+An item is talked about as its kind says (`USUAL`), then decided as its purpose says (`DECIDING`).
+The desk offers the first step that it was not told to pass over. None is one the rules refuse.
 """
 
 from __future__ import annotations
 
+from itertools import islice
 from typing import TYPE_CHECKING
 
 from hub.meeting.agenda import FinishItem, StartItem
-from hub.meeting.agenda_tree import next_item
-from hub.meeting.discussion import GROUP_ROOM, summary_key
+from hub.meeting.calling import next_to_speak
+from hub.meeting.discussion import GROUP_ROOM, group_rooms, summary_key
+from hub.meeting.draft_guidance import amend, on_draft, on_drafts, on_programme
+from hub.meeting.groups_ending import EndGroupDiscussions
 from hub.meeting.kinds import (
     ItemKind,
     Outcome,
     RequestKind,
     RequestStage,
-    SeriesKind,
     Stage,
     StepKind,
     SubjectKind,
     VoteStage,
 )
-from hub.meeting.personnel_guidance import ballot, close_list, counting_board, elections_on
+from hub.meeting.onwards import next_item, turn_of_groups
+from hub.meeting.personnel_guidance import (
+    board_agreed,
+    on_board,
+    on_candidates,
+    on_election,
+    on_persons,
+)
+from hub.meeting.progress import THE_PROGRAMME, progress
+from hub.meeting.purposes import CONCLUDING, EXPLAINING, Purpose, says
 from hub.meeting.registration import OpenRegistration
 from hub.meeting.steps import Place, Step
-from hub.meeting.vote_opening import PrepareVote
+from hub.meeting.vote_opening import PrepareVote, RepeatVote
 from hub.meeting.vote_state import Subject
-from hub.meeting.vote_subjects import (
-    amendment_outcome,
-    deciding,
-    draft_decided,
-    of_amendment,
-    outcome,
-    series_on,
-)
+from hub.meeting.vote_subjects import outcome, refuse_untimely
+from hub.meeting.votes import UNDECIDED
+from hub.meeting.words import HALL, HUB_ACTOR, Asked, Refused
 
 if TYPE_CHECKING:
-    from collections.abc import Callable
+    from collections.abc import Callable, Iterator
 
     from hub.meeting.state import Item, Meeting
+    from hub.meeting.vote_state import Vote
+    from hub.meeting.words import Command
+
+    Advice = Callable[[Place], Iterator[Step]]
 
 SPOKEN = frozenset({RequestStage.SPOKEN, RequestStage.SPEAKING, RequestStage.WRITTEN})
-WAITING = Outcome.WAITING
+DISCUSSIONS = ItemKind.GROUP_DISCUSSION, ItemKind.PLENARY_DISCUSSION
+MOST_STEPS = 8
 
 
-# The steps, each a question.
+def adopt_agenda(at: Place) -> Iterator[Step]:
+    """A programme that has no item for its own adoption is adopted when the opening is over."""
+    own_item = Purpose.PROGRAMME in progress(at.meeting).purposes.values()
+    tried = at.meeting.procedure.versions or outcome(at.meeting, THE_PROGRAMME) != Outcome.WAITING
+    following = _following(at)
+    if not (own_item or tried or (following and following.kind is ItemKind.OPENING)):
+        yield from on_programme(at)
 
 
-def adopt_agenda(at: Place) -> Step | None:
-    """The council adopts its programme before anything else."""
-    adopted = at.meeting.procedure.versions
-    tried = outcome(at.meeting, Subject(kind=SubjectKind.AGENDA)) is not WAITING
-    return None if adopted or tried else Step(StepKind.ADOPT_AGENDA, at.item.id)
+def present(at: Place) -> Iterator[Step]:
+    """A paper is followed by its appraisal; it is discussed at once only if it never is later."""
+    following = _following(at)
+    later = at.meeting.agenda[at.meeting.agenda.index(at.item.id) :]
+    owed = at.item.id in progress(at.meeting).owed
+    if not owed and following and following.kind in (ItemKind.APPRAISAL_REPORT, *DISCUSSIONS):
+        yield Step(StepKind.NEXT_ITEM, at.item.id, StartItem(room=at.room, item=following.id))
+    elif owed or all(at.meeting.items[key].kind not in DISCUSSIONS for key in later):
+        yield from discuss(at)
 
 
-def go_on_to(*kinds: ItemKind) -> Callable[[Place], Step | None]:
-    """What was submitted is reported on, and what was reported on is discussed."""
-
-    def go_on(at: Place) -> Step | None:
-        following = at.meeting.items.get(next_item(at.meeting, at.room) or "")
-        if following is None or following.kind not in kinds:
-            return None
-        return Step(StepKind.NEXT_ITEM, at.item.id, StartItem(room=at.room, item=following.id))
-
-    return go_on
+def discuss(at: Place) -> Iterator[Step]:
+    """Whoever wishes to speak can register, unless that has happened or the chair only sums up."""
+    heard = _heard(at, RequestKind.DISCUSSION) or _heard(at, RequestKind.QUESTION)
+    if not (heard or at.meeting.rooms[at.room].registration or says(CONCLUDING, at.item.title)):
+        yield Step(StepKind.DISCUSS, at.item.id, OpenRegistration(room=at.room))
 
 
-def discuss(at: Place) -> Step | None:
-    """Whoever wishes to speak can register, unless all that has happened."""
-    if at.meeting.rooms[at.room].registration or _heard(at, RequestKind.DISCUSSION):
-        return None
-    return Step(StepKind.DISCUSS, at.item.id, OpenRegistration(room=at.room))
+def explain(at: Place) -> Iterator[Step]:
+    """Whoever submitted it explains, once somebody has spoken, unless that is the next item."""
+    following = _following(at)
+    comes = following is not None and says(EXPLAINING, following.title)
+    if _heard(at, RequestKind.DISCUSSION) and not (comes or _heard(at, RequestKind.EXPLANATION)):
+        yield Step(StepKind.EXPLAIN, at.item.id)
 
 
-def explain(at: Place) -> Step | None:
-    """Whoever submitted it explains, once somebody has spoken to it."""
-    if not _heard(at, RequestKind.DISCUSSION) or _heard(at, RequestKind.EXPLANATION):
-        return None
-    return Step(StepKind.EXPLAIN, at.item.id)
-
-
-def end_discussion(at: Place) -> Step | None:
+def end_discussion(at: Place) -> Iterator[Step]:
     """A group that has heard everybody ends its discussion, and sums it up."""
-    if at.meeting.rooms[at.room].kind != GROUP_ROOM:
-        return None
-    return Step(StepKind.END_DISCUSSION, at.item.id, FinishItem(room=at.room, item=at.item.id))
+    if at.meeting.rooms[at.room].kind == GROUP_ROOM:
+        yield Step(StepKind.END_DISCUSSION, at.item.id, FinishItem(room=at.room, item=at.item.id))
 
 
-def sum_up(meeting: Meeting, room: str) -> Step | None:
+USUAL: dict[ItemKind, tuple[Advice, ...]] = {
+    ItemKind.OPENING: (adopt_agenda,),
+    ItemKind.REPORT: (),
+    ItemKind.SUBMISSION: (present, explain),
+    ItemKind.APPRAISAL_REPORT: (present,),
+    ItemKind.DRAFT_RESOLUTION: (present, explain),
+    ItemKind.GROUP_DISCUSSION: (discuss, end_discussion),
+    ItemKind.PLENARY_DISCUSSION: (discuss, explain),
+    ItemKind.QUESTIONING: (discuss,),
+    ItemKind.PERSONNEL: (),
+    ItemKind.VOTE: (),
+    ItemKind.CLOSING: (),
+    ItemKind.OTHER: (),
+}
+DECIDING: dict[Purpose, Advice] = {
+    Purpose.PROGRAMME: on_programme,
+    Purpose.MINUTES: on_draft,
+    Purpose.DRAFT: on_draft,
+    Purpose.DRAFTS: on_drafts,
+    Purpose.BOARD: on_board,
+    Purpose.CANDIDATES: on_candidates,
+    Purpose.ELECTION: on_election,
+    Purpose.PERSONS: on_persons,
+}
+
+
+def next_steps(meeting: Meeting, room: str) -> list[Step]:
+    """Return what is usual next in a room, and what follows if that is passed over."""
+    steps = (step for step in _steps(meeting, room) if _is_allowed(meeting, step.command))
+    return list(islice(steps, MOST_STEPS))
+
+
+def _steps(meeting: Meeting, room: str) -> Iterator[Step]:
+    here, sitting = meeting.rooms[room], meeting.sittings.get(meeting.sitting or "")
+    vote, item = meeting.votes.get(here.vote or ""), meeting.items.get(here.item or "")
+    if sitting is None or sitting.stage is not Stage.OPEN:
+        return
+    if here.speech or (vote and vote.stage in UNDECIDED):
+        return
+    if vote and vote.stage is VoteStage.PREPARED:
+        yield from _before_opening(meeting, vote)
+        return
+    if vote and _just_annulled(vote, item):
+        yield Step(StepKind.REPEAT, vote.item or "", RepeatVote(vote=vote.id), vote.id)
+    if item and not next_to_speak(meeting, room):
+        yield from _on_item(Place(meeting, room, item))
+    yield from _between_items(meeting) if room == HALL else _sum_up(meeting, room)
+
+
+def _on_item(at: Place) -> Iterator[Step]:
+    now = progress(at.meeting)
+    if at.item.id not in now.decided and not _voting_begun(at):
+        for advice in USUAL[at.item.kind]:
+            yield from advice(at)
+    if at.item.id in now.owed:
+        yield from DECIDING[now.purposes[at.item.id]](at)
+    elif now.purposes.get(at.item.id) is Purpose.BOARD and board_agreed(at):
+        yield from on_board(at)
+    else:
+        yield from amend(at)
+
+
+def _before_opening(meeting: Meeting, vote: Vote) -> Iterator[Step]:
+    """What has come in between since a vote was prepared is dealt with first."""
+    if any(meeting.rooms[key].item for key in group_rooms(meeting)):
+        yield Step(StepKind.END_GROUPS, turn_of_groups(meeting)[0].id, EndGroupDiscussions())
+    try:
+        refuse_untimely(meeting, vote.about, vote.item, vote)
+    except Refused:
+        if vote.item in progress(meeting).owed:
+            yield from on_draft(Place(meeting, vote.room, meeting.items[vote.item]))
+        yield Step(StepKind.PUT_AWAY, vote.item or "", of=vote.id)
+
+
+def _between_items(meeting: Meeting) -> Iterator[Step]:
+    """Before the hall goes on it decides on changes of the programme, and waits for the groups."""
+    item = meeting.rooms[HALL].item
+    for key, proposal in meeting.procedure.proposals.items():
+        about = Subject(kind=SubjectKind.AGENDA, of=key)
+        waits = outcome(meeting, about) is Outcome.WAITING
+        if waits and _is_allowed(meeting, PrepareVote(title=proposal.reason, about=about)):
+            yield Step(StepKind.CHANGE_AGENDA, item or "", of=key)
+    if discussions := turn_of_groups(meeting):
+        if item:
+            yield Step(StepKind.TO_GROUPS, item, FinishItem(item=item))
+        else:
+            yield Step(StepKind.END_GROUPS, discussions[0].id, EndGroupDiscussions())
+
+
+def _sum_up(meeting: Meeting, room: str) -> Iterator[Step]:
     """What a group has discussed comes back to the plenary."""
     ended = [item for item, rooms in meeting.procedure.discussed.items() if room in rooms]
-    if not ended or summary_key(ended[-1], room) in meeting.procedure.summaries:
-        return None
-    return Step(StepKind.SUMMARY, ended[-1])
+    sent = not ended or summary_key(ended[-1], room) in meeting.procedure.summaries
+    if not (sent or meeting.rooms[room].item):
+        yield Step(StepKind.SUMMARY, ended[-1])
 
 
-def amend(at: Place) -> Step | None:
-    """Amendments are voted on first, in their order."""
-    procedure = at.meeting.procedure
-    for amendment in (procedure.amendments[key] for key in procedure.order):
-        if amendment.item == at.item.id and amendment_outcome(at.meeting, amendment) is WAITING:
-            title = ": ".join(part for part in (amendment.place, amendment.text) if part)
-            return _vote(at, StepKind.AMENDMENT, title[:1000], of_amendment(amendment))
-    return None
+def _is_allowed(meeting: Meeting, command: Command | None) -> bool:
+    try:
+        return command is None or bool(command.decide(meeting, Asked(HUB_ACTOR, meeting.at)))
+    except Refused:
+        return False
 
 
-def vote_on_issue(at: Place) -> Step | None:
-    """Then issue by issue."""
-    series = series_on(at.meeting, at.item.id)
-    for part in series.parts.values() if series else ():
-        if series and outcome(at.meeting, deciding(series, part)) is WAITING:
-            return _vote(at, StepKind.ISSUE, part.title, deciding(series, part))
-    return None
+def _just_annulled(vote: Vote, item: Item | None) -> bool:
+    held = vote.stage is VoteStage.ANNULLED and vote.opened_at is not None
+    if item is None or vote.item == item.id:
+        return held and vote.item == (item and item.id)
+    return held and (item.started_at or 0) < (vote.annulled_at or 0)
 
 
-def vote_on_list(at: Place) -> Step | None:
-    """Drafts that go together are voted on together."""
-    for series in at.meeting.procedure.series.values():
-        about = Subject(kind=SubjectKind.CONSENT, of=series.id)
-        listed = [part.item for part in series.parts.values() if part.out_by is None]
-        ours = series.kind is SeriesKind.CONSENT and not series.dropped and at.item.id in listed
-        if ours and outcome(at.meeting, about) is WAITING:
-            return _vote(at, StepKind.CONSENT, series.title, about)
-    return None
-
-
-def vote(at: Place) -> Step | None:
-    """Last of all the draft as a whole."""
-    return _vote(at, StepKind.VOTE, at.item.title, None)
-
-
-def _vote(at: Place, kind: StepKind, title: str, about: Subject | None) -> Step:
-    command = PrepareVote(room=at.room, title=title, item=at.item.id, about=about)
-    return Step(kind, at.item.id, command)
+def _following(at: Place) -> Item | None:
+    """Return what the room goes on to, unless the groups come first."""
+    following = at.meeting.items.get(next_item(at.meeting, at.room) or "")
+    return None if turn_of_groups(at.meeting) else following
 
 
 def _heard(at: Place, kind: RequestKind) -> bool:
@@ -145,59 +223,8 @@ def _heard(at: Place, kind: RequestKind) -> bool:
     )
 
 
-DISCUSSIONS = ItemKind.GROUP_DISCUSSION, ItemKind.PLENARY_DISCUSSION
-ON_A_DRAFT = (discuss, explain, amend, vote_on_issue, vote_on_list, vote)
-USUAL: dict[ItemKind, tuple[Callable[[Place], Step | None], ...]] = {
-    ItemKind.OPENING: (adopt_agenda,),
-    ItemKind.REPORT: (),
-    ItemKind.SUBMISSION: (
-        go_on_to(ItemKind.APPRAISAL_REPORT, *DISCUSSIONS),
-        discuss,
-        explain,
-    ),
-    ItemKind.APPRAISAL_REPORT: (go_on_to(*DISCUSSIONS, ItemKind.DRAFT_RESOLUTION), discuss),
-    ItemKind.DRAFT_RESOLUTION: ON_A_DRAFT,
-    ItemKind.GROUP_DISCUSSION: (discuss, end_discussion),
-    ItemKind.PLENARY_DISCUSSION: (discuss, explain),
-    ItemKind.QUESTIONING: (discuss,),
-    ItemKind.PERSONNEL: (close_list, counting_board, ballot),
-    ItemKind.VOTE: (amend, vote_on_issue, vote_on_list, vote),
-    ItemKind.CLOSING: (),
-    ItemKind.OTHER: (),
-}
-
-
-def next_step(meeting: Meeting, room: str) -> Step | None:
-    """Return what is usual next in a room, where nothing else is under way and nobody waits."""
-    here = meeting.rooms[room]
-    sitting = meeting.sittings.get(meeting.sitting or "")
-    item = meeting.items.get(here.item or "")
-    if sitting is None or sitting.stage is not Stage.OPEN:
-        return None
-    if item is None:
-        return sum_up(meeting, room)
-    if here.speech or here.queue or _voting(meeting, room) or _decided(meeting, item):
-        return None
-    at = Place(meeting, room, item)
-    begun = _begun(meeting, item.id)
-    steps = (step(at) for step in USUAL[item.kind] if not (begun and step in (discuss, explain)))
-    return next((step for step in steps if step), None)
-
-
-def _decided(meeting: Meeting, item: Item) -> bool:
-    """Say whether nothing is left to vote on; an election may take several ballots."""
-    electing = item.kind is ItemKind.PERSONNEL and elections_on(meeting, item.id)
-    return not electing and draft_decided(meeting, item.id)
-
-
-def _voting(meeting: Meeting, room: str) -> bool:
-    before = meeting.votes.get(meeting.rooms[room].vote or "")
-    over = (VoteStage.DECLARED, VoteStage.ANNULLED)
-    return before is not None and before.stage not in over
-
-
-def _begun(meeting: Meeting, item: str) -> bool:
+def _voting_begun(at: Place) -> bool:
     """Say whether the voting on an item's parts has begun: then its discussion is over."""
     parts = (SubjectKind.ISSUE, SubjectKind.AMENDMENT)
-    about = (one.about for one in meeting.votes.values() if one.item == item)
+    about = (one.about for one in at.meeting.votes.values() if one.item == at.item.id)
     return any(one is not None and one.kind in parts for one in about)

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, ClassVar
 
-from hub.meeting.agenda_tree import next_item
+from hub.meeting.calling import next_to_speak
 from hub.meeting.conditions import MESSAGE, business_room, checked_text, refuse_joined_room
 from hub.meeting.eyes import Eyes
 from hub.meeting.kinds import SceneKind, Stage, VoteStage
+from hub.meeting.onwards import next_item
 from hub.meeting.people import Role
 from hub.meeting.question_stages import TURNS, latest_round
 from hub.meeting.shapes import ScenePart
@@ -155,9 +156,10 @@ def _is_latest(meeting: Meeting, room: Room, vote: Vote) -> bool:
     """Say whether nothing has begun since a vote was declared: its result stands until then."""
     if vote.stage is not VoteStage.DECLARED:
         return False
-    if vote.item != room.item and vote.about is None:
-        return False  # what belongs to others may be about a draft that is not under way itself
     item = meeting.items.get(room.item or "")
+    held_under_it = item and (item.started_at or 0) < (vote.opened_at or 0)
+    if vote.item != room.item and vote.about is None and not held_under_it:
+        return False  # what belongs to others may be about a draft that is not under way itself
     begun = (item and item.started_at, room.speech and room.speech.started_at)
     return all((at or 0) <= (vote.declared_at or 0) for at in begun)
 
@@ -167,14 +169,14 @@ def scene_part(meeting: Meeting, room: str, scene: Scene | None = None) -> Scene
     here = meeting.rooms[business_room(meeting, room)]
     scene = scene or scene_of(meeting, room)
     sitting = meeting.sittings.get(meeting.sitting or "")
-    waiting = next(iter(here.queue), None)
+    waiting = next_to_speak(meeting, here.id)
     return ScenePart(
         kind=scene.kind,
         follow=scene.follow,
         style=scene.style,
         text=scene.text,
         summary=scene.summary,
-        next_person=meeting.requests[waiting].person if waiting else None,
+        next_person=waiting.person if waiting else None,
         next_item=next_item(meeting, room),
         resumes_at=sitting.resumes_at if sitting else None,
     )

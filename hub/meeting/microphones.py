@@ -20,7 +20,8 @@ from hub.meeting.speakers import SPEAKERS
 from hub.meeting.words import HALL, Asked, Command, Event, Refused, Stamp
 
 if TYPE_CHECKING:
-    from hub.meeting.state import Meeting, Microphones, Room
+    from hub.meeting.floor_state import Microphones
+    from hub.meeting.state import Meeting, Room
 
 MOST_OPEN = 20
 

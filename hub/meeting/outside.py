@@ -13,6 +13,7 @@ from msgspec.structs import replace
 
 from hub.meeting.outside_floor import known_questioning, known_requests, known_speaking
 from hub.meeting.outside_votes import known_decisions
+from hub.meeting.progress import progress
 from hub.meeting.sieve import Sieve, among, those_among
 from hub.meeting.state import Item, Meeting, Scene
 
@@ -56,6 +57,7 @@ def _sifted(sieve: Sieve) -> Meeting:
         **{name: getattr(whole, name) for name in STANDING},
         items=_items(sieve),
         agenda=whole.agenda,
+        progress_told=progress(whole),
         notices=sieve.sift("notice", lambda meeting: meeting.notices),
         requests=known_requests(sieve),
         speaking=known_speaking(sieve),

@@ -7,10 +7,10 @@ from typing import TYPE_CHECKING
 from msgspec.structs import replace
 
 from hub.meeting.floor_shapes import NOTHING_SPOKEN
+from hub.meeting.floor_state import SpeakingTime
 from hub.meeting.kinds import RequestStage
 from hub.meeting.question_state import Questioning
 from hub.meeting.sieve import among, those_among
-from hub.meeting.state import SpeakingTime
 
 if TYPE_CHECKING:
     from collections.abc import Collection

@@ -2,21 +2,17 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
-
-from msgspec import to_builtins
+from typing import TYPE_CHECKING
 
 from hub.meeting import procedure_shapes as shapes
-from hub.meeting.guidance import next_step
+from hub.meeting.drafts import deciding
 from hub.meeting.kinds import Outcome, SeriesKind, SubjectKind, VoteStage
-from hub.meeting.shapes import StepShape
 from hub.meeting.vote_state import Subject
-from hub.meeting.vote_subjects import deciding, of_amendment, outcome_of, vote_about
+from hub.meeting.vote_subjects import of_amendment, outcome_of, vote_about
 
 if TYPE_CHECKING:
     from hub.meeting.procedure_state import Amendment, Draft, Series
     from hub.meeting.state import Meeting
-    from hub.meeting.words import Command
 
 
 def proceedings_part(meeting: Meeting) -> shapes.ProceedingsPart | None:
@@ -39,20 +35,6 @@ def proceedings_reads(meeting: Meeting) -> tuple[object, ...]:
     stages = (vote.stage for vote in meeting.votes.values())
     before = (room.vote for room in meeting.rooms.values())
     return (meeting.procedure, *stages, *before)
-
-
-def step_shape(meeting: Meeting, room: str) -> StepShape | None:
-    """Return what is usual next in a room, as the desk offers it."""
-    step = next_step(meeting, room)
-    return step and StepShape(kind=step.kind, item=step.item, command=_asked(step.command))
-
-
-def _asked(command: Command | None) -> dict[str, Any] | None:
-    """Return a command as it is asked: what is left out is left out, a patch can't say nothing."""
-    if command is None:
-        return None
-    said: dict[str, Any] = to_builtins(command)
-    return {name: value for name, value in said.items() if value is not None}
 
 
 def _series(meeting: Meeting, series: Series) -> shapes.SeriesShape:

@@ -10,7 +10,9 @@ from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace
 
+from hub.meeting.calling import is_away
 from hub.meeting.conditions import open_sitting, refuse_joined_room
+from hub.meeting.kinds import RequestKind
 from hub.meeting.question_stages import (
     SPEAKING,
     TO_BE_CALLED,
@@ -107,9 +109,9 @@ def refuse_wrong_round(
     people = [one.person for one in found]
     if len(set(people)) < len(people):
         raise Refused("person_twice_in_round")
-    waiting = [one for one in meeting.rooms[room].queue if meeting.requests[one].question]
+    waiting = _waiting_for(meeting, room, {one.to for one in found})
     most = meeting.settings.round_most
-    least = min(meeting.settings.round_least, most, len(had) + len(waiting))
+    least = min(meeting.settings.round_least, most, len(had) + waiting)
     if not max(1, least) <= len(questions) <= most:
         raise Refused("round_size", least=max(1, least), most=most)
     if len({one.to for one in found}) > 1:
@@ -120,6 +122,15 @@ def refuse_wrong_round(
         here = request and (request.room, request.item) == (room, meeting.rooms[room].item)
         if one.id not in had and (not here or stage_of(meeting, one, turns) not in TO_BE_CALLED):
             raise Refused("question_not_registered")
+
+
+def _waiting_for(meeting: Meeting, room: str, asked: set[str]) -> int:
+    """Return how many who are there wait to question these, or anybody if none is named."""
+    queue = (meeting.requests[key] for key in meeting.rooms[room].queue)
+    asking = (one for one in queue if one.kind is RequestKind.QUESTION and one.question)
+    questions = (meeting.questioning.questions[one.question or ""] for one in asking)
+    there = (one for one in questions if not is_away(meeting, one.person))
+    return sum(not asked or one.to in asked for one in there)
 
 
 def unanswered(meeting: Meeting, now: Round) -> list[str]:

@@ -23,6 +23,7 @@ class InWriting(StrEnum):
     OTHER_TOPIC = "other_topic"  # not among the groups the council has chosen
     VERIFICATION = "verification"  # has to be looked into first
     OUT_OF_TIME = "out_of_time"
+    ABSENT = "absent"  # whoever was asked, or wanted to ask again, is not there
 
 
 class QuestionStage(StrEnum):

@@ -37,7 +37,14 @@ def programme(look: Look) -> tuple[object, ...]:
 
 def agenda_reads(look: Look) -> tuple[object, ...]:
     """Return what the programme is shown by."""
-    return (*programme(look), *of_rooms(look, (*_PLACES, "item")))
+    return (*programme(look), *progress_reads(look), *of_rooms(look, (*_PLACES, "item", "aside")))
+
+
+def progress_reads(look: Look) -> tuple[object, ...]:
+    """Return what says which items are decided."""
+    meeting = look.meeting
+    chosen = (meeting.procedure, meeting.elections, meeting.committee)
+    return (meeting.progress_told, *chosen, *votes_over(meeting.votes))
 
 
 def floor_reads(look: Look) -> tuple[object, ...]:
@@ -51,7 +58,8 @@ def all_of(look: Look) -> tuple[object, ...]:
     """Return everything that happens in rooms."""
     meeting = look.meeting
     asked = (meeting.requests, meeting.questioning)
-    return (*programme(look), meeting.rooms, *asked, meeting.attendance)
+    there = (meeting.attendance, meeting.people)
+    return (*programme(look), *progress_reads(look), meeting.rooms, *asked, *there)
 
 
 def questioning_reads(look: Look) -> tuple[object, ...]:

@@ -9,19 +9,12 @@ from msgspec.structs import replace
 
 from hub.meeting.agenda_tree import known_item
 from hub.meeting.conditions import checked_text, refuse_closed_session
+from hub.meeting.drafts import OF_A_SERIES, draft_decided
 from hub.meeting.kinds import ItemStage, Outcome, SeriesKind, SubjectKind, VoteStage
 from hub.meeting.people import Role
 from hub.meeting.procedure_state import Draft, Series
 from hub.meeting.vote_state import Subject
-from hub.meeting.vote_subjects import (
-    OF_A_SERIES,
-    draft_decided,
-    known_part,
-    known_series,
-    outcome,
-    series_on,
-    vote_about,
-)
+from hub.meeting.vote_subjects import known_part, known_series, outcome, series_on, vote_about
 from hub.meeting.votes import OVER, is_entitled
 from hub.meeting.words import HALL, Asked, Command, Event, Refused, Stamp
 

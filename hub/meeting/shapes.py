@@ -7,8 +7,7 @@ unless the name ends in `_s` (seconds). Nothing here decides who may see what: `
 
 from __future__ import annotations
 
-from typing import Any
-
+from hub.meeting.advice_shapes import AheadShape, StepShape
 from hub.meeting.citations import CitationShape
 from hub.meeting.hour_state import ClockShape, HourShape
 from hub.meeting.kinds import (
@@ -18,7 +17,6 @@ from hub.meeting.kinds import (
     Mark,
     SceneKind,
     Stage,
-    StepKind,
 )
 from hub.meeting.people import Role
 from hub.meeting.question_shapes import MyQuestionShape
@@ -83,7 +81,10 @@ class SessionPart(Shape, frozen=True):
 
 
 class ItemShape(Shape, frozen=True):
-    """An agenda item; while it is under way its used time is `used` + (now - `started_at`)."""
+    """An agenda item; while it is under way its used time is `used` + (now - `started_at`).
+
+    `unvoted`: finished without its vote. `decided`: not begun, and decided already, as in a list.
+    """
 
     id: str
     title: str
@@ -98,6 +99,8 @@ class ItemShape(Shape, frozen=True):
     parent: str | None = None
     started_at: int | None = None
     reason: str | None = None
+    unvoted: bool | None = None
+    decided: bool | None = None
 
 
 class AgendaPart(Shape, frozen=True):
@@ -242,14 +245,6 @@ class CopiesShape(Shape, frozen=True):
     reason: str | None = None
 
 
-class StepShape(Shape, frozen=True):
-    """What is usual next on the item under way; without `command` the desk asks something first."""
-
-    kind: StepKind
-    item: str
-    command: Any | None = None
-
-
 class DeskPart(Shape, frozen=True):
     """Part `desk`: what only the desk needs.
 
@@ -266,6 +261,7 @@ class DeskPart(Shape, frozen=True):
     copies: CopiesShape | None = None
     clock: ClockShape | None = None
     step: StepShape | None = None
+    ahead: AheadShape | None = None
     committee: CommitteeShape | None = None
 
 

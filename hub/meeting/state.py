@@ -7,14 +7,15 @@ from msgspec.structs import replace
 
 from hub.meeting.citations import Citation
 from hub.meeting.copy_state import Copies
+from hub.meeting.course_state import Progress, StepBack
 from hub.meeting.election_state import Election
+from hub.meeting.floor_state import Microphones, SpeakingTime
 from hub.meeting.hour_state import Hours
 from hub.meeting.kinds import (
     AttendanceKind,
     ItemKind,
     ItemStage,
     Mark,
-    MicrophoneMode,
     RequestKind,
     RequestStage,
     SceneKind,
@@ -142,26 +143,6 @@ class Speech(Struct, frozen=True, kw_only=True):
     held: bool = False
 
 
-class SpeakingTime(Struct, frozen=True, kw_only=True):
-    """What one person has spoken so far in the session, in microseconds."""
-
-    used: int = 0
-    turns: int = 0
-
-
-class Microphones(Struct, frozen=True, kw_only=True):
-    """Whose microphones are open beside the speaker's own, in the order they were opened.
-
-    `cut` are those the chair has cut: only the chair, or the floor, lets them be heard again.
-    """
-
-    mode: MicrophoneMode = MicrophoneMode.CHAIR_APPROVED
-    limit: int = 1
-    open: tuple[str, ...] = ()
-    asking: tuple[str, ...] = ()
-    cut: tuple[str, ...] = ()
-
-
 class Scene(Struct, frozen=True, kw_only=True):
     """What the hall displays show; `follow` means that the meeting itself decides."""
 
@@ -271,6 +252,8 @@ class Meeting(Struct, frozen=True, kw_only=True):
     copies: Copies = Copies()
     hours: Hours = Hours()
     privacy: Privacy = Privacy()
+    steps_back: dict[str, StepBack] = {}  # by room
+    progress_told: Progress | None = None  # only in the meeting as it is known outside
 
     def roles_of(self, person: str, room: str = HALL) -> frozenset[Role]:
         """Return every role a person has just now, presiding included."""

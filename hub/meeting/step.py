@@ -9,6 +9,7 @@ from msgspec.structs import replace
 from hub.meeting.closed import hidden_from
 from hub.meeting.roll import is_remote
 from hub.meeting.session import PlanSession
+from hub.meeting.step_back import with_step_back
 from hub.meeting.veils import with_privacy
 from hub.meeting.words import Refused
 
@@ -39,8 +40,8 @@ def roles_in_force(meeting: Meeting, asked: Asked, room: str) -> frozenset[Role]
 
 def happen(meeting: Meeting, event: Event, stamp: Stamp) -> Meeting:
     """Return the meeting after one event, numbered and dated."""
-    after = event.apply(meeting, stamp)
-    return with_privacy(meeting, event, replace(after, number=stamp.number, at=stamp.at))
+    after = replace(event.apply(meeting, stamp), number=stamp.number, at=stamp.at)
+    return with_privacy(meeting, event, with_step_back(meeting, event, stamp, after))
 
 
 def decide(meeting: Meeting, asked: Asked, command: Command) -> tuple[int, list[Event]]:

@@ -16,6 +16,8 @@ class Step(NamedTuple):
     kind: StepKind
     item: str
     command: Command | None = None
+    of: str | None = None
+    vote: str | None = None
 
 
 class Place(NamedTuple):

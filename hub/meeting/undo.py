@@ -16,7 +16,9 @@ from hub.meeting.conditions import open_sitting
 from hub.meeting.floor import counted
 from hub.meeting.kinds import RequestStage
 from hub.meeting.microphones import followed
+from hub.meeting.people import Role
 from hub.meeting.queue import moved
+from hub.meeting.sittings import SittingResumed
 from hub.meeting.speakers import (
     QUEUE_DESK,
     floor_people,
@@ -24,13 +26,24 @@ from hub.meeting.speakers import (
     refuse_second,
     with_request,
 )
+from hub.meeting.step_back import (
+    ON_ITEMS,
+    STEPS,
+    speech_ended_by,
+    step_back,
+    with_item_before,
+    with_vote_before,
+)
+from hub.meeting.vote_results import VoteAnnulled
 from hub.meeting.words import HALL, SECOND, Asked, Command, Event, Refused, Stamp
 
 if TYPE_CHECKING:
     from collections.abc import Callable
 
+    from hub.meeting.course_state import StepBack
     from hub.meeting.state import Meeting, Request, Room, Speech, Undoable
 
+TAKEN_BACK = "Hoàn tác"  # a reason, in the language of the record
 FLOOR_TAKEN = frozenset({"FloorGiven", "SpeechEnded"})
 STAGE_SINCE = {"RequestMoved": RequestStage.WAITING, "RequestSkipped": RequestStage.SKIPPED}
 FLOOR_ACTS = FLOOR_TAKEN | STAGE_SINCE.keys() | {"SpeechExtended"}
@@ -39,13 +52,17 @@ FLOOR_ACTS = FLOOR_TAKEN | STAGE_SINCE.keys() | {"SpeechExtended"}
 class Undo(Command, frozen=True):
     """Take back the desk's last act, named by its number, while it can be; chair and secretary may.
 
-    What a vote has been opened on since stands.
+    What a vote has been opened on since stands. The next item, a prepared vote and a break are
+    taken back by whoever presides or did it.
     """
 
     allowed: ClassVar = QUEUE_DESK
     number: int
 
     def decide(self, meeting: Meeting, asked: Asked) -> list[Event]:
+        step = step_back(meeting, self.room)
+        if step and step.number == self.number:
+            return stepping_back(meeting, asked, self.room, step)
         room = meeting.rooms[self.room]
         kept = room.undoable
         if kept is None or kept.number != self.number:
@@ -58,6 +75,32 @@ class Undo(Command, frozen=True):
             refuse_overtaken(meeting, room, kept)
         speaking = tuple(speech.person for speech in (room.speech, room.interrupted) if speech)
         return [Undone(room=self.room, number=self.number, act=kept.act, people=speaking)]
+
+
+def stepping_back(meeting: Meeting, asked: Asked, room: str, step: StepBack) -> list[Event]:
+    """Return the events that take a step back; the record tells them as it always has."""
+    if asked.actor != step.actor and Role.PRESIDING not in asked.roles(meeting, room):
+        raise Refused("not_allowed")
+    if asked.now > step.until:
+        raise Refused("undo_too_late")
+    undone = Undone(room=room, number=step.number, act=step.act)
+    if step.act == "VotePrepared":
+        return [VoteAnnulled(vote=str(step.number), reason=TAKEN_BACK), undone]
+    if step.act == "SittingSuspended":
+        return [SittingResumed(sitting=meeting.sitting or ""), undone]
+    return [undone]
+
+
+def with_step_before(meeting: Meeting, room: str, step: StepBack, at: int) -> Meeting:
+    """Return the meeting as before a step, whoever spoke with the floor and the clock they had."""
+    if step.act == "VotePrepared":
+        return with_vote_before(meeting, room, step)
+    if step.act in ON_ITEMS:
+        meeting, floor = with_item_before(meeting, room, step.before), speech_ended_by(step, room)
+        return with_floor_before(meeting, room, floor, at) if floor else meeting
+    was = step.before.rooms[room]
+    speech = was.speech and taken_up(was.speech, step.after.at, at)
+    return meeting.with_room(room, speech=speech, interrupted=was.interrupted)
 
 
 def refuse_vote_since(meeting: Meeting, room: str, since: int) -> None:
@@ -87,6 +130,12 @@ class Undone(Event, frozen=True, kw_only=True):
     people: tuple[str, ...] = ()
 
     def apply(self, meeting: Meeting, stamp: Stamp) -> Meeting:
+        # After any undo nothing older comes up in its place: a second press does nothing.
+        steps = dict(meeting.steps_back)
+        step, meeting = steps.pop(self.room, None), replace(meeting, steps_back=steps)
+        if step and step.number == self.number:
+            meeting = with_step_before(meeting, self.room, step, stamp.at)
+            return meeting.with_room(self.room, undoable=None)
         kept = meeting.rooms[self.room].undoable
         if kept is None:  # only what can be taken back is
             return meeting
@@ -95,6 +144,8 @@ class Undone(Event, frozen=True, kw_only=True):
         return meeting.with_room(self.room, undoable=None)
 
     def touches(self, meeting: Meeting) -> tuple[str, ...]:
+        if self.act in STEPS:
+            return tuple(meeting.people)
         if self.act not in FLOOR_ACTS:
             return ()
         return tuple(dict.fromkeys((*self.people, *floor_people(meeting, self.room))))

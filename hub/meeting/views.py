@@ -216,7 +216,7 @@ VIEWS: dict[str, View] = {
         shapes.DeskPart, OPERATED,
         lambda look: (
             *all_of(look), *people_reads(look), look.meeting.speaking, look.meeting.rules,
-            look.meeting.copies, look.meeting.hours, look.meeting.committee, look.meeting.elections,
+            look.meeting.copies, look.meeting.hours, look.meeting.steps_back,
             *proceedings_reads(look.meeting),
         ), _place, desk_part,
     ),

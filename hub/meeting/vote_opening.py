@@ -17,7 +17,7 @@ from hub.meeting.sheets import Committee, Sheet
 from hub.meeting.thresholds import needed, rule_named
 from hub.meeting.vote_refusals import refuse_question, refuse_secret
 from hub.meeting.vote_state import Frozen, Rule, Subject, Vote
-from hub.meeting.vote_subjects import refuse_untimely, subject_of
+from hub.meeting.vote_subjects import as_worded, refuse_untimely, subject_of
 from hub.meeting.votes import UNDECIDED, find_vote, is_entitled, with_vote
 from hub.meeting.words import HALL, SECOND, Asked, Command, Event, Refused, Stamp
 
@@ -49,7 +49,8 @@ class PrepareVote(Command, frozen=True):
 
     def decide(self, meeting: Meeting, asked: Asked) -> list[Event]:
         self._refuse_wrong(meeting)
-        about, item = subject_of(meeting, self.about, self.item, self.repeats)
+        worded = None if self.repeats else as_worded(meeting, self.title, self.item)
+        about, item = subject_of(meeting, self.about or worded, self.item, self.repeats)
         settings = meeting.settings
         seconds = settings.vote_duration if self.seconds is None else self.seconds
         if not LEAST_SECONDS <= seconds <= MOST_SECONDS:

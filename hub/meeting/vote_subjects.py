@@ -5,7 +5,9 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from hub.meeting.agenda_changes import differences, events_of
+from hub.meeting.drafts import OF_A_SERIES, deciding, draft_decided
 from hub.meeting.kinds import Outcome, SeriesKind, SubjectKind, VoteStage
+from hub.meeting.purposes import is_procedural
 from hub.meeting.vote_state import Subject
 from hub.meeting.votes import put_by
 from hub.meeting.words import Refused
@@ -18,7 +20,6 @@ if TYPE_CHECKING:
     from hub.meeting.vote_state import Vote
 
 SETTLED = frozenset({Outcome.ADOPTED, Outcome.REJECTED, Outcome.WITHDRAWN})
-OF_A_SERIES = frozenset({SubjectKind.ISSUE, SubjectKind.WHOLE, SubjectKind.CONSENT})
 
 
 # What there is to vote on.
@@ -94,16 +95,20 @@ def outcome_of(vote: Vote | None) -> Outcome:
     return Outcome.ADOPTED if vote.result.passed else Outcome.REJECTED
 
 
-def deciding(series: Series, part: Draft) -> Subject:
-    """Return what decides a part: its own vote, or the one on the whole consent list."""
-    if series.kind is SeriesKind.CONSENT and part.out_by is None:
-        return Subject(kind=SubjectKind.CONSENT, of=series.id)
-    return Subject(kind=SubjectKind.ISSUE, of=series.id, part=part.id)
-
-
 def of_amendment(amendment: Amendment) -> Subject:
     """Return what a vote on an amendment is about."""
     return Subject(kind=SubjectKind.AMENDMENT, of=amendment.id)
+
+
+def of_candidates(election: str) -> Subject:
+    """Return what the vote on an election's list is about."""
+    return Subject(kind=SubjectKind.PROCEDURE, of=election, part="candidates")
+
+
+def as_worded(meeting: Meeting, title: str, item: str | None) -> Subject | None:
+    """Return that a question is one of procedure, where nobody said so and its words do."""
+    procedural = item is not None and is_procedural(title, meeting.items[item])
+    return Subject(kind=SubjectKind.PROCEDURE) if procedural else None
 
 
 def amendment_outcome(meeting: Meeting, amendment: Amendment) -> Outcome:
@@ -125,24 +130,6 @@ def unfinished_issues(meeting: Meeting, series: Series) -> int:
     """Return how many issues of a series have no declared result."""
     parts = series.parts.values()
     return sum(outcome(meeting, deciding(series, part)) not in SETTLED for part in parts)
-
-
-def draft_decided(meeting: Meeting, item: str | None) -> bool:
-    """Say whether the result on an item's draft as a whole is declared."""
-    declared = (vote for vote in meeting.votes.values() if vote.stage is VoteStage.DECLARED)
-    return item is not None and any(item in drafts(meeting, vote) for vote in declared)
-
-
-def drafts(meeting: Meeting, vote: Vote) -> tuple[str, ...]:
-    """Return the items whose drafts a vote decides as a whole."""
-    about = vote.about
-    if about is None or about.kind is SubjectKind.WHOLE:
-        return (vote.item,) if vote.item else ()
-    series = meeting.procedure.series.get(about.of) if about.kind in OF_A_SERIES else None
-    if series is None or series.kind is SeriesKind.ISSUES:
-        return ()
-    decided = (part for part in series.parts.values() if deciding(series, part) == about)
-    return tuple(part.item for part in decided if part.item)
 
 
 # Whether it can be voted on.

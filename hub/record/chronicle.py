@@ -38,6 +38,7 @@ from hub.meeting.sittings import (
     SittingResumed,
     SittingSuspended,
 )
+from hub.meeting.step_back import ON_ITEMS
 from hub.meeting.undo import Undone
 from hub.meeting.writing import OpinionWritten
 
@@ -161,9 +162,17 @@ class Chronicle:
         elif isinstance(event, OF_THE_SESSION):
             self.changes.append(act)
         elif isinstance(event, Undone):
-            kept = step.before.rooms[event.room].undoable
-            for item in kept.items if kept else ():
-                self.items.setdefault(item, []).append(act)
+            self._see_undone(act, event, step.before)
+
+    def _see_undone(self, act: Act, event: Undone, before: Meeting) -> None:
+        """A move is told with its undoing; an item that was taken back never began or ended."""
+        kept = before.rooms[event.room].undoable
+        for item in kept.items if kept and kept.number == event.number else ():
+            self.items.setdefault(item, []).append(act)
+        if event.act in ON_ITEMS:
+            undone = range(before.steps_back[event.room].before.number + 1, event.number + 1)
+            for acts in self.items.values():
+                acts[:] = [one for one in acts if one.stamp.number not in undone]
 
     def _see_floor(self, step: Step) -> None:
         """Keep who came to the floor and who left it; what is taken back has not been."""

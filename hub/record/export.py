@@ -5,11 +5,13 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, TypedDict
 
 import msgspec
-from msgspec.structs import asdict
+from msgspec.structs import asdict, replace
 
 from hub.catalogue import text
 from hub.meeting.agenda import ItemFinished, ItemStarted
 from hub.meeting.notices import MESSAGE_KIND
+from hub.meeting.onwards import left_open
+from hub.meeting.progress import progress
 from hub.meeting.state import Session
 from hub.record import floor_export, question_export
 from hub.record.attendance_export import sitting_record
@@ -128,8 +130,13 @@ def _person(person: Person, reader: Reader) -> PersonRecord:
 
 
 def _agenda(meeting: Meeting, chronicle: Chronicle, reader: Reader) -> tuple[ItemRecord, ...]:
+    left, decided = left_open(meeting), progress(meeting).decided
     return tuple(
-        _item(meeting.items[key], chronicle, reader)
+        replace(
+            _item(meeting.items[key], chronicle, reader),
+            left_open=key in left,
+            decided=key in decided,
+        )
         for key in meeting.agenda
         if reader.sees_item(key)
     )

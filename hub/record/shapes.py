@@ -123,7 +123,11 @@ class SittingRecord(Exported, frozen=True):
 
 
 class ItemRecord(Exported, frozen=True):
-    """An agenda item, in the order of the programme; `used_ms` is how long it was under way."""
+    """An agenda item, in the order of the programme; `used_ms` is how long it was under way.
+
+    `left_open`: it was left without its vote, or a sitting ended before it was taken up. `decided`:
+    its vote is over, wherever that was held.
+    """
 
     id: str
     title: str
@@ -139,6 +143,8 @@ class ItemRecord(Exported, frozen=True):
     finished_at: str | None
     used_ms: int | None
     history: tuple[ActRecord, ...]
+    left_open: bool = False
+    decided: bool = False
 
 
 class RequestRecord(Exported, frozen=True):

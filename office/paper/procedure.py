@@ -6,16 +6,13 @@ from typing import TYPE_CHECKING
 
 from hub.catalogue import text
 from hub.meeting.agenda_versions import unvoted
+from hub.meeting.drafts import deciding
 from hub.meeting.kinds import Choice, ItemStage, Outcome, SeriesKind, SubjectKind
+from hub.meeting.onwards import left_open
+from hub.meeting.progress import left_unvoted
 from hub.meeting.thresholds import percent
 from hub.meeting.vote_state import Subject
-from hub.meeting.vote_subjects import (
-    amendment_outcome,
-    deciding,
-    of_amendment,
-    outcome_of,
-    vote_about,
-)
+from hub.meeting.vote_subjects import amendment_outcome, of_amendment, outcome_of, vote_about
 from hub.web.rendering import moment
 from office.paper.blocks import Grid, Signatures, Text
 from office.rendering import percent as written
@@ -173,8 +170,15 @@ class Annex:
     def _items(self) -> Grid:
         heads = ("head_order", "head_content", "head_presenter", "head_minutes")
         items = [self.meeting.items[key] for key in self.meeting.agenda]
+        left = dict.fromkeys(left_open(self.meeting), f" ({self.word('item_not_begun')})")
+        left |= dict.fromkeys(left_unvoted(self.meeting), f" ({self.word('item_unvoted')})")
         rows = tuple(
-            (str(number), item.title, item.presenter, str(item.minutes or NOTHING))
+            (
+                str(number),
+                item.title + left.get(item.id, ""),
+                item.presenter,
+                str(item.minutes or NOTHING),
+            )
             for number, item in enumerate(items, 1)
             if item.stage is not ItemStage.DROPPED
         )

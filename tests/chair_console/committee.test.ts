@@ -14,7 +14,7 @@ const SHEET: SheetShape = {
 
 function past(id: string, more: Partial<PastVoteShape> = {}): PastVoteShape {
   return {
-    id, title: id, form: "named", stage: "declared", at: 1, item: "2", about: { kind: "procedure" },
+    id, title: id, form: "named", stage: "declared", at: 1, item: "2", about: { kind: "procedure", part: "board" },
     result: { passed: true, needed: 3, base: 5, percent_total: 0, percent_present: 0, digest: "" }, ...more,
   };
 }
@@ -56,11 +56,10 @@ test("nobody who stands on the ballot counts it, known by id or by name alone", 
   assert.deepEqual([...standing(moment({ elections: elections(gone) }))], ["A4"]);
 });
 
-test("a vote that has closed a list or chosen a committee is not offered again", () => {
-  const all = votes(past("l1"), past("b1"), past("x", { result: { ...past("x").result!, passed: false } }), past("draft", { about: { kind: "whole" } }));
+test("only a vote on the committee chooses one, and only once", () => {
+  const all = votes(past("b1"), past("longer", { about: { kind: "procedure" } }), past("x", { result: { ...past("x").result!, passed: false } }), past("draft", { about: { kind: "whole" } }));
   assert.equal(unrecorded(moment({ votes: all }), "2")?.id, "b1");
-  assert.equal(unrecorded(moment({ votes: all, desk: counts("A3") }), "2")?.id, "l1");
-  assert.equal(unrecorded(moment({ votes: all, desk: counts("A3"), elections: elections(election({ closed_by: "l1" })) }), "2"), undefined);
+  assert.equal(unrecorded(moment({ votes: all, desk: counts("A3") }), "2"), undefined);
   assert.equal(unrecorded(moment({ votes: all }), "3"), undefined);
 });
 
@@ -73,10 +72,10 @@ test("only whoever has to do with the count is led to its page, as long as it is
 });
 
 test("the list, the board and the ballot are called by what is to be done", () => {
-  const step = (kind: "close_list" | "election_ballot"): Facts["desk"] => ({ ...DESK, step: { kind, item: "2" } });
+  const step = (kind: "close_list" | "election_ballot", more = {}): Facts["desk"] => ({ ...DESK, step: { kind, item: "2", of: "e1", ...more } });
   const list = elections(election({ candidates: { c1: candidate("c1") } }));
   assert.deepEqual(nextAct(moment({ desk: step("close_list"), elections: list }))?.label, ["desk.step.close_list"]);
-  const voted = nextAct(moment({ desk: step("close_list"), elections: list, votes: votes(past("l1")) }));
+  const voted = nextAct(moment({ desk: step("close_list", { vote: "l1" }), elections: list }));
   assert.deepEqual(voted?.label, ["desk.step.record_close_list"]);
   const closed = election({ closed_by: "l1" });
   assert.deepEqual(nextAct(moment({ desk: step("election_ballot"), elections: elections(closed) }))?.does, { open: { is: "election", form: "ballot", election: closed } });

@@ -3,6 +3,7 @@
 import type { ComponentChildren, JSX } from "preact";
 import { text } from "../catalogue.ts";
 import { planned } from "../format.ts";
+import type { ItemState } from "../item-state.ts";
 import { Icon } from "./Icon.tsx";
 import { Menu } from "./Menu.tsx";
 import type { MenuAct } from "./Menu.tsx";
@@ -76,7 +77,7 @@ export interface Budget {
 export interface AgendaRowProps {
   number: string | number;
   title: string;
-  state: "done" | "now" | "next";
+  state: ItemState;
   /** Planned minutes, at the end of the line. */
   minutes?: number;
   /** Time used against planned, for the item under way. */
@@ -86,7 +87,7 @@ export interface AgendaRowProps {
 
 export function AgendaRow(props: AgendaRowProps): JSX.Element {
   const { number, title, state, budget } = props;
-  const words = { done: text("words.item_done"), now: text("words.item_now"), next: "" }[state];
+  const words = { done: text("words.item_done"), now: text("words.item_now"), next: "", unvoted: "" }[state];
   return (
     <li class={`ag ${state}`} aria-current={state === "now" ? "step" : undefined}>
       <i>{state === "done" ? <Icon name="done" /> : number}</i>
@@ -95,6 +96,7 @@ export function AgendaRow(props: AgendaRowProps): JSX.Element {
         : <span class="tx">{title}</span>}
       {words && <span class="vh">({words})</span>}
       {props.minutes !== undefined && <em>{planned(props.minutes)}</em>}
+      {state === "unvoted" && <b class="used">{text("words.item_unvoted")}</b>}
       {budget && <BudgetBar budget={budget} />}
     </li>
   );

@@ -18,6 +18,10 @@ from tests.hub.golden.journals import FOLDER, lines_of, pictures, replayed, step
 from tests.hub.meeting.confidences import Confidences
 
 JOURNALS = sorted(path for path in FOLDER.glob("*.jsonl") if ".seen" not in path.name)
+# What was shown wrongly then.
+CORRECTED = {
+    ("v2-000", "scene.next_person: A7 has become None"),  # he was not there
+}
 
 
 def missing(then: Any, now: Any, place: str = "") -> list[str]:
@@ -63,14 +67,18 @@ def test_whoever_looks_sees_what_was_seen_then(path: Path) -> None:
     meeting = replayed(lines_of(path))
     # Of closed times those versions left out only past votes that were opened in one. All else is
     # compared whole, and the next test sees to what is taken out of it today.
-    now = msgspec.to_builtins(pictures(replace(meeting, privacy=Privacy())), str_keys=True)
+    # Nor could they take back an item or a prepared vote.
+    now = msgspec.to_builtins(
+        pictures(replace(meeting, privacy=Privacy(), steps_back={})), str_keys=True
+    )
     private = {
         key for key, one in meeting.votes.items() if was_private(meeting, one.opened_at or 0)
     }
     for past in filter(None, (now["hall votes"], now["public votes"])):
         past["order"] = [key for key in past["order"] if key not in private]
     for key, then in lines_of(path.with_suffix(".seen.jsonl")):
-        assert missing(then, json.loads(json.dumps(now[key])), key) == []
+        faults = missing(then, json.loads(json.dumps(now[key])), key)
+        assert [one for one in faults if (path.stem, one.split(" ", 1)[1]) not in CORRECTED] == []
 
 
 @pytest.mark.parametrize("path", JOURNALS, ids=lambda path: path.stem)

@@ -9,6 +9,7 @@ from msgspec.structs import fields, replace
 
 from hub.meeting.acts import COMMANDS
 from hub.meeting.citations import Citation
+from hub.meeting.floor_shapes import undo_shape
 from hub.meeting.kinds import AttendanceKind, Form, Stage, VoteStage
 from hub.meeting.people import Person, Role
 from hub.meeting.session import PlanSession
@@ -262,7 +263,7 @@ POOLS: dict[str, Callable[[Meeting], Iterable[Any]]] = {
     "repeats": lambda meeting: meeting.votes,
     "correction": lambda meeting: [c for v in meeting.votes.values() for c in v.corrections],
     "entry": lambda meeting: [v.entry.id for v in meeting.votes.values() if v.entry],
-    "number": lambda meeting: [r.undoable.number for r in meeting.rooms.values() if r.undoable],
+    "number": lambda meeting: [u.number for r in meeting.rooms if (u := undo_shape(meeting, r))],
     "rule": lambda meeting: ["majority_of_total", "two_thirds_of_total"],
     "replaces": presses,
     "seconds": lambda meeting: [5, 60, 300],

@@ -41,7 +41,7 @@ BENT = 40.0
 ERRANDS: tuple[str, ...] = (
     "",
     "PrepareVote OpenVote CloseVote DeclareResult CloseCandidates Nominate PrepareElection",
-    "StartItem FinishItem SendSummary",
+    "StartItem FinishItem SendSummary EndGroupDiscussions",
     "ProposeGroup AdoptGroups DropGroup CallRound CallRespondent",
     "PrepareVote OpenVote ReportHands EnterHands ConfirmCount CloseVote DeclareResult "
     "ChooseCommittee",

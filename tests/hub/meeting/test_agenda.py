@@ -13,6 +13,7 @@ from hub.meeting.agenda import (
 )
 from hub.meeting.floor import GiveFloorTo, SpeechEnded
 from hub.meeting.kinds import ItemStage, VoteStage
+from hub.meeting.onwards import ahead
 from hub.meeting.programme import DropItem, InsertItem
 from hub.meeting.registration import OpenRegistration
 from hub.meeting.session import OpenSitting
@@ -177,7 +178,7 @@ def test_screens_see_the_items_in_order_with_depth_and_what_comes_next() -> None
     part = agenda_part(world.meeting, "remote1")
     assert part.order == ("1", "h", "h1", "h2", "p", "g1", "g2", "4")
     assert [part.items[key].depth for key in ("h", "h1", "h2")] == [0, 1, 1]
-    assert (part.under_way, part.next) == ("h1", "h2")
+    assert (part.under_way, part.next) == ("h1", "1")
     assert part.items["h1"].started_at == world.meeting.at
     assert part.items["1"].reason is None
 
@@ -190,18 +191,18 @@ def test_next_passes_papers_that_are_only_handed_out_and_the_groups() -> None:
     assert agenda_part(world.meeting, "group1").next == "g1"
 
 
-def test_next_goes_on_from_what_was_finished_last() -> None:
+def test_after_an_item_out_of_order_next_is_the_earliest_that_waits() -> None:
     world = opened().given((CHAIR, StartItem(item="2")), (CHAIR, FinishItem(item="2")))
-    assert agenda_part(world.meeting, "hall").next == "3"
+    assert agenda_part(world.meeting, "hall").next == "1"
 
 
-def test_what_an_earlier_sitting_left_over_comes_after_the_sitting_s_own() -> None:
+def test_what_an_earlier_sitting_left_over_comes_before_the_closing() -> None:
     world = opened().given(
         (CHAIR, StartItem(item="1")),
         (CHAIR, CloseSitting(sitting="B1")),
         (CHAIR, OpenSitting(sitting="B2")),
     )
-    assert agenda_part(world.meeting, "hall").next == "4"
+    assert agenda_part(world.meeting, "hall").next == "2"
     world.given((CHAIR, StartItem(item="4")))
     assert agenda_part(world.meeting, "hall").next == "2"
 
@@ -212,11 +213,14 @@ def test_without_rooms_of_their_own_the_groups_discuss_in_the_hall() -> None:
     opened(hall_only).when(CHAIR, StartItem(item="g1")).then(ItemStarted(item="g1"))
 
 
-def test_an_item_without_a_sitting_is_nobodys_next() -> None:
+def test_an_item_without_a_sitting_is_left_to_the_last() -> None:
     loose = InsertItem(title="Chưa xếp", minutes=5, reason="bổ sung")
     world = opened().given((SECRETARY, loose), (CHAIR, StartItem(item="3")))
     world.given(*((CHAIR, StartItem(item=key)) for key in ("1", "2")))
-    assert agenda_part(world.meeting, "hall").next is None
+    assert [one.id for one in ahead(world.meeting, "hall")] == ["3"]
+    world.given((CHAIR, CloseSitting(sitting="B1")), (CHAIR, OpenSitting(sitting="B2")))
+    titles = [one.title for one in ahead(world.meeting, "hall")]
+    assert titles == ["Biểu quyết", "Chưa xếp", "Bế mạc"]
 
 
 def test_whoever_speaks_is_thanked_by_the_next_item() -> None:

@@ -10,12 +10,12 @@ from hub.meeting.agenda_tree import (
     depth,
     headings,
     known_item,
-    next_item,
     placed,
     tree_order,
     with_parts,
     without_agenda_undo,
 )
+from hub.meeting.onwards import next_item
 from hub.meeting.programme import DropItem, MoveItem
 from hub.meeting.state import Item
 from hub.meeting.words import Refused
@@ -88,13 +88,13 @@ def test_groups_discuss_in_their_rooms_where_there_are_any() -> None:
     assert [belongs(MEETING, other, room) for room in ("hall", "group1")] == [True, False]
 
 
-def test_next_is_what_follows_then_what_was_passed_over_then_nothing() -> None:
+def test_next_is_what_was_passed_over_until_it_is_dealt_with() -> None:
     world = opened(with_groups())
     assert next_item(world.meeting, "hall") == "1"
     world.given((CHAIR, StartItem(item="h1")))
-    assert next_item(world.meeting, "hall") == "h2"
+    assert next_item(world.meeting, "hall") == "1"
     world.given((CHAIR, FinishItem(item="h1")))
-    assert next_item(world.meeting, "remote1") == "h2"
+    assert next_item(world.meeting, "remote1") == "1"
     world.given((CHAIR, StartItem(item="h2")))
     assert next_item(world.meeting, "hall") == "1"
     world.given((CHAIR, StartItem(item="1")))

@@ -6,6 +6,7 @@ from hypothesis import given as for_any
 from hypothesis import strategies as st
 from msgspec.structs import replace
 
+from hub.meeting.drafts import draft_decided
 from hub.meeting.eyes import Eyes
 from hub.meeting.kinds import Outcome, SubjectKind
 from hub.meeting.rooms import AddRoom
@@ -16,7 +17,6 @@ from hub.meeting.series import (
     TakeOut,
 )
 from hub.meeting.vote_opening import OpenVote
-from hub.meeting.vote_subjects import draft_decided
 from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.hub.meeting.serial import LIST, Series
 

@@ -9,14 +9,13 @@ from msgspec.structs import replace
 
 from hub.meeting import views
 from hub.meeting.agenda import FinishItem, StartItem
-from hub.meeting.agenda_tree import next_item
 from hub.meeting.attendance import RecordAttendance
 from hub.meeting.discussion import roles_anywhere
 from hub.meeting.eyes import Eyes
 from hub.meeting.floor import EndSpeech, GiveFloor
-from hub.meeting.guidance import next_step
 from hub.meeting.hall import ShowScene
 from hub.meeting.kinds import AttendanceKind, ItemKind, ItemStage, SceneKind, StepKind
+from hub.meeting.onwards import next_item
 from hub.meeting.people import Role
 from hub.meeting.registration import OpenRegistration
 from hub.meeting.rooms import AddRoom
@@ -33,6 +32,7 @@ from hub.meeting.summaries import (
 )
 from hub.meeting.vote_opening import OpenVote, PrepareVote
 from hub.meeting.words import HALL, Refused
+from tests.hub.meeting.advice import next_step
 from tests.hub.meeting.pieces import HALL_ROOM, REMOTE_ROOM
 from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES, Sitting85, plan
 

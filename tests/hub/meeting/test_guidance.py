@@ -11,9 +11,8 @@ from hub.meeting.amendments import ProposeAmendment
 from hub.meeting.committee import ChooseCommittee
 from hub.meeting.eyes import Eyes
 from hub.meeting.floor import EndSpeech, GiveFloor, GiveFloorTo
-from hub.meeting.guidance import USUAL, next_step
+from hub.meeting.guidance import USUAL
 from hub.meeting.kinds import (
-    Form,
     ItemKind,
     RequestKind,
     SeriesKind,
@@ -25,9 +24,11 @@ from hub.meeting.series import Part, PrepareSeries
 from hub.meeting.sittings import SuspendSitting
 from hub.meeting.speakers import AskToSpeak
 from hub.meeting.state import Item
+from hub.meeting.steps import Step
 from hub.meeting.vote_opening import OpenVote, PrepareVote
 from hub.meeting.vote_state import Subject
 from hub.meeting.words import HALL
+from tests.hub.meeting.advice import next_step
 from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.hub.meeting.voting import PRESENT_80, Voting
 
@@ -158,12 +159,7 @@ def test_persons_are_voted_on_in_secret_after_the_counting_board_is_chosen() -> 
     assert world.step() is StepKind.COUNTING_BOARD
     chosen = ChooseCommittee(members=("A20", "A21", "A22"), vote=world.vote_id)
     world.given((CLERK, chosen))
-    assert world.step() is StepKind.SECRET_VOTE
-    for allowed, form in ((True, Form.SECRET), (False, Form.PAPER)):
-        step = next_step(world.settled(secret_electronic=allowed).meeting, HALL)
-        assert step is not None
-        assert isinstance(step.command, PrepareVote)
-        assert step.command.form is form
+    assert next_step(world.meeting, HALL) == Step(StepKind.NAME_PERSONS, "1")
 
 
 def test_the_programme_is_adopted_at_the_opening() -> None:

@@ -135,7 +135,7 @@ def test_a_remote_rooms_displays_show_the_hall() -> None:
 def test_the_part_says_who_and_what_comes_next() -> None:
     world = opened().given((CHAIR, StartItem(item="2")), (CHAIR, OpenRegistration()))
     part = scene_part(world.meeting, "hall")
-    assert (part.kind, part.next_person, part.next_item) == (SceneKind.ITEM, None, "3")
+    assert (part.kind, part.next_person, part.next_item) == (SceneKind.ITEM, None, "1")
     world.given(("A5", AskToSpeak()), ("A6", AskToSpeak()))
     assert scene_part(world.meeting, "remote1").next_person == "A5"
     assert scene_part(Sitting85().meeting, "hall").resumes_at is None

@@ -16,6 +16,7 @@ GRANTED = {
     "presiding": """
         OpenSitting SuspendSitting ResumeSitting CloseSitting CloseSession DecidePrivacy
         HandOverPresiding StartItem FinishItem ReopenItem OpenDebate CloseDebate RejectRequest
+        EndGroupDiscussions
         GiveFloor GiveFloorTo EndSpeech ExtendSpeech SetMicrophoneMode ApproveMicrophone
         AdoptGroups CallRespondent GiveAnswer CallRound ChangeRound FinishRound
         CutMicrophone CutAll OpenVote ExtendVote CloseVote ContinueVote DeclareResult AnnulVote""",

@@ -11,12 +11,12 @@ from hub.meeting.agenda import StartItem
 from hub.meeting.committee import ChooseCommittee
 from hub.meeting.elections import CloseCandidates, PlanElection
 from hub.meeting.eyes import Eyes
-from hub.meeting.guidance import next_step
 from hub.meeting.kinds import Form, ItemKind, StepKind, SubjectKind
 from hub.meeting.state import Item
 from hub.meeting.vote_opening import OpenVote, PrepareVote
 from hub.meeting.vote_state import Subject
 from hub.meeting.words import HALL
+from tests.hub.meeting.advice import next_step
 from tests.hub.meeting.electing import CHIEF, DEPUTY, Electing
 from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.hub.meeting.voting import PRESENT_80
@@ -69,7 +69,7 @@ def closed_list() -> Led:
 
 def test_list_board_and_ballot_follow_each_other_until_every_seat_is_filled() -> None:
     hall = Led().planned_on(DEPUTY)
-    assert hall.step() is StepKind.COUNTING_BOARD
+    assert hall.step() is StepKind.NOMINATE
     hall.named("pct", "An", "Bình", "Chi")
     assert hall.step() is StepKind.CLOSE_LIST
     hall.voted("Danh sách")

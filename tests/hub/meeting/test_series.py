@@ -8,6 +8,7 @@ from msgspec.structs import replace
 from hub.meeting import views
 from hub.meeting.agenda import StartItem
 from hub.meeting.closed import DecidePrivacy
+from hub.meeting.drafts import draft_decided
 from hub.meeting.eyes import Eyes
 from hub.meeting.kinds import Outcome, SubjectKind
 from hub.meeting.programme import DropItem
@@ -24,7 +25,6 @@ from hub.meeting.sittings import CloseSession, CloseSitting
 from hub.meeting.vote_opening import OpenVote, PrepareVote, RepeatVote
 from hub.meeting.vote_results import AnnulVote
 from hub.meeting.vote_state import Subject
-from hub.meeting.vote_subjects import draft_decided
 from hub.meeting.words import HALL, Command
 from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.hub.meeting.serial import ISSUES, LIST, WHY, Series

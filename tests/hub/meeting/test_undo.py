@@ -7,11 +7,12 @@ from msgspec.structs import replace
 
 from hub.meeting.clocks import ExtendSpeech, PauseClock
 from hub.meeting.floor import EndSpeech, GiveFloor, GiveFloorTo
+from hub.meeting.floor_state import SpeakingTime
 from hub.meeting.kinds import Form, RequestStage, SceneKind, Stage
 from hub.meeting.queue import MoveRequest, RejectRequest, SkipRequest
 from hub.meeting.registration import CloseDebate
 from hub.meeting.speakers import WithdrawRequest
-from hub.meeting.state import Meeting, Scene, SpeakingTime
+from hub.meeting.state import Meeting, Scene
 from hub.meeting.undo import Undo, Undone
 from hub.meeting.undoable import undoable
 from hub.meeting.vote_state import Rule, Vote

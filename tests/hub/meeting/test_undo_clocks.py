@@ -2,7 +2,7 @@
 
 from hub.meeting.clocks import PauseClock
 from hub.meeting.floor import EndSpeech, GiveFloor
-from hub.meeting.state import SpeakingTime
+from hub.meeting.floor_state import SpeakingTime
 from hub.meeting.undo import Undo
 from hub.meeting.words import SECOND
 from tests.hub.meeting.discussions import (

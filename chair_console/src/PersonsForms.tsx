@@ -1,0 +1,62 @@
+/** Under a personnel item that names nobody: what the council is to do, and a relief from office by name. */
+
+import type { JSX } from "preact";
+import { useState } from "preact/hooks";
+import { fold } from "../../hub/client/names.ts";
+import { sayBallot } from "../../hub/client/sheet-words.ts";
+import type { Opened } from "./asking.ts";
+import type { Desk } from "./desk.ts";
+import { Text, useFields } from "./ElectionForms.tsx";
+import { itemOf } from "./facts.ts";
+import { FormFrame } from "./FormFrame.tsx";
+import { say } from "./words.ts";
+
+const MATTERS = ["election", "confidence_rating", "confidence_vote", "relief"] as const;
+type Matter = (typeof MATTERS)[number];
+
+function formOf(matter: Matter): Opened {
+  return matter === "election" ? { is: "election", form: "plan" } : matter === "relief" ? { is: "relief" } : { is: "personnel", kind: matter };
+}
+
+function titleOf(desk: Desk): string {
+  return fold(itemOf(desk.facts.value, desk.facts.value.agenda?.under_way)?.title ?? "");
+}
+
+export function PersonsForm({ desk }: { desk: Desk }): JSX.Element {
+  const title = titleOf(desk);
+  const [matter, choose] = useState<Matter>(title.includes("lay phieu") ? "confidence_rating" : title.includes("tin nhiem") ? "confidence_vote" : "election");
+  const goOn = (): Promise<boolean> => {
+    desk.opened.value = formOf(matter);
+    return Promise.resolve(false);
+  };
+  return (
+    <FormFrame desk={desk} title={say("desk.step.name_persons")} submit={say("desk.persons_go_on")} onSubmit={goOn}>
+      <fieldset class="picks tall"><legend>{say("desk.persons_matter")}</legend>
+        {MATTERS.map((one) => (
+          <label class="pick" key={one}>
+            <input type="radio" name="matter" checked={matter === one} onChange={() => choose(one)} />
+            <span>{one === "relief" ? say("desk.relief") : sayBallot(`ballots.kind.${one}`)}</span>
+          </label>
+        ))}
+      </fieldset>
+    </FormFrame>
+  );
+}
+
+const RELIEFS = ["relieve", "remove"] as const;
+
+export function ReliefForm({ desk }: { desk: Desk }): JSX.Element {
+  const item = desk.facts.value.agenda?.under_way;
+  const [at, change] = useFields(() => ({ how: RELIEFS[titleOf(desk).startsWith("bai nhiem") ? 1 : 0], name: "", post: "" }));
+  const title = say("desk.relief_title", { how: say(`desk.relief_${at.how}`), name: at.name.trim() || "…", post: at.post.trim() || "…" });
+  const submit = (): Promise<boolean> => desk.ask({ do: "PrepareVote", title, form: "paper", ...(item === undefined ? {} : { item }) });
+  return (
+    <FormFrame desk={desk} title={say("desk.relief")} about={title} submit={say("desk.prepare")} onSubmit={submit}>
+      <fieldset class="picks"><legend>{say("desk.persons_matter")}</legend>
+        {RELIEFS.map((how) => <label class="pick" key={how}><input type="radio" name="how" checked={at.how === how} onChange={() => change({ how })} /><span>{say(`desk.relief_${how}`)}</span></label>)}
+      </fieldset>
+      <Text word={sayBallot("ballots.election.name")} value={at.name} required onText={(name) => change({ name })} />
+      <Text word={sayBallot("ballots.election.post")} value={at.post} required onText={(post) => change({ post })} />
+    </FormFrame>
+  );
+}

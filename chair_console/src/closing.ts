@@ -1,0 +1,72 @@
+/** What a sitting would leave open if it ended now, each matter with the key that deals with it. */
+
+import { moment } from "../../hub/client/format.ts";
+import type { ItemShape, SittingShape, VotePart } from "../../hub/client/protocol.ts";
+import type { Doing } from "./asking.ts";
+import { type Facts, itemOf, nextToSpeak, numberOf, plannedHour } from "./facts.ts";
+import { nextAct } from "./next-act.ts";
+import { phaseOf } from "./phase.ts";
+import { type Line, say } from "./words.ts";
+
+export interface Matter {
+  readonly number: number | undefined;
+  readonly title: string;
+  readonly state: Line;
+  readonly key: Line;
+  /** Without it the key leads back to the desk, where the matter stands already. */
+  readonly does?: Doing | undefined;
+  /** The hub ends no sitting before this is dealt with. */
+  readonly blocks?: boolean;
+}
+
+/** In the order of the programme. */
+export function openMatters(f: Facts): readonly Matter[] {
+  const { items = [], in_groups: inGroups = [] } = f.desk?.ahead ?? {};
+  const vote = f.vote && ofVote(f, f.vote);
+  const rest = [...items, ...inGroups].flatMap((id) => itemOf(f, id) ?? []).map((item) => ofItem(f, item, vote?.blocks === true));
+  const current = underWay(f);
+  const others = [...current ? [current] : [], ...rest].filter(({ title }) => title !== vote?.title);
+  return [...vote ? [vote] : [], ...others].sort((a, b) => (a.number ?? 0) - (b.number ?? 0));
+}
+
+function ofVote(f: Facts, vote: VotePart): Matter | undefined {
+  if (vote.stage === "declared" || vote.stage === "annulled") return undefined;
+  const matter = { number: numberOf(f.agenda, vote.item), title: vote.title, key: ["desk.left.go"] as const };
+  if (vote.stage === "prepared") return { ...matter, state: ["desk.left.prepared"] };
+  const state: Line = vote.closed_at === undefined ? ["words.outcome_under_way"] : ["desk.left.undeclared", { time: moment(vote.closed_at / 1000) }];
+  const does = nextAct(f)?.does;
+  const declares = does !== undefined && "command" in does && does.command.do === "DeclareResult";
+  return { ...matter, state, blocks: true, ...(declares ? { key: ["desk.left.declare"], does } : {}) };
+}
+
+/** An item that has had its say and its vote simply ends with the sitting. */
+function underWay(f: Facts): Matter | undefined {
+  const item = itemOf(f, f.agenda?.under_way);
+  const owed = f.desk?.ahead?.owed === true;
+  const talking = f.floor?.speech !== undefined || (nextToSpeak(f) !== undefined && phaseOf(f) !== "declared");
+  if (item === undefined || !(owed || talking)) return undefined;
+  return { number: numberOf(f.agenda, item.id), title: item.title, state: [owed ? "desk.left.under_way" : "desk.left.talking"], key: ["desk.left.go"] };
+}
+
+function ofItem(f: Facts, item: ItemShape, voting: boolean): Matter {
+  const inGroups = f.desk?.ahead?.in_groups.includes(item.id) === true;
+  const minutes = item.id === f.desk?.ahead?.minutes;
+  const state = minutes ? "minutes" : item.unvoted ? "unvoted" : inGroups ? "in_groups" : "not_begun";
+  const startable = !inGroups && !voting && f.session?.sittings[f.session.sitting ?? ""]?.stage === "open";
+  return {
+    number: numberOf(f.agenda, item.id), title: item.title, state: [`desk.left.${state}`],
+    key: [startable ? "desk.left.go" : "desk.go_back"], does: startable ? { command: { do: "StartItem", item: item.id } } : undefined,
+  };
+}
+
+const WEEKDAYS = ["sunday", "monday", "tuesday", "wednesday", "thursday", "friday", "saturday"] as const;
+
+/** "sáng thứ Năm, 10/12/2026": a title such as "Khai mạc" would not say which sitting is meant. */
+export function whenHeld(sitting: SittingShape): string {
+  const iso = sitting.starts.slice(0, 10);
+  const weekday = WEEKDAYS[new Date(`${iso}T00:00:00Z`).getUTCDay()];
+  if (weekday === undefined) return sitting.title;
+  const day = `${say(`desk.weekday.${weekday}`)}, ${iso.split("-").reverse().join("/")}`;
+  const starts = plannedHour(sitting.starts);
+  return starts === undefined ? day : say(`desk.daytime.${starts < "12" ? "morning" : starts < "18" ? "afternoon" : "evening"}`, { day });
+}

@@ -1,0 +1,11 @@
+/** How an item stands, for every screen that lists the programme: only what is dealt with is ticked. */
+
+import type { AgendaPart, ItemShape } from "./protocol.ts";
+
+export type ItemState = "done" | "now" | "next" | "unvoted";
+
+export function stateOf(agenda: AgendaPart | undefined, item: ItemShape): ItemState {
+  if (item.id === agenda?.under_way) return "now";
+  if (item.unvoted) return "unvoted";
+  return item.stage === "finished" || item.decided ? "done" : "next";
+}

@@ -1,0 +1,1 @@
+"""Whole sessions led by nothing but the gold key."""

@@ -1,0 +1,51 @@
+"""The gold key as the desk's TypeScript works it out from the parts that the hub would send."""
+
+from __future__ import annotations
+
+import json
+import select
+import subprocess
+from contextlib import contextmanager
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from hub.meeting import views
+from hub.meeting.eyes import Eyes
+from hub.meeting.kept import same
+from tests.hub.client.test_merge_agrees import NODE
+from tests.pace import PATIENCE
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+    from hub.meeting.state import Meeting
+
+Json = dict[str, Any]
+
+
+class GoldKey:
+    """Sends a part anew only when what it `reads` has changed, as the hub does."""
+
+    def __init__(self, node: subprocess.Popen[str]) -> None:
+        self._node = node
+        self._read: dict[str, tuple[object, ...]] = {}
+
+    def says(self, meeting: Meeting, room: str, now: int) -> Json:
+        look = views.Look(meeting, room, Eyes.DESK)
+        told: Json = {"now": now, "room": room}
+        for name in views.parts_for(Eyes.DESK):
+            read = (room, *views.reads(name, look))
+            if not same(self._read.get(name, ()), read):
+                self._read[name], told[name] = read, views.show(name, look) or None
+        print(json.dumps(told), file=self._node.stdin, flush=True)
+        assert self._node.stdout is not None
+        assert select.select([self._node.stdout], [], [], PATIENCE)[0]
+        act: Json = json.loads(self._node.stdout.readline())
+        return act
+
+
+@contextmanager
+def gold_key() -> Iterator[GoldKey]:
+    script, pipe = Path(__file__).with_suffix(".ts"), subprocess.PIPE
+    with subprocess.Popen([NODE, script], stdin=pipe, stdout=pipe, encoding="utf-8") as node:
+        yield GoldKey(node)
