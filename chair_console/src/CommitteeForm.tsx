@@ -15,7 +15,7 @@ interface Chosen { readonly vote: string; readonly members: readonly string[] }
 export function CommitteeForm({ desk }: { desk: Desk }): JSX.Element {
   const f = desk.facts.value;
   const votes = openVotes(f);
-  const [at, write] = useState<Chosen>(() => ({ vote: (unrecorded(f, f.agenda?.under_way) ?? votes[0])?.id ?? "", members: [] }));
+  const [at, write] = useState<Chosen>(() => ({ vote: f.desk?.step?.vote ?? (unrecorded(f, f.agenda?.under_way) ?? votes[0])?.id ?? "", members: [] }));
   const [find, look] = useState("");
   const named = standing(f);
   const may = delegatesOf(f).filter(({ id, name }) => !named.has(id) && !named.has(name));

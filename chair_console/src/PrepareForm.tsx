@@ -21,6 +21,8 @@ interface Draft {
   readonly visibility: Visibility;
   /** Another matter than the item under way; until somebody says so, the wording decides. */
   readonly aside?: boolean;
+  /** How the item's own question was worded before this form changes it. */
+  readonly put: string;
 }
 
 function begun(f: Facts, from: VotePart | undefined, question: Question | undefined): Draft {
@@ -32,12 +34,19 @@ function begun(f: Facts, from: VotePart | undefined, question: Question | undefi
     rule: from?.rule.id ?? first ?? "",
     seconds: from?.seconds || known?.seconds || 30,
     visibility: from?.visibility ?? known?.visibility ?? "live",
+    put: from?.about === undefined ? from?.title ?? "" : "",
   };
 }
 
 function isAside(f: Facts, draft: Draft): boolean {
-  const item = itemOf(f, f.agenda?.under_way);
-  return item !== undefined && (draft.aside ?? !readsAs(draft.title, item.title));
+  return draft.aside ?? !readsAs(draft.title, `${draft.put} ${itemOf(f, f.agenda?.under_way)?.title ?? ""}`);
+}
+
+/** An amendment, a list or a repeat stays what it is, however it is reworded. */
+function mayChooseSubject(f: Facts, from: VotePart | undefined, question: Question | undefined): boolean {
+  const item = f.agenda?.under_way;
+  const plain = from?.about === undefined || (from.about.kind === "procedure" && from.about.part === undefined);
+  return item !== undefined && question === undefined && plain && from?.repeats === undefined && (from?.item ?? item) === item;
 }
 
 /** The item's own vote is about what the gold key's would be: the programme, or a draft taken out of its list. */
@@ -49,7 +58,7 @@ function subjectOf(f: Facts, draft: Draft): PrepareVote["about"] {
 
 function commandOf(f: Facts, draft: Draft, from: VotePart | undefined, question: Question | undefined): PrepareVote {
   const item = from ? from.item : question?.item ?? f.agenda?.under_way;
-  const about = question ?? from ? question?.about ?? from?.about : subjectOf(f, draft);
+  const about = mayChooseSubject(f, from, question) ? subjectOf(f, draft) : question?.about ?? from?.about;
   const repeats = from?.repeats;
   const timed = draft.form === "named" || draft.form === "secret";
   return {
@@ -74,7 +83,7 @@ export function PrepareForm({ desk, from, question }: { desk: Desk; from: VotePa
       <label class="inp"><span>{say("desk.question")}</span>
         <textarea rows={4} required maxLength={2000} value={draft.title} onInput={(event) => change({ title: event.currentTarget.value })} />
       </label>
-      {question === undefined && from === undefined && <About f={f} draft={draft} change={change} />}
+      {mayChooseSubject(f, from, question) && <About f={f} draft={draft} change={change} />}
       <HowTaken f={f} draft={draft} change={change} />
       <Rules f={f} draft={draft} change={change} />
       <Times f={f} draft={draft} change={change} />
@@ -88,8 +97,7 @@ interface PartProps {
   change: (changes: Partial<Draft>) => void;
 }
 
-function About({ f, draft, change }: PartProps): JSX.Element | null {
-  if (f.agenda?.under_way === undefined) return null;
+function About({ f, draft, change }: PartProps): JSX.Element {
   return (
     <fieldset class="picks">
       <legend>{say("desk.vote_about")}</legend>

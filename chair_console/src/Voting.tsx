@@ -21,6 +21,7 @@ import { SheetEntries, SheetFigures, SheetList, SheetTerm } from "./SheetStage.t
 import { Head } from "./Stage.tsx";
 import { attemptOf, countsOf } from "./tally.ts";
 import { byPeople } from "./voting-act.ts";
+import { WaysOn } from "./WaysOn.tsx";
 import { offWhileStale } from "./why-not.ts";
 import { ruleName, say, told } from "./words.ts";
 
@@ -36,6 +37,7 @@ export function Voting({ desk }: { desk: Desk }): JSX.Element | null {
         kind={kindOf(f, vote)}
       />
       <Body desk={desk} f={f} vote={vote} />
+      {over && <WaysOn desk={desk} vote={vote} />}
     </section>
   );
 }

@@ -80,7 +80,7 @@ def on_board(at: Place) -> Iterator[Step]:
 
 
 def board_agreed(at: Place) -> str | None:
-    """Return the vote under this item that has chosen a board which is not put down yet."""
+    """Return the vote that has chosen a board which is not put down yet."""
     return _agreed(at, THE_BOARD, "kiem phieu")
 
 
@@ -107,11 +107,10 @@ def _agreed(at: Place, about: Subject, words: str) -> str | None:
     """Return the newest open vote that passed on this, by its subject or title, unless used."""
     used = {one.closed_by for one in at.meeting.elections.values()}
     used.add(at.meeting.committee.vote if at.meeting.committee else None)
-    for vote in _votes(at):
+    for vote in reversed(at.meeting.votes.values()):
         passed = vote.stage is VoteStage.DECLARED and vote.result and vote.result.passed
-        on_it = (
-            vote.about == about if vote.about and vote.about.part else words in plain(vote.title)
-        )
+        titled = vote.item == at.item.id and words in plain(vote.title)
+        on_it = vote.about == about if vote.about and vote.about.part else titled
         if passed and on_it and vote.form in OPEN_FORMS:
             return None if vote.id in used else vote.id
     return None

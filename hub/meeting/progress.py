@@ -85,7 +85,7 @@ def _owes(meeting: Meeting, so_far: Progress, item: str) -> bool:
     if item in so_far.decided:
         return False
     if purpose is Purpose.PROGRAMME:
-        return all(vote.about != THE_PROGRAMME for vote in votes)
+        return not meeting.procedure.versions and all(vote.about != THE_PROGRAMME for vote in votes)
     if purpose is Purpose.BOARD:
         return _owes_board(meeting, so_far, item)
     held = {key for key, host in so_far.voted_under.items() if host == item}

@@ -2,7 +2,7 @@
 
 import type { Facts } from "../../chair_console/src/facts.ts";
 import type {
-  AgendaPart, DeskPart, FloorPart, ItemShape, PeoplePart, QueueShape, Role, SessionPart, SittingShape, SpeechShape, VotePart,
+  AgendaPart, AheadShape, DeskPart, FloorPart, ItemShape, PeoplePart, QueueShape, Role, SessionPart, SittingShape, SpeechShape, VotePart,
 } from "../../hub/client/protocol.ts";
 import { mayAsk } from "../../hub/client/live.ts";
 
@@ -72,6 +72,10 @@ export const DESK: DeskPart = {
   speaking: {}, groups_speaking: {}, not_spoken: [], skipped: {},
   preparing: { rules: {}, order: [], seconds: 30, continue_s: 30, visibility: "live", secret: false, sheet_s: 900, quorum: true, committee: true },
 };
+
+export function ahead(more: Partial<AheadShape> = {}): AheadShape {
+  return { steps: [], items: [], in_groups: [], away: [], owed: false, ...more };
+}
 
 /** An open sitting with item 1 done, 2 under way and 3 to come, four of five present, nobody speaking. */
 export function moment(more: Partial<Facts> = {}, roles: readonly Role[] = ["presiding"]): Facts {

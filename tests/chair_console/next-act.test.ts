@@ -4,7 +4,8 @@ import { test } from "node:test";
 import { nextAct } from "../../chair_console/src/next-act.ts";
 import type { Facts } from "../../chair_console/src/facts.ts";
 import type { Command } from "../../hub/client/protocol.ts";
-import { MINUTE, NINE, SECOND, agenda, floor, item, moment, request, session, sitting, speech, vote } from "./moments.ts";
+import { waysOn } from "../../chair_console/src/ways-on.ts";
+import { DESK, MINUTE, NINE, SECOND, agenda, ahead, floor, item, moment, request, session, sitting, speech, vote } from "./moments.ts";
 
 function command(f: Facts): Command | undefined {
   const does = nextAct(f)?.does;
@@ -82,17 +83,31 @@ test("an item is left by holding while it is presented, by a touch when its time
   assert.deepEqual(command(done), { do: "StartItem", item: "3" });
 });
 
-test("an item that is to be voted on asks for the vote first", () => {
-  const f = moment({ agenda: agenda([item("2", { kind: "vote", stage: "under_way" }), item("3")], { under_way: "2", next: "3" }) });
-  assert.deepEqual(nextAct(f)?.does, { open: { is: "prepare" } });
-  const voted = moment({ ...f, vote: vote("declared", { declared_at: NINE, tally: { in_favour: 3, against: 0, abstain: 0, not_voted: 1 } }) });
-  assert.deepEqual(command(voted), { do: "StartItem", item: "3" });
+const VOTE = { kind: "vote", item: "2", command: { do: "PrepareVote", title: "Nghị quyết", item: "2" } } as const;
+
+test("a step that is passed over leads to the next; past the vote the key is held and says so", () => {
+  const f = moment({ desk: { ...DESK, step: { kind: "explain", item: "2" }, ahead: ahead({ steps: [VOTE], owed: true }) } });
+  const passed = { ...f, passedOver: new Set([nextAct(f)!.act]) };
+  assert.deepEqual(command(passed), VOTE.command);
+  passed.passedOver.add(nextAct(passed)!.act);
+  assert.deepEqual([nextAct(passed)?.act, nextAct(passed)?.mode, nextAct(passed)?.bold], ["start:3", "allowed", ["desk.still_unvoted"]]);
 });
 
-test("after the last item the sitting is closed, asked once", () => {
+test("after a vote on another matter whoever waits is heard", () => {
+  const aside = vote("declared", { declared_at: NINE, about: { kind: "procedure" } });
+  assert.deepEqual(command(moment({ vote: aside, floor: floor([request("r1", "A3")]) })), { do: "GiveFloor", request: "r1" });
+});
+
+test("after a rating with more than half low the key says what the law asks", () => {
+  const rated = { sheet: { lines: [{ name: "An", posts: "Giám đốc" }] }, sheet_result: { lines: [{ outcome: "may_resign_else_confidence_vote" }] } };
+  const f = moment({ vote: vote("declared", { declared_at: NINE, ...rated as object }) });
+  assert.deepEqual(nextAct(f)?.bold, ["desk.follows.may_resign_else_confidence_vote", { count: 1 }]);
+  assert.deepEqual(waysOn(f, f.vote!)[0]?.does, { open: { is: "personnel", kind: "confidence_vote", persons: "An; Giám đốc" } });
+});
+
+test("after the last item the closing question is asked", () => {
   const f = moment({ agenda: agenda([item("1", { stage: "finished" })]) });
-  assert.deepEqual(command(f), { do: "CloseSitting", sitting: "B1" });
-  assert.ok(nextAct(f)?.does && "open" in nextAct(f)!.does!);
+  assert.deepEqual(nextAct(f)?.does, { open: { is: "closing", sitting: sitting() } });
 });
 
 test("below the quorum a vote stays locked and says how many are missing", () => {
@@ -130,8 +145,11 @@ test("hands: the clerk enters, somebody else confirms, nobody confirms their own
   assert.equal(nextAct(moment({ vote: { ...hands, entry: { ...entry, entered_by: "A1" } } }))?.mode, "locked");
 });
 
-test("an annulled vote is repeated as a new one", () => {
-  assert.deepEqual(command(moment({ vote: vote("annulled", { opened_at: NINE - SECOND, annulled_at: NINE }) })), { do: "RepeatVote", vote: "v1" });
+test("an annulled vote is repeated, unless the chair wants more discussion", () => {
+  const step = { kind: "repeat", item: "2", of: "v1", command: { do: "RepeatVote", vote: "v1" } } as const;
+  const f = moment({ vote: vote("annulled", { opened_at: NINE - SECOND, annulled_at: NINE }), desk: { ...DESK, step }, floor: floor([request("r1", "A3")]) });
+  assert.deepEqual(command(f), step.command);
+  assert.deepEqual(command({ ...f, passedOver: new Set(waysOn(f, f.vote!)[1]?.passes) }), { do: "GiveFloor", request: "r1" });
 });
 
 test("whoever may not do it sees it locked, and whose it is", () => {

@@ -5,7 +5,7 @@ import { nextAct } from "../../chair_console/src/next-act.ts";
 import { candidates, questionActs, registered } from "../../chair_console/src/questioning.ts";
 import type { Facts } from "../../chair_console/src/facts.ts";
 import type { QueueShape, QuestioningPart, QuestionShape } from "../../hub/client/protocol.ts";
-import { floor, moment, request, speech } from "./moments.ts";
+import { DESK, ahead, floor, moment, request, speech } from "./moments.ts";
 
 type Stage = QuestionShape["stage"];
 
@@ -102,4 +102,10 @@ test("what can be done with a question depends on how far it has come and who as
   assert.deepEqual(acts("answering", ["presiding"]), ["other", "defer"]);
   assert.deepEqual(acts("answered", ["secretary"]), ["defer"]);
   assert.deepEqual(acts("in_writing", ["presiding"]), []);
+});
+
+test("an absent respondent answers in writing, one who has not checked in is called by holding", () => {
+  const f = moment({ questioning: part([question("1", "A2", "asked")], ["1"]) });
+  assert.deepEqual([nextAct(f)?.mode, command(f)], ["allowed", { do: "GiveAnswer", question: "1" }]);
+  assert.deepEqual(command({ ...f, desk: { ...DESK, ahead: ahead({ away: ["A5"] }) } }), { do: "DeferAnswer", question: "1", why: "absent" });
 });

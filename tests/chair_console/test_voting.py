@@ -198,7 +198,7 @@ async def test_an_annulled_vote_stays_on_record_and_is_repeated(chamber: Chamber
     assert await dialog.is_visible(), "without a reason nothing is annulled"
     await dialog.get_by_role("textbox").fill("Máy chủ dự phòng chưa sẵn sàng.")
     await dialog.get_by_role("button", name="Hủy biểu quyết").click()
-    await page.get_by_text("ĐÃ HỦY, BIỂU QUYẾT LẠI").wait_for()
+    await page.get_by_text("ĐÃ HỦY BIỂU QUYẾT").wait_for()
     await page.get_by_text("Lý do: Máy chủ dự phòng chưa sẵn sàng.").wait_for()
     await sound(page, "annulled")
     await press_gold(page, "Biểu quyết lại")

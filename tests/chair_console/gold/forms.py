@@ -11,8 +11,8 @@ from hub.meeting.election_ballots import PrepareElection
 from hub.meeting.election_state import Post
 from hub.meeting.elections import Nominate, PlanElection
 from hub.meeting.floor import GiveFloorTo
+from hub.meeting.guidance import next_steps
 from hub.meeting.kinds import Form
-from hub.meeting.progress import THE_BOARD
 from hub.meeting.sheet_counts import EnterSheets
 from hub.meeting.sheet_preparing import PrepareRating
 from hub.meeting.sheets import LineTally, SheetLine, SheetMark
@@ -37,11 +37,11 @@ def filled_in(form: Json, meeting: Meeting, room: str) -> Command:
     """Return the command of a form in which only what is empty was typed."""
     item = meeting.rooms[room].item
     delegates = tuple(key for key, one in meeting.people.items() if one.mandate)
-    boards = [key for key, one in meeting.votes.items() if one.about == THE_BOARD and one.result]
+    agreed = next((step.vote for step in next_steps(meeting, room) if step.vote), "")
     forms: dict[str, Callable[[], Command]] = {
         "prepare": lambda: msgspec.convert({"item": item, **form["question"]}, PrepareVote),
         "closing": lambda: CloseSitting(sitting=form["sitting"]["id"]),
-        "committee": lambda: ChooseCommittee(members=delegates[10:13], vote=boards[-1]),
+        "committee": lambda: ChooseCommittee(members=delegates[10:13], vote=agreed),
         "explain": lambda: GiveFloorTo(person=delegates[3]),
         "summary": lambda: SendSummary(room=room, item=form["item"], points=("Ý",), opinions=1),
         "relief": lambda: PrepareVote(title=RELIEF, item=item, form=Form.PAPER),

@@ -45,10 +45,15 @@ def judge(meeting: Meeting, voted: set[str], handed_out: frozenset[str] = frozen
     assert Counter(item for vote in votes for item in drafts(meeting, vote)) == Counter(voted)
     once = [one.about for one in votes if one.about and one.about.kind is not SubjectKind.PROCEDURE]
     assert len(once) == len(set(once))
-    assert THE_PROGRAMME in once
     assert all(one.free("p1") == 0 for one in meeting.elections.values())
     unfinished = {key for key, one in meeting.items.items() if one.stage is not ItemStage.FINISHED}
     assert unfinished - decided_ahead(meeting) <= handed_out
+
+
+def programme_voted_on(meeting: Meeting) -> bool:
+    return bool(meeting.procedure.versions) or THE_PROGRAMME in {
+        one.about for one in declared(meeting)
+    }
 
 
 def numbered(*numbers: int) -> set[str]:
@@ -61,6 +66,7 @@ def test_the_real_session(key: GoldKey, seed: int) -> None:
     walk = Walk(plan_of(read_session(real("session.json")).plan), key, Random(seed))
     walk.to_the_end(*([detour] if seed else []))
     judge(walk.meeting, numbered(35, *range(37, 57)), frozenset(numbered(*range(14, 20))))
+    assert programme_voted_on(walk.meeting)
 
 
 def test_the_demonstrations_programme_in_its_order_and_each_group_on_its_own(key: GoldKey) -> None:
@@ -86,5 +92,8 @@ def test_any_programme_with_any_detours(key: GoldKey, seed: int) -> None:
     if seed % 2:
         walk.with_leaders()
     judge(walk.to_the_end(*([detour] if seed % 5 else [])).meeting, voted)
+    # Without an item for it the adoption is only suggested: a preparatory meeting may have done it.
+    if not seed % 5 or any("chương trình" in one.title.lower() for one in plan.items[:2]):
+        assert programme_voted_on(walk.meeting)
     electing = [one for one in plan.items if one.title.startswith(("Bầu T", "Miễn nhiệm và"))]
     assert {one.item for one in walk.meeting.elections.values()} == {one.id for one in electing}

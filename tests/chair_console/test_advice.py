@@ -1,0 +1,96 @@
+"""Advice in a real browser: another matter, an annulment, a step back, persons, the closing."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+import pytest
+from msgspec.structs import replace
+
+from hub.meeting.agenda import StartItem
+from hub.meeting.kinds import ItemKind
+from hub.meeting.state import Item
+from hub.meeting.vote_closing import CloseVote
+from hub.meeting.vote_results import AnnulVote
+from tests.chair_console.chamber import OPENED, PRESENT, present
+from tests.chair_console.page import other, press_gold, settled, sound
+from tests.delegate_ui.sitting import CHAIR, RESOLUTION_TITLE, SITTING, council
+
+if TYPE_CHECKING:
+    from playwright.async_api import Page
+
+    from tests.chair_console.chamber import Chamber
+
+pytestmark = [pytest.mark.browser, pytest.mark.timeout(120)]
+
+PROGRAMME = {
+    f"Thông qua dự thảo {RESOLUTION_TITLE}": ItemKind.VOTE,
+    "Bầu bổ sung Ủy viên UBND tỉnh": ItemKind.PERSONNEL,
+    "Thông qua Biên bản kỳ họp": ItemKind.VOTE,
+    "Phát biểu bế mạc": ItemKind.CLOSING,
+}
+
+
+async def at_the_draft(chamber: Chamber, theme: str = "light") -> Page:
+    items = tuple(
+        Item(id=f"i{number}", title=title, kind=kind, minutes=6, sitting=SITTING)
+        for number, (title, kind) in enumerate(PROGRAMME.items(), 1)
+    )
+    plan = council(undo=60, vote_duration=600)
+    plan = replace(plan, items=items, sittings=plan.sittings[:1])
+    await chamber.open(OPENED, present(*PRESENT), (CHAIR, StartItem(item="i1")), plan=plan)
+    return await chamber.desk(theme=theme)
+
+
+async def opened_vote(chamber: Chamber, page: Page) -> str:
+    await press_gold(page, "Mở biểu quyết")
+    screen = await chamber.screen(CHAIR, "desk")
+    await screen.until(lambda parts: parts["vote"].get("stage") == "open")
+    return str(screen.parts["vote"]["id"])
+
+
+async def test_no_draft_is_passed_over_by_another_matter_or_an_annulment(chamber: Chamber) -> None:
+    page = await at_the_draft(chamber)
+    await other(page, "Chuẩn bị biểu quyết")
+    await page.get_by_label("Nội dung biểu quyết").fill("Làm việc thêm đến 12 giờ")
+    assert await page.get_by_label("Việc khác, không quyết định mục này").is_checked()
+    await sound(page, "advice-other-matter")
+    await page.get_by_role("button", name="Chuẩn bị", exact=True).click()
+    await chamber.ask(CHAIR, CloseVote(vote=await opened_vote(chamber, page)))
+    await press_gold(page, "Công bố kết quả")
+    await press_gold(page, "Biểu quyết toàn văn dự thảo")
+    await page.get_by_role("button", name="Hoàn tác").filter(has_text="Chuẩn bị").click()
+    await press_gold(page, "Biểu quyết toàn văn dự thảo")
+    await chamber.ask(CHAIR, AnnulVote(vote=await opened_vote(chamber, page), reason="Sai số liệu"))
+    await settled(page, "Biểu quyết lại")
+    await sound(page, "advice-annulled")
+    await page.get_by_role("button", name="Để sau, sang mục tiếp").click()
+    await page.locator(".ag.unvoted", has_text="chưa biểu quyết xong").wait_for()
+    await press_gold(page, "Ghi chức vụ cần bầu")
+    await page.get_by_role("textbox", name="Chức vụ cần bầu").fill("Ủy viên UBND tỉnh; 1; Chủ tịch")
+    await page.get_by_role("button", name="Ghi nhận", exact=True).click()
+    await settled(page, "Ghi người được giới thiệu")
+    await sound(page, "advice-unvoted")
+
+
+async def test_the_closing_question_lists_what_is_open_and_leads_there(chamber: Chamber) -> None:
+    page = await at_the_draft(chamber, "dark")
+    await chamber.ask(CHAIR, StartItem(item="i2"))
+    await settled(page, "Ghi chức vụ cần bầu")
+    await other(page, "Kết thúc phiên họp")
+    question = page.get_by_role("dialog", name="Kết thúc phiên họp sáng")
+    await question.get_by_text("Còn 4 việc chưa xong").wait_for()
+    assert await question.locator("li small").all_inner_texts() == [
+        "Đã trình bày, chưa biểu quyết xong",
+        "Đang tiến hành, chưa biểu quyết xong",
+        "Biên bản chưa được thông qua",
+        "Chưa tiến hành",
+    ]
+    await question.locator(":focus", has_text="Quay lại phiên họp").wait_for()
+    await sound(page, "advice-closing")
+    await question.get_by_role("button", name="Đến mục này").first.click()
+    await settled(page, "Biểu quyết toàn văn dự thảo")
+    await other(page, "Kết thúc phiên họp")
+    await question.get_by_role("button", name="Vẫn bế mạc, ghi 4 việc").click()
+    await page.get_by_text("Kỳ họp đã bế mạc").wait_for()
+    assert await page.locator(".ag.done").count() == 0
