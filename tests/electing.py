@@ -179,7 +179,7 @@ async def planned(hall: Electing) -> None:
     await form.get_by_role("button", name="Ghi nhận").click()
     await form.wait_for(state="detached")
     for post, name in STANDING:
-        await page.get_by_role("button", name="Ghi người được giới thiệu").click()
+        await page.get_by_role("button", name="Ghi người được giới thiệu", exact=True).click()
         await form.locator("select").select_option(label=post)
         await form.get_by_label("Họ và tên").fill(name)
         await form.get_by_label("Chức vụ hiện nay").fill("Ủy viên Ban Thường vụ Tỉnh ủy")

@@ -99,7 +99,7 @@ PREPARED = (
     (CLERK, ProposeGroup(title=TITLE, respondents=(INVITEE, OTHER), item=ITEM)),
     (HA, AskInWriting(to=INVITEE, topic=TOPIC, text="Đề nghị cho biết trách nhiệm và thời hạn?")),
     OPENED,
-    present(*DELEGATES[:80]),
+    present(*DELEGATES[:80], INVITEE, OTHER),
     (CHAIR, lambda meeting: AdoptGroups(groups=(group(meeting),), decision="Biểu quyết")),
     (
         CLERK,

@@ -73,7 +73,7 @@ async def test_a_vote_is_prepared_opened_closed_by_holding_declared_and_left(
     await page.locator(".side .ps .nm").nth(2).wait_for()
     await sound(page, "vote-result")
     await ask_why_it_failed(page)
-    await press_gold(page, "Nghị quyết về nội dung thứ 47")
+    await press_gold(page, "Trở lại mục chưa tiến hành")
     await says(page, "Khi trình bày xong")
 
 

@@ -6,13 +6,16 @@ from msgspec.structs import replace
 
 from hub.meeting import views
 from hub.meeting.agenda import StartItem, agenda_part
+from hub.meeting.amendments import ProposeAmendment
 from hub.meeting.closed import DecidePrivacy
 from hub.meeting.committee import ChooseCommittee
+from hub.meeting.elections import PlanElection
 from hub.meeting.eyes import Eyes
 from hub.meeting.groups_ending import EndGroupDiscussions
 from hub.meeting.guidance import next_steps
 from hub.meeting.kinds import ItemKind, SeriesKind, StepKind
 from hub.meeting.onwards import ahead, left_open, rooms_for
+from hub.meeting.programme import ChangeItem
 from hub.meeting.progress import THE_BOARD
 from hub.meeting.series import Part, PrepareSeries
 from hub.meeting.sheet_preparing import PrepareRating
@@ -21,6 +24,7 @@ from hub.meeting.sittings import CloseSitting
 from hub.meeting.state import Item, Room
 from hub.meeting.vote_opening import OpenVote, PrepareVote
 from hub.meeting.words import HALL
+from tests.hub.meeting.electing import CHIEF
 from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.hub.meeting.test_guidance import Guided
 from tests.hub.meeting.voting import PRESENT_80
@@ -99,3 +103,27 @@ def test_a_group_is_known_by_its_number_or_name_not_by_its_members_groups() -> N
         "Thảo luận tổ về kinh tế": "abc",
     }.items():
         assert "".join(rooms_for(meeting, Item(id="x", title=title))) == whose
+
+
+def test_a_prepared_vote_waits_for_the_groups() -> None:
+    world = Guided(ItemKind.VOTE, ItemKind.GROUP_DISCUSSION)
+    room = Room(id="to1", name="Tổ 1", kind="group", presiding="A5")
+    world.meeting = replace(world.meeting, rooms={**world.meeting.rooms, "to1": room})
+    vote = world.meeting.next_id
+    world.given((CHAIR, PrepareVote(title="Nội dung")), ("A5", StartItem(room="to1", item="2")))
+    assert world.step() is StepKind.END_GROUPS
+    world.done().when(CHAIR, OpenVote(vote=vote))
+
+
+def test_a_prepared_vote_that_an_amendment_has_overtaken_is_not_offered_for_opening() -> None:
+    world = Guided(ItemKind.SUBMISSION).given((CHAIR, PrepareVote(title="Tờ trình", item="1")))
+    world.given((CLERK, ProposeAmendment(item="1", text="Bỏ khoản 2", person="A5")))
+    assert world.step() is StepKind.PUT_AWAY
+
+
+def test_an_election_planned_under_its_list_is_held_under_the_next_item() -> None:
+    world = Guided(ItemKind.PERSONNEL, ItemKind.PERSONNEL)
+    for item, title in (("1", "Thông qua danh sách bầu Ủy viên"), ("2", "Bầu Ủy viên")):
+        world.given((CLERK, ChangeItem(item=item, title=title, reason="Sửa")))
+    world.given((CLERK, PlanElection(title="Bầu", posts=(CHIEF,), item="1")))
+    assert world.given((CHAIR, StartItem(item="2"))).step() is StepKind.NOMINATE
