@@ -9,7 +9,7 @@ from starlette.staticfiles import StaticFiles
 
 from office.groups import pages as groups
 from office.importing.pages import ImportPages
-from office.paper import counts, sheet_counts
+from office.paper import counts, desk_counts, sheet_counts
 from office.paper import pages as paper
 from office.people import card_pages
 from office.people import pages as people
@@ -39,6 +39,7 @@ def office_pages() -> list[Route]:
         *paper.ROUTES,
         *sheet_counts.ROUTES,
         *counts.ROUTES,
+        *desk_counts.ROUTES,
         *what_if.ROUTES,
         *questioning.ROUTES,
         *groups.ROUTES,

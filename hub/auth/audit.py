@@ -15,6 +15,7 @@ class Act(StrEnum):
 
     SIGNED_IN = "signed_in"
     SIGNED_OUT = "signed_out"
+    PROVEN = "proven"
     REFUSED = "refused"
     REVOKED = "revoked"
     DEVICE_LOCKED = "device_locked"

@@ -49,6 +49,9 @@ export type PercentBase = "total" | "issued" | "returned" | "valid";
 /** Where a question stands; worked out of what has happened, never stored. */
 export type QuestionStage = "submitted" | "registered" | "skipped" | "rejected" | "withdrawn" | "asking" | "asked" | "answering" | "answered" | "follow_up" | "in_writing" | "received";
 
+/** How a lost quorum is to come back: by waiting, or by calling the roll anew. */
+export type Remedy = "wait" | "roll_call";
+
 /** Why somebody asks for the floor. */
 export type RequestKind = "discussion" | "debate" | "point_of_order" | "explanation" | "question" | "answer" | "follow_up";
 
@@ -175,6 +178,7 @@ export type RefusalReason =
   | "entries_differ"
   | "entry_out_of_date"
   | "fault"
+  | "figures_incomplete"
   | "form_day_out_of_range"
   | "group_meets_elsewhere"
   | "group_not_finished"
@@ -232,6 +236,7 @@ export type RefusalReason =
   | "nominates_another"
   | "nominator_no_delegate"
   | "not_a_call"
+  | "not_a_counter"
   | "not_a_delegate"
   | "not_a_group_room"
   | "not_admitted"
@@ -662,6 +667,27 @@ export interface SubjectShape {
   readonly part?: string;
 }
 
+/** The quorum was lost `at`; once nobody is `missing` the vote may go on for `seconds`. */
+export interface HaltShape {
+  readonly at: number;
+  readonly seconds: number;
+  readonly missing: number;
+  readonly remedy?: Remedy;
+}
+
+/**
+ * A count under way: which `figures` it takes, from whom, and `by` whom they were entered.
+ *
+ * `at` has the time of each entry, `differing` the names of the figures in which two differ.
+ */
+export interface CountShape {
+  readonly figures: readonly string[];
+  readonly counters: readonly string[];
+  readonly by: readonly string[];
+  readonly at: readonly number[];
+  readonly differing: readonly string[];
+}
+
 /** A spoken choice entered by the clerk, waiting for its second person. */
 export interface CorrectionShape {
   readonly id: string;
@@ -815,7 +841,8 @@ export interface SheetEntriesShape {
  * Until it opens, `total`, `present`, `quorum` and `needed` of `base` are what they are now; from
  * then on they are frozen. `pressed` counts ballots. Where these eyes may know: `voted` lists
  * people (always 1, so that a changed choice shows nothing), `choices` and `tally` how it stands.
- * While `interrupted_at` is there no ballot is taken and no clock runs.
+ * While `interrupted_at` is there no ballot is taken and no clock runs; with `halt` the cause is
+ * a lost quorum.
  */
 export interface VotePart {
   readonly id: string;
@@ -844,6 +871,8 @@ export interface VotePart {
   readonly declared_at?: number;
   readonly annulled_at?: number;
   readonly interrupted_at?: number;
+  readonly halt?: HaltShape;
+  readonly count?: CountShape;
   readonly roll?: readonly string[];
   readonly ready?: Readonly<Record<string, number>>;
   readonly voted?: Readonly<Record<string, number>>;
@@ -1519,6 +1548,14 @@ export interface AskToSpeak {
   readonly room?: string;
 }
 
+/** Keep a vote that has lost its quorum: wait for those who left, or have the roll called. */
+export interface AwaitQuorum {
+  readonly do: "AwaitQuorum";
+  readonly vote: string;
+  readonly remedy?: Remedy;
+  readonly room?: string;
+}
+
 /** Call an office-holder to answer for a group of issues dealt with on the item under way. */
 export interface CallRespondent {
   readonly do: "CallRespondent";
@@ -1822,7 +1859,11 @@ export interface ConfirmSheets {
   readonly room?: string;
 }
 
-/** Let an interrupted vote run on, for the time the settings give. */
+/**
+ * Let an interrupted vote run on, for the time the settings give.
+ *
+ * One that lost its quorum needs it back, and goes on with the time it had left.
+ */
 export interface ContinueVote {
   readonly do: "ContinueVote";
   readonly vote: string;
@@ -1936,6 +1977,20 @@ export interface EnterCorrection {
   readonly person: string;
   readonly choice: Choice;
   readonly reason: string;
+  readonly room?: string;
+}
+
+/**
+ * Enter one's own count; paper that two people have entered alike stands at once.
+ *
+ * `figures` are named as the fields of EnterHands, EnterPaper or EnterSheets, those of a sheet's
+ * lines as `high-0` or `line_invalid-0`. Whoever has entered paper before may leave figures out:
+ * they stay as that person entered them.
+ */
+export interface EnterFigures {
+  readonly do: "EnterFigures";
+  readonly vote: string;
+  readonly figures: Readonly<Record<string, number>>;
   readonly room?: string;
 }
 
@@ -3382,6 +3437,7 @@ export type Command =
   | AskFor
   | AskInWriting
   | AskToSpeak
+  | AwaitQuorum
   | CallRespondent
   | CallRound
   | CallSecretary
@@ -3426,6 +3482,7 @@ export type Command =
   | DropSheet
   | EndSpeech
   | EnterCorrection
+  | EnterFigures
   | EnterHands
   | EnterPaper
   | EnterQuestion
@@ -3563,6 +3620,7 @@ export const ALLOWED: { readonly [N in CommandName]: readonly Role[] } = {
   AskFor: ["clerk", "group_secretary", "presiding", "secretary"],
   AskInWriting: ["delegate"],
   AskToSpeak: ["behalf", "delegate", "invitee"],
+  AwaitQuorum: ["presiding"],
   CallRespondent: ["presiding"],
   CallRound: ["presiding"],
   CallSecretary: ["behalf", "delegate", "invitee", "presidium", "room_operator"],
@@ -3607,6 +3665,7 @@ export const ALLOWED: { readonly [N in CommandName]: readonly Role[] } = {
   DropSheet: ["delegate"],
   EndSpeech: ["presiding"],
   EnterCorrection: ["clerk", "secretary"],
+  EnterFigures: ["clerk", "presiding", "presidium", "secretary"],
   EnterHands: ["clerk", "secretary"],
   EnterPaper: ["clerk", "secretary"],
   EnterQuestion: ["clerk", "presiding", "secretary"],
@@ -3820,6 +3879,7 @@ export const BEHIND: { readonly [R in RefusalReason]?: Ground } = {
   nobody_stands: "candidates",
   nominates_another: "candidates",
   nominator_no_delegate: "candidates",
+  not_a_counter: "counting_committee",
   not_a_delegate: "voters_roll",
   not_allowed: "presiding",
   not_chosen_openly: "counting_committee",

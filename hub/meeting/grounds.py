@@ -132,7 +132,7 @@ _BEHIND: dict[str, str] = {
         more_chosen_than_seats count_negative""",
     "committee_needed": "committee_needed",
     "counting_committee": """
-        candidate_counts not_chosen_openly member_no_delegate committee_size""",
+        candidate_counts not_chosen_openly member_no_delegate committee_size not_a_counter""",
     "counted_twice": "entries_differ entered_once_only entered_twice_already",
     "candidates": """
         list_closed list_open list_not_voted nobody_stands candidate_no_mandate not_the_proposer
@@ -212,7 +212,7 @@ unknown_room unknown_setting unknown_sitting unknown_style unknown_vote vote_not
 not_admitted not_afar sits_in_remote_room
 approved_already date_needed document_needed election_posts member_twice no_approval_needed
 not_elected person_twice post_filled post_seats post_twice posts_wrong sheet_does_not_fit
-sheet_lines
+sheet_lines figures_incomplete
 unknown_candidate unknown_election unknown_post
 vote_not_open vote_not_prepared vote_not_running wrong_day wrong_person wrong_room wrong_seconds
 wrong_time wrong_trip

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, ClassVar
 from hub.meeting.agenda_tree import next_item
 from hub.meeting.conditions import MESSAGE, business_room, checked_text, refuse_joined_room
 from hub.meeting.eyes import Eyes
-from hub.meeting.kinds import SceneKind, Stage, VoteStage
+from hub.meeting.kinds import Form, SceneKind, Stage, VoteStage
 from hub.meeting.people import Role
 from hub.meeting.question_stages import TURNS, latest_round
 from hub.meeting.shapes import ScenePart
@@ -126,9 +126,10 @@ def _happening(meeting: Meeting, room: Room) -> Scene:
     style = room.scene.style
     vote = meeting.votes.get(room.vote or "")
     sitting = meeting.sittings.get(meeting.sitting or "")
-    if vote is not None and _can_show(vote, SceneKind.VOTE):
+    rests = sitting is not None and sitting.stage is Stage.SUSPENDED
+    if vote and _can_show(vote, SceneKind.VOTE) and not (rests and vote.form is Form.PAPER):
         return Scene(kind=SceneKind.VOTE, vote=vote.id, style=style)
-    if sitting is not None and sitting.stage is Stage.SUSPENDED:
+    if rests:
         return Scene(kind=SceneKind.BREAK, style=style)
     if vote is not None and _is_latest(meeting, room, vote):
         return Scene(kind=SceneKind.RESULT, vote=vote.id, style=style)

@@ -77,14 +77,6 @@ class EnterPaper(Command, frozen=True):
 
     def decide(self, meeting: Meeting, asked: Asked) -> list[Event]:
         vote = vote_to_count(meeting, self.vote, self.room, Form.PAPER)
-        present = frozen_of(vote).present
-        valid = self.in_favour + self.against + self.abstain
-        if min(self.invalid, self.in_favour, self.against, self.abstain) < 0:
-            raise Refused("ballots_disagree", returned=self.returned, counted=valid)
-        if valid + self.invalid != self.returned:
-            raise Refused("ballots_disagree", returned=self.returned, counted=valid + self.invalid)
-        if not self.returned <= self.issued <= present:
-            raise Refused("more_than_issued", issued=self.issued, present=present)
         counted = Counted(
             in_favour=self.in_favour,
             against=self.against,
@@ -93,17 +85,34 @@ class EnterPaper(Command, frozen=True):
             returned=self.returned,
             invalid=self.invalid,
         )
+        refuse_paper_sums(vote, counted)
         return entered(meeting, vote, counted)
 
 
+def refuse_paper_sums(vote: Vote, counted: Counted) -> None:
+    """Raise Refused for figures that no count of paper ballots can give."""
+    present, returned = frozen_of(vote).present, counted.returned
+    valid = counted.in_favour + counted.against + counted.abstain
+    if min(counted.invalid, counted.in_favour, counted.against, counted.abstain) < 0:
+        raise Refused("ballots_disagree", returned=returned, counted=valid)
+    if valid + counted.invalid != returned:
+        raise Refused("ballots_disagree", returned=returned, counted=valid + counted.invalid)
+    if not returned <= counted.issued <= present:
+        raise Refused("more_than_issued", issued=counted.issued, present=present)
+
+
 class CountEntered(Event, frozen=True):
-    """One person has entered a count; it replaces an entry that was not confirmed."""
+    """One person has entered a count; it replaces an entry that was not confirmed.
+
+    `by` is whose blind entry it was, where the same figures of a second person uncover it.
+    """
 
     vote: str
     counted: Counted
+    by: str | None = None
 
     def apply(self, meeting: Meeting, stamp: Stamp) -> Meeting:
-        entry = Entry(id=stamp.id, counted=self.counted, entered_by=stamp.actor)
+        entry = Entry(id=stamp.id, counted=self.counted, entered_by=self.by or stamp.actor)
         return with_vote(meeting, self.vote, entry=entry)
 
     def touches(self, meeting: Meeting) -> Iterable[str]:
@@ -142,6 +151,7 @@ class CountConfirmed(Event, frozen=True):
             meeting,
             self.vote,
             stage=VoteStage.CLOSED,
+            interrupted_at=None,
             closed_at=stamp.at if was_open else vote.closed_at,
             closed_by="count" if was_open else vote.closed_by,
             entry=replace(vote.entry, confirmed_by=stamp.actor),

@@ -63,7 +63,8 @@ def questioning_reads(look: Look) -> tuple[object, ...]:
 def vote_reads(look: Look) -> tuple[object, ...]:
     """Return the vote before a room, and who may take part in it."""
     meeting = look.meeting
-    return (meeting.votes.get(look.place.vote or ""), meeting.attendance, meeting.people)
+    vote = meeting.votes.get(look.place.vote or "")
+    return (vote, meeting.attendance, meeting.people, meeting.committee)
 
 
 @kept

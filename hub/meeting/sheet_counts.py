@@ -88,7 +88,8 @@ class SheetsEntered(Event, frozen=True):
 
     def apply(self, meeting: Meeting, stamp: Stamp) -> Meeting:
         entries = {**meeting.votes[self.vote].sheet_entries, stamp.actor: self.tally}
-        return with_vote(meeting, self.vote, sheet_entries=entries)
+        times = {**meeting.votes[self.vote].entered_at, stamp.actor: stamp.at}
+        return with_vote(meeting, self.vote, sheet_entries=entries, entered_at=times)
 
     def touches(self, meeting: Meeting) -> Iterable[str]:
         return ()
@@ -161,6 +162,7 @@ class SheetsConfirmed(Event, frozen=True):
             meeting,
             self.vote,
             stage=VoteStage.CLOSED,
+            interrupted_at=None,
             closed_at=stamp.at if was_open else vote.closed_at,
             closed_by="count" if was_open else vote.closed_by,
             sheet_tally=next(iter(vote.sheet_entries.values())),

@@ -23,6 +23,7 @@ from hub.meeting.kinds import Stage
 from hub.meeting.people import Role
 from hub.meeting.speakers import floor_people
 from hub.meeting.state import Room, Scene, Sitting
+from hub.meeting.vote_closing import closed_for_break
 from hub.meeting.words import SECOND, Asked, Command, Event, Refused, Stamp
 
 if TYPE_CHECKING:
@@ -49,10 +50,11 @@ class SuspendSitting(Command, frozen=True):
         known_sitting(meeting, self.sitting)
         if open_sitting(meeting).id != self.sitting:
             raise Refused("sitting_not_open")
-        refuse_open_vote(meeting)
+        closing = closed_for_break(meeting)
         _check_resumption(self.resumes_at, asked.now)
         reason = checked_text(self.reason, "reason_needed") if self.reason.strip() else ""
-        return [SittingSuspended(sitting=self.sitting, resumes_at=self.resumes_at, reason=reason)]
+        pause = SittingSuspended(sitting=self.sitting, resumes_at=self.resumes_at, reason=reason)
+        return [*closing, pause]
 
 
 class ChangeResumption(Command, frozen=True):

@@ -10,12 +10,13 @@ from hub.meeting.closed import hidden_from
 from hub.meeting.roll import is_remote
 from hub.meeting.session import PlanSession
 from hub.meeting.veils import with_privacy
-from hub.meeting.words import Refused
+from hub.meeting.vote_quorum import being_taken, halts
+from hub.meeting.words import Refused, Stamp
 
 if TYPE_CHECKING:
     from hub.meeting.people import Role
     from hub.meeting.state import Meeting
-    from hub.meeting.words import Asked, Command, Event, Stamp
+    from hub.meeting.words import Asked, Command, Event
 
 
 def check_permission(meeting: Meeting, asked: Asked, command: Command) -> None:
@@ -47,4 +48,19 @@ def decide(meeting: Meeting, asked: Asked, command: Command) -> tuple[int, list[
     """Decide one command: return the time of its events and the events, or raise Refused."""
     check_permission(meeting, asked, command)
     at = max(meeting.at, asked.now)  # an event's time never runs backwards
-    return at, command.decide(meeting, asked)
+    events = command.decide(meeting, asked)
+    return at, events + _halts(meeting, events, at, asked.actor)
+
+
+def _halts(meeting: Meeting, events: list[Event], at: int, actor: str) -> list[Event]:
+    """Return the halts of votes whose quorum these events cost.
+
+    They are events of their own, so a journal without them means what it always meant. Presses
+    come in bursts and change nobody's presence: they are not tried out.
+    """
+    if all(event.paced for event in events) or not being_taken(meeting, at):
+        return []
+    after = meeting
+    for event in events:
+        after = happen(after, event, Stamp(after.number + 1, at, actor))
+    return halts(meeting, after)

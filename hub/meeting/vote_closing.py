@@ -1,4 +1,4 @@
-"""An open vote is extended, closed by hand or by its clock, or goes on after the hub was away."""
+"""An open vote is extended, closed by hand or by its clock, or goes on after it stood still."""
 
 from __future__ import annotations
 
@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, ClassVar
 
 from hub.meeting.kinds import Form, VoteStage
 from hub.meeting.people import Role
+from hub.meeting.vote_quorum import refuse_halted, with_halt
 from hub.meeting.votes import count_presses, find_vote, with_vote
 from hub.meeting.words import SECOND, Asked, Command, Event, Refused, Stamp
 
@@ -78,6 +79,14 @@ class CloseVote(Command, frozen=True):
         return [VoteClosed(vote=self.vote, by="hand")]
 
 
+def closed_for_break(meeting: Meeting) -> list[Event]:
+    """Return the closing of a vote on paper, which is counted in the break; refuse for others."""
+    votes = [vote for vote in meeting.votes.values() if vote.stage is VoteStage.OPEN]
+    if any(vote.form is not Form.PAPER or vote.halt for vote in votes):
+        raise Refused("vote_open")
+    return [VoteClosed(vote=vote.id, by="hand") for vote in votes]
+
+
 class CloseVoteByClock(Command, frozen=True):
     """Close a vote whose time is up; asked by the hub alone.
 
@@ -142,15 +151,21 @@ class VoteInterrupted(Event, frozen=True):
 
 
 class ContinueVote(Command, frozen=True):
-    """Let an interrupted vote run on, for the time the settings give."""
+    """Let an interrupted vote run on, for the time the settings give.
+
+    One that lost its quorum needs it back, and goes on with the time it had left.
+    """
 
     allowed: ClassVar = CHAIR
     vote: str
 
     def decide(self, meeting: Meeting, asked: Asked) -> list[Event]:
-        if open_vote(meeting, self.vote, self.room).interrupted_at is None:
+        vote = open_vote(meeting, self.vote, self.room)
+        if vote.interrupted_at is None:
             raise Refused("vote_not_interrupted")
-        return [VoteContinued(vote=self.vote, seconds=meeting.settings.vote_continue)]
+        refuse_halted(meeting, vote)
+        seconds = vote.halt.seconds if vote.halt else meeting.settings.vote_continue
+        return [VoteContinued(vote=self.vote, seconds=seconds)]
 
 
 class VoteContinued(Event, frozen=True):
@@ -160,7 +175,8 @@ class VoteContinued(Event, frozen=True):
     seconds: int
 
     def apply(self, meeting: Meeting, stamp: Stamp) -> Meeting:
-        until = stamp.at + self.seconds * SECOND
+        until = stamp.at + self.seconds * SECOND if self.seconds else None
+        meeting = with_halt(meeting, self.vote, continued_at=stamp.at)
         return with_vote(meeting, self.vote, interrupted_at=None, closes_at=until)
 
     def touches(self, meeting: Meeting) -> Iterable[str]:

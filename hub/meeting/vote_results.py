@@ -11,6 +11,7 @@ from hub.meeting.kinds import VoteStage
 from hub.meeting.people import Role
 from hub.meeting.sheet_results import declared_sheet
 from hub.meeting.thresholds import passes
+from hub.meeting.vote_quorum import refuse_halted
 from hub.meeting.vote_state import Result
 from hub.meeting.votes import find_vote, frozen_of, with_vote
 from hub.meeting.words import Asked, Command, Event, Refused, Stamp
@@ -32,6 +33,7 @@ class DeclareResult(Command, frozen=True):
         vote = find_vote(meeting, self.vote, self.room)
         if vote.stage is not VoteStage.CLOSED:
             raise Refused("vote_not_closed")
+        refuse_halted(meeting, vote)
         if not vote.is_counted:
             raise Refused("count_not_confirmed")
         waiting = sum(one.confirmed_by is None for one in vote.corrections.values())

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from hub.meeting.kinds import Base, Choice, Form, SubjectKind, Visibility, VoteStage
+from hub.meeting.progress_shapes import CountShape, HaltShape
 from hub.meeting.shape import Shape
 from hub.meeting.sheet_shapes import SheetEntriesShape, SheetResultShape, SheetShape
 
@@ -86,7 +87,8 @@ class VotePart(Shape, frozen=True):
     Until it opens, `total`, `present`, `quorum` and `needed` of `base` are what they are now; from
     then on they are frozen. `pressed` counts ballots. Where these eyes may know: `voted` lists
     people (always 1, so that a changed choice shows nothing), `choices` and `tally` how it stands.
-    While `interrupted_at` is there no ballot is taken and no clock runs.
+    While `interrupted_at` is there no ballot is taken and no clock runs; with `halt` the cause is
+    a lost quorum.
     """
 
     id: str
@@ -115,6 +117,8 @@ class VotePart(Shape, frozen=True):
     declared_at: int | None = None
     annulled_at: int | None = None
     interrupted_at: int | None = None
+    halt: HaltShape | None = None
+    count: CountShape | None = None
     roll: tuple[str, ...] | None = None
     ready: dict[str, int] | None = None
     voted: dict[str, int] | None = None

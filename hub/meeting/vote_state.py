@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from enum import StrEnum
 from typing import Annotated
 
 from msgspec import Meta, Struct
@@ -131,6 +132,24 @@ class Subject(Struct, frozen=True, kw_only=True):
     part: str = ""
 
 
+class Remedy(StrEnum):
+    """How a lost quorum is to come back: by waiting, or by calling the roll anew."""
+
+    WAIT = "wait"
+    ROLL_CALL = "roll_call"
+
+
+class Halt(Struct, frozen=True, kw_only=True):
+    """The quorum was lost while a vote was open; `seconds` is what the vote goes on with."""
+
+    at: int
+    present: int
+    needed: int
+    seconds: int
+    remedy: Remedy | None = None
+    continued_at: int | None = None
+
+
 class Vote(Struct, frozen=True, kw_only=True):
     """One vote from preparing to declaring; a repeat is a new vote that names the old one.
 
@@ -157,12 +176,15 @@ class Vote(Struct, frozen=True, kw_only=True):
     closes_at: int | None = None
     closed_at: int | None = None
     closed_by: str = ""  # hand, clock, count
-    interrupted_at: int | None = None  # the hub was away while the vote was open
+    interrupted_at: int | None = None  # the hub was away, or the quorum lost, while it was open
+    halts: tuple[Halt, ...] = ()
     frozen: Frozen | None = None
     ballots: dict[str, Press] = {}
     given: dict[str, Given] = {}
     corrections: dict[str, Correction] = {}
     entry: Entry | None = None
+    paper_entries: dict[str, Counted] = {}  # blind, by who entered them
+    entered_at: dict[str, int] = {}  # of blind entries, those of sheets too
     hands: dict[str, Counted] = {}  # as remote rooms have counted them
     tally: Tally | None = None
     proof: str = ""
@@ -179,6 +201,13 @@ class Vote(Struct, frozen=True, kw_only=True):
     annulled_from: VoteStage | None = None
     box_lost: bool = False  # annulled because the secret box could not be opened
     reason: str = ""
+
+    @property
+    def halt(self) -> Halt | None:
+        """The loss of the quorum after which the vote has neither gone on nor ended."""
+        if not self.halts or self.stage in (VoteStage.DECLARED, VoteStage.ANNULLED):
+            return None
+        return self.halts[-1] if self.halts[-1].continued_at is None else None
 
     @property
     def is_counted(self) -> bool:

@@ -9,6 +9,7 @@ from hub.meeting.kinds import Form, Visibility, VoteStage
 from hub.meeting.sheet_views import entries_shape, sheet_result, sheet_shape
 from hub.meeting.thresholds import percent, rules_of
 from hub.meeting.vote_opening import freeze
+from hub.meeting.vote_progress import count_shape, halt_shape
 from hub.meeting.vote_sight import sight
 from hub.meeting.votes import OVER, count_presses, frozen_of, is_entitled
 
@@ -45,6 +46,8 @@ def vote_part(meeting: Meeting, vote_id: str, sees: VoteSight) -> vote_shapes.Vo
         about=_about(vote),
         alarm_s=meeting.settings.vote_alarm,
         pressed=len(vote.given if vote.form is Form.SECRET else vote.ballots),
+        halt=halt_shape(meeting, vote),
+        count=count_shape(meeting, vote) if sees.workings else None,
         closed_by=vote.closed_by or None,
         box_lost=vote.box_lost or None,
         reason=vote.reason or None,

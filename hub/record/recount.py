@@ -11,9 +11,11 @@ from hub.meeting.corrections import CorrectionConfirmed, CorrectionEntered
 from hub.meeting.hands import CountConfirmed, CountEntered
 from hub.meeting.kinds import Base, Choice, Form, VoteStage
 from hub.meeting.secret_ballots import SecretBallotGiven, VoteCounted
+from hub.meeting.sheet_results import SheetDeclared
 from hub.meeting.thresholds import needed, passes
-from hub.meeting.vote_closing import VoteClosed
+from hub.meeting.vote_closing import VoteClosed, VoteContinued
 from hub.meeting.vote_opening import VoteOpened
+from hub.meeting.vote_quorum import shortfall
 from hub.meeting.vote_results import ResultDeclared
 from hub.meeting.votes import frozen_of, tally_of
 from hub.record.boxes import EMPTY, check_boxes, counted_again
@@ -49,7 +51,7 @@ class Recount:
             return
         self._last[name] = step.stamp.number
         vote = step.before.votes[name]
-        what = self._wrong(step, vote) or self._sheets.wrong(step, vote)
+        what = self._wrong(step, vote) or self._sheets.wrong(step, vote) or unfounded(step, vote)
         if what:
             raise Misfit(step.stamp.number, what)
 
@@ -153,6 +155,17 @@ class Recount:
         return "" if result and result.digest == step.stamp.previous else "result"
 
 
+def unfounded(step: Step, vote: Vote) -> str:
+    """Say whether an event lacks what it rests on: a quorum that is back, or two equal entries."""
+    match step.event:
+        case VoteContinued() | ResultDeclared() | SheetDeclared() if vote.halt:
+            return "result" if shortfall(step.before) else ""
+        case CountEntered(by=str(first), counted=counted):
+            both = {first: counted, step.stamp.actor: counted}
+            return "" if vote.paper_entries == both else "second_person"
+    return ""
+
+
 def wrong_opening(event: VoteOpened, vote: Vote) -> str:
     """Say whether what was fixed at the opening contradicts itself or the vote's rule."""
     present = len(event.roll)
@@ -176,7 +189,7 @@ def wrong_correction(vote: Vote, person: str) -> str:
 
 def not_taken(step: Step, vote: Vote, person: str, form: Form) -> str:
     """Say why a ballot may not stand in the record, if it may not."""
-    if vote.form is not form or vote.stage is not VoteStage.OPEN:
+    if vote.form is not form or vote.stage is not VoteStage.OPEN or vote.halt:
         return "not_open"
     if person not in frozen_of(vote).roll:
         return "not_on_roll"

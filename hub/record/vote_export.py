@@ -14,6 +14,7 @@ from hub.record.vote_shapes import (
     CorrectionRecord,
     EntryRecord,
     FrozenRecord,
+    HaltRecord,
     ResultRecord,
     RuleRecord,
     TallyRecord,
@@ -22,7 +23,7 @@ from hub.record.vote_shapes import (
 
 if TYPE_CHECKING:
     from hub.meeting.vote_sight import VoteSight
-    from hub.meeting.vote_state import Frozen, Rule, Tally, Vote
+    from hub.meeting.vote_state import Frozen, Halt, Rule, Tally, Vote
     from hub.record.public import Reader
 
 # An annulled vote of these forms shows its counts to nobody any more.
@@ -66,6 +67,17 @@ def vote_record(vote: Vote, reader: Reader, seen: frozenset[str]) -> VoteRecord:
         entry=_entry(vote) if tally and sees.workings else None,
         sheet=sheet_record(vote, counts=counts),
         proof=proof,
+        halts=tuple(_halt(halt, reader) for halt in vote.halts),
+    )
+
+
+def _halt(halt: Halt, reader: Reader) -> HaltRecord:
+    return HaltRecord(
+        at=reader.moment(halt.at),
+        present=halt.present,
+        needed=halt.needed,
+        remedy=halt.remedy,
+        continued_at=reader.moment_or_none(halt.continued_at),
     )
 
 

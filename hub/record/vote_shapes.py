@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from hub.meeting.kinds import Base, Choice, Form, Visibility, VoteStage
+from hub.meeting.vote_state import Remedy
 from hub.record.shape import Exported
 from hub.record.sheet_export import SheetRecord
 
@@ -83,6 +84,16 @@ class EntryRecord(Exported, frozen=True):
     confirmed_by: str | None
 
 
+class HaltRecord(Exported, frozen=True):
+    """The quorum was lost while the vote was open: what the chair chose, and when it went on."""
+
+    at: str
+    present: int
+    needed: int
+    remedy: Remedy | None
+    continued_at: str | None
+
+
 class VoteRecord(Exported, frozen=True):
     """One vote. `given` is how many ballots there were; `proof` is the digest of the opened box."""
 
@@ -116,3 +127,4 @@ class VoteRecord(Exported, frozen=True):
     entry: EntryRecord | None
     sheet: SheetRecord | None
     proof: str
+    halts: tuple[HaltRecord, ...] = ()

@@ -144,6 +144,9 @@ PAGES: dict[str, tuple[Allowed, tuple[Door, ...]]] = {
     "/office/sessions/{session}/counts/{vote}": (COUNTING, STAFF_DOOR),
     "/office/sessions/{session}/counts/{vote}/sheets": (COUNTING, STAFF_DOOR),
     "/office/sessions/{session}/counts/{vote}/sheets/confirm": (COUNTING, STAFF_DOOR),
+    "/office/sessions/{session}/counts/{vote}/counter": (COUNTING, STAFF_DOOR),
+    "/office/sessions/{session}/counts/{vote}/figures": (COUNTING, STAFF_DOOR),
+    "/office/sessions/{session}/counts/{vote}/record": (COUNTING, STAFF_DOOR),
     "/office/sessions/{session}/counts/{vote}/confirm": (COUNTING, STAFF_DOOR),
 }
 

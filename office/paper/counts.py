@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from starlette.routing import Route
 
+from hub.meeting.count_figures import FIELDS
 from hub.meeting.hands import OFFICE, SECOND_PERSON, ConfirmCount, EnterHands, EnterPaper
 from hub.meeting.kinds import Form, VoteStage
 from hub.meeting.words import Refused
@@ -18,9 +19,6 @@ if TYPE_CHECKING:
 
     from hub.meeting.vote_state import Vote
 
-HANDS = ("in_favour", "against", "abstain")
-PAPER = ("issued", "returned", "invalid", *HANDS)
-FIELDS = {Form.HANDS: HANDS, Form.PAPER: PAPER}
 WAITING = frozenset({VoteStage.OPEN, VoteStage.CLOSED})
 MOST = 1000
 
@@ -33,7 +31,7 @@ def front(ask: Ask) -> Response:
 def enter(ask: Ask) -> Response:
     """Enter a count; it stands only when somebody else has confirmed it."""
     found = held(ask)
-    vote = _vote(ask, found)
+    vote = counted_vote(ask, found)
     try:
         numbers = {field: _number(ask, field) for field in FIELDS[vote.form]}
         do(ask, found, _command(vote, numbers))
@@ -45,7 +43,7 @@ def enter(ask: Ask) -> Response:
 def confirm(ask: Ask) -> Response:
     """Confirm, as a second person, exactly the entry that stood on the page."""
     found = held(ask)
-    vote = _vote(ask, found)
+    vote = counted_vote(ask, found)
     try:
         entry = ask.form.get("entry", "")
         do(ask, found, ConfirmCount(vote=vote.id, entry=entry, room=vote.room))
@@ -75,7 +73,8 @@ def _command(vote: Vote, numbers: dict[str, int]) -> EnterHands | EnterPaper:
     )
 
 
-def _vote(ask: Ask, found: Held) -> Vote:
+def counted_vote(ask: Ask, found: Held) -> Vote:
+    """Return the vote that the address names, if people count it."""
     vote = found.meeting.votes.get(ask.path["vote"])
     if vote is None or vote.form not in FIELDS:
         raise Refused("unknown_vote")

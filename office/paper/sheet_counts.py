@@ -4,13 +4,15 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from msgspec.structs import asdict
 from starlette.routing import Route
 
 from hub.meeting.committee import ChooseCommittee
+from hub.meeting.count_figures import entries_of, names_of, sheet_tally
 from hub.meeting.hands import OFFICE, SECOND_PERSON
 from hub.meeting.kinds import Form, VoteStage
 from hub.meeting.sheet_counts import PAPERS, ConfirmSheets, EnterSheets, differences
-from hub.meeting.sheets import MARKS, InvalidScope, LineTally, SheetTally
+from hub.meeting.sheets import MARKS, InvalidScope
 from hub.meeting.votes import sheet_of
 from hub.meeting.words import Refused
 from hub.web.asking import Ask, posted, shown
@@ -68,16 +70,8 @@ def committee(ask: Ask) -> Response:
 
 
 def _entry(vote: Vote, form: Mapping[str, str]) -> EnterSheets:
-    sheet = sheet_of(vote)
-    papers = {name: _number(form, name) for name in PAPERS}
-    lines = tuple(
-        LineTally(
-            counts={mark: _number(form, f"{mark}-{row}") for mark in MARKS[sheet.kind]},
-            invalid=_number(form, f"line_invalid-{row}") if by_line(sheet) else 0,
-        )
-        for row in range(len(sheet.lines))
-    )
-    return EnterSheets(vote=vote.id, room=vote.room, lines=lines, **papers)
+    tally = sheet_tally(vote, {name: _number(form, name) for name in names_of(vote)})
+    return EnterSheets(vote=vote.id, room=vote.room, **asdict(tally))
 
 
 def by_line(sheet: Sheet) -> bool:
@@ -99,17 +93,6 @@ def _vote(ask: Ask, found: Held) -> Vote:
     return vote
 
 
-def filled(entry: SheetTally | None) -> dict[str, str]:
-    """Return a form's fields as somebody entered them before."""
-    if entry is None:
-        return {}
-    fields = {name: str(getattr(entry, name)) for name in PAPERS}
-    for row, line in enumerate(entry.lines):
-        fields |= {f"{mark}-{row}": str(count) for mark, count in line.counts.items()}
-        fields[f"line_invalid-{row}"] = str(line.invalid)
-    return fields
-
-
 def _page(ask: Ask, found: Held, vote: Vote, refusal: Refused | None = None) -> Response:
     me = ask.session.person
     mine = vote.sheet_entries.get(me)
@@ -122,7 +105,7 @@ def _page(ask: Ask, found: Held, vote: Vote, refusal: Refused | None = None) -> 
         page="counts",
         refusal=refusal,
         mine=mine,
-        form=ask.form if refusal else filled(mine),
+        form=ask.form if refusal else entries_of(vote).get(me, {}),
         may_enter=bool(OFFICE & found.roles) and may_enter(vote, me),
         most=MOST,
         saved="saved" in ask.query,

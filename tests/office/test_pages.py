@@ -22,6 +22,7 @@ SETTLING = {f"{ONE}/settings", f"{ONE}/settings/change", f"{ONE}/rules", f"{ONE}
 SETTLING |= {f"{ONE}/settings/cite"}
 COUNTS = {f"{ONE}/counts", f"{ONE}/counts/committee", f"{ONE}/counts/9", f"{ONE}/counts/9/confirm"}
 COUNTS |= {f"{ONE}/counts/9/sheets", f"{ONE}/counts/9/sheets/confirm"}
+COUNTS |= {f"{ONE}/counts/9/{part}" for part in ("counter", "figures", "record")}
 QUESTIONING = {f"{ONE}/questioning{part}" for part in ("", "/act/group", "/report", "/report/pdf")}
 GROUPS = {f"{ONE}/groups{part}" for part in ("", "/share", "/to9", "/to9/give-up")}
 HEARING = {f"{ONE}/recordings{part}" for part in ("", "/B1", "/B1/progress", "/B1/floor.opus")}

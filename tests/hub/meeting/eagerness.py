@@ -45,6 +45,7 @@ ERRANDS: tuple[str, ...] = (
     "ProposeGroup AdoptGroups DropGroup CallRound CallRespondent",
     "PrepareVote OpenVote ReportHands EnterHands ConfirmCount CloseVote DeclareResult "
     "ChooseCommittee",
+    "PrepareVote OpenVote RecordAttendance AwaitQuorum ContinueVote",
     "PrepareSeries TakeOut PutBack DropSeries",
     "RegisterQuestion RegisterQuestionFor CallRound CallRespondent GiveAnswer AskAgain",
     "CloseSitting CloseSession",

@@ -7,13 +7,16 @@ from typing import TYPE_CHECKING, Any
 
 from msgspec.structs import asdict
 
+from hub.meeting.attendance import RecordAttendance
 from hub.meeting.committee import ChooseCommittee
+from hub.meeting.count_figures import entries_of, names_of
+from hub.meeting.desk_counts import EnterFigures, waits_for_figures
 from hub.meeting.election_ballots import PrepareElection
 from hub.meeting.election_results import RecordApproval
 from hub.meeting.election_state import Candidate, Election, Nomination, Post
 from hub.meeting.elections import CloseCandidates, Nominate, PlanElection, WithdrawCandidate
 from hub.meeting.hands import EnterHands, EnterPaper
-from hub.meeting.kinds import Form, VoteStage
+from hub.meeting.kinds import AttendanceKind, Form, VoteStage
 from hub.meeting.room_hands import ReportHands
 from hub.meeting.sheet_ballots import DropSheet, RecordSheets
 from hub.meeting.sheet_counts import EnterSheets
@@ -133,6 +136,27 @@ def papers(crowd: Crowd, meeting: Meeting, chosen: dict[str, Any]) -> dict[str, 
     return chosen
 
 
+def at_the_desk(crowd: Crowd, meeting: Meeting, _chosen: dict[str, Any]) -> dict[str, Any]:
+    """Return the figures of whatever people count: another's, or everybody in favour."""
+    for vote in meeting.votes.values():
+        if vote.frozen and waits_for_figures(vote):
+            full = () if vote.sheet else ("issued", "returned", "in_favour")
+            own = {name: vote.frozen.present * (name in full) for name in names_of(vote)}
+            figures = crowd.chance.choice([own, *entries_of(vote).values()])
+            return {"vote": vote.id, "room": vote.room, "figures": figures}
+    return {"figures": {}}
+
+
+def walked_out(crowd: Crowd, meeting: Meeting, _chosen: dict[str, Any]) -> dict[str, Any]:
+    """Let half the hall leave an open vote, and come back once the quorum was lost."""
+    vote = meeting.votes.get(meeting.rooms["hall"].vote or "")
+    if not (vote and vote.frozen and (vote.halts or vote.stage is VoteStage.OPEN)):
+        return {}
+    kind = AttendanceKind.PRESENT if vote.halts else AttendanceKind.LEFT_EARLY
+    half = {"people": tuple(vote.frozen.roll)[::2], "kind": kind, "sitting": meeting.sitting}
+    return half if crowd.chance.random() < 0.7 else {}
+
+
 def planned(crowd: Crowd, _meeting: Meeting, _chosen: dict[str, Any]) -> dict[str, Any]:
     """Return one post or two."""
     posts = tuple(
@@ -228,6 +252,8 @@ FITTED: dict[type[Command], Callable[[Crowd, Meeting, dict[str, Any]], dict[str,
     EnterSheets: entered,
     EnterHands: hands,
     EnterPaper: papers,
+    EnterFigures: at_the_desk,
+    RecordAttendance: walked_out,
     ReportHands: reported,
     PlanElection: planned,
     Nominate: nominated,

@@ -18,7 +18,8 @@ GRANTED = {
         HandOverPresiding StartItem FinishItem ReopenItem OpenDebate CloseDebate RejectRequest
         GiveFloor GiveFloorTo EndSpeech ExtendSpeech SetMicrophoneMode ApproveMicrophone
         AdoptGroups CallRespondent GiveAnswer CallRound ChangeRound FinishRound
-        CutMicrophone CutAll OpenVote ExtendVote CloseVote ContinueVote DeclareResult AnnulVote""",
+        CutMicrophone CutAll OpenVote ExtendVote CloseVote ContinueVote DeclareResult AnnulVote
+        AwaitQuorum""",
     "presiding secretary": "ChangeResumption",
     "presiding secretary group_secretary": """
         OpenRegistration CloseRegistration MoveRequest SkipRequest RequeueRequest
@@ -36,7 +37,7 @@ GRANTED = {
     "presiding secretary clerk delegate": """
         Nominate WithdrawCandidate TakeOut PutBack ProposeAmendment WithdrawAmendment""",
     "presiding secretary clerk presidium":
-        "ConfirmCorrection DropCorrection ConfirmCount ConfirmSheets",
+        "ConfirmCorrection DropCorrection ConfirmCount ConfirmSheets EnterFigures",
     "presiding secretary clerk administrator": "AddSitting ChangeSettings ChangeRules",
     "presiding secretary technician": "ShowScene FollowMeeting",
     "presiding secretary clerk technician administrator": "SwitchSimulation ConfirmHour",

@@ -29,6 +29,7 @@ SETTLING = {
 }
 COUNTS = {
     *(f"{ONE}/counts{part}" for part in ("", "/x", "/x/confirm", "/committee")),
+    *(f"{ONE}/counts/x/{part}" for part in ("counter", "figures", "record")),
     *(f"{ONE}/counts/x/sheets{part}" for part in ("", "/confirm")),
 }
 HEARING = {f"{ONE}/recordings{part}" for part in ("", "/x", "/x/progress", "/x/x")}
