@@ -173,7 +173,7 @@ async def test_the_same_on_paper_is_counted_by_two_and_recorded_ready_to_sign(
     vote = await hall.vote()
     await on_the_wall(hall, "hall-paper", CHIEF, DEPUTY, *(name for _, name in STANDING))
     path = f"{ONE}/counts/{vote}/sheets"
-    link = hall.desk_page.get_by_role("link", name="Đến trang nhập số liệu kiểm phiếu")
+    link = hall.desk_page.get_by_role("link", name="Nhập tại trang Văn phòng")
     assert await link.get_attribute("href") == path
     await looked_at(hall.desk_page, "desk-paper-open")
     await printed(hall, vote)

@@ -1,27 +1,33 @@
 /** What people enter by hand: the count of hands or paper, and the spoken choice of a delegate whose device failed. */
 
 import type { JSX } from "preact";
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { CHOICES } from "../../hub/client/parts/choices.ts";
 import { text } from "../../hub/client/catalogue.ts";
 import type { Choice, Command, VotePart } from "../../hub/client/protocol.ts";
-import { type Figures, HANDS, PAPER, withRooms } from "./counting.ts";
+import { CounterForm } from "./CounterForm.tsx";
+import { type Figures, HANDS, withRooms } from "./counting.ts";
 import type { Desk } from "./desk.ts";
 import { nameOf } from "./facts.ts";
 import { FormFrame } from "./FormFrame.tsx";
 import { say } from "./words.ts";
 
 function commandOf(vote: VotePart, figures: Figures): Command {
-  if (vote.form === "paper") return { do: "EnterPaper", vote: vote.id, ...figures };
   const all = withRooms(vote, figures);
   return { do: "EnterHands", vote: vote.id, in_favour: all.in_favour, against: all.against, abstain: all.abstain };
 }
 
 export function CountForm({ desk }: { desk: Desk }): JSX.Element | null {
-  const { vote } = desk.facts.value;
-  const [figures, set] = useState<Figures>({ issued: vote?.present ?? 0, returned: vote?.present ?? 0, invalid: 0, in_favour: 0, against: 0, abstain: 0 });
+  const { vote, may } = desk.facts.value;
+  const over = vote?.count === undefined;
+  // The count may come to stand at another desk meanwhile.
+  useEffect(() => { if (over) desk.opened.value = undefined; }, [over]);
   if (vote === undefined) return null;
-  const fields = vote.form === "paper" ? PAPER : HANDS;
+  return vote.form === "hands" && may("EnterHands") ? <HandsForm desk={desk} vote={vote} /> : <CounterForm desk={desk} vote={vote} />;
+}
+
+function HandsForm({ desk, vote }: { desk: Desk; vote: VotePart }): JSX.Element {
+  const [figures, set] = useState<Figures>({ issued: 0, returned: 0, invalid: 0, in_favour: 0, against: 0, abstain: 0 });
   const all = withRooms(vote, figures);
   const counted = all.in_favour + all.against + all.abstain;
   return (
@@ -30,7 +36,7 @@ export function CountForm({ desk }: { desk: Desk }): JSX.Element | null {
       onSubmit={() => desk.ask(commandOf(vote, figures))}
     >
       <div class="figures">
-        {fields.map((field) => (
+        {HANDS.map((field) => (
           <label class="inp" key={field}><span>{say(`desk.count.${field}`)}</span>
             <input type="number" min={0} max={vote.present} required value={figures[field]} onInput={(event) => set({ ...figures, [field]: Number(event.currentTarget.value) })} />
           </label>
@@ -42,7 +48,7 @@ export function CountForm({ desk }: { desk: Desk }): JSX.Element | null {
 }
 
 /** What remote rooms have reported; it is added to what is counted in the hall. */
-function RoomCounts({ desk, vote }: { desk: Desk; vote: VotePart }): JSX.Element | null {
+export function RoomCounts({ desk, vote }: { desk: Desk; vote: VotePart }): JSX.Element | null {
   const rooms = desk.facts.value.session?.rooms ?? {};
   const told = Object.entries(vote.hands ?? {});
   if (told.length === 0) return null;

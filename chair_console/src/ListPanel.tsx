@@ -3,9 +3,11 @@
 import type { JSX } from "preact";
 import { Key } from "../../hub/client/parts/Key.tsx";
 import { PersonLine } from "../../hub/client/parts/Rows.tsx";
+import { CountingLink, RecordLink } from "./CountingLink.tsx";
 import type { Desk } from "./desk.ts";
+import { personOf } from "./facts.ts";
 import { LeadMark } from "./Lead.tsx";
-import type { Group, List, Row } from "./lists.ts";
+import { type Group, type List, type Row, leavers } from "./lists.ts";
 import { ToQueue } from "./RightColumn.tsx";
 import { say, told } from "./words.ts";
 
@@ -18,6 +20,7 @@ export function ListPanel({ desk, list }: { desk: Desk; list: List }): JSX.Eleme
         {list.groups.map((group, index) => <Part key={group.title[0]} desk={desk} group={group} first={index === 0} />)}
       </div>
       {list.foot && <p class="foot note">{told(list.foot)}</p>}
+      {!ready && f.fresh && <div class="foot">{f.vote?.halt?.missing ? <CallBack desk={desk} /> : <><RecordLink f={f} /><CountingLink f={f} /></>}</div>}
       {ready && f.fresh && (
         <div class="foot">
           {f.may("CallTechnician") && <Key icon="bell" onPress={() => desk.run({ command: { do: "CallTechnician" } })}>{say("desk.call_technician")}</Key>}
@@ -25,6 +28,18 @@ export function ListPanel({ desk, list }: { desk: Desk; list: List }): JSX.Eleme
         </div>
       )}
     </section>
+  );
+}
+
+/** Asks those who have left a vote to come back; a secretary takes the roll from here. */
+function CallBack({ desk }: { desk: Desk }): JSX.Element {
+  const f = desk.facts.value;
+  const to = leavers(f).filter((person) => personOf(f, person)?.mandate);
+  return (
+    <>
+      {to.length > 0 && f.may("SendMessage") && <Key icon="bell" onPress={() => desk.run({ command: { do: "SendMessage", to, text: say("desk.halt_call_text") } })}>{say("desk.halt_call")}</Key>}
+      <Key icon="people" onPress={() => desk.show("people")}>{say("desk.attendance")}</Key>
+    </>
   );
 }
 

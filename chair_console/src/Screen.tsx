@@ -14,9 +14,12 @@ import { Edge } from "./Edge.tsx";
 import { Forms } from "./Forms.tsx";
 import { HallPanel } from "./HallPanel.tsx";
 import { Header } from "./Header.tsx";
+import { countsInBreak, fillsMiddle } from "./middle.ts";
+import { ReadAloud } from "./ReadAloud.tsx";
 import { RightColumn } from "./RightColumn.tsx";
 import { SeatPanel } from "./SeatPanel.tsx";
 import { Stage } from "./Stage.tsx";
+import { Voting } from "./Voting.tsx";
 import { type Key, say } from "./words.ts";
 
 export function Screen({ desk }: { desk: Desk }): JSX.Element {
@@ -58,15 +61,23 @@ function Desktop({ desk }: { desk: Desk }): JSX.Element {
           <AgendaPanel desk={desk} />
           {fresh && <HallPanel desk={desk} />}
         </div>
-        <div class="col middle">
-          <Stage desk={desk} />
-          <SeatPanel desk={desk} />
-        </div>
+        <Middle desk={desk} />
         <RightColumn desk={desk} />
         {wide && <AgendaWide desk={desk} />}
       </main>
       <Edge desk={desk} />
       <Forms desk={desk} />
+    </div>
+  );
+}
+
+function Middle({ desk }: { desk: Desk }): JSX.Element {
+  const f = desk.facts.value;
+  const phase = desk.phase.value;
+  return (
+    <div class="col middle">
+      {countsInBreak(f, phase) ? <Voting desk={desk} /> : <Stage desk={desk} />}
+      {phase === "declared" ? <ReadAloud f={f} /> : !fillsMiddle(f, phase) && <SeatPanel desk={desk} />}
     </div>
   );
 }

@@ -6,9 +6,8 @@ import { Key } from "../../hub/client/parts/Key.tsx";
 import { SheetTable } from "../../hub/client/parts/SheetTable.tsx";
 import type { SheetLineShape, SheetShape, VotePart } from "../../hub/client/protocol.ts";
 import { groupsOf } from "../../hub/client/sheet-groups.ts";
-import { figureWord, kindWord, postWord, sayBallot } from "../../hub/client/sheet-words.ts";
+import { kindWord, postWord, sayBallot } from "../../hub/client/sheet-words.ts";
 import { explainSheet } from "../../hub/client/why-outcome.ts";
-import { CountingLink } from "./CountingLink.tsx";
 import type { Desk } from "./desk.ts";
 import { type Facts, nameOf } from "./facts.ts";
 
@@ -61,27 +60,19 @@ export function SheetFigures({ desk, vote }: { desk: Desk; vote: VotePart }): JS
   );
 }
 
-/** Paper is counted: who has entered the figures, and where two entries differ; the list beneath. */
+/** Two people have entered the same figures at the office; the list beneath. */
 export function SheetEntries({ f, vote, sheet }: { f: Facts; vote: VotePart; sheet: SheetShape }): JSX.Element {
-  const { by, differences } = vote.sheet_entries ?? { by: [] };
-  const members = vote.committee?.map((member) => nameOf(f, member)).join(", ");
+  const by = vote.sheet_entries?.by ?? [];
   return (
     <>
       <div class="quiet">
         <div class="figure"><div class="lb">{sayBallot("ballots.count.title")}</div><div class="fg"><b>{by.length}</b><b class="of">/2</b></div></div>
         <div class="about">
-          {members && <p class="sub">{sayBallot("ballots.count.committee", { names: members })}</p>}
-          {by.length > 0 && <p class="sub">{sayBallot("ballots.count.entered", { count: by.length })} {by.map((who) => nameOf(f, who)).join(", ")}</p>}
-          <CountingLink f={f} vote={vote} />
-          <p class="sub">{differences === undefined ? sayBallot("ballots.count.blind") : differences.length === 0 ? sayBallot("ballots.count.alike") : sayBallot("ballots.count.differences", { count: differences.length })}</p>
+          <p class="sub">{by.map((one) => nameOf(f, one)).join(", ")}</p>
+          <p class="sub" aria-live="polite">{sayBallot(by.length < 2 ? "ballots.count.blind" : "ballots.count.alike")}</p>
         </div>
       </div>
-      {differences !== undefined && differences.length > 0 && (
-        <div class="sheet-scroll" tabIndex={0} role="region" aria-label={sayBallot("ballots.count.differences", { count: differences.length })}>
-          <ul class="sheet-list">{differences.map((one, place) => <li key={place}><b>{one.line === undefined ? "" : `${one.line}. ${one.name ?? ""}: `}{figureWord(one.what)}</b><small>{one.first} ≠ {one.second}</small></li>)}</ul>
-        </div>
-      )}
-      {differences === undefined && <SheetList sheet={sheet} />}
+      <SheetList sheet={sheet} />
     </>
   );
 }

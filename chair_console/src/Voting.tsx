@@ -11,12 +11,16 @@ import { Verdict } from "../../hub/client/parts/Verdict.tsx";
 import type { VotePart } from "../../hub/client/protocol.ts";
 import { explainFailed } from "../../hub/client/why.ts";
 import { sayBallot } from "../../hub/client/sheet-words.ts";
-import { CountingLink } from "./CountingLink.tsx";
+import { counterAt } from "./counter.ts";
+import { CountStage } from "./CountStage.tsx";
+import { Drafts } from "./Drafts.tsx";
 import type { Desk } from "./desk.ts";
 import { aboutOf, itemOf } from "../../hub/client/series.ts";
 import { aboutWords } from "../../hub/client/series-words.ts";
 import { type Facts, SECOND, delegatesOf, isHere, nameOf, numberOf } from "./facts.ts";
 import { Interrupted } from "./Interrupted.tsx";
+import { fillsMiddle, takesFigures, whoSees } from "./middle.ts";
+import { QuorumLost } from "./QuorumLost.tsx";
 import { SheetEntries, SheetFigures, SheetList, SheetTerm } from "./SheetStage.tsx";
 import { Head } from "./Stage.tsx";
 import { attemptOf, countsOf } from "./tally.ts";
@@ -29,12 +33,14 @@ export function Voting({ desk }: { desk: Desk }): JSX.Element | null {
   const { vote } = f;
   if (vote === undefined) return null;
   const over = vote.stage === "declared" || vote.stage === "annulled";
+  const fills = fillsMiddle(f, desk.phase.value) ? " fills" : "";
   return (
-    <section class={`pn stage vote ${vote.stage}${vote.sheet ? ` has-sheet ${vote.form}` : ""}`} aria-labelledby="now">
+    <section class={`pn stage vote ${vote.stage}${fills}${vote.sheet ? ` has-sheet ${vote.form}` : ""}`} aria-labelledby="now">
       <Head
         number={numberOf(f.agenda, itemOf(vote))} title={vote.title} folded={over}
         kind={kindOf(f, vote)}
       />
+      {counterAt(vote) === undefined && <Drafts desk={desk} vote={vote} />}
       <Body desk={desk} f={f} vote={vote} />
     </section>
   );
@@ -55,10 +61,11 @@ interface VoteProps {
 }
 
 function Body(props: VoteProps): JSX.Element {
-  switch (props.desk.phase.value) {
+  const { desk, vote } = props;
+  switch (desk.phase.value) {
     case "ready": return <Ready {...props} />;
     case "open": return <Open {...props} />;
-    case "interrupted": return <Interrupted desk={props.desk} vote={props.vote} />;
+    case "interrupted": return vote.halt ? <QuorumLost desk={desk} vote={vote} halt={vote.halt} /> : <Interrupted desk={desk} vote={vote} />;
     case "declared": return <Declared {...props} />;
     case "annulled": return <Annulled {...props} />;
     default: return <Closed {...props} />;
@@ -80,8 +87,8 @@ function Ready({ desk, f, vote }: VoteProps): JSX.Element {
         <div>
           <CombTally pressed={figure} waiting={vote.present - figure} absent={vote.absent} />
           <div class="say ends">
-            <span>{say("desk.ready_count", { count: figure })}</span>
-            <span>{say("desk.not_ready_absent", { count: vote.present - figure, absent: vote.absent })}</span>
+            <span>{say(counted ? "desk.ready_count" : "desk.present", { count: figure })}</span>
+            <span>{say(counted ? "desk.not_ready_absent" : "desk.roll_absent", { count: vote.present - figure, absent: vote.absent })}</span>
           </div>
         </div>
       </div>
@@ -142,7 +149,7 @@ function Open(props: VoteProps): JSX.Element {
 function Clock({ desk, f, vote }: VoteProps): JSX.Element {
   const heardAt = desk.live.link.value.heardAt ?? f.now;
   const at = (): number => (f.fresh ? desk.live.now.value : heardAt);
-  const seconds = Math.round(((vote.closes_at ?? 0) - (vote.opened_at ?? 0)) / SECOND);
+  const seconds = Math.round(((vote.closes_at ?? 0) - (vote.continued_at ?? vote.opened_at ?? 0)) / SECOND);
   return (
     <DrumClock
       times="vote" size={9.75} figure={2.75} total={seconds * 1000} state={f.fresh ? "running" : "paused"}
@@ -165,13 +172,14 @@ function Extend({ desk, vote }: { desk: Desk; vote: VotePart }): JSX.Element | n
 }
 
 /** What people counted, as far as it is entered. */
-function Counted({ f, vote, children }: VoteProps & { children?: ComponentChildren }): JSX.Element {
+function Counted({ desk, f, vote, children }: VoteProps & { children?: ComponentChildren }): JSX.Element {
   const { entry } = vote;
+  if (takesFigures(vote)) return <CountStage desk={desk} vote={vote} />;
   if (vote.sheet) return <SheetEntries f={f} vote={vote} sheet={vote.sheet} />;
   if (entry === undefined) {
-    return <div class="quiet"><div class="figure"><div class="lb">{say("desk.entitled")}</div><div class="fg"><b>{vote.present}</b><b class="of">/{vote.total}</b></div></div><div class="about">{children}<CountingLink f={f} vote={vote} /></div></div>;
+    return <div class="quiet"><div class="figure"><div class="lb">{say("desk.entitled")}</div><div class="fg"><b>{vote.present}</b><b class="of">/{vote.total}</b></div></div><div class="about">{children}</div></div>;
   }
-  const counts = { for: entry.in_favour, against: entry.against, abstain: entry.abstain, silent: vote.present - entry.in_favour - entry.against - entry.abstain - entry.invalid, absent: vote.absent };
+  const counts = countsOf(vote, { ...entry, not_voted: vote.present - entry.in_favour - entry.against - entry.abstain - entry.invalid });
   return (
     <div class="closed">
       <LiveBars counts={counts} needed={vote.needed} />
@@ -180,12 +188,12 @@ function Counted({ f, vote, children }: VoteProps & { children?: ComponentChildr
         {vote.form === "paper" && ` · ${say("desk.paper_counts", { issued: entry.issued, returned: entry.returned, invalid: entry.invalid })}`}
         {entry.confirmed_by && ` · ${say("desk.confirmed_by", { name: nameOf(f, entry.confirmed_by) })}`}
       </p>
-      <CountingLink f={f} vote={vote} />
+      {vote.count && f.fresh && f.may("EnterFigures") && <div class="foot"><Key icon="page" onPress={() => desk.run({ open: { is: "count" } })}>{say("desk.count_anew")}</Key></div>}
     </div>
   );
 }
 
-/** Closed and not declared: figures for the desk alone, and no verdict. */
+/** Closed and not declared: figures, who else sees them, and no verdict. */
 function Closed(props: VoteProps): JSX.Element {
   const { desk, f, vote } = props;
   if (vote.sheet_result) return <SheetFigures desk={desk} vote={vote} />;
@@ -196,7 +204,7 @@ function Closed(props: VoteProps): JSX.Element {
     <div class="closed">
       <LiveBars counts={countsOf(vote, vote.tally)} needed={vote.needed} />
       <p class="sub">
-        {how}{vote.closed_at !== undefined && ` ${moment(vote.closed_at / 1000)}`} · {say("desk.silent_absent", { silent: vote.tally.not_voted, absent: vote.absent })} · {say("desk.only_desk_sees")}
+        {how}{vote.closed_at !== undefined && ` ${moment(vote.closed_at / 1000)}`} · {say("desk.silent_absent", { silent: vote.tally.not_voted, absent: vote.absent })} · {told(whoSees(f, vote))}
         {f.vote?.box_lost && ` · ${say("desk.box_lost")}`}
       </p>
     </div>

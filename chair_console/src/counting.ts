@@ -13,3 +13,34 @@ export function withRooms(vote: Pick<VotePart, "form" | "hands">, figures: Figur
   const sum = (field: (typeof HANDS)[number]): number => rooms.reduce((all, room) => all + room[field], figures[field]);
   return { ...figures, in_favour: sum("in_favour"), against: sum("against"), abstain: sum("abstain") };
 }
+
+/** Fields by their names, as they stand typed. */
+export type Typed = Readonly<Record<string, string>>;
+
+/** All figures at first; once two entries differ, only those in which they do. */
+export function askedFor({ count }: VotePart): readonly string[] {
+  return count?.differing.length ? count.differing : count?.figures ?? [];
+}
+
+export function untyped(vote: VotePart, typed: Typed): readonly string[] {
+  return askedFor(vote).filter((name) => !typed[name]);
+}
+
+/** What is handed in: of hands, with those that remote rooms have reported. */
+export function figuresOf(vote: VotePart, typed: Typed): Readonly<Record<string, number>> {
+  const figures = Object.fromEntries(askedFor(vote).map((name) => [name, Number(typed[name] ?? "")]));
+  return withRooms(vote, figures as Figures);
+}
+
+/** What the figures add up to, and what they are held against; nothing while only some are asked for. */
+export function sumOf(vote: VotePart, typed: Typed): { readonly sum: number; readonly whole: number } | undefined {
+  if (vote.count?.differing.length) return undefined;
+  const figures = figuresOf(vote, typed);
+  const sum = ["valid", "invalid", ...HANDS].reduce((all, name) => all + (figures[name] ?? 0), 0);
+  return { sum, whole: figures["returned"] ?? vote.present };
+}
+
+/** Whether figures are still wanted, rather than a confirmation of those that are there. */
+export function wantsFigures({ count, entry }: VotePart): boolean {
+  return count !== undefined && entry === undefined && (count.by.length < 2 || count.differing.length > 0);
+}

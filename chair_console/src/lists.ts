@@ -1,9 +1,11 @@
 /** The right column by phase: the list the moment is about. */
 
-import type { Choice, CorrectionShape, Form } from "../../hub/client/protocol.ts";
+import type { Choice, CorrectionShape, Form, VotePart } from "../../hub/client/protocol.ts";
 import type { IconName } from "../../hub/client/parts/Icon.tsx";
+import { hour } from "../../hub/client/format.ts";
 import { sorted } from "../../hub/client/names.ts";
 import { type Facts, SECOND, delegatesOf, groupOf, isHere, nameOf, personOf, seatOf } from "./facts.ts";
+import { countsInBreak } from "./middle.ts";
 import type { Phase } from "./phase.ts";
 import type { Line, Words } from "./words.ts";
 
@@ -75,7 +77,7 @@ function waitingFor(f: Facts, people: readonly string[], title: Line, still: Lin
     return {
       lead: lost ? { icon: "lost", loss: true } : { seat: "unpressed" },
       facts: [place(f, person), lost ?? still],
-      remind: f.vote?.stage !== "closed",
+      remind: f.vote?.stage !== "closed" && f.vote?.interrupted_at === undefined,
     };
   });
   // Whose device is lost needs somebody's help first.
@@ -105,15 +107,46 @@ function corrections(f: Facts): Group[] {
   }];
 }
 
+/** Who was on the vote's roll and counts no more. */
+export function leavers(f: Facts): readonly string[] {
+  return (f.vote?.roll ?? []).filter((person) => !isHere(f, person) || !personOf(f, person)?.mandate);
+}
+
+function departed(f: Facts): Group {
+  const gone = rows(f, leavers(f), (person) => {
+    const at = f.attendance?.people[person]?.at;
+    const why: Words[] = isHere(f, person) ? [["desk.halt_no_mandate"]] : [attends(f, person), ...(at === undefined ? [] : [hour(at / 1000)])];
+    return { lead: { seat: "absent" }, facts: [shortGroup(f, person), ...why] };
+  });
+  return gone.length === 0 ? absent(f) : { title: ["desk.halt_left", { count: gone.length }], rows: gone };
+}
+
+/** The committee; where the council has chosen none, those who may enter figures in its place. */
+function counting(f: Facts, vote: VotePart): List {
+  const members = vote.committee ?? f.desk?.committee?.members;
+  const people = members ?? vote.count?.counters;
+  if (people === undefined) return { groups: [absent(f)] };
+  const listed = people.map((person, rank): Row => ({
+    person, name: nameOf(f, person), lead: { icon: "people" },
+    facts: [...(members ? [[rank === 0 ? "desk.count_head" : "desk.count_member"] as const] : []), shortGroup(f, person)],
+  }));
+  const group: Group = { title: [members ? "desk.count_committee" : "desk.count_counters"], rows: listed };
+  return { groups: [group], ...(vote.count ? { foot: ["desk.count_note"] as const } : {}) };
+}
+
 function open(f: Facts): List {
   const { vote } = f;
+  if (vote?.halt?.missing) return { groups: [departed(f), ...corrections(f)] };
+  if (vote?.form === "paper") return counting(f, vote);
+  if (vote?.form === "hands") return { groups: [absent(f)] };
   if (vote?.voted === undefined || vote.roll === undefined) return { groups: [...corrections(f), absent(f)], foot: ["desk.secret_note"] };
   const { voted } = vote;
   const not = vote.roll.filter((person) => voted[person] === undefined);
-  const running = vote.stage === "open" && vote.interrupted_at === undefined;
+  const running = vote.stage === "open";
+  const still = vote.interrupted_at === undefined ? "desk.ballot_open" : "desk.ballot_halted";
   const foot: Line = vote.form === "secret" ? ["desk.secret_note"] : [running ? "desk.named_note" : "words.revealed_after"];
   const title: Line = running ? ["desk.not_pressed"] : ["words.silent"];
-  return { groups: [...corrections(f), waitingFor(f, not, title, [running ? "desk.ballot_open" : "desk.ballot_closed"])], foot };
+  return { groups: [...corrections(f), waitingFor(f, not, title, [running ? still : "desk.ballot_closed"])], foot };
 }
 
 export type Answer = Choice | "silent" | "absent";
@@ -148,6 +181,6 @@ export function listOf(f: Facts, phase: Phase): List | undefined {
     case "ready": return ready(f);
     case "open": case "interrupted": case "closed": case "counting": return open(f);
     case "planned": return planned(f);
-    default: return undefined;
+    default: return countsInBreak(f, phase) ? open(f) : undefined;
   }
 }

@@ -9,7 +9,11 @@ export type Phase =
   | "ready" | "open" | "interrupted" | "counting" | "closed" | "declared" | "annulled";
 
 /** Ballots are taken or counted: nothing else comes before that. */
-function undecided(vote: VotePart | undefined): Phase | undefined {
+function undecided(f: Shown): Phase | undefined {
+  const { vote } = f;
+  // But for the break in which paper is counted: its result waits for the hall to be back.
+  if (vote?.form === "paper" && sittingOf(f)?.stage === "suspended") return undefined;
+  if (vote?.halt?.missing) return "interrupted";
   switch (vote?.stage) {
     case "open": return vote.interrupted_at === undefined ? "open" : "interrupted";
     case "counting": return "counting";
@@ -37,7 +41,7 @@ function ofVote(f: Shown, vote: VotePart | undefined): Phase | undefined {
 export function phaseOf(f: Facts | Shown): Phase {
   if (f.session === undefined) return "connecting";
   if (f.session.hidden) return "hidden";
-  const pressing = undecided(f.vote);
+  const pressing = undecided(f);
   if (pressing) return pressing;
   if (f.session.stage === "closed") return "session_closed";
   const sitting = sittingOf(f);

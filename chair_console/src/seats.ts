@@ -9,7 +9,7 @@ export function seatPhase(f: Shown, phase: Phase): SeatPhase {
   const { vote } = f;
   switch (phase) {
     case "ready":
-      return vote?.ready === undefined ? "talk" : "ready";
+      return vote?.ready === undefined || vote.form === "hands" || vote.form === "paper" ? "talk" : "ready";
     case "open":
     case "interrupted":
     case "counting":

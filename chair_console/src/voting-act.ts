@@ -1,12 +1,16 @@
 /** The next act of a vote, from the ready roll to the declared result. */
 
-import type { RefusalReason, VotePart } from "../../hub/client/protocol.ts";
+import type { EntryShape, HaltShape, RefusalReason, VotePart } from "../../hub/client/protocol.ts";
+import { aboutOf } from "../../hub/client/series.ts";
 import type { Why } from "../../hub/client/why.ts";
 import { type NextAct, DUE, NOT_DUE, onwards } from "./act.ts";
 import type { Doing } from "./asking.ts";
 import { boardMissing, choosingBoard } from "./committee.ts";
-import { type Facts, SECOND } from "./facts.ts";
+import { type Counter, counterAt } from "./counter.ts";
+import { untyped } from "./counting.ts";
+import { type Facts, SECOND, nameOf } from "./facts.ts";
 import { guided } from "./guidance.ts";
+import { whoSees } from "./middle.ts";
 import type { Phase } from "./phase.ts";
 import type { Line } from "./words.ts";
 
@@ -16,11 +20,12 @@ export function votingAct(f: Facts, phase: Phase): NextAct | undefined {
   switch (phase) {
     case "ready": return opening(f, vote);
     case "open": return byPeople(vote) ? countingOf(f, vote) : closing(f, vote);
+    // After the hub was away three equal keys stand in the middle, none of them gold.
+    case "interrupted": return vote.halt && halted(f, vote, vote.halt);
     case "counting": return waiting("counting", ["desk.counting"], ["desk.counting_then"], "vote_not_closed");
-    case "closed": return byPeople(vote) && !isCounted(vote) ? countingOf(f, vote) : declaring(vote);
+    case "closed": return byPeople(vote) && !isCounted(vote) ? countingOf(f, vote) : declaring(f, vote);
     case "declared": return guided(f) ?? onwards(f, ["desk.declared"]);
     case "annulled": return repeating(vote);
-    // Interrupted: three equal keys stand in the middle, none of them gold.
     default: return undefined;
   }
 }
@@ -47,7 +52,10 @@ function opening(f: Facts, vote: VotePart): NextAct {
   const reason: Line = byPeople(vote)
     ? ["desk.roll", { count: vote.present }]
     : ["desk.roll_seconds", { count: vote.present, seconds: vote.seconds }];
-  return { mode: "now", act: `open:${vote.id}`, label, reason, icon: "people", small: DUE, bold: ["desk.quorum_can_open"], does };
+  const about = aboutOf(f.proceedings, vote.about);
+  const quorum: Line = missing > 0 ? ["desk.quorum_missing", { missing }] : ["desk.quorum_can_open"];
+  const bold: Line = about?.is === "consent" ? ["desk.drafts_read_first", { count: about.drafts.length }] : quorum;
+  return { mode: "now", act: `open:${vote.id}`, label, reason, icon: "people", small: DUE, bold, does };
 }
 
 function closing(f: Facts, vote: VotePart): NextAct {
@@ -63,20 +71,58 @@ function closing(f: Facts, vote: VotePart): NextAct {
   };
 }
 
+const NOT_DECLARABLE: Line = ["desk.not_declarable"];
+
+/** Without its quorum nothing is declared; with it back the vote goes on at the chair's word. */
+function halted(f: Facts, vote: VotePart, { missing, seconds, remedy }: HaltShape): NextAct {
+  if (missing === 0) {
+    return {
+      mode: "now", act: `continue:${vote.id}`, icon: "play", label: ["desk.halt_go_on"], small: DUE, bold: ["desk.halt_over"],
+      ...(seconds > 0 ? { reason: ["words.clock_seconds_left", { seconds }] as const } : {}), does: { command: { do: "ContinueVote", vote: vote.id } },
+    };
+  }
+  const { present = 0, total = 0, needed = 0 } = f.attendance ?? {};
+  return {
+    mode: "locked", act: `declare:${vote.id}:short`, label: ["words.declare"], reason: ["desk.missing", { missing }],
+    small: NOT_DECLARABLE, bold: [`desk.halt_state.${remedy ?? "undecided"}`], why: { reason: "no_quorum", values: { present, total, needed } },
+  };
+}
+
 /** Whether what people counted stands. */
 function isCounted(vote: VotePart): boolean {
   return vote.sheet ? vote.sheet_result !== undefined : vote.entry?.confirmed_by !== undefined;
 }
 
 function countingOf(f: Facts, vote: VotePart): NextAct {
-  return vote.sheet ? countingSheets(f, vote) : counting(f, vote);
+  const counter = counterAt(vote);
+  if (counter) return typing(f, vote, counter);
+  if (vote.entry) return confirming(f, vote, vote.entry);
+  return vote.sheet_entries?.differences?.length === 0 ? confirmingSheets(f, vote) : entering(f, vote);
 }
 
-/** Two people enter the sheets' figures at the office; once they agree, somebody lets them stand. */
-function countingSheets(f: Facts, vote: VotePart): NextAct {
-  const { by = [], differences } = vote.sheet_entries ?? { by: [] };
-  if (differences === undefined) return waiting(`sheets:${vote.id}:${by.length}`, ["desk.sheets_entered", { count: by.length }], ["desk.sheets_enter"], "entered_once_only");
-  if (differences.length > 0) return waiting(`sheets:${vote.id}:differ`, ["desk.sheets_differ", { count: differences.length }], ["desk.sheets_again"], "entries_differ");
+function typing(f: Facts, vote: VotePart, { person, typed }: Counter): NextAct {
+  const count = untyped(vote, typed).length;
+  return {
+    mode: "locked", act: `typing:${vote.id}`, label: ["words.declare"], reason: ["desk.count_waits_for", { name: nameOf(f, person) }],
+    small: NOT_DECLARABLE, bold: count > 0 ? ["desk.count_rows_left", { count }] : ["desk.count_rows_done"], why: { reason: "count_not_confirmed" },
+  };
+}
+
+/** The key leads to the figures, and says whose are missing. */
+function entering(f: Facts, vote: VotePart): NextAct {
+  if (!f.may("EnterFigures")) return waiting(`count:${vote.id}`, ["desk.counting_by_people"], ["desk.clerk_enters"], "count_not_confirmed");
+  const { by = [], differing = [] } = vote.count ?? {};
+  const act: NextAct = {
+    mode: "now", act: `enter:${vote.id}:${by.length}`, icon: "page", label: ["desk.enter_count"], small: DUE, bold: ["desk.when_counted"],
+    does: { open: { is: "count" } },
+  };
+  if (differing.length > 0) return { ...act, label: ["desk.count_anew"], reason: ["desk.sheets_differ", { count: differing.length }], small: NOT_DECLARABLE, bold: ["desk.sheets_again"] };
+  if (by.length > 0) return { ...act, reason: ["desk.count_second"], small: NOT_DECLARABLE, bold: ["desk.sheets_entered", { count: by.length }] };
+  return vote.form === "paper" ? { ...act, reason: ["desk.count_first"] } : act;
+}
+
+/** Two people have entered the same figures at the office: somebody lets them stand. */
+function confirmingSheets(f: Facts, vote: VotePart): NextAct {
   if (!f.may("ConfirmSheets")) return waiting(`sheets:${vote.id}:alike`, ["desk.second_person"], ["desk.sheets_alike"], "second_person_needed");
   return {
     mode: "now", act: `sheets:${vote.id}`, icon: "done", label: ["desk.confirm_count"], small: DUE, bold: ["desk.sheets_alike"],
@@ -85,15 +131,7 @@ function countingSheets(f: Facts, vote: VotePart): NextAct {
 }
 
 /** A count entered by one person waits for a second one; whoever may do the next step has it on the key. */
-function counting(f: Facts, vote: VotePart): NextAct {
-  const entry = vote.entry;
-  if (entry === undefined || entry.confirmed_by !== undefined) {
-    if (!f.may("EnterHands")) return waiting(`count:${vote.id}`, ["desk.counting_by_people"], ["desk.clerk_enters"], "count_not_confirmed");
-    return {
-      mode: "now", act: `enter:${vote.id}`, icon: "page", label: ["desk.enter_count"], small: DUE, bold: ["desk.when_counted"],
-      does: { open: { is: "count" } },
-    };
-  }
+function confirming(f: Facts, vote: VotePart, entry: EntryShape): NextAct {
   if (entry.entered_by === f.own?.person || !f.may("ConfirmCount")) {
     return waiting(`second:${entry.id}`, ["desk.second_person"], ["desk.second_person_then"], "second_person_needed");
   }
@@ -104,7 +142,7 @@ function counting(f: Facts, vote: VotePart): NextAct {
   };
 }
 
-function declaring(vote: VotePart): NextAct {
+function declaring(f: Facts, vote: VotePart): NextAct {
   const open = Object.values(vote.corrections ?? {}).filter((one) => one.confirmed_by === undefined).length;
   const does: Doing = { command: { do: "DeclareResult", vote: vote.id } };
   if (open > 0) {
@@ -115,7 +153,7 @@ function declaring(vote: VotePart): NextAct {
   const counts: Line = tally
     ? ["desk.for_needed", { count: tally.in_favour, needed: vote.needed, base: vote.base }]
     : ["desk.closed"];
-  return { mode: "now", act: `declare:${vote.id}`, icon: "call", label: ["words.declare"], reason: counts, small: DUE, bold: ["desk.only_desk_sees"], does };
+  return { mode: "now", act: `declare:${vote.id}`, icon: "call", label: ["words.declare"], reason: counts, small: DUE, bold: whoSees(f, vote), does };
 }
 
 function repeating(vote: VotePart): NextAct {

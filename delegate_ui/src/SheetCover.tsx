@@ -34,7 +34,7 @@ export function SheetCover(props: SheetProps): JSX.Element {
   return (
     <main class="cover sheets">
       <Away tablet={tablet} />
-      {vote.interrupted_at !== undefined && <Interrupted at={vote.interrupted_at} />}
+      {vote.interrupted_at !== undefined && <Interrupted at={vote.interrupted_at} quorum={vote.halt !== undefined} />}
       <Head {...props} />
       {face.castAt !== undefined ? <InBox vote={vote} /> : reviewing ? <SheetReview {...props} /> : <SheetLines {...props} />}
       {!marking

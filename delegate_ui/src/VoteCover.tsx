@@ -34,7 +34,7 @@ export function VoteCover({ tablet, vote }: { tablet: Tablet; vote: VotePart }):
   return (
     <main class="cover">
       <Away tablet={tablet} />
-      {vote.interrupted_at !== undefined && <Interrupted at={vote.interrupted_at} />}
+      {vote.interrupted_at !== undefined && <Interrupted at={vote.interrupted_at} quorum={vote.halt !== undefined} />}
       <div class="votebox">
         <div class="vt">
           <VoteHead tablet={tablet} vote={vote}><Marked session={live.parts.session.value} /></VoteHead>
@@ -73,11 +73,11 @@ function VoteClock({ tablet, vote }: { tablet: Tablet; vote: VotePart }): JSX.El
   );
 }
 
-export function Interrupted({ at }: { at: number }): JSX.Element {
+export function Interrupted({ at, quorum }: { at: number; quorum: boolean }): JSX.Element {
   return (
     <div class="away" role="alert">
       <Icon name="pause" />
-      <div><b>{say("tablet.interrupted", { time: moment(at / 1000) })}</b> <span>{say("tablet.interrupted_hint")}</span></div>
+      <div><b>{say(quorum ? "tablet.interrupted_quorum" : "tablet.interrupted", { time: moment(at / 1000) })}</b> <span>{say("tablet.interrupted_hint")}</span></div>
     </div>
   );
 }

@@ -842,7 +842,7 @@ export interface SheetEntriesShape {
  * then on they are frozen. `pressed` counts ballots. Where these eyes may know: `voted` lists
  * people (always 1, so that a changed choice shows nothing), `choices` and `tally` how it stands.
  * While `interrupted_at` is there no ballot is taken and no clock runs; with `halt` the cause is
- * a lost quorum.
+ * a lost quorum, and `continued_at` says when the vote went on after one.
  */
 export interface VotePart {
   readonly id: string;
@@ -871,6 +871,7 @@ export interface VotePart {
   readonly declared_at?: number;
   readonly annulled_at?: number;
   readonly interrupted_at?: number;
+  readonly continued_at?: number;
   readonly halt?: HaltShape;
   readonly count?: CountShape;
   readonly roll?: readonly string[];

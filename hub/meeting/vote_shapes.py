@@ -88,7 +88,7 @@ class VotePart(Shape, frozen=True):
     then on they are frozen. `pressed` counts ballots. Where these eyes may know: `voted` lists
     people (always 1, so that a changed choice shows nothing), `choices` and `tally` how it stands.
     While `interrupted_at` is there no ballot is taken and no clock runs; with `halt` the cause is
-    a lost quorum.
+    a lost quorum, and `continued_at` says when the vote went on after one.
     """
 
     id: str
@@ -117,6 +117,7 @@ class VotePart(Shape, frozen=True):
     declared_at: int | None = None
     annulled_at: int | None = None
     interrupted_at: int | None = None
+    continued_at: int | None = None
     halt: HaltShape | None = None
     count: CountShape | None = None
     roll: tuple[str, ...] | None = None

@@ -47,6 +47,7 @@ def vote_part(meeting: Meeting, vote_id: str, sees: VoteSight) -> vote_shapes.Vo
         alarm_s=meeting.settings.vote_alarm,
         pressed=len(vote.given if vote.form is Form.SECRET else vote.ballots),
         halt=halt_shape(meeting, vote),
+        continued_at=vote.halts[-1].continued_at if vote.halts else None,
         count=count_shape(meeting, vote) if sees.workings else None,
         closed_by=vote.closed_by or None,
         box_lost=vote.box_lost or None,

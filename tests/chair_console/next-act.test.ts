@@ -123,7 +123,8 @@ test("nothing is declared while an entered choice waits for its second person", 
 
 test("hands: the clerk enters, somebody else confirms, nobody confirms their own", () => {
   const hands = vote("open", { form: "hands", seconds: 0 });
-  assert.equal(nextAct(moment({ vote: hands }))?.mode, "locked");
+  assert.equal(nextAct(moment({ vote: hands }, ["technician"]))?.mode, "locked");
+  assert.deepEqual(nextAct(moment({ vote: hands }))?.does, { open: { is: "count" } });
   assert.deepEqual(nextAct(moment({ vote: hands }, ["clerk"]))?.does, { open: { is: "count" } });
   const entry = { id: "e1", in_favour: 3, against: 1, abstain: 0, issued: 0, returned: 0, invalid: 0, entered_by: "C1" };
   assert.deepEqual(command(moment({ vote: { ...hands, entry } })), { do: "ConfirmCount", vote: "v1", entry: "e1" });

@@ -101,7 +101,7 @@ async def take(chamber: Chamber, page: Page, vote: str) -> None:
     await page.locator(".bars").get_by_role("row", name="Không tán thành").wait_for()
     await sound(page, "vote-open-live")
     await page.get_by_role("button", name="15 giây").click()
-    await hold(page, "Chỉ bàn điều hành thấy số liệu này")
+    await hold(page, "Hội trường đang thấy số liệu này")
     await sound(page, "vote-closed")
 
 

@@ -74,6 +74,7 @@ function headOf({ agenda }: Picture, vote: VotePart, sheet: SheetShape): string 
 }
 
 function Clock({ vote, now }: { vote: VotePart } & Pick<SceneProps, "now">): JSX.Element | null {
+  if (vote.halt?.missing) return <b class="w-where">{say("hall.halted_quorum")}</b>;
   const clock = voteClock(vote);
   if (clock === undefined) return <b class="w-where">{say(vote.stage === "open" ? "hall.casting" : vote.stage === "counting" ? "hall.counting" : "hall.vote_closed")}</b>;
   return <DrumClock times="vote" state={clock.state} total={clock.total} size={13} figure={3.4} remaining={() => clock.left(now.value)} />;

@@ -65,11 +65,11 @@ export function voteClock(vote: VotePart): VoteClock | undefined {
   if (stage !== "open" || seconds === 0) return undefined;
   const given = (seconds * SECOND) / MS;
   if (interrupted !== undefined) {
-    const left = Math.max(0, given - (interrupted - opened) / MS);
-    return { state: "estimated", total: given, left: () => left };
+    const left = vote.halt ? vote.halt.seconds * MS : Math.max(0, given - (interrupted - opened) / MS);
+    return { state: vote.halt ? "paused" : "estimated", total: given, left: () => left };
   }
   if (closes === undefined) return undefined;
-  return { state: "running", total: Math.max(given, (closes - opened) / MS), left: (now) => (closes - now) / MS };
+  return { state: "running", total: Math.max(given, (closes - (vote.continued_at ?? opened)) / MS), left: (now) => (closes - now) / MS };
 }
 
 /** Counts by choice, where the hall may see them. */

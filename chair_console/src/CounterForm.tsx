@@ -1,0 +1,65 @@
+/** Whoever is to enter figures says who they are, by card and PIN. */
+
+import type { JSX } from "preact";
+import { useRef, useState } from "preact/hooks";
+import { Key } from "../../hub/client/parts/Key.tsx";
+import type { VotePart } from "../../hub/client/protocol.ts";
+import { stepUp } from "./counter.ts";
+import type { Typed } from "./counting.ts";
+import type { Desk } from "./desk.ts";
+import { type Facts, nameOf } from "./facts.ts";
+import { FormFrame } from "./FormFrame.tsx";
+import { say } from "./words.ts";
+
+export function CounterForm({ desk, vote }: { desk: Desk; vote: VotePart }): JSX.Element {
+  const f = desk.facts.value;
+  const [shown, show] = useState({ card: "", pin: "" });
+  const [refused, refuse] = useState<string | undefined>(undefined);
+  const prove = async (who: Typed): Promise<boolean> => {
+    const refusal = await stepUp(vote, who);
+    refuse(refusal?.text);
+    show({ ...shown, pin: "" });
+    if (refusal === undefined) desk.opened.value = undefined;
+    return refusal === undefined;
+  };
+  return (
+    <FormFrame desk={desk} title={say("desk.counter_who")} about={say("desk.counter_about")} submit={say("desk.counter_begin")} onSubmit={() => prove(shown)}>
+      <CardAndPin shown={shown} show={show} />
+      {withoutCard(f, vote).map((person) => (
+        <Key key={person} icon="people" onPress={() => void prove({ person })}>
+          {say(f.session?.demonstration ? "desk.counter_sample" : "desk.counter_myself", { name: nameOf(f, person) })}
+        </Key>
+      ))}
+      {refused && <p class="bad" role="alert">{refused}</p>}
+    </FormFrame>
+  );
+}
+
+/** The office at its own desk has proven who it is; the people of a demonstration have no cards. */
+function withoutCard(f: Facts, { count }: VotePart): readonly string[] {
+  if (count === undefined) return [];
+  const due = count.differing.length > 0 ? count.by : count.counters.filter((one) => !count.by.includes(one));
+  return f.session?.demonstration ? due.slice(0, 2) : due.filter((one) => one === f.own?.person && f.may("EnterPaper"));
+}
+
+interface Shown { card: string; pin: string }
+
+function CardAndPin({ shown, show }: { shown: Shown; show: (next: Shown) => void }): JSX.Element {
+  const pin = useRef<HTMLInputElement>(null);
+  // A card reader ends its digits with Enter.
+  const onwards = (event: KeyboardEvent): void => {
+    if (event.key !== "Enter") return;
+    event.preventDefault();
+    pin.current?.focus();
+  };
+  return (
+    <div class="side-by-side">
+      <label class="inp"><span>{say("desk.counter_card")}</span>
+        <input required autocomplete="off" maxLength={64} value={shown.card} onKeyDown={onwards} onInput={(event) => show({ ...shown, card: event.currentTarget.value })} />
+      </label>
+      <label class="inp"><span>{say("desk.counter_pin")}</span>
+        <input ref={pin} required type="password" inputMode="numeric" autocomplete="one-time-code" value={shown.pin} onInput={(event) => show({ ...shown, pin: event.currentTarget.value })} />
+      </label>
+    </div>
+  );
+}

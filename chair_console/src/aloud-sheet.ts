@@ -1,0 +1,64 @@
+/** A declared election or rating in the chair's words: the ballots, every person's figures, and what follows. Pure. */
+
+import { percent } from "../../hub/client/format.ts";
+import type { SheetResultShape, SheetShape } from "../../hub/client/protocol.ts";
+import { groupsOf } from "../../hub/client/sheet-groups.ts";
+import { markWord, outcomeWord, sayBallot } from "../../hub/client/sheet-words.ts";
+import { language } from "../../hub/client/theme.ts";
+import { say } from "./words.ts";
+
+export interface Aloud {
+  readonly opening: string;
+  readonly list: readonly string[];
+  readonly closing: readonly string[];
+}
+
+/** As it stands inside a sentence; "UBND" keeps its capitals. */
+export function uncapped(words: string): string {
+  return words.replace(/^\p{Lu}(?!\p{Lu})/u, (letter) => letter.toLowerCase());
+}
+
+export function sheetAloud(council: string, sheet: SheetShape, result: SheetResultShape): Aloud {
+  const { issued, returned, valid, invalid } = result;
+  return {
+    opening: say("desk.aloud_papers", { issued, returned, valid, invalid, base: sayBallot(`ballots.base.${sheet.base}`) }),
+    list: sheet.lines.map((_, row) => personal(sheet, result, row)),
+    closing: sheet.kind === "election" ? elected(council, sheet, result) : consequences(council, sheet, result),
+  };
+}
+
+function personal(sheet: SheetShape, result: SheetResultShape, row: number): string {
+  const [line, counted] = [sheet.lines[row], result.lines[row]];
+  const marks = sheet.marks.filter((mark) => mark !== "not_chosen").map((mark) => say("desk.aloud_mark", {
+    count: counted?.counts[mark] ?? 0, mark: uncapped(markWord(mark)), share: percent(counted?.percent[mark] ?? 0, 10_000, language.value),
+  }));
+  const post = sheet.parts?.find(({ id }) => id === line?.part)?.name;
+  const who = [line?.name, post === undefined ? line?.posts : say("desk.aloud_stands_for", { post })];
+  return `${who.filter(Boolean).join(", ")}: ${marks.join(", ")}`;
+}
+
+function elected(council: string, sheet: SheetShape, result: SheetResultShape): string[] {
+  return groupsOf(sheet).flatMap(({ post: part, rows }) => {
+    const named = (outcome: string): (string | undefined)[] => rows.filter((row) => result.lines[row]?.outcome === outcome).map((row) => sheet.lines[row]?.name);
+    const [chosen, tied, post] = [named("elected"), named("tied"), part?.name ?? ""];
+    const seats = (part?.seats ?? 0) - chosen.length;
+    return [
+      ...(chosen.length > 0 ? [say("desk.aloud_elected", { council, post, names: chosen.join(", ") })] : []),
+      ...(tied.length > 0 ? [say("desk.aloud_tied", { names: tied.join(", ") })] : []),
+      ...(seats > 0 ? [say("desk.aloud_vacant", { post, seats })] : []),
+    ];
+  });
+}
+
+const FOLLOWS = ["may_resign_else_confidence_vote", "may_resign_else_dismissal", "dismissal"] as const;
+
+function consequences(council: string, sheet: SheetShape, result: SheetResultShape): string[] {
+  const mark = sheet.kind === "confidence_rating" ? "low" : "no_confidence";
+  const told = result.lines.flatMap(({ outcome = "none", counts }, row) => {
+    if (outcome === "none") return [];
+    const known = FOLLOWS.find((one) => one === outcome);
+    const follows = known ? say(`desk.aloud_follows.${known}`, { council }) : uncapped(outcomeWord(outcome));
+    return [say("desk.aloud_consequence", { name: sheet.lines[row]?.name ?? "", count: counts[mark] ?? 0, total: result.total, mark: uncapped(markWord(mark)), follows })];
+  });
+  return told.length > 0 ? told : [say("desk.aloud_no_consequence")];
+}

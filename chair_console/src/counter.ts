@@ -1,0 +1,73 @@
+/** Who stands at this desk to enter figures, and what they have typed; whoever is signed in stays so. */
+
+import { signal } from "@preact/signals";
+import { newId } from "../../hub/client/ids.ts";
+import type { VotePart } from "../../hub/client/protocol.ts";
+import type { Typed } from "./counting.ts";
+import { say } from "./words.ts";
+
+export interface Counter {
+  readonly turn: string;
+  readonly person: string;
+  readonly proof: string;
+  readonly typed: Typed;
+}
+
+const counter = signal<Counter | undefined>(undefined);
+
+/** A turn ends when the hub has the entry, even if its answer was lost: the next person must not see the figures. */
+function turnOf(vote: VotePart, person: string): string {
+  return [vote.id, person, vote.count?.at[vote.count.by.indexOf(person)], vote.entry?.id].join(":");
+}
+
+export function counterAt(vote: VotePart): Counter | undefined {
+  const now = counter.value;
+  return now && vote.count && now.turn === turnOf(vote, now.person) ? now : undefined;
+}
+
+export function write(typed: Typed): void {
+  counter.value = counter.value && { ...counter.value, typed };
+}
+
+export function stepBack(): void {
+  counter.value = undefined;
+}
+
+export function countsPage(): string {
+  return `/office/sessions/${document.body.dataset["served"] ?? ""}/counts`;
+}
+
+export interface Refusal { readonly reason: string; readonly text: string }
+
+const PATIENCE_MS = 20_000;
+
+async function post<Answer extends object>(vote: VotePart, what: string, fields: Typed): Promise<Answer | Refusal> {
+  const place = `${countsPage()}/${vote.id}`;
+  const waiting = new AbortController();
+  const timer = setTimeout(() => waiting.abort(), PATIENCE_MS);
+  try {
+    const { token } = await (await fetch(`${place}/counter`, { signal: waiting.signal })).json() as { token: string };
+    const body = new URLSearchParams({ ...fields, token });
+    return await (await fetch(`${place}/${what}`, { method: "POST", body, signal: waiting.signal })).json() as Answer | Refusal;
+  } catch {
+    return { reason: "unanswered", text: say("desk.unanswered") };
+  } finally {
+    clearTimeout(timer);
+  }
+}
+
+/** Whoever shows their card again, because a long sheet outlasted the proof, keeps what they typed. */
+export async function stepUp(vote: VotePart, who: Typed): Promise<Refusal | undefined> {
+  const answer = await post<{ person: string; proof: string }>(vote, "counter", who);
+  if ("reason" in answer) return answer;
+  const turn = turnOf(vote, answer.person);
+  counter.value = { ...answer, turn, typed: counter.value?.turn === turn ? counter.value.typed : {} };
+  return undefined;
+}
+
+export async function handIn(vote: VotePart, { person, proof }: Counter, figures: Readonly<Record<string, number>>): Promise<Refusal | undefined> {
+  const answer = await post<{ reason?: undefined }>(vote, "figures", { person, proof, ask: newId(), figures: JSON.stringify(figures) });
+  if (answer.reason !== undefined) return answer;
+  stepBack();
+  return undefined;
+}

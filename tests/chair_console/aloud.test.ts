@@ -1,0 +1,76 @@
+// Every result has its sentence, and what the desk says around a vote is true.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { aloud, councilOf, matterOf } from "../../chair_console/src/aloud.ts";
+import type { Facts } from "../../chair_console/src/facts.ts";
+import { listOf } from "../../chair_console/src/lists.ts";
+import { whoSees } from "../../chair_console/src/middle.ts";
+import { nextAct } from "../../chair_console/src/next-act.ts";
+import type { ProceedingsPart, SheetShape, VotePart } from "../../hub/client/protocol.ts";
+import { NINE, moment, session, vote } from "./moments.ts";
+
+const TALLY = { in_favour: 3, against: 0, abstain: 0, not_voted: 0, invalid: 1 };
+const FIGURES = "Có 3 đại biểu tán thành, bằng 60,00 % tổng số đại biểu Hội đồng nhân dân tỉnh";
+
+function said(passed: boolean, more: Partial<VotePart> = {}, facts: Partial<Facts> = {}): string {
+  const result = { passed, needed: 3, base: 5, percent_total: 0, percent_present: 0, digest: "" };
+  const words = aloud(moment(facts), vote("declared", { title: "Thông qua dự thảo Nghị quyết về học phí.", tally: TALLY, result, ...more }));
+  return [words?.opening, ...words?.list ?? [], ...words?.closing ?? []].join(" | ").replace(/\s/gu, " ");
+}
+
+test("one draft, adopted or not, by the usual rule or another; an invalid ballot moves no share", () => {
+  assert.equal(said(true), `${FIGURES}. Như vậy, Hội đồng nhân dân tỉnh đã thông qua Nghị quyết về học phí.`);
+  assert.match(said(false, { tally: { ...TALLY, in_favour: 2, against: 1 } }), /40,00 %.*, chưa đạt quá nửa\. Như vậy, Nghị quyết về học phí không được thông qua\.$/u);
+  assert.match(said(false, { needed: 4, rule: { id: "two_thirds_of_total", citation: "", base: "total" } }), /chưa đạt yêu cầu ít nhất hai phần ba tổng số đại biểu \(cần 4 đại biểu\)/u);
+  assert.match(said(true, { base: 4, rule: { id: "own", name: "Quá nửa số có mặt", citation: "", base: "present" } }), /75,00 % số đại biểu Hội đồng nhân dân tỉnh có mặt, đạt/u);
+  assert.equal(said(true, { stage: "closed" }), "");
+});
+
+test("a council is called by its own level, a draft by its own title", () => {
+  const called = (council: string): string => councilOf(moment({ session: session("open", { council }) })).replace("Hội đồng nhân dân", "");
+  assert.deepEqual(["HĐND xã Con Cuông, tỉnh Nghệ An", "HỘI ĐỒNG NHÂN DÂN THÀNH PHỐ HUẾ", "HĐND TP. Huế", "HĐND đặc khu Côn Đảo", ""].map(called), [" xã", " thành phố", " thành phố", " đặc khu", ""]);
+  assert.equal(matterOf("Thông qua dự thảo Nghị quyết thông qua danh mục"), "Nghị quyết thông qua danh mục");
+});
+
+test("an issue, an amendment, procedure and the programme adopt no resolution", () => {
+  const proceedings: ProceedingsPart = {
+    series: { s: { id: "s", kind: "issues", title: "", outcome: "waiting", parts: { 1: { id: "1", title: "Mức chi", outcome: "adopted" } }, order: ["1"] } }, series_order: ["s"],
+    amendments: { a: { id: "a", item: "2", text: "Bỏ Điều 3", place: "", at: NINE, outcome: "rejected" } }, amendments_order: ["a"],
+  };
+  assert.match(said(true, { title: "Mức chi", about: { kind: "issue", of: "s", part: "1" } }, { proceedings }), /nhất trí nội dung “Mức chi” trong dự thảo Nội dung 2\.$/u);
+  assert.match(said(false, { title: "Bỏ Điều 3", about: { kind: "amendment", of: "a" } }, { proceedings }), /không tán thành đề nghị sửa đổi “Bỏ Điều 3”/u);
+  assert.match(said(true, { title: "Kéo dài phiên họp", about: { kind: "procedure" } }), /nhất trí kéo dài phiên họp\.$/u);
+  assert.match(said(true, { about: { kind: "agenda" } }), /nhất trí thông qua Chương trình kỳ họp\.$/u);
+  const version = { number: 2, at: NINE, by: "A1", vote: "v1", items: 4, voted: [{ kind: "added", item: "9", title: "Tờ trình về đê điều", number: 4 }] };
+  const versions = { versions: { 2: version }, order: ["2"], proposals: {}, proposals_order: [], since: [], changes_by: "vote" };
+  assert.match(said(true, { about: { kind: "agenda", of: "p" } }, { versions }), /như sau: \| Thêm mục 4: Tờ trình về đê điều$/u);
+});
+
+test("an election names who is elected, who is tied and what stays vacant", () => {
+  const sheet: SheetShape = {
+    kind: "election", style: "tick", by_line: false, none_counts: false, base: "total", marks: ["chosen", "not_chosen"], letters: "yx",
+    parts: [{ id: "p", name: "Phó Chủ tịch", seats: 2 }], lines: ["An", "Bình", "Chi"].map((name) => ({ name, posts: "", part: "p" })),
+  };
+  const lines = ([[4, "elected"], [3, "tied"], [3, "tied"]] as const).map(([chosen, outcome]) => ({ counts: { chosen }, percent: { chosen: chosen * 2000 }, outcome }));
+  const words = said(true, { sheet, sheet_result: { issued: 5, returned: 5, valid: 5, invalid: 0, of: 5, total: 5, lines } });
+  assert.match(words, /An, ứng cử chức vụ Phó Chủ tịch: 4 phiếu đồng ý \(80,00 %\)/u);
+  assert.match(words, /đã bầu An giữ chức vụ Phó Chủ tịch\. \| Bình, Chi có số phiếu bằng nhau\. \| .* còn 1 người/u);
+});
+
+test("figures are called the desk's alone only when they are", () => {
+  const sees = (more: Partial<VotePart>, onWall = true): string => {
+    const closed = vote("closed", { tally: TALLY, ...more });
+    return whoSees(moment(onWall ? { scene: { kind: "vote", follow: true, style: "bars", text: "", vote: closed } } : {}), closed)[0];
+  };
+  for (const visibility of ["live", "after_close"] as const) assert.equal(sees({ visibility }), "desk.wall_shows_figures");
+  for (const form of ["secret", "hands", "paper"] as const) assert.equal(sees({ form }), "desk.only_desk_sees");
+  assert.deepEqual([sees({ visibility: "when_declared" }), sees({}, false)], ["desk.only_desk_sees", "desk.figures_not_hidden"]);
+});
+
+test("a halted vote calls nobody silent and is not declared; hands are no secret", () => {
+  const [waiting] = listOf(moment({ vote: vote("open", { interrupted_at: NINE, roll: ["A1"], voted: {} }) }), "interrupted")?.groups ?? [];
+  assert.deepEqual([waiting?.title, waiting?.rows[0]?.facts[1]], [["desk.not_pressed"], ["desk.ballot_halted"]]);
+  const mode = (missing: number): unknown => nextAct(moment({ vote: vote("closed", { halt: { at: NINE, seconds: 12, missing } }) }))?.mode;
+  assert.deepEqual([mode(1), mode(0)], ["locked", "now"]);
+  assert.equal(listOf(moment({ vote: vote("open", { form: "hands" }) }), "open")?.foot, undefined);
+});

@@ -1,0 +1,130 @@
+"""A vote at the chair's desk: its list, its lost quorum, its paper figures, its sentence."""
+
+from __future__ import annotations
+
+import asyncio
+from typing import TYPE_CHECKING
+
+import pytest
+
+from hub.auth import accounts
+from hub.auth.audit import By
+from hub.meeting.attendance import CheckIn, LeaveEarly
+from hub.meeting.kinds import Form, SubjectKind
+from hub.meeting.sheet_preparing import PrepareRating
+from hub.meeting.sittings import SuspendSitting
+from hub.meeting.vote_opening import PrepareVote
+from hub.meeting.vote_state import Subject
+from tests.chair_console.chamber import OPENED, PRESENT, present
+from tests.chair_console.page import gold, press_gold, says, sound
+from tests.chair_console.test_series import LIST
+from tests.chair_console.test_voting import BEGUN, VOTERS, prepared, press, vote_of
+from tests.delegate_ui.sitting import CHAIR, CLERK, CLERK_2, RESOLUTION, SITTING, YEN
+from tests.hub.meeting.personnel import RATED, office_holders
+
+if TYPE_CHECKING:
+    from playwright.async_api import Page
+
+    from hub.meeting.state import Meeting
+    from tests.chair_console.chamber import Chamber
+
+pytestmark = [pytest.mark.browser, pytest.mark.timeout(120)]
+ENTER = "Nhập kết quả kiểm phiếu"
+
+
+async def shows_card(chamber: Chamber, page: Page, person: str) -> None:
+    """Type a card and a PIN as a reader and a keypad do."""
+    issuing = (chamber.hub.doors, person, By("admin", ""), chamber.hub.clock.now())
+    await page.get_by_label("Thẻ hoặc số đại biểu").focus()
+    for issue in (accounts.new_card, accounts.new_pin):
+        await page.keyboard.type(await asyncio.to_thread(issue, *issuing) + "\n")
+
+
+async def types(page: Page, *figures: int, look: str = "") -> None:
+    """Enter figures down the column and hand them in."""
+    await page.locator(".count input:focus").wait_for()
+    await page.keyboard.type("".join(f"{figure}\n" for figure in figures))
+    if look:
+        await sound(page, look)
+    await page.keyboard.press("Enter")
+    await page.locator(".count input").first.wait_for(state="detached")
+
+
+async def read_aloud(page: Page, look: str) -> str:
+    await press_gold(page, "Công bố kết quả")
+    words = await page.get_by_role("region", name="Đọc trước hội trường").inner_text()
+    await sound(page, look)
+    return " ".join(words.split())
+
+
+async def test_a_lost_quorum_waits_for_the_chair_and_gold_leads_on(chamber: Chamber) -> None:
+    await chamber.open(present(*PRESENT[:57]), OPENED, BEGUN, prepared(seconds=600))
+    page = await chamber.desk(theme="dark")
+    await press_gold(page, "Mở biểu quyết")
+    await press(chamber, await vote_of(chamber, "open"), *VOTERS[:3])
+    await chamber.ask(PRESENT[20], LeaveEarly(sitting=SITTING), "tablet")
+    await page.get_by_text("Có mặt 56/85, cần 57: thiếu 1 đại biểu.").wait_for()
+    await page.locator(".w-preview").get_by_text("Không còn đủ túc số").wait_for()
+    await sound(page, "quorum-lost")
+    await page.get_by_role("button", name="Chờ đủ túc số").click()
+    await says(page, "Đang chờ đủ túc số")
+    await chamber.ask(PRESENT[20], CheckIn(sitting=SITTING), "tablet")
+    await press_gold(page, "Tiếp tục biểu quyết")
+    await page.locator(".pressed .fg", has_text="3/57").wait_for()
+    await chamber.ask(PRESENT[20], LeaveEarly(sitting=SITTING), "tablet")
+    await page.get_by_role("button", name="Hủy, biểu quyết lại").click()
+    await page.get_by_role("dialog").get_by_role("button", name="Hủy biểu quyết").click()
+    await page.get_by_text("Lý do: Không còn đủ túc số khi đang biểu quyết").wait_for()
+
+
+async def test_two_enter_paper_figures_at_the_chairs_desk_also_in_a_break(chamber: Chamber) -> None:
+    await chamber.open(present(*PRESENT), OPENED, BEGUN, prepared(form=Form.PAPER))
+    page = await chamber.desk()
+    assert "sẵn sàng" not in (await page.locator(".col.middle").inner_text()).lower()
+    await press_gold(page, "Mở biểu quyết")
+    for person, figures in ((CLERK, (62, 14, 3)), (CLERK_2, (62, 13, 4))):
+        await press_gold(page, ENTER)
+        await shows_card(chamber, page, person)
+        await types(page, 80, 80, 1, *figures, look="paper-figures")
+    await gold(page).get_by_text("Hai lần nhập khác nhau ở 2 chỗ").wait_for()
+    await chamber.ask(CHAIR, SuspendSitting(sitting=SITTING))
+    await page.locator(".edge .gold[data-act^=resume]").wait_for()
+    await page.get_by_role("button", name="Xác nhận người nhập số liệu").click()
+    await shows_card(chamber, page, CLERK_2)
+    await types(page, 14, 3, look="paper-differs")
+    await press_gold(page, "")
+    assert "Có 62 đại biểu tán thành, bằng 72,94 %" in await read_aloud(page, "paper-declared")
+
+
+def list_by_hands(meeting: Meeting) -> PrepareVote:
+    about = Subject(kind=SubjectKind.CONSENT, of=next(iter(meeting.procedure.series)))
+    return PrepareVote(title=LIST.title, form=Form.HANDS, about=about)
+
+
+async def test_a_visitor_in_the_chair_takes_a_list_by_hands_and_a_rating(chamber: Chamber) -> None:
+    script = (present(*PRESENT), OPENED, BEGUN, (CHAIR, LIST), (CHAIR, list_by_hands))
+    await chamber.open(*script, demonstration=True, committee_needed=False)
+    page = await chamber.desk()
+    await page.get_by_role("button", name="Tách ra: Nghị quyết về nội dung thứ 47").click()
+    await page.get_by_label("Ai đề nghị tách?").select_option(YEN)
+    await page.get_by_role("button", name="Tách", exact=True).click()
+    await says(page, "Đọc tên 5 dự thảo rồi mở")
+    await sound(page, "list-ready")
+    await press_gold(page, "Mở biểu quyết")
+    await tries(page, 61, 9, 7, look="hands-figures")
+    await press_gold(page, "Xác nhận kết quả kiểm phiếu")
+    words = await read_aloud(page, "list-declared")
+    assert "đã thông qua 5 nghị quyết: Nghị quyết về nội dung thứ 48;" in words
+    await chamber.ask(CHAIR, PrepareRating(title=RATED, item=RESOLUTION, persons=office_holders(2)))
+    await press_gold(page, "Mở biểu quyết")
+    for look in ("", "sheet-figures"):
+        await tries(page, 80, 80, 79, 1, 60, 15, 4, 10, 24, 45, look=look)
+    assert "có thể xin từ chức" in await read_aloud(page, "rating-declared")
+
+
+async def tries(page: Page, *figures: int, look: str) -> None:
+    await press_gold(page, ENTER)
+    if look:
+        await sound(page, "counter")
+    await page.get_by_role("button", name="Dùng thử, không cần thẻ").first.click()
+    await types(page, *figures, look=look)
