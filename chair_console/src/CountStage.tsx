@@ -48,6 +48,17 @@ export function CountStage({ desk, vote }: { desk: Desk; vote: VotePart }): JSX.
   );
 }
 
+const STEPPING_BACK_MS = 3000;
+
+/** Whoever types figures presses Enter in a rhythm: one too many must not press the chair's gold key. */
+function holdEnter(): () => void {
+  const hold = (event: KeyboardEvent): void => {
+    if (event.key === "Enter" && event.target === document.body) event.stopImmediatePropagation();
+  };
+  addEventListener("keydown", hold, true);
+  return () => removeEventListener("keydown", hold, true);
+}
+
 function useHandingIn(desk: Desk, vote: VotePart): [string | undefined, (event: Event) => void] {
   const counter = counterAt(vote);
   const busy = useRef(false);
@@ -55,8 +66,10 @@ function useHandingIn(desk: Desk, vote: VotePart): [string | undefined, (event: 
   const [refused, refuse] = useState<{ proof: string; text: string } | undefined>(undefined);
   const submit = async (who: Counter): Promise<void> => {
     busy.current = true;
+    const release = holdEnter();
     const refusal = await handIn(vote, who, figuresOf(vote, who.typed));
     busy.current = false;
+    setTimeout(release, STEPPING_BACK_MS);
     const expired = refusal?.reason === "doors.form_expired";
     refuse(refusal && { proof: who.proof, text: expired ? say("desk.counter_again") : refusal.text });
     if (expired) desk.run({ open: { is: "count" } });

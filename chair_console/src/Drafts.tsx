@@ -19,7 +19,7 @@ export function Drafts({ desk, vote }: { desk: Desk; vote: VotePart }): JSX.Elem
   const ready = vote.stage === "prepared";
   const parting = ready && f.fresh && f.may("TakeOut") && drafts.length > 1;
   return (
-    <div class="scrolls drafts" tabIndex={0} role="region" aria-label={say("desk.drafts_listed")}>
+    <div class="scrolls together" tabIndex={0} role="region" aria-label={say("desk.drafts_listed")}>
       <ol class={!ready && drafts.length > MOST_WHOLE ? "folded" : ""}>
         {drafts.map((part) => (
           <li key={part.id}>

@@ -61,7 +61,7 @@ function rows(f: Facts, people: readonly string[], row: (person: string) => Omit
 function absent(f: Facts): Group {
   const away = delegatesOf(f).filter(({ id }) => !isHere(f, id)).map(({ id }) => id);
   return {
-    title: ["words.absent"], note: ["desk.absent_note", { count: away.length }],
+    title: ["words.absent"], note: ["words.delegates", { count: away.length }],
     rows: rows(f, away, (person) => ({ lead: { seat: "absent" }, facts: [shortGroup(f, person), attends(f, person)] })),
   };
 }

@@ -10,7 +10,7 @@ import type { Line } from "./words.ts";
 
 /** Paper is counted during a break too. */
 export function countsInBreak(f: Shown, phase: Phase): boolean {
-  return phase === "suspended" && f.vote?.count !== undefined;
+  return phase === "suspended" && f.vote?.form === "paper" && f.vote.stage === "closed";
 }
 
 /** Whether the table of figures stands there. */

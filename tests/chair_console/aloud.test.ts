@@ -7,7 +7,8 @@ import { listOf } from "../../chair_console/src/lists.ts";
 import { whoSees } from "../../chair_console/src/middle.ts";
 import { nextAct } from "../../chair_console/src/next-act.ts";
 import type { ProceedingsPart, SheetShape, VotePart } from "../../hub/client/protocol.ts";
-import { NINE, moment, session, vote } from "./moments.ts";
+import { voteClock } from "../../hub/client/scenes/facts.ts";
+import { NINE, SECOND, moment, session, vote } from "./moments.ts";
 
 const TALLY = { in_favour: 3, against: 0, abstain: 0, not_voted: 0, invalid: 1 };
 const FIGURES = "Có 3 đại biểu tán thành, bằng 60,00 % tổng số đại biểu Hội đồng nhân dân tỉnh";
@@ -65,6 +66,12 @@ test("figures are called the desk's alone only when they are", () => {
   for (const visibility of ["live", "after_close"] as const) assert.equal(sees({ visibility }), "desk.wall_shows_figures");
   for (const form of ["secret", "hands", "paper"] as const) assert.equal(sees({ form }), "desk.only_desk_sees");
   assert.deepEqual([sees({ visibility: "when_declared" }), sees({}, false)], ["desk.only_desk_sees", "desk.figures_not_hidden"]);
+});
+
+test("the clock of a halted vote shows the time it goes on with, and the wait is no voting time", () => {
+  const opened_at = NINE - 300 * SECOND;
+  assert.equal(voteClock(vote("open", { opened_at, interrupted_at: NINE, halt: { at: NINE, seconds: 12, missing: 1 } }))?.left(NINE), 12_000);
+  assert.equal(voteClock(vote("open", { opened_at, continued_at: NINE, closes_at: NINE + 12 * SECOND }))?.total, 30_000);
 });
 
 test("a halted vote calls nobody silent and is not declared; hands are no secret", () => {

@@ -64,7 +64,7 @@ async def test_a_lost_quorum_waits_for_the_chair_and_gold_leads_on(chamber: Cham
     await press(chamber, await vote_of(chamber, "open"), *VOTERS[:3])
     await chamber.ask(PRESENT[20], LeaveEarly(sitting=SITTING), "tablet")
     await page.get_by_text("Có mặt 56/85, cần 57: thiếu 1 đại biểu.").wait_for()
-    await page.locator(".w-preview").get_by_text("Không còn đủ túc số").wait_for()
+    await page.locator(".w-preview").get_by_text("Thiếu túc số").wait_for()
     await sound(page, "quorum-lost")
     await page.get_by_role("button", name="Chờ đủ túc số").click()
     await says(page, "Đang chờ đủ túc số")
