@@ -27,7 +27,7 @@ function factsOf(f: Facts, person: string, places: ReadonlyMap<string, number>):
   const asking = places.get(person);
   const choice = vote?.choices?.[person];
   return {
-    present: vote?.roll && vote.stage !== "prepared" ? vote.roll.includes(person) : isHere(f, person),
+    present: vote?.roll && vote.stage !== "prepared" ? vote.roll.includes(person) && (!vote.halt || isHere(f, person) || person in (vote.voted ?? {})) : isHere(f, person),
     ...(f.lost[person] === undefined ? {} : { connected: false }),
     speaking: f.floor?.speech?.person === person,
     ready: vote?.ready?.[person] !== undefined,

@@ -20,6 +20,8 @@ export function onTablets(vote: VotePart): boolean {
 
 /** An open vote covers the screen of whoever is on its roll, and of nobody else. */
 export function covers(vote: VotePart | undefined, own: OwnPart | undefined): boolean {
+  // Whoever has left a vote that waits for its quorum must be able to read the call and check in again.
+  if (vote?.halt && !["present", "late", "online"].includes(own?.attendance?.kind ?? "")) return false;
   return vote?.stage === "open" && onTablets(vote) && own?.entitled === true;
 }
 

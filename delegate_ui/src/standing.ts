@@ -83,6 +83,7 @@ function matter(seen: Seen): Standing {
   if (own.speaking) return { small: [], bold: ["tablet.my_turn"], keys: NOTHING };
   if (floor?.interrupted?.person === own.person) return { small: [], bold: ["tablet.my_turn_stands"], keys: NOTHING };
   if (mayCheckIn(seen) && own.attendance === undefined) return notRecorded(seen);
+  if (mayCheckIn(seen) && own.may_vote && seen.vote?.halt) return { small: [], bold: ["tablet.why_quorum_lost"], gold: "check_in", keys: NOTHING };
   return ready(seen) ?? asking(seen) ?? idle(seen);
 }
 

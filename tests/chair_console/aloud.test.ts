@@ -36,7 +36,7 @@ test("a council is called by its own level, a draft by its own title", () => {
 test("an issue, an amendment, procedure and the programme adopt no resolution", () => {
   const proceedings: ProceedingsPart = {
     series: { s: { id: "s", kind: "issues", title: "", outcome: "waiting", parts: { 1: { id: "1", title: "Mức chi", outcome: "adopted" } }, order: ["1"] } }, series_order: ["s"],
-    amendments: { a: { id: "a", item: "2", text: "Bỏ Điều 3", place: "", at: NINE, outcome: "rejected" } }, amendments_order: ["a"],
+    amendments: { a: { id: "a", item: "2", text: "Bỏ Điều 3", place: "", outcome: "rejected" } }, amendments_order: ["a"],
   };
   assert.match(said(true, { title: "Mức chi", about: { kind: "issue", of: "s", part: "1" } }, { proceedings }), /nhất trí nội dung “Mức chi” trong dự thảo Nội dung 2\.$/u);
   assert.match(said(false, { title: "Bỏ Điều 3", about: { kind: "amendment", of: "a" } }, { proceedings }), /không tán thành đề nghị sửa đổi “Bỏ Điều 3”/u);

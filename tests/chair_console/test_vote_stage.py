@@ -9,7 +9,8 @@ import pytest
 
 from hub.auth import accounts
 from hub.auth.audit import By
-from hub.meeting.attendance import CheckIn, LeaveEarly
+from hub.auth.doors import Door
+from hub.meeting.attendance import LeaveEarly
 from hub.meeting.kinds import Form, SubjectKind
 from hub.meeting.sheet_preparing import PrepareRating
 from hub.meeting.sittings import SuspendSitting
@@ -21,6 +22,7 @@ from tests.chair_console.test_series import LIST
 from tests.chair_console.test_voting import BEGUN, VOTERS, prepared, press, vote_of
 from tests.delegate_ui.sitting import CHAIR, CLERK, CLERK_2, RESOLUTION, SITTING, YEN
 from tests.hub.meeting.personnel import RATED, office_holders
+from tests.pace import PATIENCE_MS
 
 if TYPE_CHECKING:
     from playwright.async_api import Page
@@ -57,6 +59,19 @@ async def read_aloud(page: Page, look: str) -> str:
     return " ".join(words.split())
 
 
+async def comes_back(chamber: Chamber, person: str) -> None:
+    """Check in again on a tablet, which the halted vote must not cover."""
+    cookies = await asyncio.to_thread(chamber.hub.cookies, person, Door.SEAT, person)
+    url = chamber.wire.url
+    async with await chamber.browser.new_context() as context:
+        await context.add_cookies([{"name": k, "value": v, "url": url} for k, v in cookies.items()])
+        tablet = await context.new_page()
+        tablet.set_default_timeout(PATIENCE_MS)
+        await tablet.goto(f"{url}/tablet")
+        await press_gold(tablet, "Điểm danh")
+        await tablet.locator(".cover").get_by_text("do không còn đủ túc số").wait_for()
+
+
 async def test_a_lost_quorum_waits_for_the_chair_and_gold_leads_on(chamber: Chamber) -> None:
     await chamber.open(present(*PRESENT[:57]), OPENED, BEGUN, prepared(seconds=600))
     page = await chamber.desk(theme="dark")
@@ -68,10 +83,10 @@ async def test_a_lost_quorum_waits_for_the_chair_and_gold_leads_on(chamber: Cham
     await sound(page, "quorum-lost")
     await page.get_by_role("button", name="Chờ đủ túc số").click()
     await says(page, "Đang chờ đủ túc số")
-    await chamber.ask(PRESENT[20], CheckIn(sitting=SITTING), "tablet")
+    await comes_back(chamber, PRESENT[20])
     await press_gold(page, "Tiếp tục biểu quyết")
     await page.locator(".pressed .fg", has_text="3/57").wait_for()
-    await chamber.ask(PRESENT[20], LeaveEarly(sitting=SITTING), "tablet")
+    await chamber.ask(PRESENT[21], LeaveEarly(sitting=SITTING), "tablet")
     await page.get_by_role("button", name="Hủy, biểu quyết lại").click()
     await page.get_by_role("dialog").get_by_role("button", name="Hủy biểu quyết").click()
     await page.get_by_text("Lý do: Không còn đủ túc số khi đang biểu quyết").wait_for()

@@ -271,4 +271,4 @@ async def test_a_secret_vote_names_nobody_at_the_desk_and_who_has_not_only_to_th
     await hold(page, "Chỉ bàn điều hành thấy số liệu này")
     await press_gold(page, "Công bố kết quả")
     await page.locator(".stage").get_by_text("KHÔNG THÔNG QUA", exact=True).wait_for()
-    assert await page.locator(".plan .f").count() == 0
+    assert await page.locator(".side .tabs").count() == 0

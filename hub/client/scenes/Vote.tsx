@@ -67,7 +67,7 @@ function headOf({ agenda, proceedings }: Picture, vote: VotePart): string {
 }
 
 function Clock({ vote, now }: { vote: VotePart } & Pick<SceneProps, "now">): JSX.Element {
-  if (vote.halt?.missing) return <div class="w-stage"><b>{say("hall.halted_quorum")}</b><span>{say("hall.vote_paused")}</span></div>;
+  if (vote.halt?.missing) return <div class="w-stage"><b class="w-gilt">{say("hall.halted_quorum")}</b><span>{say("hall.vote_paused")}</span></div>;
   const clock = voteClock(vote);
   if (clock === undefined) return <Stage vote={vote} />;
   return (
