@@ -11,6 +11,7 @@ from msgspec.structs import replace
 from hub.meeting.acts import COMMANDS
 from hub.meeting.attendance import RecordAttendance
 from hub.meeting.ballots import CastBallot
+from hub.meeting.desk_counts import waits_for_figures
 from hub.meeting.floor import FloorGiven
 from hub.meeting.hands import ConfirmCount, EnterPaper
 from hub.meeting.kinds import AttendanceKind, Choice, Form, Stage, VoteStage
@@ -102,7 +103,7 @@ class Walk(Sitting85):
             if groups and len(self.meeting.attendance) == 1:
                 self.ask(self.chair, AdoptGroups(groups=groups, decision="Nhất trí"))
         vote = meeting.votes.get(meeting.rooms[HALL].vote or "")
-        if vote and vote.stage is VoteStage.OPEN and not (vote.ballots or vote.sheet_entries):
+        if vote and _waits_for_people(vote):
             with suppress(Refused):  # it may be halted
                 self._vote(vote)
 
@@ -120,3 +121,8 @@ class Walk(Sitting85):
         else:
             for person in roll[: frozen_of(vote).needed - (self.chance.random() < 0.1)]:
                 self.ask(person, CastBallot(vote=vote.id, choice=Choice.FOR))
+
+
+def _waits_for_people(vote: Vote) -> bool:
+    begun = vote.ballots or vote.sheet_entries
+    return not begun and (vote.stage is VoteStage.OPEN or waits_for_figures(vote))
