@@ -37,6 +37,7 @@ device = Table(
     Column("locked_until", BigInteger, nullable=False, server_default="0"),
     Column("address", Text, nullable=False),
     Column("seen_at", BigInteger, nullable=False),
+    Column("desk", Boolean, nullable=False, server_default="0"),  # a PIN opens the desk here
 )
 
 link = Table(

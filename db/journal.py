@@ -36,7 +36,7 @@ FEW = 10  # rows that PostgreSQL has sooner one by one than by a COPY
 # own, so another one wants a migration.
 TELLING = (
     "name IN ('SessionPlanned', 'SittingOpened', 'SittingClosed', 'SittingAdded', 'SessionClosed', "
-    "'PersonAdded', 'PersonChanged', 'ItemInserted')"
+    "'PersonAdded', 'PersonChanged', 'ItemInserted', 'SessionCorrected')"
 )
 
 event = Table(

@@ -1,6 +1,6 @@
 """Who is signed in, from which device: rows that can be listed and ended one by one."""
 
-from sqlalchemy import BigInteger, Column, Index, LargeBinary, Table, Text
+from sqlalchemy import BigInteger, Boolean, Column, Index, Integer, LargeBinary, Table, Text
 
 from db.tables import live
 
@@ -20,6 +20,8 @@ session = Table(
     Column("expires_at", BigInteger, nullable=False),
     Column("ended_at", BigInteger),
     Column("ended_by", Text),
+    Column("by_pin", Boolean, nullable=False, server_default="0"),  # at a desk, without a password
+    Column("desk_of", Integer),  # the meeting whose hall's desk was opened with it last
     Index(None, "person", "signed_in", unique=True),
     Index(None, "device"),
 )

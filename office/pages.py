@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from starlette.routing import Mount
 from starlette.staticfiles import StaticFiles
 
+from office.details import pages as details
 from office.groups import pages as groups
 from office.importing.pages import ImportPages
 from office.paper import counts, sheet_counts
@@ -15,6 +16,7 @@ from office.people import card_pages
 from office.people import pages as people
 from office.questioning import pages as questioning
 from office.recordings import pages as recordings
+from office.rehearsing.pages import RehearsalPages
 from office.rendering import STATIC
 from office.seats.pages import SeatPages
 from office.settings import pages as settings
@@ -31,6 +33,8 @@ def office_pages() -> list[Route]:
     """Return the pages with what they keep between two looks."""
     return [
         *start.ROUTES,
+        *details.ROUTES,
+        *RehearsalPages().routes(),
         *ImportPages().routes(),
         *settings.ROUTES,
         *people.ROUTES,

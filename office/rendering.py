@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from datetime import datetime
-from functools import cache
+from functools import cache, partial
 from hashlib import sha256
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -14,6 +14,7 @@ from starlette.responses import HTMLResponse
 from hub.catalogue import text
 from hub.web.rendering import drawn, dressed, environment
 from office.visiting import mark_of, new_ask
+from office.written import calendar, length
 
 if TYPE_CHECKING:
     from starlette.responses import Response
@@ -24,6 +25,8 @@ if TYPE_CHECKING:
 STATIC = Path(__file__).parent / "static"
 SLICES = (
     "start",
+    "details",
+    "rehearsing",
     "importing",
     "settings",
     "people",
@@ -48,6 +51,8 @@ def show(ask: Ask, template: str, status: int = 200, **values: object) -> Respon
         mark_of=mark_of,
         day=day,
         hours=hours,
+        calendar=calendar,
+        length=partial(length, ask.here.language),
         percent=percent,
         office_file=versioned,
         now=ask.now,

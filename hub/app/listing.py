@@ -77,13 +77,19 @@ def outline_in(rows: Iterable[Row]) -> Outline:
 
     Whether the journal is sound is asked when somebody opens it.
     """
+    meeting = sketch_in(rows)
+    return Outline() if meeting is None else outline_of(meeting)
+
+
+def sketch_in(rows: Iterable[Row]) -> Meeting | None:
+    """Return a session as far as the telling rows have it, people included; none if damaged."""
     meeting = Meeting()
     try:
         for row in rows:
             meeting = happen(meeting, decode_event(row.body), Stamp(row.number, row.at, row.actor))
     except (DecodeError, UnicodeDecodeError, LookupError):
-        return Outline()
-    return outline_of(meeting)
+        return None
+    return meeting
 
 
 def foremost(stages: Mapping[int, Stage]) -> int | None:

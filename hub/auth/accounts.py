@@ -77,6 +77,11 @@ def every(doors: Doors) -> list[Account]:
         return [_account(row) for row in rows]
 
 
+def names(doors: Doors) -> dict[str, str]:
+    """Return what the holder of each account is called."""
+    return {one.person: one.name for one in every(doors)}
+
+
 def find(doors: Doors, person: str) -> Account:
     """Return a person's account."""
     with doors.engine.connect() as connection:

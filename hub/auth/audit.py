@@ -20,6 +20,8 @@ class Act(StrEnum):
     DEVICE_LOCKED = "device_locked"
     DEVICE_UNLOCKED = "device_unlocked"
     DEVICE_BOUND = "device_bound"
+    DESK_MADE = "desk_made"
+    DESK_ENDED = "desk_ended"
     ACCOUNT_MADE = "account_made"
     ACCOUNT_CLOSED = "account_closed"
     ACCOUNT_OPENED = "account_opened"
@@ -34,6 +36,7 @@ class Act(StrEnum):
     SETTINGS_CHANGED = "settings_changed"
     SETTINGS_REVIEWED = "settings_reviewed"
     SESSION_STORED = "session_stored"
+    REHEARSED = "rehearsed"
     BACKED_UP = "backed_up"
     BACKUP_FAILED = "backup_failed"
 

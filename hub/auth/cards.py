@@ -4,11 +4,11 @@ import secrets
 from collections.abc import Iterable
 from concurrent.futures import ThreadPoolExecutor
 
-from msgspec import Struct
-from sqlalchemy import update
+from msgspec import Struct, json
+from sqlalchemy import Connection, select, update
 
 from db.accounts import account
-from db.engine import write
+from db.engine import portions, write
 from hub.auth import hashing
 from hub.auth.accounts import CARD_DIGITS
 from hub.auth.audit import Act, By, note
@@ -38,11 +38,39 @@ def make(doors: Doors, people: Iterable[str], *, card: bool, pin: bool) -> list[
     ]
 
 
-def store(doors: Doors, made: list[NewCard], by: By, now: int) -> None:
-    """Put them in force, all or none; the earlier ones are worth nothing from now."""
+class Earlier(Struct, frozen=True):
+    """Whose card or PIN new ones would end, and a mark of just those; empty if nobody's."""
+
+    people: frozenset[str]
+    mark: str
+
+
+def earlier(doors: Doors, made: list[NewCard]) -> Earlier:
+    """Return what storing these would make worthless."""
+    with doors.engine.connect() as connection:
+        return _earlier(connection, doors, made)
+
+
+def _earlier(connection: Connection, doors: Doors, made: list[NewCard]) -> Earlier:
+    new = {one.person: one for one in made}
+    held = select(account.c.person, account.c.card, account.c.pin)
+    ended = sorted(
+        (person, card, pin)
+        for some in portions(new)
+        for person, card, pin in connection.execute(held.where(account.c.person.in_(some)))
+        if (card and new[person].card) or (pin and new[person].pin)
+    )
+    mark = doors.key.digest("cards", json.encode(ended)).hex() if ended else ""
+    return Earlier(frozenset(one[0] for one in ended), mark)
+
+
+def store(doors: Doors, made: list[NewCard], by: By, now: int, instead_of: str = "") -> None:
+    """Put them in force, all or none; earlier ones end only if `instead_of` is their mark."""
     with ThreadPoolExecutor(2, "cards") as pool:
         hashes = list(pool.map(lambda new: _hash(doors, new), made))
     with write(doors.engine) as connection:
+        if _earlier(connection, doors, made).mark != instead_of:
+            raise Refused("doors.cards_meanwhile")
         for new, pin in zip(made, hashes, strict=True):
             values: dict[str, object] = {}
             if new.card:

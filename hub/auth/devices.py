@@ -32,6 +32,7 @@ class Device(Struct, frozen=True, kw_only=True):
     locked_until: int
     address: str
     seen_at: int
+    desk: bool = False
     people: tuple[str, ...] = ()
 
 

@@ -21,7 +21,7 @@ class Door(StrEnum):
     """By which door somebody came in; it settles which device a ballot counts from."""
 
     SEAT = "seat"  # a delegate's: number or card, bound tablet, a delegate's link
-    DESK = "desk"  # staff: password, or a link for staff
+    DESK = "desk"  # staff: password, a link for staff, or a PIN on a desk's machine
     WALL = "wall"  # a hall display
 
 

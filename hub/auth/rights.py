@@ -1,7 +1,7 @@
 """What a session may be: the person's roles in the meeting just now, as far as its door allows.
 
-A delegate's PIN opens the delegate's own page and nothing else, even if the delegate presides:
-the chair's desk is entered with a password and the phone's code.
+A PIN opens the delegate's own page. Only on a machine that staff have made a desk does it open the
+desk too, and never the duties of a clerk, a technician or an administrator.
 """
 
 from collections.abc import Callable
@@ -31,6 +31,7 @@ DESK = STAFF - {
     Role.TECHNICIAN,
     Role.ROOM_OPERATOR,
 }
+LEADING = frozenset({Role.PRESIDING, Role.PRESIDIUM, Role.SECRETARY, Role.GROUP_SECRETARY})
 
 _THROUGH = {
     Door.SEAT: ATTENDING,
@@ -59,4 +60,4 @@ def landing(roles: frozenset[Role]) -> str:
 
 def through(session: Session) -> frozenset[Role]:
     """Return the roles a session's door lets through, whatever the meeting says."""
-    return _THROUGH[session.door]
+    return LEADING | ATTENDING if session.by_pin else _THROUGH[session.door]

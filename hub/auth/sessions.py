@@ -48,6 +48,8 @@ class Session(Struct, frozen=True, kw_only=True):
     created_at: int
     seen_at: int
     expires_at: int
+    by_pin: bool = False
+    desk_of: int | None = None
 
     @property
     def is_display(self) -> bool:
@@ -228,6 +230,12 @@ def end_all(connection: Connection, person: str, by: By, now: int, keep: str = "
     return ended
 
 
+def end_on(connection: Connection, device: str, by: By, now: int) -> list[str]:
+    """End people's sessions on a device within the caller's transaction; a display's goes on."""
+    there = (session.c.device == device) & (session.c.door != Door.WALL)
+    return _end(connection, there, by.actor, now)
+
+
 def _last(rivals: Iterable[_Rival]) -> set[str]:
     """Return, of everybody's sessions, the one from which ballots count."""
     last: dict[str, tuple[bool, int, str]] = {}
@@ -256,5 +264,5 @@ def _lifetime(settings: Settings, door: Door) -> int:
 
 
 def _session(row: RowMapping | dict[str, object]) -> Session:
-    names = Session.__struct_fields__
+    names = (name for name in Session.__struct_fields__ if name in row)
     return Session(**{name: row[name] for name in names} | {"door": Door(row["door"])})  # type: ignore[arg-type]

@@ -9,7 +9,7 @@ from sqlalchemy import Connection, RowMapping, select, update
 
 from db.accounts import account
 from db.engine import write
-from hub.auth import accounts, devices, hashing, sessions, totp
+from hub.auth import accounts, desks, devices, hashing, sessions, totp
 from hub.auth.audit import Act, By, note
 from hub.auth.doors import Door, Doors, Visit
 from hub.auth.limits import network
@@ -35,14 +35,16 @@ def call(doors: Doors, typed: str, visit: Visit, now: int) -> Caller:
     return Caller(person=row["person"], name=row["name"])
 
 
-def by_pin(doors: Doors, person: str, pin: str, visit: Visit, now: int) -> Entered:
-    """Let a delegate in at a seat; a wrong PIN counts against the device."""
+def by_pin(
+    doors: Doors, person: str, pin: str, visit: Visit, now: int, *, leads: bool = False
+) -> Entered:
+    """Let in at a seat, or who `leads` at a desk's machine; a wrong PIN counts against it."""
     row = _row(doors, person)
     devices.admit(doors, person, visit, now)
     stored = None if row is None or row["closed"] else row["pin"]
     if not hashing.pin_fits(doors.key, person, stored, pin):
         raise _wrong(doors, person, visit, "doors.wrong_pin", now)
-    return _enter(doors, person, Door.SEAT, visit, now, way="pin")
+    return _enter(doors, person, Door.SEAT, visit, now, way="pin", leads=leads)
 
 
 def by_seat(doors: Doors, person: str, visit: Visit, now: int) -> Entered:
@@ -94,10 +96,14 @@ def _take_code(doors: Doors, row: RowMapping, code: str, now: int) -> bool:
         return connection.execute(update(account).where(last).values(totp_step=step)).rowcount == 1
 
 
-def _enter(doors: Doors, person: str, door: Door, visit: Visit, now: int, way: str) -> Entered:
+def _enter(
+    doors: Doors, person: str, door: Door, visit: Visit, now: int, way: str, *, leads: bool = False
+) -> Entered:
     with write(doors.engine) as connection:
         devices.right(connection, doors, person, visit)
-        entered = sessions.begin(connection, doors.settings, person, door, visit, now)
+        at_desk = desks.begin(connection, doors, person, visit, now) if leads else None
+        entered = at_desk or sessions.begin(connection, doors.settings, person, door, visit, now)
+        way = "desk_pin" if at_desk else way
         by = By(person, visit.address)
         note(connection, Act.SIGNED_IN, by, person, now, way=way, session=entered.session.id)
     doors.tell_revoked(list(entered.replaced))

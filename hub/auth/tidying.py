@@ -19,7 +19,7 @@ YEAR = 366 * DAY
 
 
 def tidy(doors: Doors, now: int) -> None:
-    """Remove what ended long ago; running sessions, locks and bound tablets stay.
+    """Remove what ended long ago; running sessions, locks, desks and bound tablets stay.
 
     Nothing is removed when nobody seems to have come for a year: the clock may be a year ahead, and
     whatever has ended is still there tomorrow.
@@ -35,6 +35,6 @@ def tidy(doors: Doors, now: int) -> None:
         connection.execute(delete(upload).where(upload.c.expires_at < now))
         connection.execute(delete(link).where(link.c.expires_at < ended))
         connection.execute(delete(pairing).where(pairing.c.expires_at < stranger))
-        unused = device.c.bound_to.is_(None) & device.c.id.not_in(used)
+        unused = device.c.bound_to.is_(None) & ~device.c.desk & device.c.id.not_in(used)
         old = (device.c.seen_at < stranger) & (device.c.locked_until < now)
         connection.execute(delete(device).where(unused & old))

@@ -11,11 +11,12 @@ from db.migrate import upgrade
 from hub.app.making import enrol, new_session
 from hub.auth.doors import Doors
 from hub.auth.keys import load_key
-from hub.catalogue import text
 from hub.cli import Stopped, command_parser, path, settings_in, spoken_language
+from hub.cli.import_people import add_answers, with_known_ids
 from hub.clock import Clock
 from hub.meeting.session import PlanSession
 from hub.meeting.words import HUB_ACTOR, Asked, Refused
+from hub.web.rendering import reason
 from office.session_import import read_session
 from office.session_import.commands import plan_of
 from office.session_import.tell import place_of, sentence_of, severity_of
@@ -34,6 +35,7 @@ MAX_BYTES = 32 * 1024 * 1024
 def add_parser(subparsers: Subparsers) -> None:
     parser = command_parser(subparsers, "import", run)
     parser.add_argument("file", type=path, metavar="FILE")
+    add_answers(parser)
 
 
 def run(arguments: Namespace) -> int:
@@ -73,12 +75,13 @@ def store(arguments: Namespace, plan: Plan) -> int:
     engine, now = live_engine(chosen.data_dir, chosen.database_url), Clock().now()
     try:
         upgrade(engine)
+        doors = Doors(engine, load_key(chosen.keys_dir), chosen)
+        plan = with_known_ids(doors, plan, arguments)
         made = new_session(engine, lambda ask: ask(Asked(HUB_ACTOR, now), PlanSession(plan=plan)))
     except Refused as refusal:
-        reason = text(spoken_language(), f"refusals.{refusal.reason}", **refusal.values)
-        raise Stopped("cli.refused", reason=reason) from refusal
+        raise Stopped("cli.refused", reason=reason(spoken_language(), refusal)) from refusal
     else:
-        enrol(Doors(engine, load_key(chosen.keys_dir), chosen), made.meeting, now)
+        enrol(doors, made.meeting, now)
     finally:
         engine.dispose()
     return made.number

@@ -170,6 +170,7 @@ export type RefusalReason =
   | "election_next_round"
   | "election_postponed"
   | "election_posts"
+  | "ends_before_start"
   | "entered_once_only"
   | "entered_twice_already"
   | "entries_differ"
@@ -355,6 +356,7 @@ export type RefusalReason =
   | "staff_by_administrator"
   | "stale"
   | "stands_there_already"
+  | "start_has_passed"
   | "text_needed"
   | "text_too_long"
   | "title_needed"
@@ -372,6 +374,7 @@ export type RefusalReason =
   | "unknown_candidate"
   | "unknown_citation"
   | "unknown_correction"
+  | "unknown_detail"
   | "unknown_election"
   | "unknown_group"
   | "unknown_issue_group"
@@ -1826,6 +1829,28 @@ export interface ConfirmSheets {
 export interface ContinueVote {
   readonly do: "ContinueVote";
   readonly vote: string;
+  readonly room?: string;
+}
+
+/**
+ * Correct `name`, `council`, `term`, `number`, `kind`, `venue`, `starts`, `ends` (ISO days).
+ *
+ * Once the session is open it takes a reason, and the first day stays: the rules in force are
+ * those of that day.
+ */
+export interface CorrectSession {
+  readonly do: "CorrectSession";
+  readonly details: Readonly<Record<string, string>>;
+  readonly reason?: string;
+  readonly room?: string;
+}
+
+/** Correct `title`, `starts`, `ends` (ISO, local time) of a sitting that is not over. */
+export interface CorrectSitting {
+  readonly do: "CorrectSitting";
+  readonly sitting: string;
+  readonly details: Readonly<Record<string, string>>;
+  readonly reason?: string;
   readonly room?: string;
 }
 
@@ -3413,6 +3438,8 @@ export type Command =
   | ConfirmHour
   | ConfirmSheets
   | ContinueVote
+  | CorrectSession
+  | CorrectSitting
   | CutAll
   | CutMicrophone
   | DecidePrivacy
@@ -3570,7 +3597,7 @@ export const ALLOWED: { readonly [N in CommandName]: readonly Role[] } = {
   CapturePromise: ["clerk", "secretary"],
   CastBallot: ["delegate"],
   ChangeGroup: ["clerk", "presiding", "secretary"],
-  ChangeItem: ["clerk", "presiding", "secretary"],
+  ChangeItem: ["administrator", "clerk", "presiding", "secretary"],
   ChangePerson: ["administrator", "clerk", "secretary"],
   ChangeResumption: ["presiding", "secretary"],
   ChangeRound: ["presiding"],
@@ -3594,6 +3621,8 @@ export const ALLOWED: { readonly [N in CommandName]: readonly Role[] } = {
   ConfirmHour: ["administrator", "clerk", "presiding", "secretary", "technician"],
   ConfirmSheets: ["clerk", "presiding", "presidium", "secretary"],
   ContinueVote: ["presiding"],
+  CorrectSession: ["administrator", "clerk", "secretary"],
+  CorrectSitting: ["administrator", "clerk", "secretary"],
   CutAll: ["presiding"],
   CutMicrophone: ["presiding"],
   DecidePrivacy: ["presiding"],

@@ -15,6 +15,7 @@ from hub.meeting import (
     clocks,
     closed,
     committee,
+    convening,
     copies,
     corrections,
     demonstration,
@@ -65,6 +66,7 @@ from hub.meeting.words import Command, Event
 SUBJECTS: tuple[Any, ...] = (
     session,
     sittings,
+    convening,
     closed,
     rooms,
     membership,

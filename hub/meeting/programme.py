@@ -16,6 +16,7 @@ from hub.meeting.agenda_tree import (
 )
 from hub.meeting.conditions import (
     adopted_reason,
+    begun,
     checked_text,
     known_sitting,
     refuse_closed_session,
@@ -128,7 +129,7 @@ class DropItem(Command, frozen=True):
 class ChangeItem(Command, frozen=True):
     """Correct an item: whatever is named is replaced, the rest stays."""
 
-    allowed: ClassVar = PREPARING
+    allowed: ClassVar = PREPARING | {Role.ADMINISTRATOR}
     item: str
     title: str | None = None
     kind: ItemKind | None = None
@@ -138,6 +139,8 @@ class ChangeItem(Command, frozen=True):
     reason: str = ""
 
     def decide(self, meeting: Meeting, asked: Asked) -> list[Event]:
+        if begun(meeting) and not asked.roles(meeting, self.room) & (PREPARING | {Role.HUB}):
+            raise Refused("session_begun")  # an administrator, who could import anew until then
         refuse_closed_session(meeting)
         refuse_outside_hall(self.room)
         item = known_item(meeting, self.item)

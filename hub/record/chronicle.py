@@ -10,6 +10,7 @@ from hub.meeting.agenda import ItemFinished, ItemReopened, ItemStarted
 from hub.meeting.attendance import AttendanceRecorded, CheckedIn
 from hub.meeting.clocks import spoken
 from hub.meeting.closed import PrivacyDecided
+from hub.meeting.convening import SessionCorrected, SittingCorrected
 from hub.meeting.copies import TwoCopiesKept, WentOnWithOneCopy
 from hub.meeting.election_results import ElectionApproved
 from hub.meeting.elections import (
@@ -64,6 +65,8 @@ OF_ELECTIONS = (
     ElectionApproved,
 )
 OF_THE_SESSION = (
+    SessionCorrected,
+    SittingCorrected,
     SettingsChanged,
     RulesChanged,
     PersonAdded,

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from sqlalchemy import delete, func, insert, select
+from sqlalchemy import delete, func, insert, inspect, select
 
 from db.audit import audit
 from db.box import counted_ballot, sealed_ballot
@@ -58,7 +58,7 @@ def move(
                 theirs = table.c.meeting.in_(numbers)
                 _carry(read, written, table, select(table).where(theirs))
             elif only is None and (table not in NEVER or (sealed and table is sealed_ballot)):
-                _carry(read, written, table, select(table))
+                _carry(read, written, table, _as_kept(read, table))
         _count_on(written)
         _give_to_owner(written)
     for number, head in before.items():
@@ -97,6 +97,11 @@ def _empty(connection: Connection) -> None:
     """Remove what a hub has made in a place without sessions: its first administrator."""
     for table in reversed(live.sorted_tables):
         connection.execute(delete(table))
+
+
+def _as_kept(read: Connection, table: Table) -> Select[Any]:
+    """Ask for the columns that the source has; those added since get their defaults."""
+    return select(*(table.c[one["name"]] for one in inspect(read).get_columns(table.name)))
 
 
 def _carry(read: Connection, written: Connection, table: Table, rows: Select[Any]) -> None:

@@ -3,12 +3,13 @@
 from starlette.responses import Response
 from starlette.routing import Route
 
-from hub.auth import accounts, rights, sessions
+from hub.auth import accounts, sessions
 from hub.auth.doors import Door
 from hub.catalogue import LANGUAGES
 from hub.meeting.words import Refused
 from hub.web import visit
 from hub.web.asking import Ask, posted, shown
+from hub.web.desks import own_page
 
 
 def account(ask: Ask) -> Response:
@@ -21,7 +22,7 @@ def account(ask: Ask) -> Response:
         account=accounts.find(doors, mine.person),
         sessions=own,
         counting=counting,
-        home=rights.landing(ask.here.roles),
+        home=own_page(ask),
     )
 
 
@@ -47,7 +48,7 @@ def sign_out(ask: Ask) -> Response:
     mine = ask.session
     sessions.revoke(ask.site.doors, mine.id, ask.by, ask.now)
     visit.left(ask.site, ask.here, mine.door)
-    return ask.go("/sign-in/staff" if mine.door is Door.DESK else "/sign-in")
+    return ask.go("/sign-in/staff" if mine.door is Door.DESK and not mine.by_pin else "/sign-in")
 
 
 def preferences(ask: Ask) -> Response:

@@ -1,17 +1,30 @@
 """The clerk's page of devices: which are locked, whose seat a tablet stands on."""
 
+from contextlib import suppress
+
 from starlette.responses import Response
 from starlette.routing import Route
 
 from hub.auth import accounts, devices
+from hub.meeting.words import Refused
+from hub.web import finding
 from hub.web.asking import Ask, posted, shown
 
 
-def every(ask: Ask) -> Response:
+def every(ask: Ask, refusal: Refused | None = None) -> Response:
     """Show the devices, locked ones first."""
     doors = ask.site.doors
     names = {account.person: account for account in accounts.every(doors)}
-    return ask.show("devices.html", devices=devices.every(doors), names=names, now=ask.now)
+    return ask.show(
+        "devices.html",
+        400 if refusal else 200,
+        refusal=refusal,
+        form=ask.form,
+        people=ask.site.at_hand().people,
+        devices=devices.every(doors),
+        names=names,
+        now=ask.now,
+    )
 
 
 def unlock(ask: Ask) -> Response:
@@ -23,9 +36,23 @@ def unlock(ask: Ask) -> Response:
 def bind(ask: Ask) -> Response:
     """Say on whose seat a tablet stands, or on nobody's."""
     typed = ask.form.get("person", "").strip()
-    person = accounts.named(ask.site.doors, typed).person if typed else None
+    try:
+        person = _whose(ask, typed) if typed else None
+    except Refused as refusal:
+        return every(ask, refusal)
     devices.bind(ask.site.doors, ask.form.get("device", ""), person, ask.by, ask.now)
     return ask.go("/office/devices")
+
+
+def _whose(ask: Ask, typed: str) -> str:
+    """Return whom a number or sign-in name means, else a seat or a name."""
+    with suppress(Refused):
+        return accounts.named(ask.site.doors, typed).person
+    meeting = ask.site.at_hand()
+    found = finding.seated_at(meeting, typed) or finding.called(meeting, typed)
+    if len(found) != 1:
+        raise Refused("doors.seat_several" if found else "doors.seat_nobody", typed=typed)
+    return found[0]
 
 
 ROUTES = [

@@ -3,7 +3,7 @@
 from starlette.routing import BaseRoute, Mount, Route
 from starlette.staticfiles import StaticFiles
 
-from hub.web import account, card, certificate, devices, links, pairing, people, sign_in
+from hub.web import account, card, certificate, desks, devices, links, pairing, people, sign_in
 from hub.web.rendering import STATIC, STYLE
 
 PAGES: list[Route] = [
@@ -13,6 +13,7 @@ PAGES: list[Route] = [
     *account.ROUTES,
     *people.ROUTES,
     *devices.ROUTES,
+    *desks.ROUTES,
     *certificate.ROUTES,
     *card.ROUTES,
 ]

@@ -14,6 +14,7 @@ from starlette.routing import Route, WebSocketRoute
 from starlette.types import ASGIApp, Receive, Scope, Send
 
 from db.engine import write
+from hub.auth import desks
 from hub.auth.audit import Act, By, note
 from hub.auth.doors import Door
 from hub.auth.limits import network
@@ -110,6 +111,8 @@ class Guard:
             # Our cookies are not sent with a link followed from elsewhere: ask again from here.
             return page(self._site, here, "again.html", 200)
         door = next(door for door in _DOORS if door in rule.doors)
+        if rule.path == "/desk" and here.visit.device in desks.every(self._site.doors):
+            door = Door.SEAT  # the page for card and PIN
         return dressed(self._site, here, RedirectResponse(_DOORS[door], 303))
 
     def _note(self, here: Here) -> None:

@@ -12,6 +12,7 @@ from hub.meeting import names
 from hub.meeting.people import Role
 from hub.meeting.words import Refused
 from hub.web.asking import Ask, posted, shown
+from hub.web.finding import seated_at
 from hub.web.links import picture
 
 ROWS = 100
@@ -68,7 +69,12 @@ def trail(ask: Ask) -> Response:
 def _people(ask: Ask, refusal: Refused | None = None) -> Response:
     asked = ask.query.get("q", "").strip()
     everybody = accounts.every(ask.site.doors)
-    found = [each for each in everybody if names.found(asked, f"{each.name} {each.login}")]
+    seated = seated_at(ask.site.at_hand(), asked)
+    found = [
+        each
+        for each in everybody
+        if each.person in seated or names.found(asked, f"{each.name} {each.login}")
+    ]
     return ask.show(
         "people.html",
         400 if refusal else 200,

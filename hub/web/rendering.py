@@ -68,9 +68,7 @@ def behind(site: Site, refusal: Refused, meeting: Meeting | None = None) -> Grou
     ground = BEHIND.get(refusal.reason)
     if ground is None:
         return None
-    current = site.sessions.current()
-    at_hand = Meeting() if current is None else site.sessions.meetings()[current]
-    line = cited(meeting or at_hand, ground)
+    line = cited(meeting or site.at_hand(), ground)
     since = "/".join(reversed(line.effective_from.split("-")))
     return Ground(f"rules.why.{ground}", line.own.text if line.own else "", line.citation, since)
 

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from hub.meeting.words import Refused
+from hub.auth import desks
+from hub.meeting.words import HALL, Refused
 from hub.web.asking import shown
 from hub.web.bundle import screen_page
 from hub.web.rendering import dressed
@@ -52,6 +53,8 @@ def screen_endpoint(
         if number and len(number) <= DIGITS:
             _open(ask, int(number))
         served = number or str(ask.site.sessions.current() or "")
+        if kind == "desk" and 0 < len(served) <= DIGITS and ask.query.get("room", HALL) == HALL:
+            desks.note_opened(ask.site.doors, ask.session, int(served))
         page = screen_page(
             folder, kind, number, ask.here.language, theme(ask), room(ask), served=served
         )

@@ -3,11 +3,11 @@
 from starlette.responses import Response
 from starlette.routing import Route
 
-from hub.auth import accounts, devices, forms, rights, sign_in
+from hub.auth import accounts, devices, forms, sign_in
 from hub.auth.sessions import Entered
 from hub.meeting.hours import clock_shape
 from hub.meeting.words import Refused
-from hub.web import visit
+from hub.web import desks, visit
 from hub.web.asking import Ask, posted, shown
 
 CALLER = "caller"
@@ -17,7 +17,7 @@ def home(ask: Ask) -> Response:
     """Lead everybody to their own page."""
     if ask.here.session is None:
         return ask.go("/sign-in")
-    return ask.go(rights.landing(ask.here.roles))
+    return ask.go(desks.own_page(ask))
 
 
 def front(ask: Ask) -> Response:
@@ -45,18 +45,18 @@ def pin(ask: Ask) -> Response:
     doors = ask.site.doors
     person = forms.carried(doors.key, CALLER, ask.form.get("caller", ""), ask.now)
     try:
-        typed = ask.form.get("pin", "")
-        came = sign_in.by_pin(doors, person, typed, ask.here.visit, ask.now)
+        typed, leads = ask.form.get("pin", ""), desks.leads(ask, person)
+        came = sign_in.by_pin(doors, person, typed, ask.here.visit, ask.now, leads=leads)
     except Refused as refusal:
         return _pin(ask, person, accounts.find(doors, person).name, refusal)
-    return welcome(ask, came)
+    return welcome(ask, came, by_card=True)
 
 
 def seat(ask: Ask) -> Response:
     """Let the delegate in on the tablet of the seat, where no PIN is asked for."""
     doors = ask.site.doors
     person = forms.carried(doors.key, CALLER, ask.form.get("caller", ""), ask.now)
-    return welcome(ask, sign_in.by_seat(doors, person, ask.here.visit, ask.now))
+    return welcome(ask, sign_in.by_seat(doors, person, ask.here.visit, ask.now), by_card=True)
 
 
 def staff(ask: Ask) -> Response:
@@ -74,18 +74,20 @@ def password(ask: Ask) -> Response:
     return welcome(ask, came)
 
 
-def welcome(ask: Ask, came: Entered) -> Response:
+def welcome(ask: Ask, came: Entered, *, by_card: bool = False) -> Response:
     """Lead whoever just came in to their page, in the language and look they chose earlier."""
     visit.entered(ask.site, ask.here, came)
     if not came.session.is_display:
         account = accounts.find(ask.site.doors, came.session.person)
         visit.dress(ask.here, account.language, account.theme)
-    return ask.go(rights.landing(ask.here.roles))
+    return ask.go(desks.WAY if by_card and desks.seeks_desk(ask) else desks.own_page(ask))
 
 
 def _front(ask: Ask, refusal: Refused | None = None) -> Response:
     status = 400 if refusal else 200
-    return ask.show("sign_in.html", status, refusal=refusal, mark=_mark(ask))
+    return ask.show(
+        "sign_in.html", status, refusal=refusal, mark=_mark(ask), desk=desks.is_desk(ask)
+    )
 
 
 def _pin(
@@ -100,6 +102,7 @@ def _pin(
         caller=caller,
         name=name,
         without=without,
+        desk=not without and desks.is_desk(ask) and desks.leads(ask, person),
     )
 
 

@@ -13,6 +13,7 @@ from hub.auth.sessions import Entered, Session
 from hub.catalogue import LANGUAGES
 from hub.meeting.kinds import Mark
 from hub.meeting.people import Role
+from hub.meeting.state import Meeting
 from hub.meeting.words import SECOND, Refused
 from hub.web.pages import Allowed, may
 from hub.web.sessions import NoSessions, Sessions
@@ -32,10 +33,14 @@ class Site(Struct, frozen=True, kw_only=True):
     council: Callable[[], str] = str
     sessions: Sessions = NoSessions()
 
+    def at_hand(self) -> Meeting:
+        """Return the session that rights are read from; an empty one while there is none."""
+        current = self.sessions.current()
+        return Meeting() if current is None else self.sessions.meetings()[current]
+
     def mark(self) -> Mark | None:
         """Return why what is served is no real session, which every page then says."""
-        current = self.sessions.current()
-        return None if current is None else self.sessions.meetings()[current].mark
+        return self.at_hand().mark
 
 
 class Cookie(Struct, frozen=True, kw_only=True):

@@ -13,6 +13,7 @@ from hub.meeting.people import Role
 from hub.meeting.session import Plan
 from hub.meeting.state import Room, Session, Sitting
 from hub.meeting.words import HALL, Refused
+from office.written import iso_day
 
 if TYPE_CHECKING:
     from collections.abc import Container, Mapping
@@ -29,7 +30,7 @@ def written_plan(form: Mapping[str, str], before: Meeting | None, language: str)
     """Return the plan a filled-in form asks for; its people are those of the session before."""
     starts, ends = _day(form, "starts"), _day(form, "ends")
     if not starts <= ends < starts + timedelta(days=MOST_DAYS):
-        raise Refused("office.days_wrong", most=MOST_DAYS)
+        raise Refused("office.session_days_wrong", most=MOST_DAYS)
     written = {name: " ".join(form.get(name, "").split())[:TITLE] for name in FIELDS}
     kind = form.get("kind", "")
     if not written["name"] or not written["council"] or kind not in KINDS:
@@ -100,9 +101,9 @@ def _presiding(before: Meeting) -> str | None:
 
 def _day(form: Mapping[str, str], field: str) -> date:
     try:
-        return date.fromisoformat(form.get(field, ""))
+        return date.fromisoformat(iso_day(form.get(field, "")))
     except ValueError as wrong:
-        raise Refused("office.days_wrong", most=MOST_DAYS) from wrong
+        raise Refused("office.session_days_wrong", most=MOST_DAYS) from wrong
 
 
 def _sittings(starts: date, ends: date, language: str) -> tuple[Sitting, ...]:

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from msgspec.structs import replace
 from starlette.responses import Response
 from starlette.routing import Route
 
 from db.engine import write
+from hub.auth import accounts
 from hub.auth.audit import Act, note
 from hub.meeting.conditions import begun
 from hub.meeting.planning import refuse_wrong_plan
@@ -22,6 +23,7 @@ from office.importing.rules import (
     kept_staff,
     refuse_more_rights,
 )
+from office.matching.rules import Matched, known_people, matched
 from office.rendering import show
 from office.seats.picture import picture_of
 from office.session_import import Reading, read_session
@@ -35,6 +37,8 @@ if TYPE_CHECKING:
     from hub.meeting.state import Meeting
     from office.session_import import Problem
 
+FIELDS = 4100  # at most one answer for each row of two tables
+ANSWER = "who-"
 MOST_SHOWN = 500
 MOST_OFFERED = 12  # sessions to be replaced, the latest; any other is opened first
 XLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
@@ -47,6 +51,7 @@ class Prepared(NamedTuple):
     target: Held | None
     before: Meeting | None
     refusal: Refused | None
+    match: Matched
 
 
 class Listed(NamedTuple):
@@ -69,7 +74,7 @@ class ImportPages:
             Route("/office/import", posted(self.hand_in, file=True), methods=["POST"]),
             Route("/office/import/template", shown(template), methods=["GET"]),
             Route("/office/import/{upload}", shown(self.preview), methods=["GET"]),
-            Route("/office/import/{upload}/store", posted(self.store), methods=["POST"]),
+            Route("/office/import/{upload}/store", posted(self.store, FIELDS), methods=["POST"]),
             Route("/office/sessions", posted(write_down), methods=["POST"]),
         ]
 
@@ -94,7 +99,7 @@ class ImportPages:
         if prepared.refusal or not kept.read.acceptable:
             return self._preview(ask, target)
         try:
-            number = _store(ask, prepared, kept.name)
+            number = _store(ask, prepared.plan, prepared.target, kept.name)
         except Refused as refusal:
             return self._preview(ask, target, refusal)
         self.uploads.forget(ask)
@@ -104,7 +109,7 @@ class ImportPages:
         kept = self.uploads.find(ask)
         prepared = _prepared(ask, kept.read, target)
         refusal = refusal or prepared.refusal
-        reading, plan, before = kept.read, prepared.plan, prepared.before
+        reading, answered = kept.read, bool(ask.form and prepared.match.doubts)
         return show(
             ask,
             "importing/preview.html",
@@ -115,16 +120,25 @@ class ImportPages:
             problems=[_told(problem, ask.here.language) for problem in reading.problems],
             most=MOST_SHOWN,
             grave=sum(problem.severity == "error" for problem in reading.problems),
-            acceptable=reading.acceptable and refusal is None,
+            acceptable=reading.acceptable and (refusal is None or answered),
             planned=reading.plan,
-            plan=plan,
-            target=prepared.target,
             targets=_replaceable(ask)[:MOST_OFFERED],
-            kept=kept_staff(plan_of(reading.plan), before) if before else (),
-            differences=differences(before, plan) if prepared.target and before else None,
-            picture=picture_of(plan.seats, plan.people),
-            names={person.id: person.name for person in plan.people},
+            answers=_answers(ask),
+            **_to_be_stored(prepared),
         )
+
+
+def _to_be_stored(prepared: Prepared) -> dict[str, Any]:
+    plan, before = prepared.plan, prepared.before
+    return {
+        "plan": plan,
+        "target": prepared.target,
+        "match": prepared.match,
+        "kept": kept_staff(prepared.match.plan, before) if before else (),
+        "differences": differences(before, plan) if prepared.target and before else None,
+        "picture": picture_of(plan.seats, plan.people),
+        "names": {person.id: person.name for person in plan.people},
+    }
 
 
 def front(ask: Ask) -> Response:
@@ -147,9 +161,8 @@ def write_down(ask: Ask) -> Response:
     try:
         before = held_as(ask, int(chosen)).meeting if chosen.isdecimal() else None
         plan = by_hand.written_plan(ask.form, before, ask.here.language)
-        source = _current(ask)
-        plan = carried_over(plan, source) if before is None else plan
-        number = _store(ask, Prepared(_marked(ask, plan), None, source, None), "")
+        plan = carried_over(plan, _current(ask)) if before is None else plan
+        number = _store(ask, _marked(ask, plan), None, "")
     except Refused as refusal:
         return _front(ask, written=refusal)
     return ask.go(f"/office/sessions/{number}")
@@ -174,25 +187,42 @@ def _prepared(ask: Ask, reading: Reading, target: str) -> Prepared:
     """Return what storing would do, and why it can't if it can't."""
     found = held_as(ask, int(target)) if target.isdecimal() and len(target) < 9 else None
     before = found.meeting if found else _current(ask)
-    plan = _marked(ask, carried_over(plan_of(reading.plan), before))
-    refusal = None
+    match, refusal = _matched(ask, plan_of(reading.plan), before)
+    plan = _marked(ask, carried_over(match.plan, before))
     try:
         if found and (begun(found.meeting) or found.meeting.sitting):
             raise Refused("session_begun")
-        if reading.acceptable:
+        if reading.acceptable and not match.open:
             refuse_wrong_plan(plan)
             roles = found.roles if found else ask.here.roles
             refuse_more_rights(plan, ask.session.person, roles, before)
     except Refused as wrong:
         refusal = wrong
-    return Prepared(plan, found, before, refusal)
+    return Prepared(plan, found, before, refusal, match)
 
 
-def _store(ask: Ask, prepared: Prepared, file: str) -> int:
-    command = PlanSession(plan=prepared.plan)
-    if prepared.target:
-        number = prepared.target.number
-        do(ask, prepared.target, command)
+def _matched(ask: Ask, plan: Plan, before: Meeting | None) -> tuple[Matched, Refused | None]:
+    """Return who is who, and what is wrong with the answers of a form that wants to store."""
+    latest = [meeting for _, meeting in sorted(ask.site.sessions.meetings().items())[-1:]]
+    known = known_people(accounts.names(ask.site.doors), [*latest, before] if before else latest)
+    try:
+        match = matched(plan, known, _answers(ask))
+    except Refused as refusal:
+        return matched(plan, known, {}), refusal
+    unanswered = Refused("office.match_open", count=len(match.open))
+    return match, unanswered if match.open and ask.form else None
+
+
+def _answers(ask: Ask) -> dict[str, str]:
+    given = ask.form.items()
+    return {name.removeprefix(ANSWER): value for name, value in given if name.startswith(ANSWER)}
+
+
+def _store(ask: Ask, plan: Plan, target: Held | None, file: str) -> int:
+    command = PlanSession(plan=plan)
+    if target:
+        number = target.number
+        do(ask, target, command)
     else:
         number = ask.site.sessions.make(asked_by(ask), command, command_id(ask))
     with write(ask.site.doors.engine) as connection:

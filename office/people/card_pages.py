@@ -38,21 +38,36 @@ def issue(ask: Ask) -> Response:
     found = held(ask)
     card, pin = WHAT.get(ask.form.get("what", ""), (False, False))
     known = _accounts(ask)
-    chosen = [
-        person
-        for person in _people(found)
-        if person.id in ask.ticked.get("person", []) and person.id in known
-    ]
+    ticked = known.keys() & ask.ticked.get("person", [])
+    chosen = [person for person in _people(found) if person.id in ticked]
     if not chosen or not (card or pin):
         return _front(ask, found, Refused("office.nobody_chosen"))
     made = cards.make(ask.site.doors, [one.id for one in chosen], card=card, pin=pin)
+    earlier = cards.earlier(ask.site.doors, made)
+    if earlier.mark not in ("", ask.form.get("instead_of")):
+        return _ask_first(ask, found, chosen, earlier)
     # Printed before it is in force: if printing failed, the earlier cards would still be good.
     sheets = _sheets(ask, found, chosen, made, known)
-    cards.store(ask.site.doors, made, ask.by, ask.now)
+    cards.store(ask.site.doors, made, ask.by, ask.now, earlier.mark)
     name = f"the-ky-hop-{found.number}.pdf" if ask.here.language == "vi" else "cards.pdf"
     headers = {"content-disposition": f'attachment; filename="{name}"'}
     answer = Response(sheets, media_type="application/pdf", headers=headers)
     return dressed(ask.site, ask.here, answer)
+
+
+def _ask_first(ask: Ask, found: Held, chosen: list[Person], earlier: cards.Earlier) -> Response:
+    """Name whose cards would be worthless; the answer is good for these very cards, so once."""
+    return show(
+        ask,
+        "people/cards_again.html",
+        409,
+        held=found,
+        page="cards",
+        having=[one for one in chosen if one.id in earlier.people],
+        lacking=[one for one in chosen if one.id not in earlier.people],
+        instead_of=earlier.mark,
+        what=ask.form["what"],
+    )
 
 
 def _sheets(
@@ -87,7 +102,7 @@ def _printed(
     from office.people.cards import PrintedCard
 
     kind = next((role for role in person.roles if role in ("delegate", "invitee", "behalf")), None)
-    said = named(language, "role", kind or "observer")
+    said = named(language, "role", kind or next(iter(person.roles), "observer"))
     group = found.meeting.groups.get(person.group or "")
     return PrintedCard(
         name=person.name,
@@ -123,7 +138,9 @@ def _front(ask: Ask, found: Held, refusal: Refused | None = None) -> Response:
 
 
 def _people(found: Held) -> list[Person]:
-    people = (person for person in found.meeting.people.values() if gets_card(person))
+    people = (
+        person for person in found.meeting.people.values() if gets_card(found.meeting, person)
+    )
     return sorted(people, key=lambda person: names.sort_key(person.name))
 
 

@@ -12,6 +12,7 @@ from hub.meeting.membership import STAFF, AddPerson, ChangePerson
 from hub.meeting.people import Role
 from hub.meeting.words import Refused
 from hub.web.asking import Ask, posted, shown
+from office.matching.rules import spelt
 from office.people import rules
 from office.rendering import show
 from office.visiting import Held, do, held, mark_of, refuse_changed
@@ -32,6 +33,8 @@ def add(ask: Ask) -> Response:
     found = held(ask)
     person = rules.written(ask.form, ask.ticked.get("role", []), None)
     try:
+        if person.id not in found.meeting.people:
+            _refuse_anothers_account(ask, person)
         do(ask, found, AddPerson(person=person, reason=ask.form.get("reason", "")))
     except Refused as refusal:
         return _people(ask, found, refusal)
@@ -61,11 +64,28 @@ def end_mandate(ask: Ask) -> Response:
 def _change(ask: Ask, found: Held, known: Person, wanted: Person) -> Response:
     try:
         refuse_changed(ask, known)
+        if wanted.name != known.name:
+            _refuse_handing_on(ask, known, wanted)
         reason = ask.form.get("reason", "")
         do(ask, found, ChangePerson(was=known, person=wanted, reason=reason))
     except Refused as refusal:
         return _one(ask, found, known, refusal)
     return ask.go(f"{found.path}/people/{known.id}?saved")
+
+
+def _refuse_anothers_account(ask: Ask, person: Person) -> None:
+    """Refuse an id that somebody had in another session: their PIN would open this tablet."""
+    holder = accounts.names(ask.site.doors).get(person.id, person.name)
+    if spelt(holder) != spelt(person.name):
+        raise Refused("office.id_of_another", id=person.id, name=holder)
+
+
+def _refuse_handing_on(ask: Ask, known: Person, wanted: Person) -> None:
+    """Ask before a name is typed over that of somebody who can sign in."""
+    theirs = (one for one in accounts.every(ask.site.doors) if one.person == known.id)
+    signs_in = any(one.has_pin or one.has_password for one in theirs)
+    if signs_in and spelt(known.name) != spelt(wanted.name) and "same" not in ask.form:
+        raise Refused("office.renamed_or_another", name=known.name)
 
 
 def _known(ask: Ask, found: Held) -> Person:

@@ -6,11 +6,13 @@ from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
-from hub.auth.rights import ATTENDING
+from hub.auth.rights import ATTENDING, LEADING
 from hub.meeting import names
 from hub.meeting.conditions import TITLE
+from hub.meeting.discussion import roles_anywhere
 from hub.meeting.membership import STAFF
 from hub.meeting.people import Person, Role
+from hub.web.finding import seated_at
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
@@ -34,11 +36,15 @@ KINDS = ("everybody", "delegates", "staff", "others")
 
 def listed(meeting: Meeting, asked: str, kind: str) -> list[Person]:
     """Return those whose name, id or seat was asked for, by given name."""
+    seated = seated_at(meeting, asked)
     found = (
         person
         for person in meeting.people.values()
         if is_of(person, kind)
-        and names.found(asked, f"{person.name} {person.id} {person.seat or ''}")
+        and (
+            person.id in seated
+            or names.found(asked, f"{person.name} {person.id} {person.seat or ''}")
+        )
     )
     return sorted(found, key=lambda person: names.sort_key(person.name))
 
@@ -88,9 +94,9 @@ def free_seats(meeting: Meeting, person: Person | None) -> list[str]:
     return known if own is None or own in known else [own, *known]
 
 
-def gets_card(person: Person) -> bool:
-    """Say whether somebody comes in by the seats' door, with a card."""
-    return bool(ATTENDING & set(person.roles))
+def gets_card(meeting: Meeting, person: Person) -> bool:
+    """Say whether somebody comes in with a card: at a seat, or at a desk's machine."""
+    return bool((ATTENDING | LEADING) & roles_anywhere(meeting, person.id))
 
 
 def _ordered(roles: set[Role], known: Person | None) -> tuple[Role, ...]:

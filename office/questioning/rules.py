@@ -11,6 +11,7 @@ from hub.meeting.question_state import InWriting
 from hub.meeting.questions import EnterQuestion, SortQuestion
 from hub.meeting.words import Refused
 from hub.meeting.written_answers import DeferAnswer, ReceiveAnswer
+from office.written import iso_day
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
@@ -48,8 +49,10 @@ def _adopt(form: Form, ticked: Ticked) -> Command:
 
 
 def _question(form: Form, ticked: Ticked) -> Command:
-    names = ("person", "to", "topic", "text", "day")
-    return EnterQuestion(**{name: form.get(name, "") for name in names})
+    names = ("person", "to", "topic", "text")
+    return EnterQuestion(
+        day=iso_day(form.get("day", "")), **{name: form.get(name, "") for name in names}
+    )
 
 
 def _sort(form: Form, ticked: Ticked) -> Command:
@@ -67,7 +70,7 @@ def _defer(form: Form, ticked: Ticked) -> Command:
 def _receive(form: Form, ticked: Ticked) -> Command:
     document = form.get("document", "")
     return ReceiveAnswer(
-        question=form.get("question", ""), day=form.get("day", ""), document=document
+        question=form.get("question", ""), day=iso_day(form.get("day", "")), document=document
     )
 
 

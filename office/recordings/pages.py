@@ -111,7 +111,7 @@ def _lines(found: Found, wanted: tuple[Wanted, ...], progress: Progress | None) 
     hours = found.held.meeting.hours
     return {
         one.id: Line(
-            f"{hall_time(hours.of(one.began)):%H:%M}",
+            f"{hall_time(hours.of(one.began)):%H:%M %d/%m/%Y}",
             one,
             found.shelf.clip(one.id),
             film_of(progress, one),

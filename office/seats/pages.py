@@ -11,7 +11,7 @@ from hub.meeting.rooms import ChangeSeats
 from hub.meeting.state import SeatPlan
 from hub.meeting.words import Refused
 from hub.web.asking import Ask, posted, shown
-from office.rendering import show
+from office.rendering import paper_mark, show
 from office.seats import rules
 from office.seats.picture import picture_of
 from office.uploads import Uploads
@@ -33,6 +33,7 @@ class SeatPages:
         """Return the routes of these pages."""
         return [
             Route(PATH, shown(seats), methods=["GET"]),
+            Route(f"{PATH}/print", shown(printed), methods=["GET"]),
             Route(f"{PATH}/sit", posted(sit), methods=["POST"]),
             Route(f"{PATH}/generate", posted(generate), methods=["POST"]),
             Route(f"{PATH}/plan", posted(self.hand_in, file=True), methods=["POST"]),
@@ -85,6 +86,22 @@ class SeatPages:
 def seats(ask: Ask) -> Response:
     """Show the plan, and the form of the seat that was chosen."""
     return _seats(ask, held(ask))
+
+
+def printed(ask: Ask) -> Response:
+    """Show the plan for the hall's door, and everybody's seat by name."""
+    found = held(ask)
+    people = [one for one in found.meeting.people.values() if one.seat or one.mandate]
+    return show(
+        ask,
+        "seats/printed.html",
+        held=found,
+        page="seats",
+        picture=picture_of(found.meeting.plan, people),
+        people=sorted(people, key=lambda person: names.sort_key(person.name)),
+        labels={seat.id: seat.label for seat in found.meeting.plan.seats},
+        mark=paper_mark(found.meeting, ask.here.language),
+    )
 
 
 def sit(ask: Ask) -> Response:

@@ -95,7 +95,8 @@ def _sitting(sitting: PlannedSitting) -> Sitting:
     def at(hour: time | None) -> str:
         return f"{_day(sitting.date)}T{hour:%H:%M}" if hour else _day(sitting.date)
 
-    title = sitting.title or f"{sitting.part} {_day(sitting.date)}".strip()
+    day = f"{sitting.date:%d/%m/%Y}" if sitting.date else ""
+    title = sitting.title or f"{sitting.part} {day}".strip()
     return Sitting(id=sitting.id, title=title, starts=at(sitting.start), ends=at(sitting.end))
 
 

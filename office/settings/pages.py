@@ -22,13 +22,14 @@ from hub.web.asking import shown as page_shown
 from office.rendering import show
 from office.settings import rules, voting_rules
 from office.visiting import Held, do, held, mark_of, refuse_changed
+from office.written import iso_day
 
 if TYPE_CHECKING:
     from starlette.responses import Response
 
     from hub.meeting.vote_state import Rule
 
-FIELDS = 120
+FIELDS = 200
 # What an installation decides outside any session; folders and secrets are nobody's business here.
 INSTALLATION = (
     "host",
@@ -57,7 +58,7 @@ def front(ask: Ask) -> Response:
 
 def change(ask: Ask) -> Response:
     """Change what was changed on the form; saved unchanged it is reviewed all the same."""
-    found, typed = held(ask), rules.typed_in(ask.form)
+    found, typed = held(ask), rules.typed_in(ask.form, ask.here.language)
     if typed.wrong:
         return _front(ask, found, wrong=typed.wrong)
     if typed.changes:
@@ -100,12 +101,10 @@ def cite(ask: Ask) -> Response:
     """Word anew where a setting or a ground is laid down."""
     found = held(ask)
     subject = ask.form.get("subject", "")
-    citation = Citation(ask.form.get("text", ""), ask.form.get("effective_from", ""))
-    command = ChangeSettings(
-        changes={}, citations={subject: citation}, reason=ask.form.get("reason", "")
-    )
+    reason = ask.form.get("reason", "")
     try:
-        do(ask, found, command)
+        citation = Citation(ask.form.get("text", ""), iso_day(ask.form.get("effective_from", "")))
+        do(ask, found, ChangeSettings(changes={}, citations={subject: citation}, reason=reason))
     except Refused as refusal:
         return _front(ask, found, cite_refusal=refusal)
     with write(ask.site.doors.engine) as connection:

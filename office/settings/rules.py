@@ -11,6 +11,7 @@ from hub.meeting.conditions import begun
 from hub.meeting.people import Role
 from hub.meeting.setting_table import BY_KEY, Setting, Value, refuse_wrong_setting
 from hub.meeting.words import Refused
+from office.written import iso_calendar, length
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -112,7 +113,7 @@ def lines(
     }
 
 
-def typed_in(form: Mapping[str, str]) -> Typed:
+def typed_in(form: Mapping[str, str], language: str = "vi") -> Typed:
     """Return what was changed on the form: against what it showed, so that nobody else's is lost.
 
     A field whose `was-` is missing was locked and asks for nothing.
@@ -128,7 +129,7 @@ def typed_in(form: Mapping[str, str]) -> Typed:
             refuse_wrong_setting(key, value)
         except (ValueError, Refused):
             changes.pop(key, None)
-            wrong[key] = _refusal(setting)
+            wrong[key] = _refusal(setting, language)
     return Typed(changes, wrong)
 
 
@@ -140,7 +141,18 @@ def shown(value: Value) -> str:
 
 
 def _given(form: Mapping[str, str], setting: Setting) -> str:
-    return form.get(setting.key, "").strip()
+    """Return a value as it is kept: a field of the setting's own name already holds it so."""
+    key = setting.key
+    if key in form or setting.kind not in ("days", "seconds"):
+        return form.get(key, "").strip()
+    if setting.kind == "days":
+        return iso_calendar(form.get(f"{key}-days", ""))
+    minutes, seconds = (form.get(f"{key}-{unit}") or "0" for unit in ("minutes", "seconds"))
+    return str(60 * int(minutes) + int(seconds)) if _whole(minutes) and _whole(seconds) else ""
+
+
+def _whole(given: str) -> bool:
+    return given.isascii() and given.isdecimal() and len(given) < 9
 
 
 def _value(setting: Setting, given: str) -> Value:
@@ -148,12 +160,15 @@ def _value(setting: Setting, given: str) -> Value:
         return given == "on"
     if setting.kind in ("choice", "days"):
         return given
-    if not (given.isascii() and given.isdecimal() and len(given) < 9):
+    if not _whole(given):
         raise ValueError(given)
     return int(given)
 
 
-def _refusal(setting: Setting) -> Refused:
+def _refusal(setting: Setting, language: str) -> Refused:
+    if setting.kind == "seconds":
+        least, most = (length(language, bound) for bound in (setting.least, setting.most))
+        return Refused("office.length_wrong", least=least, most=most)
     if setting.kind == "choice":
         return Refused("office.choice_wrong")
     if setting.kind == "days":

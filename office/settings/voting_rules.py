@@ -18,6 +18,7 @@ from hub.meeting.thresholds import (
 )
 from hub.meeting.vote_state import Rule
 from hub.meeting.words import Refused
+from office.written import iso_day
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -69,7 +70,7 @@ def written_rule(form: Mapping[str, str], meeting: Meeting) -> Rule:
         at_least=form.get("reached", "") == "at_least",
         base=Base(form["base"]),
         citation=" ".join(form.get("citation", "").split())[:CITATION],
-        effective_from=form.get("effective_from", "")[:10],
+        effective_from=iso_day(form.get("effective_from", "")),
     )
 
 

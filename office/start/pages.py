@@ -6,11 +6,14 @@ from typing import TYPE_CHECKING
 
 from starlette.routing import Route
 
-from hub.auth import accounts, audit, pairing
+from hub.auth import accounts, audit, desks
+from hub.auth import sessions as signed_in
 from hub.auth.audit import Act
+from hub.meeting.words import HALL
 from hub.web.asking import Ask, shown
+from office.details.pages import may_correct_items
 from office.rendering import show
-from office.start.rules import Step, by_year, checklist, next_step
+from office.start.rules import Step, by_year, checklist, desk_step, next_step
 from office.visiting import Held, held, held_as, may_enter
 
 if TYPE_CHECKING:
@@ -44,7 +47,14 @@ def session(ask: Ask) -> Response:
     found = held(ask)
     steps = _steps(ask, found)
     return show(
-        ask, "start/session.html", held=found, page="overview", steps=steps, next=next_step(steps)
+        ask,
+        "start/session.html",
+        held=found,
+        page="overview",
+        saved="saved" in ask.query,
+        with_items=may_correct_items(found),
+        steps=steps,
+        next=next_step(steps),
     )
 
 
@@ -52,8 +62,11 @@ def _steps(ask: Ask, found: Held) -> tuple[Step, ...]:
     doors = ask.site.doors
     known = {account.person: account for account in accounts.every(doors)}
     reviewed = audit.stands(doors, Act.SETTINGS_REVIEWED, f"session-{found.number}")
-    displays = len(pairing.displays(doors))
-    return checklist(found.meeting, found.path, known, displays, reviewed)
+    displays = len(signed_in.walls(doors, ask.now))
+    chair = found.meeting.rooms[HALL].presiding or ""
+    opened_on = desks.opened_on(doors, chair, found.number, ask.now)
+    last = desk_step(found.meeting, found.path, known, len(desks.every(doors)), opened_on)
+    return (*checklist(found.meeting, found.path, known, displays, reviewed), last)
 
 
 ROUTES = [

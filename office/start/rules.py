@@ -9,6 +9,7 @@ from msgspec import Struct
 from hub.auth.rights import ATTENDING
 from hub.meeting.discussion import groups_places
 from hub.meeting.kinds import ItemKind
+from hub.meeting.words import HALL
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterable, Mapping
@@ -25,6 +26,9 @@ class Step(Struct, frozen=True):
     count: int
     whole: int
     path: str
+    how: str = "how"  # which sentence says how it stands
+    name: str = ""
+    mark: str = ""
 
     @property
     def done(self) -> bool:
@@ -59,6 +63,23 @@ def checklist(
     )
 
 
+def desk_step(
+    meeting: Meeting, path: str, accounts: Mapping[str, Account], desks: int, opened_on: str
+) -> Step:
+    """Return the last line: the chair has opened the desk, or what still keeps the chair out."""
+    chair = meeting.people.get(meeting.rooms[HALL].presiding or "")
+    if chair is None:
+        return Step("chair", 0, 1, "/office/import")
+    known = accounts.get(chair.id)
+    if opened_on:
+        how = "opened"
+    elif known is None or known.closed or not (known.has_pin or known.has_password):
+        how = "no_card"
+    else:
+        how = "waiting" if desks or known.has_password else "no_machine"
+    return Step("desk", int(bool(opened_on)), 1, "/office/desks", how, chair.name, opened_on)
+
+
 def _groups(meeting: Meeting, path: str) -> tuple[Step, ...]:
     """Return the sharing out of the delegates, where the programme has them discuss in groups."""
     discussed = ItemKind.GROUP_DISCUSSION
@@ -71,7 +92,7 @@ def _groups(meeting: Meeting, path: str) -> tuple[Step, ...]:
 def has_both(accounts: Mapping[str, Account], person: str) -> bool:
     """Say whether somebody has a card and a PIN, so that they can sign in."""
     known = accounts.get(person)
-    return known is not None and known.has_card and known.has_pin
+    return known is not None and known.has_card and known.has_pin and not known.closed
 
 
 def by_year(

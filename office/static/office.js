@@ -24,6 +24,10 @@ function sendOnce() {
     form.addEventListener("submit", (event) => {
       if (sent) event.preventDefault();
       sent = true;
+      // A download leaves the page as it was, and whoever sees nothing happen presses again.
+      const word = form.querySelector("[data-sent]");
+      word?.removeAttribute("hidden");
+      word?.scrollIntoView({ block: "center" });
       setTimeout(() => { sent = false; }, 10_000);
     });
   }
@@ -36,7 +40,7 @@ function showWhere() {
   }
 }
 
-/** How far the cutting of a recording is; when it is over the page shows what there is. */
+/** How far the cutting of a recording or a rehearsal is; when it is over the page shows what there is. */
 function watchMaking() {
   const place = document.querySelector("[data-making]");
   if (place === null) return;

@@ -82,6 +82,15 @@ class Secretariat:
         self._visitors.append(visitor)
         return visitor
 
+    def stranger(self) -> Visitor:
+        """Return a browser in which nobody is signed in."""
+        self._visitors.append(Visitor(self.hub.url))
+        return self._visitors[-1]
+
+    def pin_of(self, person: str) -> str:
+        """Give somebody a new PIN."""
+        return accounts.new_pin(self.hub.doors, person, audit.By("C1", ""), self.hub.clock.now())
+
     def meeting(self, number: int = 1) -> Meeting:
         """Return a session as its journal tells it."""
         keeper = Keeper(number, self.hub.engine, self.hub.clock, lambda *_: None)

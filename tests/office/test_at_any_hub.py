@@ -89,7 +89,7 @@ def test_what_was_changed_at_one_hub_stands_on_the_next_page_of_the_other(
         seconds = str(200 + 10 * turn)
         saved = here.fill_in(f"{settings}/change", first_speech=seconds)
         there.follow(saved)
-        assert filled(there.page, f"{settings}/change")["first_speech"] == seconds
+        assert filled(there.page, f"{settings}/change")["was-first_speech"] == seconds
 
 
 def test_a_hub_that_was_started_anew_still_has_the_preview(office: Secretariat) -> None:

@@ -16,7 +16,9 @@ FILLED = {"session": "1", "person": "A5", "vote": "9", "sheet": "roll", "upload"
 FILLED |= {"act": "group", "room": "to9", "sitting": "B1", "file": "floor.opus"}
 IMPORT = {"/office/import", "/office/import/template", "/office/import/none", "/office/sessions"}
 IMPORT |= {"/office/import/none/store"}
-SEATS = {f"{ONE}/seats{part}" for part in ("", "/sit", "/generate", "/plan", "/plan/none")}
+SEATS = {
+    f"{ONE}/seats{part}" for part in ("", "/print", "/sit", "/generate", "/plan", "/plan/none")
+}
 SEATS |= {f"{ONE}/seats/plan/none/store"}
 SETTLING = {f"{ONE}/settings", f"{ONE}/settings/change", f"{ONE}/rules", f"{ONE}/rules/drop"}
 SETTLING |= {f"{ONE}/settings/cite"}
@@ -31,14 +33,16 @@ CARDS = {f"{ONE}/cards", f"{ONE}/cards/issue"}
 PEOPLE = {f"{ONE}/people", f"{ONE}/people/A5", f"{ONE}/people/A5/mandate"}
 PAPER = {f"{ONE}/paper{part}" for part in ("", "/roll", "/roll/pdf", "/roll/docx")}
 SET_UP = {"/office", ONE} | IMPORT | SEATS | SETTLING | PEOPLE | PAPER | WHAT_IF | GROUPS
+SET_UP |= {f"{ONE}/details"}
+REHEARSAL = {f"/office/rehearsal{part}" for part in ("", "/stop", "/progress", "/report")}
 # Whoever sits in the chair is also of the presidium; nobody else reaches anything.
 REACHES = {
-    "admin": SET_UP | CARDS,
-    "C1": SET_UP | CARDS | COUNTS | QUESTIONING | RECORDING,
+    "admin": REHEARSAL | SET_UP | CARDS,
+    "C1": REHEARSAL | SET_UP | CARDS | COUNTS | QUESTIONING | RECORDING,
     "S1": SET_UP | COUNTS | QUESTIONING | RECORDING,
     "A1": SETTLING | COUNTS | QUESTIONING | HEARING | WHAT_IF,
     "A2": COUNTS | HEARING | WHAT_IF,
-    "T1": {"/office", ONE, f"{ONE}/settings"} | WHAT_IF,
+    "T1": REHEARSAL | {"/office", ONE, f"{ONE}/settings"} | WHAT_IF,
     "A5": set(),
     "I1": set(),
     "B1": set(),

@@ -276,6 +276,7 @@ POOLS: dict[str, Callable[[Meeting], Iterable[Any]]] = {
 } | anybody_questions.POOLS
 MADE: dict[str, Callable[[Crowd, Meeting], Any]] = {
     "people": Crowd.people,
+    "details": lambda crowd, _: {crowd.chance.choice(("title", "venue")): crowd.words()},
     "seats": Crowd.seats,
     "changes": Crowd.changes,
     "citations": Crowd.citations,

@@ -25,9 +25,9 @@ GRANTED = {
         PauseClock ResumeClock Undo""",
     "presiding secretary clerk group_secretary": "AskFor",
     "presiding group_secretary": "SendSummary",
-    "presiding secretary clerk administrator ": "AppointGroupSecretary",
+    "presiding secretary clerk administrator ": "AppointGroupSecretary ChangeItem",
     "presiding secretary clerk": """
-        Admit SendOut MoveItem InsertItem DropItem ChangeItem SendMessage PrepareVote RepeatVote
+        Admit SendOut MoveItem InsertItem DropItem SendMessage PrepareVote RepeatVote
         PrepareSeries DropSeries MoveAmendment
         ProposeAgendaChange WithdrawAgendaChange
         ListOfficeHolder UnlistOfficeHolder ProposeGroup ChangeGroup DropGroup EnterQuestion
@@ -48,7 +48,7 @@ GRANTED = {
     "room_operator": "ReportHands",
     "secretary clerk technician": "AnswerCall",
     "secretary clerk administrator": """
-        PlanSession AppointPresiding AddRoom AddPerson ChangePerson
+        PlanSession AppointPresiding AddRoom AddPerson ChangePerson CorrectSession CorrectSitting
         ShareDelegatesOut RenameGroupRoom GiveUpGroupRoom""",
     "secretary clerk technician administrator": "ChangeSeats",
     "delegate": """

@@ -164,6 +164,7 @@ def test_keypad_types_and_a_card_reader_needs_no_finger(
     for digit in pin:
         page.locator(f".keypad [value='{digit}']").click()
     page.locator(".gold").click()
+    page.locator("a.gold").click()  # she presides, and is told the way to the desk first
     page.wait_for_url("**/tablet")
 
 
@@ -177,6 +178,7 @@ def test_doors_work_without_script(chromium: Browser, house: House) -> None:
     page.locator(".gold").click()
     page.fill("#pin", pin)
     page.locator(".gold").click()
+    page.locator("a.gold").click()  # she presides, and is told the way to the desk first
     page.wait_for_url("**/tablet")
     context.close()
 

@@ -17,11 +17,12 @@ SOMEBODY = tuple(role for role in Role if role is not Role.HUB)
 # What each role reaches beyond the pages of everybody; written out by hand, against the table.
 OWN = {"/account", "/account/session", "/account/others", "/sign-out"}
 DEVICES = {"/office/devices", "/office/devices/unlock", "/office/devices/bind"}
+DEVICES |= {f"/office/rehearsal{part}" for part in ("", "/stop", "/progress", "/report")}
 DISPLAYS = {"/office/displays", "/office/displays/sign-out"}
 PEOPLE = {"/office/people", "/office/people/x", "/office/people/x/x", "/office/audit"}
 ONE = "/office/sessions/x"
 IMPORT = {"/office/import", "/office/import/template", "/office/import/x", "/office/import/x/store"}
-SEATS = {f"{ONE}/seats{part}" for part in ("", "/sit", "/generate", "/plan", "/plan/x")}
+SEATS = {f"{ONE}/seats{part}" for part in ("", "/print", "/sit", "/generate", "/plan", "/plan/x")}
 SETTLING = {
     *(f"{ONE}/settings{part}" for part in ("", "/change", "/cite")),
     f"{ONE}/rules",
@@ -37,11 +38,14 @@ QUESTIONING = {f"{ONE}/questioning{part}" for part in ("", "/act/x", "/report", 
 CARDS = {f"{ONE}/cards", f"{ONE}/cards/issue"}
 TRIALS = {"/office/what-if", f"{ONE}/what-if"}
 WATCH = {"/metrics", "/watch", "/watch/now"}
+DESKS = {"/office/desks", "/office/desks/make", "/office/desks/end"}
 SET_UP = {
     *IMPORT,
     *SEATS,
     *SETTLING,
     "/office/sessions",
+    "/office/desks",
+    f"{ONE}/details",
     ONE,
     *(f"{ONE}/people{part}" for part in ("", "/x", "/x/mandate")),
     *(f"{ONE}/paper{part}" for part in ("", "/x", "/x/pdf", "/x/docx")),
@@ -57,6 +61,7 @@ REACHES: dict[Role, set[str]] = {
         *PEOPLE,
         *SET_UP,
         *CARDS,
+        *DESKS,
         *WATCH,
         *TRIALS,
     },
@@ -88,6 +93,7 @@ REACHES: dict[Role, set[str]] = {
         "/office",
         *DEVICES,
         *DISPLAYS,
+        *DESKS,
         *WATCH,
         *TRIALS,
         ONE,

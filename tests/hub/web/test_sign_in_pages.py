@@ -31,7 +31,7 @@ def test_delegate_comes_in_by_number_and_pin(house: House) -> None:
     pin = house.pin_of(HA)
     guest = at_the_pin(house)
     assert "Nguyễn Minh Kim Hà" in guest.text()
-    assert where(guest.send("/sign-in/pin", pin=pin)) == "/tablet"
+    assert where(guest.send("/sign-in/pin", pin=pin)) == "/sign-in/desk"
     assert guest.open("/tablet").text == "/tablet"
     assert where(guest.open("/desk")) == "/sign-in/staff"
 
@@ -42,7 +42,7 @@ def test_card_reader_types_the_card_and_the_pin_is_still_asked_for(house: House)
     guest = at_the_pin(house, card)
     assert card not in guest.page
     assert guest.cookie("nt-seat") is None
-    assert where(guest.send("/sign-in/pin", pin=pin)) == "/tablet"
+    assert where(guest.send("/sign-in/pin", pin=pin)) == "/sign-in/desk"
 
 
 def test_wrong_number_and_wrong_pin_say_so(house: House) -> None:
@@ -62,7 +62,7 @@ def test_device_locks_and_another_lets_the_same_delegate_in(house: House) -> Non
     assert text("vi", "doors.device_locked", minutes=1) in guest.text()
     guest.send("/sign-in/pin", pin=pin)
     assert guest.cookie("nt-seat") is None
-    assert where(at_the_pin(house).send("/sign-in/pin", pin=pin)) == "/tablet"
+    assert where(at_the_pin(house).send("/sign-in/pin", pin=pin)) == "/sign-in/desk"
 
 
 def test_pin_page_cannot_be_turned_to_somebody_else(house: House) -> None:
@@ -82,7 +82,7 @@ def test_bound_tablet_asks_its_own_delegate(house: House) -> None:
     devices.bind(house.doors, device, HA, THE_HUB, house.now)
     guest.open("/sign-in")
     assert "Nguyễn Minh Kim Hà" in guest.text()
-    assert where(guest.send("/sign-in/seat")) == "/tablet"
+    assert where(guest.send("/sign-in/seat")) == "/sign-in/desk"
     guest.open("/sign-in?other")
     assert "Nguyễn Minh Kim Hà" not in guest.text()
 

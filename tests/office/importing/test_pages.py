@@ -35,7 +35,7 @@ def session_file(**changes: Any) -> bytes:
             {"order": 2, "title": "Thông qua nghị quyết", "kind": "vote", "sitting": "S1"},
         ],
         "delegates": [
-            {"id": "A1", "name": "Nguyễn Văn Ái", "role_vi": "Chủ tọa kỳ họp"},
+            {"id": "A1", "name": "Hồ Thị Ái", "role_vi": "Chủ tọa kỳ họp"},
             {"id": "A2", "name": "Lê Thị Bưởi"},
             {"id": "A3", "name": "Trần Văn Cường"},
         ],
@@ -69,8 +69,8 @@ def test_stored_session_is_served_at_once_and_its_people_have_accounts(
     assert clerk.follow(clerk.send(f"{preview}/store")) == "/office/sessions/2"
     stored = office.meeting(2)
     assert [item.title for item in stored.items.values()] == ["Khai mạc", "Thông qua nghị quyết"]
-    assert stored.rooms["hall"].presiding == "A1"
-    assert office.account("A3").name == "Trần Văn Cường"
+    assert stored.rooms["hall"].presiding == "A86"  # A1 to A85 are other people
+    assert office.account("A88").name == "Trần Văn Cường"
     assert office.audited(Act.SESSION_STORED) == [("C1", "session-2")]
     assert clerk.open("/office/sessions/2/people").status_code == 200
 
@@ -128,7 +128,7 @@ def test_plan_of_a_session_not_begun_is_replaced_after_a_look_at_the_differences
     clerk.open("/office/import?session=1")
     preview = clerk.follow(clerk.hand_in(IMPORT, "moi.json", session_file(), session="1"))
     assert preview.endswith("?session=1")
-    for words in ("Items gone: 3", "People gone: 86", "In place of session 1"):
+    for words in ("Items gone: 3", "People gone: 89", "In place of session 1"):
         assert words in clerk.text(), words
     answer = clerk.send(f"{preview.partition('?')[0]}/store")
     assert clerk.follow(answer) == "/office/sessions/1"
@@ -160,7 +160,7 @@ def test_nobody_raises_themselves_by_a_file(office: Secretariat) -> None:
     clerk = office.opens().visitor("C1")
     own = [{"id": "C1", "name": "Lê Văn Thư", "role": "secretary"}]
     preview = handed_in(clerk, session_file(people=own))
-    assert clerk.send(f"{preview}/store").status_code == 400
+    assert clerk.send(f"{preview}/store", **{"who-C1": "C1"}).status_code == 400
     assert "more rights" in clerk.refusal()
 
 

@@ -123,9 +123,9 @@ def test_a_written_session_takes_the_people_of_an_earlier_one() -> None:
 @pytest.mark.parametrize(
     ("wrong", "reason"),
     [
-        ({"ends": "2026-12-29"}, "office.days_wrong"),
-        ({"ends": "2027-02-01"}, "office.days_wrong"),
-        ({"starts": "mai"}, "office.days_wrong"),
+        ({"ends": "2026-12-29"}, "office.session_days_wrong"),
+        ({"ends": "2027-02-01"}, "office.session_days_wrong"),
+        ({"starts": "mai"}, "office.day_unreadable"),
         ({"name": " "}, "office.session_needs"),
         ({"council": ""}, "office.session_needs"),
         ({"kind": "other"}, "office.session_needs"),

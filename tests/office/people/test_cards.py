@@ -11,8 +11,8 @@ import pytest
 import segno
 from PIL import Image
 
-from hub.auth import sign_in
-from hub.auth.audit import Act
+from hub.auth import cards, sign_in
+from hub.auth.audit import Act, By
 from hub.auth.doors import Visit
 from hub.meeting.words import Refused
 from office.people.cards import BORDER, LEFT, QR, QR_X, QR_Y, TOP, PrintedCard, Printing, cards_pdf
@@ -46,6 +46,8 @@ def printed(number: int = 1, **changes: str) -> PrintedCard:
 def issue(visitor: Visitor, *chosen: str, what: str = "both") -> bytes:
     visitor.open(PAGE)
     answer = visitor.fill_in(ISSUE, person=list(chosen), what=what)
+    if answer.status_code == 409:
+        answer = visitor.fill_in(ISSUE)
     assert answer.headers["content-type"] == "application/pdf", visitor.refusal()
     return answer.content
 
@@ -99,7 +101,9 @@ def test_the_whole_council_is_printed_at_once_five_on_a_sheet(office: Secretaria
     sheets = clerk.fill_in(ISSUE).content
     said = read_pdf(sheets)
     assert all(f"Nguyễn Văn {one.id}\n" in said for one in names)
-    assert said.count("\f") == 18  # 85 delegates, an invitee, one on behalf, an observer: 88
+    assert (
+        said.count("\f") == 18
+    )  # 85 delegates, an invitee, one on behalf, an observer, a secretary
     assert said.count("DEMONSTRATION") >= 88
 
 
@@ -154,3 +158,23 @@ def test_a_refused_printing_leaves_the_earlier_cards_good(office: Secretariat) -
     assert comes_in(office, "A5", kept)
     with pytest.raises(Refused):
         comes_in(office, "A5", "000000" if kept != "000000" else "000001")
+
+
+def test_a_second_press_ends_no_card_and_a_yes_is_good_once(office: Secretariat) -> None:
+    clerk = office.opens().visitor("C1")
+    form = clerk.open(PAGE).text
+    for _ in ("the list", "the question"):
+        pin = pin_on(clerk.fill_in(ISSUE, person="A5").content)
+        clerk.page = form  # a download leaves the page where it was
+        assert clerk.fill_in(ISSUE, person="A5").status_code == 409
+        assert "stop working" in clerk.text()
+        assert comes_in(office, "A5", pin)
+        form = clerk.page
+
+
+def test_of_two_prints_at_once_the_later_is_refused(office: Secretariat) -> None:
+    doors, by = office.opens().hub.doors, By("C1", "")
+    first, second = (cards.make(doors, ["A5"], card=True, pin=True) for _ in range(2))
+    cards.store(doors, first, by, 1)
+    assert refused(lambda: cards.store(doors, second, by, 2)) == "doors.cards_meanwhile"
+    assert comes_in(office, "A5", first[0].pin)

@@ -9,7 +9,7 @@ from hub.meeting.kinds import ItemKind
 from hub.meeting.outline import Outline
 from hub.meeting.people import Person, Role
 from hub.meeting.state import Item, Meeting, Room, Seat, SeatPlan, Session
-from office.start.rules import by_year, checklist, next_step
+from office.start.rules import by_year, checklist, desk_step, next_step
 
 AN = Person(id="A1", name="Lê An", roles=(Role.DELEGATE,), mandate=True, seat="S1")
 CLERK = Person(id="C1", name="Võ Thư", roles=(Role.CLERK,))
@@ -65,3 +65,8 @@ def test_sessions_stand_under_their_years_the_latest_first() -> None:
     years = by_year(enumerate(Outline(session=Session(starts=day)) for day in days))
     numbers = [(year, [number for number, _ in held]) for year, held in years]
     assert numbers == [("2026", [2]), ("2025", [0, 3]), ("", [1])]
+
+
+def test_without_a_chair_the_last_line_is_never_done() -> None:
+    last = desk_step(replace(READY, rooms={"hall": Room(id="hall", name="")}), "/s", {}, 1, "")
+    assert (last.key, last.done) == ("chair", False)

@@ -1,0 +1,1 @@
+"""The rehearsal of the night before, started and read in the office."""

@@ -1,0 +1,1 @@
+"""Tests of who is who in a list that comes in again."""

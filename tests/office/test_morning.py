@@ -1,0 +1,94 @@
+"""Card and PIN open the desk on the desk's machine alone, and the checklist knows it."""
+
+import re
+
+from msgspec.structs import replace
+
+from hub.auth import accounts, devices
+from hub.auth.audit import By
+from hub.auth.doors import Visit
+from hub.meeting.people import Role
+from hub.meeting.rooms import AddRoom
+from tests.hub.meeting.sentences import CHAIR, CLERK, people, plan
+from tests.hub.web.guests import where
+from tests.office.secretariat import ONE, Secretariat, Visitor
+
+DESKS = "/office/desks"
+
+
+def signs_in(machine: Visitor, person: str, pin: str) -> str:
+    machine.open("/sign-in")
+    machine.send("/sign-in/number", number=person)
+    return machine.follow(machine.send("/sign-in/pin", pin=pin))
+
+
+def a_desk(office: Secretariat) -> Visitor:
+    """Return the technician's own machine, made a desk."""
+    machine = office.visitor("T1")
+    machine.open(DESKS)
+    assert where(machine.send(f"{DESKS}/make")) == "/sign-in"
+    machine.browser.cookies.delete("nt-desk")
+    return machine
+
+
+def test_the_chair_is_told_the_way_and_the_last_line_follows(office: Secretariat) -> None:
+    technician, machine = office.opens().visitor("T1"), office.stranger()
+    assert "has no card and PIN" in technician.open(ONE).text
+    pin = office.pin_of(CHAIR)
+    assert signs_in(machine, CHAIR, pin) == "/sign-in/desk"
+    [mark] = re.findall(r"enter (\w{6}) under", machine.text())
+    assert where(machine.open("/desk")) == "/sign-in/staff"
+    assert "no machine has been made a desk" in technician.open(ONE).text
+    technician.open(DESKS)
+    technician.send(f"{DESKS}/make", mark=mark.lower())
+    assert where(machine.open("/tablet")) == where(machine.open("/desk")) == "/sign-in"
+    assert signs_in(machine, "S1", office.pin_of("S1")) == "/desk"
+    assert "to sign in at the desk" in technician.open(ONE).text
+    assert signs_in(machine, CHAIR, pin) == "/desk"
+    technician.open(DESKS)
+    technician.send(f"{DESKS}/make", mark=mark)  # pressed again
+    assert f"Done · Nguyễn Văn A1, on machine {mark}" in technician.open(ONE).text
+    assert signs_in(office.stranger(), CHAIR, pin) == "/tablet"
+    technician.open(DESKS)
+    technician.send(f"{DESKS}/end")
+    assert where(machine.open("/desk")) == "/sign-in/staff"
+    assert "on machine" not in technician.open(ONE).text
+
+
+def test_at_a_desk_a_pin_gives_each_their_place_and_no_more(office: Secretariat) -> None:
+    office.opens(None, (CLERK, AddRoom(id="to1", name="Tổ 1", kind="group", presiding="A4")))
+    machine = a_desk(office)
+    assert signs_in(machine, "A5", office.pin_of("A5")) == "/tablet"
+    assert machine.open("/desk").status_code == 303
+    assert signs_in(machine, "A4", office.pin_of("A4")) == "/desk?room=to1"
+    more = frozenset({Role.ADMINISTRATOR, Role.CLERK})
+    accounts.set_standing(office.hub.doors, CHAIR, more, By("admin", ""), 1)
+    assert signs_in(machine, CHAIR, office.pin_of(CHAIR)) == "/desk"
+    for path in ("/office/people", f"{ONE}/cards", DESKS):
+        assert machine.open(path).status_code == 403
+
+
+def test_a_mark_that_no_machine_or_two_show_makes_no_desk(office: Secretariat) -> None:
+    technician = office.opens().visitor("T1")
+    for id in ("zzzzzz1", "zzzzzz2"):
+        devices.arrive(office.hub.doors, Visit(device=id, address=""), office.hub.clock.now())
+    technician.open(DESKS)
+    for mark, said in (("", "No machine"), ("ZZZZZZ", "Two machines")):
+        assert technician.send(f"{DESKS}/make", mark=mark).status_code == 400
+        assert said in technician.refusal()
+
+
+def test_a_seat_is_found_however_it_is_written(office: Secretariat) -> None:
+    seated = tuple(replace(one, seat="A02") if one.id == "A7" else one for one in people())
+    admin = office.opens(plan(people=seated)).visitor("admin")
+    office.stranger().open("/sign-in")
+    admin.open("/office/devices")
+    for typed in ("A02", "ghế a-2", "nguyen van a7", "7"):
+        admin.follow(admin.send("/office/devices/bind", person=typed))
+        assert "Nguyễn Văn A7 · A02" in admin.text()
+    assert admin.send("/office/devices/bind", person="Z99").status_code == 400
+    assert "Z99" in admin.refusal()
+    for path in ("/office/people", f"{ONE}/people"):
+        assert '/people/A7"' in admin.open(f"{path}?q=a-02").text
+    admin.open(f"{ONE}/seats/print")
+    assert "Nguyễn Văn A7 A02 Tổ 7" in admin.text()
