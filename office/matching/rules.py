@@ -77,10 +77,10 @@ def matched(plan: Plan, known: Sequence[Known], answers: Mapping[str, str]) -> M
     unanswered = []
     for doubt in doubts:
         answer = answers.get(doubt.row)
-        if answer in (one.person.id for one in doubt.among):
+        if answer and answer in (one.person.id for one in doubt.among):
             if answer in ids.values():
                 raise Refused("office.match_twice", id=answer)
-            ids[doubt.row] = answers[doubt.row]
+            ids[doubt.row] = answer
         elif answer != NEW:
             unanswered.append(doubt)
     ids |= _fresh([one.id for one in plan.people if one.id not in ids], known)

@@ -110,6 +110,7 @@ def signed_in(context: BrowserContext, office: Secretariat, person: str, *look: 
 def look_at(page: Page, name: str) -> None:
     pictured_now(page, ARTEFACTS / f"{name}.png", full_page=True)
     assert faults(page) == [], name
+    assert page.locator("[hidden]:visible").count() == 0, name
     assert page.evaluate(SIDEWAYS) <= 0, name
     assert page.evaluate(SMALL) == [], name
     assert page.evaluate(GOLD) <= 1, name

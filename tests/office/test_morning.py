@@ -68,6 +68,12 @@ def test_at_a_desk_a_pin_gives_each_their_place_and_no_more(office: Secretariat)
         assert machine.open(path).status_code == 403
 
 
+def test_the_way_leads_on_to_the_seat_where_staff_are_signed_in_too(office: Secretariat) -> None:
+    machine = office.opens().visitor("T1")
+    signs_in(machine, CHAIR, office.pin_of(CHAIR))
+    assert 'href="/tablet"' in machine.page
+
+
 def test_a_mark_that_no_machine_or_two_show_makes_no_desk(office: Secretariat) -> None:
     technician = office.opens().visitor("T1")
     for id in ("zzzzzz1", "zzzzzz2"):

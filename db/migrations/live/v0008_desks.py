@@ -9,6 +9,7 @@ down_revision = "0007_uploads"
 
 def upgrade() -> None:
     op.add_column("device", sa.Column("desk", sa.Boolean(), nullable=False, server_default="0"))
-    by_pin = sa.Column("by_pin", sa.Boolean(), nullable=False, server_default="0")
-    op.add_column("door_session", by_pin)
+    op.add_column(
+        "door_session", sa.Column("by_pin", sa.Boolean(), nullable=False, server_default="0")
+    )
     op.add_column("door_session", sa.Column("desk_of", sa.Integer()))
