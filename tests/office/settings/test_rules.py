@@ -9,7 +9,8 @@ NUMBER = next(s for s in TABLE if s.kind not in ("switch", "choice", "days", "te
 KINDS = {
     "days": "office.days_wrong",
     "choice": "office.choice_wrong",
-    NUMBER.kind: "office.number_wrong",
+    "seconds": "office.length_wrong",
+    "number": "office.number_wrong",
 }
 
 
