@@ -58,6 +58,10 @@ PAGES = {
     "person": f"{ONE}/people/A5",
     "cards": f"{ONE}/cards",
     "seats": f"{ONE}/seats?seat=A01",
+    "seats_printed": f"{ONE}/seats/print",
+    "details": f"{ONE}/details",
+    "desks": "/office/desks",
+    "rehearsal": "/office/rehearsal",
     "paper": f"{ONE}/paper",
     "roll": f"{ONE}/paper/roll",
     "ballots": f"{ONE}/paper/ballots?item=3&copies=4",
@@ -106,6 +110,7 @@ def signed_in(context: BrowserContext, office: Secretariat, person: str, *look: 
 def look_at(page: Page, name: str) -> None:
     pictured_now(page, ARTEFACTS / f"{name}.png", full_page=True)
     assert faults(page) == [], name
+    assert page.locator("[hidden]:visible").count() == 0, name
     assert page.evaluate(SIDEWAYS) <= 0, name
     assert page.evaluate(SMALL) == [], name
     assert page.evaluate(GOLD) <= 1, name
