@@ -53,21 +53,24 @@ def _known(doors: Doors) -> list[Known]:
 
 
 def _asked(doubt: Doubt) -> dict[str, str]:
-    """Tell a doubt; return its answer if somebody sits at a terminal and gives one."""
+    """Tell a doubt; return its answer, unless whoever sits at the terminal gives none."""
     _tell("office.match_who", who=doubt.said)
     choices = {"0": NEW}
     for number, one in enumerate(doubt.among, 1):
         choices[str(number)] = id = one.person.id
         _tell("cli.import_who_is", number=number, who=one.said, row=doubt.row, id=id)
     _tell("cli.import_who_is_new", row=doubt.row)
-    while sys.stdin and sys.stdin.isatty():
+    if not (sys.stdin and sys.stdin.isatty()):
+        # A script that worked goes on working. A new account is the safe side: no card opens it.
+        _tell("cli.import_who_taken_new")
+        return {doubt.row: NEW}
+    while True:
         _tell("cli.import_who_choose")
         typed = sys.stdin.readline()
         if typed.strip() in choices:
             return {doubt.row: choices[typed.strip()]}
         if not typed:
-            break
-    return {}
+            return {}
 
 
 def _tell(key: str, **values: object) -> None:

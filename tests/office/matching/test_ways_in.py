@@ -51,9 +51,16 @@ def second_import(folder: Path) -> tuple[str | Path, ...]:
     return words
 
 
-def test_a_script_is_stopped_until_it_answers(tmp_path: Path) -> None:
+def test_a_script_that_answers_nothing_gives_nobody_anothers_account(tmp_path: Path) -> None:
+    answer = asked(*second_import(tmp_path))
+    assert (answer.returncode, answer.stdout) == (0, "2\n")
+    assert "--same DB003=DB002" in answer.stderr
+    assert "needs a new card" in answer.stderr
+    assert "Trần Văn Cường: id DB002" not in answer.stderr
+
+
+def test_a_script_can_answer(tmp_path: Path) -> None:
     words = second_import(tmp_path)
-    assert "--same DB003=DB002" in stopped(asked(*words))
     assert "Nothing is asked" in stopped(asked(*words, "--new", "DB002"))
     answer = asked(*words, "--same", "DB003=DB002")
     assert answer.stdout == "2\n"
