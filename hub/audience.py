@@ -15,6 +15,7 @@ from hub import wire
 from hub.figures import AT_ONCE, PICTURE, Figures
 from hub.gallery import Gallery, Moment
 from hub.meeting import views
+from hub.meeting.closed import sits_in_private
 from hub.meeting.merge import diff
 from hub.meeting.own_views import own_part
 
@@ -112,6 +113,10 @@ class Audience:
         """Show what happened; bursts of presses wait for the next picture."""
         if meeting.privacy.airings is not self._meeting.privacy.airings:
             self._owed.update(dict.fromkeys(meeting.people))  # anybody may know more now
+        if sits_in_private(meeting) or sits_in_private(self._meeting):
+            # A place in the queue changes with whoever ahead of it is shut out or let in.
+            waiting = (key for room in meeting.rooms.values() for key in room.queue)
+            self._owed.update(dict.fromkeys(meeting.requests[key].person for key in waiting))
         self._meeting, self._committed = meeting, self._committed or committed
         for happened in events:
             self._owed.update(dict.fromkeys(happened.touches(meeting)))

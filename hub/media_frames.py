@@ -15,7 +15,9 @@ PartyKey = Annotated[
 ]
 Description = Annotated[str, Meta(max_length=60_000, description="A session description (SDP).")]
 Direction = Literal["sends", "receives"]
-RecordingState = Literal["off", "starting", "on", "missing", "full", "failed", "behind"]
+RecordingState = Literal[
+    "off", "starting", "on", "missing", "full", "failed", "behind", "nothing", "soundless"
+]
 Spares = Literal["nothing", "faces", "pictures"]
 
 
@@ -146,7 +148,8 @@ class Link(FromHub, frozen=True, tag="link"):
     `settled`: the last change of what may pass is obeyed, so whoever was cut is not heard.
     `connected` are the parties that send, `waiting` those of them that have not been let in.
     `recording` is `off` where nothing is to be recorded, `starting` and `on` where it is; else what
-    is wrong: `missing`, `full` (the disk), `failed`, or `behind`, when some of it is lost.
+    is wrong: `missing`, `full` (the disk), `failed`, or `behind`, when some of it is lost;
+    `nothing` while neither sound nor picture comes in, `soundless` while only a picture does.
     Of `frozen` nothing has come for three seconds, of `sound_only` no picture. `port_taken` is the
     UDP port that another program has, so that sound and picture can't begin.
     """

@@ -105,7 +105,8 @@ class InForce(Struct, frozen=True, tag="in_force"):
     """The orders up to this number are in force: no packet passes a gate they have closed.
 
     `recorded` is the sitting that is really being recorded; `trouble` says what is wrong with that:
-    `full` (the disk), `failed`, or `behind`, when `lost` packets came too fast to be written.
+    `full` (the disk), `failed`, or `behind`, when `lost` packets came too fast to be written;
+    `nothing` while neither sound nor picture comes in, `soundless` while only a picture does.
     """
 
     meeting: str

@@ -25,7 +25,8 @@ STOPPING = 5.0
 BEGINNING = 3.0  # seconds a disk may take for the first word
 SHOWN = 2.0  # seconds without a picture, then the next of the stage is filmed
 BEHIND_FOR = 5.0
-BEHIND = "behind"
+COMING = 5.0  # seconds without a packet, then nothing is said to come in
+BEHIND, NOTHING, SOUNDLESS = "behind", "nothing", "soundless"
 # Small pictures are of no use later, and the film is of faces: a shared screen is not in it.
 UNFILMED = frozenset({Track.THUMBNAIL, Track.SCREEN})
 
@@ -49,6 +50,7 @@ class Recording:
         self._stage: tuple[Party, ...] = ()
         self._voices: frozenset[Party] = frozenset()
         self._filmed: dict[Party, float] = {}
+        self._came: dict[Track, float] = {}
         self._lost, self._lost_at = 0, float("-inf")
 
     def take(self, party: Party, track: Track, kept: Kept, at: float) -> bool:
@@ -57,6 +59,7 @@ class Recording:
             return False
         if track is Track.FULL and not self._films(party, at):
             return False
+        self._came[track] = at
         if not self._writer.take(Taken(self._meeting, party, track, kept, at)):
             self._lost += 1
             self._lost_at = at
@@ -80,6 +83,7 @@ class Recording:
             self._sitting, self._voices = sitting, frozenset()
             self._asked = time.monotonic()
             self._filmed.clear()
+            self._came.clear()
             path = self._root / safe(self._meeting) / safe(sitting)
             begin = Begin(self._meeting, path, clock)
             self._writer.tell(begin if sitting else End(self._meeting))
@@ -100,7 +104,14 @@ class Recording:
         if trouble or trouble is None:
             return Standing(trouble=trouble or "")
         behind = BEHIND if now - self._lost_at < BEHIND_FOR else ""
-        return Standing(self._sitting, behind, self._lost)
+        return Standing(self._sitting, behind or self._lacking(now), self._lost)
+
+    def _lacking(self, now: float) -> str:
+        """Return what does not come in: an open folder is no recording yet."""
+        coming = {track for track, at in self._came.items() if now - at < COMING}
+        if Track.VOICE in coming:
+            return ""
+        return SOUNDLESS if coming else NOTHING
 
 
 class Recordings:

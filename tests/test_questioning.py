@@ -220,7 +220,7 @@ async def promised(hall: Round) -> None:
     await form.get_by_role("button", name="Ghi", exact=False).last.click()
     await form.wait_for(state="detached")
     await secretary.locator(".edge .menu > button").click()
-    await secretary.get_by_role("menuitem", name="Lời hứa", exact=True).click()
+    await secretary.get_by_role("menuitem", name="Lời hứa").click()
     await secretary.get_by_text("Giải ngân hết vốn hỗ trợ trong quý I").wait_for()
     await sound_at(secretary, "desk-promises")
 

@@ -1,47 +1,77 @@
-/** The desk edge: other acts, undo and the second act on the left, the reason and the gold key on the right. */
+/** The desk edge: other acts, end, break and undo on the left, the reason and the gold key on the right. No key ever moves. */
 
 import type { JSX } from "preact";
+import { useEffect, useState } from "preact/hooks";
 import { DeskEdge } from "../../hub/client/parts/DeskEdge.tsx";
 import { GoldKey } from "../../hub/client/parts/GoldKey.tsx";
+import type { IconName } from "../../hub/client/parts/Icon.tsx";
 import { Key, UndoKey } from "../../hub/client/parts/Key.tsx";
-import { text } from "../../hub/client/catalogue.ts";
 import { explain } from "../../hub/client/why.ts";
-import { Menu, type MenuAct } from "../../hub/client/parts/Menu.tsx";
 import { type NextAct, DUE, NOT_DUE } from "./act.ts";
-import { type Desk, EXPLAIN } from "./desk.ts";
+import type { Desk } from "./desk.ts";
 import { isStep } from "./guidance.ts";
 import { nextAct } from "./next-act.ts";
-import { otherActs } from "./other-acts.ts";
+import { OtherActs } from "./OtherActs.tsx";
+import { type Slot, breakSlot, endSlot, undoOffer } from "./slots.ts";
 import { undoWords } from "./undoing.ts";
-import { say, told } from "./words.ts";
+import { type Line, say, told } from "./words.ts";
+
+/** A dashed key that was pressed, and why it rests. */
+interface Resting { readonly label: Line; readonly off: Line }
+type Press = (slot: Slot) => void;
+
+const RESTING_MS = 6000;
+/** More letters than these are set smaller. */
+const SHORT = { reason: 56, label: 21, title: 48 } as const;
+
+/** Why a key rests is said for a while, and no longer than the moment lasts. */
+function usePress(desk: Desk, act: string | undefined): readonly [Resting | undefined, Press] {
+  const [said, tell] = useState<(Resting & { readonly moment: string }) | undefined>(undefined);
+  const moment = [act, desk.phase.value, desk.answer.value, desk.facts.value.desk?.undo?.number].join();
+  useEffect(() => {
+    const timer = setTimeout(() => tell(undefined), RESTING_MS);
+    return () => clearTimeout(timer);
+  }, [said]);
+  return [said?.moment === moment ? said : undefined, (slot) => ("off" in slot ? tell({ ...slot, moment }) : desk.run(slot.does))];
+}
+
+function reasonOf(desk: Desk, next: NextAct | undefined, resting: Resting | undefined): { small: JSX.Element | string; bold: string } {
+  const answer = desk.answer.value;
+  const asked = desk.phase.value === "interrupted";
+  if (resting) return { small: told(resting.label), bold: told(resting.off) };
+  if (answer !== undefined) return { small: <span class="refused">{say("desk.not_done")}</span>, bold: answer };
+  return {
+    small: told(next?.small ?? (asked ? DUE : NOT_DUE)),
+    bold: told(next?.bold ?? [asked ? "desk.interrupted_choose" : "desk.nothing_needed"]),
+  };
+}
 
 export function Edge({ desk }: { desk: Desk }): JSX.Element {
   const f = desk.facts.value;
   const next = nextAct(f);
-  const answer = desk.answer.value;
-  const asked = desk.phase.value === "interrupted";
-  const calm = {
-    small: told(next?.small ?? (asked ? DUE : NOT_DUE)),
-    bold: told(next?.bold ?? [asked ? "desk.interrupted_choose" : "desk.nothing_needed"]),
-  };
-  const said = answer === undefined ? calm : { small: <span class="refused">{say("desk.not_done")}</span>, bold: answer };
-  return (
-    <DeskEdge
-      acts={<Acts desk={desk} />}
-      small={said.small} bold={said.bold}
-      gold={next && <Gold desk={desk} next={next} />}
-    />
+  const [resting, press] = usePress(desk, next?.act);
+  const { small, bold } = reasonOf(desk, next, resting);
+  const acts = (
+    <>
+      <OtherActs desk={desk} />
+      <Fixed slot={endSlot(f)} icon="leave" press={press} />
+      <Fixed slot={breakSlot(f)} icon="cup" press={press} />
+      <Undo desk={desk} press={press} />
+      <Aside desk={desk} next={next} />
+    </>
   );
+  return <DeskEdge acts={acts} small={small} bold={bold.length > SHORT.reason ? <span class="wordy">{bold}</span> : bold} gold={next && <Gold desk={desk} next={next} />} />;
 }
 
 function Gold({ desk, next }: { desk: Desk; next: NextAct }): JSX.Element {
   const label = told(next.label);
   const why = next.reason === undefined ? "" : told(next.reason);
   const explained = next.why && explain(next.why, desk.facts.value.session?.citations);
-  const reason = next.others ? say("desk.chair_does_that", { what: why }) : why;
+  const reason = !next.others ? why : why === "" || label.length > SHORT.title ? say("desk.chair_does") : say("desk.chair_does_that", { what: why });
   return (
     <GoldKey
-      mode={next.mode} act={next.act} label={label} enter long={label.length > 30}
+      mode={next.mode} act={next.act} label={label} enter long={label.length > SHORT.label}
+      {...(label.length > SHORT.title ? { title: label } : {})}
       {...(reason === "" ? {} : { reason })}
       {...(next.icon === undefined ? {} : { icon: next.icon })}
       {...(next.number === undefined ? {} : { number: next.number })}
@@ -51,58 +81,28 @@ function Gold({ desk, next }: { desk: Desk; next: NextAct }): JSX.Element {
   );
 }
 
-function Acts({ desk }: { desk: Desk }): JSX.Element {
-  const f = desk.facts.value;
-  const phase = desk.phase.value;
-  const acts = otherActs(f, phase, desk.panel.value).map(({ id, label, icon, danger, does }): MenuAct => ({
-    id, label: told(label),
-    ...(icon ? { icon } : {}),
-    ...(danger ? { danger } : {}),
-    onAct: () => ("panel" in does ? desk.show(does.panel) : desk.run(does)),
-  }));
-  return (
-    <>
-      <Menu acts={acts} label={say("words.other_acts")} look="square" />
-      {f.fresh && <Undo desk={desk} />}
-      {f.fresh && <Second desk={desk} />}
-      <AskWhy desk={desk} />
-      {f.fresh && <PassOver desk={desk} />}
-    </>
-  );
+function Fixed({ slot, icon, press }: { slot: Slot; icon: IconName; press: Press }): JSX.Element {
+  return <Key icon={icon} off={"off" in slot ? "" : undefined} onPress={() => press(slot)} onWhy={() => press(slot)}>{told(slot.label)}</Key>;
 }
 
-/** Beside what was refused: why, where a rule stands behind it. */
-function AskWhy({ desk }: { desk: Desk }): JSX.Element | null {
-  const why = desk.answerWhy.value;
-  return why === undefined ? null : <Key look="tall" onPress={() => desk.tellWhy(why)}>{text("words.why")}</Key>;
-}
-
-function Undo({ desk }: { desk: Desk }): JSX.Element | null {
+function Undo({ desk, press }: { desk: Desk; press: Press }): JSX.Element {
   const f = desk.facts.value;
-  const undo = f.desk?.undo;
-  if (undo === undefined || !f.may("Undo")) return null;
+  const now = desk.live.now.value;
+  const offer = undoOffer({ ...f, now });
+  const undo = "does" in offer ? f.desk?.undo : undefined;
   return (
     <UndoKey
-      what={told(undoWords(f, undo))}
-      remaining={() => (undo.until - desk.live.now.value) / 1000}
-      onUndo={() => desk.run({ command: { do: "Undo", number: undo.number } })}
+      what={told(undo ? undoWords(f, undo) : [desk.undone.value ? "desk.undone" : "desk.undo_empty"])}
+      remaining={() => (undo ? (undo.until - now) / 1000 : 0)}
+      onUndo={() => press({ ...offer, label: ["words.undo"] })}
     />
   );
 }
 
-/** The usual step is a suggestion: put aside, the key goes back to the next item. */
-function PassOver({ desk }: { desk: Desk }): JSX.Element | null {
-  const next = nextAct(desk.facts.value);
+/** Beside the reason, in a place kept free for it: the rule behind a refusal, or putting a suggestion aside. */
+function Aside({ desk, next }: { desk: Desk; next: NextAct | undefined }): JSX.Element | null {
+  const why = desk.answerWhy.value;
+  if (why !== undefined) return <Key key="why" class="aside" onPress={() => desk.tellWhy(why)}>{say("words.why")}</Key>;
   if (next === undefined || !isStep(next.act) || next.others) return null;
-  return <Key look="tall" onPress={() => desk.passOver(next.act)}>{say("desk.step_dismiss")}</Key>;
-}
-
-/** What is next often enough to stand beside: calling somebody to explain, or putting a prepared vote away. */
-function Second({ desk }: { desk: Desk }): JSX.Element | null {
-  const f = desk.facts.value;
-  const phase = desk.phase.value;
-  if ((phase === "speech" || phase === "item") && f.may("GiveFloorTo")) {
-    return <Key look="tall" onPress={() => desk.show("people", EXPLAIN)}>{say("words.call_explanation")}</Key>;
-  }
-  return null;
+  return <Key key={next.act} class="aside" onPress={() => desk.passOver(next.act)}>{say("desk.step_dismiss")}</Key>;
 }

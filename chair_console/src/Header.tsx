@@ -1,4 +1,4 @@
-/** Facts to glance at: session, quorum, delay, link, notices, the hub's time, who presides; each opens its panel. */
+/** Facts to glance at: session, quorum, delay, the door, calls, the hub's time and link, who presides; each opens its panel. */
 
 import type { JSX } from "preact";
 import { RecordingMark } from "../../hub/client/media/RecordingMark.tsx";
@@ -6,6 +6,7 @@ import { hour, moment, of } from "../../hub/client/format.ts";
 import { linkShown } from "../../hub/client/told.ts";
 import { Icon, Logo } from "../../hub/client/parts/Icon.tsx";
 import { LinkState } from "../../hub/client/parts/LinkState.tsx";
+import { afarOf } from "./afar.ts";
 import { oneCopy } from "./copies.ts";
 import { delay, delayWords, forecast } from "./delay.ts";
 import type { Desk } from "./desk.ts";
@@ -24,12 +25,13 @@ export function Header({ desk }: { desk: Desk }): JSX.Element {
       <div class="facts">
         <Present desk={desk} f={f} />
         <Behind desk={desk} f={f} />
-        <button type="button" class="fact r" onClick={() => desk.show("devices")}>
-          <LinkState link={linkShown(desk.live.link.value, f.now)} />
-        </button>
+        <Door desk={desk} f={f} />
         <Bell desk={desk} f={f} />
-        <div class="fact time"><b><Time desk={desk} /></b></div>
-        <button type="button" class="fact" onClick={() => desk.show("presiding")}>
+        <button type="button" class="fact time" onClick={() => desk.show("devices")}>
+          <b><Time desk={desk} /></b>
+          <LinkState link={linkShown(desk.live.link.value, f.now)} brief />
+        </button>
+        <button type="button" class="fact chair" onClick={() => desk.show("presiding")}>
           <b>{nameOf(f, presidingOf(f, room))}</b>
           <span>{say("desk.presides")}</span>
         </button>
@@ -47,13 +49,15 @@ function Who({ desk, f, heardAt }: { desk: Desk; f: Facts; heardAt: number }): J
   const stage: Line = [`desk.stage.${sitting?.stage ?? "planned"}`];
   return (
     <div class="who">
-      <b title={f.session?.name}>{shortName(f.session?.name ?? "")}</b>
       <span>
         {f.session?.mark && <em class="tag">{say(`desk.mark_${f.session.mark}`)}</em>}
-        <Recorded desk={desk} />
+        <b title={f.session?.name}>{shortName(f.session?.name ?? "")}</b>
+      </span>
+      <span>
         {oneCopy(f) && <em class="tag one" title={oneCopy(f)}><Icon name="lost" />{say("desk.one_copy_short")}</em>}
         {sitting?.closed && <em class="tag"><Icon name="lock" />{say("desk.private_short")}</em>}
         {inGroup(f) && <em class="tag">{f.session?.rooms[f.room ?? ""]?.name}</em>}
+        <Recorded desk={desk} />
         {f.fresh ? `${sitting?.title ?? ""} · ${told(stage)}` : say("desk.figures_stopped", { time: moment(heardAt / 1000) })}
       </span>
     </div>
@@ -66,7 +70,7 @@ function Recorded({ desk }: { desk: Desk }): JSX.Element {
   return (
     <>
       <RecordingMark on={desk.live.media.recording} />
-      {trouble && <em class="tag one" role="alert" title={say(trouble.why)}><Icon name="lost" />{say(trouble.short)}</em>}
+      {trouble && <em class="tag one" role="alert" title={say(trouble.why)}><Icon name="mute" />{say(trouble.short)}</em>}
     </>
   );
 }
@@ -74,7 +78,7 @@ function Recorded({ desk }: { desk: Desk }): JSX.Element {
 function Present({ desk, f }: { desk: Desk; f: Facts }): JSX.Element {
   const { present = 0, total = 0, needed = 0, quorate = false } = f.attendance ?? {};
   return (
-    <button type="button" class="fact" onClick={() => desk.show("people")}>
+    <button type="button" class="fact roll" onClick={() => desk.show("people")}>
       <b>{say("desk.present", { count: of(present, total) })}</b>
       {quorate
         ? <span class="ok">✓ {say("desk.quorum", { needed })}</span>
@@ -83,15 +87,29 @@ function Present({ desk, f }: { desk: Desk; f: Facts }): JSX.Element {
   );
 }
 
-function Behind({ desk, f }: { desk: Desk; f: Facts }): JSX.Element | null {
+function Behind({ desk, f }: { desk: Desk; f: Facts }): JSX.Element {
   const sitting = sittingOf(f);
   const end = f.agenda && sitting && forecast(f.agenda, sitting, f.now);
-  if (f.agenda === undefined || end === undefined) return null;
-  const { late, words } = delayWords(delay(f.agenda, f.now));
+  if (f.agenda === undefined || sitting === undefined || end === undefined) return <div class="fact pace">{say(`desk.stage.${sitting?.stage ?? "planned"}`)}</div>;
+  const { late, words } = delayWords(delay(f.agenda, sitting, f.now));
   return (
-    <button type="button" class={`fact${late ? " late" : ""}`} onClick={() => { desk.wide.value = !desk.wide.value; }}>
+    <button type="button" class={`fact pace${late ? " late" : ""}`} onClick={() => { desk.wide.value = !desk.wide.value; }}>
       <b>{told(words)}</b>
       <span>{say("desk.forecast", { time: hour(end / 1000) })}</span>
+    </button>
+  );
+}
+
+function Door({ desk, f }: { desk: Desk; f: Facts }): JSX.Element {
+  const names = afarOf(f, desk.live.media.link.value).filter(({ waits }) => waits).map(({ name }) => name);
+  const count = names.length;
+  return (
+    <button type="button" class={`fact r door${count > 0 ? " on" : ""}`} onClick={() => desk.show("afar")}>
+      <Icon name="door" />
+      <span aria-live="polite">
+        <b>{say(count > 0 ? "desk.door_waiting" : "desk.door", { count })}</b>
+        <span>{count > 0 ? names.join(", ") : say(f.fresh ? "desk.door_empty" : "desk.door_unknown")}</span>
+      </span>
     </button>
   );
 }
@@ -99,7 +117,7 @@ function Behind({ desk, f }: { desk: Desk; f: Facts }): JSX.Element | null {
 function Bell({ desk, f }: { desk: Desk; f: Facts }): JSX.Element {
   const count = unanswered(f).length;
   return (
-    <button type="button" class="fact r bell" aria-label={say("desk.notices_count", { count })} onClick={() => desk.show("notices")}>
+    <button type="button" class={`fact r bell${count > 0 ? " on" : ""}`} aria-label={say("desk.notices_count", { count })} onClick={() => desk.show("notices")}>
       <Icon name="bell" />
       {count > 0 && <b aria-hidden="true">{count}</b>}
     </button>

@@ -8,20 +8,23 @@ import { Key } from "../../hub/client/parts/Key.tsx";
 import { SeatMark } from "../../hub/client/parts/SeatMark.tsx";
 import type { PersonShape } from "../../hub/client/protocol.ts";
 import { of } from "../../hub/client/format.ts";
+import { isShutOut } from "../../hub/client/shut-out.ts";
 import { type Desk, EXPLAIN } from "./desk.ts";
 import { type Facts, groupOf, isHere, seatOf } from "./facts.ts";
 import { attends, shortGroup } from "./lists.ts";
+import { changePlace, endMandate } from "./person-acts.ts";
 import { Side } from "./RightColumn.tsx";
-import { say, told } from "./words.ts";
+import { type Key as Word, say, told } from "./words.ts";
 
 type Filter = "all" | "away" | "not_spoken" | "guests";
 const FILTERS: readonly Filter[] = ["all", "away", "not_spoken"];
 const TO_EXPLAIN: readonly Filter[] = ["guests", "all"];
+const ERRANDS: Readonly<Record<string, Word>> = { explain: "desk.call_to_explain", home: "desk.to_home", mandate: "desk.end_mandate" };
 
 function chosen(f: Facts, filter: Filter): readonly PersonShape[] {
   const all = (f.people?.order ?? []).flatMap((id) => f.people?.people[id] ?? []);
   if (filter === "all") return all;
-  if (filter === "away") return all.filter(({ id, mandate }) => mandate && !isHere(f, id));
+  if (filter === "away") return all.filter(({ id, mandate }) => mandate && !isHere(f, id) && !isShutOut(f.attendance, id));
   if (filter === "guests") return all.filter(({ mandate }) => !mandate);
   const quiet = new Set(f.desk?.not_spoken);
   return all.filter(({ id }) => quiet.has(id));
@@ -38,13 +41,14 @@ export function PeoplePanel({ desk }: { desk: Desk }): JSX.Element {
   const f = desk.facts.value;
   const [typed, type] = useState("");
   const explain = desk.person.value === EXPLAIN;
+  const errand = ERRANDS[desk.person.value];
   const filters = explain ? TO_EXPLAIN : FILTERS;
   const [picked, choose] = useState<Filter | undefined>(undefined);
   const filter = picked !== undefined && filters.includes(picked) ? picked : filters[0] ?? "all";
   const found = useMemo(() => meant(f, filter, typed), [f.people, f.attendance, f.desk?.not_spoken, filter, typed]);
   const { present = 0, total = 0 } = f.attendance ?? {};
   return (
-    <Side desk={desk} title={say(explain ? "desk.call_to_explain" : "desk.attendance")} note={of(present, total)} foot={!explain && f.may("CheckInCard") && <Card desk={desk} />}>
+    <Side desk={desk} title={say(errand ?? "desk.attendance")} note={errand ? "" : of(present, total)} foot={!errand && f.may("CheckInCard") && <Card desk={desk} />}>
       <div class="find">
         <label class="inp"><Icon name="search" /><span class="vh">{say("desk.find_person")}</span>
           <input type="search" value={typed} placeholder={say("desk.find_hint")} onInput={(event) => type(event.currentTarget.value)} />
@@ -61,9 +65,12 @@ export function PeoplePanel({ desk }: { desk: Desk }): JSX.Element {
   );
 }
 
-function pick(desk: Desk, person: string): void {
-  if (desk.person.value !== EXPLAIN) return desk.show("person", person);
-  desk.run({ command: { do: "GiveFloorTo", person } });
+function pick(desk: Desk, person: PersonShape): void {
+  const errand = desk.person.value;
+  if (errand === "home") desk.run({ open: { is: "ask", asking: changePlace(desk.facts.value, person) } });
+  if (errand === "mandate" && person.mandate) desk.run({ open: { is: "ask", asking: endMandate(person) } });
+  if (errand !== EXPLAIN) return desk.show("person", person.id);
+  desk.run({ command: { do: "GiveFloorTo", person: person.id } });
   desk.show("phase");
 }
 
@@ -71,8 +78,8 @@ function Line({ desk, f, person }: { desk: Desk; f: Facts; person: PersonShape }
   const here = isHere(f, person.id);
   return (
     <li class="ps">
-      <span class="ld"><SeatMark state={{ kind: here ? f.lost[person.id] === undefined ? "present" : "lost" : "absent" }} /></span>
-      <button type="button" class="who go" onClick={() => pick(desk, person.id)}>
+      <span class="ld"><SeatMark state={{ kind: here ? f.lost[person.id] === undefined ? "present" : "lost" : isShutOut(f.attendance, person.id) ? "shut_out" : "absent" }} /></span>
+      <button type="button" class="who go" onClick={() => pick(desk, person)}>
         <span class="nm">{person.name}</span>
         <span class="mt">{[told(shortGroup(f, person.id)), told(attends(f, person.id))].filter(Boolean).join(" · ")}</span>
       </button>

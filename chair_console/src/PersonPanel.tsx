@@ -4,11 +4,12 @@ import type { JSX } from "preact";
 import { moment } from "../../hub/client/format.ts";
 import { Icon, type IconName } from "../../hub/client/parts/Icon.tsx";
 import { DangerKey, Key } from "../../hub/client/parts/Key.tsx";
-import type { AttendanceKind, Command } from "../../hub/client/protocol.ts";
+import type { AttendanceKind, Command, PersonShape } from "../../hub/client/protocol.ts";
 import { useState } from "preact/hooks";
 import type { Desk } from "./desk.ts";
-import { type Facts, groupOf, personOf, queueOf, seatOf } from "./facts.ts";
+import { type Facts, groupOf, inGroup, personOf, queueOf, seatOf } from "./facts.ts";
 import { attends } from "./lists.ts";
+import { changePlace, endMandate } from "./person-acts.ts";
 import { isQuestioning } from "./questioning.ts";
 import { spokenWords } from "./queue.ts";
 import { Side } from "./RightColumn.tsx";
@@ -18,41 +19,53 @@ interface Act {
   readonly label: Line;
   readonly icon: IconName;
   readonly command: Command;
+  readonly done?: boolean;
 }
 
-/** What may be asked for this person just now. */
+/** What may be asked for this person: three places, each of which stays about the same thing. */
 function acts(f: Facts, id: string): readonly Act[] {
   const waiting = queueOf(f).find(({ person }) => person === id);
-  const heard = f.floor?.microphones.open.includes(id);
-  const all: readonly (Act | undefined)[] = [
-    waiting && { label: ["desk.invite_now"], icon: "call", command: { do: "GiveFloor", request: waiting.id } },
+  const ask: Act = { label: ["desk.enter_request"], icon: "hand", command: isQuestioning(f) ? { do: "RegisterQuestionFor", person: id } : { do: "AskFor", person: id } };
+  const all: readonly Act[] = [
+    waiting && f.may("GiveFloor") ? { label: ["desk.invite_now"], icon: "call", command: { do: "GiveFloor", request: waiting.id } } : { ...ask, done: waiting !== undefined },
     { label: ["desk.call_to_explain"], icon: "call", command: { do: "GiveFloorTo", person: id } },
-    waiting ? undefined : { label: ["desk.enter_request"], icon: "hand", command: isQuestioning(f) ? { do: "RegisterQuestionFor", person: id } : { do: "AskFor", person: id } },
-    heard ? undefined : { label: ["desk.open_microphone"], icon: "microphone", command: { do: "ApproveMicrophone", person: id } },
+    f.floor?.microphones.open.includes(id)
+      ? { label: ["words.cut_microphone"], icon: "mute", command: { do: "CutMicrophone", person: id } }
+      : { label: ["desk.open_microphone"], icon: "microphone", command: { do: "ApproveMicrophone", person: id } },
   ];
-  return all.flatMap((act) => (act && f.may(act.command.do) ? [act] : []));
+  return all.filter(({ command }) => f.may(command.do));
+}
+
+function Changes({ desk, f, person }: { desk: Desk; f: Facts; person: PersonShape }): JSX.Element | null {
+  if (inGroup(f) || !f.may("AttendFromHome")) return null;
+  const place = changePlace(f, person);
+  return (
+    <div class="part">
+      <Key icon="home" onPress={() => desk.run({ open: { is: "ask", asking: place } })}>{told(place.danger)}</Key>
+      {f.may("EndMandate") && person.mandate && <DangerKey icon="leave" onPress={() => desk.run({ open: { is: "ask", asking: endMandate(person) } })}>{say("desk.end_mandate")}</DangerKey>}
+    </div>
+  );
 }
 
 export function PersonPanel({ desk }: { desk: Desk }): JSX.Element {
   const f = desk.facts.value;
   const id = desk.person.value;
   const person = personOf(f, id);
-  const heard = f.floor?.microphones.open.includes(id);
   return (
     <Side desk={desk} title={person?.name ?? id} class="person">
       <div class="rows" tabIndex={0} role="group">
         <About f={f} id={id} />
         {f.fresh && (
           <div class="acts">
-            {acts(f, id).map(({ label, icon, command }) => <Key key={label[0]} icon={icon} onPress={() => desk.run({ command })}>{told(label)}</Key>)}
+            {acts(f, id).map(({ label, icon, command, done }) => <Key key={label[0]} icon={icon} danger={command.do === "CutMicrophone"} off={done ? say("desk.registered") : undefined} onPress={() => desk.run({ command })}>{told(label)}</Key>)}
             {f.may("EnterCorrection") && f.vote?.form === "named" && f.vote.roll?.includes(id) && f.vote.declared_at === undefined && (
               <Key icon="page" onPress={() => desk.run({ open: { is: "correct", person: id } })}>{say("desk.enter_correction")}</Key>
             )}
-            {f.may("CutMicrophone") && heard && <DangerKey icon="mute" onPress={() => desk.run({ command: { do: "CutMicrophone", person: id } })}>{say("words.cut_microphone")}</DangerKey>}
           </div>
         )}
         {f.fresh && f.may("RecordAttendance") && <Attendance key={id} desk={desk} f={f} id={id} />}
         {f.fresh && f.may("SendMessage") && <Message key={`m${id}`} desk={desk} id={id} />}
+        {f.fresh && person && <Changes desk={desk} f={f} person={person} />}
       </div>
     </Side>
   );

@@ -124,8 +124,8 @@ function Feet({ desk, f }: { desk: Desk; f: Facts }): JSX.Element {
   const { registration = false, debate = false } = f.floor ?? {};
   return (
     <>
-      {f.may("CallRound") && (open || candidates(f).length > 0) && (
-        <Key {...off} onPress={() => desk.run({ open: { is: "round" } })}>{say(open ? "desk.change_round" : "desk.choose_round")}</Key>
+      {f.may("CallRound") && (
+        <Key {...(open || candidates(f).length > 0 ? off : { off: "" })} onPress={() => desk.run({ open: { is: "round" } })}>{say(open ? "desk.change_round" : "desk.choose_round")}</Key>
       )}
       {f.may("OpenDebate") && (
         <Key {...off} onPress={() => desk.run({ command: { do: debate ? "CloseDebate" : "OpenDebate" } })}>{say(debate ? "desk.close_debate" : "words.open_debate")}</Key>

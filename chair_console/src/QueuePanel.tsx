@@ -1,15 +1,16 @@
 /** Who waits to speak, in the order of calling, with what can be done for each; who was passed over; the keys of the list. */
 
 import type { JSX } from "preact";
+import { Icon } from "../../hub/client/parts/Icon.tsx";
 import { Key } from "../../hub/client/parts/Key.tsx";
 import { Menu, type MenuAct } from "../../hub/client/parts/Menu.tsx";
 import { PersonLine, QueueRow } from "../../hub/client/parts/Rows.tsx";
 import type { Desk } from "./desk.ts";
-import { type Facts, nameOf, queueOf, sittingOf } from "./facts.ts";
+import { type Facts, nameOf, queueOf, sittingOf, waitingOf } from "./facts.ts";
 import { type RowAct, queueFacts, rowActs, skippedActs, spokenWords } from "./queue.ts";
 import { shortGroup } from "./lists.ts";
 import { Side } from "./RightColumn.tsx";
-import { offWhileStale } from "./why-not.ts";
+import { offBecause, offWhileStale } from "./why-not.ts";
 import { say, told } from "./words.ts";
 
 const menu = (desk: Desk, acts: readonly RowAct[]): MenuAct[] =>
@@ -17,9 +18,9 @@ const menu = (desk: Desk, acts: readonly RowAct[]): MenuAct[] =>
 
 export function QueuePanel({ desk }: { desk: Desk }): JSX.Element {
   const f = desk.facts.value;
-  const queue = queueOf(f);
+  const queue = waitingOf(f);
   return (
-    <Side desk={desk} title={say("desk.queue")} note={say("words.delegates", { count: queue.length })} head={<Raise desk={desk} f={f} />} foot={listKeys(desk, f)}>
+    <Side desk={desk} title={say("desk.queue")} note={String(queue.length)} head={<Registration desk={desk} f={f} />} foot={listKeys(desk, f)}>
       <div class="rows" tabIndex={0} role="group">
         <ol class="queue">
           {queue.map((request, index) => (
@@ -31,6 +32,7 @@ export function QueuePanel({ desk }: { desk: Desk }): JSX.Element {
           ))}
         </ol>
         {queue.length === 0 && <p class="empty">{say(f.floor?.registration ? "desk.nobody_waits" : "desk.registration_closed")}</p>}
+        <ShutOut desk={desk} f={f} />
         <Skipped desk={desk} f={f} />
         <Quiet f={f} />
       </div>
@@ -38,9 +40,32 @@ export function QueuePanel({ desk }: { desk: Desk }): JSX.Element {
   );
 }
 
-function Raise({ desk, f }: { desk: Desk; f: Facts }): JSX.Element | null {
-  if (!f.fresh || !f.may("AskFor")) return null;
-  return <Key look="plain" onPress={() => desk.show("people")}>{say("desk.find_person")}</Key>;
+/** The keys of the list keep their places before the opening and in a break. */
+function resting(desk: Desk, f: Facts): ReturnType<typeof offWhileStale> {
+  const stage = sittingOf(f)?.stage;
+  if (!f.fresh || stage === "open") return offWhileStale(desk);
+  return offBecause(desk, stage === "suspended" ? "sitting_suspended" : "no_sitting_open");
+}
+
+function Registration({ desk, f }: { desk: Desk; f: Facts }): JSX.Element | null {
+  const open = f.floor?.registration === true;
+  const name = open ? "CloseRegistration" : "OpenRegistration";
+  if (!f.may(name)) return null;
+  return <Key {...resting(desk, f)} look="plain" onPress={() => desk.run({ command: { do: name } })}>{say(open ? "words.lock_requests" : "desk.open_registration")}</Key>;
+}
+
+/** They can't be called, so they have no number; their place is theirs again once the sitting is public. */
+function ShutOut({ desk, f }: { desk: Desk; f: Facts }): JSX.Element {
+  return (
+    <ol>
+      {queueOf(f).filter(({ shut_out }) => shut_out).map((request) => {
+        const name = nameOf(f, request.person);
+        const acts = rowActs(f, request).filter(({ id }) => id === "skip" || id === "reject");
+        const trail = f.fresh && acts.length > 0 && <Menu look="bare" label={say("words.other_acts_with", { name })} acts={menu(desk, acts)} />;
+        return <PersonLine key={request.id} lead={<Icon name="lock" />} name={name} facts={[say("desk.shut_out"), say("desk.keeps_place")]} trail={trail} />;
+      })}
+    </ol>
+  );
 }
 
 function Skipped({ desk, f }: { desk: Desk; f: Facts }): JSX.Element | null {
@@ -71,18 +96,14 @@ function Quiet({ f }: { f: Facts }): JSX.Element | null {
 }
 
 function listKeys(desk: Desk, f: Facts): JSX.Element | undefined {
-  const keys = ["OpenDebate", "OpenRegistration"] as const;
-  if (f.agenda?.under_way === undefined || sittingOf(f)?.stage !== "open" || !keys.some(f.may)) return undefined;
-  const off = offWhileStale(desk);
-  const { debate = false, registration = false } = f.floor ?? {};
+  const debate = f.floor?.debate ? "CloseDebate" : "OpenDebate";
+  if (!(["AskFor", debate, "GiveFloorTo"] as const).some(f.may)) return undefined;
+  const off = resting(desk, f);
   return (
     <>
-      {f.may(debate ? "CloseDebate" : "OpenDebate") && (
-        <Key {...off} icon="debate" onPress={() => desk.run({ command: { do: debate ? "CloseDebate" : "OpenDebate" } })}>{say(debate ? "desk.close_debate" : "words.open_debate")}</Key>
-      )}
-      {f.may(registration ? "CloseRegistration" : "OpenRegistration") && (
-        <Key {...off} icon={registration ? "lock" : "hand"} onPress={() => desk.run({ command: { do: registration ? "CloseRegistration" : "OpenRegistration" } })}>{say(registration ? "words.lock_requests" : "desk.open_registration")}</Key>
-      )}
+      {f.may("AskFor") && <Key onPress={() => desk.show("people")}>{say("desk.find_person")}</Key>}
+      {f.may(debate) && <Key {...off} onPress={() => desk.run({ command: { do: debate } })}>{say(f.floor?.debate ? "desk.close_debate" : "words.open_debate")}</Key>}
+      {f.may("GiveFloorTo") && <Key {...off} onPress={() => desk.run({ open: { is: "explain" } })}>{say("words.call_explanation")}</Key>}
     </>
   );
 }

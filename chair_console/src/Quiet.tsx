@@ -5,7 +5,7 @@ import { hour, of } from "../../hub/client/format.ts";
 import { HalfDrum } from "../../hub/client/parts/HalfDrum.tsx";
 import { budget } from "./delay.ts";
 import type { Desk } from "./desk.ts";
-import { type Facts, itemOf, nameOf, numberOf, plannedHour, queueOf, shortName, sittingOf } from "./facts.ts";
+import { type Facts, itemOf, nameOf, numberOf, plannedHour, shortName, sittingOf, waitingOf } from "./facts.ts";
 import { isQuestioning } from "./questioning.ts";
 import { Head } from "./Stage.tsx";
 import { say } from "./words.ts";
@@ -79,7 +79,7 @@ function Presented({ f }: { f: Facts }): JSX.Element | null {
   const item = itemOf(f, f.agenda?.under_way);
   if (item === undefined) return null;
   const { used, planned } = budget(item.used, item.started_at, item.minutes, f.now);
-  const waiting = queueOf(f).length;
+  const waiting = waitingOf(f).length;
   return (
     <div class="quiet">
       <Figure label={say("desk.used_minutes")} figure={String(used)} {...(planned > 0 ? { rest: `/${planned}` } : {})} note={say("desk.minutes")} />
@@ -108,9 +108,9 @@ function Idle({ f }: { f: Facts }): JSX.Element {
   const done = Object.values(f.agenda?.items ?? {}).filter(({ stage }) => stage === "finished").length;
   return (
     <>
-      <Head kind={[next ? "desk.next_item" : "desk.no_item_under_way"]} title={next?.title ?? shortName(f.session?.name ?? "")} number={numberOf(f.agenda, next?.id)} folded />
+      <Head kind={[next ? "desk.next_item" : "desk.no_item_under_way"]} title={next?.title ?? shortName(f.session?.name ?? "")} number={numberOf(f.agenda, next?.id)} whole />
       <div class="quiet">
-        <Figure label={say("desk.items_done")} figure={String(done)} rest={`/${f.agenda?.order.length ?? 0}`} note={of(f.attendance?.present ?? 0, f.attendance?.total ?? 0)} />
+        <Figure label={say("desk.items_done")} figure={String(done)} rest={`/${f.agenda?.order.length ?? 0}`} note={say("desk.present", { count: of(f.attendance?.present ?? 0, f.attendance?.total ?? 0) })} />
       </div>
     </>
   );

@@ -9,7 +9,7 @@ import { DevicesPanel } from "./DevicesPanel.tsx";
 import { ElectionsPanel } from "./ElectionsPanel.tsx";
 import { FeedPanel } from "./FeedPanel.tsx";
 import { GroupsPanel } from "./GroupsPanel.tsx";
-import { queueOf } from "./facts.ts";
+import { waitingOf } from "./facts.ts";
 import { listOf } from "./lists.ts";
 import { ListPanel } from "./ListPanel.tsx";
 import { MicrophonePanel } from "./MicrophonePanel.tsx";
@@ -17,6 +17,7 @@ import { NoticesPanel } from "./NoticesPanel.tsx";
 import { PeoplePanel } from "./PeoplePanel.tsx";
 import { PersonPanel } from "./PersonPanel.tsx";
 import { PresidingPanel } from "./PresidingPanel.tsx";
+import { PrintPanel } from "./PrintPanel.tsx";
 import { PromisesPanel } from "./PromisesPanel.tsx";
 import { isQuestioning } from "./questioning.ts";
 import { QuestioningPanel } from "./QuestioningPanel.tsx";
@@ -34,7 +35,7 @@ import { say } from "./words.ts";
 const PANELS: Readonly<Record<Exclude<Panel, "phase">, (props: { desk: Desk }) => JSX.Element>> = {
   queue: QueuePanel, people: PeoplePanel, person: PersonPanel, speaking: SpeakingPanel, microphones: MicrophonePanel,
   devices: DevicesPanel, afar: AfarPanel, feed: FeedPanel, notices: NoticesPanel, presiding: PresidingPanel, votes: VotesPanel, series: SeriesPanel, versions: VersionsPanel, groups: GroupsPanel, promises: PromisesPanel, elections: ElectionsPanel, screen: ScreenPanel,
-  why: WhyPanel,
+  print: PrintPanel, why: WhyPanel,
 };
 
 export function RightColumn({ desk }: { desk: Desk }): JSX.Element {
@@ -89,5 +90,5 @@ export function Side({ desk, title, note, head, foot, children, class: name }: S
 
 /** Leads to the queue while something else stands in its place. */
 export function ToQueue({ desk }: { desk: Desk }): JSX.Element {
-  return <Key look="plain" onPress={() => desk.show("queue")}>{say("desk.queue_count", { count: queueOf(desk.facts.value).length })}</Key>;
+  return <Key look="plain" onPress={() => desk.show("queue")}>{say("desk.queue_count", { count: waitingOf(desk.facts.value).length })}</Key>;
 }

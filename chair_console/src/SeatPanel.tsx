@@ -8,13 +8,15 @@ import type { Desk } from "./desk.ts";
 import { nameOf } from "./facts.ts";
 import { planOf } from "../../hub/client/scenes/plan.ts";
 import { legendOf, seatStates } from "./seats.ts";
+import { titleFills } from "./Stage.tsx";
 
 const NO_SEATS = { hall: [], presidium: [], sites: [] };
 
-export function SeatPanel({ desk }: { desk: Desk }): JSX.Element {
+export function SeatPanel({ desk }: { desk: Desk }): JSX.Element | null {
   const f = desk.facts.value;
   const phase = desk.phase.value;
   const plan = useMemo(() => (f.plan && f.session ? planOf(f.plan, f.people, f.session) : NO_SEATS), [f.plan, f.people, f.session]);
+  if (titleFills(f, phase)) return null;
   return (
     <section class="pn hallplan">
       <div class="pl">
@@ -25,7 +27,7 @@ export function SeatPanel({ desk }: { desk: Desk }): JSX.Element {
           onSeat={({ person }) => person !== undefined && desk.show("person", person)}
         />
       </div>
-      <SeatLegend entries={legendOf(f, plan, phase)} />
+      <SeatLegend entries={legendOf(f, phase)} />
     </section>
   );
 }

@@ -96,7 +96,7 @@ function Controls({ desk, speech }: { desk: Desk; speech: SpeechShape }): JSX.El
   return (
     <div class="ctl">
       {f.may("PauseClock") && (
-        <Key {...off} icon={running ? "pause" : "play"} shortcut="Space" onPress={() => desk.run({ command: { do: running ? "PauseClock" : "ResumeClock", speech: speech.id } })}>
+        <Key {...off} icon={running ? "pause" : "play"} class="clock-key" shortcut="Space" onPress={() => desk.run({ command: { do: running ? "PauseClock" : "ResumeClock", speech: speech.id } })}>
           {say(running ? "words.pause_clock" : "words.resume_clock")}
         </Key>
       )}

@@ -3,28 +3,38 @@
 import type { JSX } from "preact";
 import type { Desk } from "./desk.ts";
 import { type Facts, itemOf, numberOf } from "./facts.ts";
-import { isVoting } from "./phase.ts";
+import { type Phase, isVoting } from "./phase.ts";
 import { Quiet } from "./Quiet.tsx";
 import { Speaking } from "./Speaking.tsx";
 import { Voting } from "./Voting.tsx";
 import { type Line, type Words, say, told } from "./words.ts";
 
+/** Letters of a title that leave room for the seats, and that fit the stage at full size. */
+const FITS = { seats: 150, stage: 330 } as const;
+
+/** Whether the title that is read aloud needs the whole middle of the desk. */
+export function titleFills(f: Facts, phase: Phase): boolean {
+  const read = phase === "item" ? f.agenda?.under_way : phase === "idle" ? f.agenda?.next : undefined;
+  return (itemOf(f, read)?.title.length ?? 0) > FITS.seats;
+}
+
 export function Stage({ desk }: { desk: Desk }): JSX.Element {
   const phase = desk.phase.value;
   if (isVoting(phase)) return <Voting desk={desk} />;
+  const fills = titleFills(desk.facts.value, phase);
   return (
-    <section class="pn stage" aria-labelledby="now">
-      {phase === "speech" || phase === "item" ? <ItemHead f={desk.facts.value} /> : null}
+    <section class={`pn stage${fills ? " filling" : ""}`} tabIndex={fills ? 0 : undefined} aria-labelledby="now">
+      {phase === "speech" || phase === "item" ? <ItemHead f={desk.facts.value} whole={phase === "item"} /> : null}
       {phase === "speech" ? <Speaking desk={desk} /> : <Quiet desk={desk} />}
     </section>
   );
 }
 
-function ItemHead({ f }: { f: Facts }): JSX.Element {
+function ItemHead({ f, whole }: { f: Facts; whole: boolean }): JSX.Element {
   const item = itemOf(f, f.agenda?.under_way);
   if (item === undefined) return <Head kind={["desk.no_item_under_way"]} title={f.session?.name ?? ""} />;
   const kind: Line = [`desk.item.${item.kind}`];
-  return <Head number={numberOf(f.agenda, item.id)} kind={kind} title={item.title} folded />;
+  return <Head number={numberOf(f.agenda, item.id)} kind={kind} title={item.title} folded={!whole} whole={whole} />;
 }
 
 export interface HeadProps {
@@ -33,16 +43,19 @@ export interface HeadProps {
   title: string;
   /** Two lines are enough: nothing is read aloud from here. */
   folded?: boolean;
+  /** Large and uncut, to be read aloud. */
+  whole?: boolean;
 }
 
-export function Head({ number, kind, title, folded }: HeadProps): JSX.Element {
+export function Head({ number, kind, title, folded, whole }: HeadProps): JSX.Element {
+  const size = whole ? ` whole${title.length > FITS.stage ? " lengthy" : ""}` : title.length > 170 ? " long" : "";
   return (
     <div class="item">
       <div class="kind">
         {number !== undefined && <><b>{say("words.item", { number })}</b> · </>}
         {told(kind)}
       </div>
-      <h1 id="now" class={`serif${folded ? " c2" : ""}${title.length > 170 ? " long" : ""}`} title={folded ? title : undefined}>{title}</h1>
+      <h1 id="now" class={`serif${folded ? " c2" : ""}${size}`} title={folded ? title : undefined}>{title}</h1>
     </div>
   );
 }

@@ -4,21 +4,17 @@ import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import { hour } from "../../hub/client/format.ts";
 import type { Desk } from "./desk.ts";
-import { MINUTE, sittingOf } from "./facts.ts";
+import { sittingOf } from "./facts.ts";
 import { FormFrame } from "./FormFrame.tsx";
+import { USUAL_BREAK, resumesAt } from "./slots.ts";
 import { say } from "./words.ts";
 
 const BREAKS = [10, 15, 20, 30, 60] as const;
 
-/** On the full minute. */
-function resumesAt(now: number, minutes: number): number {
-  return Math.ceil((now + minutes * MINUTE) / MINUTE) * MINUTE;
-}
-
 export function SuspendForm({ desk }: { desk: Desk }): JSX.Element | null {
   const f = desk.facts.value;
   const sitting = sittingOf(f);
-  const [minutes, choose] = useState<number | undefined>(15);
+  const [minutes, choose] = useState<number | undefined>(USUAL_BREAK);
   const [reason, write] = useState("");
   if (sitting === undefined) return null;
   const again = sitting.stage === "suspended";

@@ -11,6 +11,7 @@ import { kindWord, sayBallot } from "../../hub/client/sheet-words.ts";
 import { explainOutcome } from "../../hub/client/why-outcome.ts";
 import type { Desk } from "./desk.ts";
 import { numberOf } from "./facts.ts";
+import { mayPrint } from "./printing.ts";
 import { Side } from "./RightColumn.tsx";
 import { say } from "./words.ts";
 
@@ -18,7 +19,7 @@ export function VotesPanel({ desk }: { desk: Desk }): JSX.Element {
   const { votes } = desk.facts.value;
   const list = [...(votes?.order ?? [])].reverse().flatMap((id) => votes?.votes[id] ?? []);
   return (
-    <Side desk={desk} title={say("desk.past_votes")} note={String(list.length)}>
+    <Side desk={desk} title={say("desk.past_votes")} note={String(list.length)} foot={mayPrint(desk.facts.value) && <Key icon="print" onPress={() => desk.show("print")}>{say("desk.print")}</Key>}>
       <ol class="rows" tabIndex={0}>
         {list.map((vote) => <Line key={vote.id} desk={desk} vote={vote} />)}
         {list.length === 0 && <li class="empty">{say("desk.no_votes")}</li>}

@@ -1,16 +1,32 @@
 /** How the sitting stands against its programme, and when it will end: the hub's budget and the present moment. */
 
+import { oclock } from "../../hub/client/format.ts";
 import type { AgendaPart, SittingShape } from "../../hub/client/protocol.ts";
-import { MINUTE } from "./facts.ts";
+import { MINUTE, plannedAt } from "./facts.ts";
 import type { Line } from "./words.ts";
 
 function ran(agenda: AgendaPart, now: number): number {
   return agenda.run_used + (agenda.run_since === undefined ? 0 : Math.max(0, now - agenda.run_since));
 }
 
-/** How far behind its programme the sitting is (µs); negative when it is ahead. */
-export function delay(agenda: AgendaPart, now: number): number {
-  return agenda.delay + Math.max(0, ran(agenda, now) - agenda.run_planned);
+const DAY = 24 * 60 * MINUTE;
+
+/** A time of the hub as its hour is shown: by the clock of the hall, without seconds. */
+function shown(at: number): number {
+  return Math.floor((oclock(at / 1000) * 1000) / MINUTE) * MINUTE;
+}
+
+/**
+ * How far behind its programme the sitting is (µs); negative when it is ahead. It is the expected end less the
+ * planned one, as both hours stand on the desk, on whichever day it is held. Without a planned end, what its items overran.
+ */
+export function delay(agenda: AgendaPart, sitting: SittingShape, now: number): number {
+  const planned = plannedAt(sitting.ends);
+  const expected = forecast(agenda, sitting, now);
+  if (planned === undefined || expected === undefined) return agenda.delay + Math.max(0, ran(agenda, now) - agenda.run_planned);
+  const midnight = plannedAt(`${sitting.starts.slice(0, 10)}T00:00`) ?? planned;
+  const daysMoved = Math.floor((shown(sitting.opened_at ?? now) - midnight) / DAY);
+  return shown(expected) - planned - daysMoved * DAY;
 }
 
 /** When the sitting will end (µs) if everything to come takes its planned time. */
@@ -24,6 +40,10 @@ export function forecast(agenda: AgendaPart, sitting: SittingShape, now: number)
 export function delayWords(us: number): { readonly late: boolean; readonly words: Line } {
   const minutes = Math.floor(Math.abs(us) / MINUTE);
   if (minutes === 0) return { late: false, words: ["desk.on_time"] };
+  if (minutes >= 120) {
+    const span = { hours: Math.floor(minutes / 60), minutes: String(minutes % 60).padStart(2, "0") };
+    return { late: us > 0, words: [us > 0 ? "desk.behind_hours" : "desk.ahead_hours", span] };
+  }
   return us > 0
     ? { late: true, words: ["desk.behind", { minutes }] }
     : { late: false, words: ["desk.ahead", { minutes }] };

@@ -3,7 +3,7 @@
 import { type ReadonlySignal, type Signal, batch, computed, effect, signal } from "@preact/signals";
 import { isFresh, restsFor } from "../../hub/client/link.ts";
 import type { Live } from "../../hub/client/live.ts";
-import { type Command, PART_NAMES } from "../../hub/client/protocol.ts";
+import { type Command, type RefusalReason, PART_NAMES } from "../../hub/client/protocol.ts";
 import { setting } from "../../hub/client/storage.ts";
 import type { Doing, Opened } from "./asking.ts";
 import { NOBODY_SEEN, look, lostFor } from "./devices.ts";
@@ -16,10 +16,12 @@ import type { Outcome } from "../../hub/client/asks.ts";
 
 /** What stands in the right column: the list the moment is about, or what was chosen instead. */
 export type Panel =
-  | "phase" | "queue" | "people" | "person" | "speaking" | "microphones" | "devices" | "afar" | "feed" | "notices" | "presiding" | "votes" | "series" | "versions" | "groups" | "promises" | "elections" | "screen" | "why";
+  | "phase" | "queue" | "people" | "person" | "speaking" | "microphones" | "devices" | "afar" | "feed" | "notices" | "presiding" | "votes" | "series" | "versions" | "groups" | "promises" | "elections" | "print" | "screen" | "why";
 
 /** The panel `people` chooses whom to call for an explanation. */
 export const EXPLAIN = "explain";
+/** What the panel `people` chooses somebody for. */
+export type Errand = typeof EXPLAIN | "home" | "mandate";
 
 export interface Desk {
   readonly live: Live;
@@ -35,12 +37,16 @@ export interface Desk {
   readonly answer: ReadonlySignal<string | undefined>;
   /** The rule behind that, where there is one. */
   readonly answerWhy: ReadonlySignal<Explained | undefined>;
+  /** The last thing this desk did was to take something back. */
+  readonly undone: ReadonlySignal<boolean>;
   /** What the panel `why` explains. */
   readonly explained: Signal<Explained | undefined>;
   readonly letters: Signal<"on" | "off">;
   /** The hall's own camera and sound. */
   readonly feed: Feed;
   ask(command: Command): Promise<boolean>;
+  /** Says what the hub would answer, without asking it. */
+  refuse(reason: RefusalReason): void;
   run(doing: Doing): void;
   show(panel: Panel, person?: string): void;
   /** Opens the answer to "why not?" beside what is happening; nothing happens where there is none. */
@@ -77,13 +83,15 @@ function factsOf(live: Live, passedOver: ReadonlySignal<ReadonlySet<string>>): R
 }
 
 /** Asks, and keeps for a while what became of it unless it was simply done. */
-function createAsking(live: Live): Pick<Desk, "ask" | "answer" | "answerWhy"> {
+function createAsking(live: Live): Pick<Desk, "ask" | "answer" | "answerWhy" | "undone" | "refuse"> {
   const last = signal<Outcome | undefined>(undefined);
+  const undone = signal(false);
   const doing = new Set<string>();
   let forget: ReturnType<typeof setTimeout> | undefined;
-  const tell = (outcome: Outcome | undefined): void => {
+  const tell = (outcome: Outcome | undefined, command?: Command): void => {
     clearTimeout(forget);
     last.value = outcome;
+    undone.value = command?.do === "Undo" && outcome?.is === "recorded";
     if (outcome !== undefined) forget = setTimeout(() => tell(undefined), ANSWER_MS);
   };
   /** A second press of the same key while the first is on its way does nothing. */
@@ -95,13 +103,14 @@ function createAsking(live: Live): Pick<Desk, "ask" | "answer" | "answerWhy"> {
     doing.add(name);
     tell(undefined);
     const outcome = await live.ask(full);
-    doing.delete(name);
-    tell(outcome);
+    // What was taken back stays so, also for a press that comes between the answer and the patch.
+    if (command.do !== "Undo" || outcome.is !== "recorded") doing.delete(name);
+    tell(outcome, command);
     return outcome.is === "recorded";
   };
   const answer = computed(() => last.value && outcomeText(last.value));
   const answerWhy = computed(() => (last.value?.is === "refused" ? explain(last.value, live.parts.session.value?.citations) : undefined));
-  return { ask, answer, answerWhy };
+  return { ask, answer, answerWhy, undone, refuse: (reason) => tell({ is: "refused", reason, values: {} }) };
 }
 
 export function createDesk(live: Live): Desk {
@@ -113,13 +122,13 @@ export function createDesk(live: Live): Desk {
   const wide = signal(false);
   const explained = signal<Explained | undefined>(undefined);
   let askedFrom: Panel = "phase";
-  const { ask, answer, answerWhy } = createAsking(live);
+  const { ask, answer, answerWhy, undone, refuse } = createAsking(live);
   const show = (next: Panel, whom = ""): void => batch(() => {
     panel.value = next;
     person.value = whom;
   });
   return {
-    live, facts, panel, person, opened, wide, answer, answerWhy, explained, ask,
+    live, facts, panel, person, opened, wide, answer, answerWhy, undone, explained, ask, refuse,
     phase: computed(() => phaseOf(facts.value)),
     feed: createFeed(live),
     letters: setting("nghitruong.letters", ["on", "off"]),

@@ -4,6 +4,7 @@ import type {
   AgendaPart, AttendanceKind, CommandName, ItemShape, PartName, Parts, PersonShape, Presence, QueueShape, RefusalReason,
   SittingShape,
 } from "../../hub/client/protocol.ts";
+import { isShutOut } from "../../hub/client/shut-out.ts";
 
 export type Shown = { readonly [N in PartName]: Parts[N] | undefined };
 
@@ -45,7 +46,7 @@ export function groupOf(f: Shown, id: string): string {
 }
 
 export function isHere(f: Shown, id: string): boolean {
-  return HERE.has(f.attendance?.people[id]?.kind);
+  return HERE.has(f.attendance?.people[id]?.kind) && !isShutOut(f.attendance, id);
 }
 
 export function delegatesOf(f: Shown): readonly PersonShape[] {
@@ -82,8 +83,12 @@ export function queueOf(f: Shown): readonly QueueShape[] {
 }
 
 /** Whom a closed sitting shuts out keeps their place until it is public again. */
+export function waitingOf(f: Shown): readonly QueueShape[] {
+  return queueOf(f).filter(({ shut_out }) => !shut_out);
+}
+
 export function nextToSpeak(f: Shown): QueueShape | undefined {
-  return queueOf(f).find(({ shut_out }) => !shut_out);
+  return waitingOf(f)[0];
 }
 
 export function presidingOf(f: Shown, room = "hall"): string | undefined {

@@ -3,6 +3,7 @@
 import type { Choice, CorrectionShape, Form } from "../../hub/client/protocol.ts";
 import type { IconName } from "../../hub/client/parts/Icon.tsx";
 import { sorted } from "../../hub/client/names.ts";
+import { isShutOut } from "../../hub/client/shut-out.ts";
 import { type Facts, SECOND, delegatesOf, groupOf, isHere, nameOf, personOf, seatOf } from "./facts.ts";
 import type { Phase } from "./phase.ts";
 import type { Line, Words } from "./words.ts";
@@ -57,7 +58,7 @@ function rows(f: Facts, people: readonly string[], row: (person: string) => Omit
 }
 
 function absent(f: Facts): Group {
-  const away = delegatesOf(f).filter(({ id }) => !isHere(f, id)).map(({ id }) => id);
+  const away = delegatesOf(f).filter(({ id }) => !isHere(f, id) && !isShutOut(f.attendance, id)).map(({ id }) => id);
   return {
     title: ["words.absent"], note: ["desk.absent_note", { count: away.length }],
     rows: rows(f, away, (person) => ({ lead: { seat: "absent" }, facts: [shortGroup(f, person), attends(f, person)] })),
@@ -66,6 +67,7 @@ function absent(f: Facts): Group {
 
 /** How somebody attends, in words. */
 export function attends(f: Facts, person: string): Line {
+  if (isShutOut(f.attendance, person)) return ["desk.shut_out"];
   return [`desk.attends.${f.attendance?.people[person]?.kind ?? "unknown"}`];
 }
 
@@ -125,7 +127,7 @@ export function answered(f: Facts, answer: Answer): readonly Row[] | undefined {
   if (vote?.choices === undefined || vote.roll === undefined) return undefined;
   const { choices, roll } = vote;
   const people = answer === "absent"
-    ? delegatesOf(f).map(({ id }) => id).filter((id) => !roll.includes(id))
+    ? delegatesOf(f).map(({ id }) => id).filter((id) => !roll.includes(id) && !isShutOut(f.attendance, id))
     : roll.filter((id) => (choices[id] ?? "silent") === answer);
   const lead: Lead = answer === "silent" || answer === "absent" ? { seat: answer } : { mark: answer };
   return rows(f, people, (person) => ({ lead, facts: [shortGroup(f, person), ...(vote.corrected?.includes(person) ? [["desk.by_correction"] as const] : [])] }));

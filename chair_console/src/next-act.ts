@@ -4,7 +4,7 @@ import { date, hour, oclock } from "../../hub/client/format.ts";
 import type { CommandName, SittingShape } from "../../hub/client/protocol.ts";
 import { type NextAct, DUE, NOT_DUE, onwards } from "./act.ts";
 import { type Doing, closeSession } from "./asking.ts";
-import { type Facts, MINUTE, itemOf, nameOf, nextToSpeak, plannedAt, plannedHour, queueOf, sittingOf } from "./facts.ts";
+import { type Facts, MINUTE, itemOf, nameOf, nextToSpeak, plannedAt, plannedHour, sittingOf, waitingOf } from "./facts.ts";
 import { guided } from "./guidance.ts";
 import { type Phase, phaseOf } from "./phase.ts";
 import { discreet } from "./privacy.ts";
@@ -108,7 +108,7 @@ function proceeding(f: Facts): NextAct | undefined {
   const questioned = isQuestioning(f) ? questioningAct(f) : undefined;
   if (questioned) return questioned;
   const first = nextToSpeak(f);
-  if (first) return inviting(f, ["desk.invite_next"], ["desk.waiting", { count: queueOf(f).length }]);
+  if (first) return inviting(f, ["desk.invite_next"], ["desk.waiting", { count: waitingOf(f).length }]);
   if (item === undefined) return undefined;
   const used = item.used + (item.started_at === undefined ? 0 : f.now - item.started_at);
   const done = item.minutes === 0 || item.kind === "vote" || used >= item.minutes * MINUTE;
@@ -128,7 +128,7 @@ function preparing(item: string): NextAct {
 function inviting(f: Facts, reason: Line, bold: Line): NextAct | undefined {
   const first = nextToSpeak(f);
   return first && {
-    mode: "now", act: `floor:${first.id}`, number: queueOf(f).indexOf(first) + 1, label: nameOf(f, first.person), reason, small: DUE, bold,
+    mode: "now", act: `floor:${first.id}`, number: 1, label: nameOf(f, first.person), reason, small: DUE, bold,
     does: { command: { do: "GiveFloor", request: first.id } },
   };
 }

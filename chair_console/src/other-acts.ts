@@ -1,105 +1,152 @@
-/** "Việc khác": everything that is not due just now, by phase and as far as this desk may. */
+/** "Việc khác": all that this desk may do, in four groups. What can't be done now keeps its place and says why. */
 
+import { find, fold } from "../../hub/client/names.ts";
 import type { IconName } from "../../hub/client/parts/Icon.tsx";
-import { type Doing, annul, annulWord, closeSitting, decidePrivacy, openPrivately } from "./asking.ts";
-import type { Panel } from "./desk.ts";
-import { type Facts, inGroup, itemOf, sittingOf } from "./facts.ts";
+import type { CommandName } from "../../hub/client/protocol.ts";
+import { type Doing, annul, annulWord, decidePrivacy, openPrivately } from "./asking.ts";
+import type { Errand, Panel } from "./desk.ts";
+import { type Facts, inGroup, sittingOf } from "./facts.ts";
 import { type Phase, isVoting } from "./phase.ts";
-import { mayDo } from "./queue.ts";
-import type { Line } from "./words.ts";
+import { mayPrint } from "./printing.ts";
+import { type Offer, breakSlot, endSlot, notSitting } from "./slots.ts";
+import { type Key, type Line, say, told } from "./words.ts";
 
-export interface OtherAct {
-  readonly id: string;
-  readonly label: Line;
-  readonly icon?: IconName;
-  readonly danger?: boolean;
-  readonly does: Doing | { readonly panel: Panel };
+export type Way = Doing | { readonly panel: Panel; readonly errand?: Errand } | { readonly wide: true };
+type IdOf<K> = K extends `desk.also.${infer Id}` ? Id : never;
+type Id = IdOf<Key>;
+export type OtherAct = Offer<Way> & { readonly id: Id; readonly label: Line; readonly icon: IconName; readonly danger?: boolean };
+
+export interface ActGroup {
+  readonly title: Key;
+  readonly acts: readonly OtherAct[];
 }
 
-const PANELS: readonly OtherAct[] = [
-  { id: "queue", label: ["desk.queue"], icon: "hand", does: { panel: "queue" } },
-  { id: "people", label: ["desk.attendance"], icon: "people", does: { panel: "people" } },
-  { id: "speaking", label: ["desk.speaking_times"], icon: "clock", does: { panel: "speaking" } },
-  { id: "microphones", label: ["desk.microphones"], icon: "microphone", does: { panel: "microphones" } },
-  { id: "votes", label: ["desk.past_votes"], icon: "vote", does: { panel: "votes" } },
-  { id: "promises", label: ["desk.promises"], icon: "done", does: { panel: "promises" } },
-  { id: "elections", label: ["desk.elections"], icon: "people", does: { panel: "elections" } },
-  { id: "series", label: ["desk.series"], icon: "vote", does: { panel: "series" } },
-  { id: "versions", label: ["words.versions"], icon: "page", does: { panel: "versions" } },
-  { id: "groups", label: ["desk.groups"], icon: "people", does: { panel: "groups" } },
-  { id: "afar", label: ["desk.afar"], icon: "screen", does: { panel: "afar" } },
-  { id: "feed", label: ["desk.feed"], icon: "microphone", does: { panel: "feed" } },
-  { id: "devices", label: ["desk.devices"], icon: "link", does: { panel: "devices" } },
-  { id: "screen", label: ["desk.this_screen"], icon: "screen", does: { panel: "screen" } },
-];
+/** False: not for this desk, in any phase. */
+type Listed = readonly (OtherAct | false)[];
+
+const act = (id: Id, label: Key, icon: IconName, offer: Offer<Way>): OtherAct => ({ ...offer, id, label: [label], icon });
+const panel = (id: Id & Panel, label: Key, icon: IconName): OtherAct => act(id, label, icon, { does: { panel: id } });
+const or = (does: Way | false | undefined, off: Key): Offer<Way> => (does ? { does } : { off: [off] });
+/** A group discusses; only the hall decides. */
+const decides = (f: Facts, command: CommandName): boolean => !inGroup(f) && f.may(command);
+
+function breaking(f: Facts): OtherAct {
+  const slot = breakSlot(f);
+  const label = sittingOf(f)?.stage === "suspended" ? "desk.change_resumption" : "desk.suspend";
+  return act("suspend", label, "cup", "off" in slot ? slot : { does: { open: { is: "suspend" } } });
+}
+
+function privacy(f: Facts): OtherAct {
+  const sitting = sittingOf(f);
+  if (sitting?.stage === "planned" && !sitting.closed) return act("privacy", "desk.open_closed", "lock", { does: openPrivately(sitting) });
+  const sits = sitting?.stage === "open" || sitting?.stage === "suspended";
+  const offer = sits ? or(f.vote?.stage !== "open" && decidePrivacy(sitting), "desk.off.voting") : { off: notSitting(f) };
+  return act("privacy", sitting?.closed ? "desk.public" : "desk.private", "lock", offer);
+}
+
+function ofSitting(f: Facts): Listed {
+  const item = f.agenda?.under_way;
+  const room = f.groups?.rooms[f.room ?? ""];
+  const discussed = room?.item === undefined ? room?.ended : undefined;
+  return [
+    decides(f, "ChangeResumption") && breaking(f),
+    decides(f, "CloseSitting") && act("close", "desk.close_sitting", "leave", endSlot(f)),
+    decides(f, "DecidePrivacy") && privacy(f),
+    panel("presiding", "desk.hand_over", "people"),
+    act("agenda", "desk.agenda", "agenda", { does: { wide: true } }),
+    !inGroup(f) && panel("versions", "words.versions", "page"),
+    f.may("FinishItem") && act("finish", "desk.finish_item", "done", or(item !== undefined && { command: { do: "FinishItem", item } }, "desk.no_item_under_way")),
+    inGroup(f) && f.may("SendSummary") && act("summary", "desk.group_write", "page", or(discussed !== undefined && { open: { is: "summary", item: discussed } }, "desk.off.discussing")),
+    (f.groups?.order.length ?? 0) > 0 && panel("groups", "desk.groups", "people"),
+    mayPrint(f) && panel("print", "desk.print", "print"),
+  ];
+}
 
 /** A vote can be prepared while no other waits for its end. */
-function mayPrepare(f: Facts): boolean {
+function preparing(f: Facts, does: Doing): Offer<Way> {
   const stage = f.vote?.stage;
-  return f.may("PrepareVote") && f.session?.stage !== "closed" && (stage === undefined || stage === "declared" || stage === "annulled");
+  if (f.session?.stage === "closed") return { off: notSitting(f) };
+  return or((stage === undefined || stage === "declared" || stage === "annulled") && does, "desk.off.other_vote");
 }
 
-function business(f: Facts, phase: Phase): OtherAct[] {
-  const acts: OtherAct[] = [];
-  const item = itemOf(f, f.agenda?.under_way);
+function annulling({ vote }: Facts, phase: Phase): OtherAct {
+  const stands = vote !== undefined && vote.stage !== "annulled" && (isVoting(phase) || vote.stage === "prepared");
+  return { ...act("annul", stands ? annulWord(vote)[0] : "desk.annul_vote", "refuse", or(stands && annul(vote), "desk.off.no_vote")), danger: true };
+}
+
+function ofVotes(f: Facts, phase: Phase): Listed {
   const { vote } = f;
-  if (mayPrepare(f)) acts.push({ id: "prepare", label: ["desk.prepare_vote"], icon: "vote", does: { open: { is: "prepare" } } });
-  if (mayPrepare(f) && f.may("PrepareRating")) acts.push({ id: "personnel", label: ["desk.prepare_personnel"], icon: "people", does: { open: { is: "personnel" } } });
-  if (mayPrepare(f) && f.may("ChooseCommittee")) acts.push({ id: "committee", label: ["desk.record_board"], icon: "people", does: { open: { is: "committee" } } });
-  if (phase === "declared" && vote) acts.push({ id: "repeat", label: ["desk.repeat_vote"], icon: "undo", does: { command: { do: "RepeatVote", vote: vote.id } } });
-  if (f.floor?.speech && f.floor.order.length > 0) acts.push({ id: "end", label: ["desk.end_speech"], icon: "done", does: { command: { do: "EndSpeech", speech: f.floor.speech.id } } });
+  const prepares = decides(f, "PrepareVote");
+  const counted = (vote?.form === "paper" || vote?.form === "hands") && (vote.stage === "open" || vote.stage === "closed");
+  return [
+    prepares && act("prepare", "desk.prepare_vote", "vote", preparing(f, { open: { is: "prepare" } })),
+    !inGroup(f) && panel("series", "desk.series", "vote"),
+    prepares && f.may("PrepareRating") && act("personnel", "desk.prepare_personnel", "lock", preparing(f, { open: { is: "personnel" } })),
+    panel("elections", "desk.elections", "people"),
+    prepares && f.may("ChooseCommittee") && act("committee", "desk.record_board", "people", preparing(f, { open: { is: "committee" } })),
+    (prepares || decides(f, "EnterHands")) && act("count", "desk.enter_count", "page", or(counted && f.may("EnterHands") && { open: { is: "count" } }, counted ? "desk.off.secretary" : "desk.off.no_count")),
+    panel("votes", "desk.past_votes", "agenda"),
+    decides(f, "RepeatVote") && act("repeat", "desk.repeat_vote", "undo", or(phase === "declared" && vote && { command: { do: "RepeatVote", vote: vote.id } }, "desk.off.no_result")),
+    decides(f, "AnnulVote") && annulling(f, phase),
+  ];
+}
+
+function ofDelegates(f: Facts): Listed {
+  const speech = f.floor?.speech;
   const round = f.questioning?.round;
-  if (round && !round.finished) acts.push({ id: "finish_round", label: ["desk.finish_round_in_writing"], icon: "page", does: { command: { do: "FinishRound", round: round.id, rest_in_writing: true } } });
-  if (item) acts.push({ id: "finish", label: ["desk.finish_item"], icon: "done", does: { command: { do: "FinishItem", item: item.id } } });
-  return acts;
+  return [
+    panel("people", "desk.attendance", "people"),
+    panel("queue", "desk.queue", "hand"),
+    f.may("GiveFloorTo") && act("explain", "desk.call_to_explain", "call", { does: { open: { is: "explain" } } }),
+    f.may("EndSpeech") && act("end", "desk.end_speech", "done", or(speech && { command: { do: "EndSpeech", speech: speech.id } }, "desk.off.no_speech")),
+    decides(f, "AttendFromHome") && act("home", "desk.to_home", "home", { does: { panel: "people", errand: "home" } }),
+    decides(f, "AttendFromHome") && act("mandate", "desk.end_mandate", "leave", or(f.may("EndMandate") && { panel: "people", errand: "mandate" }, "desk.off.secretary")),
+    panel("speaking", "desk.speaking_times", "clock"),
+    panel("promises", "desk.promises", "agenda"),
+    decides(f, "FinishRound") && act("round", "desk.finish_round", "page", or(round && !round.finished && { command: { do: "FinishRound", round: round.id, rest_in_writing: true } }, "desk.off.no_round")),
+  ];
 }
 
-function dangers(f: Facts, phase: Phase): OtherAct[] {
-  const acts: OtherAct[] = [];
-  const sitting = sittingOf(f);
-  const danger = (id: string, label: Line, does: Doing): void => void acts.push({ id, label, danger: true, does });
-  if (f.vote && (isVoting(phase) || f.vote.stage === "prepared")) {
-    if (f.vote.stage !== "annulled") danger("annul", annulWord(f.vote), annul(f.vote));
-  }
-  if (sitting?.stage === "planned" && !sitting.closed) danger("open_closed", ["desk.open_closed"], openPrivately(sitting));
-  if (sitting?.stage === "suspended" && f.may("ChangeResumption")) acts.push({ id: "resumption", label: ["desk.change_resumption"], icon: "clock", does: { open: { is: "suspend" } } });
-  if (sitting?.stage === "open" && f.may("SuspendSitting")) danger("suspend", ["desk.suspend"], { open: { is: "suspend" } });
-  if (sitting?.stage === "open" || sitting?.stage === "suspended") {
-    danger("privacy", [sitting.closed ? "desk.public" : "desk.private"], decidePrivacy(sitting));
-    danger("close", ["desk.close_sitting"], closeSitting(sitting));
-  }
-  return acts;
+function ofHall(f: Facts): Listed {
+  const on = !f.session?.simulation;
+  return [
+    panel("microphones", "desk.microphones", "microphone"),
+    panel("afar", "desk.afar", "door"),
+    f.may("ShowScene") && act("scene", "desk.hall", "screen", { does: { open: { is: "scene" } } }),
+    f.own?.roles.includes("technician") === true && panel("feed", "desk.feed", "microphone"),
+    panel("devices", "desk.devices", "link"),
+    panel("notices", "desk.notices", "bell"),
+    panel("screen", "desk.this_screen", "screen"),
+    f.session?.demonstration === true && f.may("SwitchSimulation")
+      && act("simulation", on ? "desk.simulate" : "desk.stop_simulating", "people", { does: { command: { do: "SwitchSimulation", on } } }),
+  ];
 }
 
-function simulation(f: Facts): OtherAct[] {
-  if (!f.session?.demonstration) return [];
-  const on = !f.session.simulation;
-  return [{ id: "simulation", label: [on ? "desk.simulate" : "desk.stop_simulating"], icon: "people", does: { command: { do: "SwitchSimulation", on } } }];
+/** Without the hub one can still look around, and nothing else. */
+function cutOff(one: OtherAct): OtherAct {
+  const looks = "does" in one && ("wide" in one.does || ("panel" in one.does && one.does.errand === undefined));
+  return looks ? one : act(one.id, one.label[0], one.icon, { off: ["desk.nothing_is_sent"] });
 }
 
-/** What stands there already needs no key. */
-function panels(f: Facts, phase: Phase, panel: Panel): readonly OtherAct[] {
-  const queue = panel === "queue" || (panel === "phase" && ["idle", "item", "speech", "suspended", "over"].includes(phase));
-  const groups = (f.groups?.order.length ?? 0) > 0;
-  const promised = (f.questions?.promises_order.length ?? 0) > 0;
-  const feed = f.own?.roles.includes("technician") === true;
-  return PANELS.filter(({ id }) => id !== panel && (id !== "feed" || feed) && (id !== "queue" || !queue) && (id !== "groups" || groups) && (id !== "promises" || promised));
+export function otherActs(f: Facts, phase: Phase): readonly ActGroup[] {
+  const group = (title: Key, listed: Listed): ActGroup => ({ title, acts: listed.flatMap((one) => (one ? [f.fresh ? one : cutOff(one)] : [])) });
+  return [
+    group("desk.acts_sitting", ofSitting(f)), group("desk.acts_votes", ofVotes(f, phase)),
+    group("desk.acts_delegates", ofDelegates(f)), group("desk.acts_hall", ofHall(f)),
+  ];
 }
 
-/** What only the hall decides; a group discusses. */
-const OF_THE_HALL: ReadonlySet<string> = new Set(["prepare", "personnel", "committee", "repeat", "annul", "open_closed", "resumption", "suspend", "privacy", "close", "series", "versions"]);
-
-/** The summary of what this group discussed last can be written, and written anew. */
-function summing(f: Facts): OtherAct[] {
-  const room = f.groups?.rooms[f.room ?? ""];
-  if (room?.ended === undefined || room.item !== undefined || !f.may("SendSummary")) return [];
-  return [{ id: "summary", label: ["desk.group_write"], icon: "page", does: { open: { is: "summary", item: room.ended } } }];
+/** Other words for an act: they stand under its name, and find it. */
+export function alsoCalled({ id }: OtherAct): string {
+  return say(`desk.also.${id}`);
 }
 
-export function otherActs(f: Facts, phase: Phase, panel: Panel): readonly OtherAct[] {
-  // Without the hub one can still look around, and nothing else.
-  if (!f.fresh) return panels(f, phase, panel);
-  const acts = [...business(f, phase), ...panels(f, phase, panel), ...simulation(f), ...dangers(f, phase)];
-  const ours = inGroup(f) ? [...summing(f), ...acts.filter(({ id }) => !OF_THE_HALL.has(id))] : acts;
-  return ours.filter(({ does }) => "panel" in does || mayDo(f, does));
+/** What a few letters mean, without marks; an act that is called exactly so comes first. */
+export function actsFound(groups: readonly ActGroup[], typed: string): readonly OtherAct[] {
+  const asked = fold(typed.trim());
+  if (asked === "") return [];
+  const names = (one: OtherAct): string[] => [told(one.label), ...alsoCalled(one).split(", ")];
+  const hits = groups.flatMap(({ acts }) => acts).filter((one) => find([one], typed, () => names(one).join(" ")).length > 0);
+  const rank = (one: OtherAct): number => (names(one).map(fold).includes(asked) ? 0 : 1);
+  return hits.sort((a, b) => rank(a) - rank(b));
 }

@@ -4,7 +4,7 @@ import { span } from "../../hub/client/format.ts";
 import type { IconName } from "../../hub/client/parts/Icon.tsx";
 import type { QueueShape, SpokenShape } from "../../hub/client/protocol.ts";
 import { type Doing, reject } from "./asking.ts";
-import { type Facts, MINUTE, queueOf } from "./facts.ts";
+import { type Facts, MINUTE, waitingOf } from "./facts.ts";
 import { shortGroup } from "./lists.ts";
 import type { Line, Words } from "./words.ts";
 
@@ -17,7 +17,7 @@ export function queueFacts(f: Facts, request: QueueShape): readonly Words[] {
   const minutes = Math.max(0, Math.floor((f.now - request.asked_at) / MINUTE));
   const kind: readonly Words[] = request.kind === "discussion" ? [] : [[`desk.kind.${request.kind}`]];
   const room = f.session?.rooms[f.people?.people[request.person]?.room ?? ""];
-  const site: readonly Words[] = request.shut_out ? [["desk.shut_out"]] : request.remote && room?.kind === "remote" ? [room.name] : [];
+  const site: readonly Words[] = request.remote && room?.kind === "remote" ? [room.name] : [];
   return [shortGroup(f, request.person), ["desk.waits", { minutes }], ...kind, ...site, spokenWords(f.desk?.speaking[request.person])];
 }
 
@@ -48,7 +48,7 @@ function moves(queue: readonly QueueShape[], request: QueueShape): RowAct[] {
 export function rowActs(f: Facts, request: QueueShape): readonly RowAct[] {
   const all: readonly RowAct[] = [
     { id: "invite", label: ["desk.invite_now"], icon: "call", does: { command: { do: "GiveFloor", request: request.id } } },
-    ...moves(queueOf(f), request),
+    ...moves(waitingOf(f), request),
     { id: "skip", label: ["desk.skip"], icon: "skip", does: { command: { do: "SkipRequest", request: request.id } } },
     { id: "reject", label: ["desk.reject"], icon: "refuse", danger: true, does: reject(f, request.id, request.person) },
   ];

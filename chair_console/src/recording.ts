@@ -10,6 +10,8 @@ export function recordingTrouble(link: Pick<Link, "recording"> | undefined): { r
     case "full": return { short: "desk.not_recorded", why: "desk.not_recorded_full" };
     case "failed": return { short: "desk.not_recorded", why: "desk.not_recorded_failed" };
     case "behind": return { short: "desk.recorded_in_part", why: "desk.recorded_in_part_why" };
+    case "nothing": return { short: "desk.recorded_nothing", why: "desk.recorded_nothing_why" };
+    case "soundless": return { short: "desk.recorded_soundless", why: "desk.recorded_soundless_why" };
     default: return undefined;
   }
 }

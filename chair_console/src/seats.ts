@@ -1,7 +1,8 @@
 /** The hall as whoever presides sees it: the hub's plan, and what each seat shows in this phase. */
 
-import { type Plan, type Seat, type SeatFacts, type SeatKind, type SeatPhase, type SeatState, allSeats, seatState } from "../../hub/client/parts/seats.ts";
-import { type Shown, type Facts, isHere, queueOf } from "./facts.ts";
+import { type Seat, type SeatFacts, type SeatKind, type SeatPhase, type SeatState, seatState } from "../../hub/client/parts/seats.ts";
+import { isShutOut } from "../../hub/client/shut-out.ts";
+import { type Shown, type Facts, delegatesOf, isHere, waitingOf } from "./facts.ts";
 import type { Phase } from "./phase.ts";
 
 /** What the seats tell in this phase; who has dropped a secret ballot is not told to everybody at the desk. */
@@ -29,6 +30,7 @@ function factsOf(f: Facts, person: string, places: ReadonlyMap<string, number>):
   return {
     present: vote?.roll && vote.stage !== "prepared" ? vote.roll.includes(person) : isHere(f, person),
     ...(f.lost[person] === undefined ? {} : { connected: false }),
+    shutOut: isShutOut(f.attendance, person),
     speaking: f.floor?.speech?.person === person,
     ready: vote?.ready?.[person] !== undefined,
     pressed: vote?.voted?.[person] !== undefined,
@@ -37,15 +39,19 @@ function factsOf(f: Facts, person: string, places: ReadonlyMap<string, number>):
   };
 }
 
-export function seatStates(f: Facts, phase: Phase): (seat: Seat) => SeatState {
+function personStates(f: Facts, phase: Phase): (person: string) => SeatState {
   const shown = seatPhase(f, phase);
-  const places = new Map(queueOf(f).map(({ person }, index) => [person, index + 1]));
-  return ({ person }) => {
-    if (person === undefined) return seatState(undefined, shown);
+  const places = new Map(waitingOf(f).map(({ person }, index) => [person, index + 1]));
+  return (person) => {
     const facts = factsOf(f, person, places);
     // Only while the room talks does the roll of a vote say nothing about who is here.
     return seatState(shown === "talk" ? { ...facts, present: isHere(f, person) } : facts, shown);
   };
+}
+
+export function seatStates(f: Facts, phase: Phase): (seat: Seat) => SeatState {
+  const stateOf = personStates(f, phase);
+  return ({ person }) => (person === undefined ? { kind: "vacant" } : stateOf(person));
 }
 
 const LEGENDS: Readonly<Record<SeatPhase, readonly SeatKind[]>> = {
@@ -60,16 +66,18 @@ export interface Legend {
   readonly count?: number;
 }
 
-/** Who speaks or asks is present all the same; whose device is lost too. */
-export function legendOf(f: Facts, plan: Plan, phase: Phase): readonly Legend[] {
+/** Counts delegates, with a seat or without, and no guests. Who speaks or asks is present all the same; whose device is lost too. */
+export function legendOf(f: Facts, phase: Phase): readonly Legend[] {
   const shown = seatPhase(f, phase);
-  const states = allSeats(plan).map(seatStates(f, phase)).map(({ kind }) => kind);
+  const states = delegatesOf(f).map(({ id }) => id).map(personStates(f, phase)).map(({ kind }) => kind);
   const count = (kind: SeatKind): number => states.filter((one) => one === kind).length;
-  const here = f.attendance?.present ?? 0;
-  return LEGENDS[shown].map((kind): Legend => {
+  const { present = 0, absent = 0 } = f.attendance ?? {};
+  const known: Partial<Record<SeatKind, number>> = shown === "talk" ? { present, absent, asking: waitingOf(f).length } : {};
+  const kinds: readonly SeatKind[] = count("shut_out") > 0 ? [...LEGENDS[shown], "shut_out"] : LEGENDS[shown];
+  return kinds.map((kind): Legend => {
     const state = (kind === "asking" ? { kind, place: 1 } : { kind }) as SeatState;
     // The counts of a result stand above, with their shares.
     if (kind === "speaking" || shown === "declared") return { state };
-    return { state, count: kind === "present" ? here : kind === "asking" ? queueOf(f).length : count(kind) };
+    return { state, count: known[kind] ?? count(kind) };
   });
 }

@@ -62,7 +62,7 @@ export function SeatsView({ tablet }: { tablet: Tablet }): JSX.Element {
           />
         )}
       </div>
-      <div class="keys"><SeatLegend entries={(revealed(shown) ? REVEALED : LEGEND).map((entry) => ({ state: entry }))} /></div>
+      <div class="keys"><SeatLegend entries={(revealed(shown) ? REVEALED : LEGEND).concat(counts?.shut_out ? [{ kind: "shut_out" }] : []).map((entry) => ({ state: entry }))} /></div>
     </Panel>
   );
 }

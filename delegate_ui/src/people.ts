@@ -37,5 +37,5 @@ export function speaksAs(speech: SpeechShape): TabletKey {
 }
 
 export function queueOf(floor: FloorPart | undefined): readonly QueueShape[] {
-  return (floor?.order ?? []).flatMap((id) => floor?.queue[id] ?? []);
+  return (floor?.order ?? []).flatMap((id) => floor?.queue[id] ?? []).filter(({ shut_out }) => !shut_out);
 }

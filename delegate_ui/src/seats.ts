@@ -3,6 +3,7 @@
 import type { Seat, SeatFacts, SeatState } from "../../hub/client/parts/seats.ts";
 import { seatState } from "../../hub/client/parts/seats.ts";
 import type { AttendanceKind, Parts } from "../../hub/client/protocol.ts";
+import { isShutOut } from "../../hub/client/shut-out.ts";
 
 const HERE: ReadonlySet<AttendanceKind | undefined> = new Set(["present", "late", "online", "behalf"]);
 
@@ -11,7 +12,7 @@ type Shown = { readonly [N in "attendance" | "floor" | "vote"]: Parts[N] | undef
 export function stateOf(shown: Shown): (seat: Seat) => SeatState {
   const facts = revealed(shown) ? voted : talking;
   const phase = revealed(shown) ? "declared" : "talk";
-  return ({ person }) => seatState(person === undefined ? undefined : facts(person, shown), phase);
+  return ({ person }) => seatState(person === undefined ? undefined : { ...facts(person, shown), shutOut: isShutOut(shown.attendance, person) }, phase);
 }
 
 /** How each voted is before these eyes, until another vote is prepared. */
@@ -20,7 +21,7 @@ export function revealed({ vote }: Shown): boolean {
 }
 
 function talking(person: string, { attendance, floor }: Shown): SeatFacts {
-  const place = floor?.order.findIndex((id) => floor.queue[id]?.person === person) ?? -1;
+  const place = floor?.order.filter((id) => !floor.queue[id]?.shut_out).findIndex((id) => floor.queue[id]?.person === person) ?? -1;
   return {
     present: HERE.has(attendance?.people[person]?.kind),
     speaking: floor?.speech?.person === person,

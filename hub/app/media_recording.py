@@ -13,7 +13,13 @@ if TYPE_CHECKING:
     from hub.meeting.recording import Recorded
     from media.frames import InForce
 
-TROUBLES: dict[str, RecordingState] = {"full": "full", "failed": "failed", "behind": "behind"}
+TROUBLES: dict[str, RecordingState] = {
+    "full": "full",
+    "failed": "failed",
+    "behind": "behind",
+    "nothing": "nothing",
+    "soundless": "soundless",
+}
 
 
 class Mark:
@@ -30,7 +36,9 @@ class Mark:
 
     def show(self, *, anew: bool) -> None:
         """Show the mark on every screen while it records; `anew` also where it shows already."""
-        on = self._said is not None and bool(self._said.recorded)
+        on = (
+            self._said is not None and bool(self._said.recorded) and self._said.trouble != "nothing"
+        )
         if on != self.shown or (on and anew):
             self.shown = on
             self._audience.broadcast(wire.frame(wire.encode(Recording(on=on))))

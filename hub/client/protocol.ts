@@ -575,7 +575,8 @@ export interface AttendanceShape {
  * Part `attendance` of the sitting at hand: `needed` of `total` make the quorum.
  *
  * The sitting at hand is the one under way, else the next planned one (check-in before it opens),
- * else the last one.
+ * else the last one. `shut_out` are all who have come and whom a closed sitting shuts out; the
+ * delegates among them are neither `present` nor `absent`.
  */
 export interface AttendancePart {
   readonly total: number;
@@ -586,6 +587,7 @@ export interface AttendancePart {
   readonly quorate: boolean;
   readonly people: Readonly<Record<string, AttendanceShape>>;
   readonly sitting?: string;
+  readonly shut_out?: readonly string[];
 }
 
 /**
@@ -813,7 +815,9 @@ export interface SheetEntriesShape {
  * Part `vote`: the room's vote from prepared to declared or annulled.
  *
  * Until it opens, `total`, `present`, `quorum` and `needed` of `base` are what they are now; from
- * then on they are frozen. `pressed` counts ballots. Where these eyes may know: `voted` lists
+ * then on they are frozen. `absent` are all who are not present; `shut_out` of them had come and
+ * were shut out by a closed sitting.
+ * `pressed` counts ballots. Where these eyes may know: `voted` lists
  * people (always 1, so that a changed choice shows nothing), `choices` and `tally` how it stands.
  * While `interrupted_at` is there no ballot is taken and no clock runs.
  */
@@ -845,6 +849,7 @@ export interface VotePart {
   readonly annulled_at?: number;
   readonly interrupted_at?: number;
   readonly roll?: readonly string[];
+  readonly shut_out?: number;
   readonly ready?: Readonly<Record<string, number>>;
   readonly voted?: Readonly<Record<string, number>>;
   readonly choices?: Readonly<Record<string, Choice>>;
@@ -1519,6 +1524,14 @@ export interface AskToSpeak {
   readonly room?: string;
 }
 
+/** Let somebody attend from home, or in the hall again; it checks in nobody who has not come. */
+export interface AttendFromHome {
+  readonly do: "AttendFromHome";
+  readonly person: string;
+  readonly home?: boolean;
+  readonly room?: string;
+}
+
 /** Call an office-holder to answer for a group of issues dealt with on the item under way. */
 export interface CallRespondent {
   readonly do: "CallRespondent";
@@ -1919,6 +1932,14 @@ export interface DropSheet {
   readonly do: "DropSheet";
   readonly vote: string;
   readonly marks: string;
+  readonly room?: string;
+}
+
+/** Record that somebody is a delegate no more; a vote that is open keeps its roll. */
+export interface EndMandate {
+  readonly do: "EndMandate";
+  readonly person: string;
+  readonly reason: string;
   readonly room?: string;
 }
 
@@ -3311,7 +3332,8 @@ export interface Recording {
  * `settled`: the last change of what may pass is obeyed, so whoever was cut is not heard.
  * `connected` are the parties that send, `waiting` those of them that have not been let in.
  * `recording` is `off` where nothing is to be recorded, `starting` and `on` where it is; else what
- * is wrong: `missing`, `full` (the disk), `failed`, or `behind`, when some of it is lost.
+ * is wrong: `missing`, `full` (the disk), `failed`, or `behind`, when some of it is lost;
+ * `nothing` while neither sound nor picture comes in, `soundless` while only a picture does.
  * Of `frozen` nothing has come for three seconds, of `sound_only` no picture. `port_taken` is the
  * UDP port that another program has, so that sound and picture can't begin.
  */
@@ -3323,7 +3345,7 @@ export interface Link {
   readonly connected: readonly string[];
   readonly waiting?: readonly string[];
   readonly settled?: boolean;
-  readonly recording?: "behind" | "failed" | "full" | "missing" | "off" | "on" | "starting";
+  readonly recording?: "behind" | "failed" | "full" | "missing" | "nothing" | "off" | "on" | "soundless" | "starting";
   readonly frozen?: readonly string[];
   readonly sound_only?: readonly string[];
   readonly port_taken?: number;
@@ -3382,6 +3404,7 @@ export type Command =
   | AskFor
   | AskInWriting
   | AskToSpeak
+  | AttendFromHome
   | CallRespondent
   | CallRound
   | CallSecretary
@@ -3424,6 +3447,7 @@ export type Command =
   | DropSecretBallot
   | DropSeries
   | DropSheet
+  | EndMandate
   | EndSpeech
   | EnterCorrection
   | EnterHands
@@ -3563,6 +3587,7 @@ export const ALLOWED: { readonly [N in CommandName]: readonly Role[] } = {
   AskFor: ["clerk", "group_secretary", "presiding", "secretary"],
   AskInWriting: ["delegate"],
   AskToSpeak: ["behalf", "delegate", "invitee"],
+  AttendFromHome: ["clerk", "presiding", "secretary"],
   CallRespondent: ["presiding"],
   CallRound: ["presiding"],
   CallSecretary: ["behalf", "delegate", "invitee", "presidium", "room_operator"],
@@ -3605,6 +3630,7 @@ export const ALLOWED: { readonly [N in CommandName]: readonly Role[] } = {
   DropSecretBallot: ["delegate"],
   DropSeries: ["clerk", "presiding", "secretary"],
   DropSheet: ["delegate"],
+  EndMandate: ["administrator", "clerk", "secretary"],
   EndSpeech: ["presiding"],
   EnterCorrection: ["clerk", "secretary"],
   EnterHands: ["clerk", "secretary"],

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from hub.meeting.clocks import allowed_time
-from hub.meeting.closed import hidden_from
+from hub.meeting.closed import hidden_from, sits_in_private
 from hub.meeting.conditions import business_room
 from hub.meeting.kept import kept
 from hub.meeting.kinds import RequestKind, RequestStage
@@ -35,11 +35,12 @@ NO_CONCERN = (4, 0)
 def floor_part(meeting: Meeting, room: str) -> FloorPart:
     """Return who speaks, who waits and who may be heard, of the room or the one it joins."""
     now = meeting.rooms[business_room(meeting, room)]
+    queue = {key: queued(meeting, meeting.requests[key]) for key in now.queue}
     return FloorPart(
         registration=now.registration,
         debate=now.debate,
-        waiting=len(now.queue),
-        queue={key: queued(meeting, meeting.requests[key]) for key in now.queue},
+        waiting=sum(not one.shut_out for one in queue.values()),
+        queue=queue,
         order=now.queue,
         microphones=MicrophonesShape(
             mode=now.microphones.mode,
@@ -134,7 +135,7 @@ def own_request(meeting: Meeting, person: str) -> MyRequestShape | None:
         kind=request.kind,
         stage=request.stage,
         asked_at=request.asked_at,
-        place=room.queue.index(request.id) + 1 if queued_now else None,
+        place=len(_ahead(meeting, room, request)) + 1 if queued_now else None,
         wait=wait_after_speech(meeting, room, request) if queued_now else None,
         wait_from=speech_end(room, request) if queued_now else None,
         reason=request.reason or None,
@@ -154,13 +155,20 @@ def concern(meeting: Meeting, request: Request) -> tuple[int, int]:
     return (3, 0) if answered and request.item == room.item else NO_CONCERN
 
 
+def _ahead(meeting: Meeting, room: Room, request: Request) -> list[Request]:
+    """Return the requests that are called before this one: none of those who are shut out."""
+    ahead = [meeting.requests[other] for other in room.queue[: room.queue.index(request.id)]]
+    if sits_in_private(meeting):
+        return [one for one in ahead if not queued(meeting, one).shut_out]
+    return ahead
+
+
 def wait_after_speech(meeting: Meeting, room: Room, request: Request) -> int:
     """Return the time allowed to those ahead, and what is left of speeches that stand."""
-    ahead = [meeting.requests[other] for other in room.queue[: room.queue.index(request.id)]]
     questioning = is_questioning(meeting, room.item)
     time = sum(
         allowed_time(meeting.settings, one.kind, one.attempt, questioning=questioning)
-        for one in ahead
+        for one in _ahead(meeting, room, request)
     )
     if request.kind is RequestKind.POINT_OF_ORDER:
         return time  # it waits for no speech, it interrupts it

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, ClassVar
 from hub.meeting.agenda_tree import next_item
 from hub.meeting.conditions import MESSAGE, business_room, checked_text, refuse_joined_room
 from hub.meeting.eyes import Eyes
+from hub.meeting.floor_shapes import queued
 from hub.meeting.kinds import SceneKind, Stage, VoteStage
 from hub.meeting.people import Role
 from hub.meeting.question_stages import TURNS, latest_round
@@ -167,7 +168,9 @@ def scene_part(meeting: Meeting, room: str, scene: Scene | None = None) -> Scene
     here = meeting.rooms[business_room(meeting, room)]
     scene = scene or scene_of(meeting, room)
     sitting = meeting.sittings.get(meeting.sitting or "")
-    waiting = next(iter(here.queue), None)
+    waiting = next(
+        (key for key in here.queue if not queued(meeting, meeting.requests[key]).shut_out), None
+    )
     return ScenePart(
         kind=scene.kind,
         follow=scene.follow,

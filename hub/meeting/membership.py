@@ -50,9 +50,7 @@ class ChangePerson(Command, frozen=True):
     reason: str = ""
 
     def decide(self, meeting: Meeting, asked: Asked) -> list[Event]:
-        known = meeting.people.get(self.person.id)
-        if known is None:
-            raise Refused("unknown_person")
+        known = known_person(meeting, self.person.id)
         if self.was != known:
             raise Refused("changed_meanwhile")
         if self.person == known:
@@ -62,6 +60,36 @@ class ChangePerson(Command, frozen=True):
             raise Refused("presides_now")
         reason = _check_change(meeting, asked, known, self.person, self.reason)
         return [PersonChanged(person=self.person, reason=reason)]
+
+
+class EndMandate(Command, frozen=True):
+    """Record that somebody is a delegate no more; a vote that is open keeps its roll."""
+
+    allowed: ClassVar = OFFICE
+    person: str
+    reason: str
+
+    def decide(self, meeting: Meeting, asked: Asked) -> list[Event]:
+        known = known_person(meeting, self.person)
+        if not known.mandate:
+            raise Refused("not_a_delegate")
+        change = ChangePerson(was=known, person=without_mandate(known), reason=self.reason)
+        return change.decide(meeting, asked)
+
+
+def known_person(meeting: Meeting, person: str) -> Person:
+    """Return somebody on the list, or raise Refused."""
+    known = meeting.people.get(person)
+    if known is None:
+        raise Refused("unknown_person")
+    return known
+
+
+def without_mandate(person: Person) -> Person:
+    """Return a person whose mandate has ended: no vote, no seat, not counted in N any more."""
+    ended = {Role.DELEGATE, Role.PRESIDIUM}
+    roles = tuple(role for role in person.roles if role not in ended)
+    return replace(person, mandate=False, roles=roles, seat=None)
 
 
 def _check_change(
@@ -154,5 +182,5 @@ def _shape(person: Person) -> PersonShape:
     return PersonShape(**{name: getattr(person, name) for name in PersonShape.__struct_fields__})
 
 
-COMMANDS = (AddPerson, ChangePerson)
+COMMANDS = (AddPerson, ChangePerson, EndMandate)
 EVENTS = (PersonAdded, PersonChanged)

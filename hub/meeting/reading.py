@@ -51,7 +51,7 @@ def all_of(look: Look) -> tuple[object, ...]:
     """Return everything that happens in rooms."""
     meeting = look.meeting
     asked = (meeting.requests, meeting.questioning)
-    return (*programme(look), meeting.rooms, *asked, meeting.attendance)
+    return (*programme(look), meeting.rooms, *asked, meeting.attendance, meeting.people)
 
 
 def questioning_reads(look: Look) -> tuple[object, ...]:

@@ -14,13 +14,34 @@ from hub.meeting.attendance import (
     sitting_at_hand,
     total_delegates,
 )
+from hub.meeting.closed import hidden_from
 from hub.meeting.kept import Kept
 from hub.meeting.kinds import AttendanceKind
 from hub.meeting.people import Party, Role
-from hub.meeting.shapes import AttendancePart, AttendanceShape
+from hub.meeting.shape import Shape
+from hub.meeting.shapes import AttendanceShape
 
 if TYPE_CHECKING:
     from hub.meeting.state import Attendance, Meeting
+
+
+class AttendancePart(Shape, frozen=True):
+    """Part `attendance` of the sitting at hand: `needed` of `total` make the quorum.
+
+    The sitting at hand is the one under way, else the next planned one (check-in before it opens),
+    else the last one. `shut_out` are all who have come and whom a closed sitting shuts out; the
+    delegates among them are neither `present` nor `absent`.
+    """
+
+    total: int
+    present: int
+    online: int
+    absent: int
+    needed: int
+    quorate: bool
+    people: dict[str, AttendanceShape]
+    sitting: str | None = None
+    shut_out: tuple[str, ...] | None = None
 
 
 def whereabouts(meeting: Meeting, person: str) -> str:
@@ -46,10 +67,35 @@ def attendance_part(meeting: Meeting, *, reasons: bool = False) -> AttendancePar
         total=total,
         present=len(here),
         online=sum(roll[key].kind is AttendanceKind.ONLINE for key in here),
-        absent=total - len(here),
+        absent=total - len(here) - delegates_shut_out(meeting),
         needed=quorum_needed(total),
         quorate=is_quorate(len(here), total),
         people=(_WITH_REASONS if reasons else _WITHOUT).of(roll),
+        shut_out=_shut_out(meeting) or None,
+    )
+
+
+def delegates_shut_out(meeting: Meeting) -> int:
+    """Return how many delegates have come to the sitting at hand and are shut out of it."""
+    return sum(meeting.people[key].mandate for key in _shut_out(meeting))
+
+
+def _shut_out(meeting: Meeting) -> tuple[str, ...]:
+    """Return who has come to a closed sitting in vain: delegates who don't count, and guests."""
+    sitting = sitting_at_hand(meeting)
+    if sitting is None or not meeting.sittings[sitting].closed:
+        return ()
+    roll, here = meeting.attendance.get(sitting, {}), set(present_delegates(meeting))
+    come = (
+        meeting.people[key]
+        for key, one in roll.items()
+        if one.kind in ATTENDING and key not in here
+    )
+    return tuple(
+        person.id
+        for person in come
+        if person.mandate
+        or hidden_from(meeting, set(person.roles), remote=is_remote(meeting, person.id))
     )
 
 

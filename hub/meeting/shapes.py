@@ -170,23 +170,6 @@ class AttendanceShape(Shape, frozen=True):
     reason: str | None = None
 
 
-class AttendancePart(Shape, frozen=True):
-    """Part `attendance` of the sitting at hand: `needed` of `total` make the quorum.
-
-    The sitting at hand is the one under way, else the next planned one (check-in before it opens),
-    else the last one.
-    """
-
-    total: int
-    present: int
-    online: int
-    absent: int
-    needed: int
-    quorate: bool
-    people: dict[str, AttendanceShape]
-    sitting: str | None = None
-
-
 class ScenePart(Shape, frozen=True):
     """Part `scene`: what the hall displays show; what it needs else comes from the other parts.
 

@@ -50,7 +50,7 @@ from hub.meeting.reading import (
     vote_reads,
     votes_over,
 )
-from hub.meeting.roll import attendance_part
+from hub.meeting.roll import AttendancePart, attendance_part
 from hub.meeting.rooms import plan_part
 from hub.meeting.session import session_part
 from hub.meeting.version_views import versions_part
@@ -161,7 +161,7 @@ VIEWS: dict[str, View] = {
         _everything, lambda meeting, _: plan_part(meeting),
     ),
     "attendance": View(
-        shapes.AttendancePart, SEATED,
+        AttendancePart, SEATED,
         lambda look: (look.meeting.attendance, look.meeting.people),
         lambda look: look.eyes in DESK,
         lambda meeting, desk: attendance_part(meeting, reasons=desk),

@@ -13,6 +13,7 @@ from hub.meeting.discussion import refuse_while_groups_discuss
 from hub.meeting.election_results import put_on_ballot, refuse_superseded
 from hub.meeting.kinds import Base, Form, Visibility, VoteStage
 from hub.meeting.people import Role
+from hub.meeting.roll import delegates_shut_out
 from hub.meeting.sheets import Committee, Sheet
 from hub.meeting.thresholds import needed, rule_named
 from hub.meeting.vote_refusals import refuse_question, refuse_secret
@@ -270,6 +271,7 @@ class VoteOpened(Event, frozen=True):
             quorum=self.quorum,
             base=self.base,
             needed=self.needed,
+            shut_out=delegates_shut_out(meeting),
         )
         meeting = with_vote(
             meeting,

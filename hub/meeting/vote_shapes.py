@@ -84,7 +84,9 @@ class VotePart(Shape, frozen=True):
     """Part `vote`: the room's vote from prepared to declared or annulled.
 
     Until it opens, `total`, `present`, `quorum` and `needed` of `base` are what they are now; from
-    then on they are frozen. `pressed` counts ballots. Where these eyes may know: `voted` lists
+    then on they are frozen. `absent` are all who are not present; `shut_out` of them had come and
+    were shut out by a closed sitting.
+    `pressed` counts ballots. Where these eyes may know: `voted` lists
     people (always 1, so that a changed choice shows nothing), `choices` and `tally` how it stands.
     While `interrupted_at` is there no ballot is taken and no clock runs.
     """
@@ -116,6 +118,7 @@ class VotePart(Shape, frozen=True):
     annulled_at: int | None = None
     interrupted_at: int | None = None
     roll: tuple[str, ...] | None = None
+    shut_out: int | None = None
     ready: dict[str, int] | None = None
     voted: dict[str, int] | None = None
     choices: dict[str, Choice] | None = None

@@ -98,6 +98,7 @@ class Frozen(Struct, frozen=True, kw_only=True):
     quorum: int
     base: int
     needed: int
+    shut_out: int = 0  # of those not on the roll: had come, but not into the closed sitting
 
     @property
     def present(self) -> int:

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, Any
 
 from hub.meeting import vote_shapes
 from hub.meeting.kinds import Form, Visibility, VoteStage
+from hub.meeting.roll import delegates_shut_out
 from hub.meeting.sheet_views import entries_shape, sheet_result, sheet_shape
 from hub.meeting.thresholds import percent, rules_of
 from hub.meeting.vote_opening import freeze
@@ -135,6 +136,7 @@ def _figures(meeting: Meeting, vote: Vote) -> dict[str, Any]:
         "total": now.total,
         "present": len(now.roll),
         "absent": now.total - len(now.roll),
+        "shut_out": (vote.frozen.shut_out if vote.frozen else delegates_shut_out(meeting)) or None,
         "quorum": now.quorum,
         "base": now.base,
         "needed": now.needed,

@@ -127,7 +127,7 @@ PAGES: dict[str, tuple[Allowed, tuple[Door, ...]]] = {
     "/office/sessions/{session}/groups/{room}/give-up": (SET_UP, STAFF_DOOR),
     "/office/sessions/{session}/paper": (SET_UP, STAFF_DOOR),
     "/office/sessions/{session}/paper/{sheet}": (SET_UP, STAFF_DOOR),
-    "/office/sessions/{session}/paper/{sheet}/pdf": (SET_UP, STAFF_DOOR),
+    "/office/sessions/{session}/paper/{sheet}/pdf": (SETTLING, STAFF_DOOR),
     "/office/sessions/{session}/what-if": (TRYING, STAFF_DOOR),
     "/office/sessions/{session}/questioning": (QUESTIONING, STAFF_DOOR),
     "/office/sessions/{session}/questioning/act/{act}": (QUESTIONING, STAFF_DOOR),

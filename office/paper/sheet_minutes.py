@@ -38,6 +38,10 @@ class Record:
     def say(self, key: str, **values: object) -> str:
         return text(self.language, f"ballots.record.{key}", **values)
 
+    def outcome(self) -> tuple[Block, ...]:
+        """Return the figures of each person, and what follows from them."""
+        return (self._results(), *self._bases(), *self._conclusions())
+
     def blocks(self) -> tuple[Block, ...]:
         """Return the record from its committee to its signatures."""
         return (
@@ -46,9 +50,7 @@ class Record:
             Text(self.say("papers"), strong=True),
             self._papers(),
             Text(self.say("results"), strong=True),
-            self._results(),
-            *self._bases(),
-            *self._conclusions(),
+            *self.outcome(),
             *self._excluded(),
             Text(self.say("closing")),
             self._signatures(),

@@ -30,6 +30,7 @@ from office.paper.blocks import (
 )
 from office.paper.minutes import minutes_of
 from office.paper.procedure import Annex
+from office.paper.results import Results
 from office.paper.sheet_ballots import ballots_of, title_of
 from office.paper.sheet_minutes import Record
 from office.rendering import paper_mark
@@ -76,6 +77,7 @@ def sheet(key: str, asked: Asked) -> Sheet:
         "named": _named,
         "ballots": _ballots,
         "minutes": _minutes,
+        "results": _results,
         "series": _series,
         "programme": _programme,
     }.get(key)
@@ -186,6 +188,10 @@ def _minutes(asked: Asked) -> tuple[str, tuple[Block, ...]]:
     counted = minutes_of(asked.meeting, asked.vote, asked.language, counts=asked.counts)
     parts = Annex(asked.meeting, asked.language).parts_of(asked.vote) if asked.vote else ()
     return asked.question, (*counted[:-2], *parts, *counted[-2:])
+
+
+def _results(asked: Asked) -> tuple[str, tuple[Block, ...]]:
+    return "", Results(asked.meeting, asked.language).blocks()
 
 
 def _series(asked: Asked) -> tuple[str, tuple[Block, ...]]:

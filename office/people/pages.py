@@ -8,7 +8,7 @@ from starlette.routing import Route
 
 from hub.auth import accounts
 from hub.meeting.conditions import begun
-from hub.meeting.membership import STAFF, AddPerson, ChangePerson
+from hub.meeting.membership import STAFF, AddPerson, ChangePerson, without_mandate
 from hub.meeting.people import Role
 from hub.meeting.words import Refused
 from hub.web.asking import Ask, posted, shown
@@ -55,7 +55,7 @@ def end_mandate(ask: Ask) -> Response:
     """End a delegate's mandate: N is smaller from the next vote on."""
     found = held(ask)
     known = _known(ask, found)
-    return _change(ask, found, known, rules.without_mandate(known))
+    return _change(ask, found, known, without_mandate(known))
 
 
 def _change(ask: Ask, found: Held, known: Person, wanted: Person) -> Response:

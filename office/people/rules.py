@@ -4,8 +4,6 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from msgspec.structs import replace
-
 from hub.auth.rights import ATTENDING
 from hub.meeting import names
 from hub.meeting.conditions import TITLE
@@ -71,13 +69,6 @@ def written(form: Mapping[str, str], ticked: Sequence[str], known: Person | None
         room=form.get("room") or "hall",
         represents=form.get("represents") or None,
     )
-
-
-def without_mandate(person: Person) -> Person:
-    """Return a person whose mandate has ended: no vote, no seat, not counted in N any more."""
-    ended = {Role.DELEGATE, Role.PRESIDIUM}
-    roles = tuple(role for role in person.roles if role not in ended)
-    return replace(person, mandate=False, roles=roles, seat=None)
 
 
 def free_seats(meeting: Meeting, person: Person | None) -> list[str]:

@@ -6,9 +6,20 @@ import { MINUTE, NINE, agenda, sitting } from "./moments.ts";
 
 const running = agenda([], { delay: 8 * MINUTE, rest: 30 * MINUTE, run_planned: 20 * MINUTE, run_used: 5 * MINUTE, run_since: NINE });
 
-test("an item counts as late only past its own plan", () => {
-  assert.equal(delay(running, NINE + 10 * MINUTE), 8 * MINUTE);
-  assert.equal(delay(running, NINE + 25 * MINUTE), 18 * MINUTE);
+test("early or late is the expected end against the planned one, whatever the items did", () => {
+  const at = NINE + 10 * MINUTE + 40_000_000;
+  assert.equal(forecast(running, sitting(), at), NINE + 45 * MINUTE);
+  assert.equal(delay(running, sitting({ ends: "2026-12-08T10:00" }), at), -15 * MINUTE);
+  assert.equal(delay({ ...running, delay: -4 * MINUTE }, sitting({ ends: "2026-12-08T09:30" }), at), 15 * MINUTE);
+  assert.equal(delay(running, sitting({ starts: "2026-12-01T08:00", ends: "2026-12-01T09:30" }), at), 15 * MINUTE, "held on another day");
+  assert.equal(delay(running, sitting({ ends: "2026-12-08T10:00" }), at + 19 * MINUTE), -MINUTE, "09:59 is shown");
+  const overnight = delay({ ...running, rest: 20 * 60 * MINUTE }, sitting(), at);
+  assert.deepEqual(delayWords(overnight).words, ["desk.behind_hours", { hours: 17, minutes: "45" }]);
+});
+
+test("without a planned end an item counts as late only past its own plan", () => {
+  assert.equal(delay(running, sitting({ ends: "" }), NINE + 10 * MINUTE), 8 * MINUTE);
+  assert.equal(delay(running, sitting({ ends: "" }), NINE + 25 * MINUTE), 18 * MINUTE);
 });
 
 test("the end is what is left of the running item and of all the others", () => {

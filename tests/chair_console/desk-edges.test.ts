@@ -4,7 +4,6 @@ import { test } from "node:test";
 import { NOBODY_SEEN, deviceLines, look, lostFor } from "../../chair_console/src/devices.ts";
 import { itemActs } from "../../chair_console/src/item-acts.ts";
 import { type Pressed, keyAct } from "../../chair_console/src/keys.ts";
-import { otherActs } from "../../chair_console/src/other-acts.ts";
 import { firstInView, onto, shown, step } from "../../chair_console/src/programme.ts";
 import { happening, scenes } from "../../chair_console/src/scenes.ts";
 import { seatPhase } from "../../chair_console/src/seats.ts";
@@ -15,27 +14,6 @@ import { hidden } from "../../chair_console/src/whole-rows.ts";
 import { NINE, SECOND, agenda, floor, item, moment, session, speech, vote } from "./moments.ts";
 
 const ids = (acts: readonly { readonly id: string }[]): string[] => acts.map(({ id }) => id);
-
-test("what ends, closes or annuls stands behind the other acts, for the chair only", () => {
-  assert.deepEqual(ids(otherActs(moment(), "item", "phase").filter(({ danger }) => danger)), ["suspend", "privacy", "close"]);
-  assert.deepEqual(ids(otherActs(moment({}, ["secretary"]), "item", "phase").filter(({ danger }) => danger)), []);
-  const open = moment({ vote: vote("open") });
-  assert.ok(ids(otherActs(open, "open", "phase")).includes("annul"));
-  assert.ok(!ids(otherActs(open, "open", "phase")).includes("prepare"), "one vote at a time");
-});
-
-test("the queue is one touch away during a vote, and no key leads to where one is", () => {
-  assert.ok(ids(otherActs(moment(), "open", "phase")).includes("queue"));
-  assert.ok(!ids(otherActs(moment(), "speech", "phase")).includes("queue"));
-  assert.ok(!ids(otherActs(moment(), "open", "people")).includes("people"));
-});
-
-test("a demonstration can be emptied of its simulated delegates", () => {
-  const demo = moment({ session: session("open", { demonstration: true, simulation: true }) });
-  const found = otherActs(demo, "item", "phase").find(({ id }) => id === "simulation");
-  assert.deepEqual(found?.does, { command: { do: "SwitchSimulation", on: false } });
-  assert.ok(!ids(otherActs(moment(), "item", "phase")).includes("simulation"));
-});
 
 const stroke = (key: string, more: Partial<Pressed> = {}): Pressed => ({ key, repeat: false, modified: false, typing: false, onControl: false, letters: true, ...more });
 

@@ -69,7 +69,7 @@ async def press_gold(page: Page, words: str) -> None:
 async def other(page: Page, words: str) -> None:
     """Take something from "Việc khác"."""
     await page.locator(".edge .menu > button").click()
-    await page.get_by_role("menuitem", name=words, exact=True).click()
+    await page.get_by_role("menuitem").filter(has=page.get_by_text(words, exact=True)).click()
 
 
 async def says(page: Page, words: str) -> None:

@@ -17,6 +17,6 @@ test("a vote that the wall does not know of is opened by holding, and declared w
 test("whoever is shut out keeps their place and is not called", () => {
   const [afar, here] = [{ ...request("7", "A2"), shut_out: true }, request("8", "A3")];
   const next = nextAct(moment({ floor: floor([afar, here]) }));
-  assert.deepEqual([next?.act, next?.number], ["floor:8", 2]);
+  assert.deepEqual([next?.act, next?.number], ["floor:8", 1]);
   assert.equal(nextAct(moment({ floor: floor([afar]) }))?.act.startsWith("start:"), true);
 });

@@ -178,7 +178,7 @@ async def test_nothing_is_sent_from_a_desk_that_is_cut_off(chamber: Chamber) -> 
     await page.locator(".stale .gold.lock").wait_for()
     await page.keyboard.press("Enter")
     await page.locator(".edge .menu > button").click()
-    assert await page.get_by_role("menuitem", name="Bỏ phần chuẩn bị").count() == 0
+    assert await page.get_by_role("menuitem", name="Bỏ phần chuẩn bị").is_disabled()
     await sound(page, "stale-dark")
     await page.keyboard.press("Escape")
     chamber.wire.mend()

@@ -43,6 +43,8 @@ class Board(Audience):
         (InForce("1", 5, "", "full"), "full"),
         (InForce("1", 5, "", "failed"), "failed"),
         (InForce("1", 5, "B1", "behind", 7), "behind"),
+        (InForce("1", 5, "B1", "nothing"), "nothing"),
+        (InForce("1", 5, "B1", "soundless"), "soundless"),
         (InForce("1", 5, "", "something new"), "failed"),
     ],
 )
@@ -65,3 +67,11 @@ def test_the_mark_comes_and_goes_with_the_word_of_the_media_process() -> None:
     mark.heard(None)
     mark.show(anew=True)
     assert board.told == [True, True, False]
+
+
+def test_no_mark_stands_while_nothing_comes_in() -> None:
+    mark = Mark(Board())
+    for trouble, shown in (("nothing", False), ("soundless", True), ("", True), ("nothing", False)):
+        mark.heard(InForce("1", 5, "B1", trouble))
+        mark.show(anew=False)
+        assert mark.shown is shown

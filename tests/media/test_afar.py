@@ -126,8 +126,7 @@ async def entered(tablet: Page) -> None:
 
 async def let_in(desk: Page) -> None:
     """See who waits before the door, and let them in."""
-    await desk.get_by_role("button", name="Việc khác", exact=True).first.click()
-    await desk.get_by_role("menuitem", name="Người dự từ xa").click()
+    await desk.get_by_role("button", name="người chờ vào").click()
     await picture(desk, "desk-waiting")
     await desk.get_by_role("button", name="Cho vào").click()
 
@@ -143,6 +142,7 @@ async def test_from_the_lobby_to_the_wall_of_the_hall_and_silent_again(screens: 
     wall = await screens.open("/display", "W1", Door.WALL, (1920, 1080))
     await entered(tablet)
     await tablet.get_by_text("Đang chờ thư ký cho vào").wait_for()
+    await desk.locator(".top").get_by_text("Chưa có tiếng để ghi").wait_for()
     await let_in(desk)
     await tablet.get_by_text("Đã vào phòng họp", exact=True).wait_for()
     await chair.ask(GiveFloorTo(person=REMOTE))
@@ -208,7 +208,7 @@ async def test_the_lobby_fits_every_screen(screens: Screens, size: str, light: s
     await tablet.evaluate(f"document.documentElement.dataset.theme = '{light}'")
     await tablet.get_by_role("button", name="Tham gia từ xa").click()
     await tablet.wait_for_function("() => document.querySelector('.lobby video')?.videoWidth > 0")
-    await tablet.locator(".rec").get_by_text("Đang ghi").filter(visible=True).wait_for()
+    assert await tablet.locator(".rec").count() == 0, "nobody sends anything yet"
     await picture(tablet, f"lobby-{size}-{light}")
     assert await grave(tablet) == []
     small = "(all) => all.filter((one) => one.getBoundingClientRect().height < 48).length"

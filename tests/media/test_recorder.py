@@ -74,6 +74,19 @@ async def test_each_voice_has_a_file_of_its_own(tape: Taped, pace: Pace) -> None
     assert {"file", "kind", "party", "began"} == set(recorded.index(tape.folder())[0])
 
 
+async def test_it_is_told_while_nothing_comes_in_or_no_sound(tape: Taped) -> None:
+    await tape.world.device(A82).publish(tape.world.engine, {VOICE: Tone(440), FULL: Grey(90)})
+    tape.stage = (A82,)
+    await tape.order()
+    await until(lambda: tape.standing.trouble == "nothing")
+    await tape.order(("A82", FULL))
+    await until(lambda: tape.standing.trouble == "soundless")
+    await tape.order(("A82", VOICE))
+    await until(lambda: tape.standing == ("B1", "", 0))
+    await tape.order()
+    await until(lambda: tape.standing.trouble == "nothing")
+
+
 async def test_a_cut_ends_the_file_and_nothing_said_later_is_in_it(tape: Taped) -> None:
     speaker = await tape.world.speaker("A82", 440)
     await tape.order(("A82", VOICE))

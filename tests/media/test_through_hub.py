@@ -130,7 +130,7 @@ async def test_a_killed_media_process_is_started_again_and_the_desk_is_told(
     await desk.until(lambda parts: parts["link"]["away"])
     await desk.until(lambda parts: parts["link"]["recording"] == "missing")
     await desk.until(lambda parts: not parts["link"]["away"])
-    await desk.until(lambda parts: parts["link"]["recording"] == "on")
+    await desk.until(lambda parts: parts["link"]["recording"] == "nothing")
     await a82.until(lambda parts: "parted" in parts)
     await desk.ask(Admit(people=("A82",)))
     await desk.ask(GiveFloorTo(person="A82"))
@@ -138,6 +138,7 @@ async def test_a_killed_media_process_is_started_again_and_the_desk_is_told(
     await speaking(a82, A82, 1000, 90)
     wall = await hall.screen("W1", "hall")
     await (await wall.subscribe(ROOM, stage=1, voices=1)).hears(1000, 1)
+    await desk.until(lambda parts: parts["link"]["recording"] == "on")
 
 
 async def test_no_room_ever_gets_its_own_sound_back(tmp_path: Path) -> None:

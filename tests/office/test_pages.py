@@ -36,7 +36,7 @@ REACHES = {
     "admin": SET_UP | CARDS,
     "C1": SET_UP | CARDS | COUNTS | QUESTIONING | RECORDING,
     "S1": SET_UP | COUNTS | QUESTIONING | RECORDING,
-    "A1": SETTLING | COUNTS | QUESTIONING | HEARING | WHAT_IF,
+    "A1": SETTLING | COUNTS | QUESTIONING | HEARING | WHAT_IF | {f"{ONE}/paper/roll/pdf"},
     "A2": COUNTS | HEARING | WHAT_IF,
     "T1": {"/office", ONE, f"{ONE}/settings"} | WHAT_IF,
     "A5": set(),

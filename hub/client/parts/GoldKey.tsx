@@ -4,8 +4,8 @@ import type { ComponentChildren, JSX } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { text } from "../catalogue.ts";
 import { keyboardTaken } from "./focus.ts";
-import { enterActs, HOLD, holdActs, holdBegins, meaning, pressActs } from "./gold.ts";
-import type { GoldMode, Meaning } from "./gold.ts";
+import { enterActs, HOLD, holdActs, holdBegins, isEnter, meaning, pressActs } from "./gold.ts";
+import type { GoldMode, Meaning, Stroke } from "./gold.ts";
 import { Icon } from "./Icon.tsx";
 import type { IconName } from "./Icon.tsx";
 
@@ -21,6 +21,8 @@ export interface GoldKeyProps {
   number?: string | number;
   /** A long label, such as the title of an item, is set smaller on two lines. */
   long?: boolean;
+  /** The label is a title that needs three lines or more; this is all of it, for whoever points at the key. */
+  title?: string;
   /** Enter anywhere on the screen presses it, and the key says so. */
   enter?: boolean;
   onAct: () => void;
@@ -77,40 +79,57 @@ function useHold(key: { current: Meaning | null }, onAct: () => void) {
   return { held, start, stop };
 }
 
-function useEnter(wanted: boolean, key: { current: Meaning | null }, onAct: () => void): void {
-  const act = useRef(onAct);
-  act.current = onAct;
+/** Enter anywhere is a finger on the key: `down` when it comes, `up` when it goes. */
+function useEnter(wanted: boolean, down: (stroke: Stroke) => void, up: () => void): void {
+  const latest = useRef({ down, up });
+  latest.current = { down, up };
   useEffect(() => {
     if (!wanted) return;
-    const listen = (event: KeyboardEvent): void => {
-      const stroke = {
-        key: event.key,
-        repeat: event.repeat,
-        modified: event.ctrlKey || event.altKey || event.metaKey || event.shiftKey,
-        taken: event.defaultPrevented || keyboardTaken(event.target),
-      };
-      if (!key.current || !enterActs(stroke, key.current, performance.now())) return;
-      event.preventDefault();
-      act.current();
-    };
-    document.addEventListener("keydown", listen);
-    return () => document.removeEventListener("keydown", listen);
-  }, [wanted, key]);
+    const ended = new AbortController();
+    const { signal } = ended;
+    document.addEventListener("keydown", (event) => {
+      const modified = event.ctrlKey || event.altKey || event.metaKey || event.shiftKey;
+      const stroke = { key: event.key, repeat: event.repeat, modified, taken: event.defaultPrevented || keyboardTaken(event.target) };
+      // An Enter that is still held must not answer the question it has opened.
+      if (isEnter(stroke) || (event.key === "Enter" && event.repeat)) event.preventDefault();
+      if (isEnter(stroke)) latest.current.down(stroke);
+    }, { signal });
+    document.addEventListener("keyup", () => latest.current.up(), { signal });
+    window.addEventListener("blur", () => latest.current.up(), { signal });
+    return () => ended.abort();
+  }, [wanted]);
+}
+
+/** "Enter" stands on the key only while no field and no other key would take it. */
+function EnterHint(): JSX.Element {
+  const [, redraw] = useState({});
+  useEffect(() => {
+    const look = (): void => void requestAnimationFrame(() => redraw({}));
+    const moves = ["focusin", "focusout", "keyup", "click"];
+    for (const move of moves) document.addEventListener(move, look);
+    return () => moves.forEach((move) => document.removeEventListener(move, look));
+  }, []);
+  const taken = keyboardTaken(document.activeElement) && !document.activeElement?.matches(".gold");
+  return <kbd class={taken ? "kbd taken" : "kbd"}>{text("words.enter")}</kbd>;
 }
 
 export function GoldKey(props: GoldKeyProps): JSX.Element {
   const key = useMeaning(props.mode, props.act);
   const press = usePress(key, props.onAct);
   const hold = useHold(key, props.onAct);
-  useEnter(props.enter === true, key, props.onAct);
+  useEnter(props.enter === true, (stroke) => {
+    if (props.mode === "locked") props.onWhy?.();
+    else if (key.current && enterActs(stroke, key.current, performance.now())) props.onAct();
+    else hold.start();
+  }, hold.stop);
   useEffect(hold.stop, [props.mode, props.act]);
 
   const onKeyDown = (event: KeyboardEvent): void => {
-    // A key that repeats while it is held down must not press twice, and Enter never holds.
+    // A key that repeats while it is held down must not press twice.
     if (event.repeat && (event.key === "Enter" || event.key === " ")) event.preventDefault();
     if (event.repeat || (event.key !== "Enter" && event.key !== " ")) return;
     press.begin();
-    if (event.key === " ") hold.start();
+    hold.start();
   };
   const onPointerDown = (event: PointerEvent): void => {
     if (event.button !== 0) return;
@@ -137,7 +156,7 @@ export function GoldKey(props: GoldKeyProps): JSX.Element {
       <Lead {...props} />
       <span class="gl">
         {props.reason !== undefined && <small>{props.reason}</small>}
-        <b class={props.long ? "long" : undefined}>{props.label}</b>
+        <b class={props.title ? "long title" : props.long ? "long" : undefined} title={props.title}>{props.label}</b>
       </span>
       <Hint mode={props.mode} enter={props.enter === true} why={props.onWhy !== undefined} />
     </button>
@@ -153,5 +172,5 @@ function Lead({ mode, icon, number }: GoldKeyProps): JSX.Element | null {
 function Hint({ mode, enter, why }: { mode: GoldMode; enter: boolean; why: boolean }): JSX.Element | null {
   if (mode === "locked" && why) return <span class="kbd">{text("words.why")}</span>;
   if (mode === "allowed") return <span class="kbd">{text("words.hold")}</span>;
-  return mode === "now" && enter ? <kbd class="kbd">{text("words.enter")}</kbd> : null;
+  return mode === "now" && enter ? <EnterHint /> : null;
 }

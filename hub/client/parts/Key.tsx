@@ -62,19 +62,20 @@ export interface UndoKeyProps {
   what: string;
   /** Milliseconds left of the ten seconds; read while drawing, so it may read signals. */
   remaining: () => number;
+  /** Also while it is dashed, so that the desk can say why. */
   onUndo: () => void;
 }
 
-/** Stands on the desk edge for ten seconds and says what it takes back. */
-export function UndoKey({ what, remaining, onUndo }: UndoKeyProps): JSX.Element | null {
+/** Always stands on the desk edge: says for ten seconds what it takes back, and is dashed otherwise. */
+export function UndoKey({ what, remaining, onUndo }: UndoKeyProps): JSX.Element {
   const seconds = Math.ceil(remaining() / 1000);
-  if (seconds <= 0) return null;
+  const off = seconds <= 0;
   return (
-    <button type="button" class="key tall undo" aria-keyshortcuts="U" onClick={onUndo}>
+    <button type="button" class={`key tall undo${off ? " off" : ""}`} aria-disabled={off} aria-keyshortcuts="U" onClick={onUndo}>
       <Icon name="undo" />
       <span class="gl">
-        <b>{text("words.undo")}</b>
-        <small>{text("words.undo_left", { what, seconds })}</small>
+        <span><b>{text("words.undo")}</b> {!off && <small>{text("words.undo_left", { seconds })}</small>}</span>
+        <small>{what}</small>
       </span>
     </button>
   );

@@ -37,11 +37,12 @@ function iconOf({ kind }: LinkShown): "link" | "danger" | "lost" {
   return kind.startsWith("disk") ? "danger" : "lost";
 }
 
-export function LinkState({ link }: { link: LinkShown }): JSX.Element {
+/** `brief`: a banner on the same screen says what is away, and since when. */
+export function LinkState({ link, brief }: { link: LinkShown; brief?: boolean }): JSX.Element {
   return (
     <span class={`net ${"since" in link ? "lost" : link.kind}`}>
       <Icon name={iconOf(link)} />
-      {words(link)}
+      {brief && "since" in link ? text(link.kind === "lost" ? "words.link_lost" : "words.link_hindered") : words(link)}
     </span>
   );
 }

@@ -10,6 +10,7 @@ const DISC = "M0-10.5a10.5 10.5 0 1 0 0 21a10.5 10.5 0 0 0 0-21z";
 const SHAPES: Readonly<Record<SeatKind, readonly (readonly [string, string])[]>> = {
   present: [["p", "M-4-9h8a5 5 0 0 1 5 5v8a5 5 0 0 1-5 5h-8a5 5 0 0 1-5-5v-8a5 5 0 0 1 5-5z"]],
   absent: [["x", "M-5 0h10"]],
+  shut_out: [["x", "M-7-1h14v9h-14zM-4-1v-3a4 4 0 0 1 8 0v3"]],
   vacant: [["v", "M-2 0h4"]],
   lost: [
     ["off", "M-4-8h8a4 4 0 0 1 4 4v8a4 4 0 0 1-4 4h-8a4 4 0 0 1-4-4v-8a4 4 0 0 1 4-4z"],
@@ -62,6 +63,7 @@ export function SeatMark({ state }: { state: SeatState }): JSX.Element {
 const WORDS = {
   present: "words.seat_present",
   absent: "words.seat_absent",
+  shut_out: "words.seat_shut_out",
   vacant: "words.seat_vacant",
   lost: "words.seat_lost",
   asking: "words.seat_asking",

@@ -52,8 +52,12 @@ export interface Stroke {
   readonly taken: boolean;
 }
 
-/** Enter anywhere on the screen presses a gold key that is due, and only that. */
+/** A fresh Enter that nothing else wants. */
+export function isEnter(stroke: Stroke): boolean {
+  return stroke.key === "Enter" && !stroke.repeat && !stroke.modified && !stroke.taken;
+}
+
+/** Enter anywhere on the screen presses a gold key that is due; one that is not due wants it held. */
 export function enterActs(stroke: Stroke, key: Meaning, at: number): boolean {
-  if (stroke.key !== "Enter" || stroke.repeat || stroke.modified || stroke.taken) return false;
-  return pressActs(key, at, key);
+  return isEnter(stroke) && pressActs(key, at, key);
 }

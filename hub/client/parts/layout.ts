@@ -38,6 +38,8 @@ export interface Layout {
 /** Nearest seats stand this far apart; a seat is 18 wide. */
 const PITCH = 31;
 const SITE_PITCH = 26;
+/** Room for "Đoàn chủ tọa", which ends at its point. */
+const LABEL = 100;
 
 interface Bounds { left: number; right: number; top: number; bottom: number }
 
@@ -134,6 +136,8 @@ export function layout(plan: Plan, view: View): Layout {
   const sites = view === "wall" ? below(plan.sites, room) : beside(plan.sites, room, view === "chair");
   const perRow = view === "wall" ? 7 : 3;
   const seats = [...presidium, ...hall, ...sites.flatMap((site) => inSite(site, perRow))];
+  const label = stand && view !== "wall" ? { x: stand.left - 24, y: stand.bottom + 5 } : null;
+  const drawn = label ? [...seats, { x: label.x - LABEL, y: label.y - 5 }] : seats;
   return {
     seats,
     stage: {
@@ -141,8 +145,8 @@ export function layout(plan: Plan, view: View): Layout {
       to: middle + reach,
       y: stand ? (view === "chair" ? stand.top : stand.bottom) + back : front,
     },
-    presidium: stand && view !== "wall" ? { x: stand.left - 68, y: stand.bottom + 5 } : null,
+    presidium: label,
     sites,
-    box: seats.length ? frame(seats, sites, view) : "0 0 1 1",
+    box: seats.length ? frame(drawn, sites, view) : "0 0 1 1",
   };
 }

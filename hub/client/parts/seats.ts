@@ -28,7 +28,7 @@ export interface Plan {
 /** What a seat can look like (SCREENS.md §5); *ready* and *pressed* share a shape and differ in words. */
 export type SeatState =
   | { readonly kind: "asking"; readonly place: number }
-  | { readonly kind: "speaking" | "present" | "absent" | "lost" | "vacant" }
+  | { readonly kind: "speaking" | "present" | "absent" | "shut_out" | "lost" | "vacant" }
   | { readonly kind: "pressed" | "unpressed" | "ready" | "unready" | "silent" | ChoiceName };
 
 export type SeatKind = SeatState["kind"];
@@ -38,6 +38,7 @@ export type SeatPhase = "talk" | "ready" | "open" | "declared";
 /** What is known of the person on a seat. An unknown connection is not a lost one. */
 export interface SeatFacts {
   readonly present: boolean;
+  readonly shutOut?: boolean;
   readonly connected?: boolean;
   readonly speaking?: boolean;
   readonly asking?: number;
@@ -50,6 +51,8 @@ export interface SeatFacts {
 export function seatState(facts: SeatFacts | undefined, phase: SeatPhase): SeatState {
   if (!facts) return { kind: "vacant" };
   if (phase === "declared" && facts.choice) return { kind: facts.choice };
+  // Whoever is on the roll of a vote was there when it was taken.
+  if (facts.shutOut && (phase === "talk" || !facts.present)) return { kind: "shut_out" };
   if (!facts.present) return { kind: "absent" };
   const lost = facts.connected === false;
   switch (phase) {

@@ -6,6 +6,7 @@ import { place } from "../parts/bars.ts";
 import { CombTally } from "../parts/CombTally.tsx";
 import { Icon } from "../parts/Icon.tsx";
 import type { AttendancePart } from "../protocol.ts";
+import { delegatesShutOut } from "../shut-out.ts";
 import { HallSeats } from "./HallSeats.tsx";
 import { presence } from "./plan.ts";
 import { type SceneProps, Wall } from "./Wall.tsx";
@@ -43,6 +44,7 @@ function Apart({ roll }: { roll: AttendancePart }): JSX.Element {
   return (
     <p class="w-apart">
       <span>{text("words.absent")} <b>{roll.absent}</b></span>
+      {delegatesShutOut(roll) > 0 && <span>{text("words.seat_shut_out")} <b>{delegatesShutOut(roll)}</b></span>}
       {roll.online > 0 && <span>{say("hall.at_sites")} <b>{roll.online}</b></span>}
     </p>
   );

@@ -13,7 +13,7 @@ const LINES = 6;
 
 export function Queue({ picture, now }: SceneProps): JSX.Element {
   const floor = picture.floor;
-  const order = floor?.order ?? [];
+  const order = floor?.order.filter((id) => !floor.queue[id]?.shut_out) ?? [];
   const shown = order.slice(0, LINES).flatMap((id) => floor?.queue[id] ?? []);
   const speaking = nameOf(picture.people, floor?.speech?.person);
   return (

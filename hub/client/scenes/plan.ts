@@ -3,6 +3,7 @@
 import type { Plan, Seat, SeatState, Site } from "../parts/seats.ts";
 import { seatState } from "../parts/seats.ts";
 import type { AttendanceKind, PeoplePart, PersonShape, PlanPart, SeatShape, SessionPart, VotePart } from "../protocol.ts";
+import { isShutOut } from "../shut-out.ts";
 import type { Picture } from "./picture.ts";
 
 const PRESIDIUM: ReadonlySet<string> = new Set(["presidium", "secretaries"]);
@@ -57,7 +58,7 @@ export type StateOf = (seat: Seat) => SeatState;
 export function presence({ attendance, people }: Picture): StateOf {
   return ({ person }) => {
     if (person === undefined || !people?.people[person]?.mandate) return seatState(undefined, "talk");
-    return seatState({ present: HERE.has(attendance?.people[person]?.kind) }, "talk");
+    return seatState({ present: HERE.has(attendance?.people[person]?.kind), shutOut: isShutOut(attendance, person) }, "talk");
   };
 }
 

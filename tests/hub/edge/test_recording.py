@@ -5,19 +5,26 @@ from __future__ import annotations
 import asyncio
 import os
 import signal
+from contextlib import asynccontextmanager
 from typing import TYPE_CHECKING
 
 import pytest
 
+from hub.auth.doors import Door
 from hub.meeting.closed import DecidePrivacy
+from hub.meeting.gates import Track
+from hub.meeting.people import Party
 from hub.meeting.session import OpenSitting
 from tests.hub.edge.edges import wall
 from tests.hub.meeting.sentences import CHAIR
 from tests.hub.served import by_command, free_port
+from tests.media.devices import Tone
 from tests.media.through_hub import HybridScreen, media_process
 from tests.pace import PATIENCE
 
 if TYPE_CHECKING:
+    from collections.abc import AsyncIterator
+
     from tests.hub.edge.conftest import Halls
     from tests.hub.edge.edges import Edge
 
@@ -46,19 +53,40 @@ def before(edge: Edge, kind: str, cookies: dict[str, str] | None = None) -> Hybr
     return HybridScreen(url, cookies or {}, edge.url)
 
 
+@asynccontextmanager
+async def sounding(halls: Halls) -> AsyncIterator[None]:
+    """Let the technician send the hall's sound, once the recorder waits for some."""
+    hub = halls.hubs[0]
+    url = f"ws://127.0.0.1:{hub.port}/live?screen=desk"
+    async with HybridScreen(url, hub.cookies("T1", Door.DESK, "T1"), hub.url) as desk:
+        await desk.until(
+            lambda parts: parts.get("link", {}).get("recording") == "nothing", PATIENCE
+        )
+        assert not desk.parts.get("recording", OFF)["on"]
+        device = await desk.publish(Party(room="hall"), {Track.VOICE: Tone(440)}, place=True)
+        try:
+            yield
+        finally:
+            await device.close()
+
+
 async def says(on: bool, *screens: HybridScreen) -> None:
     """Wait until each of them shows the mark, or has stopped showing it."""
     for screen in screens:
         await screen.until(lambda parts: parts.get("recording", OFF)["on"] == on, PATIENCE)
 
 
-async def test_the_mark_comes_and_goes_at_an_edge_as_it_does_in_the_hall(halls: Halls) -> None:
+async def test_the_mark_comes_and_goes_at_an_edge_as_it_does_in_the_hall(
+    halls: Halls, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("aioice.ice.get_host_addresses", lambda **_: ["127.0.0.1"])
     edge = await asyncio.to_thread(begun, halls)
     cookie = wall(halls.hubs[0])
     async with (
         halls.hubs[0].screen(CHAIR, "desk") as desk,
         before(edge, "hall", cookie) as hall,
         before(edge, "public") as public,
+        sounding(halls),
     ):
         await says(True, hall, public)
         async with before(edge, "hall", cookie) as late:
@@ -69,4 +97,5 @@ async def test_the_mark_comes_and_goes_at_an_edge_as_it_does_in_the_hall(halls: 
         await says(True, hall, public)
         os.kill(media_process(halls.hubs[0].data), signal.SIGKILL)
         await says(False, hall, public)
-        await says(True, hall, public)
+        async with sounding(halls):
+            await says(True, hall, public)

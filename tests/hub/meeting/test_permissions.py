@@ -29,7 +29,7 @@ GRANTED = {
     "presiding secretary clerk": """
         Admit SendOut MoveItem InsertItem DropItem ChangeItem SendMessage PrepareVote RepeatVote
         PrepareSeries DropSeries MoveAmendment
-        ProposeAgendaChange WithdrawAgendaChange
+        ProposeAgendaChange WithdrawAgendaChange AttendFromHome
         ListOfficeHolder UnlistOfficeHolder ProposeGroup ChangeGroup DropGroup EnterQuestion
         SortQuestion RegisterQuestionFor DeferAnswer PrepareRating PrepareConfidenceVote
         ChooseCommittee PlanElection CloseCandidates PrepareElection RecordApproval""",
@@ -49,7 +49,7 @@ GRANTED = {
     "secretary clerk technician": "AnswerCall",
     "secretary clerk administrator": """
         PlanSession AppointPresiding AddRoom AddPerson ChangePerson
-        ShareDelegatesOut RenameGroupRoom GiveUpGroupRoom""",
+        ShareDelegatesOut RenameGroupRoom GiveUpGroupRoom EndMandate""",
     "secretary clerk technician administrator": "ChangeSeats",
     "delegate": """
         ReadyToVote CastBallot DropSecretBallot DropSheet AskInWriting WithdrawQuestion

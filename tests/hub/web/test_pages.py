@@ -60,7 +60,10 @@ REACHES: dict[Role, set[str]] = {
         *WATCH,
         *TRIALS,
     },
-    Role.PRESIDING: {*OWN, "/desk", *SETTLING, *COUNTS, *TRIALS, *QUESTIONING, *HEARING},
+    Role.PRESIDING: {
+        *(*OWN, "/desk", f"{ONE}/paper/x/pdf"),
+        *(*SETTLING, *COUNTS, *TRIALS, *QUESTIONING, *HEARING),
+    },
     Role.GROUP_SECRETARY: {*OWN, "/desk"},
     Role.PRESIDIUM: {*OWN, "/desk", *COUNTS, *TRIALS, *HEARING},
     Role.SECRETARY: {

@@ -134,3 +134,12 @@ def test_a_change_without_a_vote_since_the_last_version_is_told_as_one() -> None
     world = Agenda(agenda_change="reason").voted()
     world.ask(CHAIR, ChangeItem(item="2", minutes=35, reason="UBND tỉnh đề nghị"))
     assert "Chương trình đang thực hiện khác bản đã thông qua" in said(paper(world, "programme"))
+
+
+def test_the_sheet_of_results_has_what_is_declared_and_nothing_before() -> None:
+    world = Series()
+    assert said(paper(world, "results")) == "Chưa có kết quả nào được công bố."
+    world.decided(SubjectKind.ISSUE, "1").decided(SubjectKind.ISSUE, "2", in_favour=20)
+    made = paper(world, "results")
+    assert [row[2:] for row in rows(made)] == [row[2:] for row in rows(paper(world, "series"))[:2]]
+    assert all("ĐÃ CÔNG BỐ" in words for words in in_both_files(made))

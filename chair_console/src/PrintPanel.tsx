@@ -1,0 +1,26 @@
+/** One press for each sheet: it opens ready to print in a small window, and the desk stays in sight. */
+
+import type { JSX } from "preact";
+import { Key } from "../../hub/client/parts/Key.tsx";
+import type { Desk } from "./desk.ts";
+import { papers } from "./printing.ts";
+import { Side } from "./RightColumn.tsx";
+import { offWhileStale } from "./why-not.ts";
+import { say } from "./words.ts";
+
+function print(path: string): void {
+  open(`/office/sessions/${document.body.dataset["served"] ?? ""}/paper/${path}`, "_blank", "popup,width=820,height=640");
+}
+
+export function PrintPanel({ desk }: { desk: Desk }): JSX.Element {
+  return (
+    <Side desk={desk} title={say("desk.print")}>
+      <div class="rows">
+        <p class="about">{say("desk.print_how")}</p>
+        <div class="acts">
+          {papers(desk.facts.value).map(({ name, path }) => <Key key={name} {...offWhileStale(desk)} icon="print" onPress={() => print(path)}>{say(name)}</Key>)}
+        </div>
+      </div>
+    </Side>
+  );
+}

@@ -1,0 +1,65 @@
+/** The keys that always stand on the desk edge: what each says and does just now, or why it rests. */
+
+import type { CommandName } from "../../hub/client/protocol.ts";
+import { type Doing, closeSession, closeSitting } from "./asking.ts";
+import { type Facts, MINUTE, inGroup, sittingOf } from "./facts.ts";
+import type { Line } from "./words.ts";
+
+export type Offer<D = Doing> = { readonly does: D } | { readonly off: Line };
+export type Slot = Offer & { readonly label: Line };
+
+export const USUAL_BREAK = 15;
+const LONGER = 5;
+
+/** On the full minute. */
+export function resumesAt(now: number, minutes: number): number {
+  return Math.ceil((now + minutes * MINUTE) / MINUTE) * MINUTE;
+}
+
+function barred(f: Facts, command: CommandName): Line | undefined {
+  if (!f.fresh) return ["desk.nothing_is_sent"];
+  if (inGroup(f)) return ["desk.off.group"];
+  return f.may(command) ? undefined : ["desk.chair_does"];
+}
+
+export function notSitting(f: Facts): Line {
+  if (f.session?.stage === "closed") return ["desk.session_closed"];
+  return [sittingOf(f)?.stage === "planned" ? "desk.not_opened" : "desk.all_sittings_over"];
+}
+
+/** Only ever opens a question. */
+export function endSlot(f: Facts): Slot {
+  const sitting = sittingOf(f);
+  const more = Object.values(f.session?.sittings ?? {}).some(({ id, stage }) => id !== sitting?.id && stage === "planned");
+  const label: Line = [more ? "desk.close_sitting" : "desk.close_session"];
+  const off = barred(f, "CloseSitting");
+  if (off) return { label, off };
+  if (sitting === undefined || sitting.stage === "planned" || f.session?.stage === "closed") return { label, off: notSitting(f) };
+  if (f.vote?.stage === "open") return { label, off: ["desk.off.voting"] };
+  return { label, does: sitting.stage === "closed" ? closeSession() : closeSitting(sitting) };
+}
+
+/** The usual break in one press; during one, five minutes more. */
+export function breakSlot(f: Facts): Slot {
+  const sitting = sittingOf(f);
+  const resting = sitting?.stage === "suspended";
+  const label: Line = resting ? ["desk.break_longer", { minutes: LONGER }] : ["desk.suspend"];
+  const off = barred(f, resting ? "ChangeResumption" : "SuspendSitting");
+  if (off) return { label, off };
+  if (resting) {
+    const resumes_at = resumesAt(Math.max(f.now, sitting.resumes_at ?? 0), LONGER);
+    return { label, does: { command: { do: "ChangeResumption", sitting: sitting.id, resumes_at } } };
+  }
+  if (sitting?.stage !== "open") return { label, off: notSitting(f) };
+  // Counting paper takes its time, and the council need not sit and watch.
+  if (f.vote?.stage === "open" && f.vote.form !== "paper") return { label, off: ["desk.off.voting"] };
+  return { label, does: { command: { do: "SuspendSitting", sitting: sitting.id, resumes_at: resumesAt(f.now, USUAL_BREAK) } } };
+}
+
+export function undoOffer(f: Facts): Offer {
+  const undo = f.desk?.undo;
+  if (!f.fresh) return { off: ["desk.nothing_is_sent"] };
+  if (!f.may("Undo")) return { off: ["desk.chair_does"] };
+  if (undo === undefined || undo.until <= f.now) return { off: ["desk.off.undo"] };
+  return { does: { command: { do: "Undo", number: undo.number } } };
+}

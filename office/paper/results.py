@@ -1,0 +1,31 @@
+"""Every result that the council has declared, on one sheet."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from hub.meeting.kinds import VoteStage
+from hub.meeting.vote_subjects import outcome_of
+from office.paper.blocks import Text
+from office.paper.procedure import Annex
+from office.paper.sheet_minutes import Record
+
+if TYPE_CHECKING:
+    from office.paper.blocks import Block
+
+
+class Results(Annex):
+    """What is declared and stands; nothing that is only counted, or annulled."""
+
+    def blocks(self) -> tuple[Block, ...]:
+        """Return a line for each question, then a table for each ballot on persons."""
+        declared = [one for one in self.meeting.votes.values() if one.stage is VoteStage.DECLARED]
+        questions = enumerate((vote for vote in declared if vote.sheet is None), 1)
+        rows = [
+            (str(no), vote.title, *self._came_to(outcome_of(vote), vote)) for no, vote in questions
+        ]
+        blocks: list[Block] = [self._grid(rows)] if rows else []
+        for vote in (vote for vote in declared if vote.sheet):
+            record = Record(self.meeting, vote, self.language, counts=False)
+            blocks += [Text(vote.title, strong=True), *record.outcome()]
+        return (*blocks, self._signed()) if blocks else (Text(self.say("no_results")),)
