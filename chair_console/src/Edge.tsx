@@ -22,7 +22,7 @@ type Press = (slot: Slot) => void;
 
 const RESTING_MS = 6000;
 /** More letters than these are set smaller. */
-const SHORT = { reason: 56, label: 21, title: 48 } as const;
+const SHORT = { reason: 56, label: 21, title: 42 } as const;
 
 /** Why a key rests is said for a while, and no longer than the moment lasts. */
 function usePress(desk: Desk, act: string | undefined): readonly [Resting | undefined, Press] {

@@ -22,7 +22,7 @@ export function SuspendForm({ desk }: { desk: Desk }): JSX.Element | null {
     const until = minutes === undefined ? {} : { resumes_at: resumesAt(desk.live.hubNow(), minutes) };
     return desk.ask(again ? { do: "ChangeResumption", sitting: sitting.id, ...until } : { do: "SuspendSitting", sitting: sitting.id, reason, ...until });
   };
-  const title = again ? say("desk.change_resumption") : say("desk.ask_suspend", { sitting: sitting.title });
+  const title = again ? say("desk.change_resumption") : say("desk.ask_suspend");
   return (
     <FormFrame desk={desk} title={title} about={say("desk.ask_suspend_then")} submit={say(again ? "desk.record" : "desk.suspend")} onSubmit={submit}>
       <Breaks now={f.now} minutes={minutes} choose={choose} />
@@ -41,7 +41,7 @@ function Breaks({ now, minutes, choose }: { now: number; minutes: number | undef
       <legend>{say("desk.suspend_for")}</legend>
       {[...BREAKS, undefined].map((one) => (
         <label class="pick" key={one ?? "open"}>
-          <input type="radio" name="minutes" checked={minutes === one} onChange={() => choose(one)} />
+          <input type="radio" name="minutes" checked={minutes === one} data-safe={one === USUAL_BREAK || undefined} onChange={() => choose(one)} />
           <span>{one === undefined ? say("desk.until_further_notice") : say("desk.break_until", { minutes: one, time: hour(resumesAt(now, one) / 1000) })}</span>
         </label>
       ))}

@@ -25,7 +25,7 @@ TOO_SMALL = """() => {
 SCROLLS = """() => {
   const page = document.documentElement;
   return page.scrollHeight > innerHeight || page.scrollWidth > innerWidth
-    || ['.top', '.edge', '.stage', '.hallplan'].some((name) => {
+    || ['.top', '.fact.roll > span', '.edge', '.edge .gold', '.stage', '.hallplan'].some((name) => {
       const part = document.querySelector(name);
       return part && (part.scrollWidth > part.clientWidth + 1
         || part.scrollHeight > part.clientHeight + 1);

@@ -135,6 +135,12 @@ async def hears(wall: Page, hertz: int) -> None:
     await wall.wait_for_function(f"() => Math.abs(window.hertz() - {hertz}) < 15")
 
 
+async def sees_and_hears(wall: Page, hertz: int) -> None:
+    await wall.wait_for_function(MOVING)
+    await wall.evaluate(LISTEN)
+    await hears(wall, hertz)
+
+
 async def test_from_the_lobby_to_the_wall_of_the_hall_and_silent_again(screens: Screens) -> None:
     chair = await screens.hall.screen(CHAIR, "desk")
     tablet = await screens.open("/tablet", REMOTE, Door.SEAT, SIZES["tablet"])
@@ -146,9 +152,7 @@ async def test_from_the_lobby_to_the_wall_of_the_hall_and_silent_again(screens: 
     await let_in(desk)
     await tablet.get_by_text("Đã vào phòng họp", exact=True).wait_for()
     await chair.ask(GiveFloorTo(person=REMOTE))
-    await wall.wait_for_function(MOVING)
-    await wall.evaluate(LISTEN)
-    await hears(wall, 600)
+    await sees_and_hears(wall, 600)
     await tablet.get_by_text("Micro mở: cả hội trường đang nghe").wait_for()
     await desk.wait_for_function("() => document.querySelector('.ps .film')?.videoWidth > 0")
     for page, name in ((tablet, "tablet-heard"), (desk, "desk-inside"), (wall, "wall-camera")):
