@@ -114,7 +114,7 @@ async def test_a_long_title_stands_whole_and_the_chair_prints(chamber: Chamber) 
 
 async def test_one_goes_home_and_is_shut_out_and_a_mandate_ends(chamber: Chamber) -> None:
     await chamber.open(*TALKING, demonstration=True)
-    page = await chamber.desk(SECRETARY)
+    page, tablet = await chamber.desk(SECRETARY), await chamber.screen(PHONG)
     for act, name in (
         ("Chuyển sang dự tại nhà", "Phạm Hữu Hồng Phong"),
         ("Thôi làm nhiệm vụ đại biểu", "Cao Đình Quốc Sơn"),
@@ -126,6 +126,7 @@ async def test_one_goes_home_and_is_shut_out_and_a_mandate_ends(chamber: Chamber
             await dialog.get_by_role("textbox").fill("Chuyển công tác")
         await dialog.get_by_role("button", name=act).click()
     await page.locator(".top").get_by_text("79/84 có mặt").wait_for()
+    await tablet.closed.wait()  # it comes back with the eyes of those afar
     await chamber.ask(CHAIR, DecidePrivacy(sitting=SITTING, closed=True, reason="Nhân sự"))
     await other(page, "Đăng ký phát biểu")
     await page.locator(".side .ps", has_text="Phong").get_by_text("không dự họp kín").wait_for()
