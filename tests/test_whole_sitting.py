@@ -178,7 +178,7 @@ async def vote(
 ) -> None:
     """Take a named vote: twelve by finger, the others by socket; the clock closes it."""
     await desk.press("Mục tiếp theo")
-    await desk.press("Chuẩn bị biểu quyết")
+    await desk.press("Biểu quyết toàn văn dự thảo")
     asked = desk.page.locator("dialog[open]")
     await asked.or_(desk.page.locator(".edge .gold", has_text="Mở biểu quyết")).first.wait_for()
     if await asked.count():

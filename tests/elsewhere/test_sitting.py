@@ -154,7 +154,7 @@ async def vote(desk: Page, wall: Page, tablet: Tablet, others: list[SocketScreen
     pass_over = desk.get_by_role("button", name="Bỏ qua gợi ý")
     await pass_over.click()
     await hold_gold(desk, "Mục tiếp theo")
-    await settled(desk, "Chuẩn bị biểu quyết")
+    await settled(desk, "Biểu quyết toàn văn dự thảo")
     await pass_over.click()  # the suggested vote would end before a busy machine has voted
     await press_gold(desk, "Chuẩn bị biểu quyết")
     await desk.locator("dialog[open] input[type=number]").fill("900")
