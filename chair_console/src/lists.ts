@@ -4,6 +4,7 @@ import type { Choice, CorrectionShape, Form, VotePart } from "../../hub/client/p
 import type { IconName } from "../../hub/client/parts/Icon.tsx";
 import { hour } from "../../hub/client/format.ts";
 import { sorted } from "../../hub/client/names.ts";
+import { isShutOut } from "../../hub/client/shut-out.ts";
 import { type Facts, SECOND, delegatesOf, groupOf, isHere, nameOf, personOf, seatOf } from "./facts.ts";
 import { countsInBreak } from "./middle.ts";
 import type { Phase } from "./phase.ts";
@@ -59,7 +60,7 @@ function rows(f: Facts, people: readonly string[], row: (person: string) => Omit
 }
 
 function absent(f: Facts): Group {
-  const away = delegatesOf(f).filter(({ id }) => !isHere(f, id)).map(({ id }) => id);
+  const away = delegatesOf(f).filter(({ id }) => !isHere(f, id) && !isShutOut(f.attendance, id)).map(({ id }) => id);
   return {
     title: ["words.absent"], note: ["words.delegates", { count: away.length }],
     rows: rows(f, away, (person) => ({ lead: { seat: "absent" }, facts: [shortGroup(f, person), attends(f, person)] })),
@@ -68,6 +69,7 @@ function absent(f: Facts): Group {
 
 /** How somebody attends, in words. */
 export function attends(f: Facts, person: string): Line {
+  if (isShutOut(f.attendance, person)) return ["desk.shut_out"];
   return [`desk.attends.${f.attendance?.people[person]?.kind ?? "unknown"}`];
 }
 
@@ -158,7 +160,7 @@ export function answered(f: Facts, answer: Answer): readonly Row[] | undefined {
   if (vote?.choices === undefined || vote.roll === undefined) return undefined;
   const { choices, roll } = vote;
   const people = answer === "absent"
-    ? delegatesOf(f).map(({ id }) => id).filter((id) => !roll.includes(id))
+    ? delegatesOf(f).map(({ id }) => id).filter((id) => !roll.includes(id) && !isShutOut(f.attendance, id))
     : roll.filter((id) => (choices[id] ?? "silent") === answer);
   const lead: Lead = answer === "silent" || answer === "absent" ? { seat: answer } : { mark: answer };
   return rows(f, people, (person) => ({ lead, facts: [shortGroup(f, person), ...(vote.corrected?.includes(person) ? [["desk.by_correction"] as const] : [])] }));

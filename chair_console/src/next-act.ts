@@ -4,7 +4,7 @@ import { date, hour, oclock } from "../../hub/client/format.ts";
 import type { SittingShape } from "../../hub/client/protocol.ts";
 import { type NextAct, DUE, NOT_DUE, onwards } from "./act.ts";
 import { type Doing, closeSession, mayDo } from "./asking.ts";
-import { type Facts, MINUTE, isAway, itemOf, nameOf, nextToSpeak, plannedAt, plannedHour, queueOf, sittingOf } from "./facts.ts";
+import { type Facts, MINUTE, itemOf, nameOf, nextToSpeak, plannedAt, plannedHour, sittingOf, waitingOf } from "./facts.ts";
 import { guided, stepsOf } from "./guidance.ts";
 import { type Phase, phaseOf } from "./phase.ts";
 import { discreet } from "./privacy.ts";
@@ -104,7 +104,7 @@ function proceeding(f: Facts, presented = false): NextAct | undefined {
   const questioned = isQuestioning(f) ? questioningAct(f) : undefined;
   if (questioned) return questioned;
   const first = nextToSpeak(f);
-  if (first) return inviting(f, ["desk.invite_next"], ["desk.waiting", { count: queueOf(f).filter(({ person }) => !isAway(f, person)).length }]);
+  if (first) return inviting(f, ["desk.invite_next"], ["desk.waiting", { count: waitingOf(f).length }]);
   if (item === undefined) return undefined;
   const used = item.used + (item.started_at === undefined ? 0 : f.now - item.started_at);
   const done = presented || item.minutes === 0 || item.kind === "vote" || used >= item.minutes * MINUTE;
@@ -129,7 +129,7 @@ function afterVote(f: Facts): NextAct | undefined {
 function inviting(f: Facts, reason: Line, bold: Line): NextAct | undefined {
   const first = nextToSpeak(f);
   return first && {
-    mode: "now", act: `floor:${first.id}`, number: queueOf(f).indexOf(first) + 1, label: nameOf(f, first.person), reason, small: DUE, bold,
+    mode: "now", act: `floor:${first.id}`, number: 1, label: nameOf(f, first.person), reason, small: DUE, bold,
     does: { command: { do: "GiveFloor", request: first.id } },
   };
 }

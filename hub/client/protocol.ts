@@ -589,7 +589,8 @@ export interface AttendanceShape {
  * Part `attendance` of the sitting at hand: `needed` of `total` make the quorum.
  *
  * The sitting at hand is the one under way, else the next planned one (check-in before it opens),
- * else the last one.
+ * else the last one. `shut_out` are all who have come and whom a closed sitting shuts out; the
+ * delegates among them are neither `present` nor `absent`.
  */
 export interface AttendancePart {
   readonly total: number;
@@ -600,6 +601,7 @@ export interface AttendancePart {
   readonly quorate: boolean;
   readonly people: Readonly<Record<string, AttendanceShape>>;
   readonly sitting?: string;
+  readonly shut_out?: readonly string[];
 }
 
 /**
@@ -848,7 +850,9 @@ export interface SheetEntriesShape {
  * Part `vote`: the room's vote from prepared to declared or annulled.
  *
  * Until it opens, `total`, `present`, `quorum` and `needed` of `base` are what they are now; from
- * then on they are frozen. `pressed` counts ballots. Where these eyes may know: `voted` lists
+ * then on they are frozen. `absent` are all who are not present; `shut_out` of them had come and
+ * were shut out by a closed sitting.
+ * `pressed` counts ballots. Where these eyes may know: `voted` lists
  * people (always 1, so that a changed choice shows nothing), `choices` and `tally` how it stands.
  * While `interrupted_at` is there no ballot is taken and no clock runs; with `halt` the cause is
  * a lost quorum, and `continued_at` says when the vote went on after one.
@@ -884,6 +888,7 @@ export interface VotePart {
   readonly halt?: HaltShape;
   readonly count?: CountShape;
   readonly roll?: readonly string[];
+  readonly shut_out?: number;
   readonly ready?: Readonly<Record<string, number>>;
   readonly voted?: Readonly<Record<string, number>>;
   readonly choices?: Readonly<Record<string, Choice>>;
@@ -1583,6 +1588,14 @@ export interface AskToSpeak {
   readonly room?: string;
 }
 
+/** Let somebody attend from home, or in the hall again; it checks in nobody who has not come. */
+export interface AttendFromHome {
+  readonly do: "AttendFromHome";
+  readonly person: string;
+  readonly home?: boolean;
+  readonly room?: string;
+}
+
 /** Keep a vote that has lost its quorum: wait for those who left, or have the roll called. */
 export interface AwaitQuorum {
   readonly do: "AwaitQuorum";
@@ -2023,6 +2036,14 @@ export interface DropSheet {
 /** End what the groups discuss, and record as held what was due and not begun at their desks. */
 export interface EndGroupDiscussions {
   readonly do: "EndGroupDiscussions";
+  readonly room?: string;
+}
+
+/** Record that somebody is a delegate no more; a vote that is open keeps its roll. */
+export interface EndMandate {
+  readonly do: "EndMandate";
+  readonly person: string;
+  readonly reason: string;
   readonly room?: string;
 }
 
@@ -3434,7 +3455,8 @@ export interface Recording {
  * `settled`: the last change of what may pass is obeyed, so whoever was cut is not heard.
  * `connected` are the parties that send, `waiting` those of them that have not been let in.
  * `recording` is `off` where nothing is to be recorded, `starting` and `on` where it is; else what
- * is wrong: `missing`, `full` (the disk), `failed`, or `behind`, when some of it is lost.
+ * is wrong: `missing`, `full` (the disk), `failed`, or `behind`, when some of it is lost;
+ * `nothing` while neither sound nor picture comes in, `soundless` while only a picture does.
  * Of `frozen` nothing has come for three seconds, of `sound_only` no picture. `port_taken` is the
  * UDP port that another program has, so that sound and picture can't begin.
  */
@@ -3446,7 +3468,7 @@ export interface Link {
   readonly connected: readonly string[];
   readonly waiting?: readonly string[];
   readonly settled?: boolean;
-  readonly recording?: "behind" | "failed" | "full" | "missing" | "off" | "on" | "starting";
+  readonly recording?: "behind" | "failed" | "full" | "missing" | "nothing" | "off" | "on" | "soundless" | "starting";
   readonly frozen?: readonly string[];
   readonly sound_only?: readonly string[];
   readonly port_taken?: number;
@@ -3505,6 +3527,7 @@ export type Command =
   | AskFor
   | AskInWriting
   | AskToSpeak
+  | AttendFromHome
   | AwaitQuorum
   | CallRespondent
   | CallRound
@@ -3551,6 +3574,7 @@ export type Command =
   | DropSeries
   | DropSheet
   | EndGroupDiscussions
+  | EndMandate
   | EndSpeech
   | EnterCorrection
   | EnterFigures
@@ -3691,6 +3715,7 @@ export const ALLOWED: { readonly [N in CommandName]: readonly Role[] } = {
   AskFor: ["clerk", "group_secretary", "presiding", "secretary"],
   AskInWriting: ["delegate"],
   AskToSpeak: ["behalf", "delegate", "invitee"],
+  AttendFromHome: ["clerk", "presiding", "secretary"],
   AwaitQuorum: ["presiding"],
   CallRespondent: ["presiding"],
   CallRound: ["presiding"],
@@ -3737,6 +3762,7 @@ export const ALLOWED: { readonly [N in CommandName]: readonly Role[] } = {
   DropSeries: ["clerk", "presiding", "secretary"],
   DropSheet: ["delegate"],
   EndGroupDiscussions: ["presiding"],
+  EndMandate: ["administrator", "clerk", "secretary"],
   EndSpeech: ["presiding"],
   EnterCorrection: ["clerk", "secretary"],
   EnterFigures: ["clerk", "presiding", "presidium", "secretary"],

@@ -25,7 +25,7 @@ TOO_SMALL = """() => {
 SCROLLS = """() => {
   const page = document.documentElement;
   return page.scrollHeight > innerHeight || page.scrollWidth > innerWidth
-    || ['.top', '.edge', '.stage', '.hallplan'].some((name) => {
+    || ['.top', '.fact.roll > span', '.edge', '.edge .gold', '.stage', '.hallplan'].some((name) => {
       const part = document.querySelector(name);
       return part && (part.scrollWidth > part.clientWidth + 1
         || part.scrollHeight > part.clientHeight + 1);
@@ -69,7 +69,7 @@ async def press_gold(page: Page, words: str) -> None:
 async def other(page: Page, words: str) -> None:
     """Take something from "Việc khác"."""
     await page.locator(".edge .menu > button").click()
-    await page.get_by_role("menuitem", name=words, exact=True).click()
+    await page.get_by_role("menuitem").filter(has=page.get_by_text(words, exact=True)).click()
 
 
 async def says(page: Page, words: str) -> None:

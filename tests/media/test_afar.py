@@ -126,14 +126,19 @@ async def entered(tablet: Page) -> None:
 
 async def let_in(desk: Page) -> None:
     """See who waits before the door, and let them in."""
-    await desk.get_by_role("button", name="Việc khác", exact=True).first.click()
-    await desk.get_by_role("menuitem", name="Người dự từ xa").click()
+    await desk.get_by_role("button", name="người chờ vào").click()
     await picture(desk, "desk-waiting")
     await desk.get_by_role("button", name="Cho vào").click()
 
 
 async def hears(wall: Page, hertz: int) -> None:
     await wall.wait_for_function(f"() => Math.abs(window.hertz() - {hertz}) < 15")
+
+
+async def sees_and_hears(wall: Page, hertz: int) -> None:
+    await wall.wait_for_function(MOVING)
+    await wall.evaluate(LISTEN)
+    await hears(wall, hertz)
 
 
 async def test_from_the_lobby_to_the_wall_of_the_hall_and_silent_again(screens: Screens) -> None:
@@ -143,12 +148,11 @@ async def test_from_the_lobby_to_the_wall_of_the_hall_and_silent_again(screens: 
     wall = await screens.open("/display", "W1", Door.WALL, (1920, 1080))
     await entered(tablet)
     await tablet.get_by_text("Đang chờ thư ký cho vào").wait_for()
+    await desk.locator(".top").get_by_text("Chưa có tiếng để ghi").wait_for()
     await let_in(desk)
     await tablet.get_by_text("Đã vào phòng họp", exact=True).wait_for()
     await chair.ask(GiveFloorTo(person=REMOTE))
-    await wall.wait_for_function(MOVING)
-    await wall.evaluate(LISTEN)
-    await hears(wall, 600)
+    await sees_and_hears(wall, 600)
     await tablet.get_by_text("Micro mở: cả hội trường đang nghe").wait_for()
     await desk.wait_for_function("() => document.querySelector('.ps .film')?.videoWidth > 0")
     for page, name in ((tablet, "tablet-heard"), (desk, "desk-inside"), (wall, "wall-camera")):
@@ -208,7 +212,7 @@ async def test_the_lobby_fits_every_screen(screens: Screens, size: str, light: s
     await tablet.evaluate(f"document.documentElement.dataset.theme = '{light}'")
     await tablet.get_by_role("button", name="Tham gia từ xa").click()
     await tablet.wait_for_function("() => document.querySelector('.lobby video')?.videoWidth > 0")
-    await tablet.locator(".rec").get_by_text("Đang ghi").filter(visible=True).wait_for()
+    assert await tablet.locator(".rec").count() == 0, "nobody sends anything yet"
     await picture(tablet, f"lobby-{size}-{light}")
     assert await grave(tablet) == []
     small = "(all) => all.filter((one) => one.getBoundingClientRect().height < 48).length"
