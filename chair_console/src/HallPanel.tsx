@@ -18,7 +18,7 @@ export function HallPanel({ desk }: { desk: Desk }): JSX.Element {
         <small>{say(scene?.follow === false ? "desk.fixed" : "desk.follows")}</small>
       </div>
       <div class="hp">
-        {scene && <Preview picture={asOnWall(pictureOf(desk.live.parts), f.wall)} now={desk.live.now} label={say(`desk.scene.${scene.kind}`)} />}
+        {scene && <Preview picture={asOnWall(pictureOf(desk.live.parts, desk.live.link), f.wall)} now={desk.live.now} label={say(`desk.scene.${scene.kind}`)} />}
         <div class="row">
           {f.may("ShowScene") && <Key icon="screen" onPress={() => desk.run({ open: { is: "scene" } })}>{say("desk.change_scene")}</Key>}
           <Key onPress={() => desk.show("notices")}>{say("desk.notices")}</Key>

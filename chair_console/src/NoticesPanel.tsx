@@ -2,7 +2,7 @@
 
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import { moment } from "../../hub/client/format.ts";
+import { dated } from "../../hub/client/format.ts";
 import { Icon } from "../../hub/client/parts/Icon.tsx";
 import { Key } from "../../hub/client/parts/Key.tsx";
 import type { NoticeShape } from "../../hub/client/protocol.ts";
@@ -42,7 +42,7 @@ function Line({ desk, f, notice }: { desk: Desk; f: Facts; notice: NoticeShape }
       <span class="ld"><Icon name={call ? "bell" : "page"} /></span>
       <div>
         <div class="nm">{nameOf(f, notice.sender)}{seat && call ? ` · ${say("desk.seat", { seat })}` : ""}</div>
-        <div class="mt">{head} · {moment(notice.at / 1000)}</div>
+        <div class="mt">{head} · {dated(notice.at / 1000)}</div>
         {notice.text && <p>{notice.text}</p>}
         {answered && <div class="mt">{say("desk.answered_by", { name: nameOf(f, notice.answered_by) })}</div>}
       </div>

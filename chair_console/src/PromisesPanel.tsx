@@ -1,7 +1,7 @@
 /** The promises put on record so far, newest first; a wrong one is put otherwise or taken off, with the reason. */
 
 import type { JSX } from "preact";
-import { moment } from "../../hub/client/format.ts";
+import { dated } from "../../hub/client/format.ts";
 import { Icon } from "../../hub/client/parts/Icon.tsx";
 import { Menu, type MenuAct } from "../../hub/client/parts/Menu.tsx";
 import type { PromiseShape } from "../../hub/client/protocol.ts";
@@ -38,7 +38,7 @@ function Line({ desk, promise }: { desk: Desk; promise: PromiseShape }): JSX.Ele
       <div>
         <div class="nm">{promise.body}</div>
         <div class="mt">
-          {[nameOf(f, promise.person), moment(promise.said_at / 1000), promise.due ? say("desk.due_on", { day: day(promise.due) }) : say("desk.no_due")].join(" · ")}
+          {[nameOf(f, promise.person), dated(promise.said_at / 1000), promise.due ? say("desk.due_on", { day: day(promise.due) }) : say("desk.no_due")].join(" · ")}
         </div>
         <p>{off ? <s>{promise.text}</s> : promise.text}</p>
         {off && <p class="mt">{say("desk.promise_withdrawn", { reason: promise.withdrawn ?? "" })}</p>}

@@ -1,6 +1,7 @@
 /** Who has the floor, on which clock, and the keys for it. */
 
 import type { JSX } from "preact";
+import { speechLeft } from "../../hub/client/figures.ts";
 import { moment } from "../../hub/client/format.ts";
 import { DrumClock } from "../../hub/client/parts/DrumClock.tsx";
 import { Icon } from "../../hub/client/parts/Icon.tsx";
@@ -68,12 +69,12 @@ function Clock({ desk, speech }: { desk: Desk; speech: SpeechShape }): JSX.Eleme
   const minutes = say("words.clock_within_minutes", { minutes: Math.round(speech.allowed / MINUTE) });
   const note = !fresh
     ? say("words.clock_as_of", { time: moment(heardAt / 1000) })
-    : <>{say(running ? "words.clock_left" : "words.clock_paused")}<br />{minutes}</>;
+    : <>{say(!running ? "words.clock_paused" : speechLeft(speech, at()) > 0 ? "words.clock_left" : "words.clock_over")}<br />{minutes}</>;
   return (
     <DrumClock
       times="speech" size={11.25} figure={3.25} note={note} total={speech.allowed / 1000}
       state={running && fresh ? "running" : "paused"}
-      remaining={() => ((speech.ends_at === undefined ? speech.left ?? 0 : speech.ends_at - at()) / 1000)}
+      remaining={() => speechLeft(speech, at())}
     />
   );
 }

@@ -2,7 +2,7 @@
 
 import type { JSX } from "preact";
 import { text } from "../../hub/client/catalogue.ts";
-import { moment } from "../../hub/client/format.ts";
+import { dated } from "../../hub/client/format.ts";
 import { Differences } from "../../hub/client/parts/Differences.tsx";
 import { Key } from "../../hub/client/parts/Key.tsx";
 import type { ProposalShape, VersionShape } from "../../hub/client/protocol.ts";
@@ -56,7 +56,7 @@ function Proposal({ desk, f, proposal }: { desk: Desk; f: Facts; proposal: Propo
   const ready = proposal.outcome === "waiting";
   return (
     <section class="one">
-      <p class="about"><b>{proposal.reason}</b><br />{nameOf(f, proposal.by)} · {moment(proposal.at / 1000)}</p>
+      <p class="about"><b>{proposal.reason}</b><br />{nameOf(f, proposal.by)} · {dated(proposal.at / 1000)}</p>
       {proposal.changes === undefined ? <p class="about">{text("words.proposal_stale")}</p> : <Differences differences={proposal.changes} session={f.session} />}
       {ready && (
         <div class="keys2">
@@ -72,8 +72,8 @@ function Version({ f, version }: { f: Facts; version: VersionShape }): JSX.Eleme
   const vote = f.votes?.votes[version.vote];
   const { voted = [], unvoted = [] } = version;
   const how = vote?.result && vote.tally
-    ? text("words.version_adopted", { time: moment(version.at / 1000), got: vote.tally.in_favour, total: vote.result.base })
-    : moment(version.at / 1000);
+    ? text("words.version_adopted", { time: dated(version.at / 1000), got: vote.tally.in_favour, total: vote.result.base })
+    : dated(version.at / 1000);
   return (
     <section class="one">
       <div class="ph"><h3>{text("words.version", { number: version.number })} <small>{text("words.version_items", { count: version.items })}</small></h3></div>

@@ -2,7 +2,7 @@
 
 import type { JSX } from "preact";
 import { text } from "../../hub/client/catalogue.ts";
-import { hour } from "../../hub/client/format.ts";
+import { dated } from "../../hub/client/format.ts";
 import { ChoiceMark, Icon } from "../../hub/client/parts/Icon.tsx";
 import { Key } from "../../hub/client/parts/Key.tsx";
 import type { PastVoteShape } from "../../hub/client/protocol.ts";
@@ -46,7 +46,7 @@ function Line({ desk, vote }: { desk: Desk; vote: PastVoteShape }): JSX.Element 
       <span class="ld">{vote.sheet_result ? <Icon name="people" /> : result === undefined ? <Icon name="close" /> : <ChoiceMark choice={result.passed ? "for" : "against"} filled small />}</span>
       <div>
         <div class="nm">{outcome}{counts}</div>
-        <div class="mt">{number !== undefined && `${say("words.item", { number })} · `}{hour(vote.at / 1000)}{vote.reason ? ` · ${vote.reason}` : ""}</div>
+        <div class="mt">{number !== undefined && `${say("words.item", { number })} · `}{dated(vote.at / 1000)}{vote.reason ? ` · ${vote.reason}` : ""}</div>
         <p>{vote.title}</p>
         {why && <Key look="plain" class="asks" label={say("desk.why_of", { title: vote.title })} onPress={() => desk.tellWhy(why)}>{text("words.why")}</Key>}
       </div>

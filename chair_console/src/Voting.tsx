@@ -2,6 +2,7 @@
 
 import type { ComponentChildren, JSX } from "preact";
 import { text } from "../../hub/client/catalogue.ts";
+import { voteClock } from "../../hub/client/figures.ts";
 import { moment, of } from "../../hub/client/format.ts";
 import { CombTally } from "../../hub/client/parts/CombTally.tsx";
 import { DrumClock } from "../../hub/client/parts/DrumClock.tsx";
@@ -15,7 +16,7 @@ import { CountingLink } from "./CountingLink.tsx";
 import type { Desk } from "./desk.ts";
 import { aboutOf, itemOf } from "../../hub/client/series.ts";
 import { aboutWords } from "../../hub/client/series-words.ts";
-import { type Facts, SECOND, delegatesOf, isHere, nameOf, numberOf } from "./facts.ts";
+import { type Facts, delegatesOf, isHere, nameOf, numberOf } from "./facts.ts";
 import { Interrupted } from "./Interrupted.tsx";
 import { SheetEntries, SheetFigures, SheetList, SheetTerm } from "./SheetStage.tsx";
 import { Head } from "./Stage.tsx";
@@ -141,12 +142,12 @@ function Open(props: VoteProps): JSX.Element {
 /** Without the hub the clock stands as it was last known, and says when that was. */
 function Clock({ desk, f, vote }: VoteProps): JSX.Element {
   const heardAt = desk.live.link.value.heardAt ?? f.now;
-  const at = (): number => (f.fresh ? desk.live.now.value : heardAt);
-  const seconds = Math.round(((vote.closes_at ?? 0) - (vote.opened_at ?? 0)) / SECOND);
+  const clock = voteClock(vote, f.fresh ? undefined : heardAt);
+  const seconds = Math.round((clock?.total ?? 0) / 1000);
   return (
     <DrumClock
       times="vote" size={9.75} figure={2.75} total={seconds * 1000} state={f.fresh ? "running" : "paused"}
-      remaining={() => ((vote.closes_at ?? 0) - at()) / 1000}
+      remaining={() => clock?.left(desk.live.now.value) ?? 0}
       note={f.fresh ? say("words.clock_within_seconds", { seconds }) : say("words.clock_as_of", { time: moment(heardAt / 1000) })}
     />
   );
@@ -171,7 +172,7 @@ function Counted({ f, vote, children }: VoteProps & { children?: ComponentChildr
   if (entry === undefined) {
     return <div class="quiet"><div class="figure"><div class="lb">{say("desk.entitled")}</div><div class="fg"><b>{vote.present}</b><b class="of">/{vote.total}</b></div></div><div class="about">{children}<CountingLink f={f} vote={vote} /></div></div>;
   }
-  const counts = { for: entry.in_favour, against: entry.against, abstain: entry.abstain, silent: vote.present - entry.in_favour - entry.against - entry.abstain - entry.invalid, absent: vote.absent };
+  const counts = { for: entry.in_favour, against: entry.against, abstain: entry.abstain, silent: vote.present - entry.in_favour - entry.against - entry.abstain - entry.invalid, invalid: entry.invalid, absent: vote.absent };
   return (
     <div class="closed">
       <LiveBars counts={counts} needed={vote.needed} />
@@ -212,7 +213,6 @@ function Declared({ desk, vote }: VoteProps): JSX.Element {
       <Verdict outcome={result.passed ? "adopted" : "rejected"} needed={result.needed} got={tally.in_favour} total={result.base} present={vote.present} note={told(ruleName(vote.rule))} />
       {!result.passed && <Key look="plain" class="asks" onPress={() => desk.tellWhy(explainFailed(vote.rule, told(ruleName(vote.rule)), result.needed, result.base, tally.in_favour))}>{text("words.why")}</Key>}
       <ResultBars counts={countsOf(vote, tally)} needed={result.needed} head={result.digest} />
-      {tally.invalid !== undefined && <p class="sub why">{say("desk.invalid_among", { count: tally.invalid })}</p>}
     </>
   );
 }

@@ -1,9 +1,6 @@
 /** All the desk knows at one moment, and the small questions it asks of it. */
 
-import type {
-  AgendaPart, AttendanceKind, CommandName, ItemShape, PartName, Parts, PersonShape, Presence, QueueShape, RefusalReason,
-  SittingShape,
-} from "../../hub/client/protocol.ts";
+import type { AttendanceKind, CommandName, ItemShape, PartName, Parts, PersonShape, Presence, QueueShape, RefusalReason, SittingShape } from "../../hub/client/protocol.ts";
 
 export type Shown = { readonly [N in PartName]: Parts[N] | undefined };
 
@@ -55,11 +52,7 @@ export function delegatesOf(f: Shown): readonly PersonShape[] {
   });
 }
 
-/** Its place in the programme; a dropped item keeps its number, so that the others keep theirs. */
-export function numberOf(agenda: AgendaPart | undefined, id: string | undefined): number | undefined {
-  const place = agenda === undefined || id === undefined ? -1 : agenda.order.indexOf(id);
-  return place < 0 ? undefined : place + 1;
-}
+export { numberOf } from "../../hub/client/figures.ts";
 
 export function itemOf(f: Shown, id: string | undefined): ItemShape | undefined {
   return f.agenda?.items[id ?? ""];

@@ -3,12 +3,12 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import { text } from "../../hub/client/catalogue.ts";
+import { numberOf } from "../../hub/client/figures.ts";
 import { Key } from "../../hub/client/parts/Key.tsx";
 import { OutcomeMark, outcomeWord } from "../../hub/client/parts/OutcomeMark.tsx";
 import type { AmendmentShape } from "../../hub/client/protocol.ts";
 import { amendmentsOf } from "../../hub/client/series.ts";
 import { explain } from "../../hub/client/why.ts";
-import { numberOf } from "./agenda.ts";
 import { LONGEST_AMENDMENT, LONGEST_PLACE, amendsSomething, mayAmend, mayTakeBack, settledBy, tooLate } from "./amending.ts";
 import { FormEdge } from "./FormEdge.tsx";
 import { Panel } from "./Panel.tsx";

@@ -11,8 +11,10 @@ import { restsFor } from "../../hub/client/link.ts";
 import type { Command, VotePart } from "../../hub/client/protocol.ts";
 import { explain } from "../../hub/client/why.ts";
 import { beginWriting } from "./acts.ts";
+import { MyTime } from "./Microphone.tsx";
 import { mineNow } from "./my-questions.ts";
 import { sittingAtHand } from "./page.ts";
+import { back } from "./Panel.tsx";
 import { type KeyName, type Seen, type Standing, standing } from "./standing.ts";
 import type { Tablet } from "./tablet.ts";
 import { ballotFace, concernsMe, showsResult } from "./voting-face.ts";
@@ -91,7 +93,7 @@ export function Edge({ tablet }: { tablet: Tablet }): JSX.Element | null {
   const { vote, own, agenda } = tablet.live.parts;
   const shown = tablet.view.value.is === "now" && showsResult(vote.value, agenda.value?.under_way, tablet.putAway.value);
   const result = shown ? vote.value : undefined;
-  if (result && own.value && concernsMe(result, own.value)) return <BallotEdge tablet={tablet} vote={result} />;
+  if (result && own.value && !own.value.speaking && concernsMe(result, own.value)) return <BallotEdge tablet={tablet} vote={result} />;
   return <StandingEdge tablet={tablet} seen={seen} told={standing(seen)} result={result} />;
 }
 
@@ -125,13 +127,14 @@ function StandingEdge({ tablet, seen, told, result }: StandingProps): JSX.Elemen
   return (
     <DeskEdge
       stateFirst
-      lead={lead}
+      lead={lead || <MyTime tablet={tablet} />}
       small={answer ?? joined(told.small)}
       bold={said(told.bold)}
       acts={
         <>
           <PutAway tablet={tablet} vote={result} />
           {keys}
+          {seen.own.speaking && tablet.view.value.is !== "now" && <Key look="tall" class="half" onPress={() => back(tablet)}>{say("tablet.to_floor")}</Key>}
           {why && <Key look="tall" onPress={() => tablet.tellWhy(why)}>{text("words.why")}</Key>}
         </>
       }

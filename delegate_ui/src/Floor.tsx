@@ -1,7 +1,8 @@
 /** Who speaks and how long still, who was interrupted, and who waits in which order. */
 
-import type { JSX } from "preact";
+import type { ComponentChildren, JSX } from "preact";
 import { text } from "../../hub/client/catalogue.ts";
+import { speechLeft } from "../../hub/client/figures.ts";
 import { moment } from "../../hub/client/format.ts";
 import { DrumClock } from "../../hub/client/parts/DrumClock.tsx";
 import { Icon } from "../../hub/client/parts/Icon.tsx";
@@ -12,7 +13,8 @@ import { belongsTo, nameOf, queueOf, shortGroup, speaksAs } from "./people.ts";
 import type { Tablet } from "./tablet.ts";
 import { said, say } from "./words.ts";
 
-export function Floor({ tablet }: { tablet: Tablet }): JSX.Element {
+/** `children` stand between who speaks and who waits. */
+export function Floor({ tablet, children }: { tablet: Tablet; children: ComponentChildren }): JSX.Element {
   const { floor, own, questioning } = tablet.live.parts;
   const { speech, interrupted } = floor.value ?? {};
   const queue = queueOf(floor.value);
@@ -21,12 +23,13 @@ export function Floor({ tablet }: { tablet: Tablet }): JSX.Element {
       {speech && <Speaker tablet={tablet} speech={speech} mine={speech.person === own.value?.person} />}
       {interrupted && <Speaker tablet={tablet} speech={interrupted} stands mine={false} />}
       <Respondent tablet={tablet} />
+      {children}
       <div class="ph ruled">
         <h2 id="queue">{say(questioning.value?.respondent === undefined ? "tablet.queue" : "tablet.queue_questions")}</h2>
-        <small>{queue.length > 0 ? text("words.delegates", { count: queue.length }) : ""}</small>
+        <small>{queue.length > 0 ? say("tablet.queue_count", { count: queue.length }) : ""}</small>
       </div>
       {queue.length === 0 && <p class="empty">{say(floor.value?.registration ? "tablet.queue_empty" : "tablet.queue_closed")}</p>}
-      <ol class="rows" aria-labelledby="queue" tabIndex={0}>
+      <ol class="rows" aria-labelledby="queue">
         {queue.map((request, index) => <Waiting key={request.id} tablet={tablet} request={request} place={index + 1} />)}
       </ol>
     </>
@@ -77,17 +80,16 @@ function Respondent({ tablet }: { tablet: Tablet }): JSX.Element | null {
 interface SpeechClockProps { tablet: Tablet; speech: SpeechShape; size: number }
 
 /** The hub's clock; while the hub is away only an estimate. */
-function SpeechClock({ tablet, speech, size }: SpeechClockProps): JSX.Element {
+export function SpeechClock({ tablet, speech, size }: SpeechClockProps): JSX.Element {
   const { live, fresh } = tablet;
-  const { ends_at, left } = speech;
-  const stands = ends_at === undefined;
+  const stands = speech.ends_at === undefined;
   return (
     <DrumClock
       times="speech"
       total={speech.allowed / 1000}
       size={size}
       state={stands ? "paused" : fresh.value ? "running" : "estimated"}
-      remaining={() => (stands ? (left ?? 0) : ends_at - live.now.value) / 1000}
+      remaining={() => speechLeft(speech, live.now.value)}
       {...(stands && size > 6 ? { note: text("words.clock_paused") } : {})}
     />
   );

@@ -7,6 +7,7 @@ import { GoldKey } from "../../hub/client/parts/GoldKey.tsx";
 import type { IconName } from "../../hub/client/parts/Icon.tsx";
 import { Key } from "../../hub/client/parts/Key.tsx";
 import { explain } from "../../hub/client/why.ts";
+import { MyTime } from "./Microphone.tsx";
 import type { Tablet } from "./tablet.ts";
 
 export interface FormEdgeProps {
@@ -26,7 +27,7 @@ export function FormEdge({ tablet, hint, bold, aside, gold, off, because }: Form
   const rests = because === undefined ? undefined : explain({ reason: because }, tablet.live.parts.session.value?.citations);
   return (
     <DeskEdge
-      stateFirst small={tablet.answer.value ?? hint} bold={bold}
+      stateFirst lead={<MyTime tablet={tablet} />} small={tablet.answer.value ?? hint} bold={bold}
       acts={
         <>
           {why && <Key look="tall" onPress={() => tablet.tellWhy(why)}>{text("words.why")}</Key>}

@@ -10,6 +10,7 @@ import { Menu } from "../../hub/client/parts/Menu.tsx";
 import type { SessionPart } from "../../hub/client/protocol.ts";
 import { linkShown } from "../../hub/client/told.ts";
 import { otherActs } from "./acts.ts";
+import { MicrophoneTab } from "./Microphone.tsx";
 import { callOf } from "./notices.ts";
 import { inPrivate } from "./page.ts";
 import { belongsTo, siteOf } from "./people.ts";
@@ -29,6 +30,7 @@ export function Header({ tablet }: { tablet: Tablet }): JSX.Element {
         <b>{me?.name}</b>
         <span><RecordingMark on={tablet.live.media.recording} /><Marked session={session.value} />{inPrivate(session.value) && <b class="tag">{say("tablet.private")}</b>}{facts.filter(Boolean).join(" · ")}</span>
       </div>
+      <MicrophoneTab tablet={tablet} />
       {tablet.live.allowed("CallSecretary") && <CallSecretary tablet={tablet} />}
       {/* A lost link has a line of its own under this head: the name keeps its room. */}
       {link.kind !== "lost" && <LinkState link={link} />}

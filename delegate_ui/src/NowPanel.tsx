@@ -2,11 +2,12 @@
 
 import type { JSX } from "preact";
 import { text } from "../../hub/client/catalogue.ts";
+import { numberOf } from "../../hub/client/figures.ts";
 import { hour, moment } from "../../hub/client/format.ts";
 import { HalfDrum } from "../../hub/client/parts/HalfDrum.tsx";
 import { Icon } from "../../hub/client/parts/Icon.tsx";
 import type { SessionPart, SittingShape } from "../../hub/client/protocol.ts";
-import { numberOf } from "./agenda.ts";
+import { Listed, Private, matterOn } from "./Asked.tsx";
 import { OpenElections } from "./Elections.tsx";
 import { Floor } from "./Floor.tsx";
 import { StageFilms } from "./StageFilms.tsx";
@@ -37,7 +38,7 @@ function UnderWay({ tablet, id }: { tablet: Tablet; id: string | undefined }): J
   const next = agenda?.items[agenda.next ?? ""];
   const room = tablet.live.parts.session.value?.rooms[tablet.live.welcome.value?.room ?? "hall"];
   return (
-    <section class="pn now" aria-labelledby="title">
+    <section class="pn now going" aria-labelledby="title" tabIndex={0}>
       <StageFilms tablet={tablet} />
       <div class="it">
         {room?.kind === "group" && <p class="k"><b>{say("tablet.group_room", { room: room.name })}</b></p>}
@@ -50,13 +51,14 @@ function UnderWay({ tablet, id }: { tablet: Tablet; id: string | undefined }): J
         {item?.presenter && <div class="k">{say("tablet.presents", { name: item.presenter })}</div>}
       </div>
       <NextVote tablet={tablet} title={item?.title} />
-      <div class="rows lists" tabIndex={0} role="group" aria-labelledby="title">
-        <OpenLists tablet={tablet} />
-        <OpenElections tablet={tablet} />
-        <Proceedings tablet={tablet} item={id} />
-        <Summaries tablet={tablet} item={id} />
-      </div>
-      <Floor tablet={tablet} />
+      <Floor tablet={tablet}>
+        <div class="lists">
+          <OpenLists tablet={tablet} />
+          <OpenElections tablet={tablet} />
+          <Proceedings tablet={tablet} item={id} />
+          <Summaries tablet={tablet} item={id} />
+        </div>
+      </Floor>
     </section>
   );
 }
@@ -69,8 +71,9 @@ function NextVote({ tablet, title }: { tablet: Tablet; title: string | undefined
     <div class="nv">
       <Icon name="vote" />
       <div>
-        <div class="k"><b>{say("tablet.vote_prepared")}</b> · {say(FORMS[vote.form])}</div>
+        <div class="k"><b>{say("tablet.vote_prepared")}</b> · {[matterOn(tablet, vote).kind, say(FORMS[vote.form])].filter(Boolean).join(" · ")}<Private vote={vote} /></div>
         {vote.title !== title && <div class="serif">{vote.title}</div>}
+        <Listed tablet={tablet} vote={vote} />
         <div class="k">{text("words.passes_when", { needed: vote.needed, total: vote.base })}</div>
       </div>
     </div>

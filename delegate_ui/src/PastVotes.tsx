@@ -2,9 +2,11 @@
 
 import type { JSX } from "preact";
 import { text } from "../../hub/client/catalogue.ts";
-import { digest, moment } from "../../hub/client/format.ts";
+import { countsOf, numberOf } from "../../hub/client/figures.ts";
+import { dated, digest } from "../../hub/client/format.ts";
+import { apart } from "../../hub/client/parts/bars.ts";
 import { CHOICES } from "../../hub/client/parts/choices.ts";
-import { ChoiceMark } from "../../hub/client/parts/Icon.tsx";
+import { ChoiceMark, Icon } from "../../hub/client/parts/Icon.tsx";
 import { SheetTable } from "../../hub/client/parts/SheetTable.tsx";
 import { Verdict } from "../../hub/client/parts/Verdict.tsx";
 import { WhyFold } from "../../hub/client/parts/Why.tsx";
@@ -12,8 +14,9 @@ import type { PastVoteShape, TallyShape } from "../../hub/client/protocol.ts";
 import { itemOf } from "../../hub/client/series.ts";
 import { sayBallot } from "../../hub/client/sheet-words.ts";
 import { explainOutcome } from "../../hub/client/why-outcome.ts";
-import { numberOf } from "./agenda.ts";
+import { Asked, Listed, Private, matterOn } from "./Asked.tsx";
 import { Panel } from "./Panel.tsx";
+import { pastBallot } from "./past-ballot.ts";
 import type { Tablet } from "./tablet.ts";
 import { FORMS, pastOutcome } from "./voting-face.ts";
 import { say } from "./words.ts";
@@ -23,6 +26,10 @@ export function PastVotes({ tablet }: { tablet: Tablet }): JSX.Element {
   const list = (votes?.order ?? []).flatMap((id) => votes?.votes[id] ?? []).reverse();
   return (
     <Panel tablet={tablet} title={say("tablet.votes")} note={say("tablet.votes_count", { count: list.length })}>
+      <div class="past-heads" aria-hidden="true">
+        <span>{say("tablet.past_matter")}</span><span>{sayBallot("ballots.result")}</span>
+        {tablet.live.parts.own.value?.may_vote && <span>{say("tablet.mine")}</span>}
+      </div>
       <ol class="past">
         {list.map((past) => <Row key={past.id} tablet={tablet} past={past} />)}
       </ol>
@@ -31,17 +38,38 @@ export function PastVotes({ tablet }: { tablet: Tablet }): JSX.Element {
 }
 
 function Row({ tablet, past }: { tablet: Tablet; past: PastVoteShape }): JSX.Element {
-  const number = numberOf(tablet.live.parts.agenda.value, itemOf(past));
   const outcome = pastOutcome(past);
   const word = past.sheet_result ? declaredWord(past.sheet_result.lines.length) : outcome === "unseen" ? say("tablet.vote_unseen") : text(`words.${outcome}`);
   return (
     <li>
-      <button type="button" class="go" onClick={() => { tablet.view.value = { is: "vote", id: past.id }; }}>
-        <small>{[number !== undefined && text("words.item", { number }), say(FORMS[past.form]), moment(past.at / 1000)].filter(Boolean).join(" · ")}</small>
-        <span class="tx">{past.title}</span>
-        <b>{word}{past.result && past.tally && `: ${text("words.need_got", { needed: past.result.needed, total: past.result.base, got: past.tally.in_favour })}`}</b>
-      </button>
+      <div>
+        <button type="button" class="go serif" onClick={() => { tablet.view.value = { is: "vote", id: past.id }; }}>{past.title}</button>
+        <Listed tablet={tablet} vote={past} />
+        <Facts tablet={tablet} past={past} />
+      </div>
+      <div>
+        <b>{word}</b>
+        {past.result && past.tally && <small>{text("words.need_got", { needed: past.result.needed, total: past.result.base, got: past.tally.in_favour })}</small>}
+      </div>
+      <Mine tablet={tablet} past={past} />
     </li>
+  );
+}
+
+function Facts({ tablet, past }: { tablet: Tablet; past: PastVoteShape }): JSX.Element {
+  const number = numberOf(tablet.live.parts.agenda.value, itemOf(past));
+  const facts = [number !== undefined && text("words.item", { number }), matterOn(tablet, past).kind, say(FORMS[past.form]), dated(past.at / 1000)];
+  return <div class="k">{facts.filter(Boolean).join(" · ")}<Private vote={past} /></div>;
+}
+
+function Mine({ tablet, past }: { tablet: Tablet; past: PastVoteShape }): JSX.Element | null {
+  const mine = pastBallot(tablet.live.parts.own.value, past);
+  if (mine === undefined) return null;
+  return (
+    <div class="my">
+      {mine.mark === "lock" ? <Icon name="lock" /> : mine.mark && <ChoiceMark choice={mine.mark} filled />}
+      <div><b><span class="whose">{say("tablet.mine")}: </span>{mine.word}</b> <small>{mine.note}</small></div>
+    </div>
   );
 }
 
@@ -54,12 +82,13 @@ export function PastVote({ tablet, id }: { tablet: Tablet; id: string }): JSX.El
       {past && (
         <>
           <div class="it">
-            <div class="k">{say(FORMS[past.form])} · {moment(past.at / 1000)}</div>
-            <h1 class="serif">{past.title}</h1>
+            <Facts tablet={tablet} past={past} />
+            <Asked tablet={tablet} vote={past} id="title" />
           </div>
           {past.sheet && past.sheet_result ? <SheetTable sheet={past.sheet} result={past.sheet_result} /> : <End past={past} />}
+          <Mine tablet={tablet} past={past} />
           <WhyFold why={explainOutcome(past)} />
-          {past.tally && <Counts tally={past.tally} />}
+          {past.tally && <Counts form={past.form} tally={past.tally} />}
           {past.result && <p class="l k">{text("words.journal_digest", { digest: digest(past.result.digest) })}</p>}
           {past.reason && <p class="l">{say("tablet.reason", { reason: past.reason })}</p>}
         </>
@@ -79,8 +108,9 @@ function End({ past }: { past: PastVoteShape }): JSX.Element {
   );
 }
 
-function Counts({ tally }: { tally: TallyShape }): JSX.Element {
-  const by = { for: tally.in_favour, against: tally.against, abstain: tally.abstain };
+function Counts({ form, tally }: { form: PastVoteShape["form"]; tally: TallyShape }): JSX.Element {
+  // The list of past votes does not tell how many were absent.
+  const by = countsOf({ form, absent: 0 }, tally);
   return (
     <ul class="counts">
       {CHOICES.map((choice) => (
@@ -88,7 +118,7 @@ function Counts({ tally }: { tally: TallyShape }): JSX.Element {
           <ChoiceMark choice={choice} filled small />{text(`words.${choice}`)} <b>{by[choice]}</b>
         </li>
       ))}
-      <li>{text("words.silent")} <b>{tally.not_voted}</b></li>
+      {apart(by).map(({ word, count }) => word !== "words.absent" && <li key={word}>{text(word)} <b>{count}</b></li>)}
     </ul>
   );
 }

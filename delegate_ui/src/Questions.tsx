@@ -8,6 +8,7 @@ import { Key } from "../../hub/client/parts/Key.tsx";
 import type { IssueGroupShape } from "../../hub/client/protocol.ts";
 import { day, topicOf } from "../../hub/client/questioning.ts";
 import { text } from "../../hub/client/catalogue.ts";
+import { MyTime } from "./Microphone.tsx";
 import { type MyQuestion, mayAskAloud, mayQuestion, questionsOf } from "./my-questions.ts";
 import { back, Panel } from "./Panel.tsx";
 import { nameOf } from "./people.ts";
@@ -159,7 +160,7 @@ export function AskEdge({ tablet }: { tablet: Tablet }): JSX.Element {
   const some = topic !== "" || words !== "";
   return (
     <DeskEdge
-      stateFirst small={tablet.answer.value ?? say("tablet.question_hint")} bold={say(some ? "tablet.question_unsent" : "tablet.write_question")}
+      stateFirst lead={<MyTime tablet={tablet} />} small={tablet.answer.value ?? say("tablet.question_hint")} bold={say(some ? "tablet.question_unsent" : "tablet.write_question")}
       acts={some && <Key look="tall" class="half" onPress={() => { tablet.asking.drop(); back(tablet); }}>{say("tablet.writing_drop")}</Key>}
       gold={
         <GoldKey

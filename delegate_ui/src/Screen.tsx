@@ -4,7 +4,7 @@ import type { ComponentChildren, JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { isSheet } from "../../hub/client/ballot.ts";
 import { text } from "../../hub/client/catalogue.ts";
-import { moment } from "../../hub/client/format.ts";
+import { dated } from "../../hub/client/format.ts";
 import { Icon } from "../../hub/client/parts/Icon.tsx";
 import { Key } from "../../hub/client/parts/Key.tsx";
 import type { VotePart } from "../../hub/client/protocol.ts";
@@ -80,7 +80,7 @@ function Sitting({ tablet }: { tablet: Tablet }): JSX.Element {
         <Message tablet={tablet} />
         {tablet.live.ballot.value.superseded && <div class="strip"><Icon name="danger" /><div><b>{say("tablet.superseded")}</b> <span>{say("tablet.superseded_hint")}</span></div></div>}
       </div>
-      <main class={`sitting${whole ? " whole" : ""}${tablet.fresh.value ? "" : " stale"}`} data-tab={tablet.tab.value}>
+      <main class={`sitting${whole ? " whole" : ""}${tablet.fresh.value ? "" : " stale"}`} data-tab={tablet.tab.value} data-view={is}>
         <Tabs tablet={tablet} />
         <AgendaPanel tablet={tablet} />
         <Right tablet={tablet} />
@@ -152,7 +152,7 @@ function Message({ tablet }: { tablet: Tablet }): JSX.Element | null {
       {notice && (
         <div class="strip">
           <Icon name="bell" />
-          <div><b>{say("tablet.message_at", { time: moment(notice.at / 1000) })}</b> <span>{notice.text}</span></div>
+          <div><b>{say("tablet.message_at", { time: dated(notice.at / 1000) })}</b> <span>{notice.text}</span></div>
           <Key onPress={() => tablet.reading.mark(notice.id)}>{say("tablet.notice_mark")}</Key>
         </div>
       )}

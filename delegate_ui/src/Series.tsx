@@ -2,20 +2,16 @@
 
 import type { JSX } from "preact";
 import { text } from "../../hub/client/catalogue.ts";
+import { numberOf } from "../../hub/client/figures.ts";
 import { Key } from "../../hub/client/parts/Key.tsx";
 import { OutcomeLine } from "../../hub/client/parts/OutcomeMark.tsx";
-import type { DraftShape, SeriesShape, VotePart } from "../../hub/client/protocol.ts";
-import { type About, aboutOf, issuesOn, openLists, partsOf } from "../../hub/client/series.ts";
+import type { DraftShape, SeriesShape } from "../../hub/client/protocol.ts";
+import { issuesOn, openLists, partsOf } from "../../hub/client/series.ts";
 import { summariesUnder } from "../../hub/client/groups.ts";
-import { numberOf } from "./agenda.ts";
 import { Amendments, hasAmendments } from "./Amendments.tsx";
 import { nameOf } from "./people.ts";
 import type { Tablet } from "./tablet.ts";
 import { say } from "./words.ts";
-
-export function aboutVote(tablet: Tablet, vote: Pick<VotePart, "about">): About | undefined {
-  return aboutOf(tablet.live.parts.proceedings.value, vote.about);
-}
 
 /** Every list that is still open to being taken apart; nothing when there is none. */
 export function OpenLists({ tablet }: { tablet: Tablet }): JSX.Element | null {
@@ -100,10 +96,4 @@ export function Proceedings({ tablet, item }: { tablet: Tablet; item: string | u
       )}
     </>
   );
-}
-
-/** The drafts a vote on a list is on, under its title. */
-export function Listed({ about }: { about: About | undefined }): JSX.Element | null {
-  if (about?.is !== "consent") return null;
-  return <ol class="listed" tabIndex={0} aria-label={say("tablet.series_list")}>{about.drafts.map(({ id, title }) => <li key={id}>{title}</li>)}</ol>;
 }

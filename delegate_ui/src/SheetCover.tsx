@@ -9,9 +9,11 @@ import { DeskEdge } from "../../hub/client/parts/DeskEdge.tsx";
 import { GoldKey } from "../../hub/client/parts/GoldKey.tsx";
 import type { SheetShape, VotePart } from "../../hub/client/protocol.ts";
 import { kindWord, sayBallot } from "../../hub/client/sheet-words.ts";
+import { Asked } from "./Asked.tsx";
 import { Away } from "./Away.tsx";
 import { Marked } from "./Header.tsx";
 import { nextWanting, progressOf, validityOf } from "./marking.ts";
+import { MicrophoneTag } from "./Microphone.tsx";
 import { ReviewKeys, SheetReview } from "./SheetReview.tsx";
 import { SheetLines, goTo } from "./SheetLines.tsx";
 import type { Tablet } from "./tablet.ts";
@@ -28,7 +30,7 @@ export function SheetCover(props: SheetProps): JSX.Element {
   const { tablet, vote } = props;
   const [reviewing, review] = useState(false);
   const mine = tablet.live.ballot.value;
-  const face = ballotFace(mine, vote);
+  const face = ballotFace(mine, vote, tablet.fresh.value);
   const trouble = troubleOf(mine, vote);
   const marking = face.pending === undefined && face.castAt === undefined && trouble === undefined;
   return (
@@ -51,11 +53,11 @@ function Head({ tablet, vote, sheet }: SheetProps): JSX.Element {
   return (
     <div class="sheethead">
       <div class="vt">
-        <VoteHead tablet={tablet} vote={vote}> · {kindWord(sheet)}<Marked session={live.parts.session.value} /></VoteHead>
-        <h1 class="serif" id={TITLE} tabIndex={-1}>{vote.title}</h1>
+        <VoteHead tablet={tablet} vote={vote}> · {kindWord(sheet)}<Marked session={live.parts.session.value} /><MicrophoneTag tablet={tablet} /></VoteHead>
+        <Asked tablet={tablet} vote={vote} id={TITLE} />
       </div>
       <DrumClock
-        times="vote" total={vote.seconds * 1000} size={5.5} figure={1.25}
+        times="vote" size={5.5} figure={1.25}
         {...ticking(tablet, vote)}
       />
     </div>

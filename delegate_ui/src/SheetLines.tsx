@@ -4,7 +4,7 @@ import type { JSX } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import { SheetMark, markColour } from "../../hub/client/parts/SheetMark.tsx";
 import type { SheetMark as Mark, SheetShape } from "../../hub/client/protocol.ts";
-import { markWord, sayBallot } from "../../hub/client/sheet-words.ts";
+import { markWord, postWord, sayBallot } from "../../hub/client/sheet-words.ts";
 import { type Section, chosenIn, isFull, mark, sectionsOf } from "./marking.ts";
 import type { SheetProps } from "./SheetCover.tsx";
 
@@ -39,7 +39,7 @@ function Part(props: LinesProps & { section: Section }): JSX.Element {
     <>
       {part && (
         <div class="part">
-          <h2>{sayBallot(part.seats === 1 ? "ballots.post_one" : "ballots.post_seats", { post: part.name, seats: part.seats })}</h2>
+          <h2>{postWord(part)}</h2>
           <b aria-live="polite">{sayBallot("ballots.post_chosen", { count: chosenIn(sheet, marks, section), seats: part.seats })}</b>
         </div>
       )}

@@ -2,7 +2,7 @@
 
 import type { JSX } from "preact";
 import { text } from "../../hub/client/catalogue.ts";
-import { moment } from "../../hub/client/format.ts";
+import { dated } from "../../hub/client/format.ts";
 import { Differences } from "../../hub/client/parts/Differences.tsx";
 import { pendingProposals, versionsOf } from "../../hub/client/versions.ts";
 import type { VersionShape } from "../../hub/client/protocol.ts";
@@ -33,7 +33,7 @@ export function VersionsView({ tablet }: { tablet: Tablet }): JSX.Element {
 function Version({ tablet, version }: { tablet: Tablet; version: VersionShape }): JSX.Element {
   const { votes, people, session } = tablet.live.parts;
   const vote = votes.value?.votes[version.vote];
-  const time = moment(version.at / 1000);
+  const time = dated(version.at / 1000);
   const how = vote?.result && vote.tally ? text("words.version_adopted", { time, got: vote.tally.in_favour, total: vote.result.base }) : time;
   return (
     <section class="ver">

@@ -3,7 +3,8 @@
 import type { JSX } from "preact";
 import { text } from "../../hub/client/catalogue.ts";
 import { sound } from "../../hub/client/alarm.ts";
-import { moment, planned } from "../../hub/client/format.ts";
+import { numberOf } from "../../hub/client/figures.ts";
+import { dated, planned } from "../../hub/client/format.ts";
 import { Key } from "../../hub/client/parts/Key.tsx";
 import { SeatLegend } from "../../hub/client/parts/SeatMark.tsx";
 import { SeatPlan } from "../../hub/client/parts/SeatPlan.tsx";
@@ -12,7 +13,6 @@ import { WhyText } from "../../hub/client/parts/Why.tsx";
 import { ruleText } from "../../hub/client/why.ts";
 import { LanguageSwitch, ThemeSwitch } from "../../hub/client/parts/Switches.tsx";
 import { planOf } from "../../hub/client/scenes/plan.ts";
-import { numberOf } from "./agenda.ts";
 import { messagesOf } from "./notices.ts";
 import { Panel } from "./Panel.tsx";
 import { nameOf } from "./people.ts";
@@ -84,7 +84,7 @@ export function NoticesView({ tablet }: { tablet: Tablet }): JSX.Element {
           return (
             <li key={notice.id} class={read ? "read" : "new"}>
               <div>
-                <small>{moment(notice.at / 1000)} · {say(read ? "tablet.notice_read" : "tablet.notice_new")}</small>
+                <small>{dated(notice.at / 1000)} · {say(read ? "tablet.notice_read" : "tablet.notice_new")}</small>
                 <p>{notice.text}</p>
               </div>
               {!read && <Key onPress={() => tablet.reading.mark(notice.id)}>{say("tablet.notice_mark")}</Key>}

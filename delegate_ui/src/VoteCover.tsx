@@ -14,9 +14,10 @@ import { Key } from "../../hub/client/parts/Key.tsx";
 import { ballotAlarm, MyBallotLine } from "../../hub/client/parts/MyBallotLine.tsx";
 import type { VotePart } from "../../hub/client/protocol.ts";
 import { type Explained, explain, ruleText } from "../../hub/client/why.ts";
+import { Asked } from "./Asked.tsx";
 import { Away } from "./Away.tsx";
 import { Marked } from "./Header.tsx";
-import { Listed, aboutVote } from "./Series.tsx";
+import { MicrophoneTag } from "./Microphone.tsx";
 import type { Tablet } from "./tablet.ts";
 import { ticking } from "./vote-clock.ts";
 import { VoteHead } from "./VotePanel.tsx";
@@ -28,7 +29,7 @@ const TITLE = "vote-title";
 export function VoteCover({ tablet, vote }: { tablet: Tablet; vote: VotePart }): JSX.Element {
   const { live } = tablet;
   const mine = live.ballot.value;
-  const face = ballotFace(mine, vote);
+  const face = ballotFace(mine, vote, tablet.fresh.value);
   const trouble = troubleOf(mine, vote);
   const closed = trouble === "superseded" || trouble === "interrupted";
   return (
@@ -37,9 +38,8 @@ export function VoteCover({ tablet, vote }: { tablet: Tablet; vote: VotePart }):
       {vote.interrupted_at !== undefined && <Interrupted at={vote.interrupted_at} />}
       <div class="votebox">
         <div class="vt">
-          <VoteHead tablet={tablet} vote={vote}><Marked session={live.parts.session.value} /></VoteHead>
-          <Title vote={vote} />
-          <Listed about={aboutVote(tablet, vote)} />
+          <VoteHead tablet={tablet} vote={vote}><Marked session={live.parts.session.value} /><MicrophoneTag tablet={tablet} /></VoteHead>
+          <Asked tablet={tablet} vote={vote} id={TITLE} />
         </div>
         <VoteClock tablet={tablet} vote={vote} />
         <Choices titleId={TITLE} ballot={closed ? { ...face, open: false } : face} onPress={live.press} />
@@ -49,25 +49,10 @@ export function VoteCover({ tablet, vote }: { tablet: Tablet; vote: VotePart }):
   );
 }
 
-/** On a phone a long title folds to three lines until asked for. */
-function Title({ vote }: { vote: VotePart }): JSX.Element {
-  const [whole, setWhole] = useState(false);
-  return (
-    <>
-      <h1 class={`serif${whole ? " whole" : ""}`} id={TITLE} tabIndex={-1}>{vote.title}</h1>
-      {vote.title.length > 90 && (
-        <button type="button" class="more" aria-expanded={whole} onClick={() => setWhole(!whole)}>
-          {say(whole ? "tablet.title_less" : "tablet.title_more")}
-        </button>
-      )}
-    </>
-  );
-}
-
 function VoteClock({ tablet, vote }: { tablet: Tablet; vote: VotePart }): JSX.Element {
   return (
     <DrumClock
-      times="vote" total={vote.seconds * 1000} size={8.25} figure={2.125}
+      times="vote" size={8.25} figure={2.125}
       {...ticking(tablet, vote)}
     />
   );
@@ -77,7 +62,7 @@ export function Interrupted({ at }: { at: number }): JSX.Element {
   return (
     <div class="away" role="alert">
       <Icon name="pause" />
-      <div><b>{say("tablet.interrupted", { time: moment(at / 1000) })}</b> <span>{say("tablet.interrupted_hint")}</span></div>
+      <div><b>{say("tablet.interrupted", { time: moment(at / 1000) })}.</b> <span>{say("tablet.interrupted_hint")}</span></div>
     </div>
   );
 }

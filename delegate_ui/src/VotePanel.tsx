@@ -2,6 +2,7 @@
 
 import type { ComponentChildren, JSX } from "preact";
 import { text } from "../../hub/client/catalogue.ts";
+import { countsSeen, numberOf } from "../../hub/client/figures.ts";
 import { moment } from "../../hub/client/format.ts";
 import { DrumClock } from "../../hub/client/parts/DrumClock.tsx";
 import { Icon } from "../../hub/client/parts/Icon.tsx";
@@ -12,13 +13,12 @@ import { WhyFold } from "../../hub/client/parts/Why.tsx";
 import { explainOutcome } from "../../hub/client/why-outcome.ts";
 import type { VotePart } from "../../hub/client/protocol.ts";
 import { itemOf } from "../../hub/client/series.ts";
-import { numberOf } from "./agenda.ts";
+import { Asked, Private, matterOn } from "./Asked.tsx";
+import { onTablets } from "./page.ts";
 import { RoomHands } from "./RoomHands.tsx";
 import type { Tablet } from "./tablet.ts";
 import { ticking } from "./vote-clock.ts";
-import { aboutWords } from "../../hub/client/series-words.ts";
-import { aboutVote } from "./Series.tsx";
-import { countsOf, FORMS, whyNot } from "./voting-face.ts";
+import { FORMS, whyNot } from "./voting-face.ts";
 import { said, say } from "./words.ts";
 
 export function VotePanel({ tablet, vote }: { tablet: Tablet; vote: VotePart }): JSX.Element {
@@ -26,7 +26,7 @@ export function VotePanel({ tablet, vote }: { tablet: Tablet; vote: VotePart }):
     <section class="pn now votes" aria-labelledby="title">
       <div class="it">
         <VoteHead tablet={tablet} vote={vote} />
-        <h1 class="serif" id="title">{vote.title}</h1>
+        <Asked tablet={tablet} vote={vote} id="title" />
       </div>
       <div class="rows body" tabIndex={0} aria-labelledby="title">
         <Standing tablet={tablet} vote={vote} />
@@ -39,9 +39,8 @@ export function VotePanel({ tablet, vote }: { tablet: Tablet; vote: VotePart }):
 /** "BIỂU QUYẾT · Mục 46 · công khai, ghi tên". */
 export function VoteHead({ tablet, vote, children }: { tablet: Tablet; vote: VotePart; children?: ComponentChildren }): JSX.Element {
   const number = numberOf(tablet.live.parts.agenda.value, itemOf(vote));
-  const about = aboutVote(tablet, vote);
-  const facts = [about && aboutWords(about), number !== undefined && text("words.item", { number }), say(FORMS[vote.form])];
-  return <div class="k"><b>{say("tablet.vote_heading")}</b> · {facts.filter(Boolean).join(" · ")}{children}</div>;
+  const facts = [matterOn(tablet, vote).kind, number !== undefined && text("words.item", { number }), say(FORMS[vote.form])];
+  return <div class="k"><b>{say("tablet.vote_heading")}</b> · {facts.filter(Boolean).join(" · ")}{children}<Private vote={vote} /></div>;
 }
 
 function Standing({ tablet, vote }: { tablet: Tablet; vote: VotePart }): JSX.Element {
@@ -59,17 +58,17 @@ function Open({ tablet, vote }: { tablet: Tablet; vote: VotePart }): JSX.Element
   const why = own && whyNot(own, vote);
   return (
     <div class="vo">
-      {vote.closes_at !== undefined && <DrumClock times="vote" total={vote.seconds * 1000} size={8.25} {...ticking(tablet, vote)} />}
+      {onTablets(vote) && <DrumClock times="vote" size={8.25} {...ticking(tablet, vote)} />}
       <div>
         {why && <p class="whynot"><Icon name="danger" /><span>{said(why)}</span></p>}
-        {vote.closes_at !== undefined && <p class="l">{say("tablet.pressed", { pressed: vote.pressed, present: vote.present })}</p>}
+        {onTablets(vote) && <p class="l">{say("tablet.pressed", { pressed: vote.pressed, present: vote.present })}</p>}
       </div>
     </div>
   );
 }
 
 function Closed({ vote }: { vote: VotePart }): JSX.Element {
-  const counts = countsOf(vote);
+  const counts = countsSeen(vote);
   if (vote.sheet && vote.sheet_result) return <SheetTable sheet={vote.sheet} result={vote.sheet_result} provisional />;
   return (
     <>
@@ -81,7 +80,7 @@ function Closed({ vote }: { vote: VotePart }): JSX.Element {
 
 function Declared({ vote }: { vote: VotePart }): JSX.Element | null {
   const { result, tally } = vote;
-  const counts = countsOf(vote);
+  const counts = countsSeen(vote);
   if (vote.sheet && vote.sheet_result) return <SheetTable sheet={vote.sheet} result={vote.sheet_result} />;
   if (result === undefined || tally === undefined || counts === undefined) return <p class="l">{say("tablet.vote_unseen")}</p>;
   return (

@@ -1,12 +1,13 @@
 /** An opinion in writing, as it is being written; nothing that happens in the hall takes a letter of it away. */
 
 import type { JSX } from "preact";
+import { numberOf } from "../../hub/client/figures.ts";
 import { DeskEdge } from "../../hub/client/parts/DeskEdge.tsx";
 import { GoldKey } from "../../hub/client/parts/GoldKey.tsx";
 import { Key } from "../../hub/client/parts/Key.tsx";
 import type { Command } from "../../hub/client/protocol.ts";
-import { numberOf } from "./agenda.ts";
 import { LONGEST } from "./draft.ts";
+import { MyTime } from "./Microphone.tsx";
 import { back, Panel } from "./Panel.tsx";
 import type { Tablet } from "./tablet.ts";
 import { say } from "./words.ts";
@@ -57,7 +58,7 @@ export function WritingEdge({ tablet }: { tablet: Tablet }): JSX.Element {
   const some = (tablet.drafts.draft.value?.text ?? "") !== "";
   return (
     <DeskEdge
-      stateFirst
+      stateFirst lead={<MyTime tablet={tablet} />}
       small={tablet.answer.value ?? say("tablet.writing_hint")}
       bold={say(some ? "tablet.writing_unsent" : "tablet.writing")}
       acts={some && <Key look="tall" class="half" onPress={() => { tablet.drafts.drop(); back(tablet); }}>{say("tablet.writing_drop")}</Key>}

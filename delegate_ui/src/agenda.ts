@@ -23,11 +23,6 @@ function stateOf(agenda: AgendaPart, item: ItemShape): Entry["state"] {
   return item.stage === "finished" ? "done" : "next";
 }
 
-export function numberOf(agenda: AgendaPart | undefined, id: string | undefined): number | undefined {
-  const place = agenda === undefined || id === undefined ? -1 : agenda.order.indexOf(id);
-  return place < 0 ? undefined : place + 1;
-}
-
 /** What the list brings into view: the line before the current one, so that one sees where it comes from. */
 export function firstInView(list: readonly Entry[]): number {
   const now = list.findIndex(({ state }) => state === "now");

@@ -8,15 +8,19 @@ import { pageOptions, startLive } from "../../hub/client/live.ts";
 import "../../hub/client/style/parts.css";
 import { dress } from "../../hub/client/theme.ts";
 import { keepAwake } from "../../hub/client/wake.ts";
+import { keepOnBack } from "./back-key.ts";
 import { rehearse } from "./rehearsing.ts";
 import { goesTo } from "./rooming.ts";
 import { Screen } from "./Screen.tsx";
 import "./tablet.css";
+import "./vote.css";
+import "./microphone.css";
 import "../../hub/client/media/film.css";
 import "./afar.css";
 import "./sheet.css";
 import "./proposing.css";
 import { createTablet, ownerOf } from "./tablet.ts";
+import { guest } from "./words.ts";
 
 const council = document.documentElement.lang === "en" ? "en" : "vi";
 dress("tablet", council);
@@ -53,6 +57,8 @@ effect(() => {
   tablet.amending.belongTo(owner);
   tablet.reading.belongTo(owner);
 });
+effect(() => { guest.value = live.parts.own.value?.roles.includes("delegate") === false; });
+keepOnBack(tablet);
 watchAlarms(live.parts, live.ballot, live.now, () => tablet.fresh.value);
 unlockSound();
 keepAwake();

@@ -14,7 +14,7 @@ export function pageOf(session: SessionPart | undefined, link: Link): Page {
 const ON_TABLETS: ReadonlySet<string> = new Set(["named", "secret"]);
 
 /** Whether a vote of this form is taken on tablets at all. */
-export function onTablets(vote: VotePart): boolean {
+export function onTablets(vote: Pick<VotePart, "form">): boolean {
   return ON_TABLETS.has(vote.form);
 }
 

@@ -27,6 +27,8 @@ export interface Tablet {
   readonly view: Signal<View>;
   /** On a phone the agenda is behind a tab. */
   readonly tab: Signal<"now" | "agenda">;
+  /** What closes the panel that is open. */
+  readonly wayBack: Signal<(() => void) | undefined>;
   readonly drafts: Drafts;
   /** The question form being written. */
   readonly asking: QuestionDrafts;
@@ -91,6 +93,7 @@ export function createTablet(live: Live): Tablet {
       tab.value = "now";
     }),
     tab,
+    wayBack: signal(undefined),
     drafts: createDrafts(),
     asking: createQuestionDrafts(),
     nominating: createKept("nomination", NOBODY, namesSomebody),

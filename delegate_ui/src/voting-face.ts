@@ -1,8 +1,7 @@
-/** How a vote looks from this seat: what is certain about my ballot, why I may not vote, and the counts. */
+/** How a vote looks from this seat: what is certain about my ballot, and why I may not vote. */
 
 import type { MyBallot } from "../../hub/client/my-ballot.ts";
 import type { Ballot } from "../../hub/client/parts/ballot.ts";
-import type { Counts } from "../../hub/client/parts/bars.ts";
 import type { OwnPart, PastVoteShape, VotePart } from "../../hub/client/protocol.ts";
 import { ballotShown } from "../../hub/client/told.ts";
 import { onTablets } from "./page.ts";
@@ -14,8 +13,9 @@ export function takesBallots(vote: VotePart): boolean {
 }
 
 /** My ballot as the parts draw it; between two votes the ballot of the old one may still be at hand. */
-export function ballotFace(mine: MyBallot, vote: VotePart): Ballot {
-  return mine.vote === vote.id ? ballotShown(mine, vote) : { secret: vote.form === "secret", open: takesBallots(vote) };
+export function ballotFace(mine: MyBallot, vote: VotePart, connected = false): Ballot {
+  if (mine.vote !== vote.id) return { secret: vote.form === "secret", open: takesBallots(vote) };
+  return { ...ballotShown(mine, vote), ...(connected && vote.interrupted_at !== undefined ? { halted: true } : {}) };
 }
 
 /** What must be said in place of the ballot's own sentence, most important first. */
@@ -48,16 +48,6 @@ export function whyNot(own: OwnPart, vote: VotePart): Line | undefined {
 export const FORMS: Readonly<Record<VotePart["form"], TabletKey>> = {
   named: "tablet.form_named", secret: "tablet.form_secret", hands: "tablet.form_hands", paper: "tablet.form_paper",
 };
-
-/** The counts of a vote that these eyes may see. */
-export function countsOf(vote: VotePart): Counts | undefined {
-  const { tally } = vote;
-  if (tally === undefined) return undefined;
-  return {
-    for: tally.in_favour, against: tally.against, abstain: tally.abstain,
-    silent: tally.not_voted, absent: vote.absent,
-  };
-}
 
 /** A vote stays before everybody after its close, until another item is under way or it is put away here. */
 export function showsResult(vote: VotePart | undefined, underWay: string | undefined, putAway: string): boolean {

@@ -1,5 +1,6 @@
 /** The words of this screen: its own area of the catalogues, and what a refusal means. */
 
+import { signal } from "@preact/signals";
 import enRefusals from "../../hub/catalogue/en/refusals.json" with { type: "json" };
 import enTablet from "../../hub/catalogue/en/tablet.json" with { type: "json" };
 import viRefusals from "../../hub/catalogue/vi/refusals.json" with { type: "json" };
@@ -7,11 +8,21 @@ import viTablet from "../../hub/catalogue/vi/tablet.json" with { type: "json" };
 import type { Outcome } from "../../hub/client/asks.ts";
 import { type Values, catalogue } from "../../hub/client/catalogue.ts";
 
-export const say = catalogue(viTablet, enTablet);
+const word = catalogue(viTablet, enTablet);
 const refusal = catalogue(viRefusals, enRefusals);
 
 export type TabletKey = keyof typeof viTablet;
 type RefusalKey = keyof typeof viRefusals;
+
+/** Whether the person before this screen is no delegate, and so is not addressed as one. */
+export const guest = signal(false);
+
+const isWord = (key: string): key is TabletKey => key in viTablet;
+
+export function say(key: TabletKey, values?: Values): string {
+  const other = `tablet.guest.${key.slice(key.indexOf(".") + 1)}`;
+  return word(isWord(other) && guest.value ? other : key, values);
+}
 
 /** A sentence that is not yet said: logic names it, markup says it in the language of the screen. */
 export type Line = readonly [key: TabletKey, values?: Values];

@@ -81,6 +81,11 @@ export function hour(ms: number, zoneName = "Asia/Ho_Chi_Minh"): string {
   return moment(ms, zoneName).slice(0, 5);
 }
 
+/** A moment on a list, which may span the days of a session: `10:42:07 08/12/2026`. */
+export function dated(ms: number): string {
+  return `${moment(ms)} ${date(ms)}`;
+}
+
 /** `61/85`, without spaces. */
 export function of(part: number, whole: number): string {
   return `${part}/${whole}`;

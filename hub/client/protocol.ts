@@ -720,11 +720,12 @@ export interface SheetLineShape {
   readonly person?: string;
 }
 
-/** A post on an election's sheet. */
+/** A post on an election's sheet with the `seats` still to fill; `round` from the second on. */
 export interface SheetPartShape {
   readonly id: string;
   readonly name: string;
   readonly seats: number;
+  readonly round?: number;
 }
 
 /** A person who is not on the sheet, and why. */
@@ -812,6 +813,7 @@ export interface SheetEntriesShape {
 /**
  * Part `vote`: the room's vote from prepared to declared or annulled.
  *
+ * `private`: held in a closed sitting. `left`: what an interrupted clock stands at (µs).
  * Until it opens, `total`, `present`, `quorum` and `needed` of `base` are what they are now; from
  * then on they are frozen. `pressed` counts ballots. Where these eyes may know: `voted` lists
  * people (always 1, so that a changed choice shows nothing), `choices` and `tally` how it stands.
@@ -860,6 +862,8 @@ export interface VotePart {
   readonly committee?: readonly string[];
   readonly box_lost?: boolean;
   readonly reason?: string;
+  readonly left?: number;
+  readonly private?: boolean;
 }
 
 /** Somebody who can be questioned. */
@@ -963,7 +967,7 @@ export interface QuestionsPart {
   readonly promises_order: readonly string[];
 }
 
-/** A vote that is over, as the record lists it. */
+/** A vote that is over, as the record lists it; `private`: held in a closed sitting. */
 export interface PastVoteShape {
   readonly id: string;
   readonly title: string;
@@ -981,6 +985,7 @@ export interface PastVoteShape {
   readonly box_lost?: boolean;
   readonly reason?: string;
   readonly rule?: RuleShape;
+  readonly private?: boolean;
 }
 
 /** Part `votes`: the declared and annulled votes of the session. */
@@ -1206,6 +1211,8 @@ export interface WallPart {
   readonly questioning?: QuestioningPart;
   readonly proceedings?: ProceedingsPart;
   readonly groups?: GroupsPart;
+  readonly versions?: VersionsPart;
+  readonly elections?: ElectionsPart;
 }
 
 /** A call or a message. */
@@ -1351,6 +1358,14 @@ export interface MyQuestionShape {
   readonly received?: string;
 }
 
+/** What I did in a vote that is over and had me on its roll; of a secret one only `cast`. */
+export interface PastBallotShape {
+  readonly cast: boolean;
+  readonly choice?: Choice;
+  readonly at?: number;
+  readonly changed?: boolean;
+}
+
 /**
  * Part `own`: what concerns the person in front of this screen.
  *
@@ -1379,6 +1394,7 @@ export interface OwnPart {
   readonly group_room?: string;
   readonly admitted?: boolean;
   readonly hands?: RoomHandsShape;
+  readonly past?: Readonly<Record<string, PastBallotShape>>;
 }
 
 /**

@@ -21,8 +21,9 @@ export function headWord(mark: SheetMark): string {
 }
 
 /** A post on an election's sheet, and how many may be chosen for it. */
-export function postWord({ name, seats }: SheetPartShape): string {
-  return sayBallot(seats === 1 ? "ballots.post_one" : "ballots.post_seats", { post: name, seats });
+export function postWord({ name, seats, round }: SheetPartShape): string {
+  const post = round === undefined ? name : sayBallot("ballots.post_round", { post: name, round });
+  return sayBallot(seats === 1 ? "ballots.post_one" : "ballots.post_seats", { post, seats });
 }
 
 /** What follows for somebody; an outcome that is newer than this page is not guessed. */

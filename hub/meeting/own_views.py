@@ -12,6 +12,7 @@ from hub.meeting.discussion import discussing_in
 from hub.meeting.floor_shapes import can_write, own_request
 from hub.meeting.notices import own_notices
 from hub.meeting.outside import known_outside
+from hub.meeting.past_ballots import own_past
 from hub.meeting.question_views import own_questions
 from hub.meeting.roll import own_attendance, whereabouts
 from hub.meeting.room_hands import own_hands
@@ -57,6 +58,7 @@ def _doings(meeting: Meeting, person: str) -> dict[str, object]:
         "attendance": own_attendance(meeting, person),
         "request": own_request(meeting, person),
         "ballot": own_ballot(meeting, person),
+        "past": own_past(meeting, person),
         "ready": own_ready(meeting, person),
         "speaking": any(
             room.speech is not None and room.speech.person == person

@@ -61,9 +61,11 @@ def questioning_reads(look: Look) -> tuple[object, ...]:
 
 
 def vote_reads(look: Look) -> tuple[object, ...]:
-    """Return the vote before a room, and who may take part in it."""
+    """Return the vote before a room, who may take part in it, and the rounds before it."""
     meeting = look.meeting
-    return (meeting.votes.get(look.place.vote or ""), meeting.attendance, meeting.people)
+    vote = meeting.votes.get(look.place.vote or "")
+    before = votes_over(meeting.votes) if vote and vote.election else ()
+    return (vote, meeting.attendance, meeting.people, *before)
 
 
 @kept

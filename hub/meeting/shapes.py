@@ -25,7 +25,13 @@ from hub.meeting.question_shapes import MyQuestionShape
 from hub.meeting.shape import Shape
 from hub.meeting.sheet_shapes import CommitteeShape
 from hub.meeting.speech_shapes import MyRequestShape, QueueShape, SpokenShape, UndoShape
-from hub.meeting.vote_shapes import BallotShape, PreparingShape, RoomHandsShape, VotePart
+from hub.meeting.vote_shapes import (
+    BallotShape,
+    PastBallotShape,
+    PreparingShape,
+    RoomHandsShape,
+    VotePart,
+)
 
 
 class SittingShape(Shape, frozen=True):
@@ -297,3 +303,4 @@ class OwnPart(Shape, frozen=True):
     group_room: str | None = None
     admitted: bool | None = None
     hands: RoomHandsShape | None = None
+    past: dict[str, PastBallotShape] | None = None

@@ -16,11 +16,12 @@ class SheetLineShape(Shape, frozen=True):
 
 
 class SheetPartShape(Shape, frozen=True):
-    """A post on an election's sheet."""
+    """A post on an election's sheet with the `seats` still to fill; `round` from the second on."""
 
     id: str
     name: str
     seats: int
+    round: int | None = None
 
 
 class ExcludedShape(Shape, frozen=True):

@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+from collections import Counter
+from itertools import takewhile
 from typing import TYPE_CHECKING
 
 from hub.meeting import sheet_shapes as shapes
+from hub.meeting.kinds import VoteStage
 from hub.meeting.sheet_counts import Difference, differences
 from hub.meeting.sheet_results import base_of, outcomes
 from hub.meeting.sheets import LETTERS, MARKS, InvalidScope, LineTally
@@ -17,8 +20,8 @@ if TYPE_CHECKING:
     from hub.meeting.vote_state import Rule, Vote
 
 
-def sheet_shape(sheet: Sheet) -> shapes.SheetShape:
-    """Return a sheet as everybody may see it."""
+def sheet_shape(sheet: Sheet, again: dict[str, int] | None = None) -> shapes.SheetShape:
+    """Return a sheet as everybody may see it; `again` is what `rounds` tells."""
     marks = MARKS[sheet.kind]
     lines = (
         shapes.SheetLineShape(
@@ -26,7 +29,6 @@ def sheet_shape(sheet: Sheet) -> shapes.SheetShape:
         )
         for line in sheet.lines
     )
-    parts, excluded = _parts(sheet), _excluded(sheet)
     return shapes.SheetShape(
         kind=sheet.kind,
         style=sheet.style,
@@ -36,14 +38,26 @@ def sheet_shape(sheet: Sheet) -> shapes.SheetShape:
         lines=tuple(lines),
         marks=marks,
         letters="".join(LETTERS[mark] for mark in marks),
-        parts=parts or None,
-        excluded=excluded or None,
+        parts=_parts(sheet, again or {}) or None,
+        excluded=_excluded(sheet) or None,
     )
 
 
-def _parts(sheet: Sheet) -> tuple[shapes.SheetPartShape, ...]:
+def rounds(meeting: Meeting, vote: Vote) -> dict[str, int]:
+    """Return the round of each post that was voted on before; only declared ballots count."""
+    before = Counter(
+        part.id
+        for one in takewhile(lambda one: one.id != vote.id, meeting.votes.values())
+        if one.sheet and one.election == vote.election and one.stage is VoteStage.DECLARED
+        for part in one.sheet.parts
+    )
+    return {post: count + 1 for post, count in before.items()}
+
+
+def _parts(sheet: Sheet, again: dict[str, int]) -> tuple[shapes.SheetPartShape, ...]:
     return tuple(
-        shapes.SheetPartShape(id=part.id, name=part.name, seats=part.seats) for part in sheet.parts
+        shapes.SheetPartShape(id=one.id, name=one.name, seats=one.seats, round=again.get(one.id))
+        for one in sheet.parts
     )
 
 

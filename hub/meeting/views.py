@@ -141,7 +141,8 @@ def _wall_reads(look: Look) -> tuple[object, ...]:
     if _wall_sees(look) is None:
         return ()
     meeting = look.meeting
-    return (*all_of(look), *people_reads(look), meeting.speaking, *proceedings_reads(meeting))
+    decided = (meeting.session, meeting.elections, *proceedings_reads(meeting))
+    return (*all_of(look), *people_reads(look), meeting.speaking, *decided)
 
 
 # fmt: off

@@ -135,7 +135,8 @@ class VoteInterrupted(Event, frozen=True):
     since: int
 
     def apply(self, meeting: Meeting, stamp: Stamp) -> Meeting:
-        return with_vote(meeting, self.vote, interrupted_at=self.since, closes_at=None)
+        left = max(0, (meeting.votes[self.vote].closes_at or 0) - self.since)
+        return with_vote(meeting, self.vote, interrupted_at=self.since, closes_at=None, left=left)
 
     def touches(self, meeting: Meeting) -> Iterable[str]:
         return ()

@@ -83,6 +83,7 @@ class SubjectShape(Shape, frozen=True):
 class VotePart(Shape, frozen=True):
     """Part `vote`: the room's vote from prepared to declared or annulled.
 
+    `private`: held in a closed sitting. `left`: what an interrupted clock stands at (µs).
     Until it opens, `total`, `present`, `quorum` and `needed` of `base` are what they are now; from
     then on they are frozen. `pressed` counts ballots. Where these eyes may know: `voted` lists
     people (always 1, so that a changed choice shows nothing), `choices` and `tally` how it stands.
@@ -131,10 +132,12 @@ class VotePart(Shape, frozen=True):
     committee: tuple[str, ...] | None = None
     box_lost: bool | None = None
     reason: str | None = None
+    left: int | None = None
+    private: bool | None = None
 
 
 class PastVoteShape(Shape, frozen=True):
-    """A vote that is over, as the record lists it."""
+    """A vote that is over, as the record lists it; `private`: held in a closed sitting."""
 
     id: str
     title: str
@@ -152,6 +155,7 @@ class PastVoteShape(Shape, frozen=True):
     box_lost: bool | None = None
     reason: str | None = None
     rule: RuleShape | None = None
+    private: bool | None = None
 
 
 class VotesPart(Shape, frozen=True):
@@ -169,6 +173,15 @@ class BallotShape(Shape, frozen=True):
     at: int
     changes: int
     choice: Choice | None = None
+
+
+class PastBallotShape(Shape, frozen=True):
+    """What I did in a vote that is over and had me on its roll; of a secret one only `cast`."""
+
+    cast: bool
+    choice: Choice | None = None
+    at: int | None = None
+    changed: bool | None = None
 
 
 class PreparingShape(Shape, frozen=True):

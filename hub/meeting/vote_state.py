@@ -153,6 +153,7 @@ class Vote(Struct, frozen=True, kw_only=True):
     repeated_by: str | None = None
     prepared_at: int = 0
     ready: dict[str, int] = {}
+    left: int = 0  # on its clock when it was last interrupted
     opened_at: int | None = None
     closes_at: int | None = None
     closed_at: int | None = None

@@ -5,8 +5,9 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from hub.meeting import vote_shapes
+from hub.meeting.closed import sits_in_private
 from hub.meeting.kinds import Form, Visibility, VoteStage
-from hub.meeting.sheet_views import entries_shape, sheet_result, sheet_shape
+from hub.meeting.sheet_views import entries_shape, rounds, sheet_result, sheet_shape
 from hub.meeting.thresholds import percent, rules_of
 from hub.meeting.vote_opening import freeze
 from hub.meeting.vote_sight import sight
@@ -48,7 +49,9 @@ def vote_part(meeting: Meeting, vote_id: str, sees: VoteSight) -> vote_shapes.Vo
         closed_by=vote.closed_by or None,
         box_lost=vote.box_lost or None,
         reason=vote.reason or None,
-        sheet=sheet_shape(vote.sheet) if vote.sheet else None,
+        sheet=sheet_shape(vote.sheet, rounds(meeting, vote)) if vote.sheet else None,
+        private=_private(meeting, vote) or None,
+        left=None if vote.interrupted_at is None else vote.left,
         committee=vote.committee.members if vote.committee else None,
         **{name: getattr(vote, name) for name in PLAIN},
         **_figures(meeting, vote),
@@ -82,7 +85,7 @@ def past_votes(meeting: Meeting, eyes: Eyes) -> vote_shapes.VotesPart:
         if vote.stage in OVER and vote.annulled_from is not VoteStage.PREPARED
     ]
     return vote_shapes.VotesPart(
-        votes={vote.id: _past(vote, sight(eyes, vote)) for vote in over},
+        votes={vote.id: _past(meeting, vote, sight(eyes, vote)) for vote in over},
         order=tuple(vote.id for vote in over),
     )
 
@@ -193,7 +196,13 @@ def hands_shape(vote: str, counted: Counted) -> vote_shapes.RoomHandsShape:
     )
 
 
-def _past(vote: Vote, sees: VoteSight) -> vote_shapes.PastVoteShape:
+def _private(meeting: Meeting, vote: Vote) -> bool:
+    if vote.stage is VoteStage.PREPARED:
+        return sits_in_private(meeting)
+    return any(veil.held(vote.id) for veil in meeting.privacy.veils)
+
+
+def _past(meeting: Meeting, vote: Vote, sees: VoteSight) -> vote_shapes.PastVoteShape:
     return vote_shapes.PastVoteShape(
         id=vote.id,
         title=vote.title,
@@ -206,7 +215,8 @@ def _past(vote: Vote, sees: VoteSight) -> vote_shapes.PastVoteShape:
         repeated_by=vote.repeated_by,
         box_lost=vote.box_lost or None,
         reason=vote.reason or None,
-        sheet=sheet_shape(vote.sheet) if vote.sheet else None,
+        sheet=sheet_shape(vote.sheet, rounds(meeting, vote)) if vote.sheet else None,
+        private=_private(meeting, vote) or None,
         rule=_rule(vote.rule),
         **_numbers(vote, sees),
     )

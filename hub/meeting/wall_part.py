@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from hub.meeting.agenda import agenda_part
+from hub.meeting.election_shapes import ElectionsPart, elections_part
 from hub.meeting.floor_shapes import floor_part
 from hub.meeting.group_shapes import GroupsPart
 from hub.meeting.group_views import groups_part
@@ -15,6 +16,8 @@ from hub.meeting.question_views import questioning_part
 from hub.meeting.shape import Shape
 from hub.meeting.shapes import AgendaPart
 from hub.meeting.speech_shapes import FloorPart
+from hub.meeting.version_shapes import VersionsPart
+from hub.meeting.version_views import versions_part
 
 if TYPE_CHECKING:
     from hub.meeting.state import Meeting
@@ -33,6 +36,8 @@ class WallPart(Shape, frozen=True):
     questioning: QuestioningPart | None = None
     proceedings: ProceedingsPart | None = None
     groups: GroupsPart | None = None
+    versions: VersionsPart | None = None
+    elections: ElectionsPart | None = None
 
 
 def wall_part(known: Meeting, place: str, *, hidden: bool) -> WallPart:
@@ -47,4 +52,6 @@ def wall_part(known: Meeting, place: str, *, hidden: bool) -> WallPart:
         questioning=questioning_part(known, place),
         proceedings=proceedings_part(known),
         groups=groups_part(known),
+        versions=versions_part(known),
+        elections=elections_part(known),
     )

@@ -3,18 +3,16 @@
 import type { ReadonlySignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { RecordingMark } from "../../hub/client/media/RecordingMark.tsx";
-import { type LinkShown, LinkState } from "../../hub/client/parts/LinkState.tsx";
 import { NO_FILMS } from "../../hub/client/scenes/films.ts";
 import { Scene } from "../../hub/client/scenes/Scene.tsx";
-import { say } from "../../hub/client/scenes/words.ts";
 import type { Cameras } from "./cameras.tsx";
 import type { Stage } from "./stage.ts";
 
 interface DisplayProps {
-  stage: Stage; now: ReadonlySignal<number>; halted: ReadonlySignal<LinkShown | undefined>; cameras: Cameras; recording: ReadonlySignal<boolean>;
+  stage: Stage; now: ReadonlySignal<number>; cameras: Cameras; recording: ReadonlySignal<boolean>;
 }
 
-export function Display({ stage, now, halted, cameras, recording }: DisplayProps): JSX.Element {
+export function Display({ stage, now, cameras, recording }: DisplayProps): JSX.Element {
   const layers = stage.layers.value;
   const films = cameras.films();
   return (
@@ -32,7 +30,6 @@ export function Display({ stage, now, halted, cameras, recording }: DisplayProps
         ))}
       </div>
       <div class="recorded"><RecordingMark on={recording} /></div>
-      {halted.value && <div class="halted" role="alert"><b>{say("hall.vote_halted")}</b><LinkState link={halted.value} /></div>}
       <cameras.Behind />
     </>
   );

@@ -115,7 +115,7 @@ test("every attempt counts, and invalid ballots are nobody's choice", () => {
   assert.equal(attemptOf({ votes: { v1: past }, order: ["v1"] }, { repeats: "v1" }), 2);
   assert.equal(attemptOf(undefined, {}), 1);
   const counts = countsOf({ absent: 1 }, { in_favour: 2, against: 1, abstain: 0, not_voted: 0, invalid: 1 });
-  assert.equal(counts.for + counts.against + counts.abstain + counts.silent + counts.absent, 5);
+  assert.deepEqual(counts, { for: 2, against: 1, abstain: 0, silent: 0, invalid: 1, absent: 1 });
 });
 
 test("undo says what it takes back", () => {

@@ -1,10 +1,11 @@
 // What this device keeps by itself: an opinion being written and which messages were read.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { entries, firstInView, numberOf } from "../../delegate_ui/src/agenda.ts";
+import { entries, firstInView } from "../../delegate_ui/src/agenda.ts";
 import { createDrafts, readDraft } from "../../delegate_ui/src/draft.ts";
 import { callOf, createReading, messagesOf } from "../../delegate_ui/src/notices.ts";
 import { revealed, stateOf } from "../../delegate_ui/src/seats.ts";
+import { numberOf } from "../../hub/client/figures.ts";
 import type { AgendaPart, ItemShape, NoticeShape, OwnPart, VotePart } from "../../hub/client/protocol.ts";
 import type { Memory } from "../../hub/client/storage.ts";
 

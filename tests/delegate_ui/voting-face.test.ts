@@ -2,7 +2,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { covers, momentOf, pageOf, sittingAtHand } from "../../delegate_ui/src/page.ts";
-import { ballotFace, concernsMe, countsOf, hurry, pastOutcome, showsResult, troubleOf, whyNot } from "../../delegate_ui/src/voting-face.ts";
+import { ballotFace, concernsMe, hurry, pastOutcome, showsResult, troubleOf, whyNot } from "../../delegate_ui/src/voting-face.ts";
+import { countsSeen } from "../../hub/client/figures.ts";
 import type { Link } from "../../hub/client/link.ts";
 import type { MyBallot } from "../../hub/client/my-ballot.ts";
 import { ballotKind } from "../../hub/client/parts/ballot.ts";
@@ -93,8 +94,8 @@ test("a result stays until another item is under way, or it is put away", () => 
 
 test("counts keep who pressed nothing and who was absent apart", () => {
   const tally = { in_favour: 61, against: 9, abstain: 7, not_voted: 3 };
-  assert.deepEqual(countsOf({ ...VOTE, tally }), { for: 61, against: 9, abstain: 7, silent: 3, absent: 5 });
-  assert.equal(countsOf(VOTE), undefined);
+  assert.deepEqual(countsSeen({ ...VOTE, tally }), { for: 61, against: 9, abstain: 7, silent: 3, absent: 5 });
+  assert.equal(countsSeen(VOTE), undefined);
 });
 
 test("a past vote whose result these eyes may not see says so", () => {

@@ -62,7 +62,7 @@ async def test_the_wall_follows_a_sitting_from_item_to_break(chamber: Chamber) -
     await shows(wall, "speaker")
     await says(wall, LONGEST_NAME)
     await says(wall, name_of(19))
-    await says(wall, "Còn 2 đại biểu chờ")
+    await says(wall, "Còn 2 người chờ")
     await chamber.ask(EndSpeech(speech=(await chamber.seen("floor"))["speech"]["id"]))
     await shows(wall, "item")
     resumes_at = chamber.hub.clock.now() + 600 * SECOND

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 import pytest
+from playwright.async_api import expect
 
 from hub.meeting.kinds import SeriesKind, SubjectKind
 from hub.meeting.series import Part, PrepareSeries
@@ -13,6 +14,7 @@ from hub.meeting.vote_opening import OpenVote, PrepareVote
 from hub.meeting.vote_results import DeclareResult
 from hub.meeting.vote_state import Subject
 from tests.browsing import ROOT, grave, pictured
+from tests.pace import PATIENCE_MS
 from tests.room_display.conftest import Past, shows
 from tests.room_display.council import CHAIR, LONG, LONGEST, SHORT
 
@@ -51,6 +53,9 @@ async def test_the_wall_lists_what_is_voted_on_together(chamber: Chamber) -> Non
     )
     band = await wall.locator(".w-big").evaluate("(one) => one.getBoundingClientRect().top")
     assert max(boxes) <= band
+    await expect(wall.locator(".w-drafts li").last).to_be_in_viewport(
+        ratio=0.99, timeout=PATIENCE_MS
+    )
     light = await chamber.wall(query="?theme=light")
     await light.locator(".w-drafts li").nth(3).wait_for()
     for one in (wall, light):

@@ -15,6 +15,7 @@ from hub.meeting.floor import GiveFloorTo
 from hub.meeting.hall import ShowScene
 from hub.meeting.kinds import SceneKind
 from hub.meeting.vote_opening import OpenVote
+from tests.browsing import ROOT, pictured
 from tests.room_display.conftest import shows, until
 from tests.room_display.council import DISCUSSION, DISPLAY, LONGEST_NAME, SHORT
 
@@ -83,11 +84,18 @@ async def test_an_interrupted_vote_stands_still(chamber: Chamber) -> None:
     await chamber.ask(OpenVote(vote=meeting.rooms["hall"].vote or ""))
     await shows(wall, "vote")
     chamber.hub.kill()
+    await wall.get_by_role("alert").get_by_text("Mất kết nối từ").wait_for()
+    await stands_still(wall)
+    await pictured(wall, ROOT / "artefacts/hall/hub-away.png")
     await asyncio.to_thread(chamber.hub.start)
     await wall.get_by_text("tạm dừng").wait_for()
+    assert await figure(wall) == "10:00"  # nothing was recorded after the opening
+    await stands_still(wall)
+
+
+async def stands_still(wall: Page) -> None:
     stands = await figure(wall)
-    assert stands.startswith("≈")
-    for _ in range(3):
+    for _ in range(2):
         await until(wall, "(globalThis.frames_seen = (globalThis.frames_seen ?? 0) + 1) % 90 === 0")
         assert await figure(wall) == stands
 

@@ -35,7 +35,7 @@ const PICTURE: Picture = {
     },
     order: ["D05", "E09"], groups: { G8: "Tổ đại biểu số 8 - Xã Nghi Lộc" },
   },
-  proceedings: undefined, groups: undefined,
+  proceedings: undefined, groups: undefined, versions: undefined, elections: undefined,
   plan: undefined,
   questioning: undefined,
   attendance: undefined,

@@ -28,9 +28,10 @@ export function until(now: ReadonlySignal<number>, endsAt: number): () => number
   return () => endsAt - now.value;
 }
 
-// The figure with its sign ("+00:18", "≈00:14") is one letter longer and still stays inside the ring.
+// The figure with its sign ("+00:18", "≈00:14") is longer and still stays inside the ring.
 const SHARE = 0.262;
-const LONGER = 0.84;
+const LETTERS = 5;
+const LONGER = 4.6;
 
 export function DrumClock(props: DrumClockProps): JSX.Element {
   const speech = props.times === "speech";
@@ -42,7 +43,7 @@ export function DrumClock(props: DrumClockProps): JSX.Element {
   } as const;
   const remaining = props.remaining();
   const { look, figure, lit, gold } = face(rule, remaining);
-  const height = (props.figure ?? props.size * SHARE) * (figure.length > 5 ? LONGER : 1);
+  const height = (props.figure ?? props.size * SHARE) * (figure.length > LETTERS ? LONGER / figure.length : 1);
   const size = { width: `${props.size}rem`, height: `${props.size}rem`, "--clock": `${height.toFixed(3)}rem` };
   const dark = TEETH - lit;
   return (

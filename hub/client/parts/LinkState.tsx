@@ -13,7 +13,7 @@ export type LinkShown =
   | { readonly kind: "live" }
   | { readonly kind: "late"; readonly seconds: number }
   | Away;
-interface Away { readonly kind: Hindrance | "lost"; readonly since: number }
+export interface Away { readonly kind: Hindrance | "lost"; readonly since: number }
 
 const HINDERED = {
   unreachable: "words.record_away",

@@ -53,7 +53,7 @@ export function ballotHint(ballot: Ballot): string {
     case "cast":
       return text("words.ballot_cast_hint");
     case "unrecorded":
-      return text("words.ballot_unrecorded_hint");
+      return text(ballot.halted ? "words.ballot_halted_hint" : "words.ballot_unrecorded_hint");
     case "unanswered":
       return text("words.ballot_unanswered_hint");
     case "late":

@@ -4,7 +4,7 @@ import type { ComponentChildren, JSX } from "preact";
 import { text } from "../catalogue.ts";
 import { digest } from "../format.ts";
 import { language } from "../theme.ts";
-import { bars, everybody, place, sum } from "./bars.ts";
+import { apart, bars, everybody, place, sum } from "./bars.ts";
 import type { Bar, Counts } from "./bars.ts";
 import { ChoiceMark } from "./Icon.tsx";
 
@@ -66,8 +66,7 @@ function Rows(props: { counts: Counts; needed: number; shares: boolean }): JSX.E
 function Apart({ counts, children }: { counts: Counts; children?: ComponentChildren }): JSX.Element {
   return (
     <div class="apart">
-      <span>{text("words.silent")} <b>{counts.silent}</b></span>
-      <span>{text("words.absent")} <b>{counts.absent}</b></span>
+      {apart(counts).map(({ word, count }) => <span key={word}>{text(word)} <b>{count}</b></span>)}
       {children}
     </div>
   );

@@ -1,7 +1,7 @@
 /** The counts of a personnel ballot, person by person, with their shares, their base, and what follows. */
 
 import type { JSX } from "preact";
-import { percent } from "../format.ts";
+import { share } from "../figures.ts";
 import type { LineResultShape, SheetLineShape, SheetResultShape, SheetShape } from "../protocol.ts";
 import { markWord, outcomeShort, outcomeWord, sayBallot } from "../sheet-words.ts";
 import { language } from "../theme.ts";
@@ -62,7 +62,7 @@ function Row({ row, sheet, line, provisional }: RowProps): JSX.Element {
       <td class="no">{row + 1}</td>
       <th scope="row"><Person line={sheet.lines[row]} part={sheet.parts?.find(({ id }) => id === sheet.lines[row]?.part)?.name} /></th>
       {sheet.marks.map((mark) => (
-        <td key={mark} class="ct"><b>{line.counts[mark] ?? 0}</b><small>{percent(line.percent[mark] ?? 0, 10_000, language.value)}</small></td>
+        <td key={mark} class="ct"><b>{line.counts[mark] ?? 0}</b><small>{share(line.percent[mark] ?? 0, language.value)}</small></td>
       ))}
       {!provisional && <td class="out"><abbr title={outcomeWord(outcome)}>{outcomeShort(outcome)}</abbr></td>}
     </tr>

@@ -20,6 +20,8 @@ export interface Pending {
 export interface Ballot {
   readonly secret: boolean;
   readonly open: boolean;
+  /** The hub is there and the vote stands still: a press waits for the chair, not for the link. */
+  readonly halted?: boolean;
   /** Of a named vote; of a secret one only that it is in the box (`castAt`), never the choice. */
   readonly recorded?: Recorded;
   readonly castAt?: string;

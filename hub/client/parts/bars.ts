@@ -1,17 +1,23 @@
 /** The three bars of a vote on one scale from nobody to everybody. */
 
+import type { Word } from "../catalogue.ts";
 import { percent } from "../format.ts";
 import type { Language } from "../format.ts";
+import type { Form } from "../protocol.ts";
 import { CHOICES } from "./choices.ts";
 import type { ChoiceName } from "./choices.ts";
 
-/** The counts of a vote; present = for + against + abstain + silent, and present + absent = everybody. */
+/** The counts of a vote; present = for + against + abstain + invalid + silent, and present + absent = everybody. */
 export interface Counts {
   readonly for: number;
   readonly against: number;
   readonly abstain: number;
   readonly silent: number;
   readonly absent: number;
+  /** Of paper ballots only. */
+  readonly invalid?: number;
+  /** Unless it is a named vote. */
+  readonly form?: Form;
 }
 
 export interface Bar {
@@ -24,7 +30,7 @@ export interface Bar {
 }
 
 export function present(counts: Counts): number {
-  return counts.for + counts.against + counts.abstain + counts.silent;
+  return counts.for + counts.against + counts.abstain + (counts.invalid ?? 0) + counts.silent;
 }
 
 export function everybody(counts: Counts): number {
@@ -48,7 +54,17 @@ export function bars(counts: Counts, language: Language): Bar[] {
   }));
 }
 
+const SILENT: Readonly<Record<Form, Word>> = {
+  named: "words.silent", secret: "words.silent_ballots", paper: "words.silent_ballots", hands: "words.silent_hands",
+};
+
+/** Who chose nothing, whose ballot was invalid, who was not there: never in one figure. */
+export function apart({ silent, invalid, absent, form = "named" }: Counts): readonly { word: Word; count: number }[] {
+  const spoilt = invalid ? [{ word: "words.invalid" as const, count: invalid }] : [];
+  return [{ word: SILENT[form], count: silent }, ...spoilt, { word: "words.absent", count: absent }];
+}
+
 /** "61 + 9 + 7 + 3 + 5": the proof that nobody is missing from the result. */
 export function sum(counts: Counts): string {
-  return [counts.for, counts.against, counts.abstain, counts.silent, counts.absent].join(" + ");
+  return [counts.for, counts.against, counts.abstain, ...apart(counts).map(({ count }) => count)].join(" + ");
 }

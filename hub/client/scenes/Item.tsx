@@ -1,8 +1,10 @@
 /** The item under way: its number, what it is, its title whole, and who presents it. */
 
 import type { JSX } from "preact";
-import { entryOf, numberOf, together } from "./facts.ts";
+import { numberOf } from "../figures.ts";
+import { entryOf } from "./facts.ts";
 import { Next } from "./Still.tsx";
+import { unbroken } from "./unbroken.ts";
 import { type SceneProps, Wall } from "./Wall.tsx";
 import { say } from "./words.ts";
 
@@ -17,9 +19,9 @@ export function Item({ picture, now }: SceneProps): JSX.Element {
         <div class="w-number">{number}</div>
         <div class="w-about">
           <div class="w-kind"><span class="w-number-small">{number}</span>{say(`hall.kind.${item?.kind ?? "other"}`)}</div>
-          <h1 class="w-title">{together(item?.title ?? "")}</h1>
+          <h1 class="w-title">{unbroken(item?.title ?? "")}</h1>
           {item !== undefined && item.presenter !== "" && (
-            <p class="w-by">{say("hall.presenter")} <b>{together(item.presenter)}</b></p>
+            <p class="w-by">{say("hall.presenter")} <b>{unbroken(item.presenter)}</b></p>
           )}
         </div>
       </div>

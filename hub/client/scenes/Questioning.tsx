@@ -2,16 +2,18 @@
 
 import type { ComponentChildren, JSX } from "preact";
 import { text } from "../catalogue.ts";
+import { speechLeft } from "../figures.ts";
 import { DrumClock } from "../parts/DrumClock.tsx";
 import { CombLine, Icon } from "../parts/Icon.tsx";
 import type { QuestionShape } from "../protocol.ts";
 import { heard, nextToAnswer, nextToAsk, roundOf, topicOf } from "../questioning.ts";
-import { belonging, nameOf, speechLeft, together } from "./facts.ts";
+import { belonging, nameOf } from "./facts.ts";
 import { type Films, NO_FILMS } from "./films.ts";
 import { useFit } from "./fit.ts";
 import type { Picture } from "./picture.ts";
 import { Rooms } from "./Rooms.tsx";
 import { Plates } from "./Speaker.tsx";
+import { unbroken } from "./unbroken.ts";
 import { type SceneProps, Wall } from "./Wall.tsx";
 import { say } from "./words.ts";
 
@@ -47,7 +49,7 @@ export function Questioning({ picture, now, films = NO_FILMS }: SceneProps & { f
     <Wall picture={picture} now={now} name="questioning" steps={6}>
       <div class="w-topic" data-box>
         <div class="w-kind">{say("hall.kind.questioning")}</div>
-        <h1 class="w-title" data-lines="3">{together(topicOf(questioning, question))}</h1>
+        <h1 class="w-title" data-lines="3">{unbroken(topicOf(questioning, question))}</h1>
       </div>
       <div class={`w-box w-halves-of${asker === undefined ? " w-alone" : ""}`} data-box>
         {asker !== undefined && <Half picture={picture} person={asker} label={say(anew ? "hall.asks_again" : "hall.asks")} speaks={asks} word={say("hall.asking_now")} />}
@@ -69,7 +71,7 @@ function Half({ picture, person, label, speaks, word }: HalfProps): JSX.Element 
     <div class={`w-half${speaks ? " speaks" : ""}`} data-box>
       <div class="w-label">{label}</div>
       <p class="w-name" data-lines="3">{known?.name ?? ""}</p>
-      {lines.map((line) => <p class="w-group" key={line}>{together(line)}</p>)}
+      {lines.map((line) => <p class="w-group" key={line}>{unbroken(line)}</p>)}
       <div class="w-state">{speaks && <><Icon name="microphone" />{word}</>}</div>
     </div>
   );
@@ -104,7 +106,7 @@ function Third({ picture, person, label, speaks, word }: HalfProps): JSX.Element
     <div class={`w-who${speaks ? " speaks" : ""}`} data-box>
       <div class="w-kind">{speaks && <Icon name="microphone" />}{speaks ? word : label}</div>
       <p class="w-name" data-lines="2">{known?.name ?? ""}</p>
-      <p class="w-group">{together(lines.join(" - "))}</p>
+      <p class="w-group">{unbroken(lines.join(" - "))}</p>
     </div>
   );
 }

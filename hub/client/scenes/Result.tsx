@@ -2,20 +2,19 @@
 
 import type { JSX } from "preact";
 import { text } from "../catalogue.ts";
+import { countsSeen, share } from "../figures.ts";
 import { digest } from "../format.ts";
-import { bars } from "../parts/bars.ts";
+import { matterOf } from "../matter.ts";
+import { apart, bars } from "../parts/bars.ts";
 import type { Counts } from "../parts/bars.ts";
 import { ChoiceMark } from "../parts/Icon.tsx";
 import type { ResultShape, VotePart } from "../protocol.ts";
 import { language } from "../theme.ts";
-import { aboutOf } from "../series.ts";
-import { aboutWords } from "../series-words.ts";
 import { ChoiceBars } from "./ChoiceBars.tsx";
-import { countsOf, share, together } from "./facts.ts";
 import { HallSeats } from "./HallSeats.tsx";
+import { Matter, Question } from "./Matter.tsx";
 import { revealed } from "./plan.ts";
 import { type SceneProps, Wall } from "./Wall.tsx";
-import { say } from "./words.ts";
 
 export type Style = "numbers" | "bars" | "seats";
 
@@ -27,16 +26,20 @@ export function styleOf({ picture }: Pick<SceneProps, "picture">): Style {
   return scene?.style === "seats" && known ? "seats" : "bars";
 }
 
+/** The step at which the figures have made way for words. */
+const TIGHT = 5;
+
 export function Result(props: SceneProps): JSX.Element | null {
   const { picture, now } = props;
   const vote = picture.scene?.vote;
-  const counts = vote && countsOf(vote);
+  const counts = vote && countsSeen(vote);
   if (!vote?.result || !counts) return null;
   const style = styleOf(props);
-  const about = aboutOf(picture.proceedings, vote.about);
+  const { kind, lines } = matterOf(picture, vote);
   return (
-    <Wall picture={picture} now={now} name="result" steps={5} class={`as-${style}`}>
-      <h1 class="w-question">{about && <b>{aboutWords(about)}: </b>}{together(vote.title)}</h1>
+    <Wall picture={picture} now={now} name="result" steps={7} first={lines.length > 0 ? TIGHT : 0} class={`as-${style}${lines.length > 0 ? " w-listed" : ""}`}>
+      <Question vote={vote} kind={kind} />
+      {lines.length > 0 && <Matter lines={lines} since={vote.declared_at ?? 0} now={now} />}
       <div class="w-box">
         <div class="w-verdict" data-box>
           <Verdict result={vote.result} got={counts.for} />
@@ -87,20 +90,10 @@ function Numbers({ counts }: { counts: Counts }): JSX.Element {
   );
 }
 
-const SILENT = {
-  named: () => text("words.silent"),
-  secret: () => say("hall.silent_ballots"),
-  paper: () => say("hall.silent_ballots"),
-  hands: () => say("hall.silent_hands"),
-} as const;
-
-/** Who was there and chose nothing, who was not there: never in one figure. */
 function Apart({ vote, counts }: { vote: VotePart; counts: Counts }): JSX.Element {
   return (
     <footer class="w-apart">
-      <span>{SILENT[vote.form]()} <b>{counts.silent}</b></span>
-      {vote.tally?.invalid !== undefined && <span>{say("hall.invalid")} <b>{vote.tally.invalid}</b></span>}
-      <span>{text("words.absent")} <b>{counts.absent}</b></span>
+      {apart(counts).map(({ word, count }) => <span key={word}>{text(word)} <b>{count}</b></span>)}
       <span class="w-digest">{text("words.journal_digest", { digest: digest(vote.result?.digest ?? "") })}</span>
     </footer>
   );

@@ -2,16 +2,19 @@
 
 import type { JSX } from "preact";
 import { text } from "../catalogue.ts";
+import { numberOf, share, voteClock } from "../figures.ts";
 import { digest } from "../format.ts";
+import { matterOf } from "../matter.ts";
 import { DrumClock } from "../parts/DrumClock.tsx";
 import { SheetMark } from "../parts/SheetMark.tsx";
 import type { LineResultShape, SheetResultShape, SheetShape, VotePart } from "../protocol.ts";
 import { headWord, kindWord, outcomeShort, postWord, sayBallot } from "../sheet-words.ts";
 import { language } from "../theme.ts";
-import { numberOf, share, together, voteClock } from "./facts.ts";
-import type { Picture } from "./picture.ts";
+import { Question } from "./Matter.tsx";
+import { type Picture, stoppedAt } from "./picture.ts";
 import { type SheetEntry, entriesAt } from "./sheet-entries.ts";
 import type { Page } from "./sheet-pages.ts";
+import { unbroken } from "./unbroken.ts";
 import { type SceneProps, Wall } from "./Wall.tsx";
 import { say } from "./words.ts";
 
@@ -32,13 +35,13 @@ export function SheetVote({ picture, now }: SceneProps): JSX.Element | null {
       <header class="w-sheet-head">
         <div>
           <div class="w-kind">{headOf(picture, vote, sheet)}</div>
-          <h1 class="w-title">{together(vote.title)}</h1>
+          <h1 class="w-title">{unbroken(vote.title)}</h1>
         </div>
-        <Clock vote={vote} now={now} />
+        <Clock picture={picture} vote={vote} now={now} />
       </header>
       <ul class={`w-names${isLong(sheet) ? " two" : ""}`}>
         {entries.map((entry) => ("post" in entry
-          ? <li key={entry.post.id} class="w-post">{postWord(entry.post)}</li>
+          ? <li key={entry.post.id} class="w-post">{unbroken(postWord(entry.post))}</li>
           : <li key={entry.row}><i>{entry.row + 1}</i><span>{sheet.lines[entry.row]?.name}</span></li>))}
       </ul>
       <footer class="w-sheet-foot">
@@ -68,13 +71,13 @@ function PageOf({ page }: { page: Page }): JSX.Element | null {
   return <span class="w-page">{sayBallot("ballots.page", { page: page.page, pages: page.pages })}</span>;
 }
 
-function headOf({ agenda }: Picture, vote: VotePart, sheet: SheetShape): string {
-  const number = numberOf(agenda, vote.item);
-  return [kindWord(sheet), number !== undefined && text("words.item", { number })].filter(Boolean).join(" · ");
+function headOf(picture: Picture, vote: VotePart, sheet: SheetShape): string {
+  const number = numberOf(picture.agenda, vote.item);
+  return [vote.private && say("hall.private"), kindWord(sheet), matterOf(picture, vote).kind, number !== undefined && text("words.item", { number })].filter(Boolean).join(" · ");
 }
 
-function Clock({ vote, now }: { vote: VotePart } & Pick<SceneProps, "now">): JSX.Element | null {
-  const clock = voteClock(vote);
+function Clock({ picture, vote, now }: { vote: VotePart } & SceneProps): JSX.Element | null {
+  const clock = voteClock(vote, stoppedAt(picture));
   if (clock === undefined) return <b class="w-where">{say(vote.stage === "open" ? "hall.casting" : vote.stage === "counting" ? "hall.counting" : "hall.vote_closed")}</b>;
   return <DrumClock times="vote" state={clock.state} total={clock.total} size={13} figure={3.4} remaining={() => clock.left(now.value)} />;
 }
@@ -92,7 +95,7 @@ export function SheetResult({ picture, now }: SceneProps): JSX.Element | null {
   const { entries, page } = entriesAt(sheet, height, sheet.kind === "election" ? RESULTS + 1 : RESULTS, now.value);
   return (
     <Wall picture={picture} now={now} name="sheet-result" class={`w-marks-${sheet.marks.length} w-of-${sheet.kind}`}>
-      <h1 class="w-question">{together(vote.title)}</h1>
+      <Question vote={vote} kind={matterOf(picture, vote).kind} />
       <div class="w-figures">
         <div class="w-row w-heads">
           <span class="w-papers">{sayBallot("ballots.valid")} <b>{result.valid}/{result.returned}</b></span>

@@ -2,14 +2,16 @@
 
 import type { ComponentChildren, JSX } from "preact";
 import { text } from "../catalogue.ts";
+import { speechLeft } from "../figures.ts";
 import { hour } from "../format.ts";
 import { DrumClock } from "../parts/DrumClock.tsx";
 import { CombLine, Logo } from "../parts/Icon.tsx";
 import type { ItemKind, SpeechShape } from "../protocol.ts";
-import { belonging, nameOf, shortCouncil, speechLeft } from "./facts.ts";
+import { belonging, nameOf, shortCouncil } from "./facts.ts";
 import { type Films, NO_FILMS } from "./films.ts";
 import type { Picture } from "./picture.ts";
 import { Rooms } from "./Rooms.tsx";
+import { unbroken } from "./unbroken.ts";
 import { Mark, type SceneProps, Wall } from "./Wall.tsx";
 import { useFit } from "./fit.ts";
 import { say } from "./words.ts";
@@ -87,7 +89,7 @@ function Who({ picture }: { picture: Picture }): JSX.Element {
     <div class="w-who" data-box>
       <div class="w-kind">{kindOf(picture)}</div>
       <h1 class="w-name" data-lines="2">{person?.name ?? ""}</h1>
-      {belonging(picture, person).map((line) => <p class="w-group" key={line}>{line}</p>)}
+      {belonging(picture, person).map((line) => <p class="w-group" key={line}>{unbroken(line)}</p>)}
     </div>
   );
 }

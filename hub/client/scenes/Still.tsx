@@ -5,8 +5,9 @@ import { text } from "../catalogue.ts";
 import { hour } from "../format.ts";
 import { HalfDrum } from "../parts/HalfDrum.tsx";
 import { Logo } from "../parts/Icon.tsx";
-import { afterBreak, dayOf, together } from "./facts.ts";
+import { afterBreak, dayOf } from "./facts.ts";
 import type { Entry } from "./facts.ts";
+import { unbroken } from "./unbroken.ts";
 import { type SceneProps, Mark, Wall } from "./Wall.tsx";
 import { say } from "./words.ts";
 
@@ -28,10 +29,10 @@ export function Welcome({ picture, now }: SceneProps): JSX.Element {
       <Arches />
       <div class="w-centre" data-box>
         <Logo />
-        <h1 class="w-council">{together(session?.council ?? "")}</h1>
-        <h2>{together(session?.name ?? "")}</h2>
+        <h1 class="w-council">{unbroken(session?.council ?? "")}</h1>
+        <h2>{unbroken(session?.name ?? "")}</h2>
         {session !== undefined && <p>{days(session.starts, session.ends)}</p>}
-        {session !== undefined && session.venue !== "" && <p>{together(session.venue)}</p>}
+        {session !== undefined && session.venue !== "" && <p>{unbroken(session.venue)}</p>}
       </div>
     </Wall>
   );
@@ -78,7 +79,7 @@ export function Notice({ picture, now }: SceneProps): JSX.Element {
     <Wall picture={picture} now={now} name="notice" steps={5}>
       <div class="w-box" data-box>
         <div class="w-kind">{say("hall.notice")}</div>
-        <p class="w-title">{picture.scene?.text}</p>
+        <p class="w-title">{unbroken(picture.scene?.text ?? "")}</p>
       </div>
     </Wall>
   );
@@ -109,7 +110,7 @@ function Countdown({ now, at, note }: Pick<SceneProps, "now"> & { at: number | u
 
 /** What follows, on as many lines as it may have; a longer title ends in an ellipsis, it is read out in its time. */
 export function Next({ entry }: { entry: Entry }): JSX.Element {
-  const title = together(entry.title);
+  const title = unbroken(entry.title);
   return (
     <footer class="w-foot">
       <b>{text("words.next")}</b>

@@ -2,7 +2,7 @@
 
 import type { JSX } from "preact";
 import { text } from "../catalogue.ts";
-import { together } from "./facts.ts";
+import { unbroken } from "./unbroken.ts";
 import { type SceneProps, Wall } from "./Wall.tsx";
 import { say } from "./words.ts";
 
@@ -21,8 +21,8 @@ export function Summary({ picture, now }: SceneProps): JSX.Element | null {
         <span class="w-aside">{text("words.summary_counts", { opinions: summary.opinions, speakers: summary.speakers.length })}</span>
       </div>
       <div class="w-box" data-box>
-        <h1 class="w-title">{together(groups?.rooms[summary.room]?.name ?? "")}</h1>
-        <ul class="w-points">{shown.map((point) => <li key={point}>{together(point)}</li>)}</ul>
+        <h1 class="w-title">{unbroken(groups?.rooms[summary.room]?.name ?? "")}</h1>
+        <ul class="w-points">{shown.map((point) => <li key={point}>{unbroken(point)}</li>)}</ul>
       </div>
     </Wall>
   );

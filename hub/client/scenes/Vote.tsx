@@ -2,72 +2,67 @@
 
 import type { JSX } from "preact";
 import { text } from "../catalogue.ts";
+import { countsSeen, numberOf, voteClock } from "../figures.ts";
+import { matterOf } from "../matter.ts";
 import { CombTally } from "../parts/CombTally.tsx";
 import { DrumClock } from "../parts/DrumClock.tsx";
 import type { Form, VotePart } from "../protocol.ts";
-import { aboutOf, itemOf } from "../series.ts";
-import { aboutWords } from "../series-words.ts";
+import { itemOf } from "../series.ts";
 import { ChoiceBars } from "./ChoiceBars.tsx";
-import { countsOf, numberOf, together, voteClock } from "./facts.ts";
-import type { Picture } from "./picture.ts";
+import { Matter } from "./Matter.tsx";
+import { type Picture, stoppedAt } from "./picture.ts";
+import { unbroken } from "./unbroken.ts";
 import { type SceneProps, Wall } from "./Wall.tsx";
 import { say } from "./words.ts";
 
 /** Forms in which the hub itself takes the ballots; in the others people count when all is over. */
 const TAKEN: ReadonlySet<Form> = new Set(["named", "secret"]);
+/** The step at which clock and comb have made way for words. */
+const WHOLE_WALL = 6;
 
 export function Vote({ picture, now }: SceneProps): JSX.Element | null {
   const vote = picture.scene?.vote;
   if (vote === undefined) return null;
-  const counts = countsOf(vote);
+  const { kind, lines } = matterOf(picture, vote);
+  const listed = lines.length > 0;
   return (
-    <Wall picture={picture} now={now} name="vote" steps={8} class={counts ? "w-live" : ""}>
+    <Wall picture={picture} now={now} name="vote" steps={8} first={listed ? WHOLE_WALL : 0} class={`${vote.tally ? "w-live" : ""}${listed ? " w-listed" : ""}`}>
       <div class="w-question">
-        <div class="w-kind">{headOf(picture, vote)}</div>
-        <div class="w-box" data-box><h1 class="w-title">{together(vote.title)}</h1><Drafts picture={picture} vote={vote} /></div>
-        <div class="w-clock"><Clock vote={vote} now={now} /></div>
+        <div class="w-kind">{unbroken(headOf(picture, vote, kind))}</div>
+        <div class="w-box" data-box><h1 class="w-title">{unbroken(vote.title)}</h1>{listed && <Matter lines={lines} since={vote.opened_at ?? 0} now={now} />}</div>
+        <div class="w-clock"><Clock picture={picture} vote={vote} now={now} /></div>
       </div>
-      <div class="w-band">
-        <div class="w-big">{TAKEN.has(vote.form) ? vote.pressed : vote.present}<i>/{TAKEN.has(vote.form) ? vote.present : vote.total}</i></div>
-        <div class="w-label">
-          {say(!TAKEN.has(vote.form) ? "hall.present" : vote.form === "secret" ? "hall.ballots_in" : "hall.voted")}
-        </div>
-        <div class="w-rule">
-          {counts && <b class="w-gilt">{text("words.provisional")}</b>}
-          {say(counts ? "hall.need" : "hall.passes_when", { needed: vote.needed, base: vote.base })}
-        </div>
-        {counts ? <ChoiceBars counts={counts} needed={vote.needed} /> : <Comb vote={vote} />}
-      </div>
+      <Band vote={vote} />
     </Wall>
   );
 }
 
-/** The drafts that are voted on together, as far as the wall can hold them. */
-function Drafts({ picture, vote }: { picture: Picture; vote: VotePart }): JSX.Element | null {
-  const about = aboutOf(picture.proceedings, vote.about);
-  if (about?.is !== "consent") return null;
-  const shown = about.drafts.slice(0, MOST_DRAFTS);
-  const more = about.drafts.length - shown.length;
+function Band({ vote }: { vote: VotePart }): JSX.Element {
+  const counts = countsSeen(vote);
   return (
-    <ol class="w-drafts">
-      {shown.map(({ id, title }) => <li key={id}>{together(title)}</li>)}
-      {more > 0 && <li class="w-more">{say("hall.more_drafts", { count: more })}</li>}
-    </ol>
+    <div class="w-band">
+      <div class="w-big">{TAKEN.has(vote.form) ? vote.pressed : vote.present}<i>/{TAKEN.has(vote.form) ? vote.present : vote.total}</i></div>
+      <div class="w-label">
+        {say(!TAKEN.has(vote.form) ? "hall.present" : vote.form === "secret" ? "hall.ballots_in" : "hall.voted")}
+      </div>
+      <div class="w-rule">
+        {counts && <b class="w-gilt">{text("words.provisional")}</b>}
+        {say(counts ? "hall.need" : "hall.passes_when", { needed: vote.needed, base: vote.base })}
+      </div>
+      {counts ? <ChoiceBars counts={counts} needed={vote.needed} /> : <Comb vote={vote} />}
+    </div>
   );
 }
 
-const MOST_DRAFTS = 4;
-
-function headOf({ agenda, proceedings }: Picture, vote: VotePart): string {
+function headOf({ agenda }: Picture, vote: VotePart, kind: string | undefined): string {
   const number = numberOf(agenda, itemOf(vote));
-  const about = aboutOf(proceedings, vote.about);
-  const kind = say(`hall.form_${vote.form}`);
-  const form = about === undefined ? kind : `${kind} · ${aboutWords(about)}`;
-  return number === undefined ? form : `${form} · ${text("words.item", { number })}`;
+  const form = say(`hall.form_${vote.form}`);
+  const item = number !== undefined && text("words.item", { number });
+  return [vote.private && say("hall.private"), !kind?.startsWith(form) && form, kind, item].filter(Boolean).join(" · ");
 }
 
-function Clock({ vote, now }: { vote: VotePart } & Pick<SceneProps, "now">): JSX.Element {
-  const clock = voteClock(vote);
+function Clock({ picture, vote, now }: { vote: VotePart } & SceneProps): JSX.Element {
+  const clock = voteClock(vote, stoppedAt(picture));
   if (clock === undefined) return <Stage vote={vote} />;
   return (
     <DrumClock
@@ -77,7 +72,7 @@ function Clock({ vote, now }: { vote: VotePart } & Pick<SceneProps, "now">): JSX
       size={33}
       figure={8.5}
       remaining={() => clock.left(now.value)}
-      {...(clock.state === "running" ? {} : { note: say("hall.vote_paused") })}
+      {...(clock.state === "running" || picture.stopped?.kind === "lost" ? {} : { note: say("hall.vote_paused") })}
     />
   );
 }

@@ -5,9 +5,11 @@ import type { ComponentChildren, JSX } from "preact";
 import { text } from "../catalogue.ts";
 import { hour } from "../format.ts";
 import { CombLine, Logo } from "../parts/Icon.tsx";
-import { shortCouncil, together } from "./facts.ts";
+import { LinkState } from "../parts/LinkState.tsx";
+import { shortCouncil } from "./facts.ts";
 import { useFit } from "./fit.ts";
 import type { Picture } from "./picture.ts";
+import { unbroken } from "./unbroken.ts";
 import { say } from "./words.ts";
 
 export interface SceneProps {
@@ -38,8 +40,8 @@ function Head({ picture, now, nameless }: SceneProps & { nameless: boolean }): J
         : (
           <>
             <b class="w-council">
-              <span class="w-full">{together(session.council)}</span>
-              <span class="w-short">{together(shortCouncil(session.council))}</span>
+              <span class="w-full">{unbroken(session.council)}</span>
+              <span class="w-short">{unbroken(shortCouncil(session.council))}</span>
             </b>
             {session.number !== "" && <span class="w-session">{say("hall.session", { number: session.number })}</span>}
           </>
@@ -56,6 +58,8 @@ export interface WallProps extends SceneProps {
   name: string;
   /** How many steps its letters have. */
   steps?: number;
+  /** The first of them that is tried. */
+  first?: number;
   /** Leaves the council's name out of the head, where the scene says it itself. */
   nameless?: boolean;
   class?: string;
@@ -64,10 +68,15 @@ export interface WallProps extends SceneProps {
 
 export function Wall(props: WallProps): JSX.Element {
   const { picture, now, name, steps = 1, nameless = false, children } = props;
-  const main = useFit<HTMLElement>(steps);
+  const main = useFit<HTMLElement>(steps, props.first);
   return (
     <div class="w-wall" data-scene={name}>
       <Head picture={picture} now={now} nameless={nameless} />
+      {picture.stopped && (
+        <div class="w-halted" role="alert">
+          <b>{say(picture.stopped.kind === "lost" ? "hall.figures_stopped" : "hall.vote_halted")}</b><LinkState link={picture.stopped} />
+        </div>
+      )}
       <main class={`w-main w-${name}${props.class ? ` ${props.class}` : ""}`} ref={main}>{children}</main>
     </div>
   );

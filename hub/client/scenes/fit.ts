@@ -10,11 +10,13 @@ import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
 const SLACK = 1;
 
 /** Heights are those of lines, not of letters: marks may reach out of a line that is set close, and are not cut by it. */
-function overflows(box: Element): boolean {
+function overflows(box: HTMLElement): boolean {
   const outer = box.getBoundingClientRect();
+  // The desk's preview is scaled down, and must take the very step that the wall takes.
+  const slack = SLACK * (outer.width / box.offsetWidth);
   const higher = [...box.children].some((child) => {
     const inner = child.getBoundingClientRect();
-    return inner.height > 0 && (inner.bottom > outer.bottom + SLACK || inner.top < outer.top - SLACK);
+    return inner.height > 0 && (inner.bottom > outer.bottom + slack || inner.top < outer.top - slack);
   });
   return higher || box.scrollWidth > box.clientWidth + SLACK;
 }
@@ -27,25 +29,25 @@ function tooLong(text: HTMLElement): boolean {
 
 /** Nothing in the scene is cut: neither the scene, nor a box of it marked `data-box`, nor a line too many. */
 export function settled(scene: HTMLElement): boolean {
-  const boxes = [scene, ...scene.querySelectorAll("[data-box]")];
+  const boxes = [scene, ...scene.querySelectorAll<HTMLElement>("[data-box]")];
   return !boxes.some(overflows) && ![...scene.querySelectorAll<HTMLElement>("[data-lines]")].some(tooLong);
 }
 
 /** `data-step` lists the steps taken so far, so that a style says `[data-step~="2"]` for the second and all after it. */
-export function fit(scene: HTMLElement, steps: number): void {
+export function fit(scene: HTMLElement, steps: number, first = 0): void {
   let taken = "0";
   for (let step = 0; step < steps; step += 1) {
     if (step > 0) taken += ` ${step}`;
     scene.dataset.step = taken;
-    if (settled(scene)) return;
+    if (step >= first && settled(scene)) return;
   }
 }
 
 /** Finds the step anew whenever the scene is drawn, its box changes, or letters arrive. */
-export function useFit<E extends HTMLElement>(steps: number): RefObject<E | null> {
+export function useFit<E extends HTMLElement>(steps: number, first = 0): RefObject<E | null> {
   const scene = useRef<E>(null);
   const again = (): void => {
-    if (scene.current) fit(scene.current, steps);
+    if (scene.current) fit(scene.current, steps, first);
   };
   useLayoutEffect(again);
   useEffect(() => {
@@ -58,6 +60,6 @@ export function useFit<E extends HTMLElement>(steps: number): RefObject<E | null
       sizes.disconnect();
       document.fonts.removeEventListener("loadingdone", again);
     };
-  }, [steps]);
+  }, [steps, first]);
   return scene;
 }

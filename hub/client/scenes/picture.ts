@@ -1,14 +1,33 @@
 /** What the hall sees at one moment, and which scene is drawn of it; the desk's preview is made of the same. */
 
+import type { ReadonlySignal } from "@preact/signals";
+import type { Link } from "../link.ts";
+import type { Away } from "../parts/LinkState.tsx";
 import type { Parts, SceneKind, ScenePart, VotePart } from "../protocol.ts";
 import type { PartSignals } from "../store.ts";
+import { linkShown } from "../told.ts";
 
-const NAMES = ["session", "agenda", "people", "plan", "attendance", "floor", "questioning", "scene", "proceedings", "groups"] as const;
+const NAMES = ["session", "agenda", "people", "plan", "attendance", "floor", "questioning", "scene", "proceedings", "groups", "versions", "elections"] as const;
 
-export type Picture = { readonly [N in (typeof NAMES)[number]]: Parts[N] | undefined };
+export type Picture = { readonly [N in (typeof NAMES)[number]]: Parts[N] | undefined } & {
+  /** Why, and since when, the open vote on the wall is not known to go on. */
+  readonly stopped?: Away | undefined;
+};
+
+/** The wall keeps calm through any trouble, but a vote must not seem to run out while perhaps nobody can vote. */
+function stoppedBy(link: ReadonlySignal<Link> | undefined, vote: VotePart | undefined): Away | undefined {
+  if (vote?.stage !== "open" || link?.value.heardAt === undefined) return undefined;
+  const shown = linkShown(link.value, link.value.heardAt);
+  return "since" in shown ? shown : undefined;
+}
+
+/** From when on (µs) the clock of that vote stands. */
+export function stoppedAt({ stopped }: Picture): number | undefined {
+  return stopped && stopped.since * 1000;
+}
 
 /** Everything a scene may need, as it stands now; read inside an effect it tells of every change. */
-export function pictureOf(parts: Pick<PartSignals, (typeof NAMES)[number]>): Picture {
+export function pictureOf(parts: Pick<PartSignals, (typeof NAMES)[number]>, link?: ReadonlySignal<Link>): Picture {
   return {
     session: parts.session.value,
     agenda: parts.agenda.value,
@@ -20,6 +39,9 @@ export function pictureOf(parts: Pick<PartSignals, (typeof NAMES)[number]>): Pic
     scene: parts.scene.value,
     proceedings: parts.proceedings.value,
     groups: parts.groups.value,
+    versions: parts.versions.value,
+    elections: parts.elections.value,
+    stopped: stoppedBy(link, parts.scene.value?.vote),
   };
 }
 

@@ -2,10 +2,9 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { countsSeen, share, speechLeft, voteClock } from "../../../../hub/client/figures.ts";
 import type { PersonShape, VotePart } from "../../../../hub/client/protocol.ts";
-import {
-  afterBreak, belonging, countsOf, dayOf, entryOf, share, shortCouncil, speechLeft, together, voteClock,
-} from "../../../../hub/client/scenes/facts.ts";
+import { afterBreak, belonging, dayOf, entryOf, shortCouncil, together } from "../../../../hub/client/scenes/facts.ts";
 import { PICTURE, VOTE } from "./hall.ts";
 
 const SECOND = 1_000_000;
@@ -44,9 +43,9 @@ test("a vote's clock runs to its end, longer when it was extended", () => {
   assert.equal(clock?.left(51 * SECOND), 10_000);
 });
 
-test("an interrupted vote stands at about what was left when the hub last spoke", () => {
-  const clock = voteClock({ ...VOTE, opened_at: SECOND, interrupted_at: 11 * SECOND });
-  assert.equal(clock?.state, "estimated");
+test("an interrupted vote stands at what the hub says was left", () => {
+  const clock = voteClock({ ...VOTE, opened_at: SECOND, interrupted_at: 90 * SECOND, left: 20 * SECOND });
+  assert.equal(clock?.state, "paused");
   assert.equal(clock?.left(99 * SECOND), 20_000);
 });
 
@@ -57,9 +56,9 @@ test("where people count by hand there is no clock, nor once a vote is closed", 
 });
 
 test("counts are there only where the hub tells them", () => {
-  assert.equal(countsOf(VOTE), undefined);
+  assert.equal(countsSeen(VOTE), undefined);
   const tally = { in_favour: 61, against: 9, abstain: 7, not_voted: 3 };
-  assert.deepEqual(countsOf({ ...VOTE, tally }), { for: 61, against: 9, abstain: 7, silent: 3, absent: 5 });
+  assert.deepEqual(countsSeen({ ...VOTE, tally }), { for: 61, against: 9, abstain: 7, silent: 3, absent: 5 });
 });
 
 test("a share is the hub's own figure", () => {

@@ -56,6 +56,6 @@ export const PICTURE: Picture = {
   },
   floor: undefined,
   questioning: undefined,
-  proceedings: undefined, groups: undefined,
+  proceedings: undefined, groups: undefined, versions: undefined, elections: undefined,
   scene: { kind: "item", follow: true, style: "bars", text: "", next_item: "b" },
 };

@@ -1,0 +1,32 @@
+/** What a vote asks: its title and what it is about, never cut; where room is short it scrolls in itself. */
+
+import type { JSX } from "preact";
+import { type Matter, matterOf } from "../../hub/client/matter.ts";
+import { MatterLines } from "../../hub/client/parts/MatterLines.tsx";
+import type { PastVoteShape, VotePart } from "../../hub/client/protocol.ts";
+import type { Tablet } from "./tablet.ts";
+import { say } from "./words.ts";
+
+type AnyVote = VotePart | PastVoteShape;
+
+export function matterOn(tablet: Tablet, vote: AnyVote): Matter {
+  const { session, agenda, proceedings, versions, elections } = tablet.live.parts;
+  return matterOf({ session: session.value, agenda: agenda.value, proceedings: proceedings.value, versions: versions.value, elections: elections.value }, vote);
+}
+
+export function Listed({ tablet, vote }: { tablet: Tablet; vote: AnyVote }): JSX.Element {
+  return <MatterLines class="listed" lines={matterOn(tablet, vote).lines} />;
+}
+
+export function Asked({ tablet, vote, id }: { tablet: Tablet; vote: AnyVote; id: string }): JSX.Element {
+  return (
+    <div class="asked" tabIndex={0}>
+      <h1 class="serif" id={id} tabIndex={-1}>{vote.title}</h1>
+      <Listed tablet={tablet} vote={vote} />
+    </div>
+  );
+}
+
+export function Private({ vote }: { vote: AnyVote }): JSX.Element | null {
+  return vote.private ? <b class="tag">{say("tablet.private")}</b> : null;
+}

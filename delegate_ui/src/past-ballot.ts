@@ -1,0 +1,21 @@
+/** "Phiếu của tôi" in a vote that is over. */
+
+import { text } from "../../hub/client/catalogue.ts";
+import { moment } from "../../hub/client/format.ts";
+import type { Choice, OwnPart, PastVoteShape } from "../../hub/client/protocol.ts";
+import { onTablets } from "./page.ts";
+import { say } from "./words.ts";
+
+export interface PastBallot { readonly word: string; readonly note?: string; readonly mark?: Choice | "lock" }
+
+/** Nothing for whoever is no delegate. */
+export function pastBallot(own: OwnPart | undefined, past: PastVoteShape): PastBallot | undefined {
+  if (!own?.may_vote) return undefined;
+  if (!onTablets(past)) return { word: say("tablet.mine_unnamed") };
+  const mine = own.past?.[past.id];
+  if (mine === undefined) return { word: text("words.absent") };
+  if (!mine.cast) return { word: text("words.ballot_missed"), note: say("tablet.mine_none") };
+  if (mine.choice === undefined) return { word: say("tablet.mine_secret"), note: say("tablet.mine_secret_hint"), mark: "lock" };
+  const note = say(mine.changed ? "tablet.mine_changed" : "tablet.mine_at", { time: moment((mine.at ?? 0) / 1000) });
+  return { word: text(`words.${mine.choice}`), note, mark: mine.choice };
+}

@@ -1,0 +1,79 @@
+/** What a vote is about beside its title, in the same words on every screen. */
+
+import { text } from "./catalogue.ts";
+import { numberOf } from "./figures.ts";
+import type { AgendaDifferenceShape, ElectionShape, Parts, PastVoteShape, SheetShape, VotePart } from "./protocol.ts";
+import { aboutWords } from "./series-words.ts";
+import { type About, aboutOf } from "./series.ts";
+import { differenceWords } from "./versions.ts";
+
+/** The parts it is read from: the desk's facts and the wall's picture both have them. */
+export type Known = { readonly [N in "session" | "agenda" | "proceedings" | "versions" | "elections"]?: Parts[N] | undefined };
+
+export interface MatterLine {
+  /** "Mục 48", "Thêm mục 12", a post; may be empty. */
+  readonly lead: string;
+  readonly text: string;
+}
+
+export interface Matter {
+  /** A few words above the title: "Biểu quyết chung 4 dự thảo", "Vòng 2, còn bầu 1 người". */
+  readonly kind: string | undefined;
+  /** Below the title, each whole: drafts, changes of the programme, candidates by post, an amendment's wording. */
+  readonly lines: readonly MatterLine[];
+}
+
+type Asked = VotePart | PastVoteShape;
+
+export function matterOf(known: Known, vote: Asked): Matter {
+  if (vote.sheet) return { kind: roundOf(vote.sheet), lines: [] };
+  if (vote.about?.kind === "procedure" && vote.about.part === "candidates") {
+    const election = known.elections?.elections[vote.about.of ?? ""];
+    return { kind: text("words.about_candidates"), lines: election ? candidates(election, vote) : [] };
+  }
+  const about = aboutOf(known.proceedings, vote.about);
+  return { kind: about && aboutWords(about), lines: about ? linesOf(known, about, vote) : [] };
+}
+
+/** Posts that are in different rounds say so each by itself. */
+function roundOf({ parts = [] }: SheetShape): string | undefined {
+  const round = parts[0]?.round;
+  if (round === undefined || parts.some((part) => part.round !== round)) return undefined;
+  return text("words.about_round", { round, seats: parts.reduce((sum, { seats }) => sum + seats, 0) });
+}
+
+/** A list goes on changing unless this vote closed it: of another past vote only the posts are certain. */
+function candidates(election: ElectionShape, vote: Asked): readonly MatterLine[] {
+  if ("at" in vote && election.closed_by !== vote.id) return election.posts.map(({ name }) => ({ lead: "", text: name }));
+  const standing = election.order.flatMap((id) => election.candidates[id] ?? []).filter(({ withdrawn }) => withdrawn === undefined);
+  return election.posts.map(({ id, name, seats }) => ({
+    lead: text("words.about_post", { post: name, seats }),
+    text: standing.filter(({ post }) => post === id).map((one) => one.name).join(", ") || text("words.about_nobody"),
+  }));
+}
+
+function linesOf(known: Known, about: About, vote: Asked): readonly MatterLine[] {
+  switch (about.is) {
+    case "agenda": return changes(known, vote);
+    case "amendment":
+      return vote.title.includes(about.amendment.text) ? [] : [{ lead: about.amendment.place ?? "", text: about.amendment.text }];
+    case "consent":
+      return about.drafts.map(({ item, title }) => {
+        const number = numberOf(known.agenda, item);
+        return { lead: number === undefined ? "" : text("words.item", { number }), text: title };
+      });
+    default: return [];
+  }
+}
+
+/** What is proposed, or once adopted what was changed; of a proposal that fell only its reason is still told. */
+function changes({ versions, session }: Known, vote: Asked): readonly MatterLine[] {
+  const line = (one: AgendaDifferenceShape): MatterLine => (
+    { lead: differenceWords(one, (id) => session?.sittings[id]?.title ?? id), text: one.title }
+  );
+  const adopted = Object.values(versions?.versions ?? {}).find((version) => version.vote === vote.id);
+  if (vote.about?.of === undefined) return ((adopted || "at" in vote ? adopted?.unvoted : versions?.since) ?? []).map(line);
+  const proposal = versions?.proposals[vote.about.of];
+  const reason = proposal && !vote.title.includes(proposal.reason) ? [{ lead: "", text: proposal.reason }] : [];
+  return (adopted?.voted ?? proposal?.changes)?.map(line) ?? reason;
+}

@@ -1,0 +1,220 @@
+"""Desk, preview, tablet and wall say the same of every vote, and what they say is what happened."""
+
+from __future__ import annotations
+
+import asyncio
+import random
+import re
+from collections import Counter
+from decimal import ROUND_HALF_UP, Decimal
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+import pytest
+from playwright.async_api import expect
+
+from hub.auth.doors import Door
+from hub.meeting.agenda_versions import ProposeAgendaChange
+from hub.meeting.attendance import RecordAttendance
+from hub.meeting.ballots import CastBallot
+from hub.meeting.election_state import Post
+from hub.meeting.elections import Nominate, PlanElection
+from hub.meeting.hands import ConfirmCount, EnterHands, EnterPaper
+from hub.meeting.kinds import AttendanceKind, Choice, Form, SubjectKind
+from hub.meeting.programme import InsertItem
+from hub.meeting.secret_ballots import DropSecretBallot
+from hub.meeting.vote_closing import CloseVote
+from hub.meeting.vote_opening import OpenVote, PrepareVote
+from hub.meeting.vote_results import DeclareResult
+from hub.meeting.vote_state import Subject
+from tests.browsing import ROOT, pictured
+from tests.pace import PATIENCE, PATIENCE_MS
+from tests.room_display.conftest import shows
+from tests.room_display.council import CHAIR, CLERK, SECRETARY, SITTING, TITLES, council, ids
+from tests.room_display.measuring import readable
+
+if TYPE_CHECKING:
+    from playwright.async_api import Locator, Page
+
+    from tests.room_display.conftest import Chamber
+
+pytestmark = [pytest.mark.browser, pytest.mark.timeout(120)]
+
+# Every text but the running clock's, with its size, colour and place as shares of the wall's width.
+DRAWN = """(wall) => {
+  const frame = wall.getBoundingClientRect();
+  return [...wall.querySelectorAll('.w-main *')]
+    .filter((one) => one.offsetWidth && !one.closest('.drum') && one.textContent).map((one) => {
+      const box = one.getBoundingClientRect(), style = getComputedStyle(one);
+      const places = [box.left - frame.left, box.top - frame.top, box.height];
+      return [one.textContent.replace(/\\d\\d:\\d\\d/, ''), style.color,
+        parseFloat(style.fontSize) / wall.offsetWidth, ...places.map((at) => at / frame.width)];
+    });
+}"""
+
+
+class Screens(NamedTuple):
+    desk: Page
+    tablet: Page
+    wall: Page
+
+    @property
+    def walls(self) -> tuple[Locator, Locator]:
+        return self.wall.locator(".layer:last-child .w-wall"), self.desk.locator(".w-wall")
+
+
+async def screens(chamber: Chamber) -> Screens:
+    pages = []
+    for who, door, path in ((CHAIR, Door.DESK, "desk"), ("D002", Door.SEAT, "tablet")):
+        page = await chamber.browser.new_page(viewport={"width": 1366, "height": 768})
+        url, signed = chamber.hub.url, await asyncio.to_thread(chamber.hub.cookies, who, door, path)
+        await page.context.add_cookies(
+            [{"name": k, "value": signed[k], "url": url} for k in signed]
+        )
+        await page.goto(f"{url}/{path}")
+        pages.append(page)
+    return Screens(pages[0], pages[1], await chamber.wall())
+
+
+async def reads(place: Locator, *texts: object) -> None:
+    await expect(place).to_have_text([str(one) for one in texts], timeout=PATIENCE_MS)
+
+
+async def has(place: Locator, words: str) -> None:
+    pattern = re.compile(r"\s".join(map(re.escape, words.split())))
+    await expect(place).to_contain_text(pattern, timeout=PATIENCE_MS)
+
+
+async def preview_is_wall(all_of: Screens) -> None:
+    for page in all_of:
+        await page.evaluate("document.fonts.ready.then(() => new Promise(requestAnimationFrame))")
+    wall, preview = [await one.evaluate(DRAWN) for one in all_of.walls]
+    assert wall
+    assert preview == [pytest.approx(one, abs=0.002) for one in wall]
+
+
+async def opened(chamber: Chamber, **asked: Any) -> str:
+    vote = str((await chamber.ask(PrepareVote(**asked)))["number"])
+    await chamber.ask(OpenVote(vote=vote))
+    return vote
+
+
+async def pressed(chamber: Chamber, vote: str, form: Form, did: dict[str, str]) -> None:
+    press = CastBallot if form is Form.NAMED else DropSecretBallot
+    for who, what in did.items():
+        if what != "silent":
+            async with chamber.hub.screen(who) as seat:
+                await seat.ask(press(vote=vote, choice=Choice(what)))
+    await chamber.ask(CloseVote(vote=vote))
+    await (await chamber.desk()).until(lambda parts: "tally" in parts["vote"], PATIENCE)
+
+
+async def counted(chamber: Chamber, vote: str, form: Form, did: dict[str, str]) -> None:
+    n = Counter(did.values())
+    hands: dict[str, Any] = {
+        "in_favour": n["for"],
+        "against": n["against"],
+        "abstain": n["abstain"],
+    }
+    papers = hands | {
+        "issued": len(did),
+        "returned": len(did) - n["silent"],
+        "invalid": n["invalid"],
+    }
+    count = (
+        EnterHands(vote=vote, **hands) if form is Form.HANDS else EnterPaper(vote=vote, **papers)
+    )
+    await chamber.ask(CloseVote(vote=vote))
+    entry = str((await chamber.ask(count, CLERK))["number"])
+    await chamber.ask(ConfirmCount(vote=vote, entry=entry), SECRETARY)
+
+
+def share(part: int, whole: int) -> str:
+    exact = (Decimal(100 * part) / whole).quantize(Decimal("0.01"), ROUND_HALF_UP)
+    return f"{exact} %".replace(".", ",")
+
+
+async def all_tell(all_of: Screens, n: Counter[str], total: int) -> None:
+    """Compare every screen with figures that are worked out here, from what people did."""
+    counts, bases = [n["for"], n["against"], n["abstain"]], (total, n.total())
+    apart = [n["silent"], *([n["invalid"]] if n["invalid"] else []), total - n.total()]
+    rule = f"cần {total // 2 + 1}/{total}, có {n['for']}"
+    for page in (all_of.desk, all_of.tablet):
+        await reads(page.locator(".vd .why b"), rule)
+        await reads(page.locator(".bars .ct"), *counts)
+        await reads(page.locator(".bars .pc"), *(share(one, of) for one in counts for of in bases))
+        await reads(page.locator(".res .apart b"), *apart, total)
+    for wall in all_of.walls:
+        await reads(wall.locator(".w-why"), rule)
+        await reads(wall.locator(".w-votes"), *counts)
+        await reads(wall.locator(".w-share"), *(share(one, total) for one in counts))
+        await reads(wall.locator(".w-shares dd"), *(share(n["for"], of) for of in bases))
+        await reads(wall.locator(".w-apart b"), *apart)
+
+
+@pytest.mark.parametrize(
+    "seed", [1, 2, *(pytest.param(seed, marks=pytest.mark.soak) for seed in range(3, 30))]
+)
+async def test_all_screens_tell_the_same_figures(chamber: Chamber, seed: int) -> None:
+    dice = random.Random(seed)
+    total = dice.randint(17, 31)
+    await chamber.open(lambda past: past.opened(), council(total, sites=0, secret_electronic=True))
+    here, late = [*ids(total)[:10], *ids(total)[15:]], ids(total)[10:14]
+    all_of = await screens(chamber)
+    forms, items = dice.sample([*Form], 4), dice.sample([*TITLES], 4)
+    for form, item, comes in zip(forms, items, late, strict=True):
+        here.append(comes)
+        came = RecordAttendance(sitting=SITTING, people=(comes,), kind=AttendanceKind.PRESENT)
+        await chamber.ask(came, CLERK)
+        vote = await opened(chamber, title=TITLES[item][1], item=item, form=form, seconds=600)
+        heads = all_of.desk.locator(".stage.vote"), all_of.tablet.locator(".votes .it")
+        for place in (*heads, *all_of.walls):
+            await has(place, f"Mục {item}")
+        await preview_is_wall(all_of)
+        did = {who: dice.choice(["for"] * 5 + ["against", "abstain", "silent"]) for who in here}
+        if form is Form.PAPER:
+            did |= dict.fromkeys(dice.sample(here, dice.randint(1, 3)), "invalid")
+        await (pressed if form in (Form.NAMED, Form.SECRET) else counted)(chamber, vote, form, did)
+        await chamber.ask(DeclareResult(vote=vote))
+        await all_tell(all_of, Counter(did.values()), total)
+        await looked_at(all_of, f"{seed}-{form}")
+
+
+async def looked_at(all_of: Screens, name: str) -> None:
+    for screen, page in all_of._asdict().items():
+        await pictured(page, ROOT / f"artefacts/agreeing/{name}-{screen}.png")
+    await preview_is_wall(all_of)
+    await readable(all_of.wall)
+
+
+async def a_change(chamber: Chamber) -> tuple[Subject, str]:
+    added = InsertItem(title="Tờ trình về hỗ trợ sau bão số 5", sitting=SITTING)
+    proposed = await chamber.ask(ProposeAgendaChange(alterations=(added,), reason="Việc cấp bách"))
+    about = Subject(kind=SubjectKind.AGENDA, of=str(proposed["number"]))
+    return about, f"Thêm mục 58: {added.title}"
+
+
+async def candidates(chamber: Chamber) -> tuple[Subject, str]:
+    planned = PlanElection(title="Bầu cử", posts=(Post(id="p", name="Phó Chủ tịch UBND"),))
+    election = str((await chamber.ask(planned, CLERK))["number"])
+    for name in ("Lê Văn An", "Hồ Thị Bé"):
+        await chamber.ask(Nominate(election=election, post="p", name=name, by="Chủ tịch"), CLERK)
+    about = Subject(kind=SubjectKind.PROCEDURE, of=election, part="candidates")
+    return about, "Phó Chủ tịch UBND (bầu 1 người): Lê Văn An, Hồ Thị Bé"
+
+
+async def test_ballot_and_result_name_what_is_voted_on(chamber: Chamber) -> None:
+    await chamber.open(lambda past: past.opened(), council(17, sites=0))
+    all_of = await screens(chamber)
+    for put in (a_change, candidates):
+        about, line = await put(chamber)
+        vote = await opened(chamber, title="Thông qua đề nghị", about=about, seconds=600)
+        for place in (all_of.tablet.locator(".cover"), *all_of.walls):
+            await reads(place.locator("ol li"), line)
+        await looked_at(all_of, f"{put.__name__}-vote")
+        await pressed(chamber, vote, Form.NAMED, dict.fromkeys(ids(10), "for"))
+        await chamber.ask(DeclareResult(vote=vote))
+        await shows(all_of.wall, "result")
+        for place in (all_of.tablet.locator(".votes"), *all_of.walls):
+            await has(place, "THÔNG QUA")
+            await reads(place.locator("ol li"), line)
+        await looked_at(all_of, f"{put.__name__}-result")
