@@ -12,6 +12,7 @@ import { GoldKey } from "../../hub/client/parts/GoldKey.tsx";
 import { Icon } from "../../hub/client/parts/Icon.tsx";
 import { Key } from "../../hub/client/parts/Key.tsx";
 import { mayJoin, operates } from "./joining.ts";
+import { MyTime } from "./Microphone.tsx";
 import { Panel, back } from "./Panel.tsx";
 import type { Tablet } from "./tablet.ts";
 
@@ -125,6 +126,7 @@ export function JoinEdge({ tablet }: { tablet: Tablet }): JSX.Element {
   const ready = devices.stream.value !== undefined;
   return (
     <DeskEdge
+      lead={<MyTime tablet={tablet} />}
       small={say("hybrid.not_seen")} bold={say(ready ? "hybrid.ready" : "hybrid.allow_short")}
       acts={ready && <Key look="tall" class="half" icon="microphone" onPress={() => enter(tablet, false)}>{say("hybrid.enter_sound_only")}</Key>}
       gold={ready

@@ -3,6 +3,7 @@
 import type { JSX } from "preact";
 import { DeskEdge } from "../../hub/client/parts/DeskEdge.tsx";
 import { DangerKey, Key } from "../../hub/client/parts/Key.tsx";
+import { MyTime } from "./Microphone.tsx";
 import { sittingAtHand } from "./page.ts";
 import { back, Panel } from "./Panel.tsx";
 import type { Tablet } from "./tablet.ts";
@@ -37,6 +38,7 @@ export function LeavingEdge({ tablet }: { tablet: Tablet }): JSX.Element {
   const off = tablet.fresh.value ? undefined : say("tablet.needs_link_short");
   return (
     <DeskEdge
+      lead={<MyTime tablet={tablet} />}
       small={tablet.answer.value ?? say("tablet.leave_asked_once")}
       bold={say("tablet.leave_question")}
       acts={<DangerKey look="tall" off={off} onPress={() => void leave(tablet)}>{say("tablet.leave_now")}</DangerKey>}

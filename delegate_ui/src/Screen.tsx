@@ -78,7 +78,7 @@ function Sitting({ tablet }: { tablet: Tablet }): JSX.Element {
         <JoinStrip tablet={tablet} />
         <Missed tablet={tablet} />
         <Message tablet={tablet} />
-        {tablet.live.ballot.value.superseded && <div class="strip"><Icon name="danger" /><div><b>{say("tablet.superseded")}</b> <span>{say("tablet.superseded_hint")}</span></div></div>}
+        {tablet.live.ballot.value.superseded && <div class="strip"><Icon name="danger" /><div><b>{say("tablet.superseded")}.</b> <span>{say("tablet.superseded_hint")}</span></div></div>}
       </div>
       <main class={`sitting${whole ? " whole" : ""}${tablet.fresh.value ? "" : " stale"}`} data-tab={tablet.tab.value} data-view={is}>
         <Tabs tablet={tablet} />

@@ -5,6 +5,7 @@ import { text } from "../../hub/client/catalogue.ts";
 import { DeskEdge } from "../../hub/client/parts/DeskEdge.tsx";
 import { DangerKey, Key } from "../../hub/client/parts/Key.tsx";
 import type { Command } from "../../hub/client/protocol.ts";
+import { MyTime } from "./Microphone.tsx";
 import { Panel } from "./Panel.tsx";
 import type { Tablet, View } from "./tablet.ts";
 import { say } from "./words.ts";
@@ -74,6 +75,7 @@ export function TakingBackEdge({ tablet }: { tablet: Tablet }): JSX.Element {
   const off = tablet.reason.value.trim() === "" ? say("tablet.take_back_reason_needed") : tablet.fresh.value ? undefined : say("tablet.needs_link_short");
   return (
     <DeskEdge
+      lead={<MyTime tablet={tablet} />}
       small={tablet.answer.value ?? say("tablet.leave_asked_once")}
       bold={taken?.question ?? ""}
       acts={

@@ -1373,7 +1373,7 @@ export interface PastBallotShape {
  * the vote before them.
  * `group_room` is where their group discusses, while it does. `admitted` is told to whoever takes
  * part from afar with devices they send from: whether they were let in. `hands` is what whoever
- * looks after a remote room has reported of it.
+ * looks after a remote room has reported of it. `past` is their ballots in votes that are over.
  */
 export interface OwnPart {
   readonly person: string;

@@ -12,12 +12,12 @@ from hub.meeting.discussion import discussing_in
 from hub.meeting.floor_shapes import can_write, own_request
 from hub.meeting.notices import own_notices
 from hub.meeting.outside import known_outside
+from hub.meeting.own_shapes import OwnPart
 from hub.meeting.past_ballots import own_past
 from hub.meeting.question_views import own_questions
 from hub.meeting.roll import own_attendance, whereabouts
 from hub.meeting.room_hands import own_hands
 from hub.meeting.shape import Shape
-from hub.meeting.shapes import OwnPart
 from hub.meeting.vote_views import own_ballot, own_entitled, own_ready
 
 if TYPE_CHECKING:

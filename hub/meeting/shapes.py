@@ -20,18 +20,10 @@ from hub.meeting.kinds import (
     Stage,
     StepKind,
 )
-from hub.meeting.people import Role
-from hub.meeting.question_shapes import MyQuestionShape
 from hub.meeting.shape import Shape
 from hub.meeting.sheet_shapes import CommitteeShape
-from hub.meeting.speech_shapes import MyRequestShape, QueueShape, SpokenShape, UndoShape
-from hub.meeting.vote_shapes import (
-    BallotShape,
-    PastBallotShape,
-    PreparingShape,
-    RoomHandsShape,
-    VotePart,
-)
+from hub.meeting.speech_shapes import QueueShape, SpokenShape, UndoShape
+from hub.meeting.vote_shapes import PreparingShape, VotePart
 
 
 class SittingShape(Shape, frozen=True):
@@ -273,34 +265,3 @@ class DeskPart(Shape, frozen=True):
     clock: ClockShape | None = None
     step: StepShape | None = None
     committee: CommitteeShape | None = None
-
-
-class OwnPart(Shape, frozen=True):
-    """Part `own`: what concerns the person in front of this screen.
-
-    `may_vote` says that they are a delegate in office, `entitled` that a ballot of theirs counts in
-    the vote before them.
-    `group_room` is where their group discusses, while it does. `admitted` is told to whoever takes
-    part from afar with devices they send from: whether they were let in. `hands` is what whoever
-    looks after a remote room has reported of it.
-    """
-
-    person: str
-    name: str
-    roles: tuple[Role, ...]
-    room: str
-    may_vote: bool
-    entitled: bool
-    notices: dict[str, NoticeShape]
-    notices_order: tuple[str, ...]
-    attendance: AttendanceShape | None = None
-    request: MyRequestShape | None = None
-    ballot: BallotShape | None = None
-    ready: int | None = None
-    speaking: bool | None = None
-    can_write: str | None = None
-    questions: dict[str, MyQuestionShape] | None = None
-    group_room: str | None = None
-    admitted: bool | None = None
-    hands: RoomHandsShape | None = None
-    past: dict[str, PastBallotShape] | None = None

@@ -36,6 +36,7 @@ from hub.meeting.hall import scene_of, scene_part
 from hub.meeting.membership import people_part
 from hub.meeting.notices import notices_part
 from hub.meeting.outside import known_outside
+from hub.meeting.own_shapes import OwnPart
 from hub.meeting.own_views import NOTHING, own_part
 from hub.meeting.procedure_views import proceedings_part, proceedings_reads
 from hub.meeting.question_views import questioning_part, questions_part
@@ -225,7 +226,7 @@ VIEWS: dict[str, View] = {
 # fmt: on
 PARTS: dict[str, type[Shape]] = {
     **{name: view.shape for name, view in VIEWS.items()},
-    "own": shapes.OwnPart,
+    "own": OwnPart,
 }
 
 

@@ -39,7 +39,7 @@ async def test_the_preview_names_a_private_item_no_sooner_than_the_wall(chamber:
     await chamber.ask(CHAIR, DecidePrivacy(sitting=SITTING, closed=False, reason="Đã xong"))
     await preview.get_by_text("Nội dung họp kín").wait_for()
     await says(page, "Nội dung họp kín này sẽ hiện công khai")
-    assert SECRET not in await preview.inner_text()
+    assert SECRET not in " ".join((await preview.inner_text()).split())
     await sound(page, "closed-over")
     await chamber.ask(CHAIR, GiveFloorTo(person=YEN))
     await chamber.ask(CHAIR, ShowScene(kind=SceneKind.ITEM))

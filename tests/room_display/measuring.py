@@ -44,7 +44,7 @@ _LINES = """
     for (const rect of range.getClientRects()) {
       if (rect.width < 1 || rect.top > last - size / 2) continue;
       lines.push({
-        text: node.data.trim(), cap, contrast: (a + 0.05) / (b + 0.05), size,
+        text: node.data.trim().replace(/\\s/g, " "), cap, contrast: (a + 0.05) / (b + 0.05), size,
         left: rect.left, right: rect.right, top: rect.top, bottom: rect.bottom,
       });
     }

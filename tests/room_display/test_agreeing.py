@@ -13,13 +13,16 @@ import pytest
 from playwright.async_api import expect
 
 from hub.auth.doors import Door
+from hub.meeting.agenda import StartItem
 from hub.meeting.agenda_versions import ProposeAgendaChange
 from hub.meeting.attendance import RecordAttendance
 from hub.meeting.ballots import CastBallot
 from hub.meeting.election_state import Post
 from hub.meeting.elections import Nominate, PlanElection
+from hub.meeting.floor import GiveFloorTo
+from hub.meeting.hall import ShowScene
 from hub.meeting.hands import ConfirmCount, EnterHands, EnterPaper
-from hub.meeting.kinds import AttendanceKind, Choice, Form, SubjectKind
+from hub.meeting.kinds import AttendanceKind, Choice, Form, SceneKind, SubjectKind
 from hub.meeting.programme import InsertItem
 from hub.meeting.secret_ballots import DropSecretBallot
 from hub.meeting.vote_closing import CloseVote
@@ -165,6 +168,7 @@ async def test_all_screens_tell_the_same_figures(chamber: Chamber, seed: int) ->
         here.append(comes)
         came = RecordAttendance(sitting=SITTING, people=(comes,), kind=AttendanceKind.PRESENT)
         await chamber.ask(came, CLERK)
+        await chamber.ask(StartItem(item=item))
         vote = await opened(chamber, title=TITLES[item][1], item=item, form=form, seconds=600)
         heads = all_of.desk.locator(".stage.vote"), all_of.tablet.locator(".votes .it")
         for place in (*heads, *all_of.walls):
@@ -218,3 +222,13 @@ async def test_ballot_and_result_name_what_is_voted_on(chamber: Chamber) -> None
             await has(place, "THÔNG QUA")
             await reads(place.locator("ol li"), line)
         await looked_at(all_of, f"{put.__name__}-result")
+
+
+async def test_the_preview_is_the_wall_in_the_other_scenes(chamber: Chamber) -> None:
+    await chamber.open(lambda past: past.opened("47").did(CHAIR, GiveFloorTo(person="M1")))
+    all_of = await screens(chamber)
+    for kind in ("welcome", "item", "speaker", "queue", "attendance", "break", "notice"):
+        await chamber.ask(ShowScene(kind=SceneKind(kind), text="Mời đại biểu về chỗ"))
+        for wall in all_of.walls:
+            await expect(wall).to_have_attribute("data-scene", kind, timeout=PATIENCE_MS)
+        await looked_at(all_of, kind)

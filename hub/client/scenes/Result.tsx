@@ -26,9 +26,6 @@ export function styleOf({ picture }: Pick<SceneProps, "picture">): Style {
   return scene?.style === "seats" && known ? "seats" : "bars";
 }
 
-/** The step at which the figures have made way for words. */
-const TIGHT = 5;
-
 export function Result(props: SceneProps): JSX.Element | null {
   const { picture, now } = props;
   const vote = picture.scene?.vote;
@@ -37,7 +34,7 @@ export function Result(props: SceneProps): JSX.Element | null {
   const style = styleOf(props);
   const { kind, lines } = matterOf(picture, vote);
   return (
-    <Wall picture={picture} now={now} name="result" steps={7} first={lines.length > 0 ? TIGHT : 0} class={`as-${style}${lines.length > 0 ? " w-listed" : ""}`}>
+    <Wall picture={picture} now={now} name="result" steps={7} class={`as-${style}${lines.length > 0 ? " w-listed" : ""}`}>
       <Question vote={vote} kind={kind} />
       {lines.length > 0 && <Matter lines={lines} since={vote.declared_at ?? 0} now={now} />}
       <div class="w-box">

@@ -17,8 +17,6 @@ import { say } from "./words.ts";
 
 /** Forms in which the hub itself takes the ballots; in the others people count when all is over. */
 const TAKEN: ReadonlySet<Form> = new Set(["named", "secret"]);
-/** The step at which clock and comb have made way for words. */
-const WHOLE_WALL = 6;
 
 export function Vote({ picture, now }: SceneProps): JSX.Element | null {
   const vote = picture.scene?.vote;
@@ -26,7 +24,7 @@ export function Vote({ picture, now }: SceneProps): JSX.Element | null {
   const { kind, lines } = matterOf(picture, vote);
   const listed = lines.length > 0;
   return (
-    <Wall picture={picture} now={now} name="vote" steps={8} first={listed ? WHOLE_WALL : 0} class={`${vote.tally ? "w-live" : ""}${listed ? " w-listed" : ""}`}>
+    <Wall picture={picture} now={now} name="vote" steps={8} class={`${vote.tally ? "w-live" : ""}${listed ? " w-listed" : ""}`}>
       <div class="w-question">
         <div class="w-kind">{unbroken(headOf(picture, vote, kind))}</div>
         <div class="w-box" data-box><h1 class="w-title">{unbroken(vote.title)}</h1>{listed && <Matter lines={lines} since={vote.opened_at ?? 0} now={now} />}</div>

@@ -58,8 +58,6 @@ export interface WallProps extends SceneProps {
   name: string;
   /** How many steps its letters have. */
   steps?: number;
-  /** The first of them that is tried. */
-  first?: number;
   /** Leaves the council's name out of the head, where the scene says it itself. */
   nameless?: boolean;
   class?: string;
@@ -68,7 +66,7 @@ export interface WallProps extends SceneProps {
 
 export function Wall(props: WallProps): JSX.Element {
   const { picture, now, name, steps = 1, nameless = false, children } = props;
-  const main = useFit<HTMLElement>(steps, props.first);
+  const main = useFit<HTMLElement>(steps);
   return (
     <div class="w-wall" data-scene={name}>
       <Head picture={picture} now={now} nameless={nameless} />

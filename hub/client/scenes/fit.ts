@@ -34,20 +34,20 @@ export function settled(scene: HTMLElement): boolean {
 }
 
 /** `data-step` lists the steps taken so far, so that a style says `[data-step~="2"]` for the second and all after it. */
-export function fit(scene: HTMLElement, steps: number, first = 0): void {
+export function fit(scene: HTMLElement, steps: number): void {
   let taken = "0";
   for (let step = 0; step < steps; step += 1) {
     if (step > 0) taken += ` ${step}`;
     scene.dataset.step = taken;
-    if (step >= first && settled(scene)) return;
+    if (settled(scene)) return;
   }
 }
 
 /** Finds the step anew whenever the scene is drawn, its box changes, or letters arrive. */
-export function useFit<E extends HTMLElement>(steps: number, first = 0): RefObject<E | null> {
+export function useFit<E extends HTMLElement>(steps: number): RefObject<E | null> {
   const scene = useRef<E>(null);
   const again = (): void => {
-    if (scene.current) fit(scene.current, steps, first);
+    if (scene.current) fit(scene.current, steps);
   };
   useLayoutEffect(again);
   useEffect(() => {
@@ -60,6 +60,6 @@ export function useFit<E extends HTMLElement>(steps: number, first = 0): RefObje
       sizes.disconnect();
       document.fonts.removeEventListener("loadingdone", again);
     };
-  }, [steps, first]);
+  }, [steps]);
   return scene;
 }

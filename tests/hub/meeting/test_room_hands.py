@@ -11,9 +11,9 @@ from hub.meeting.attendance import CheckInCard
 from hub.meeting.eyes import Eyes
 from hub.meeting.hands import ConfirmCount
 from hub.meeting.kinds import Form
+from hub.meeting.own_shapes import OwnPart
 from hub.meeting.own_views import own_part
 from hub.meeting.room_hands import HandsReported, ReportHands
-from hub.meeting.shapes import OwnPart
 from hub.meeting.vote_sight import sight
 from hub.meeting.vote_state import Counted
 from hub.meeting.vote_views import vote_part
