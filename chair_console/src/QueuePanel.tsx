@@ -32,7 +32,7 @@ export function QueuePanel({ desk }: { desk: Desk }): JSX.Element {
           ))}
         </ol>
         {queue.length === 0 && <p class="empty">{say(f.floor?.registration ? "desk.nobody_waits" : "desk.registration_closed")}</p>}
-        <ShutOut desk={desk} f={f} />
+        <NotThere desk={desk} f={f} />
         <Skipped desk={desk} f={f} />
         <Quiet f={f} />
       </div>
@@ -55,14 +55,14 @@ function Registration({ desk, f }: { desk: Desk; f: Facts }): JSX.Element | null
 }
 
 /** They can't be called, so they have no number; their place is theirs again once the sitting is public. */
-function ShutOut({ desk, f }: { desk: Desk; f: Facts }): JSX.Element {
+function NotThere({ desk, f }: { desk: Desk; f: Facts }): JSX.Element {
   return (
     <ol>
-      {queueOf(f).filter(({ shut_out }) => shut_out).map((request) => {
+      {queueOf(f).filter((request) => !waitingOf(f).includes(request)).map((request) => {
         const name = nameOf(f, request.person);
         const acts = rowActs(f, request).filter(({ id }) => id === "skip" || id === "reject");
         const trail = f.fresh && acts.length > 0 && <Menu look="bare" label={say("words.other_acts_with", { name })} acts={menu(desk, acts)} />;
-        return <PersonLine key={request.id} lead={<Icon name="lock" />} name={name} facts={[say("desk.shut_out"), say("desk.keeps_place")]} trail={trail} />;
+        return <PersonLine key={request.id} lead={<Icon name={request.shut_out ? "lock" : "leave"} />} name={name} facts={[say(request.shut_out ? "desk.shut_out" : "words.absent"), say("desk.keeps_place")]} trail={trail} />;
       })}
     </ol>
   );

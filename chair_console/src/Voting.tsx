@@ -2,6 +2,7 @@
 
 import type { ComponentChildren, JSX } from "preact";
 import { text } from "../../hub/client/catalogue.ts";
+import { voteClock } from "../../hub/client/figures.ts";
 import { moment, of } from "../../hub/client/format.ts";
 import { CombTally } from "../../hub/client/parts/CombTally.tsx";
 import { DrumClock } from "../../hub/client/parts/DrumClock.tsx";
@@ -17,7 +18,7 @@ import { Drafts } from "./Drafts.tsx";
 import type { Desk } from "./desk.ts";
 import { aboutOf, itemOf } from "../../hub/client/series.ts";
 import { aboutWords } from "../../hub/client/series-words.ts";
-import { type Facts, SECOND, delegatesOf, isHere, nameOf, numberOf } from "./facts.ts";
+import { type Facts, delegatesOf, isHere, nameOf, numberOf } from "./facts.ts";
 import { Interrupted } from "./Interrupted.tsx";
 import { fillsMiddle, takesFigures, whoSees } from "./middle.ts";
 import { QuorumLost } from "./QuorumLost.tsx";
@@ -150,12 +151,12 @@ function Open(props: VoteProps): JSX.Element {
 /** Without the hub the clock stands as it was last known, and says when that was. */
 function Clock({ desk, f, vote }: VoteProps): JSX.Element {
   const heardAt = desk.live.link.value.heardAt ?? f.now;
-  const at = (): number => (f.fresh ? desk.live.now.value : heardAt);
-  const seconds = Math.round(((vote.closes_at ?? 0) - (vote.continued_at ?? vote.opened_at ?? 0)) / SECOND);
+  const clock = voteClock(vote, f.fresh ? undefined : heardAt);
+  const seconds = Math.round((clock?.total ?? 0) / 1000);
   return (
     <DrumClock
       times="vote" size={9.75} figure={2.75} total={seconds * 1000} state={f.fresh ? "running" : "paused"}
-      remaining={() => ((vote.closes_at ?? 0) - at()) / 1000}
+      remaining={() => clock?.left(desk.live.now.value) ?? 0}
       note={f.fresh ? say("words.clock_within_seconds", { seconds }) : say("words.clock_as_of", { time: moment(heardAt / 1000) })}
     />
   );
@@ -222,7 +223,6 @@ function Declared({ desk, vote }: VoteProps): JSX.Element {
       <Verdict outcome={result.passed ? "adopted" : "rejected"} needed={result.needed} got={tally.in_favour} total={result.base} present={vote.present} note={told(ruleName(vote.rule))} />
       {!result.passed && <Key look="plain" class="asks" onPress={() => desk.tellWhy(explainFailed(vote.rule, told(ruleName(vote.rule)), result.needed, result.base, tally.in_favour))}>{text("words.why")}</Key>}
       <ResultBars counts={countsOf(vote, tally)} needed={result.needed} head={result.digest} />
-      {tally.invalid !== undefined && <p class="sub why">{say("desk.invalid_among", { count: tally.invalid })}</p>}
     </>
   );
 }

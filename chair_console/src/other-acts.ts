@@ -77,14 +77,14 @@ function annulling({ vote }: Facts, phase: Phase): OtherAct {
 function ofVotes(f: Facts, phase: Phase): Listed {
   const { vote } = f;
   const prepares = decides(f, "PrepareVote");
-  const counted = (vote?.form === "paper" || vote?.form === "hands") && (vote.stage === "open" || vote.stage === "closed");
+  const counted = vote?.count !== undefined;
   return [
     prepares && act("prepare", "desk.prepare_vote", "vote", preparing(f, { open: { is: "prepare" } })),
     !inGroup(f) && panel("series", "desk.series", "vote"),
     prepares && f.may("PrepareRating") && act("personnel", "desk.prepare_personnel", "lock", preparing(f, { open: { is: "personnel" } })),
     panel("elections", "desk.elections", "people"),
     prepares && f.may("ChooseCommittee") && act("committee", "desk.record_board", "people", preparing(f, { open: { is: "committee" } })),
-    (prepares || decides(f, "EnterHands")) && act("count", "desk.enter_count", "page", or(counted && f.may("EnterHands") && { open: { is: "count" } }, counted ? "desk.off.secretary" : "desk.off.no_count")),
+    (prepares || decides(f, "EnterFigures")) && act("count", "desk.enter_count", "page", or(counted && f.may("EnterFigures") && { open: { is: "count" } }, counted ? "desk.off.secretary" : "desk.off.no_count")),
     panel("votes", "desk.past_votes", "agenda"),
     decides(f, "RepeatVote") && act("repeat", "desk.repeat_vote", "undo", or(phase === "declared" && vote && { command: { do: "RepeatVote", vote: vote.id } }, "desk.off.no_result")),
     decides(f, "AnnulVote") && annulling(f, phase),

@@ -2,7 +2,7 @@
 
 import type { CommandName } from "../../hub/client/protocol.ts";
 import { type Doing, closeSession, closeSitting } from "./asking.ts";
-import { type Facts, MINUTE, inGroup, sittingOf } from "./facts.ts";
+import { type Facts, MINUTE, inGroup, isLastSitting, sittingOf } from "./facts.ts";
 import type { Line } from "./words.ts";
 
 export type Offer<D = Doing> = { readonly does: D } | { readonly off: Line };
@@ -30,8 +30,7 @@ export function notSitting(f: Facts): Line {
 /** Only ever opens a question. */
 export function endSlot(f: Facts): Slot {
   const sitting = sittingOf(f);
-  const more = Object.values(f.session?.sittings ?? {}).some(({ id, stage }) => id !== sitting?.id && stage === "planned");
-  const label: Line = [more ? "desk.close_sitting" : "desk.close_session"];
+  const label: Line = [isLastSitting(f) ? "desk.close_session" : "desk.close_sitting"];
   const off = barred(f, "CloseSitting");
   if (off) return { label, off };
   if (sitting === undefined || sitting.stage === "planned" || f.session?.stage === "closed") return { label, off: notSitting(f) };
@@ -52,14 +51,18 @@ export function breakSlot(f: Facts): Slot {
   }
   if (sitting?.stage !== "open") return { label, off: notSitting(f) };
   // Counting paper takes its time, and the council need not sit and watch.
-  if (f.vote?.stage === "open" && f.vote.form !== "paper") return { label, off: ["desk.off.voting"] };
+  if (f.vote?.stage === "open" && (f.vote.form !== "paper" || f.vote.halt)) return { label, off: ["desk.off.voting"] };
   return { label, does: { command: { do: "SuspendSitting", sitting: sitting.id, resumes_at: resumesAt(f.now, USUAL_BREAK) } } };
 }
+
+/** Only whoever did these, or presides, takes them back. */
+const OWN_TO_UNDO: ReadonlySet<string> = new Set(["ItemStarted", "ItemFinished", "VotePrepared", "SittingSuspended"]);
 
 export function undoOffer(f: Facts): Offer {
   const undo = f.desk?.undo;
   if (!f.fresh) return { off: ["desk.nothing_is_sent"] };
   if (!f.may("Undo")) return { off: ["desk.chair_does"] };
   if (undo === undefined || undo.until <= f.now) return { off: ["desk.off.undo"] };
+  if (OWN_TO_UNDO.has(undo.act) && undo.actor !== f.own?.person && !f.may("StartItem")) return { off: ["desk.chair_does"] };
   return { does: { command: { do: "Undo", number: undo.number } } };
 }

@@ -757,11 +757,12 @@ export interface SheetLineShape {
   readonly person?: string;
 }
 
-/** A post on an election's sheet. */
+/** A post on an election's sheet with the `seats` still to fill; `round` from the second on. */
 export interface SheetPartShape {
   readonly id: string;
   readonly name: string;
   readonly seats: number;
+  readonly round?: number;
 }
 
 /** A person who is not on the sheet, and why. */
@@ -849,6 +850,7 @@ export interface SheetEntriesShape {
 /**
  * Part `vote`: the room's vote from prepared to declared or annulled.
  *
+ * `private`: held in a closed sitting. `left`: what an interrupted clock stands at (µs).
  * Until it opens, `total`, `present`, `quorum` and `needed` of `base` are what they are now; from
  * then on they are frozen. `absent` are all who are not present; `shut_out` of them had come and
  * were shut out by a closed sitting.
@@ -904,6 +906,8 @@ export interface VotePart {
   readonly committee?: readonly string[];
   readonly box_lost?: boolean;
   readonly reason?: string;
+  readonly left?: number;
+  readonly private?: boolean;
 }
 
 /** Somebody who can be questioned. */
@@ -1007,7 +1011,7 @@ export interface QuestionsPart {
   readonly promises_order: readonly string[];
 }
 
-/** A vote that is over, as the record lists it. */
+/** A vote that is over, as the record lists it; `private`: held in a closed sitting. */
 export interface PastVoteShape {
   readonly id: string;
   readonly title: string;
@@ -1025,6 +1029,7 @@ export interface PastVoteShape {
   readonly box_lost?: boolean;
   readonly reason?: string;
   readonly rule?: RuleShape;
+  readonly private?: boolean;
 }
 
 /** Part `votes`: the declared and annulled votes of the session. */
@@ -1250,6 +1255,8 @@ export interface WallPart {
   readonly questioning?: QuestioningPart;
   readonly proceedings?: ProceedingsPart;
   readonly groups?: GroupsPart;
+  readonly versions?: VersionsPart;
+  readonly elections?: ElectionsPart;
 }
 
 /** A call or a message. */
@@ -1420,6 +1427,14 @@ export interface MyQuestionShape {
   readonly received?: string;
 }
 
+/** What I did in a vote that is over and had me on its roll; of a secret one only `cast`. */
+export interface PastBallotShape {
+  readonly cast: boolean;
+  readonly choice?: Choice;
+  readonly at?: number;
+  readonly changed?: boolean;
+}
+
 /**
  * Part `own`: what concerns the person in front of this screen.
  *
@@ -1427,7 +1442,7 @@ export interface MyQuestionShape {
  * the vote before them.
  * `group_room` is where their group discusses, while it does. `admitted` is told to whoever takes
  * part from afar with devices they send from: whether they were let in. `hands` is what whoever
- * looks after a remote room has reported of it.
+ * looks after a remote room has reported of it. `past` is their ballots in votes that are over.
  */
 export interface OwnPart {
   readonly person: string;
@@ -1448,6 +1463,7 @@ export interface OwnPart {
   readonly group_room?: string;
   readonly admitted?: boolean;
   readonly hands?: RoomHandsShape;
+  readonly past?: Readonly<Record<string, PastBallotShape>>;
 }
 
 /**

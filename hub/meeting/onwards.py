@@ -9,6 +9,8 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING
 
+from msgspec.structs import replace
+
 from hub.meeting.agenda_tree import PAPERS, belongs, with_any_parts
 from hub.meeting.conditions import business_room
 from hub.meeting.discussion import GROUP_ROOM, group_rooms, may_join
@@ -62,7 +64,7 @@ def _waiting(
 ) -> tuple[Item, ...]:
     to_come = {key for key, one in sittings.items() if one.stage is Stage.PLANNED}
     later = to_come | {""} if to_come else to_come  # what has no sitting is left to the last
-    due = [items[key] for key in agenda if items[key].sitting not in later]
+    due = [item for item in _placed(items, agenda) if item.sitting not in later]
     due = [item for item in due if item.id not in with_any_parts(items)]
     timed = any(item.minutes for item in items.values())
     planned = [item for item in due if _is_to_begin(item, now, timed=timed)]
@@ -73,6 +75,15 @@ def _waiting(
     end = next((place for place, item in enumerate(own) if _ends(item, now)), len(own))
     rest = sorted((*left, *own[end:]), key=lambda one: (_ends(one, now), agenda.index(one.id)))
     return (*own[:end], *rest)
+
+
+def _placed(items: Mapping[str, Item], agenda: tuple[str, ...]) -> list[Item]:
+    """Return the items in order; one without a sitting is of that of the item it stands before."""
+    placed: list[Item] = []
+    for item in (items[key] for key in reversed(agenda)):
+        loose = placed and not item.sitting
+        placed.append(replace(item, sitting=placed[-1].sitting) if loose else item)
+    return placed[::-1]
 
 
 def _passed(items: list[Item], planned: list[Item]) -> int:
@@ -88,12 +99,13 @@ def _passed(items: list[Item], planned: list[Item]) -> int:
 
 
 def _is_to_begin(item: Item, now: Progress, *, timed: bool) -> bool:
-    """Where a programme gives minutes, papers without any were only handed out."""
+    """Where a programme gives minutes, papers without any were handed out, unless put in since."""
     if item.stage is not ItemStage.PLANNED:
         return False
     if item.id in now.decided:
         return item.kind in CEREMONIES
-    return item.id in now.owed or not (timed and item.minutes == 0 and item.kind in PAPERS)
+    handed_out = timed and item.minutes == 0 and item.kind in PAPERS
+    return item.id in now.owed or bool(item.reason) or not handed_out
 
 
 def _ends(item: Item, now: Progress) -> bool:

@@ -84,6 +84,7 @@ class SubjectShape(Shape, frozen=True):
 class VotePart(Shape, frozen=True):
     """Part `vote`: the room's vote from prepared to declared or annulled.
 
+    `private`: held in a closed sitting. `left`: what an interrupted clock stands at (µs).
     Until it opens, `total`, `present`, `quorum` and `needed` of `base` are what they are now; from
     then on they are frozen. `absent` are all who are not present; `shut_out` of them had come and
     were shut out by a closed sitting.
@@ -139,10 +140,12 @@ class VotePart(Shape, frozen=True):
     committee: tuple[str, ...] | None = None
     box_lost: bool | None = None
     reason: str | None = None
+    left: int | None = None
+    private: bool | None = None
 
 
 class PastVoteShape(Shape, frozen=True):
-    """A vote that is over, as the record lists it."""
+    """A vote that is over, as the record lists it; `private`: held in a closed sitting."""
 
     id: str
     title: str
@@ -160,6 +163,7 @@ class PastVoteShape(Shape, frozen=True):
     box_lost: bool | None = None
     reason: str | None = None
     rule: RuleShape | None = None
+    private: bool | None = None
 
 
 class VotesPart(Shape, frozen=True):
@@ -177,6 +181,15 @@ class BallotShape(Shape, frozen=True):
     at: int
     changes: int
     choice: Choice | None = None
+
+
+class PastBallotShape(Shape, frozen=True):
+    """What I did in a vote that is over and had me on its roll; of a secret one only `cast`."""
+
+    cast: bool
+    choice: Choice | None = None
+    at: int | None = None
+    changed: bool | None = None
 
 
 class PreparingShape(Shape, frozen=True):

@@ -10,11 +10,13 @@ import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
 const SLACK = 1;
 
 /** Heights are those of lines, not of letters: marks may reach out of a line that is set close, and are not cut by it. */
-function overflows(box: Element): boolean {
+function overflows(box: HTMLElement): boolean {
   const outer = box.getBoundingClientRect();
+  // The desk's preview is scaled down, and must take the very step that the wall takes.
+  const slack = SLACK * (outer.width / box.offsetWidth);
   const higher = [...box.children].some((child) => {
     const inner = child.getBoundingClientRect();
-    return inner.height > 0 && (inner.bottom > outer.bottom + SLACK || inner.top < outer.top - SLACK);
+    return inner.height > 0 && (inner.bottom > outer.bottom + slack || inner.top < outer.top - slack);
   });
   return higher || box.scrollWidth > box.clientWidth + SLACK;
 }
@@ -27,7 +29,7 @@ function tooLong(text: HTMLElement): boolean {
 
 /** Nothing in the scene is cut: neither the scene, nor a box of it marked `data-box`, nor a line too many. */
 export function settled(scene: HTMLElement): boolean {
-  const boxes = [scene, ...scene.querySelectorAll("[data-box]")];
+  const boxes = [scene, ...scene.querySelectorAll<HTMLElement>("[data-box]")];
   return !boxes.some(overflows) && ![...scene.querySelectorAll<HTMLElement>("[data-lines]")].some(tooLong);
 }
 

@@ -15,7 +15,7 @@ from hub.meeting.groups_ending import EndGroupDiscussions
 from hub.meeting.guidance import next_steps
 from hub.meeting.kinds import ItemKind, SeriesKind, StepKind
 from hub.meeting.onwards import ahead, left_open, rooms_for
-from hub.meeting.programme import ChangeItem
+from hub.meeting.programme import ChangeItem, InsertItem
 from hub.meeting.progress import THE_BOARD
 from hub.meeting.series import Part, PrepareSeries
 from hub.meeting.sheet_preparing import PrepareRating
@@ -127,3 +127,9 @@ def test_an_election_planned_under_its_list_is_held_under_the_next_item() -> Non
         world.given((CLERK, ChangeItem(item=item, title=title, reason="Sửa")))
     world.given((CLERK, PlanElection(title="Bầu", posts=(CHIEF,), item="1")))
     assert world.given((CHAIR, StartItem(item="2"))).step() is StepKind.NOMINATE
+
+
+def test_an_item_put_in_without_minutes_or_sitting_is_not_passed_over() -> None:
+    added = InsertItem(title="Báo cáo", kind=ItemKind.REPORT, before="2", reason="Bổ sung")
+    world = Guided(ItemKind.REPORT).given((CLERK, added))
+    assert [item.title for item in ahead(world.meeting, HALL)] == ["Báo cáo", "Tiếp theo"]
