@@ -3,8 +3,7 @@
 import type { JSX } from "preact";
 import { Icon } from "../../hub/client/parts/Icon.tsx";
 import { Key } from "../../hub/client/parts/Key.tsx";
-import { confirmHour } from "./asking.ts";
-import type { ClockTrouble } from "./clocks.ts";
+import { type ClockTrouble, confirmHour } from "./clocks.ts";
 import type { Desk } from "./desk.ts";
 import { say } from "./words.ts";
 
@@ -14,7 +13,7 @@ export function ClockBanner({ desk, trouble, onClose }: { desk: Desk; trouble: C
       <Icon name="clock" />
       <div><b>{trouble.why}</b></div>
       {trouble.asks
-        ? <Key onPress={() => desk.run(confirmHour())}>{say("desk.clock_right")}</Key>
+        ? <Key onPress={() => desk.run(confirmHour(trouble.now, Date.now()))}>{say("desk.clock_right")}</Key>
         : <Key look="bare" icon="close" label={say("desk.clock_aside")} onPress={onClose} />}
     </div>
   );

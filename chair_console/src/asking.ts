@@ -53,15 +53,6 @@ export function closeSession(): Doing {
   });
 }
 
-export function confirmHour(): Doing {
-  return asks({
-    title: ["desk.ask_clock_right"],
-    consequence: ["desk.ask_clock_right_then"],
-    danger: ["desk.clock_right"],
-    run: () => ({ do: "ConfirmHour" }),
-  });
-}
-
 export function openPrivately(sitting: SittingShape): Doing {
   return asks({
     title: ["desk.ask_open_closed", { sitting: sitting.title }],

@@ -13,8 +13,8 @@ from functools import partial
 from statistics import median
 from typing import TYPE_CHECKING
 
-from hub.auth.redating import redate
-from hub.meeting.comparing import AGREE, Clocks, Seen, compare
+from hub.auth.redating import catch_up, redate
+from hub.meeting.comparing import AGREE, Clocks, Seen, compare, slow_by
 from hub.meeting.deadlines import derived_id
 from hub.meeting.hours import clock_shape
 from hub.meeting.kinds import Stage
@@ -29,6 +29,7 @@ if TYPE_CHECKING:
     from hub.gallery import Screen
     from hub.keeper import Keeper
     from hub.meeting.hour_state import ClockShape
+    from hub.meeting.state import Meeting
 
 log = logging.getLogger(__name__)
 
@@ -46,8 +47,15 @@ class ClockWatch:
         self._meetings = meetings
         self._looked = self._clock.steady()
         self._begun: set[Keeper] = set()
+        self._was_set = False
         self._amiss: ClockShape | None = None
         self.on_change: Callable[[ClockShape | None], None] = lambda _amiss: None
+
+    def begin(self, meeting: Meeting) -> None:
+        """Keep those signed in who came by a slow clock that was put right while no hub ran."""
+        left, slow = meeting.at - meeting.hours.last.machine, slow_by(meeting)
+        if slow > AGREE:
+            catch_up(self._doors, left, slow, self._clock.now())
 
     async def run(self) -> None:
         """Look until cancelled."""
@@ -57,6 +65,10 @@ class ClockWatch:
                 await self._compare(meeting)
             self._tell()
             await asyncio.sleep(LOOK_SECONDS)
+
+    def tell_anew(self) -> None:
+        """Say at the next look what is wrong, though it may have been said."""
+        self._amiss = None
 
     def _tell(self) -> None:
         """Say once what is wrong with the machine's clock, and once that it is right again."""
@@ -78,12 +90,23 @@ class ClockWatch:
             clock.follow(clock.now() + apart, (self._looked - looked) / SECOND)
             return
         log.warning("the machine's clock was set", extra={"seconds": apart / SECOND})
+        self._was_set = True
         redating = partial(redate, self._doors, clock.now(), apart)
         if apart > 0:  # what lasts until noon must last longer before it is evening
             await asyncio.to_thread(redating)
         clock.set_to(clock.now() + apart)
         if apart < 0:
             await asyncio.to_thread(redating)
+
+    def _seen(self, live: LiveMeeting, now: int) -> Seen | None:
+        """Return what the screens say; one that comes through a tunnel only seems to be here.
+
+        It gives itself away by another hour, unless it merely told that before the clock was set.
+        """
+        seen = None if self._record.shared else by_screens(live.audience.screens, now)
+        if seen and not self._was_set and abs(seen.hour - self._clock.now()) > AGREE:
+            return seen._replace(others=True)
+        return seen
 
     async def _compare(self, live: LiveMeeting) -> None:
         """Let a journal's time go on, and have recorded what the hour is."""
@@ -95,11 +118,10 @@ class ClockWatch:
             clock.go_on(meeting.at)
         now, starting = clock.now(), keeper not in self._begun
         self._begun.add(keeper)
-        seen = None if self._record.shared else by_screens(live.audience.screens, now)
-        if seen and seen.others and abs(meeting.hours.of(now) - seen.hour) <= AGREE:
+        look = Clocks(now, self._clock.now(), starting=starting, seen=self._seen(live, now))
+        if look.confirm(meeting.hours.of(now)):
             clock.since = now
-        look = Clocks(now, self._clock.now(), clock.since, starting=starting, seen=seen)
-        compared = compare(meeting, look)
+        compared = compare(meeting, look._replace(since=clock.since))
         if compared.now != now:
             clock.go_on(compared.now)
             live.say_beat()

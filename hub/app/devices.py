@@ -134,15 +134,19 @@ class Missing:
     def left(self, screen: Screen, hub: str, now: int) -> None:
         """Remember a screen whose socket has closed, unless that was meant."""
         if screen.gone not in OVER:
-            self._gone[Place(screen.kind, screen.person)] = Device(
-                key=f"lost-{screen.key}",
-                person=screen.person,
-                kind=screen.kind,
-                state="lost",
-                since=now,
-                hub=hub,
-                address=screen.address,
-            )
+            self.miss(Place(screen.kind, screen.person), screen.address, hub, now)
+
+    def miss(self, place: Place, address: str, hub: str, now: int) -> None:
+        """Remember that a screen is not there from now on."""
+        self._gone[place] = Device(
+            key=f"lost-{hub}-{place.kind}-{place.person}",
+            person=place.person,
+            kind=place.kind,
+            state="lost",
+            since=now,
+            hub=hub,
+            address=address,
+        )
 
     def look(self, screens: Iterable[Screen], now: int) -> None:
         """Forget those that are back, and those gone for too long."""

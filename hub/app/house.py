@@ -25,6 +25,7 @@ from hub.app.pages import PagesSessions
 from hub.app.presence import said
 from hub.app.record import record_of
 from hub.app.recordings import Recordings
+from hub.app.returning import take_over
 from hub.app.visitors import Visitors
 from hub.app.watching import Watch
 from hub.auth.doors import Doors
@@ -122,6 +123,8 @@ class House:
                 self.pages.opened()
                 self.visitors.listen(self.bus)
                 alone = await asyncio.to_thread(self.record.enter)
+                if alone:
+                    await asyncio.to_thread(take_over, self)
                 for work in self._works():
                     tasks.create_task(again_and_again(work))
                 for live in self.meetings.values():

@@ -28,6 +28,7 @@ from hub.meeting.words import SECOND
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
 
+    from hub.app.devices import Place
     from hub.app.house import House
     from hub.gallery import Screen
     from hub.meeting.people import Person
@@ -120,6 +121,12 @@ class Watch:
         """Hear that the socket of a session's screen has closed."""
         now = self._house.clock.now()
         self._missing.setdefault(number, Missing()).left(screen, self.hub, now)
+
+    def expect(self, number: int, screens: Mapping[Place, str]) -> None:
+        """Miss these screens, last known at these addresses, until they have come."""
+        missing = self._missing.setdefault(number, Missing())
+        for place, address in screens.items():
+            missing.miss(place, address, self.hub, self._house.clock.now())
 
     def looks(self) -> dict[str, list[Look]]:
         """Return the last ten minutes of every hub that was heard within them."""

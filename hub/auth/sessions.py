@@ -153,6 +153,13 @@ def of_person(doors: Doors, person: str, now: int) -> list[Session]:
         return [_session(row) for row in rows]
 
 
+def of_all(doors: Doors, now: int) -> list[Session]:
+    """Return everybody's living sessions, of each person the one signed in last at the end."""
+    query = select(session).where(_ALIVE).order_by(session.c.signed_in)
+    with doors.engine.connect() as connection:
+        return [_session(row) for row in connection.execute(query, {"now": now}).mappings()]
+
+
 def is_latest(doors: Doors, id: str, now: int) -> bool:
     """Say whether ballots count from this session."""
     return id in latest(doors, {id}, now)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, TextIO
 
 from hub.catalogue import text
 from hub.cli import spoken_language
@@ -12,9 +12,9 @@ if TYPE_CHECKING:
     from hub.meeting.hour_state import ClockShape
 
 
-def tell_clock(amiss: ClockShape | None) -> None:
+def tell_clock(amiss: ClockShape | None, file: TextIO | None = None) -> None:
     """Print what is wrong with the clock, and what to do."""
-    print(clock_words(spoken_language(), amiss, machine_time()), flush=True)
+    print(clock_words(spoken_language(), amiss, machine_time()), file=file, flush=True)
 
 
 def clock_words(language: str, amiss: ClockShape | None, now: int) -> str:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import subprocess
 import sys
 from contextlib import contextmanager
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -15,6 +16,7 @@ from hub.app.house import House
 from hub.app.making import enrol, new_session
 from hub.catalogue import text
 from hub.cli import Stopped, command_parser, spoken_language
+from hub.cli.clock import tell_clock
 from hub.cli.serve import add_address, look_at, serve, settings_of
 from hub.clock import hall_time
 from hub.demo.story import Story, demonstration_plan, moved
@@ -45,10 +47,12 @@ def run(arguments: Namespace) -> int:
         raise Stopped("cli.no_demonstration", data=arguments.data)
     meeting = current.keeper.meeting
     ways, ordered = ways_in(house, meeting), orders(house, meeting)
+    house.clocks.on_change = partial(tell_clock, file=sys.stderr if arguments.json else None)
     with simulation() as child:
 
         def ready() -> None:
             tell(ways, as_json=arguments.json)
+            house.clocks.tell_anew()  # below the codes, where it is seen
             send(child, ordered)
 
         def moved() -> None:

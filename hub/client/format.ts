@@ -66,9 +66,15 @@ export function oclock(ms: number): number {
   return ms - (spell?.ahead ?? 0) / 1000;
 }
 
+/** What a clock says (ms since 1970), as the hall reads it; no correction of the journal's applies. */
+export function dial(ms: number): { time: string; day: string } {
+  const written = new Date(ms + HALL_MS).toISOString();
+  return { time: written.slice(11, 16), day: written.slice(0, 10).split("-").reverse().join("/") };
+}
+
 /** The day of a time of the hub's: `08/12/2026`. */
 export function date(ms: number): string {
-  return new Date(oclock(ms) + HALL_MS).toISOString().slice(0, 10).split("-").reverse().join("/");
+  return dial(oclock(ms)).day;
 }
 
 /** A time of the hub's, as evidence: `10:42:07`. The zone is the council's, not the tablet's. */

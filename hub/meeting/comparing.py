@@ -11,7 +11,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, NamedTuple
 
 from hub.meeting.closed import UNDER_WAY
-from hub.meeting.hours import DAY, FIRST_DAY, SLIGHT, CompareClocks
+from hub.meeting.hours import DAY, FIRST_DAY, SLIGHT, CompareClocks, clock_shape
 from hub.meeting.words import SECOND
 
 if TYPE_CHECKING:
@@ -54,6 +54,10 @@ class Clocks(NamedTuple):
         """Whether the screens say what the machine's clock says."""
         return self.seen is not None and abs(self.machine - self.seen.hour) <= AGREE
 
+    def confirm(self, hour: int) -> bool:
+        """Say whether screens with clocks of their own say this hour."""
+        return self.seen is not None and self.seen.others and abs(hour - self.seen.hour) <= AGREE
+
 
 class Compared(NamedTuple):
     """Where the journal's time goes on, and what is to be recorded about the hour, if anything."""
@@ -85,13 +89,44 @@ def compare(meeting: Meeting, clocks: Clocks) -> Compared:
     if free and known.together:  # nobody is timed: the journal just goes by the machine's clock
         return Compared(clocks.machine if abs(apart) > AT_ONCE else now)
     ahead = _ahead(meeting, known, clocks)
-    sure = clocks.agreed and clocks.seen is not None and clocks.seen.others
+    sure, seen = clocks.confirm(clocks.machine), clocks.confirm(now - ahead)
+    first_seen = seen and not known.seen and not known.together
     news = max(abs(ahead - known.ahead), abs(apart - known.machine)) > SLIGHT
-    if news or (sure and not known.sure and ahead == known.ahead > SLIGHT):
-        since = clocks.since if known.together else known.since
-        return Compared(now, CompareClocks(ahead=ahead, machine=apart, since=since, sure=sure))
+    if news or first_seen or (sure and not known.sure and ahead == known.ahead > SLIGHT):
+        since, withdraws = _since(meeting, clocks), _mistaken(meeting, clocks, ahead)
+        told = CompareClocks(
+            ahead=ahead, machine=apart, since=since, sure=sure, seen=seen, withdraws=withdraws
+        )
+        return Compared(now, told)
     home = free and abs(known.ahead - known.machine) <= SLIGHT
     return Compared(clocks.machine, CompareClocks()) if home else Compared(now)
+
+
+def slow_by(meeting: Meeting) -> int:
+    """Return how far the machine's clock was behind at the last event, at the least."""
+    hours = meeting.hours
+    slow = hours.last.machine - (hours.overruled or hours.last).ahead
+    return slow if hours.last.sure or hours.last.seen else slow + max(0, hours.behind)
+
+
+def _since(meeting: Meeting, clocks: Clocks) -> int:
+    """Return how far back a correction reaches: never over an hour that screens have confirmed.
+
+    Nobody knows for how long no hub ran, so back over a start it is a guess, which is better only
+    than an hour that was in doubt.
+    """
+    known = meeting.hours.last
+    stays = known.together or known.seen or (clocks.starting and clock_shape(meeting) is None)
+    return max(known.since, clocks.since) if stays else known.since
+
+
+def _mistaken(meeting: Meeting, clocks: Clocks, ahead: int) -> bool:
+    """Say whether a hub starts with a clock that proves right the screens that were overruled."""
+    screens = meeting.hours.overruled
+    if screens is None or not clocks.starting:
+        return False
+    away = screens.ahead - ahead
+    return -AGREE <= away < min(LONGEST_STRETCH, abs(meeting.hours.last.ahead - ahead))
 
 
 def _ahead(meeting: Meeting, known: Spell, clocks: Clocks) -> int:
@@ -108,7 +143,8 @@ def _ahead(meeting: Meeting, known: Spell, clocks: Clocks) -> int:
         if possible and clocks.agreed:
             return clocks.apart
         by_screens = clocks.now - clocks.seen.hour
-        return known.ahead if abs(known.ahead - by_screens) <= AGREE else by_screens
+        near = AGREE if known.together or known.seen else SLIGHT  # a guess gives way sooner
+        return known.ahead if abs(known.ahead - by_screens) <= near else by_screens
     believed = clocks.starting or not sits(meeting) or _put_right(known, clocks.apart)
     return clocks.apart if was_set and possible and believed else known.ahead
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from enum import StrEnum
+from itertools import pairwise
 
 from msgspec import Struct
 
@@ -13,13 +14,15 @@ class Spell(Struct, frozen=True, kw_only=True):
     """How far the journal's time is ahead of the hour people read, from a moment of it on (µs).
 
     `machine` is how far it is ahead of the machine's clock: another figure as long as that clock is
-    not believed. `sure`: somebody has said that the hour is right.
+    not believed. `sure`: somebody has said that the hour is right. `seen`: screens with clocks of
+    their own said so, and no later correction reaches back over it.
     """
 
     since: int = 0
     ahead: int = 0
     machine: int = 0
     sure: bool = False
+    seen: bool = False
 
     @property
     def together(self) -> bool:
@@ -37,6 +40,18 @@ class Hours(Struct, frozen=True):
         """How they stand just now."""
         return self.spells[-1] if self.spells else Spell()
 
+    @property
+    def overruled(self) -> Spell | None:
+        """What the screens said before somebody took the machine's word against theirs."""
+        before = self.spells[-2] if len(self.spells) > 1 else Spell()
+        return before if before.seen and self.last.sure and not self.last.seen else None
+
+    @property
+    def behind(self) -> int:
+        """How far the hour has fallen back behind the latest that the record had told."""
+        ends = (then.since - one.ahead for one, then in pairwise((Spell(), *self.spells)))
+        return self.last.ahead + min(0, max(ends, default=0) - self.last.since)
+
     def of(self, at: int) -> int:
         """Return what o'clock it was (µs since 1970, UTC) at a moment of the journal."""
         ahead = 0
@@ -47,10 +62,16 @@ class Hours(Struct, frozen=True):
 
 
 class HourShape(Shape, frozen=True):
-    """From a time of the hub's on, that time less `ahead` (µs) is what o'clock it is."""
+    """From a time of the hub's on, that time less `ahead` (µs) is what o'clock it is.
+
+    Less `machine` it is what the server's clock says, where that is something else. `seen`: screens
+    have confirmed the hour.
+    """
 
     since: int
     ahead: int
+    machine: int | None = None
+    seen: bool = False
 
 
 class Amiss(StrEnum):

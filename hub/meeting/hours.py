@@ -36,7 +36,8 @@ class CompareClocks(Command, frozen=True):
     """Record how far the journal's time is ahead of the hour and of the machine's clock (µs).
 
     `since`: from which moment of the journal on; without it from now on. `sure`: other clocks say
-    the same as the machine's.
+    the same as the machine's. `seen`: screens confirm the hour. `withdraws`: the last word on the
+    clock was a mistake, and the one before it holds until `since`.
     """
 
     allowed: ClassVar = frozenset({Role.HUB})
@@ -44,15 +45,18 @@ class CompareClocks(Command, frozen=True):
     machine: int = 0
     since: int | None = None
     sure: bool = False
+    seen: bool = False
+    withdraws: bool = False
 
     def decide(self, meeting: Meeting, asked: Asked) -> list[Event]:
         refuse_closed_session(meeting)
         known = meeting.hours.last
         apart = max(abs(known.ahead - self.ahead), abs(known.machine - self.machine))
         home = self.ahead == self.machine == 0
-        if apart <= SLIGHT // 2 and (known.together, known.sure) == (home, self.sure):
+        same = (known.together, known.sure, known.seen) == (home, self.sure, self.seen)
+        if apart <= SLIGHT // 2 and same:
             raise Refused("nothing_changed")  # another hub was first
-        told = {name: getattr(self, name) for name in ("ahead", "machine", "since", "sure")}
+        told = {name: getattr(self, name) for name in ClocksCompared.__struct_fields__}
         return [ClocksCompared(**told)]
 
 
@@ -68,7 +72,8 @@ class ConfirmHour(Command, frozen=True):
         right = known.machine
         if asked.now - right < FIRST_DAY:
             raise Refused("clock_never_set")
-        return [ClocksCompared(ahead=right, machine=right, since=known.since, sure=True)]
+        since = None if known.seen else known.since
+        return [ClocksCompared(ahead=right, machine=right, since=since, sure=True)]
 
 
 class ClocksCompared(Event, frozen=True):
@@ -78,11 +83,16 @@ class ClocksCompared(Event, frozen=True):
     machine: int = 0
     since: int | None = None
     sure: bool = False
+    seen: bool = False
+    withdraws: bool = False
 
     def apply(self, meeting: Meeting, stamp: Stamp) -> Meeting:
         since = stamp.at if self.since is None else self.since
-        earlier = (spell for spell in meeting.hours.spells if spell.since < since)
-        spell = Spell(since=since, ahead=self.ahead, machine=self.machine, sure=self.sure)
+        kept = meeting.hours.spells[:-1] if self.withdraws else meeting.hours.spells
+        earlier = (spell for spell in kept if spell.since < since)
+        spell = Spell(
+            since=since, ahead=self.ahead, machine=self.machine, sure=self.sure, seen=self.seen
+        )
         return replace(meeting, hours=Hours((*earlier, spell)))
 
     def touches(self, meeting: Meeting) -> Iterable[str]:
@@ -98,13 +108,18 @@ def clock_shape(meeting: Meeting) -> ClockShape | None:
     slow = known.machine - known.ahead
     if abs(slow) > SLIGHT:
         return _apart(Amiss.SLOW if slow > 0 else Amiss.FAST, abs(slow))
-    return _apart(Amiss.BEHIND, known.ahead) if known.ahead > SLIGHT and not known.sure else None
+    behind = meeting.hours.behind
+    return _apart(Amiss.BEHIND, behind) if behind > SLIGHT and not known.sure else None
 
 
 def hour_shapes(meeting: Meeting) -> tuple[HourShape, ...] | None:
     """Return where the hour was another than the journal's time; nothing where it never was."""
-    spells = meeting.hours.spells
-    return tuple(HourShape(since=one.since, ahead=one.ahead) for one in spells) or None
+    return tuple(map(_hour_shape, meeting.hours.spells)) or None
+
+
+def _hour_shape(spell: Spell) -> HourShape:
+    machine = None if spell.machine == spell.ahead else spell.machine
+    return HourShape(since=spell.since, ahead=spell.ahead, machine=machine, seen=spell.seen)
 
 
 def _apart(amiss: Amiss, by: int) -> ClockShape:

@@ -9,7 +9,7 @@ import pytest
 from hub.auth import links, sessions
 from hub.auth.doors import DAY, HOUR
 from hub.auth.limits import Limit
-from hub.auth.redating import redate
+from hub.auth.redating import catch_up, redate
 from hub.auth.tidying import tidy
 from hub.meeting.words import SECOND
 from tests.hub.auth.hall import CLERK, HA, PASSWORD, SON, START, refused
@@ -87,3 +87,14 @@ def test_tries_come_back_though_the_clock_was_set_back() -> None:
     assert [limit.take("a", START + DAY) for _ in range(3)] == [True, True, False]
     assert [limit.take("a", START) for _ in range(3)] == [True, True, False]
     assert limit.take("a", START + HOUR + SECOND)
+
+
+@pytest.mark.parametrize(
+    ("later", "stays"), [(5 * DAY + HOUR, True), (2 * DAY, False), (7 * DAY, False)]
+)
+def test_a_slow_clock_put_right_while_no_hub_ran(hall: Hall, later: int, stays: bool) -> None:
+    came = hall.enter(HA, hall.pin_of(HA), "t1")
+    for _ in range(2):
+        catch_up(hall.doors, hall.now, 5 * DAY, hall.now + later)
+    found = sessions.find(hall.doors, came.token, hall.now + later)
+    assert (found and found.expires_at) == (came.session.expires_at + 5 * DAY if stays else None)

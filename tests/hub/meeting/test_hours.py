@@ -57,7 +57,9 @@ class Hall(Sitting85):
     def looks(self, *, starting: bool = False) -> Self:
         """Compare the clocks as the hub does every second."""
         look = Clocks(self.now, self.machine, self.since, starting=starting, seen=self.seen)
-        told = compare(self.meeting, look)
+        if look.confirm(self.hour):
+            self.since = self.now
+        told = compare(self.meeting, look._replace(since=self.since))
         if told.now != self.now:
             self.now = self.since = told.now
         return self.when(HUB_ACTOR, told.command) if told.command else self
