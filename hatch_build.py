@@ -12,7 +12,13 @@ from hatchling.builders.hooks.plugin.interface import BuildHookInterface
 
 SCREENS = ("chair_console", "delegate_ui", "room_display")
 BUNDLES = (*SCREENS, "office")
-SINGLE_SOURCES = ("package.json", "package-lock.json", "tsconfig.json", "scripts/bundle.ts")
+SINGLE_SOURCES = (
+    "package.json",
+    "package-lock.json",
+    "tsconfig.json",
+    "scripts/bundle.ts",
+    "scripts/browsers/older-styles.ts",
+)
 
 
 class ScreensHook(BuildHookInterface[Any]):

@@ -13,6 +13,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 import uvloop
+from msgspec.structs import replace
 
 from hub.catalogue import spoken_language, text
 from hub.catalogue.errors import reason
@@ -44,6 +45,8 @@ def main(argv: Sequence[str] | None = None) -> int:
     parser.add_argument("--share", type=int, default=0, help=share)
     watched = "end when no hub has been there for a minute"
     parser.add_argument("--watched", action="store_true", help=watched)
+    at = "an address to keep to, instead of media_hosts; may be repeated"
+    parser.add_argument("--at", action="append", default=[], help=at)
     arguments = parser.parse_args(argv)
     logging.basicConfig(format="%(name)s: %(message)s")
     raise_descriptor_limit()
@@ -56,6 +59,7 @@ def until_stopped(arguments: Namespace) -> int:
     language = spoken_language()
     try:
         settings = load(arguments.data)
+        settings = replace(settings, media_hosts=tuple(arguments.at) or settings.media_hosts)
         if not 0 <= arguments.share < len(settings.media_sockets):
             raise BadSettings(text(language, "cli.media_share"))
         uvloop.run(run(settings, arguments.share, watched=arguments.watched))

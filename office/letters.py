@@ -1,53 +1,50 @@
-"""The letters papers are printed in: the same Noto as on the screens, whole for Vietnamese.
+"""The letters papers are printed in: the same Noto as on the screens, and signs that it lacks.
 
-The build brings them in pieces, as browsers like them; a printed paper wants one file with
-everything, whatever is installed on the machine. They are put together at the first paper.
+The build brings them, so a paper is the same whatever is installed on the machine.
 """
 
 from __future__ import annotations
 
-import atexit
-import io
-import logging
+import re
+import unicodedata
 from functools import cache
 from pathlib import Path
-from shutil import rmtree
-from tempfile import mkdtemp
 
-from fontTools.merge import Merger  # type: ignore[import-untyped]
 from fontTools.ttLib import TTFont  # type: ignore[import-untyped]
 
 BUNDLE = Path(__file__).parent / "static/bundle"
-SUBSETS = ("latin", "latin-ext", "vietnamese")
-# Ligatures and kerning refer to glyphs of their own piece and can't be joined; nobody misses them.
-_OF_ONE_PIECE = ("GSUB", "GPOS", "GDEF", "STAT")
+SIGNS = "signs"
+_BREAKS = re.compile("\r\n|[\r\v\f\x85\u2028\u2029]")
+# What comes along unseen when a text is pasted: soft hyphens, joiners, selectors of a variant.
+_UNSEEN = re.compile("[\xad\u200b-\u200f\u202a-\u202e\u2060\u2066-\u2069\ufe00-\ufe0f\ufeff]")
+_NO_TEXT = re.compile(r"[\x00-\x08\x0e-\x1f\ud800-\udfff\ufffe\uffff]")
 
 
-@cache
 def letters(family: str, weight: int) -> Path:
-    """Return the file of one family (`noto-sans`, `noto-serif`) and weight (400, 700)."""
-    logging.getLogger("fontTools").setLevel(logging.WARNING)
-    whole = Merger().merge([_piece(family, subset, weight) for subset in SUBSETS])
-    file = _folder() / f"{family}-{weight}.ttf"
-    whole.save(file)
-    return file
+    """Return the file of one family (`sans`, `serif`, `signs`) and weight (400, 700)."""
+    return BUNDLE / f"{family}-{weight}.ttf"
 
 
 @cache
-def _folder() -> Path:
-    """Return a folder that goes when the process does."""
-    folder = mkdtemp(prefix="nghitruong-letters-")
-    atexit.register(rmtree, folder, ignore_errors=True)
-    return Path(folder)
+def known(family: str) -> frozenset[str]:
+    """Return every character that a family can write."""
+    with TTFont(letters(family, 400), lazy=True) as font:
+        return frozenset(map(chr, font.getBestCmap())) | {"\n"}
 
 
-def _piece(family: str, subset: str, weight: int) -> io.BytesIO:
-    piece = TTFont(BUNDLE / f"{family}-{subset}-{weight}-normal.woff")
-    for table in _OF_ONE_PIECE:
-        if table in piece:
-            del piece[table]
-    piece.flavor = None
-    stream = io.BytesIO()
-    piece.save(stream)
-    stream.seek(0)
-    return stream
+def tidied(text: str) -> str:
+    """Return a text as every paper takes it: letters composed, and nothing that no file holds."""
+    seen = _UNSEEN.sub("", _BREAKS.sub("\n", text)).replace("\t", " ")
+    return _NO_TEXT.sub(lambda found: _by_number(found[0]), unicodedata.normalize("NFC", seen))
+
+
+def printable(text: str, family: str) -> str:
+    """Return a text in which whatever no font has is named by its number, never left out."""
+    own = known(family)
+    return "".join(
+        one if one in own or one in known(SIGNS) else _by_number(one) for one in tidied(text)
+    )
+
+
+def _by_number(character: str) -> str:
+    return f"[U+{ord(character):04X}]"

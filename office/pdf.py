@@ -2,14 +2,20 @@
 
 from __future__ import annotations
 
+import logging
+from typing import cast
+from unicodedata import combining
+
 from fpdf import FPDF
 
 from hub.clock import hall_time
-from office.letters import letters
+from office.letters import SIGNS, known, letters, printable
 
 SANS, SERIF = "sans", "serif"
-_FILES = {SANS: "noto-sans", SERIF: "noto-serif"}
+# A line with marks is as wide as any other, and is found by the same letters.
+_ONLY_MARKS = {"kern": False, "liga": False}
 GREY = 90
+HAIR = 0.1  # millimetres by which two measures of one line may differ
 
 
 class Paper(FPDF):
@@ -18,9 +24,9 @@ class Paper(FPDF):
     def __init__(self, language: str, title: str, now: int, mark: str = "") -> None:
         super().__init__("portrait", "mm", "A4")
         self._mark = mark
-        for family, file in _FILES.items():
-            self.add_font(family, "", letters(file, 400))
-            self.add_font(family, "B", letters(file, 700))
+        self._family = SANS
+        logging.getLogger("fontTools").setLevel(logging.WARNING)
+        self.alias_nb_pages("")  # else "{nb}" in somebody's text becomes the number of pages
         self.set_lang(language)
         self.set_title(title)
         self.set_creator("Nghị Trường")
@@ -32,13 +38,54 @@ class Paper(FPDF):
     def footer(self) -> None:
         """Say on every page what must not be forgotten about it."""
         if self._mark:
+            broken_off = self._family, self.text_shaping
             self.set_y(-12)
             self.write_in(SANS, 9, bold=True)
             self.cell(0, 5, self._mark, align="C")
+            self._family, self.text_shaping = broken_off
+
+    def normalize_text(self, text: str) -> str:
+        """Make ready for a text; fpdf2 brings each here before it is measured or written.
+
+        Ê Đê has letters that Unicode writes as a letter and a mark: only shaping, which is slow,
+        sets the mark above the hat.
+        """
+        text = printable(text, self._family)
+        if SIGNS not in self.fonts and not known(self._family).issuperset(text):
+            self.add_font(SIGNS, "", letters(SIGNS, 400))
+            self.set_fallback_fonts([SIGNS], exact_match=False)
+        self.set_text_shaping(any(map(combining, text)), features=dict(_ONLY_MARKS))
+        return text
+
+    def put(self, width: float, height: float, text: str, align: str = "L") -> None:
+        """Write one line of somebody's text, and go below it; what is too long ends with dots.
+
+        Not with `cell`, which shapes a mark apart from its letter.
+        """
+        text = text.replace("\n", " ")
+        while len(text) > 1 and self.get_string_width(text) > width + HAIR:
+            text = text[:-2] + "…"
+        self.multi_cell(width + 2 * HAIR, height, text, align=align, new_x="LMARGIN", new_y="NEXT")
+
+    def make_room(self, height: float) -> bool:
+        """Begin a new page unless so much is left on this one; say whether it was begun."""
+        full = self.get_y() + height > self.page_break_trigger
+        if full:
+            self.add_page()
+        return full
+
+    def broken(self, text: str, width: float) -> list[str]:
+        """Return the lines on which a text will stand."""
+        return cast(
+            "list[str]", self.multi_cell(width, 1, text, align="L", dry_run=True, output="LINES")
+        )
 
     def write_in(self, family: str, size: float, *, bold: bool = False) -> None:
         """Go on in these letters."""
-        self.set_font(family, "B" if bold else "", size)
+        self._family, style = family, "B" if bold else ""
+        if family + style not in self.fonts:
+            self.add_font(family, style, letters(family, 700 if bold else 400))
+        self.set_font(family, style, size)
 
     def fitting(self, text: str, family: str, size: float, width: float, least: float = 7) -> float:
         """Return the largest size, down to `least`, at which a bold line fits into a width."""

@@ -1,14 +1,25 @@
 // Bundles the three screens, with their letters, into <screen>/static/bundle; the office gets the letters alone.
 import { createHash } from "node:crypto";
-import { copyFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { copyFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { basename, dirname, join, relative, sep } from "node:path";
 import { build, type Metafile } from "esbuild";
+import project from "../package.json" with { type: "json" };
+import { olderStyles } from "./browsers/older-styles.ts";
 
 const SCREENS = ["chair_console", "delegate_ui", "room_display"];
 const ROOT = dirname(import.meta.dirname);
-// Tablets of town halls are not new.
-const BROWSERS = ["chrome100", "firefox100", "safari15.4"];
+const NOTO = "@expo-google-fonts/noto";
+const PRINTED = {
+  "sans-400": `${NOTO}-sans/400Regular/NotoSans_400Regular.ttf`,
+  "sans-700": `${NOTO}-sans/700Bold/NotoSans_700Bold.ttf`,
+  "serif-400": `${NOTO}-serif/400Regular/NotoSerif_400Regular.ttf`,
+  "serif-700": `${NOTO}-serif/700Bold/NotoSerif_700Bold.ttf`,
+  "signs-400": "dejavu-fonts-ttf/ttf/DejaVuSans.ttf",
+};
+const PRINTED_LICENCES = [`${NOTO}-sans/LICENSE_FONT`, `${NOTO}-serif/LICENSE_FONT`, "dejavu-fonts-ttf/LICENSE"];
+// Tablets of town halls are not new. `make check` proves that nothing is used which they lack.
+const BROWSERS = Object.entries(project.oldestBrowsers).map(([name, version]) => name + version);
 
 interface Screen {
   folder: string;
@@ -28,6 +39,8 @@ async function bundle(name: string): Promise<Screen> {
     bundle: true,
     minify: true,
     format: "esm",
+    inject: ["hub/client/older.ts"],
+    plugins: [olderStyles],
     target: BROWSERS,
     sourcemap: "external", // no script names its map: wheels carry none
     metafile: true,
@@ -45,7 +58,8 @@ function licences(meta: Metafile): string {
   const texts = [...new Set(packages)].sort().map((path) => {
     if (path === undefined) return "";
     const name = path.slice(path.lastIndexOf("node_modules/") + "node_modules/".length);
-    return `${name}\n\n${readFileSync(join(ROOT, path, "LICENSE"), "utf8").trim()}\n`;
+    const file = existsSync(join(ROOT, path, "LICENSE")) ? "LICENSE" : "LICENSE.md";
+    return `${name}\n\n${readFileSync(join(ROOT, path, file), "utf8").trim()}\n`;
   });
   return texts.filter((text) => text !== "").join("\n----\n\n");
 }
@@ -67,7 +81,7 @@ function digest(screens: Screen[]): string {
   return hash.digest("hex").slice(0, 16);
 }
 
-/** For the office's pages the letters as a style, for its printed papers as files it can join by itself. */
+/** For the office's pages the letters as a style. */
 async function letters(folder: string): Promise<Metafile> {
   rmSync(folder, { recursive: true, force: true });
   const { metafile } = await build({
@@ -82,16 +96,14 @@ async function letters(folder: string): Promise<Metafile> {
     loader: { ".woff2": "file" },
     logLevel: "warning",
   });
-  const { resolve } = createRequire(join(ROOT, "package.json"));
-  for (const family of ["noto-sans", "noto-serif"]) {
-    for (const subset of ["latin", "latin-ext", "vietnamese"]) {
-      for (const weight of [400, 700]) {
-        const name = `${family}-${subset}-${weight}-normal.woff`;
-        copyFileSync(resolve(`@fontsource/${family}/files/${name}`), join(folder, name));
-      }
-    }
-  }
   return metafile;
+}
+
+/** Whole fonts for printed papers; returns their licences. */
+function printed(folder: string): string {
+  const { resolve } = createRequire(join(ROOT, "package.json"));
+  for (const [name, file] of Object.entries(PRINTED)) copyFileSync(resolve(file), join(folder, `${name}.ttf`));
+  return PRINTED_LICENCES.map((file) => `\n----\n\n${dirname(file)}\n\n${readFileSync(resolve(file), "utf8").trim()}\n`).join("");
 }
 
 const screens = await Promise.all(SCREENS.map(bundle));
@@ -107,5 +119,5 @@ for (const screen of screens) {
 }
 const office = join(ROOT, "office", "static", "bundle");
 const meta = await letters(office);
-writeFileSync(join(office, "licences.txt"), licences(meta));
+writeFileSync(join(office, "licences.txt"), licences(meta) + printed(office));
 writeFileSync(join(office, "manifest.json"), `${JSON.stringify({ build: built })}\n`);

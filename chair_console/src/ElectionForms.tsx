@@ -9,6 +9,7 @@ import type { Desk } from "./desk.ts";
 import { type ElectionForm, postsIn } from "./election-acts.ts";
 import { itemOf } from "./facts.ts";
 import { FormFrame } from "./FormFrame.tsx";
+import { Namesakes } from "./Namesakes.tsx";
 import { personsIn } from "./persons.ts";
 import { say } from "./words.ts";
 
@@ -81,12 +82,14 @@ function Nominating({ desk, election }: { desk: Desk; election: ElectionShape })
         <select value={at.post} onChange={(event) => change({ post: event.currentTarget.value, ...(at.how === "proposer" ? { by: election.posts.find(({ id }) => id === event.currentTarget.value)?.proposer ?? "" } : {}) })}>{election.posts.map((post) => <option key={post.id} value={post.id}>{post.name}</option>)}</select>
       </label>
       <Text word={sayBallot("ballots.election.name")} value={at.name} required onText={(name) => change({ name })} />
+      <Namesakes f={f} typed={at.name} onText={(name) => change({ name })} />
       <Text word={sayBallot("ballots.election.now")} value={at.posts} onText={(posts) => change({ posts })} />
       <Text word={sayBallot("ballots.election.born")} type="date" value={at.born} onText={(born) => change({ born })} />
       <fieldset class="picks"><legend>{sayBallot("ballots.election.how")}</legend>
         {HOW.map((how) => <label class="pick" key={how}><input type="radio" name="how" checked={at.how === how} onChange={() => change({ how })} /><span>{sayBallot(`ballots.election.how.${how}`)}</span></label>)}
       </fieldset>
       {at.how !== "self" && <Text word={sayBallot("ballots.election.by")} value={at.by} required onText={(text) => change({ by: text })} />}
+      {at.how === "delegate" && <Namesakes f={f} typed={at.by} onText={(text) => change({ by: text })} />}
     </FormFrame>
   );
 }

@@ -7,6 +7,7 @@ import { sayBallot } from "../../hub/client/sheet-words.ts";
 import type { Desk } from "./desk.ts";
 import { type Facts, itemOf } from "./facts.ts";
 import { FormFrame } from "./FormFrame.tsx";
+import { Namesakes } from "./Namesakes.tsx";
 import { excludedIn, personsIn, twice } from "./persons.ts";
 import { say } from "./words.ts";
 
@@ -94,6 +95,7 @@ function Lists({ f, draft, change }: PartProps): JSX.Element {
         <textarea rows={5} required value={draft.persons} placeholder={sayBallot("ballots.form.persons_hint")} onInput={(event) => change({ persons: event.currentTarget.value })} />
         <small aria-live="polite">{doubled === undefined ? sayBallot("ballots.form.persons_hint") : <b class="bad">{sayBallot("ballots.form.twice", { name: doubled })}</b>}</small>
       </label>
+      <Namesakes f={f} typed={draft.persons} onText={(text) => change({ persons: text })} />
       {draft.kind === "confidence_rating" && (
         <label class="inp"><span>{sayBallot("ballots.form.excluded")}</span>
           <textarea rows={2} value={draft.excluded} onInput={(event) => change({ excluded: event.currentTarget.value })} />

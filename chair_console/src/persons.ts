@@ -1,5 +1,6 @@
 /** A list of persons as it is typed or pasted: one a line, name, posts and reason parted by semicolons. */
 
+import { fold, parted } from "../../hub/client/names.ts";
 import type { Excluded, PeoplePart, SheetLine } from "../../hub/client/protocol.ts";
 
 function lines(text: string): readonly (readonly string[])[] {
@@ -10,6 +11,17 @@ function lines(text: string): readonly (readonly string[])[] {
 function known(people: PeoplePart | undefined, name: string): string | undefined {
   const found = Object.values(people?.people ?? {}).filter((one) => one.name === name);
   return found.length === 1 ? found[0]?.id : undefined;
+}
+
+/** Where a typed name is that of several people: each of them, with the text in which the first such name means them. */
+export function meant(text: string, people: PeoplePart | undefined): readonly { readonly name: string; readonly text: string }[] {
+  const namesakes = Object.keys(people?.apart ?? {}).map((id) => people?.people[id]?.name ?? "");
+  const rows = text.split("\n");
+  return rows.map((row, at) => {
+    const typed = lines(row)[0]?.[0] ?? "";
+    const chosen = (name: string): string => rows.map((one, place) => (place === at ? one.replace(typed, () => name) : one)).join("\n");
+    return namesakes.filter((name) => fold(parted(name)[0]) === fold(typed)).map((name) => ({ name, text: chosen(name) }));
+  }).find((some) => some.length > 0) ?? [];
 }
 
 export function personsIn(text: string, people: PeoplePart | undefined): readonly SheetLine[] {

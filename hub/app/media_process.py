@@ -8,6 +8,7 @@ import sys
 from contextlib import suppress
 from typing import TYPE_CHECKING
 
+from hub.addresses import LOOPBACK
 from media.door import is_taken
 
 if TYPE_CHECKING:
@@ -39,7 +40,10 @@ class MediaProcess:
         blocked: Callable[[int], None],
     ) -> None:
         which = ("--data", str(settings.data_dir), "--share", str(share))
-        self._command = (sys.executable, "-m", "media", *which, "--watched")
+        # What was typed at the hub's start stands in no file. Janus can't be at the loopback.
+        janus = settings.media_engine == "janus"
+        at = [f"--at={one}" for one in settings.media_bound if not (janus and one in LOOPBACK)]
+        self._command = (sys.executable, "-m", "media", *which, "--watched", *at)
         self._missing = missing  # set while it can't be reached
         own = settings.media_engine == "embedded" and settings.media_port > 0
         self._port = settings.media_port + share if own else 0

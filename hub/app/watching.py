@@ -23,6 +23,7 @@ from hub.app.devices import NOBODY, Device, Missing, Moment, Roll, device
 from hub.auth import pairing
 from hub.auth.backups import Backups, last_backup
 from hub.bus import Topic
+from hub.meeting.namesakes import told_apart
 from hub.meeting.words import SECOND
 
 if TYPE_CHECKING:
@@ -31,7 +32,7 @@ if TYPE_CHECKING:
     from hub.app.devices import Place
     from hub.app.house import House
     from hub.gallery import Screen
-    from hub.meeting.people import Person
+    from hub.meeting.state import Meeting
 
 log = logging.getLogger(__name__)
 
@@ -148,7 +149,7 @@ class Watch:
             return []
         if now - self._seen[0] < FRESH:  # several technicians cost no more than one
             return self._seen[1]
-        roll = self._roll_of(current.keeper.meeting.people)
+        roll = self._roll_of(current.keeper.meeting)
         others = [
             replace(one, name=roll.names.get(one.person, ""))
             for report in self._reports.values()
@@ -158,11 +159,11 @@ class Watch:
         self._seen = now, roll.in_order([*self._own(roll), *others])
         return self._seen[1]
 
-    def _roll_of(self, people: Mapping[str, Person]) -> Roll:
+    def _roll_of(self, meeting: Meeting) -> Roll:
         """Return what everybody is called; made anew only when there are others."""
-        known = people, self._displays
+        known = meeting.people, self._displays
         if self._listed[0] is not known[0] or self._listed[1] is not known[1]:
-            names = {who: person.name for who, person in people.items()}
+            names = {who: person.name for who, person in told_apart(meeting).items()}
             self._listed, self._roll = known, Roll(self._displays | names)
         return self._roll
 

@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING
 import msgspec
 import segno
 
+from hub.addresses import lan_addresses
 from hub.app.house import House
 from hub.app.making import enrol, new_session
 from hub.catalogue import text
@@ -40,8 +41,7 @@ def add_parser(subparsers: Subparsers) -> None:
 
 def run(arguments: Namespace) -> int:
     """Make the council at the first start, go on with it at the next, and serve it."""
-    arguments.host = arguments.host or "localhost"
-    house = open_demonstration(settings_of(arguments, tls=False, totp_required=False))
+    house = open_demonstration(chosen_by(arguments))
     current = house.current()
     if current is None or not current.keeper.meeting.demonstration:
         raise Stopped("cli.no_demonstration", data=arguments.data)
@@ -60,6 +60,19 @@ def run(arguments: Namespace) -> int:
             tell(known, as_json=arguments.json)
 
         return serve(house, ready, moved)
+
+
+def chosen_by(arguments: Namespace) -> Settings:
+    """Return the settings; without `--host` the pages are for this machine alone.
+
+    Sound and picture are at its network's addresses then: not every browser calls the loopback.
+    """
+    chosen = settings_of(
+        arguments, host=arguments.host or "localhost", tls=False, totp_required=False
+    )
+    if arguments.host or chosen.media_hosts:
+        return chosen
+    return msgspec.structs.replace(chosen, media_hosts=lan_addresses())
 
 
 def open_demonstration(chosen: Settings) -> House:

@@ -1,12 +1,29 @@
 /** Lists of people: sorted by given name, as Vietnamese lists are, and found without diacritics. */
 
+import type { PeoplePart } from "./protocol.ts";
+
 const order = new Intl.Collator("vi");
 
 const words = (text: string): string[] => text.trim().split(/\s+/u).filter(Boolean);
 
+/** Everybody as screens name them: namesakes with what the hub says tells them apart, "Nguyễn Văn Hùng (Tổ 3)". */
+export function toldApart(part: PeoplePart): PeoplePart {
+  const named = Object.entries(part.apart ?? {}).flatMap(([id, apart]) => {
+    const one = part.people[id];
+    return one ? [[id, { ...one, name: `${one.name} (${apart})` }] as const] : [];
+  });
+  return named.length === 0 ? part : { ...part, people: { ...part.people, ...Object.fromEntries(named) } };
+}
+
+/** The name itself, and what stands after it in brackets. */
+export function parted(name: string): readonly [string, string] {
+  const at = name.indexOf(" (");
+  return at < 0 ? [name, ""] : [name.slice(0, at), name.slice(at + 1)];
+}
+
 /** The given name, the last word: "Hà" of "Nguyễn Minh Kim Hà". */
 export function given(name: string): string {
-  return words(name).at(-1) ?? "";
+  return words(parted(name)[0]).at(-1) ?? "";
 }
 
 /** By given name, then by the whole name from the front. */

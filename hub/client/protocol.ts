@@ -545,11 +545,16 @@ export interface PersonShape {
   readonly represents?: string;
 }
 
-/** Part `people`: everybody who takes part, sorted by given name, and the delegate groups. */
+/**
+ * Part `people`: everybody who takes part, sorted by given name, and the delegate groups.
+ *
+ * `apart`: for each who has a namesake, what is shown in brackets after the name.
+ */
 export interface PeoplePart {
   readonly people: Readonly<Record<string, PersonShape>>;
   readonly order: readonly string[];
   readonly groups: Readonly<Record<string, string>>;
+  readonly apart?: Readonly<Record<string, string>>;
 }
 
 /** A seat of the hall's plan, stage at the top. */

@@ -2,7 +2,8 @@
 
 import { type ReadonlySignal, batch, signal } from "@preact/signals";
 import { type Json, isObject, merge } from "./merge.ts";
-import type { PartName, Parts, Patch, Presence, Snapshot } from "./protocol.ts";
+import { toldApart } from "./names.ts";
+import type { PartName, Parts, Patch, PeoplePart, Presence, Snapshot } from "./protocol.ts";
 import { PART_NAMES } from "./protocol.ts";
 
 /** A part and the journal's number it stands at. */
@@ -32,7 +33,10 @@ export interface Store {
   takePresence(frame: Presence): void;
 }
 
-const shown = (part: Json): unknown => (Object.keys(part).length === 0 ? undefined : part);
+function shown(name: PartName, part: Json): unknown {
+  if (Object.keys(part).length === 0) return undefined;
+  return name === "people" ? toldApart(part as unknown as PeoplePart) : part;
+}
 
 export function createStore(): Store {
   const signals = new Map(PART_NAMES.map((name) => [name, signal<unknown>(undefined)]));
@@ -52,7 +56,7 @@ export function createStore(): Store {
           const part = frame.parts[name];
           if (isObject(part)) held.set(name, { number, part });
           const target = signals.get(name);
-          if (target) target.value = shown(at(name).part);
+          if (target) target.value = shown(name, at(name).part);
         }
       });
     },
@@ -65,7 +69,7 @@ export function createStore(): Store {
       if (verdict !== "apply") return verdict;
       const part = merge(before.part, isObject(frame.patch) ? frame.patch : {});
       held.set(frame.part, { number: frame.upto, part });
-      target.value = shown(part);
+      target.value = shown(frame.part, part);
       return verdict;
     },
     takePresence(frame) {

@@ -16,6 +16,7 @@ from hub.meeting.day_count import day_of, read_day
 from hub.meeting.election_results import DESK, find_election, with_election
 from hub.meeting.election_state import Candidate, Election, Nomination, Post
 from hub.meeting.kinds import Form, VoteStage
+from hub.meeting.namesakes import with_apart
 from hub.meeting.people import Role
 from hub.meeting.sheets import SheetStyle
 from hub.meeting.words import Asked, Command, Event, Refused, Stamp
@@ -109,7 +110,7 @@ class Nominate(Command, frozen=True):
         nominated = CandidateNominated(
             election=self.election,
             post=self.post,
-            name=name,
+            name=with_apart(meeting, self.person, name),
             person=self.person,
             posts=self.posts.strip()[:TITLE],
             born=_birthday(self.born, meeting.hours.of(asked.now)),

@@ -8,6 +8,7 @@ from msgspec.structs import replace
 
 from hub.meeting.conditions import TITLE, begun, checked_text, refuse_closed_session
 from hub.meeting.names import sort_key
+from hub.meeting.namesakes import apart
 from hub.meeting.people import Person, Role
 from hub.meeting.shapes import PeoplePart, PersonShape
 from hub.meeting.words import HALL, HUB_ACTOR, Asked, Command, Event, Refused, Stamp
@@ -147,6 +148,7 @@ def people_part(meeting: Meeting) -> PeoplePart:
         people={person.id: _shape(person) for person in order},
         order=tuple(person.id for person in order),
         groups={group.id: group.name for group in meeting.groups.values()},
+        apart=apart(meeting) or None,
     )
 
 

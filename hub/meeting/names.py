@@ -8,7 +8,7 @@ from functools import lru_cache
 # The alphabet's own order; a letter's hat or horn makes another letter, a tone does not.
 _ALPHABET = "aăâbcdđeêfghijklmnoôơpqrstuưvwxyz"
 _RANK = {letter: rank for rank, letter in enumerate(_ALPHABET, 1)}
-_TONES = {mark: rank for rank, mark in enumerate("\u0300\u0309\u0303\u0301\u0323", 1)}
+TONES = {mark: rank for rank, mark in enumerate("\u0300\u0309\u0303\u0301\u0323", 1)}
 _TAIL = len(_ALPHABET) + 1
 
 Letter = tuple[int, str]
@@ -17,7 +17,7 @@ Key = tuple[tuple[Letter, ...], tuple[int, ...], str]
 
 def given(name: str) -> str:
     """Return the given name, the last word: `Hà` of `Nguyễn Minh Kim Hà`."""
-    words = name.split()
+    words = name.partition(" (")[0].split()  # what tells namesakes apart is no part of it
     return words[-1] if words else ""
 
 
@@ -41,8 +41,8 @@ def _key(text: str) -> Key:
 def _apart(character: str) -> tuple[str, int]:
     """Return a letter without its tone, and the tone."""
     parts = unicodedata.normalize("NFD", character)
-    tone = next((_TONES[mark] for mark in parts if mark in _TONES), 0)
-    rest = "".join(mark for mark in parts if mark not in _TONES)
+    tone = next((TONES[mark] for mark in parts if mark in TONES), 0)
+    rest = "".join(mark for mark in parts if mark not in TONES)
     return unicodedata.normalize("NFC", rest), tone
 
 

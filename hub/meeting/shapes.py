@@ -134,11 +134,15 @@ class PersonShape(Shape, frozen=True):
 
 
 class PeoplePart(Shape, frozen=True):
-    """Part `people`: everybody who takes part, sorted by given name, and the delegate groups."""
+    """Part `people`: everybody who takes part, sorted by given name, and the delegate groups.
+
+    `apart`: for each who has a namesake, what is shown in brackets after the name.
+    """
 
     people: dict[str, PersonShape]
     order: tuple[str, ...]
     groups: dict[str, str]
+    apart: dict[str, str] | None = None
 
 
 class SeatShape(Shape, frozen=True):

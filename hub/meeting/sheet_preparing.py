@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, ClassVar
 from hub.meeting.conditions import TITLE, checked_text
 from hub.meeting.consequences import confidence_vote_limits, rating_limits
 from hub.meeting.kinds import Form, Visibility
+from hub.meeting.namesakes import with_apart
 from hub.meeting.people import Role
 from hub.meeting.sheets import (
     MOST_LINES,
@@ -118,7 +119,7 @@ def checked_line(meeting: Meeting, line: SheetLine) -> SheetLine:
     if line.person is not None and line.person not in meeting.people:
         raise Refused("unknown_person")
     return SheetLine(
-        name=checked_text(line.name, "name_needed"),
+        name=with_apart(meeting, line.person, checked_text(line.name, "name_needed")),
         posts=line.posts.strip()[:TITLE],
         person=line.person,
         part=line.part,

@@ -11,6 +11,7 @@ from openpyxl.styles import Alignment, Font
 from openpyxl.utils import get_column_letter
 
 from hub.catalogue import text
+from hub.meeting.namesakes import told_apart
 
 if TYPE_CHECKING:
     from openpyxl.worksheet.worksheet import Worksheet
@@ -31,7 +32,7 @@ Rows = list[list[str]]
 
 def rows_of(table: str, told: Questions, meeting: Meeting, language: str) -> Rows:
     """Return a table with its head, in the words of the language, people by their names."""
-    names = {person.id: person.name for person in meeting.people.values()}
+    names = {person.id: person.name for person in told_apart(meeting).values()}
     if table == "questions":
         body = [
             [*_question(one, names, language), _late(one.id in told.overdue, language)]

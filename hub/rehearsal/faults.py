@@ -11,6 +11,7 @@ from hub.meeting.ballots import CastBallot
 from hub.meeting.vote_closing import ContinueVote
 from hub.rehearsal.crowd import tablets_on
 from hub.rehearsal.notes import Strike, Struck
+from hub.rehearsal.sitting import TABLETS_PRESS_WITHIN
 
 if TYPE_CHECKING:
     from hub.rehearsal.crowd import Delegate
@@ -22,7 +23,6 @@ CUT_AFTER, KILL_AFTER = 0.8, 2.4
 CUT_SHARE, DEAF_SHARE = 3, 10  # one in so many
 BACK_SECONDS = 15.0
 LOOK_SECONDS = 0.5
-TABLETS_PRESS_WITHIN = 4.0
 
 
 async def broken_vote(hall: Hall, hub: HubProcess) -> None:

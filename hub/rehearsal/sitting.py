@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import random
 import time
+from contextlib import suppress
 from typing import TYPE_CHECKING
 
 from hub.catalogue import text
@@ -23,6 +24,7 @@ from hub.meeting.vote_closing import CloseVote
 from hub.meeting.vote_opening import OpenVote, PrepareVote
 from hub.meeting.vote_results import DeclareResult
 from hub.rehearsal.council import LONG, delegate, items_of, sitting_id
+from hub.rehearsal.crowd import tablets_on
 from hub.rehearsal.notes import Ballot, Phase, Told
 
 if TYPE_CHECKING:
@@ -33,6 +35,7 @@ if TYPE_CHECKING:
 ENTER_SECONDS = 60.0
 SEE_SECONDS = 10.0
 PRESS_WITHIN = 2.0  # seconds
+TABLETS_PRESS_WITHIN = 4.0
 ADDED_A_SECOND = 15  # the hub takes twenty commands a second from one screen
 SPEAKERS = 3
 SHOWN_SECONDS = 1.5  # how long a message stands before the next thing covers it
@@ -105,7 +108,16 @@ class Hall:
         for ballot, (one, answer) in zip(ballots, told, strict=True):
             self.acknowledged(one, ballot, answer)
         self.note(Phase.BALLOT, [answer.wait for _, answer in told], 0)
+        await self.tablets_press()
         await self.declare(vote)
+
+    async def tablets_press(self) -> None:
+        """Wait a while for real tablets: a few simulated delegates are done before a slow one."""
+        everybody = len(self.crowd.delegates) + len(tablets_on(self.clerk))
+        with suppress(TimeoutError):
+            await self.chair.screen.until(
+                lambda parts: parts["vote"].get("pressed", 0) >= everybody, TABLETS_PRESS_WITHIN
+            )
 
     async def open_vote(self) -> str:
         """Put a question, open the vote on it, and return the vote's id."""

@@ -57,10 +57,12 @@ class BundleFiles(StaticFiles):
         return await super().get_response(path, scope)
 
 
+# A browser's translator swaps the texts for its own, which then stand still: clock, ballot, result.
 PAGE = """<!doctype html>
-<html lang="{language}"{theme}>
+<html lang="{language}"{theme} translate="no">
 <head>
 <meta charset="utf-8">
+<meta name="google" content="notranslate">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <title>{title}</title>
 <link rel="icon" href="{icon}">

@@ -10,6 +10,7 @@ from starlette.routing import Route
 from hub.meeting.group_rooms import GiveUpGroupRoom, ShareDelegatesOut, shares_of
 from hub.meeting.kinds import Stage
 from hub.meeting.names import sort_key
+from hub.meeting.namesakes import told_apart
 from hub.meeting.words import Refused
 from hub.web.asking import Ask, posted, shown
 from office.groups import rules
@@ -108,7 +109,7 @@ def _front(
 
 def _choices(meeting: Meeting, shares: tuple[Share, ...]) -> dict[str, object]:
     """Return whom the forms offer, and where each stands in them."""
-    people = sorted(meeting.people.values(), key=lambda one: sort_key(one.name))
+    people = sorted(told_apart(meeting).values(), key=lambda one: sort_key(one.name))
     return {
         "people": people,
         "delegates": [one for one in people if one.mandate],

@@ -12,6 +12,7 @@ from hub.meeting.discussion import group_rooms, groups_places
 from hub.meeting.group_rooms import RenameGroupRoom, Share, shares_of
 from hub.meeting.kinds import ItemKind, ItemStage
 from hub.meeting.names import sort_key
+from hub.meeting.namesakes import told_apart
 from hub.meeting.people import Person
 from hub.meeting.rooms import AddRoom, AppointPresiding
 from hub.meeting.state import Room
@@ -75,13 +76,13 @@ def figures(meeting: Meeting) -> Figures:
 
 def leads(meeting: Meeting) -> list[Lead]:
     """Return every group with its members by given name, and what it has discussed."""
-    places = groups_places(meeting)
+    places, people = groups_places(meeting), told_apart(meeting)
     return [
         Lead(
             room=meeting.rooms[key],
             members=tuple(
                 sorted(
-                    (meeting.people[who] for who, place in places.items() if place == key),
+                    (people[who] for who, place in places.items() if place == key),
                     key=lambda person: sort_key(person.name),
                 )
             ),

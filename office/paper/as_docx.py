@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import io
+import re
 from datetime import UTC, datetime
 from functools import singledispatch
 from typing import TYPE_CHECKING, Any
@@ -14,12 +15,14 @@ from docx.enum.text import WD_ALIGN_PARAGRAPH
 from docx.oxml import OxmlElement
 from docx.oxml.ns import qn
 from docx.shared import Mm, Pt
+from docx.table import Table
 
 from hub.meeting.words import SECOND
-from office.paper.blocks import EMPTY, TICKED, Facts, Grid, Signatures, Text
+from office.letters import tidied
+from office.paper.blocks import CARRIED, EMPTY, TICKED, Facts, Grid, Signatures, Text
 
 if TYPE_CHECKING:
-    from docx.table import _Cell
+    from docx.table import _Cell, _Row
     from docx.text.paragraph import Paragraph
 
     from office.paper.blocks import Block, Sheet
@@ -31,6 +34,8 @@ BODY, HEAD, SMALL = Pt(14), Pt(13), Pt(11)
 TABLE = Pt(12)
 CENTRE, JUSTIFY = WD_ALIGN_PARAGRAPH.CENTER, WD_ALIGN_PARAGRAPH.JUSTIFY
 SIGNING_LINES = 4
+# Boxes and ticks, which Times New Roman lacks; where this font is missing too, another stands in.
+SIGN_LETTERS, SIGNS = "Segoe UI Symbol", re.compile("([\u2600-\u27bf]+)")
 
 
 def as_docx(sheet: Sheet) -> bytes:
@@ -63,7 +68,8 @@ def _set_page(file: File, sheet: Sheet) -> None:
     plain.font.name, plain.font.size = LETTERS, BODY
     plain.element.rPr.rFonts.set(qn("w:eastAsia"), LETTERS)
     about = file.core_properties
-    about.title, about.author, about.language = sheet.title, sheet.council, sheet.language
+    about.title, about.author = tidied(sheet.title), tidied(sheet.council)
+    about.language = sheet.language
     about.created = about.modified = datetime.fromtimestamp(sheet.now // SECOND, UTC)
 
 
@@ -110,8 +116,11 @@ def _line(
     align: Any = JUSTIFY,
     space: int = 6,
 ) -> None:
-    run = paragraph.add_run(text)
-    run.font.size, run.bold, run.italic = size, bold, italic
+    for piece in filter(None, SIGNS.split(tidied(text))):
+        run = paragraph.add_run(piece)
+        run.font.size, run.bold, run.italic = size, bold, italic
+        if SIGNS.match(piece):
+            run.font.name = SIGN_LETTERS
     paragraph.alignment = align
     paragraph.paragraph_format.space_after = Pt(space)
 
@@ -161,7 +170,9 @@ def _row(
 
 @draw.register
 def _signatures(block: Signatures, file: File) -> None:
+    _hold_end(file)
     table = file.add_table(rows=1, cols=len(block.who))
+    table.rows[0]._tr.get_or_add_trPr().append(OxmlElement("w:cantSplit"))
     table.alignment = WD_TABLE_ALIGNMENT.CENTER
     for cell, who in zip(table.rows[0].cells, block.who, strict=True):
         _lines(cell, ((who, True, False), (block.how, False, True)))
@@ -169,3 +180,22 @@ def _signatures(block: Signatures, file: File) -> None:
             cell.add_paragraph()
     for cell, name in zip(table.rows[0].cells, block.names, strict=False):
         _line(cell.add_paragraph(), name, HEAD, bold=True, align=CENTRE, space=0)
+    _hold(table.rows[0])
+
+
+def _hold_end(file: File) -> None:
+    """Keep the last paragraph, or the last rows, on one page with what follows."""
+    for before in reversed(list(file.iter_inner_content())):
+        if isinstance(before, Table):
+            for row in before.rows[-CARRIED:]:
+                _hold(row)
+            return
+        before.paragraph_format.keep_with_next = True
+        if before.text:
+            return
+
+
+def _hold(row: _Row) -> None:
+    for cell in row.cells:
+        for paragraph in cell.paragraphs:
+            paragraph.paragraph_format.keep_with_next = True

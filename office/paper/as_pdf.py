@@ -6,7 +6,7 @@ from functools import singledispatch
 from typing import TYPE_CHECKING
 
 from office.paper.ballot_pdf import cut_apart
-from office.paper.blocks import Facts, Grid, Sheet, Signatures, Text
+from office.paper.blocks import CARRIED, Facts, Grid, Sheet, Signatures, Text
 from office.paper.grid_pdf import draw_grid
 from office.pdf import SANS, SERIF, Paper
 
@@ -14,7 +14,7 @@ if TYPE_CHECKING:
     from office.paper.blocks import Block
 
 SIZE, LINE = 12.0, 6.0
-SIGN_ROOM = 28.0
+SIGN_ROOM, GAP = 28.0, 3.0
 
 
 def as_pdf(sheet: Sheet) -> bytes:
@@ -27,12 +27,32 @@ def as_pdf(sheet: Sheet) -> bytes:
         return paper.done()
     paper.add_page()
     _letterhead(paper, sheet)
-    for block in sheet.blocks:
-        draw(block, paper)
+    for block, keep in zip(sheet.blocks, _kept(paper, sheet), strict=True):
+        draw(block, paper, keep)
     paper.ln(4)
     paper.write_in(SANS, 8)
     paper.multi_cell(0, 4, sheet.foot)
     return paper.done()
+
+
+def _kept(paper: Paper, sheet: Sheet) -> list[float]:
+    """Return for each block the room for what stays on one page with its end.
+
+    A page of nothing but signatures could be put under any text.
+    """
+    paper.write_in(SANS, 8)
+    kept = [GAP + 4 + 4 * len(paper.broken(sheet.foot, paper.epw))]
+    for block in reversed(sheet.blocks):
+        kept.insert(
+            0, kept[0] + GAP + _signed_height(block, paper) if isinstance(block, Signatures) else 0
+        )
+    return kept[1:]
+
+
+def _signed_height(block: Signatures, paper: Paper) -> float:
+    paper.write_in(SERIF, 11, bold=True)
+    lines = (len(paper.broken(name, paper.epw / len(block.who))) for name in block.names)
+    return SIGN_ROOM + 5 * max(lines, default=1)
 
 
 def _letterhead(paper: Paper, sheet: Sheet) -> None:
@@ -47,7 +67,7 @@ def _letterhead(paper: Paper, sheet: Sheet) -> None:
     ]
     paper.set_xy(paper.l_margin + wide, max(ends) + 2)
     paper.write_in(SERIF, 10.5)
-    paper.cell(wide, 5, sheet.place, align="C", new_x="LMARGIN", new_y="NEXT")
+    paper.multi_cell(wide, 5, sheet.place, align="C", new_x="LMARGIN", new_y="NEXT")
     paper.ln(5)
     paper.write_in(SERIF, 15, bold=True)
     paper.multi_cell(0, 7, sheet.title, align="C", new_x="LMARGIN", new_y="NEXT")
@@ -72,32 +92,38 @@ def _column(
 
 
 @singledispatch
-def draw(block: Block, paper: Paper) -> None:
-    """Draw one block where the pen stands."""
+def draw(block: Block, paper: Paper, keep: float) -> None:
+    """Draw one block where the pen stands, so that `keep` millimetres are left below its end."""
     raise TypeError(block)
 
 
 @draw.register
-def _text(block: Text, paper: Paper) -> None:
+def _text(block: Text, paper: Paper, keep: float) -> None:
     paper.write_in(SERIF, SIZE, bold=block.strong)
-    align = "C" if block.middle else "L"
-    paper.multi_cell(0, LINE, block.said, align=align, new_x="LMARGIN", new_y="NEXT")
+    _flow(paper, block.said, "C" if block.middle else "L", keep)
     paper.ln(1)
 
 
 @draw.register
-def _facts(block: Facts, paper: Paper) -> None:
-    for label, value in block.rows:
-        paper.write_in(SERIF, SIZE)
-        paper.multi_cell(0, LINE, f"- {label}: {value}", align="L", new_x="LMARGIN", new_y="NEXT")
+def _facts(block: Facts, paper: Paper, keep: float) -> None:
+    paper.write_in(SERIF, SIZE)
+    if block.rows:
+        _flow(paper, "\n".join(f"- {label}: {value}" for label, value in block.rows), "L", keep)
     paper.ln(2)
 
 
+def _flow(paper: Paper, said: str, align: str, keep: float) -> None:
+    lines = paper.broken(said, paper.epw)
+    for left, line in zip(range(len(lines), 0, -1), lines, strict=True):
+        paper.make_room(left * LINE + keep if left <= CARRIED else LINE)
+        paper.multi_cell(0, LINE, line, align=align, new_x="LMARGIN", new_y="NEXT")
+
+
 @draw.register
-def _signatures(block: Signatures, paper: Paper) -> None:
-    if paper.get_y() + SIGN_ROOM + 14 > paper.page_break_trigger:
-        paper.add_page()
-    paper.ln(3)
+def _signatures(block: Signatures, paper: Paper, keep: float) -> None:
+    high = _signed_height(block, paper)
+    paper.make_room(GAP + high)
+    paper.ln(GAP)
     wide, top = paper.epw / len(block.who), paper.get_y()
     for place, who in enumerate(block.who):
         paper.set_xy(paper.l_margin + place * wide, top)
@@ -109,9 +135,9 @@ def _signatures(block: Signatures, paper: Paper) -> None:
         paper.set_xy(paper.l_margin + place * wide, top + SIGN_ROOM)
         paper.write_in(SERIF, 11, bold=True)
         paper.multi_cell(wide, 5, name, align="C", new_x="LEFT", new_y="NEXT")
-    paper.set_xy(paper.l_margin, top + SIGN_ROOM + 6)
+    paper.set_xy(paper.l_margin, top + high)
 
 
 @draw.register
-def _grid(block: Grid, paper: Paper) -> None:
-    draw_grid(block, paper)
+def _grid(block: Grid, paper: Paper, keep: float) -> None:
+    draw_grid(block, paper, keep)

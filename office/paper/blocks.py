@@ -5,6 +5,7 @@ from __future__ import annotations
 from msgspec import Struct
 
 EMPTY, TICKED = "\u2610", "\u2612"  # drawn as boxes, never written as letters
+CARRIED = 2  # lines or rows that go to a new page with the signatures
 DOTS = "…………"
 
 

@@ -8,6 +8,7 @@ from starlette.routing import Route
 
 from hub.meeting.hands import OFFICE, SECOND_PERSON, ConfirmCount, EnterHands, EnterPaper
 from hub.meeting.kinds import Form, VoteStage
+from hub.meeting.namesakes import told_apart
 from hub.meeting.words import Refused
 from hub.web.asking import Ask, posted, shown
 from office.rendering import show
@@ -116,7 +117,7 @@ def _front(ask: Ask, found: Held, refusal: Refused | None = None, refused: str =
 
 def _sheets(found: Held) -> dict[str, object]:
     """Return the personnel ballots on paper, and who counts or might count them."""
-    votes, people = found.meeting.votes.values(), found.meeting.people.values()
+    votes, people = found.meeting.votes.values(), told_apart(found.meeting).values()
     return {
         "names": {person.id: person.name for person in people},
         "sheets": [one for one in reversed(votes) if one.sheet and one.form is Form.PAPER],

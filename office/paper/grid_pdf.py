@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from office.paper.blocks import EMPTY, TICKED
+from office.paper.blocks import CARRIED, EMPTY, TICKED
 from office.pdf import SANS
 
 if TYPE_CHECKING:
@@ -14,13 +14,19 @@ if TYPE_CHECKING:
 SMALL, ROW = 9.0, 4.4
 
 
-def draw_grid(block: Grid, paper: Paper) -> None:
-    """Draw a table where the pen stands; its head stands on every page."""
+def draw_grid(block: Grid, paper: Paper, keep: float = 0) -> None:
+    """Draw a table where the pen stands; its head stands on every page, and never alone.
+
+    Its last rows stand on a page on which `keep` millimetres are left below them.
+    """
     widths = widths_of(block, paper)
+    needs = [row_height(paper, row, widths) for row in block.rows] or [0.0]
+    if keep:
+        needs[max(0, len(needs) - CARRIED)] = sum(needs[-CARRIED:]) + keep
+    paper.make_room(row_height(paper, block.heads, widths, head=True) + needs[0])
     _row(paper, block.heads, widths, head=True)
-    for row in block.rows:
-        if paper.get_y() + row_height(paper, row, widths) > paper.page_break_trigger:
-            paper.add_page()
+    for row, need in zip(block.rows, needs, strict=False):
+        if paper.make_room(need):
             _row(paper, block.heads, widths, head=True)
         _row(paper, row, widths)
     paper.ln(3)

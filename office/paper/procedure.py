@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from hub.catalogue import text
 from hub.meeting.agenda_versions import unvoted
 from hub.meeting.kinds import Choice, ItemStage, Outcome, SeriesKind, SubjectKind
+from hub.meeting.namesakes import told_apart
 from hub.meeting.thresholds import percent
 from hub.meeting.vote_state import Subject
 from hub.meeting.vote_subjects import (
@@ -46,7 +47,7 @@ class Annex:
         return text(self.language, f"words.{key}", **values)
 
     def name(self, person: str | None) -> str:
-        known = self.meeting.people.get(person or "")
+        known = told_apart(self.meeting).get(person or "")
         return known.name if known else person or ""
 
     # What was voted on in parts.

@@ -9,6 +9,7 @@ from starlette.routing import Route
 from hub.meeting.committee import ChooseCommittee
 from hub.meeting.hands import OFFICE, SECOND_PERSON
 from hub.meeting.kinds import Form, VoteStage
+from hub.meeting.namesakes import told_apart
 from hub.meeting.sheet_counts import PAPERS, ConfirmSheets, EnterSheets, differences
 from hub.meeting.sheets import MARKS, InvalidScope, LineTally, SheetTally
 from hub.meeting.votes import sheet_of
@@ -132,7 +133,7 @@ def _page(ask: Ask, found: Held, vote: Vote, refusal: Refused | None = None) -> 
 def _told(found: Held, vote: Vote) -> dict[str, object]:
     """Return what the page says of the vote, whoever looks at it."""
     sheet, wrong = sheet_of(vote), differences(vote)
-    people = {person.id: person.name for person in found.meeting.people.values()}
+    people = {person.id: person.name for person in told_apart(found.meeting).values()}
     members = vote.committee.members if vote.committee else ()
     return {
         "vote": vote,

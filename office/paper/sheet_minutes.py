@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from hub.catalogue import text
 from hub.meeting.kinds import Form, VoteStage
+from hub.meeting.namesakes import told_apart
 from hub.meeting.sheet_results import Standing, base_of, outcomes
 from hub.meeting.sheets import MARKS, SheetKind
 from hub.meeting.thresholds import percent
@@ -62,7 +63,7 @@ class Record:
 
     def _members(self) -> list[str]:
         committee = self.vote.committee
-        people = self.meeting.people
+        people = told_apart(self.meeting)
         names = [people[one].name for one in committee.members] if committee else []
         return names or [DOTS * 3] * 3
 

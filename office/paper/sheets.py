@@ -12,6 +12,7 @@ from hub.clock import hall_time
 from hub.meeting.attendance import ABSENT, HERE, present_delegates, quorum_needed, total_delegates
 from hub.meeting.kinds import AttendanceKind, Choice
 from hub.meeting.names import sort_key
+from hub.meeting.namesakes import group_of, told_apart
 from hub.meeting.state import Meeting
 from hub.meeting.vote_state import Vote
 from hub.meeting.words import Refused
@@ -116,7 +117,7 @@ def _roll(asked: Asked) -> tuple[str, tuple[Block, ...]]:
         (
             str(number),
             person.name,
-            _group(meeting, person),
+            group_of(meeting, person),
             *_attends(asked, roll.get(person.id)),
             "",
         )
@@ -148,7 +149,7 @@ def _named(asked: Asked) -> tuple[str, tuple[Block, ...]]:
     entitled = roll or set(present_delegates(meeting)) or {one.id for one in _delegates(meeting)}
     voters = [person for person in _delegates(meeting) if person.id in entitled]
     rows = tuple(
-        (str(number), person.name, _group(meeting, person), EMPTY, EMPTY, EMPTY, "")
+        (str(number), person.name, group_of(meeting, person), EMPTY, EMPTY, EMPTY, "")
         for number, person in enumerate(voters, 1)
     )
     choices = tuple(text(asked.language, f"words.{choice}") for choice in Choice)
@@ -197,14 +198,8 @@ def _programme(asked: Asked) -> tuple[str, tuple[Block, ...]]:
 
 
 def _delegates(meeting: Meeting) -> list[Person]:
-    found = (person for person in meeting.people.values() if person.mandate)
+    found = (person for person in told_apart(meeting).values() if person.mandate)
     return sorted(found, key=lambda person: sort_key(person.name))
-
-
-def _group(meeting: Meeting, person: Person) -> str:
-    """Return the short name of a delegate group: a list has no room for all its communes."""
-    group = meeting.groups.get(person.group or "")
-    return group.name.split(" - ")[0] if group else ""
 
 
 def _heads(asked: Asked, *names: str) -> tuple[str, ...]:

@@ -10,6 +10,7 @@ from starlette.routing import Route
 from hub.auth import accounts, cards
 from hub.catalogue import text
 from hub.meeting import names
+from hub.meeting.namesakes import with_apart
 from hub.meeting.words import Refused
 from hub.web.asking import Ask, posted, shown
 from hub.web.rendering import dressed, moment, named
@@ -90,7 +91,7 @@ def _printed(
     said = named(language, "role", kind or "observer")
     group = found.meeting.groups.get(person.group or "")
     return PrintedCard(
-        name=person.name,
+        name=with_apart(found.meeting, person.id, person.name),
         number=account.login.upper() if account.number is None else str(account.number),
         kind=said,
         title=group.name if group and person.title in ("", said) else person.title,

@@ -126,7 +126,7 @@ def _line(
     """Write one line, smaller where it would not fit."""
     paper.write_in(family, paper.fitting(said, family, size, width, 5.5), bold=bold)
     paper.set_xy(x, y)
-    paper.cell(width, size * 0.45, said, align=align)
+    paper.put(width, size * 0.45, said, align)
 
 
 def _code(paper: Paper, x: float, y: float, digits: str) -> None:

@@ -13,6 +13,7 @@ from hub.auth.audit import Act, note
 from hub.meeting.day_count import day_of
 from hub.meeting.kinds import ItemKind, ItemStage, VoteStage
 from hub.meeting.names import sort_key
+from hub.meeting.namesakes import told_apart
 from hub.meeting.question_groups import AdoptGroups
 from hub.meeting.question_report import report
 from hub.meeting.question_state import GroupStage, InWriting, QuestionStage
@@ -90,7 +91,7 @@ def _made(ask: Ask, found: Held) -> Sheet:
 def _front(ask: Ask, found: Held, refusal: Refused | None = None, refused: str = "") -> Response:
     meeting, asked = found.meeting, _asked(ask, found)
     told = report(meeting, day_of(asked.now))
-    people = sorted(meeting.people.values(), key=lambda person: sort_key(person.name))
+    people = sorted(told_apart(meeting).values(), key=lambda person: sort_key(person.name))
     return show(
         ask,
         "questioning/front.html",

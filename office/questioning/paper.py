@@ -8,6 +8,7 @@ from msgspec.structs import replace
 
 from hub.catalogue import text
 from hub.meeting.day_count import day_of
+from hub.meeting.namesakes import told_apart
 from hub.meeting.question_report import report
 from hub.web.rendering import moment
 from office.paper.blocks import Facts, Grid, Sheet, Signatures, Text
@@ -115,7 +116,7 @@ def form_day(meeting: Meeting, question: Question) -> str:
 
 def name_of(asked: Asked, person: str) -> str:
     """Return what somebody is called."""
-    known = asked.meeting.people.get(person)
+    known = told_apart(asked.meeting).get(person)
     return known.name if known else person
 
 

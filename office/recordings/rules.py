@@ -15,6 +15,7 @@ from hub.clock import hall_time
 from hub.meeting.clips import Film, Plan, Progress, Span, Subject, Wanted
 from hub.meeting.conditions import business_room
 from hub.meeting.kinds import Stage
+from hub.meeting.namesakes import told_apart
 from hub.meeting.people import Party
 from hub.meeting.roll import party_of
 from hub.meeting.state import Speech
@@ -139,7 +140,7 @@ def plan_of(meeting: Meeting, number: int, heard: Heard) -> Plan:
 
 
 def _speech(meeting: Meeting, turn: Turn) -> Wanted:
-    person = meeting.people[turn.speech.person]
+    person = told_apart(meeting)[turn.speech.person]
     item = meeting.items.get(turn.item or "")
     return Wanted(
         subject=Subject.SPEECH,
@@ -147,7 +148,9 @@ def _speech(meeting: Meeting, turn: Turn) -> Wanted:
         spans=tuple(span for span in turn.spans if span.length),
         voices=turn.voices,
         person=person.id,
-        speaker=f"{person.name} ({person.title})" if person.title else person.name,
+        speaker=f"{person.name} ({person.title})"
+        if person.title not in person.name
+        else person.name,
         kind=turn.speech.kind,
         item=item.id if item else "",
         item_title=item.title if item else "",

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from starlette.routing import Route
 
 from hub.meeting import names
+from hub.meeting.namesakes import told_apart
 from hub.meeting.rooms import ChangeSeats
 from hub.meeting.state import SeatPlan
 from hub.meeting.words import Refused
@@ -117,7 +118,7 @@ def _seats(
     plan_refusal: Refused | None = None,
     seat: str = "",
 ) -> Response:
-    people = found.meeting.people.values()
+    people = told_apart(found.meeting).values()
     picture = picture_of(found.meeting.plan, people)
     chosen = seat or ask.query.get("seat", "")
     return show(

@@ -136,7 +136,7 @@ async def explained(tablet: Tablet) -> None:
     why = tablet.page.locator(".whyfold")
     assert not await why.get_by_text("Cần 43 trên 85").is_visible()
     await why.get_by_text("Vì sao?").click()
-    await why.get_by_text("Chưa đạt số phiếu tán thành mà quy tắc đòi hỏi").wait_for()
+    await why.get_by_text("Chưa đạt số phiếu tán thành theo quy định").wait_for()
     await why.get_by_text("Cần 43 trên 85, được 1.").wait_for()
     await why.get_by_text("Căn cứ: 72/2025/QH15").wait_for()
     await looked_over(tablet, "past-vote-why")
@@ -154,7 +154,7 @@ async def test_a_vote_that_has_passed_says_by_which_rule(hall: Hall) -> None:
     for _ in range(2):  # while it is before everybody, and in the list of what is over
         why = tablet.page.locator(".whyfold")
         await why.get_by_text("Vì sao?").click()
-        await why.get_by_text("Đạt số phiếu tán thành mà quy tắc đòi hỏi").wait_for()
+        await why.get_by_text("Đạt số phiếu tán thành theo quy định").wait_for()
         await why.get_by_text("Cần 43 trên 85, được 80.").wait_for()
         if await tablet.page.locator(".view").count() == 0:
             await tablet.other("Kết quả các lần biểu quyết")

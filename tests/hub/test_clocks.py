@@ -21,8 +21,9 @@ from hub.meeting.session import OpenSitting
 from hub.meeting.vote_opening import OpenVote, PrepareVote
 from hub.meeting.words import SECOND
 from tests.clocks import COMPILER, LIBRARIES, Clock, Sleeper
+from tests.hub.cli.running import running
 from tests.hub.meeting.sentences import CHAIR, CLERK, plan
-from tests.hub.served import Hub, by_command
+from tests.hub.served import Hub, by_command, free_port
 from tests.pace import PATIENCE
 
 if TYPE_CHECKING:
@@ -194,3 +195,32 @@ def test_the_terminal_says_what_is_wrong_and_that_it_is_no_more(tmp_path: Path) 
         comes(lambda: "chậm 60 phút so với giờ đã ghi trong hồ sơ" in terminal.read_text())
         clock.set(0)
         comes(lambda: "Đồng hồ máy chủ đã đúng." in terminal.read_text())
+
+
+def test_the_demonstration_says_so_too(tmp_path: Path) -> None:
+    clock = Clock(tmp_path / "clock")
+    words = ("demo", "--data", str(tmp_path / "data"), "--port", str(free_port()))
+    with running(*words, "--json") as served:
+        served.told()
+        served.stop()
+    clock.set(-5 * 24 * HOUR)
+    with running(*words, **clock.environment(), NGHITRUONG_LANGUAGE="vi") as served:
+        said = iter(served.line, "")
+        assert any("Đang phục vụ" in line for line in said)
+        assert any("chậm 5 ngày" in line for line in said)
+
+
+async def test_who_came_in_by_a_slow_clock_stays_over_a_start_with_the_right_one(
+    tmp_path: Path,
+) -> None:
+    slow = 5 * 24 * HOUR
+    with a_hub_at(tmp_path, -slow) as (hub, clock):
+        hub.clock.set_to(hub.clock.now() - slow * SECOND)
+        cookies = hub.cookies(CHAIR, Door.DESK)
+        async with hub.screen_with(cookies, "desk") as desk:
+            await desk.until(lambda _: clock_of(desk))
+        hub.stop()
+        clock.set(0)
+        await asyncio.to_thread(hub.start)
+        async with AsyncClient(base_url=hub.url, cookies=cookies) as browser:
+            assert (await browser.get("/desk")).status_code == 200

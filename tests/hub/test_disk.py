@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import os
 import secrets
 import subprocess
@@ -11,6 +12,7 @@ import httpx
 import pytest
 
 from hub.auth.doors import Door
+from hub.conversation import COMMANDS_A_SECOND
 from hub.demo.screen import Refusal
 from hub.meeting.hall import ShowScene
 from hub.meeting.kinds import SceneKind
@@ -67,6 +69,8 @@ async def outcome(desk: SocketScreen) -> str:
             told = ""
         except Refusal as refusal:
             told = refusal.reason
+        if told == "busy":  # who hammers on is let go, the sooner the faster the machine is
+            await asyncio.sleep(1 / COMMANDS_A_SECOND)
     return told
 
 

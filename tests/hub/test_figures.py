@@ -272,3 +272,23 @@ async def test_every_figure_named_is_told(hub: Hub) -> None:
     )
     named = {(one.name.removesuffix("_total"), one.kind) for one in MEASURES.values()}
     assert set(kinds) == named
+
+
+async def test_a_tablet_that_does_not_return_after_a_restart_is_lost(hub: Hub) -> None:
+    async with hub.screen("A7"), hub.screen("A8"):
+        hub.kill()
+    await asyncio.to_thread(hub.start)
+    async with hub.screen("A8"):
+        now = await until(hub, lambda now: one(now, "A7"))
+    assert [row["person"] for row in now["devices"] if row["state"] == "lost"] == ["A7"]
+
+
+async def test_no_page_that_changes_by_itself_may_be_translated(hub: Hub, bundled: None) -> None:
+    for path, who, door in (
+        ("/desk", CHAIR, Door.DESK),
+        ("/tablet", "A7", Door.SEAT),
+        ("/display", "W1", Door.WALL),
+        ("/watch", TECHNICIAN, Door.DESK),
+    ):
+        async with AsyncClient(base_url=hub.url, cookies=hub.cookies(who, door)) as browser:
+            assert ' translate="no">\n<head>' in (await browser.get(path)).text, path

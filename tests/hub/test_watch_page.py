@@ -169,7 +169,7 @@ async def test_a_browsers_tablet_tells_how_it_fares(browser: Browser, hub: Hub) 
         trip = f'document.querySelector("{cell("trip")}")?.textContent'
         await until(page, f"{trip}?.endsWith(' ms')")
         assert str(round(told)) in await page.inner_text(cell("battery"))
-        assert "s trước" in await page.inner_text(cell("heard"))
+        assert "giây trước" in await page.inner_text(cell("heard"))
 
 
 async def test_the_technician_sees_when_the_record_was_backed_up(

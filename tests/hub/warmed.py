@@ -15,11 +15,10 @@ import hub.cli.serve
 import hub.web.rendering
 import office.rendering
 import office.session_import.read_xlsx
-from office.letters import letters
+from office.letters import known
 
-for family in ("noto-sans", "noto-serif"):
-    for weight in (400, 700):
-        letters(family, weight)
+for family in ("sans", "serif"):
+    known(family)
 for templates in (hub.web.rendering.templates(), office.rendering.templates()):
     for name in templates.list_templates(("html", "txt")):
         templates.get_template(name)

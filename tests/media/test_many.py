@@ -38,7 +38,8 @@ pytestmark = [
     pytest.mark.asyncio(loop_scope="session"),
 ]
 AFAR = [f"A{number}" for number in range(61, 81)]
-TONES = {who: 300 + 90 * place for place, who in enumerate(AFAR)}
+# A late packet smears a tone over its neighbours, so the last speaker's is never one of those.
+TONES = {who: 300 + 90 * (7 * place % len(AFAR)) for place, who in enumerate(AFAR)}
 GREYS = {who: 50 + 9 * place for place, who in enumerate(AFAR)}
 IN_BROWSERS, TOGETHER, PICTURES = 3, 4, 5
 CLICK = 4  # tones too many at once

@@ -2,13 +2,18 @@
 
 from __future__ import annotations
 
+import asyncio
+import os
+import signal
 import socket
 from typing import TYPE_CHECKING
 
 import httpx
 import pytest
 
+from hub.addresses import lan_addresses
 from hub.auth.doors import Door
+from media.door import is_taken
 from tests.hub.meeting.sentences import ADMIN, CHAIR
 from tests.hub.meeting.test_gates import without_operator
 from tests.media.through_hub import a_hall, media_process, reached
@@ -37,3 +42,23 @@ async def test_it_is_told_and_begins_once_the_port_is_free(tmp_path: Path) -> No
             assert watched.json()["media_port_taken"] == hall.port
         await reached(desk)
         assert "port_taken" not in desk.parts["link"]
+
+
+async def test_it_keeps_to_the_typed_host_and_is_known_again_after_a_kill(
+    tmp_path: Path, capfd: pytest.CaptureFixture[str]
+) -> None:
+    async with a_hall(tmp_path) as hall:
+        del hall.hub.environment["NGHITRUONG_MEDIA_HOSTS"]
+        await hall.opens(without_operator())
+        await reached(await hall.screen(CHAIR, "desk"))
+        assert is_taken(["127.0.0.1"], hall.port)
+        assert not is_taken(lan_addresses(), hall.port)
+        survivor = media_process(tmp_path)
+        hall.hub.kill()
+        try:
+            await asyncio.to_thread(hall.hub.start)
+            await reached(await hall.screen(CHAIR, "desk"))
+            assert media_process(tmp_path) == survivor
+            assert "UDP" not in capfd.readouterr().err
+        finally:
+            os.kill(survivor, signal.SIGTERM)

@@ -35,15 +35,26 @@ export class Pulse {
   }
 }
 
+/** Firefox before 113 tells only how the way stands, not the whole connection. */
+export function stateOf(pc: RTCPeerConnection): RTCPeerConnectionState {
+  const way = pc.iceConnectionState;
+  return pc.connectionState ?? (way === "checking" ? "connecting" : way === "completed" ? "connected" : way);
+}
+
+export function onState(pc: RTCPeerConnection, changed: (now: RTCPeerConnectionState) => void): void {
+  pc.addEventListener(pc.connectionState === undefined ? "iceconnectionstatechange" : "connectionstatechange", () => changed(stateOf(pc)));
+}
+
 /** Feels a connection's pulse once it is there, until it is closed; `hopeless` is a way that other ways did not mend. */
 export function feel(pc: RTCPeerConnection, silent: (hopeless: boolean) => void): void {
   const pulse = new Pulse((times) => silent(times > TRIES));
   let connecting = 0;
   const timer = setInterval(() => {
-    connecting = pc.connectionState === "connecting" ? connecting + LOOK_MS : 0;
+    const state = stateOf(pc);
+    connecting = state === "connecting" ? connecting + LOOK_MS : 0;
     if (connecting === CONNECTING_MS) silent(true);
-    if (pc.connectionState === "closed") clearInterval(timer);
-    else if (pc.connectionState !== "new" && pc.connectionState !== "connecting") void count(pc).then((come) => pulse.felt(come, performance.now()));
+    if (state === "closed") clearInterval(timer);
+    else if (state !== "new" && state !== "connecting") void count(pc).then((come) => pulse.felt(come, performance.now()));
   }, LOOK_MS);
 }
 

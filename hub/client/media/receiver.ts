@@ -4,7 +4,7 @@ import { type ReadonlySignal, signal } from "@preact/signals";
 import { newId } from "../ids.ts";
 import type { Spare } from "../protocol.ts";
 import { Mending, type Standing, followed, passes } from "./again.ts";
-import { feel } from "./pulse.ts";
+import { feel, onState } from "./pulse.ts";
 import { type MediaWire, Turned, configured } from "./wire.ts";
 
 /** How many places of each kind are wanted. */
@@ -77,7 +77,7 @@ export function createReceiver(wire: MediaWire): Receiver {
     const made = new RTCPeerConnection(configured(wire));
     pc = made;
     tab = newId();
-    made.onconnectionstatechange = () => { if (pc === made) followed(made.connectionState, state, mending); };
+    onState(made, (now) => { if (pc === made) followed(now, state, mending); });
     feel(made, (hopeless) => {
       if (pc !== made) return;
       if (hopeless) close();

@@ -4,7 +4,7 @@ import { type ReadonlySignal, signal } from "@preact/signals";
 import { newId } from "../ids.ts";
 import type { Track } from "../protocol.ts";
 import { Mending, type Standing, followed, passes } from "./again.ts";
-import { feel } from "./pulse.ts";
+import { feel, onState } from "./pulse.ts";
 import { type MediaWire, Turned, configured } from "./wire.ts";
 
 const SMALL: RTCRtpEncodingParameters = { scaleResolutionDownBy: 4, maxFramerate: 7, maxBitrate: 90_000 };
@@ -92,7 +92,7 @@ export function createSender(wire: MediaWire, place: () => boolean = () => false
     add(made, "thumbnail", picture, { ...SMALL, active: pictures });
     add(made, "full", picture, { ...LARGE, active: false });
     add(made, "screen", shared.value?.getVideoTracks()[0], SCREEN);
-    pc.onconnectionstatechange = () => { if (way === made) followed(pc.connectionState, state, mending); };
+    onState(pc, (now) => { if (way === made) followed(now, state, mending); });
     feel(pc, (hopeless) => {
       if (way !== made) return;
       if (hopeless) close();

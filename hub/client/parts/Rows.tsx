@@ -3,6 +3,7 @@
 import type { ComponentChildren, JSX } from "preact";
 import { text } from "../catalogue.ts";
 import { planned } from "../format.ts";
+import { parted } from "../names.ts";
 import { Icon } from "./Icon.tsx";
 import { Menu } from "./Menu.tsx";
 import type { MenuAct } from "./Menu.tsx";
@@ -19,11 +20,14 @@ export interface PersonLineProps {
 }
 
 export function PersonLine({ lead, name, facts, trail, look }: PersonLineProps): JSX.Element {
+  // On a line of its own: the end of a long name is cut off.
+  const [itself, apart] = parted(name);
   return (
     <li class={`ps ${look ?? ""}`.trimEnd()}>
       <span class="ld">{lead}</span>
       <div class="who">
-        <div class="nm">{name}</div>
+        <div class="nm">{itself}</div>
+        {apart !== "" && <div class="mt"><b>{apart}</b></div>}
         {facts && facts.length > 0 && <div class="mt">{facts.join(" · ")}</div>}
       </div>
       <span class="tl">{trail}</span>

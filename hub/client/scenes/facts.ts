@@ -95,11 +95,11 @@ export function shortCouncil(council: string): string {
 /** Keeps on one line what is read in one breath: "khóa XVIII", "số 8", "tỉnh Nghệ An", "7 phút". */
 export function together(text: string): string {
   return text
-    .replace(/(?<=^|\s)(hội)\s+(đồng)\s+(nhân)\s+(dân)(?=[\s,.;]|$)/giu, "$1\u00a0$2\u00a0$3\u00a0$4")
-    .replace(/(?<=^|\s)(khóa|thứ|số|năm|nhóm|quý|điều|khoản|mục)\s+(?=[\dIVXLC]+\b)/giu, "$1\u00a0")
+    .replace(/(^|\s)(hội)\s+(đồng)\s+(nhân)\s+(dân)(?=[\s,.;]|$)/giu, "$1$2\u00a0$3\u00a0$4\u00a0$5")
+    .replace(/(^|\s)(khóa|thứ|số|năm|nhóm|quý|điều|khoản|mục)\s+(?=[\dIVXLC]+\b)/giu, "$1$2\u00a0")
     .replace(/\b(\d{4}) ([-–]) (?=\d{4}\b)/gu, "$1\u00a0$2\u00a0")
     .replace(/(\d)\s+(?=(?:phút|giây|giờ|năm|triệu|tỷ|đồng|ha|km|%)(?=[\s,.;)]|$))/gu, "$1\u00a0")
-    .replace(/(?<=^|\s)(tỉnh|huyện|xã|phường)\s+(\p{Lu}\S*)\s+(?=\p{Lu})/gu, "$1\u00a0$2\u00a0");
+    .replace(/(^|\s)(tỉnh|huyện|xã|phường)\s+(\p{Lu}\S*)\s+(?=\p{Lu})/gu, "$1$2\u00a0$3\u00a0");
 }
 
 /** A share the hub has reckoned, in hundredths of a per cent: `71,76 %`. */

@@ -22,7 +22,7 @@ export function entriesAt(
   const cut = all.slice(page.from, page.to);
   const bare = cut.length > 1 && "post" in (cut.at(-1) ?? {});
   const shown = bare ? cut.slice(0, -1) : cut;
-  const last = all.slice(0, page.from).findLast((entry) => "post" in entry);
+  const last = all.slice(0, page.from).filter((entry) => "post" in entry).at(-1);
   const within = shown[0] !== undefined && "row" in shown[0] && last !== undefined;
   return { entries: within ? [last, ...shown] : shown, page };
 }

@@ -231,7 +231,7 @@ async function ask() {
     }
   } catch (wrong) {
     // The hub is away: what is shown turns old by itself, and it is asked again.
-    if (wrong instanceof TypeError === false && wrong.name !== "TimeoutError" && wrong.name !== "SyntaxError") throw wrong;
+    if (wrong instanceof TypeError === false && !["TimeoutError", "AbortError", "SyntaxError"].includes(wrong.name)) throw wrong;
   } finally {
     setTimeout(ask, EVERY_MS);
   }

@@ -30,7 +30,7 @@ def test_it_says_first_whether_the_hall_is_ready() -> None:
     assert page.reasons == ("Mọi phép thử đều đạt; hệ thống chịu được gấp đôi số đại biểu.",)
     facts = dict(page.facts)
     assert facts["Sức chịu tải"] == "ít nhất 40 đại biểu"
-    assert facts["Kéo dài"] == "2,0 phút"
+    assert facts["Thời lượng"] == "2,0 phút"
     assert facts["Địa chỉ mạng"] == "https://10.0.0.5:8000"
     assert page.tables[2].said == "Không có máy nào yếu."
 
@@ -47,7 +47,7 @@ def test_a_rehearsal_that_was_stopped_says_so_under_its_title() -> None:
     page = report(figures(stopped), "vi")
     assert page.subtitle.startswith("Buổi diễn tập chưa hoàn tất")
     assert page.verdict_said == "Chưa sẵn sàng"
-    assert page.tables[1].said == "Chưa gây sự cố nào."
+    assert page.tables[1].said == "Chưa thử sự cố nào."
     assert "chưa hoàn tất" in read_pdf(as_pdf(page))
 
 

@@ -1,0 +1,26 @@
+// Two people of one name are two on every screen, and whoever types the name is asked which.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { meant, personsIn } from "../../chair_console/src/persons.ts";
+import { given } from "../../hub/client/names.ts";
+import type { Snapshot } from "../../hub/client/protocol.ts";
+import { createStore } from "../../hub/client/store.ts";
+
+const name = "Nguyễn Văn Hùng";
+const store = createStore();
+const told = { people: { A: { id: "A", name }, B: { id: "B", name } }, apart: { A: "Tổ 1", B: "Tổ 2" } };
+store.takeSnapshot({ number: 1, parts: { people: told } } as unknown as Snapshot);
+const people = store.parts.people.value;
+
+test("every screen has them with what tells them apart, listed by their given name", () => {
+  assert.equal(people?.people["B"]?.name, `${name} (Tổ 2)`);
+  assert.equal(given(`${name} (Tổ 2)`), "Hùng");
+});
+
+test("a typed name that both have is nobody until one is chosen", () => {
+  const typed = `Lê An\n${name}; Giám đốc`;
+  assert.equal(personsIn(typed, people)[1]?.person, undefined);
+  const chosen = meant(typed, people)[1]?.text ?? "";
+  assert.deepEqual(personsIn(chosen, people)[1], { name: `${name} (Tổ 2)`, posts: "Giám đốc", person: "B" });
+  assert.deepEqual(meant(chosen, people), []);
+});
