@@ -21,7 +21,7 @@ SHORT = 24  # letters that still fit beside a name
 def apart(meeting: Meeting) -> dict[str, str]:
     """Return what tells each person who has a namesake from the others of that name.
 
-    It is the first of group, post and seat that all of them have, short and different; else
+    It is the first of group, seat and post that all of them have, short and different; else
     their id.
     """
     alike: dict[str, list[Person]] = defaultdict(list)
@@ -30,7 +30,7 @@ def apart(meeting: Meeting) -> dict[str, str]:
     found: dict[str, str] = {}
     for some in (some for some in alike.values() if len(some) > 1):
         ids = tuple(one.id for one in some)
-        known = ((group_of(meeting, one), one.title, one.seat or "") for one in some)
+        known = ((group_of(meeting, one), one.seat or "", one.title) for one in some)
         found.update(zip(ids, next(filter(_tell, zip(*known, strict=True)), ids), strict=True))
     return found
 

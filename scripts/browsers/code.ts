@@ -1,8 +1,8 @@
 // What scripts use that an old browser lacks. The bundler rewrites newer syntax, but neither patterns nor calls.
 import { parseRegExpLiteral, visitRegExpAST } from "@eslint-community/regexpp";
-import type { Node, SourceFile } from "typescript/unstable/ast";
+import type { Identifier, Node, SourceFile } from "typescript/unstable/ast";
 import {
-  isIdentifier, isNoSubstitutionTemplateLiteral, isPropertyAccessExpression, isRegularExpressionLiteral, isStringLiteral, isTemplateLiteralLikeNode, isTypeNode,
+  isCallExpression, isIdentifier, isNoSubstitutionTemplateLiteral, isPropertyAccessExpression, isRegularExpressionLiteral, isStringLiteral, isTemplateLiteralLikeNode, isTypeNode,
 } from "typescript/unstable/ast/is";
 import { API, type Project, type Symbol as Named } from "typescript/unstable/sync";
 import { type Use, entry, lacking } from "./support.ts";
@@ -13,6 +13,7 @@ const IN_STRINGS = [[/\(\?<[=!]/u, `${PATTERNS}.lookbehind_assertion`], [/:has\(
 const BUILT_IN = /\/lib\.[\w.]+\.d\.ts$/u;
 /** TypeScript declares on mixins what the tables list under these. */
 const MIXED_INTO = ["Window", "Navigator", "Document", "Element", "HTMLElement", "Response", "CanvasRenderingContext2D"];
+const UNTYPED = ["javascript.builtins.Array", "javascript.builtins.String", "javascript.builtins.Set", "api.Element", "api.HTMLElement"];
 
 function ofPattern(literal: string): string[] {
   const found: string[] = [];
@@ -24,14 +25,19 @@ function ofPattern(literal: string): string[] {
   return found;
 }
 
-function ofName(named: Named | undefined): string[] {
-  if (!named?.declarations.some(({ path }) => BUILT_IN.test(path))) return [];
+function ofName(named: Named): string[] {
+  if (!named.declarations.some(({ path }) => BUILT_IN.test(path))) return [];
   const { name } = named;
   const owner = named.getParent()?.name.replace(/^Readonly|Constructor$/u, "").replace("IteratorObject", "Iterator");
   if (owner === undefined) return [`api.${name}`, `api.Window.${name}`, `javascript.builtins.${name}`];
   const homes = [`api.${owner}`, `javascript.builtins.${owner}`, `javascript.builtins.Intl.${owner}`].filter(entry);
   if (homes.length > 0) return homes.flatMap((home) => [`${home}.${name}`, `${home}.${name.replace(/^on(.+)/u, "$1_event")}`].filter(entry).slice(0, 1));
   return MIXED_INTO.map((one) => `api.${one}.${name}`).filter(entry).slice(0, 1);
+}
+
+/** Of a value without a type, as in plain scripts, a member is known by its name alone. */
+function ofUntyped({ parent, text }: Identifier): string[] {
+  return isPropertyAccessExpression(parent) && isCallExpression(parent.parent) ? UNTYPED.map((home) => `${home}.${text}`).filter(entry).slice(0, 1) : [];
 }
 
 function nodesOf(node: Node, found: Node[] = []): Node[] {
@@ -55,7 +61,7 @@ function ofFile(project: Project, source: SourceFile): Use[] {
   const named = project.checker.getSymbolAtLocation(names);
   const used = (node: Node, features: string[]): Use[] => features.filter((feature) => lacking(feature).length > 0)
     .map((feature) => ({ feature, file: source.fileName, line: source.text.slice(0, node.end).split("\n").length }));
-  return [...names.flatMap((node, at) => used(node, ofName(named[at]))), ...nodes.flatMap((node) => used(node, ofText(node)))];
+  return [...names.flatMap((node, at) => used(node, named[at] ? ofName(named[at]) : ofUntyped(node))), ...nodes.flatMap((node) => used(node, ofText(node)))];
 }
 
 /** Of all files of a TypeScript project. */

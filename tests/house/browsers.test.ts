@@ -14,7 +14,7 @@ const found = (lines: string[], uses: Use[]): string[] => lines.filter((_, at) =
 test("patterns and calls", (t) => {
   const newer = [
     "/(?<=a)b/u;", "/[a]/v;", "new RegExp(`(?<!${1})`);", "[1].toSorted();", "([1] as readonly number[]).findLast(Boolean);",
-    "Object.groupBy([], String);", "AbortSignal.timeout(1);", "requestIdleCallback(() => 1);", "document.body.showPopover();",
+    "(had) => had.findLast(Boolean);", "Object.groupBy([], String);", "AbortSignal.timeout(1);", "requestIdleCallback(() => 1);", "document.body.showPopover();",
     "new Set().values().map(String);", "new Intl.Segmenter();", "new OffscreenCanvas(1, 1);", "document.querySelector('a:has(b)');",
   ];
   const lines = [...newer, "/(?<name>a)(?=b)/u;", "[1].at(-1);", "({ toSorted: 1 }).toSorted;"];

@@ -20,14 +20,13 @@ export interface PersonLineProps {
 }
 
 export function PersonLine({ lead, name, facts, trail, look }: PersonLineProps): JSX.Element {
-  // On a line of its own: the end of a long name is cut off.
+  // What tells namesakes apart goes to a second line rather than being cut off.
   const [itself, apart] = parted(name);
   return (
     <li class={`ps ${look ?? ""}`.trimEnd()}>
       <span class="ld">{lead}</span>
       <div class="who">
-        <div class="nm">{itself}</div>
-        {apart !== "" && <div class="mt"><b>{apart}</b></div>}
+        {apart === "" ? <div class="nm">{name}</div> : <div class="nm namesake"><span>{itself}</span> <span>{apart}</span></div>}
         {facts && facts.length > 0 && <div class="mt">{facts.join(" · ")}</div>}
       </div>
       <span class="tl">{trail}</span>

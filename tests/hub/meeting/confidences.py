@@ -56,7 +56,15 @@ class Confidences:
                 if type(event).__name__ in HOLDING:
                     self.votes[eyes].add(getattr(event, "vote", ""))
             if not is_shut_out(after, eyes):
-                kept -= taken_up
+                kept -= taken_up | self._declared(eyes, event, after)
+
+    def _declared(self, eyes: Eyes, event: Event, after: Meeting) -> set[str]:
+        """Return the proof of a vote held and declared before these eyes, whenever counted."""
+        vote = getattr(event, "vote", "")
+        declared = type(event).__name__ in ("ResultDeclared", "SheetDeclared")
+        return (
+            traces(after.votes[vote].proof) if declared and vote not in self.votes[eyes] else set()
+        )
 
     def betrayed(self, eyes: Eyes, shown: object) -> set[str]:
         """Return what these eyes would learn of closed times from what they are shown."""

@@ -34,8 +34,9 @@ def council(**second: str | None) -> Meeting:
     ("second", "words"),
     [
         ({"group": "2", "title": "Giám đốc"}, ("Tổ 1", "Tổ 2")),
-        ({"title": "Giám đốc"}, ("Bí thư", "Giám đốc")),
-        ({"group": None, "title": "Giám đốc Sở Nông nghiệp và Môi trường"}, ("B01", "B02")),
+        ({"seat": None, "title": "Giám đốc"}, ("Bí thư", "Giám đốc")),
+        ({"group": None, "title": "Giám đốc"}, ("B01", "B02")),
+        ({"seat": None, "title": "Giám đốc Sở Nông nghiệp và Môi trường"}, ("A7", "A8")),
         ({"seat": None, "name": "NGUYỄN  Văn Hoà"}, ("A7", "A8")),
         ({"name": "Nguyễn Văn Hóa"}, (None, None)),
     ],
