@@ -93,7 +93,7 @@ function drawPlots(told) {
     const end = scaleFor(largest ?? 0);
     const draw = name === "commit_ms" || name === "fanout_ms" ? strokes : line;
     const word = name === "screens" ? (value) => numbers.format(value ?? 0) : ms;
-    const last = looks.get(told.hub)?.findLast((look) => look[name] !== undefined)?.[name];
+    const last = looks.get(told.hub)?.filter((look) => look[name] !== undefined).at(-1)?.[name];
     figure.querySelector("svg").replaceChildren(...hubs.map(([, had], n) => path(draw(had, name, told.now, end), n)));
     figure.querySelector(".latest").textContent = say("latest", { value: word(last) });
     figure.querySelector(".largest").textContent = largest === undefined ? "" : say("largest", { value: word(largest) });
