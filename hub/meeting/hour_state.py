@@ -71,7 +71,7 @@ class HourShape(Shape, frozen=True):
     since: int
     ahead: int
     machine: int | None = None
-    seen: bool = False
+    seen: bool | None = None
 
 
 class Amiss(StrEnum):

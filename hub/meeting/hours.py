@@ -119,7 +119,7 @@ def hour_shapes(meeting: Meeting) -> tuple[HourShape, ...] | None:
 
 def _hour_shape(spell: Spell) -> HourShape:
     machine = None if spell.machine == spell.ahead else spell.machine
-    return HourShape(since=spell.since, ahead=spell.ahead, machine=machine, seen=spell.seen)
+    return HourShape(since=spell.since, ahead=spell.ahead, machine=machine, seen=spell.seen or None)
 
 
 def _apart(amiss: Amiss, by: int) -> ClockShape:
