@@ -545,11 +545,7 @@ export interface PersonShape {
   readonly represents?: string;
 }
 
-/**
- * Part `people`: everybody who takes part, sorted by given name, and the delegate groups.
- *
- * `apart`: for each who has a namesake, what is shown in brackets after the name.
- */
+/** Part `people`: everybody by given name, the groups, and what tells namesakes `apart`. */
 export interface PeoplePart {
   readonly people: Readonly<Record<string, PersonShape>>;
   readonly order: readonly string[];

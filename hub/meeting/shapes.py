@@ -134,10 +134,7 @@ class PersonShape(Shape, frozen=True):
 
 
 class PeoplePart(Shape, frozen=True):
-    """Part `people`: everybody who takes part, sorted by given name, and the delegate groups.
-
-    `apart`: for each who has a namesake, what is shown in brackets after the name.
-    """
+    """Part `people`: everybody by given name, the groups, and what tells namesakes `apart`."""
 
     people: dict[str, PersonShape]
     order: tuple[str, ...]
