@@ -2,7 +2,7 @@
 
 import type { ComponentChildren, JSX } from "preact";
 import { text } from "../../hub/client/catalogue.ts";
-import { voteClock } from "../../hub/client/figures.ts";
+import { absentFrom, voteClock } from "../../hub/client/figures.ts";
 import { moment, of } from "../../hub/client/format.ts";
 import { CombTally } from "../../hub/client/parts/CombTally.tsx";
 import { DrumClock } from "../../hub/client/parts/DrumClock.tsx";
@@ -16,8 +16,8 @@ import { counterAt } from "./counter.ts";
 import { CountStage } from "./CountStage.tsx";
 import { Drafts } from "./Drafts.tsx";
 import type { Desk } from "./desk.ts";
-import { aboutOf, itemOf } from "../../hub/client/series.ts";
-import { aboutWords } from "../../hub/client/series-words.ts";
+import { itemOf } from "../../hub/client/series.ts";
+import { matterOf } from "../../hub/client/matter.ts";
 import { type Facts, delegatesOf, isHere, nameOf, numberOf } from "./facts.ts";
 import { Interrupted } from "./Interrupted.tsx";
 import { fillsMiddle, takesFigures, whoSees } from "./middle.ts";
@@ -28,7 +28,7 @@ import { attemptOf, countsOf } from "./tally.ts";
 import { byPeople } from "./voting-act.ts";
 import { WaysOn } from "./WaysOn.tsx";
 import { offWhileStale } from "./why-not.ts";
-import { ruleName, say, told } from "./words.ts";
+import { joined, ruleName, say, told } from "./words.ts";
 
 export function Voting({ desk }: { desk: Desk }): JSX.Element | null {
   const f = desk.facts.value;
@@ -50,9 +50,8 @@ export function Voting({ desk }: { desk: Desk }): JSX.Element | null {
 }
 
 function kindOf(f: Facts, vote: VotePart): string {
-  const about = aboutOf(f.proceedings, vote.about);
   const form = say(`desk.form.${vote.form}`, { attempt: attemptOf(f.votes, vote) });
-  const kind = about === undefined ? form : `${aboutWords(about)} · ${form}`;
+  const kind = joined([vote.private ? ["desk.private_short"] : "", matterOf(f, vote).kind ?? "", form]);
   const at = vote.stage === "declared" ? vote.declared_at : undefined;
   return at === undefined ? kind : `${kind} · ${say("desk.declared_at", { time: moment(at / 1000) })}`;
 }
@@ -88,10 +87,10 @@ function Ready({ desk, f, vote }: VoteProps): JSX.Element {
           <div class="fg"><b>{figure}</b><b class="of">/{counted ? vote.present : vote.total}</b></div>
         </div>
         <div>
-          <CombTally pressed={figure} waiting={vote.present - figure} absent={vote.absent} />
+          <CombTally pressed={figure} waiting={vote.present - figure} absent={absentFrom(vote)} />
           <div class="say ends">
             <span>{say(counted ? "desk.ready_count" : "desk.present", { count: figure })}</span>
-            <span>{say(counted ? "desk.not_ready_absent" : "desk.roll_absent", { count: vote.present - figure, absent: vote.absent })}</span>
+            <span>{say(counted ? "desk.not_ready_absent" : "desk.roll_absent", { count: vote.present - figure, absent: absentFrom(vote) })}</span>
           </div>
         </div>
       </div>
@@ -136,7 +135,7 @@ function Open(props: VoteProps): JSX.Element {
         </div>
         {live && vote.tally
           ? <LiveBars counts={countsOf(vote, vote.tally)} needed={vote.needed} />
-          : <CombTally pressed={vote.pressed} waiting={vote.present - vote.pressed} absent={vote.absent} />}
+          : <CombTally pressed={vote.pressed} waiting={vote.present - vote.pressed} absent={absentFrom(vote)} />}
         {!live && (
           <div class="say ends">
             <span>{vote.sheet ? sayBallot("ballots.only_number") : <>{say("desk.passes_for")} <b>≥ {of(vote.needed, vote.base)}</b></>}</span>
@@ -207,7 +206,7 @@ function Closed(props: VoteProps): JSX.Element {
     <div class="closed">
       <LiveBars counts={countsOf(vote, vote.tally)} needed={vote.needed} />
       <p class="sub">
-        {how}{vote.closed_at !== undefined && ` ${moment(vote.closed_at / 1000)}`} · {say("desk.silent_absent", { silent: vote.tally.not_voted, absent: vote.absent })} · {told(whoSees(f, vote))}
+        {how}{vote.closed_at !== undefined && ` ${moment(vote.closed_at / 1000)}`} · {say("desk.silent_absent", { silent: vote.tally.not_voted, absent: absentFrom(vote) })} · {told(whoSees(f, vote))}
         {f.vote?.box_lost && ` · ${say("desk.box_lost")}`}
       </p>
     </div>

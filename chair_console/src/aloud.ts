@@ -1,6 +1,7 @@
 /** A declared result in the words the chair reads to the hall. Pure. */
 
 import { percent } from "../../hub/client/format.ts";
+import { matterOf } from "../../hub/client/matter.ts";
 import { bars } from "../../hub/client/parts/bars.ts";
 import type { TallyShape, VotePart } from "../../hub/client/protocol.ts";
 import { aboutOf } from "../../hub/client/series.ts";
@@ -24,7 +25,7 @@ const ASKING = /^(?:biểu quyết\s+(?:về\s+)?)?(?:(?:xem xét,?\s+(?:và\s+)
 const unstopped = (words: string): string => words.replace(/[\s.;?]+$/u, "");
 
 /** What a title is about, without the words that ask for a vote on it. */
-export function matterOf(title: string): string {
+export function bareTitle(title: string): string {
   return unstopped(title.normalize().replace(ASKING, "")) || title;
 }
 
@@ -54,14 +55,14 @@ interface Decided { readonly kind: "draft" | "drafts" | "motion"; readonly what:
 
 function decided(f: Shown, vote: VotePart): Decided {
   const about = aboutOf(f.proceedings, vote.about);
-  const draft = matterOf(itemOf(f, vote.item)?.title ?? vote.title);
+  const draft = bareTitle(itemOf(f, vote.item)?.title ?? vote.title);
   const title = unstopped(vote.title);
   switch (about?.is) {
-    case "consent": return together(about.drafts.map((one) => matterOf(one.title)));
+    case "consent": return together(about.drafts.map((one) => bareTitle(one.title)));
     case "issue": return { kind: "motion", what: say("desk.aloud_issue", { title, draft }) };
     case "amendment": return { kind: "motion", what: say("desk.aloud_amendment", { title, draft }) };
     case "agenda": return programme(f, vote);
-    default: return vote.about?.kind === "procedure" ? motion(vote) : { kind: "draft", what: matterOf(vote.title) };
+    default: return vote.about?.kind === "procedure" ? { ...motion(vote), list: matterOf(f, vote).lines.map(({ lead, text }) => `${lead}: ${text}`) } : { kind: "draft", what: bareTitle(vote.title) };
   }
 }
 

@@ -1,5 +1,6 @@
 /** What the middle of the desk holds while the council votes, and who else sees its figures. */
 
+import { matterOf } from "../../hub/client/matter.ts";
 import type { VotePart } from "../../hub/client/protocol.ts";
 import { hallsVote } from "../../hub/client/scenes/picture.ts";
 import { counterAt } from "./counter.ts";
@@ -21,7 +22,7 @@ export function takesFigures(vote: VotePart): boolean {
 /** Whether drafts or figures need the seat plan's place. */
 export function fillsMiddle(f: Shown, phase: Phase): boolean {
   if (f.vote === undefined || phase === "declared" || !(isVoting(phase) || countsInBreak(f, phase))) return false;
-  return f.vote.about?.kind === "consent" || (phase !== "interrupted" && takesFigures(f.vote));
+  return matterOf(f, f.vote).lines.length > 0 || (phase !== "interrupted" && takesFigures(f.vote));
 }
 
 /** Of a vote that is closed and not declared; the wall may have been fixed on something else. */

@@ -5,16 +5,19 @@ from __future__ import annotations
 import subprocess
 import sys
 from contextlib import contextmanager
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING
 
 import msgspec
 import segno
 
+from hub.addresses import lan_addresses
 from hub.app.house import House
 from hub.app.making import enrol, new_session
 from hub.catalogue import text
 from hub.cli import Stopped, command_parser, spoken_language
+from hub.cli.clock import tell_clock
 from hub.cli.serve import add_address, look_at, serve, settings_of
 from hub.clock import hall_time
 from hub.demo.story import Story, demonstration_plan, moved
@@ -38,17 +41,18 @@ def add_parser(subparsers: Subparsers) -> None:
 
 def run(arguments: Namespace) -> int:
     """Make the council at the first start, go on with it at the next, and serve it."""
-    arguments.host = arguments.host or "localhost"
-    house = open_demonstration(settings_of(arguments, tls=False, totp_required=False))
+    house = open_demonstration(chosen_by(arguments))
     current = house.current()
     if current is None or not current.keeper.meeting.demonstration:
         raise Stopped("cli.no_demonstration", data=arguments.data)
     meeting = current.keeper.meeting
     ways, ordered = ways_in(house, meeting), orders(house, meeting)
+    house.clocks.on_change = partial(tell_clock, file=sys.stderr if arguments.json else None)
     with simulation() as child:
 
         def ready() -> None:
             tell(ways, as_json=arguments.json)
+            house.clocks.tell_anew()  # below the codes, where it is seen
             send(child, ordered)
 
         def moved() -> None:
@@ -56,6 +60,19 @@ def run(arguments: Namespace) -> int:
             tell(known, as_json=arguments.json)
 
         return serve(house, ready, moved)
+
+
+def chosen_by(arguments: Namespace) -> Settings:
+    """Return the settings; without `--host` the pages are for this machine alone.
+
+    Sound and picture are at its network's addresses then: not every browser calls the loopback.
+    """
+    chosen = settings_of(
+        arguments, host=arguments.host or "localhost", tls=False, totp_required=False
+    )
+    if arguments.host or chosen.media_hosts:
+        return chosen
+    return msgspec.structs.replace(chosen, media_hosts=lan_addresses())
 
 
 def open_demonstration(chosen: Settings) -> House:

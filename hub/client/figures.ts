@@ -14,12 +14,18 @@ export function numberOf(agenda: AgendaPart | undefined, id: string | undefined)
 }
 
 /** Whoever gave an invalid ballot was present, and belongs to the base of every share. */
-export function countsOf({ absent, form = "named" }: Pick<VotePart, "absent"> & Partial<VotePart>, tally: TallyShape): Counts {
+export function countsOf({ absent, shut_out: shutOut, form = "named" }: Pick<VotePart, "absent"> & Partial<VotePart>, tally: TallyShape): Counts {
   return {
     for: tally.in_favour, against: tally.against, abstain: tally.abstain, silent: tally.not_voted, absent,
     ...(tally.invalid ? { invalid: tally.invalid } : {}),
+    ...(shutOut ? { shutOut } : {}),
     ...(form === "named" ? {} : { form }),
   };
+}
+
+/** The hub counts whom a closed sitting shuts out among those who can't vote; they are not absent. */
+export function absentFrom(vote: VotePart): number {
+  return vote.absent - (vote.shut_out ?? 0);
 }
 
 /** The counts of a vote, where these eyes may see them. */
@@ -53,10 +59,10 @@ export function voteClock(vote: VotePart, stoppedAt?: number): VoteClock | undef
   if (vote.stage !== "open" || seconds === 0) return undefined;
   const given = seconds * MS;
   if (vote.interrupted_at !== undefined) {
-    const left = (vote.left ?? 0) / MS;
+    const left = vote.halt ? vote.halt.seconds * MS : (vote.left ?? 0) / MS;
     return { state: "paused", total: Math.max(given, left), left: () => left };
   }
   if (closes === undefined) return undefined;
-  const total = Math.max(given, (closes - opened) / MS);
+  const total = Math.max(given, (closes - (vote.continued_at ?? opened)) / MS);
   return { state: stoppedAt === undefined ? "running" : "paused", total, left: (now) => Math.min(total, (closes - (stoppedAt ?? now)) / MS) };
 }

@@ -461,10 +461,17 @@ export interface CitationShape {
   readonly effective_from?: string;
 }
 
-/** From a time of the hub's on, that time less `ahead` (µs) is what o'clock it is. */
+/**
+ * From a time of the hub's on, that time less `ahead` (µs) is what o'clock it is.
+ *
+ * Less `machine` it is what the server's clock says, where that is something else. `seen`: screens
+ * have confirmed the hour.
+ */
 export interface HourShape {
   readonly since: number;
   readonly ahead: number;
+  readonly machine?: number;
+  readonly seen?: boolean;
 }
 
 /**
@@ -552,11 +559,12 @@ export interface PersonShape {
   readonly represents?: string;
 }
 
-/** Part `people`: everybody who takes part, sorted by given name, and the delegate groups. */
+/** Part `people`: everybody by given name, the groups, and what tells namesakes `apart`. */
 export interface PeoplePart {
   readonly people: Readonly<Record<string, PersonShape>>;
   readonly order: readonly string[];
   readonly groups: Readonly<Record<string, string>>;
+  readonly apart?: Readonly<Record<string, string>>;
 }
 
 /** A seat of the hall's plan, stage at the top. */
@@ -1879,7 +1887,8 @@ export interface CloseVoteByClock {
  * Record how far the journal's time is ahead of the hour and of the machine's clock (µs).
  *
  * `since`: from which moment of the journal on; without it from now on. `sure`: other clocks say
- * the same as the machine's.
+ * the same as the machine's. `seen`: screens confirm the hour. `withdraws`: the last word on the
+ * clock was a mistake, and the one before it holds until `since`.
  */
 export interface CompareClocks {
   readonly do: "CompareClocks";
@@ -1887,6 +1896,8 @@ export interface CompareClocks {
   readonly machine?: number;
   readonly since?: number;
   readonly sure?: boolean;
+  readonly seen?: boolean;
+  readonly withdraws?: boolean;
   readonly room?: string;
 }
 

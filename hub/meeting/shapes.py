@@ -135,11 +135,12 @@ class PersonShape(Shape, frozen=True):
 
 
 class PeoplePart(Shape, frozen=True):
-    """Part `people`: everybody who takes part, sorted by given name, and the delegate groups."""
+    """Part `people`: everybody by given name, the groups, and what tells namesakes `apart`."""
 
     people: dict[str, PersonShape]
     order: tuple[str, ...]
     groups: dict[str, str]
+    apart: dict[str, str] | None = None
 
 
 class SeatShape(Shape, frozen=True):

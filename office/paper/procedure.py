@@ -8,6 +8,7 @@ from hub.catalogue import text
 from hub.meeting.agenda_versions import unvoted
 from hub.meeting.drafts import deciding
 from hub.meeting.kinds import Choice, ItemStage, Outcome, SeriesKind, SubjectKind
+from hub.meeting.namesakes import told_apart
 from hub.meeting.onwards import left_open
 from hub.meeting.progress import left_unvoted
 from hub.meeting.thresholds import percent
@@ -43,7 +44,7 @@ class Annex:
         return text(self.language, f"words.{key}", **values)
 
     def name(self, person: str | None) -> str:
-        known = self.meeting.people.get(person or "")
+        known = told_apart(self.meeting).get(person or "")
         return known.name if known else person or ""
 
     # What was voted on in parts.

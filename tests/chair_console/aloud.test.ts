@@ -1,13 +1,13 @@
 // Every result has its sentence, and what the desk says around a vote is true.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { aloud, councilOf, matterOf } from "../../chair_console/src/aloud.ts";
+import { aloud, councilOf, bareTitle } from "../../chair_console/src/aloud.ts";
 import type { Facts } from "../../chair_console/src/facts.ts";
 import { listOf } from "../../chair_console/src/lists.ts";
 import { whoSees } from "../../chair_console/src/middle.ts";
 import { nextAct } from "../../chair_console/src/next-act.ts";
 import type { ProceedingsPart, SheetShape, VotePart } from "../../hub/client/protocol.ts";
-import { voteClock } from "../../hub/client/scenes/facts.ts";
+import { voteClock } from "../../hub/client/figures.ts";
 import { NINE, SECOND, moment, session, vote } from "./moments.ts";
 
 const TALLY = { in_favour: 3, against: 0, abstain: 0, not_voted: 0, invalid: 1 };
@@ -30,7 +30,7 @@ test("one draft, adopted or not, by the usual rule or another; an invalid ballot
 test("a council is called by its own level, a draft by its own title", () => {
   const called = (council: string): string => councilOf(moment({ session: session("open", { council }) })).replace("Hội đồng nhân dân", "");
   assert.deepEqual(["HĐND xã Con Cuông, tỉnh Nghệ An", "HỘI ĐỒNG NHÂN DÂN THÀNH PHỐ HUẾ", "HĐND TP. Huế", "HĐND đặc khu Côn Đảo", ""].map(called), [" xã", " thành phố", " thành phố", " đặc khu", ""]);
-  assert.equal(matterOf("Thông qua dự thảo Nghị quyết thông qua danh mục"), "Nghị quyết thông qua danh mục");
+  assert.equal(bareTitle("Thông qua dự thảo Nghị quyết thông qua danh mục"), "Nghị quyết thông qua danh mục");
 });
 
 test("an issue, an amendment, procedure and the programme adopt no resolution", () => {

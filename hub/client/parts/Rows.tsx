@@ -4,6 +4,7 @@ import type { ComponentChildren, JSX } from "preact";
 import { text } from "../catalogue.ts";
 import { planned } from "../format.ts";
 import type { ItemState } from "../item-state.ts";
+import { parted } from "../names.ts";
 import { Icon } from "./Icon.tsx";
 import { Menu } from "./Menu.tsx";
 import type { MenuAct } from "./Menu.tsx";
@@ -20,11 +21,13 @@ export interface PersonLineProps {
 }
 
 export function PersonLine({ lead, name, facts, trail, look }: PersonLineProps): JSX.Element {
+  // What tells namesakes apart goes to a second line rather than being cut off.
+  const [itself, apart] = parted(name);
   return (
     <li class={`ps ${look ?? ""}`.trimEnd()}>
       <span class="ld">{lead}</span>
       <div class="who">
-        <div class="nm">{name}</div>
+        {apart === "" ? <div class="nm">{name}</div> : <div class="nm namesake"><span>{itself}</span> <span>{apart}</span></div>}
         {facts && facts.length > 0 && <div class="mt">{facts.join(" · ")}</div>}
       </div>
       <span class="tl">{trail}</span>

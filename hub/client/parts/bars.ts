@@ -14,6 +14,8 @@ export interface Counts {
   readonly abstain: number;
   readonly silent: number;
   readonly absent: number;
+  /** Those of `absent` who came, and whom a closed sitting shuts out. */
+  readonly shutOut?: number;
   /** Of paper ballots only. */
   readonly invalid?: number;
   /** Unless it is a named vote. */
@@ -59,9 +61,10 @@ const SILENT: Readonly<Record<Form, Word>> = {
 };
 
 /** Who chose nothing, whose ballot was invalid, who was not there: never in one figure. */
-export function apart({ silent, invalid, absent, form = "named" }: Counts): readonly { word: Word; count: number }[] {
+export function apart({ silent, invalid, absent, shutOut = 0, form = "named" }: Counts): readonly { word: Word; count: number }[] {
   const spoilt = invalid ? [{ word: "words.invalid" as const, count: invalid }] : [];
-  return [{ word: SILENT[form], count: silent }, ...spoilt, { word: "words.absent", count: absent }];
+  const outside = shutOut ? [{ word: "words.seat_shut_out" as const, count: shutOut }] : [];
+  return [{ word: SILENT[form], count: silent }, ...spoilt, { word: "words.absent", count: absent - shutOut }, ...outside];
 }
 
 /** "61 + 9 + 7 + 3 + 5": the proof that nobody is missing from the result. */

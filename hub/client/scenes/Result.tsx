@@ -42,7 +42,7 @@ export function Result(props: SceneProps): JSX.Element | null {
           <Verdict result={vote.result} got={counts.for} />
           <Shares result={vote.result} />
         </div>
-        {style === "seats" && <HallSeats picture={picture} stateOf={revealed(vote, picture.people)} />}
+        {style === "seats" && <HallSeats picture={picture} stateOf={revealed(vote, picture.people, picture.attendance)} />}
       </div>
       {style === "numbers"
         ? <Numbers counts={counts} />

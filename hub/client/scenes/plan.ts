@@ -63,11 +63,11 @@ export function presence({ attendance, people }: Picture): StateOf {
 }
 
 /** How each voted, once it was declared and where the rule lets it be seen. */
-export function revealed(vote: VotePart, people: PeoplePart | undefined): StateOf {
+export function revealed(vote: VotePart, people: PeoplePart | undefined, attendance?: Picture["attendance"]): StateOf {
   const roll = new Set(vote.roll ?? Object.keys(vote.choices ?? {}));
   return ({ person }) => {
     if (person === undefined || !people?.people[person]?.mandate) return seatState(undefined, "declared");
     const choice = vote.choices?.[person];
-    return seatState({ present: roll.has(person), ...(choice ? { choice } : {}) }, "declared");
+    return seatState({ present: roll.has(person), shutOut: !roll.has(person) && isShutOut(attendance, person), ...(choice ? { choice } : {}) }, "declared");
   };
 }

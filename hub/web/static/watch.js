@@ -55,8 +55,8 @@ function hubRow([hub, had], told) {
     since: time(last.since),
     screens: numbers.format(last.screens),
     commands: numbers.format(last.commands),
-    commit_ms: ms(had.findLast((look) => look.commit_ms !== undefined)?.commit_ms),
-    fanout_ms: ms(had.findLast((look) => look.fanout_ms !== undefined)?.fanout_ms),
+    commit_ms: ms(had.filter((look) => look.commit_ms !== undefined).at(-1)?.commit_ms),
+    fanout_ms: ms(had.filter((look) => look.fanout_ms !== undefined).at(-1)?.fanout_ms),
     loop_ms: ms(last.loop_ms),
     lag_ms: ms(last.lag_ms),
     memory: bytes(last.memory),
@@ -93,7 +93,7 @@ function drawPlots(told) {
     const end = scaleFor(largest ?? 0);
     const draw = name === "commit_ms" || name === "fanout_ms" ? strokes : line;
     const word = name === "screens" ? (value) => numbers.format(value ?? 0) : ms;
-    const last = looks.get(told.hub)?.findLast((look) => look[name] !== undefined)?.[name];
+    const last = looks.get(told.hub)?.filter((look) => look[name] !== undefined).at(-1)?.[name];
     figure.querySelector("svg").replaceChildren(...hubs.map(([, had], n) => path(draw(had, name, told.now, end), n)));
     figure.querySelector(".latest").textContent = say("latest", { value: word(last) });
     figure.querySelector(".largest").textContent = largest === undefined ? "" : say("largest", { value: word(largest) });
@@ -231,7 +231,7 @@ async function ask() {
     }
   } catch (wrong) {
     // The hub is away: what is shown turns old by itself, and it is asked again.
-    if (wrong instanceof TypeError === false && wrong.name !== "TimeoutError" && wrong.name !== "SyntaxError") throw wrong;
+    if (wrong instanceof TypeError === false && !["TimeoutError", "AbortError", "SyntaxError"].includes(wrong.name)) throw wrong;
   } finally {
     setTimeout(ask, EVERY_MS);
   }

@@ -28,3 +28,7 @@ test("an empty vote has empty bars and no shares", () => {
   const nobody = { for: 0, against: 0, abstain: 0, silent: 0, absent: 0 };
   assert.deepEqual(bars(nobody, "en").map((bar) => [bar.length, bar.ofAll]), [[0, "–"], [0, "–"], [0, "–"]]);
 });
+
+test("whom a closed sitting shuts out stands apart from the absent", () => {
+  assert.equal(sum({ for: 60, against: 9, abstain: 5, silent: 0, absent: 11, shutOut: 6 }), "60 + 9 + 5 + 0 + 5 + 6");
+});
