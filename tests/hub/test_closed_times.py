@@ -76,7 +76,7 @@ class Overheard(House):
         meeting, plain = self.meeting, replace(self.meeting, privacy=Privacy())
         for name in set(views.VIEWS) - {"scene"}:
             inside, whole = (views.Look(one, HALL, Eyes.FLOOR) for one in (meeting, plain))
-            assert views.show(name, inside) == views.show(name, whole)
+            assert unmarked(views.show(name, inside)) == unmarked(views.show(name, whole))
         desk, wall = (views.Look(meeting, HALL, eyes) for eyes in (Eyes.DESK, Eyes.HALL))
         for name, previewed in views.show("wall", desk).items():
             assert name in ("hidden", "vote") or previewed == views.show(name, wall)
@@ -94,6 +94,14 @@ class Overheard(House):
         for name in made.__struct_fields__ if meeting.settings.closed_stops_export else ():
             told = self.confidences.betrayed(Eyes.PUBLIC, getattr(made, name))
             assert not told, f"betrayed in the export's {name}: {told}"
+
+
+def unmarked(shown: object) -> object:
+    """Return a part without the marks on its votes, which only remembered closed times can give."""
+    if not isinstance(shown, dict):
+        return shown
+    mark = "private" if "form" in shown else None
+    return {key: unmarked(value) for key, value in shown.items() if key != mark}
 
 
 def walk(seed: int, done: Counter[str]) -> Overheard:

@@ -171,7 +171,7 @@ async def test_all_screens_tell_the_same_figures(chamber: Chamber, seed: int) ->
         await chamber.ask(StartItem(item=item))
         vote = await opened(chamber, title=TITLES[item][1], item=item, form=form, seconds=600)
         heads = all_of.desk.locator(".stage.vote"), all_of.tablet.locator(".votes .it")
-        for place in (*heads, *all_of.walls):
+        for place in (*heads, *(wall.locator(".w-vote") for wall in all_of.walls)):
             await has(place, f"Mục {item}")
         await preview_is_wall(all_of)
         did = {who: dice.choice(["for"] * 5 + ["against", "abstain", "silent"]) for who in here}
