@@ -2,7 +2,7 @@
 
 import type { JSX } from "preact";
 import { text } from "../catalogue.ts";
-import { countsSeen, numberOf, voteClock } from "../figures.ts";
+import { absentFrom, countsSeen, numberOf, voteClock } from "../figures.ts";
 import { matterOf } from "../matter.ts";
 import { CombTally } from "../parts/CombTally.tsx";
 import { DrumClock } from "../parts/DrumClock.tsx";
@@ -90,5 +90,5 @@ function Stage({ vote }: { vote: VotePart }): JSX.Element {
 
 function Comb({ vote }: { vote: VotePart }): JSX.Element {
   const pressed = TAKEN.has(vote.form) ? vote.pressed : vote.present;
-  return <CombTally pressed={pressed} waiting={Math.max(0, vote.present - pressed)} absent={vote.absent} />;
+  return <CombTally pressed={pressed} waiting={Math.max(0, vote.present - pressed)} absent={absentFrom(vote)} />;
 }
