@@ -38,7 +38,7 @@ export function confirmHour(now: number, here: number): Doing {
   const spell = hours.value.at(-1);
   const shown = dated(oclock(now));
   const server = spell?.machine === undefined ? shown : dated(now - spell.machine / 1000);
-  const changes = spell?.seen ? "desk.ask_clock_right_from_now" : "desk.ask_clock_right_back";
+  const changes = spell?.witnessed ? "desk.ask_clock_right_from_now" : "desk.ask_clock_right_back";
   const since = dated(oclock(Math.ceil((spell?.since ?? 0) / 1000)));
   return { open: { is: "ask", asking: {
     title: ["desk.ask_clock_right", { server }],

@@ -456,14 +456,14 @@ export interface CitationShape {
 /**
  * From a time of the hub's on, that time less `ahead` (µs) is what o'clock it is.
  *
- * Less `machine` it is what the server's clock says, where that is something else. `seen`: screens
- * have confirmed the hour.
+ * Less `machine` it is what the server's clock says, where that is something else. `witnessed`:
+ * screens have confirmed the hour.
  */
 export interface HourShape {
   readonly since: number;
   readonly ahead: number;
   readonly machine?: number;
-  readonly seen?: boolean;
+  readonly witnessed?: boolean;
 }
 
 /**
@@ -1786,8 +1786,8 @@ export interface CloseVoteByClock {
  * Record how far the journal's time is ahead of the hour and of the machine's clock (µs).
  *
  * `since`: from which moment of the journal on; without it from now on. `sure`: other clocks say
- * the same as the machine's. `seen`: screens confirm the hour. `withdraws`: the last word on the
- * clock was a mistake, and the one before it holds until `since`.
+ * the same as the machine's. `witnessed`: screens confirm the hour. `withdraws`: the last word on
+ * the clock was a mistake, and the one before it holds until `since`.
  */
 export interface CompareClocks {
   readonly do: "CompareClocks";
@@ -1795,7 +1795,7 @@ export interface CompareClocks {
   readonly machine?: number;
   readonly since?: number;
   readonly sure?: boolean;
-  readonly seen?: boolean;
+  readonly witnessed?: boolean;
   readonly withdraws?: boolean;
   readonly room?: string;
 }

@@ -90,12 +90,12 @@ def compare(meeting: Meeting, clocks: Clocks) -> Compared:
         return Compared(clocks.machine if abs(apart) > AT_ONCE else now)
     ahead = _ahead(meeting, known, clocks)
     sure, seen = clocks.confirm(clocks.machine), clocks.confirm(now - ahead)
-    first_seen = seen and not known.seen and not known.together
+    first_seen = seen and not known.witnessed and not known.together
     news = max(abs(ahead - known.ahead), abs(apart - known.machine)) > SLIGHT
     if news or first_seen or (sure and not known.sure and ahead == known.ahead > SLIGHT):
         since, withdraws = _since(meeting, clocks), _mistaken(meeting, clocks, ahead)
         told = CompareClocks(
-            ahead=ahead, machine=apart, since=since, sure=sure, seen=seen, withdraws=withdraws
+            ahead=ahead, machine=apart, since=since, sure=sure, witnessed=seen, withdraws=withdraws
         )
         return Compared(now, told)
     home = free and abs(known.ahead - known.machine) <= SLIGHT
@@ -106,7 +106,7 @@ def slow_by(meeting: Meeting) -> int:
     """Return how far the machine's clock was behind at the last event, at the least."""
     hours = meeting.hours
     slow = hours.last.machine - (hours.overruled or hours.last).ahead
-    return slow if hours.last.sure or hours.last.seen else slow + max(0, hours.behind)
+    return slow if hours.last.sure or hours.last.witnessed else slow + max(0, hours.behind)
 
 
 def _since(meeting: Meeting, clocks: Clocks) -> int:
@@ -116,7 +116,7 @@ def _since(meeting: Meeting, clocks: Clocks) -> int:
     than an hour that was in doubt.
     """
     known = meeting.hours.last
-    stays = known.together or known.seen or (clocks.starting and clock_shape(meeting) is None)
+    stays = known.together or known.witnessed or (clocks.starting and clock_shape(meeting) is None)
     return max(known.since, clocks.since) if stays else known.since
 
 
@@ -143,7 +143,7 @@ def _ahead(meeting: Meeting, known: Spell, clocks: Clocks) -> int:
         if possible and clocks.agreed:
             return clocks.apart
         by_screens = clocks.now - clocks.seen.hour
-        near = AGREE if known.together or known.seen else SLIGHT  # a guess gives way sooner
+        near = AGREE if known.together or known.witnessed else SLIGHT  # a guess gives way sooner
         return known.ahead if abs(known.ahead - by_screens) <= near else by_screens
     believed = clocks.starting or not sits(meeting) or _put_right(known, clocks.apart)
     return clocks.apart if was_set and possible and believed else known.ahead

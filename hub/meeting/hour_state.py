@@ -14,15 +14,15 @@ class Spell(Struct, frozen=True, kw_only=True):
     """How far the journal's time is ahead of the hour people read, from a moment of it on (µs).
 
     `machine` is how far it is ahead of the machine's clock: another figure as long as that clock is
-    not believed. `sure`: somebody has said that the hour is right. `seen`: screens with clocks of
-    their own said so, and no later correction reaches back over it.
+    not believed. `sure`: somebody has said that the hour is right. `witnessed`: screens with clocks
+    of their own said so, and no later correction reaches back over it.
     """
 
     since: int = 0
     ahead: int = 0
     machine: int = 0
     sure: bool = False
-    seen: bool = False
+    witnessed: bool = False
 
     @property
     def together(self) -> bool:
@@ -44,7 +44,7 @@ class Hours(Struct, frozen=True):
     def overruled(self) -> Spell | None:
         """What the screens said before somebody took the machine's word against theirs."""
         before = self.spells[-2] if len(self.spells) > 1 else Spell()
-        return before if before.seen and self.last.sure and not self.last.seen else None
+        return before if before.witnessed and self.last.sure and not self.last.witnessed else None
 
     @property
     def behind(self) -> int:
@@ -64,14 +64,14 @@ class Hours(Struct, frozen=True):
 class HourShape(Shape, frozen=True):
     """From a time of the hub's on, that time less `ahead` (µs) is what o'clock it is.
 
-    Less `machine` it is what the server's clock says, where that is something else. `seen`: screens
-    have confirmed the hour.
+    Less `machine` it is what the server's clock says, where that is something else. `witnessed`:
+    screens have confirmed the hour.
     """
 
     since: int
     ahead: int
     machine: int | None = None
-    seen: bool | None = None
+    witnessed: bool | None = None
 
 
 class Amiss(StrEnum):

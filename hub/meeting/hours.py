@@ -36,8 +36,8 @@ class CompareClocks(Command, frozen=True):
     """Record how far the journal's time is ahead of the hour and of the machine's clock (µs).
 
     `since`: from which moment of the journal on; without it from now on. `sure`: other clocks say
-    the same as the machine's. `seen`: screens confirm the hour. `withdraws`: the last word on the
-    clock was a mistake, and the one before it holds until `since`.
+    the same as the machine's. `witnessed`: screens confirm the hour. `withdraws`: the last word on
+    the clock was a mistake, and the one before it holds until `since`.
     """
 
     allowed: ClassVar = frozenset({Role.HUB})
@@ -45,7 +45,7 @@ class CompareClocks(Command, frozen=True):
     machine: int = 0
     since: int | None = None
     sure: bool = False
-    seen: bool = False
+    witnessed: bool = False
     withdraws: bool = False
 
     def decide(self, meeting: Meeting, asked: Asked) -> list[Event]:
@@ -53,7 +53,7 @@ class CompareClocks(Command, frozen=True):
         known = meeting.hours.last
         apart = max(abs(known.ahead - self.ahead), abs(known.machine - self.machine))
         home = self.ahead == self.machine == 0
-        same = (known.together, known.sure, known.seen) == (home, self.sure, self.seen)
+        same = (known.together, known.sure, known.witnessed) == (home, self.sure, self.witnessed)
         if apart <= SLIGHT // 2 and same:
             raise Refused("nothing_changed")  # another hub was first
         told = {name: getattr(self, name) for name in ClocksCompared.__struct_fields__}
@@ -72,7 +72,7 @@ class ConfirmHour(Command, frozen=True):
         right = known.machine
         if asked.now - right < FIRST_DAY:
             raise Refused("clock_never_set")
-        since = None if known.seen else known.since
+        since = None if known.witnessed else known.since
         return [ClocksCompared(ahead=right, machine=right, since=since, sure=True)]
 
 
@@ -83,7 +83,7 @@ class ClocksCompared(Event, frozen=True):
     machine: int = 0
     since: int | None = None
     sure: bool = False
-    seen: bool = False
+    witnessed: bool = False
     withdraws: bool = False
 
     def apply(self, meeting: Meeting, stamp: Stamp) -> Meeting:
@@ -91,7 +91,11 @@ class ClocksCompared(Event, frozen=True):
         kept = meeting.hours.spells[:-1] if self.withdraws else meeting.hours.spells
         earlier = (spell for spell in kept if spell.since < since)
         spell = Spell(
-            since=since, ahead=self.ahead, machine=self.machine, sure=self.sure, seen=self.seen
+            since=since,
+            ahead=self.ahead,
+            machine=self.machine,
+            sure=self.sure,
+            witnessed=self.witnessed,
         )
         return replace(meeting, hours=Hours((*earlier, spell)))
 
@@ -119,7 +123,9 @@ def hour_shapes(meeting: Meeting) -> tuple[HourShape, ...] | None:
 
 def _hour_shape(spell: Spell) -> HourShape:
     machine = None if spell.machine == spell.ahead else spell.machine
-    return HourShape(since=spell.since, ahead=spell.ahead, machine=machine, seen=spell.seen or None)
+    return HourShape(
+        since=spell.since, ahead=spell.ahead, machine=machine, witnessed=spell.witnessed or None
+    )
 
 
 def _apart(amiss: Amiss, by: int) -> ClockShape:

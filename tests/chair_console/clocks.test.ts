@@ -41,7 +41,7 @@ function asked(spell: HourShape): string {
 
 test("whoever says that the server is right reads both clocks, and what will change", () => {
   const [since, machine] = [NINE - 30 * MINUTE, (5 * 24 + 2) * 60 * MINUTE];
-  const seen = asked({ since, ahead: 0, machine, seen: true });
+  const seen = asked({ since, ahead: 0, machine, witnessed: true });
   assert.match(seen, /là 07:00 ngày 03\/12\/2026\?.*màn hình đang chỉ 09:00 ngày 08\/12\/2026.*giữ nguyên/u);
   assert.match(asked({ since, ahead: 0, machine }), /đã ghi từ 08:30 ngày 08\/12\/2026/u);
   assert.match(asked({ since, ahead: machine }), /chủ chỉ 07:00 ngày 03\/12\/2026; máy này chỉ 09:00 ngày 08.*cảnh báo sẽ tắt/u);
