@@ -116,6 +116,8 @@ def _under_way(meeting: Meeting, room: Room) -> Iterator[object]:
 def _put_to_the_vote(meeting: Meeting, vote: Vote) -> Iterator[object]:
     procedure, about = meeting.procedure, vote.about
     yield vote, meeting.items.get(vote.item or "")
+    if vote.sheet:  # why somebody is left off is part of the ballot, not the reason for an act
+        yield [one.reason for one in vote.sheet.excluded]
     if election := meeting.elections.get(vote.election or ""):
         yield election.title, election.posts
         yield [one for one in election.candidates.values() if not one.withdrawn]
