@@ -207,10 +207,6 @@ async def list_closed(hall: Electing, tablet: Tablet) -> None:
     """Close the list as the council has decided."""
     await agreed(hall, "Biểu quyết danh sách ứng cử", tablet)
     await hall.press("Chốt danh sách ứng cử")
-    form = hall.desk_page.get_by_role("dialog")
-    await form.get_by_text("Sau khi chốt, không thêm hoặc rút tên").wait_for()
-    await form.get_by_role("button", name="Ghi nhận").click()
-    await form.wait_for(state="detached")
 
 
 async def board_chosen(hall: Electing, tablet: Tablet) -> None:

@@ -1,5 +1,6 @@
 /** Where are we: the agenda with the current line in view, time used against planned, and when the sitting will end. */
 
+import { signal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import { hour } from "../../hub/client/format.ts";
@@ -11,6 +12,9 @@ import { type Facts, plannedHour, sittingOf } from "./facts.ts";
 import { type Entry, firstInView, shown } from "./programme.ts";
 import { useWholeRows } from "./whole-rows.ts";
 import { say } from "./words.ts";
+
+/** The whole programme opens at this one. */
+export const pressedItem = signal("");
 
 export function AgendaPanel({ desk }: { desk: Desk }): JSX.Element {
   const f = desk.facts.value;
@@ -49,7 +53,7 @@ function Line({ entry, f, open }: { entry: Entry; f: Facts; open: () => void }):
   const time = now
     ? item.minutes > 0 ? { budget: budget(item.used, item.started_at, item.minutes, f.now) } : {}
     : item.minutes > 0 ? { minutes: item.minutes } : {};
-  return <AgendaRow number={number} title={item.title} state={state === "dropped" ? "done" : state} onPress={open} {...time} />;
+  return <AgendaRow number={number} title={item.title} state={state === "dropped" ? "done" : state} onPress={() => { pressedItem.value = item.id; open(); }} {...time} />;
 }
 
 function Ends({ f }: { f: Facts }): JSX.Element | null {

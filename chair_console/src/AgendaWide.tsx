@@ -8,6 +8,7 @@ import { Key } from "../../hub/client/parts/Key.tsx";
 import { Menu } from "../../hub/client/parts/Menu.tsx";
 import type { ItemShape, SittingShape } from "../../hub/client/protocol.ts";
 import { budget } from "./delay.ts";
+import { pressedItem } from "./AgendaPanel.tsx";
 import type { Desk } from "./desk.ts";
 import { type Facts, plannedHour } from "./facts.ts";
 import { itemActs } from "./item-acts.ts";
@@ -18,6 +19,7 @@ export function AgendaWide({ desk }: { desk: Desk }): JSX.Element {
   const f = desk.facts.value;
   const panel = useRef<HTMLElement>(null);
   useOpening(panel);
+  useGivingWay(desk);
   return (
     <section class="pn wide" aria-label={say("desk.agenda")} ref={panel}>
       <div class="ph">
@@ -33,12 +35,24 @@ export function AgendaWide({ desk }: { desk: Desk }): JSX.Element {
   );
 }
 
-/** Begins at the item under way, with the focus on the key that closes; that goes back to where it came from. */
+/** It covers the stage, so it folds whenever a vote takes a step. */
+function useGivingWay(desk: Desk): void {
+  const { vote } = desk.facts.value;
+  const step = `${vote?.id}:${vote?.stage}`;
+  const openedAt = useRef(step);
+  useEffect(() => {
+    if (step !== openedAt.current) desk.wide.value = false;
+  }, [step]);
+}
+
+/** Begins at the item that was pressed, else at the one under way, with the focus on the key that closes; that goes back to where it came from. */
 function useOpening(panel: { readonly current: HTMLElement | null }): void {
   useEffect(() => {
     const opener = document.activeElement;
     const open = panel.current;
-    (open?.querySelector(".now") ?? open?.querySelector(".next"))?.scrollIntoView({ block: "center" });
+    const pressed = open?.querySelector(`[data-item="${CSS.escape(pressedItem.peek())}"]`);
+    pressedItem.value = "";
+    (pressed ?? open?.querySelector(".now") ?? open?.querySelector(".next"))?.scrollIntoView({ block: "center" });
     open?.querySelector<HTMLElement>("[data-close]")?.focus();
     return () => opener instanceof HTMLElement && opener.focus();
   }, []);
@@ -85,7 +99,7 @@ function Line({ desk, f, entry, may, over, hover }: LineProps): JSX.Element {
   const acts = itemActs(f, item).map(({ id, label, icon, danger, does }) => ({ id, label: told(label), icon, ...(danger ? { danger } : {}), onAct: () => desk.run(does) }));
   return (
     <li class={`ln ${state}${over ? " over" : ""}`} data-item={item.id} data-depth={Math.min(item.depth, 3)}>
-      {may && state === "next" ? <Grip desk={desk} f={f} item={item} number={number} hover={hover} /> : <span class="grip" />}
+      {may && item.stage === "planned" ? <Grip desk={desk} f={f} item={item} number={number} hover={hover} /> : <span class="grip" />}
       <i>{state === "done" ? <Icon name="done" /> : number}</i>
       <div class="tx"><b>{item.title}</b><small>{facts(entry)}</small></div>
       <Time f={f} entry={entry} />
@@ -95,13 +109,13 @@ function Line({ desk, f, entry, may, over, hover }: LineProps): JSX.Element {
 }
 
 function facts({ item, state }: Entry): string {
-  const words = { done: say("words.item_done"), now: say("words.item_now"), next: "", unvoted: say("words.item_unvoted"), dropped: say("desk.item_dropped") }[state];
+  const words = { done: say("words.item_done"), now: say("words.item_now"), next: "", unvoted: say("words.item_unvoted"), handed_out: say("words.item_handed_out"), dropped: say("desk.item_dropped") }[state];
   return [say(`desk.item.${item.kind}`), item.presenter, words, item.reason ? say("desk.reason_was", { reason: item.reason }) : ""].filter(Boolean).join(" · ");
 }
 
 function Time({ f, entry: { item, state } }: { f: Facts; entry: Entry }): JSX.Element {
   const { used } = budget(item.used, item.started_at, item.minutes, f.now);
-  if (state === "next" || state === "dropped") return <em>{item.minutes > 0 ? planned(item.minutes) : ""}</em>;
+  if (item.stage === "planned" || state === "dropped") return <em>{item.minutes > 0 ? planned(item.minutes) : ""}</em>;
   return <em><b>{used}</b>{item.minutes > 0 ? `/${planned(item.minutes)}` : "′"}</em>;
 }
 

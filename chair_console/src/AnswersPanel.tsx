@@ -32,6 +32,7 @@ export function AnswersPanel({ desk }: { desk: Desk }): JSX.Element {
       <ol class="rows" tabIndex={0}>
         {rows.map((row) => <PersonLine key={row.person} name={row.name} lead={<LeadMark lead={row.lead} />} facts={row.facts.map(told)} />)}
       </ol>
+      {f.vote?.shut_out !== undefined && <p class="foot note">{say("desk.shut_out_count", { count: f.vote.shut_out })}</p>}
     </section>
   );
 }

@@ -32,6 +32,7 @@ function usePress(desk: Desk, act: string | undefined): readonly [Resting | unde
     const timer = setTimeout(() => tell(undefined), RESTING_MS);
     return () => clearTimeout(timer);
   }, [said]);
+  useEffect(() => tell((was) => (was?.moment === moment ? was : undefined)), [moment]);
   return [said?.moment === moment ? said : undefined, (slot) => ("off" in slot ? tell({ ...slot, moment }) : desk.run(slot.does))];
 }
 

@@ -117,7 +117,7 @@ function Ballot({ desk, election }: { desk: Desk; election: ElectionShape }): JS
   });
   const ways = f.desk?.preparing.secret ? (["paper", "secret"] as const) : (["paper"] as const);
   return (
-    <FormFrame desk={desk} title={sayBallot("ballots.election.ballot")} submit={say("desk.prepare")} onSubmit={() => desk.ask(command())}>
+    <FormFrame desk={desk} title={sayBallot("ballots.election.ballot")} about={open.map(({ name, seats, free }) => `${name}: ${sayBallot("ballots.election.seats", { seats, free })}`).join("; ")} submit={say("desk.prepare")} onSubmit={() => desk.ask(command())}>
       <LongText word={sayBallot("ballots.form.title")} value={at.title} onText={(title) => change({ title })} />
       <fieldset class="picks"><legend>{sayBallot("ballots.election.on_ballot")}</legend>
         {open.map(({ id, name }) => <label class="pick" key={id}><input type="checkbox" checked={at.parts.includes(id)} onChange={(event) => change({ parts: event.currentTarget.checked ? [...at.parts, id] : at.parts.filter((one) => one !== id) })} /><span>{name}</span></label>)}

@@ -38,7 +38,7 @@ export function Forms({ desk }: { desk: Desk }): JSX.Element | null {
     case "election": return <ElectionForms desk={desk} opened={opened} />;
     case "personnel": return <PersonnelForm desk={desk} {...opened} />;
     case "persons": return <PersonsForm desk={desk} />;
-    case "relief": return <ReliefForm desk={desk} />;
+    case "relief": return <ReliefForm desk={desk} {...opened} />;
     case "closing": return <ClosingQuestion desk={desk} sitting={opened.sitting} />;
     case "issues": return <IssuesForm desk={desk} item={opened.item} />;
     case "amendment": return <AmendmentForm desk={desk} item={opened.item} />;

@@ -7,6 +7,8 @@ import { linkShown } from "../../hub/client/told.ts";
 import { Icon, Logo } from "../../hub/client/parts/Icon.tsx";
 import { LinkState } from "../../hub/client/parts/LinkState.tsx";
 import { afarOf } from "./afar.ts";
+import type { SittingShape } from "../../hub/client/protocol.ts";
+import { whenHeld } from "./closing.ts";
 import { oneCopy } from "./copies.ts";
 import { delay, delayWords, forecast } from "./delay.ts";
 import type { Desk } from "./desk.ts";
@@ -44,6 +46,19 @@ function Time({ desk }: { desk: Desk }): JSX.Element {
   return <time role="timer" aria-label={say("desk.hub_time")}>{moment(desk.live.now.value / 1000)}</time>;
 }
 
+const MOST_LETTERS = 34;
+
+/** Rather "Kỳ họp thứ 3" alone than the council's name cut in half. */
+function fitting({ session }: Facts): string {
+  const name = shortName(session?.name ?? "");
+  return session?.mark || name.length > MOST_LETTERS ? name.replace(/(?:,| của)? HĐND.*$/u, "") : name;
+}
+
+/** A long title would push out whether the council sits or rests. */
+function dayAndPart(sitting: SittingShape): string {
+  return sitting.title.length > MOST_LETTERS ? whenHeld(sitting) : sitting.title;
+}
+
 function Who({ desk, f, heardAt }: { desk: Desk; f: Facts; heardAt: number }): JSX.Element {
   const sitting = sittingOf(f);
   const stage: Line = [`desk.stage.${sitting?.stage ?? "planned"}`];
@@ -51,14 +66,14 @@ function Who({ desk, f, heardAt }: { desk: Desk; f: Facts; heardAt: number }): J
     <div class="who">
       <span>
         {f.session?.mark && <em class="tag">{say(`desk.mark_${f.session.mark}`)}</em>}
-        <b title={f.session?.name}>{shortName(f.session?.name ?? "")}</b>
+        <b title={f.session?.name}>{fitting(f)}</b>
       </span>
       <span>
         {oneCopy(f) && <em class="tag one" title={oneCopy(f)}><Icon name="lost" />{say("desk.one_copy_short")}</em>}
         {sitting?.closed && <em class="tag"><Icon name="lock" />{say("desk.private_short")}</em>}
         {inGroup(f) && <em class="tag">{f.session?.rooms[f.room ?? ""]?.name}</em>}
         <Recorded desk={desk} />
-        {f.fresh ? `${sitting?.title ?? ""} · ${told(stage)}` : say("desk.figures_stopped", { time: moment(heardAt / 1000) })}
+        {f.fresh ? `${sitting ? dayAndPart(sitting) : ""} · ${told(stage)}` : say("desk.figures_stopped", { time: moment(heardAt / 1000) })}
       </span>
     </div>
   );

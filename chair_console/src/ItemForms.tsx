@@ -60,8 +60,9 @@ interface ItemFormProps {
   change: ItemShape | undefined;
 }
 
-export function ItemForm({ desk, before, change: old }: ItemFormProps): JSX.Element {
+export function ItemForm({ desk, before: chosenPlace, change: old }: ItemFormProps): JSX.Element {
   const f = desk.facts.value;
+  const before = chosenPlace ?? ending(f);
   const [draft, set] = useState<Draft>({ title: old?.title ?? "", kind: old?.kind ?? "other", presenter: old?.presenter ?? "", minutes: old?.minutes ?? 10 });
   const [reason, write] = useState("");
   const change = (changes: Partial<Draft>): void => set({ ...draft, ...changes });
@@ -82,6 +83,12 @@ export function ItemForm({ desk, before, change: old }: ItemFormProps): JSX.Elem
 }
 
 type Known = ItemShape | undefined;
+
+/** Nothing is added after the minutes or the closing speech. */
+function ending(f: Facts): Known {
+  const items = (f.desk?.ahead?.items ?? []).flatMap((id) => itemOf(f, id) ?? []).filter(({ sitting }) => sitting === f.session?.sitting);
+  return items.find(({ id, kind }) => kind === "closing" || id === f.desk?.ahead?.minutes);
+}
 
 /** Of an item that is there already only what is written otherwise: the rest is no change. */
 function altered(old: Known, draft: Draft): Partial<Draft> {

@@ -2,6 +2,7 @@
 
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
+import { Key } from "../../hub/client/parts/Key.tsx";
 import type { PrepareConfidenceVote, PrepareRating } from "../../hub/client/protocol.ts";
 import { sayBallot } from "../../hub/client/sheet-words.ts";
 import type { Desk } from "./desk.ts";
@@ -50,6 +51,7 @@ export function PersonnelForm({ desk, kind = "confidence_rating", persons = "" }
             <input type="radio" name="kind" checked={draft.kind === kind} onChange={() => change({ kind })} /><span>{sayBallot(`ballots.kind.${kind}`)}</span>
           </label>
         ))}
+        <Key look="plain" onPress={() => desk.run({ open: { is: "relief" } })}>{say("desk.relief")}</Key>
       </fieldset>
       <label class="inp"><span>{sayBallot("ballots.form.title")}</span>
         <textarea rows={2} required maxLength={1000} value={draft.title} onInput={(event) => change({ title: event.currentTarget.value })} />

@@ -44,10 +44,12 @@ export function PersonsForm({ desk }: { desk: Desk }): JSX.Element {
 }
 
 const RELIEFS = ["relieve", "remove"] as const;
+const NAMED = /^(?:miễn|bãi) nhiệm (?:chức (?:vụ|danh) )?(.+?),? đối với (.+)$/iu;
 
-export function ReliefForm({ desk }: { desk: Desk }): JSX.Element {
+export function ReliefForm({ desk, ...known }: { desk: Desk; name?: string; post?: string }): JSX.Element {
   const item = desk.facts.value.agenda?.under_way;
-  const [at, change] = useFields(() => ({ how: RELIEFS[titleOf(desk).startsWith("bai nhiem") ? 1 : 0], name: "", post: "" }));
+  const named = NAMED.exec(itemOf(desk.facts.value, item)?.title ?? "");
+  const [at, change] = useFields(() => ({ how: RELIEFS[titleOf(desk).startsWith("bai nhiem") ? 1 : 0], name: known.name ?? named?.[2] ?? "", post: known.post ?? named?.[1] ?? "" }));
   const title = say("desk.relief_title", { how: say(`desk.relief_${at.how}`), name: at.name.trim() || "…", post: at.post.trim() || "…" });
   const submit = (): Promise<boolean> => desk.ask({ do: "PrepareVote", title, form: "paper", ...(item === undefined ? {} : { item }) });
   return (
@@ -55,7 +57,7 @@ export function ReliefForm({ desk }: { desk: Desk }): JSX.Element {
       <fieldset class="picks"><legend>{say("desk.persons_matter")}</legend>
         {RELIEFS.map((how) => <label class="pick" key={how}><input type="radio" name="how" checked={at.how === how} onChange={() => change({ how })} /><span>{say(`desk.relief_${how}`)}</span></label>)}
       </fieldset>
-      <Text word={sayBallot("ballots.election.name")} value={at.name} required onText={(name) => change({ name })} />
+      <Text word={say("desk.relief_name")} value={at.name} required onText={(name) => change({ name })} />
       <Text word={sayBallot("ballots.election.post")} value={at.post} required onText={(post) => change({ post })} />
     </FormFrame>
   );

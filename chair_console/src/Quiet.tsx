@@ -105,13 +105,14 @@ function Respondent({ f }: { f: Facts }): JSX.Element {
 }
 
 function Idle({ f }: { f: Facts }): JSX.Element {
+  if (f.agenda?.in_groups) return <Head kind={["desk.groups"]} title={say("words.in_groups")} />;
   const next = itemOf(f, f.agenda?.next);
   const done = Object.values(f.agenda?.items ?? {}).filter((item) => stateOf(f.agenda, item) === "done").length;
   return (
     <>
       <Head kind={[next ? "desk.next_item" : "desk.no_item_under_way"]} title={next?.title ?? shortName(f.session?.name ?? "")} number={numberOf(f.agenda, next?.id)} whole />
       <div class="quiet">
-        <Figure label={say("desk.items_done")} figure={String(done)} rest={`/${f.agenda?.order.length ?? 0}`} note={say("desk.present", { count: of(f.attendance?.present ?? 0, f.attendance?.total ?? 0) })} />
+        <Figure label={say("desk.items_done")} figure={String(done)} rest={`/${Object.values(f.agenda?.items ?? {}).filter(({ handed_out, stage }) => !handed_out && stage !== "dropped").length}`} note={say("desk.present", { count: of(f.attendance?.present ?? 0, f.attendance?.total ?? 0) })} />
       </div>
     </>
   );

@@ -44,7 +44,7 @@ export function onwards(f: Facts, bold: Line, ready = true): NextAct | undefined
   const number = numberOf(f.agenda, next.id);
   const back = next.unvoted ?? (number ?? 0) < (numberOf(f.agenda, f.agenda?.under_way) ?? 0);
   return {
-    ...shared, act: back ? returnTo(f, next.id) : `start:${next.id}`, label: next.title, bold: why,
+    ...shared, act: back ? returnTo(f, next.id) : `start:${next.id}`, label: next.title.replace(/^thông qua dự thảo (?=nghị quyết)/iu, ""), bold: why,
     reason: next.unvoted ? ["desk.back_to_unvoted"] : back ? ["desk.back_to_skipped"] : f.agenda?.under_way === undefined ? ["desk.start_item"] : ["words.next_item"],
     ...(number === undefined ? {} : { number }),
     does: { command: { do: "StartItem", item: next.id } },

@@ -37,7 +37,9 @@ export function aloud(f: Shown, vote: VotePart): Aloud | undefined {
   if (result === undefined || tally === undefined) return undefined;
   const { kind, what, list = [] } = decided(f, vote);
   const verdict = say(`desk.aloud_${result.passed ? "yes" : "no"}.${kind}`, { council, what });
-  return { opening: `${figures(council, vote, tally, result.passed)} ${verdict}${list.length > 0 ? ":" : "."}`, list, closing: [] };
+  const { entry } = vote;
+  const papers = vote.form === "paper" && entry ? `${say("desk.aloud_returned", { issued: entry.issued, returned: entry.returned, invalid: entry.invalid })} ` : "";
+  return { opening: `${papers}${figures(council, vote, tally, result.passed)} ${verdict}${list.length > 0 ? ":" : "."}`, list, closing: [] };
 }
 
 /** The share is of whatever the rule counts on; a rule is named unless it is the usual one and was met. */
@@ -51,12 +53,13 @@ function figures(council: string, vote: VotePart, tally: TallyShape, passed: boo
   return say(passed ? "desk.aloud_rule_met" : "desk.aloud_rule_missed", { counted, rule: uncapped(told(ruleName(vote.rule))), needed: vote.needed });
 }
 
-interface Decided { readonly kind: "draft" | "drafts" | "motion"; readonly what: string; readonly list?: readonly string[] }
+interface Decided { readonly kind: "draft" | "drafts" | "motion" | "deed"; readonly what: string; readonly list?: readonly string[] }
 
 function decided(f: Shown, vote: VotePart): Decided {
   const about = aboutOf(f.proceedings, vote.about);
   const draft = bareTitle(itemOf(f, vote.item)?.title ?? vote.title);
   const title = unstopped(vote.title);
+  if (about === undefined && /^(?:miễn|bãi) nhiệm/iu.test(title)) return { kind: "deed", what: uncapped(title) };
   switch (about?.is) {
     case "consent": return together(about.drafts.map((one) => bareTitle(one.title)));
     case "issue": return { kind: "motion", what: say("desk.aloud_issue", { title, draft }) };

@@ -28,9 +28,10 @@ export type Opened =
   | { readonly is: "promise"; readonly answer: string; readonly saidAt: number; readonly before?: PromiseShape }
   | { readonly is: "closing"; readonly sitting: SittingShape }
   | { readonly is: "personnel"; readonly kind?: "confidence_rating" | "confidence_vote"; readonly persons?: string }
+  | { readonly is: "relief"; readonly name?: string; readonly post?: string }
   | ElectionForm
   | { readonly is: "round" }
-  | { readonly is: "scene" | "suspend" | "count" | "persons" | "relief" | "consent" | "committee" | "explain" };
+  | { readonly is: "scene" | "suspend" | "count" | "persons" | "consent" | "committee" | "explain" };
 
 /** What a key does: asks the hub at once, or opens something first. */
 export type Doing = { readonly command: Command } | { readonly open: Opened };

@@ -2,7 +2,7 @@
 
 import { date, hour, oclock } from "../../hub/client/format.ts";
 import type { SittingShape } from "../../hub/client/protocol.ts";
-import { type NextAct, DUE, NOT_DUE, onwards } from "./act.ts";
+import { type NextAct, DUE, NOT_DUE, STEP, onwards } from "./act.ts";
 import { type Doing, closeSession, mayDo } from "./asking.ts";
 import { type Facts, MINUTE, itemOf, nameOf, nextToSpeak, plannedAt, plannedHour, sittingOf, waitingOf } from "./facts.ts";
 import { guided, stepsOf } from "./guidance.ts";
@@ -17,8 +17,8 @@ import type { Line } from "./words.ts";
 const EARLY = 30 * MINUTE;
 
 const ACTS: { readonly [P in Phase]?: (f: Facts) => NextAct | undefined } = {
-  planned: opening, suspended: resuming, over: ending, idle: starting, item: proceeding, speech: thanking,
-  ready: guided, declared: afterVote, annulled: afterVote,
+  planned: (f) => checkingIn(f) ?? opening(f), suspended: resuming, over: ending, idle: starting, item: proceeding, speech: thanking,
+  ready: (f) => checkingIn(f) ?? guided(f), declared: afterVote, annulled: afterVote,
 };
 
 /** Undefined: nothing on the desk needs anybody. */
@@ -42,6 +42,20 @@ function resting(reason: string): NextAct {
 function permitted(f: Facts, act: NextAct): NextAct {
   if (act.does === undefined || mayDo(f, act.does)) return act;
   return { ...act, mode: "locked", act: `${act.act}:other`, others: true, why: { reason: "not_allowed" } };
+}
+
+/** Whoever presides is a delegate too, and may never touch a tablet before the roll of a vote is fixed. */
+function checkingIn(f: Facts): NextAct | undefined {
+  const { own } = f;
+  const sitting = sittingOf(f);
+  if (sitting === undefined || !own?.may_vote || !f.may("OpenVote") || !f.may("CheckIn")) return undefined;
+  const act = `${STEP}check_in:${sitting.id}`;
+  const early = sitting.stage === "planned" && (notToday(f, sitting) ?? tooEarly(f, sitting));
+  if (early || f.attendance?.people[own.person] !== undefined || f.passedOver?.has(act)) return undefined;
+  return {
+    mode: "now", act, icon: "people", reason: own.name, label: ["desk.check_in"], small: DUE, bold: ["desk.check_in_why"],
+    does: { command: { do: "CheckIn", sitting: sitting.id } },
+  };
 }
 
 function opening(f: Facts): NextAct | undefined {
@@ -123,7 +137,7 @@ function afterVote(f: Facts): NextAct | undefined {
   const aside = vote.about?.kind === "procedure" || vote.about?.kind === "agenda" && vote.about.of !== undefined;
   const goesOn = aside && item?.kind !== "vote" && item?.kind !== "personnel";
   if (item && (order || goesOn || f.desk?.ahead?.owed || vote.stage === "annulled")) return proceeding(f, !goesOn);
-  return guided(f) ?? onwards(f, lawAsks(vote) ?? ["desk.declared"]);
+  return guided(f) ?? onwards(f, lawAsks(vote) ?? [sittingOf(f)?.closed ? "desk.declared_in_private" : "desk.declared"]);
 }
 
 function inviting(f: Facts, reason: Line, bold: Line): NextAct | undefined {

@@ -141,11 +141,18 @@ export function alsoCalled({ id }: OtherAct): string {
   return say(`desk.also.${id}`);
 }
 
+const SOUGHT = ["agenda", "people", "personnel", "prepare", "print", "queue", "series", "suspend"] as const;
+
+/** Words that find an act, and have no room under its name. */
+function alsoSought({ id }: OtherAct): readonly string[] {
+  return SOUGHT.filter((one) => one === id).flatMap((one) => say(`desk.sought.${one}`).split(", "));
+}
+
 /** What a few letters mean, without marks; an act that is called exactly so comes first. */
 export function actsFound(groups: readonly ActGroup[], typed: string): readonly OtherAct[] {
   const asked = fold(typed.trim());
   if (asked === "") return [];
-  const names = (one: OtherAct): string[] => [told(one.label), ...alsoCalled(one).split(", ")];
+  const names = (one: OtherAct): string[] => [told(one.label), ...alsoCalled(one).split(", "), ...alsoSought(one)];
   const hits = groups.flatMap(({ acts }) => acts).filter((one) => find([one], typed, () => names(one).join(" ")).length > 0);
   const rank = (one: OtherAct): number => (names(one).map(fold).includes(asked) ? 0 : 1);
   return hits.sort((a, b) => rank(a) - rank(b));

@@ -1,6 +1,6 @@
 /** Where more than one way leads on from a vote: after an annulment, and after a result on persons. */
 
-import type { SheetLineShape, VotePart } from "../../hub/client/protocol.ts";
+import type { VotePart } from "../../hub/client/protocol.ts";
 import type { Doing } from "./asking.ts";
 import { type Facts, itemOf } from "./facts.ts";
 import { stepName, stepsOf } from "./guidance.ts";
@@ -13,16 +13,28 @@ export interface Way {
   readonly passes?: readonly string[];
 }
 
-const GRAVEST_FIRST = ["dismissal", "may_resign_else_dismissal", "may_resign_else_confidence_vote"] as const;
-
-function withOutcome(vote: VotePart, outcome: string): readonly SheetLineShape[] {
-  return (vote.sheet?.lines ?? []).filter((_, row) => vote.sheet_result?.lines[row]?.outcome === outcome);
+export interface Consequence {
+  readonly name: string;
+  readonly outcome: string;
+  readonly label: Line;
+  readonly does: Doing;
 }
 
 /** What the law asks after a rating or a vote of confidence; it need not happen at this sitting. */
+export function consequences(vote: VotePart | undefined): readonly Consequence[] {
+  return (vote?.sheet?.lines ?? []).flatMap(({ name, posts }, row): Consequence[] => {
+    const outcome = vote?.sheet_result?.lines[row]?.outcome;
+    if (outcome === "may_resign_else_confidence_vote") {
+      return [{ name, outcome, label: ["desk.way.confidence_vote"], does: { open: { is: "personnel", kind: "confidence_vote", persons: `${name}; ${posts}` } } }];
+    }
+    const relieved = outcome === "dismissal" || outcome === "may_resign_else_dismissal";
+    return relieved ? [{ name, outcome, label: ["desk.step.relief"], does: { open: { is: "relief", name, post: posts } } }] : [];
+  });
+}
+
 export function lawAsks(vote: VotePart): Line | undefined {
-  const outcome = GRAVEST_FIRST.find((one) => withOutcome(vote, one).length > 0);
-  return outcome && [`desk.follows.${outcome}`, { count: withOutcome(vote, outcome).length }];
+  const count = consequences(vote).length;
+  return count === 0 ? undefined : ["desk.follows_count", { count }];
 }
 
 export function waysOn(f: Facts, vote: VotePart): readonly Way[] {
@@ -39,10 +51,6 @@ function afterAnnulment(f: Facts, vote: VotePart): Way[] {
 }
 
 function afterResult(f: Facts, vote: VotePart): Way[] {
-  const ways: Way[] = [];
-  const persons = withOutcome(vote, "may_resign_else_confidence_vote").map(({ name, posts }) => `${name}; ${posts}`).join("\n");
-  if (persons !== "") ways.push({ label: ["desk.way.confidence_vote"], does: { open: { is: "personnel", kind: "confidence_vote", persons } } });
-  if (GRAVEST_FIRST.slice(0, 2).some((one) => withOutcome(vote, one).length > 0)) ways.push({ label: ["desk.step.relief"], does: { open: { is: "relief" } } });
   const onOne = itemOf(f, vote.item)?.kind === "personnel" && vote.about === undefined && vote.sheet === undefined;
-  return onOne ? [{ label: ["desk.way.more_persons"], does: { open: { is: "persons" } } }] : ways;
+  return onOne ? [{ label: ["desk.way.more_persons"], does: { open: { is: "persons" } } }] : [];
 }

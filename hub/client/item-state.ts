@@ -2,10 +2,11 @@
 
 import type { AgendaPart, ItemShape } from "./protocol.ts";
 
-export type ItemState = "done" | "now" | "next" | "unvoted";
+export type ItemState = "done" | "now" | "next" | "unvoted" | "handed_out";
 
 export function stateOf(agenda: AgendaPart | undefined, item: ItemShape): ItemState {
   if (item.id === agenda?.under_way) return "now";
   if (item.unvoted) return "unvoted";
+  if (item.handed_out) return "handed_out";
   return item.stage === "finished" || item.decided ? "done" : "next";
 }

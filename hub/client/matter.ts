@@ -17,7 +17,7 @@ export interface MatterLine {
 }
 
 export interface Matter {
-  /** A few words above the title: "Biểu quyết chung 4 dự thảo", "Vòng 2, còn bầu 1 người". */
+  /** A few words above the title: "Biểu quyết chung 4 dự thảo", "Vòng 2, bầu 1 người". */
   readonly kind: string | undefined;
   /** Below the title, each whole: drafts, changes of the programme, candidates by post, an amendment's wording. */
   readonly lines: readonly MatterLine[];
@@ -32,7 +32,8 @@ export function matterOf(known: Known, vote: Asked): Matter {
     return { kind: text("words.about_candidates"), lines: election ? candidates(election, vote) : [] };
   }
   const about = aboutOf(known.proceedings, vote.about);
-  return { kind: about && aboutWords(about), lines: about ? linesOf(known, about, vote) : [] };
+  const kind = about && aboutWords(about);
+  return { kind: kind && vote.title.includes(kind) ? undefined : kind, lines: about ? linesOf(known, about, vote) : [] };
 }
 
 /** Posts that are in different rounds say so each by itself. */

@@ -508,6 +508,7 @@ export interface SessionPart {
  * An agenda item; while it is under way its used time is `used` + (now - `started_at`).
  *
  * `unvoted`: finished without its vote. `decided`: not begun, and decided already, as in a list.
+ * `handed_out`: a paper that is only read, not presented.
  */
 export interface ItemShape {
   readonly id: string;
@@ -525,6 +526,7 @@ export interface ItemShape {
   readonly reason?: string;
   readonly unvoted?: boolean;
   readonly decided?: boolean;
+  readonly handed_out?: boolean;
 }
 
 /**
@@ -533,7 +535,7 @@ export interface ItemShape {
  * The time budget (microseconds) leaves to the screen only what depends on the present moment:
  * ran = `run_used` + (now - `run_since` while it runs); how far behind the sitting is = `delay` +
  * max(0, ran - `run_planned`); its end = now (or when it resumes) + max(0, `run_planned` - ran) +
- * `rest`.
+ * `rest`. `in_groups`: the hall waits while the groups discuss.
  */
 export interface AgendaPart {
   readonly items: Readonly<Record<string, ItemShape>>;
@@ -545,6 +547,7 @@ export interface AgendaPart {
   readonly under_way?: string;
   readonly next?: string;
   readonly run_since?: number;
+  readonly in_groups?: boolean;
 }
 
 /** A person on the list; delegates in office have `mandate`. */
@@ -1236,7 +1239,8 @@ export interface GroupsPart {
 /**
  * Part `scene`: what the hall displays show; what it needs else comes from the other parts.
  *
- * `next` is the next speaker or item; `resumes_at` belongs to a break.
+ * `next` is the next speaker or item; `resumes_at` belongs to a break. `annulled`: the last vote
+ * under this item was.
  */
 export interface ScenePart {
   readonly kind: SceneKind;
@@ -1247,6 +1251,7 @@ export interface ScenePart {
   readonly summary?: string;
   readonly next_person?: string;
   readonly next_item?: string;
+  readonly annulled?: boolean;
   readonly resumes_at?: number;
 }
 

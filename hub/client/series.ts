@@ -15,7 +15,9 @@ export type About =
 
 /** The item a vote is on; drafts that are voted on at once are items of their own, whatever is under way. */
 export function itemOf(vote: { readonly item?: string; readonly about?: SubjectShape } | undefined): string | undefined {
-  return vote?.about?.kind === "consent" ? undefined : vote?.item;
+  const { kind, of, part } = vote?.about ?? {};
+  const aside = (kind === "procedure" && part === undefined) || (kind === "agenda" && of !== undefined);
+  return kind === "consent" || aside ? undefined : vote?.item;
 }
 
 export function partsOf(series: SeriesShape): readonly DraftShape[] {

@@ -20,10 +20,10 @@ from hub.meeting.discussion import GROUP_ROOM, discussed_elsewhere, may_join, wi
 from hub.meeting.floor import floor_cleared
 from hub.meeting.forecast import budget
 from hub.meeting.kept import Kept
-from hub.meeting.kinds import ItemStage, RequestStage
-from hub.meeting.onwards import next_item
+from hub.meeting.kinds import ItemStage, RequestStage, Stage
+from hub.meeting.onwards import handed_out, next_item, turn_of_groups
 from hub.meeting.people import Role
-from hub.meeting.progress import decided_ahead, left_unvoted
+from hub.meeting.progress import decided_ahead, left_unvoted, progress
 from hub.meeting.shapes import AgendaPart, ItemShape
 from hub.meeting.speakers import floor_for_item
 from hub.meeting.words import HALL, Asked, Command, Event, Refused, Stamp
@@ -32,6 +32,8 @@ if TYPE_CHECKING:
     from collections.abc import Iterable
 
     from hub.meeting.state import Item, Meeting
+
+    Lying = tuple[Item, int, bool, bool, bool]
 
 CHAIR = frozenset({Role.PRESIDING})
 PAST = frozenset({RequestStage.SPOKEN, RequestStage.WITHDRAWN})
@@ -211,12 +213,19 @@ def agenda_part(meeting: Meeting, room: str) -> AgendaPart:
         order=meeting.agenda,
         under_way=meeting.rooms[room].item,
         next=next_item(meeting, room),
+        in_groups=_in_groups(meeting, room) or None,
         delay=stands.delay,
         rest=stands.rest,
         run_planned=stands.run_planned,
         run_used=stands.run_used,
         run_since=stands.run_since,
     )
+
+
+def _in_groups(meeting: Meeting, room: str) -> bool:
+    sitting = meeting.sittings.get(meeting.sitting or "")
+    idle = room == HALL and meeting.rooms[HALL].item is None
+    return bool(idle and sitting and sitting.stage is Stage.OPEN and turn_of_groups(meeting))
 
 
 def _without_decided(meeting: Meeting) -> Meeting:
@@ -226,19 +235,20 @@ def _without_decided(meeting: Meeting) -> Meeting:
     return replace(meeting, items=items | done) if done else meeting
 
 
-def _lying(meeting: Meeting) -> dict[str, tuple[Item, int, bool, bool]]:
+def _lying(meeting: Meeting) -> dict[str, Lying]:
     """Return the items in order, each with how deep it lies: a parent stands before its parts."""
-    lying: dict[str, tuple[Item, int, bool, bool]] = {}
+    lying: dict[str, Lying] = {}
     unvoted, decided = left_unvoted(meeting), decided_ahead(meeting)
+    papers = handed_out(meeting.items, progress(meeting))
     for key in meeting.agenda:
         item = meeting.items[key]
         depth = lying[item.parent][1] + 1 if item.parent else 0
-        lying[key] = item, depth, key in unvoted, key in decided
+        lying[key] = item, depth, key in unvoted, key in decided, key in papers
     return lying
 
 
-def _shape(lying: tuple[Item, int, bool, bool]) -> ItemShape:
-    item, depth, unvoted, decided = lying
+def _shape(lying: Lying) -> ItemShape:
+    item, depth, unvoted, decided, paper = lying
     return ItemShape(
         id=item.id,
         title=item.title,
@@ -255,6 +265,7 @@ def _shape(lying: tuple[Item, int, bool, bool]) -> ItemShape:
         reason=item.reason or None,
         unvoted=unvoted or None,
         decided=decided or None,
+        handed_out=paper or None,
     )
 
 

@@ -76,5 +76,10 @@ def _in_list(at: Place) -> tuple[Series, Draft] | tuple[None, None]:
 
 
 def _vote(at: Place, kind: StepKind, title: str, about: Subject | None) -> Step:
-    command = PrepareVote(room=at.room, title=title[:TITLE], item=at.item.id, about=about)
+    held = (one for one in reversed(at.meeting.votes.values()) if one.opened_at is not None)
+    last = next((one for one in held if (one.item, one.about) == (at.item.id, about)), None)
+    repeats = last.id if last and not last.repeated_by else None  # it was annulled
+    command = PrepareVote(
+        room=at.room, title=title[:TITLE], item=at.item.id, about=about, repeats=repeats
+    )
     return Step(kind, at.item.id, command)

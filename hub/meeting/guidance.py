@@ -39,7 +39,7 @@ from hub.meeting.steps import Place, Step
 from hub.meeting.vote_opening import PrepareVote, RepeatVote
 from hub.meeting.vote_state import Subject
 from hub.meeting.vote_subjects import outcome, refuse_untimely
-from hub.meeting.votes import UNDECIDED
+from hub.meeting.votes import UNDECIDED, just_annulled
 from hub.meeting.words import HALL, HUB_ACTOR, Asked, Refused
 
 if TYPE_CHECKING:
@@ -139,7 +139,7 @@ def _steps(meeting: Meeting, room: str) -> Iterator[Step]:
     if vote and vote.stage is VoteStage.PREPARED:
         yield from _before_opening(meeting, vote)
         return
-    if vote and _just_annulled(vote, item):
+    if vote and just_annulled(vote, item):
         yield Step(StepKind.REPEAT, vote.item or "", RepeatVote(vote=vote.id), vote.id)
     if item and not next_to_speak(meeting, room):
         yield from _on_item(Place(meeting, room, item))
@@ -199,13 +199,6 @@ def _is_allowed(meeting: Meeting, command: Command | None) -> bool:
         return command is None or bool(command.decide(meeting, Asked(HUB_ACTOR, meeting.at)))
     except Refused:
         return False
-
-
-def _just_annulled(vote: Vote, item: Item | None) -> bool:
-    held = vote.stage is VoteStage.ANNULLED and vote.opened_at is not None
-    if item is None or vote.item == item.id:
-        return held and vote.item == (item and item.id)
-    return held and (item.started_at or 0) < (vote.annulled_at or 0)
 
 
 def _following(at: Place) -> Item | None:

@@ -14,6 +14,7 @@ from hub.meeting.question_stages import TURNS, latest_round
 from hub.meeting.shapes import ScenePart
 from hub.meeting.state import Scene
 from hub.meeting.undoable import undoable
+from hub.meeting.votes import just_annulled
 from hub.meeting.words import HALL, Asked, Command, Event, Refused, Stamp
 
 if TYPE_CHECKING:
@@ -171,6 +172,7 @@ def scene_part(meeting: Meeting, room: str, scene: Scene | None = None) -> Scene
     scene = scene or scene_of(meeting, room)
     sitting = meeting.sittings.get(meeting.sitting or "")
     waiting = next_to_speak(meeting, here.id)
+    vote, item = meeting.votes.get(here.vote or ""), meeting.items.get(here.item or "")
     return ScenePart(
         kind=scene.kind,
         follow=scene.follow,
@@ -178,6 +180,7 @@ def scene_part(meeting: Meeting, room: str, scene: Scene | None = None) -> Scene
         text=scene.text,
         summary=scene.summary,
         next_person=waiting.person if waiting else None,
+        annulled=(vote is not None and just_annulled(vote, item)) or None,
         next_item=next_item(meeting, room),
         resumes_at=sitting.resumes_at if sitting else None,
     )

@@ -66,8 +66,9 @@ def _waiting(
     later = to_come | {""} if to_come else to_come  # what has no sitting is left to the last
     due = [item for item in _placed(items, agenda) if item.sitting not in later]
     due = [item for item in due if item.id not in with_any_parts(items)]
-    timed = any(item.minutes for item in items.values())
-    planned = [item for item in due if _is_to_begin(item, now, timed=timed)]
+    planned = [
+        item for item in due if _is_to_begin(item, now) and item.id not in handed_out(items, now)
+    ]
     own = [item for item in planned if item.sitting == sitting]
     own = own[_passed([item for item in due if item.sitting == sitting], own) :]
     left = [item for item in planned if item not in own]
@@ -98,14 +99,22 @@ def _passed(items: list[Item], planned: list[Item]) -> int:
     return 0
 
 
-def _is_to_begin(item: Item, now: Progress, *, timed: bool) -> bool:
-    """Where a programme gives minutes, papers without any were handed out, unless put in since."""
-    if item.stage is not ItemStage.PLANNED:
-        return False
-    if item.id in now.decided:
-        return item.kind in CEREMONIES
-    handed_out = timed and item.minutes == 0 and item.kind in PAPERS
-    return item.id in now.owed or bool(item.reason) or not handed_out
+def _is_to_begin(item: Item, now: Progress) -> bool:
+    return item.stage is ItemStage.PLANNED and (
+        item.id not in now.decided or item.kind in CEREMONIES
+    )
+
+
+@kept
+def handed_out(items: Mapping[str, Item], now: Progress) -> frozenset[str]:
+    """Return the papers that nobody presents: planned without minutes where others have some."""
+    if not any(item.minutes for item in items.values()):
+        return frozenset()
+    papers = (
+        one for one in items.values() if one.kind in PAPERS and one.stage is ItemStage.PLANNED
+    )
+    unread = frozenset(one.id for one in papers if not one.minutes and not one.reason)
+    return unread - now.owed - now.decided - with_any_parts(items)
 
 
 def _ends(item: Item, now: Progress) -> bool:

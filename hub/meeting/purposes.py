@@ -50,6 +50,7 @@ TOLD = re.compile(
     r"^(bao cao|to trinh|trinh bay|phat bieu|thao luan)|\b(cong bo|ra mat|tang hoa)\b"
 )
 BALLOT = re.compile(r"^(tien hanh )?(bau|(bo|lay) phieu)\b")
+DECIDING = re.compile(rf"{BALLOT.pattern}|^(mien nhiem|bai nhiem|bieu quyet|{_ADOPT} nghi quyet)")
 CONCLUDING = re.compile(r"^(chu (toa|tich)\b.{0,30})?(phat bieu )?ket luan")
 EXPLAINING = re.compile(r"\bgiai trinh\b")
 PROCEDURAL = re.compile(
@@ -85,7 +86,7 @@ def purposes_of(items: Sequence[Item]) -> tuple[dict[str, Purpose], dict[str, st
         purpose = _worded(item)
         if purpose is Purpose.CANDIDATES and Purpose.ELECTION not in purposes.values():
             purpose = Purpose.ELECTION
-        if purpose is Purpose.DRAFT and item.kind is ItemKind.VOTE:
+        if purpose is Purpose.DRAFT and item.kind is not ItemKind.DRAFT_RESOLUTION:
             votes.insert(0, item)
         elif purpose is Purpose.DRAFT and any(_is_vote_on(item, later) for later in votes):
             continue
@@ -98,7 +99,8 @@ def purposes_of(items: Sequence[Item]) -> tuple[dict[str, Purpose], dict[str, st
 
 
 def _worded(item: Item) -> Purpose | None:
-    voting = item.kind in (ItemKind.VOTE, ItemKind.DRAFT_RESOLUTION)
+    unsorted = item.kind is ItemKind.OTHER and says(DECIDING, item.title)
+    voting = unsorted or item.kind in (ItemKind.VOTE, ItemKind.DRAFT_RESOLUTION)
     persons = item.kind is ItemKind.PERSONNEL
     if says(MINUTES, item.title):
         return Purpose.MINUTES

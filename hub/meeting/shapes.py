@@ -82,6 +82,7 @@ class ItemShape(Shape, frozen=True):
     """An agenda item; while it is under way its used time is `used` + (now - `started_at`).
 
     `unvoted`: finished without its vote. `decided`: not begun, and decided already, as in a list.
+    `handed_out`: a paper that is only read, not presented.
     """
 
     id: str
@@ -99,6 +100,7 @@ class ItemShape(Shape, frozen=True):
     reason: str | None = None
     unvoted: bool | None = None
     decided: bool | None = None
+    handed_out: bool | None = None
 
 
 class AgendaPart(Shape, frozen=True):
@@ -107,7 +109,7 @@ class AgendaPart(Shape, frozen=True):
     The time budget (microseconds) leaves to the screen only what depends on the present moment:
     ran = `run_used` + (now - `run_since` while it runs); how far behind the sitting is = `delay` +
     max(0, ran - `run_planned`); its end = now (or when it resumes) + max(0, `run_planned` - ran) +
-    `rest`.
+    `rest`. `in_groups`: the hall waits while the groups discuss.
     """
 
     items: dict[str, ItemShape]
@@ -119,6 +121,7 @@ class AgendaPart(Shape, frozen=True):
     under_way: str | None = None
     next: str | None = None
     run_since: int | None = None
+    in_groups: bool | None = None
 
 
 class PersonShape(Shape, frozen=True):
@@ -175,7 +178,8 @@ class AttendanceShape(Shape, frozen=True):
 class ScenePart(Shape, frozen=True):
     """Part `scene`: what the hall displays show; what it needs else comes from the other parts.
 
-    `next` is the next speaker or item; `resumes_at` belongs to a break.
+    `next` is the next speaker or item; `resumes_at` belongs to a break. `annulled`: the last vote
+    under this item was.
     """
 
     kind: SceneKind
@@ -186,6 +190,7 @@ class ScenePart(Shape, frozen=True):
     summary: str | None = None
     next_person: str | None = None
     next_item: str | None = None
+    annulled: bool | None = None
     resumes_at: int | None = None
 
 

@@ -13,7 +13,7 @@ from hub.meeting.words import Refused
 
 if TYPE_CHECKING:
     from hub.meeting.sheets import Sheet, SheetTally
-    from hub.meeting.state import Meeting
+    from hub.meeting.state import Item, Meeting
     from hub.meeting.vote_state import Frozen, Vote
 
 UNDECIDED = frozenset({VoteStage.OPEN, VoteStage.COUNTING, VoteStage.CLOSED})
@@ -31,6 +31,14 @@ def find_vote(meeting: Meeting, vote: str, room: str) -> Vote:
 def put_by(meeting: Meeting, vote: Vote) -> bool:
     """Say whether another vote has taken the place of one that was only prepared."""
     return vote.stage is VoteStage.PREPARED and meeting.rooms[vote.room].vote != vote.id
+
+
+def just_annulled(vote: Vote, item: Item | None) -> bool:
+    """Say whether a vote was held and annulled, and no other item has begun since."""
+    held = vote.stage is VoteStage.ANNULLED and vote.opened_at is not None
+    if item is None or vote.item == item.id:
+        return held and vote.item == (item and item.id)
+    return held and (item.started_at or 0) < (vote.annulled_at or 0)
 
 
 def with_vote(meeting: Meeting, vote: str, **changes: object) -> Meeting:

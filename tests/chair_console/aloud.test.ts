@@ -39,7 +39,7 @@ test("an issue, an amendment, procedure and the programme adopt no resolution", 
     amendments: { a: { id: "a", item: "2", text: "Bỏ Điều 3", place: "", outcome: "rejected" } }, amendments_order: ["a"],
   };
   assert.match(said(true, { title: "Mức chi", about: { kind: "issue", of: "s", part: "1" } }, { proceedings }), /nhất trí nội dung “Mức chi” trong dự thảo Nội dung 2\.$/u);
-  assert.match(said(false, { title: "Bỏ Điều 3", about: { kind: "amendment", of: "a" } }, { proceedings }), /không tán thành đề nghị sửa đổi “Bỏ Điều 3”/u);
+  assert.match(said(false, { title: "Bỏ Điều 3", about: { kind: "amendment", of: "a" } }, { proceedings }), /không tán thành nội dung sửa đổi “Bỏ Điều 3”/u);
   assert.match(said(true, { title: "Kéo dài phiên họp", about: { kind: "procedure" } }), /nhất trí kéo dài phiên họp\.$/u);
   assert.match(said(true, { about: { kind: "agenda" } }), /nhất trí thông qua Chương trình kỳ họp\.$/u);
   const version = { number: 2, at: NINE, by: "A1", vote: "v1", items: 4, voted: [{ kind: "added", item: "9", title: "Tờ trình về đê điều", number: 4 }] };

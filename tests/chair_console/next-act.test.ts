@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { nextAct } from "../../chair_console/src/next-act.ts";
 import type { Facts } from "../../chair_console/src/facts.ts";
 import type { Command } from "../../hub/client/protocol.ts";
-import { waysOn } from "../../chair_console/src/ways-on.ts";
+import { consequences, waysOn } from "../../chair_console/src/ways-on.ts";
 import { DESK, MINUTE, NINE, SECOND, agenda, ahead, floor, item, moment, request, session, sitting, speech, vote } from "./moments.ts";
 
 function command(f: Facts): Command | undefined {
@@ -101,8 +101,8 @@ test("after a vote on another matter whoever waits is heard", () => {
 test("after a rating with more than half low the key says what the law asks", () => {
   const rated = { sheet: { lines: [{ name: "An", posts: "Giám đốc" }] }, sheet_result: { lines: [{ outcome: "may_resign_else_confidence_vote" }] } };
   const f = moment({ vote: vote("declared", { declared_at: NINE, ...rated as object }) });
-  assert.deepEqual(nextAct(f)?.bold, ["desk.follows.may_resign_else_confidence_vote", { count: 1 }]);
-  assert.deepEqual(waysOn(f, f.vote!)[0]?.does, { open: { is: "personnel", kind: "confidence_vote", persons: "An; Giám đốc" } });
+  assert.deepEqual(nextAct(f)?.bold, ["desk.follows_count", { count: 1 }]);
+  assert.deepEqual(consequences(f.vote)[0]?.does, { open: { is: "personnel", kind: "confidence_vote", persons: "An; Giám đốc" } });
 });
 
 test("after the last item the closing question is asked", () => {
@@ -161,4 +161,11 @@ test("whoever may not do it sees it locked, and whose it is", () => {
 test("without the hub nothing can be done", () => {
   const act = nextAct(moment({ fresh: false, floor: floor([request("r1", "A3")]) }));
   assert.deepEqual([act?.mode, act?.does], ["locked", undefined]);
+});
+
+test("a chair who has not checked in is led to it before the sitting or a vote opens", () => {
+  const absent = moment({ attendance: { ...moment().attendance!, people: {} } }, ["presiding", "delegate"]);
+  for (const more of [{ session: session("planned") }, { vote: vote("prepared") }]) {
+    assert.deepEqual(command({ ...absent, ...more }), { do: "CheckIn", sitting: "B1" });
+  }
 });

@@ -80,7 +80,7 @@ async def test_issues_and_amendments_are_entered_and_voted_on_before_the_whole(
     await says(page, "Sửa đổi được biểu quyết trước toàn văn dự thảo")
     await sound(page, "series-panel")
     await page.get_by_role("button", name="Bỏ qua gợi ý").click()
-    await gold(page).get_by_text("Trở lại mục chưa tiến hành").wait_for()
+    await gold(page).get_by_text("Chuẩn bị biểu quyết vấn đề tiếp theo").wait_for()
     await page.get_by_role("button", name="Chuẩn bị biểu quyết: Mức chi").click()
     await page.get_by_role("button", name="Chuẩn bị", exact=True).click()
     await page.locator(".stage .kind").get_by_text("Vấn đề 2/2").wait_for()

@@ -90,7 +90,7 @@ export interface AgendaRowProps {
 
 export function AgendaRow(props: AgendaRowProps): JSX.Element {
   const { number, title, state, budget } = props;
-  const words = { done: text("words.item_done"), now: text("words.item_now"), next: "", unvoted: "" }[state];
+  const words = { done: text("words.item_done"), now: text("words.item_now"), next: "", unvoted: "", handed_out: "" }[state];
   return (
     <li class={`ag ${state}`} aria-current={state === "now" ? "step" : undefined}>
       <i>{state === "done" ? <Icon name="done" /> : number}</i>
@@ -100,6 +100,7 @@ export function AgendaRow(props: AgendaRowProps): JSX.Element {
       {words && <span class="vh">({words})</span>}
       {props.minutes !== undefined && <em>{planned(props.minutes)}</em>}
       {state === "unvoted" && <b class="used">{text("words.item_unvoted")}</b>}
+      {state === "handed_out" && <span class="used">{text("words.item_handed_out")}</span>}
       {budget && <BudgetBar budget={budget} />}
     </li>
   );

@@ -20,7 +20,8 @@ export function Item({ picture, now }: SceneProps): JSX.Element {
         <div class="w-about">
           <div class="w-kind"><span class="w-number-small">{number}</span>{say(`hall.kind.${item?.kind ?? "other"}`)}</div>
           <h1 class="w-title">{unbroken(item?.title ?? "")}</h1>
-          {item !== undefined && item.presenter !== "" && (
+          {scene?.annulled && <p class="w-by"><b class="w-gilt">{say("hall.annulled")}</b></p>}
+          {!scene?.annulled && item !== undefined && item.presenter !== "" && (
             <p class="w-by">{say("hall.presenter")} <b>{unbroken(item.presenter)}</b></p>
           )}
         </div>

@@ -2,6 +2,7 @@
 
 import type { JSX } from "preact";
 import { text } from "../catalogue.ts";
+import { parted } from "../names.ts";
 import type { QueueShape } from "../protocol.ts";
 import { belonging, nameOf } from "./facts.ts";
 import type { Picture } from "./picture.ts";
@@ -41,11 +42,13 @@ function Line(props: { place: number; request: QueueShape; picture: Picture }): 
   const { place, request, picture } = props;
   const [group] = belonging(picture, picture.people?.people[request.person]);
   const kind = request.kind === "discussion" ? undefined : say(`hall.speech.${request.kind}`);
+  const [name, apart] = parted(nameOf(picture.people, request.person));
+  const from = apart || (request.remote ? text("words.remote_site") : group ?? "");
   return (
     <li>
       <b class={place === 1 ? "disc gilt" : "disc"}>{place}</b>
-      <b class="w-name">{nameOf(picture.people, request.person)}</b>
-      <span class="w-note">{kind ?? (request.remote ? text("words.remote_site") : group ?? "")}</span>
+      <b class="w-name">{name}</b>
+      <span class="w-note">{apart === "" ? kind ?? from : from}</span>
     </li>
   );
 }

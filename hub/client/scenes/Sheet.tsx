@@ -100,7 +100,7 @@ export function SheetResult({ picture, now }: SceneProps): JSX.Element | null {
       <div class="w-figures">
         <div class="w-row w-heads">
           <span class="w-papers">{sayBallot("ballots.valid")} <b>{result.valid}/{result.returned}</b></span>
-          {sheet.marks.map((mark) => <span key={mark} class="w-mark-head"><SheetMark mark={mark} filled pair={sheet.marks.length === 2} /><span>{headWord(mark)}</span></span>)}
+          {sheet.marks.map((mark) => <span key={mark} class="w-mark-head"><SheetMark mark={mark} filled pair={sheet.marks.length === 2} /><span>{unbroken(headWord(mark))}</span></span>)}
         </div>
         {entries.map((entry) => ("post" in entry
           ? <div key={entry.post.id} class="w-row w-post">{entry.post.name}</div>

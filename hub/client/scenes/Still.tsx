@@ -31,7 +31,7 @@ export function Welcome({ picture, now }: SceneProps): JSX.Element {
         <Logo />
         <h1 class="w-council">{unbroken(session?.council ?? "")}</h1>
         <h2>{unbroken(session?.name ?? "")}</h2>
-        {session !== undefined && <p>{days(session.starts, session.ends)}</p>}
+        {picture.agenda?.in_groups ? <h2 class="w-gilt">{text("words.in_groups")}</h2> : session !== undefined && <p>{days(session.starts, session.ends)}</p>}
         {session !== undefined && session.venue !== "" && <p>{unbroken(session.venue)}</p>}
       </div>
     </Wall>

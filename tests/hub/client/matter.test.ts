@@ -13,7 +13,7 @@ const SECOND = { id: "pct", name: "Phó Chủ tịch", seats: 1, round: 2 };
 const kindOf = (...parts: SheetPartShape[]): string | undefined => matterOf({}, { ...VOTE, sheet: { ...SHEET, parts } }).kind;
 
 test("a second ballot says its round and the seats left; posts in different rounds each their own", () => {
-  assert.deepEqual([kindOf(SECOND), kindOf(FIRST), kindOf(SECOND, FIRST)], ["Vòng 2, còn bầu 1 người", undefined, undefined]);
+  assert.deepEqual([kindOf(SECOND), kindOf(FIRST), kindOf(SECOND, FIRST)], ["Vòng 2, bầu 1 người", undefined, undefined]);
   assert.equal(postWord(SECOND), "Phó Chủ tịch, vòng 2: chọn một người");
 });
 

@@ -189,6 +189,8 @@ def test_next_passes_papers_that_are_only_handed_out_and_the_groups() -> None:
     world.given((CHAIR, StartItem(item="1")), (CHAIR, StartItem(item="h1")))
     assert agenda_part(world.meeting, "hall").next is None
     assert agenda_part(world.meeting, "group1").next == "g1"
+    part = agenda_part(world.given((CHAIR, FinishItem(item="h1"))).meeting, "hall")
+    assert (part.items["p"].handed_out, part.in_groups) == (True, True)
 
 
 def test_after_an_item_out_of_order_next_is_the_earliest_that_waits() -> None:

@@ -13,6 +13,7 @@ from hub.meeting.elections import PlanElection
 from hub.meeting.eyes import Eyes
 from hub.meeting.groups_ending import EndGroupDiscussions
 from hub.meeting.guidance import next_steps
+from hub.meeting.hall import scene_part
 from hub.meeting.kinds import ItemKind, SeriesKind, StepKind
 from hub.meeting.onwards import ahead, left_open, rooms_for
 from hub.meeting.programme import ChangeItem, InsertItem
@@ -23,6 +24,7 @@ from hub.meeting.sheets import SheetLine
 from hub.meeting.sittings import CloseSitting
 from hub.meeting.state import Item, Room
 from hub.meeting.vote_opening import OpenVote, PrepareVote
+from hub.meeting.vote_results import AnnulVote
 from hub.meeting.words import HALL
 from tests.hub.meeting.electing import CHIEF
 from tests.hub.meeting.sentences import CHAIR, CLERK
@@ -133,3 +135,13 @@ def test_an_item_put_in_without_minutes_or_sitting_is_not_passed_over() -> None:
     added = InsertItem(title="Báo cáo", kind=ItemKind.REPORT, before="2", reason="Bổ sung")
     world = Guided(ItemKind.REPORT).given((CLERK, added))
     assert [item.title for item in ahead(world.meeting, HALL)] == ["Báo cáo", "Tiếp theo"]
+
+
+def test_an_annulment_is_on_the_wall_and_a_later_vote_counts_as_the_second() -> None:
+    world = Guided(ItemKind.VOTE).done()
+    first = world.vote_id
+    world.given((CHAIR, AnnulVote(vote=first, reason="Nhầm")))
+    assert scene_part(world.meeting, HALL).annulled
+    passed(world, PrepareVote(title="Kéo dài phiên họp", item="1"))
+    assert not scene_part(world.meeting, HALL).annulled
+    assert world.done().vote.repeats == first

@@ -28,6 +28,9 @@ DRAFT personnel Thông qua Nghị quyết xác nhận kết quả bầu cử
 DRAFT vote Thông qua thể lệ bầu cử
 NONE personnel Tờ trình giới thiệu nhân sự bầu Phó Chủ tịch
 NONE personnel Ban kiểm phiếu công bố kết quả bầu cử
+DRAFT other Thông qua dự thảo Nghị quyết về học phí
+PERSONS other Miễn nhiệm Ủy viên UBND tỉnh
+NONE other Tặng hoa người được bầu
 NONE report Báo cáo kết quả thực hiện các nghị quyết
 """
 
