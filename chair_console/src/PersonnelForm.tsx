@@ -25,8 +25,7 @@ interface Draft {
   readonly excluded: string;
 }
 
-function commandOf(f: Facts, draft: Draft): PrepareRating | PrepareConfidenceVote {
-  const item = f.agenda?.under_way;
+function commandOf(f: Facts, draft: Draft, item = f.agenda?.under_way): PrepareRating | PrepareConfidenceVote {
   return {
     do: draft.kind === "confidence_rating" ? "PrepareRating" : "PrepareConfidenceVote",
     title: draft.title.trim(), form: draft.how,
@@ -35,7 +34,7 @@ function commandOf(f: Facts, draft: Draft): PrepareRating | PrepareConfidenceVot
   };
 }
 
-export function PersonnelForm({ desk, kind = "confidence_rating", persons = "" }: { desk: Desk; kind?: Kind; persons?: string }): JSX.Element {
+export function PersonnelForm({ desk, kind = "confidence_rating", persons = "", item }: { desk: Desk; kind?: Kind; persons?: string; item?: string | undefined }): JSX.Element {
   const f = desk.facts.value;
   const [draft, write] = useState<Draft>(() => ({
     kind, title: persons === "" ? itemOf(f, f.agenda?.under_way)?.title ?? "" : sayBallot(`ballots.kind.${kind}`), how: "paper",
@@ -43,7 +42,7 @@ export function PersonnelForm({ desk, kind = "confidence_rating", persons = "" }
   }));
   const change = (changes: Partial<Draft>): void => write({ ...draft, ...changes });
   return (
-    <FormFrame desk={desk} title={say("desk.prepare_personnel")} submit={say("desk.prepare")} onSubmit={() => desk.ask(commandOf(f, draft))} wide>
+    <FormFrame desk={desk} title={say("desk.prepare_personnel")} submit={say("desk.prepare")} onSubmit={() => desk.ask(commandOf(f, draft, item))} wide>
       <fieldset class="picks">
         <legend>{sayBallot("ballots.form.kind")}</legend>
         {KINDS.map((kind) => (

@@ -46,8 +46,8 @@ export function PersonsForm({ desk }: { desk: Desk }): JSX.Element {
 const RELIEFS = ["relieve", "remove"] as const;
 const NAMED = /^(?:miễn|bãi) nhiệm (?:chức (?:vụ|danh) )?(.+?),? đối với (.+)$/iu;
 
-export function ReliefForm({ desk, ...known }: { desk: Desk; name?: string; post?: string }): JSX.Element {
-  const item = desk.facts.value.agenda?.under_way;
+export function ReliefForm({ desk, ...known }: { desk: Desk; name?: string; post?: string; item?: string | undefined }): JSX.Element {
+  const item = known.item ?? desk.facts.value.agenda?.under_way;
   const named = NAMED.exec(itemOf(desk.facts.value, item)?.title ?? "");
   const [at, change] = useFields(() => ({ how: RELIEFS[titleOf(desk).startsWith("bai nhiem") ? 1 : 0], name: known.name ?? named?.[2] ?? "", post: known.post ?? named?.[1] ?? "" }));
   const title = say("desk.relief_title", { how: say(`desk.relief_${at.how}`), name: at.name.trim() || "…", post: at.post.trim() || "…" });

@@ -6,7 +6,7 @@ import { stateOf } from "../../hub/client/item-state.ts";
 import { HalfDrum } from "../../hub/client/parts/HalfDrum.tsx";
 import { budget } from "./delay.ts";
 import type { Desk } from "./desk.ts";
-import { type Facts, itemOf, nameOf, numberOf, plannedHour, shortName, sittingOf, waitingOf } from "./facts.ts";
+import { type Facts, isAway, itemOf, nameOf, numberOf, plannedHour, shortName, sittingOf, waitingOf } from "./facts.ts";
 import { isQuestioning } from "./questioning.ts";
 import { Head } from "./Stage.tsx";
 import { say } from "./words.ts";
@@ -100,6 +100,7 @@ function Respondent({ f }: { f: Facts }): JSX.Element {
       <div class="lb">{say("desk.respondent")}</div>
       <div class="name serif">{nameOf(f, f.questioning?.respondent)}</div>
       <div class="sub">{holder ? `${holder.office} · ${holder.body}` : ""}</div>
+      {holder && isAway(f, holder.person) && <div class="sub"><b>{say("words.absent")}</b></div>}
     </>
   );
 }

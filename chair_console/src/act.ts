@@ -1,10 +1,12 @@
 /** What the gold key can say, and the act that is next whenever nothing else is: on to the next item. */
 
+import { stateOf } from "../../hub/client/item-state.ts";
 import type { GoldMode } from "../../hub/client/parts/gold.ts";
 import type { IconName } from "../../hub/client/parts/Icon.tsx";
 import type { Why } from "../../hub/client/why.ts";
 import { type Doing, closeSitting } from "./asking.ts";
-import { type Facts, inGroup, isLastSitting, itemOf, numberOf, sittingOf } from "./facts.ts";
+import { budget } from "./delay.ts";
+import { type Facts, inGroup, isLastSitting, itemOf, itemsLeft, nextToSpeak, numberOf, sittingOf } from "./facts.ts";
 import type { Line, Words } from "./words.ts";
 
 export interface NextAct {
@@ -43,17 +45,36 @@ export function onwards(f: Facts, bold: Line, ready = true): NextAct | undefined
   if (next === undefined) return closing(f, shared, owed || !ready ? why : undefined);
   const number = numberOf(f.agenda, next.id);
   const back = next.unvoted ?? (number ?? 0) < (numberOf(f.agenda, f.agenda?.under_way) ?? 0);
+  const waits = back && strayed(f);
   return {
-    ...shared, act: back ? returnTo(f, next.id) : `start:${next.id}`, label: next.title.replace(/^thông qua dự thảo (?=nghị quyết)/iu, ""), bold: why,
+    ...shared, act: back ? returnTo(f, next.id) : `start:${next.id}`, label: next.title.replace(/^thông qua dự thảo (?=nghị quyết)/iu, ""), bold: waits ? ["desk.waits_for_turn"] : why,
     reason: next.unvoted ? ["desk.back_to_unvoted"] : back ? ["desk.back_to_skipped"] : f.agenda?.under_way === undefined ? ["desk.start_item"] : ["words.next_item"],
     ...(number === undefined ? {} : { number }),
-    does: { command: { do: "StartItem", item: next.id } },
+    does: { command: { do: "StartItem", item: next.id, ...(waits ? { leave_waiting: true } : {}) } },
   };
+}
+
+/** Opened ahead of its turn and hardly begun, it was opened by mistake; a closing speech always was. */
+function strayed(f: Facts): boolean {
+  const item = itemOf(f, f.agenda?.under_way);
+  const before = itemOf(f, f.agenda?.order[(numberOf(f.agenda, item?.id) ?? 0) - 2]);
+  if (item === undefined || before === undefined || f.floor?.registration) return false;
+  if (f.vote?.item === item.id && f.vote.stage === "declared") return false;
+  const hardly = budget(item.used, item.started_at, item.minutes, f.now).used < Math.max(1, item.minutes / 4);
+  return stateOf(f.agenda, before) === "next" && (hardly || item.kind === "closing");
+}
+
+/** Out of order, an item that still has speakers or lacks its vote is only interrupted. */
+export function starts(f: Facts, item: string): Doing {
+  const unfinished = f.desk?.ahead?.owed === true || f.floor?.speech !== undefined || nextToSpeak(f) !== undefined;
+  const back = (numberOf(f.agenda, item) ?? 0) < (numberOf(f.agenda, f.agenda?.under_way) ?? 0);
+  const waits = (back && strayed(f)) || (unfinished && item !== f.agenda?.next);
+  return { command: { do: "StartItem", item, ...(waits ? { leave_waiting: true } : {}) } };
 }
 
 function closing(f: Facts, shared: Pick<NextAct, "mode" | "small">, why: Line | undefined): NextAct | undefined {
   const sitting = inGroup(f) ? undefined : sittingOf(f);
-  const count = (f.desk?.ahead?.items.length ?? 0) + (f.desk?.ahead?.in_groups.length ?? 0);
+  const count = itemsLeft(f);
   return sitting && {
     ...shared, act: `close:${sitting.id}`, icon: "done", reason: ["desk.next_step"], label: [isLastSitting(f) ? "desk.close_session" : "desk.close_sitting"],
     bold: why ?? (count > 0 ? ["desk.left.count", { count }] : ["desk.programme_done"]), does: closeSitting(sitting),

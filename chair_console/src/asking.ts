@@ -1,8 +1,9 @@
 /** What is asked once before it is done: the question, what follows, and the reason that is recorded with it. */
 
+import { date, hour } from "../../hub/client/format.ts";
 import type { Command, CommandName, DraftShape, ItemShape, PromiseShape, SeriesShape, SittingShape, VotePart } from "../../hub/client/protocol.ts";
 import type { ElectionForm } from "./election-acts.ts";
-import { type Facts, isAdopted, nameOf, numberOf } from "./facts.ts";
+import { type Facts, isAdopted, itemsLeft, nameOf, numberOf } from "./facts.ts";
 import type { Question } from "./series.ts";
 import { type Line, type Words, say } from "./words.ts";
 
@@ -27,8 +28,8 @@ export type Opened =
   | { readonly is: "answerer" | "defer"; readonly question: string }
   | { readonly is: "promise"; readonly answer: string; readonly saidAt: number; readonly before?: PromiseShape }
   | { readonly is: "closing"; readonly sitting: SittingShape }
-  | { readonly is: "personnel"; readonly kind?: "confidence_rating" | "confidence_vote"; readonly persons?: string }
-  | { readonly is: "relief"; readonly name?: string; readonly post?: string }
+  | { readonly is: "personnel"; readonly kind?: "confidence_rating" | "confidence_vote"; readonly persons?: string; readonly item?: string | undefined }
+  | { readonly is: "relief"; readonly name?: string; readonly post?: string; readonly item?: string | undefined }
   | ElectionForm
   | { readonly is: "round" }
   | { readonly is: "scene" | "suspend" | "count" | "persons" | "consent" | "committee" | "explain" };
@@ -54,10 +55,23 @@ export function closeSitting(sitting: SittingShape): Doing {
   return { open: { is: "closing", sitting } };
 }
 
-export function closeSession(): Doing {
+const FURTHER_MS = 3 * 3600 * 1000;
+
+/** It begins now; the office can correct its hours. */
+export function addSitting(f: Facts): Doing {
+  const local = (ms: number): string => `${date(ms).split("/").reverse().join("-")}T${hour(ms)}`;
+  const now = f.now / 1000;
+  return asks({
+    title: ["desk.ask_add_sitting"], consequence: ["desk.ask_add_sitting_then"], reason: "required", danger: ["desk.add_sitting"],
+    run: (reason) => ({ do: "AddSitting", title: say("desk.added_sitting"), starts: local(now), ends: local(now + FURTHER_MS), reason }),
+  });
+}
+
+export function closeSession(f: Facts): Doing {
+  const count = itemsLeft(f);
   return asks({
     title: ["desk.ask_close_session"],
-    consequence: ["desk.ask_close_session_then"],
+    consequence: count > 0 ? ["desk.ask_close_session_left", { count }] : ["desk.ask_close_session_then"],
     danger: ["desk.close_session"],
     run: () => ({ do: "CloseSession" }),
   });

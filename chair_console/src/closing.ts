@@ -2,10 +2,13 @@
 
 import { moment } from "../../hub/client/format.ts";
 import type { ItemShape, SittingShape, VotePart } from "../../hub/client/protocol.ts";
+import { outcomeWord } from "../../hub/client/sheet-words.ts";
+import { starts } from "./act.ts";
 import type { Doing } from "./asking.ts";
-import { type Facts, itemOf, nextToSpeak, numberOf, plannedHour } from "./facts.ts";
+import { type Facts, isLastSitting, itemOf, nextToSpeak, numberOf, plannedHour } from "./facts.ts";
 import { nextAct } from "./next-act.ts";
 import { phaseOf } from "./phase.ts";
+import { consequences } from "./ways-on.ts";
 import { type Line, say } from "./words.ts";
 
 export interface Matter {
@@ -26,7 +29,17 @@ export function openMatters(f: Facts): readonly Matter[] {
   const rest = [...items, ...inGroups].flatMap((id) => itemOf(f, id) ?? []).map((item) => ofItem(f, item, vote?.blocks === true));
   const current = underWay(f);
   const others = [...current ? [current] : [], ...rest].filter(({ title }) => title !== vote?.title);
-  return [...vote ? [vote] : [], ...others].sort((a, b) => (a.number ?? 0) - (b.number ?? 0));
+  return [...vote ? [vote] : [], ...others, ...ofRatings(f)].sort((a, b) => (a.number ?? 0) - (b.number ?? 0));
+}
+
+/** The law leaves these to this session or the next: before it closes, the chair is reminded. */
+function ofRatings(f: Facts): readonly Matter[] {
+  const declared = (f.votes?.order ?? []).flatMap((id) => f.votes?.votes[id] ?? []).filter(({ stage }) => stage === "declared");
+  const votedOn = (name: string, after: number): boolean =>
+    declared.slice(after + 1).some(({ title, sheet }) => title.includes(name) || sheet?.lines.some((line) => line.name === name));
+  return !isLastSitting(f) ? [] : declared.flatMap((vote, place) => consequences(vote).filter(({ name }) => !votedOn(name, place)).map(
+    ({ name, outcome, does }): Matter => ({ number: numberOf(f.agenda, vote.item), title: name, state: ["desk.left.follows", { what: outcomeWord(outcome) }], key: ["desk.prepare"], does }),
+  ));
 }
 
 function ofVote(f: Facts, vote: VotePart): Matter | undefined {
@@ -55,7 +68,7 @@ function ofItem(f: Facts, item: ItemShape, voting: boolean): Matter {
   const startable = !inGroups && !voting && f.session?.sittings[f.session.sitting ?? ""]?.stage === "open";
   return {
     number: numberOf(f.agenda, item.id), title: item.title, state: [`desk.left.${state}`],
-    key: [startable ? "desk.left.go" : "desk.go_back"], does: startable ? { command: { do: "StartItem", item: item.id } } : undefined,
+    key: [startable ? "desk.left.go" : "desk.go_back"], does: startable ? starts(f, item.id) : undefined,
   };
 }
 

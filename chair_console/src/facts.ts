@@ -80,6 +80,11 @@ export function isLastSitting(f: Shown): boolean {
   return Object.values(f.session?.sittings ?? {}).every(({ id, stage }) => stage !== "planned" || id === sittingOf(f)?.id);
 }
 
+/** How many items wait beside the one under way. */
+export function itemsLeft({ desk }: Shown): number {
+  return (desk?.ahead?.items.length ?? 0) + (desk?.ahead?.in_groups.length ?? 0);
+}
+
 /** Absent, gone or shut out; told of those who wait and those who can be questioned. */
 export function isAway(f: Shown, person: string): boolean {
   return f.desk?.ahead?.away.includes(person) === true;

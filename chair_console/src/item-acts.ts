@@ -2,6 +2,7 @@
 
 import type { IconName } from "../../hub/client/parts/Icon.tsx";
 import type { ItemShape } from "../../hub/client/protocol.ts";
+import { starts } from "./act.ts";
 import { proposeStanding, takesVote } from "./agenda-vote.ts";
 import { type Doing, dropItem, mayDo, reopenItem } from "./asking.ts";
 import { type Facts, sittingOf } from "./facts.ts";
@@ -32,7 +33,7 @@ export function itemActs(f: Facts, item: ItemShape): readonly ItemAct[] {
   const over = item.stage === "finished" || item.stage === "dropped";
   const planned = item.stage === "planned";
   const acts: (ItemAct | false)[] = [
-    (planned || item.unvoted === true) && open && { id: "start", label: ["desk.start_item"], icon: "play", does: { command: { do: "StartItem", item: item.id } } },
+    (planned || item.unvoted === true) && open && { id: "start", label: ["desk.start_item"], icon: "play", does: starts(f, item.id) },
     running && { id: "finish", label: ["desk.finish_item"], icon: "done", does: { command: { do: "FinishItem", item: item.id } } },
     over && !item.unvoted && { id: "reopen", label: ["desk.reopen"], icon: "undo", does: item.stage === "dropped" && takesVote(f, true) ? proposeStanding(f, item) : reopenItem(f, item) },
     ...(planned ? moving(f, item) : []),

@@ -28,5 +28,6 @@ export function fillsMiddle(f: Shown, phase: Phase): boolean {
 /** Of a vote that is closed and not declared; the wall may have been fixed on something else. */
 export function whoSees(f: Shown, vote: VotePart): Line {
   if (hallsVote(vote).tally === undefined) return ["desk.only_desk_sees"];
-  return [f.scene?.vote?.id === vote.id && !f.wall?.hidden ? "desk.wall_shows_figures" : "desk.figures_not_hidden"];
+  if (f.wall?.hidden) return ["desk.delegates_see"];
+  return [f.scene?.vote?.id === vote.id ? "desk.wall_shows_figures" : "desk.figures_not_hidden"];
 }

@@ -3,8 +3,8 @@
 import { date, hour, oclock } from "../../hub/client/format.ts";
 import type { SittingShape } from "../../hub/client/protocol.ts";
 import { type NextAct, DUE, NOT_DUE, STEP, onwards } from "./act.ts";
-import { type Doing, closeSession, mayDo } from "./asking.ts";
-import { type Facts, MINUTE, itemOf, nameOf, nextToSpeak, plannedAt, plannedHour, sittingOf, waitingOf } from "./facts.ts";
+import { type Doing, addSitting, closeSession, mayDo } from "./asking.ts";
+import { type Facts, MINUTE, itemOf, itemsLeft, nameOf, nextToSpeak, plannedAt, plannedHour, sittingOf, waitingOf } from "./facts.ts";
 import { guided, stepsOf } from "./guidance.ts";
 import { type Phase, phaseOf } from "./phase.ts";
 import { discreet } from "./privacy.ts";
@@ -102,9 +102,11 @@ function resuming(f: Facts): NextAct | undefined {
 
 function ending(f: Facts): NextAct | undefined {
   if (f.session?.stage !== "open") return undefined;
+  const count = itemsLeft(f);
+  if (count > 0) return { mode: "now", act: "add_sitting", icon: "plus", label: ["desk.add_sitting"], small: DUE, bold: ["desk.left.count", { count }], does: addSitting(f) };
   return {
     mode: "now", act: "close_session", icon: "done", label: ["desk.close_session"], reason: f.session.name,
-    small: DUE, bold: ["desk.all_sittings_over"], does: closeSession(),
+    small: DUE, bold: ["desk.all_sittings_over"], does: closeSession(f),
   };
 }
 

@@ -133,9 +133,10 @@ function anotherRound(f: Facts): NextAct | undefined {
   if (left) return inWriting(f, left);
   const round = f.questioning?.round;
   if (questions.length > 0) {
+    const absent = candidates(f).find(({ to }) => isAway(f, to));
     return {
       mode: "now", act: `round:${questions.join(",")}`, icon: "people", label: ["desk.call_round", { number: (round?.number ?? 0) + 1, count: questions.length }],
-      reason: ["desk.by_registration"], small: DUE, bold: ["desk.registered_count", { count: registered(f).length }],
+      reason: ["desk.by_registration"], small: DUE, bold: absent ? ["desk.not_there", { name: nameOf(f, absent.to) }] : ["desk.registered_count", { count: registered(f).length }],
       does: { command: { do: "CallRound", questions } },
     };
   }

@@ -35,7 +35,7 @@ export function endSlot(f: Facts): Slot {
   if (off) return { label, off };
   if (sitting === undefined || sitting.stage === "planned" || f.session?.stage === "closed") return { label, off: notSitting(f) };
   if (f.vote?.stage === "open") return { label, off: ["desk.off.voting"] };
-  return { label, does: sitting.stage === "closed" ? closeSession() : closeSitting(sitting) };
+  return { label, does: sitting.stage === "closed" ? closeSession(f) : closeSitting(sitting) };
 }
 
 /** The usual break in one press; during one, five minutes more. */

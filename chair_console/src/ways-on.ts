@@ -21,14 +21,14 @@ export interface Consequence {
 }
 
 /** What the law asks after a rating or a vote of confidence; it need not happen at this sitting. */
-export function consequences(vote: VotePart | undefined): readonly Consequence[] {
+export function consequences(vote: Pick<VotePart, "sheet" | "sheet_result" | "item"> | undefined): readonly Consequence[] {
   return (vote?.sheet?.lines ?? []).flatMap(({ name, posts }, row): Consequence[] => {
     const outcome = vote?.sheet_result?.lines[row]?.outcome;
     if (outcome === "may_resign_else_confidence_vote") {
-      return [{ name, outcome, label: ["desk.way.confidence_vote"], does: { open: { is: "personnel", kind: "confidence_vote", persons: `${name}; ${posts}` } } }];
+      return [{ name, outcome, label: ["desk.way.confidence_vote"], does: { open: { is: "personnel", kind: "confidence_vote", persons: `${name}; ${posts}`, item: vote?.item } } }];
     }
     const relieved = outcome === "dismissal" || outcome === "may_resign_else_dismissal";
-    return relieved ? [{ name, outcome, label: ["desk.step.relief"], does: { open: { is: "relief", name, post: posts } } }] : [];
+    return relieved ? [{ name, outcome, label: ["desk.step.relief"], does: { open: { is: "relief", name, post: posts, item: vote?.item } } }] : [];
   });
 }
 

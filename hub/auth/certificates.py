@@ -20,8 +20,6 @@ from cryptography.x509.oid import ExtendedKeyUsageOID, NameOID
 from msgspec import Struct
 
 from hub.auth.keys import BadKey, write_private
-from hub.meeting.hours import FIRST_DAY
-from hub.meeting.words import SECOND
 
 AUTHORITY = "authority"
 SERVER = "server"
@@ -29,7 +27,9 @@ AUTHORITY_LIFE = timedelta(days=3652)
 SERVER_LIFE = timedelta(days=397)  # browsers refuse longer ones
 RENEW_BEFORE = timedelta(days=30)
 EARLY = timedelta(days=1)  # a tablet's clock may be behind
-UNSET = datetime.fromtimestamp(FIRST_DAY // SECOND, UTC)
+# A clock that shows an earlier day was never set. It lies a year before `hours.FIRST_DAY`, so that
+# a certificate dated from it is due for renewal as soon as the clock is right.
+UNSET = datetime(2025, 1, 1, tzinfo=UTC)
 
 
 class Pair(Struct, frozen=True):

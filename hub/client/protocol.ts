@@ -3104,11 +3104,13 @@ export interface SortQuestion {
 /**
  * Begin an item in a room; whoever speaks there is thanked, what is under way is finished.
  *
- * An item that was left without its vote can be begun again.
+ * An item that was left without its vote can be begun again. With `leave_waiting` the item under
+ * way is not finished: it waits for its turn again, with its queue.
  */
 export interface StartItem {
   readonly do: "StartItem";
   readonly item: string;
+  readonly leave_waiting?: boolean;
   readonly room?: string;
 }
 

@@ -42,11 +42,13 @@ PAST = frozenset({RequestStage.SPOKEN, RequestStage.WITHDRAWN})
 class StartItem(Command, frozen=True):
     """Begin an item in a room; whoever speaks there is thanked, what is under way is finished.
 
-    An item that was left without its vote can be begun again.
+    An item that was left without its vote can be begun again. With `leave_waiting` the item under
+    way is not finished: it waits for its turn again, with its queue.
     """
 
     allowed: ClassVar = CHAIR
     item: str
+    leave_waiting: bool = False
 
     def decide(self, meeting: Meeting, asked: Asked) -> list[Event]:
         open_sitting(meeting)
@@ -61,7 +63,11 @@ class StartItem(Command, frozen=True):
             raise Refused("item_has_parts")
         if not belongs(meeting, item, self.room):
             raise Refused("item_of_other_room")
-        return [*end_business(meeting, self.room), ItemStarted(item=self.item, room=self.room)]
+        waits = self.leave_waiting and self.room == HALL
+        return [
+            *end_business(meeting, self.room, waits=waits),
+            ItemStarted(item=self.item, room=self.room),
+        ]
 
 
 class FinishItem(Command, frozen=True):
@@ -98,11 +104,11 @@ class ReopenItem(Command, frozen=True):
         return [ItemReopened(item=self.item, reason=reason)]
 
 
-def end_business(meeting: Meeting, room: str) -> list[Event]:
+def end_business(meeting: Meeting, room: str, *, waits: bool = False) -> list[Event]:
     """Return the ends of what is under way in a room: whoever has the floor, then the item."""
     ends = floor_cleared(meeting, room)
     item = meeting.rooms[room].item
-    return [*ends, ItemFinished(item=item, room=room)] if item else ends
+    return [*ends, ItemFinished(item=item, room=room, waits=waits)] if item else ends
 
 
 class ItemStarted(Event, frozen=True):
@@ -129,16 +135,18 @@ class ItemStarted(Event, frozen=True):
 
 
 class ItemFinished(Event, frozen=True):
-    """An item is over; its time is added up, its queue and its debate end with it."""
+    """An item is over, unless it `waits` to go on later; its time is added up, its debate ends."""
 
     item: str
     room: str = HALL
+    waits: bool = False
 
     def apply(self, meeting: Meeting, stamp: Stamp) -> Meeting:
         meeting = with_discussed(meeting, self.item, self.room)
         if discussed_elsewhere(meeting, self.item, self.room):
             return floor_for_item(meeting, self.room, None)
-        finished = replace(halted(meeting.items[self.item], stamp.at), stage=ItemStage.FINISHED)
+        stage = ItemStage.PLANNED if self.waits else ItemStage.FINISHED
+        finished = replace(halted(meeting.items[self.item], stamp.at), stage=stage)
         return floor_for_item(_with_item(meeting, finished), self.room, None)
 
     def touches(self, meeting: Meeting) -> Iterable[str]:

@@ -146,6 +146,7 @@ def _item(item: Item, chronicle: Chronicle, reader: Reader) -> ItemRecord:
     acts = reader.acts(chronicle.items.get(item.id, ()))
     starts = [act.stamp.at for act in acts if isinstance(act.event, ItemStarted)]
     ends = [act.stamp.at for act in acts if isinstance(act.event, ItemFinished)]
+    over = [at.stamp.at for at in acts if isinstance(at.event, ItemFinished) and not at.event.waits]
     shown = reader.as_told(item)
     whole = not starts or reader.may_know_span(starts[0], ends[-1] if ends else None)
     return ItemRecord(
@@ -160,7 +161,7 @@ def _item(item: Item, chronicle: Chronicle, reader: Reader) -> ItemRecord:
         stage=shown.stage,
         reason=shown.reason,
         started_at=reader.moment_or_none(starts[0] if starts else None),
-        finished_at=reader.moment_or_none(ends[-1] if ends else None),
+        finished_at=reader.moment_or_none(over[-1] if over else None),
         used_ms=milliseconds(item.used) if whole else None,
         history=told(acts, reader),
     )

@@ -102,7 +102,7 @@ test("after a rating with more than half low the key says what the law asks", ()
   const rated = { sheet: { lines: [{ name: "An", posts: "Giám đốc" }] }, sheet_result: { lines: [{ outcome: "may_resign_else_confidence_vote" }] } };
   const f = moment({ vote: vote("declared", { declared_at: NINE, ...rated as object }) });
   assert.deepEqual(nextAct(f)?.bold, ["desk.follows_count", { count: 1 }]);
-  assert.deepEqual(consequences(f.vote)[0]?.does, { open: { is: "personnel", kind: "confidence_vote", persons: "An; Giám đốc" } });
+  assert.deepEqual(consequences(f.vote)[0]?.does, { open: { is: "personnel", kind: "confidence_vote", persons: "An; Giám đốc", item: "2" } });
 });
 
 test("after the last item the closing question is asked", () => {

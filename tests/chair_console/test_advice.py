@@ -8,12 +8,15 @@ import pytest
 from msgspec.structs import replace
 
 from hub.meeting.agenda import StartItem
-from hub.meeting.kinds import ItemKind
+from hub.meeting.kinds import Form, ItemKind
+from hub.meeting.sheet_ballots import DropSheet
+from hub.meeting.sheet_preparing import PrepareRating
+from hub.meeting.sheets import SheetLine
 from hub.meeting.state import Item
 from hub.meeting.vote_closing import CloseVote
 from hub.meeting.vote_results import AnnulVote
 from tests.chair_console.chamber import OPENED, PRESENT, present
-from tests.chair_console.page import other, press_gold, settled, sound
+from tests.chair_console.page import gold, other, press_gold, settled, sound
 from tests.delegate_ui.sitting import CHAIR, RESOLUTION_TITLE, SITTING, council
 
 if TYPE_CHECKING:
@@ -36,7 +39,7 @@ async def at_the_draft(chamber: Chamber, theme: str = "light") -> Page:
         Item(id=f"i{number}", title=title, kind=kind, minutes=6, sitting=SITTING)
         for number, (title, kind) in enumerate(PROGRAMME.items(), 1)
     )
-    plan = council(undo=60, vote_duration=600)
+    plan = council(undo=60, secret_electronic=True, vote_duration=600)
     plan = replace(plan, items=items, sittings=plan.sittings[:1])
     await chamber.open(OPENED, present(*PRESENT), (CHAIR, StartItem(item="i1")), plan=plan)
     return await chamber.desk(theme=theme)
@@ -92,5 +95,44 @@ async def test_the_closing_question_lists_what_is_open_and_leads_there(chamber: 
     await settled(page, "Biểu quyết toàn văn dự thảo")
     await other(page, "Kết thúc phiên họp")
     await question.get_by_role("button", name="Vẫn bế mạc, ghi 4 việc").click()
-    await page.get_by_text("Kỳ họp đã bế mạc").wait_for()
+    await page.locator(".stage").get_by_text("Kỳ họp đã bế mạc").wait_for()
     assert await page.locator(".ag.done").count() == 0
+
+
+async def test_a_wrong_item_and_an_early_end_both_lead_back(chamber: Chamber) -> None:
+    page = await at_the_draft(chamber)
+    await page.get_by_role("button", name="Xem cả").click()
+    await page.get_by_role("button", name="Việc với mục 4").click()
+    await page.get_by_role("menuitem", name="Bắt đầu mục này").click()
+    await page.get_by_role("button", name="Thu gọn").click()
+    await settled(page, "Nghị quyết quy định thẩm quyền")
+    await gold(page).hover()
+    await page.mouse.down()
+    await page.locator(".ag.now", has_text="Nghị quyết quy định").wait_for()
+    await page.mouse.up()
+    assert await page.locator(".ag.done").count() == 0
+    await other(page, "Kết thúc phiên họp")
+    await page.get_by_role("button", name="Chỉ kết thúc phiên này").click()
+    await press_gold(page, "Họp thêm một phiên")
+    await page.get_by_role("dialog").get_by_role("textbox").fill("Còn nội dung")
+    await page.get_by_role("dialog").get_by_role("button", name="Họp thêm một phiên").click()
+    await page.locator(".stage").get_by_text("Phiên họp bổ sung").wait_for()
+
+
+async def test_what_follows_from_a_rating_names_its_persons(chamber: Chamber) -> None:
+    page = await at_the_draft(chamber)
+    persons = tuple(SheetLine(name=f"Lê Văn {one}", posts="Giám đốc Sở") for one in ("An", "Cư"))
+    rating = PrepareRating(title="Lấy phiếu tín nhiệm", form=Form.SECRET, persons=persons)
+    await chamber.ask(CHAIR, rating)
+    vote = await opened_vote(chamber, page)
+    for place, person in enumerate(PRESENT[:58]):
+        marks = "ll" if place < 45 else "hl"
+        await chamber.ask(person, DropSheet(vote=vote, marks=marks), "tablet")
+    await chamber.ask(CHAIR, CloseVote(vote=vote))
+    await press_gold(page, "Công bố kết quả")
+    await page.get_by_role("button", name="Chuẩn bị bỏ phiếu tín nhiệm: Lê Văn An").wait_for()
+    await sound(page, "advice-rating")
+    await other(page, "Kết thúc phiên họp")
+    await page.get_by_role("button", name="Chuẩn bị: Lê Văn Cư").click()
+    await page.get_by_text("Miễn nhiệm chức vụ Giám đốc Sở đối với Lê Văn Cư").wait_for()
+    await sound(page, "advice-relief")

@@ -77,7 +77,7 @@ async def test_an_election_s_posts_and_names_are_kept_at_the_desk(chamber: Chamb
     await sound(page, "election-plan")
     await form.get_by_role("button", name="Ghi nhận").click()
     for number in range(3):
-        await page.get_by_role("button", name="Ghi người được giới thiệu").click()
+        await page.get_by_role("button", name="Ghi người được giới thiệu", exact=True).click()
         await form.get_by_label("Họ và tên").fill(name_of(number))
         await form.get_by_role("button", name="Ghi nhận").click()
         await form.wait_for(state="detached")

@@ -247,15 +247,21 @@ async def test_a_break_is_announced_ended_and_the_sitting_closed_asked_once(
     await settled(page)
     await gold(page).hover()
     await page.mouse.down()
-    await says(page, "Thảo luận trước")
+    await says(page, "Mời đại biểu đăng ký")
     await page.mouse.up()
+    await closed_with_items_left(page)
+
+
+async def closed_with_items_left(page: Page) -> None:
     await other(page, "Kết thúc phiên họp")
     dialog = page.get_by_role("dialog", name="Kết thúc phiên họp sáng")
     await dialog.wait_for()
     await page.keyboard.press("Escape")
     await other(page, "Kết thúc phiên họp")
     await dialog.get_by_role("button", name="Chỉ kết thúc phiên này").click()
-    await press_gold(page, "Bế mạc kỳ họp")
+    await settled(page, "Họp thêm một phiên")
+    await page.locator(".edge").get_by_role("button", name="Bế mạc kỳ họp").click()
+    await page.get_by_text("mục chưa xong, sẽ được ghi").wait_for()
     await page.get_by_role("dialog").get_by_role("button", name="Bế mạc kỳ họp").click()
     await says(page, "Không có việc chờ bàn điều hành")
     await sound(page, "session-closed")

@@ -100,7 +100,7 @@ async def sit(machine: Machine, devices: Devices, office: Page, desk: Page) -> N
         await speak(machine, desk, wall, tablet)
         await vote(desk, wall, tablet, others)
     await other(desk, "Kết thúc phiên họp")
-    await desk.get_by_role("dialog").get_by_role("button", name="Kết thúc phiên họp").click()
+    await desk.get_by_role("dialog").get_by_role("button", name="Chỉ kết thúc phiên này").click()
     await settled(desk, "Bế mạc kỳ họp")
     await print_roll(office)
     await hear_again(desk, machine.home / "speech.mp3")
@@ -155,8 +155,7 @@ async def vote(desk: Page, wall: Page, tablet: Tablet, others: list[SocketScreen
     await pass_over.click()
     await hold_gold(desk, "Mục tiếp theo")
     await settled(desk, "Biểu quyết toàn văn dự thảo")
-    await pass_over.click()  # the suggested vote would end before a busy machine has voted
-    await press_gold(desk, "Chuẩn bị biểu quyết")
+    await other(desk, "Chuẩn bị biểu quyết")  # gold's would end before a busy machine has voted
     await desk.locator("dialog[open] input[type=number]").fill("900")
     await desk.locator("dialog[open] button").last.click()
     await press_gold(desk, "Mở biểu quyết")

@@ -70,6 +70,6 @@ function Row({ row, sheet, line, provisional }: RowProps): JSX.Element {
 }
 
 function Person({ line, part }: { line: SheetLineShape | undefined; part: string | undefined }): JSX.Element {
-  const posts = [part, line?.posts].filter(Boolean).join(" · ");
+  const posts = [part && sayBallot("ballots.stands_for", { post: part }), line?.posts].filter(Boolean).join(" · ");
   return <><b>{line?.name}</b>{posts !== "" && <small>{posts}</small>}</>;
 }

@@ -24,6 +24,7 @@ function days(starts: string, ends: string): string {
 
 export function Welcome({ picture, now }: SceneProps): JSX.Element {
   const session = picture.session;
+  const state = session?.stage === "closed" ? say("hall.session_closed") : picture.agenda?.in_groups && text("words.in_groups");
   return (
     <Wall picture={picture} now={now} name="welcome" steps={3} nameless>
       <Arches />
@@ -31,7 +32,7 @@ export function Welcome({ picture, now }: SceneProps): JSX.Element {
         <Logo />
         <h1 class="w-council">{unbroken(session?.council ?? "")}</h1>
         <h2>{unbroken(session?.name ?? "")}</h2>
-        {picture.agenda?.in_groups ? <h2 class="w-gilt">{text("words.in_groups")}</h2> : session !== undefined && <p>{days(session.starts, session.ends)}</p>}
+        {state ? <h2 class="w-gilt">{state}</h2> : session !== undefined && <p>{days(session.starts, session.ends)}</p>}
         {session !== undefined && session.venue !== "" && <p>{unbroken(session.venue)}</p>}
       </div>
     </Wall>

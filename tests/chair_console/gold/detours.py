@@ -48,7 +48,8 @@ def _drafts(walk: Walk) -> list[str]:
 
 
 def wrong_item(walk: Walk) -> None:
-    walk.ask(walk.chair, StartItem(item=walk.chance.choice(walk.meeting.agenda)))
+    item, waits = walk.chance.choice(walk.meeting.agenda), walk.chance.random() < 0.5
+    walk.ask(walk.chair, StartItem(item=item, leave_waiting=waits))
 
 
 def ended_early(walk: Walk) -> None:

@@ -73,7 +73,8 @@ class Walk(Sitting85):
         act = self.key.says(self.meeting, room, self.now)
         if "does" not in act or act["mode"] == "locked":
             return False
-        assert act["left"] == [], f"the end was advised with matters open: {act['left']}"
+        # What follows from a rating may wait for the next session; nothing else may be left.
+        assert {one["state"][0] for one in act["left"]} <= {"desk.left.follows"}, act["left"]
         if "end_groups" in act["act"] and any([self.press(one) for one in self.led]):  # noqa: C419
             return True
         self.advised.append(self._command(act["does"], room))
