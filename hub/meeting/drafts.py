@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from hub.meeting.kinds import SeriesKind, SubjectKind, VoteStage
+from hub.meeting.purposes import RELIEF, is_on_a_text, says
 from hub.meeting.vote_state import Subject
 
 if TYPE_CHECKING:
@@ -30,7 +31,9 @@ def draft_decided(meeting: Meeting, item: str | None) -> bool:
 
 def drafts(meeting: Meeting, vote: Vote) -> tuple[str, ...]:
     """Return the items whose drafts a vote decides as a whole."""
-    about = vote.about
+    about, item = vote.about, meeting.items.get(vote.item or "")
+    if item and not about and (vote.sheet or says(RELIEF, vote.title)) and is_on_a_text(item):
+        return ()
     if about is None or about.kind is SubjectKind.WHOLE:
         return (vote.item,) if vote.item else ()
     series = meeting.procedure.series.get(about.of) if about.kind in OF_A_SERIES else None

@@ -18,6 +18,7 @@ from hub.meeting.sieve import Sieve, among, those_among
 from hub.meeting.state import Item, Meeting, Scene
 
 if TYPE_CHECKING:
+    from hub.meeting.course_state import Progress
     from hub.meeting.state import Room
 
 STANDING = (
@@ -57,7 +58,7 @@ def _sifted(sieve: Sieve) -> Meeting:
         **{name: getattr(whole, name) for name in STANDING},
         items=_items(sieve),
         agenda=whole.agenda,
-        progress_told=progress(whole),
+        progress_told=_progress(sieve),
         notices=sieve.sift("notice", lambda meeting: meeting.notices),
         requests=known_requests(sieve),
         speaking=known_speaking(sieve),
@@ -65,6 +66,17 @@ def _sifted(sieve: Sieve) -> Meeting:
     known = known_questioning(sieve, known_decisions(sieve, known))
     rooms = {key: _room(sieve, known, room) for key, room in whole.rooms.items()}
     return replace(known, rooms=rooms)
+
+
+def _progress(sieve: Sieve) -> Progress:
+    """Return how far the programme is, without whether a closed time has left a vote to come."""
+    private: set[str | None] = set()
+    for veil in sieve.veils:
+        was = veil.before.items
+        private |= {key for key, item in veil.after.items.items() if was.get(key) is not item}
+        private |= {room.item for room in veil.before.rooms.values()}
+    now = progress(sieve.meeting)
+    return now._replace(owed=now.owed - private)
 
 
 def _items(sieve: Sieve) -> dict[str, Item]:

@@ -77,6 +77,12 @@ def is_procedural(title: str, item: Item) -> bool:
     return says(PROCEDURAL, title) and not (says(RESOLUTION, title) or says(PROCEDURAL, item.title))
 
 
+def is_on_a_text(item: Item) -> bool:
+    """Say whether an item adopts a text that no ballot on persons can stand for."""
+    text = any(says(one, item.title) for one in (RESOLUTION, MINUTES, PROGRAMME))
+    return text and item.kind is not ItemKind.PERSONNEL and not _on_persons(item.title)
+
+
 def purposes_of(items: Sequence[Item]) -> tuple[dict[str, Purpose], dict[str, str]]:
     """Return what each item decides, and under which later item a presented draft is voted on."""
     purposes: dict[str, Purpose] = {}

@@ -11,7 +11,7 @@ from hub.catalogue import text
 from hub.meeting.agenda import ItemFinished, ItemStarted
 from hub.meeting.notices import MESSAGE_KIND
 from hub.meeting.onwards import left_open
-from hub.meeting.progress import progress
+from hub.meeting.progress import decided_ahead
 from hub.meeting.state import Session
 from hub.record import floor_export, question_export
 from hub.record.attendance_export import sitting_record
@@ -130,7 +130,7 @@ def _person(person: Person, reader: Reader) -> PersonRecord:
 
 
 def _agenda(meeting: Meeting, chronicle: Chronicle, reader: Reader) -> tuple[ItemRecord, ...]:
-    left, decided = left_open(meeting), progress(meeting).decided
+    left, decided = left_open(reader.known), decided_ahead(reader.known)
     return tuple(
         replace(
             _item(meeting.items[key], chronicle, reader),

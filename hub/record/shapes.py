@@ -126,7 +126,7 @@ class ItemRecord(Exported, frozen=True):
     """An agenda item, in the order of the programme; `used_ms` is how long it was under way.
 
     `left_open`: it was left without its vote, or a sitting ended before it was taken up. `decided`:
-    its vote is over, wherever that was held.
+    it was never begun because it was decided before its turn, as in a list.
     """
 
     id: str

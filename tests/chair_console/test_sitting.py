@@ -27,6 +27,8 @@ from tests.delegate_ui.sitting import (
 )
 
 if TYPE_CHECKING:
+    from playwright.async_api import Page
+
     from tests.chair_console.chamber import Chamber
 
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(60)]

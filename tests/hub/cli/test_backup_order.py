@@ -33,7 +33,8 @@ def order(stick: Path) -> list[Path]:
 @pytest.mark.parametrize(("first", "second"), [(0, -3650), (365, 0)])
 def test_the_last_is_restored_and_kept(folder: Path, stick: Path, first: int, second: int) -> None:
     copied(folder, stick, first)
-    done(asked("import", "--data", folder, "hub/demo/council.json"))
+    # One of its people is called nearly as the clerk who is there already.
+    done(asked("import", "--data", folder, "hub/demo/council.json", "--new", "DT01"))
     last = copied(folder, stick, second)
     told = asked("restore", "--data", stick.with_name("new"), stick)
     assert (told.returncode, "Session 2" in told.stdout) == (0, True)

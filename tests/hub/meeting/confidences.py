@@ -78,7 +78,8 @@ def _standing(meeting: Meeting) -> list[object]:
     places = [room.name for room in meeting.rooms.values()]
     holders = meeting.questioning.office_holders
     excuses = {one.reason for roll in meeting.attendance.values() for one in roll.values()}
-    return [names, places, excuses, holders, meeting.sittings, meeting.citations, meeting.rules]
+    convened = meeting.session, meeting.sittings
+    return [names, places, excuses, holders, convened, meeting.citations, meeting.rules]
 
 
 def _present(meeting: Meeting) -> set[str]:

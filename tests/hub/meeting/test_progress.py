@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import pytest
 from msgspec.structs import replace
 
 from hub.meeting import views
@@ -62,9 +63,12 @@ def test_drafts_of_an_adopted_list_are_ticked_and_take_no_more_time() -> None:
     assert (part.items["2"].decided, part.next, part.rest) == (True, None, 0)
 
 
-def test_the_wall_does_not_ask_for_a_vote_that_was_held_in_private() -> None:
+@pytest.mark.parametrize("voted", [True, False])
+def test_the_wall_does_not_tell_whether_a_vote_was_held_in_private(voted: bool) -> None:
     world = Guided(ItemKind.VOTE)
-    world.given((CHAIR, DecidePrivacy(sitting="B1", closed=True, reason="Mật"))).done()
+    world.given((CHAIR, DecidePrivacy(sitting="B1", closed=True, reason="Mật")))
+    if voted:
+        world.done()
     world.given((CHAIR, DecidePrivacy(sitting="B1", closed=False, reason="Xong")))
     world.given((CHAIR, StartItem(item="2")))
     assert "next" not in views.show("agenda", views.Look(world.meeting, HALL, Eyes.HALL))
@@ -145,3 +149,10 @@ def test_an_annulment_is_on_the_wall_and_a_later_vote_counts_as_the_second() -> 
     passed(world, PrepareVote(title="Kéo dài phiên họp", item="1"))
     assert not scene_part(world.meeting, HALL).annulled
     assert world.done().vote.repeats == first
+
+
+def test_a_ballot_on_a_person_does_not_adopt_the_resolution_under_way() -> None:
+    world = Guided(ItemKind.VOTE)
+    world.given((CLERK, ChangeItem(item="1", title="Nghị quyết về học phí", reason="Sửa")))
+    passed(world, PrepareVote(title="Miễn nhiệm ông An", item="1"))
+    assert world.step() is StepKind.VOTE
