@@ -21,6 +21,8 @@ JOURNALS = sorted(path for path in FOLDER.glob("*.jsonl") if ".seen" not in path
 # What was shown wrongly then.
 CORRECTED = {
     ("v2-000", "scene.next_person: A7 has become None"),  # he was not there
+    ("v1-155", "agenda.next: 3 has become new-152"),  # an added item was passed over
+    ("v1-155", "scene.next_item: 3 has become new-152"),
 }
 
 
