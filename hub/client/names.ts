@@ -21,9 +21,10 @@ export function parted(name: string): readonly [string, string] {
   return at < 0 ? [name, ""] : [name.slice(0, at), name.slice(at + 1)];
 }
 
-/** The given name, the last word: "Hà" of "Nguyễn Minh Kim Hà". */
+/** The given name, the last word: "Hà" of "Nguyễn Minh Kim Hà". After Y or H' the clan comes last: "Ƀhĭ" of "Y Ƀhĭ Êban". */
 export function given(name: string): string {
-  return words(parted(name)[0]).at(-1) ?? "";
+  const all = words(parted(name)[0]);
+  return /^(?:Y |H |H['’] ?)(\S+)/u.exec(all.join(" "))?.[1] ?? all.at(-1) ?? "";
 }
 
 /** By given name, then by the whole name from the front. */
@@ -35,9 +36,9 @@ export function sorted<P>(people: readonly P[], nameOf: (person: P) => string): 
   return [...people].sort((a, b) => byName(nameOf(a), nameOf(b)));
 }
 
-/** Lower case without marks; `đ` is a letter of its own that no normal form takes apart. */
+/** Lower case without marks; no normal form takes a stroke off, and an apostrophe of either shape parts words. */
 export function fold(text: string): string {
-  return text.normalize("NFD").replace(/\p{M}/gu, "").toLowerCase().replaceAll("đ", "d");
+  return text.normalize("NFD").replace(/\p{M}/gu, "").toLowerCase().replaceAll("đ", "d").replaceAll("ƀ", "b").replace(/['’]/gu, " ");
 }
 
 /** Each word asked for begins a different word of the text, in any order. */

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import unicodedata
 from functools import lru_cache
 
@@ -10,14 +11,20 @@ _ALPHABET = "aăâbcdđeêfghijklmnoôơpqrstuưvwxyz"
 _RANK = {letter: rank for rank, letter in enumerate(_ALPHABET, 1)}
 TONES = {mark: rank for rank, mark in enumerate("\u0300\u0309\u0303\u0301\u0323", 1)}
 _TAIL = len(_ALPHABET) + 1
+# Ê Đê and M'Nông names: Y or H', the given name, and the clan last.
+_CLAN_LAST = re.compile(r"(?:Y |H |H['\u2019] ?)(\S+)")
+# No normal form takes a stroke off; tablets type a curly apostrophe, lists have either.
+_PLAIN = str.maketrans("đƀ'\u2019", "db  ")
 
 Letter = tuple[int, str]
 Key = tuple[tuple[Letter, ...], tuple[int, ...], str]
 
 
 def given(name: str) -> str:
-    """Return the given name, the last word: `Hà` of `Nguyễn Minh Kim Hà`."""
+    """Return the given name: `Hà` of `Nguyễn Minh Kim Hà`, `Ƀhĭ` of `Y Ƀhĭ Êban`."""
     words = name.partition(" (")[0].split()  # what tells namesakes apart is no part of it
+    if first := _CLAN_LAST.match(" ".join(words)):
+        return first[1]
     return words[-1] if words else ""
 
 
@@ -52,15 +59,15 @@ def _rank(letter: str) -> Letter:
     if letter == " ":
         return 0, ""
     # A foreign letter (`č`, `ŏ`) stands right after the one it is made of.
-    base = unicodedata.normalize("NFD", letter)[:1]
+    base = fold(letter)[:1]
     return _RANK.get(base, _TAIL if letter.isalpha() else 0), letter
 
 
 def fold(text: str) -> str:
-    """Return lower case without marks; `đ` is a letter that no normal form takes apart."""
+    """Return lower case without marks and strokes; an apostrophe parts words."""
     parts = unicodedata.normalize("NFD", text)
     bare = "".join(part for part in parts if not unicodedata.category(part).startswith("M"))
-    return bare.lower().replace("đ", "d")
+    return bare.lower().translate(_PLAIN)
 
 
 def found(typed: str, text: str) -> bool:

@@ -45,7 +45,11 @@ def told_apart(meeting: Meeting) -> dict[str, Person]:
 
 def with_apart(meeting: Meeting, person: str | None, name: str) -> str:
     """Return somebody's name for a card or a ballot; the record keeps what voters have read."""
-    words = apart(meeting).get(person or "")
+    return with_words(name, apart(meeting).get(person or ""))
+
+
+def with_words(name: str, words: str | None) -> str:
+    """Return a name followed, once, by what tells it apart."""
     return name if words is None or name.endswith(f"({words})") else f"{name} ({words})"
 
 

@@ -14,7 +14,8 @@ from hub.web.asking import Ask, posted, shown
 def every(ask: Ask, refusal: Refused | None = None) -> Response:
     """Show the devices, locked ones first."""
     doors = ask.site.doors
-    names = {account.person: account for account in accounts.every(doors)}
+    known = finding.accounts_apart(ask.site.at_hand(), accounts.every(doors))
+    names = {account.person: account for account in known}
     return ask.show(
         "devices.html",
         400 if refusal else 200,

@@ -1,8 +1,13 @@
 """Finds people by what staff have before their eyes: a seat's label, a number, a name."""
 
 import re
+from collections.abc import Iterable
 
+from msgspec.structs import replace
+
+from hub.auth.accounts import Account
 from hub.meeting import names
+from hub.meeting.namesakes import apart, with_words
 from hub.meeting.state import Meeting
 
 
@@ -21,6 +26,12 @@ def called(meeting: Meeting, typed: str) -> list[str]:
     """Return everybody of just this name, marks aside."""
     wanted = names.fold(typed).split()
     return [one.id for one in meeting.people.values() if names.fold(one.name).split() == wanted]
+
+
+def accounts_apart(meeting: Meeting, accounts: Iterable[Account]) -> list[Account]:
+    """Return accounts as pages show them: namesakes told apart as on every screen."""
+    words = apart(meeting)
+    return [replace(one, name=with_words(one.name, words.get(one.person))) for one in accounts]
 
 
 def _seat(text: str) -> list[str]:

@@ -12,7 +12,7 @@ from hub.meeting import names
 from hub.meeting.people import Role
 from hub.meeting.words import Refused
 from hub.web.asking import Ask, posted, shown
-from hub.web.finding import seated_at
+from hub.web.finding import accounts_apart, seated_at
 from hub.web.links import picture
 
 ROWS = 100
@@ -45,7 +45,7 @@ def person(ask: Ask) -> Response:
     doors, who = ask.site.doors, ask.path["person"]
     return ask.show(
         "person.html",
-        account=accounts.find(doors, who),
+        account=accounts_apart(ask.site.at_hand(), [accounts.find(doors, who)])[0],
         sessions=sessions.of_person(doors, who, ask.now),
         standing=STANDING,
     )
@@ -68,7 +68,7 @@ def trail(ask: Ask) -> Response:
 
 def _people(ask: Ask, refusal: Refused | None = None) -> Response:
     asked = ask.query.get("q", "").strip()
-    everybody = accounts.every(ask.site.doors)
+    everybody = accounts_apart(ask.site.at_hand(), accounts.every(ask.site.doors))
     seated = seated_at(ask.site.at_hand(), asked)
     found = [
         each

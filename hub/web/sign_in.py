@@ -6,6 +6,7 @@ from starlette.routing import Route
 from hub.auth import accounts, devices, forms, sign_in
 from hub.auth.sessions import Entered
 from hub.meeting.hours import clock_shape
+from hub.meeting.namesakes import with_apart
 from hub.meeting.words import Refused
 from hub.web import desks, visit
 from hub.web.asking import Ask, posted, shown
@@ -100,7 +101,7 @@ def _pin(
         refusal=refusal,
         mark=_mark(ask),
         caller=caller,
-        name=name,
+        name=with_apart(ask.site.at_hand(), person, name),
         without=without,
         desk=not without and desks.is_desk(ask) and desks.leads(ask, person),
     )

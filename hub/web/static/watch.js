@@ -24,7 +24,7 @@ const day = (at) => new Date((at + HALL_US) / 1000).toISOString().slice(0, 10).s
 const ms = (value) => (value === undefined ? words.none : say("ms", { n: numbers.format(value) }));
 const bytes = (n) => (n >= 1e6 ? say("mb", { n: numbers.format(n / 1e6) }) : say("kb", { n: numbers.format(n / 1e3) }));
 /** Without marks; `đ` is a letter of its own that no normal form takes apart. */
-const fold = (text) => text.normalize("NFD").replace(/\p{M}/gu, "").toLowerCase().replaceAll("đ", "d");
+const fold = (text) => text.normalize("NFD").replace(/\p{M}/gu, "").toLowerCase().replaceAll("đ", "d").replaceAll("ƀ", "b").replace(/['’]/gu, " ");
 
 const looks = new Map();
 let newest = 0;

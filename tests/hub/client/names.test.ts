@@ -61,3 +61,11 @@ test("a seat or number finds a person too", () => {
 test("nothing typed means everybody", () => {
   assert.equal(found("").length, PEOPLE.length);
 });
+
+test("an Ê Đê name is called, listed and found by its given name", () => {
+  const names = ["Vi Văn An", "Y Ƀhĭ Êban", "H' Dun Buôn Yă", "H’Nơ Čil"];
+  assert.deepEqual(names.map(given), ["An", "Ƀhĭ", "Dun", "Nơ"]);
+  assert.deepEqual(sorted([...names].reverse(), self), names);
+  assert.deepEqual(find(names, "y bhi", self), [names[1]]);
+  for (const typed of ["h'no", "h no", "no cil"]) assert.deepEqual(find(names, typed, self), [names[3]]);
+});

@@ -76,3 +76,11 @@ def test_each_typed_word_needs_a_word_of_its_own() -> None:
 def test_any_text_has_its_place_and_composition_makes_no_difference(one: str, other: str) -> None:
     assert (sort_key(one) < sort_key(other)) + (sort_key(other) < sort_key(one)) <= 1
     assert found(unicodedata.normalize("NFD", one), one)
+
+
+def test_an_e_de_name_is_called_listed_and_found_by_its_given_name() -> None:
+    names = ["Vi Văn An", "Y Ƀhĭ Êban", "H' Dun Buôn Yă", "H\u2019Nơ Čil"]
+    assert [given(name) for name in names] == ["An", "Ƀhĭ", "Dun", "Nơ"]
+    assert in_order(*reversed(names)) == names
+    assert found("y bhi", names[1])
+    assert all(found(typed, names[3]) for typed in ("h'no", "h no", "no cil"))
