@@ -87,9 +87,12 @@ def _allowed(ask: Ask) -> frozenset[Role]:
     return rule.allowed
 
 
-def do(ask: Ask, found: Held, *commands: Command) -> None:
-    """Ask for changes as whoever is signed in; a form sent twice changes things once."""
-    wishes = [(command_id(ask, step), command) for step, command in enumerate(commands)]
+def do(ask: Ask, found: Held, *commands: Command, first: int = 0) -> None:
+    """Ask for changes as whoever is signed in; a form sent twice changes things once.
+
+    Each is decided by itself. A form that asks again numbers its commands on from `first`.
+    """
+    wishes = [(command_id(ask, step), command) for step, command in enumerate(commands, first)]
     ask.site.sessions.ask(found.number, asked_by(ask), wishes)
 
 

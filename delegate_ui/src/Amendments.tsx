@@ -12,7 +12,7 @@ import { explain } from "../../hub/client/why.ts";
 import { LONGEST_AMENDMENT, LONGEST_PLACE, amendsSomething, mayAmend, mayTakeBack, settledBy, tooLate } from "./amending.ts";
 import { FormEdge } from "./FormEdge.tsx";
 import { Panel } from "./Panel.tsx";
-import { nameOf } from "./people.ts";
+import { nameOf, ownName } from "./people.ts";
 import type { Tablet, View } from "./tablet.ts";
 import { reasonText, say } from "./words.ts";
 
@@ -152,7 +152,7 @@ export function AmendEdge({ tablet }: { tablet: Tablet }): JSX.Element {
   };
   return (
     <FormEdge
-      tablet={tablet} hint={say("tablet.amend_hint", { name: tablet.live.parts.own.value?.name ?? "" })} bold={say(some ? "tablet.amend_unsent" : "tablet.amend")}
+      tablet={tablet} hint={say("tablet.amend_hint", { name: ownName(tablet.live.parts.people.value, tablet.live.parts.own.value) })} bold={say(some ? "tablet.amend_unsent" : "tablet.amend")}
       off={missing(tablet)} because={lateFor(tablet, draft.value.item)}
       aside={some ? { label: say("tablet.writing_drop"), onPress: throwAway } : undefined}
       gold={{ act: "send_amendment", label: say("tablet.amend_send"), icon: "page", onAct: () => void propose(tablet) }}

@@ -13,7 +13,7 @@ import { otherActs } from "./acts.ts";
 import { MicrophoneTab } from "./Microphone.tsx";
 import { callOf } from "./notices.ts";
 import { inPrivate } from "./page.ts";
-import { belongsTo, siteOf } from "./people.ts";
+import { belongsTo, ownName, siteOf } from "./people.ts";
 import type { Tablet } from "./tablet.ts";
 import { say } from "./words.ts";
 
@@ -27,7 +27,7 @@ export function Header({ tablet }: { tablet: Tablet }): JSX.Element {
     <header class="top">
       <Logo />
       <div class="who">
-        <b>{me?.name}</b>
+        <b>{ownName(people.value, me)}</b>
         <span><RecordingMark on={tablet.live.media.recording} /><Marked session={session.value} />{inPrivate(session.value) && <b class="tag">{say("tablet.private")}</b>}{facts.filter(Boolean).join(" · ")}</span>
       </div>
       <MicrophoneTab tablet={tablet} />

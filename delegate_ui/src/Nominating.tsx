@@ -10,7 +10,7 @@ import {
   LONGEST_NAME, LONGEST_POSTS, type NominationDraft, delegatesFound, isoDay, missingIn, nameIn, namesSomebody, nominationOf, postOf, stands,
 } from "./nominating.ts";
 import { Panel } from "./Panel.tsx";
-import { belongsTo } from "./people.ts";
+import { belongsTo, ownName } from "./people.ts";
 import type { Tablet } from "./tablet.ts";
 import { say } from "./words.ts";
 
@@ -116,7 +116,7 @@ function Outside({ tablet }: { tablet: Tablet }): JSX.Element {
 function Myself({ tablet }: { tablet: Tablet }): JSX.Element | null {
   const { own, people } = tablet.live.parts;
   if (own.value === undefined) return null;
-  return <div class="chosen"><div><b class="serif">{own.value.name}</b><span class="k">{belongsTo(people.value, own.value.person)}</span></div></div>;
+  return <div class="chosen"><div><b class="serif">{ownName(people.value, own.value)}</b><span class="k">{belongsTo(people.value, own.value.person)}</span></div></div>;
 }
 
 function missing(tablet: Tablet): string | undefined {
@@ -155,7 +155,7 @@ export function NominateSure({ tablet }: { tablet: Tablet }): JSX.Element {
           <p class="k over">{say("tablet.nominate_sure_post")}</p>
           <p class="l0"><b>{post.name}</b></p>
           <p class="k">{election?.title}</p>
-          <p class="over">{draft.who !== "self" && <>{say("tablet.nominate_sure_by", { name: own.value.name })}<br /></>}{say("tablet.nominate_sure_then")}</p>
+          <p class="over">{draft.who !== "self" && <>{say("tablet.nominate_sure_by", { name: ownName(people.value, own.value) })}<br /></>}{say("tablet.nominate_sure_then")}</p>
         </div>
       )}
     </Panel>

@@ -6,12 +6,14 @@ import { numberOf } from "../../hub/client/figures.ts";
 import { hour, moment } from "../../hub/client/format.ts";
 import { HalfDrum } from "../../hub/client/parts/HalfDrum.tsx";
 import { Icon } from "../../hub/client/parts/Icon.tsx";
-import type { SessionPart, SittingShape } from "../../hub/client/protocol.ts";
+import type { GroupRoomShape, SessionPart, SittingShape } from "../../hub/client/protocol.ts";
 import { Listed, Private, matterOn } from "./Asked.tsx";
 import { OpenElections } from "./Elections.tsx";
 import { Floor } from "./Floor.tsx";
 import { StageFilms } from "./StageFilms.tsx";
 import { momentOf, sittingAtHand } from "./page.ts";
+import { nameOf } from "./people.ts";
+import { meetsNow } from "./rooming.ts";
 import { OpenLists, Proceedings, Summaries } from "./Series.tsx";
 import type { Tablet } from "./tablet.ts";
 import { VotePanel } from "./VotePanel.tsx";
@@ -35,7 +37,8 @@ function UnderWay({ tablet, id }: { tablet: Tablet; id: string | undefined }): J
   const agenda = tablet.live.parts.agenda.value;
   const item = agenda?.items[id ?? ""];
   const number = numberOf(agenda, id);
-  const next = agenda?.items[agenda.next ?? ""];
+  const group = groupAhead(tablet);
+  const next = group ? undefined : agenda?.items[agenda.next ?? ""];
   const room = tablet.live.parts.session.value?.rooms[tablet.live.welcome.value?.room ?? "hall"];
   return (
     <section class="pn now going" aria-labelledby="title" tabIndex={0}>
@@ -44,9 +47,10 @@ function UnderWay({ tablet, id }: { tablet: Tablet; id: string | undefined }): J
         {room?.kind === "group" && <p class="k"><b>{say("tablet.group_room", { room: room.name })}</b></p>}
         <div class="k">
           {item && number !== undefined && <><b>{text("words.item", { number })}</b> · </>}
-          {item ? text("words.item_now") : say("tablet.no_item")}
+          {item ? text("words.item_now") : say(group ? "tablet.by_programme" : "tablet.no_item")}
         </div>
-        <h1 class="serif" id="title">{item?.title ?? next?.title ?? say("tablet.no_item_yet")}</h1>
+        <h1 class="serif" id="title">{item?.title ?? next?.title ?? say(group ? "tablet.in_groups" : "tablet.no_item_yet")}</h1>
+        {group && <MyGroup tablet={tablet} group={group} />}
         {!item && next && <div class="k">{text("words.next")}</div>}
         {item?.presenter && <div class="k">{say("tablet.presents", { name: item.presenter })}</div>}
       </div>
@@ -60,6 +64,22 @@ function UnderWay({ tablet, id }: { tablet: Tablet; id: string | undefined }): J
         </div>
       </Floor>
     </section>
+  );
+}
+
+/** A group may discuss without a desk; then no tablet is led into its room, and it has to be named here. */
+function groupAhead(tablet: Tablet): GroupRoomShape | undefined {
+  const { own, groups, agenda, session } = tablet.live.parts;
+  const group = groups.value?.rooms[groups.value.places?.[own.value?.person ?? ""] ?? ""];
+  return group && group.item === undefined && meetsNow(group, agenda.value, session.value?.sitting) ? group : undefined;
+}
+
+function MyGroup({ tablet, group }: { tablet: Tablet; group: GroupRoomShape }): JSX.Element {
+  return (
+    <>
+      <p><b>{say("tablet.my_group", { room: group.name })}</b></p>
+      {group.presiding && <p class="k">{say("tablet.group_leader", { name: nameOf(tablet.live.parts.people.value, group.presiding) })}</p>}
+    </>
   );
 }
 

@@ -19,6 +19,7 @@ import { nameOf } from "./people.ts";
 import { revealed, stateOf } from "./seats.ts";
 import { Proceedings, Summaries } from "./Series.tsx";
 import type { Tablet } from "./tablet.ts";
+import { showsResult } from "./voting-face.ts";
 import { say } from "./words.ts";
 
 export function ItemView({ tablet, id }: { tablet: Tablet; id: string }): JSX.Element {
@@ -47,13 +48,15 @@ const REVEALED: readonly SeatState[] = [
 ];
 
 export function SeatsView({ tablet }: { tablet: Tablet }): JSX.Element {
-  const { plan, people, session, attendance, floor, vote } = tablet.live.parts;
+  const { plan, people, session, attendance, floor, vote, agenda } = tablet.live.parts;
   const counts = attendance.value;
   const note = counts && say("tablet.present_of", { present: counts.present, total: counts.total });
-  const shown = { attendance: attendance.value, floor: floor.value, vote: vote.value };
+  const current = showsResult(vote.value, agenda.value?.under_way, tablet.putAway.value) ? vote.value : undefined;
+  const shown = { attendance: attendance.value, floor: floor.value, vote: current };
   const state = stateOf(shown);
   return (
     <Panel tablet={tablet} title={say("tablet.seats")} {...(note ? { note } : {})} fixed>
+      {current && revealed(shown) && <p class="seats-of">{say("tablet.seats_of_vote", { title: current.title })}</p>}
       <div class="seating">
         {plan.value && session.value && (
           <SeatPlan

@@ -1,11 +1,16 @@
 /** Names of people and their groups, short enough for a line. */
 
-import type { FloorPart, PeoplePart, QueueShape, SessionPart, SpeechShape } from "../../hub/client/protocol.ts";
+import type { FloorPart, OwnPart, PeoplePart, QueueShape, SessionPart, SpeechShape } from "../../hub/client/protocol.ts";
 import { siteName } from "../../hub/client/scenes/plan.ts";
 import type { Line, TabletKey } from "./words.ts";
 
 export function nameOf(people: PeoplePart | undefined, person: string): string {
   return people?.people[person]?.name ?? person;
+}
+
+/** My name as the others read it, told apart from a namesake's. */
+export function ownName(people: PeoplePart | undefined, own: OwnPart | undefined): string {
+  return people?.people[own?.person ?? ""]?.name ?? own?.name ?? "";
 }
 
 /** The delegate group; of whoever is in none, what they are. */

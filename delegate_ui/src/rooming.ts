@@ -1,6 +1,6 @@
 /** Where this tablet belongs: in the room of its person's group while that discusses, else where it came from. */
 
-import type { SessionPart } from "../../hub/client/protocol.ts";
+import type { AgendaPart, GroupRoomShape, SessionPart } from "../../hub/client/protocol.ts";
 
 export interface Whereabouts {
   /** The room this page is connected with. */
@@ -25,4 +25,14 @@ const IN_ROOM: ReadonlySet<string> = new Set(["AskToSpeak", "WithdrawRequest", "
 
 export function happensIn(name: string, here: string, session: SessionPart | undefined): boolean {
   return IN_ROOM.has(name) && session?.rooms[here]?.kind === "group";
+}
+
+/** Whether a group has its discussion before it: that is the hall's item, or the first thing left in this sitting. */
+export function meetsNow(group: GroupRoomShape, agenda: AgendaPart | undefined, sitting: string | undefined): boolean {
+  if (agenda === undefined) return false;
+  const all = agenda.order.flatMap((id) => agenda.items[id] ?? []);
+  const left = all.find((one) => one.sitting === sitting && (one.stage === "planned" || one.stage === "under_way"));
+  const due = agenda.items[agenda.under_way ?? ""] ?? left;
+  const over = group.ended !== undefined && agenda.items[group.ended]?.sitting === sitting;
+  return due?.kind === "group_discussion" && !over;
 }

@@ -15,9 +15,9 @@ export function stateOf(shown: Shown): (seat: Seat) => SeatState {
   return ({ person }) => seatState(person === undefined ? undefined : { ...facts(person, shown), shutOut: isShutOut(shown.attendance, person) }, phase);
 }
 
-/** How each voted is before these eyes, until another vote is prepared. */
-export function revealed({ vote }: Shown): boolean {
-  return vote?.stage === "declared" && vote.choices !== undefined;
+/** How each voted is before these eyes, until somebody speaks. */
+export function revealed({ vote, floor }: Shown): boolean {
+  return vote?.stage === "declared" && vote.choices !== undefined && floor?.speech === undefined;
 }
 
 function talking(person: string, { attendance, floor }: Shown): SeatFacts {

@@ -1225,12 +1225,17 @@ export interface SummaryShape {
   readonly plenary?: string;
 }
 
-/** Part `groups`: the rooms in which groups discuss, and their summaries. */
+/**
+ * Part `groups`: the rooms in which groups discuss, and their summaries.
+ *
+ * `places` is the room of each delegate, leader and secretary, whether or not it discusses.
+ */
 export interface GroupsPart {
   readonly rooms: Readonly<Record<string, GroupRoomShape>>;
   readonly order: readonly string[];
   readonly summaries: Readonly<Record<string, SummaryShape>>;
   readonly summaries_order: readonly string[];
+  readonly places?: Readonly<Record<string, string>>;
 }
 
 /**

@@ -39,9 +39,13 @@ class SummaryShape(Shape, frozen=True):
 
 
 class GroupsPart(Shape, frozen=True):
-    """Part `groups`: the rooms in which groups discuss, and their summaries."""
+    """Part `groups`: the rooms in which groups discuss, and their summaries.
+
+    `places` is the room of each delegate, leader and secretary, whether or not it discusses.
+    """
 
     rooms: dict[str, GroupRoomShape]
     order: tuple[str, ...]
     summaries: dict[str, SummaryShape]
     summaries_order: tuple[str, ...]
+    places: dict[str, str] | None = None

@@ -18,7 +18,8 @@ TURNS = frozenset({RequestStage.SPOKEN, RequestStage.SPEAKING})
 
 def groups_part(meeting: Meeting) -> shapes.GroupsPart | None:
     """Return every group's room and summary; nothing where no groups meet in rooms."""
-    members = Counter(groups_places(meeting).values())
+    places = groups_places(meeting)
+    members = Counter(places.values())
     rooms = {key: _room(meeting, key, members[key]) for key in group_rooms(meeting)}
     if not rooms:
         return None
@@ -26,8 +27,13 @@ def groups_part(meeting: Meeting) -> shapes.GroupsPart | None:
         key: _summary(meeting, key, one) for key, one in meeting.procedure.summaries.items()
     }
     order = tuple(sorted(summaries, key=lambda key: [*rooms].index(summaries[key].room)))
+    led = {who: key for key, one in rooms.items() for who in (one.presiding, one.secretary) if who}
     return shapes.GroupsPart(
-        rooms=rooms, order=tuple(rooms), summaries=summaries, summaries_order=order
+        rooms=rooms,
+        order=tuple(rooms),
+        summaries=summaries,
+        summaries_order=order,
+        places=places | led,
     )
 
 

@@ -13,6 +13,7 @@ from hub.meeting.kinds import ItemKind
 from hub.meeting.programme import LONGEST, PREPARING, ChangeItem
 from hub.meeting.words import Refused
 from hub.web.asking import Ask, posted, shown
+from office.details.rules import moved_along
 from office.importing.by_hand import KINDS
 from office.rendering import day, show
 from office.visiting import Held, do, held, refuse_changed
@@ -64,7 +65,10 @@ def correct(ask: Ask) -> Response:
     try:
         if changed:
             refuse_changed(ask, was)
-            do(ask, found, _wish(part, id, new, changed, ask.form.get("reason", "")))
+            wish = _wish(part, id, new, changed, ask.form.get("reason", ""))
+            do(ask, found, wish)
+            if isinstance(wish, CorrectSession):
+                do(ask, found, *moved_along(found.meeting, wish.details), first=1)
     except Refused as refusal:
         return front(ask, refusal)
     return ask.go(f"{found.path}?saved")

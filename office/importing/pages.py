@@ -18,10 +18,13 @@ from hub.meeting.words import Refused
 from hub.web.asking import Ask, posted, shown
 from office.importing import by_hand
 from office.importing.rules import (
+    as_convened,
     carried_over,
     differences,
     kept_staff,
     refuse_more_rights,
+    settled,
+    with_leaders,
 )
 from office.matching.rules import Matched, known_people, matched
 from office.rendering import show
@@ -98,8 +101,11 @@ class ImportPages:
         prepared = _prepared(ask, kept.read, target)
         if prepared.refusal or not kept.read.acceptable:
             return self._preview(ask, target)
+        plan = prepared.plan
+        if prepared.target and ask.form.get("details") == "stored":
+            plan = as_convened(plan, prepared.target.meeting)
         try:
-            number = _store(ask, prepared.plan, prepared.target, kept.name)
+            number = _store(ask, plan, prepared.target, kept.name)
         except Refused as refusal:
             return self._preview(ask, target, refusal)
         self.uploads.forget(ask)
@@ -123,6 +129,7 @@ class ImportPages:
             acceptable=reading.acceptable and (refusal is None or answered),
             planned=reading.plan,
             targets=_replaceable(ask)[:MOST_OFFERED],
+            chosen=ask.form.get("details"),
             answers=_answers(ask),
             **_to_be_stored(prepared),
         )
@@ -130,12 +137,13 @@ class ImportPages:
 
 def _to_be_stored(prepared: Prepared) -> dict[str, Any]:
     plan, before = prepared.plan, prepared.before
+    found = differences(before, plan) if prepared.target and before else None
     return {
         "plan": plan,
         "target": prepared.target,
         "match": prepared.match,
         "kept": kept_staff(prepared.match.plan, before) if before else (),
-        "differences": differences(before, plan) if prepared.target and before else None,
+        "differences": found and settled(found, prepared.match),
         "picture": picture_of(plan.seats, plan.people),
         "names": {person.id: person.name for person in plan.people},
     }
@@ -189,6 +197,7 @@ def _prepared(ask: Ask, reading: Reading, target: str) -> Prepared:
     before = found.meeting if found else _current(ask)
     match, refusal = _matched(ask, plan_of(reading.plan), before)
     plan = _marked(ask, carried_over(match.plan, before))
+    plan = with_leaders(plan, found.meeting) if found else plan
     try:
         if found and (begun(found.meeting) or found.meeting.sitting):
             raise Refused("session_begun")

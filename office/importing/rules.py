@@ -3,20 +3,24 @@
 from __future__ import annotations
 
 from collections import Counter
+from operator import attrgetter
 from typing import TYPE_CHECKING
 
 from msgspec import Struct
 from msgspec.structs import replace
 
+from hub.meeting.convening import OF_SESSION, OF_SITTING
 from hub.meeting.membership import STAFF
 from hub.meeting.people import Person, Role
+from hub.meeting.state import Sitting
 from hub.meeting.words import HALL, Refused
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
     from hub.meeting.session import Plan
-    from hub.meeting.state import Item, Meeting, SeatPlan
+    from hub.meeting.state import Item, Meeting, Room, SeatPlan
+    from office.matching.rules import Matched
 
 STANDING = frozenset({Role.ADMINISTRATOR, Role.TECHNICIAN})
 
@@ -24,6 +28,11 @@ STANDING = frozenset({Role.ADMINISTRATOR, Role.TECHNICIAN})
 class Differences(Struct, frozen=True):
     """What replacing a session's plan would change, in the order of the new one."""
 
+    details: tuple[tuple[str, str, str], ...] = ()  # which, as stored, as in the file
+    sittings: tuple[tuple[Sitting, Sitting], ...] = ()
+    sittings_added: tuple[str, ...] = ()
+    sittings_gone: tuple[str, ...] = ()
+    rooms_changed: tuple[str, ...] = ()
     items_added: tuple[str, ...] = ()
     items_gone: tuple[str, ...] = ()
     items_changed: tuple[str, ...] = ()
@@ -51,6 +60,26 @@ def carried_over(plan: Plan, before: Meeting | None) -> Plan:
         person if person.room in rooms else replace(person, room=HALL) for person in people
     )
     return replace(plan, people=people, seats=seats, settings=before.settings, rules=before.rules)
+
+
+def with_leaders(plan: Plan, before: Meeting) -> Plan:
+    """Return a plan whose unchanged groups keep leader and secretary: no file names those."""
+    listed = {person.id: person.id for person in plan.people}
+
+    def led(room: Room) -> Room:
+        was = before.rooms.get(room.id)
+        if was is None or room.id == HALL or set(was.groups) != set(room.groups):
+            return room
+        leader, secretary = listed.get(was.presiding or ""), listed.get(was.secretary or "")
+        return replace(room, presiding=leader, secretary=secretary)
+
+    return replace(plan, rooms=tuple(map(led, plan.rooms)))
+
+
+def as_convened(plan: Plan, before: Meeting) -> Plan:
+    """Return a plan with the stored details of the session and of the sittings it still has."""
+    sittings = tuple(before.sittings.get(one.id, one) for one in plan.sittings)
+    return replace(plan, session=before.session, sittings=sittings)
 
 
 def kept_staff(plan: Plan, before: Meeting) -> tuple[Person, ...]:
@@ -92,7 +121,8 @@ def differences(before: Meeting, plan: Plan) -> Differences:
     new_titles = Counter(item.title for item in plan.items)
     known = {item.title: _content(item) for item in old}
     people = {person.id: person for person in plan.people}
-    return Differences(
+    return replace(
+        _of_convening(before, plan),
         items_added=tuple((new_titles - old_titles).elements()),
         items_gone=tuple((old_titles - new_titles).elements()),
         items_changed=tuple(
@@ -105,6 +135,42 @@ def differences(before: Meeting, plan: Plan) -> Differences:
         people_gone=tuple(one for one in before.people.values() if one.id not in people),
         people_changed=tuple(one for one in plan.people if before.people.get(one.id, one) != one),
     )
+
+
+def settled(found: Differences, match: Matched) -> Differences:
+    """Return the differences without those still asked about: they are neither new nor gone yet."""
+    maybe = {one.person.id for doubt in match.open for one in doubt.among}
+    return replace(
+        found,
+        people_added=tuple(one for one in found.people_added if one.id not in match.unsure),
+        people_gone=tuple(one for one in found.people_gone if one.id not in maybe),
+    )
+
+
+def _of_convening(before: Meeting, plan: Plan) -> Differences:
+    details = (
+        (key, getattr(before.session, key), getattr(plan.session, key)) for key in OF_SESSION
+    )
+    old, new = before.sittings, {one.id: one for one in plan.sittings}
+    said = attrgetter(*OF_SITTING)
+    pairs = ((old.get(key, one), one) for key, one in new.items())
+    return Differences(
+        details=tuple((key, was, now) for key, was, now in details if was != now),
+        sittings=tuple((was, now) for was, now in pairs if said(was) != said(now)),
+        sittings_added=tuple(one.title for key, one in new.items() if key not in old),
+        sittings_gone=tuple(one.title for key, one in old.items() if key not in new),
+        rooms_changed=tuple(
+            sorted({room[0] for room in _rooms(before.rooms.values()) ^ _rooms(plan.rooms)})
+        ),
+    )
+
+
+def _rooms(rooms: Iterable[Room]) -> set[tuple[str, object]]:
+    return {
+        (one.name, (one.presiding, one.secretary, frozenset(one.groups), frozenset(one.members)))
+        for one in rooms
+        if one.id != HALL and not one.aside
+    }
 
 
 def _content(item: Item) -> tuple[object, ...]:

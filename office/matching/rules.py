@@ -56,6 +56,7 @@ class Matched(Struct, frozen=True):
     doubts: tuple[Doubt, ...]
     open: tuple[Doubt, ...]
     moved: tuple[tuple[Person, str], ...]  # rows that get another id than the file says
+    unsure: frozenset[str]  # the ids that the rows of open doubts have meanwhile
 
 
 def known_people(accounts: Mapping[str, str], recent: Iterable[Meeting]) -> list[Known]:
@@ -86,7 +87,8 @@ def matched(plan: Plan, known: Sequence[Known], answers: Mapping[str, str]) -> M
     ids |= _fresh([one.id for one in plan.people if one.id not in ids], known)
     asked = {doubt.row for doubt in unanswered}
     moved = ((one, ids[one.id]) for one in plan.people if one.id not in {ids[one.id], *asked})
-    return Matched(_under(plan, ids), doubts, tuple(unanswered), tuple(moved))
+    unsure = frozenset(ids[row] for row in asked)
+    return Matched(_under(plan, ids), doubts, tuple(unanswered), tuple(moved), unsure)
 
 
 def spelt(name: str) -> str:

@@ -41,8 +41,8 @@ if TYPE_CHECKING:
     from hub.meeting.state import Attendance
 
 MOST_COPIES = 500
-KEYS = ("roll", "named", "ballots", "minutes", "series", "programme")
-ANNEXES = frozenset({"series", "programme"})
+KEYS = ("roll", "named", "ballots", "minutes", "results", "series", "programme")
+ANNEXES = frozenset({"results", "series", "programme"})
 
 
 class Asked(Struct, frozen=True, kw_only=True):

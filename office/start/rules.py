@@ -3,13 +3,15 @@
 from __future__ import annotations
 
 from typing import TYPE_CHECKING
+from urllib.parse import quote
 
 from msgspec import Struct
 
 from hub.auth.rights import ATTENDING
-from hub.meeting.discussion import groups_places
-from hub.meeting.kinds import ItemKind
+from hub.meeting.discussion import group_rooms, groups_places
+from hub.meeting.kinds import ItemKind, Stage
 from hub.meeting.words import HALL
+from office.details.rules import astray
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterable, Mapping
@@ -53,6 +55,7 @@ def checklist(
     items = len(meeting.agenda)
     return (
         Step("agenda", items, max(items, 1), "/office/import"),
+        *_days(meeting, path),
         Step("people", len(delegates), max(len(delegates), 1), f"{path}/people"),
         Step("accounts", known, len(meeting.people), f"{path}/people"),
         Step("seats", seated, len(delegates), f"{path}/seats"),
@@ -86,7 +89,20 @@ def _groups(meeting: Meeting, path: str) -> tuple[Step, ...]:
     if not any(meeting.items[key].kind is discussed for key in meeting.agenda):
         return ()
     delegates = sum(person.mandate for person in meeting.people.values())
-    return (Step("groups", len(groups_places(meeting)), delegates, f"{path}/groups"),)
+    # Groups may discuss without a desk, so a missing leader is said and holds nothing up.
+    rooms = (meeting.rooms[key] for key in group_rooms(meeting))
+    unled = ", ".join(room.name for room in rooms if not (room.presiding and room.secretary))
+    how = "unled" if unled else "how"
+    return (Step("groups", len(groups_places(meeting)), delegates, f"{path}/groups", how, unled),)
+
+
+def _days(meeting: Meeting, path: str) -> tuple[Step, ...]:
+    """Return a line for sittings still to come that lie outside the session's days, if any do."""
+    wrong = [one for one in astray(meeting, meeting.session) if one.stage is Stage.PLANNED]
+    if not wrong:
+        return ()
+    first = f"{path}/details?sitting={quote(wrong[0].id)}"
+    return (Step("days", 0, 1, first, name="; ".join(one.title for one in wrong)),)
 
 
 def has_both(accounts: Mapping[str, Account], person: str) -> bool:

@@ -33,6 +33,21 @@ function sendOnce() {
   }
 }
 
+/** Nothing tells a page that its download has come: for a minute after a print, it asks who has a card now. */
+function followCards() {
+  const form = document.querySelector("[data-issues]");
+  const look = async () => {
+    const asked = await fetch(form.dataset.issues, { signal: AbortSignal.timeout(5000) });
+    const fresh = new DOMParser().parseFromString(await asked.text(), "text/html");
+    for (const cell of fresh.querySelectorAll("[data-has]")) {
+      form.querySelector(`[data-has="${CSS.escape(cell.dataset.has)}"]`)?.replaceWith(cell);
+    }
+  };
+  form?.addEventListener("submit", () => {
+    for (const seconds of [1, 2, 4, 8, 15, 30, 60]) setTimeout(() => { look().catch(() => {}); }, seconds * 1000);
+  });
+}
+
 /** On a narrow screen the ways of a session run off the edge: where one is should be seen. */
 function showWhere() {
   for (const here of document.querySelectorAll("nav [aria-current]")) {
@@ -79,4 +94,5 @@ playClips();
 showWhere();
 tickAll();
 sendOnce();
+followCards();
 printNow();

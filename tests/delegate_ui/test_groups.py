@@ -69,3 +69,15 @@ async def test_the_summaries_stand_under_the_plenary_discussion(
     await tablet.page.get_by_text("Tổng hợp ý kiến thảo luận tổ").wait_for()
     await tablet.page.get_by_text(POINTS[0]).wait_for()
     await looked_over(tablet, f"group-summaries-{size[0]}")
+
+
+async def test_my_group_is_named_though_its_desk_has_begun_nothing(hall: Hall) -> None:
+    plan = planned()
+    items = tuple(item for item in plan.items if item.id in ("g", DISCUSSION))
+    await hall.open(OPENED, present(*OTHERS, HA), plan=replace(plan, items=items))
+    tablet = await hall.tablet(size=PHONE)
+    named = tablet.page.get_by_text("Mời đại biểu dự tại Tổ thảo luận số 7")
+    await named.wait_for()
+    await looked_over(tablet, "group-ahead")
+    await hall.ask(StartItem(item=DISCUSSION))
+    await named.wait_for(state="detached")

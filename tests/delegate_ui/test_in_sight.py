@@ -7,8 +7,10 @@ import re
 from typing import TYPE_CHECKING
 
 import pytest
+from msgspec.structs import replace
 from playwright.async_api import expect
 
+from hub.meeting.agenda import FinishItem, StartItem
 from hub.meeting.closed import DecidePrivacy
 from hub.meeting.floor import GiveFloorTo
 from hub.meeting.kinds import RequestKind
@@ -17,7 +19,16 @@ from hub.meeting.vote_opening import OpenVote, PrepareVote
 from hub.meeting.vote_results import DeclareResult
 from tests.browsing import pictured
 from tests.delegate_ui.conftest import LANDSCAPE, PHONE
-from tests.delegate_ui.sitting import CHAIR, HA, INVITEE, RESOLUTION_TITLE, SITTING
+from tests.delegate_ui.sitting import (
+    CHAIR,
+    DISCUSSION,
+    HA,
+    INVITEE,
+    RESOLUTION,
+    RESOLUTION_TITLE,
+    SITTING,
+    council,
+)
 from tests.delegate_ui.test_look import ARTEFACTS, TALKING, VOTING, looked_over
 from tests.pace import PATIENCE_MS
 
@@ -110,3 +121,24 @@ async def test_an_open_microphone_shows_on_any_page(hall: Hall) -> None:
     await hall.ask(GiveFloorTo(person=INVITEE, kind=RequestKind.EXPLANATION))
     await guest.says("Mời quý vị phát biểu")
     await live.wait_for(state="detached")
+
+
+async def test_a_phone_says_whose_it_is_and_of_which_vote_its_seats_tell(hall: Hall) -> None:
+    plan = council(demonstration=False)
+    alike = (replace(one, name="Lê Hà") if one.id in (HA, "D15") else one for one in plan.people)
+    await hall.open(*VOTING, plan=replace(plan, people=tuple(alike)))
+    tablet = await hall.tablet(size=PHONE)
+    page, vote = tablet.page, await hall.vote(seconds=600)
+    await tablet.choice("for").click()
+    await tablet.mine("Đã ghi nhận lúc")
+    await hall.ask(CloseVote(vote=vote))
+    await hall.ask(DeclareResult(vote=vote))
+    await page.locator(".vd").wait_for()
+    assert re.fullmatch(r"Lê Hà \(S\d+\)", await page.locator(".top .who > b").inner_text())
+    await tablet.other("Sơ đồ chỗ ngồi")
+    assert RESOLUTION_TITLE in await page.locator(".seats-of").inner_text()
+    await looked_over(tablet, "seats-of-vote")
+    assert await page.locator(".view .ph small").evaluate("e => e.scrollWidth <= e.clientWidth")
+    await hall.ask(FinishItem(item=RESOLUTION))
+    await hall.ask(StartItem(item=DISCUSSION))
+    await page.locator(".keys").get_by_text("Có mặt").wait_for()

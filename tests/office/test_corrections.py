@@ -8,7 +8,8 @@ from office.written import iso_time
 from tests.hub.meeting.sentences import CHAIR
 from tests.office.conftest import ROOT
 from tests.office.forms import filled
-from tests.office.secretariat import ONE, Secretariat
+from tests.office.importing.test_pages import IMPORT, session_file
+from tests.office.secretariat import ONE, Secretariat, Visitor
 
 DETAILS, CHANGE = f"{ONE}/details", f"{ONE}/settings/change"
 
@@ -65,3 +66,45 @@ def test_what_is_no_day_or_hour_is_not_guessed(day: str, hour: str) -> None:
 def test_no_page_leaves_the_order_of_a_date_to_the_browser() -> None:
     pages = (ROOT / "office").rglob("*.html")
     assert [one for one in pages if 'type="date' in one.read_text("utf-8")] == []
+
+
+def corrects(clerk: Visitor, which: str = "", **typed: str) -> int:
+    clerk.open(DETAILS + which)
+    return clerk.fill_in(DETAILS, **typed).status_code
+
+
+def test_sittings_move_with_the_session_or_the_checklist_names_them(office: Secretariat) -> None:
+    clerk = office.opens().visitor("C1")
+    corrects(clerk, starts="8/12/2026", ends="9/12/2026")
+    corrects(clerk, "?sitting=B2", day="9/12/2026", title="Chiều 09/12/2026")
+    assert corrects(clerk, starts="1/2/2027", ends="2/2/2027", name="") == 400
+    corrects(clerk, starts="31/12/2026", ends="1/1/2027")
+    corrects(clerk, starts="30/12/2026")  # a day more moves nothing
+    assert [(one.title, one.starts, one.ends) for one in office.meeting().sittings.values()] == [
+        ("Sáng", "2026-12-31T08:00", "2026-12-31T11:30"),
+        ("Chiều 01/01/2027", "2027-01-01T14:00", "2027-01-01T17:00"),
+    ]
+    assert "details?sitting" not in clerk.open("/office").text
+    corrects(clerk, starts="31/12/2026", ends="31/12/2026")
+    assert "details?sitting=B2" in clerk.open("/office").text
+    assert "days: Chiều 01/01/2027" in clerk.text()
+
+
+def test_a_file_imported_again_asks_before_it_undoes_corrections(office: Secretariat) -> None:
+    clerk = office.opens().visitor("C1")
+
+    def imports(**answer: str) -> str:
+        clerk.open(f"{IMPORT}?session=1")
+        path = clerk.follow(clerk.hand_in(IMPORT, "moi.json", session_file(), session="1"))
+        shown = clerk.text()
+        assert clerk.send(path.replace("?session=1", "/store"), **answer).status_code == 303
+        return shown
+
+    assert "Sittings gone: 2" in imports()
+    corrects(clerk, venue="Nhà khách")
+    corrects(clerk, "?sitting=S1", until="11h")
+    for answer, stands in (("stored", ("Nhà khách", "11:00")), ("file", ("", "11:30"))):
+        shown, meeting = imports(details=answer), office.meeting()
+        assert all(said in shown for said in ("Nhà khách", "08:00–11:00", "shall stand?"))
+        assert (meeting.session.venue, meeting.sittings["S1"].ends[11:]) == stands
+    assert "shall stand?" not in imports()

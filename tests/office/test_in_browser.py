@@ -240,6 +240,7 @@ def test_cards_are_downloaded_once_and_everybody_is_ticked_by_one_box(
         page.locator(".gold").dblclick()
     assert download.value.suggested_filename.endswith(".pdf")
     assert len(office.audited(Act.PIN_ISSUED)) == 1
+    page.locator("tr:has(:checked) .tag").first.wait_for()
 
 
 def test_a_sheet_prints_itself_when_it_was_opened_to_be_printed(

@@ -98,3 +98,24 @@ def test_a_seat_is_found_however_it_is_written(office: Secretariat) -> None:
         assert '/people/A7"' in admin.open(f"{path}?q=a-02").text
     admin.open(f"{ONE}/seats/print")
     assert "Nguyễn Văn A7 A02 Tổ 7" in admin.text()
+
+
+def test_namesakes_are_told_apart_at_the_door_and_on_its_lists(office: Secretariat) -> None:
+    seats = {"A7": "A02", "A8": "A03"}
+    alike = tuple(
+        replace(one, name="Lê Hùng", group=None, seat=seats[one.id]) if one.id in seats else one
+        for one in people()
+    )
+    admin, tablet = office.opens(plan(people=alike)).visitor("admin"), office.stranger()
+    pin = office.pin_of("A8")
+    tablet.open("/sign-in")
+    assert "Lê Hùng (A03)" in tablet.send("/sign-in/number", number="A8").text
+    tablet.send("/sign-in/pin", pin=pin)
+    for path in ("/office/devices", "/office/people", "/office/people/A8"):
+        assert "Lê Hùng (A03)" in admin.open(path).text
+
+
+def test_the_office_offers_the_sheet_of_all_declared_results(office: Secretariat) -> None:
+    clerk = office.opens().visitor("C1")
+    assert f'action="{ONE}/paper/results"' in clerk.open(f"{ONE}/paper").text
+    assert "DECLARED RESULTS" in clerk.open(f"{ONE}/paper/results").text

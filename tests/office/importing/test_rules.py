@@ -11,10 +11,17 @@ from hub.meeting.kinds import ItemKind
 from hub.meeting.people import Person, Role
 from hub.meeting.session import SessionPlanned
 from hub.meeting.settings import Settings
-from hub.meeting.state import Item, Meeting, Seat, SeatPlan
+from hub.meeting.state import Item, Meeting, Room, Seat, SeatPlan
 from hub.meeting.words import Refused, Stamp
 from office.importing.by_hand import written_plan
-from office.importing.rules import carried_over, differences, fits, kept_staff, refuse_more_rights
+from office.importing.rules import (
+    carried_over,
+    differences,
+    fits,
+    kept_staff,
+    refuse_more_rights,
+    with_leaders,
+)
 from tests.hub.auth.hall import refused
 from tests.hub.meeting.sentences import people, plan
 
@@ -133,3 +140,16 @@ def test_a_written_session_takes_the_people_of_an_earlier_one() -> None:
 )
 def test_a_form_not_filled_in_is_refused(wrong: dict[str, str], reason: str) -> None:
     assert refused(lambda: written_plan(FORM | wrong, None, "vi")) == reason
+
+
+def test_a_group_keeps_its_leaders_or_is_listed_as_changed() -> None:
+    hall, room = plan().rooms[0], Room(id="to1", name="Tổ 1", kind="group", groups=("T1",))
+    before = stored(plan(rooms=(hall, replace(room, presiding="A2", secretary="A3"))))
+    for file, leaders, listed in (
+        (plan(rooms=(hall, room)), ("A2", "A3"), ()),
+        (plan(rooms=(hall, room), people=people()[:2]), ("A2", None), ("Tổ 1",)),
+        (plan(rooms=(hall, replace(room, groups=("T2",)))), (None, None), ("Tổ 1",)),
+    ):
+        new = with_leaders(file, before)
+        assert (new.rooms[1].presiding, new.rooms[1].secretary) == leaders
+        assert differences(before, new).rooms_changed == listed

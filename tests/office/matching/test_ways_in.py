@@ -77,3 +77,13 @@ def test_a_terminal_is_asked(tmp_path: Path) -> None:
             words, stdin=given, env=environment, capture_output=True, check=True, timeout=PATIENCE
         )
     assert "Trần Văn Cường: id DB002" in answer.stderr.decode()
+
+
+def test_whoever_is_still_asked_about_is_neither_new_nor_gone(office: Secretariat) -> None:
+    clerk = office.opens().visitor("C1")
+    clerk.send(f"{handed_in(clerk, FIRST)}/store")
+    clerk.open(f"{handed_in(clerk, CORRECTED)}?session=2")
+    listed = clerk.page.partition('class="differences"')[2].partition("</section>")[0]
+    assert NAMES[2] in listed
+    assert "Trần Văn" not in listed
+    assert "Not counted: 1" in listed

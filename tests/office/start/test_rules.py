@@ -70,3 +70,11 @@ def test_sessions_stand_under_their_years_the_latest_first() -> None:
 def test_without_a_chair_the_last_line_is_never_done() -> None:
     last = desk_step(replace(READY, rooms={"hall": Room(id="hall", name="")}), "/s", {}, 1, "")
     assert (last.key, last.done) == ("chair", False)
+
+
+def test_groups_without_leader_or_secretary_are_named_and_hold_nothing_up() -> None:
+    led = Room(id="1", name="Tổ 1", kind="group", members=("A1",), presiding="A1", secretary="C1")
+    rooms = {"1": led, "2": Room(id="2", name="Tổ 2", kind="group")}
+    items = {"1": replace(ITEM, kind=ItemKind.GROUP_DISCUSSION)}
+    steps = checklist(replace(READY, items=items, rooms=rooms), "/s", {}, 1, True)
+    assert [(one.name, one.done) for one in steps if one.how == "unled"] == [("Tổ 2", True)]
