@@ -15,7 +15,10 @@ export function matterOn(tablet: Tablet, vote: AnyVote): Matter {
 }
 
 export function Listed({ tablet, vote }: { tablet: Tablet; vote: AnyVote }): JSX.Element {
-  return <MatterLines class="listed" lines={matterOn(tablet, vote).lines} />;
+  // A paper sheet is marked on no tablet, so its names stand nowhere else until the result.
+  const onPaper = vote.form === "paper" && vote.sheet_result === undefined ? vote.sheet?.lines : undefined;
+  const persons = onPaper?.map(({ name, posts }) => ({ lead: "", text: [name, posts].filter(Boolean).join(", ") }));
+  return <MatterLines class="listed" lines={persons ?? matterOn(tablet, vote).lines} />;
 }
 
 export function Asked({ tablet, vote, id }: { tablet: Tablet; vote: AnyVote; id: string }): JSX.Element {

@@ -27,12 +27,9 @@ export function happensIn(name: string, here: string, session: SessionPart | und
   return IN_ROOM.has(name) && session?.rooms[here]?.kind === "group";
 }
 
-/** Whether a group has its discussion before it: that is the hall's item, or the first thing left in this sitting. */
+/** Whether a group has its discussion before it: the hall waits for the groups, and this one has not ended. */
 export function meetsNow(group: GroupRoomShape, agenda: AgendaPart | undefined, sitting: string | undefined): boolean {
   if (agenda === undefined) return false;
-  const all = agenda.order.flatMap((id) => agenda.items[id] ?? []);
-  const left = all.find((one) => one.sitting === sitting && (one.stage === "planned" || one.stage === "under_way"));
-  const due = agenda.items[agenda.under_way ?? ""] ?? left;
   const over = group.ended !== undefined && agenda.items[group.ended]?.sitting === sitting;
-  return due?.kind === "group_discussion" && !over;
+  return agenda.in_groups === true && !over;
 }
