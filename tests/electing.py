@@ -189,10 +189,9 @@ async def planned(hall: Electing) -> None:
     await looked_at(page, "desk-names")
 
 
-async def agreed(hall: Electing, step: str, tablet: Tablet) -> None:
+async def agreed(hall: Electing, tablet: Tablet) -> None:
     """Let the whole council agree in an open vote that the desk has suggested."""
     page = hall.desk_page
-    await hall.press(step)
     await page.get_by_role("button", name="Chuẩn bị", exact=True).click()
     await hall.press("Mở biểu quyết")
     vote = await hall.vote()
@@ -205,20 +204,22 @@ async def agreed(hall: Electing, step: str, tablet: Tablet) -> None:
 
 async def list_closed(hall: Electing, tablet: Tablet) -> None:
     """Close the list as the council has decided."""
-    await agreed(hall, "Biểu quyết danh sách ứng cử", tablet)
+    await hall.press("Biểu quyết danh sách ứng cử")
+    await agreed(hall, tablet)
     await hall.press("Chốt danh sách ứng cử")
 
 
 async def board_chosen(hall: Electing, tablet: Tablet) -> None:
-    """Put down the counting committee that the council has chosen."""
-    await agreed(hall, "Biểu quyết thành lập Ban kiểm phiếu", tablet)
-    await hall.press("Ghi nhận Ban kiểm phiếu")
+    """Propose the counting committee by name, and put it down once the council has agreed."""
+    await hall.press("Biểu quyết thành lập Ban kiểm phiếu")
     form = hall.desk_page.get_by_role("dialog")
     for name in BOARD:
         await form.get_by_label("Tìm đại biểu").fill(name)
         await form.get_by_label(name).check()
     await form.get_by_label("Tìm đại biểu").fill("")
     await looked_at(hall.desk_page, "desk-board")
+    await agreed(hall, tablet)
+    await hall.press("Ghi nhận Ban kiểm phiếu")
     await form.get_by_role("button", name="Ghi nhận").click()
     await form.wait_for(state="detached")
 

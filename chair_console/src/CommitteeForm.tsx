@@ -1,21 +1,35 @@
-/** Puts down whom the council has chosen to count: the head, the members, and the open vote that did it. */
+/** Proposes who counts, and puts down whom the council has chosen: the head, the members, and the open vote that did it. */
 
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { PersonShape } from "../../hub/client/protocol.ts";
 import { sayBallot } from "../../hub/client/sheet-words.ts";
-import { openVotes, standing, unrecorded } from "./committee.ts";
+import { boardVote, namedIn, openVotes, standing, unrecorded } from "./committee.ts";
 import type { Desk } from "./desk.ts";
-import { delegatesOf, groupOf, nameOf } from "./facts.ts";
+import { type Facts, delegatesOf, groupOf, nameOf } from "./facts.ts";
 import { FormFrame } from "./FormFrame.tsx";
 import { say } from "./words.ts";
 
 interface Chosen { readonly vote: string; readonly members: readonly string[] }
 
-export function CommitteeForm({ desk }: { desk: Desk }): JSX.Element {
+const SIZE = { least: 3, most: 15 } as const;
+
+function agreed(f: Facts): Chosen {
+  const vote = f.desk?.step?.vote ?? (unrecorded(f, f.agenda?.under_way) ?? openVotes(f)[0])?.id ?? "";
+  return { vote, members: namedIn(f, vote) };
+}
+
+/** A board of the wrong size is refused before the council votes on it, not after. */
+async function propose(desk: Desk, members: readonly string[], item: string | undefined): Promise<boolean> {
+  if (members.length >= SIZE.least && members.length <= SIZE.most) return desk.ask(boardVote(desk.facts.value, members, item));
+  desk.refuse("committee_size", SIZE);
+  return false;
+}
+
+export function CommitteeForm({ desk, proposing }: { desk: Desk; proposing?: { item: string | undefined } }): JSX.Element {
   const f = desk.facts.value;
   const votes = openVotes(f);
-  const [at, write] = useState<Chosen>(() => ({ vote: f.desk?.step?.vote ?? (unrecorded(f, f.agenda?.under_way) ?? votes[0])?.id ?? "", members: [] }));
+  const [at, write] = useState<Chosen>(() => (proposing ? { vote: "", members: [] } : agreed(f)));
   const [find, look] = useState("");
   const named = standing(f);
   const may = delegatesOf(f).filter(({ id, name }) => !named.has(id) && !named.has(name));
@@ -23,14 +37,15 @@ export function CommitteeForm({ desk }: { desk: Desk }): JSX.Element {
   const toggle = (id: string, on: boolean): void => write({ ...at, members: on ? [...at.members, id] : at.members.filter((one) => one !== id) });
   return (
     <FormFrame
-      desk={desk} title={say("desk.record_board")} about={say("desk.record_board_then")} submit={say("desk.record")} wide
-      onSubmit={() => desk.ask({ do: "ChooseCommittee", members: at.members, vote: at.vote })}
+      desk={desk} title={say(proposing ? "desk.step.counting_board" : "desk.record_board")} wide
+      about={say(proposing ? "desk.board_propose_then" : "desk.record_board_then")} submit={say(proposing ? "desk.prepare" : "desk.record")}
+      onSubmit={() => (proposing ? propose(desk, at.members, proposing.item) : desk.ask({ do: "ChooseCommittee", members: at.members, vote: at.vote }))}
     >
       <div class="side-by-side">
-        <label class="inp"><span>{sayBallot("ballots.committee_vote")}</span>
+        {!proposing && <label class="inp"><span>{sayBallot("ballots.committee_vote")}</span>
           <select required value={at.vote} onChange={(event) => write({ ...at, vote: event.currentTarget.value })}>{votes.map((one) => <option key={one.id} value={one.id}>{one.title}</option>)}</select>
           {votes.length === 0 && <small class="bad">{say("desk.board_no_vote")}</small>}
-        </label>
+        </label>}
         <Head people={may.filter(({ id }) => at.members.includes(id))} head={at.members[0]} onHead={(id) => write({ ...at, members: [id, ...at.members.filter((one) => one !== id)] })} />
       </div>
       <label class="inp"><span>{say("desk.board_find")}</span><input type="search" value={find} onInput={(event) => look(event.currentTarget.value)} /></label>

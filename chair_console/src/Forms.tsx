@@ -34,7 +34,7 @@ export function Forms({ desk }: { desk: Desk }): JSX.Element | null {
     case "defer": return <DeferForm desk={desk} question={opened.question} />;
     case "promise": return <PromiseForm desk={desk} answer={opened.answer} saidAt={opened.saidAt} before={opened.before} />;
     case "count": return <CountForm desk={desk} />;
-    case "committee": return <CommitteeForm desk={desk} />;
+    case "committee": return <CommitteeForm desk={desk} {...opened} />;
     case "election": return <ElectionForms desk={desk} opened={opened} />;
     case "personnel": return <PersonnelForm desk={desk} {...opened} />;
     case "persons": return <PersonsForm desk={desk} />;

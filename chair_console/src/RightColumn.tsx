@@ -57,6 +57,7 @@ function Chosen({ desk }: { desk: Desk }): JSX.Element {
   if (phase === "declared" && f.vote?.choices !== undefined) return <AnswersPanel desk={desk} />;
   if (phase === "idle" && f.agenda?.in_groups) return <GroupsPanel desk={desk} />;
   if (phase === "declared" && consequences(f.vote).length > 0) return <FollowsPanel desk={desk} list={consequences(f.vote)} />;
+  if (phase === "item" && (f.desk?.step?.kind === "nominate" || f.desk?.step?.kind === "close_list")) return <ElectionsPanel desk={desk} />;
   const list = listOf(f, phase);
   if (list) return <ListPanel desk={desk} list={list} />;
   return isQuestioning(f) ? <QuestioningPanel desk={desk} /> : <QueuePanel desk={desk} />;

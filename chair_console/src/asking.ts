@@ -30,9 +30,10 @@ export type Opened =
   | { readonly is: "closing"; readonly sitting: SittingShape }
   | { readonly is: "personnel"; readonly kind?: "confidence_rating" | "confidence_vote"; readonly persons?: string; readonly item?: string | undefined }
   | { readonly is: "relief"; readonly name?: string; readonly post?: string; readonly item?: string | undefined }
+  | { readonly is: "committee"; readonly proposing?: { readonly item: string | undefined } }
   | ElectionForm
   | { readonly is: "round" }
-  | { readonly is: "scene" | "suspend" | "count" | "persons" | "consent" | "committee" | "explain" };
+  | { readonly is: "scene" | "suspend" | "count" | "persons" | "consent" | "explain" };
 
 /** What a key does: asks the hub at once, or opens something first. */
 export type Doing = { readonly command: Command } | { readonly open: Opened };

@@ -1,9 +1,9 @@
 /** The counting committee at the desk: whether one is there for a ballot, and which open vote may have chosen it. */
 
-import type { PastVoteShape, VotePart } from "../../hub/client/protocol.ts";
+import type { PastVoteShape, PrepareVote, VotePart } from "../../hub/client/protocol.ts";
 import { type NextAct, DUE } from "./act.ts";
-import { type Facts, nameOf } from "./facts.ts";
-import { prepares } from "./series.ts";
+import type { Doing } from "./asking.ts";
+import { type Facts, delegatesOf, nameOf } from "./facts.ts";
 import { say } from "./words.ts";
 
 /** The open votes that were passed, the newest first: one of them chose the committee, or closed a list. */
@@ -51,7 +51,18 @@ export function choosingBoard(f: Facts, vote: VotePart): NextAct {
   return { ...shared, act: `board:${vote.id}`, label: ["desk.step.counting_board"], bold: ["desk.board_first"], does: board(vote.item) };
 }
 
-/** The vote by which the council chooses it. */
-export function board(item: string | undefined): ReturnType<typeof prepares> {
-  return prepares({ title: say("desk.counting_board_title"), about: { kind: "procedure", part: "board" }, ...(item === undefined ? {} : { item }) });
+/** The vote by which the council chooses it; the names are asked for first. */
+export function board(item: string | undefined): Doing {
+  return { open: { is: "committee", proposing: { item } } };
+}
+
+export function boardVote(f: Facts, members: readonly string[], item: string | undefined): PrepareVote {
+  const title = say("desk.counting_board_title", { names: members.map((id) => nameOf(f, id)).join("; ") });
+  return { do: "PrepareVote", title, about: { kind: "procedure", part: "board" }, ...(item === undefined ? {} : { item }) };
+}
+
+/** Whom such a vote has named, in its order. */
+export function namedIn(f: Facts, vote: string): readonly string[] {
+  const names = (f.votes?.votes[vote]?.title ?? "").split(/[:;] /u);
+  return names.flatMap((named) => delegatesOf(f).find(({ name }) => name === named)?.id ?? []);
 }

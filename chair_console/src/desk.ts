@@ -46,7 +46,7 @@ export interface Desk {
   readonly feed: Feed;
   ask(command: Command): Promise<boolean>;
   /** Says what the hub would answer, without asking it. */
-  refuse(reason: RefusalReason): void;
+  refuse(reason: RefusalReason, values?: Readonly<Record<string, number>>): void;
   run(doing: Doing): void;
   show(panel: Panel, person?: string): void;
   /** Opens the answer to "why not?" beside what is happening; nothing happens where there is none. */
@@ -110,7 +110,11 @@ function createAsking(live: Live): Pick<Desk, "ask" | "answer" | "answerWhy" | "
   };
   const answer = computed(() => last.value && outcomeText(last.value));
   const answerWhy = computed(() => (last.value?.is === "refused" ? explain(last.value, live.parts.session.value?.citations) : undefined));
-  return { ask, answer, answerWhy, undone, refuse: (reason) => tell({ is: "refused", reason, values: {} }) };
+  return { ask, answer, answerWhy, undone, refuse: (reason, values = {}) => tell({ is: "refused", reason, values }) };
+}
+
+function momentOf(f: Facts): string {
+  return [f.fresh, phaseOf(f), f.agenda?.under_way, f.vote?.id, f.vote?.stage].join();
 }
 
 export function createDesk(live: Live): Desk {
@@ -123,6 +127,10 @@ export function createDesk(live: Live): Desk {
   const explained = signal<Explained | undefined>(undefined);
   let askedFrom: Panel = "phase";
   const { ask, answer, answerWhy, undone, refuse } = createAsking(live);
+  // An answer to "why?" holds for its moment: beside the next result it would read as that one's reason.
+  computed(() => momentOf(facts.value)).subscribe(() => {
+    if (panel.peek() === "why") panel.value = askedFrom;
+  });
   const show = (next: Panel, whom = ""): void => batch(() => {
     panel.value = next;
     person.value = whom;

@@ -66,6 +66,12 @@ function label(f: Facts, step: StepShape): Line {
   return step.kind === "vote" && !draft ? ["desk.prepare_vote"] : [`desk.step.${said(step)}`];
 }
 
+/** Without groups of issues there are no rounds, answers or promises: the chair should know before it begins. */
+function why(f: Facts, step: StepShape): Line {
+  const unprepared = step.kind === "discuss" && itemOf(f, step.item)?.kind === "questioning" && f.questioning?.respondent === undefined;
+  return [unprepared ? "desk.no_respondent" : `desk.step_why.${said(step)}`];
+}
+
 /** These wait for the end of a presentation; everything else is the item's own business. */
 const AFTER_PRESENTING: ReadonlySet<StepKind> = new Set(["adopt_agenda", "discuss", "vote", "change_agenda", "to_groups"]);
 const TALKED: ReadonlySet<string | undefined> = new Set(["group_discussion", "plenary_discussion", "questioning"]);
@@ -80,6 +86,6 @@ export function guided(f: Facts, presented = true): NextAct | undefined {
   const held = waits || step.kind === "end_groups";
   return {
     mode: held ? "allowed" : "now", act: stepName(step), reason: ["desk.next_step"], label: label(f, step), does: what,
-    small: held ? NOT_DUE : DUE, bold: waits ? ["desk.when_presented"] : [`desk.step_why.${said(step)}`],
+    small: held ? NOT_DUE : DUE, bold: waits ? ["desk.when_presented"] : why(f, step),
   };
 }

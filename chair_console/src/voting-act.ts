@@ -57,7 +57,7 @@ function opening(f: Facts, vote: VotePart): NextAct {
 
 function closing(f: Facts, vote: VotePart): NextAct {
   const left = vote.present - vote.pressed;
-  const seconds = Math.max(0, Math.ceil(((vote.closes_at ?? f.now) - f.now) / SECOND));
+  const seconds = Math.max(0, Math.floor(((vote.closes_at ?? f.now) - f.now) / SECOND));
   const does: Doing = { command: { do: "CloseVote", vote: vote.id } };
   if (left <= 0) {
     return { mode: "now", act: `close:${vote.id}:all`, icon: "lock", label: ["desk.close_vote"], reason: ["desk.all_pressed"], small: DUE, bold: ["desk.all_pressed_short"], does };

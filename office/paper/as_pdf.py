@@ -100,7 +100,8 @@ def draw(block: Block, paper: Paper, keep: float) -> None:
 @draw.register
 def _text(block: Text, paper: Paper, keep: float) -> None:
     paper.write_in(SERIF, SIZE, bold=block.strong)
-    _flow(paper, block.said, "C" if block.middle else "L", keep)
+    below = 4 * LINE if block.strong else 0  # a heading never ends a page
+    _flow(paper, block.said, "C" if block.middle else "L", max(keep, below))
     paper.ln(1)
 
 

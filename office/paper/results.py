@@ -11,6 +11,7 @@ from office.paper.procedure import Annex
 from office.paper.sheet_minutes import Record
 
 if TYPE_CHECKING:
+    from hub.meeting.vote_state import Vote
     from office.paper.blocks import Block
 
 
@@ -22,10 +23,17 @@ class Results(Annex):
         declared = [one for one in self.meeting.votes.values() if one.stage is VoteStage.DECLARED]
         questions = enumerate((vote for vote in declared if vote.sheet is None), 1)
         rows = [
-            (str(no), vote.title, *self._came_to(outcome_of(vote), vote)) for no, vote in questions
+            (str(no), self._matter(vote), *self._came_to(outcome_of(vote), vote))
+            for no, vote in questions
         ]
         blocks: list[Block] = [self._grid(rows)] if rows else []
         for vote in (vote for vote in declared if vote.sheet):
             record = Record(self.meeting, vote, self.language, counts=False)
             blocks += [Text(vote.title, strong=True), *record.outcome()]
         return (*blocks, self._signed()) if blocks else (Text(self.say("no_results")),)
+
+    def _matter(self, vote: Vote) -> str:
+        """Return a vote's title, and the items of the programme that it changed."""
+        made = (one for one in self.meeting.procedure.versions if one.vote == vote.id)
+        changes = (f"{self._change(it)}: {it.title}" for one in made for it in one.voted)
+        return ". ".join((vote.title, *changes))

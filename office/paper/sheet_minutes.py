@@ -39,9 +39,9 @@ class Record:
     def say(self, key: str, **values: object) -> str:
         return text(self.language, f"ballots.record.{key}", **values)
 
-    def outcome(self) -> tuple[Block, ...]:
+    def outcome(self, number: str = "") -> tuple[Block, ...]:
         """Return the figures of each person, and what follows from them."""
-        return (self._results(), *self._bases(), *self._conclusions())
+        return (self._results(), *self._bases(), *self._conclusions(number))
 
     def blocks(self) -> tuple[Block, ...]:
         """Return the record from its committee to its signatures."""
@@ -51,7 +51,7 @@ class Record:
             Text(self.say("papers"), strong=True),
             self._papers(),
             Text(self.say("results"), strong=True),
-            *self.outcome(),
+            *self.outcome("3. "),
             *self._excluded(),
             Text(self.say("closing")),
             self._signatures(),
@@ -106,7 +106,8 @@ class Record:
 
     def _person(self, line: SheetLine) -> str:
         post = next((part.name for part in self.sheet.parts if part.id == line.part), "")
-        return ", ".join(part for part in (line.name, post, line.posts) if part)
+        stands = post and text(self.language, "ballots.stands_for", post=post)
+        return ", ".join(part for part in (line.name, line.posts, stands) if part)
 
     def _figure(self, row: int, mark: str) -> str:
         if self.tally is None:
@@ -123,7 +124,7 @@ class Record:
         follows = text(self.language, "ballots.follows_total", total=total)
         return (Text(f"{shares}. {follows}."),)
 
-    def _conclusions(self) -> tuple[Block, ...]:
+    def _conclusions(self, number: str) -> tuple[Block, ...]:
         """Return what follows for whom; before it is declared nobody's paper says so."""
         if self.vote.stage is not VoteStage.DECLARED or self.tally is None:
             return (Text(self.say("open", dots=DOTS * 4)),)
@@ -131,7 +132,7 @@ class Record:
         told = [(line.name, self._follows(line, end)) for line, end in ended if end not in SILENT]
         told += self._vacant()
         nobody = "nobody_elected" if self.sheet.kind is SheetKind.ELECTION else "nobody"
-        head = Text(self.say("conclusion"), strong=True)
+        head = Text(number + self.say("conclusion"), strong=True)
         return (head, Facts(tuple(told)) if told else Text(self.say(nobody)))
 
     def _follows(self, line: SheetLine, outcome: str) -> str:

@@ -75,6 +75,7 @@ async def test_a_vote_is_prepared_opened_closed_by_holding_declared_and_left(
     await ask_why_it_failed(page)
     await press_gold(page, "Trở lại mục chưa tiến hành")
     await says(page, "Khi trình bày xong")
+    await page.get_by_role("region", name="Vì sao").wait_for(state="detached")
 
 
 async def ask_why_it_failed(page: Page) -> None:
@@ -84,7 +85,6 @@ async def ask_why_it_failed(page: Page) -> None:
     await why.get_by_text("Cần 43 trên 85, được 9.").wait_for()
     await why.get_by_text("Căn cứ: 72/2025/QH15").wait_for()
     await sound(page, "why-failed")
-    await page.keyboard.press("Escape")
 
 
 async def take(chamber: Chamber, page: Page, vote: str) -> None:

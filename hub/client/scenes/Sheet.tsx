@@ -87,7 +87,7 @@ export function SheetResult({ picture, now }: SceneProps): JSX.Element | null {
   const vote = picture.scene?.vote;
   const { sheet, sheet_result: result } = vote ?? {};
   if (vote === undefined || sheet === undefined || result === undefined) return null;
-  // Of an election what follows stands beside the figures, else on a line of its own.
+  // Of an election what follows stands beside the name, else on a line of its own.
   const height = (entry: SheetEntry): number => {
     const line = "row" in entry ? result.lines[entry.row] : undefined;
     const below = line !== undefined && sheet.kind !== "election" && follows(line) !== undefined;

@@ -9,7 +9,7 @@ export const COMPOUNDS: ReadonlySet<string> = new Set(`
   công nghệ, công nghiệp, công tác, công thương, công trình, cơ bản, cơ cấu, cơ chế, cơ quan, cơ sở, cử tri, danh mục,
   danh sách, dân cư, dân số, dân tộc, di sản, di tích, dịch vụ, doanh nghiệp, du lịch, dự án, dự thảo, dự toán,
   đại biểu, đánh giá, đào tạo, đăng ký, đặc khu, đặc thù, đất đai, đầu tư, đề án, đề nghị, địa bàn, địa phương,
-  điểm cầu, điều chỉnh, điều hành, định mức, đô thị, đối tượng, đối với, đơn vị, gia đình, giai đoạn, giải lao,
+  điểm cầu, điều chỉnh, điều hành, định mức, đô thị, đối tượng, đối với, đơn vị, gia đình, giai đoạn, giải lao, giơ tay,
   giải pháp, giải quyết, giải trình, giám đốc, giám sát, giao thông, giáo dục, giáo viên, hạ tầng, hành chính, hệ thống,
   hiệu quả, hoàn thiện, hoạt động, học phí, học sinh, hỗ trợ, hội đồng, hội trường, hợp tác, kế hoạch, kết luận,
   kết quả, khai mạc, khai thác, khiếu nại, khoa học, khoáng sản, khó khăn, khu vực, khuyến khích, kiểm sát, kiểm toán,

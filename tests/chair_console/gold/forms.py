@@ -13,6 +13,7 @@ from hub.meeting.elections import Nominate, PlanElection
 from hub.meeting.floor import GiveFloorTo
 from hub.meeting.guidance import next_steps
 from hub.meeting.kinds import Form
+from hub.meeting.progress import THE_BOARD
 from hub.meeting.sheet_counts import EnterSheets
 from hub.meeting.sheet_preparing import PrepareRating
 from hub.meeting.sheets import LineTally, SheetLine, SheetMark
@@ -36,6 +37,8 @@ RELIEF = "Miễn nhiệm chức vụ Ủy viên UBND tỉnh đối với ông H�
 def filled_in(form: Json, meeting: Meeting, room: str) -> Command:
     """Return the command of a form in which only what is empty was typed."""
     item = meeting.rooms[room].item
+    if "proposing" in form:
+        return PrepareVote(title="Ban kiểm phiếu", item=item, about=THE_BOARD)
     delegates = tuple(key for key, one in meeting.people.items() if one.mandate)
     agreed = next((step.vote for step in next_steps(meeting, room) if step.vote), "")
     forms: dict[str, Callable[[], Command]] = {

@@ -116,6 +116,7 @@ def test_the_programmes_versions_say_who_changed_what_by_which_vote() -> None:
     assert f"Lý do: {WHY}" in said(made)
     changes = rows(made, 0) + rows(made, 1)
     assert [row[2] for row in changes] == ["Bỏ mục 3", "Thời lượng (phút): 60, nay là 35"]
+    assert f"Bỏ mục 3: {changes[0][1]}" in rows(paper(world, "results"))[-1][1]
     assert "3" not in [row[0] for row in rows(made, 2)]
     for words in in_both_files(made):
         assert "CHƯƠNG TRÌNH KỲ HỌP ĐÃ THÔNG QUA" in words
