@@ -19,7 +19,7 @@ from hub.meeting.words import HUB_ACTOR, Asked, Refused
 from hub.web.rendering import reason
 from office.session_import import read_session
 from office.session_import.commands import plan_of
-from office.session_import.tell import place_of, sentence_of, severity_of
+from office.tables.tell import place_of, sentence_of, severity_of
 
 if TYPE_CHECKING:
     from argparse import Namespace

@@ -7,9 +7,9 @@ from msgspec import Struct
 from office.session_import.build import draft_of
 from office.session_import.files import Kind, kind_of
 from office.session_import.plan import SessionPlan
-from office.session_import.problems import Problem, Severity, Unreadable
 from office.session_import.read_json import read_json
 from office.session_import.rules import check
+from office.tables.problems import Problem, Severity, Unreadable
 
 __all__ = ("Problem", "Reading", "SessionPlan", "Severity", "read_session")
 

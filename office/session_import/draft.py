@@ -21,8 +21,8 @@ if TYPE_CHECKING:
         PlannedSitting,
         RemoteRoom,
     )
-    from office.session_import.problems import Problem
     from office.session_import.rows import Row
+    from office.tables.problems import Problem
 
 T = TypeVar("T")
 Entries = list[tuple["Row", T]]

@@ -9,7 +9,7 @@ from contextlib import suppress
 from enum import StrEnum
 from zipfile import BadZipFile, ZipFile
 
-from office.session_import.problems import Unreadable
+from office.tables.problems import Unreadable
 
 FILE_LIMIT = 10 * 2**20
 INFLATED_LIMIT = 64 * 2**20

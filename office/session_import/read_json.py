@@ -8,8 +8,8 @@ import msgspec
 
 from office.session_import.draft import TABLES, Tables
 from office.session_import.headings import WORDINGS
-from office.session_import.problems import Problem, Unreadable
 from office.session_import.rows import Cell, Row
+from office.tables.problems import Problem, Unreadable
 
 if TYPE_CHECKING:
     from collections.abc import Mapping

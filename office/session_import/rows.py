@@ -9,7 +9,7 @@ from msgspec.structs import replace
 
 from office.session_import import cells
 from office.session_import.headings import heading_of
-from office.session_import.problems import Problem
+from office.tables.problems import Problem
 
 T = TypeVar("T")
 

@@ -17,7 +17,7 @@ from hub.catalogue import LANGUAGES
 from office.session_import import Reading, cells, read_session
 from office.session_import.draft import TABLES
 from office.session_import.headings import WORDINGS
-from office.session_import.tell import place_of, sentence_of
+from office.tables.tell import place_of, sentence_of
 from tests.office.session_import.office_files import AGENDA, DELEGATES, session, workbook
 
 pytestmark = pytest.mark.heavy

@@ -9,8 +9,8 @@ import pytest
 
 from hub.catalogue import LANGUAGES, catalogue
 from office.session_import import Problem, Severity, rules
-from office.session_import.problems import SEVERITIES
-from office.session_import.tell import place_of, sentence_of, severity_of
+from office.tables.problems import SEVERITIES
+from office.tables.tell import place_of, sentence_of, severity_of
 from tests.office.session_import.office_files import PREFIX, read, session
 
 NOT_PROBLEMS = re.compile(rf"{re.escape(PREFIX)}(at_\w+|severity_\w+|\w+_named|group_numbered)")

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from hub.catalogue import text
 
 if TYPE_CHECKING:
-    from office.session_import.problems import Problem
+    from office.tables.problems import Problem
 
 
 def place_of(problem: Problem, language: str) -> str:

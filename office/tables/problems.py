@@ -136,6 +136,8 @@ class Problem(Struct, frozen=True, kw_only=True):
     column: str = ""
     cell: str = ""
     values: dict[str, str | int] = {}
+    at: str = ""  # the id of its row, and the field there, for a preview to put it beside
+    field: str = ""
 
     @property
     def severity(self) -> Severity:

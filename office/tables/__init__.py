@@ -1,0 +1,1 @@
+"""Reads tables from files as offices keep them; every import brings its own rules as data."""
