@@ -14,6 +14,7 @@ from hub.meeting.state import SeatPlan
 from hub.meeting.words import HALL, Refused
 from office.session_import.plan import DelegateRole, PlannedDelegate, RemoteRoom
 from office.session_import.seat_plan import generated_plan, seated
+from office.tables.formats.charsets import unicode_text
 
 if TYPE_CHECKING:
     from hub.meeting.people import Person
@@ -88,7 +89,7 @@ def _role(person: Person, meeting: Meeting) -> DelegateRole:
 def read_plan(data: bytes) -> SeatPlan:
     """Return the plan in a file of the form of `hall_plan.json`; refused if it is none."""
     try:
-        plan = msgspec.json.decode(data, type=SeatPlan)
+        plan = msgspec.json.decode(unicode_text(data), type=SeatPlan)
     except (msgspec.DecodeError, UnicodeDecodeError, RecursionError) as wrong:
         raise Refused("office.plan_unreadable") from wrong
     if not plan.seats or any(not 0 < len(seat.id) <= LONGEST for seat in plan.seats):

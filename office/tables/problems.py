@@ -17,6 +17,7 @@ class Severity(StrEnum):
 
 _ERRORS = (
     "office.import.file_too_big",
+    "office.import.file_odt",
     "office.import.file_apple",
     "office.import.file_archive",
     "office.import.file_busy",

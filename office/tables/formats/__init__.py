@@ -14,7 +14,10 @@ from office.tables.formats import signatures
 from office.tables.formats.book import Book
 from office.tables.formats.charsets import beginning, decode
 from office.tables.formats.docx import read_docx
+from office.tables.formats.excel_xml import read_excel_xml
 from office.tables.formats.grids import grids_of
+from office.tables.formats.markup import parse
+from office.tables.formats.ods import is_open_document, read_ods, read_ods_tree
 from office.tables.formats.package import Package
 from office.tables.formats.text import read_text
 from office.tables.formats.xlsx import read_xlsx
@@ -39,6 +42,7 @@ _DAMAGED = (
 )
 # Neither RTF's `{\rtf` nor a pasted "[Dự thảo] …" or "[1] …".
 _JSON = re.compile(r'\{(?!\\)|\[\s*(?:[\[\]{"]|[-\d.]+\s*(?:,|\]\s*$)|$)')
+_XML_WORKBOOK = re.compile(r"(<[?!][^>]*>\s*)*<((\w+:)?Workbook|(?P<ods>office:document))\s")
 
 
 def is_json(data: bytes) -> bool:
@@ -66,6 +70,13 @@ def open_file(data: bytes, name: str = "") -> tuple[Grid, ...]:
 def _read(data: bytes, book: Book) -> None:
     if data.startswith(signatures.ZIP):
         _read_package(Package(data), book)
+    elif data.startswith(signatures.COMPOUND):
+        from office.tables.formats.xls import read_xls  # only this format needs libraries
+
+        read_xls(data, book)
+    elif root := _XML_WORKBOOK.match(beginning(data)):
+        read = read_ods_tree if root["ods"] else read_excel_xml
+        read(parse(data.lstrip()), book)
     else:
         signatures.refuse_known(data)
         read_text(decode(data), book)
@@ -78,5 +89,7 @@ def _read_package(package: Package, book: Book) -> None:
         read_xlsx(package, book)
     elif main.startswith("word/"):
         read_docx(package, book)
+    elif is_open_document(package):
+        read_ods(package, book)
     else:
         raise signatures.other_package(main)

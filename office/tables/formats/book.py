@@ -6,13 +6,13 @@ from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, NamedTuple
 
 from office.old_fonts import Run
+from office.tables.grid import Area, Value
 from office.tables.limits import CELLS_LIMIT, CONTENT_LIMIT, MB
 from office.tables.problems import Unreadable
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
-    from office.tables.grid import Area, Value
 
 ALL_COLUMNS, ALL_ROWS = 16_384, 1_048_576
 
@@ -40,11 +40,15 @@ class Cell(NamedTuple):
 
 def text_cell(spans: Iterable[Span]) -> Cell:
     """Return a cell of text; it is struck through if all that can be seen of it is."""
-    spans = list(spans)
+    spans = [span for span in spans if span[0]]
     struck = [font.struck for text, font in spans if text.strip()]
     if not struck:
         return Cell()
     return Cell(runs=tuple(Run(text, font.name) for text, font in spans), struck=all(struck))
+
+
+def joined(lines: Iterable[list[Span]], between: str) -> list[Span]:
+    return [span for line in lines if line for span in ((between, PLAIN), *line)][1:]
 
 
 def cell_of(value: Value, font: Font = PLAIN) -> Cell:
@@ -91,12 +95,19 @@ class Sheet:
     prose: set[int] = field(default_factory=set)
 
     def put(self, row: int, column: int, cell: Cell) -> None:
-        if not cell.is_filled():
-            return
-        if not (0 < row < 2**31 and column >= 0):
+        if cell.is_filled():
+            self.fill(range(row, row + 1), range(column, column + 1), cell)
+
+    def fill(self, rows: range, columns: range, cell: Cell) -> None:
+        if rows.start < 1 or rows.stop > 2**31 or columns.start < 0:
             raise ValueError("a cell outside the sheet")
-        self.book.count(cells=1)
-        self.rows.setdefault(row, {})[column] = cell
+        self.book.count(cells=len(rows) * len(columns))
+        for row in rows:
+            self.rows.setdefault(row, {}).update(dict.fromkeys(columns, cell))
+
+    def merge(self, row: int, column: int, height: int, width: int) -> None:
+        if height > 1 or width > 1:
+            self.merged.append(Area(row, column, row + height - 1, column + width - 1))
 
     def put_prose(self, row: int, cell: Cell) -> None:
         self.put(row, 0, cell)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import codecs
 import re
 
+from office.old_fonts import readable_words
 from office.tables.problems import Unreadable
 
 _MARKS = {
@@ -25,13 +26,17 @@ def beginning(data: bytes) -> str:
     return data[:_SAMPLE].decode(_unicode_form(data), "replace").lstrip()
 
 
+def unicode_text(data: bytes) -> str:
+    """Return UTF-8, -16 or -32, with or without a byte-order mark, or raise UnicodeDecodeError."""
+    return data.decode(_unicode_form(data))
+
+
 def decode(data: bytes) -> str:
     """Return a file's text; the bytes of old fonts come as a Western Windows shows them."""
-    form = _unicode_form(data)
     try:
-        text = data.decode(form)
+        text = unicode_text(data)
     except UnicodeDecodeError as error:
-        text = data.decode(form, "replace")
+        text = data.decode(_unicode_form(data), "replace")
         if len(_ONLY_IN_UNICODE.findall(text)) > text.count("\ufffd"):
             cut = error.end == len(error.object)
             key = "office.import.file_cut_off" if cut else "office.import.file_damaged"
@@ -57,7 +62,9 @@ def _unicode_form(data: bytes) -> str:
 
 
 def _single_bytes(data: bytes) -> str:
-    return data.decode("cp1252", "replace")
+    """Return a text in Windows' Vietnamese code page or, as old fonts have it, its Western one."""
+    readings = (data.decode(page, "replace") for page in ("cp1258", "cp1252"))
+    return max(readings, key=lambda text: readable_words(text[: 8 * _SAMPLE]))
 
 
 def _has_lost_letters(text: str) -> bool:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from office.tables.formats.document import Block, Table, TableCell, lay_out
+from office.tables.formats.docx_layout import Block, Table, TableCell, lay_out
 from office.tables.formats.docx_paragraphs import Paragraphs, within
 from office.tables.formats.markup import child, setting
 from office.tables.problems import Unreadable

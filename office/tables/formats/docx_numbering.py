@@ -5,7 +5,6 @@ from __future__ import annotations
 import re
 from xml.etree.ElementTree import Element
 
-from office.tables.formats.list_numbers import bullet, numeral
 from office.tables.formats.markup import is_on, setting
 
 _SERIES = {
@@ -16,6 +15,8 @@ _SERIES = {
     "upperRoman": "I",
     "none": "",
 }
+_ROMAN = {"C": 100, "XC": 90, "L": 50, "XL": 40, "X": 10, "IX": 9, "V": 5, "IV": 4, "I": 1}
+_LAST_IN_LETTERS = 399
 
 
 class Numbering:
@@ -49,13 +50,28 @@ class Numbering:
             del counts[deeper]
         pattern, legal = setting(level, "lvlText"), is_on(level, "isLgl")
         if setting(level, "numFmt") == "bullet":
-            return bullet(pattern)
+            # Offices put "+" one level below "-".
+            return "+" if pattern in {"+", "\uf02b"} else "-"
         return re.sub(r"%(\d)", lambda at: self._numeral(name, int(at[1]) - 1, legal), pattern)
 
     def _numeral(self, name: str, depth: int, legal: bool) -> str:
         level = self._levels[name].get(depth, Element(""))
         series = "1" if legal else _SERIES.get(setting(level, "numFmt"), "1")
-        return numeral(self._counts[name].setdefault(depth, _start(level)), series)
+        return _written(self._counts[name].setdefault(depth, _start(level)), series)
+
+
+def _written(number: int, first: str) -> str:
+    """Return a number in the series that begins with `first`."""
+    if not first.isalpha() or not 0 < number <= _LAST_IN_LETTERS:
+        return str(number).zfill(len(first)) if first else ""
+    if first in {"a", "A"}:
+        rounds, place = divmod(number - 1, 26)
+        return chr(ord(first) + place) * (rounds + 1)
+    written = ""
+    for letters, worth in _ROMAN.items():
+        times, number = divmod(number, worth)
+        written += letters * times
+    return written if first.isupper() else written.lower()
 
 
 def _start(level: Element) -> int:

@@ -88,7 +88,7 @@ def _clear_covered(sheet: Sheet) -> None:
 
 
 def _name(sheet: Sheet) -> Passage:
-    return Passage((Run(sheet.name),))
+    return Passage((Run(sheet.name),), group=None)
 
 
 def _passages(sheet: Sheet) -> Iterator[Passage]:

@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from collections.abc import Callable
 
 _END_OF_ZIP = b"PK\x05\x06"
-_MAIN_PARTS = ("xl/workbook.xml", "word/document.xml", "content.xml", "index/document.iwa")
+_MAIN_PARTS = ("xl/workbook.xml", "word/document.xml", "index/document.iwa")
 
 
 class Link(NamedTuple):

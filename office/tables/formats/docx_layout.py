@@ -1,12 +1,11 @@
-"""Lays a word processor's paragraphs and tables out on one sheet, one below the other."""
+"""Lays Word's paragraphs and tables out on one sheet, one below the other."""
 
 from __future__ import annotations
 
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from office.tables.formats.book import PLAIN, Sheet, Span, text_cell
-from office.tables.grid import Area
+from office.tables.formats.book import Sheet, Span, joined, text_cell
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator
@@ -46,9 +45,7 @@ def _lay_out_table(table: Table, sheet: Sheet, number: int) -> int:
             continue
         for cell in row:
             sheet.put(number, cell.column, text_cell(joined(_lines(cell.blocks), "\n")))
-            if cell.width > 1 or cell.height > 1:
-                right = cell.column + cell.width - 1
-                sheet.merged.append(Area(number, cell.column, number + cell.height - 1, right))
+            sheet.merge(number, cell.column, cell.height, cell.width)
         number += 1
     return number
 
@@ -67,7 +64,3 @@ def _lines(blocks: list[Block]) -> Iterator[list[Span]]:
                 yield joined((line for cell in row for line in _lines(cell.blocks)), " ")
         else:
             yield block
-
-
-def joined(lines: Iterable[list[Span]], between: str) -> list[Span]:
-    return [span for line in lines if line for span in ((between, PLAIN), *line)][1:]
