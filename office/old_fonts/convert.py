@@ -19,7 +19,7 @@ from office.old_fonts.encodings import (
     draws_capitals,
     encoding_of,
 )
-from office.old_fonts.evidence import WORD, Scores, evident, scores_of
+from office.old_fonts.evidence import WORD, Scores, evident, reads_better, scores_of
 
 if TYPE_CHECKING:
     from collections.abc import Hashable, Iterable, Iterator
@@ -103,11 +103,18 @@ class _Document:
         )
         if proven:
             return likely
-        if not (stretch.by_font or (near[likely] and scores[likely].plausible)):
+        if not self._may_be_old(stretch, likely, near):
             return UNICODE
-        as_old, as_new = scores[likely].rank(), scores[UNICODE].rank()
-        believed = group is not None and self._is_old(stretch.by_font, likely)
-        return likely if as_old > as_new or (believed and as_old == as_new) else UNICODE
+        if group is not None and self._is_old(stretch.by_font, likely):
+            return likely if scores[likely].rank() >= scores[UNICODE].rank() else UNICODE
+        return likely if reads_better(scores, likely) else UNICODE
+
+    def _may_be_old(self, stretch: _Stretch, encoding: str, near: Counter[str]) -> bool:
+        if stretch.by_font:
+            # Retyped cells often keep the name of their old font.
+            seen = self._fonts[stretch.by_font]
+            return seen[encoding] > 0 or not seen[UNICODE]
+        return near[encoding] > 0 and stretch.scores[encoding].plausible > 0
 
     def _is_old(self, by_font: str, encoding: str) -> bool:
         seen = self._fonts[by_font]
@@ -147,5 +154,4 @@ def _drawn_in_tcvn3(run: Run) -> str:
 
 
 def _better_reading(word: str, encoding: str) -> str:
-    scores = scores_of(word)
-    return decoded(word, encoding) if scores[encoding].rank() > scores[UNICODE].rank() else word
+    return decoded(word, encoding) if reads_better(scores_of(word), encoding) else word

@@ -15,11 +15,16 @@ _SIGN = re.compile(r"[×·©®§½¼¾÷«»]|µ[a-z]?|[a-z]?×|«.*»")
 
 
 class Score(NamedTuple):
-    """Words of a text in one reading; `certain` ones make no sense in the other kind of font."""
+    """Counts the words of a text in one reading.
+
+    `certain` ones make no sense in the other kind of font; `risky` ones are changed by this
+    reading without becoming certain or common.
+    """
 
     plausible: int = 0
     common: int = 0
     certain: int = 0
+    risky: int = 0
 
     def rank(self) -> tuple[int, int]:
         return self.plausible, self.common
@@ -51,14 +56,20 @@ def _word_scores(word: str) -> Scores:
         return scores
     # Eth is often typed for "Đ", which looks the same.
     plausible = is_plausible(re.sub("^Ð", "Đ", word))
+    usual = plausible and (word.isupper() or word[1:] == word[1:].lower())
     for encoding in OLD:
         if can_be(word, encoding) and is_plausible(read := decoded(word, encoding)):
             certain = not plausible and len(word) > 1 and is_syllable(read)
-            scores[encoding] = Score(1, is_common(read), certain)
-    usual = plausible and (word.isupper() or word[1:] == word[1:].lower())
+            safe = read == word or is_common(read) or (not usual and is_syllable(read))
+            scores[encoding] = Score(1, is_common(read), certain, not safe)
     beyond_old = max(word) > "\xff" and not scores[TCVN3].certain
     scores[UNICODE] = Score(usual, usual and is_common(word), beyond_old)
     return scores
+
+
+def reads_better(scores: Scores, encoding: str) -> bool:
+    """Whether a text is so much likelier old that it may be converted among Unicode ones."""
+    return scores[encoding].rank() > scores[UNICODE].rank() and not scores[encoding].risky
 
 
 def evident(scores: Scores) -> list[str]:

@@ -13,7 +13,7 @@ from contextlib import redirect_stdout, suppress
 
 
 def _restrain(memory: int, seconds: int) -> None:
-    os.nice(19)
+    os.nice(10)  # at 19, a busy machine would leave too little to read a small file in time
     with suppress(ValueError):  # the machine's own bound is lower already
         resource.setrlimit(resource.RLIMIT_AS, (memory, memory))
     # A machine short of memory shall end this process rather than the hub.

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from office.tables.formats.docx_layout import Block, Table, TableCell, lay_out
-from office.tables.formats.docx_paragraphs import Paragraphs, within
+from office.tables.formats.docx_paragraphs import Paragraphs, clear_prompts, within
 from office.tables.formats.markup import child, setting
 from office.tables.problems import Unreadable
 
@@ -23,6 +23,7 @@ def read_docx(package: Package, book: Book) -> None:
     # Web applications wrap a page like this; only Word makes paragraphs of it.
     if body.find("altChunk") is not None:
         raise Unreadable("office.import.file_web_page")
+    clear_prompts(body)
     paragraphs = Paragraphs(package.linked(main, "styles"), package.linked(main, "numbering"))
     lay_out(_blocks(body, paragraphs), book.add_sheet())
 

@@ -24,13 +24,16 @@ def within(parent: Element, *tags: str) -> Iterator[Element]:
     for element in parent:
         if element.tag in tags:
             yield element
-        elif element.tag not in _UNSEEN and not (_is_prompt(element) and "tc" not in tags):
+        elif element.tag not in _UNSEEN:
             yield from within(element, *tags)
 
 
-def _is_prompt(element: Element) -> bool:
-    """Whether this is a content control that still says "Click here to enter text"."""
-    return element.tag == "sdt" and is_on(element, "sdtPr/showingPlcHdr")
+def clear_prompts(body: Element) -> None:
+    """Empty the content controls that still say "Click here to enter text"."""
+    for control in body.iter("sdt"):
+        if is_on(control, "sdtPr/showingPlcHdr"):
+            for text in control.iter("t"):
+                text.clear()
 
 
 class Paragraphs:

@@ -16,7 +16,13 @@ if TYPE_CHECKING:
     from collections.abc import Callable
 
 _END_OF_ZIP = b"PK\x05\x06"
-_MAIN_PARTS = ("xl/workbook.xml", "word/document.xml", "index/document.iwa")
+_MAIN_PARTS = (
+    "xl/workbook.xml",
+    "xl/workbook.bin",
+    "word/document.xml",
+    "ppt/presentation.xml",
+    "index/document.iwa",
+)
 
 
 class Link(NamedTuple):

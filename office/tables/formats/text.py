@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import csv
 import re
+import unicodedata
 from collections import Counter
 from typing import TYPE_CHECKING, NamedTuple
 
@@ -15,14 +16,17 @@ if TYPE_CHECKING:
 _SPACES = " "
 _PUNCTUATION = (";", ",")
 # Where two fit equally well, the earlier is taken.
-_SEPARATORS = ("\t", "|", *_PUNCTUATION, "~", "^", _SPACES)
+_SEPARATORS = ("\t", "|", *_PUNCTUATION, _SPACES)
 _SAMPLE_LINES = 300
 _DECLARED = re.compile(r'"?sep=([^"\n])"?[,;\t]*\n', re.IGNORECASE)
-_GAP = re.compile(r"[ \xa0]{2,}|\t")
+_BETWEEN_GAPS = re.compile(r"\S+(?:[ \xa0]\S+)*")
 _RULE = re.compile(r"(?=.*[-=]{3})[-=+|:\s]+")
 _MARK = r"(?:\d+(?:\.\d+)*[.)/]|[IVX]+[.)]|[a-zđ][.)]|[-+*•·–\uf000-\uf0ff])"
-_LIST_LINE = re.compile(rf"\s*(?:{_MARK}\s|\d\d?[hg:]\d*\s*[:–\- ])\s*[^\W\d]")
-_FIRST_COLUMN = re.compile(r"\d+|s?tt|họ (và )?tên|thời gian|nội dung", re.IGNORECASE)
+_LIST_LINE = re.compile(rf"\s*(?:{_MARK}\s|\d\d?[hg:]\d*\s*[:–\- ])[-–:\s\dhg]*[^\W\dhg]")
+_FIRST_COLUMN = re.compile(r"s?tt|họ (?:và )?tên|thời gian|nội dung", re.IGNORECASE)
+_AFTER_FIRST_HEADING = re.compile(
+    rf'"?(?:{_FIRST_COLUMN.pattern})"?([:#~^!@$*\\\x1f])\S', re.IGNORECASE
+)
 _KEPT_AS_TEXT = re.compile(r'^="(.*)"$')
 
 
@@ -32,12 +36,13 @@ class _Record(NamedTuple):
 
 
 def read_text(text: str, book: Book) -> None:
-    text = re.sub(r"\r+\n?", "\n", text)
+    text = unicodedata.normalize("NFC", re.sub(r"\r+\n?", "\n", text))
     declared = _DECLARED.match(text)
     lines = text[declared.end() if declared else 0 :].split("\n")
     separator = declared[1] if declared else _separator(lines)
     sheet, in_table = book.add_sheet(), bool(declared)
-    for number, record in enumerate(_records(lines, separator), 1):
+    records = list(_records(lines, separator))
+    for number, record in enumerate(_aligned(records) if separator == _SPACES else records, 1):
         if _RULE.fullmatch(record.line):
             continue
         in_table = in_table or _is_row(record, separator)
@@ -61,7 +66,8 @@ def _is_prose(record: _Record, separator: str, in_table: bool) -> bool:
 def _separator(lines: list[str]) -> str:
     """Return the separator that makes the most rows of one width; empty for plain lines."""
     sample = [line for line in lines if line.strip(" \t,;")][:_SAMPLE_LINES]
-    fits = {separator: _fit(sample, separator) for separator in _SEPARATORS}
+    unusual = [found[1] for line in sample if (found := _AFTER_FIRST_HEADING.match(line))]
+    fits = {separator: _fit(sample, separator) for separator in (*_SEPARATORS, *unusual)}
     best = max(fits, key=fits.__getitem__)
     return best if fits[best] else ""
 
@@ -101,6 +107,8 @@ def _is_tight(line: str, separator: str) -> bool:
 
 
 def _records(lines: list[str], separator: str) -> Iterator[_Record]:
+    if separator == "|":
+        lines = _unframed(lines)
     at = 0
     while at < len(lines):
         fields, taken = _quoted(lines, at, separator) or (_split(lines[at], separator), 1)
@@ -113,7 +121,7 @@ def _quoted(lines: list[str], at: int, separator: str) -> tuple[list[str], int] 
 
     Each record is tried by itself, so that a stray quotation mark swallows no rows.
     """
-    if '"' not in lines[at] or separator == _SPACES or _is_drawn(lines[at], separator):
+    if '"' not in lines[at] or separator == _SPACES:
         return None
     following = (lines[index] + "\n" for index in range(at, len(lines)))
     reader = csv.reader(following, delimiter=separator or "\t", strict=True, skipinitialspace=True)
@@ -124,13 +132,29 @@ def _quoted(lines: list[str], at: int, separator: str) -> tuple[list[str], int] 
     return fields if separator else [" ".join(fields)], reader.line_num
 
 
-def _is_drawn(line: str, separator: str) -> bool:
-    return separator == "|" and line.lstrip().startswith("| ") and line.rstrip().endswith("|")
+def _unframed(lines: list[str]) -> list[str]:
+    """Take away the left edge of a table that is drawn with bars."""
+    if all(line.lstrip().startswith("|") for line in lines if "|" in line):
+        return [line.lstrip().removeprefix("|") for line in lines]
+    return lines
+
+
+def _aligned(records: list[_Record]) -> Iterator[_Record]:
+    """Give short rows their empty cells, where the others stand right below a full row's."""
+    columns = _starts(max(records, key=lambda record: len(record.fields)).line)
+    for record in records:
+        placed = dict(zip(_starts(record.line), record.fields, strict=True))
+        if len(placed) > 1 and placed.keys() <= set(columns):
+            yield _Record(record.line, [placed.get(start, "") for start in columns])
+        else:
+            yield record
+
+
+def _starts(line: str) -> list[int]:
+    return [field.start() for field in _BETWEEN_GAPS.finditer(line)]
 
 
 def _split(line: str, separator: str) -> list[str]:
     if separator == _SPACES:
-        return _GAP.split(line.strip())
-    if _is_drawn(line, separator):
-        line = line.strip()[1:-1]
+        return _BETWEEN_GAPS.findall(line)
     return line.split(separator) if separator else [line]

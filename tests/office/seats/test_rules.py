@@ -94,7 +94,8 @@ def test_a_plan_is_made_with_a_seat_for_every_delegate() -> None:
 
 
 def test_a_plan_in_a_file_is_read_as_it_was_written() -> None:
-    assert read_plan(plan_file(PLAN)) == PLAN
+    for encoding in ("utf-8", "utf-8-sig", "utf-16"):
+        assert read_plan(plan_file(PLAN).decode().encode(encoding)) == PLAN
 
 
 @pytest.mark.parametrize(

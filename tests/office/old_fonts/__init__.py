@@ -1,0 +1,1 @@
+"""Tests of TCVN3 and VNI."""
