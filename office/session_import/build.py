@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections import Counter
+from itertools import count
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
@@ -13,7 +14,7 @@ from hub.meeting.people import Role
 from office.session_import.build_agenda import agenda_of, resolutions_of, sittings_of
 from office.session_import.build_questioning import issue_groups_of, office_holders_of
 from office.session_import.draft import Draft
-from office.session_import.headings import WORDINGS, choose, plain
+from office.session_import.headings import choose
 from office.session_import.plan import (
     DelegateGroup,
     DelegateRole,
@@ -24,27 +25,26 @@ from office.session_import.plan import (
     PlannedSitting,
     RemoteRoom,
 )
-from office.session_import.rows import Row
+from office.session_import.posts import roles_of
+from office.tables.rows import Row
+from office.tables.words import plain
 
 if TYPE_CHECKING:
     from office.session_import.draft import Entries, Tables
-
-# A delegate may preside over a commune's council at home; that is no office in this hall.
-_ELSEWHERE = re.compile(r"\b(xa|phuong|dac khu|huyen|thi tran)\b")
 
 
 def draft_of(tables: Tables) -> Draft:
     """Return every record that can be made of the rows; what cannot is reported and left out."""
     rows = tables.of("session")
-    session_row = rows[0] if rows else Row("session", "", 0, {}, tables.problems)
+    session_row = rows[0] if rows else Row("session", "session", "", 0, {}, tables.findings)
     sittings, places = sittings_of(tables)
     agenda = agenda_of(tables, places)
-    rooms = _rooms(tables)
-    delegates, people = _delegates(tables, _names(rooms)), _people(tables, _names(rooms))
+    session, rooms = _session(session_row), _rooms(tables)
+    delegates, people = _delegates(tables, _names(rooms), session), _people(tables, _names(rooms))
     holders = office_holders_of(tables, (*(it for _, it in delegates), *(it for _, it in people)))
     return Draft(
         session_row=session_row,
-        session=_dated(_session(session_row), [sitting for _, sitting in sittings]),
+        session=_dated(session, [sitting for _, sitting in sittings]),
         sittings=sittings,
         agenda=agenda,
         resolutions=resolutions_of(tables, agenda),
@@ -55,7 +55,6 @@ def draft_of(tables: Tables) -> Draft:
         rooms=rooms,
         office_holders=holders.entries,
         issue_groups=issue_groups_of(tables, holders, agenda),
-        totals=tables.totals,
         stated={table for table, rows in tables.rows.items() if rows},
     )
 
@@ -121,19 +120,28 @@ def _names(rooms: Entries[RemoteRoom]) -> dict[str, str]:
     return {plain(name): room.id for _, room in rooms for name in (room.name, room.id)}
 
 
-def _delegates(tables: Tables, rooms: dict[str, str]) -> Entries[PlannedDelegate]:
+def _delegates(
+    tables: Tables, rooms: dict[str, str], session: PlannedSession
+) -> Entries[PlannedDelegate]:
     rows = tables.of("delegates")
-    made = bool(rows) and not any(row.has("id") for row in rows)
-    if made:
-        rows[0].report("office.import.ids_made", "id", count=len(rows))
-    entries = [
-        (row, _delegate(row, f"DB{number:03}" if made else row.needed("id"), rooms))
-        for number, row in enumerate(rows, 1)
-    ]
+    ids, roles = _ids(tables, "delegates", "DB{:03}"), roles_of(rows, session)
+    if bare := [row for row in rows if ids[row] and not row.has("id")]:
+        bare[0].report("office.import.ids_made", "id", count=len(bare))
+    entries = [(row, _delegate(row, ids[row], roles[row], rooms)) for row in rows]
     return [(row, delegate) for row, delegate in entries if delegate.id and delegate.name]
 
 
-def _delegate(row: Row, key: str, rooms: dict[str, str]) -> PlannedDelegate:
+def _ids(tables: Tables, table: str, form: str) -> dict[Row, str]:
+    """Return everybody's id; a sheet may leave some out, JSON only all."""
+    rows = tables.of(table)
+    if tables.parents is None and any(row.has("id") for row in rows):
+        return {row: row.needed("id") for row in rows}
+    taken = {row.written("id").upper() for row in (*tables.of("delegates"), *tables.of("people"))}
+    free = (key for key in map(form.format, count(1)) if key not in taken)
+    return {row: row.text("id") or next(free) for row in rows}
+
+
+def _delegate(row: Row, key: str, role: DelegateRole, rooms: dict[str, str]) -> PlannedDelegate:
     number, district = row.ordinal("delegation_no"), row.text("district")
     delegation = row.text("delegation")
     if number is not None and not delegation:
@@ -148,7 +156,7 @@ def _delegate(row: Row, key: str, rooms: dict[str, str]) -> PlannedDelegate:
         delegation=delegation,
         district=district,
         discussion_group=row.ordinal("discussion_group"),
-        role=_role(row),
+        role=role,
         role_vi=row.text("role_vi"),
         seat=row.text("seat"),
         room=_room(row, rooms),
@@ -168,23 +176,6 @@ def _sex(row: Row) -> str:
     if value and not known:
         row.report("office.import.sex_unknown", "sex", value=value)
     return known or value
-
-
-def _role(row: Row) -> DelegateRole:
-    stated, described = row.text("role"), row.text("role_vi")
-    if stated and not choose("roles", stated):
-        row.report("office.import.role_unknown", "role", value=stated)
-    known = choose("roles", stated) or choose("roles", described)
-    return DelegateRole(known or _described(described))
-
-
-def _described(title: str) -> str:
-    words = plain(title)
-    if not _ELSEWHERE.search(words):
-        for first, second, role in WORDINGS.role_hints:
-            if first in words and second in words:
-                return role
-    return DelegateRole.DELEGATE
 
 
 def _groups(delegates: Entries[PlannedDelegate]) -> tuple[DelegateGroup, ...]:
@@ -210,7 +201,7 @@ def _discussion_groups(
             if joined is not None:
                 places.setdefault(joined, Counter())[no] += 1
     # A delegate group is where most of it is; whoever is elsewhere was put there by hand.
-    met = {joined: count.most_common(1)[0][0] for joined, count in places.items()}
+    met = {joined: found.most_common(1)[0][0] for joined, found in places.items()}
     return [
         (rows[no], DiscussionGroup(no=no, delegations=tuple(key for key in met if met[key] == no)))
         for no in sorted(rows)
@@ -236,11 +227,8 @@ def _numbers(text: str) -> tuple[int, ...]:
 
 
 def _people(tables: Tables, rooms: dict[str, str]) -> Entries[PlannedPerson]:
-    rows = tables.of("people")
-    made = bool(rows) and not any(row.has("id") for row in rows)
     entries: Entries[PlannedPerson] = []
-    for number, row in enumerate(rows, 1):
-        key = f"K{number:02}" if made else row.needed("id")
+    for row, key in _ids(tables, "people", "K{:02}").items():
         name, duty = row.needed("name"), row.needed("role")
         known = choose("duties", duty)
         if duty and not known:

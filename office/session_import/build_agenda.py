@@ -9,14 +9,16 @@ from typing import TYPE_CHECKING
 from msgspec.structs import replace
 
 from hub.meeting.kinds import ItemKind
-from office.session_import.headings import choose, hinted, plain
+from office.session_import.headings import choose, hinted
 from office.session_import.plan import PlannedItem, PlannedResolution, PlannedSitting
+from office.tables.cells import shown
+from office.tables.words import plain, says
 
 if TYPE_CHECKING:
     from datetime import date, time
 
     from office.session_import.draft import Entries, Tables
-    from office.session_import.rows import Row
+    from office.tables.rows import Row
 
 # "B1 - sáng 09/07": the sitting's own id, then what it is called.
 _MARKED = re.compile(r"([A-Za-z]{0,3}\d{1,2})(?:\s*[-–—:.]\s*(\D.*))?", re.ASCII)
@@ -29,7 +31,7 @@ class Places:
     def __init__(self) -> None:
         self.by_name: dict[str, str] = {}
         self.dates: dict[str, date | None] = {}
-        self.of_row: dict[int, str] = {}
+        self.of_row: dict[Row, str] = {}
 
 
 def sittings_of(tables: Tables) -> tuple[Entries[PlannedSitting], Places]:
@@ -44,7 +46,7 @@ def sittings_of(tables: Tables) -> tuple[Entries[PlannedSitting], Places]:
         for name in (sitting.title, sitting.id):
             places.by_name[plain(name)] = sitting.id
     for row in tables.of("agenda"):
-        places.of_row[row.number] = _place(row, places)
+        places.of_row[row] = _place(row, places)
     return entries, places
 
 
@@ -111,7 +113,7 @@ def _spoken_of(tables: Tables, places: Places) -> Entries[PlannedSitting]:
                 date=_shown(sitting.date),
             )
         found[key] = first, _stretched(sitting, row, start)
-        places.of_row[row.number] = sitting.id
+        places.of_row[row] = sitting.id
     return list(found.values())
 
 
@@ -146,7 +148,7 @@ def _stretched(sitting: PlannedSitting, row: Row, start: time | None) -> Planned
     return replace(
         sitting,
         start=min(sitting.start or start, start),
-        end=max(sitting.end or until, until),
+        end=max(sitting.end or until, until) if until > (sitting.start or start) else sitting.end,
     )
 
 
@@ -154,10 +156,15 @@ def agenda_of(tables: Tables, places: Places) -> Entries[PlannedItem]:
     """Return the agenda in its own order; equal hours of discussion groups run side by side."""
     entries: Entries[PlannedItem] = []
     for row in tables.of("agenda"):
-        item = _item(row, len(entries) + 1, places.of_row.get(row.number, ""))
+        item = _item(row, len(entries) + 1, places.of_row.get(row, ""))
         if item:
             entries.append((row, item))
-    return _related(_side_by_side(_in_order(entries)))
+    entries = _side_by_side(_numbered(entries))
+    if tables.parents is None:
+        return _related(sorted(entries, key=lambda entry: entry[1].order))
+    orders = {row: item.order for row, item in entries}
+    above = {row: orders.get(parent) for row, parent in tables.parents.items()}
+    return [(row, replace(item, parent=above.get(row))) for row, item in entries]
 
 
 def _item(row: Row, position: int, sitting: str) -> PlannedItem | None:
@@ -189,22 +196,21 @@ def _kind(row: Row, title: str) -> ItemKind:
     if known := choose("kinds", written):
         return ItemKind(known)
     guess = hinted(written) or (None if written else hinted(title))
+    if not written and says("^(dự thảo )?nghị quyết", title):
+        guess = "vote" if hinted(row.written("under")) == "vote" else "draft_resolution"
     key = "office.import.kind_guessed" if guess else "office.import.kind_unknown"
-    row.report(key, "kind", value=written, kind=guess or "other")
+    row.report(key, "kind", value=written or shown(title), kind=guess or "other")
     return ItemKind(guess or "other")
 
 
-def _in_order(entries: Entries[PlannedItem]) -> Entries[PlannedItem]:
-    """Return the items by their whole numbers, if every one has its own; else as they stand."""
+def _numbered(entries: Entries[PlannedItem]) -> Entries[PlannedItem]:
+    """Return the items under their whole numbers, if every one has its own."""
     labels = [item.label for _, item in entries]
     if not all(label.isascii() and label.isdigit() for label in labels):
         return entries
-    if len(set(labels)) < len(labels):
+    if len(set(map(int, labels))) < len(labels):
         return entries
-    return [
-        (row, replace(item, order=int(item.label)))
-        for row, item in sorted(entries, key=lambda entry: int(entry[1].label))
-    ]
+    return [(row, replace(item, order=int(item.label))) for row, item in entries]
 
 
 def _side_by_side(entries: Entries[PlannedItem]) -> Entries[PlannedItem]:
@@ -226,7 +232,7 @@ def _shared(
 
 def _related(entries: Entries[PlannedItem]) -> Entries[PlannedItem]:
     """Return the items below their parents: `2.1` below `2`, or as the file says."""
-    by_label = {item.label: item.order for _, item in reversed(entries)}
+    by_label = {item.label: item.order for _, item in reversed(entries) if item.label}
     return [(row, replace(item, parent=_parent(row, item, by_label))) for row, item in entries]
 
 

@@ -8,15 +8,15 @@ from typing import TYPE_CHECKING
 
 from hub.meeting.kinds import ItemKind
 from hub.meeting.question_state import MOST_RESPONDENTS
-from office.session_import.headings import plain
 from office.session_import.plan import PlannedHolder, PlannedIssueGroup
+from office.tables.words import plain
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
     from office.session_import.draft import Entries, Tables
     from office.session_import.plan import PlannedDelegate, PlannedItem, PlannedPerson
-    from office.session_import.rows import Row
+    from office.tables.rows import Row
 
 
 @dataclass(frozen=True)

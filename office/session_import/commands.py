@@ -93,7 +93,7 @@ def _day(day: date | None) -> str:
 
 def _sitting(sitting: PlannedSitting) -> Sitting:
     def at(hour: time | None) -> str:
-        return f"{_day(sitting.date)}T{hour:%H:%M}" if hour else _day(sitting.date)
+        return f"{_day(sitting.date)}T{hour:%H:%M}" if hour and sitting.date else _day(sitting.date)
 
     day = f"{sitting.date:%d/%m/%Y}" if sitting.date else ""
     title = sitting.title or f"{sitting.part} {day}".strip()

@@ -21,8 +21,8 @@ if TYPE_CHECKING:
         PlannedSitting,
         RemoteRoom,
     )
-    from office.session_import.rows import Row
-    from office.tables.problems import Problem
+    from office.tables.findings import Findings
+    from office.tables.rows import Row
 
 T = TypeVar("T")
 Entries = list[tuple["Row", T]]
@@ -43,11 +43,11 @@ TABLES = (
 
 @dataclass
 class Tables:
-    """What a file holds, row by row; `totals` are the counts it states under a table."""
+    """What a file holds, row by row; sheets come in order, with the `parents` of items."""
 
-    problems: list[Problem]
+    findings: Findings
     rows: dict[str, list[Row]] = field(default_factory=dict)
-    totals: list[tuple[str, Row, int]] = field(default_factory=list)
+    parents: dict[Row, Row] | None = None
 
     def of(self, table: str) -> list[Row]:
         return self.rows.get(table, [])
@@ -69,7 +69,6 @@ class Draft:
     rooms: Entries[RemoteRoom]
     office_holders: Entries[PlannedHolder]
     issue_groups: Entries[PlannedIssueGroup]
-    totals: list[tuple[str, Row, int]]
     stated: set[str]
 
     def plan(self) -> SessionPlan:

@@ -6,16 +6,18 @@ from typing import TYPE_CHECKING
 
 import msgspec
 
+from office.problems import Problem, Unreadable
+from office.session_import import headings
 from office.session_import.draft import TABLES, Tables
-from office.session_import.headings import WORDINGS
-from office.session_import.rows import Cell, Row
-from office.tables.problems import Problem, Unreadable
+from office.tables.review import SKIP
+from office.tables.rows import Cell, Row
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
+    from office.tables.findings import Findings
+
 SCHEMA = "hdnd-session/1"
-ROWS_LIMIT = 2000
 UNKNOWN_LIMIT = 20
 
 # What a file may hold beside the tables, and beside the columns that an office fills in:
@@ -30,18 +32,20 @@ _ALSO: dict[str, set[str]] = {
 _ALWAYS = {"prov", "note"}
 
 
-def read_json(data: bytes) -> Tables:
+def read_json(data: bytes, findings: Findings) -> Tables:
     """Return the file's rows; raise Unreadable if it is no such file at all."""
     document = _document(data)
-    tables = Tables(problems=[])
+    tables = Tables(findings)
     for name, value in document.items():
         if name in TABLES:
-            tables.rows[name] = _rows(name, value, tables.problems)
+            tables.rows[name] = _rows(name, value, findings)
         elif name not in _ASIDE:
-            tables.problems.append(Problem(key="office.import.sheet_unknown", sheet=_short(name)))
+            findings.problems.append(Problem(key="office.import.sheet_unknown", sheet=_short(name)))
     for name in ("agenda", "delegates"):
         if name not in document:
-            tables.problems.append(Problem(key="office.import.sheet_missing", sheet=name))
+            findings.problems.append(
+                Problem(key="office.import.sheet_missing", sheet=name, field=name)
+            )
     return tables
 
 
@@ -62,41 +66,42 @@ def _short(text: str) -> str:
     return text[:60]
 
 
-def _rows(table: str, value: object, problems: list[Problem]) -> list[Row]:
+def _rows(table: str, value: object, findings: Findings) -> list[Row]:
     records = [value] if table == "session" else value
     if not isinstance(records, list):
-        problems.append(Problem(key="office.import.not_a_table", sheet=table))
+        findings.problems.append(Problem(key="office.import.not_a_table", sheet=table))
         return []
-    if len(records) > ROWS_LIMIT:
-        key = "office.import.sheet_too_long"
-        problems.append(Problem(key=key, sheet=table, values={"limit": ROWS_LIMIT}))
+    headings.SCHEMA.tables[table].check_length(len(records))
     rows: list[Row] = []
     unknown: dict[str, int] = {}
     first = 0 if table == "session" else 1
-    for number, record in enumerate(records[:ROWS_LIMIT], first):
+    for number, record in enumerate(records, first):
         if isinstance(record, dict):
-            rows.append(_row(table, number, record, problems))
+            rows.append(_row(table, number, record, findings))
             for name in record.keys() - _known(table):
                 unknown.setdefault(name, number)
         else:
-            problems.append(Problem(key="office.import.not_a_record", sheet=table, row=number))
+            findings.problems.append(
+                Problem(key="office.import.not_a_record", sheet=table, row=number)
+            )
     for name, number in sorted(unknown.items())[:UNKNOWN_LIMIT]:
         key = "office.import.column_unknown"
-        problems.append(Problem(key=key, sheet=table, row=number, column=_short(name)))
-    return rows
+        findings.problems.append(Problem(key=key, sheet=table, row=number, column=_short(name)))
+    return [row for row in rows if not row.why]
 
 
 def _known(table: str) -> set[str]:
-    return WORDINGS.columns[table].keys() | _ALSO.get(table, set()) | _ALWAYS
+    return headings.SCHEMA.tables[table].columns.keys() | _ALSO.get(table, set()) | _ALWAYS
 
 
-def _row(table: str, number: int, record: Mapping[str, object], problems: list[Problem]) -> Row:
+def _row(table: str, number: int, record: Mapping[str, object], findings: Findings) -> Row:
     fields = {
         name: Cell(_flat(value), heading=name)
         for name, value in record.items()
         if name in _known(table) and name != "prov"
     }
-    row = Row(table, table, number, fields, problems)
+    row = Row(f"{table}.{number}" if number else table, table, table, number, fields, findings)
+    row.why = "by_hand" if row.answer == SKIP else ""
     row.report_untidy()
     return row
 

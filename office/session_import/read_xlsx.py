@@ -10,15 +10,15 @@ from msgspec.structs import replace
 from openpyxl import load_workbook
 from openpyxl.utils import get_column_letter
 
-from office.session_import.cells import as_text, as_whole, shown
 from office.session_import.draft import Tables
 from office.session_import.files import DAMAGED, check_workbook
 from office.session_import.headings import WORDINGS, begins_with, field_of, heading_of, like
 from office.session_import.read_json import ROWS_LIMIT
-from office.session_import.rows import Cell, Row
 from office.session_import.sheets import Sheet, headings_row, missing_columns, table_in
 from office.session_import.titles import said_in_titles
+from office.tables.cells import as_text, as_whole, shown
 from office.tables.problems import Problem, Unreadable
+from office.tables.rows import Cell, Row
 
 if TYPE_CHECKING:
     from openpyxl.workbook import Workbook

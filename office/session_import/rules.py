@@ -9,8 +9,8 @@ from typing import TYPE_CHECKING
 
 from hub.meeting.kinds import ItemKind
 from hub.meeting.people import Role
-from office.session_import.headings import WORDINGS, begins_with, plain
 from office.session_import.plan import DelegateRole
+from office.tables.words import COMMON, plain, says
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -22,7 +22,7 @@ if TYPE_CHECKING:
         PlannedPerson,
         PlannedSitting,
     )
-    from office.session_import.rows import Row
+    from office.tables.rows import Row
 
 
 def check(draft: Draft) -> None:
@@ -66,8 +66,10 @@ def numbers_are_single(draft: Draft) -> None:
     _single(groups, "office.import.duplicate_number")
     issues = ((row, str(it.no), "no") for row, it in draft.issue_groups)
     _single(issues, "office.import.duplicate_number")
-    orders = ((row, it.label, "order") for row, it in draft.agenda)
-    _single(orders, "office.import.order_twice")
+    # Numbers may begin anew in each sitting or section; a dash is no number.
+    orders = [(row, it.label, "order") for row, it in draft.agenda if it.label.isdigit()]
+    anew = any(above[1] != "1" == below[1] for above, below in pairwise(orders))
+    _single([] if anew else orders, "office.import.order_twice")
 
 
 def _single(named: Iterable[tuple[Row, str, str]], key: str) -> None:
@@ -141,7 +143,8 @@ def _one_after_another(items: Entries[PlannedItem]) -> None:
     timed = [(row, item) for row, item in items if item.start]
     for (_, before), (row, after) in pairwise(timed):
         until = _at(before.start) + timedelta(minutes=before.minutes)
-        if _at(after.start) < until and not (before.parallel and after.parallel):
+        beside = (before.parallel and after.parallel) or after.parent == before.order
+        if _at(after.start) < until and not beside:
             row.report("office.import.item_overlaps", "start", until=f"{until:%H:%M}")
 
 
@@ -168,8 +171,8 @@ def names_are_names(draft: Draft) -> None:
             row.report("office.import.name_short", "name", value=person.name)
         if re.search(r"\d", person.name):
             row.report("office.import.name_digits", "name", value=person.name)
-        if title := begins_with(person.name, WORDINGS.honorifics):
-            row.report("office.import.name_honorific", "name", value=title)
+        if title := says(COMMON.honorific, person.name):
+            row.report("office.import.name_honorific", "name", value=person.name[: title.end()])
     first: dict[tuple[str, int | None], Row] = {}
     for row, delegate in draft.delegates:
         earlier = first.setdefault((plain(delegate.name), delegate.birth_year), row)
@@ -222,10 +225,6 @@ def totals_agree(draft: Draft) -> None:
     for group_row, group in draft.discussion_groups:
         here = sum(it.discussion_group == group.no for _, it in draft.delegates)
         _agree(group_row, "members", group.members, here)
-    counts = {"agenda": len(draft.agenda), "delegates": len(draft.delegates)}
-    for table, total_row, stated in draft.totals:
-        if stated != counts.get(table, stated):
-            total_row.report("office.import.total_differs", stated=stated, count=counts[table])
 
 
 _DIFFER = {

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from office.session_import.cells import as_text, shown
 from office.session_import.headings import WORDINGS, field_of, table_of
 from office.session_import.read_json import ROWS_LIMIT
+from office.tables.cells import as_text, shown
 from office.tables.problems import Problem
 
 if TYPE_CHECKING:

@@ -12,7 +12,7 @@ from openpyxl.utils import get_column_letter
 from openpyxl.worksheet.datavalidation import DataValidation
 
 from hub.catalogue import text
-from office.session_import.headings import WORDINGS
+from office.session_import.headings import SCHEMA, WORDINGS
 from office.session_import.plan import SessionPlan
 from office.session_import.template_rows import EXAMPLES, rows_of
 
@@ -35,7 +35,8 @@ SHEETS = (
     "issue_groups",
 )
 # The columns a template leaves out: they say the same as others do.
-_LEFT_OUT = {"heading", "family", "given", "delegation"}
+_LEFT_OUT = {"heading", "family", "middle", "given", "delegation", "male", "female"}
+_LEFT_OUT |= {"standing", "votes", "invited", "time", "chairing", "agenda.end"}
 _WIDTHS = {"title": 70, "name": 32, "presenter": 34, "appraiser": 30, "district": 34, "note": 28}
 _WIDTHS |= {"role_vi": 34, "submitter": 28, "venue": 60, "represents": 22, "number": 18}
 _WIDTHS |= {"person": 32, "office": 28, "body": 40, "respondents": 44, "item": 18}
@@ -53,7 +54,11 @@ _QUIET = Font(italic=True, color="6B6357")
 
 def columns_of(table: str) -> list[str]:
     """Return the fields of a table in the order of its columns."""
-    return [field for field in WORDINGS.columns[table] if field not in _LEFT_OUT]
+    return [
+        field
+        for field in SCHEMA.tables[table].columns
+        if not {field, f"{table}.{field}"} & _LEFT_OUT
+    ]
 
 
 def template_xlsx(plan: SessionPlan | None = None, language: str = "vi") -> bytes:
@@ -62,7 +67,7 @@ def template_xlsx(plan: SessionPlan | None = None, language: str = "vi") -> byte
     book.remove(book.worksheets[0])
     _guide(book, language)
     for table in SHEETS:
-        sheet = book.create_sheet(WORDINGS.sheets[table][0])
+        sheet = book.create_sheet(SCHEMA.tables[table].names[0])
         _titles(sheet, table, plan, language)
         if table == "session":
             _labels(sheet, plan or SessionPlan(), language)
@@ -74,7 +79,7 @@ def template_xlsx(plan: SessionPlan | None = None, language: str = "vi") -> byte
 
 
 def _guide(book: Workbook, language: str) -> None:
-    sheet = book.create_sheet(WORDINGS.sheets["guide"][0])
+    sheet = book.create_sheet(SCHEMA.tables["guide"].names[0])
     sheet.column_dimensions["A"].width = 110
     _put(sheet, 1, 1, text(language, "office.template.guide")).font = Font(bold=True, size=14)
     for number in range(1, 9):
@@ -115,11 +120,11 @@ def _headings(sheet: Worksheet, names: list[str]) -> None:
 
 def _labels(sheet: Worksheet, plan: SessionPlan, language: str) -> None:
     """Write the session itself: labels on the left, their values beside them."""
-    heading = WORDINGS.columns["session"]["heading"][0]
+    heading = SCHEMA.tables["session"].columns["heading"][0]
     _headings(sheet, [heading, text(language, "office.template.value")])
     fields = [field for field in columns_of("session") if field != "note"]
     for row, field in enumerate(fields, HEADINGS_ROW + 1):
-        _put(sheet, row, 1, WORDINGS.columns["session"][field][0]).border = _LINE
+        _put(sheet, row, 1, SCHEMA.tables["session"].columns[field][0]).border = _LINE
         cell = _put(sheet, row, 2, getattr(plan.session, field))
         cell.border = _LINE
         if field in {"start", "end"}:
@@ -129,7 +134,7 @@ def _labels(sheet: Worksheet, plan: SessionPlan, language: str) -> None:
 
 def _table(sheet: Worksheet, table: str, plan: SessionPlan | None, language: str) -> None:
     fields = columns_of(table)
-    _headings(sheet, [WORDINGS.columns[table][field][0] for field in fields])
+    _headings(sheet, [SCHEMA.tables[table].columns[field][0] for field in fields])
     rows = [EXAMPLES[table]] if plan is None else rows_of(plan, table)
     for number, row in enumerate(rows, HEADINGS_ROW + 1):
         for column, field in enumerate(fields, 1):
@@ -156,7 +161,7 @@ def _offer(sheet: Worksheet, table: str, field: str, letter: str, language: str)
         offered = DataValidation(type="list", formula1=f'"{",".join(names)}"', allow_blank=True)
         offered.errorStyle = "warning"
     elif (table, field) == ("agenda", "sitting"):
-        source = f"'{WORDINGS.sheets['sittings'][0]}'!$A${HEADINGS_ROW + 1}:$A$60"
+        source = f"'{SCHEMA.tables['sittings'].names[0]}'!$A${HEADINGS_ROW + 1}:$A$60"
         offered = DataValidation(type="list", formula1=source, allow_blank=True)
         offered.errorStyle = "warning"
     elif field == "minutes":

@@ -7,72 +7,94 @@ from datetime import date
 from typing import TYPE_CHECKING
 
 from hub.catalogue import text
-from office.session_import.cells import as_date, tidy
+from office.tables.times import HOUR, When, when_in
+from office.tables.words import is_dateline, numeral, says
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
+    from collections.abc import Sequence
 
 Said = dict[str, str | int | date]
 
-_COUNCIL = re.compile(
-    r"^(?:hội đồng nhân dân|hđnd)\s+(tỉnh|thành phố|xã|phường|đặc khu)\s+(.+)$", re.I
+_LEVEL = r"(tỉnh|thành phố|tp\.?|thị xã|thị trấn|huyện|quận|xã|phường|đặc khu)"
+_BODY = r"(?:hội đồng nhân dân|hđnd)"
+_COUNCIL = re.compile(rf"{_BODY}\s+{_LEVEL}\s+(.+)$", re.I)
+_AFTER_PLACE = re.compile(
+    r"(?:[,(;:_]|\b(?:khóa|khoá|nhiệm k[ỳì]|k[ỳì] họp|lần thứ|năm \d|ngày|dự|tham dự|về|cộng h)).*",
+    re.I,
 )
-_NUMBER = re.compile(
-    r"kỳ họp\s+(?:thường lệ\s+|chuyên đề\s+)?(?:thứ|lần thứ|số)\s+(\d{1,3}|nhất)\b", re.I
+_NUMBER = re.compile(r"k[ỳìy] h[ọo]p\b(?:[^,]{0,40}?\b(?:thứ|thu|số)\s+|\s*(?=\d\d?\b))(.+)", re.I)
+_SPECIAL = re.compile(
+    r"kỳ họp (?:chuyên đề|bất thường|đột xuất|(?:thường lệ )?\w+ năm \d{4})", re.I
 )
 _TERM_NO = re.compile(r"kh[óo][áa]?\s+([IVXLC]{1,8}|\d{1,2})\b", re.I)
-_TERM = re.compile(r"nhiệm kỳ\s+(\d{4})\s*[-–]\s*(\d{4})", re.I)
-_MONTHS = re.compile(r"((?:\d{1,2}\D{1,16}){0,9}?\d{1,2})\s+tháng\s+(\d{1,2})", re.I)
-_YEAR = re.compile(r"năm\s+(\d{4})", re.I)
-_SLASHED = re.compile(r"\d{1,2}[/.-]\d{1,2}[/.-]\d{4}")
+_TERM = re.compile(r"nhiệm k[ỳì]\s+(\d{4})\s*[-–]\s*(\d{4})", re.I)
+_VENUE = re.compile(r"địa điểm(?: họp)?\s*:\s*(?:tại )?(.+?)[.)]*$", re.I)
+_AND = r"\s*(?:,|[-–&]|và|đến(?: hết)?)\s*(?:sáng |chiều )?(?:ngày )?"
+_DAYS = re.compile(
+    rf"(?<![\d/])((?:\d\d?{_AND}){{0,9}}\d\d?)\s*(?:tháng|/)\s*(\d\d?)\b(?:\s*(?:năm|/)\s*(\d{{4}}))?",
+    re.I,
+)
+# Lines that date a paper, not the session.
+_PAPER = "kèm theo|căn cứ|ban hành|cập nhật|tính đến|^số|^dự thảo|(in|lập|sửa) ngày|ngày (in|lập)"
 
 
-def said_in_titles(lines: Iterable[str]) -> Said:
-    """Return what the lines say; the first line to say a thing is believed."""
+def said_in_titles(lines: Sequence[str], others: Sequence[str] = ()) -> Said:
+    """Return what the lines say, the first being believed. Days count in `lines` alone."""
     said: Said = {}
-    for line in map(tidy, lines):
-        for field, value in _said(line).items():
-            said.setdefault(field, value)
-    if "number" in said and "council" in said and "term_no" in said:
-        said["name"] = text(
-            "vi",
-            "office.import.session_named",
-            number=said["number"],
-            council=said["council"],
-            term=said["term_no"],
-        )
+    for line in sorted(_rejoined([*lines, *others]), key=lambda it: bool(says(_PAPER, it))):
+        said = _said(line[:500]) | said
+    if days := [day for line in lines for day in days_in(line)]:
+        said |= {"start": min(days), "end": max(days)}
+    if "number" in said:
+        said["name"] = text("vi", "office.import.session_named", number=said["number"])
+    if "name" in said:
+        term = "term_no" in said and text("vi", "office.import.term_named", term=said["term_no"])
+        said["name"] = " ".join(str(it) for it in (said["name"], said.get("council"), term) if it)
     return said
 
 
+def _rejoined(lines: list[str]) -> list[str]:
+    """Return the lines with a letterhead's two halves of the council's name as one."""
+    whole = list(lines)
+    for at, line in enumerate(lines):
+        if re.search(rf"{_BODY}$", line, re.I):
+            below = (it for it in lines[at + 1 : at + 4] if re.match(rf"{_LEVEL}\s", it, re.I))
+            whole[at] = f"{line} {next(below, '')}"
+    return whole
+
+
 def _said(line: str) -> Said:
-    said: Said = {}
-    if found := _COUNCIL.search(line):
-        level, place = found[1].lower(), _capitals_aside(re.sub(r"\(.*", "", found[2]).strip())
-        said |= {"level": level, "province": place}
-        said["council"] = text("vi", "office.import.council_named", level=level, place=place)
-    if found := _NUMBER.search(line):
-        said["number"] = 1 if found[1].lower() == "nhất" else int(found[1])
+    said = _council(line)
+    if (found := _NUMBER.search(line)) and (number := numeral(found[1])):
+        said["number"] = number
+    if found := _SPECIAL.search(line):
+        said["name"] = found[0].capitalize()
     if found := _TERM_NO.search(line):
         said["term_no"] = found[1].upper()
     if found := _TERM.search(line):
         said["term"] = f"{found[1]}-{found[2]}"
-    days = _days(line)
-    return said | ({"start": min(days), "end": max(days)} if days else {})
+    if found := _VENUE.search(line):
+        said["venue"] = found[1]
+    return said
 
 
-def _capitals_aside(place: str) -> str:
-    """Return a place's name as it is written in a sentence, though the title has it in capitals."""
-    return place.title() if place.isupper() else place
+def _council(line: str) -> Said:
+    found = _COUNCIL.search(line)
+    place = _AFTER_PLACE.sub("", found[2]).strip(" -–.)") if found else ""
+    if not found or not place or place[0].islower():
+        return {}
+    level = "thành phố" if found[1].lower().startswith("tp") else found[1].lower()
+    place = place.title() if place.isupper() else place
+    council = text("vi", "office.import.council_named", level=level, place=place)
+    return {"level": level, "province": place, "council": council}
 
 
-def _days(line: str) -> list[date]:
-    year = _YEAR.search(line)
-    if not year:
-        found = (as_date(day)[0] for day in _SLASHED.findall(line))
-        return [day for day in found if day]
-    written = [
-        f"{day}/{months[2]}/{year[1]}"
-        for months in _MONTHS.finditer(line)
-        for day in re.findall(r"\d{1,2}", months[1])
-    ]
-    return [day for day in (as_date(text)[0] for text in written) if day]
+def days_in(line: str) -> list[date]:
+    """Return the days of the session that a line names: `08, 09 và 10/12/2026`."""
+    if is_dateline(line) or says(_PAPER, line):
+        return []
+    days, year = [], 0
+    for found in reversed(list(_DAYS.finditer(HOUR.sub(" ", line[:500])))):
+        year = int(found[3] or year)
+        days += [When(day=(int(it), int(found[2]), year)) for it in re.findall(r"\d+", found[1])]
+    return [day for when in days or [when_in(line)] if (day := when.on())]

@@ -27,7 +27,6 @@ _ERRORS = (
     "office.import.file_not_json",
     "office.import.file_other_schema",
     "office.import.sheet_missing",
-    "office.import.headings_missing",
     "office.import.column_missing",
     "office.import.not_a_table",
     "office.import.not_a_record",
@@ -61,15 +60,14 @@ _ERRORS = (
     "office.import.session_unnamed",
     "office.import.no_items",
     "office.import.no_delegates",
+    "office.import.no_day",
+    "office.import.table_too_long",
+    "office.import.json_alone",
 )
 
 _WARNINGS = (
-    "office.import.sheet_too_long",
     "office.import.sheet_hidden",
-    "office.import.row_hidden",
     "office.import.column_hidden",
-    "office.import.row_ignored",
-    "office.import.row_merged",
     "office.import.column_twice",
     "office.import.formula",
     "office.import.too_long",
@@ -105,19 +103,18 @@ _WARNINGS = (
     "office.import.total_differs",
     "office.import.no_chair",
     "office.import.two_chairs",
+    "office.import.year_unread",
 )
 
 _NOTES = (
     "office.import.sheet_unknown",
     "office.import.column_unknown",
-    "office.import.column_like",
-    "office.import.cells_merged",
     "office.import.tidied",
     "office.import.date_as_text",
-    "office.import.example_row",
     "office.import.ids_made",
     "office.import.from_title",
-    "office.import.carried_down",
+    "office.import.ditto",
+    "office.import.recoded",
 )
 
 SEVERITIES = {

@@ -8,9 +8,10 @@ from hub.catalogue import text
 
 if TYPE_CHECKING:
     from office.tables.problems import Problem
+    from office.tables.review import Question
 
 
-def place_of(problem: Problem, language: str) -> str:
+def place_of(problem: Problem | Question, language: str) -> str:
     """Return where a problem stands, as one would say it; empty if it is the whole file's."""
     where = {"sheet": problem.sheet, "row": problem.row, "column": problem.column}
     if problem.row and problem.column and problem.cell:

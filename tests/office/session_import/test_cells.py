@@ -7,7 +7,7 @@ from datetime import date, datetime, time, timedelta
 
 import pytest
 
-from office.session_import import cells
+from office.tables import cells
 
 DAY = date(2025, 7, 9)
 

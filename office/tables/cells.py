@@ -9,9 +9,11 @@ from __future__ import annotations
 import re
 import unicodedata
 from datetime import date, datetime, time, timedelta
+from functools import lru_cache
 from math import isfinite
 
-from office.session_import.headings import WORDINGS, plain
+from office.tables.times import when_in
+from office.tables.words import COMMON, plain
 
 Said = str | None  # the key of a problem
 
@@ -33,6 +35,7 @@ _OLD_LETTERS = re.compile(r"[\u00a8µ¶·\u00b8¹»¾¼½Æ©Ç®ªÎÏ¬«åæ�
 LONGEST = 500
 
 
+@lru_cache(maxsize=8192)
 def tidy(text: str) -> str:
     """Return one line in normal form C: no invisible characters, single ordinary spaces."""
     kept = "".join(
@@ -48,6 +51,17 @@ def untidy(value: object) -> bool:
     if not isinstance(value, str):
         return False
     return tidy(value) != " ".join(re.split(r"[ \t\r\n]+", value.strip(" \t\r\n")))
+
+
+def written(value: object) -> str:
+    """Return a value as the office would type it."""
+    if isinstance(value, datetime) and value.time() != time():
+        return f"{value:%d/%m/%Y %H:%M}"
+    if isinstance(value, date | time):
+        return value.strftime("%d/%m/%Y" if isinstance(value, date) else "%H:%M")
+    if isinstance(value, bool):
+        return "x" if value else ""
+    return tidy(str(value)) if isinstance(value, str | int | float) else ""
 
 
 def shown(value: object) -> str:
@@ -106,7 +120,8 @@ def as_date(value: object) -> tuple[date | None, Said]:
         year = found[3] if len(found[3]) == 4 else f"20{found[3]}"
         day = _date(year, found[2], found[1])
         return day, _unless(day) or "office.import.date_as_text"
-    return None, "office.import.date_unreadable"
+    day = when_in(text).on()
+    return day, _unless(day)
 
 
 def _date(year: str, month: str, day: str) -> date | None:
@@ -176,9 +191,7 @@ def as_flag(value: object) -> tuple[bool, Said]:
     text, said = as_text(value)
     if said or text in _NOTHING:
         return False, said
-    if plain(text) in {plain(word) for word in WORDINGS.no}:
+    if plain(text) in {plain(word) for word in COMMON.no}:
         return False, None
-    yes = text in WORDINGS.yes or plain(text) in {
-        plain(word) for word in WORDINGS.yes if plain(word)
-    }
+    yes = text in COMMON.yes or plain(text) in {plain(word) for word in COMMON.yes if plain(word)}
     return yes, None if yes else "office.import.flag_unreadable"

@@ -1,0 +1,216 @@
+"""Says of each row of a list of people whether it is a delegate, a guest, or nobody."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass, replace
+from typing import TYPE_CHECKING
+
+from office.session_import.headings import WORDINGS, choose
+from office.session_import.roster_cells import complete_details, complete_names, number_groups
+from office.tables.cells import as_flag
+from office.tables.findings import choices
+from office.tables.names import is_nobody, is_person
+from office.tables.review import KEEP, SKIP
+from office.tables.words import first_said, plain, says, split_marker, unbracketed
+
+if TYPE_CHECKING:
+    from office.tables.blocks import Block
+    from office.tables.rows import Row
+
+DELEGATES, PEOPLE = LISTS = "delegates", "people"
+_TELLING = ("id", "birth_year", "delegation_no", "district", "seat", "sex")
+
+
+@dataclass(frozen=True)
+class Section:
+    """What the last heading says of the rows below it."""
+
+    table: str
+    group: str = ""
+    last: Row | None = None
+    signed: bool = False
+
+
+def read_roster(blocks: list[Block]) -> None:
+    ended: dict[tuple[str, str], Section] = {}
+    for block in blocks:
+        complete_names(block.rows)
+        # Column names that are repeated on a new page don't end the guests' section.
+        place = block.sheet.id, block.table
+        section = ended.get(place) or Section(block.table, _group_of(block))
+        ended[place] = _read_list(block, section)
+        complete_details([row for row in block.rows if not row.why])
+    rows = [row for block in blocks for row in block.rows if row.table == DELEGATES and not row.why]
+    number_groups(rows)
+    _ask_twice(rows)
+
+
+def _group_of(block: Block) -> str:
+    lines = (split_marker(line)[1] for line in (*block.caption[-1:], block.sheet.name))
+    return next((_group(it) for it in lines if says(WORDINGS.sections["group"], it)), "")
+
+
+def _group(heading: str) -> str:
+    counted = r"^danh sách (đại biểu )?|[\s:,(–-]*(gồm |có )?\d+ (đại biểu|đb|người|vị)\)?\.?$"
+    return re.sub(counted, "", heading, flags=re.I).strip(": ")
+
+
+def _read_list(block: Block, section: Section) -> Section:
+    people = [row for row in block.rows if not row.why and is_person(row.key)]
+    numbered = 2 * sum(row.numbered for row in people) > len(people)
+    detailed = 2 * sum(len(row.texts) > 1 for row in people) > len(people)
+    for row in block.rows:
+        if row.why == "signature":
+            section = replace(section, signed=True)
+        if row.why in ("", "by_hand", "hidden") and _is_heading(row, section, numbered or detailed):
+            row.leave_out("heading")
+            section = _under(row, section, block)
+        elif row.why in ("", "by_hand"):
+            section = _after_break(row, section)
+            _place(row, section)
+            if row.table == DELEGATES:
+                _ask_mandate(row, odd=_is_odd(row, numbered=numbered, detailed=detailed))
+    return section
+
+
+def _is_heading(row: Row, section: Section, rich: bool) -> bool:
+    words = [text for text in row.texts if not re.fullmatch(r"\(?\d+( \D{2,9})?\)?", text)]
+    if (row.wanted and row.key) or not row.texts:
+        return False
+    if not row.key:
+        return not row.numbered or len(words) < 2
+    if len(words) > 1 and not is_nobody(row.key):
+        return False
+    if re.fullmatch(r"([IVX]+|[A-H])[.)/]?", row.written("order")):
+        return True
+    if row.numbered:
+        return section.table == DELEGATES and len(words) < 2 and _names_section(row.key)
+    return is_nobody(row.key) or (
+        not is_person(row.key) and (rich or row.across) and _is_title(row)
+    )
+
+
+def _names_section(text: str) -> bool:
+    return is_nobody(text) and first_said(WORDINGS.sections, text) is not None
+
+
+def _is_title(row: Row) -> bool:
+    return len(row.texts) == 1 and (row.across or row.key != row.key.title())
+
+
+def _under(row: Row, section: Section, block: Block) -> Section:
+    """Return the section that a heading begins. Only plain words lead back to the delegates."""
+    heading = split_marker(row.key if row.key and len(row.texts) > 1 else row.texts[0])[1]
+    if _continues(row, section):
+        return section
+    kind = first_said(WORDINGS.sections, heading)
+    if kind in ("guests", "former"):
+        return Section(PEOPLE if kind == "guests" else SKIP)
+    first = not any(it.table == DELEGATES and not it.why for it in _before(row, block))
+    if section.table != DELEGATES:
+        back = kind == "members" or says("^(tổ (đại biểu|số|\\d+)|đơn vị bầu cử)", heading)
+        if not back or (not first and _ask_section(row, DELEGATES) != DELEGATES):
+            return Section(section.table)
+    if kind in ("members", "bodies"):
+        return Section(DELEGATES)
+    if kind == "group" or (kind is None and (first or section.group) and _is_place(heading)):
+        return Section(DELEGATES, _group(heading))
+    if not any(it.key and not it.why and it.number > row.number for it in block.rows):
+        return replace(section, signed=True)
+    return Section(_ask_section(row, PEOPLE if kind == "outsiders" else DELEGATES))
+
+
+def _before(row: Row, block: Block) -> list[Row]:
+    return block.rows[: block.rows.index(row)]
+
+
+def _is_place(heading: str) -> bool:
+    words = re.findall(r"\w+", unbracketed(heading))
+    return len(words) < 5 and all(word[0].isupper() for word in words) and not is_nobody(heading)
+
+
+def _continues(row: Row, section: Section) -> bool:
+    """Add a post that runs over into a row of its own to the person above."""
+    above = section.last
+    if above is None or row.key or row.across or row.has("order") or not row.has("role_vi"):
+        return False
+    post = "role_vi" if above.table == DELEGATES else "title"
+    if post not in above.corrected:
+        above.put(post, f"{above.written(post).rstrip(',;')}, {row.written('role_vi')}".strip(", "))
+    row.why = "continued"
+    return True
+
+
+def _ask_section(row: Row, likely: str) -> str:
+    return row.ask("section", "", choices(likely, *LISTS, SKIP))
+
+
+def _after_break(row: Row, section: Section) -> Section:
+    """Ask who follows where the list has ended, or counts from 1 again, without saying why."""
+    last = section.last
+    again = last and row.written("order").strip("0.") == "1" and row.written("order")[:2] != "10"
+    same = last and all(row.written(it) in ("", last.written(it)) for it in _TELLING[2:4])
+    if section.table == DELEGATES and (section.signed or (again and same)):
+        section = Section(row.ask("second_list", "name", choices(PEOPLE, *LISTS, SKIP)))
+    return replace(section, last=row)
+
+
+def _place(row: Row, section: Section) -> None:
+    table = PEOPLE if section.table == DELEGATES and _is_guest(row) else section.table
+    table = row.answer if row.answer in LISTS else table
+    if table == SKIP:
+        row.leave_out("section")
+    elif table == DELEGATES:
+        row.table = DELEGATES
+        row.fill("role_vi", row.value("title"))
+        row.fill("delegation_no", section.group)
+    else:
+        row.table = PEOPLE
+        row.fill("title", row.value("role_vi"))
+        row.fill("role", WORDINGS.duties["invitee"][0])
+
+
+def _is_guest(row: Row) -> bool:
+    denied = row.has("votes") and as_flag(row.value("votes")) == (False, None)
+    staff = choose("duties", row.written("standing")) not in (None, "secretary")
+    said = any(says(WORDINGS.guest, text) for text in _remarks(row))
+    return denied or staff or said or as_flag(row.value("invited"))[0]
+
+
+def _remarks(row: Row) -> list[str]:
+    return [*row.texts, *map(row.written, ("standing", "note", "role_vi", "delegation_no"))]
+
+
+def _is_odd(row: Row, *, numbered: bool, detailed: bool) -> bool:
+    """Whether a row has less than its neighbours, as a name under a signature has."""
+    bare = all(map(is_person, row.texts[1:])) and not row.has("note")
+    return not row.numbered and bare and (numbered or detailed)
+
+
+def _ask_mandate(row: Row, *, odd: bool) -> None:
+    gone = next((text for text in _remarks(row) if says(WORDINGS.former, text)), "")
+    if gone:
+        likely = KEEP if says("thay|bổ sung", gone) else SKIP
+        row.doubt("former", likely, KEEP, SKIP, remark=gone[:200])
+    elif says(WORDINGS.moved, remark := f"{row.written('note')} {row.written('standing')}".strip()):
+        row.doubt("former", KEEP, SKIP, remark=remark[:200])
+    elif row.key and (odd or is_nobody(row.key)):
+        row.doubt("nobody", SKIP, *LISTS)
+
+
+def _ask_twice(rows: list[Row]) -> None:
+    """Ask of namesakes whom nothing tells apart: one person must not have two votes."""
+    earlier: dict[str, list[Row]] = {}
+    for row in filter(lambda it: it.key, rows):
+        namesakes = earlier.setdefault(row.key.casefold(), [])
+        if twin := next((it for it in namesakes[:20] if not _differ(row, it)), None):
+            row.doubt("twice", SKIP, KEEP, sheet=twin.sheet, row=twin.number)
+            for field in (*_TELLING, "delegation") if row.why else ():
+                twin.fill(field, row.value(field))
+        namesakes.append(row)
+
+
+def _differ(one: Row, other: Row) -> bool:
+    both = (it for it in _TELLING if one.has(it) and other.has(it))
+    return any(plain(one.written(it)) != plain(other.written(it)) for it in both)

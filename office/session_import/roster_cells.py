@@ -1,0 +1,116 @@
+"""Puts together what lists of people spread over cells: names, sex and year, groups."""
+
+from __future__ import annotations
+
+import re
+from itertools import count
+from typing import TYPE_CHECKING
+
+from office.session_import.headings import choose
+from office.tables.cells import as_date, as_year
+from office.tables.names import is_nobody, is_person, split_honorific, split_name
+from office.tables.words import COMMON, numeral, says, spoken
+
+if TYPE_CHECKING:
+    from office.tables.rows import Row
+
+_PARTS = ("family", "middle", "given")
+_NUMBERED = (
+    r"^(tổ|t|đơn vị|đvbc)? ?(đại biểu |đb |bầu cử |thảo luận )?(hđnd \w+ )?(số )?(?P<no>\d+|[ivx]+)"
+)
+
+
+def complete_names(rows: list[Row]) -> None:
+    """Give each row its whole name and nothing else in the field `name`."""
+    both = [row for row in rows if row.has("name") and row.has("given")]
+    # Beside whole names, a column of given names only serves to sort by.
+    sorting = 2 * sum(it.written("name").endswith(it.written("given")) for it in both) > len(both)
+    titled = 2 * sum(bool(split_honorific(row.key)[0]) for row in rows) > len(rows)
+    for row in rows:
+        if "name" not in row.corrected:
+            _join(row, sorting=sorting)
+            _strip(row, titled=titled)
+    for field in ("delegation_no", "district", "standing"):
+        _carry(rows, field)
+    if any(row.has("votes") for row in rows):
+        for row in rows:
+            row.fill("votes", COMMON.no[0])
+
+
+def _join(row: Row, *, sorting: bool) -> None:
+    if "given" not in row.fields or (sorting and row.has("name")):
+        return
+    if row.numbered and row.has("family") and not is_nobody(row.written("family")):
+        row.needed("given")
+    first = row.written("name") or row.written("family")
+    row.put("name", " ".join(filter(None, (first, *map(row.written, _PARTS[1:])))))
+
+
+def _strip(row: Row, *, titled: bool) -> None:
+    lines = row.lines("name")
+    whole = (", " if says(COMMON.post, " ".join(lines[1:])) else " ").join(lines)
+    if is_nobody(whole):
+        return
+    name, rest = split_name(whole)
+    if says(COMMON.post, rest) or len(rest.split()) > 1:
+        row.fill("note" if row.has("role_vi") else "role_vi", rest)
+    elif rest.strip("*"):
+        name = whole  # `(A)` and `(1975)` tell namesakes apart
+    # Ông is also a family name.
+    while (parts := split_honorific(name))[0] and (titled or is_person(parts[1])):
+        row.fill("sex", choose("sexes", parts[0]))
+        name, titled = parts[1], False
+    if name != row.written("name"):
+        row.put("name", name)
+
+
+def _carry(rows: list[Row], field: str) -> None:
+    """Let a group that is written once, beside its first member, hold for those below."""
+    people = [row for row in rows if not is_nobody(row.key) and not row.why]
+    values = [row.written(field) for row in people if row.has(field)]
+    if len(values) < 2 or len(set(values)) < len(values) or not people[0].has(field):
+        return
+    above: object = None
+    for row in people:
+        row.fill(field, above)
+        above = row.value(field)
+
+
+def complete_details(rows: list[Row]) -> None:
+    """Read sex and year of birth; neither is a reason to refuse a list."""
+    for row in rows:
+        for field, sex in (("male", "Nam"), ("female", "Nữ")):
+            if row.written(field).strip("-0"):
+                row.fill("sex", sex)
+                row.fill("birth_year", _year(row, field))
+        if as_year(row.value("birth_year"))[1]:
+            year = _year(row, "birth_year")
+            if year is None:
+                row.report(
+                    "office.import.year_unread", "birth_year", value=row.written("birth_year")
+                )
+            row.put("birth_year", year)
+
+
+def _year(row: Row, field: str) -> int | None:
+    if found := re.search(r"\b(19|20)\d\d\b", row.written(field)):
+        return int(found[0])
+    day = as_date(row.value(field))[0]
+    return day.year if day else None
+
+
+def number_groups(rows: list[Row]) -> None:
+    """Give groups that have only a name the numbers that no other has."""
+    for row in rows:
+        row.fill("delegation_no", row.value("delegation"))
+    for field in ("delegation_no", "discussion_group"):
+        names = dict.fromkeys(filter(None, (spoken(row.written(field)) for row in rows)))
+        stated = {it: numeral(found["no"]) for it in names if (found := says(_NUMBERED, it))}
+        taken = set(stated.values())
+        free = (number for number in count(1) if number not in taken)
+        numbers = {name: stated[name] if name in stated else next(free) for name in names}
+        for row in (it for it in rows if it.has(field)):
+            name = row.written(field)
+            if field == "delegation_no" and spoken(name) and not says(f"{_NUMBERED}$", name):
+                row.fill("delegation", name)
+            row.put(field, numbers.get(spoken(name)))

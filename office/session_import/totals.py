@@ -1,0 +1,37 @@
+"""Compares the sums that a list states with the rows that were read."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from typing import TYPE_CHECKING
+
+from office.tables.findings import choices
+from office.tables.words import says
+
+if TYPE_CHECKING:
+    from office.tables.blocks import Block
+    from office.tables.rows import Row
+
+
+def check_totals(blocks: list[Block]) -> None:
+    """A sum may be of its section, of its sheet, or of all."""
+    everybody = Counter(row.table for block in blocks for row in block.rows if not row.why)
+    for block in (it for it in blocks if it.table in ("delegates", "agenda")):
+        here = Counter(row.table for row in block.rows if not row.why)
+        section = 0
+        for row in block.rows:
+            if row.why == "total":
+                _compare(row, here[block.table], {section, here.total(), everybody[block.table]})
+            section = 0 if row.why in ("total", "heading") else section + (not row.why)
+
+
+def _compare(row: Row, count: int, others: set[int]) -> None:
+    text = " ".join(row.texts)
+    stated = [int(number) for number in re.findall(r"\b[0-9]{1,4}\b", text)]
+    if not stated or {count, *others} & {*stated, sum(stated)}:
+        return
+    if row.table == "delegates" and max(stated) < count:
+        row.ask("total", "", choices("counted"), stated=stated[0], count=count)
+    elif row.table == "delegates" or not (row.has("minutes") or says("phút|thời", text)):
+        row.report("office.import.total_differs", stated=stated[0], count=count)

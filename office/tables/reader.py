@@ -1,0 +1,81 @@
+"""Reads the tables of some sheets by an import's rules."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from office.tables.blocks import blocks_in
+from office.tables.choosing import choose_tables
+from office.tables.columns import assign_columns
+from office.tables.grid import letter
+from office.tables.problems import Problem
+from office.tables.prose import in_columns
+from office.tables.records import rows_of
+from office.tables.review import SKIP, SeenColumn, SeenTable
+from office.tables.sheet import Sheet
+from office.tables.sifting import sift
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable
+
+    from office.tables.blocks import Block
+    from office.tables.findings import Findings
+    from office.tables.grid import Grid
+
+
+def read_tables(grids: Iterable[Grid], findings: Findings) -> list[Block]:
+    """Return the tables that are read, in the files' order, each with all its rows.
+
+    A row with a `why` is no record. What a heading between rows means is the import's to say.
+    """
+    blocks = [it for no, grid in enumerate(grids, 1) for it in _blocks(str(no), grid, findings)]
+    choose_tables(blocks, findings)
+    for block in blocks:
+        table = findings.schema.tables.get(block.table)
+        if table and table.needed:
+            _read(block, findings)
+        findings.tables.append(_seen(block, tabular=table is None or bool(table.needed)))
+    read = [block for block in blocks if block.table != SKIP]
+    for sheet in dict.fromkeys(block.sheet for block in read):
+        findings.problems += _remarks(sheet.grid)
+    return read
+
+
+def _blocks(id: str, grid: Grid, findings: Findings) -> list[Block]:
+    found = blocks_in(Sheet(id, grid), findings.schema)
+    if any(block.form for block in found):
+        return found
+    return blocks_in(Sheet(id, in_columns(grid)), findings.schema)
+
+
+def _read(block: Block, findings: Findings) -> None:
+    assign_columns(block, findings)
+    if not findings.schema.tables[block.table].missing(set(block.fields.values())):
+        block.rows = rows_of(block, findings)
+        sift(block)
+
+
+def _remarks(grid: Grid) -> list[Problem]:
+    told = [
+        Problem(key="office.import.recoded", sheet=grid.name, values={"value": encoding})
+        for encoding in grid.recoded
+    ]
+    return told + [Problem(key="office.import.sheet_hidden", sheet=grid.name)] * grid.hidden
+
+
+def _seen(block: Block, *, tabular: bool) -> SeenTable:
+    def column(at: int) -> SeenColumn:
+        field, sample = block.fields.get(at, SKIP), "".join(block.sample(at)[:1])[:80]
+        return SeenColumn(block.column_id(at), letter(at), block.heading(at), field, sample)
+
+    return SeenTable(
+        id=block.id,
+        sheet=block.sheet.name,
+        row=block.top,
+        table=block.table,
+        columns=tuple(map(column, block.headings)) if tabular else (),
+        count=len(block.body),
+        signature=block.signature,
+        remembered=block.remembered,
+        why=f"office.left_out.{block.why or 'unknown'}" if block.table == SKIP else "",
+    )
