@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
+from typing import TYPE_CHECKING
+
 from msgspec import Struct
 from msgspec.structs import replace
 
 from office.session_import.build import draft_of
-from office.session_import.draft import Tables
 from office.session_import.headings import SCHEMA
 from office.session_import.plan import SessionPlan
 from office.session_import.read_json import read_json
@@ -17,6 +18,9 @@ from office.tables.formats import is_json, open_file
 from office.tables.grid import Grid
 from office.tables.problems import Problem, Severity, Unreadable
 from office.tables.review import Decisions, Review
+
+if TYPE_CHECKING:
+    from office.session_import.draft import Tables
 
 __all__ = (
     "Problem",

@@ -30,7 +30,7 @@ class Wordings(msgspec.Struct, frozen=True, kw_only=True):
     abbreviations: dict[str, str]
 
 
-_FOLDER = files("office.session_import")
+_FOLDER = files(__name__.rpartition(".")[0])
 WORDINGS = msgspec.json.decode((_FOLDER / "wordings.json").read_bytes(), type=Wordings)
 SCHEMA = msgspec.json.decode((_FOLDER / "tables.json").read_bytes(), type=Schema)
 

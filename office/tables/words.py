@@ -33,7 +33,9 @@ class Common(msgspec.Struct, frozen=True):
     post: str
 
 
-COMMON = msgspec.json.decode((files("office.tables") / "words.json").read_bytes(), type=Common)
+COMMON = msgspec.json.decode(
+    (files(__name__.rpartition(".")[0]) / "words.json").read_bytes(), type=Common
+)
 # What stands before a line of a list: `1.`, `2.1`, `a)`, `II.`, a dash.
 MARKER = re.compile(
     r"\s*(\d{1,2}(?:\.\d)+\.?(?=\s)|(?:\d{1,3}|[IVX]{1,5}|[A-Ea-zđ])\s?[.)/-](?!\s?\d+[/.-]|\d)"
