@@ -76,10 +76,13 @@ def _split(row: Row) -> list[Row]:
     if len(items) < 2:
         return [row]
     sure = timed or split_marker(items[0])[0] or split_hours(items[0])[0] or tells_time(items[0])
-    if not sure and row.ask("several", "title", choices("split", "one"), count=len(items)) == "one":
+    offered = choices("split", "one")
+    if row.wanted or not (
+        sure or row.ask("several", "title", offered, count=len(items)) == "split"
+    ):
         return [row]
     row.leave_out("split")
-    return [row, *(_part(row, items, at) for at in range(len(items)))] if row.why else [row]
+    return [row, *(_part(row, items, at) for at in range(len(items)))]
 
 
 def _hour_lines(row: Row, field: str) -> list[str]:

@@ -6,9 +6,9 @@ from typing import TYPE_CHECKING
 
 import msgspec
 
-from office.problems import Problem, Unreadable
 from office.session_import import headings
 from office.session_import.draft import TABLES, Tables
+from office.tables.problems import Problem, Unreadable
 from office.tables.review import SKIP
 from office.tables.rows import Cell, Row
 

@@ -65,7 +65,7 @@ class Block:
         """Return what knows this table again in next session's file, where numbers have changed."""
         placed = [(it, plain(self.heading(it))) for it in self.headings if self.headings[it]]
         called = re.sub(r"\d+", "", plain(" ".join([self.sheet.name, *self.caption[-1:]])))
-        return sha256(repr((called, placed or list(self.headings))).encode()).hexdigest()[:32]
+        return sha256(repr((called, placed, 0 if placed else len(self.headings))).encode()).hexdigest()[:32]
 
 
 def blocks_in(sheet: Sheet, schema: Schema) -> list[Block]:

@@ -29,7 +29,7 @@ class Findings:
         """Return the clerk's answer, or else the likely one. Each id is asked once."""
         question = self.questions.get(question.id, question)
         answer = self.decisions.answers.get(question.id)
-        if answer not in (choice.value for choice in question.choices):
+        if answer not in [choice.value for choice in question.choices]:
             answer = None
         self.questions[question.id] = replace(question, answer=answer)
         return answer or question.choices[0].value

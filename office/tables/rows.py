@@ -110,7 +110,7 @@ class Row:
             id=self.id,
             key=f"office.ask.{about}",
             choices=offered,
-            values={"value": cells.shown(self.written(field) or " ".join(self.texts))} | values,
+            values={"value": cells.shown(self.written(field) or " ".join(self.texts)), **values},
             sheet=self.sheet,
             row=self.number,
             column=self.heading(field) if field else "",
