@@ -36,7 +36,7 @@ if TYPE_CHECKING:
     from hub.meeting.session import Plan
 
 ARTEFACTS = Path(__file__).resolve().parents[1] / "artefacts/sitting"
-AT_TABLETS, ON_SOCKETS = DELEGATES[1:13], DELEGATES[13:75]
+AT_TABLETS, ON_SOCKETS = DELEGATES[1:13], (CHAIR, *DELEGATES[13:74])
 PRESENT = len(AT_TABLETS) + len(ON_SOCKETS)
 DESK, WALL = (1366, 768), (1920, 1080)
 CHOICES = ("for",) * 8 + ("against",) * 2 + ("abstain",) * 2

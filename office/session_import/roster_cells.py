@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 
 _PARTS = ("family", "middle", "given")
 _NUMBERED = (
-    r"^(tổ|t|đơn vị|đvbc)? ?(đại biểu |đb |bầu cử |thảo luận )?(hđnd \w+ )?(số )?(?P<no>\d+|[ivx]+)"
+    r"^(tổ|t|đơn vị|đvbc)? ?(đại biểu |đb |bầu cử |thảo luận )?(hđnd \w+ )?(số )?(\d+|[ivx]+)"
 )
 
 
@@ -105,7 +105,7 @@ def number_groups(rows: list[Row]) -> None:
         row.fill("delegation_no", row.value("delegation"))
     for field in ("delegation_no", "discussion_group"):
         names = dict.fromkeys(filter(None, (spoken(row.written(field)) for row in rows)))
-        stated = {it: numeral(found["no"]) for it in names if (found := says(_NUMBERED, it))}
+        stated = {it: numeral(found.groups()[-1]) for it in names if (found := says(_NUMBERED, it))}
         taken = set(stated.values())
         free = (number for number in count(1) if number not in taken)
         numbers = {name: stated[name] if name in stated else next(free) for name in names}
