@@ -33,7 +33,7 @@ def roles_of(rows: list[Row], session: PlannedSession) -> dict[Row, DelegateRole
     stated = {row: role for row in rows if (role := _stated(row))}
     roles = {row: _lesser(posts[row], council) for row in rows}
     best = max(claims.values(), default=0)
-    if best and DelegateRole.CHAIR not in stated.values():
+    if best > _NAMED or (best and DelegateRole.CHAIR not in stated.values()):
         rivals = [row for row in rows if claims[row] == best]
         roles[_chosen(rivals)] = DelegateRole.CHAIR
     return roles | stated

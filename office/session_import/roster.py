@@ -7,7 +7,12 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from office.session_import.headings import WORDINGS, choose
-from office.session_import.roster_cells import complete_details, complete_names, number_groups
+from office.session_import.roster_cells import (
+    ask_cut_names,
+    complete_details,
+    complete_names,
+    number_groups,
+)
 from office.tables.cells import as_flag
 from office.tables.findings import choices
 from office.tables.names import is_nobody, is_person
@@ -34,21 +39,35 @@ class Section:
 
 def read_roster(blocks: list[Block]) -> None:
     ended: dict[tuple[str, str], Section] = {}
+    several = sum(block.table == DELEGATES for block in blocks) > 1
     for block in blocks:
         complete_names(block.rows)
         # Column names that are repeated on a new page don't end the guests' section.
         place = block.sheet.id, block.table
-        section = ended.get(place) or Section(block.table, _group_of(block))
+        section = ended.get(place)
+        if section is None or (section.signed and _is_titled(block)):
+            section = Section(block.table, _group_of(block, several=several))
         ended[place] = _read_list(block, section)
         complete_details([row for row in block.rows if not row.why])
     rows = [row for block in blocks for row in block.rows if row.table == DELEGATES and not row.why]
     number_groups(rows)
     _ask_twice(rows)
+    ask_cut_names(rows)
 
 
-def _group_of(block: Block) -> str:
-    lines = (split_marker(line)[1] for line in (*block.caption[-1:], block.sheet.name))
-    return next((_group(it) for it in lines if says(WORDINGS.sections["group"], it)), "")
+def _group_of(block: Block, *, several: bool) -> str:
+    """Return the group that a caption names, or the name of one sheet among several."""
+    named = (re.search(r"\bTổ (đại biểu|số|\d).*", it, re.I) for it in reversed(block.caption[-3:]))
+    lines = [*(it[0] for it in named if it and several), *block.caption[-1:], block.sheet.name]
+    lines = [split_marker(line)[1] for line in lines]
+    own = block.sheet.name if several and " " in block.sheet.name and _is_place(lines[-1]) else ""
+    return next((_group(it) for it in lines if says(WORDINGS.sections["group"], it)), own)
+
+
+def _is_titled(block: Block) -> bool:
+    return any(
+        first_said(WORDINGS.sections, it) in ("members", "group") for it in block.caption[-3:]
+    )
 
 
 def _group(heading: str) -> str:
@@ -107,10 +126,16 @@ def _under(row: Row, section: Section, block: Block) -> Section:
     kind = first_said(WORDINGS.sections, heading)
     if kind in ("guests", "former"):
         return Section(PEOPLE if kind == "guests" else SKIP)
-    first = not any(it.table == DELEGATES and not it.why for it in _before(row, block))
+    first = not any(
+        it.table == DELEGATES and not it.why for it in block.rows[: block.rows.index(row)]
+    )
     if section.table != DELEGATES:
         back = kind == "members" or says("^(tổ (đại biểu|số|\\d+)|đơn vị bầu cử)", heading)
-        if not back or (not first and _ask_section(row, DELEGATES) != DELEGATES):
+        if (
+            not back
+            or block.table == PEOPLE
+            or (not first and _ask_section(row, DELEGATES) != DELEGATES)
+        ):
             return Section(section.table)
     if kind in ("members", "bodies"):
         return Section(DELEGATES)
@@ -119,10 +144,6 @@ def _under(row: Row, section: Section, block: Block) -> Section:
     if not any(it.key and not it.why and it.number > row.number for it in block.rows):
         return replace(section, signed=True)
     return Section(_ask_section(row, PEOPLE if kind == "outsiders" else DELEGATES))
-
-
-def _before(row: Row, block: Block) -> list[Row]:
-    return block.rows[: block.rows.index(row)]
 
 
 def _is_place(heading: str) -> bool:
@@ -149,8 +170,10 @@ def _ask_section(row: Row, likely: str) -> str:
 def _after_break(row: Row, section: Section) -> Section:
     """Ask who follows where the list has ended, or counts from 1 again, without saying why."""
     last = section.last
-    again = last and row.written("order").strip("0.") == "1" and row.written("order")[:2] != "10"
-    same = last and all(row.written(it) in ("", last.written(it)) for it in _TELLING[2:4])
+    again = last and re.fullmatch(r"0*1[.)]?", row.written("order"))
+    same = last and all(
+        row.written(it) in ("", last.written(it)) for it in ("delegation_no", "district")
+    )
     if section.table == DELEGATES and (section.signed or (again and same)):
         section = Section(row.ask("second_list", "name", choices(PEOPLE, *LISTS, SKIP)))
     return replace(section, last=row)

@@ -7,7 +7,8 @@ from itertools import count
 from typing import TYPE_CHECKING
 
 from office.session_import.headings import choose
-from office.tables.cells import as_date, as_year
+from office.tables.cells import as_date, as_flag, as_year
+from office.tables.findings import choices
 from office.tables.names import is_nobody, is_person, split_honorific, split_name
 from office.tables.words import COMMON, numeral, says, spoken
 
@@ -32,9 +33,16 @@ def complete_names(rows: list[Row]) -> None:
             _strip(row, titled=titled)
     for field in ("delegation_no", "district", "standing"):
         _carry(rows, field)
-    if any(row.has("votes") for row in rows):
-        for row in rows:
-            row.fill("votes", COMMON.no[0])
+    _ask_unmarked([row for row in rows if not row.why and not is_nobody(row.key)])
+
+
+def _ask_unmarked(rows: list[Row]) -> None:
+    """Ask what an empty cell means where others are marked as having a vote."""
+    empty = [row for row in rows if not row.has("votes") and not row.has("invited")]
+    if empty and any(as_flag(row.value("votes"))[0] for row in rows):
+        answer = empty[0].ask("unmarked", "votes", choices("people", "delegates"), count=len(empty))
+        for row in empty if answer == "people" else ():
+            row.put("votes", COMMON.no[0])
 
 
 def _join(row: Row, *, sorting: bool) -> None:
@@ -62,6 +70,14 @@ def _strip(row: Row, *, titled: bool) -> None:
         name, titled = parts[1], False
     if name != row.written("name"):
         row.put("name", name)
+
+
+def ask_cut_names(rows: list[Row]) -> None:
+    """Ask where names look as if a column of them were missing: nobody's ends in `Thị`."""
+    cut = [row for row in rows if says("thị$", row.key) and not row.key.isascii()]
+    headless = [row for row in rows if says("^thị", row.key)]
+    if len(odd := cut + headless) > max(1, len(rows) / 20):
+        odd[0].ask("cut_names", "name", choices("whole"), count=len(odd))
 
 
 def _carry(rows: list[Row], field: str) -> None:

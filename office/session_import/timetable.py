@@ -53,7 +53,7 @@ class Timetable:
                 self._announce(" ".join([*row.texts, row.written("time")]), row)
             elif not row.why:
                 self._place(row)
-            elif row.why not in ("signature", "remark", "total", "example", "headings"):
+            elif row.why in ("heading", "pause", "hidden", "struck", "by_hand"):
                 self._pass(row)
 
     def _announce(self, line: str, row: Row) -> None:

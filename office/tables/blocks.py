@@ -11,13 +11,14 @@ from typing import TYPE_CHECKING
 
 from office.tables.grid import letter
 from office.tables.names import is_person
+from office.tables.prose import in_columns
 from office.tables.review import SKIP
+from office.tables.sheet import Sheet
 from office.tables.words import plain, split_marker
 
 if TYPE_CHECKING:
     from office.tables.rows import Row
     from office.tables.schema import Schema, Table
-    from office.tables.sheet import Sheet
 
 CAPTION_ROWS = 12
 SAMPLE = 60
@@ -65,7 +66,9 @@ class Block:
         """Return what knows this table again in next session's file, where numbers have changed."""
         placed = [(it, plain(self.heading(it))) for it in self.headings if self.headings[it]]
         called = re.sub(r"\d+", "", plain(" ".join([self.sheet.name, *self.caption[-1:]])))
-        return sha256(repr((called, placed, 0 if placed else len(self.headings))).encode()).hexdigest()[:32]
+        return sha256(
+            repr((called, placed, 0 if placed else len(self.headings))).encode()
+        ).hexdigest()[:32]
 
 
 def blocks_in(sheet: Sheet, schema: Schema) -> list[Block]:
@@ -73,7 +76,7 @@ def blocks_in(sheet: Sheet, schema: Schema) -> list[Block]:
     tops = [at for at, row in enumerate(numbers) if _is_headings(sheet, row, schema)]
     tops = [at for at in tops if not (at - 1 in tops and _continues(sheet, numbers[at - 1], 1))]
     if not tops:
-        return _unrecognised(sheet)
+        return _unrecognised(Sheet(sheet.id, in_columns(sheet.grid)))
     found: list[Block] = []
     for at, end in pairwise([*tops, len(numbers)]):
         above = _caption_rows(sheet, found[-1].body) if found else numbers[:at]

@@ -24,7 +24,7 @@ def by_headings(block: Block, table: Table) -> dict[int, str]:
     for it in sorted(
         block.headings, key=lambda c: (c in hidden, not table.exact(block.heading(c)))
     ):
-        field = _field(table, block.headings[it])
+        field = _field(table, block, it)
         taken = [column for column in found if found[column] == field]
         if field and (
             not taken or (it not in hidden and _joins(block, table, field, taken[0], it))
@@ -36,8 +36,11 @@ def by_headings(block: Block, table: Table) -> dict[int, str]:
     return dict(sorted(found.items()))
 
 
-def _field(table: Table, heading: tuple[str, ...]) -> str | None:
-    whole = table.exact(" ".join(heading))
+def _field(table: Table, block: Block, column: int) -> str | None:
+    """Read a heading in two rows as one, unless the upper row spans several columns."""
+    heading = block.headings[column]
+    spans = any(block.headings.get(column + by, ())[:1] == heading[:1] for by in (-1, 1))
+    whole = None if spans else table.exact(" ".join(heading))
     return whole or next(filter(None, map(table.field_of, reversed(heading))), None)
 
 

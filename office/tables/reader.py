@@ -9,7 +9,6 @@ from office.tables.choosing import choose_tables
 from office.tables.columns import assign_columns
 from office.tables.grid import letter
 from office.tables.problems import Problem
-from office.tables.prose import in_columns
 from office.tables.records import rows_of
 from office.tables.review import SKIP, SeenColumn, SeenTable
 from office.tables.sheet import Sheet
@@ -28,7 +27,11 @@ def read_tables(grids: Iterable[Grid], findings: Findings) -> list[Block]:
 
     A row with a `why` is no record. What a heading between rows means is the import's to say.
     """
-    blocks = [it for no, grid in enumerate(grids, 1) for it in _blocks(str(no), grid, findings)]
+    blocks = [
+        it
+        for no, grid in enumerate(grids, 1)
+        for it in blocks_in(Sheet(str(no), grid), findings.schema)
+    ]
     choose_tables(blocks, findings)
     for block in blocks:
         table = findings.schema.tables.get(block.table)
@@ -39,13 +42,6 @@ def read_tables(grids: Iterable[Grid], findings: Findings) -> list[Block]:
     for sheet in dict.fromkeys(block.sheet for block in read):
         findings.problems += _remarks(sheet.grid)
     return read
-
-
-def _blocks(id: str, grid: Grid, findings: Findings) -> list[Block]:
-    found = blocks_in(Sheet(id, grid), findings.schema)
-    if any(block.form for block in found):
-        return found
-    return blocks_in(Sheet(id, in_columns(grid)), findings.schema)
 
 
 def _read(block: Block, findings: Findings) -> None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from typing import TYPE_CHECKING
 
 from office.tables.cells import shown
@@ -16,6 +17,7 @@ if TYPE_CHECKING:
     from office.tables.schema import Table
     from office.tables.sheet import Sheet
 
+_INDEX = re.compile(r"(\d[\d.,]{0,5}\w?|[IVX]{1,5}|.)[.)/]?|#REF!")
 _DITTO_SIGNS = {'"', "''", "”", "“", "〃", "//", '-"-'}
 
 
@@ -40,7 +42,7 @@ def rows_of(block: Block, findings: Findings) -> list[Row]:
 
 
 def _is_index(block: Block, column: int, text: str) -> bool:
-    return block.fields.get(column) == "order" and len(text) < 7 and " " not in text
+    return block.fields.get(column) == "order" and bool(_INDEX.fullmatch(text))
 
 
 def _is_blank(block: Block, number: int, texts: dict[int, str]) -> bool:
@@ -49,7 +51,7 @@ def _is_blank(block: Block, number: int, texts: dict[int, str]) -> bool:
     unknown = (it for it in formulas if block.sheet.value(number, it) is None)
     if any(block.fields.get(it, "order") != "order" for it in unknown):
         return False
-    return all(_is_index(block, it, text) and not text.isalpha() for it, text in texts.items())
+    return all(_is_index(block, it, text) for it, text in texts.items())
 
 
 def _is_across(block: Block, number: int, texts: dict[int, str]) -> bool:

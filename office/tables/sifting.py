@@ -21,7 +21,7 @@ def sift(block: Block) -> None:
     foot = ""
     for row in block.rows:
         why = _set_aside(row)
-        if why in ("signature", "remark"):
+        if why in ("signature", "remark", "letterhead"):
             foot = why
         elif _is_full(row) or (foot == "remark" and not _is_listed(row)):
             foot = ""
@@ -47,6 +47,8 @@ def _set_aside(row: Row) -> str:
         return "total"
     if row.numbered:
         return ""
+    if any(says(COMMON.motto, text) for text in row.texts):
+        return "letterhead"
     if _is_signature(row):
         return "signature"
     return "remark" if says(COMMON.remark, first) else ""

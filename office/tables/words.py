@@ -20,6 +20,7 @@ class Common(msgspec.Struct, frozen=True):
     no: tuple[str, ...]
     total: str
     signature: str
+    motto: str
     signer: str
     remark: str
     ditto: str

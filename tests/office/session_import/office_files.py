@@ -83,6 +83,18 @@ def said(reading: Reading, *severities: Severity) -> list[str]:
     ]
 
 
+def left_out(reading: Reading) -> list[str]:
+    """Return why sheets and rows are left out, as `why@sheet` and `why@row`."""
+    review = reading.review
+    places = [(it.why, it.sheet) for it in review.tables]
+    places += [(it.why, str(it.row)) for it in review.rows]
+    return [f"{why.rpartition('.')[2]}@{place}" for why, place in places if why]
+
+
+def asked(reading: Reading) -> list[str]:
+    return [f"{it.key.rpartition('.')[2]}@{it.row}" for it in reading.review.unanswered]
+
+
 def spoilt(spoil: Callable[[Document], object]) -> list[str]:
     """Return what is said of the small session after it was spoilt."""
     document = session()

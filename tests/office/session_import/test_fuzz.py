@@ -14,9 +14,10 @@ from hypothesis import strategies as st
 from openpyxl.cell.cell import ILLEGAL_CHARACTERS_RE
 
 from hub.catalogue import LANGUAGES
-from office.session_import import Reading, cells, read_session
+from office.session_import import Reading, read_session
 from office.session_import.draft import TABLES
-from office.session_import.headings import WORDINGS
+from office.session_import.headings import SCHEMA
+from office.tables import cells
 from office.tables.tell import place_of, sentence_of
 from tests.office.session_import.office_files import AGENDA, DELEGATES, session, workbook
 
@@ -38,7 +39,7 @@ values = st.recursive(
     lambda inner: st.lists(inner, max_size=3) | st.dictionaries(st.text(max_size=5), inner),
     max_leaves=4,
 )
-FIELDS = sorted({field for table in WORDINGS.columns.values() for field in table} | {"parent"})
+FIELDS = sorted({field for table in SCHEMA.tables.values() for field in table.columns} | {"parent"})
 records = st.dictionaries(st.sampled_from(FIELDS), values, max_size=8)
 
 

@@ -112,7 +112,8 @@ def test_a_list_of_guests_is_not_taken_for_those_who_can_be_questioned() -> None
 
     reading = read_session(workbook(change=add))
     assert reading.plan.office_holders == ()
-    assert "sheet_unknown" in said(reading)
+    assert len(reading.plan.delegates) == 2
+    assert [one.sheet for one in reading.review.questions] == ["Sheet9"]
 
 
 def put(table: str, row: int, **fields: object) -> Callable[[Document], Any]:

@@ -10,6 +10,7 @@ import pytest
 
 from hub.meeting.kinds import ItemKind
 from hub.meeting.people import Role
+from hub.meeting.rooms import MOST_SEATS
 from office.session_import import SessionPlan, read_session
 from office.session_import.plan import DelegateRole
 from tests.office.session_import.office_files import read, said, session
@@ -70,13 +71,13 @@ def test_values_of_the_wrong_type_are_told_and_left_out() -> None:
     assert len(reading.plan.delegates) == 2
 
 
-def test_too_many_rows_are_cut_off_and_told() -> None:
+def test_too_many_rows_are_refused_with_the_limit() -> None:
     document = session()
     row = document["delegates"][2]
     document["delegates"] += [{**row, "id": f"X{no}", "seat": f"X{no}"} for no in range(3000)]
     reading = read(document)
-    assert "sheet_too_long" in said(reading)
-    assert len(reading.plan.delegates) == 2000
+    assert said(reading) == ["table_too_long"]
+    assert reading.problems[0].values == {"value": "Đại biểu", "count": 3003, "limit": MOST_SEATS}
 
 
 def test_loose_marks_are_put_right_and_told() -> None:
@@ -150,7 +151,7 @@ def test_an_unknown_role_or_sex_is_told_and_kept_harmless() -> None:
     document = session()
     document["delegates"][2] |= {"role": "king", "sex": "?!"}
     reading = read(document)
-    assert said(reading) == ["sex_unknown@3", "role_unknown@3"]
+    assert said(reading) == ["role_unknown@3", "sex_unknown@3"]
     assert reading.plan.delegates[2].role is DelegateRole.DELEGATE
 
 
@@ -166,7 +167,7 @@ def test_delegates_without_ids_get_some_all_together() -> None:
 def test_one_missing_id_or_name_is_told() -> None:
     document = session()
     del document["delegates"][2]["id"], document["delegates"][1]["name"]
-    assert said(read(document)) == ["missing@2", "missing@3", "members_differ@1"]
+    assert said(read(document)) == ["missing@3", "missing@2", "members_differ@1"]
 
 
 def test_groups_are_named_by_number_and_constituency() -> None:

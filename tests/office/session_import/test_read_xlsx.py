@@ -19,6 +19,8 @@ from tests.office.session_import.office_files import (
     MEMBER,
     OPENING,
     REPORT,
+    asked,
+    left_out,
     said,
     workbook,
 )
@@ -69,7 +71,7 @@ def test_unknown_similar_and_doubled_columns_are_told() -> None:
     rows = [(*CHAIR, "0900", "Z1", "Z2")]
     reading = read_session(workbook(delegates=rows, delegate_headings=headings))
     assert said(reading)[:1] == ["column_twice@5"]
-    assert {"column_unknown@5", "column_like@5"} <= set(said(reading))
+    assert said(reading).count("column_unknown@5") == 2
     assert reading.plan.delegates[0].seat == "CT1"
 
 
@@ -80,7 +82,7 @@ def test_sheets_are_known_by_their_headings_too() -> None:
         book.create_sheet("Nháp").append(["gì đó"])
 
     reading = read_session(workbook(change=rename))
-    assert [what for what in said(reading) if what not in TITLES] == ["sheet_unknown"]
+    assert left_out(reading) == ["unknown@Nháp"]
     assert len(reading.plan.delegates) == 2
 
 
@@ -89,10 +91,8 @@ def test_missing_sheets_headings_and_columns_are_told() -> None:
         del book["Chương trình"]
 
     assert told(workbook(change=drop)) == ["sheet_missing", "no_items"]
-    assert told(workbook(delegate_headings=("A", "B"))) == ["headings_missing", "no_delegates"]
-    without = tuple("?" if it == "Họ và tên" else it for it in DELEGATES)
-    expected = ["column_missing@5", "no_delegates"]
-    assert told(workbook(delegate_headings=without)) == expected
+    nameless = workbook(delegates=[CHAIR[:2]], delegate_headings=DELEGATES[:2])
+    assert told(nameless) == ["column_missing@5", "no_delegates"]
 
 
 def test_sittings_merged_downwards_hold_for_all_their_rows() -> None:
@@ -102,7 +102,6 @@ def test_sittings_merged_downwards_hold_for_all_their_rows() -> None:
 
     reading = read_session(workbook([OPENING, REPORT, (3, *REPORT[1:])], change=merge))
     assert [it.sitting for it in reading.plan.agenda] == ["B1"] * 3
-    assert said(reading).count("cells_merged@6") == 2
     assert reading.acceptable
 
 
@@ -119,13 +118,13 @@ def test_a_sitting_written_once_holds_for_the_rows_below() -> None:
     rows = [OPENING, (2, None, None, "07:40", 20, "Báo cáo", "Báo cáo")]
     reading = read_session(workbook(rows))
     assert [it.sitting for it in reading.plan.agenda] == ["B1", "B1"]
-    assert said(reading).count("carried_down@7") == 2
+    assert said(reading) == TITLES
 
 
-def test_a_new_sitting_does_not_take_the_day_above() -> None:
-    rows = [OPENING, (2, "B2 - chiều 08/12", None, "14:00", 20, "Báo cáo", "Báo cáo")]
+def test_a_new_sitting_takes_the_day_in_its_name() -> None:
+    rows = [OPENING, (2, "B2 - chiều 09/12", None, "14:00", 20, "Báo cáo", "Báo cáo")]
     sittings = read_session(workbook(rows)).plan.sittings
-    assert [(it.id, it.date) for it in sittings] == [("B1", DAY), ("B2", None)]
+    assert [(it.id, it.date) for it in sittings] == [("B1", DAY), ("B2", date(2026, 12, 9))]
 
 
 def test_headings_between_rows_are_left_out_and_told() -> None:
@@ -134,19 +133,20 @@ def test_headings_between_rows_are_left_out_and_told() -> None:
 
     rows = [OPENING, ("NGÀY 08/12, BUỔI SÁNG",), REPORT]
     reading = read_session(workbook(rows, change=merge))
-    assert "row_merged@7" in said(reading)
+    assert left_out(reading) == ["day@7"]
     assert len(reading.plan.agenda) == 2
 
 
-def test_hidden_rows_columns_and_sheets_are_read_and_told() -> None:
+def test_hidden_columns_and_an_only_sheet_are_read_and_a_hidden_row_is_asked() -> None:
     def hide(book: Workbook) -> None:
         book["Chương trình"].row_dimensions[7].hidden = True
         book["Đại biểu"].column_dimensions["D"].hidden = True
         book["Đại biểu"].sheet_state = "hidden"
 
     reading = read_session(workbook(change=hide))
-    assert said(reading, Severity.WARNING) == ["row_hidden@7", "sheet_hidden", "column_hidden"]
-    assert len(reading.plan.agenda) == len(reading.plan.delegates) == 2
+    assert said(reading, Severity.WARNING) == ["column_hidden", "sheet_hidden"]
+    assert asked(reading) == left_out(reading) == ["hidden@7"]
+    assert len(reading.plan.delegates) == 2
 
 
 def test_a_formula_that_was_never_worked_out_is_an_error() -> None:
@@ -171,7 +171,7 @@ def test_sums_and_signatures_below_the_table_are_no_rows() -> None:
     reading = read_session(workbook(delegates=rows))
     assert "total_differs@8" in said(reading)
     assert len(reading.plan.delegates) == 2
-    assert "row_ignored@10" in said(reading)
+    assert left_out(reading) == ["total@8", "signature@10"]
 
 
 def test_a_sum_that_agrees_and_one_without_a_number_are_no_matter() -> None:
@@ -181,7 +181,7 @@ def test_a_sum_that_agrees_and_one_without_a_number_are_no_matter() -> None:
 
 def test_a_note_alone_in_its_row_is_left_out_and_told() -> None:
     rows = [OPENING, (None,) * 7 + (None, "Nghỉ giải lao 15 phút"), (3,)]
-    assert told(workbook(rows)) == ["row_ignored@7"]
+    assert left_out(read_session(workbook(rows))) == ["pause@7"]
 
 
 def test_dates_as_text_and_numbers_are_understood_and_told() -> None:
@@ -217,11 +217,11 @@ def test_sittings_are_told_apart_by_day_and_half_day_where_they_have_no_name() -
     ]
 
 
-def test_an_agenda_without_sittings_has_none() -> None:
+def test_an_agenda_without_days_sits_on_the_title_s_first_day() -> None:
     headings = tuple("?" if it in {"Buổi", "Ngày"} else it for it in AGENDA)
     reading = read_session(workbook(agenda_headings=headings))
-    assert reading.plan.sittings == ()
-    assert {item.sitting for item in reading.plan.agenda} == {""}
+    assert [it.date for it in reading.plan.sittings] == [DAY]
+    assert {item.sitting for item in reading.plan.agenda} == {"B1"}
 
 
 def test_listed_sittings_are_found_by_id_and_by_name() -> None:
@@ -289,9 +289,9 @@ def test_what_does_not_matter_does_not_disturb() -> None:
     assert told(workbook(change=decorate)) == []
 
 
-@pytest.mark.parametrize("rows", [0, 2100])
+@pytest.mark.parametrize("rows", [0, 1000, 1001])
 def test_tables_of_any_length(rows: int) -> None:
     delegates = [(no, f"X{no}", f"Lê Văn {'Ba' * no}"[:40], "Nam") for no in range(1, rows + 1)]
     reading = read_session(workbook(delegates=delegates))
-    assert ("sheet_too_long" in said(reading)) is (rows > 2000)
-    assert len(reading.plan.delegates) == min(rows, 2000)
+    assert ("table_too_long" in said(reading)) is (rows > 1000)
+    assert len(reading.plan.delegates) == (0 if rows > 1000 else rows)

@@ -23,10 +23,10 @@ def test_every_problem_has_its_sentence_and_no_sentence_is_left_over(language: s
 
 
 def test_every_problem_is_raised_somewhere() -> None:
-    folder = Path(rules.__file__).parent
+    folder = Path(rules.__file__).parents[1]
     code = "".join(
         path.read_text(encoding="utf-8")
-        for path in folder.glob("*.py")
+        for path in folder.rglob("*.py")
         if path.name != "problems.py"
     )
     short = {key.removeprefix(PREFIX) for key in SEVERITIES}
@@ -53,7 +53,7 @@ def test_a_guessed_kind_is_named_in_words() -> None:
     document["agenda"][0]["kind"] = "Chất vấn nhóm 1"
     (problem,) = read(document).problems
     assert sentence_of(problem, "vi") == (
-        "Loại nội dung “Chất vấn nhóm 1” được hiểu là “Chất vấn”; hãy kiểm tra lại."
+        "“Chất vấn nhóm 1” được xếp vào loại “Chất vấn”; hãy kiểm tra lại."
     )
     assert severity_of(problem, "vi") == "Cần xem lại"
     assert problem.severity is Severity.WARNING

@@ -10,10 +10,10 @@ from openpyxl import load_workbook
 
 from hub.catalogue import LANGUAGES
 from office.session_import import Severity, read_session
-from office.session_import.headings import WORDINGS, field_of, table_of
+from office.session_import.headings import SCHEMA
 from office.session_import.plan import PlannedItem, PlannedSession, SessionPlan
 from office.session_import.template import LAST_ROW, SHEETS, columns_of, template_xlsx
-from tests.office.session_import.office_files import read, said, session
+from tests.office.session_import.office_files import left_out, read, said, session
 
 
 @pytest.mark.parametrize("language", LANGUAGES)
@@ -21,16 +21,16 @@ def test_an_empty_template_holds_examples_that_are_not_imported(language: str) -
     reading = read_session(template_xlsx(language=language))
     assert said(reading, Severity.ERROR) == ["session_unnamed@12", "no_items", "no_delegates"]
     assert said(reading, Severity.WARNING) == []
-    assert set(said(reading, Severity.NOTE)) == {"example_row@6"}
+    assert left_out(reading) == ["example@6"] * 9
     assert reading.plan == SessionPlan()
 
 
 def test_every_heading_of_the_template_is_understood() -> None:
     book = load_workbook(io.BytesIO(template_xlsx()))
-    assert [table_of(name) for name in book.sheetnames] == ["guide", *SHEETS]
+    assert [SCHEMA.named(name) for name in book.sheetnames] == ["guide", *SHEETS]
     for table in SHEETS[1:]:
-        row = next(book[WORDINGS.sheets[table][0]].iter_rows(5, 5, values_only=True))
-        assert [field_of(table, str(heading)) for heading in row] == columns_of(table)
+        row = next(book[SCHEMA.tables[table].names[0]].iter_rows(5, 5, values_only=True))
+        assert [SCHEMA.tables[table].exact(str(heading)) for heading in row] == columns_of(table)
 
 
 def test_known_values_are_offered_in_every_row_to_be_filled() -> None:
