@@ -7,7 +7,7 @@ from functools import lru_cache
 from typing import NamedTuple
 
 from office.old_fonts.encodings import OLD, TCVN3, UNICODE, can_be, composed, decoded
-from office.old_fonts.spelling import is_common, is_plausible, is_syllable
+from office.old_fonts.spelling import is_common, is_odd, is_plausible, is_syllable
 
 WORD = re.compile(r"[A-Za-z\xa1-\xae\xb5-\u024f\u1e00-\u1eff]+")
 # Signs and units of Unicode text that would be syllables in TCVN3.
@@ -56,7 +56,7 @@ def _word_scores(word: str) -> Scores:
         return scores
     # Eth is often typed for "Đ", which looks the same.
     plausible = is_plausible(re.sub("^Ð", "Đ", word))
-    usual = plausible and (word.isupper() or word[1:] == word[1:].lower())
+    usual = plausible and not is_odd(word)
     for encoding in OLD:
         if can_be(word, encoding) and is_plausible(read := decoded(word, encoding)):
             certain = not plausible and len(word) > 1 and is_syllable(read)

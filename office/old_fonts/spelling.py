@@ -16,6 +16,7 @@ _SYLLABLE = re.compile(
 )
 _VOWEL_GROUP, _KNOWN_GROUP = re.compile("gi|qu|([aăâeêioôơuưy]+)"), re.compile(_VOWELS)
 _ABBREVIATION = re.compile("[B-DF-HJ-NP-XĐƯ]{2,}")
+_ODD_END = re.compile("(aù|â|[òó](nh|ch)|[àèìòùãõ](ch|[cpt]))$")
 _TONE = re.compile(f"[{TONES}]")
 
 # Frequent names and words of an office whose signs make a syllable in another encoding too:
@@ -49,6 +50,12 @@ def is_plausible(word: str) -> bool:
     if tones > 1 or "ñ" in word.lower() or not re.fullmatch("[a-zăâđêôơư]+", bare):
         return False
     return all(_KNOWN_GROUP.fullmatch(group) for group in _VOWEL_GROUP.findall(bare) if group)
+
+
+def is_odd(word: str) -> bool:
+    """Whether it has a capital inside or a tone out of place, as garbled words often do."""
+    small = word.lower()
+    return not (word.isupper() or word[1:] == small[1:]) or bool(_ODD_END.search(small))
 
 
 def is_common(word: str) -> bool:

@@ -21,7 +21,7 @@ VNI = {
     "Traàn Thò Ngaø (Phó Chủ tịch)": "Trần Thị Ngà (Phó Chủ tịch)",
 }
 TCVN3 = {
-    "Lª Ngäc ¸nh": "Lê Ngọc Ánh",
+    "Lª Ngäc \xb8nh": "Lê Ngọc Ánh",
     "NGUYÔN V¡N Vò": "NGUYỄN VĂN VŨ",
     "Tr\xadëng ban H§ND": "Trưởng ban HĐND",
     "®ưîc nh\xad cò": "được như cũ",
@@ -59,9 +59,9 @@ def test_no_word_of_the_catalogue_is_changed(font: str) -> None:
 
 
 def test_a_doubtful_name_follows_its_column() -> None:
-    doubtful = ["Họ và tên", "Phan Thò Lan", "Hoà Sôn"]
+    doubtful = ["Họ và tên", "Phan Thò Lan", "Hoà Sôn", "Cao Baù Thònh"]
     assert column(doubtful) == doubtful
-    assert column([*doubtful, *VNI])[1:3] == ["Phan Thị Lan", "Hồ Sơn"]
+    assert column([*doubtful, *VNI])[1:4] == ["Phan Thị Lan", "Hồ Sơn", "Cao Bá Thịnh"]
 
 
 @pytest.mark.parametrize("font", ["", ".VnTime"])

@@ -92,7 +92,7 @@ def workbook() -> bytes:
     sheet.append([date(2025, 7, 9), time(7, 30), datetime(2025, 7, 9, 14), timedelta(minutes=90)])
     sheet.append([None, 10.0, 1.5, "Chào cờ,\nkhai mạc"])
     sheet.append(["Lò Thị Hoà", "=B4+15", "=1/0", '=""'])
-    capital = TextBlock(InlineFont(rFont=".VnTimeH"), "¸")
+    capital = TextBlock(InlineFont(rFont=".VnTimeH"), "\xb8")
     sheet.append(["héi ®ång", CellRichText(capital, TextBlock(InlineFont(rFont=".VnTime"), "nh"))])
     sheet["A5"].font, sheet["A6"].font = Font(strike=True), Font(name=".VnTimeH")
     sheet.merge_cells("A1:D1")

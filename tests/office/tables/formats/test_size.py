@@ -17,7 +17,10 @@ from tests.office.tables.formats.made import ods, package, refusal, values, with
 
 FIRST = '<row r="1"><c r="A1"><v>1</v></c><c r="B1"/></row>'
 LAST = '<row r="1048576"><c r="XFD1048576"><v>2</v></c></row>'
-REPEATED = '<table-row number-rows-repeated="{}"><table-cell number-columns-repeated="{}">{}</table-cell></table-row>'
+REPEATED = (
+    '<table-row number-rows-repeated="{}">'
+    '<table-cell number-columns-repeated="{}">{}</table-cell></table-row>'
+)
 
 
 def merged(area: str) -> str:
