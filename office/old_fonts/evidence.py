@@ -17,13 +17,14 @@ _SIGN = re.compile(r"[×·©®§½¼¾÷«»]|µ[a-z]?|[a-z]?×|«.*»")
 class Score(NamedTuple):
     """Counts the words of a text in one reading.
 
-    `certain` ones make no sense in the other kind of font; `risky` ones are changed by this
-    reading without becoming certain or common.
+    `certain` ones make no sense in the other kind of font; `mended` ones look odd there;
+    `risky` ones are changed by this reading without being mended or becoming common.
     """
 
     plausible: int = 0
     common: int = 0
     certain: int = 0
+    mended: int = 0
     risky: int = 0
 
     def rank(self) -> tuple[int, int]:
@@ -60,8 +61,9 @@ def _word_scores(word: str) -> Scores:
     for encoding in OLD:
         if can_be(word, encoding) and is_plausible(read := decoded(word, encoding)):
             certain = not plausible and len(word) > 1 and is_syllable(read)
-            safe = read == word or is_common(read) or (not usual and is_syllable(read))
-            scores[encoding] = Score(1, is_common(read), certain, not safe)
+            mended = not usual and is_syllable(read)
+            safe = read == word or is_common(read) or mended
+            scores[encoding] = Score(1, is_common(read), certain, mended, not safe)
     beyond_old = max(word) > "\xff" and not scores[TCVN3].certain
     scores[UNICODE] = Score(usual, usual and is_common(word), beyond_old)
     return scores
@@ -69,7 +71,8 @@ def _word_scores(word: str) -> Scores:
 
 def reads_better(scores: Scores, encoding: str) -> bool:
     """Whether a text is so much likelier old that it may be converted among Unicode ones."""
-    return scores[encoding].rank() > scores[UNICODE].rank() and not scores[encoding].risky
+    old = scores[encoding]
+    return old.rank() > scores[UNICODE].rank() and old.risky <= old.mended
 
 
 def evident(scores: Scores) -> list[str]:

@@ -13,7 +13,7 @@ import sys
 from threading import BoundedSemaphore
 from typing import TYPE_CHECKING, TypeVar, TypeVarTuple, cast
 
-from office.tables import limits
+from office.tables import apart_child, limits
 from office.tables.problems import Unreadable
 
 if TYPE_CHECKING:
@@ -46,7 +46,7 @@ def _ask_child(call: bytes) -> bytes:
     try:
         return subprocess.run(
             # The child finds modules where this process does, not in the working directory.
-            [sys.executable, "-P", "-m", "office.tables.apart_child", *bounds],
+            [sys.executable, "-P", "-m", apart_child.__name__, *bounds],
             env={**os.environ, "PYTHONPATH": os.pathsep.join(sys.path)},
             input=call,
             stdout=subprocess.PIPE,

@@ -45,8 +45,6 @@ _ERRORS = (
     "office.import.file_empty",
     "office.import.file_unknown",
     "office.import.file_password",
-    "office.import.file_old_xls",
-    "office.import.file_not_workbook",
     "office.import.file_damaged",
     "office.import.file_not_json",
     "office.import.file_other_schema",

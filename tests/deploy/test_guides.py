@@ -23,7 +23,7 @@ from hub.app.relays import RelayDesk
 from hub.auth.doors import Door
 from hub.demo.screen import SocketScreen
 from hub.settings import Settings
-from office.session_import.files import FILE_LIMIT
+from office.tables.limits import FILE_LIMIT
 from tests.deploy.guides import shown
 from tests.deploy.test_units import complaints
 from tests.hub.meeting.sentences import CLERK

@@ -25,12 +25,12 @@ def workbook_stream(data: bytes) -> bytes:
         for stream, key in _OTHERS.items():
             if container.exists(stream):
                 raise Unreadable(key)
-        for stream in ("Workbook", "Book"):
-            if container.exists(stream):
-                if container.get_size(stream) > len(data):
-                    raise Unreadable("office.import.file_cut_off")
-                return container.openstream(stream).read()
-    raise Unreadable("office.import.file_unknown")
+        stream = next(filter(container.exists, ("Workbook", "Book")), "")
+        if not stream:
+            raise Unreadable("office.import.file_unknown")
+        if container.get_size(stream) > len(data):
+            raise Unreadable("office.import.file_cut_off")
+        return container.openstream(stream).read()
 
 
 def _is_cut_off(data: bytes) -> bool:

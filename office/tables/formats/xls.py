@@ -31,11 +31,15 @@ def read_xls(data: bytes, book: Book) -> None:
     book.has_pictures = found.has_pictures
     for index, source in enumerate(workbook.sheets()):
         sheet = _add_sheet(source, book)
-        for row in range(source.nrows):
-            for column, kind in enumerate(source.row_types(row)):
-                if kind and (cell := _cell(workbook, source, row, column)).is_filled():
-                    formula = (index, row, column) in found.formulas
-                    sheet.put(row + 1, column, cell._replace(formula=formula))
+        for row, column in _used(source):
+            if (cell := _cell(workbook, source, row, column)).is_filled():
+                formula = (index, row, column) in found.formulas
+                sheet.put(row + 1, column, cell._replace(formula=formula))
+
+
+def _used(source: xlrd.sheet.Sheet) -> list[tuple[int, int]]:
+    rows = enumerate(map(source.row_types, range(source.nrows)))
+    return [(row, column) for row, kinds in rows for column, kind in enumerate(kinds) if kind]
 
 
 def _add_sheet(source: xlrd.sheet.Sheet, book: Book) -> Sheet:

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from hub import catalogue
-from office.old_fonts import Passage, Run, to_unicode
+from office.old_fonts import Converted, Passage, Run, to_unicode
 from office.tables.formats import open_file
 from tests.office.session_import.office_files import real
 
@@ -71,7 +71,7 @@ def test_a_doubtful_word_follows_a_wholly_old_document(font: str) -> None:
 
 def test_a_letter_may_be_split_between_runs() -> None:
     passage = Passage((Run("Nguye", "VNI-Times"), Run("ãn ", "VNI-Helve"), Run("Hoà", "Arial")))
-    assert to_unicode([passage])[passage] == ("Nguyễn Hoà", {"VNI"})
+    assert to_unicode([passage])[passage] == Converted("Nguyễn Hoà", frozenset({"VNI"}))
 
 
 def accented(text: str) -> list[str]:
