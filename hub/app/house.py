@@ -36,6 +36,7 @@ from hub.bus import Topic, rows_of
 from hub.figures import Figures
 from hub.hindrance import Hindrance
 from hub.keeper import Keeper
+from hub.meeting.conditions import begun
 from hub.meeting.discussion import roles_anywhere
 from hub.meeting.words import Refused
 from hub.web.visit import Site
@@ -244,7 +245,7 @@ class House:
             self.clock,
             self.box.give,
             publish=self.bus.publish,
-            look_every=self._look_every,
+            look_every=partial(self._look_every, number),
             cut=self.record.cut,
             figures=self.figures,
             hindrance=self.hindrance,
@@ -255,10 +256,11 @@ class House:
         keeper.on_free(partial(self.copies.free, made.copying))
         return made
 
-    def _look_every(self) -> float | None:
-        """Say how often a journal is looked at that other hubs may have written to."""
-        if not self.record.shared:
-            return None
+    def _look_every(self, number: int) -> float | None:
+        """Say how often a journal is looked at that others may have written to."""
+        if not self.record.shared:  # the shell imports into a session until it begins
+            live = self.meetings.get(number)
+            return LOOK_SECONDS if live and not begun(live.keeper.meeting) else None
         return LOOK_SECONDS if self.bus.carries else LOOK_ALONE_SECONDS
 
     def _rows_heard(self, _hub: str, body: bytes) -> None:

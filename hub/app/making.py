@@ -7,11 +7,11 @@ from collections.abc import Callable
 from typing import TYPE_CHECKING, NamedTuple
 
 from db import journal
-from db.engine import write
+from db.engine import locked, write
 from hub.auth import accounts
 from hub.auth.accounts import NewAccount
 from hub.auth.audit import By
-from hub.batch import BEGINNING, Batch, Waiting
+from hub.batch import BEGINNING, Batch, Standing, Waiting
 from hub.meeting.people import Role
 from hub.meeting.state import Meeting
 from hub.meeting.words import HUB_ACTOR, Asked, Command, Refused
@@ -57,16 +57,32 @@ def new_session(engine: Engine, tell: Callable[[Ask], object], wish: str = "") -
         first = [wish] if wish else []
 
         def ask(asked: Asked, command: Command) -> Meeting:
-            command_id = first.pop() if first else secrets.token_hex(16)
-            batch.take(Waiting(asked, command_id, command, lambda _: None))
-            outcome = batch.outcomes[-1]
-            if isinstance(outcome, Refused):
-                raise outcome
-            return batch.meeting
+            return _decided(batch, asked, command, first.pop() if first else "")
 
         tell(ask)
         journal.append(connection, number, batch.chain.rows)
     return Made(number, batch.meeting)
+
+
+def change_session(
+    engine: Engine, number: int, seen: Standing, asked: Asked, command: Command
+) -> Made:
+    """Ask one command of a stored session, under its lock; refused if it went on since `seen`."""
+    with engine.connect() as connection, locked(connection, number):
+        if journal.head(connection, number) != seen.head:
+            raise Refused("changed_meanwhile")
+        batch = Batch(seen, {})
+        _decided(batch, asked, command)
+        journal.append(connection, number, batch.chain.rows)
+    return Made(number, batch.meeting)
+
+
+def _decided(batch: Batch, asked: Asked, command: Command, wish: str = "") -> Meeting:
+    batch.take(Waiting(asked, wish or secrets.token_hex(16), command, lambda _: None))
+    outcome = batch.outcomes[-1]
+    if isinstance(outcome, Refused):
+        raise outcome
+    return batch.meeting
 
 
 def enrol(doors: Doors, meeting: Meeting, now: int) -> int:
