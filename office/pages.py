@@ -26,7 +26,11 @@ from office.what_if import pages as what_if
 if TYPE_CHECKING:
     from starlette.routing import BaseRoute, Route
 
-UPLOADS: tuple[str, ...] = ("/office/import", "/office/sessions/{session}/seats/plan")
+UPLOADS: tuple[str, ...] = (
+    "/office/import",
+    "/office/import/{upload}/store",
+    "/office/sessions/{session}/seats/plan",
+)
 
 
 def office_pages() -> list[Route]:

@@ -28,6 +28,7 @@ SLICES = (
     "details",
     "rehearsing",
     "importing",
+    "preview",
     "settings",
     "people",
     "seats",

@@ -17,6 +17,7 @@ from hub.web.sessions import StillOpening
 from hub.web.visit import Here, Site, check_form
 
 FIELDS = 40
+FILES = 100
 # Refusals after which a programme must wait and not try again; people are told by the page.
 WAIT = frozenset(
     f"doors.{reason}" for reason in ("too_many", "device_locked", "account_guarded", "busy")
@@ -43,7 +44,12 @@ class Ask(Struct, frozen=True, kw_only=True):
     query: dict[str, str]
     form: dict[str, str] = {}
     ticked: dict[str, list[str]] = {}
-    upload: Upload | None = None
+    uploads: tuple[Upload, ...] = ()
+
+    @property
+    def upload(self) -> Upload | None:
+        """The file of a form that takes one."""
+        return self.uploads[0] if self.uploads else None
 
     @property
     def session(self) -> Session:
@@ -88,8 +94,9 @@ def posted(
 
     async def endpoint(request: Request) -> Response:
         site = cast("Site", request.app.state.site)
-        size = site.doors.settings.body_limit
-        async with request.form(max_files=file, max_fields=fields, max_part_size=size) as sent:
+        settings = site.doors.settings
+        files, size = (FILES, settings.upload_limit) if file else (0, settings.body_limit)
+        async with request.form(max_files=files, max_fields=fields, max_part_size=size) as sent:
             ask = structs.replace(_ask(request), **await _filled_in(sent))
         return await run_in_threadpool(_answer_form, handler, ask)
 
@@ -99,14 +106,14 @@ def posted(
 async def _filled_in(sent: FormData) -> dict[str, object]:
     form: dict[str, str] = {}
     ticked: dict[str, list[str]] = {}
-    upload: Upload | None = None
+    uploads: list[Upload] = []
     for name, value in sent.multi_items():
         if isinstance(value, str):
             form[name] = value
             ticked.setdefault(name, []).append(value)
         else:
-            upload = Upload(value.filename or "", await value.read())
-    return {"form": form, "ticked": ticked, "upload": upload}
+            uploads.append(Upload(value.filename or "", await value.read()))
+    return {"form": form, "ticked": ticked, "uploads": tuple(uploads)}
 
 
 def _ask(request: Request) -> Ask:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 import unicodedata
-from collections import defaultdict
+from collections import Counter, defaultdict
 from difflib import SequenceMatcher, get_close_matches
 from itertools import count
 from typing import TYPE_CHECKING
@@ -47,6 +47,8 @@ class Doubt(Struct, frozen=True):
     row: str
     said: str
     among: tuple[Known, ...]
+    name: str
+    likely: str | None = None  # none where a guess could hand somebody another's card
 
 
 class Matched(Struct, frozen=True):
@@ -70,11 +72,33 @@ def known_people(accounts: Mapping[str, str], recent: Iterable[Meeting]) -> list
     return list(known.values())
 
 
-def matched(plan: Plan, known: Sequence[Known], answers: Mapping[str, str]) -> Matched:
+def doubts_about(plan: Plan, known: Sequence[Known]) -> tuple[Doubt, ...]:
+    """Return the rows that may be somebody known; slow where there are many `comparisons`."""
+    sure = _sure(plan.people, known)
+    taken = set(sure.values())
+    doubts = _doubts(plan, sure, [one for one in known if one.person.id not in taken])
+    offered = Counter(
+        one for it in doubts for one in it.among if fold(one.person.name) == fold(it.name)
+    )
+    rows = {one.id: one for one in plan.people}
+    return tuple(replace(it, likely=_likely(rows[it.row], it.among, offered)) for it in doubts)
+
+
+def comparisons(plan: Plan, known: Sequence[Known]) -> int:
+    """Return how many pairs of names have to be compared letter by letter."""
+    sure = len(_sure(plan.people, known))
+    return (len(plan.people) - sure) * (len(known) - sure)
+
+
+def matched(
+    plan: Plan,
+    known: Sequence[Known],
+    answers: Mapping[str, str],
+    doubts: tuple[Doubt, ...] | None = None,
+) -> Matched:
     """Give everybody the id they had, and newcomers one that nobody ever had."""
     ids = _sure(plan.people, known)
-    taken = set(ids.values())
-    doubts = _doubts(plan, ids, [one for one in known if one.person.id not in taken])
+    doubts = doubts_about(plan, known) if doubts is None else doubts
     unanswered = []
     for doubt in doubts:
         answer = answers.get(doubt.row)
@@ -153,8 +177,21 @@ def _doubts(plan: Plan, sure: Mapping[str, str], free: Sequence[Known]) -> tuple
             if other in close or (one.person.id == row.id and _resembles(name, other))
         )
         if among:
-            doubts.append(Doubt(row.id, _said(row, plan.groups), among))
+            doubts.append(Doubt(row.id, _said(row, plan.groups), among, row.name))
     return tuple(doubts)
+
+
+def _likely(row: Person, among: Sequence[Known], offered: Mapping[Known, int]) -> str | None:
+    """Guess the same person only one to one, where the name or all but its marks has stayed."""
+    alike = [one for one in among if _TRAITS[-1](one.person) == _TRAITS[-1](row)]
+    named = [one for one in among if fold(one.person.name) == fold(row.name)]
+    if not named:
+        return None if alike else NEW
+    listed = [one for one in named if one.listed]
+    if len(listed) != 1 or offered[listed[0]] > 1:
+        return None
+    was = listed[0].person
+    return was.id if spelt(was.name) == spelt(row.name) or listed[0] in alike else None
 
 
 def _resembles(name: str, other: str) -> bool:

@@ -89,6 +89,29 @@ function playClips() {
   }
 }
 
+/** A form that takes long says that it is being worked on. */
+function showBusy() {
+  for (const sign of document.querySelectorAll("[data-busy]")) {
+    let timer;
+    sign.closest("form").addEventListener("submit", () => {
+      clearTimeout(timer);
+      timer = setTimeout(() => { sign.hidden = false; }, 400);
+    });
+    // The browser may bring the page back just as it was left.
+    addEventListener("pagehide", () => { clearTimeout(timer); sign.hidden = true; });
+  }
+}
+
+/** The browser asks before a link leads away from corrections that were not sent. */
+function guardUnsent() {
+  const form = document.querySelector("[data-unsent]");
+  const ask = (event) => event.preventDefault();
+  form?.addEventListener("input", () => addEventListener("beforeunload", ask));
+  form?.addEventListener("submit", () => removeEventListener("beforeunload", ask));
+}
+
+showBusy();
+guardUnsent();
 watchMaking();
 playClips();
 showWhere();

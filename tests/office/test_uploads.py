@@ -92,3 +92,11 @@ def test_what_is_too_large_or_was_read_otherwise_is_refused(
     monkeypatch.setattr(uploads, "LARGEST", 10)
     too_large = refused(lambda: Uploads("session", Reading).keep(ask, "x", READING))
     assert too_large == "office.upload_too_large"
+
+
+def test_its_time_begins_anew_with_each_change_by_its_owner(hall: Hall) -> None:
+    ask, files = asking(hall, HA), Uploads("words", str)
+    mine = replace(ask, path={"upload": files.keep(ask, "x", "first")})
+    files.change(replace(mine, now=mine.now + KEPT_FOR), "second")
+    files.change(asking(hall, SON, mine.path["upload"]), "another's")
+    assert files.find(replace(mine, now=mine.now + 2 * KEPT_FOR)).read == "second"

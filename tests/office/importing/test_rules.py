@@ -14,9 +14,9 @@ from hub.meeting.settings import Settings
 from hub.meeting.state import Item, Meeting, Room, Seat, SeatPlan
 from hub.meeting.words import Refused, Stamp
 from office.importing.by_hand import written_plan
+from office.importing.differences import differences
 from office.importing.rules import (
     carried_over,
-    differences,
     fits,
     kept_staff,
     refuse_more_rights,
@@ -98,7 +98,7 @@ def test_differences_are_told_by_what_things_are_called() -> None:
     found = differences(BEFORE, plan(items=items, people=(renamed, Person(id="X", name="Lạ"))))
     assert found.items_added == ("Chất vấn",)
     assert found.items_gone == ("Biểu quyết", "Bế mạc")
-    assert found.items_changed == ("Khai mạc",)
+    assert [(now.title, now.minutes) for _, now in found.items_changed] == [("Khai mạc", 25)]
     assert [one.id for one in found.people_added] == ["X"]
     assert [one.id for one in found.people_changed] == ["A5"]
     assert len(found.people_gone) == len(people()) - 1

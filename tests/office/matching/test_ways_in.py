@@ -52,7 +52,7 @@ def second_import(folder: Path) -> tuple[str | Path, ...]:
 
 
 def test_a_script_that_answers_nothing_gives_nobody_anothers_account(tmp_path: Path) -> None:
-    answer = asked(*second_import(tmp_path))
+    answer = asked(*second_import(tmp_path), "--separate")
     assert (answer.returncode, answer.stdout) == (0, "2\n")
     assert "--same DB003=DB002" in answer.stderr
     assert "needs a new card" in answer.stderr
@@ -63,9 +63,15 @@ def test_a_script_can_answer(tmp_path: Path) -> None:
     words = second_import(tmp_path)
     assert "Nothing is asked" in stopped(asked(*words, "--new", "DB002"))
     answer = asked(*words, "--same", "DB003=DB002")
-    assert answer.stdout == "2\n"
+    assert answer.stdout == "1\n"
     assert "Trần Văn Cường: id DB002" in answer.stderr
-    assert asked(*words).stdout == "3\n"
+    assert asked(*words).stdout == "1\n"
+
+
+def test_a_doubt_ends_an_update_until_the_likely_answer_is_accepted(tmp_path: Path) -> None:
+    words = second_import(tmp_path)
+    assert "Likely: 1" in stopped(asked(*words))
+    assert "Trần Văn Cương → Trần Văn Cường" in asked(*words, "--accept").stderr
 
 
 def test_a_terminal_is_asked(tmp_path: Path) -> None:

@@ -1,0 +1,49 @@
+"""The demonstration's sample goes through every tab of the preview, with and without script."""
+
+import pytest
+from playwright.sync_api import Browser, Page
+
+from hub.meeting.kinds import Mark
+from tests.hub.meeting.sentences import plan
+from tests.office.secretariat import Secretariat
+from tests.office.test_in_browser import LOOKS, look_at, signed_in
+
+pytestmark = [pytest.mark.browser, pytest.mark.timeout(180)]
+
+
+def press(page: Page, key: str) -> None:
+    with page.expect_navigation():
+        page.locator(key).first.click()
+
+
+def tries_sample(page: Page) -> None:
+    page.goto("/office/import")
+    press(page, "[action$=sample] button")
+
+
+@pytest.mark.parametrize("look", [pytest.param(LOOKS[0], marks=pytest.mark.soak), LOOKS[1]])
+def test_every_tab_is_fit_to_be_seen(
+    chromium: Browser, office: Secretariat, look: tuple[str, ...]
+) -> None:
+    office.opens(plan(mark=Mark.DEMONSTRATION))
+    with chromium.new_context(base_url=office.hub.url) as context:
+        page = signed_in(context, office, "C1", *look)
+        tries_sample(page)
+        for key in ("tab:look", "tab:left", "tab:columns", "tab:ready", "edit:session"):
+            press(page, f"[value='{key}']")
+            look_at(page, "-".join(("preview", *key.split(":"), *look)))
+
+
+def test_without_script_enter_corrects_and_the_gold_key_stores(
+    chromium: Browser, office: Secretariat
+) -> None:
+    office.opens(plan(mark=Mark.DEMONSTRATION))
+    with chromium.new_context(base_url=office.hub.url, java_script_enabled=False) as context:
+        page = signed_in(context, office, "C1")
+        tries_sample(page)
+        page.fill("[aria-invalid]", "1971")
+        with page.expect_navigation():
+            page.keyboard.press("Enter")
+        press(page, ".gold")
+        assert page.url.endswith("/office/sessions/2")
+    assert len(office.meeting(2).sittings) == 2
