@@ -13,6 +13,7 @@ from db import (  # noqa: F401 - they declare their tables
     box,
     displays,
     journal,
+    layouts,
     sessions,
     uploads,
 )

@@ -53,7 +53,7 @@ def move(
             _refuse_open_boxes(read, numbers)
         if only is None:
             _empty(written)
-        for table in live.sorted_tables:
+        for table in _tables_of(read):
             if table in OF_A_SESSION:
                 theirs = table.c.meeting.in_(numbers)
                 _carry(read, written, table, select(table).where(theirs))
@@ -97,6 +97,11 @@ def _empty(connection: Connection) -> None:
     """Remove what a hub has made in a place without sessions: its first administrator."""
     for table in reversed(live.sorted_tables):
         connection.execute(delete(table))
+
+
+def _tables_of(read: Connection) -> list[Table]:
+    """Return the tables that the source has; those added since stay empty."""
+    return [table for table in live.sorted_tables if inspect(read).has_table(table.name)]
 
 
 def _as_kept(read: Connection, table: Table) -> Select[Any]:

@@ -31,7 +31,7 @@ def test_the_number_of_the_session_is_printed(tmp_path: Path) -> None:
     data, file = tmp_path / "data", session_file(tmp_path)
     first = typed("import", "--data", data, file)
     assert (first.returncode, first.stdout) == (0, "1\n")
-    second = asked("import", "--data", data, file, "--json")
+    second = asked("import", "--data", data, file, "--json", "--separate")
     told = json.loads(second.stdout)
     assert told["session"] == 2
     assert told["items"] > 20

@@ -1,0 +1,14 @@
+"""How the office's own tables are laid out, as far as a clerk had to say so."""
+
+from sqlalchemy import BigInteger, Column, Table, Text
+
+from db.tables import live
+
+layout = Table(
+    "office_layout",
+    live,
+    Column("kind", Text, primary_key=True),  # of import: the same headings may serve two
+    Column("signature", Text, primary_key=True),
+    Column("layout", Text, nullable=False),  # JSON; it holds no cell of any row
+    Column("used_at", BigInteger, nullable=False),
+)

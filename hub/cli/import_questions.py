@@ -1,0 +1,67 @@
+"""The preview's questions in the shell: they end an import until they are answered or accepted."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from hub.cli import Stopped, spoken_language
+from hub.cli.import_report import tell, tell_question
+from office.importing.labels import labels_in
+from office.preview.rules import possible
+from office.tables.review import Choice, Question, Review
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Mapping
+
+    from hub.meeting.outline import Outline
+    from office.importing.placing import Placed
+
+STOP = Choice("stop", "cli.import_stop")
+
+
+def put_questions(
+    placed: Placed, stored: Mapping[int, Outline], answers: Mapping[str, str]
+) -> list[Question]:
+    """Tell and return the questions that are open; Stopped at an answer that fits none."""
+    review, own = placed.reading.review, tuple(_about_sessions(placed, stored))
+    whole = Review(tables=review.tables, rows=review.rows, questions=(*review.questions, *own))
+    allowed = possible(whole, labels_in(spoken_language()))
+    unanswered = [one for one in whole.unanswered if answers.get(one.id) not in allowed[one.id]]
+    for question in unanswered:
+        tell_question(question)
+    for id, value in answers.items():
+        if value not in allowed.get(id, ()):
+            raise Stopped("cli.import_answer_unknown", answer=f"{id}={value}")
+        if value == STOP.value:
+            raise Stopped("cli.import_stopped")
+    return unanswered
+
+
+def accept(unanswered: list[Question], *, wanted: bool) -> None:
+    """Go on with the likely answers if that is `wanted` and none of them is to stop."""
+    if any(one.choices[0] == STOP for one in unanswered):
+        raise Stopped("cli.import_begun")
+    if unanswered and not wanted:
+        raise Stopped("cli.import_questions_open", count=len(unanswered))
+    if unanswered:
+        tell("cli.import_accepted", count=len(unanswered))
+
+
+def _about_sessions(placed: Placed, stored: Mapping[int, Outline]) -> Iterator[Question]:
+    def asked(id: str, key: str, *choices: Choice, **values: str | int) -> Question:
+        return Question(id=id, key=key, choices=choices, values=values)
+
+    go_on = Choice("yes", "cli.import_go_on")
+    if placed.begun:
+        separate = Choice("separate", "office.importing.begun_separate")
+        yield asked("begun", "office.importing.begun", STOP, separate, number=placed.begun)
+    if number := placed.lender:
+        key, name, count = (
+            "office.importing.people_lent",
+            stored[number].session.name,
+            stored[number].delegates,
+        )
+        yield asked("people", key, go_on, STOP, number=number, name=name, count=count)
+    if "agenda" in placed.supplied:
+        key, count = "office.importing.programme_kept", stored[placed.target].items
+        yield asked("programme", key, go_on, STOP, number=placed.target, count=count)
