@@ -18,6 +18,7 @@ from websockets.typing import Origin
 from bench.product import doors
 from bench.rounds import Invalid, Unable
 from hub.auth.doors import Door
+from hub.conversation import FRAMES_A_SECOND
 from office.tables.formats import open_file
 from tests.hub.meeting.sentences import CLERK
 from tests.hub.served import a_hub
@@ -35,7 +36,8 @@ ROUNDS, QUICK_ROUNDS = 15, 5
 EMPTY_ROWS, FIRST_EMPTY, COLUMNS = 45_000, 20, "ABCDEFGHIJK"
 NAMES = [f"Trần Văn {name}" for name in ("An", "Bình", "Cường", "Dũng", "Hải", "Khoa")]
 IMPORT = "/office/import"
-PAUSE_SECONDS, PATIENCE_SECONDS = 0.002, 30
+PAUSE_SECONDS = 1.2 / FRAMES_A_SECOND  # the hub closes a socket that pings more often
+PATIENCE_SECONDS = 30
 # An idle hub that answers later than this shares its machine with other work.
 CALM_MS = 20
 

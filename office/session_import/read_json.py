@@ -8,6 +8,7 @@ import msgspec
 
 from office.session_import import headings
 from office.session_import.draft import TABLES, Tables
+from office.tables.formats.charsets import unicode_text
 from office.tables.problems import Problem, Unreadable
 from office.tables.review import SKIP
 from office.tables.rows import Cell, Row
@@ -51,8 +52,7 @@ def read_json(data: bytes, findings: Findings) -> Tables:
 
 def _document(data: bytes) -> dict[str, object]:
     try:
-        text = data.decode("utf-16" if data[:2] in {b"\xff\xfe", b"\xfe\xff"} else "utf-8-sig")
-        document: object = msgspec.json.decode(text)
+        document: object = msgspec.json.decode(unicode_text(data))
     except (UnicodeDecodeError, msgspec.DecodeError, RecursionError) as broken:
         raise Unreadable("office.import.file_not_json") from broken
     schema = document.get("schema") if isinstance(document, dict) else None

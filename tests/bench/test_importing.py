@@ -1,0 +1,23 @@
+"""The bench of imports reaches the preview with both files; its times are not judged here."""
+
+from __future__ import annotations
+
+import math
+from typing import TYPE_CHECKING
+
+import pytest
+
+from bench import importing
+
+if TYPE_CHECKING:
+    from pathlib import Path
+
+pytestmark = [pytest.mark.heavy, pytest.mark.timeout(180)]
+
+
+def test_it_tells_the_wait_of_a_socket(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(importing, "CALM_MS", math.inf)
+    figures = importing.measure(tmp_path, quick=True, rounds=1)
+    for file in (figures["six"], figures["bordered"]):
+        assert isinstance(file, dict)
+        assert 0 < file["wait_ms"] <= file["upload_ms"]
