@@ -11,7 +11,7 @@ from hub.meeting.question_state import IssueGroup, OfficeHolder
 from hub.meeting.session import Plan
 from hub.meeting.state import Item, Room, Session, Sitting
 from hub.meeting.words import HALL
-from office.session_import.plan import DelegateRole
+from office.session_import.plan import DelegateRole, PlannedDelegate
 from office.session_import.seat_plan import generated_plan, seated
 
 if TYPE_CHECKING:
@@ -22,7 +22,6 @@ if TYPE_CHECKING:
     from hub.meeting.state import SeatPlan
     from office.session_import.plan import (
         DiscussionGroup,
-        PlannedDelegate,
         PlannedHolder,
         PlannedIssueGroup,
         PlannedItem,
@@ -42,7 +41,7 @@ _ROLES = {
 
 def plan_of(plan: SessionPlan, *, seats: SeatPlan | None = None, mark: Mark | None = None) -> Plan:
     """Return the plan of a session that was read; without a plan of the hall one is made."""
-    delegates = seated(plan.delegates)
+    delegates = seated((*plan.delegates, *_with_seats(plan)))[: len(plan.delegates)]
     chair = next((it.id for it in delegates if it.role is DelegateRole.CHAIR), None)
     numbers = {resolution.no: str(resolution.no) for resolution in plan.resolutions}
     return Plan(
@@ -52,12 +51,18 @@ def plan_of(plan: SessionPlan, *, seats: SeatPlan | None = None, mark: Mark | No
         people=(*map(_delegate, delegates), *map(_person, plan.people)),
         groups=tuple(Group(id=_group(group.no), name=group.name) for group in plan.groups),
         rooms=_rooms(plan),
-        seats=seats or generated_plan(delegates, plan.rooms).for_meeting(),
+        seats=seats or generated_plan((*delegates, *_with_seats(plan)), plan.rooms).for_meeting(),
         presiding=chair,
         mark=mark,
         office_holders=tuple(_holder(holder) for holder in plan.office_holders),
         issue_groups=tuple(_issue_group(group) for group in plan.issue_groups),
     )
+
+
+def _with_seats(plan: SessionPlan) -> list[PlannedDelegate]:
+    """Return those without a mandate who have a seat, for the plan of the hall to draw it."""
+    others = (it for it in plan.people if it.seat)
+    return [PlannedDelegate(id=it.id, name=it.name, seat=it.seat, room=it.room) for it in others]
 
 
 def _holder(holder: PlannedHolder) -> OfficeHolder:

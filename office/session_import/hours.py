@@ -19,12 +19,7 @@ DAWN = time(6)  # no council sits before it: `1h30` is a length, or half past on
 
 def read_hours(row: Row, announced: time | None, part: str) -> time | None:
     """Fill `start` and `minutes` from wherever the row has them; return the start."""
-    if len(_hours(row, "minutes")) > 1:
-        row.fill("time", row.value("minutes"))
-        row.put("minutes", None)
-    if _is_length(row, part):
-        row.fill("minutes", row.value("time"))
-        row.put("time", None)
+    _sort_cells(row, part)
     hours = _hours(row, "start") or _hours(row, "time") or _hours(row, "date")
     hours = [_by_day(it, part) for it in hours + (_hours(row, "end") if hours else [])]
     _report_unread(row)
@@ -34,12 +29,25 @@ def read_hours(row: Row, announced: time | None, part: str) -> time | None:
         row.fill("minutes", minutes_between(hours[0], hours[1]))
     for field in ("time", "start"):
         row.fill("minutes", when_in(row.written(field)).minutes)
-    if as_minutes(row.value("minutes"))[1] and (length := when_in(row.written("minutes")).minutes):
-        row.put("minutes", length)
     start = hours[0] if hours else announced
     if start or not re.search(r"\d", row.written("start")):
         row.put("start", start)
     return start
+
+
+def _sort_cells(row: Row, part: str) -> None:
+    """Put a length under `minutes` and hours under `time`, whichever column had them."""
+    for field in ("time", "minutes"):
+        if half := re.fullmatch(r"([0-5])[.,]5 ?(giờ|tiếng|h)", row.written(field)):
+            row.put(field, int(half[1]) * 60 + 30)
+    if len(_hours(row, "minutes")) > 1:
+        row.fill("time", row.value("minutes"))
+        row.put("minutes", None)
+    if _is_length(row, part):
+        row.fill("minutes", row.value("time"))
+        row.put("time", None)
+    if as_minutes(row.value("minutes"))[1] and (length := when_in(row.written("minutes")).minutes):
+        row.put("minutes", length)
 
 
 def _hours(row: Row, field: str) -> list[time]:
@@ -77,8 +85,9 @@ def _start(row: Row) -> time | None:
     return as_clock(row.value("start"))[0]
 
 
-def share_minutes(rows: list[Row]) -> None:
+def share_minutes(rows: list[Row], parents: dict[Row, Row]) -> None:
     """Let items without a length share the time until the next hour, or their merged cell's."""
+    headings = set(parents.values())
     for _, sitting in groupby(rows, lambda it: (it.written("date"), it.written("sitting"))):
         runs: list[list[Row]] = []
         for row in sitting:
@@ -86,16 +95,18 @@ def share_minutes(rows: list[Row]) -> None:
                 runs.append([])
             runs[-1].append(row)
         for run, following in zip(runs, [*runs[1:], None], strict=True):
-            _share(run, _start(following[0]) if following else None)
+            _share(run, _start(following[0]) if following else None, headings)
 
 
-def _share(run: list[Row], until: time | None) -> None:
+def _share(run: list[Row], until: time | None, headings: set[Row]) -> None:
     start, total = _start(run[0]), as_minutes(run[0].value("minutes"))[0]
     if run[0].has("minutes"):
-        run = run[:1] + [row for row in run[1:] if _is_merged(row)]
+        run = run[:1] + [row for row in run[1:] if _is_merged(row) or run[0] in headings]
     elif start and until and start < until:
         total = minutes_between(start, until)
     if total and (len(run) > 1 or not run[0].has("minutes")):
+        run[0].put("minutes", 0)
+        run = [row for row in run if row not in headings] or run
         each, more = divmod(total, len(run))
         for at, row in enumerate(run):
             row.put("minutes", each + (at < more))

@@ -27,6 +27,7 @@ _DEPTHS = (
     "[-–*•]",
     r"\+",
 )
+_ASIDE = re.compile(r"\((từ |khoảng |dự kiến )?\d{1,3} ?(phút|['’p]|[h:g]\d\d[\d h:g–-]*)\)[.;]?$")
 NUMBERS = 2  # the depth of `1`, `2`, `3`
 
 
@@ -111,9 +112,11 @@ def _part(row: Row, items: list[str], at: int) -> Row:
 
 
 def _unpack(row: Row) -> None:
-    """Move a number and hours that were typed before the title into their own fields."""
+    """Move a number, hours and a length that were typed with the title into their own fields."""
     marker, title = split_marker(row.key)
     hours, title = split_hours(title)
+    if (aside := _ASIDE.search(title)) and not row.has("minutes") and not tells_time(title):
+        title, hours = title[: aside.start()].rstrip(), f"{hours} {aside[0]}"
     if title and title != row.key and "title" not in row.corrected:
         row.fill("order", marker)
         row.put("time", f"{row.written('time')} {hours}".strip())
@@ -150,7 +153,9 @@ def _announces(row: Row, text: str) -> bool:
     if not row.key:
         return not (row.numbered and len(row.texts) > 1) and any(map(tells_time, row.texts))
     business = ":" in text and says("báo cáo|thảo luận|chất vấn|thông qua", text.partition(":")[2])
-    staffed = len(row.texts) > 1 and row.has("presenter")
+    staffed = len(row.texts) > 1 and (
+        row.has("presenter") or (row.numbered and says("^phiên", text))
+    )
     return tells_time(text) and not staffed and not (business and row.numbered)
 
 

@@ -19,6 +19,7 @@ _COUNCIL = rf"hdnd(?: (?:cap )?(?P<level>{'|'.join(_LEVELS)})\b)?(?P<place>.*)"
 _CHAIRS = re.compile(rf"(?P<vice>pho )?chu tich (?:thuong truc |tt |chuyen trach )?{_COUNCIL}")
 _AFTER_PLACE = re.compile(r"\b(khoa|nhiem ky|chu toa|chuyen trach|phu trach|bi thu|va|tu \d+)\b.*")
 _NOT_HELD = re.compile(r"^(nguyen|cuu|thu ky|tro ly|giup viec|ung cu|du kien)\b|\bnguyen (pho|chu)")
+_PARTY = re.compile(r"bi thu (?:thuong truc )?(?:(huyen|quan|thanh|thi) uy|dang uy (xa|phuong))")
 _SHORT = re.compile(rf"\b({'|'.join(WORDINGS.abbreviations)})\b")
 # How surely a post makes somebody the chair.
 _NAMED, _LEVELLED, _BARE, _PRESIDING = 4, 3, 2, 1
@@ -27,7 +28,7 @@ Council = tuple[str, str]  # level and place
 
 
 def roles_of(rows: list[Row], session: PlannedSession) -> dict[Row, DelegateRole]:
-    posts = {row: _posts(row) for row in rows}
+    posts = {row: _placed(_posts(row)) for row in rows}
     council = _council(session, [post for held in posts.values() for post in held])
     claims = {row: _claim(held, council) for row, held in posts.items()}
     stated = {row: role for row in rows if (role := _stated(row))}
@@ -58,6 +59,17 @@ def _posts(row: Row) -> list[str]:
         r"(?i)(?<=phó)\n|\n(?=hđnd|hội đồng|xã|phường|huyện|t[hỉp](?!ư))", " ", "\n".join(lines)
     )
     return [_spelt_out(post) for post in re.split(r"[,;\n()/–-]|\bkiêm\b", text)]
+
+
+def _placed(posts: list[str]) -> list[str]:
+    """Name the level of a bare `Chủ tịch HĐND`: it is that of the holder's party committee."""
+    party = next(filter(None, map(_PARTY.search, posts)), None)
+    level = (
+        (party[1] or party[2]).replace("thanh", "thanh pho").replace("thi", "thi xa")
+        if party
+        else ""
+    )
+    return [f"{post} {level}".strip() if post.endswith("hdnd") else post for post in posts]
 
 
 def _seat(found: re.Match[str]) -> Council:

@@ -96,7 +96,7 @@ def _schedule(programme: list[Block], tables: Tables) -> None:
             session.put(end, None)
     tables.rows["agenda"] = items = in_order(items)
     tables.parents = parents(items)
-    share_minutes(items)
+    share_minutes(items, tables.parents)
     _note_sections(programme, tables.parents)
 
 

@@ -35,6 +35,7 @@ class Section:
     group: str = ""
     last: Row | None = None
     signed: bool = False
+    summed: bool = False
 
 
 def read_roster(blocks: list[Block]) -> None:
@@ -82,6 +83,8 @@ def _read_list(block: Block, section: Section) -> Section:
     for row in block.rows:
         if row.why == "signature":
             section = replace(section, signed=True)
+        elif row.why == "total":
+            section = replace(section, summed=True)
         if row.why in ("", "by_hand", "hidden") and _is_heading(row, section, numbered or detailed):
             row.leave_out("heading")
             section = _under(row, section, block)
@@ -89,7 +92,7 @@ def _read_list(block: Block, section: Section) -> Section:
             section = _after_break(row, section)
             _place(row, section)
             if row.table == DELEGATES:
-                _ask_mandate(row, odd=_is_odd(row, numbered=numbered, detailed=detailed))
+                _ask_mandate(row, odd=_is_odd(row, block, numbered=numbered, detailed=detailed))
     return section
 
 
@@ -126,9 +129,8 @@ def _under(row: Row, section: Section, block: Block) -> Section:
     kind = first_said(WORDINGS.sections, heading)
     if kind in ("guests", "former"):
         return Section(PEOPLE if kind == "guests" else SKIP)
-    first = not any(
-        it.table == DELEGATES and not it.why for it in block.rows[: block.rows.index(row)]
-    )
+    at = block.rows.index(row)
+    first = all(it.why or it.table != DELEGATES for it in block.rows[:at])
     if section.table != DELEGATES:
         back = kind == "members" or says("^(tổ (đại biểu|số|\\d+)|đơn vị bầu cử)", heading)
         if (
@@ -141,7 +143,7 @@ def _under(row: Row, section: Section, block: Block) -> Section:
         return Section(DELEGATES)
     if kind == "group" or (kind is None and (first or section.group) and _is_place(heading)):
         return Section(DELEGATES, _group(heading))
-    if not any(it.key and not it.why and it.number > row.number for it in block.rows):
+    if all(it.why or is_nobody(it.key) for it in block.rows[at + 1 :]):
         return replace(section, signed=True)
     return Section(_ask_section(row, PEOPLE if kind == "outsiders" else DELEGATES))
 
@@ -174,9 +176,10 @@ def _after_break(row: Row, section: Section) -> Section:
     same = last and all(
         row.written(it) in ("", last.written(it)) for it in ("delegation_no", "district")
     )
-    if section.table == DELEGATES and (section.signed or (again and same)):
+    ended = section.signed or ((again or section.summed) and same)
+    if section.table == DELEGATES and ended and not row.wanted:
         section = Section(row.ask("second_list", "name", choices(PEOPLE, *LISTS, SKIP)))
-    return replace(section, last=row)
+    return replace(section, last=row, summed=False)
 
 
 def _place(row: Row, section: Section) -> None:
@@ -205,10 +208,11 @@ def _remarks(row: Row) -> list[str]:
     return [*row.texts, *map(row.written, ("standing", "note", "role_vi", "delegation_no"))]
 
 
-def _is_odd(row: Row, *, numbered: bool, detailed: bool) -> bool:
+def _is_odd(row: Row, block: Block, *, numbered: bool, detailed: bool) -> bool:
     """Whether a row has less than its neighbours, as a name under a signature has."""
     bare = all(map(is_person, row.texts[1:])) and not row.has("note")
-    return not row.numbered and bare and (numbered or detailed)
+    apart = numbered and not block.sheet.texts(row.number - 1)
+    return not row.numbered and (apart or (bare and (numbered or detailed)))
 
 
 def _ask_mandate(row: Row, *, odd: bool) -> None:

@@ -135,7 +135,19 @@ def generated_plan(
         *boxes,
     )
     height = max(deepest, *(box.y + box.height for box in boxes), 0.0) + 30
-    return HallPlan(width=WIDTH, height=height, sections=sections, seats=(*seats, *far))
+    return _widened(HallPlan(width=WIDTH, height=height, sections=sections, seats=(*seats, *far)))
+
+
+def _widened(plan: HallPlan) -> HallPlan:
+    """Return a plan with margins for a stage or remote rooms that reach over its edges."""
+    over = max((abs(seat.x - MIDDLE) - MIDDLE for seat in plan.seats), default=0)
+    margin = over + _STEP if over > 0 else 0
+    return replace(
+        plan,
+        width=WIDTH + 2 * margin,
+        sections=tuple(replace(it, x=it.x + margin) for it in plan.sections),
+        seats=tuple(replace(it, x=it.x + margin) for it in plan.seats),
+    )
 
 
 def _part(label: str) -> str:
@@ -209,7 +221,7 @@ def _remote(
     names = {room.id: room.name for room in rooms}
     boxes: list[Section] = []
     seats: list[Seat] = []
-    bottom = [deepest - 52, deepest - 52]
+    bottom = [max(deepest - 52, _STAGE_Y)] * 2
     for number, (room, labels) in enumerate(remote.items()):
         side = number % 2
         lines = max(1, -(-len(labels) // 3))

@@ -68,7 +68,7 @@ class Timetable:
         """Take the day from a row that is left out: those below rely on it."""
         if row.across or (row.why == "heading" and not row.has("time")):
             when = when_in(" ".join(row.texts))
-            if when.part and when.day:
+            if when.day and (when.part or re.search(r"(?i)[(:–-] ?ngày", " ".join(row.texts))):
                 self._hear(when, row, "")
         if not row.across:
             self._read_cells(row)

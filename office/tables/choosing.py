@@ -138,7 +138,9 @@ def _against(block: Block, best: Block, table: Table, read: set[str]) -> tuple[s
         return "", True
     if 2 * len(keys & read) >= len(keys):
         return "copy", keys <= read
-    if block.announced or block.form == best.form:
+    whole = plain(best.sheet.name) in map(plain, table.names) and table.unnamed
+    alike = block.announced or (block.form == best.form and not best.announced)
+    if alike and (partial[0] or beside or not whole):
         return "", bool(partial[0]) or beside or not table.unnamed
     return "unknown", False
 

@@ -9,7 +9,7 @@ from office.tables.grid import letter
 from office.tables.guessing import guessed, mostly
 from office.tables.problems import Problem
 from office.tables.review import SKIP, Question
-from office.tables.words import says
+from office.tables.words import COMMON, says
 
 if TYPE_CHECKING:
     from office.tables.blocks import Block
@@ -54,9 +54,12 @@ def _spills(block: Block, column: int) -> bool:
     """Whether a column without a heading holds the last words of its neighbour."""
     sample = block.sample(column)
     words = mostly(lambda text: text[0].isupper() and len(text.split()) < 3, sample)
-    marks = all(says("^(nam|nữ|x|đại biểu)$", text) for text in sample)
-    full = 2 * len(sample) > len(block.sample(column - 1))
-    return not block.headings[column] and words and full and not marks
+    left = block.sample(column - 1)
+    titled = mostly(lambda text: says(f"{COMMON.honorific}$", text), left)
+    marks = mostly(lambda text: says(COMMON.trait, text), sample)
+    repeats = mostly(lambda text: any(it.endswith(f" {text}") for it in left), sample)
+    rest = words and 2 * len(sample) > len(left) and not (marks or repeats)
+    return not block.headings[column] and (titled or rest)
 
 
 def assign_columns(block: Block, findings: Findings) -> None:
@@ -68,7 +71,8 @@ def assign_columns(block: Block, findings: Findings) -> None:
         fields |= {it: was for it in block.headings if (was := layout.columns.get(letter(it)))}
         block.remembered = True
     for column, field in _doubtful(block, table, fields).items():
-        fields[column] = findings.ask(_question(block, table, column, field))
+        sure = field == "order" and not block.headings[column]
+        fields[column] = field if sure else findings.ask(_question(block, table, column, field))
     for column in block.headings:
         answer = decisions.answers.get(block.column_id(column), "")
         if answer in table.columns and answer not in table.joined:
@@ -82,9 +86,10 @@ def assign_columns(block: Block, findings: Findings) -> None:
 def _doubtful(block: Block, table: Table, fields: dict[int, str]) -> dict[int, str]:
     alike = {table.like(block.heading(it)): it for it in block.headings if it not in fields}
     found = {it: field for field, it in alike.items() if field and field not in fields.values()}
-    if table.missing({*fields.values(), *found.values()}):
-        found |= guessed(block, table, fields | found)
-    return found
+    known = {*fields.values(), *found.values()}
+    sought = [field for field, other in table.sought.items() if other not in known]
+    guesses = guessed(block, table, fields | found).items()
+    return found | {it: field for it, field in guesses if table.missing(known) or field in sought}
 
 
 def _question(block: Block, table: Table, column: int, likely: str) -> Question:

@@ -23,7 +23,7 @@ SHAPES: dict[str, Callable[[str], object]] = {
     "half-day": lambda text: len(text) < SHORT and when_in(text).part,
     "person": is_person,
     "post": lambda text: says(COMMON.post, text),
-    "group": lambda text: says("^tổ", text),
+    "group": lambda text: says("^tổ(?! (trưởng|phó|viên))", text),
     "sentence": lambda text: len(text.split()) > 2 and not is_person(text),
     "text": lambda text: " " in text,
 }
@@ -32,8 +32,10 @@ SHAPES: dict[str, Callable[[str], object]] = {
 def guessed(block: Block, table: Table, known: dict[int, str]) -> dict[int, str]:
     """Return for each field that no heading names the first free column that looks like it."""
     found: dict[int, str] = {}
+    rows = max((len(block.sample(it)) for it in block.headings), default=0)
     for field, shape in table.shapes.items():
         free = (it for it in block.headings if it not in known and it not in found)
+        free = (it for it in free if shape != "text" or 2 * len(block.sample(it)) > rows)
         column = next((it for it in free if mostly(SHAPES[shape], block.sample(it))), None)
         if column is not None and field not in known.values():
             found[column] = field

@@ -25,6 +25,7 @@ class Table(Struct, frozen=True, kw_only=True, dict=True, forbid_unknown_fields=
     foreign: str = ""  # pattern of a look-alike that is something else
     hints: dict[str, str] = {}  # patterns of further headings, tried in order
     shapes: dict[str, str] = {}  # how a field is known without a heading; see `guessing`
+    sought: dict[str, str] = {}  # looked for by shape unless it is there, or this other field
     shared: tuple[str, ...] = ()  # merged downwards, these hold for every row
     joined: dict[str, str] = {}  # may take several columns, put together with this
     unnamed: bool = False  # known by its headings alone, too

@@ -43,10 +43,12 @@ def _set_aside(row: Row) -> str:
         return "headings"
     if _is_example(row):
         return "example"
-    if says(COMMON.total, first) and not (row.numbered and len(first.split()) > 4):
+    if says(COMMON.total, first) and not (row.numbered and len(first.split()) > 7):
         return "total"
     if row.numbered:
         return ""
+    if row.rules.exact(row.key) in row.key_fields and len(row.texts) > 1:
+        return "headings"
     if any(says(COMMON.motto, text) for text in row.texts):
         return "letterhead"
     if _is_signature(row):

@@ -48,6 +48,7 @@ class When(Struct, frozen=True, kw_only=True):
 
 def when_in(text: str) -> When:
     day, rest = _take_day(text)
+    rest = re.sub(r"^(\d\d?)(?=\s?[-–]\s?\d\d?\s?[hg])", r"\1h", rest)  # `8-9h`
     hours = filter(None, map(_hour, HOUR.finditer(rest)))
     length = _MINUTES.search(HOUR.sub(" ", rest))
     return When(

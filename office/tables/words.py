@@ -31,6 +31,7 @@ class Common(msgspec.Struct, frozen=True):
     honorific: str
     nobody: str
     family: str
+    trait: str
     post: str
 
 

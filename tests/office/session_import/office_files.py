@@ -138,9 +138,9 @@ def workbook(
     return stream.getvalue()
 
 
-def real(name: str) -> bytes:
+def real(name: str, within: str = "data") -> bytes:
     """Return a real session's file where one lies beside the repository or above it."""
     for folder in ROOT.parents:
-        if (path := folder / "shared" / "data" / name).is_file():
+        if (path := folder / "shared" / within / name).is_file():
             return path.read_bytes()
     pytest.skip("no real session lies beside the repository")

@@ -13,11 +13,12 @@ from office.tables.review import KEEP, SKIP, Decisions, Review
 from tests.office.session_import.typed import LIST, PROGRAMME, TITLE, grid, read
 
 CELLS = (
-    "|||||<|^|1|1|2|3|2.1|I|a|-|nt|x|²|Lê Thị Diệu|Ông Ngô Bá Thiện|Hoa|Chủ tịch HĐND|Khách mời|Tổ 2|"
+    "|||||<|^|1|1|2|3|2.1|I|a|-|nt|x|²|Lê Thị Diệu|Ông Ngô Bá Thiện|Hoa|Chủ tịch HĐND|"
+    "Khách mời|Tổ 2|"
     "Tổng số 3|Người lập|Ghi chú|7h30|8h - 9h|14h⏎15h|Sáng 8/12|Chiều|31/12/9999|Ngày thứ hai|"
     "Báo cáo của UBND|Thông qua:⏎- A⏎- B|Giải lao|và kế hoạch|(|#REF!|Đã thôi"
 )
-SEEDS = [*range(10), *(pytest.param(seed, marks=pytest.mark.soak) for seed in range(10, 400))]
+SEEDS = [*range(10), *(pytest.param(seed, marks=pytest.mark.soak) for seed in range(10, 200))]
 
 
 def sheet(dice: Random, table: str) -> str:

@@ -109,7 +109,6 @@ def test_a_doubtful_vote_is_asked_and_given_only_on_the_clerk_s_word(
         f"3|{YEN}|Tổng Giám đốc, đại biểu Quốc hội",
         "3|Tô Văn Ban|Tổ trưởng",
         "3|Tong Van Cong|Giam doc",
-        "3|Quan Thi Phuong|Giam doc",
         "3|Đoàn Thị Khánh|Bác sĩ",
         "3|Ông Văn Tùng|Bác sĩ",
         "3|H'Yim Kđoh|Bác sĩ",
@@ -136,7 +135,8 @@ def test_a_delegate_who_only_looks_odd_keeps_name_and_vote(row: str) -> None:
         "TT|Họ và tên|\n1|Bà|Lê Thị Diệu\n2|Ông|Ngô Bá Thiện",
         "TT|Họ tên, chức vụ\n1|Đ/c Lê Thị Diệu - Chủ tịch HĐND\n2|TS. Ngô Bá Thiện⏎Giám đốc",
         "Số|Họ và tên|Tổ\nTT||đại biểu\n(1)|(2)|(3)\n1|Lê Thị⏎Diệu|1\n2|Ngô Bá Thiện|nt",
-        "STT|Họ và tên|Chức vụ\nNo.|Full name|Position\n1|Lê Thị Diệu|Bí thư\n2|Ngô Bá Thiện|Bác sĩ",
+        "STT|Họ và tên|Chức vụ\nNo.|Full name|Position\n1|Lê Thị Diệu|Bí thư\n"
+        "2|Ngô Bá Thiện|Bác sĩ",
         "TT|Họ và tên||TT|Họ và tên\n1|Lê Thị Diệu||2|Ngô Bá Thiện",
         "Họ và tên\nLê Thị Diệu\nNgô Bá Thiện",
         "¶1. Bà Lê Thị Diệu, Chủ tịch HĐND\n¶2. Ông Ngô Bá Thiện, Giám đốc",

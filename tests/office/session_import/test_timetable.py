@@ -28,18 +28,25 @@ MORNING, AFTERNOON, NEXT = f"1|7h30|{A}\n2|8h|{B}\n", f"3|14h00|{C}\n", f"4|8h00
     "typed",
     [
         f"{HEAD}SÁNG 08/12|<|<\n{MORNING}CHIỀU 08/12|<|<\n{AFTERNOON}SÁNG 09/12|<|<\n{NEXT}",
-        f"{HEAD}I||Thứ Ba, ngày 08 tháng 12 năm 2026\n{MORNING}{AFTERNOON}II||Thứ Tư, 9.12.2026\n{NEXT}",
-        f"{HEAD}||Ngày thứ nhất\n|Buổi sáng\n{MORNING}|Buổi chiều\n3|2h00|{C}\n||Ngày thứ hai\n{NEXT}",
+        f"{HEAD}I||Thứ Ba, ngày 08 tháng 12 năm 2026\n"
+        f"{MORNING}{AFTERNOON}II||Thứ Tư, 9.12.2026\n{NEXT}",
+        f"{HEAD}||Ngày thứ nhất\n|Buổi sáng\n{MORNING}|Buổi chiều\n3|2h00|{C}\n"
+        f"||Ngày thứ hai\n{NEXT}",
         f"{HEAD}{MORNING}{AFTERNOON}B||CHẤT VẤN VÀ BẾ MẠC (ngày 09/12)\n{NEXT}",
-        f"¶Ngày 08/12/2026\n{HEAD}{MORNING}¶Buổi chiều\n{HEAD}{AFTERNOON}¶Ngày 09/12/2026\n{HEAD}{NEXT}",
-        f"Ngày|Giờ|Nội dung\n8/12|7g30|{A}\n|8 giờ|{B}\n|14:00|{C}\nngày 09 tháng 12 năm 2026|8.00|{D}",
+        f"¶Ngày 08/12/2026\n{HEAD}{MORNING}¶Buổi chiều\n{HEAD}{AFTERNOON}¶Ngày 09/12/2026\n"
+        f"{HEAD}{NEXT}",
+        f"Ngày|Giờ|Nội dung\n8/12|7g30|{A}\n|8 giờ|{B}\n|14:00|{C}\n"
+        f"ngày 09 tháng 12 năm 2026|8.00|{D}",
         f"Buổi|Giờ|Nội dung\nSáng⏎8/12|7h30|{A}\n^|8h|{B}\nChiều|14h|{C}\nSáng 9-12|8h|{D}",
         f"Thời gian|Nội dung\n7h30 ngày 8/12|{A}\n8h00'|{B}\n2:00 PM|{C}\n9/12/2026 8:00|{D}",
         f"Thời gian|<|Nội dung\nSáng 8/12|7h30|{A}\n^|8h|{B}\nChiều 8/12|14h|{C}\nSáng 9/12|8h|{D}",
         f"Ngày|Giờ|Nội dung\n8/12|7h30⏎8h00⏎14h00|{A}⏎{B}⏎{C}\n9/12|8h|{D}",
-        f"Ngày|Nội dung\n8/12|Buổi sáng:⏎- 7h30: {A}⏎- 8h: {B}⏎Buổi chiều:⏎- 14h: {C}\n9/12|8h: {D}",
-        f"{HEAD}Sáng 8/12 (từ 7h30)\n1||{A}\n2|8h|{B}\n|9h|Nghỉ giải lao\n{AFTERNOON}Ngày 9/12\n{NEXT}",
-        f"{HEAD}1|7h30|{A}\n9|8h|Báo cáo\n||của UBND\n|14h|{C}\nNgày 9/12\n{NEXT}||TM. THƯỜNG TRỰC\n||Lê Thị Diệu",
+        f"Ngày|Nội dung\n8/12|Buổi sáng:⏎- 7h30: {A}⏎- 8h: {B}⏎Buổi chiều:⏎- 14h: {C}\n"
+        f"9/12|8h: {D}",
+        f"{HEAD}Sáng 8/12 (từ 7h30)\n1||{A}\n2|8h|{B}\n|9h|Nghỉ giải lao\n"
+        f"{AFTERNOON}Ngày 9/12\n{NEXT}",
+        f"{HEAD}1|7h30|{A}\n9|8h|Báo cáo\n||của UBND\n|14h|{C}\nNgày 9/12\n"
+        f"{NEXT}||TM. THƯỜNG TRỰC\n||Lê Thị Diệu",
     ],
 )
 def test_days_and_hours_are_found(typed: str) -> None:
@@ -63,11 +70,27 @@ def test_each_day_may_have_its_sheet() -> None:
 
 @pytest.mark.parametrize(
     ("cell", "minutes"),
-    [("7h30 - 7h40", 10), ("Từ 7 giờ 30 đến 9 giờ", 90), ("07:30–08:00", 30), ("7h30 (15 phút)", 15),
-     ("7.30-8.10", 40), ("8-9h", 60), ("15", 15), ("20'", 20), ("1 giờ 30 phút", 90), ("1,5 giờ", 90)],
-)  # fmt: skip
+    [
+        ("7h30 - 7h40", 10),
+        ("Từ 7 giờ 30 đến 9 giờ", 90),
+        ("07:30–08:00", 30),
+        ("7h30 (15 phút)", 15),
+        ("7.30-8.10", 40),
+        ("8-9h", 60),
+        ("15", 15),
+        ("20'", 20),
+        ("1 giờ 30 phút", 90),
+        ("1,5 giờ", 90),
+    ],
+)
 def test_a_length_is_told_from_an_hour(cell: str, minutes: int) -> None:
     assert programme(f"{HEAD}1|{cell}|{A}").plan.agenda[0].minutes == minutes
+
+
+def test_hours_under_an_unknown_heading_and_a_length_in_the_title_are_found() -> None:
+    reading = programme(f"TT|Khi nào|Nội dung\n1|7h30|{A} (5 phút)")
+    assert (schedule(reading), asked(reading)) == (RIGHT[:1], ["column@3"])
+    assert reading.plan.agenda[0].minutes == 5
 
 
 def test_items_share_a_merged_cell_s_time_and_last_until_the_next() -> None:
@@ -117,7 +140,8 @@ def test_a_programme_without_a_day_or_a_year_is_not_stored_unasked() -> None:
 
 
 def test_parts_stand_under_their_item_and_sections_are_listed() -> None:
-    rows = f"I||NGHI THỨC\n1||{A}\nII||QUYẾT ĐỊNH\n1||Thông qua:\na||Nghị quyết về A\nb||Nghị quyết về B\n||{D}"
+    rows = f"I||NGHI THỨC\n1||{A}\nII||QUYẾT ĐỊNH\n"
+    rows += f"1||Thông qua:\na||Nghị quyết về A\nb||Nghị quyết về B\n||{D}"
     reading = programme(HEAD + rows)
     items = reading.plan.agenda
     assert [it.parent for it in items] == [None, None, 2, 2, None]
