@@ -49,7 +49,11 @@ def read_roster(blocks: list[Block]) -> None:
         if section is None or (section.signed and _is_titled(block)):
             section = Section(block.table, _group_of(block, several=several))
         ended[place] = _read_list(block, section)
-        complete_details([row for row in block.rows if not row.why])
+        kept = [row for row in block.rows if not row.why]
+        complete_details(kept)
+        # `Hoà` is a word in Unicode and `Hồ` in VNI; only as a family name is it suspect.
+        for row in (it for it in kept if block.sheet.grid.recoded and not is_person(it.key)):
+            row.report("office.import.name_recoded", "name", value=row.key)
     rows = [row for block in blocks for row in block.rows if row.table == DELEGATES and not row.why]
     number_groups(rows)
     _ask_twice(rows)

@@ -105,6 +105,7 @@ _WARNINGS = (
     "office.import.sex_unknown",
     "office.import.name_short",
     "office.import.name_digits",
+    "office.import.name_recoded",
     "office.import.name_honorific",
     "office.import.same_name",
     "office.import.seat_missing",

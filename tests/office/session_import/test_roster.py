@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import pytest
+from msgspec.structs import replace
 
 from office.tables.review import KEEP, SKIP, Decisions
 from tests.office.session_import.office_files import asked, left_out, said
@@ -146,6 +147,11 @@ def test_names_are_whole(typed: str) -> None:
     reading = people(typed)
     assert voters(reading) == BOTH
     assert reading.acceptable
+
+
+def test_a_strange_family_name_in_a_converted_file_wants_a_look() -> None:
+    sheet = replace(grid("DS", f"{HEAD}{TWO}3|Hoà Minh An"), recoded=("VNI",))
+    assert [it for it in said(read(sheet)) if "recoded" in it] == ["name_recoded@4", "recoded"]
 
 
 def test_names_that_look_cut_are_asked_about() -> None:
