@@ -25,8 +25,11 @@ class Wordings(msgspec.Struct, frozen=True, kw_only=True):
     sections: dict[str, str]
     guest: str
     former: str
+    staff: str
     moved: str
     pause: str
+    aside: str
+    withdrawn: str
     abbreviations: dict[str, str]
 
 

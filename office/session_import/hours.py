@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 from office.tables.cells import as_clock, as_date, as_minutes, written
 from office.tables.findings import choices
 from office.tables.times import NOON, minutes_between, when_in
+from office.tables.words import says
 
 if TYPE_CHECKING:
     from office.tables.rows import Row
@@ -54,8 +55,8 @@ def _hours(row: Row, field: str) -> list[time]:
     value = row.value(field)
     if isinstance(value, float) and field != "date":
         value = as_clock(value)[0] if value < 1 else f"{value:.2f}"  # 7.30 is kept as 7.3
-    elif isinstance(value, int) and field in ("start", "end"):
-        value = f"{value}h"
+    elif field in ("start", "end") and re.fullmatch("[0-9]{1,4}", bare := written(value)):
+        value = f"{bare}h" if len(bare) < 3 else f"{bare[:-2]}h{bare[-2:]}"
     return list(when_in(written(value)).hours)
 
 
@@ -64,8 +65,16 @@ def _is_length(row: Row, part: str) -> bool:
     if as_minutes(row.value("time"))[0] is None:
         return False
     hours = _hours(row, "time")
-    afternoon = part == "chiều" and not row.has("start") and "giờ" not in row.written("time")
+    afternoon = (
+        part == "chiều" and not row.has("start") and not says("giờ|tiếng", row.written("time"))
+    )
     return not hours or hours[0].hour == 0 or (hours[0] < DAWN and not afternoon)
+
+
+def on_twelve_hours(rows: list[Row]) -> bool:
+    """Whether `1h30`, `2h`, `3h15` rise from row to row: an afternoon's hours, not lengths."""
+    hours = [found[0] for row in rows if (found := _hours(row, "time"))]
+    return len(hours) > 2 and hours == sorted(set(hours)) and time(1) <= hours[0] < DAWN
 
 
 def _by_day(hour: time, part: str) -> time:

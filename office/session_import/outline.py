@@ -5,9 +5,10 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING
 
-from office.session_import.headings import WORDINGS
+from office.session_import.headings import WORDINGS, hinted
 from office.tables.findings import choices
-from office.tables.review import SKIP
+from office.tables.records import part_of
+from office.tables.review import KEEP, SKIP
 from office.tables.rows import Cell, Row
 from office.tables.times import split_hours, when_in
 from office.tables.words import COMMON, says, split_marker
@@ -27,7 +28,9 @@ _DEPTHS = (
     "[-–*•]",
     r"\+",
 )
-_ASIDE = re.compile(r"\((từ |khoảng |dự kiến )?\d{1,3} ?(phút|['’p]|[h:g]\d\d[\d h:g–-]*)\)[.;]?$")
+_ASIDE = re.compile(
+    r"(\(|[.…]{3,} ?)(từ |khoảng |dự kiến )?\d{1,3} ?(phút|['’p]|[h:g]\d\d[\d h:g'’–-]*)\)?[.;]?$"
+)
 NUMBERS = 2  # the depth of `1`, `2`, `3`
 
 
@@ -46,6 +49,8 @@ def read_outline(block: Block) -> None:
             above = None if row.why else row
         if not row.why and (row.across or row.wanted) and not row.key:
             _take_title(row)
+        if not row.why and any(says(WORDINGS.withdrawn, it) for it in row.texts):
+            row.doubt("withdrawn", SKIP, KEEP)
 
 
 def depth(row: Row) -> int | None:
@@ -105,10 +110,7 @@ def _part(row: Row, items: list[str], at: int) -> Row:
             at or (field == "order" and items[0][0] in "-–+•1")
         ):
             cells[field] = Cell(None, cell.address, cell.heading, merged=True)
-    part = Row(f"{row.id}-{at + 1}", row.table, row.sheet, row.number, cells, row.findings)
-    part.texts = [items[at]]
-    part.why = "by_hand" if part.answer == SKIP else ""
-    return part
+    return part_of(row, at + 1, cells)
 
 
 def _unpack(row: Row) -> None:
@@ -137,11 +139,17 @@ def _no_item(row: Row, above: Row | None, below: Row | None, *, prose: bool) -> 
     if row.key and row.has("kind"):
         return ""
     if _announces(row, text):
-        return "day"
+        return "" if _fills_half_day(row, below) else "day"
+    if above and lone and (by := re.match(r"(?i)\W*(?:người |cơ quan )?trình bày: ?(.+)", text)):
+        row.put("title", None)
+        row.put("presenter", by[1])
+        return "continued"
     if says(WORDINGS.pause, split_hours(text)[1]) and not row.numbered:
         return "pause"
     if above and not row.has("order") and not prose and _runs_over(row):
         return "continued"
+    if lone and not row.has("order") and says(WORDINGS.aside, text):
+        return "heading"
     if prose or (not row.key and not row.numbered and (lone or row.across)):
         return "heading"
     if row.key and _heads(row, below):
@@ -157,6 +165,18 @@ def _announces(row: Row, text: str) -> bool:
         row.has("presenter") or (row.numbered and says("^phiên", text))
     )
     return tells_time(text) and not staffed and not (business and row.numbered)
+
+
+def _fills_half_day(row: Row, below: Row | None) -> bool:
+    """Make an item of `Buổi chiều: Thảo luận tổ` where no item follows it."""
+    when, _, title = (row.key or " ".join(row.texts)).partition(": ")
+    ends = below is None or (tells_time(below.key or " ".join(below.texts)) and when_in(when).part)
+    if not (ends and hinted(title) and tells_time(when)):
+        return False
+    for field in (*TIMES, "order"):
+        row.put(field, when if field == "time" else None)
+    row.put("title", title)
+    return True
 
 
 def _runs_over(row: Row) -> bool:
@@ -193,7 +213,7 @@ def parents(rows: list[Row]) -> dict[Row, Row]:
         open_items = [(at, it) for at, it in open_items if at < own and _holds(it, row)]
         if open_items:
             found[row] = open_items[-1][1]
-        open_items.append((own, row))
+        open_items += [(own, row)] * (own >= NUMBERS)
     return found
 
 

@@ -16,13 +16,15 @@ if TYPE_CHECKING:
 
 _LEVELS = ("tinh", "thanh pho", "quan", "huyen", "thi xa", "dac khu", "phuong", "thi tran", "xa")
 _COUNCIL = rf"hdnd(?: (?:cap )?(?P<level>{'|'.join(_LEVELS)})\b)?(?P<place>.*)"
-_CHAIRS = re.compile(rf"(?P<vice>pho )?chu tich (?:thuong truc |tt |chuyen trach )?{_COUNCIL}")
+_CHAIRS = re.compile(
+    rf"(?P<vice>pho )?chu tich (?:thuong truc |phu trach |tt |chuyen trach )?{_COUNCIL}"
+)
 _AFTER_PLACE = re.compile(r"\b(khoa|nhiem ky|chu toa|chuyen trach|phu trach|bi thu|va|tu \d+)\b.*")
 _NOT_HELD = re.compile(r"^(nguyen|cuu|thu ky|tro ly|giup viec|ung cu|du kien)\b|\bnguyen (pho|chu)")
 _PARTY = re.compile(r"bi thu (?:thuong truc )?(?:(huyen|quan|thanh|thi) uy|dang uy (xa|phuong))")
 _SHORT = re.compile(rf"\b({'|'.join(WORDINGS.abbreviations)})\b")
 # How surely a post makes somebody the chair.
-_NAMED, _LEVELLED, _BARE, _PRESIDING = 4, 3, 2, 1
+_NAMED, _LEVELLED, _BARE, _PRESIDING, _DEPUTISING = 5, 4, 3, 2, 1
 
 Council = tuple[str, str]  # level and place
 
@@ -53,7 +55,10 @@ def _spelt_out(text: str) -> str:
 
 
 def _posts(row: Row) -> list[str]:
-    lines = [*row.lines("role_vi"), row.written("note"), row.written("standing")]
+    held = row.lines("role_vi")
+    if _spelt_out(row.written("role_vi")).endswith("chu tich"):
+        held[-1] += f" {row.written('body')}"
+    lines = [*held, row.written("note"), row.written("standing")]
     # A line may end in the middle of a post: `Phó` above `Chủ tịch HĐND` above `xã An Hòa`.
     text = re.sub(
         r"(?i)(?<=phó)\n|\n(?=hđnd|hội đồng|xã|phường|huyện|t[hỉp](?!ư))", " ", "\n".join(lines)
@@ -105,7 +110,7 @@ def _claim(posts: list[str], council: Council) -> int:
     office = office or (_BARE if "chu tich" in posts else 0)
     if _presides(posts) and not any(post.startswith("pho chu tich") for post in posts):
         return office + _NAMED if office else _PRESIDING
-    return office
+    return office or (_DEPUTISING if _presides(posts) else 0)
 
 
 def _lesser(posts: list[str], council: Council) -> DelegateRole:

@@ -66,7 +66,7 @@ def _session(blocks: list[Block], programme: list[Block], findings: Findings) ->
     row = Row("session", "session", sheet.name if sheet else "", 0, fields, findings)
     lines = [line for block in programme for line in block.caption]
     others = [line for block in blocks for line in (*block.caption, block.sheet.name)]
-    said = said_in_titles(lines, others)
+    said = said_in_titles(lines, findings.covers + others)
     added = [field for field in said if not row.has(field)]
     for field in added:
         row.put(field, said[field])
@@ -79,7 +79,8 @@ def _schedule(programme: list[Block], tables: Tables) -> None:
     session, items = tables.of("session")[0], tables.of("agenda")
     first, last = (as_date(session.value(end))[0] for end in ("start", "end"))
     ask_swapped(items, first, last)
-    years = re.findall(r"(?:năm |/)(20\d\d)", " ".join(programme[0].caption), re.I)
+    titles = programme[0].caption or tables.findings.covers
+    years = re.findall(r"(?:năm |/)(20\d\d)", " ".join(titles), re.I)
     year = first.year if first else int(max(years, default=0))
     timetable = Timetable(first, year, listed=bool(tables.of("sittings")))
     for block in programme:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from dataclasses import dataclass, replace
+from itertools import pairwise
 from typing import TYPE_CHECKING
 
 from office.session_import.headings import WORDINGS, choose
@@ -12,6 +13,7 @@ from office.session_import.roster_cells import (
     complete_details,
     complete_names,
     number_groups,
+    one_each,
 )
 from office.tables.cells import as_flag
 from office.tables.findings import choices
@@ -42,9 +44,10 @@ def read_roster(blocks: list[Block]) -> None:
     ended: dict[tuple[str, str], Section] = {}
     several = sum(block.table == DELEGATES for block in blocks) > 1
     for block in blocks:
+        block.rows = [part for row in block.rows for part in one_each(row)]
         complete_names(block.rows)
         # Column names that are repeated on a new page don't end the guests' section.
-        place = block.sheet.id, block.table
+        place = block.row_id(0), block.table
         section = ended.get(place)
         if section is None or (section.signed and _is_titled(block)):
             section = Section(block.table, _group_of(block, several=several))
@@ -84,12 +87,18 @@ def _read_list(block: Block, section: Section) -> Section:
     people = [row for row in block.rows if not row.why and is_person(row.key)]
     numbered = 2 * sum(row.numbered for row in people) > len(people)
     detailed = 2 * sum(len(row.texts) > 1 for row in people) > len(people)
+    units = _numbered_units(block.rows)
     for row in block.rows:
         if row.why == "signature":
             section = replace(section, signed=True)
         elif row.why == "total":
             section = replace(section, summed=True)
-        if row.why in ("", "by_hand", "hidden") and _is_heading(row, section, numbered or detailed):
+        if row in units:
+            row.leave_out("heading")
+            section = Section(section.table, row.key)
+        elif row.why in ("", "by_hand", "hidden") and _is_heading(
+            row, section, numbered or detailed
+        ):
             row.leave_out("heading")
             section = _under(row, section, block)
         elif row.why in ("", "by_hand"):
@@ -98,6 +107,14 @@ def _read_list(block: Block, section: Section) -> Section:
             if row.table == DELEGATES:
                 _ask_mandate(row, odd=_is_odd(row, block, numbered=numbered, detailed=detailed))
     return section
+
+
+def _numbered_units(rows: list[Row]) -> set[Row]:
+    """Return each `2` that a `2.1` follows: a place may be named after a person."""
+    above = (
+        it for it, below in pairwise(rows) if below.written("order") == f"{it.written('order')}.1"
+    )
+    return {it for it in above if len(it.texts) == 1 and not it.wanted and not is_nobody(it.key)}
 
 
 def _is_heading(row: Row, section: Section, rich: bool) -> bool:
@@ -164,7 +181,7 @@ def _continues(row: Row, section: Section) -> bool:
         return False
     post = "role_vi" if above.table == DELEGATES else "title"
     if post not in above.corrected:
-        above.put(post, f"{above.written(post).rstrip(',;')}, {row.written('role_vi')}".strip(", "))
+        above.put(post, "\n".join([*above.lines(post), row.written("role_vi")]))
     row.why = "continued"
     return True
 
@@ -204,7 +221,7 @@ def _place(row: Row, section: Section) -> None:
 def _is_guest(row: Row) -> bool:
     denied = row.has("votes") and as_flag(row.value("votes")) == (False, None)
     staff = choose("duties", row.written("standing")) not in (None, "secretary")
-    said = any(says(WORDINGS.guest, text) for text in _remarks(row))
+    said = any(says(WORDINGS.guest, text) for text in _remarks(row) if text not in row.key)
     return denied or staff or said or as_flag(row.value("invited"))[0]
 
 
@@ -214,9 +231,15 @@ def _remarks(row: Row) -> list[str]:
 
 def _is_odd(row: Row, block: Block, *, numbered: bool, detailed: bool) -> bool:
     """Whether a row has less than its neighbours, as a name under a signature has."""
-    bare = all(map(is_person, row.texts[1:])) and not row.has("note")
-    apart = numbered and not block.sheet.texts(row.number - 1)
-    return not row.numbered and (apart or (bare and (numbered or detailed)))
+    bare = all(map(is_person, row.texts)) and not row.has("note")
+    last = all(it.why for it in block.rows[block.rows.index(row) + 1 :])
+    serves = says(WORDINGS.staff, row.written("role_vi"))
+    apart = numbered and bool(serves or not block.sheet.texts(row.number - 1))
+    return (
+        not row.numbered
+        and "-" not in row.id
+        and (apart or (bare and (numbered or (detailed and last))))
+    )
 
 
 def _ask_mandate(row: Row, *, odd: bool) -> None:
@@ -226,6 +249,8 @@ def _ask_mandate(row: Row, *, odd: bool) -> None:
         row.doubt("former", likely, KEEP, SKIP, remark=gone[:200])
     elif says(WORDINGS.moved, remark := f"{row.written('note')} {row.written('standing')}".strip()):
         row.doubt("former", KEEP, SKIP, remark=remark[:200])
+    elif first_said(WORDINGS.sections, standing := row.written("standing")) == "outsiders":
+        _place(row, Section(row.doubt("former", PEOPLE, *LISTS, SKIP, remark=standing)))
     elif row.key and (odd or is_nobody(row.key)):
         row.doubt("nobody", SKIP, *LISTS)
 

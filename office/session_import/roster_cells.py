@@ -9,7 +9,16 @@ from typing import TYPE_CHECKING
 from office.session_import.headings import choose
 from office.tables.cells import as_date, as_flag, as_year
 from office.tables.findings import choices
-from office.tables.names import is_nobody, is_person, split_honorific, split_name
+from office.tables.names import (
+    is_capitalised,
+    is_nobody,
+    is_person,
+    names_in,
+    split_honorific,
+    split_name,
+)
+from office.tables.records import part_of
+from office.tables.rows import Cell
 from office.tables.words import COMMON, numeral, says, spoken
 
 if TYPE_CHECKING:
@@ -19,6 +28,18 @@ _PARTS = ("family", "middle", "given")
 _NUMBERED = (
     r"^(tổ|t|đơn vị|đvbc)? ?(đại biểu |đb |bầu cử |thảo luận )?(hđnd \w+ )?(số )?(\d+|[ivx]+)"
 )
+
+
+def one_each(row: Row) -> list[Row]:
+    """Return a row for each person where one cell names several."""
+    names = [] if row.why or row.wanted else names_in(row.lines("name"))
+    parts = []
+    for at, name in enumerate(names):
+        lines = {it: row.lines(it) for it in row.fields if it not in row.rules.shared}
+        cells = {it: Cell(own[at] if len(own) == len(names) else None) for it, own in lines.items()}
+        parts.append(part_of(row, at + 1, cells | {"name": Cell(name)}))
+        row.leave_out("split")
+    return [row, *parts]
 
 
 def complete_names(rows: list[Row]) -> None:
@@ -56,16 +77,19 @@ def _join(row: Row, *, sorting: bool) -> None:
 
 def _strip(row: Row, *, titled: bool) -> None:
     lines = row.lines("name")
-    whole = (", " if says(COMMON.post, " ".join(lines[1:])) else " ").join(lines)
+    below = " ".join(lines[1:])
+    whole = (" " if is_capitalised(below) and not says(COMMON.post, below) else ", ").join(lines)
     if is_nobody(whole):
         return
     name, rest = split_name(whole)
     if says(COMMON.post, rest) or len(rest.split()) > 1:
         row.fill("note" if row.has("role_vi") else "role_vi", rest)
-    elif rest.strip("*"):
+    elif rest.strip("*") and not choose("sexes", rest):
         name = whole  # `(A)` and `(1975)` tell namesakes apart
     # Ông is also a family name.
-    while (parts := split_honorific(name))[0] and (titled or is_person(parts[1])):
+    while (parts := split_honorific(name))[0] and (
+        titled or len(parts[0]) > 3 or is_person(parts[1])
+    ):
         row.fill("sex", choose("sexes", parts[0]))
         name, titled = parts[1], False
     if name != row.written("name"):

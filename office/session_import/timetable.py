@@ -7,9 +7,9 @@ from dataclasses import dataclass
 from datetime import date, time, timedelta
 from typing import TYPE_CHECKING
 
-from office.session_import.hours import read_hours
+from office.session_import.hours import on_twelve_hours, read_hours
 from office.session_import.outline import DAY_NUMBER, tells_time
-from office.session_import.titles import days_in
+from office.session_import.titles import dates_paper, days_in
 from office.tables.cells import as_date, written
 from office.tables.findings import quoted
 from office.tables.times import When, when_in
@@ -20,6 +20,7 @@ if TYPE_CHECKING:
     from office.tables.rows import Row
 
 PARTS = ("sáng", "chiều", "tối")
+_BEFORE_DAY = re.compile(r"^.*, (?=sáng|chiều)|^chương trình( làm việc)?\W*", re.I)
 _BEGIN = (time(0), time(12, 30), time(18, 30))
 
 
@@ -33,6 +34,7 @@ class Timetable:
     day: date | None = None
     part: str = ""
     name: str = ""
+    sheet: str = ""
     start: time | None = None  # a heading's hour, for the first item below it
     above: tuple[date | None, str] = (None, "")  # the previous item's day and half-day
     dated: bool = False  # a day was named since that item
@@ -41,13 +43,12 @@ class Timetable:
         if not block.rows:
             return
         name = re.sub(r"^(?:CT\W*)?(?=\d\d?[._-]\d)", "ngày ", block.sheet.name)
-        opens = block.caption == block.sheet.lines(
-            [it for it in block.sheet.rows if it < block.top]
-        )
-        for line in ([name] if opens else []) + block.caption:
-            line = re.sub(r"(?i)^chương trình( làm việc)?\W*", "", line)
-            if tells_time(line) and len(days_in(line)) < 2:
+        for line in [name] * (block.sheet.id != self.sheet) + block.caption:
+            self.sheet = block.sheet.id
+            line = line if tells_time(line) else _BEFORE_DAY.sub("", line, count=1)
+            if tells_time(line) and len(days_in(line)) < 2 and not dates_paper(line):
                 self._announce(line, block.rows[0])
+        self.part = self.part or ("chiều" if on_twelve_hours(block.rows) else "")
         for row in block.rows:
             if row.why == "day":
                 self._announce(" ".join([*row.texts, row.written("time")]), row)
@@ -57,10 +58,9 @@ class Timetable:
                 self._pass(row)
 
     def _announce(self, line: str, row: Row) -> None:
-        when, words = when_in(line), spoken(split_marker(line)[1])
-        counted = says(DAY_NUMBER, words)
-        if counted and self.first and not when.day:
-            self._turn(self.first + timedelta((numeral(words[counted.end() :]) or 1) - 1))
+        when = when_in(line)
+        if not when.day and (day := _implied(line, self.first, self.day)):
+            self._turn(day)
         self._hear(when, row, "")
         self.start = when.hours[0] if when.hours else self.start
 
@@ -108,7 +108,7 @@ class Timetable:
         for field in ("date", "sitting", "time", "start"):
             when = when_in(row.written(field))
             self._hear(When(part=when.part) if stated else when, row, field)
-            if not stated and not when.day and says(DAY_NUMBER, row.written(field)):
+            if not stated and not when.day and _implied(row.written(field), self.first, self.day):
                 self._announce(row.written(field), row)
         name = row.written("sitting")
         if name and (self.listed or not tells_time(name) or when_in(name).part):
@@ -126,7 +126,11 @@ class Timetable:
         self.part = self.part or (part_at(start) if start else "")
         self._settle_day(row)
         said = row.written("date")
-        if self.day and not as_date(row.value("date"))[0] and (not said or tells_time(said)):
+        if (
+            self.day
+            and not as_date(row.value("date"))[0]
+            and (not said or tells_time(said) or _implied(said, self.first, self.day))
+        ):
             row.put("date", self.day)
         half = f"{self.part or 'ngày'} {self.day:%d/%m}" if self.day else self.part
         row.put("sitting", self.name or half.capitalize())
@@ -146,6 +150,25 @@ class Timetable:
         if day and day.year < date.max.year and earlier and not self.dated:
             days = {written(it): it for it in (day + timedelta(1), day)}
             self.day = days[row.ask("next_day", "title", tuple(quoted(it, it) for it in days))]
+
+
+def _implied(text: str, first: date | None, now: date | None) -> date | None:
+    """Return the day that `Ngày thứ hai`, `Ngày 11` or `Sáng thứ Sáu` means in this session."""
+    if first is None or max(first, now or first).year == date.max.year:
+        return None
+    words = spoken(split_marker(text)[1])
+    week = [(now or first) + timedelta(ahead) for ahead in range(7)]
+    of_month = (
+        says(r"^(?:(?:sáng|chiều) )?(?:ngày )?(\d\d?)$", words) if not words.isdigit() else None
+    )
+    if day := next((it for it in week if of_month and it.day == int(of_month[1])), None):
+        return day
+    if counted := says(DAY_NUMBER, words):
+        return first + timedelta(min(numeral(words[counted.end() :]) or 1, 31) - 1)
+    named = says("^((buổi )?(sáng|chiều) )?thứ", words)
+    return next(
+        (it for it in week if named and it.weekday() + 2 == numeral(words[named.end() :])), None
+    )
 
 
 def part_at(hour: time) -> str:

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import re
 from datetime import date
+from itertools import takewhile
 from typing import TYPE_CHECKING
 
 from hub.catalogue import text
-from office.tables.times import HOUR, When, when_in
+from office.tables.times import HOUR, When, in_figures, when_in
 from office.tables.words import is_dateline, numeral, says
 
 if TYPE_CHECKING:
@@ -34,16 +35,26 @@ _DAYS = re.compile(
     rf"(?<![\d/])((?:\d\d?{_AND}){{0,9}}\d\d?)\s*(?:tháng|/)\s*(\d\d?)\b(?:\s*(?:năm|/)\s*(\d{{4}}))?",
     re.I,
 )
+_OTHER_FIGURES = re.compile(r"(thứ|khóa|họp) \d+\b(?!/)|\((thay|tức|nhằm|dời|lùi)[^)]*\)", re.I)
 # Lines that date a paper, not the session.
-_PAPER = "kèm theo|căn cứ|ban hành|cập nhật|tính đến|^số|^dự thảo|(in|lập|sửa) ngày|ngày (in|lập)"
+_PAPER = (
+    "kèm|ngày bầu cử|căn cứ|ban hành|cập nhật|tính đến|^số|^dự thảo|(in|lập|sửa) ngày|ngày (in|lập)"
+)
 
 
 def said_in_titles(lines: Sequence[str], others: Sequence[str] = ()) -> Said:
-    """Return what the lines say, the first being believed. Days count in `lines` alone."""
+    """Return what the lines say, the first being believed. Days in `lines` come first."""
     said: Said = {}
+    # A letterhead may name the council above as well; the session's own line says which sits.
+    sits = (re.search(rf"kỳ họp.*?{_BODY}\s+{_LEVEL}", it, re.I) for it in (*lines, *others))
+    level = next((_level(it[1]) for it in sits if it), None)
     for line in sorted(_rejoined([*lines, *others]), key=lambda it: bool(says(_PAPER, it))):
-        said = _said(line[:500]) | said
-    if days := [day for line in lines for day in days_in(line)]:
+        there = _said(line[:500])
+        said = (there if level in (None, there.get("level", level)) else {}) | said
+    titles = [line for line in others if says("họp", line)]
+    if days := [it for line in lines for it in days_in(line)] or [
+        it for line in titles for it in days_in(line)
+    ]:
         said |= {"start": min(days), "end": max(days)}
     if "number" in said:
         said["name"] = text("vi", "office.import.session_named", number=said["number"])
@@ -78,21 +89,31 @@ def _said(line: str) -> Said:
     return said
 
 
+def _level(written: str) -> str:
+    return "thành phố" if written.lower().startswith("tp") else written.lower()
+
+
 def _council(line: str) -> Said:
     found = _COUNCIL.search(line)
     place = _AFTER_PLACE.sub("", found[2]).strip(" -–.)") if found else ""
-    if not found or not place or place[0].islower():
+    place = " ".join(takewhile(lambda word: not word[0].islower(), place.split())).strip(" -–")
+    if not found or not place:
         return {}
-    level = "thành phố" if found[1].lower().startswith("tp") else found[1].lower()
+    level = _level(found[1])
     place = place.title() if place.isupper() else place
     council = text("vi", "office.import.council_named", level=level, place=place)
     return {"level": level, "province": place, "council": council}
 
 
+def dates_paper(line: str) -> bool:
+    return is_dateline(line) or bool(says(_PAPER, line))
+
+
 def days_in(line: str) -> list[date]:
     """Return the days of the session that a line names: `08, 09 và 10/12/2026`."""
-    if is_dateline(line) or says(_PAPER, line):
+    if dates_paper(line):
         return []
+    line = _OTHER_FIGURES.sub(" ", in_figures(line))
     days, year = [], 0
     for found in reversed(list(_DAYS.finditer(HOUR.sub(" ", line[:500])))):
         year = int(found[3] or year)

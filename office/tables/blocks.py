@@ -14,6 +14,7 @@ from office.tables.names import is_person
 from office.tables.prose import in_columns
 from office.tables.review import SKIP
 from office.tables.sheet import Sheet
+from office.tables.stretches import RUN, is_data, kind_of, stretches
 from office.tables.words import plain, split_marker
 
 if TYPE_CHECKING:
@@ -75,13 +76,21 @@ def blocks_in(sheet: Sheet, schema: Schema) -> list[Block]:
     numbers = list(sheet.rows)
     tops = [at for at, row in enumerate(numbers) if _is_headings(sheet, row, schema)]
     tops = [at for at in tops if not (at - 1 in tops and _continues(sheet, numbers[at - 1], 1))]
-    if not tops:
-        return _unrecognised(Sheet(sheet.id, in_columns(sheet.grid)))
-    found: list[Block] = []
+    head = numbers[: tops[0]] if tops else numbers
+    listed = not tops or sum(bool(kind_of(sheet, row)) for row in head) > RUN + 1
+    found = _unheaded(sheet, stretches(sheet, head), schema) if listed else []
     for at, end in pairwise([*tops, len(numbers)]):
-        above = _caption_rows(sheet, found[-1].body) if found else numbers[:at]
-        found += _side_by_side(_block(sheet, numbers[at:end], above))
+        above = head if at == tops[0] and not listed else _caption_rows(sheet, numbers[:at])
+        own, *others = stretches(sheet, numbers[at:end])
+        if not others or _has_names(sheet, own) == _has_names(sheet, others[0]):
+            own, others = numbers[at:end], []
+        found += _side_by_side(_block(sheet, own, above)) + _unheaded(sheet, others, schema)
     return found
+
+
+def _has_names(sheet: Sheet, rows: list[int]) -> bool:
+    kinds = [kind for row in rows if (kind := kind_of(sheet, row))]
+    return 3 * kinds.count("person") > len(kinds)
 
 
 def _is_headings(sheet: Sheet, row: int, schema: Schema) -> bool:
@@ -102,17 +111,13 @@ def _heads(table: Table, texts: list[str]) -> bool:
     return bool(exact) and (whole or len(exact) > 2 or "order" in exact)
 
 
-def _is_data(texts: list[str]) -> bool:
-    return any(text[0].isdigit() or is_person(text) for text in texts)
-
-
 def _continues(sheet: Sheet, top: int, down: int) -> bool:
     """Whether a row below the headings holds more of them: `Nam` and `Nữ` under `Năm sinh`."""
     upper, lower = sheet.texts(top), sheet.texts(top + down)
     areas = [sheet.area(top, column) for column in upper]
     if any(area and area.bottom >= top + down for area in areas):
         return True
-    if len(lower) < 2 or _is_data(list(lower.values())):
+    if len(lower) < 2 or is_data(list(lower.values())):
         return False
     halves = plain(f"{upper[min(upper)]} {lower.get(min(upper))}") == "so tt"
     return halves or (min(upper) not in lower and bool(lower.keys() - upper.keys()))
@@ -135,35 +140,62 @@ def _caption_rows(sheet: Sheet, body: list[int]) -> list[int]:
 
     def is_title(row: int) -> bool:
         texts = list(sheet.texts(row).values())
-        return len(texts) < 2 or (len(texts) == 2 and not _is_data(texts))
+        listed = sheet.rows[row].prose and texts and split_marker(texts[0])[0][:1] in ("-", "+")
+        return not listed and (len(texts) < 2 or (len(texts) == 2 and not is_data(texts)))
 
     return sorted(takewhile(is_title, reversed(body[-CAPTION_ROWS:])))
 
 
 def _side_by_side(block: Block) -> list[Block]:
-    """Return the halves of a list that is printed in two columns."""
-    texts = block.sheet.texts(block.top)
-    first = plain(texts[min(texts)])
-    again = [it for it, text in texts.items() if plain(text) == first and it + 1 in texts][1:]
-    halves = (
-        {it: heading for it, heading in block.headings.items() if left <= it < right}
-        for left, right in pairwise([0, *again, max(block.headings) + 1])
-    )
-    return [Block(block.sheet, block.top, half, block.body, block.caption) for half in halves]
+    """Return the halves of a list that is printed in two columns, each under its own title."""
+    sheet = block.sheet
+    texts = {it: plain(text) for it, text in sheet.texts(block.top).items()}
+    firsts = {text: it for it, text in reversed(texts.items())}
+    again = [it for it, text in texts.items() if firsts[text] < it and it + 1 in texts]
+    again = [it for it in again if firsts[texts[it]] == min(texts) or it - 1 not in block.headings]
+    titles, halves = sheet.texts(block.top - 1), []
+    for left, right in pairwise([0, *again, max(block.headings) + 1]):
+        beside = [text for it, text in titles.items() if len(titles) > 1 and not left <= it < right]
+        headings = {it: heading for it, heading in block.headings.items() if left <= it < right}
+        caption = [line for line in block.caption if not (again and line in beside)]
+        halves.append(Block(sheet, block.top, headings, block.body, caption))
+    return halves
 
 
-def _unrecognised(sheet: Sheet) -> list[Block]:
-    """Return a table whose headings nobody knows, or that has none."""
-    rows = [row for row in sheet.rows if sheet.texts(row)]
-    if not rows:
-        return []
-    cells = [list(sheet.texts(row).values()) for row in rows]
-    data = (at for at, it in enumerate(cells) if _is_record(it) and not sheet.rows[rows[at]].prose)
-    first = next(data, 0)
-    before = cells[first - 1] if first else []
-    headed = len(before) >= max(2, len(cells[first]) - 1) and not re.search(r"\d", "".join(before))
-    return [_block(sheet, rows[first - headed :], rows[: first - headed], headed=headed)]
+def _unheaded(whole: Sheet, parts: list[list[int]], schema: Schema) -> list[Block]:
+    """Return tables whose headings are hardly known, or that have none."""
+    found = []
+    for part in parts:
+        sheet = Sheet(whole.id, in_columns(whole.grid, part))
+        if rows := [row for row in sheet.rows if sheet.texts(row)]:
+            listed = (it for it in rows if not sheet.rows[it].prose and kind_of(whole, it))
+            first = rows.index(next(listed, None) or _first_cells(sheet, rows))
+            top = _faint_headings(sheet, rows[: first + 1], schema)
+            at = min(first, _listed_from(sheet, whole, rows)) if top is None else rows.index(top)
+            found.append(_block(sheet, rows[at:], rows[:at], headed=top is not None))
+    return found
 
 
-def _is_record(texts: list[str]) -> bool:
-    return _is_data(texts) or (len(texts) > 1 and not split_marker(texts[0])[1])
+def _first_cells(sheet: Sheet, rows: list[int]) -> int:
+    """Return the first row of several cells, or else the first below titles in capitals."""
+    wide = (it for it in rows if len(sheet.texts(it)) > 1 and not sheet.rows[it].prose)
+    small = (it for it in rows if not "".join(sheet.texts(it).values()).isupper())
+    return next(wide, None) or next(small, rows[0])
+
+
+def _listed_from(sheet: Sheet, whole: Sheet, rows: list[int]) -> int:
+    made = (at for at, it in enumerate(rows) if whole.rows[it].prose and not sheet.rows[it].prose)
+    return next(made, len(rows))
+
+
+def _faint_headings(sheet: Sheet, rows: list[int], schema: Schema) -> int | None:
+    """Return the row of words above the first record, the last of `rows`, that heads its cells."""
+    words = {it: list(sheet.texts(it).values()) for it in rows[-5:] if not sheet.rows[it].prose}
+    wide = {it: texts for it, texts in words.items() if len(texts) > 1 and not is_data(texts)}
+    tables = [table for table in schema.tables.values() if table.unnamed]
+    for row, texts in wide.items():
+        if any(table.exact(text) for table in tables for text in texts):
+            return row
+    above = wide.get(rows[-2], []) if len(rows) > 1 else []
+    fits = len(above) >= max(2, len(sheet.texts(rows[-1])) - 1)
+    return rows[-2] if fits and not re.search(r"\d", "".join(above)) else None

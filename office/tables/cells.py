@@ -40,7 +40,9 @@ def tidy(text: str) -> str:
     """Return one line in normal form C: no invisible characters, single ordinary spaces."""
     kept = "".join(
         " " if unicodedata.category(sign) in {"Zs", "Zl", "Zp", "Cc"} else sign
-        for sign in unicodedata.normalize("NFC", text.replace("_x000D_", " "))
+        for sign in unicodedata.normalize(
+            "NFC", text.replace("_x000D_", " ").replace("\u00d0", "Đ")
+        )
         if unicodedata.category(sign) not in {"Cf", "Cs", "Co", "Cn"}
     )
     return " ".join(kept.split())

@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 def choose_tables(blocks: list[Block], findings: Findings) -> None:
     schema = findings.schema
     for above, block in zip([None, *blocks], blocks, strict=False):
-        _identify(block, above if above and above.sheet is block.sheet else None, findings)
+        _identify(block, above if above and above.sheet.id == block.sheet.id else None, findings)
     found = {block.table for block in blocks}
     for block in blocks:
         if block.table == SKIP and not block.sheet.grid.hidden and not block.remembered:
@@ -44,32 +44,44 @@ def _identify(block: Block, above: Block | None, findings: Findings) -> None:
     schema = findings.schema
     fitting, named = _fitting(block, schema), schema.named(block.sheet.name)
     layout = findings.decisions.layouts.get(block.signature)
-    lines = [split_marker(line)[1] for line in reversed(block.caption)]
-    lines = lines if above else [block.sheet.name, *lines]
-    titled = [key for key in fitting if any(says(schema.tables[key].title, it) for it in lines)]
+    titled = [key for key in fitting if _is_titled(block, schema.tables[key], below=bool(above))]
+    if named and schema.tables[named].shapes and not block.form:
+        named = None  # without headings, the cells know better than a file's name
     block.announced = True
     if layout and layout.table in schema.tables:
         block.table = layout.table
-    elif named and not above and (named in fitting or not titled):
+    elif named and not above and named not in titled and (named in fitting or not titled):
         block.table = named
     elif titled:
         block.table = titled[0]
     elif above and above.table in fitting:
-        block.table, block.announced = above.table, above.form == block.form
+        block.table, block.announced = above.table, above.announced and above.form == block.form
     else:
         unnamed = (key for key in fitting if schema.tables[key].unnamed)
         block.table = max(unnamed, key=lambda key: fitting[key], default=SKIP)
         block.announced = False
 
 
+def _is_titled(block: Block, table: Table, *, below: bool) -> bool:
+    lines = [split_marker(line)[1] for line in block.caption] + [block.sheet.name] * (not below)
+    return any(says(table.title, line) for line in lines)
+
+
+def _likely_fields(block: Block, table: Table) -> dict[int, str]:
+    known = by_headings(block, table)
+    return known | guessed(block, table, known) if table.missing(set(known.values())) else known
+
+
 def _by_content(block: Block, schema: Schema, found: set[str]) -> str:
-    """Return a table that is still wanted, if the cells look like its cells."""
-    for key, table in schema.tables.items():
-        known = by_headings(block, table)
-        fields = {*known.values(), *guessed(block, table, known).values()}
-        if table.shapes and table.unnamed and len(block.body) > 1 and not table.missing(fields):
-            return SKIP if key in found else key
-    return SKIP
+    """Return a table whose cells look like these, if it is announced or still wanted."""
+    tables = {key: it for key, it in schema.tables.items() if it.shapes}
+    fitting = [
+        key for key, it in tables.items() if not it.missing({*_likely_fields(block, it).values()})
+    ]
+    titled = [key for key in fitting if _is_titled(block, tables[key], below=False)]
+    wanted = [key for key in fitting if tables[key].unnamed and key not in found]
+    block.announced = bool(titled)
+    return (titled or wanted or [SKIP])[0]
 
 
 def _choose(rivals: list[Block], findings: Findings) -> None:
@@ -119,22 +131,26 @@ def _is_foreign(block: Block, table: Table) -> bool:
     return any(says(table.foreign, line) for line in (block.sheet.name, *block.caption[-3:]))
 
 
+def _is_part(block: Block, table: Table) -> bool:
+    return bool(says(table.part, block.sheet.name) or says("^tổ", "".join(block.caption[-1:])))
+
+
 def _keys(block: Block, table: Table) -> set[str]:
     telling = {*table.needed[:1], *table.instead.values()}
-    columns = [it for it, field in by_headings(block, table).items() if field in telling]
+    columns = [it for it, field in _likely_fields(block, table).items() if field in telling]
     rows = map(block.sheet.texts, block.body)
     return {plain(" ".join(row.get(it, "") for it in columns)) for row in rows} - {""}
 
 
 def _against(block: Block, best: Block, table: Table, read: set[str]) -> tuple[str, bool]:
     """Return why a further table of a kind is not read, if it isn't, and whether that is sure."""
-    beside, keys = block.sheet is best.sheet, _keys(block, table)
+    beside, keys = block.sheet.id == best.sheet.id, _keys(block, table)
     if not beside and (block.sheet.grid.hidden or says(COMMON.stale, block.sheet.name)):
         return "hidden" if block.sheet.grid.hidden else "stale", True
     if _is_foreign(block, table) and not _is_foreign(best, table):
         return "unknown", True
-    partial = [says(table.part, it.sheet.name) for it in (block, best)]
-    if all(partial) or (beside and block.announced):
+    partial = [_is_part(it, table) for it in (block, best)]
+    if all(partial) or (beside and (block.announced or block.form == best.form)):
         return "", True
     if 2 * len(keys & read) >= len(keys):
         return "copy", keys <= read

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from office.tables.cells import as_flag
 from office.tables.findings import choices, quoted
 from office.tables.grid import letter
 from office.tables.guessing import guessed, mostly
@@ -41,6 +42,8 @@ def _field(table: Table, block: Block, column: int) -> str | None:
     heading = block.headings[column]
     spans = any(block.headings.get(column + by, ())[:1] == heading[:1] for by in (-1, 1))
     whole = None if spans else table.exact(" ".join(heading))
+    if heading and table.exact(heading[0]) in table.needed and says(COMMON.trait, heading[-1]):
+        return table.exact(heading[0])  # men's and women's names in a column each
     return whole or next(filter(None, map(table.field_of, reversed(heading))), None)
 
 
@@ -71,7 +74,7 @@ def assign_columns(block: Block, findings: Findings) -> None:
         fields |= {it: was for it in block.headings if (was := layout.columns.get(letter(it)))}
         block.remembered = True
     for column, field in _doubtful(block, table, fields).items():
-        sure = field == "order" and not block.headings[column]
+        sure = field not in table.needed and not block.form
         fields[column] = field if sure else findings.ask(_question(block, table, column, field))
     for column in block.headings:
         answer = decisions.answers.get(block.column_id(column), "")
@@ -86,6 +89,12 @@ def assign_columns(block: Block, findings: Findings) -> None:
 def _doubtful(block: Block, table: Table, fields: dict[int, str]) -> dict[int, str]:
     alike = {table.like(block.heading(it)): it for it in block.headings if it not in fields}
     found = {it: field for field, it in alike.items() if field and field not in fields.values()}
+    for field, pattern in table.marks.items():
+        free = [it for it in block.headings if it not in fields and field not in fields.values()]
+        ticked = (it for it in free if mostly(lambda text: not as_flag(text)[1], block.sample(it)))
+        found |= dict.fromkeys(
+            [it for it in ticked if says(pattern, block.heading(it))][-1:], field
+        )
     known = {*fields.values(), *found.values()}
     sought = [field for field, other in table.sought.items() if other not in known]
     guesses = guessed(block, table, fields | found).items()

@@ -24,6 +24,7 @@ class Findings:
     questions: dict[str, Question] = field(default_factory=dict)
     tables: list[SeenTable] = field(default_factory=list)
     rows: list[Row] = field(default_factory=list)
+    covers: list[str] = field(default_factory=list)  # lines of text that head no table
 
     def ask(self, question: Question) -> str:
         """Return the clerk's answer, or else the likely one. Each id is asked once."""

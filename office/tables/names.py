@@ -21,7 +21,7 @@ def split_honorific(name: str) -> tuple[str, str]:
     """Return `Bà` and `Lê Thị Hoa`; a name keeps two words at least."""
     found = says(COMMON.honorific, name)
     rest = name[found.end() :].lstrip(".: ") if found else ""
-    return (found[0], rest) if found and " " in rest else ("", name)
+    return (found[0], rest) if found and re.search("[ '’]", rest) else ("", name)
 
 
 def is_nobody(text: str) -> bool:
@@ -32,8 +32,29 @@ def is_nobody(text: str) -> bool:
     return bool(says(COMMON.nobody, name)) or name.lower().startswith("tổ ")
 
 
+def is_capitalised(text: str) -> bool:
+    return all(word[0].isupper() for word in text.split())
+
+
 def is_person(text: str) -> bool:
-    """Whether this is very likely somebody's name: capitals, and a common family name."""
-    name = split_honorific(split_name(text)[0])[1]
-    capitals = " " in name and all(word[0].isupper() for word in name.split())
-    return capitals and bool(says(COMMON.family, name)) and not is_nobody(text)
+    """Whether this is very likely somebody's name: capitals, and a title or a common family name."""
+    title, name = split_honorific(split_name(text)[0])
+    known = title or (" " in name and says(COMMON.family, name))
+    return bool(known) and is_capitalised(name) and not is_nobody(text)
+
+
+def names_in(lines: list[str]) -> list[str]:
+    """Return the people of a cell that names several: one a line, or `Các ông: A, B và C`."""
+    listed = re.sub(
+        r"(?i)^(các )?(ông|bà|đ/c|đồng chí)[^:]{0,8}:", "", split_marker(" ".join(lines))[1]
+    )
+    inline = re.split(r"\s*(?:[,;]|\bvà\b)\s*", listed.strip(" .;"))
+    # Two short lines may be one long name.
+    lined = lines if len(lines) > 2 or len(listed.split()) > 5 else []
+    for names in (lined, inline):
+        alike = all(
+            is_capitalised(split_honorific(split_name(it)[0])[1]) and " " in it for it in names
+        )
+        if alike and sum(map(is_person, names)) > 1:
+            return names
+    return []

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from office.tables.blocks import blocks_in
+from office.tables.blocks import CAPTION_ROWS, blocks_in
 from office.tables.choosing import choose_tables
 from office.tables.columns import assign_columns
 from office.tables.grid import letter
@@ -38,10 +38,19 @@ def read_tables(grids: Iterable[Grid], findings: Findings) -> list[Block]:
         if table and table.needed:
             _read(block, findings)
         findings.tables.append(_seen(block, tabular=table is None or bool(table.needed)))
+    findings.covers += [line for block in blocks if _is_cover(block) for line in _lines(block)]
     read = [block for block in blocks if block.table != SKIP]
-    for sheet in dict.fromkeys(block.sheet for block in read):
+    for sheet in {block.sheet.id: block.sheet for block in read}.values():
         findings.problems += _remarks(sheet.grid)
     return read
+
+
+def _is_cover(block: Block) -> bool:
+    return block.table == SKIP and not (block.why or block.form or block.sheet.grid.hidden)
+
+
+def _lines(block: Block) -> list[str]:
+    return block.caption + block.sheet.lines(block.body[:CAPTION_ROWS])
 
 
 def _read(block: Block, findings: Findings) -> None:

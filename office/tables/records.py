@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from office.tables.cells import shown
 from office.tables.grid import letter
 from office.tables.problems import Problem
+from office.tables.review import SKIP
 from office.tables.rows import Cell, Row
 from office.tables.words import COMMON, says
 
@@ -89,6 +90,15 @@ def _repeat(row: Row, above: dict[str, object]) -> None:
             row.report("office.import.ditto", field, value=shown(above[field]))
         elif text and not row.across and field not in row.rules.needed:
             above[field] = cell.value
+
+
+def part_of(row: Row, number: int, cells: dict[str, Cell]) -> Row:
+    """Return one of several records that share a row, with the cells that are its own."""
+    id = f"{row.id}-{number}"
+    part = Row(id, row.table, row.sheet, row.number, row.fields | cells, row.findings)
+    part.texts = [part.key]
+    part.why = "by_hand" if part.answer == SKIP else ""
+    return part
 
 
 def labelled(sheet: Sheet, key: str, findings: Findings) -> dict[str, Cell]:

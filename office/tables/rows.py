@@ -96,12 +96,14 @@ class Row:
         question = self._question(about, field, offered, values)
         return self.findings.ask(replace(question, id=f"{self.id}.{about}"))
 
-    def doubt(self, why: str, *answers: str, **values: str | int) -> None:
+    def doubt(self, why: str, *answers: str, **values: str | int) -> str:
         """Ask whether this is a record at all, and act on the answer."""
         given = [self.answer] if self.answer and self.wanted else []
         question = self._question(why, self.key_fields[0], choices(*answers, *given), values)
-        if self.findings.ask(question) == SKIP:
+        answer = self.findings.ask(question)
+        if answer == SKIP:
             self.leave_out(why)
+        return answer
 
     def _question(
         self, about: str, field: str, offered: tuple[Choice, ...], values: dict[str, str | int]

@@ -26,6 +26,8 @@ class Table(Struct, frozen=True, kw_only=True, dict=True, forbid_unknown_fields=
     hints: dict[str, str] = {}  # patterns of further headings, tried in order
     shapes: dict[str, str] = {}  # how a field is known without a heading; see `guessing`
     sought: dict[str, str] = {}  # looked for by shape unless it is there, or this other field
+    marks: dict[str, str] = {}  # patterns of headings that are asked about if ticks stand below
+    ignored: str = ""  # pattern of headings that only resemble one of these
     shared: tuple[str, ...] = ()  # merged downwards, these hold for every row
     joined: dict[str, str] = {}  # may take several columns, put together with this
     unnamed: bool = False  # known by its headings alone, too
@@ -45,7 +47,10 @@ class Table(Struct, frozen=True, kw_only=True, dict=True, forbid_unknown_fields=
         """Return the field that a heading means, however it is spelt."""
         if len(heading) > LONGEST_HEADING:
             return None
-        return self.exact(heading) or first_said(self.hints, unbracketed(heading))
+        hinted = (
+            None if says(self.ignored, heading) else first_said(self.hints, unbracketed(heading))
+        )
+        return self.exact(heading) or hinted
 
     def like(self, heading: str) -> str | None:
         """Return the field of which this may be the misspelt heading."""

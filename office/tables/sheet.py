@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from bisect import bisect_left, bisect_right
 from typing import TYPE_CHECKING
 
@@ -49,6 +50,14 @@ class Sheet:
 
     def lines(self, rows: list[int]) -> list[str]:
         """Return every line of these rows' cells, as a letterhead has several in one."""
-        cells = (self.value(row, column) for row in rows for column in self.texts(row))
-        lines = (line for cell in cells if isinstance(cell, str) for line in cell.splitlines())
+        lines: list[str] = []
+        for row in rows:
+            texts = list(self.texts(row).values())
+            if len(texts) == 2 and texts[1][0].isdigit():  # a label and its value
+                lines.append(" ".join(texts))
+                continue
+            for cell in (self.value(row, column) for column in self.texts(row)):
+                lines += (
+                    re.split(r"[\n\t]| {3,}", cell) if isinstance(cell, str) else [written(cell)]
+                )
         return list(filter(None, map(written, lines)))

@@ -23,7 +23,7 @@ def sift(block: Block) -> None:
         why = _set_aside(row)
         if why in ("signature", "remark", "letterhead"):
             foot = why
-        elif _is_full(row) or (foot == "remark" and not _is_listed(row)):
+        elif not _is_listed(row) if foot == "remark" else _is_full(row):
             foot = ""
         if why or foot:
             row.leave_out(why or foot)
@@ -51,6 +51,8 @@ def _set_aside(row: Row) -> str:
         return "headings"
     if any(says(COMMON.motto, text) for text in row.texts):
         return "letterhead"
+    if len(row.texts) == 1 and says(COMMON.page, first):
+        return "page"
     if _is_signature(row):
         return "signature"
     return "remark" if says(COMMON.remark, first) else ""
@@ -75,7 +77,7 @@ def _is_full(row: Row) -> bool:
 
 def _is_listed(row: Row) -> bool:
     return len(row.texts) == 1 and bool(
-        split_marker(row.texts[0])[0] or row.written("order") == "-"
+        split_marker(row.texts[0])[0] or re.search(r"[-.)]$", row.written("order"))
     )
 
 

@@ -7,7 +7,7 @@ from datetime import date, time
 
 from msgspec import Struct
 
-from office.tables.words import first_said
+from office.tables.words import first_said, numeral
 
 _PARTS = {"sáng": "sáng(?! kiến)", "chiều": "chiều", "tối": "tối(?! đa)"}
 _DAYS = (
@@ -47,7 +47,7 @@ class When(Struct, frozen=True, kw_only=True):
 
 
 def when_in(text: str) -> When:
-    day, rest = _take_day(text)
+    day, rest = _take_day(in_figures(text))
     rest = re.sub(r"^(\d\d?)(?=\s?[-–]\s?\d\d?\s?[hg])", r"\1h", rest)  # `8-9h`
     hours = filter(None, map(_hour, HOUR.finditer(rest)))
     length = _MINUTES.search(HOUR.sub(" ", rest))
@@ -57,6 +57,12 @@ def when_in(text: str) -> When:
         hours=tuple(hours),
         minutes=int(length[1]) if length else None,
     )
+
+
+def in_figures(text: str) -> str:
+    """Write `tháng Tư` and `8 giờ rưỡi` with figures."""
+    month = r"(?i)(?<=tháng )(mười( một| hai)?|một|hai|ba|tư|năm(?! \d)|sáu|bảy|tám|chín)\b"
+    return re.sub(month, lambda found: str(numeral(found[0])), text).replace("rưỡi", "30")
 
 
 def _take_day(text: str) -> tuple[tuple[int, int, int] | None, str]:
@@ -76,7 +82,7 @@ def _hour(found: re.Match[str]) -> time | None:
 
 def split_hours(text: str) -> tuple[str, str]:
     """Return the hours that a line begins with, and the rest: `7h30 - 7h40: Chào cờ`."""
-    span = rf"(?:từ |đúng |lúc )?{HOUR.pattern}(?:\s*(?:[-–—]|đến)\s*{HOUR.pattern})?"
+    span = rf"(?:từ |đúng |lúc )?{HOUR.pattern}(?:\s*(?:[-–—÷→]>?|đến)\s*{HOUR.pattern})?"
     found = re.match(span, text, re.I)
     return (found[0].strip(), text[found.end() :].lstrip(":-–,. ")) if found else ("", text)
 

@@ -31,6 +31,7 @@ class Common(msgspec.Struct, frozen=True):
     honorific: str
     nobody: str
     family: str
+    page: str
     trait: str
     post: str
 
@@ -40,7 +41,7 @@ COMMON = msgspec.json.decode(
 )
 # What stands before a line of a list: `1.`, `2.1`, `a)`, `II.`, a dash.
 MARKER = re.compile(
-    r"\s*(\d{1,2}(?:\.\d)+\.?(?=\s)|(?:\d{1,3}|[IVX]{1,5}|[A-Ea-zđ])\s?[.)/-](?!\s?\d+[/.-]|\d)"
+    r"\s*(\d{1,2}(?:\.\d)+\.?(?=\s)|(?:\d{1,3}|[IVX]{1,5}|[A-Ea-zđ](?![/.-][^\W\d]))\s?[.)/-](?!\s?\d+[/.-]|\d)"
     r"|[-–+*•])\s*"
 )
 _WORD = re.compile(r"[^\W_]+")
