@@ -148,7 +148,7 @@ def _no_item(row: Row, above: Row | None, below: Row | None, *, prose: bool) -> 
         return "pause"
     if above and not row.has("order") and not prose and _runs_over(row):
         return "continued"
-    if lone and not row.has("order") and says(WORDINGS.aside, text):
+    if lone and says(WORDINGS.aside, text):
         return "heading"
     if prose or (not row.key and not row.numbered and (lone or row.across)):
         return "heading"

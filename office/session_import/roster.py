@@ -86,7 +86,7 @@ def _group(heading: str) -> str:
 def _read_list(block: Block, section: Section) -> Section:
     people = [row for row in block.rows if not row.why and is_person(row.key)]
     numbered = 2 * sum(row.numbered for row in people) > len(people)
-    detailed = 2 * sum(len(row.texts) > 1 for row in people) > len(people)
+    detailed = len(people) > 1 and all(len(row.texts) > 1 for row in people[:-1])
     units = _numbered_units(block.rows)
     for row in block.rows:
         if row.why == "signature":
@@ -126,6 +126,8 @@ def _is_heading(row: Row, section: Section, rich: bool) -> bool:
     if len(words) > 1 and not is_nobody(row.key):
         return False
     if re.fullmatch(r"([IVX]+|[A-H])[.)/]?", row.written("order")):
+        return True
+    if row.texts[-1].endswith(":"):
         return True
     if row.numbered:
         return section.table == DELEGATES and len(words) < 2 and _names_section(row.key)
@@ -234,7 +236,9 @@ def _is_odd(row: Row, block: Block, *, numbered: bool, detailed: bool) -> bool:
     bare = all(map(is_person, row.texts)) and not row.has("note")
     last = all(it.why for it in block.rows[block.rows.index(row) + 1 :])
     serves = says(WORDINGS.staff, row.written("role_vi"))
-    apart = numbered and bool(serves or not block.sheet.texts(row.number - 1))
+    apart = numbered and bool(
+        serves or not is_person(row.key) or not block.sheet.texts(row.number - 1)
+    )
     return (
         not row.numbered
         and "-" not in row.id

@@ -14,7 +14,7 @@ from office.tables.names import is_person
 from office.tables.prose import in_columns
 from office.tables.review import SKIP
 from office.tables.sheet import Sheet
-from office.tables.stretches import RUN, is_data, kind_of, stretches
+from office.tables.stretches import RUN, is_data, kind_of, stretches, table_and_rest
 from office.tables.words import plain, split_marker
 
 if TYPE_CHECKING:
@@ -81,7 +81,7 @@ def blocks_in(sheet: Sheet, schema: Schema) -> list[Block]:
     found = _unheaded(sheet, stretches(sheet, head), schema) if listed else []
     for at, end in pairwise([*tops, len(numbers)]):
         above = head if at == tops[0] and not listed else _caption_rows(sheet, numbers[:at])
-        own, *others = stretches(sheet, numbers[at:end])
+        own, *others = table_and_rest(sheet, numbers[at:end])
         if not others or _has_names(sheet, own) == _has_names(sheet, others[0]):
             own, others = numbers[at:end], []
         found += _side_by_side(_block(sheet, own, above)) + _unheaded(sheet, others, schema)

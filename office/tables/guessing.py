@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 
 SHORT = 40
 SHAPES: dict[str, Callable[[str], object]] = {
-    "number": re.compile(r"[\d.]{1,4}\)?|[IVXa-e]{1,4}[.)]?|[-–+*•]").fullmatch,
+    "number": re.compile(r"([\d.]{1,4}|[IVXA-Ea-e]{1,4}) ?[.)/-]?|[-–+*•]").fullmatch,
     "hour": lambda text: len(text) < SHORT and when_in(text).hours,
     "day": lambda text: len(text) < SHORT and when_in(text).day,
     "half-day": lambda text: len(text) < SHORT and when_in(text).part,
@@ -33,7 +33,8 @@ def guessed(block: Block, table: Table, known: dict[int, str]) -> dict[int, str]
     found: dict[int, str] = {}
     rows = max((len(block.sample(it)) for it in block.headings), default=0)
     for field, shape in sorted(table.shapes.items(), key=lambda it: it[0] not in table.needed):
-        free = (it for it in block.headings if it not in known and it not in found)
+        taken = {*found, *(() if shape == "person" else known)}  # names outweigh their heading
+        free = (it for it in block.headings if it not in taken)
         free = (it for it in free if not says(table.ignored, block.heading(it)))
         free = (it for it in free if shape != "text" or 2 * len(block.sample(it)) > rows)
         column = next((it for it in free if _looks(shape, block.sample(it))), None)

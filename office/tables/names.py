@@ -29,6 +29,10 @@ def is_nobody(text: str) -> bool:
     name = split_honorific(split_name(text)[0])[1]
     if not any(map(str.isalpha, name)) or len(name.split()) > MOST_WORDS:
         return True
+    # `Kính mời` is a phrase; `Lê thị Hoa` and `Ksor h'Bia` are names typed in haste.
+    phrase = " " in name and name[0].isupper() and name[1:].islower()
+    if phrase and not says(COMMON.family, name):
+        return True
     return bool(says(COMMON.nobody, name)) or name.lower().startswith("tổ ")
 
 
@@ -37,7 +41,7 @@ def is_capitalised(text: str) -> bool:
 
 
 def is_person(text: str) -> bool:
-    """Whether this is very likely somebody's name: capitals, and a title or a common family name."""
+    """Whether this is very likely a name: capitals, and a title or a common family name."""
     title, name = split_honorific(split_name(text)[0])
     known = title or (" " in name and says(COMMON.family, name))
     return bool(known) and is_capitalised(name) and not is_nobody(text)

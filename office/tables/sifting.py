@@ -65,7 +65,7 @@ def _is_example(row: Row) -> bool:
 
 def _is_signature(row: Row) -> bool:
     marked = [bool(says(COMMON.signature, it) or is_dateline(it)) for it in row.texts]
-    posts = all(says(COMMON.signer, it) and it.isupper() for it in row.texts)
+    posts = all(says(COMMON.signer, it) and (it.isupper() or row.key) for it in row.texts)
     return bool(row.texts) and (marked[0] or posts or (any(marked) and not _is_full(row)))
 
 

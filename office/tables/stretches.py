@@ -33,6 +33,14 @@ def kind_of(sheet: Sheet, row: int) -> str:
     return "cells" if len(texts) > 1 and is_data(texts) else ""
 
 
+def table_and_rest(sheet: Sheet, rows: list[int]) -> list[list[int]]:
+    """Return a table's own rows, then the stretches that follow it."""
+    end = max(at for at, row in enumerate(rows) if not sheet.rows[row].prose) + 1
+    if sum(bool(kind_of(sheet, row)) for row in rows[end:]) < RUN:
+        return stretches(sheet, rows)
+    return stretches(sheet, rows[:end]) + stretches(sheet, rows[end:])
+
+
 def stretches(sheet: Sheet, rows: list[int]) -> list[list[int]]:
     """Part rows where a title is followed by records of another kind; it goes with those."""
     records = [(at, kind) for at, row in enumerate(rows) if (kind := kind_of(sheet, row))]

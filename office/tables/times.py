@@ -61,6 +61,7 @@ def when_in(text: str) -> When:
 
 def in_figures(text: str) -> str:
     """Write `tháng Tư` and `8 giờ rưỡi` with figures."""
+    text = re.sub(r"(?<![\d/])1/2 ngày", "nửa ngày", text)
     month = r"(?i)(?<=tháng )(mười( một| hai)?|một|hai|ba|tư|năm(?! \d)|sáu|bảy|tám|chín)\b"
     return re.sub(month, lambda found: str(numeral(found[0])), text).replace("rưỡi", "30")
 

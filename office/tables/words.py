@@ -47,8 +47,9 @@ MARKER = re.compile(
 _WORD = re.compile(r"[^\W_]+")
 _SPELT = re.compile(rf"(?:{'|'.join(COMMON.spellings)})\b")
 _DATELINE = re.compile(
-    r"([^\d,:(]{2,40}),\s*ngày[\s\d.…]*(?:tháng|/)[\s\d.…/]*(?:năm.{0,8})?", re.I
+    r"([^\d,:(]{2,40}),\s*(?:ngày)?[\s\d.…]*(?:tháng|/)[\s\d.…/]*(?:năm.{0,8})?", re.I
 )
+_NO_PLACE = f"{COMMON.when}|họp|hđnd|hội (đồng|trường)|khai mạc|chương trình"
 _NUMERALS = ("một nhất", "hai nhì", "ba", "bốn tư", "năm lăm", "sáu", "bảy", "tám", "chín")
 _UNITS = {fold(word): n for n, words in enumerate(_NUMERALS, 1) for word in words.split()}
 _ROMAN = {"I": 1, "V": 5, "X": 10, "L": 50}
@@ -97,7 +98,7 @@ def split_marker(text: str) -> tuple[str, str]:
 def is_dateline(text: str) -> bool:
     """Whether this says where and when a paper was signed: `Vinh, ngày 02 tháng 7 năm 2025`."""
     found = _DATELINE.fullmatch(text)
-    return bool(found and not says(COMMON.when, split_marker(found[1])[1]))
+    return bool(found and not says(_NO_PLACE, split_marker(found[1])[1]))
 
 
 def numeral(text: str) -> int | None:
