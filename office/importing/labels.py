@@ -3,7 +3,7 @@
 from functools import cache
 
 from office.preview.rules import Labels
-from office.session_import.headings import SCHEMA
+from office.session_import.headings import SCHEMA, WORDINGS
 
 KIND = "session"  # of import, for uploads and remembered layouts
 # Tables and fields have English names already; these are the ones that don't read as such.
@@ -38,4 +38,11 @@ def labels_in(language: str) -> Labels:
         for name, table in SCHEMA.tables.items()
     }
     tables = {name: called(name, table.names) for name, table in SCHEMA.tables.items()}
-    return Labels(tables, fields, alike=("delegates", "people"), fixed=("session",))
+    offered = {
+        "agenda-kind": [words[0] for words in WORDINGS.kinds.values()],
+        "delegates-role_vi": [words[0] for words in WORDINGS.roles.values()],
+        "people-role": [words[0] for words in WORDINGS.duties.values()],
+    }
+    return Labels(
+        tables, fields, alike=("delegates", "people"), fixed=("session",), offered=offered
+    )

@@ -86,10 +86,7 @@ class ImportPages:
         if not pressed(ask.form)[0]:
             unseen = more or not (found.refusal or _was_seen(ask, found))
             return ask.go(f"{path}?again") if unseen else self._store(ask, found)
-        if len(found.work.files) != len(kept.files) or work.wanted != kept.wanted:
-            return ask.go(path)
-        reviews = (one.placed.reading.review for one in (kept, found.work))
-        return ask.go(path + way_back(ask.form, *reviews))
+        return ask.go(path + _where_next(ask, kept, found))
 
     def _store(self, ask: Ask, found: Prepared) -> Response:
         work, plan = found.work, found.plan
@@ -188,8 +185,18 @@ def _pressed_on(ask: Ask, work: Work) -> Work:
     # Only the last file can go: the ids of rows count the files before theirs.
     if act == "remove" and subject == str(len(work.files)) and work.files[:-1]:
         work = read_again(ask, replace(work, files=work.files[:-1]))
-        return replace(work, decisions=within(work.decisions, work.placed.reading.review))
+        if (review := work.placed.reading.review).rows:
+            return replace(work, decisions=within(work.decisions, review))
     return work
+
+
+def _where_next(ask: Ask, old: Work, found: Prepared) -> str:
+    """Return to the rows, unless something above them is new: files, target, who is who."""
+    new, reading = found.work, found.work.placed.reading
+    guessed = reading.acceptable and any(one.likely is not None for one in found.match.open)
+    if guessed or new.files != old.files or new.placed.target != old.placed.target:
+        return ""
+    return way_back(ask.form, old.placed.reading.review, reading.review)
 
 
 def _was_seen(ask: Ask, found: Prepared) -> bool:

@@ -28,6 +28,7 @@ class File(Struct, frozen=True):
 
     name: str
     source: bytes
+    readable: bool
 
 
 class Work(Struct, frozen=True, kw_only=True):
@@ -51,10 +52,14 @@ def read(
     stored: Mapping[int, Outline],
     wanted: int | None,
 ) -> tuple[tuple[File, ...], Placed]:
-    """Open more files and read them all; this is what runs in the child process."""
+    """Open more files, in place of any unreadable, and read all; this runs in the child process."""
+    files = tuple(one for one in files if one.readable or not more)
     kept = [msgspec.msgpack.decode(zlib.decompress(one.source), type=Source) for one in files]
     opened = [open_source(content, name) for name, content in more]
-    packed = (File(one.name, zlib.compress(msgspec.msgpack.encode(one))) for one in opened)
+    packed = (
+        File(one.name, zlib.compress(msgspec.msgpack.encode(one)), not one.problem)
+        for one in opened
+    )
     return (*files, *packed), placed((*kept, *opened), decisions, stored, wanted)
 
 

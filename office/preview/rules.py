@@ -27,6 +27,7 @@ class Labels(Struct, frozen=True):
     fields: dict[str, dict[str, str]]
     alike: tuple[str, ...] = ()
     fixed: tuple[str, ...] = ()
+    offered: dict[str, list[str]] = {}  # by `table-field`, where a cell takes one of a few words
 
 
 def pressed(form: Mapping[str, str]) -> tuple[str, str]:

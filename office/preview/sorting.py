@@ -48,18 +48,20 @@ class LeftOut(Struct, frozen=True):
 
 
 class Piles(Struct, frozen=True):
-    """`remarks` are the problems that stand beside no row, like with like."""
+    """`warnings` and `notes` are the problems that stand beside no row, like with like."""
 
     ready: list[SeenRow]
     look: list[Matter]
     left: LeftOut
-    remarks: list[list[Problem]]
+    warnings: list[list[Problem]]
+    notes: list[list[Problem]]
 
 
 def piles_of(review: Review, problems: Iterable[Problem]) -> Piles:
     """Sort rows, questions and problems; errors come first, then questions."""
     groups = alike(problems)
     single = [one for group in groups if _told_singly(group) for one in group]
+    rest = [group for group in groups if not _told_singly(group)]
     rows = {row.id: row for row in review.rows}
     matters: dict[object, Matter] = {}
 
@@ -74,7 +76,8 @@ def piles_of(review: Review, problems: Iterable[Problem]) -> Piles:
         ready=[row for row in review.rows if not row.why and row.id not in matters],
         look=sorted(matters.values(), key=lambda one: not one.errors),
         left=left_out(review),
-        remarks=[group for group in groups if not _told_singly(group)],
+        warnings=[group for group in rest if group[0].severity is Severity.WARNING],
+        notes=[group for group in rest if group[0].severity is Severity.NOTE],
     )
 
 

@@ -45,7 +45,7 @@ class View:
         self.remembered = bool(remembered(review))
         self.rows = {row.id: row for row in review.rows}
         self.open = self.rows.get(where.get("edit", ""))
-        first = "look" if self.piles.look else "ready"
+        first = "look" if self.piles.look or self.piles.warnings else "ready"
         self.tab = where["tab"] if where.get("tab") in TABS else first
         self.ready = [row for row in self.piles.ready if row.table not in labels.fixed]
         listed = {"ready": self.ready, "left": self.piles.left.rows}.get(self.tab, [])

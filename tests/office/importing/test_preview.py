@@ -26,16 +26,28 @@ def test_a_changed_answer_is_shown_before_it_is_stored(office: Secretariat) -> N
 def test_typing_outlasts_other_keys_and_stays_text(office: Secretariat) -> None:
     page = Preview(office.opens().visitor("C1"), PROGRAMME, LIST.replace("1981", "<i>19y1"))
     assert "<i>" not in page.clerk.page
-    assert page.press() == ""
     cell = page.named("cell:birth_year")
     row = cell.rpartition(":")[2]
     page.press(f"edit:{row}", **{cell: "1981"})
+    assert 'value="1981"' in page.clerk.page
     page.press(f"skip:{row}", **{f"cell:name:{row}": "Kiều Đình Toàn"})
     page.press("tab:left")
     assert "2 delegates" in page.clerk.text()
     page.press(page.named(f"keep:{row}"))
     assert page.press() == TWO
     assert voters(office)[2] == "Kiều Đình Toàn"
+
+
+def test_an_unreadable_file_is_replaced_and_an_error_corrected_in_place(
+    office: Secretariat,
+) -> None:
+    page = Preview(office.opens().visitor("C1"), "%PDF-1.7", LIST)
+    page.press("read:", pasted=PROGRAMME.replace("3;09/7", "3;39/7"))
+    assert 'aria-invalid="true"' in page.clerk.page
+    assert page.press() == ""
+    page.press("read:", **{page.named("cell:date"): "10/7/2027"})
+    assert page.press() == TWO
+    assert list(office.meeting(2).sittings.values())[-1].starts.startswith("2027-07-10")
 
 
 def test_a_programme_alone_borrows_people_until_a_list_is_added(office: Secretariat) -> None:

@@ -60,7 +60,7 @@ def test_forgetting_spares_the_layouts_of_other_files() -> None:
 def test_like_warnings_are_one_remark_and_rows_come_in_pages() -> None:
     problems = [Problem(key="office.import.name_short", at=row.id) for row in ROWS]
     view = View(REVIEW, problems, MADE, LABELS, {"tab": "ready", "page": "2"})
-    assert (view.piles.remarks, view.listed) == ([problems], list(ROWS[PAGE:-1]))
+    assert (view.piles.warnings, view.listed) == ([problems], list(ROWS[PAGE:-1]))
 
 
 def test_no_question_is_out_of_sight() -> None:
