@@ -7,7 +7,7 @@ from functools import lru_cache
 from typing import NamedTuple
 
 from office.old_fonts.encodings import OLD, TCVN3, UNICODE, can_be, composed, decoded
-from office.old_fonts.spelling import is_common, is_plausible, is_syllable
+from office.old_fonts.spelling import is_common, is_odd, is_plausible, is_syllable
 
 WORD = re.compile(r"[A-Za-z\xa1-\xae\xb5-\u024f\u1e00-\u1eff]+")
 # Signs and units of Unicode text that would be syllables in TCVN3.
@@ -15,11 +15,17 @@ _SIGN = re.compile(r"[×·©®§½¼¾÷«»]|µ[a-z]?|[a-z]?×|«.*»")
 
 
 class Score(NamedTuple):
-    """Words of a text in one reading; `certain` ones make no sense in the other kind of font."""
+    """Counts the words of a text in one reading.
+
+    `certain` ones make no sense in the other kind of font; `mended` ones look odd there;
+    `risky` ones are changed by this reading without being mended or becoming common.
+    """
 
     plausible: int = 0
     common: int = 0
     certain: int = 0
+    mended: int = 0
+    risky: int = 0
 
     def rank(self) -> tuple[int, int]:
         return self.plausible, self.common
@@ -51,14 +57,22 @@ def _word_scores(word: str) -> Scores:
         return scores
     # Eth is often typed for "Đ", which looks the same.
     plausible = is_plausible(re.sub("^Ð", "Đ", word))
+    usual = plausible and not is_odd(word)
     for encoding in OLD:
         if can_be(word, encoding) and is_plausible(read := decoded(word, encoding)):
             certain = not plausible and len(word) > 1 and is_syllable(read)
-            scores[encoding] = Score(1, is_common(read), certain)
-    usual = plausible and (word.isupper() or word[1:] == word[1:].lower())
+            mended = not usual and is_syllable(read)
+            safe = read == word or is_common(read) or mended
+            scores[encoding] = Score(1, is_common(read), certain, mended, not safe)
     beyond_old = max(word) > "\xff" and not scores[TCVN3].certain
     scores[UNICODE] = Score(usual, usual and is_common(word), beyond_old)
     return scores
+
+
+def reads_better(scores: Scores, encoding: str) -> bool:
+    """Whether a text is so much likelier old that it may be converted among Unicode ones."""
+    old = scores[encoding]
+    return old.rank() > scores[UNICODE].rank() and old.risky <= old.mended
 
 
 def evident(scores: Scores) -> list[str]:
