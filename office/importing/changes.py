@@ -32,11 +32,8 @@ def sitting_said(one: Sitting) -> str:
 def changes(found: Differences, old: Meeting, plan: Plan, language: str) -> dict[str, list[str]]:
     """Return the changes line by line, under their headings."""
     new, say = after(old, plan), partial(text, language)
-    item, person, told = (
-        partial(_item, language),
-        partial(_person, language),
-        partial(_told, language),
-    )
+    item, person = partial(_item, language), partial(_person, language)
+    told = partial(_told, language)
     lines = {
         "details": [told(_detail(key, was), _detail(key, now)) for key, was, now in found.details],
         "sittings": [" → ".join(map(sitting_said, pair)) for pair in found.sittings],

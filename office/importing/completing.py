@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+from itertools import count
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
 from hub.meeting.convening import OF_SESSION
 from office.importing.by_hand import with_people_of
+from office.importing.differences import paired
 from office.importing.rules import carried_over, fits, with_leaders
 
 if TYPE_CHECKING:
@@ -23,6 +25,7 @@ def completed(plan: Plan, placed: Placed, before: Meeting | None, lender: Meetin
         plan = _with_people(plan, lender)
     if before is None or not placed.target:
         return carried_over(plan, before)
+    plan = with_item_ids(plan, before)
     if not lender and not any(one.seat for one in placed.reading.plan.delegates):
         plan = _seated_as_before(plan, before)
     if "agenda" in placed.supplied:
@@ -32,6 +35,18 @@ def completed(plan: Plan, placed: Placed, before: Meeting | None, lender: Meetin
         stored = {key: getattr(before.session, key) for key in lacking}
         plan = replace(plan, session=replace(plan.session, **stored))
     return replace(with_leaders(carried_over(plan, before), before), mark=before.mark)
+
+
+def with_item_ids(plan: Plan, before: Meeting) -> Plan:
+    """Let items keep their ids: what was entered for one must not pass to the next in its place."""
+    titles = [before.items[key].title for key in before.agenda]
+    stayed, moved = paired(titles, [one.title for one in plan.items])
+    kept = {plan.items[now].id: before.agenda[was] for now, was in (stayed | moved).items()}
+    free = (id for number in count(1) if (id := f"i{number}") not in before.items)
+    ids = {one.id: kept.get(one.id) or next(free) for one in plan.items}
+    items = (replace(one, id=ids[one.id], parent=ids.get(one.parent or "")) for one in plan.items)
+    issues = (replace(one, item=ids.get(one.item or "")) for one in plan.issue_groups)
+    return replace(plan, items=tuple(items), issue_groups=tuple(issues))
 
 
 def _with_people(plan: Plan, lender: Meeting) -> Plan:

@@ -116,7 +116,7 @@ def _rooms(rooms: Iterable[Room]) -> set[tuple[str, object]]:
 
 def _with_items(found: Differences, before: Meeting, then: Meeting) -> Differences:
     old, new = ([one.items[key] for key in one.agenda] for one in (before, then))
-    stayed, moved = _paired([one.title for one in old], [one.title for one in new])
+    stayed, moved = paired([one.title for one in old], [one.title for one in new])
     pairs = [(old[was], new[now]) for now, was in sorted((stayed | moved).items())]
     ids = {was.id: now.id for was, now in pairs}
     return replace(
@@ -134,7 +134,7 @@ def _with_items(found: Differences, before: Meeting, then: Meeting) -> Differenc
     )
 
 
-def _paired(old: list[str], new: list[str]) -> tuple[dict[int, int], dict[int, int]]:
+def paired(old: list[str], new: list[str]) -> tuple[dict[int, int], dict[int, int]]:
     """Return the old place by the new one: of titles that kept their order, and of those moved.
 
     Ids are mere places, so items are the same by title; one reworded in its place is too.

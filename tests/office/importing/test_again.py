@@ -5,6 +5,7 @@ from msgspec.structs import replace
 
 from hub.meeting.state import Item, Session
 from office.importing.changes import changes
+from office.importing.completing import with_item_ids
 from office.importing.differences import differences
 from office.importing.placing import is_same
 from office.importing.work import Work, read, with_doubts
@@ -49,6 +50,13 @@ def test_only_what_changed_in_the_programme_is_told(
         for titles in (old, new)
     )
     assert changes(differences(stored(was), now), stored(was), now, "en") == told
+
+
+def test_an_item_put_in_front_takes_no_other_items_id() -> None:
+    before = stored(plan(items=(Item(id="i1", title="a"),)))
+    longer = plan(items=(Item(id="i1", title="x"), Item(id="i2", title="a", parent="i1")))
+    kept = with_item_ids(longer, before).items
+    assert kept == (Item(id="i2", title="x"), Item(id="i1", title="a", parent="i2"))
 
 
 def test_an_answer_follows_its_person_when_rows_shift() -> None:

@@ -11,6 +11,7 @@ from db.migrate import upgrade
 from office.preview.memory import MOST, Memory
 from office.tables.review import Layout
 from tests.hub.cli.typed import asked
+from tests.office.importing.lists import LIST
 from tests.servers import Postgres
 
 NAMES, TITLES = Layout("people", {"A": "name"}), Layout("agenda", {"B": "title"})
@@ -63,3 +64,6 @@ def test_layouts_outlast_backup_and_copy(tmp_path: Path, postgres: Postgres) -> 
         assert last.recall() == {"s": NAMES}
     again = asked("import", "--data", back, "hub/demo/council.json", DATABASE_URL=url)
     assert "nothing has changed" in again.stderr
+    (tmp_path / "list.csv").write_text(LIST, "utf-8")
+    words = ("import", "--data", back, tmp_path / "list.csv", "--session", "1", "--accept")
+    assert "was updated" in asked(*words, DATABASE_URL=url).stderr
