@@ -14,7 +14,7 @@ import hub.cli.demo
 import hub.cli.serve
 import hub.web.rendering
 import office.rendering
-import office.session_import.read_xlsx
+import office.session_import.template
 from office.letters import known
 
 for family in ("sans", "serif"):
