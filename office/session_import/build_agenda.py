@@ -199,6 +199,8 @@ def _kind(row: Row, title: str) -> ItemKind:
     if not written and says("^(dự thảo )?nghị quyết", title):
         guess = "vote" if hinted(row.written("under")) == "vote" else "draft_resolution"
     key = "office.import.kind_guessed" if guess else "office.import.kind_unknown"
+    if "kind" not in row.fields and row.texts:  # a sheet without such a column is no fault
+        key = "office.import.kind_from_title"
     row.report(key, "kind", value=written or shown(title), kind=guess or "other")
     return ItemKind(guess or "other")
 

@@ -19,10 +19,13 @@ def check_totals(blocks: list[Block]) -> None:
     everybody = Counter(row.table for block in blocks for row in block.rows if not row.why)
     for block in (it for it in blocks if it.table in ("delegates", "agenda")):
         here = Counter(row.table for row in block.rows if not row.why)
-        section = 0
+        section = above = 0
         for row in block.rows:
             if row.why == "total":
-                _compare(row, here[block.table], {section, here.total(), everybody[block.table]})
+                # Guests below a sum are no part of it, unless it stands above the whole list.
+                with_guests = above or here.total()
+                _compare(row, here[block.table], {section, with_guests, everybody[block.table]})
+            above += not row.why
             section = 0 if row.why in ("total", "heading") else section + (not row.why)
 
 

@@ -137,6 +137,7 @@ _NOTES = (
     "office.import.ids_made",
     "office.import.from_title",
     "office.import.ditto",
+    "office.import.kind_from_title",
     "office.import.recoded",
 )
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from office.tables.blocks import CAPTION_ROWS, blocks_in
+from office.tables.blocks import CAPTION_ROWS, SAMPLE, blocks_in
 from office.tables.choosing import choose_tables
 from office.tables.columns import assign_columns
 from office.tables.grid import letter
@@ -69,8 +69,11 @@ def _remarks(grid: Grid) -> list[Problem]:
 
 
 def _seen(block: Block, *, tabular: bool) -> SeenTable:
+    fullest = sorted(block.body[:SAMPLE], key=lambda row: -len(block.sheet.texts(row)))
+
     def column(at: int) -> SeenColumn:
-        field, sample = block.fields.get(at, SKIP), "".join(block.sample(at)[:1])[:80]
+        cells = filter(None, (block.sheet.texts(row).get(at) for row in fullest))
+        field, sample = block.fields.get(at, SKIP), next(cells, "")[:80]
         return SeenColumn(block.column_id(at), letter(at), block.heading(at), field, sample)
 
     return SeenTable(

@@ -98,8 +98,9 @@ class Row:
 
     def doubt(self, why: str, *answers: str, **values: str | int) -> str:
         """Ask whether this is a record at all, and act on the answer."""
-        given = [self.answer] if self.answer and self.wanted else []
-        question = self._question(why, self.key_fields[0], choices(*answers, *given), values)
+        if self.wanted and self.answer not in answers:
+            return self.table  # the clerk has said so at the row itself
+        question = self._question(why, self.key_fields[0], choices(*answers), values)
         answer = self.findings.ask(question)
         if answer == SKIP:
             self.leave_out(why)
