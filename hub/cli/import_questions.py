@@ -17,6 +17,7 @@ if TYPE_CHECKING:
     from office.importing.placing import Placed
 
 STOP = Choice("stop", "cli.import_stop")
+MOSTLY = 3 / 4  # a list that is shorter than this of the stored one may be one group's
 
 
 def put_questions(
@@ -62,6 +63,9 @@ def _about_sessions(placed: Placed, stored: Mapping[int, Outline]) -> Iterator[Q
             stored[number].delegates,
         )
         yield asked("people", key, go_on, STOP, number=number, name=name, count=count)
+    count = len(placed.reading.plan.delegates)
+    if placed.target and 0 < count < MOSTLY * (was := stored[placed.target].delegates):
+        yield asked("fewer", "cli.import_fewer", go_on, STOP, count=count, was=was)
     if "agenda" in placed.supplied:
         key, count = "office.importing.programme_kept", stored[placed.target].items
         yield asked("programme", key, go_on, STOP, number=placed.target, count=count)

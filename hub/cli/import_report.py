@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from hub.catalogue import text
 from hub.cli import spoken_language
-from office.importing.changes import changes
+from office.importing.changes import changes, sitting_said
 from office.importing.differences import differences
 from office.preview.rules import remembered
 from office.preview.sorting import FEW, alike, left_out
@@ -46,6 +46,14 @@ def tell_question(question: Question) -> None:
     for number, choice in enumerate(question.choices):
         key = "cli.import_choice" if number else "cli.import_choice_likely"
         tell(key, said=_said(choice.key, **choice.values), answer=f"{question.id}={choice.value}")
+
+
+def tell_gist(plan: Plan) -> None:
+    """Say how many vote, who presides, and when."""
+    chair = next((one.name for one in plan.people if one.id == plan.presiding), "–")
+    tell("cli.import_gist", count=sum(one.mandate for one in plan.people), chair=chair)
+    for sitting in plan.sittings:
+        _line(f"  {sitting_said(sitting)}")
 
 
 def tell_changes(old: Meeting, plan: Plan) -> None:

@@ -12,7 +12,7 @@ from hub.cli import Stopped, command_parser, path, settings_in, spoken_language
 from hub.cli.import_people import add_answers, with_known_ids
 from hub.cli.import_questions import accept, put_questions
 from hub.cli.import_record import ImportRecord
-from hub.cli.import_report import tell, tell_changes, tell_reading
+from hub.cli.import_report import tell, tell_changes, tell_gist, tell_reading
 from hub.clock import Clock
 from hub.meeting.words import Refused
 from hub.web.rendering import reason
@@ -107,6 +107,7 @@ def _stored(record: ImportRecord, found: Placed, arguments: Namespace) -> dict[s
     same = old is not None and changes_nothing(old, plan)
     number = found.target if same else record.store(plan, found.target)
     outcome = "unchanged" if same else "updated" if old else "new"
+    tell_gist(plan)
     if old:
         tell(f"cli.import_was_{outcome}", number=number)
         tell_changes(old, plan)

@@ -32,9 +32,10 @@ def sitting_said(one: Sitting) -> str:
 def changes(found: Differences, old: Meeting, plan: Plan, language: str) -> dict[str, list[str]]:
     """Return the changes line by line, under their headings."""
     new, say = after(old, plan), partial(text, language)
-    item, person = partial(_item, language), partial(_person, language)
-    told = partial(_told, language)
+    item, told = partial(_item, language), partial(_told, language)
     lines = {
+        "votes_lost": _voting_only(old, [*found.people_gone, *found.people_changed], new),
+        "votes_gained": _voting_only(new, [*found.people_added, *found.people_changed], old),
         "details": [told(_detail(key, was), _detail(key, now)) for key, was, now in found.details],
         "sittings": [" → ".join(map(sitting_said, pair)) for pair in found.sittings],
         "presiding": [f"{_chair(old)} → {_chair(new)}"] if found.presiding else [],
@@ -44,15 +45,31 @@ def changes(found: Differences, old: Meeting, plan: Plan, language: str) -> dict
             for was, now in found.items_changed
         ],
         "items_moved": [f"{title}: {was} → {now}" for title, was, now in found.items_moved],
+        **_of_people(found, old, new, language),
+        "others": [say(key) for key in found.others],
+    }
+    return {say(f"office.diff_{key}", count=len(some)): some for key, some in lines.items() if some}
+
+
+def _of_people(
+    found: Differences, old: Meeting, new: Meeting, language: str
+) -> dict[str, list[str]]:
+    person, told = partial(_person, language), partial(_told, language)
+    return {
         "people_added": [f"{one.name} ({one.id})" for one in found.people_added],
         "people_gone": [f"{one.name} ({one.id})" for one in found.people_gone],
         "people_changed": [
             f"{one.name} ({one.id}) · {told(person(old.people[one.id], old), person(one, new))}"
             for one in found.people_changed
         ],
-        "others": [say(key) for key in found.others],
     }
-    return {say(f"office.diff_{key}", count=len(some)): some for key, some in lines.items() if some}
+
+
+def _voting_only(meeting: Meeting, people: list[Person], other: Meeting) -> list[str]:
+    """Return who votes in one session and not the other: one line, so that none is folded away."""
+    here, there = ({one.id for one in it.people.values() if one.mandate} for it in (meeting, other))
+    names = [one.name for one in people if one.id in here and one.id not in there]
+    return [", ".join(names)] if names else []
 
 
 def _told(language: str, was: Said, now: Said) -> str:

@@ -122,9 +122,19 @@ def spelt(name: str) -> str:
 
 
 def _said(person: Person, groups: Iterable[Group]) -> str:
+    return _described(f"{person.name} ({person.id})", person, groups)
+
+
+def _quoted(row: Person, plan: Plan) -> str:
+    """Describe a row without id and seat: where the file has none, they are somebody else's."""
+    same = [one for one in plan.people if one.name == row.name]
+    which = f" ({same.index(row) + 1}/{len(same)})" if len(same) > 1 else ""
+    return _described(row.name + which, replace(row, seat=None), plan.groups)
+
+
+def _described(name: str, person: Person, groups: Iterable[Group]) -> str:
     group = next((one.name for one in groups if one.id == person.group), "")
-    parts = (f"{person.name} ({person.id})", person.title, group, person.seat)
-    return " · ".join(filter(None, parts))
+    return " · ".join(filter(None, (name, person.title, group, person.seat)))
 
 
 def _by(
@@ -151,7 +161,9 @@ def _sure(rows: Iterable[Person], known: Sequence[Known]) -> dict[str, str]:
 def _told_apart(rows: list[Person], known: list[Person]) -> dict[str, str]:
     """Pair people of one name where something more than the name leaves no choice."""
     ids: dict[str, str] = {}
-    for trait in _TRAITS:
+    # Where only one of two lists names groups, the post has to tell.
+    comparable = any(one.group for one in rows) == any(one.group for one in known)
+    for trait in _TRAITS if comparable else (_post,):
         had = _by(trait, known)
         for value, same in _by(trait, rows).items():
             if len(same) == len(had[value]) == 1:
@@ -163,6 +175,10 @@ def _told_apart(rows: list[Person], known: list[Person]) -> dict[str, str]:
     if left == free or bare:
         ids |= {one.id: one.id for one in left}
     return ids
+
+
+def _post(one: Person) -> Hashable:
+    return one.mandate, one.title or one.group, frozenset(one.roles)
 
 
 def _doubts(plan: Plan, sure: Mapping[str, str], free: Sequence[Known]) -> tuple[Doubt, ...]:
@@ -177,7 +193,7 @@ def _doubts(plan: Plan, sure: Mapping[str, str], free: Sequence[Known]) -> tuple
             if other in close or (one.person.id == row.id and _resembles(name, other))
         )
         if among:
-            doubts.append(Doubt(row.id, _said(row, plan.groups), among, row.name))
+            doubts.append(Doubt(row.id, _quoted(row, plan), among, row.name))
     return tuple(doubts)
 
 

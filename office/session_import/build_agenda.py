@@ -139,16 +139,17 @@ def _named(name: str, day: date | None, start: time | None, number: int) -> Plan
 
 
 def _stretched(sitting: PlannedSitting, row: Row, start: time | None) -> PlannedSitting:
-    """Return the sitting lasting from its first item to the end of its last."""
+    """Return the sitting lasting from its first item to the end of its last, if that is known."""
+    if (closes := row.clock("closes")) and closes > (sitting.start or start or closes):
+        sitting = replace(sitting, end=max(sitting.end or closes, closes))
     if start is None:
         return sitting
     begin = datetime(2000, 1, 1, start.hour, start.minute)
     length = timedelta(minutes=row.minutes("minutes") or 0)
     until = min(begin + length, datetime(2000, 1, 1, 23, 59)).time()
+    end = max(sitting.end or until, until)
     return replace(
-        sitting,
-        start=min(sitting.start or start, start),
-        end=max(sitting.end or until, until) if until > (sitting.start or start) else sitting.end,
+        sitting, start=min(sitting.start or start, start), end=end if end > start else None
     )
 
 

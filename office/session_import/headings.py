@@ -23,6 +23,9 @@ class Wordings(msgspec.Struct, frozen=True, kw_only=True):
     duties: Wording
     sexes: Wording
     sections: dict[str, str]
+    vague: str  # headings that may name a group of delegates, or any other unit
+    doubtful: dict[str, str]  # remarks that are asked about, by the likely answer
+    guest_clause: str  # counts as part of a cell too, `guest` only as a whole one
     guest: str
     former: str
     staff: str

@@ -104,7 +104,7 @@ def share_minutes(rows: list[Row], parents: dict[Row, Row]) -> None:
                 runs.append([])
             runs[-1].append(row)
         for run, following in zip(runs, [*runs[1:], None], strict=True):
-            _share(run, _start(following[0]) if following else None, headings)
+            _share(run, _start(following[0]) if following else run[-1].clock("closes"), headings)
 
 
 def _share(run: list[Row], until: time | None, headings: set[Row]) -> None:

@@ -41,7 +41,11 @@ def read_outline(block: Block) -> None:
         _unpack(row)
     above = None
     for row, below in zip(rows, [*rows[1:], None], strict=False):
-        if why := _no_item(row, above, below, prose=block.sheet.rows[row.number].prose):
+        why = _no_item(row, above, below, prose=block.sheet.rows[row.number].prose)
+        if why == "heading" and row is not rows[0] and _heads_nothing(row, below):
+            row.doubt("heading", KEEP, SKIP)
+            _take_title(row)
+        elif why:
             row.leave_out(why)
         if row.why == "continued" and above:
             _append(row, above)
@@ -155,6 +159,16 @@ def _no_item(row: Row, above: Row | None, below: Row | None, *, prose: bool) -> 
     if row.key and _heads(row, below):
         return "heading"
     return ""
+
+
+def _heads_nothing(row: Row, below: Row | None) -> bool:
+    """Whether a heading names business and ends its half-day, so that it may be the item itself."""
+    text = " ".join(row.texts)
+    named = (row.across or text.isupper()) and hinted(text) and not text.startswith("(")
+    ends = below is None or _announces(below, below.key or " ".join(below.texts))
+    return bool(
+        named and ends and not says(f"^(phần|phiên)|{WORDINGS.aside}", split_marker(text)[1])
+    )
 
 
 def _announces(row: Row, text: str) -> bool:

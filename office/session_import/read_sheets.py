@@ -8,8 +8,9 @@ from typing import TYPE_CHECKING
 from office.session_import.draft import Tables
 from office.session_import.headings import SCHEMA
 from office.session_import.hours import in_order, share_minutes
+from office.session_import.mandates import LISTS
 from office.session_import.outline import parents, read_outline
-from office.session_import.roster import LISTS, read_roster
+from office.session_import.roster import read_roster
 from office.session_import.timetable import Timetable, ask_swapped
 from office.session_import.titles import said_in_titles
 from office.session_import.totals import check_totals

@@ -7,7 +7,8 @@ from dataclasses import dataclass, replace
 from itertools import pairwise
 from typing import TYPE_CHECKING
 
-from office.session_import.headings import WORDINGS, choose
+from office.session_import.headings import WORDINGS
+from office.session_import.mandates import DELEGATES, LISTS, PEOPLE, ask_remarks, is_guest
 from office.session_import.roster_cells import (
     ask_cut_names,
     complete_details,
@@ -15,7 +16,7 @@ from office.session_import.roster_cells import (
     number_groups,
     one_each,
 )
-from office.tables.cells import as_flag
+from office.session_import.totals import is_counted
 from office.tables.findings import choices
 from office.tables.names import is_nobody, is_person
 from office.tables.review import KEEP, SKIP
@@ -25,7 +26,6 @@ if TYPE_CHECKING:
     from office.tables.blocks import Block
     from office.tables.rows import Row
 
-DELEGATES, PEOPLE = LISTS = "delegates", "people"
 _TELLING = ("id", "birth_year", "delegation_no", "district", "seat", "sex")
 
 
@@ -87,7 +87,7 @@ def _read_list(block: Block, section: Section) -> Section:
     people = [row for row in block.rows if not row.why and is_person(row.key)]
     numbered = 2 * sum(row.numbered for row in people) > len(people)
     detailed = len(people) > 1 and all(len(row.texts) > 1 for row in people[:-1])
-    units = _numbered_units(block.rows)
+    units, rich = _numbered_units(block.rows), numbered or detailed
     for row in block.rows:
         if row.why == "signature":
             section = replace(section, signed=True)
@@ -96,16 +96,15 @@ def _read_list(block: Block, section: Section) -> Section:
         if row in units:
             row.leave_out("heading")
             section = Section(section.table, row.key)
-        elif row.why in ("", "by_hand", "hidden") and _is_heading(
-            row, section, numbered or detailed
-        ):
+        elif row.why in ("", "by_hand", "hidden") and _is_heading(row, section, rich):
             row.leave_out("heading")
             section = _under(row, section, block)
         elif row.why in ("", "by_hand"):
             section = _after_break(row, section)
             _place(row, section)
             if row.table == DELEGATES:
-                _ask_mandate(row, odd=_is_odd(row, block, numbered=numbered, detailed=detailed))
+                odd = _is_odd(row, block, numbered=numbered, detailed=detailed)
+                _ask_mandate(row, block, odd=odd)
     return section
 
 
@@ -165,10 +164,24 @@ def _under(row: Row, section: Section, block: Block) -> Section:
     if kind in ("members", "bodies"):
         return Section(DELEGATES)
     if kind == "group" or (kind is None and (first or section.group) and _is_place(heading)):
-        return Section(DELEGATES, _group(heading))
+        return Section(_of_group(row, heading, section.group), _group(heading))
     if all(it.why or is_nobody(it.key) for it in block.rows[at + 1 :]):
         return replace(section, signed=True)
     return Section(_ask_section(row, PEOPLE if kind == "outsiders" else DELEGATES))
+
+
+def _of_group(row: Row, heading: str, before: str) -> str:
+    """`Tổ Phong Hải` are delegates; `Tổ kỹ thuật`, or a heading unlike the last, is asked about."""
+    vague = says(WORDINGS.vague, heading)
+    if not vague:
+        return DELEGATES
+    name = " ".join(_group(heading).split()[len(vague[0].split()) :])
+    if says(WORDINGS.sections["outsiders"], name) or any(
+        it.islower() for it in unbracketed(name).split()[:2]
+    ):
+        return _ask_section(row, PEOPLE)
+    alike = not before or says(WORDINGS.vague, before) or not name.isupper()
+    return DELEGATES if alike else _ask_section(row, PEOPLE)
 
 
 def _is_place(heading: str) -> bool:
@@ -206,7 +219,7 @@ def _after_break(row: Row, section: Section) -> Section:
 
 
 def _place(row: Row, section: Section) -> None:
-    table = PEOPLE if section.table == DELEGATES and _is_guest(row) else section.table
+    table = PEOPLE if section.table == DELEGATES and is_guest(row) else section.table
     table = row.answer if row.answer in LISTS else table
     if table == SKIP:
         row.leave_out("section")
@@ -218,17 +231,6 @@ def _place(row: Row, section: Section) -> None:
         row.table = PEOPLE
         row.fill("title", row.value("role_vi"))
         row.fill("role", WORDINGS.duties["invitee"][0])
-
-
-def _is_guest(row: Row) -> bool:
-    denied = row.has("votes") and as_flag(row.value("votes")) == (False, None)
-    staff = choose("duties", row.written("standing")) not in (None, "secretary")
-    said = any(says(WORDINGS.guest, text) for text in _remarks(row) if text not in row.key)
-    return denied or staff or said or as_flag(row.value("invited"))[0]
-
-
-def _remarks(row: Row) -> list[str]:
-    return [*row.texts, *map(row.written, ("standing", "note", "role_vi", "delegation_no"))]
 
 
 def _is_odd(row: Row, block: Block, *, numbered: bool, detailed: bool) -> bool:
@@ -246,17 +248,13 @@ def _is_odd(row: Row, block: Block, *, numbered: bool, detailed: bool) -> bool:
     )
 
 
-def _ask_mandate(row: Row, *, odd: bool) -> None:
-    gone = next((text for text in _remarks(row) if says(WORDINGS.former, text)), "")
-    if gone:
-        likely = KEEP if says("thay|bổ sung", gone) else SKIP
-        row.doubt("former", likely, KEEP, SKIP, remark=gone[:200])
-    elif says(WORDINGS.moved, remark := f"{row.written('note')} {row.written('standing')}".strip()):
-        row.doubt("former", KEEP, SKIP, remark=remark[:200])
-    elif first_said(WORDINGS.sections, standing := row.written("standing")) == "outsiders":
-        _place(row, Section(row.doubt("former", PEOPLE, *LISTS, SKIP, remark=standing)))
-    elif row.key and (odd or is_nobody(row.key)):
-        row.doubt("nobody", SKIP, *LISTS)
+def _ask_mandate(row: Row, block: Block, *, odd: bool) -> None:
+    answer = ask_remarks(row)
+    if answer == PEOPLE:
+        _place(row, Section(PEOPLE))
+    elif answer is None and row.key and (odd or is_nobody(row.key)):
+        counted = is_person(row.key) and is_counted(row, block)
+        row.doubt("nobody", DELEGATES if counted else SKIP, SKIP, *LISTS)
 
 
 def _ask_twice(rows: list[Row]) -> None:

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
+import dataclasses
 import re
-from dataclasses import dataclass
 from datetime import date, time, timedelta
 from typing import TYPE_CHECKING
 
@@ -24,7 +24,7 @@ _BEFORE_DAY = re.compile(r"^.*, (?=sáng|chiều)|^chương trình( làm việc)
 _BEGIN = (time(0), time(12, 30), time(18, 30))
 
 
-@dataclass
+@dataclasses.dataclass
 class Timetable:
     """Walks down a programme; what was said last holds until something else is said."""
 
@@ -36,6 +36,8 @@ class Timetable:
     name: str = ""
     sheet: str = ""
     start: time | None = None  # a heading's hour, for the first item below it
+    closes: dict[tuple[date | None, str], time] = dataclasses.field(default_factory=dict)
+    last: Row | None = None
     above: tuple[date | None, str] = (None, "")  # the previous item's day and half-day
     dated: bool = False  # a day was named since that item
 
@@ -63,6 +65,8 @@ class Timetable:
             self._turn(day)
         self._hear(when, row, "")
         self.start = when.hours[0] if when.hours else self.start
+        if self.day and when.part and len(when.hours) == 2 and when.hours[0] < when.hours[1]:
+            self.closes[self.day, when.part] = when.hours[1]
 
     def _pass(self, row: Row) -> None:
         """Take the day from a row that is left out: those below rely on it."""
@@ -72,9 +76,11 @@ class Timetable:
                 self._hear(when, row, "")
         if not row.across:
             self._read_cells(row)
-        if row.why == "heading" and row.key:
-            hours = when_in(f"{row.written('time')} {row.written('start')}").hours
-            self.start = hours[0] if hours else self.start
+        hours = when_in(f"{row.written('time')} {row.written('start')}").hours
+        if hours and row.why == "heading" and row.key:
+            self.start = hours[0]
+        elif hours and row.why == "pause" and self.last and part_at(hours[0]) == self.above[1]:
+            self.last.fill("closes", hours[0])
 
     def _turn(self, day: date) -> None:
         if day != self.day:
@@ -134,7 +140,8 @@ class Timetable:
             row.put("date", self.day)
         half = f"{self.part or 'ngày'} {self.day:%d/%m}" if self.day else self.part
         row.put("sitting", self.name or half.capitalize())
-        self.above, self.dated = (self.day, self.part), False
+        self.above, self.dated, self.last = (self.day, self.part), False, row
+        row.fill("closes", self.closes.get(self.above))
 
     def _follow(self, start: time) -> None:
         """Begin another sitting where the hours have left the half-day."""

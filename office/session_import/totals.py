@@ -29,9 +29,22 @@ def check_totals(blocks: list[Block]) -> None:
             section = 0 if row.why in ("total", "heading") else section + (not row.why)
 
 
+def is_counted(row: Row, block: Block) -> bool:
+    """Whether the sum right below a row comes out only with that row."""
+    below = block.rows.index(row) + 1
+    count = sum(not it.why and it.table == row.table for it in block.rows[:below])
+    return any(
+        it.why == "total" and _stated(it)[:1] == [count] for it in block.rows[below : below + 1]
+    )
+
+
+def _stated(row: Row) -> list[int]:
+    return [int(number) for number in re.findall(r"\b[0-9]{1,4}\b", " ".join(row.texts))]
+
+
 def _compare(row: Row, count: int, others: set[int]) -> None:
     text = " ".join(row.texts)
-    stated = [int(number) for number in re.findall(r"\b[0-9]{1,4}\b", text)]
+    stated = _stated(row)
     if not stated or {count, *others} & {*stated, sum(stated)}:
         return
     if row.table == "delegates" and max(stated) < count:

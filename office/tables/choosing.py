@@ -24,6 +24,9 @@ def choose_tables(blocks: list[Block], findings: Findings) -> None:
     for block in blocks:
         if block.table == SKIP and not block.sheet.grid.hidden and not block.remembered:
             block.table = _by_content(block, schema, found)
+        elif _is_misnamed(block, blocks, schema):
+            other = _by_content(block, schema, found)
+            block.table = block.table if other == SKIP else other
     kinds = [[block for block in blocks if block.table == key] for key in schema.tables]
     for rivals in filter(None, kinds):
         _choose(rivals, findings)
@@ -31,6 +34,15 @@ def choose_tables(blocks: list[Block], findings: Findings) -> None:
         answer = findings.decisions.answers.get(block.id, "")
         if answer != block.table and (answer in schema.tables or answer == SKIP):
             block.table, block.why = answer, "by_hand"
+
+
+def _is_misnamed(block: Block, blocks: list[Block], schema: Schema) -> bool:
+    """Whether only a column's name makes this a second table of its kind, not its cells."""
+    table = schema.tables.get(block.table)
+    if table is None or block.announced or block.sheet.grid.hidden or not table.shapes:
+        return False
+    second = any(it.table == block.table and it.form != block.form for it in blocks)
+    return second and bool(table.missing({*guessed(block, table, {}).values()}))
 
 
 def _fitting(block: Block, schema: Schema) -> dict[str, int]:

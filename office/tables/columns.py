@@ -106,7 +106,7 @@ def _question(block: Block, table: Table, column: int, likely: str) -> Question:
     return Question(
         id=block.column_id(column),
         key="office.ask.column",
-        values={"letter": letter(column), "value": "; ".join(block.sample(column)[:2])[:120]},
+        values={"value": "; ".join(block.sample(column)[:2])[:120]},
         choices=(*(quoted(it, table.heading_of(it)) for it in fields), *choices(SKIP)),
         sheet=block.sheet.name,
         row=block.top,

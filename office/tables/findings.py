@@ -36,9 +36,12 @@ class Findings:
         return answer or question.choices[0].value
 
     def review(self) -> Review:
+        # The parts of a row are made later than the rows below it.
+        places = {row.id: at for at, row in enumerate(self.rows)}
+        rows = sorted(self.rows, key=lambda row: places[row.whole_id])
         return Review(
             tables=tuple(self.tables),
-            rows=tuple(row.seen() for row in self.rows),
+            rows=tuple(row.seen() for row in rows),
             questions=tuple(self.questions.values()),
         )
 

@@ -96,7 +96,7 @@ def part_of(row: Row, number: int, cells: dict[str, Cell]) -> Row:
     """Return one of several records that share a row, with the cells that are its own."""
     id = f"{row.id}-{number}"
     part = Row(id, row.table, row.sheet, row.number, row.fields | cells, row.findings)
-    part.texts = [part.key]
+    part.texts, part.whole_id = [part.key], row.whole_id
     part.why = "by_hand" if part.answer == SKIP else ""
     return part
 

@@ -41,7 +41,7 @@ class Row:
     def __init__(
         self, id: str, table: str, sheet: str, number: int, fields: dict[str, Cell], of: Findings
     ) -> None:
-        self.id = id
+        self.id = self.whole_id = id  # the latter: of the row that this one is part of
         self.table = table
         self.sheet = sheet
         self.number = number

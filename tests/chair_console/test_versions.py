@@ -52,7 +52,7 @@ async def test_what_the_council_adopted_is_changed_by_another_vote(chamber: Cham
     await propose(page)
     await page.locator(".versions").get_by_role("button", name="Biểu quyết", exact=True).click()
     await page.get_by_role("button", name="Chuẩn bị", exact=True).click()
-    await page.locator(".stage .kind").get_by_text("Chương trình kỳ họp").wait_for()
+    await page.get_by_role("heading", name="Điều chỉnh Chương trình kỳ họp: Thường trực").wait_for()
     await decided(chamber)
     await page.get_by_text("Bản 2").wait_for()
     await sound(page, "versions-panel")

@@ -41,6 +41,8 @@ BEGINS = {
     "docs/deploy.md": SERVING,
     "docs/media.md": CLONED,
     "docs/export.md": INSTALLED,
+    "docs/importing.md": INSTALLED,
+    "docs/importing.vi.md": INSTALLED,
     "docs/performance.md": CLONED,
     "docs/recordings.md": INSTALLED,
     "docs/rehearsal.md": INSTALLED,
@@ -56,6 +58,8 @@ FILLED_IN = {
     "<this repository>": SOURCES,
     "--data DIR": f"--data {DATA}",
     "session.xlsx": "hub/demo/council.json",
+    "programme.docx delegates.xlsx": "hub/demo/council.json",
+    "chuong-trinh.docx dai-bieu.xlsx": "hub/demo/council.json",
 }
 
 # Typed before a command: what its page says that the reader has, or what has happened to them.

@@ -91,6 +91,12 @@ def test_what_happened_since_the_look_is_not_overwritten(hub: Hub) -> None:
 def test_a_running_hub_follows_the_update(tmp_path: Path) -> None:
     with secretariat(tmp_path) as office:
         clerk = office.opens().visitor("C1")
-        assert imports(office.hub.data, [PROGRAMME, LIST], "--session", "1").stdout == "1\n"
+        update = office.hub.data, [PROGRAMME, LIST], "--session", "1"
+        assert "The file has 3 delegates" in stopped(imports(*update))
+        said = imports(*update, "--answer", "fewer=yes")
+        assert said.stdout == "1\n"
+        assert "3 delegates vote · Presiding: Tôn Thất Khiêm" in said.stderr
+        assert "Vote from now on\n  Tôn Thất Khiêm, " in said.stderr
+        assert said.stderr.index("No longer vote") < said.stderr.index("People added")
         wait_until(lambda: "Tôn Thất Khiêm" in clerk.open(f"{ONE}/people").text, PATIENCE)
         assert office.account("DB001").name == "Tôn Thất Khiêm"

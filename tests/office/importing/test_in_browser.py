@@ -41,9 +41,11 @@ def test_without_script_enter_corrects_and_the_gold_key_stores(
     with chromium.new_context(base_url=office.hub.url, java_script_enabled=False) as context:
         page = signed_in(context, office, "C1")
         tries_sample(page)
-        page.fill("[name^='cell:name']", "Mạc Hữu Duyệt")
+        page.fill("[name^='cell:birth_year']", "1971")
+        press(page, "[value^='edit:']:not([value='edit:session'])")
+        page.fill("[name^='cell:name']", "Kiều Đình Toàn")
         with page.expect_navigation():
             page.keyboard.press("Enter")
         press(page, ".gold")
         assert page.url.endswith("/office/sessions/2")
-    assert "Mạc Hữu Duyệt" in (one.name for one in office.meeting(2).people.values())
+    assert "Kiều Đình Toàn" in (one.name for one in office.meeting(2).people.values())

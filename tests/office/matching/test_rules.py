@@ -54,6 +54,17 @@ def test_a_name_alike_or_another_group_is_asked_about(written: str) -> None:
         assert (match.open, match.plan.people[0].id) == ((), id)
 
 
+def test_the_post_tells_who_is_who_when_only_one_list_has_groups() -> None:
+    before, now = (replace(rows(it)[0], title="Giám đốc") for it in ("Lê Hùng", "Lê Hùng/2"))
+    assert again((before,), (now,)).doubts == ()
+    assert again((before,), (replace(now, title="Bí thư"),)).open
+
+
+def test_namesakes_are_quoted_by_their_order_and_not_by_made_up_ids() -> None:
+    match = again(rows("Lê Hùng", "Lê Hùng"), rows("Võ An", "Lê Hùng", "Lê Hùng"))
+    assert [one.said for one in match.open] == ["Lê Hùng (1/2)", "Lê Hùng (2/2)"]
+
+
 def test_capitals_and_the_place_of_a_tone_make_nobody_else() -> None:
     assert again(rows("Lê Thị Hoà"), rows("LÊ THỊ  HÒA")).plan.people[0].id == "DB001"
 
