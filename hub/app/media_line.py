@@ -15,7 +15,7 @@ from hub import wire
 from hub.app.media_recording import Mark
 from hub.app.participant import SENDS, Participant, whose
 from hub.app.presence import LOOKERS
-from hub.app.showing import Around
+from hub.app.showing import Around, is_shut_out
 from hub.meeting.admission import is_admitted
 from hub.meeting.gates import gates, listening
 from hub.meeting.kept import same
@@ -255,7 +255,7 @@ class Hybrid:
     def _loud(self, levels: dict[str, int]) -> None:
         frame = wire.frame(wire.encode(say.Levels(levels=levels)))
         for participant in self._participants.values():
-            if participant.receives:
+            if participant.receives and not is_shut_out(self.meeting, participant.screen):
                 participant.screen.line.pipe.write(frame)
 
     # What desks are told.

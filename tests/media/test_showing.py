@@ -14,7 +14,7 @@ from hub.meeting.gates import Track, gates
 from hub.meeting.people import Party
 from tests.hub.meeting.discussions import discussion
 from tests.hub.meeting.sentences import CHAIR, SECRETARY
-from tests.hub.meeting.test_gates import FEED, REMOTE, apart
+from tests.hub.meeting.test_gates import CLOSE, FEED, REMOTE, apart
 
 if TYPE_CHECKING:
     from hub.app.showing import Showing
@@ -53,6 +53,14 @@ def test_a_participant_sees_the_stage_hears_the_hall_and_sees_the_others_small()
         (A83, Track.SCREEN),
     )
     assert len(told.wanted) == len(ALL.sections(heard=True))
+
+
+def test_whoever_is_shut_out_learns_neither_who_speaks_nor_who_attends() -> None:
+    sitting = apart().given((CHAIR, CLOSE), (CHAIR, GiveFloorTo(person="A83")))
+    told = shown(sitting, Party(person="O1"), eyes=Eyes.OBSERVER, faces=(A82,))
+    slots = told.slots
+    assert not any((*slots.stage, *slots.voices, *slots.faces, *slots.screen))
+    assert told.wanted == (None,) * len(ALL.sections(heard=True))
 
 
 def test_a_narrow_line_keeps_names_and_voices() -> None:
