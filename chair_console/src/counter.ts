@@ -68,6 +68,7 @@ export async function stepUp(vote: VotePart, who: Typed): Promise<Refusal | unde
 export async function handIn(vote: VotePart, { person, proof }: Counter, figures: Readonly<Record<string, number>>): Promise<Refusal | undefined> {
   const answer = await post<{ reason?: undefined }>(vote, "figures", { person, proof, ask: newId(), figures: JSON.stringify(figures) });
   if (answer.reason !== undefined) return answer;
-  stepBack();
+  // A late answer must not send away the next person, who may have stepped up meanwhile.
+  if (counter.peek()?.proof === proof) stepBack();
   return undefined;
 }

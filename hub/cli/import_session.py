@@ -107,7 +107,8 @@ def _stored(record: ImportRecord, found: Placed, arguments: Namespace) -> dict[s
     same = old is not None and changes_nothing(old, plan)
     number = found.target if same else record.store(plan, found.target)
     outcome = "unchanged" if same else "updated" if old else "new"
-    tell_gist(plan)
+    if old or sys.stderr.isatty():  # to a script, a clean first import says nothing
+        tell_gist(plan)
     if old:
         tell(f"cli.import_was_{outcome}", number=number)
         tell_changes(old, plan)

@@ -132,8 +132,10 @@ async def test_a_visitor_in_the_chair_takes_a_list_by_hands_and_a_rating(chamber
     assert "đã thông qua 5 nghị quyết: Nghị quyết về nội dung thứ 48;" in words
     await chamber.ask(CHAIR, PrepareRating(title=RATED, item=RESOLUTION, persons=office_holders(2)))
     await press_gold(page, "Mở biểu quyết")
-    for look in ("", "sheet-figures"):
-        await tries(page, 80, 80, 79, 1, 60, 15, 4, 10, 24, 45, look=look)
+    figures = 80, 80, 79, 1, 60, 15, 4, 10, 24, 45
+    await tries(page, *figures, look="")
+    await page.get_by_text("đã nhập, còn che").first.wait_for()  # until then, the first is offered
+    await tries(page, *figures, look="sheet-figures")
     assert "có thể xin từ chức" in await read_aloud(page, "rating-declared")
 
 
