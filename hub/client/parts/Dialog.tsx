@@ -28,6 +28,9 @@ export function useModal() {
     open?.showModal();
     open?.querySelector<HTMLElement>("[data-safe]")?.focus();
     return () => {
+      // This runs after the dialog is gone: a field that has taken the focus since then keeps it.
+      const field = document.activeElement;
+      if (field instanceof HTMLInputElement && open?.isConnected === false) return;
       open?.close();
       if (opener instanceof HTMLElement || opener instanceof SVGElement) opener.focus();
     };
