@@ -28,9 +28,8 @@ export function useModal() {
     open?.showModal();
     open?.querySelector<HTMLElement>("[data-safe]")?.focus();
     return () => {
-      // This runs after the dialog is gone: a field that has taken the focus since then keeps it.
-      const field = document.activeElement;
-      if (field instanceof HTMLInputElement && open?.isConnected === false) return;
+      // This runs after the dialog is gone: whatever has taken the focus since then keeps it.
+      if (open?.isConnected === false && document.activeElement !== document.body) return;
       open?.close();
       if (opener instanceof HTMLElement || opener instanceof SVGElement) opener.focus();
     };
