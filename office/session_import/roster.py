@@ -153,35 +153,36 @@ def _under(row: Row, section: Section, block: Block) -> Section:
         return Section(PEOPLE if kind == "guests" else SKIP)
     at = block.rows.index(row)
     first = all(it.why or it.table != DELEGATES for it in block.rows[:at])
-    if section.table != DELEGATES:
-        back = kind == "members" or says("^(tổ (đại biểu|số|\\d+)|đơn vị bầu cử)", heading)
-        if (
-            not back
-            or block.table == PEOPLE
-            or (not first and _ask_section(row, DELEGATES) != DELEGATES)
-        ):
+    grouping = kind == "group" or (kind is None and (first or section.group) and _is_place(heading))
+    # A unit that was asked about stood among the groups: the answer holds for it alone.
+    resumes = grouping and says(WORDINGS.vague, section.group)
+    if section.table != DELEGATES and not resumes:
+        named = kind == "members" or says("^(tổ (đại biểu|số|\\d+)|đơn vị bầu cử)", heading)
+        back = named and block.table != PEOPLE
+        if not back or (not first and _ask_section(row, DELEGATES) != DELEGATES):
             return Section(section.table)
     if kind in ("members", "bodies"):
         return Section(DELEGATES)
-    if kind == "group" or (kind is None and (first or section.group) and _is_place(heading)):
-        return Section(_of_group(row, heading, section.group), _group(heading))
+    if grouping:
+        return Section(_of_group(row, heading, section), _group(heading))
     if all(it.why or is_nobody(it.key) for it in block.rows[at + 1 :]):
         return replace(section, signed=True)
     return Section(_ask_section(row, PEOPLE if kind == "outsiders" else DELEGATES))
 
 
-def _of_group(row: Row, heading: str, before: str) -> str:
-    """`Tổ Phong Hải` are delegates; `Tổ kỹ thuật`, or a heading unlike the last, is asked about."""
-    vague = says(WORDINGS.vague, heading)
-    if not vague:
-        return DELEGATES
-    name = " ".join(_group(heading).split()[len(vague[0].split()) :])
-    if says(WORDINGS.sections["outsiders"], name) or any(
-        it.islower() for it in unbracketed(name).split()[:2]
-    ):
+def _of_group(row: Row, heading: str, above: Section) -> str:
+    if _is_other_unit(heading, above.group):
         return _ask_section(row, PEOPLE)
-    alike = not before or says(WORDINGS.vague, before) or not name.isupper()
-    return DELEGATES if alike else _ask_section(row, PEOPLE)
+    return _ask_section(row, DELEGATES) if above.group and above.table != DELEGATES else DELEGATES
+
+
+def _is_other_unit(heading: str, before: str) -> bool:
+    """`Tổ Phong Hải` names a place, `Tổ kỹ thuật` doesn't; in capitals, the group above tells."""
+    vague = says(WORDINGS.vague, heading)
+    name = " ".join(_group(heading).split()[len(vague[0].split()) :]) if vague else ""
+    common = any(it.islower() for it in unbracketed(name).split()[:2])
+    unlike = name.isupper() and before and not says(WORDINGS.vague, before)
+    return bool(common or unlike or says(WORDINGS.sections["outsiders"], name))
 
 
 def _is_place(heading: str) -> bool:
@@ -243,7 +244,7 @@ def _is_odd(row: Row, block: Block, *, numbered: bool, detailed: bool) -> bool:
     )
     return (
         not row.numbered
-        and "-" not in row.id
+        and row.id == row.whole_id
         and (apart or (bare and (numbered or (detailed and last))))
     )
 
@@ -253,7 +254,7 @@ def _ask_mandate(row: Row, block: Block, *, odd: bool) -> None:
     if answer == PEOPLE:
         _place(row, Section(PEOPLE))
     elif answer is None and row.key and (odd or is_nobody(row.key)):
-        counted = is_person(row.key) and is_counted(row, block)
+        counted = not is_nobody(row.key) and is_counted(row, block)
         row.doubt("nobody", DELEGATES if counted else SKIP, SKIP, *LISTS)
 
 

@@ -140,6 +140,12 @@ class Timetable:
             row.put("date", self.day)
         half = f"{self.part or 'ngày'} {self.day:%d/%m}" if self.day else self.part
         row.put("sitting", self.name or half.capitalize())
+        self._make_last(row)
+
+    def _make_last(self, row: Row) -> None:
+        """Only a half-day's last item says when it closes: a break before it closed nothing."""
+        if self.last and self.above == (self.day, self.part):
+            self.last.put("closes", None)
         self.above, self.dated, self.last = (self.day, self.part), False, row
         row.fill("closes", self.closes.get(self.above))
 

@@ -48,4 +48,6 @@ def test_without_script_enter_corrects_and_the_gold_key_stores(
             page.keyboard.press("Enter")
         press(page, ".gold")
         assert page.url.endswith("/office/sessions/2")
-    assert "Kiều Đình Toàn" in (one.name for one in office.meeting(2).people.values())
+    voters = [one.name for one in office.meeting(2).people.values() if one.mandate]
+    assert "Kiều Đình Toàn" in voters
+    assert len(voters) == 6  # as the sample's sum says

@@ -53,8 +53,15 @@ def test_a_unit_that_is_no_group_of_delegates_votes_only_on_the_clerks_word(head
 
 @pytest.mark.parametrize("total", [2, 3])
 def test_the_sum_says_what_a_bare_name_above_it_likely_is(total: int) -> None:
-    reading = people(f"{HEAD}{TWO}|{YEN}\n|Tổng cộng: {total} đại biểu")
+    reading = people(f"{HEAD}{TWO}|Khúc Thụy Miên\n|Tổng cộng: {total} đại biểu")
     assert (len(asked(reading)), len(voters(reading))) == (1, total)
+
+
+@pytest.mark.parametrize("heading", ["Tổ Phong Hải", "Huyện Đồng Mây", "Phong Hải"])
+def test_a_group_below_such_a_unit_does_not_lose_its_votes_silently(heading: str) -> None:
+    unit = "II|Tổ kỹ thuật\n3|Lê Văn Nam|Kỹ sư\n"
+    reading = people(f"{HEAD}I|Tổ Dương Trầm\n{TWO}{unit}III|{heading}\n4|{YEN}|Giám đốc")
+    assert (len(asked(reading)), voters(reading)) == (2, [*BOTH, YEN])
 
 
 def test_a_field_of_work_makes_nobody_a_guest() -> None:
@@ -78,6 +85,7 @@ def test_a_heading_over_nothing_is_likely_the_item_itself() -> None:
         ("", "", ""),
         ("", "11h30|Nghỉ trưa", "11:30"),
         ("", "9h30|Giải lao\n9h45|Thảo luận", ""),
+        ("", "9h30|Giải lao\n|Thảo luận", ""),
         (" (từ 7 giờ 30 đến 11 giờ 30)", "", "11:30"),
     ],
 )
