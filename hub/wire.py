@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Annotated, Any, Union
 import msgspec
 from msgspec import Meta, Raw, Struct
 
-from hub import media_frames
+from hub import media_frames, sound_frames
 from hub.frames import CommandId, FromHub, FromScreen
 from hub.meeting.acts import AnyCommand
 from hub.meeting.shapes import ScreenShape
@@ -137,7 +137,14 @@ class Superseded(FromHub, frozen=True, tag="superseded"):
     """The person signed in on another device; ballots from this one no longer count."""
 
 
-FRAMES_FROM_SCREEN = (Ask, Ping, Refresh, Signal, *media_frames.FRAMES_FROM_SCREEN)
+FRAMES_FROM_SCREEN = (
+    Ask,
+    Ping,
+    Refresh,
+    Signal,
+    *media_frames.FRAMES_FROM_SCREEN,
+    *sound_frames.FRAMES_FROM_SCREEN,
+)
 FRAMES_FROM_HUB = (
     Welcome,
     Snapshot,
@@ -150,6 +157,7 @@ FRAMES_FROM_HUB = (
     Gone,
     Superseded,
     *media_frames.FRAMES_FROM_HUB,
+    *sound_frames.FRAMES_FROM_HUB,
 )
 
 

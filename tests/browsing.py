@@ -35,6 +35,17 @@ QUICK = WHOLE | {
     "executable_path": WINDOWLESS if WINDOWLESS.exists() else CHROMIUM,
     "args": [*WHOLE["args"], "--js-flags=--no-opt --no-maglev"],
 }
+# All there are: Playwright's own, which allow pop-ups and keep hidden tabs awake, are left out.
+ORDINARY = (
+    "--headless",
+    "--remote-debugging-pipe",
+    "--no-first-run",
+    "--disable-gpu",
+    "--disable-background-networking",
+    "--disable-component-update",
+    "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup",  # processes for each address bar
+    *(("--no-sandbox",) if os.geteuid() == 0 else ()),  # root can't start it otherwise
+)
 AXE = next(
     path
     for folder in (ROOT, *ROOT.parents)

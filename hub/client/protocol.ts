@@ -3332,6 +3332,37 @@ export interface HangUp {
   readonly direction: "receives" | "sends";
 }
 
+/**
+ * Say how the microphone of this device afar stands, from asking to enter until `left`.
+ *
+ * It is `closed` until its owner opens it, `muted` by their own hand after that, `silent` when it
+ * is open and gives no signal, `missing` when there is none. With `ready` a room's operator says
+ * that the next speaker of the room may be called.
+ */
+export interface Capture {
+  readonly say: "capture";
+  readonly microphone: "closed" | "left" | "missing" | "muted" | "open" | "silent";
+  readonly ready?: boolean;
+}
+
+/**
+ * Say, as a display, whether sound plays, whose voices it has just played, whose pictures move.
+ *
+ * `blocked`: the browser waits for a touch. `unconnected`: nothing reaches this display.
+ */
+export interface Playback {
+  readonly say: "playback";
+  readonly state: "blocked" | "no_device" | "plays" | "unconnected";
+  readonly sounding?: readonly string[];
+  readonly moving?: readonly string[];
+}
+
+/** Ask, from the desk, somebody afar to look at their microphone. */
+export interface Remind {
+  readonly say: "remind";
+  readonly party: string;
+}
+
 /** The first frame: which build serves, whose eyes these are, and the hub's time (µs). */
 export interface Welcome {
   readonly say: "welcome";
@@ -3525,6 +3556,30 @@ export interface Relays {
   readonly credential: string;
 }
 
+/** The desk asks whoever is before this screen to look at their microphone. */
+export interface Reminded {
+  readonly say: "reminded";
+}
+
+/**
+ * How one voice from afar fares, and since when by the hub's clock.
+ *
+ * `called`: not opened yet. `starting`: open, and the hall has not played it yet. `microphone`,
+ * `line` and `loudspeaker` name the first link that is broken.
+ */
+export interface VoiceShape {
+  readonly state: "called" | "heard" | "left" | "line" | "loudspeaker" | "microphone" | "muted" | "starting";
+  readonly since: number;
+}
+
+/** Whether the hall hears those afar who may be heard; the desk and they are told the same. */
+export interface Audibility {
+  readonly say: "audibility";
+  readonly loudspeaker: "blocked" | "no_device" | "no_display" | "plays" | "unconnected";
+  readonly voices: Readonly<Record<string, VoiceShape>>;
+  readonly ready?: readonly string[];
+}
+
 /** The parts a view consists of; a part with nothing to show is an empty object. */
 export interface Parts {
   readonly session: SessionPart;
@@ -3712,7 +3767,10 @@ export type FromScreen =
   | Answer
   | Look
   | Spare
-  | HangUp;
+  | HangUp
+  | Capture
+  | Playback
+  | Remind;
 
 /** Every frame the hub sends. */
 export type FromHub =
@@ -3734,7 +3792,9 @@ export type FromHub =
   | Levels
   | Recording
   | Link
-  | Relays;
+  | Relays
+  | Reminded
+  | Audibility;
 
 export type CommandName = Command["do"];
 

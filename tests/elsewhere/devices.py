@@ -14,7 +14,7 @@ from httpx import AsyncClient
 from playwright.async_api import async_playwright
 
 from hub.demo.screen import SocketScreen
-from tests.browsing import CHROMIUM
+from tests.browsing import CHROMIUM, ORDINARY
 from tests.elsewhere.machine import PATIENCE, URL
 from tests.hub.web.guests import forms_of
 from tests.places import tool
@@ -26,18 +26,8 @@ if TYPE_CHECKING:
     from playwright.async_api import Browser, Page
 
 PASSWORD = "sông Hương chảy qua hội trường"
-# All there are: Playwright's own, which allow pop-ups and keep hidden tabs awake, are left out.
-SWITCHES = (
-    "--headless",
-    "--remote-debugging-pipe",
-    "--no-first-run",
-    "--disable-gpu",
-    "--disable-background-networking",
-    "--disable-component-update",
-    "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup",  # processes for each address bar
-    "--use-fake-device-for-media-stream=fps=2",  # a camera and a microphone, not leave to use them
-    *(("--no-sandbox",) if os.geteuid() == 0 else ()),  # root can't start it otherwise
-)
+# A camera and a microphone, not leave to use them.
+SWITCHES = (*ORDINARY, "--use-fake-device-for-media-stream=fps=2")
 SAME_DAY = {"LD_PRELOAD": os.environ.get("LD_PRELOAD", "")}  # under scripts/on-day
 
 

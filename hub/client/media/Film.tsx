@@ -2,6 +2,7 @@
 
 import type { JSX } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
+import { forget, playSoon } from "./playback.ts";
 
 export interface FilmProps {
   readonly stream: MediaStream | undefined;
@@ -27,6 +28,10 @@ export function Film({ stream, label, own = false, muted = own, onShown }: FilmP
 export function Voice({ stream }: { stream: MediaStream }): JSX.Element {
   const player = useRef<HTMLAudioElement>(null);
   useEffect(() => play(player.current, stream), [stream]);
+  useEffect(() => {
+    const own = player.current;
+    return () => { if (own) forget(own); };
+  }, []);
   return <audio ref={player} autoplay />;
 }
 
@@ -35,7 +40,7 @@ function play(element: HTMLMediaElement | null, stream: MediaStream | undefined)
   if (element === null || element.srcObject === (stream ?? null)) return;
   if (document.readyState !== "complete") return addEventListener("load", () => play(element, stream), { once: true });
   element.srcObject = stream ?? null;
-  if (stream !== undefined) void element.play().catch(() => undefined);
+  if (stream !== undefined) playSoon(element);
 }
 
 /** Looks whether frames go on coming; returns how to stop that. */

@@ -2,7 +2,7 @@
 
 import { type ReadonlySignal, signal } from "@preact/signals";
 import { newId } from "../ids.ts";
-import type { Answer, FromHub, FromScreen, Levels, Link, Parted, Publish, Slots, Staged, Subscribe } from "../protocol.ts";
+import type { Answer, Audibility, FromHub, FromScreen, Levels, Link, Parted, Publish, Slots, Staged, Subscribe } from "../protocol.ts";
 
 export const PATIENCE_MS = 8_000;
 
@@ -23,6 +23,10 @@ export interface MediaWire {
   readonly levels: ReadonlySignal<Levels["levels"]>;
   /** How sound and picture stand, for desk and technician. */
   readonly link: ReadonlySignal<Link | undefined>;
+  /** Whether the hall hears those afar; undefined while the hub is out of reach. */
+  readonly audibility: ReadonlySignal<Audibility | undefined>;
+  /** How often the desk has asked to look at the microphone. */
+  readonly reminded: ReadonlySignal<number>;
   /** Whether the sitting is being recorded, as far as this screen has heard. */
   readonly recording: ReadonlySignal<boolean>;
   /** Through which relays a device may go where nothing else gets through; mostly none. */
@@ -56,6 +60,8 @@ export function createMediaWire(send: (frame: FromScreen) => boolean, doubt: () 
   const slots = signal<Slots | undefined>(undefined);
   const levels = signal<Levels["levels"]>({});
   const link = signal<Link | undefined>(undefined);
+  const audibility = signal<Audibility | undefined>(undefined);
+  const reminded = signal(0);
   const recording = signal(false);
   const relays = signal<RTCIceServer[]>([]);
   const waiting = new Map<string, Waiting>();
@@ -73,7 +79,7 @@ export function createMediaWire(send: (frame: FromScreen) => boolean, doubt: () 
     return () => void listeners.delete(told);
   };
   return {
-    slots, levels, link, recording, relays, doubt,
+    slots, levels, link, audibility, reminded, recording, relays, doubt,
     ask(question) {
       const id = newId();
       return new Promise((settle, fail) => {
@@ -94,6 +100,8 @@ export function createMediaWire(send: (frame: FromScreen) => boolean, doubt: () 
         case "levels": levels.value = frame.levels; return;
         case "relays": relays.value = [{ urls: [...frame.urls], username: frame.username, credential: frame.credential }]; return;
         case "link": link.value = frame; return;
+        case "audibility": audibility.value = frame; return;
+        case "reminded": reminded.value += 1; return;
         case "recording": recording.value = frame.on; return;
         case "staged": for (const told of staged) told(frame); return;
         case "parted": for (const told of parted) told(frame); return;
@@ -103,6 +111,7 @@ export function createMediaWire(send: (frame: FromScreen) => boolean, doubt: () 
     opened() { for (const told of opened) told(); },
     lost() {
       recording.value = false;
+      audibility.value = undefined;
       for (const id of [...waiting.keys()]) take(id)?.fail(new Turned("stale"));
     },
   };

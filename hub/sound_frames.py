@@ -1,0 +1,73 @@
+"""What screens and the hub say to each other so that nobody has to ask "can you hear me?"."""
+
+from __future__ import annotations
+
+from typing import Annotated, Literal
+
+from msgspec import Meta, Struct
+
+from hub.frames import FromHub, FromScreen
+from hub.media_frames import MOST_FACES, PartyKey
+
+MicrophoneState = Literal["closed", "open", "muted", "silent", "missing", "left"]
+PlaybackState = Literal["plays", "blocked", "no_device", "unconnected"]
+LoudspeakerState = Literal["plays", "blocked", "no_device", "unconnected", "no_display"]
+VoiceState = Literal[
+    "called", "starting", "heard", "muted", "microphone", "line", "loudspeaker", "left"
+]
+
+
+class Capture(FromScreen, frozen=True, tag="capture"):
+    """Say how the microphone of this device afar stands, from asking to enter until `left`.
+
+    It is `closed` until its owner opens it, `muted` by their own hand after that, `silent` when it
+    is open and gives no signal, `missing` when there is none. With `ready` a room's operator says
+    that the next speaker of the room may be called.
+    """
+
+    microphone: MicrophoneState
+    ready: bool = False
+
+
+class Playback(FromScreen, frozen=True, tag="playback"):
+    """Say, as a display, whether sound plays, whose voices it has just played, whose pictures move.
+
+    `blocked`: the browser waits for a touch. `unconnected`: nothing reaches this display.
+    """
+
+    state: PlaybackState
+    sounding: Annotated[tuple[PartyKey, ...], Meta(max_length=MOST_FACES)] = ()
+    moving: Annotated[tuple[PartyKey, ...], Meta(max_length=MOST_FACES)] = ()
+
+
+class Remind(FromScreen, frozen=True, tag="remind"):
+    """Ask, from the desk, somebody afar to look at their microphone."""
+
+    party: PartyKey
+
+
+class Reminded(FromHub, frozen=True, tag="reminded"):
+    """The desk asks whoever is before this screen to look at their microphone."""
+
+
+class VoiceShape(Struct, frozen=True, kw_only=True):
+    """How one voice from afar fares, and since when by the hub's clock.
+
+    `called`: not opened yet. `starting`: open, and the hall has not played it yet. `microphone`,
+    `line` and `loudspeaker` name the first link that is broken.
+    """
+
+    state: VoiceState
+    since: int
+
+
+class Audibility(FromHub, frozen=True, tag="audibility"):
+    """Whether the hall hears those afar who may be heard; the desk and they are told the same."""
+
+    loudspeaker: LoudspeakerState
+    voices: dict[str, VoiceShape]
+    ready: tuple[str, ...] = ()
+
+
+FRAMES_FROM_SCREEN = (Capture, Playback, Remind)
+FRAMES_FROM_HUB = (Reminded, Audibility)
