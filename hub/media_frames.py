@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from typing import Annotated, Literal
 
-from msgspec import Meta
+from msgspec import Meta, Struct
 
 from hub.frames import CommandId, FromHub, FromScreen
+from hub.meeting.admission import MOST_AT_ONCE
 from hub.meeting.gates import Track
 
 MOST_STAGE, MOST_VOICES, MOST_FACES = 2, 6, 16
@@ -166,6 +167,41 @@ class Link(FromHub, frozen=True, tag="link"):
     port_taken: int = 0
 
 
+class Saw(FromScreen, frozen=True, tag="saw"):
+    """Say, as somebody who may let people in, whose names at the door stand on a visible desk."""
+
+    parties: Annotated[tuple[PartyKey, ...], Meta(max_length=MOST_AT_ONCE)]
+
+
+class SeenShape(Struct, frozen=True, kw_only=True):
+    """On whose desk a name stood first, and when; who doesn't preside is of the secretariat."""
+
+    name: str
+    at: int
+    presides: bool
+
+
+class WaitShape(Struct, frozen=True, kw_only=True, omit_defaults=True):
+    """Since when somebody waits at the door; whoever `listens` has no microphone."""
+
+    since: int
+    seen: SeenShape | None = None
+    listens: bool = False
+
+
+class Door(FromHub, frozen=True, tag="door"):
+    """For whoever may let people in: how each of those who wait stands."""
+
+    waiting: dict[str, WaitShape]
+
+
+class AtDoor(FromHub, frozen=True, tag="at_door"):
+    """For somebody at the door: their `wait`, and how many `others` wait; empty when it is over."""
+
+    wait: WaitShape | None = None
+    others: int = 0
+
+
 class Relays(FromHub, frozen=True, tag="relays"):
     """Through which relays (TURN) a device may go, by a name and password that soon expire.
 
@@ -177,5 +213,17 @@ class Relays(FromHub, frozen=True, tag="relays"):
     credential: str
 
 
-FRAMES_FROM_SCREEN = (Publish, Subscribe, Answer, Look, Spare, HangUp)
-FRAMES_FROM_HUB = (Described, Turned, Slots, Staged, Parted, Levels, Recording, Link, Relays)
+FRAMES_FROM_SCREEN = (Publish, Subscribe, Answer, Look, Spare, HangUp, Saw)
+FRAMES_FROM_HUB = (
+    Described,
+    Turned,
+    Slots,
+    Staged,
+    Parted,
+    Levels,
+    Recording,
+    Link,
+    Relays,
+    Door,
+    AtDoor,
+)

@@ -1461,6 +1461,7 @@ export interface PastBallotShape {
  * `group_room` is where their group discusses, while it does. `admitted` is told to whoever takes
  * part from afar with devices they send from: whether they were let in. `hands` is what whoever
  * looks after a remote room has reported of it. `past` is their ballots in votes that are over.
+ * Whoever `watches` may receive sound and picture, sends none and waits at no door.
  */
 export interface OwnPart {
   readonly person: string;
@@ -1482,6 +1483,7 @@ export interface OwnPart {
   readonly admitted?: boolean;
   readonly hands?: RoomHandsShape;
   readonly past?: Readonly<Record<string, PastBallotShape>>;
+  readonly watches?: boolean;
 }
 
 /**
@@ -3332,6 +3334,12 @@ export interface HangUp {
   readonly direction: "receives" | "sends";
 }
 
+/** Say, as somebody who may let people in, whose names at the door stand on a visible desk. */
+export interface Saw {
+  readonly say: "saw";
+  readonly parties: readonly string[];
+}
+
 /**
  * Say how the microphone of this device afar stands, from asking to enter until `left`.
  *
@@ -3556,6 +3564,33 @@ export interface Relays {
   readonly credential: string;
 }
 
+/** On whose desk a name stood first, and when; who doesn't preside is of the secretariat. */
+export interface SeenShape {
+  readonly name: string;
+  readonly at: number;
+  readonly presides: boolean;
+}
+
+/** Since when somebody waits at the door; whoever `listens` has no microphone. */
+export interface WaitShape {
+  readonly since: number;
+  readonly seen?: SeenShape;
+  readonly listens?: boolean;
+}
+
+/** For whoever may let people in: how each of those who wait stands. */
+export interface Door {
+  readonly say: "door";
+  readonly waiting: Readonly<Record<string, WaitShape>>;
+}
+
+/** For somebody at the door: their `wait`, and how many `others` wait; empty when it is over. */
+export interface AtDoor {
+  readonly say: "at_door";
+  readonly wait?: WaitShape;
+  readonly others?: number;
+}
+
 /** The desk asks whoever is before this screen to look at their microphone. */
 export interface Reminded {
   readonly say: "reminded";
@@ -3768,6 +3803,7 @@ export type FromScreen =
   | Look
   | Spare
   | HangUp
+  | Saw
   | Capture
   | Playback
   | Remind;
@@ -3793,6 +3829,8 @@ export type FromHub =
   | Recording
   | Link
   | Relays
+  | Door
+  | AtDoor
   | Reminded
   | Audibility;
 

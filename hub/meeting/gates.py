@@ -24,6 +24,7 @@ from hub.meeting.microphones import heard
 from hub.meeting.people import Party
 from hub.meeting.roll import is_remote, party_of, whereabouts
 from hub.meeting.stage import on_stage, shares_screen
+from hub.meeting.watchers import watches
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator
@@ -79,14 +80,18 @@ def gates(meeting: Meeting) -> frozenset[Gate]:
 
 
 def listening(meeting: Meeting) -> frozenset[Party]:
-    """Return who may receive what passes: those inside whom a closed sitting does not shut out."""
+    """Return who may receive: those inside or watching whom no closed sitting shuts out."""
     people = (Party(person=who) for who in meeting.people if not _shut_out(meeting, who))
     rooms = (
         Party(room=room.id)
         for room in meeting.rooms.values()
         if not hidden_from_eyes(meeting, Eyes.REMOTE if room.kind == REMOTE else Eyes.HALL)
     )
-    return frozenset(party for party in (*people, *rooms) if is_admitted(meeting, party))
+    return frozenset(
+        party
+        for party in (*people, *rooms)
+        if is_admitted(meeting, party) or watches(meeting, party.person)
+    )
 
 
 def _passing(meeting: Meeting) -> bool:

@@ -18,6 +18,7 @@ class OwnPart(Shape, frozen=True):
     `group_room` is where their group discusses, while it does. `admitted` is told to whoever takes
     part from afar with devices they send from: whether they were let in. `hands` is what whoever
     looks after a remote room has reported of it. `past` is their ballots in votes that are over.
+    Whoever `watches` may receive sound and picture, sends none and waits at no door.
     """
 
     person: str
@@ -39,3 +40,4 @@ class OwnPart(Shape, frozen=True):
     admitted: bool | None = None
     hands: RoomHandsShape | None = None
     past: dict[str, PastBallotShape] | None = None
+    watches: bool | None = None

@@ -19,6 +19,7 @@ from hub.meeting.roll import own_attendance, whereabouts
 from hub.meeting.room_hands import own_hands
 from hub.meeting.shape import Shape
 from hub.meeting.vote_views import own_ballot, own_entitled, own_ready
+from hub.meeting.watchers import watches
 
 if TYPE_CHECKING:
     from hub.meeting.eyes import Eyes
@@ -69,5 +70,6 @@ def _doings(meeting: Meeting, person: str) -> dict[str, object]:
         "questions": own_questions(meeting, person),
         "group_room": discussing_in(meeting, person),
         "admitted": own_admission(meeting, person),
+        "watches": watches(meeting, person) or None,
         "hands": own_hands(meeting, person),
     }

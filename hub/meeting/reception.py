@@ -11,6 +11,7 @@ from hub.meeting.gates import audible
 from hub.meeting.people import Party, Role
 from hub.meeting.roll import is_remote, party_of, whereabouts
 from hub.meeting.stage import on_stage, seen_through
+from hub.meeting.watchers import watches
 from hub.meeting.words import Refused
 
 if TYPE_CHECKING:
@@ -57,8 +58,9 @@ def hears(meeting: Meeting, party: Party) -> bool:
     """Say whether voices are offered: to rooms, and to whoever is alone with a device afar.
 
     In the hall, and in a remote room with loudspeakers of its own, people hear with their ears.
+    Whoever watches may be anywhere: their screen asks for sound and picture when they press.
     """
-    if party.room:
+    if party.room or watches(meeting, party.person):
         return True
     return is_afar(meeting, party) and party_of(meeting, party.person) == party
 
@@ -69,7 +71,7 @@ def staged(meeting: Meeting, room: str, receiving: Party) -> tuple[Party, ...]:
     Those afar see who stands in the hall through the hall's camera; in the hall one looks there.
     """
     shown = on_stage(meeting, room)
-    if is_afar(meeting, receiving):
+    if is_afar(meeting, receiving) or watches(meeting, receiving.person):
         shown = tuple(dict.fromkeys(seen_through(meeting, room, party) for party in shown))
     return tuple(party for party in shown if party != receiving)
 

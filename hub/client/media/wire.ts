@@ -1,8 +1,8 @@
 /** What a screen and the hub say to each other about sound and picture. */
 
-import { type ReadonlySignal, signal } from "@preact/signals";
+import { type ReadonlySignal, computed, signal } from "@preact/signals";
 import { newId } from "../ids.ts";
-import type { Answer, Audibility, FromHub, FromScreen, Levels, Link, Parted, Publish, Slots, Staged, Subscribe } from "../protocol.ts";
+import type { Answer, AtDoor, Audibility, Door, FromHub, FromScreen, Levels, Link, Parted, Publish, SeenShape, Slots, Staged, Subscribe } from "../protocol.ts";
 
 export const PATIENCE_MS = 8_000;
 
@@ -27,6 +27,12 @@ export interface MediaWire {
   readonly audibility: ReadonlySignal<Audibility | undefined>;
   /** How often the desk has asked to look at the microphone. */
   readonly reminded: ReadonlySignal<number>;
+  /** Who waits at the door since when, for whoever may let them in. */
+  readonly door: ReadonlySignal<Door["waiting"]>;
+  /** Since when I wait at the door, and with how many others. */
+  readonly atDoor: ReadonlySignal<AtDoor | undefined>;
+  /** On whose desk my name has really stood while I wait, and when. */
+  readonly seen: ReadonlySignal<SeenShape | undefined>;
   /** Whether the sitting is being recorded, as far as this screen has heard. */
   readonly recording: ReadonlySignal<boolean>;
   /** Through which relays a device may go where nothing else gets through; mostly none. */
@@ -62,6 +68,9 @@ export function createMediaWire(send: (frame: FromScreen) => boolean, doubt: () 
   const link = signal<Link | undefined>(undefined);
   const audibility = signal<Audibility | undefined>(undefined);
   const reminded = signal(0);
+  const door = signal<Door["waiting"]>({});
+  const atDoor = signal<AtDoor | undefined>(undefined);
+  const seen = computed(() => atDoor.value?.wait?.seen ?? undefined);
   const recording = signal(false);
   const relays = signal<RTCIceServer[]>([]);
   const waiting = new Map<string, Waiting>();
@@ -79,7 +88,7 @@ export function createMediaWire(send: (frame: FromScreen) => boolean, doubt: () 
     return () => void listeners.delete(told);
   };
   return {
-    slots, levels, link, audibility, reminded, recording, relays, doubt,
+    slots, levels, link, audibility, reminded, door, atDoor, seen, recording, relays, doubt,
     ask(question) {
       const id = newId();
       return new Promise((settle, fail) => {
@@ -102,6 +111,8 @@ export function createMediaWire(send: (frame: FromScreen) => boolean, doubt: () 
         case "link": link.value = frame; return;
         case "audibility": audibility.value = frame; return;
         case "reminded": reminded.value += 1; return;
+        case "door": door.value = frame.waiting; return;
+        case "at_door": atDoor.value = frame; return;
         case "recording": recording.value = frame.on; return;
         case "staged": for (const told of staged) told(frame); return;
         case "parted": for (const told of parted) told(frame); return;
@@ -112,6 +123,8 @@ export function createMediaWire(send: (frame: FromScreen) => boolean, doubt: () 
     lost() {
       recording.value = false;
       audibility.value = undefined;
+      door.value = {};
+      atDoor.value = undefined;
       for (const id of [...waiting.keys()]) take(id)?.fail(new Turned("stale"));
     },
   };
