@@ -11,7 +11,7 @@ from hub.media_frames import MOST_FACES, PartyKey
 
 MicrophoneState = Literal["closed", "open", "muted", "silent", "missing", "left"]
 PlaybackState = Literal["plays", "blocked", "no_device", "unconnected"]
-LoudspeakerState = Literal["plays", "blocked", "no_device", "unconnected", "no_display"]
+LoudspeakerState = Literal["plays", "blocked", "no_device", "unconnected", "no_display", "unknown"]
 VoiceState = Literal[
     "called", "starting", "heard", "muted", "microphone", "line", "loudspeaker", "left"
 ]
@@ -59,14 +59,20 @@ class VoiceShape(Struct, frozen=True, kw_only=True):
 
     state: VoiceState
     since: int
+    person: str = ""
 
 
 class Audibility(FromHub, frozen=True, tag="audibility"):
-    """Whether the hall hears those afar who may be heard; the desk and they are told the same."""
+    """Whether the hall hears those afar who may be heard; the desk and they are told the same.
+
+    The `loudspeaker` is `unknown` while no display tells of it. `ready` are the rooms whose next
+    speaker may be called, `frozen` those whose picture comes and stands still on the wall.
+    """
 
     loudspeaker: LoudspeakerState
     voices: dict[str, VoiceShape]
     ready: tuple[str, ...] = ()
+    frozen: tuple[str, ...] = ()
 
 
 FRAMES_FROM_SCREEN = (Capture, Playback, Remind)

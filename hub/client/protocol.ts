@@ -358,6 +358,7 @@ export type RefusalReason =
   | "sitting_suspended"
   | "speech_interrupted"
   | "speech_over"
+  | "speech_time_up"
   | "staff_by_administrator"
   | "stale"
   | "stands_there_already"
@@ -646,6 +647,7 @@ export interface MicrophonesShape {
  *
  * Past `ends_at`, or with `left` below zero, the speech is over its time. `attempt` is which turn
  * of this kind on the item it is, `turns` how often the person has spoken before in the session.
+ * `auto_paused`: the hub has stopped the clock of a speaker afar, and will start it again.
  */
 export interface SpeechShape {
   readonly id: string;
@@ -658,6 +660,7 @@ export interface SpeechShape {
   readonly ends_at?: number;
   readonly left?: number;
   readonly question?: string;
+  readonly auto_paused?: boolean;
 }
 
 /** Part `floor`: the speaker, the queue and the microphones of the room. */
@@ -1632,6 +1635,21 @@ export interface AttendFromHome {
   readonly room?: string;
 }
 
+/** Stop the clock of a speaker whom the hall can't hear, and give back the time `since`. */
+export interface AutoPauseClock {
+  readonly do: "AutoPauseClock";
+  readonly speech: string;
+  readonly since: number;
+  readonly room?: string;
+}
+
+/** Start a clock again that the hub has stopped; never one that the desk has. */
+export interface AutoResumeClock {
+  readonly do: "AutoResumeClock";
+  readonly speech: string;
+  readonly room?: string;
+}
+
 /** Keep a vote that has lost its quorum: wait for those who left, or have the roll called. */
 export interface AwaitQuorum {
   readonly do: "AwaitQuorum";
@@ -2501,6 +2519,8 @@ export interface Speech {
   readonly used?: number;
   readonly running_since?: number;
   readonly held?: boolean;
+  readonly auto_paused?: boolean;
+  readonly resumed_at?: number;
 }
 
 /**
@@ -2669,6 +2689,18 @@ export interface Plan {
 export interface PlanSession {
   readonly do: "PlanSession";
   readonly plan: Plan;
+  readonly room?: string;
+}
+
+/**
+ * Speak later, keeping the turn and the unused time; the speaker asks it, or the chair.
+ *
+ * With `call` the chair gives the floor to that request in the same act.
+ */
+export interface PostponeSpeech {
+  readonly do: "PostponeSpeech";
+  readonly speech: string;
+  readonly call?: string;
   readonly room?: string;
 }
 
@@ -2931,6 +2963,14 @@ export interface RejectRequest {
   readonly do: "RejectRequest";
   readonly request: string;
   readonly reason: string;
+  readonly room?: string;
+}
+
+/** Take floor, clock and microphone from somebody who has been gone `since`. */
+export interface ReleaseFloor {
+  readonly do: "ReleaseFloor";
+  readonly person: string;
+  readonly since: number;
   readonly room?: string;
 }
 
@@ -3232,6 +3272,13 @@ export interface WithdrawQuestion {
 export interface WithdrawRequest {
   readonly do: "WithdrawRequest";
   readonly request: string;
+  readonly room?: string;
+}
+
+/** End one's own speech; it counts as if the chair had ended it. */
+export interface YieldFloor {
+  readonly do: "YieldFloor";
+  readonly speech: string;
   readonly room?: string;
 }
 
@@ -3605,14 +3652,21 @@ export interface Reminded {
 export interface VoiceShape {
   readonly state: "called" | "heard" | "left" | "line" | "loudspeaker" | "microphone" | "muted" | "starting";
   readonly since: number;
+  readonly person?: string;
 }
 
-/** Whether the hall hears those afar who may be heard; the desk and they are told the same. */
+/**
+ * Whether the hall hears those afar who may be heard; the desk and they are told the same.
+ *
+ * The `loudspeaker` is `unknown` while no display tells of it. `ready` are the rooms whose next
+ * speaker may be called, `frozen` those whose picture comes and stands still on the wall.
+ */
 export interface Audibility {
   readonly say: "audibility";
-  readonly loudspeaker: "blocked" | "no_device" | "no_display" | "plays" | "unconnected";
+  readonly loudspeaker: "blocked" | "no_device" | "no_display" | "plays" | "unconnected" | "unknown";
   readonly voices: Readonly<Record<string, VoiceShape>>;
   readonly ready?: readonly string[];
+  readonly frozen?: readonly string[];
 }
 
 /** The parts a view consists of; a part with nothing to show is an empty object. */
@@ -3657,6 +3711,8 @@ export type Command =
   | AskInWriting
   | AskToSpeak
   | AttendFromHome
+  | AutoPauseClock
+  | AutoResumeClock
   | AwaitQuorum
   | CallRespondent
   | CallRound
@@ -3738,6 +3794,7 @@ export type Command =
   | PauseClock
   | PlanElection
   | PlanSession
+  | PostponeSpeech
   | PrepareConfidenceVote
   | PrepareElection
   | PrepareRating
@@ -3757,6 +3814,7 @@ export type Command =
   | RegisterQuestion
   | RegisterQuestionFor
   | RejectRequest
+  | ReleaseFloor
   | RenameGroupRoom
   | ReopenItem
   | RepeatVote
@@ -3789,7 +3847,8 @@ export type Command =
   | WithdrawCandidate
   | WithdrawPromise
   | WithdrawQuestion
-  | WithdrawRequest;
+  | WithdrawRequest
+  | YieldFloor;
 
 /** Every frame a screen sends. */
 export type FromScreen =
@@ -3853,6 +3912,8 @@ export const ALLOWED: { readonly [N in CommandName]: readonly Role[] } = {
   AskInWriting: ["delegate"],
   AskToSpeak: ["behalf", "delegate", "invitee"],
   AttendFromHome: ["clerk", "presiding", "secretary"],
+  AutoPauseClock: ["hub"],
+  AutoResumeClock: ["hub"],
   AwaitQuorum: ["presiding"],
   CallRespondent: ["presiding"],
   CallRound: ["presiding"],
@@ -3934,6 +3995,7 @@ export const ALLOWED: { readonly [N in CommandName]: readonly Role[] } = {
   PauseClock: ["group_secretary", "presiding", "secretary"],
   PlanElection: ["clerk", "presiding", "secretary"],
   PlanSession: ["administrator", "clerk", "secretary"],
+  PostponeSpeech: ["behalf", "delegate", "invitee", "presiding", "presidium", "secretary"],
   PrepareConfidenceVote: ["clerk", "presiding", "secretary"],
   PrepareElection: ["clerk", "presiding", "secretary"],
   PrepareRating: ["clerk", "presiding", "secretary"],
@@ -3953,6 +4015,7 @@ export const ALLOWED: { readonly [N in CommandName]: readonly Role[] } = {
   RegisterQuestion: ["delegate"],
   RegisterQuestionFor: ["clerk", "presiding", "secretary"],
   RejectRequest: ["presiding"],
+  ReleaseFloor: ["hub"],
   RenameGroupRoom: ["administrator", "clerk", "secretary"],
   ReopenItem: ["presiding"],
   RepeatVote: ["clerk", "presiding", "secretary"],
@@ -3986,6 +4049,7 @@ export const ALLOWED: { readonly [N in CommandName]: readonly Role[] } = {
   WithdrawPromise: ["clerk", "secretary"],
   WithdrawQuestion: ["delegate"],
   WithdrawRequest: ["behalf", "delegate", "invitee"],
+  YieldFloor: ["behalf", "delegate", "invitee", "presidium", "secretary"],
 };
 
 /** The rules behind refusals, and since when; empty: the council's own. */

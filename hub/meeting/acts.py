@@ -43,6 +43,7 @@ from hub.meeting import (
     queue,
     registration,
     rehearsal,
+    remote_floor,
     room_hands,
     rooms,
     rule_book,
@@ -64,6 +65,7 @@ from hub.meeting import (
     vote_results,
     writing,
     written_answers,
+    yielding,
 )
 from hub.meeting.words import Command, Event
 
@@ -94,6 +96,8 @@ SUBJECTS: tuple[Any, ...] = (
     queue,
     floor,
     clocks,
+    yielding,
+    remote_floor,
     writing,
     office_holders,
     question_groups,

@@ -101,7 +101,14 @@ class GiveAnswer(Command, frozen=True):
         refuse_answering(meeting, self.room, question, person)
         attempt = asking_answered(turns.get(question.id, ()))
         given = give(meeting, self.room, person, RequestKind.ANSWER, None)
-        return [about(one, question.id, attempt) for one in given]
+        left = time_kept(turns.get(question.id, ()), person, attempt)
+        return [about(one, question.id, attempt, left) for one in given]
+
+
+def time_kept(turns: Iterable[Request], person: str, attempt: int) -> int | None:
+    """Return what is left of somebody's answer to this asking, if they have postponed it."""
+    own = [one for one in turns if (one.person, one.attempt) == (person, attempt)]
+    return own[-1].time_left if own and own[-1].stage is RequestStage.WITHDRAWN else None
 
 
 def refuse_answering(meeting: Meeting, room: str, question: Question, person: str) -> None:
@@ -120,11 +127,11 @@ def asking_answered(turns: Iterable[Request]) -> int:
     return max(1, times_asked(turns) + asking)
 
 
-def about(event: Event, question: str, attempt: int) -> Event:
+def about(event: Event, question: str, attempt: int, left: int | None) -> Event:
     """Return the event, and if it gives the floor, that it does so for a question."""
     if not isinstance(event, FloorGiven):
         return event
-    return replace(event, question=question, attempt=attempt)
+    return replace(event, question=question, attempt=attempt, allowed=left or event.allowed)
 
 
 COMMANDS = (CallRespondent, GiveAnswer)

@@ -67,7 +67,13 @@ def standing_still(speech: Speech, at: int) -> Speech:
 
 def running(speech: Speech, at: int) -> Speech:
     """Return the speech with its clock started again where it stood."""
-    return replace(speech, ends_at=at + rest(speech, at), left=None, running_since=at, held=False)
+    started = replace(speech, ends_at=at + rest(speech, at), left=None, running_since=at)
+    return replace(started, held=False, auto_paused=False)
+
+
+def paused(speech: Speech, at: int) -> Speech:
+    """Return the speech with its clock stopped until the desk starts it."""
+    return replace(standing_still(speech, at), held=True, auto_paused=False)
 
 
 def lengthened(speech: Speech, by: int) -> Speech:
@@ -98,7 +104,8 @@ class PauseClock(Command, frozen=True):
     speech: str
 
     def decide(self, meeting: Meeting, asked: Asked) -> list[Event]:
-        if speech_in(meeting, self.room, self.speech).held:
+        speech = speech_in(meeting, self.room, self.speech)
+        if speech.held and not speech.auto_paused:
             raise Refused("clock_stands")
         return [ClockPaused(room=self.room, speech=self.speech)]
 
@@ -137,8 +144,8 @@ class ClockPaused(Event, frozen=True, kw_only=True):
     speech: str
 
     def apply(self, meeting: Meeting, stamp: Stamp) -> Meeting:
-        speech = standing_still(speech_in(meeting, self.room, self.speech), stamp.at)
-        return meeting.with_room(self.room, speech=replace(speech, held=True))
+        speech = paused(speech_in(meeting, self.room, self.speech), stamp.at)
+        return meeting.with_room(self.room, speech=speech)
 
     def touches(self, meeting: Meeting) -> tuple[str, ...]:
         return floor_people(meeting, self.room)
@@ -151,7 +158,7 @@ class ClockResumed(Event, frozen=True, kw_only=True):
     speech: str
 
     def apply(self, meeting: Meeting, stamp: Stamp) -> Meeting:
-        speech = speech_in(meeting, self.room, self.speech)
+        speech = replace(speech_in(meeting, self.room, self.speech), resumed_at=stamp.at)
         return meeting.with_room(self.room, speech=running(speech, stamp.at))
 
     def touches(self, meeting: Meeting) -> tuple[str, ...]:

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from hub.meeting.kinds import Stage, SubjectKind, VoteStage
+from hub.meeting.kinds import RequestKind, Stage, SubjectKind, VoteStage
 from hub.meeting.words import HALL, Refused
 
 if TYPE_CHECKING:
-    from hub.meeting.state import Meeting, Sitting
+    from hub.meeting.state import Meeting, Room, Sitting
 
 TITLE = 1000  # letters a title, a name or a reason may have
 MESSAGE = 500  # letters a message or a notice may have
@@ -79,6 +79,13 @@ def open_sitting(meeting: Meeting) -> Sitting:
     if sitting is None or sitting.stage is not Stage.OPEN:
         raise Refused("no_sitting_open")
     return sitting
+
+
+def waits_already(meeting: Meeting, room: Room, person: str, kind: RequestKind) -> bool:
+    """Say whether somebody is in a room's queue; points of order are counted apart."""
+    order = RequestKind.POINT_OF_ORDER
+    queue = (meeting.requests[key] for key in room.queue)
+    return any(one.person == person and (one.kind is order) == (kind is order) for one in queue)
 
 
 def refuse_has_floor(meeting: Meeting, room: str, person: str) -> None:

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace
 
-from hub.meeting.clocks import allowed_time, running, speech_in, spoken, standing_still
+from hub.meeting.clocks import allowed_time, paused, running, speech_in, spoken, standing_still
 from hub.meeting.conditions import open_sitting, refuse_joined_room
 from hub.meeting.floor_state import SpeakingTime
 from hub.meeting.kinds import RequestKind, RequestStage
@@ -57,7 +57,7 @@ def clocks_stopped(meeting: Meeting, at: int) -> Meeting:
     for room in meeting.rooms.values():
         if room.speech:
             held = {
-                name: replace(standing_still(speech, at), held=True)
+                name: paused(speech, at)
                 for name, speech in (("speech", room.speech), ("interrupted", room.interrupted))
                 if speech
             }
@@ -120,13 +120,12 @@ def give(
     attempt = attempt_of(meeting, person, item, kind)
     ended = before_order(meeting, room) if kind is RequestKind.POINT_OF_ORDER else None
     ended = floor_cleared(meeting, room) if ended is None else ended
+    whole = allowed_time(meeting.settings, kind, attempt, questioning=is_questioning(meeting, item))
     given = FloorGiven(
         room=room,
         person=person,
         kind=kind,
-        allowed=allowed_time(
-            meeting.settings, kind, attempt, questioning=is_questioning(meeting, item)
-        ),
+        allowed=(meeting.requests[request].time_left if request else None) or whole,
         attempt=attempt,
         item=item,
         request=request,
@@ -263,13 +262,13 @@ def floor_left(meeting: Meeting, room_id: str, at: int) -> Meeting:
     return replace(meeting, rooms={**meeting.rooms, room_id: room})
 
 
-def counted(meeting: Meeting, speech: Speech, at: int, *, sign: int) -> Meeting:
+def counted(meeting: Meeting, speech: Speech, at: int, *, sign: int, turn: bool = True) -> Meeting:
     """Return the meeting with a speech added to what its person has spoken, or taken off it.
 
     A point of order takes time but is no turn: whoever raised one has not spoken to the matter yet.
     """
     so_far = meeting.speaking.get(speech.person, SpeakingTime())
-    turn = 0 if speech.kind is RequestKind.POINT_OF_ORDER else 1
+    turn = turn and speech.kind is not RequestKind.POINT_OF_ORDER
     time = SpeakingTime(
         used=so_far.used + sign * spoken(speech, at), turns=so_far.turns + sign * turn
     )

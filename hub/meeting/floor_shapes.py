@@ -93,6 +93,7 @@ def speech_shape(meeting: Meeting, speech: Speech | None) -> SpeechShape | None:
         turns=meeting.speaking.get(speech.person, NOTHING_SPOKEN).turns,
         ends_at=speech.ends_at,
         left=speech.left,
+        auto_paused=speech.auto_paused or None,
         question=meeting.requests[speech.request].question,
     )
 
@@ -168,7 +169,8 @@ def wait_after_speech(meeting: Meeting, room: Room, request: Request) -> int:
     """Return the time allowed to those ahead, and what is left of speeches that stand."""
     questioning = is_questioning(meeting, room.item)
     time = sum(
-        allowed_time(meeting.settings, one.kind, one.attempt, questioning=questioning)
+        one.time_left
+        or allowed_time(meeting.settings, one.kind, one.attempt, questioning=questioning)
         for one in _ahead(meeting, room, request)
     )
     if request.kind is RequestKind.POINT_OF_ORDER:

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace
 
-from hub.meeting.conditions import business_room, refuse_has_floor
+from hub.meeting.conditions import business_room, refuse_has_floor, waits_already
 from hub.meeting.kinds import AttendanceKind, RequestKind, RequestStage, Stage
 from hub.meeting.people import Role
 from hub.meeting.question_stages import groups_on, last_asked_by
@@ -193,10 +193,8 @@ def ask(meeting: Meeting, room: str, person: str, kind: RequestKind) -> list[Eve
 
 def refuse_second(meeting: Meeting, room: Room, person: str, kind: RequestKind) -> None:
     """Raise Refused if the person waits already; a point of order may be raised while waiting."""
-    order = kind is RequestKind.POINT_OF_ORDER
-    for request in (meeting.requests[waiting] for waiting in room.queue):
-        if request.person == person and (request.kind is RequestKind.POINT_OF_ORDER) is order:
-            raise Refused("already_waiting")
+    if waits_already(meeting, room, person, kind):
+        raise Refused("already_waiting")
 
 
 class AskToSpeak(Command, frozen=True):

@@ -29,6 +29,7 @@ class SpeechShape(Shape, frozen=True):
 
     Past `ends_at`, or with `left` below zero, the speech is over its time. `attempt` is which turn
     of this kind on the item it is, `turns` how often the person has spoken before in the session.
+    `auto_paused`: the hub has stopped the clock of a speaker afar, and will start it again.
     """
 
     id: str
@@ -41,6 +42,7 @@ class SpeechShape(Shape, frozen=True):
     ends_at: int | None = None
     left: int | None = None
     question: str | None = None
+    auto_paused: bool | None = None
 
 
 class MicrophonesShape(Shape, frozen=True):

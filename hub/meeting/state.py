@@ -120,6 +120,7 @@ class Request(Struct, frozen=True, kw_only=True):
     stage: RequestStage = RequestStage.WAITING
     reason: str = ""
     text: str = ""
+    time_left: int | None = None  # of a speech that was postponed
 
 
 class Speech(Struct, frozen=True, kw_only=True):
@@ -141,6 +142,8 @@ class Speech(Struct, frozen=True, kw_only=True):
     used: int = 0  # microseconds of speech before the running stretch
     running_since: int | None = None
     held: bool = False
+    auto_paused: bool = False  # held by the hub, which also starts it again
+    resumed_at: int = 0  # when the desk last started it by hand
 
 
 class Scene(Struct, frozen=True, kw_only=True):

@@ -14,7 +14,7 @@ from msgspec.structs import replace
 from hub.meeting.clocks import lengthened, running, standing_still
 from hub.meeting.conditions import open_sitting
 from hub.meeting.floor import counted
-from hub.meeting.kinds import RequestStage
+from hub.meeting.kinds import RequestKind, RequestStage
 from hub.meeting.microphones import followed
 from hub.meeting.people import Role
 from hub.meeting.queue import moved
@@ -22,6 +22,7 @@ from hub.meeting.sittings import SittingResumed
 from hub.meeting.speakers import (
     QUEUE_DESK,
     floor_people,
+    out_of_queue,
     placed,
     refuse_second,
     with_request,
@@ -44,8 +45,9 @@ if TYPE_CHECKING:
     from hub.meeting.state import Meeting, Request, Room, Speech, Undoable
 
 TAKEN_BACK = "Hoàn tác"  # a reason, in the language of the record
-FLOOR_TAKEN = frozenset({"FloorGiven", "SpeechEnded"})
+FLOOR_TAKEN = frozenset({"FloorGiven", "SpeechEnded", "SpeechPostponed"})
 STAGE_SINCE = {"RequestMoved": RequestStage.WAITING, "RequestSkipped": RequestStage.SKIPPED}
+GIVEN_UP = frozenset({RequestStage.WITHDRAWN, RequestStage.REJECTED, RequestStage.WRITTEN})
 FLOOR_ACTS = FLOOR_TAKEN | STAGE_SINCE.keys() | {"SpeechExtended"}
 
 
@@ -111,7 +113,11 @@ def refuse_vote_since(meeting: Meeting, room: str, since: int) -> None:
 
 
 def refuse_overtaken(meeting: Meeting, room: Room, kept: Undoable) -> None:
-    """Raise Refused if the request that was moved or passed over has gone another way since."""
+    """Raise Refused if the request moved, passed over or postponed has gone another way."""
+    speech = kept.before.speech if kept.act in FLOOR_TAKEN else None
+    queued = speech and speech.kind is not RequestKind.ANSWER
+    if speech and queued and meeting.requests[speech.request].stage in GIVEN_UP:
+        raise Refused("undo_overtaken")
     if kept.request is None:
         return
     request = meeting.requests[kept.request]
@@ -184,9 +190,11 @@ def taken_up(speech: Speech, stopped: int, at: int) -> Speech:
 
 def speaking_again(meeting: Meeting, speech: Speech, kept: Undoable) -> Meeting:
     """Return the meeting with a speech not over after all; what was counted of it is taken off."""
-    request = replace(meeting.requests[speech.request], stage=RequestStage.SPEAKING)
-    meeting = with_request(meeting, request)
-    return counted(meeting, speech, kept.at, sign=-1) if kept.act in FLOOR_TAKEN else meeting
+    request = meeting.requests[speech.request]
+    meeting = out_of_queue(meeting, replace(request, stage=RequestStage.SPEAKING))
+    if kept.act not in FLOOR_TAKEN:
+        return meeting
+    return counted(meeting, speech, kept.at, sign=-1, turn=request.stage is RequestStage.SPOKEN)
 
 
 def uncalled(meeting: Meeting, speech: Speech, before: Room) -> Meeting:
@@ -239,6 +247,7 @@ def with_time_before(meeting: Meeting, room: str, kept: Undoable, at: int) -> Me
 ACTS: dict[str, Callable[[Meeting, str, Undoable, int], Meeting]] = {
     "FloorGiven": with_floor_before,
     "SpeechEnded": with_floor_before,
+    "SpeechPostponed": with_floor_before,
     "RequestMoved": with_request_in_place,
     "RequestSkipped": with_request_in_place,
     "SpeechExtended": with_time_before,

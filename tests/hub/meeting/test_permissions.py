@@ -65,7 +65,9 @@ GRANTED = {
     "presiding technician": "GoOnWithOneCopy",
     "hub": """
         CloseVoteByClock CompareClocks MarkInterrupted RecordCopies RecordCount RecordSheets
-        ReportBoxLost""",
+        ReportBoxLost AutoPauseClock AutoResumeClock ReleaseFloor""",
+    "delegate behalf invitee presidium secretary": "YieldFloor",
+    "delegate behalf invitee presidium secretary presiding": "PostponeSpeech",
 }
 # fmt: on
 MAY = {name: set(roles.split()) for roles, names in GRANTED.items() for name in names.split()}
