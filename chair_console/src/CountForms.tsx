@@ -10,11 +10,11 @@ import { type Figures, HANDS, withRooms } from "./counting.ts";
 import type { Desk } from "./desk.ts";
 import { nameOf } from "./facts.ts";
 import { FormFrame } from "./FormFrame.tsx";
+import { HandsAfar } from "./HandsAfar.tsx";
 import { say } from "./words.ts";
 
-function commandOf(vote: VotePart, figures: Figures): Command {
-  const all = withRooms(vote, figures);
-  return { do: "EnterHands", vote: vote.id, in_favour: all.in_favour, against: all.against, abstain: all.abstain };
+function commandOf(vote: VotePart, { in_favour, against, abstain }: Figures, whole: boolean): Command {
+  return { do: "EnterHands", vote: vote.id, in_favour, against, abstain, hall_only: !whole };
 }
 
 export function CountForm({ desk }: { desk: Desk }): JSX.Element | null {
@@ -28,12 +28,13 @@ export function CountForm({ desk }: { desk: Desk }): JSX.Element | null {
 
 function HandsForm({ desk, vote }: { desk: Desk; vote: VotePart }): JSX.Element {
   const [figures, set] = useState<Figures>({ issued: 0, returned: 0, invalid: 0, in_favour: 0, against: 0, abstain: 0 });
-  const all = withRooms(vote, figures);
+  const [whole, setWhole] = useState(false);
+  const all = whole ? figures : withRooms(vote, figures);
   const counted = all.in_favour + all.against + all.abstain;
   return (
     <FormFrame
       desk={desk} title={say("desk.enter_count")} about={say("desk.enter_count_then", { present: vote.present, counted })} submit={say("desk.record")}
-      onSubmit={() => desk.ask(commandOf(vote, figures))}
+      onSubmit={() => desk.ask(commandOf(vote, figures, whole))}
     >
       <div class="figures">
         {HANDS.map((field) => (
@@ -42,25 +43,9 @@ function HandsForm({ desk, vote }: { desk: Desk; vote: VotePart }): JSX.Element 
           </label>
         ))}
       </div>
-      <RoomCounts desk={desk} vote={vote} />
+      <HandsAfar f={desk.facts.value} vote={vote} whole={whole} />
+      {vote.afar && <label class="pick"><input type="checkbox" checked={whole} onChange={() => setWhole(!whole)} /><span>{say("desk.hands_whole")}</span></label>}
     </FormFrame>
-  );
-}
-
-/** What remote rooms have reported; it is added to what is counted in the hall. */
-export function RoomCounts({ desk, vote }: { desk: Desk; vote: VotePart }): JSX.Element | null {
-  const rooms = desk.facts.value.session?.rooms ?? {};
-  const told = Object.entries(vote.hands ?? {});
-  if (told.length === 0) return null;
-  return (
-    <div class="rooms-told">
-      <p>{say("desk.hands_added")}</p>
-      <ul>
-        {told.map(([room, { in_favour, against, abstain }]) => (
-          <li key={room}><b>{rooms[room]?.name ?? room}</b> {say("desk.hands_of_room", { in_favour, against, abstain })}</li>
-        ))}
-      </ul>
-    </div>
   );
 }
 

@@ -8,10 +8,10 @@ import { Key } from "../../hub/client/parts/Key.tsx";
 import type { VotePart } from "../../hub/client/protocol.ts";
 import { figureWord } from "../../hub/client/sheet-words.ts";
 import { type Counter, counterAt, handIn, stepBack, write } from "./counter.ts";
-import { RoomCounts } from "./CountForms.tsx";
 import { HANDS, askedFor, figuresOf, sumOf, untyped } from "./counting.ts";
 import type { Desk } from "./desk.ts";
 import { type Facts, nameOf } from "./facts.ts";
+import { HandsAfar } from "./HandsAfar.tsx";
 import { say } from "./words.ts";
 
 /** Whose column it is, when they handed it in, and whether they are typing in it now. */
@@ -40,7 +40,7 @@ export function CountStage({ desk, vote }: { desk: Desk; vote: VotePart }): JSX.
           <tbody>{askedFor(vote).map((name) => <Row key={name} vote={vote} name={name} columns={columns} />)}</tbody>
           <Sums vote={vote} columns={columns} />
         </table>
-        <RoomCounts desk={desk} vote={vote} />
+        <HandsAfar f={desk.facts.value} vote={vote} />
       </div>
       {refused && <p class="foot note loss" role="alert">{refused}</p>}
       {desk.facts.value.fresh && desk.facts.value.may("EnterFigures") && <Keys desk={desk} vote={vote} />}

@@ -66,7 +66,7 @@ export async function stepUp(vote: VotePart, who: Typed): Promise<Refusal | unde
 }
 
 export async function handIn(vote: VotePart, { person, proof }: Counter, figures: Readonly<Record<string, number>>): Promise<Refusal | undefined> {
-  const answer = await post<{ reason?: undefined }>(vote, "figures", { person, proof, ask: newId(), figures: JSON.stringify(figures) });
+  const answer = await post<{ reason?: undefined }>(vote, "figures", { person, proof, ask: newId(), hall_only: "on", figures: JSON.stringify(figures) });
   if (answer.reason !== undefined) return answer;
   stepBack();
   return undefined;

@@ -6,10 +6,10 @@ export const HANDS = ["in_favour", "against", "abstain"] as const;
 export const PAPER = ["issued", "returned", "invalid", ...HANDS] as const;
 export type Figures = Readonly<Record<(typeof PAPER)[number], number>>;
 
-/** The hall's hands and those of all rooms together. */
-export function withRooms(vote: Pick<VotePart, "form" | "hands">, figures: Figures): Figures {
+/** The hall's hands and those of all rooms and homes together. */
+export function withRooms(vote: Pick<VotePart, "form" | "hands" | "afar">, figures: Figures): Figures {
   if (vote.form !== "hands") return figures;
-  const rooms = Object.values(vote.hands ?? {});
+  const rooms = [...Object.values(vote.hands ?? {}), ...(vote.afar?.home ? [vote.afar.home] : [])];
   const sum = (field: (typeof HANDS)[number]): number => rooms.reduce((all, room) => all + room[field], figures[field]);
   return { ...figures, in_favour: sum("in_favour"), against: sum("against"), abstain: sum("abstain") };
 }
@@ -26,10 +26,9 @@ export function untyped(vote: VotePart, typed: Typed): readonly string[] {
   return askedFor(vote).filter((name) => !typed[name]);
 }
 
-/** What is handed in: of hands, with those that remote rooms have reported. */
+/** What is handed in: of hands, those of the hall. */
 export function figuresOf(vote: VotePart, typed: Typed): Readonly<Record<string, number>> {
-  const figures = Object.fromEntries(askedFor(vote).map((name) => [name, Number(typed[name] ?? "")]));
-  return withRooms(vote, figures as Figures);
+  return Object.fromEntries(askedFor(vote).map((name) => [name, Number(typed[name] ?? "")]));
 }
 
 /** What the figures add up to, and what they are held against; nothing while only some are asked for. */
@@ -37,7 +36,7 @@ export function sumOf(vote: VotePart, typed: Typed): { readonly sum: number; rea
   if (vote.count?.differing.length) return undefined;
   const figures = figuresOf(vote, typed);
   const sum = ["valid", "invalid", ...HANDS].reduce((all, name) => all + (figures[name] ?? 0), 0);
-  return { sum, whole: figures["returned"] ?? vote.present };
+  return { sum, whole: figures["returned"] ?? vote.afar?.in_hall ?? vote.present };
 }
 
 /** Whether figures are still wanted, rather than a confirmation of those that are there. */

@@ -136,11 +136,22 @@ function counting(f: Facts, vote: VotePart): List {
   return { groups: [group], ...(vote.count ? { foot: ["desk.count_note"] as const } : {}) };
 }
 
+/** Those at home who have not pressed, and the rooms that have not reported. */
+function handsMissing(f: Facts, { afar, hands, stage }: VotePart): Group[] {
+  if (afar === undefined) return [];
+  const rooms = Object.entries(afar.rooms).filter(([room]) => hands?.[room] === undefined).map(([room, count]): Row => ({
+    person: room, name: f.session?.rooms[room]?.name ?? room, lead: { icon: "screen" }, facts: [["words.delegates", { count }]],
+  }));
+  const home = waitingFor(f, afar.missing, ["desk.not_pressed"], [stage === "open" ? "desk.ballot_open" : "desk.ballot_closed"]);
+  const groups: Group[] = [home, { title: ["desk.hands_rooms_missing"], rows: rooms }];
+  return groups.filter((group) => group.rows.length > 0);
+}
+
 function open(f: Facts): List {
   const { vote } = f;
   if (vote?.halt?.missing) return { groups: [departed(f), ...corrections(f)] };
   if (vote?.form === "paper") return counting(f, vote);
-  if (vote?.form === "hands") return { groups: [absent(f)] };
+  if (vote?.form === "hands") return { groups: [...handsMissing(f, vote), absent(f)] };
   if (vote?.voted === undefined || vote.roll === undefined) return { groups: [...corrections(f), absent(f)], foot: ["desk.secret_note"] };
   const { voted } = vote;
   const not = vote.roll.filter((person) => voted[person] === undefined);

@@ -7,34 +7,44 @@ import { Key } from "../../hub/client/parts/Key.tsx";
 import { text } from "../../hub/client/catalogue.ts";
 import type { VotePart } from "../../hub/client/protocol.ts";
 import { type Figures, NO_HANDS, asksHands, handsOf, totalOf } from "./room-hands.ts";
+import "./room-hands.css";
 import type { Tablet } from "./tablet.ts";
 import { say } from "./words.ts";
 
 const CHOICES = [["in_favour", "words.for"], ["against", "words.against"], ["abstain", "words.abstain"]] as const;
 
 export function RoomHands({ tablet, vote }: { tablet: Tablet; vote: VotePart }): JSX.Element | null {
-  const { own, attendance } = tablet.live.parts;
-  const told = handsOf(own.value, vote);
+  const own = tablet.live.parts.own.value;
+  const told = handsOf(own, vote);
   const [figures, set] = useState<Figures>(told ?? NO_HANDS);
-  if (!asksHands(own.value, vote)) return null;
-  const present = Object.values(attendance.value?.people ?? {}).filter(({ room, kind }) => room === own.value?.room && kind === "online").length;
-  const report = (): void => void tablet.act(`hands:${vote.id}`, { do: "ReportHands", vote: vote.id, ...figures });
+  if (!asksHands(own, vote)) return null;
+  const present = own?.hands_due ?? 0;
+  if (present === 0) return <p class="room-hands">{say("tablet.hands_nobody")}</p>;
+  const count = totalOf(figures);
   const same = told !== undefined && CHOICES.every(([name]) => told[name] === figures[name]);
+  const off = same ? say("tablet.hands_same") : count === present ? undefined : say("tablet.hands_check");
+  const sum = same ? "tablet.hands_told" : count > present ? "tablet.hands_too_many" : count < present ? "tablet.hands_too_few" : "tablet.hands_all";
+  const report = (): void => void tablet.act(`hands:${vote.id}`, { do: "ReportHands", ...figures, vote: vote.id });
   return (
-    <form class="hands" onSubmit={(event) => { event.preventDefault(); report(); }}>
+    <div class="room-hands">
       <h2>{say("tablet.hands", { present })}</h2>
-      <div class="figures">
-        {CHOICES.map(([name, word]) => (
-          <label class="inp" key={name}><span>{text(word)}</span>
-            <input type="number" inputMode="numeric" min={0} max={present} required value={figures[name]} onInput={(event) => set({ ...figures, [name]: Number(event.currentTarget.value) })} />
-          </label>
-        ))}
-        <Key icon="hand" off={same ? say("tablet.hands_same") : totalOf(figures) > present ? say("tablet.hands_check") : undefined} onPress={report}>{say("tablet.hands_report")}</Key>
-      </div>
-      <p class="l" role="status">
-        {told && same && <><Icon name="done" />{say("tablet.hands_told", { count: totalOf(told) })}</>}
-        {totalOf(figures) > present && <b>{say("tablet.hands_too_many", { count: totalOf(figures), present })}</b>}
-      </p>
-    </form>
+      {CHOICES.map(([name, word]) => <Counter key={name} choice={text(word)} value={figures[name]} set={(value) => set({ ...figures, [name]: value })} />)}
+      <p class="sum" role="status">{same && <Icon name="done" />}{say(sum, { count, present })}</p>
+      <Key icon="hand" off={off} onPress={report}>{say("tablet.hands_report")}</Key>
+    </div>
+  );
+}
+
+function Counter({ choice, value, set }: { choice: string; value: number; set: (value: number) => void }): JSX.Element {
+  return (
+    <div class="counter">
+      <span>{choice}</span>
+      <Key label={say("tablet.hands_less", { choice })} onPress={() => set(Math.max(0, value - 1))}>−</Key>
+      <input
+        inputMode="numeric" maxLength={3} aria-label={choice} value={value} onFocus={(event) => event.currentTarget.select()}
+        onInput={(event) => set(Number(event.currentTarget.value.replace(/\D/gu, "")))}
+      />
+      <Key label={say("tablet.hands_more", { choice })} onPress={() => set(value + 1)}>+</Key>
+    </div>
   );
 }

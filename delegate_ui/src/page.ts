@@ -18,11 +18,16 @@ export function onTablets(vote: Pick<VotePart, "form">): boolean {
   return ON_TABLETS.has(vote.form);
 }
 
+/** Whether I vote on this device: at home in a show of hands too. */
+export function asksMe(vote: Pick<VotePart, "form">, own: OwnPart | undefined): boolean {
+  return own?.entitled === true && (onTablets(vote) || (vote.form === "hands" && own.hand_on_device === true));
+}
+
 /** An open vote covers the screen of whoever is on its roll, and of nobody else. */
 export function covers(vote: VotePart | undefined, own: OwnPart | undefined): boolean {
   // Whoever has left a vote that waits for its quorum must be able to read the call and check in again.
   if (vote?.halt && !["present", "late", "online"].includes(own?.attendance?.kind ?? "")) return false;
-  return vote?.stage === "open" && onTablets(vote) && own?.entitled === true;
+  return vote?.stage === "open" && asksMe(vote, own);
 }
 
 /** Where the sitting at hand stands, for the panel that says what happens now. */

@@ -11,9 +11,8 @@ export interface PastBallot { readonly word: string; readonly note?: string; rea
 /** Nothing for whoever is no delegate. */
 export function pastBallot(own: OwnPart | undefined, past: PastVoteShape): PastBallot | undefined {
   if (!own?.may_vote) return undefined;
-  if (!onTablets(past)) return { word: say("tablet.mine_unnamed") };
   const mine = own.past?.[past.id];
-  if (mine === undefined) return { word: text("words.absent") };
+  if (mine === undefined) return { word: onTablets(past) ? text("words.absent") : say("tablet.mine_unnamed") };
   if (!mine.cast) return { word: text("words.ballot_missed"), note: say("tablet.mine_none") };
   if (mine.choice === undefined) return { word: say("tablet.mine_secret"), note: say("tablet.mine_secret_hint"), mark: "lock" };
   const note = say(mine.changed ? "tablet.mine_changed" : "tablet.mine_at", { time: moment((mine.at ?? 0) / 1000) });

@@ -4,7 +4,7 @@ import type { MyBallot } from "../../hub/client/my-ballot.ts";
 import type { Ballot } from "../../hub/client/parts/ballot.ts";
 import type { OwnPart, PastVoteShape, VotePart } from "../../hub/client/protocol.ts";
 import { ballotShown } from "../../hub/client/told.ts";
-import { onTablets } from "./page.ts";
+import { asksMe } from "./page.ts";
 import type { Line, TabletKey } from "./words.ts";
 
 /** Whether the vote takes a ballot just now. */
@@ -37,7 +37,7 @@ export function hurry(mine: MyBallot, vote: VotePart, now: number): boolean {
 /** Why the vote does not ask me; undefined when it does. */
 export function whyNot(own: OwnPart, vote: VotePart): Line | undefined {
   if (vote.halt?.missing) return ["tablet.why_quorum_lost"];
-  if (vote.form === "hands") return ["tablet.why_hands"];
+  if (vote.form === "hands" && !own.hand_on_device) return ["tablet.why_hands"];
   if (vote.form === "paper") return ["tablet.why_paper"];
   if (own.entitled) return undefined;
   if (!own.roles.includes("delegate")) return ["tablet.why_no_delegate"];
@@ -61,7 +61,7 @@ const AFTERWARDS: ReadonlySet<VotePart["stage"]> = new Set(["counting", "closed"
 
 /** Whether my ballot's sentence belongs on the page's edge: after the close, while the vote is still shown. */
 export function concernsMe(vote: VotePart, own: OwnPart): boolean {
-  return onTablets(vote) && own.entitled && AFTERWARDS.has(vote.stage);
+  return asksMe(vote, own) && AFTERWARDS.has(vote.stage);
 }
 
 /** What the list of past votes says of one: its end, without what these eyes may not see. */

@@ -59,12 +59,13 @@ export function factsOf(parts: PartSignals, ballot: MyBallot, now: () => number)
   const speaking = own?.speaking === true;
   const ends = speaking ? parts.floor.value?.speech?.ends_at : undefined;
   const last = open?.closes_at === undefined ? undefined : open.closes_at - open.alarm_s * 1_000_000;
+  const presses = open?.form !== "hands" || own?.hand_on_device === true;
   const waiting = open !== undefined && own?.entitled === true && ballot.recorded === undefined;
   return {
     vote: open?.id,
-    mayVote: own?.entitled === true && open?.form !== "hands",
+    mayVote: own?.entitled === true && presses,
     recorded: ballot.recorded?.number ?? 0,
-    overdue: waiting && open.form !== "hands" && last !== undefined && now() >= last,
+    overdue: waiting && presses && last !== undefined && now() >= last,
     speaking,
     overTime: ends !== undefined && now() >= ends,
     notices: parts.notices.value?.order.length ?? 0,

@@ -178,8 +178,8 @@ function press(s: State, wish: Press): State {
   return { ...fresh, wish: same === wish.choice ? undefined : wish };
 }
 
-function standOf(vote: VotePart): Stand {
-  if (vote.form === "hands") return "none";
+function standOf(vote: VotePart, own: OwnPart | undefined): Stand {
+  if (vote.form === "hands" && !own?.hand_on_device) return "none";
   if (vote.stage === "prepared") return "before";
   if (vote.stage !== "open") return "over";
   return vote.interrupted_at === undefined ? "open" : "interrupted";
@@ -197,7 +197,7 @@ function looked(s: State, { vote, own, number, reach }: View): State {
     ...next,
     person, number, seen: reach, held: undefined, ready: true, view: ballot,
     secret: vote ? vote.form === "secret" : next.secret,
-    stand: vote ? standOf(vote) : "over",
+    stand: vote ? standOf(vote, own) : "over",
     entitled: own?.entitled ?? false,
   };
   if (next.acked !== undefined && next.acked.number <= number) next = { ...next, acked: undefined };

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, ClassVar
 
+from hub.meeting.hands_afar import added_anew, on_device
 from hub.meeting.kinds import Choice, Form, VoteStage
 from hub.meeting.people import Role
 from hub.meeting.vote_state import Press
@@ -45,8 +46,16 @@ def receiving_vote(meeting: Meeting, asked: Asked, name: str, form: Form) -> Vot
     return vote
 
 
+def form_pressed(vote: Vote | None, person: str) -> Form:
+    """Return the form that a vote must have to take somebody's choice by name."""
+    return Form.HANDS if on_device(vote, person) else Form.NAMED
+
+
 class CastBallot(Command, frozen=True):
-    """Press a choice in a named vote; `replaces` is the number of the press before it, or 0."""
+    """Press a choice in a named vote; `replaces` is the number of the press before it, or 0.
+
+    Whoever is alone with a device afar votes so in a show of hands too.
+    """
 
     allowed: ClassVar = frozenset({Role.DELEGATE})
     only_latest_device: ClassVar = True
@@ -55,7 +64,10 @@ class CastBallot(Command, frozen=True):
     replaces: int = 0
 
     def decide(self, meeting: Meeting, asked: Asked) -> list[Event]:
-        vote = receiving_vote(meeting, asked, self.vote, Form.NAMED)
+        form = form_pressed(meeting.votes.get(self.vote), asked.actor)
+        vote = receiving_vote(meeting, asked, self.vote, form)
+        if vote.entry and vote.entry.hall is None:
+            raise Refused("vote_too_late")  # the sums of all places are entered already
         recorded = vote.ballots.get(asked.actor)
         number, choice = (recorded.number, recorded.choice.value) if recorded else (0, "")
         if self.replaces != number:
@@ -72,7 +84,8 @@ class BallotCast(Event, frozen=True):
     choice: Choice
 
     def apply(self, meeting: Meeting, stamp: Stamp) -> Meeting:
-        return pressed(meeting, stamp, self.vote, self.person, self.choice)
+        after = pressed(meeting, stamp, self.vote, self.person, self.choice)
+        return added_anew(after, self.vote, stamp)
 
     def touches(self, meeting: Meeting) -> Iterable[str]:
         return (self.person,)

@@ -73,12 +73,13 @@ class EnterFigures(Command, frozen=True):
 
     `figures` are named as the fields of EnterHands, EnterPaper or EnterSheets, those of a sheet's
     lines as `high-0` or `line_invalid-0`. Whoever has entered paper before may leave figures out:
-    they stay as that person entered them.
+    they stay as that person entered them. `hall_only` is that of EnterHands.
     """
 
     allowed: ClassVar = SECOND_PERSON
     vote: str
     figures: dict[str, int]
+    hall_only: bool = False
 
     def decide(self, meeting: Meeting, asked: Asked) -> list[Event]:
         vote = counted_by(meeting, self.vote, self.room, asked.actor)
@@ -87,7 +88,8 @@ class EnterFigures(Command, frozen=True):
         if set(figures) != set(names_of(vote)):
             raise Refused("figures_incomplete")
         if vote.form is Form.HANDS:
-            return EnterHands(room=self.room, vote=vote.id, **figures).decide(meeting, asked)
+            hands = EnterHands(room=self.room, vote=vote.id, hall_only=self.hall_only, **figures)
+            return hands.decide(meeting, asked)
         alike = next((who for who, theirs in others.items() if theirs == figures), None)
         # Whoever has figures has emptied the box: nobody votes any more.
         closing = [VoteClosed(vote=vote.id, by="count")] if vote.stage is VoteStage.OPEN else []

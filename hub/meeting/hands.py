@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+from operator import lt
 from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace
 
+from hub.meeting.hands_afar import at_home, in_hall, with_afar
 from hub.meeting.kinds import Form, VoteStage
 from hub.meeting.people import Role
 from hub.meeting.vote_state import Counted, Entry
@@ -35,31 +37,41 @@ def vote_to_count(meeting: Meeting, name: str, room: str, *forms: Form) -> Vote:
     return vote
 
 
-def entered(meeting: Meeting, vote: Vote, counted: Counted) -> list[Event]:
+def entered(meeting: Meeting, vote: Vote, counted: Counted, hall: Counted | None = None) -> list[Event]:
     """Return the entry of a count, confirmed at once where no second person is asked for."""
     needs_second = meeting.settings.hands_confirmed_by_second or vote.form is Form.PAPER
-    events: list[Event] = [CountEntered(vote=vote.id, counted=counted)]
+    events: list[Event] = [CountEntered(vote=vote.id, counted=counted, hall=hall)]
     if not needs_second:
         events.append(CountConfirmed(vote=vote.id, entry=meeting.next_id))
     return events
 
 
 class EnterHands(Command, frozen=True):
-    """Enter how many raised their hands for each choice."""
+    """Enter how many raised their hands for each choice.
+
+    To figures of the `hall_only` the hands of remote rooms and of those at home are added, also
+    those that come later. Other figures are the sums of all places.
+    """
 
     allowed: ClassVar = OFFICE
     vote: str
     in_favour: int
     against: int
     abstain: int
+    hall_only: bool = False
 
     def decide(self, meeting: Meeting, asked: Asked) -> list[Event]:
         vote = vote_to_count(meeting, self.vote, self.room, Form.HANDS)
         counts = (self.in_favour, self.against, self.abstain)
-        present = frozen_of(vote).present
+        present = in_hall(vote) if self.hall_only else frozen_of(vote).present
         if min(counts) < 0 or sum(counts) > present:
             raise Refused("more_than_present", counted=sum(counts), present=present)
         counted = Counted(in_favour=self.in_favour, against=self.against, abstain=self.abstain)
+        if self.hall_only:
+            return entered(meeting, vote, with_afar(vote, counted), counted)
+        home = at_home(vote)
+        if any(map(lt, counts, (home.in_favour, home.against, home.abstain))):
+            raise Refused("home_left_out")
         return entered(meeting, vote, counted)
 
 
@@ -105,14 +117,16 @@ class CountEntered(Event, frozen=True):
     """One person has entered a count; it replaces an entry that was not confirmed.
 
     `by` is whose blind entry it was, where the same figures of a second person uncover it.
+    `hall` is what was entered, where `counted` has the hands from afar added to it.
     """
 
     vote: str
     counted: Counted
     by: str | None = None
+    hall: Counted | None = None
 
     def apply(self, meeting: Meeting, stamp: Stamp) -> Meeting:
-        entry = Entry(id=stamp.id, counted=self.counted, entered_by=self.by or stamp.actor)
+        entry = Entry(id=stamp.id, counted=self.counted, entered_by=self.by or stamp.actor, hall=self.hall)
         return with_vote(meeting, self.vote, entry=entry)
 
     def touches(self, meeting: Meeting) -> Iterable[str]:

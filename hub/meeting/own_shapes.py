@@ -19,6 +19,7 @@ class OwnPart(Shape, frozen=True):
     part from afar with devices they send from: whether they were let in. `hands` is what whoever
     looks after a remote room has reported of it. `past` is their ballots in votes that are over.
     Whoever `watches` may receive sound and picture, sends none and waits at no door.
+    In a show of hands, `hand_on_device` asks for a ballot, `hands_due` for so many of a room.
     """
 
     person: str
@@ -41,3 +42,5 @@ class OwnPart(Shape, frozen=True):
     hands: RoomHandsShape | None = None
     past: dict[str, PastBallotShape] | None = None
     watches: bool | None = None
+    hand_on_device: bool | None = None
+    hands_due: int | None = None

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
+from hub.meeting.hands_afar import on_device
 from hub.meeting.admission import own_admission
 from hub.meeting.closed import eyes_in, shut_out
 from hub.meeting.discussion import discussing_in
@@ -16,9 +17,9 @@ from hub.meeting.own_shapes import OwnPart
 from hub.meeting.past_ballots import own_past
 from hub.meeting.question_views import own_questions
 from hub.meeting.roll import own_attendance, whereabouts
-from hub.meeting.room_hands import own_hands
+from hub.meeting.room_hands import own_hands, own_hands_due
 from hub.meeting.shape import Shape
-from hub.meeting.vote_views import own_ballot, own_entitled, own_ready
+from hub.meeting.vote_views import own_ballot, own_entitled, own_ready, vote_before
 from hub.meeting.watchers import watches
 
 if TYPE_CHECKING:
@@ -71,5 +72,7 @@ def _doings(meeting: Meeting, person: str) -> dict[str, object]:
         "group_room": discussing_in(meeting, person),
         "admitted": own_admission(meeting, person),
         "watches": watches(meeting, person) or None,
+        "hand_on_device": on_device(vote_before(meeting, person), person) or None,
+        "hands_due": own_hands_due(meeting, person),
         "hands": own_hands(meeting, person),
     }

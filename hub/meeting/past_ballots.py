@@ -40,7 +40,7 @@ def _ballot(vote: Vote, person: str) -> PastBallotShape:
 
 def _of_roll(vote: Vote) -> Ballots:
     if vote.frozen is None or vote.form not in (Form.NAMED, Form.SECRET):
-        return {}
+        return {person: _ballot(vote, person) for person in vote.ballots}  # hands at home
     return {person: _ballot(vote, person) for person in vote.frozen.roll}
 
 

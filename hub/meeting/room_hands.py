@@ -1,9 +1,10 @@
-"""Hands raised in a remote room are counted there: its operator reports them, the desk adds up."""
+"""Hands raised in a remote room are counted there: its operator reports them, the hub adds up."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING, ClassVar
 
+from hub.meeting.hands_afar import added_anew, counted_at
 from hub.meeting.attendance import REMOTE
 from hub.meeting.conditions import business_room
 from hub.meeting.hands import vote_to_count
@@ -39,7 +40,7 @@ class ReportHands(Command, frozen=True):
         place = _looked_after(meeting, asked.actor)
         vote = vote_to_count(meeting, self.vote, business_room(meeting, place), Form.HANDS)
         counts = (self.in_favour, self.against, self.abstain)
-        present = there(meeting, vote, place)
+        present = len(counted_at(vote, place))
         if min(counts) < 0 or sum(counts) > present:
             raise Refused("more_than_present", counted=sum(counts), present=present)
         counted = Counted(in_favour=self.in_favour, against=self.against, abstain=self.abstain)
@@ -57,15 +58,17 @@ class HandsReported(Event, frozen=True):
 
     def apply(self, meeting: Meeting, stamp: Stamp) -> Meeting:
         hands = {**meeting.votes[self.vote].hands, self.place: self.counted}
-        return with_vote(meeting, self.vote, hands=hands)
+        return added_anew(with_vote(meeting, self.vote, hands=hands), self.vote, stamp)
 
     def touches(self, meeting: Meeting) -> Iterable[str]:
         return (key for key, one in meeting.people.items() if one.room == self.place)
 
 
-def there(meeting: Meeting, vote: Vote, place: str) -> int:
-    """Return how many of a vote's roll take part from a room."""
-    return sum(whereabouts(meeting, who) == place for who in frozen_of(vote).roll)
+def own_hands_due(meeting: Meeting, person: str) -> int | None:
+    """Return how many hands somebody who looks after a remote room has to count, if any."""
+    known = meeting.people[person]
+    vote = vote_before(meeting, person) if Role.ROOM_OPERATOR in known.roles else None
+    return (len(counted_at(vote, known.room)) or None) if vote else None
 
 
 def own_hands(meeting: Meeting, person: str) -> RoomHandsShape | None:

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace
 
+from hub.meeting.hands_afar import places_of
 from hub.meeting.attendance import present_delegates, quorum_needed, total_delegates
 from hub.meeting.committee import committee_for
 from hub.meeting.conditions import checked_text, open_sitting
@@ -273,6 +274,7 @@ class VoteOpened(Event, frozen=True):
             base=self.base,
             needed=self.needed,
             shut_out=delegates_shut_out(meeting),
+            afar=places_of(meeting, self.roll) if vote.form is Form.HANDS else {},
         )
         meeting = with_vote(
             meeting,

@@ -81,6 +81,18 @@ class SubjectShape(Shape, frozen=True):
     part: str | None = None
 
 
+class HandsAfarShape(Shape, frozen=True):
+    """Where hands are to be counted: how many in the hall and in each remote room.
+
+    `home` is what was pressed on own devices, `missing` who has not pressed there.
+    """
+
+    in_hall: int
+    rooms: dict[str, int]
+    missing: tuple[str, ...]
+    home: RoomHandsShape | None = None
+
+
 class VotePart(Shape, frozen=True):
     """Part `vote`: the room's vote from prepared to declared or annulled.
 
@@ -133,6 +145,7 @@ class VotePart(Shape, frozen=True):
     tally: TallyShape | None = None
     entry: EntryShape | None = None
     hands: dict[str, RoomHandsShape] | None = None
+    afar: HandsAfarShape | None = None
     result: ResultShape | None = None
     sheet: SheetShape | None = None
     sheet_result: SheetResultShape | None = None

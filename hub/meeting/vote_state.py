@@ -89,6 +89,7 @@ class Entry(Struct, frozen=True, kw_only=True):
     counted: Counted
     entered_by: str
     confirmed_by: str | None = None
+    hall: Counted | None = None  # what was entered, where the hands from afar are added to it
 
 
 class Frozen(Struct, frozen=True, kw_only=True):
@@ -100,6 +101,7 @@ class Frozen(Struct, frozen=True, kw_only=True):
     base: int
     needed: int
     shut_out: int = 0  # of those not on the roll: had come, but not into the closed sitting
+    afar: dict[str, str] = {}  # in a show of hands: where those outside the hall are counted
 
     @property
     def present(self) -> int:

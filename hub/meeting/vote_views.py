@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from typing import TYPE_CHECKING, Any
 
+from hub.meeting.hands_afar import OWN_DEVICE, at_home, counted_at, in_hall
 from hub.meeting import vote_shapes
 from hub.meeting.closed import sits_in_private
 from hub.meeting.kinds import Form, Visibility, VoteStage
@@ -188,8 +190,21 @@ def _workings(vote: Vote, sees: VoteSight) -> dict[str, Any]:
         "corrections": corrections or None,
         "entry": _entry(vote.entry) if vote.entry else None,
         "hands": {place: hands_shape(vote.id, one) for place, one in vote.hands.items()} or None,
+        "afar": _afar(vote),
         "sheet_entries": entries_shape(vote),
     }
+
+
+def _afar(vote: Vote) -> vote_shapes.HandsAfarShape | None:
+    if vote.frozen is None or not vote.frozen.afar:
+        return None
+    alone = counted_at(vote, OWN_DEVICE)
+    return vote_shapes.HandsAfarShape(
+        in_hall=in_hall(vote),
+        rooms=dict(Counter(room for room in vote.frozen.afar.values() if room != OWN_DEVICE)),
+        missing=tuple(who for who in alone if who not in vote.ballots),
+        home=hands_shape(vote.id, at_home(vote)) if alone else None,
+    )
 
 
 def hands_shape(vote: str, counted: Counted) -> vote_shapes.RoomHandsShape:

@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections import Counter, defaultdict
 from typing import TYPE_CHECKING
 
+from hub.meeting.hands_afar import added, counted_at, hands_of, in_hall
 from hub.meeting.attendance import quorum_needed
-from hub.meeting.ballots import BallotCast
+from hub.meeting.ballots import BallotCast, form_pressed
 from hub.meeting.corrections import CorrectionConfirmed, CorrectionEntered
 from hub.meeting.hands import CountConfirmed, CountEntered
 from hub.meeting.kinds import Base, Choice, Form, VoteStage
@@ -39,7 +40,7 @@ class Recount:
     def __init__(self, boxes: Mapping[str, Box]) -> None:
         self._boxes = boxes
         self._pressed: defaultdict[str, dict[str, Choice]] = defaultdict(dict)
-        self._entered: dict[str, Counted] = {}
+        self._entered: dict[str, CountEntered] = {}
         self._counted: dict[str, Tally] = {}
         self._sheets = SheetRecount(boxes)
         self._last: dict[str, int] = {}
@@ -83,7 +84,7 @@ class Recount:
                 return wrong_opening(opened, vote)
             case BallotCast() as cast:
                 self._pressed[vote.id][cast.person] = cast.choice
-                return not_taken(step, vote, cast.person, Form.NAMED)
+                return not_taken(step, vote, cast.person, form_pressed(vote, cast.person))
             case SecretBallotGiven() as given:
                 return not_taken(step, vote, given.person, Form.SECRET)
             case CorrectionEntered() as entry:
@@ -91,7 +92,7 @@ class Recount:
             case CorrectionConfirmed() as confirmed:
                 return self._corrected(step, vote, confirmed)
             case CountEntered() as count:
-                self._entered[vote.id] = count.counted
+                self._entered[vote.id] = count
                 return "" if vote.form in COUNTED_BY_PEOPLE and vote.tally is None else "entry"
             case CountConfirmed() as confirmed:
                 return self._confirmed(step, vote, confirmed)
@@ -118,7 +119,11 @@ class Recount:
         second = step.before.settings.hands_confirmed_by_second or vote.form is Form.PAPER
         if second and vote.entry.entered_by == step.stamp.actor:
             return "second_person"
-        counted = self._entered[vote.id]
+        counted, hall = self._entered[vote.id].counted, self._entered[vote.id].hall
+        if hall is not None:
+            if overcounted(vote, hall):
+                return "tally"
+            counted = added(hall, hands_of(self._pressed[vote.id].values()), *vote.hands.values())
         self._counted[vote.id] = tally_of(
             vote,
             in_favour=counted.in_favour,
@@ -153,6 +158,13 @@ class Recount:
             return "result"
         result = step.after.votes[vote.id].result
         return "" if result and result.digest == step.stamp.previous else "result"
+
+
+def overcounted(vote: Vote, hall: Counted) -> bool:
+    """Say whether the hall or a remote room has more hands than it had people."""
+    rooms = ((one, len(counted_at(vote, place))) for place, one in vote.hands.items())
+    places = ((hall, in_hall(vote)), *rooms)
+    return any(one.in_favour + one.against + one.abstain > people for one, people in places)
 
 
 def unfounded(step: Step, vote: Vote) -> str:

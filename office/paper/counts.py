@@ -35,7 +35,7 @@ def enter(ask: Ask) -> Response:
     vote = counted_vote(ask, found)
     try:
         numbers = {field: _number(ask, field) for field in FIELDS[vote.form]}
-        do(ask, found, _command(vote, numbers))
+        do(ask, found, _command(vote, numbers, hall_only="hall_only" in ask.form))
     except Refused as refusal:
         return _front(ask, found, refusal, vote.id)
     return ask.go(f"{found.path}/counts?saved")
@@ -53,7 +53,7 @@ def confirm(ask: Ask) -> Response:
     return ask.go(f"{found.path}/counts?saved")
 
 
-def _command(vote: Vote, numbers: dict[str, int]) -> EnterHands | EnterPaper:
+def _command(vote: Vote, numbers: dict[str, int], *, hall_only: bool) -> EnterHands | EnterPaper:
     if vote.form is Form.HANDS:
         return EnterHands(
             vote=vote.id,
@@ -61,6 +61,7 @@ def _command(vote: Vote, numbers: dict[str, int]) -> EnterHands | EnterPaper:
             in_favour=numbers["in_favour"],
             against=numbers["against"],
             abstain=numbers["abstain"],
+            hall_only=hall_only,
         )
     return EnterPaper(
         vote=vote.id,

@@ -1,0 +1,42 @@
+/** The door on this desk: its bell, and the word to those who wait that their name really stands on the screen. */
+
+import { computed, effect } from "@preact/signals";
+import { ring, wakeSound } from "../../hub/client/alarm.ts";
+import type { Desk } from "./desk.ts";
+import { MOST_AT_ONCE, hasDoor, watchDoor } from "./door.ts";
+
+/** A crowd that comes together rings once. */
+const REST_MS = 2000;
+const LOOK_MS = 500;
+
+export function keepDoor({ live, facts }: Desk): void {
+  const keeps = computed(() => hasDoor(facts.value));
+  let rung = -Infinity;
+  const bell = (): void => {
+    if (!keeps.peek() || performance.now() - rung < REST_MS) return;
+    rung = performance.now();
+    ring("door");
+  };
+  const referred = computed(() => ({
+    waiting: Object.values(live.media.door.value).flatMap((wait) => (wait.referred ? [String(wait.referred)] : [])),
+  }));
+  effect(() => { if (keeps.value) wakeSound(); });
+  watchDoor(live.media.link, bell);
+  watchDoor(referred, () => { if (!facts.peek().own?.roles.includes("presiding")) bell(); });
+  setInterval(() => {
+    const unseen = Object.entries(live.media.door.peek()).filter(([, wait]) => wait.seen === undefined).map(([key]) => key);
+    const parties = unseen.filter(inSight).slice(0, MOST_AT_ONCE);
+    if (parties.length > 0) live.media.say({ say: "saw", parties });
+  }, LOOK_MS);
+}
+
+function inSight(key: string): boolean {
+  return document.visibilityState === "visible" && [...document.querySelectorAll(`[data-waits="${CSS.escape(key)}"]`)].some(standsWhole);
+}
+
+/** Not cut off, scrolled away or covered: both ends of each of its lines are what a finger would meet. */
+function standsWhole(name: Element): boolean {
+  const lines = [...name.getClientRects()];
+  return lines.length > 0 && lines.every(({ left, right, top, height }) =>
+    [left + 1, right - 1].every((x) => document.elementFromPoint(x, top + height / 2) === name));
+}
