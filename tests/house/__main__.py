@@ -6,7 +6,7 @@ import sys
 from itertools import chain
 from pathlib import Path
 
-from tests.house import folders, generated, locks, sizes, words
+from tests.house import flags, folders, generated, locks, sizes, words
 from tests.house.sources import tracked
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -23,6 +23,7 @@ def main(arguments: list[str]) -> int:
             words.problems(ROOT, sources),
             locks.problems(ROOT),
             folders.problems(ROOT, sources),
+            flags.problems(ROOT, sources),
             generated.problems(ROOT),
         )
     )

@@ -216,13 +216,16 @@ class Hub:
             self.process.wait()
         self.engine.dispose()
 
+    def trust(self) -> ssl.SSLContext | None:
+        """Over HTTPS only what the hub's own authority vouches for is the hub."""
+        if not self.url.startswith("https"):
+            return None
+        return ssl.create_default_context(cafile=authority_file(self.data / "keys"))
+
     def _answers(self) -> bool:
         try:
-            # Over HTTPS only what the hub's own authority vouches for is the hub.
-            own = authority_file(self.data / "keys") if self.url.startswith("https") else None
-            context = ssl.create_default_context(cafile=own) if own else None
             asked = f"{self.url}/healthz"
-            with urllib.request.urlopen(asked, timeout=2, context=context) as answer:
+            with urllib.request.urlopen(asked, timeout=2, context=self.trust()) as answer:
                 return bool(answer.status == 200)
         except (URLError, OSError):
             return False

@@ -22,18 +22,13 @@ if TYPE_CHECKING:
 ORIGIN = (
     "https://thiet-bi.test/"  # answered by the test itself; browsers hand out no camera without
 )
-FLAGS = [
-    "--use-fake-ui-for-media-stream",
-    "--use-fake-device-for-media-stream=fps=8",  # 20 take half of a small machine
-    "--allow-loopback-in-peer-connection",
-    "--disable-features=WebRtcHideLocalIpsWithMdns",
-    "--autoplay-policy=no-user-gesture-required",
-]
+FLAGS = ["--use-fake-device-for-media-stream=fps=8"]  # 20 take half of a small machine
 SCRIPT = """<!doctype html><meta charset=utf-8><video autoplay playsinline muted></video><script>
 const pc = new RTCPeerConnection({bundlePolicy: "max-bundle"});
 const sound = new AudioContext();
 const film = document.querySelector("video");
 let canvas, analyser;
+onclick = () => sound.resume();
 
 function tone(hertz) {
   const voice = new OscillatorNode(sound, {frequency: hertz});
@@ -236,13 +231,19 @@ async def talking_browser(sound: Path, *more: str) -> AsyncIterator[Browser]:
         yield browser
 
 
+async def touch(page: Page) -> None:
+    """Click once, as whoever sets up a wall does: a browser plays no sound before that."""
+    await page.mouse.click(1, 1)
+
+
 async def a_device(browser: Browser, who: str) -> BrowserDevice:
     """Return a participant's device with a page open."""
-    page = await (await browser.new_context(ignore_https_errors=True)).new_page()
+    page = await (await browser.new_context(permissions=["camera", "microphone"])).new_page()
 
     async def answer(route: Any) -> None:
         await route.fulfill(body=SCRIPT, content_type="text/html")
 
     await page.route(ORIGIN, answer)
     await page.goto(ORIGIN)
+    await touch(page)
     return BrowserDevice(page, Party(person=who))

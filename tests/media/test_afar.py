@@ -23,7 +23,7 @@ from tests.delegate_ui.sitting import (
 )
 from tests.media import recorded
 from tests.media.from_afar import discussing
-from tests.media.pages import talking_browser
+from tests.media.pages import talking_browser, touch
 from tests.media.test_browsers import a_tone
 from tests.media.through_hub import Hall, HybridScreen, a_hall
 from tests.pace import PATIENCE_MS
@@ -96,6 +96,8 @@ class Screens:
         page.set_default_timeout(PATIENCE_MS)
         page.on("pageerror", lambda error: self.complaints.append(str(error)))
         await page.goto(f"{url}{path}")
+        if door is Door.WALL:
+            await touch(page)
         return page
 
     async def close(self) -> None:

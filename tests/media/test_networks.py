@@ -12,15 +12,17 @@ from typing import TYPE_CHECKING, Any
 import pytest
 import pytest_asyncio
 
+from hub.auth.certificates import authority_file
 from hub.auth.doors import Door
 from hub.meeting.admission import Admit
 from hub.meeting.floor import GiveFloorTo
-from tests.browsing import WHOLE, started
+from tests.browsing import CHROMIUM, WHOLE, started
 from tests.delegate_ui.conftest import RESTED
 from tests.delegate_ui.sitting import CHAIR, REMOTE
+from tests.elsewhere.devices import install_authority
 from tests.media.from_afar import discussing
 from tests.media.networks import Ear, Network, a_network, everywhere
-from tests.media.pages import FLAGS, talking_browser
+from tests.media.pages import FLAGS, touch
 from tests.media.test_browsers import a_tone
 from tests.media.through_hub import Hall, reached
 
@@ -63,11 +65,13 @@ async def afar(tmp_path_factory: pytest.TempPathFactory, bundled: None) -> Async
     async with AsyncExitStack() as stack:
         network = stack.enter_context(a_network())
         hall = await stack.enter_async_context(a_far_hall(folder, network))
-        near = await stack.enter_async_context(talking_browser(a_tone(folder)))
-        far = await stack.enter_async_context(a_far_browser(folder, network, hall))
-        home = f"http://{network.home}:{hall.hub.port}"
+        near = await stack.enter_async_context(a_browser(folder / "near", CHROMIUM, hall))
+        there = network.browser(folder)
+        far = await stack.enter_async_context(a_browser(folder / "far", there, hall))
+        home = f"https://{network.home}:{hall.hub.port}"
         tablet = await a_page(hall, far, f"{home}/tablet", REMOTE, Door.SEAT)
         wall = await a_page(hall, near, f"{hall.hub.url}/display", "W1", Door.WALL)
+        await touch(wall)
         await speaks(hall, tablet)
         one = Afar(hall, network, tablet, Ear(wall))
         await one.ear.listen(TONE)
@@ -78,29 +82,28 @@ async def afar(tmp_path_factory: pytest.TempPathFactory, bundled: None) -> Async
 async def a_far_hall(folder: Path, network: Network) -> AsyncIterator[Hall]:
     """Give a hub that is reached from afar, in the middle of a discussion."""
     hosts = f"127.0.0.1,{network.home}"
-    async with Hall(folder, NGHITRUONG_MEDIA_HOSTS=hosts) as hall:
+    async with Hall(folder, NGHITRUONG_MEDIA_HOSTS=hosts, NGHITRUONG_TLS="true") as hall:
         hub = hall.hub
         hub.launch = everywhere
-        origins = (f"http://{host}:{hub.port}" for host in ("127.0.0.1", network.home))
+        origins = (f"https://{host}:{hub.port}" for host in ("127.0.0.1", network.home))
         hub.environment["NGHITRUONG_ORIGINS"] = ",".join(origins)
         yield await discussing(hall)
 
 
 @asynccontextmanager
-async def a_far_browser(folder: Path, network: Network, hall: Hall) -> AsyncIterator[Browser]:
-    """Give a browser that stands in the other place."""
-    home = f"http://{network.home}:{hall.hub.port}"
-    more = [f"--use-file-for-fake-audio-capture={a_tone(folder)}"]
-    more += [f"--unsafely-treat-insecure-origin-as-secure={home}", *FLAGS]
-    options = WHOLE | {"executable_path": network.browser(folder), "args": [*WHOLE["args"], *more]}
-    async with started(options) as browser:
+async def a_browser(home: Path, command: Path, hall: Hall) -> AsyncIterator[Browser]:
+    """Give a browser that trusts the hub's authority: without HTTPS it hands out no camera."""
+    install_authority(home, authority_file(hall.hub.data / "keys"))
+    flags = [*WHOLE["args"], *FLAGS, f"--use-file-for-fake-audio-capture={a_tone(home)}"]
+    own = {**os.environ, "HOME": str(home)}
+    async with started({"executable_path": command, "args": flags, "env": own}) as browser:
         yield browser
 
 
 async def a_page(hall: Hall, browser: Browser, address: str, person: str, door: Door) -> Page:
     """Return somebody's screen."""
     context = await browser.new_context(permissions=["camera", "microphone"])
-    cookies = await asyncio.to_thread(hall.hub.cookies, person, door, f"{person}-far")
+    cookies = await asyncio.to_thread(hall.cookies, person, door, f"{person}-far")
     await context.add_cookies(
         [{"name": name, "value": value, "url": address} for name, value in cookies.items()]
     )

@@ -63,6 +63,10 @@ HEARS = """(where) => {
 }"""
 MOVES = """(where) =>
   document.querySelector(where)?.getVideoPlaybackQuality().totalVideoFrames > 5"""
+# No test can press the browser's own chooser of screens, so the camera stands in for its answer.
+CHOOSE_A_SCREEN = """() => {
+  navigator.mediaDevices.getDisplayMedia = () => navigator.mediaDevices.getUserMedia({video: true});
+}"""
 HAS_PICTURE = "(where) => document.querySelector(where)?.videoWidth > 0"
 
 
@@ -145,6 +149,7 @@ async def seen_at_the_desk(desk: Page) -> None:
 
 async def shows_a_screen(tablet: Page, wall: Page, chair: HybridScreen) -> None:
     """The room shows a screen, and as soon as the floor is over it does not any more."""
+    await tablet.evaluate(CHOOSE_A_SCREEN)
     await tablet.get_by_role("button", name="Chiếu màn hình").click()
     await tablet.get_by_text("Cả phòng họp đang thấy màn hình này").wait_for()
     await wall.wait_for_function(MOVES, arg=".w-on-screen .w-picture .film")

@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING, Any, Self
 from hub.auth import sessions
 from hub.auth.audit import By
 from hub.demo.screen import SocketScreen
+from hub.web.visit import cookie_of
 from tests.hub.forked import ForkedHub
 from tests.hub.served import DOORS, Hub, free_port
 from tests.media.devices import Device, until
@@ -131,13 +132,19 @@ class Hall:
         """Kill the media process as a power cut would, or one of several."""
         os.kill(media_process(self.hub.data, share), signal.SIGKILL)
 
+    def cookies(self, person: str, door: Door, device: str) -> dict[str, str]:
+        """Sign somebody in; over HTTPS the cookie has another name."""
+        (token,) = self.hub.cookies(person, door, device).values()
+        return {cookie_of(door, secure=self.hub.url.startswith("https")): token}
+
     async def screen(
         self, person: str, kind: str = "tablet", device: str = "", door: Door | None = None
     ) -> HybridScreen:
         """Return a screen of somebody."""
-        cookies = self.hub.cookies(person, door or DOORS[kind], device or person)
+        cookies = self.cookies(person, door or DOORS[kind], device or person)
         url = f"{self.hub.url.replace('http', 'ws')}/live?screen={kind}"
-        screen = await self._stack.enter_async_context(HybridScreen(url, cookies))
+        made = HybridScreen(url, cookies, self.hub.url, ssl=self.hub.trust())
+        screen = await self._stack.enter_async_context(made)
         self._stack.push_async_callback(_closed, screen)
         return screen
 
