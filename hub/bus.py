@@ -29,6 +29,7 @@ class Topic(StrEnum):
     PRESENCE = "presence"  # the screens before one of them
     REVOKED = "revoked"  # a session that ended
     WATCH = "watch"  # how one of them fares
+    DOOR = "door"  # who waits to be let in, and who has seen them
     BEAT = "beat"  # that the bus carries
 
 

@@ -42,7 +42,8 @@ class Subscribe(FromScreen, frozen=True, tag="subscribe"):
     Its sections are, in this order, so many places on the stage (a picture and a voice each), so
     many other voices, so many small pictures, and one for a screen that somebody shares. In the
     hall no voices are offered: people there hear with their ears. Said again for the same `tab`,
-    another way to the device is taken.
+    another way to the device is taken. With `door`, whoever may let people in gets the small
+    pictures of those who wait, as named by `look`, and nothing else.
     """
 
     id: CommandId
@@ -51,6 +52,7 @@ class Subscribe(FromScreen, frozen=True, tag="subscribe"):
     voices: Annotated[int, Meta(ge=0, le=MOST_VOICES)] = 4
     faces: Annotated[int, Meta(ge=0, le=MOST_FACES)] = 0
     screen: Annotated[int, Meta(ge=0, le=1)] = 0
+    door: bool = False
 
 
 class Answer(FromScreen, frozen=True, tag="answer"):
@@ -168,9 +170,13 @@ class Link(FromHub, frozen=True, tag="link"):
 
 
 class Saw(FromScreen, frozen=True, tag="saw"):
-    """Say, as somebody who may let people in, whose names at the door stand on a visible desk."""
+    """Say, as somebody who may let people in, whose names at the door stand on a visible desk.
+
+    With `refer` they are left to the secretariat instead, whose desks ring again.
+    """
 
     parties: Annotated[tuple[PartyKey, ...], Meta(max_length=MOST_AT_ONCE)]
+    refer: bool = False
 
 
 class SeenShape(Struct, frozen=True, kw_only=True):
@@ -182,11 +188,15 @@ class SeenShape(Struct, frozen=True, kw_only=True):
 
 
 class WaitShape(Struct, frozen=True, kw_only=True, omit_defaults=True):
-    """Since when somebody waits at the door; whoever `listens` has no microphone."""
+    """Since when somebody waits at the door; whoever `listens` has no microphone.
+
+    `referred` is when they were last left to the secretariat.
+    """
 
     since: int
     seen: SeenShape | None = None
     listens: bool = False
+    referred: int = 0
 
 
 class Door(FromHub, frozen=True, tag="door"):

@@ -10,6 +10,7 @@ import { DangerKey, Key } from "../../hub/client/parts/Key.tsx";
 import { PersonLine } from "../../hub/client/parts/Rows.tsx";
 import { type Afar, afarOf, linkWord } from "./afar.ts";
 import type { Desk } from "./desk.ts";
+import { admitting } from "./door.ts";
 import { Side } from "./RightColumn.tsx";
 import { say } from "./words.ts";
 
@@ -63,11 +64,6 @@ function OnStage({ stream, name }: { stream: MediaStream; name: string }): JSX.E
       <figcaption>{name}</figcaption>
     </figure>
   );
-}
-
-function admitting(list: readonly Afar[]): { do: "Admit"; people: string[]; places: string[] } {
-  const of = (kind: Afar["kind"]): string[] => list.filter((one) => one.kind === kind).map(({ id }) => id);
-  return { do: "Admit", people: of("person"), places: of("room") };
 }
 
 function Line({ desk, one, film }: { desk: Desk; one: Afar; film: MediaStream | undefined }): JSX.Element {

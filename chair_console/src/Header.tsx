@@ -6,12 +6,12 @@ import { hour, moment, of } from "../../hub/client/format.ts";
 import { linkShown } from "../../hub/client/told.ts";
 import { Icon, Logo } from "../../hub/client/parts/Icon.tsx";
 import { LinkState } from "../../hub/client/parts/LinkState.tsx";
-import { afarOf } from "./afar.ts";
 import type { SittingShape } from "../../hub/client/protocol.ts";
 import { whenHeld } from "./closing.ts";
 import { oneCopy } from "./copies.ts";
 import { delay, delayWords, forecast } from "./delay.ts";
 import type { Desk } from "./desk.ts";
+import { DoorFact } from "./DoorFact.tsx";
 import { type Facts, inGroup, nameOf, presidingOf, shortName, sittingOf } from "./facts.ts";
 import { unanswered } from "./notices.ts";
 import { recordingTrouble } from "./recording.ts";
@@ -27,7 +27,7 @@ export function Header({ desk }: { desk: Desk }): JSX.Element {
       <div class="facts">
         <Present desk={desk} f={f} />
         <Behind desk={desk} f={f} />
-        <Door desk={desk} f={f} />
+        <DoorFact desk={desk} f={f} />
         <Bell desk={desk} f={f} />
         <button type="button" class="fact time" onClick={() => desk.show("devices")}>
           <b><Time desk={desk} /></b>
@@ -111,20 +111,6 @@ function Behind({ desk, f }: { desk: Desk; f: Facts }): JSX.Element {
     <button type="button" class={`fact pace${late ? " late" : ""}`} onClick={() => { desk.wide.value = !desk.wide.value; }}>
       <b>{told(words)}</b>
       <span>{say("desk.forecast", { time: hour(end / 1000) })}</span>
-    </button>
-  );
-}
-
-function Door({ desk, f }: { desk: Desk; f: Facts }): JSX.Element {
-  const names = afarOf(f, desk.live.media.link.value).filter(({ waits }) => waits).map(({ name }) => name);
-  const count = names.length;
-  return (
-    <button type="button" class={`fact r door${count > 0 ? " on" : ""}`} onClick={() => desk.show("afar")}>
-      <Icon name="door" />
-      <span aria-live="polite">
-        <b>{say(count > 0 ? "desk.door_waiting" : "desk.door", { count })}</b>
-        <span>{count > 0 ? names.join(", ") : say(f.fresh ? "desk.door_empty" : "desk.door_unknown")}</span>
-      </span>
     </button>
   );
 }

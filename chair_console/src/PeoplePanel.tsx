@@ -67,7 +67,7 @@ export function PeoplePanel({ desk }: { desk: Desk }): JSX.Element {
 
 function pick(desk: Desk, person: PersonShape): void {
   const errand = desk.person.value;
-  if (errand === "home") desk.run({ open: { is: "ask", asking: changePlace(desk.facts.value, person) } });
+  if (errand === "home") for (const { does } of changePlace(desk.facts.value, person.id)) desk.run(does);
   if (errand === "mandate" && person.mandate) desk.run({ open: { is: "ask", asking: endMandate(person) } });
   if (errand !== EXPLAIN) return desk.show("person", person.id);
   desk.run({ command: { do: "GiveFloorTo", person: person.id } });

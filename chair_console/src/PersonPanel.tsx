@@ -36,13 +36,11 @@ function acts(f: Facts, id: string): readonly Act[] {
   return all.filter(({ command }) => f.may(command.do));
 }
 
-function Changes({ desk, f, person }: { desk: Desk; f: Facts; person: PersonShape }): JSX.Element | null {
-  if (inGroup(f) || !f.may("AttendFromHome")) return null;
-  const place = changePlace(f, person);
+function Mandate({ desk, f, person }: { desk: Desk; f: Facts; person: PersonShape }): JSX.Element | null {
+  if (inGroup(f) || !f.may("EndMandate") || !person.mandate) return null;
   return (
     <div class="part">
-      <Key icon="home" onPress={() => desk.run({ open: { is: "ask", asking: place } })}>{told(place.danger)}</Key>
-      {f.may("EndMandate") && person.mandate && <DangerKey icon="leave" onPress={() => desk.run({ open: { is: "ask", asking: endMandate(person) } })}>{say("desk.end_mandate")}</DangerKey>}
+      <DangerKey icon="leave" onPress={() => desk.run({ open: { is: "ask", asking: endMandate(person) } })}>{say("desk.end_mandate")}</DangerKey>
     </div>
   );
 }
@@ -58,6 +56,7 @@ export function PersonPanel({ desk }: { desk: Desk }): JSX.Element {
         {f.fresh && (
           <div class="acts">
             {acts(f, id).map(({ label, icon, command, done }) => <Key key={label[0]} icon={icon} danger={command.do === "CutMicrophone"} off={done ? say("desk.registered") : undefined} onPress={() => desk.run({ command })}>{told(label)}</Key>)}
+            {changePlace(f, id).map(({ label, icon, does }) => <Key key={label[0]} icon={icon} onPress={() => desk.run(does)}>{told(label)}</Key>)}
             {f.may("EnterCorrection") && f.vote?.form === "named" && f.vote.roll?.includes(id) && f.vote.declared_at === undefined && (
               <Key icon="page" onPress={() => desk.run({ open: { is: "correct", person: id } })}>{say("desk.enter_correction")}</Key>
             )}
@@ -65,7 +64,7 @@ export function PersonPanel({ desk }: { desk: Desk }): JSX.Element {
         )}
         {f.fresh && f.may("RecordAttendance") && <Attendance key={id} desk={desk} f={f} id={id} />}
         {f.fresh && f.may("SendMessage") && <Message key={`m${id}`} desk={desk} id={id} />}
-        {f.fresh && person && <Changes desk={desk} f={f} person={person} />}
+        {f.fresh && person && <Mandate desk={desk} f={f} person={person} />}
       </div>
     </Side>
   );

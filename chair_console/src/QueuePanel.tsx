@@ -5,10 +5,12 @@ import { Icon } from "../../hub/client/parts/Icon.tsx";
 import { Key } from "../../hub/client/parts/Key.tsx";
 import { Menu, type MenuAct } from "../../hub/client/parts/Menu.tsx";
 import { PersonLine, QueueRow } from "../../hub/client/parts/Rows.tsx";
+import type { RequestShape } from "../../hub/client/protocol.ts";
 import type { Desk } from "./desk.ts";
 import { type Facts, nameOf, queueOf, sittingOf, waitingOf } from "./facts.ts";
 import { type RowAct, queueFacts, rowActs, skippedActs, spokenWords } from "./queue.ts";
 import { shortGroup } from "./lists.ts";
+import { changePlace } from "./person-acts.ts";
 import { Side } from "./RightColumn.tsx";
 import { offBecause, offWhileStale } from "./why-not.ts";
 import { say, told } from "./words.ts";
@@ -19,6 +21,7 @@ const menu = (desk: Desk, acts: readonly RowAct[]): MenuAct[] =>
 export function QueuePanel({ desk }: { desk: Desk }): JSX.Element {
   const f = desk.facts.value;
   const queue = waitingOf(f);
+  const acts = (request: RequestShape): RowAct[] => [...rowActs(f, request), ...changePlace(f, request.person)];
   return (
     <Side desk={desk} title={say("desk.queue")} note={String(queue.length)} head={<Registration desk={desk} f={f} />} foot={listKeys(desk, f)}>
       <div class="rows" tabIndex={0} role="group">
@@ -27,7 +30,7 @@ export function QueuePanel({ desk }: { desk: Desk }): JSX.Element {
             <QueueRow
               key={request.id} place={index + 1} name={nameOf(f, request.person)} facts={queueFacts(f, request).map(told)}
               remote={request.remote} debate={request.kind === "debate"} first={index === 0}
-              {...(f.fresh && rowActs(f, request).length > 0 ? { acts: menu(desk, rowActs(f, request)) } : {})}
+              {...(f.fresh && acts(request).length > 0 ? { acts: menu(desk, acts(request)) } : {})}
             />
           ))}
         </ol>

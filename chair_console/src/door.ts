@@ -1,7 +1,9 @@
 /** The door of those who take part from afar: who waits before it, and one bell for whoever comes. */
 
 import { type ReadonlySignal, effect } from "@preact/signals";
-import type { Link } from "../../hub/client/protocol.ts";
+import type { Admit, Door, Link } from "../../hub/client/protocol.ts";
+import type { Afar } from "./afar.ts";
+import type { Facts } from "./facts.ts";
 
 export function watchDoor(link: ReadonlySignal<Pick<Link, "waiting"> | undefined>, ring: () => void): () => void {
   let known: readonly string[] = [];

@@ -1,7 +1,7 @@
 /** The desk from which a sitting is chaired; presidium, secretaries, clerks and technicians see the same page with narrower rights. */
 
 import { render } from "preact";
-import { ring, unlockSound, watchAlarms } from "../../hub/client/alarm.ts";
+import { unlockSound, watchAlarms } from "../../hub/client/alarm.ts";
 import "../../hub/client/fonts.css";
 import { pageOptions, startLive } from "../../hub/client/live.ts";
 // The scenes' letters come after the parts', which they enlarge.
@@ -11,7 +11,7 @@ import "../../hub/client/scenes/scenes.css";
 import { dress } from "../../hub/client/theme.ts";
 import { keepAwake } from "../../hub/client/wake.ts";
 import { createDesk } from "./desk.ts";
-import { watchDoor } from "./door.ts";
+import { keepDoor } from "./doorbell.ts";
 import { guardDoublePresses, leaveKeyboardFree } from "./pointing.ts";
 import { listenToKeys } from "./shortcuts.ts";
 import { Screen } from "./Screen.tsx";
@@ -30,6 +30,6 @@ keepAwake();
 listenToKeys(desk);
 leaveKeyboardFree();
 guardDoublePresses();
-watchDoor(live.media.link, () => ring("door"));
+keepDoor(desk);
 
 render(<Screen desk={desk} />, document.getElementById("screen") ?? document.body);

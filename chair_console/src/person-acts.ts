@@ -1,18 +1,17 @@
-/** What changes for one person during a sitting, asked once: where they attend, and that their mandate ends. */
+/** What changes for one person during a sitting: where they attend, and that their mandate ends. */
 
 import type { PersonShape } from "../../hub/client/protocol.ts";
 import type { Asking } from "./asking.ts";
-import type { Facts } from "./facts.ts";
+import { type Facts, inGroup, personOf } from "./facts.ts";
+import type { RowAct } from "./queue.ts";
 
-/** Home from the hall; back into the hall from home. */
-export function changePlace(f: Facts, { id, name, room }: PersonShape): Asking {
-  const home = room !== "home" || f.attendance?.people[id]?.kind === "present" || f.attendance?.people[id]?.kind === "late";
-  return {
-    title: [home ? "desk.ask_home" : "desk.ask_hall", { name }],
-    consequence: [home ? "desk.ask_home_then" : "desk.ask_hall_then"],
-    danger: [home ? "desk.to_home" : "desk.to_hall"],
-    run: () => ({ do: "AttendFromHome", person: id, home }),
-  };
+/** Home from the hall; back into the hall from home. Nothing is asked: the same key takes it back. */
+export function changePlace(f: Facts, id: string): RowAct[] {
+  const person = personOf(f, id);
+  if (person === undefined || inGroup(f) || !f.may("AttendFromHome")) return [];
+  const kind = f.attendance?.people[id]?.kind;
+  const home = person.room !== "home" || kind === "present" || kind === "late";
+  return [{ id: "place", label: [home ? "desk.to_home" : "desk.to_hall"], icon: "home", does: { command: { do: "AttendFromHome", person: id, home } } }];
 }
 
 export function endMandate({ id, name }: PersonShape): Asking {

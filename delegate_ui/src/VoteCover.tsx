@@ -41,7 +41,7 @@ export function VoteCover({ tablet, vote }: { tablet: Tablet; vote: VotePart }):
           <VoteHead tablet={tablet} vote={vote}><Marked session={live.parts.session.value} /><MicrophoneTag tablet={tablet} /></VoteHead>
           <Asked tablet={tablet} vote={vote} id={TITLE} />
         </div>
-        <VoteClock tablet={tablet} vote={vote} />
+        {(vote.form !== "hands" || vote.seconds > 0) && <VoteClock tablet={tablet} vote={vote} />}
         <Choices titleId={TITLE} ballot={closed ? { ...face, open: false } : face} onPress={live.press} />
       </div>
       <MyEdge tablet={tablet} vote={vote} mine={mine} face={face} trouble={trouble} />

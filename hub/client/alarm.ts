@@ -1,6 +1,6 @@
 /** Sound and vibration of a screen: never the only sign of anything, and off when the person wants it off. */
 
-import { type ReadonlySignal, effect } from "@preact/signals";
+import { type ReadonlySignal, effect, signal } from "@preact/signals";
 import type { MyBallot } from "./my-ballot.ts";
 import type { PartSignals } from "./store.ts";
 import { setting } from "./storage.ts";
@@ -22,7 +22,7 @@ export const SIGNS: Readonly<Record<Alarm, Signs>> = {
   called: { notes: [330], loud: 0.2, shake: [150, 100, 150] },
   recorded: { notes: [], loud: 0, shake: [40] },
   time_up: { notes: [], loud: 0, shake: [150] },
-  door: { notes: [659, 523], loud: 0.1, shake: [] },
+  door: { notes: [659, 523], loud: 0.3, shake: [] },
   notice: { notes: [880], loud: 0.05, shake: [] },
 };
 
@@ -77,18 +77,24 @@ export const sound = setting("nghitruong.sound", ["on", "off"]);
 
 let context: AudioContext | undefined;
 
+/** Whether the browser lets this page sound. */
+export const canRing = signal(false);
+
+/** Asks the browser for sound; without a touch only its policy can grant that. */
+export function wakeSound(): void {
+  const audio = (context ??= new AudioContext());
+  const look = (): void => { canRing.value = audio.state === "running"; };
+  audio.onstatechange = look;
+  void audio.resume().then(look, look);
+}
+
+/** A finger counts when it is lifted, a mouse when it is pressed. */
+const TOUCHES = ["pointerdown", "pointerup", "keydown"] as const;
+
 /** Browsers let a page sound only after it was touched: the first touch opens the way. */
 export function unlockSound(): () => void {
-  const unlock = (): void => {
-    context ??= new AudioContext();
-    void context.resume();
-  };
-  addEventListener("pointerdown", unlock);
-  addEventListener("keydown", unlock);
-  return () => {
-    removeEventListener("pointerdown", unlock);
-    removeEventListener("keydown", unlock);
-  };
+  for (const touch of TOUCHES) addEventListener(touch, wakeSound);
+  return () => { for (const touch of TOUCHES) removeEventListener(touch, wakeSound); };
 }
 
 export function ring(alarm: Alarm): void {

@@ -185,6 +185,7 @@ export type RefusalReason =
   | "group_not_finished"
   | "groups_discussing"
   | "has_the_floor"
+  | "home_left_out"
   | "issue_group_adopted"
   | "issue_group_dropped"
   | "issue_group_not_on_item"
@@ -753,6 +754,18 @@ export interface RoomHandsShape {
   readonly abstain: number;
 }
 
+/**
+ * Where hands are to be counted: how many in the hall and in each remote room.
+ *
+ * `home` is what was pressed on own devices, `missing` who has not pressed there.
+ */
+export interface HandsAfarShape {
+  readonly in_hall: number;
+  readonly rooms: Readonly<Record<string, number>>;
+  readonly missing: readonly string[];
+  readonly home?: RoomHandsShape;
+}
+
 /** A declared result; percentages in hundredths of a per cent, rounded half up. */
 export interface ResultShape {
   readonly passed: boolean;
@@ -913,6 +926,7 @@ export interface VotePart {
   readonly tally?: TallyShape;
   readonly entry?: EntryShape;
   readonly hands?: Readonly<Record<string, RoomHandsShape>>;
+  readonly afar?: HandsAfarShape;
   readonly result?: ResultShape;
   readonly sheet?: SheetShape;
   readonly sheet_result?: SheetResultShape;
@@ -1465,6 +1479,7 @@ export interface PastBallotShape {
  * part from afar with devices they send from: whether they were let in. `hands` is what whoever
  * looks after a remote room has reported of it. `past` is their ballots in votes that are over.
  * Whoever `watches` may receive sound and picture, sends none and waits at no door.
+ * In a show of hands, `hand_on_device` asks for a ballot, `hands_due` for so many of a room.
  */
 export interface OwnPart {
   readonly person: string;
@@ -1487,6 +1502,8 @@ export interface OwnPart {
   readonly hands?: RoomHandsShape;
   readonly past?: Readonly<Record<string, PastBallotShape>>;
   readonly watches?: boolean;
+  readonly hand_on_device?: boolean;
+  readonly hands_due?: number;
 }
 
 /**
@@ -1703,7 +1720,11 @@ export interface CapturePromise {
   readonly room?: string;
 }
 
-/** Press a choice in a named vote; `replaces` is the number of the press before it, or 0. */
+/**
+ * Press a choice in a named vote; `replaces` is the number of the press before it, or 0.
+ *
+ * Whoever is alone with a device afar votes so in a show of hands too.
+ */
 export interface CastBallot {
   readonly do: "CastBallot";
   readonly vote: string;
@@ -2126,22 +2147,29 @@ export interface EnterCorrection {
  *
  * `figures` are named as the fields of EnterHands, EnterPaper or EnterSheets, those of a sheet's
  * lines as `high-0` or `line_invalid-0`. Whoever has entered paper before may leave figures out:
- * they stay as that person entered them.
+ * they stay as that person entered them. `hall_only` is that of EnterHands.
  */
 export interface EnterFigures {
   readonly do: "EnterFigures";
   readonly vote: string;
   readonly figures: Readonly<Record<string, number>>;
+  readonly hall_only?: boolean;
   readonly room?: string;
 }
 
-/** Enter how many raised their hands for each choice. */
+/**
+ * Enter how many raised their hands for each choice.
+ *
+ * To figures of the `hall_only` the hands of remote rooms and of those at home are added, also
+ * those that come later. Other figures are the sums of all places.
+ */
 export interface EnterHands {
   readonly do: "EnterHands";
   readonly vote: string;
   readonly in_favour: number;
   readonly against: number;
   readonly abstain: number;
+  readonly hall_only?: boolean;
   readonly room?: string;
 }
 
@@ -3336,7 +3364,8 @@ export interface Publish {
  * Its sections are, in this order, so many places on the stage (a picture and a voice each), so
  * many other voices, so many small pictures, and one for a screen that somebody shares. In the
  * hall no voices are offered: people there hear with their ears. Said again for the same `tab`,
- * another way to the device is taken.
+ * another way to the device is taken. With `door`, whoever may let people in gets the small
+ * pictures of those who wait, as named by `look`, and nothing else.
  */
 export interface Subscribe {
   readonly say: "subscribe";
@@ -3346,6 +3375,7 @@ export interface Subscribe {
   readonly voices?: number;
   readonly faces?: number;
   readonly screen?: number;
+  readonly door?: boolean;
 }
 
 /** Answer the hub's description with the device's own. */
@@ -3381,10 +3411,15 @@ export interface HangUp {
   readonly direction: "receives" | "sends";
 }
 
-/** Say, as somebody who may let people in, whose names at the door stand on a visible desk. */
+/**
+ * Say, as somebody who may let people in, whose names at the door stand on a visible desk.
+ *
+ * With `refer` they are left to the secretariat instead, whose desks ring again.
+ */
 export interface Saw {
   readonly say: "saw";
   readonly parties: readonly string[];
+  readonly refer?: boolean;
 }
 
 /**
@@ -3618,11 +3653,16 @@ export interface SeenShape {
   readonly presides: boolean;
 }
 
-/** Since when somebody waits at the door; whoever `listens` has no microphone. */
+/**
+ * Since when somebody waits at the door; whoever `listens` has no microphone.
+ *
+ * `referred` is when they were last left to the secretariat.
+ */
 export interface WaitShape {
   readonly since: number;
   readonly seen?: SeenShape;
   readonly listens?: boolean;
+  readonly referred?: number;
 }
 
 /** For whoever may let people in: how each of those who wait stands. */
@@ -4154,6 +4194,7 @@ export const BEHIND: { readonly [R in RefusalReason]?: Ground } = {
   entry_out_of_date: "hands_confirmed_by_second",
   form_day_out_of_range: "questioning_form",
   groups_discussing: "in_the_hall",
+  home_left_out: "ballots_agree",
   issue_group_not_on_item: "questioning_decided",
   issues_unfinished: "issue_by_issue",
   item_not_begun: "speaking_order",

@@ -31,6 +31,8 @@ if TYPE_CHECKING:
 
     from hub.meeting.state import Meeting
 
+DOORWAY = ""  # in place of a room: no room has this name
+
 
 class Track(StrEnum):
     """What a device sends: its sound, a picture that is always small, one that may be large, and
@@ -77,6 +79,14 @@ def visible(meeting: Meeting) -> frozenset[Gate]:
 def gates(meeting: Meeting) -> frozenset[Gate]:
     """Return every gate that is open."""
     return audible(meeting) | visible(meeting)
+
+
+def door_gates(meeting: Meeting) -> frozenset[Gate]:
+    """Return the small pictures of those not let in yet, for whoever has to recognise them."""
+    people = (Party(person=who) for who in meeting.people)
+    parties = (*people, *(Party(room=room) for room in meeting.rooms))
+    waiting = (party for party in parties if not is_admitted(meeting, party))
+    return frozenset(Gate(party, Track.THUMBNAIL, DOORWAY) for party in waiting)
 
 
 def listening(meeting: Meeting) -> frozenset[Party]:

@@ -129,7 +129,7 @@ _BEHIND: dict[str, str] = {
         sheet_is_secret""",
     "ballots_agree": """
         ballots_disagree more_than_issued more_than_present returned_over_issued line_disagrees
-        more_chosen_than_seats count_negative""",
+        more_chosen_than_seats count_negative home_left_out""",
     "committee_needed": "committee_needed",
     "counting_committee": """
         candidate_counts not_chosen_openly member_no_delegate committee_size not_a_counter""",

@@ -37,7 +37,9 @@ def vote_to_count(meeting: Meeting, name: str, room: str, *forms: Form) -> Vote:
     return vote
 
 
-def entered(meeting: Meeting, vote: Vote, counted: Counted, hall: Counted | None = None) -> list[Event]:
+def entered(
+    meeting: Meeting, vote: Vote, counted: Counted, hall: Counted | None = None
+) -> list[Event]:
     """Return the entry of a count, confirmed at once where no second person is asked for."""
     needs_second = meeting.settings.hands_confirmed_by_second or vote.form is Form.PAPER
     events: list[Event] = [CountEntered(vote=vote.id, counted=counted, hall=hall)]
@@ -126,7 +128,9 @@ class CountEntered(Event, frozen=True):
     hall: Counted | None = None
 
     def apply(self, meeting: Meeting, stamp: Stamp) -> Meeting:
-        entry = Entry(id=stamp.id, counted=self.counted, entered_by=self.by or stamp.actor, hall=self.hall)
+        entry = Entry(
+            id=stamp.id, counted=self.counted, entered_by=self.by or stamp.actor, hall=self.hall
+        )
         return with_vote(meeting, self.vote, entry=entry)
 
     def touches(self, meeting: Meeting) -> Iterable[str]:

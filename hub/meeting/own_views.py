@@ -6,11 +6,11 @@ from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
-from hub.meeting.hands_afar import on_device
 from hub.meeting.admission import own_admission
 from hub.meeting.closed import eyes_in, shut_out
 from hub.meeting.discussion import discussing_in
 from hub.meeting.floor_shapes import can_write, own_request
+from hub.meeting.hands_afar import on_device
 from hub.meeting.notices import own_notices
 from hub.meeting.outside import known_outside
 from hub.meeting.own_shapes import OwnPart

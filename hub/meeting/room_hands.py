@@ -4,16 +4,15 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, ClassVar
 
-from hub.meeting.hands_afar import added_anew, counted_at
 from hub.meeting.attendance import REMOTE
 from hub.meeting.conditions import business_room
 from hub.meeting.hands import vote_to_count
+from hub.meeting.hands_afar import added_anew, counted_at
 from hub.meeting.kinds import Form
 from hub.meeting.people import Role
-from hub.meeting.roll import whereabouts
 from hub.meeting.vote_state import Counted
 from hub.meeting.vote_views import hands_shape, vote_before
-from hub.meeting.votes import frozen_of, with_vote
+from hub.meeting.votes import with_vote
 from hub.meeting.words import Asked, Command, Event, Refused, Stamp
 
 if TYPE_CHECKING:
@@ -21,7 +20,6 @@ if TYPE_CHECKING:
 
     from hub.meeting.state import Meeting
     from hub.meeting.vote_shapes import RoomHandsShape
-    from hub.meeting.vote_state import Vote
 
 
 class ReportHands(Command, frozen=True):

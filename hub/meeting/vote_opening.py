@@ -6,12 +6,12 @@ from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace
 
-from hub.meeting.hands_afar import places_of
 from hub.meeting.attendance import present_delegates, quorum_needed, total_delegates
 from hub.meeting.committee import committee_for
 from hub.meeting.conditions import checked_text, open_sitting
 from hub.meeting.discussion import refuse_while_groups_discuss
 from hub.meeting.election_results import put_on_ballot, refuse_superseded
+from hub.meeting.hands_afar import places_of
 from hub.meeting.kinds import Base, Form, Visibility, VoteStage
 from hub.meeting.people import Role
 from hub.meeting.roll import delegates_shut_out

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections import Counter
 from typing import TYPE_CHECKING, Any
 
-from hub.meeting.hands_afar import OWN_DEVICE, at_home, counted_at, in_hall
 from hub.meeting import vote_shapes
 from hub.meeting.closed import sits_in_private
+from hub.meeting.hands_afar import OWN_DEVICE, at_home, counted_at, in_hall
 from hub.meeting.kinds import Form, Visibility, VoteStage
 from hub.meeting.roll import delegates_shut_out
 from hub.meeting.sheet_views import entries_shape, rounds, sheet_result, sheet_shape

@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections import Counter, defaultdict
 from typing import TYPE_CHECKING
 
-from hub.meeting.hands_afar import added, counted_at, hands_of, in_hall
 from hub.meeting.attendance import quorum_needed
 from hub.meeting.ballots import BallotCast, form_pressed
 from hub.meeting.corrections import CorrectionConfirmed, CorrectionEntered
 from hub.meeting.hands import CountConfirmed, CountEntered
+from hub.meeting.hands_afar import added, counted_at, hands_of, in_hall
 from hub.meeting.kinds import Base, Choice, Form, VoteStage
 from hub.meeting.secret_ballots import SecretBallotGiven, VoteCounted
 from hub.meeting.sheet_results import SheetDeclared

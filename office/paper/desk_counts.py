@@ -72,7 +72,9 @@ def enter(ask: Ask) -> dict[str, str]:
         raise Refused("figures_incomplete") from None
     # The desk lends its rights to this one command: from a tablet nobody enters a count.
     asked = Asked(person, ask.now, standing=found.roles)
-    command = EnterFigures(room=vote.room, vote=vote.id, figures=figures, hall_only="hall_only" in ask.form)
+    command = EnterFigures(
+        room=vote.room, vote=vote.id, figures=figures, hall_only="hall_only" in ask.form
+    )
     ask.site.sessions.ask(found.number, asked, [(command_id(ask), command)])
     return {}
 

@@ -121,10 +121,9 @@ async def test_one_goes_home_and_is_shut_out_and_a_mandate_ends(chamber: Chamber
     ):
         await other(page, act)
         await page.locator(".side .go", has_text=name).first.click()
-        dialog = page.get_by_role("dialog", name=name)
-        if "Thôi" in act:
-            await dialog.get_by_role("textbox").fill("Chuyển công tác")
-        await dialog.get_by_role("button", name=act).click()
+    dialog = page.get_by_role("dialog", name=name)
+    await dialog.get_by_role("textbox").fill("Chuyển công tác")
+    await dialog.get_by_role("button", name=act).click()
     await page.locator(".top").get_by_text("79/84 có mặt").wait_for()
     await tablet.closed.wait()  # it comes back with the eyes of those afar
     await chamber.ask(CHAIR, DecidePrivacy(sitting=SITTING, closed=True, reason="Nhân sự"))
