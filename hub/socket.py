@@ -8,6 +8,8 @@ import socket as sockets
 from typing import TYPE_CHECKING, Any, cast
 
 from uvicorn.protocols.websockets.websockets_sansio_impl import WebSocketsSansIOProtocol
+from websockets.frames import CloseCode
+from websockets.protocol import State
 
 if TYPE_CHECKING:
     import asyncio
@@ -86,6 +88,18 @@ class LiveProtocol(WebSocketsSansIOProtocol):
         """Take note that the screen is there."""
         super().handle_pong(event)
         self.heard = self.loop.time()
+
+    def probe(self) -> None:
+        """Ask the screen for a sign of life; `heard` tells of its answer."""
+        if self.conn.state is State.OPEN:
+            self.conn.send_ping(b"")
+            self.pipe.write(b"".join(self.conn.data_to_send()))
+
+    @property
+    def page_closed(self) -> bool:
+        """Whether the browser has said that the page is gone: closed, left or reloaded."""
+        said = self.conn.close_rcvd
+        return bool(said and said.code == CloseCode.GOING_AWAY and self.conn.close_rcvd_then_sent)
 
     def pause_writing(self) -> None:
         """Take the screen out of the live set: it can't read as fast as the room goes on."""

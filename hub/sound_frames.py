@@ -22,11 +22,12 @@ class Capture(FromScreen, frozen=True, tag="capture"):
 
     It is `closed` until its owner opens it, `muted` by their own hand after that, `silent` when it
     is open and gives no signal, `missing` when there is none. With `ready` a room's operator says
-    that the next speaker of the room may be called.
+    that the next speaker of the room may be called; with `spare`, that another microphone hears.
     """
 
     microphone: MicrophoneState
     ready: bool = False
+    spare: bool = False
 
 
 class Playback(FromScreen, frozen=True, tag="playback"):
@@ -41,13 +42,16 @@ class Playback(FromScreen, frozen=True, tag="playback"):
 
 
 class Remind(FromScreen, frozen=True, tag="remind"):
-    """Ask, from the desk, somebody afar to look at their microphone."""
+    """Ask, from the desk, somebody afar to look at their microphone, or `switch` to the spare."""
 
     party: PartyKey
+    switch: bool = False
 
 
 class Reminded(FromHub, frozen=True, tag="reminded"):
-    """The desk asks whoever is before this screen to look at their microphone."""
+    """The desk asks whoever is before this screen to look at their microphone, or to `switch`."""
+
+    switch: bool = False
 
 
 class VoiceShape(Struct, frozen=True, kw_only=True):
@@ -66,13 +70,15 @@ class Audibility(FromHub, frozen=True, tag="audibility"):
     """Whether the hall hears those afar who may be heard; the desk and they are told the same.
 
     The `loudspeaker` is `unknown` while no display tells of it. `ready` are the rooms whose next
-    speaker may be called, `frozen` those whose picture comes and stands still on the wall.
+    speaker may be called, `frozen` those whose picture comes and stands still on the wall,
+    `spare` those with another microphone that hears something.
     """
 
     loudspeaker: LoudspeakerState
     voices: dict[str, VoiceShape]
     ready: tuple[str, ...] = ()
     frozen: tuple[str, ...] = ()
+    spare: tuple[str, ...] = ()
 
 
 FRAMES_FROM_SCREEN = (Capture, Playback, Remind)
