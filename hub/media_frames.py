@@ -147,7 +147,7 @@ class Link(FromHub, frozen=True, tag="link"):
     Up to journal number `in_force` every gate is as the meeting says. `away`: sound and picture
     can't be reached; `lapsed`: no hub has said for two seconds what may pass, so nothing does.
     `settled`: the last change of what may pass is obeyed, so whoever was cut is not heard.
-    `connected` are the parties that send, `waiting` those of them that have not been let in.
+    `connected` are the parties that send, `waiting` those that ask and have not been let in.
     `recording` is `off` where nothing is to be recorded, `starting` and `on` where it is; else what
     is wrong: `missing`, `full` (the disk), `failed`, or `behind`, when some of it is lost;
     `nothing` while neither sound nor picture comes in, `soundless` while only a picture does.

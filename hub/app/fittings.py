@@ -33,8 +33,8 @@ def box_keys(settings: Settings, key: Key) -> Keys:
     return KeyFolder(settings.keys_dir)
 
 
-def media_line(settings: Settings) -> MediaLine | None:
+def media_line(settings: Settings, bus: Bus, *, shared: bool) -> MediaLine | None:
     """Return the line to the processes of sound and picture, unless there are none."""
     if settings.media == "off":
         return None
-    return MediaLine(settings.media_sockets, RelayDesk.of(settings))
+    return MediaLine(settings.media_sockets, RelayDesk.of(settings), bus, shared=shared)

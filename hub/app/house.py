@@ -78,7 +78,7 @@ class House:
         self.opened = Opened(self)
         self.meetings = self.opened.meetings  # those that are open here just now
         self._tasks: asyncio.TaskGroup | None = None
-        self.media = media_line(settings)
+        self.media = media_line(settings, self.bus, shared=self.record.shared)
         self.watch = Watch(self)
         self.copies = CopyWatch(self.record, self.meetings)
         self.recordings = Recordings(settings, self.pages.meetings)

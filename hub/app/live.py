@@ -22,7 +22,7 @@ if TYPE_CHECKING:
     from collections.abc import Sequence
 
     from db.box import SecretBox
-    from hub.app.media_line import Hybrid
+    from hub.app.hybrid import Hybrid
     from hub.bus import Bus
     from hub.keeper import Keeper
     from hub.meeting.deadlines import Due
@@ -76,6 +76,8 @@ class LiveMeeting:
             tasks.create_task(self.copying.run(), name="copies")
             tasks.create_task(self._beat(), name="beat")
             tasks.create_task(self.presence.tell(), name="presence")
+            if self.hybrid is not None:
+                tasks.create_task(self.hybrid.hearing.run(), name="hearing")
 
     def _committed(self, meeting: Meeting, events: Sequence[Event]) -> None:
         self._let_go(meeting)

@@ -21,6 +21,7 @@ from media.stream.allowance import Allowance
 if TYPE_CHECKING:
     from collections.abc import Callable, Container, Coroutine
 
+    from hub.app.hearing import Hearing
     from hub.app.showing import Around
     from hub.frames import FromHub, FromScreen
     from hub.gallery import Screen
@@ -37,6 +38,7 @@ class Line(Protocol):
     """The way to sound and picture, for one meeting."""
 
     name: str  # of the meeting, as the media process knows it
+    hearing: Hearing
 
     async def ask(self, question: Callable[[int], Question]) -> str:
         """Ask for something; raise Turned where it can't be done."""
@@ -89,6 +91,8 @@ class Participant:
                 self.follow()
             case say.HangUp():
                 self._line.start(self._hang_up(said))
+            case _:
+                self._line.hearing.hear(self, said)
 
     def _connection(self, party: Party, tab: str, direction: say.Direction) -> str:
         """Return the name of a connection: the hub says whose it is, the screen which of theirs."""
@@ -132,7 +136,7 @@ class Participant:
     def follow(self) -> None:
         """Bring what is sent and shown in line with the meeting."""
         for connection, (party, place) in list(self.sends.items()):
-            if self._sender(place=place) == party:
+            if self.sender(place=place) == party:
                 self._tell_staged(connection, party)
             else:
                 self._line.start(self._part(connection))
@@ -163,7 +167,7 @@ class Participant:
             self._busy.discard(way)
 
     async def _publish(self, said: say.Publish) -> None:
-        party = self._sender(place=said.place)
+        party = self.sender(place=said.place)
         if party is None:
             raise Turned("not_afar")
         connection = self._connection(party, said.tab, SENDS)
@@ -224,7 +228,8 @@ class Participant:
 
     # What follows from the meeting.
 
-    def _sender(self, *, place: bool) -> Party | None:
+    def sender(self, *, place: bool) -> Party | None:
+        """Return as whom this screen may send, if it may."""
         meeting, screen = self._line.meeting, self.screen
         roles = roles_in_force(meeting, self._asks(), screen.room)
         try:

@@ -3392,12 +3392,13 @@ export interface Saw {
  *
  * It is `closed` until its owner opens it, `muted` by their own hand after that, `silent` when it
  * is open and gives no signal, `missing` when there is none. With `ready` a room's operator says
- * that the next speaker of the room may be called.
+ * that the next speaker of the room may be called; with `spare`, that another microphone hears.
  */
 export interface Capture {
   readonly say: "capture";
   readonly microphone: "closed" | "left" | "missing" | "muted" | "open" | "silent";
   readonly ready?: boolean;
+  readonly spare?: boolean;
 }
 
 /**
@@ -3412,10 +3413,11 @@ export interface Playback {
   readonly moving?: readonly string[];
 }
 
-/** Ask, from the desk, somebody afar to look at their microphone. */
+/** Ask, from the desk, somebody afar to look at their microphone, or `switch` to the spare. */
 export interface Remind {
   readonly say: "remind";
   readonly party: string;
+  readonly switch?: boolean;
 }
 
 /** The first frame: which build serves, whose eyes these are, and the hub's time (µs). */
@@ -3578,7 +3580,7 @@ export interface Recording {
  * Up to journal number `in_force` every gate is as the meeting says. `away`: sound and picture
  * can't be reached; `lapsed`: no hub has said for two seconds what may pass, so nothing does.
  * `settled`: the last change of what may pass is obeyed, so whoever was cut is not heard.
- * `connected` are the parties that send, `waiting` those of them that have not been let in.
+ * `connected` are the parties that send, `waiting` those that ask and have not been let in.
  * `recording` is `off` where nothing is to be recorded, `starting` and `on` where it is; else what
  * is wrong: `missing`, `full` (the disk), `failed`, or `behind`, when some of it is lost;
  * `nothing` while neither sound nor picture comes in, `soundless` while only a picture does.
@@ -3638,9 +3640,10 @@ export interface AtDoor {
   readonly others?: number;
 }
 
-/** The desk asks whoever is before this screen to look at their microphone. */
+/** The desk asks whoever is before this screen to look at their microphone, or to `switch`. */
 export interface Reminded {
   readonly say: "reminded";
+  readonly switch?: boolean;
 }
 
 /**
@@ -3659,7 +3662,8 @@ export interface VoiceShape {
  * Whether the hall hears those afar who may be heard; the desk and they are told the same.
  *
  * The `loudspeaker` is `unknown` while no display tells of it. `ready` are the rooms whose next
- * speaker may be called, `frozen` those whose picture comes and stands still on the wall.
+ * speaker may be called, `frozen` those whose picture comes and stands still on the wall,
+ * `spare` those with another microphone that hears something.
  */
 export interface Audibility {
   readonly say: "audibility";
@@ -3667,6 +3671,7 @@ export interface Audibility {
   readonly voices: Readonly<Record<string, VoiceShape>>;
   readonly ready?: readonly string[];
   readonly frozen?: readonly string[];
+  readonly spare?: readonly string[];
 }
 
 /** The parts a view consists of; a part with nothing to show is an empty object. */

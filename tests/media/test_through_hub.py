@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 import pytest
 
-from hub.app.media_line import BACK_SECONDS
+from hub.app.hybrid import BACK_SECONDS
 from hub.auth.doors import Door
 from hub.meeting.admission import Admit
 from hub.meeting.attendance import CheckIn

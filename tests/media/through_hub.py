@@ -32,7 +32,7 @@ if TYPE_CHECKING:
     from hub.meeting.session import Plan
     from tests.hub.served import Told
 
-KEPT = {"slots", "levels", "link", "parted", "staged", "recording"}
+KEPT = {"slots", "levels", "link", "parted", "staged", "recording", "audibility", "reminded"}
 
 
 class TurnedAway(Exception):
