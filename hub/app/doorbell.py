@@ -17,7 +17,7 @@ from hub.meeting.reception import receiver
 from hub.meeting.words import HALL
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Mapping
+    from collections.abc import Callable, Container, Iterable
 
     from hub.app.participant import Participant
     from hub.bus import Bus
@@ -37,18 +37,21 @@ class Doorbell:
         self._waits: Waits = {}
         self._told: WeakKeyDictionary[Participant, Door | AtDoor] = WeakKeyDictionary()
 
-    def tell(self, waiting: Mapping[str, bool], screens: Iterable[Participant]) -> None:
-        """Take who waits now and whether they only listen; tell whom it concerns."""
+    def tell(
+        self, waiting: Iterable[str], listeners: Container[str], screens: Iterable[Participant]
+    ) -> None:
+        """Take who waits now and who only listens; tell whom it concerns."""
         come = WaitShape(since=self._keeper.clock.now())
         self._waits = {
-            key: replace(self._waits.get(key, come), listens=listens)
-            for key, listens in waiting.items()
+            key: replace(self._waits.get(key, come), listens=key in listeners) for key in waiting
         }
         for screen in screens if self._waits else list(self._told):
             self._tell(screen)
 
     def _tell(self, to: Participant) -> None:
         frame = Door(dict(self._waits)) if to.keeps_door else self._own(to)
+        if isinstance(frame, Door):
+            to.follow()  # a face may have been asked for before its owner knocked
         if frame in NOTHING:
             if self._told.pop(to, None):
                 to.tell(frame)

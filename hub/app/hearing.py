@@ -49,6 +49,7 @@ class Hearing:
         knocked: Callable[[], None],
     ) -> None:
         self.present: frozenset[str] = frozenset()
+        self.listeners: frozenset[str] = frozenset()  # of those, who has no microphone
         self.audibility = Audibility("unknown", {})
         self._keeper, self._reports, self._flow, self._knocked = keeper, reports, flow, knocked
         self._screens = SoundScreens()
@@ -110,8 +111,10 @@ class Hearing:
         self._screens.forget(evidence.sources, ended)
         self._voices = judge(meeting, evidence, self._voices)
         present = frozenset(party for party, one in evidence.sources.items() if one.present)
-        if present != self.present:
-            self.present = present
+        missing = (one for one in present if evidence.sources[one].capture.microphone == "missing")
+        listeners = frozenset(missing)
+        if (present, listeners) != (self.present, self.listeners):
+            self.present, self.listeners = present, listeners
             self._knocked()
         self.audibility = self._verdict(evidence, flow)
         self._tell()

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 
 from hub import media_frames as say
 from hub import wire
+from hub.app.doorbell import Doorbell
 from hub.app.hearing import Flow, Hearing
 from hub.app.media_recording import Mark
 from hub.app.participant import SENDS, Participant, whose
@@ -17,7 +18,7 @@ from hub.app.presence import LOOKERS
 from hub.app.showing import Around
 from hub.meeting.admission import is_admitted
 from hub.meeting.eyes import DESK
-from hub.meeting.gates import Track, gates, listening
+from hub.meeting.gates import Track, door_gates, gates, listening
 from hub.meeting.kept import same
 from hub.meeting.people import Party
 from hub.meeting.recording import recorded
@@ -66,6 +67,7 @@ class Hybrid:
         self._passing: tuple[tuple[object, ...], Passing] | None = None
         self._levels: dict[str, int] = {}
         self.hearing = Hearing(keeper, reports, self._flow, self._tell_soon)
+        self.doorbell = Doorbell(keeper, line.bus, self._tell_soon)
         keeper.on_commit(lambda meeting, _events: self._follow(meeting))
         keeper.on_anew(self._follow)
         self._order(keeper.meeting)
@@ -158,7 +160,9 @@ class Hybrid:
             self._line.steering.order(self.name, meeting.number, self._passing[1], clock)
 
     def _pass(self, meeting: Meeting, pieces: tuple[object, ...]) -> None:
-        passing = Passing(gates(meeting), listening(meeting), recorded(meeting))
+        passing = Passing(
+            gates(meeting) | door_gates(meeting), listening(meeting), recorded(meeting)
+        )
         if self._passing is None or self._passing[1] != passing:
             self._changed = meeting.number
         self._passing = pieces, passing
@@ -241,6 +245,7 @@ class Hybrid:
         self._mark.show(anew=self._joined)
         self._joined = False
         link = self._link()
+        self.doorbell.tell(link.waiting, self.hearing.listeners, self._participants.values())
         if link != self._told:
             self._told = link
             self._audience.broadcast(wire.frame(wire.encode(link)), LOOKERS)

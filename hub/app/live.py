@@ -153,6 +153,8 @@ class LiveMeeting:
     async def _beat(self) -> None:
         while True:
             self.say_beat()
+            if self.hybrid is not None:
+                self.hybrid.doorbell.share()
             await asyncio.sleep(BEAT_SECONDS)
 
     def say_beat(self) -> None:

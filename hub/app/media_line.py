@@ -7,6 +7,7 @@ import logging
 from typing import TYPE_CHECKING
 from weakref import WeakValueDictionary
 
+from hub.app.doorbell import waits_said
 from hub.app.hybrid import Hybrid
 from hub.app.sound_reports import Reports, decode
 from hub.bus import Topic
@@ -38,8 +39,9 @@ class MediaLine:
         self._meetings: WeakValueDictionary[str, Hybrid] = WeakValueDictionary()  # those served
         self._tasks: asyncio.TaskGroup | None = None
         self._at_work = 0
-        self._bus, self._shared = bus, shared
+        self.bus, self._shared = bus, shared
         bus.listen(Topic.SOUND, self._reported)
+        bus.listen(Topic.DOOR, self._door_heard)
 
     @property
     def away(self) -> bool:
@@ -56,7 +58,7 @@ class MediaLine:
 
     def serve(self, keeper: Keeper, audience: Audience) -> Hybrid:
         """Let people take part in a meeting from afar."""
-        reports = Reports(keeper.number, self._bus, shared=self._shared)
+        reports = Reports(keeper.number, self.bus, shared=self._shared)
         made = Hybrid(self, keeper, audience, reports)
         self._meetings[made.name] = made
         return made
@@ -82,6 +84,11 @@ class MediaLine:
         meeting = self._meetings.get(str(number))
         if meeting is not None:
             meeting.hearing.hear_hub(hub, report, remind)
+
+    def _door_heard(self, _hub: str, body: bytes) -> None:
+        number, waits = waits_said(body)
+        if meeting := self._meetings.get(str(number)):
+            meeting.doorbell.hear(waits)
 
     def _heard(self, said: Heard) -> None:
         meeting = self._meetings.get(said.meeting)

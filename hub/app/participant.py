@@ -3,17 +3,19 @@
 from __future__ import annotations
 
 import asyncio
-from typing import TYPE_CHECKING, Any, Protocol
+from typing import TYPE_CHECKING, Any
 
 from hub import media_frames as say
-from hub.app.showing import Look, Places, Showing, showing
+from hub.app.showing import Look, Places, Showing, at_door, showing
+from hub.meeting.admission import DOOR
 from hub.meeting.conditions import business_room
-from hub.meeting.gates import Track
+from hub.meeting.eyes import DESK
+from hub.meeting.gates import DOORWAY, Track
 from hub.meeting.people import Party
 from hub.meeting.reception import hears, is_wanted_large, receiver, sender
 from hub.meeting.stage import shares_screen
 from hub.meeting.step import roles_in_force
-from hub.meeting.words import Refused
+from hub.meeting.words import HALL, Refused
 from media import frames
 from media.engine import Publishing, Subscribing, Turned
 from media.stream.allowance import Allowance
@@ -21,36 +23,15 @@ from media.stream.allowance import Allowance
 if TYPE_CHECKING:
     from collections.abc import Callable, Container, Coroutine
 
-    from hub.app.hearing import Hearing
-    from hub.app.showing import Around
+    from hub.app.participant_line import Line
     from hub.frames import FromHub, FromScreen
     from hub.gallery import Screen
-    from hub.meeting.state import Meeting
     from hub.meeting.words import Asked
     from media.frames import Question
 
 SENDS: say.Direction = "sends"
 RECEIVES: say.Direction = "receives"
 ASKS, ASKS_AT_ONCE = 5, 30  # a second: each description costs the media process some work
-
-
-class Line(Protocol):
-    """The way to sound and picture, for one meeting."""
-
-    name: str  # of the meeting, as the media process knows it
-    hearing: Hearing
-
-    async def ask(self, question: Callable[[int], Question]) -> str:
-        """Ask for something; raise Turned where it can't be done."""
-
-    def start(self, work: Coroutine[Any, Any, None]) -> None:
-        """Let work be done beside the conversation."""
-
-    @property
-    def meeting(self) -> Meeting: ...
-
-    @property
-    def around(self) -> Around: ...
 
 
 class Participant:
@@ -91,6 +72,8 @@ class Participant:
                 self.follow()
             case say.HangUp():
                 self._line.start(self._hang_up(said))
+            case say.Saw() if self.keeps_door:
+                self._line.doorbell.saw(self.screen.person, said)
             case _:
                 self._line.hearing.hear(self, said)
 
@@ -102,6 +85,12 @@ class Participant:
     def connections(self) -> tuple[str, ...]:
         """Every connection of this screen."""
         return tuple(one for one in (*self.sends, self.receives) if one)
+
+    @property
+    def keeps_door(self) -> bool:
+        """Whether this is the desk of somebody who may let people in."""
+        at_desk = self.screen.eyes in DESK
+        return at_desk and bool(DOOR & roles_in_force(self._line.meeting, self._asks(), HALL))
 
     def compare(self, connected: Container[str]) -> None:
         """Take note which connections there are: the others are over."""
@@ -185,9 +174,12 @@ class Participant:
         self._tell_staged(connection, party)
 
     async def _subscribe(self, said: say.Subscribe) -> None:
+        if said.door and not self.keeps_door:
+            raise Refused("not_allowed")
         meeting, screen = self._line.meeting, self.screen
         party = receiver(meeting, screen.person, screen.eyes, screen.room)
         places = Places(said.stage, said.voices, said.faces, said.screen)
+        places = Places(faces=said.faces, door=True) if said.door else places
         heard = hears(meeting, party)
         self._look = self._look._replace(party=party, places=places, heard=heard, tab=said.tab)
         self._ready, self._shown = False, ()
@@ -198,7 +190,7 @@ class Participant:
             meeting=self._line.name,
             connection=self.receives,
             party=party,
-            room=business_room(meeting, screen.room),
+            room=DOORWAY if said.door else business_room(meeting, screen.room),
             places=places.sections(heard=heard),
         )
         offer = await self._ask_for(
@@ -280,6 +272,8 @@ class Participant:
             self._shown = ()  # said anew with whatever comes next
 
     def _wanted(self) -> Showing:
+        if self._look.places.door:
+            return at_door(self._look, self._line.hearing.present if self.keeps_door else ())
         return showing(self._line.meeting, self.screen, self._look, self._line.around)
 
 

@@ -32,6 +32,7 @@ class Places(NamedTuple):
     voices: int = 0
     faces: int = 0
     screen: int = 0
+    door: bool = False  # the faces are of those who wait
 
     def sections(self, *, heard: bool) -> tuple[Place, ...]:
         """Return the places to offer: on the stage a picture and, where it is heard, a voice."""
@@ -79,6 +80,17 @@ def showing(meeting: Meeting, screen: Screen, look: Look, around: Around) -> Sho
     rows = (stage, others, small, shares)
     keys = (tuple(one.key if one else "" for one in row) for row in rows)
     return Showing(tuple(_wanted(look, *rows)), say.Slots(look.tab, *keys))
+
+
+def at_door(look: Look, knocking: Collection[str]) -> Showing:
+    """Return the faces asked for, each in its place.
+
+    Only who is `knocking` with `capture` is shown: older pages promise that nobody sees them yet.
+    """
+    named = _filled(look.faces, look.places.faces)
+    small = tuple(one if one and one.key in knocking else None for one in named)
+    keys = tuple(one.key if one else "" for one in small)
+    return Showing(tuple(_wanted(look, (), (), small, ())), say.Slots(look.tab, (), (), keys))
 
 
 def _wanted(

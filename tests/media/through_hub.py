@@ -32,7 +32,18 @@ if TYPE_CHECKING:
     from hub.meeting.session import Plan
     from tests.hub.served import Told
 
-KEPT = {"slots", "levels", "link", "parted", "staged", "recording", "audibility", "reminded"}
+KEPT = {
+    "slots",
+    "levels",
+    "link",
+    "parted",
+    "staged",
+    "recording",
+    "audibility",
+    "reminded",
+    "door",
+    "at_door",
+}
 
 
 class TurnedAway(Exception):

@@ -1,0 +1,89 @@
+"""The door on a real desk: its bell at a loudspeaker, its names, forty at once."""
+
+from __future__ import annotations
+
+import asyncio
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+import pytest
+
+from hub.auth.doors import Door
+from hub.meeting.attendance import RecordAttendance
+from hub.meeting.home import AttendFromHome
+from hub.meeting.kinds import AttendanceKind
+from hub.meeting.session import OpenSitting
+from hub.meeting.vote_opening import OpenVote, PrepareVote
+from tests.browsing import grave, pictured
+from tests.delegate_ui.sitting import CHAIR, DELEGATES, SECRETARY, SITTING, council
+from tests.media.machines import a_machine, glance
+from tests.media.test_door_frames import knocks, seen_by
+from tests.media.through_hub import Hall, a_hall
+
+if TYPE_CHECKING:
+    from playwright.async_api import Page
+
+pytestmark = [pytest.mark.browser, pytest.mark.timeout(240), pytest.mark.usefixtures("bundled")]
+ARTEFACTS = Path(__file__).resolve().parents[2] / "artefacts/door"
+AT_HOME = DELEGATES[10:50]
+NO_BELL = "Chuông chưa reo được"
+
+
+async def sitting(hall: Hall, *at_home: str) -> None:
+    come = RecordAttendance(sitting=SITTING, people=DELEGATES[:80], kind=AttendanceKind.PRESENT)
+    moves = ((SECRETARY, AttendFromHome(person=who)) for who in at_home)
+    await hall.opens(council(), (SECRETARY, come), *moves, (CHAIR, OpenSitting(sitting=SITTING)))
+
+
+async def looks_right(page: Page, name: str) -> None:
+    await pictured(page, ARTEFACTS / f"{name}.png")
+    assert await grave(page) == []
+
+
+async def reads_untouched(page: Page, words: str) -> None:
+    there = f"document.body.innerText.includes({words!r})"
+    await glance(page, f"new Promise((done) => setInterval(() => {there} && done(), 100))")
+
+
+async def test_it_rings_once_touched_and_again_when_the_chair_asks(tmp_path: Path) -> None:
+    async with a_hall(tmp_path, NGHITRUONG_LANGUAGE="vi") as hall, a_machine() as machine:
+        await sitting(hall, *AT_HOME[:2])
+        desk = await machine.open(hall, "/desk", SECRETARY, Door.DESK)
+        await reads_untouched(desk, NO_BELL)
+        assert await seen_by(await knocks(hall, AT_HOME[0])) == "Trần Thị Thư"
+        await pictured(desk, ARTEFACTS / "untouched.png")
+        await desk.locator(".top .who").click()
+        await desk.get_by_text(NO_BELL).wait_for(state="detached")
+        assert not await machine.card.sounds(seconds=2)
+        rung, _ = await asyncio.gather(machine.card.sounds(), knocks(hall, AT_HOME[1]))
+        assert rung
+        chair = await machine.open(hall, "/desk", CHAIR, Door.DESK)
+        await chair.get_by_role("button", name="2 người chờ vào").click()
+        await looks_right(chair, "two")
+        assert not await machine.card.sounds(seconds=2)
+        refer = chair.get_by_role("button", name="Thư ký xem").click()
+        assert (await asyncio.gather(machine.card.sounds(), refer))[0]
+        await desk.get_by_text("Chủ tọa nhờ thư ký xem").wait_for()
+
+
+async def test_of_forty_in_a_vote_only_names_in_sight_are_seen(tmp_path: Path) -> None:
+    async with a_hall(tmp_path, NGHITRUONG_LANGUAGE="vi") as hall, a_machine() as machine:
+        await sitting(hall, *AT_HOME)
+        homes = [await knocks(hall, who) for who in AT_HOME]
+        chair = await hall.screen(CHAIR, "desk")
+        asked = await chair.ask(PrepareVote(title="Thông qua chương trình", seconds=300))
+        await chair.ask(OpenVote(vote=str(asked["number"])))
+        desk = await machine.open(hall, "/desk", SECRETARY, Door.DESK)
+        await desk.emulate_media(color_scheme="dark")
+        await seen_by(homes[-1])
+        assert "seen" not in homes[0].parts["at_door"]["wait"]
+        await desk.get_by_role("button", name="40 người chờ vào").click()
+        await seen_by(homes[0])
+        await looks_right(desk, "forty")
+        assert "seen" not in homes[20].parts["at_door"]["wait"]
+        await desk.get_by_role("button", name="Cho vào").nth(20).click()
+        await homes[20].until(lambda parts: parts["own"]["admitted"])
+        await desk.get_by_role("button", name="Cho cả 39 vào").click()
+        for home in homes:
+            await home.until(lambda parts: parts["own"]["admitted"])
+        await desk.get_by_text("không ai chờ").wait_for()
