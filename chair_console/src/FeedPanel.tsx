@@ -3,7 +3,8 @@
 import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";
 import { Film } from "../../hub/client/media/Film.tsx";
-import { DeviceChoices, Meter, SoundChoice } from "../../hub/client/media/Trying.tsx";
+import { DeviceMenu } from "../../hub/client/media/DeviceMenu.tsx";
+import { DeviceNotice } from "../../hub/client/media/DeviceNotice.tsx";
 import { askForScreen, canShare } from "../../hub/client/media/sharing.ts";
 import { say, turned } from "../../hub/client/media/words.ts";
 import { Icon, type IconName } from "../../hub/client/parts/Icon.tsx";
@@ -13,18 +14,14 @@ import { type Facts, sittingOf } from "./facts.ts";
 import type { Feed } from "./feed.ts";
 import { Side } from "./RightColumn.tsx";
 
-/** Below this the meter shows nothing anybody would hear. */
-const SILENT = 0.01;
-
 export function FeedPanel({ desk }: { desk: Desk }): JSX.Element {
   const { feed } = desk;
   const { devices } = feed;
   useEffect(() => {
-    if (devices.stream.peek() === undefined) void devices.open(true);
-    return () => { if (!feed.sending.peek()) devices.close(); };
+    feed.trying.value = true;
+    return () => { feed.trying.value = false; };
   }, [feed]);
   const sending = feed.sending.value;
-  const trouble = devices.trouble.value;
   const ready = devices.stream.value !== undefined;
   const { icon, text } = told(feed, desk.facts.value);
   return (
@@ -35,29 +32,26 @@ export function FeedPanel({ desk }: { desk: Desk }): JSX.Element {
           <Sharing feed={feed} />
           {sending
             ? <Key icon="close" onPress={feed.end}>{say("hybrid.feed_end")}</Key>
-            : <Key icon="play" off={ready ? undefined : say("hybrid.allow_short")} onPress={() => void feed.begin()}>{say("hybrid.feed_begin")}</Key>}
+            : <Key icon="play" off={ready ? undefined : say("hybrid.allow_short")} onPress={feed.begin}>{say("hybrid.feed_begin")}</Key>}
         </>
       )}
     >
       <div class="rows" tabIndex={0}>
         <p class="stands" role="status"><Icon name={icon} /><b>{text}</b></p>
-        {trouble && <p class="foot note loss" role="alert">{say(`hybrid.${trouble}`)}</p>}
-        {ready && <Film stream={devices.stream.value} label={say("hybrid.feed_picture")} muted />}
-        <div class="part">
-          <Meter devices={devices} label={say("hybrid.feed_level")} />
-          {ready && devices.level.value < SILENT && <p class="k">{say("hybrid.feed_silent")}</p>}
-          <SoundChoice devices={devices} />
-          <DeviceChoices devices={devices} />
-        </div>
+        <DeviceNotice devices={devices} />
+        {devices.camera.track.value && <Film stream={devices.stream.value} label={say("hybrid.feed_picture")} muted />}
+        <DeviceMenu devices={devices} />
       </div>
     </Side>
   );
 }
 
-function told({ sending, sender }: Feed, f: Facts): { icon: IconName; text: string } {
+function told({ sending, sender, devices }: Feed, f: Facts): { icon: IconName; text: string } {
   if (!sending.value) return { icon: "mute", text: say("hybrid.feed_off") };
+  if (devices.microphone.trouble.value) return { icon: "mute", text: say("hybrid.feed_unheard") };
+  const on = devices.camera.trouble.value ? "hybrid.feed_unseen" : "hybrid.feed_on";
   switch (sender.state.value) {
-    case "on": return { icon: "screen", text: say(sittingOf(f)?.stage === "open" ? "hybrid.feed_on" : "hybrid.feed_ahead") };
+    case "on": return { icon: "screen", text: say(sittingOf(f)?.stage === "open" ? on : "hybrid.feed_ahead") };
     case "broken": return { icon: "lost", text: turned(sender.reason.value) };
     default: return { icon: "clock", text: say("hybrid.feed_joining") };
   }

@@ -1,52 +1,50 @@
 /** The hall's own camera and sound, sent from this very machine for those who are not in the hall. */
 
-import { type ReadonlySignal, computed, effect, signal } from "@preact/signals";
+import { type ReadonlySignal, type Signal, computed, effect, signal, untracked } from "@preact/signals";
 import type { Live } from "../../hub/client/live.ts";
-import { type Devices, createDevices } from "../../hub/client/media/devices.ts";
+import { Devices } from "../../hub/client/media/devices.ts";
 import { type Sender, createSender } from "../../hub/client/media/sender.ts";
+import { passing } from "../../hub/client/storage.ts";
 
 export interface Feed {
   readonly devices: Devices;
   readonly sender: Sender;
   readonly sending: ReadonlySignal<boolean>;
+  /** The panel is open: the devices are on, to be tried. */
+  readonly trying: Signal<boolean>;
   /** Only whoever looks after the hall's machines sends from here. */
   readonly offered: ReadonlySignal<boolean>;
-  begin(): Promise<void>;
+  begin(): void;
   end(): void;
 }
 
 const KEPT = "nghitruong.feed";
 
-/** A page that is loaded anew goes on sending, from the source it had. */
+/** In a break and between sittings. A closed sitting that the technician may not see still needs the hall's sound. */
+function rests(live: Live): boolean {
+  const session = live.parts.session.value;
+  const stage = session?.sittings[session.sitting ?? ""]?.stage;
+  return stage === "suspended" || stage === "closed" || live.link.value.ended !== undefined;
+}
+
+/** A page that is loaded anew goes on sending. At rest the connection stays, so that the first words after it are not lost. */
 export function createFeed(live: Live): Feed {
-  const devices = createDevices(sessionStorage.getItem(KEPT) === "room" ? "room" : "mixer");
+  const devices = new Devices();
   const sender = createSender(live.media, () => true);
-  const sending = signal(false);
+  const [sending, trying] = [signal(false), signal(false)];
   const offered = computed(() => live.parts.own.value?.roles.includes("technician") === true);
-  const begin = async (): Promise<void> => {
-    if (devices.stream.peek() === undefined && !(await devices.open(true))) return;
-    const stream = devices.stream.peek();
-    if (stream === undefined) return;
-    sending.value = true;
-    await sender.start(stream);
-  };
-  effect(() => { if (sending.value) sessionStorage.setItem(KEPT, devices.sound.value); });
+  const on = computed(() => trying.value || (sending.value && !rests(live)));
+  devices.serveRoom(passing.get(KEPT) === "room" ? "room" : "mixer");
+  devices.audible.value = true;
+  effect(() => devices.want(on.value, on.value));
   effect(() => {
     const stream = devices.stream.value;
-    if (sending.peek() && stream !== undefined) void sender.change(stream);
+    untracked(sending.value ? () => sender.send(stream) : sender.stop);
   });
-  const stop = effect(() => {
-    if (!offered.value || sessionStorage.getItem(KEPT) === null) return;
-    queueMicrotask(() => stop());
-    void begin();
-  });
-  return {
-    devices, sender, sending, offered, begin,
-    end() {
-      sending.value = false;
-      sessionStorage.removeItem(KEPT);
-      sender.stop();
-      devices.close();
-    },
+  effect(() => { if (offered.value && passing.get(KEPT) !== null) sending.value = true; });
+  const turn = (sent: boolean) => (): void => {
+    passing.set(KEPT, sent ? devices.sound.peek() : undefined);
+    sending.value = sent;
   };
+  return { devices, sender, sending, trying, offered, begin: turn(true), end: turn(false) };
 }

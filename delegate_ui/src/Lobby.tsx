@@ -1,82 +1,97 @@
-/** Trying out picture and sound before the door. */
+/** Before the door: my picture, what works and what does not, and the ways in. */
 
 import type { JSX } from "preact";
-import { useEffect, useState } from "preact/hooks";
+import { useLayoutEffect, useRef } from "preact/hooks";
+import { DeviceMenu, DeviceRow } from "../../hub/client/media/DeviceMenu.tsx";
+import { DeviceNotice } from "../../hub/client/media/DeviceNotice.tsx";
 import { Film } from "../../hub/client/media/Film.tsx";
-import { DeviceChoices, Meter, SoundChoice } from "../../hub/client/media/Trying.tsx";
-import { hearMyself } from "../../hub/client/media/devices.ts";
-import { say } from "../../hub/client/media/words.ts";
+import { say, troubleWords } from "../../hub/client/media/device-words.ts";
+import type { Devices } from "../../hub/client/media/devices.ts";
 import { DeskEdge } from "../../hub/client/parts/DeskEdge.tsx";
 import { GoldKey } from "../../hub/client/parts/GoldKey.tsx";
 import { Icon } from "../../hub/client/parts/Icon.tsx";
 import { Key } from "../../hub/client/parts/Key.tsx";
-import { operates } from "./joining.ts";
+import { type Way, endings, mayJoin } from "./joining.ts";
 import { MyTime } from "./Microphone.tsx";
+import { sittingAtHand } from "./page.ts";
 import { Panel, back } from "./Panel.tsx";
+import { ownName } from "./people.ts";
 import type { Tablet } from "./tablet.ts";
 
 /** Where the network is slower than this (ms), pictures only make it worse. */
 const SLOW_MS = 400;
 
-/** Before the door: my picture, my voice, which devices, and how good the network is. */
 export function JoinView({ tablet }: { tablet: Tablet }): JSX.Element {
-  const { joining } = tablet;
-  const { devices, picture } = joining;
-  useEffect(() => {
-    if (devices.stream.peek() === undefined) void devices.open(picture.peek());
+  const { devices, trying } = tablet.joining;
+  useLayoutEffect(() => {
+    trying.value = true;
+    return () => { trying.value = false; };
   }, []);
-  const trouble = devices.trouble.value;
-  const ready = devices.stream.value !== undefined;
+  // A lobby that was left open must not keep the camera on after the sitting.
+  const ended = endings(tablet.live);
+  const over = useRef(ended).current < ended || !mayJoin(tablet.live);
+  useLayoutEffect(() => { if (over) back(tablet); }, [over]);
   return (
-    <Panel tablet={tablet} title={say("hybrid.lobby")}>
-      <div class="lobby">
-        <Film stream={devices.stream.value} label={say("hybrid.my_picture")} own />
-        <div class="tries">
-          <p>{say("hybrid.lobby_hint")}</p>
-          {trouble && <p class="strip loss" role="alert"><Icon name="danger" /><b>{say(`hybrid.${trouble}`)}</b></p>}
-          {!ready && trouble === undefined && <p role="status">{say("hybrid.allow")}</p>}
-          <Meter devices={devices} label={say("hybrid.level")} />
-          {operates(tablet.live) && <SoundChoice devices={devices} />}
-          <DeviceChoices devices={devices} />
-          <Myself stream={devices.stream.value} />
-          <Network tablet={tablet} />
-        </div>
-      </div>
-    </Panel>
+    <div class="lobby">
+      <Mirror tablet={tablet} />
+      <Panel tablet={tablet} title={say("devices.lobby")}>
+        <DeviceNotice devices={devices} />
+        <DeviceMenu devices={devices}><Line tablet={tablet} /></DeviceMenu>
+        <p class="lobby-note">{say("devices.lobby_note")}</p>
+      </Panel>
+    </div>
   );
 }
 
-function enter(tablet: Tablet, picture: boolean): void {
-  tablet.joining.picture.value = picture;
-  void tablet.joining.enter().then(() => back(tablet));
+function Mirror({ tablet }: { tablet: Tablet }): JSX.Element {
+  const { devices, picture, show } = tablet.joining;
+  const { people, own } = tablet.live.parts;
+  const seen = devices.camera.track.value !== undefined;
+  return (
+    <div class={seen ? "lobby-mirror" : "lobby-mirror unseen"}>
+      <div class="lobby-picture">{seen ? <Film stream={devices.stream.value} label={say("devices.mirror")} own /> : <Icon name="camera_off" />}</div>
+      <div class="lobby-band">
+        <p><b>{ownName(people.value, own.value)}</b> <span>{say(seen ? "devices.mirror_private" : "devices.mirror_none")}</span></p>
+        <Key onPress={() => show(!picture.value)}>{say(picture.value ? "devices.camera_off" : "devices.camera_on")}</Key>
+      </div>
+    </div>
+  );
 }
 
-/** The desk edge of the lobby: in with picture, in with sound only, or asking the browser once more. */
+function Line({ tablet }: { tablet: Tablet }): JSX.Element {
+  const trip = tablet.live.trip.value;
+  const state = !tablet.fresh.value ? "lost" : trip === undefined ? "unknown" : trip > SLOW_MS ? "slow" : "good";
+  const verdict = ({ lost: "faulty", slow: "faulty", good: "good", unknown: undefined } as const)[state];
+  return <DeviceRow icon="link" name={say("devices.line")} state={say(`devices.line_${state}`)} verdict={verdict} />;
+}
+
+/** The worst that is known of the devices. */
+function verdictOn({ microphone, camera, meter }: Devices): string {
+  if (microphone.trouble.value) return troubleWords("microphone", microphone.trouble.value).what;
+  if (meter.silent.value) return say("devices.verdict_silent");
+  if (camera.trouble.value) return troubleWords("camera", camera.trouble.value).what;
+  const opening = [microphone, camera].some((one) => one.wanted.value && (!one.track.value || one.stalled.value));
+  return say(opening || !meter.hears.value ? "devices.verdict_trying" : "devices.verdict_good");
+}
+
+/** Both ways in are always open; without a microphone the gold one is to listen. */
 export function JoinEdge({ tablet }: { tablet: Tablet }): JSX.Element {
-  const { devices } = tablet.joining;
-  const ready = devices.stream.value !== undefined;
+  const { devices, picture } = tablet.joining;
+  const session = tablet.live.parts.session.value;
+  const by = (way: Way) => (): void => {
+    tablet.joining.enter(way);
+    back(tablet);
+  };
+  const sent = !picture.value ? "sound" : devices.camera.track.value ? "picture" : "later";
+  const full = { icon: "door", label: say("devices.enter"), reason: say(`devices.enter_${sent}`), onAct: by(picture.value ? "picture" : "sound") } as const;
+  const listen = { icon: "loudspeaker", label: say("devices.listen"), reason: say("devices.listen_hint"), onAct: by("listen") } as const;
+  const [gold, other] = devices.microphone.trouble.value ? [listen, full] : [full, listen];
   return (
     <DeskEdge
-      lead={<MyTime tablet={tablet} />}
-      small={say("hybrid.not_seen")} bold={say(ready ? "hybrid.ready" : "hybrid.allow_short")}
-      acts={ready && <Key look="tall" class="half" icon="microphone" onPress={() => enter(tablet, false)}>{say("hybrid.enter_sound_only")}</Key>}
-      gold={ready
-        ? <GoldKey mode="now" act="join" icon="screen" label={say("hybrid.enter")} onAct={() => enter(tablet, true)} />
-        : <Key look="tall" class="half" onPress={() => void devices.open(true)}>{say("hybrid.try_again")}</Key>}
+      stateFirst lead={<MyTime tablet={tablet} />}
+      bold={verdictOn(devices)} small={session && sittingAtHand(session, undefined)?.title}
+      acts={<Key key={other.icon} look="tall" class="lobby-other" icon={other.icon} onPress={other.onAct}>{other.label}</Key>}
+      gold={<GoldKey mode="now" act={`join:${gold.icon}`} enter {...gold} />}
     />
   );
-}
-
-/** Records a few words and plays them back, so that nobody has to ask "can you hear me?" in the hall. */
-function Myself({ stream }: { stream: MediaStream | undefined }): JSX.Element | null {
-  const [stage, set] = useState<"speak" | "play" | undefined>(undefined);
-  if (stream === undefined) return null;
-  if (stage !== undefined) return <p class="trying" role="status"><Icon name={stage === "speak" ? "microphone" : "play"} /><b>{say(`hybrid.test_${stage}`)}</b></p>;
-  return <Key icon="play" onPress={() => void hearMyself(stream, set)}>{say("hybrid.test")}</Key>;
-}
-
-function Network({ tablet }: { tablet: Tablet }): JSX.Element {
-  const trip = tablet.live.trip.value;
-  const told = trip === undefined ? say("hybrid.network_unknown") : say(trip > SLOW_MS ? "hybrid.network_slow" : "hybrid.network_good", { trip: Math.round(trip) });
-  return <p class="k" role="status">{told}</p>;
 }

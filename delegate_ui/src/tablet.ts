@@ -74,6 +74,7 @@ export function createTablet(live: Live): Tablet {
   const tab = signal<"now" | "agenda">("now");
   const explained = signal<Explained | undefined>(undefined);
   const askedFrom = signal<View>({ is: "now" });
+  const joining = createJoining(live);
   let forget: ReturnType<typeof setTimeout> | undefined;
   const tell = (outcome: Outcome | undefined): void => {
     clearTimeout(forget);
@@ -102,7 +103,7 @@ export function createTablet(live: Live): Tablet {
     marking: createMarking(live),
     leaving: signal(""),
     reason: signal(""),
-    joining: createJoining(live),
+    joining,
     putAway: signal(""),
     answer: computed(() => last.value && outcomeText(last.value)),
     answerWhy: computed(() => (last.value?.is === "refused" ? explain(last.value, live.parts.session.value?.citations) : undefined)),
@@ -117,6 +118,7 @@ export function createTablet(live: Live): Tablet {
       const outcome = await live.ask(full);
       doing.delete(name);
       tell(outcome);
+      if (command.do === "OpenMicrophone" && outcome.is === "recorded") joining.speak();
       return outcome.is === "recorded";
     },
   };

@@ -2,6 +2,7 @@
 
 import type { JSX } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
+import { pageLoudspeaker } from "./loudspeaker.ts";
 import { forget, playSoon } from "./playback.ts";
 
 export interface FilmProps {
@@ -20,6 +21,7 @@ const STILL_MS = 3_000;
 export function Film({ stream, label, own = false, muted = own, onShown }: FilmProps): JSX.Element {
   const film = useRef<HTMLVideoElement>(null);
   const [shown, show] = useState(false);
+  useEffect(() => (film.current && !muted ? pageLoudspeaker().route(film.current) : undefined), [muted]);
   useEffect(() => play(film.current, stream), [stream]);
   useEffect(() => watched(film.current, (now) => { show(now); onShown?.(now); }), [stream]);
   return <video ref={film} class={`film${own ? " own" : ""}${shown ? "" : " dark"}`} aria-label={label} autoplay playsInline muted={muted} />;
@@ -27,6 +29,7 @@ export function Film({ stream, label, own = false, muted = own, onShown }: FilmP
 
 export function Voice({ stream }: { stream: MediaStream }): JSX.Element {
   const player = useRef<HTMLAudioElement>(null);
+  useEffect(() => (player.current ? pageLoudspeaker().route(player.current) : undefined), []);
   useEffect(() => play(player.current, stream), [stream]);
   useEffect(() => {
     const own = player.current;

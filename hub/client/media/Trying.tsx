@@ -1,39 +1,20 @@
-/** Choosing cameras and microphones, and seeing how loud it is before them. */
+/** Seeing how loud it is before a microphone, and saying where a room's sound comes from. */
 
+import type { ReadonlySignal } from "@preact/signals";
 import type { JSX } from "preact";
-import { Icon } from "../parts/Icon.tsx";
-import type { Choice, Devices, Sound } from "./devices.ts";
+import type { Devices, Sound } from "./devices.ts";
 import { say } from "./words.ts";
 
-export function Meter({ devices, label }: { devices: Devices; label: string }): JSX.Element {
-  return (
-    <div class="meter">
-      <Icon name="microphone" />
-      <meter min={0} max={100} value={Math.round(devices.level.value * 100)} aria-label={label} />
-    </div>
-  );
-}
+const BARS = 24;
 
-/** Which microphone and which camera, where there is a choice. */
-export function DeviceChoices({ devices }: { devices: Devices }): JSX.Element {
-  return (
-    <>
-      <Chosen label={say("hybrid.microphone")} choices={devices.microphones.value} word="hybrid.one_microphone" onChoose={(id) => void devices.choose("microphone", id)} />
-      <Chosen label={say("hybrid.camera")} choices={devices.cameras.value} word="hybrid.one_camera" onChoose={(id) => void devices.choose("camera", id)} />
-    </>
-  );
-}
+interface MeterProps { devices: { readonly level: ReadonlySignal<number> }; label?: string; big?: boolean }
 
-interface ChosenProps { label: string; choices: readonly Choice[]; word: "hybrid.one_microphone" | "hybrid.one_camera"; onChoose: (id: string) => void }
-
-function Chosen({ label, choices, word, onChoose }: ChosenProps): JSX.Element | null {
-  if (choices.length < 2) return null;
+export function Meter({ devices, label = say("hybrid.level"), big }: MeterProps): JSX.Element {
+  const level = devices.level.value;
   return (
-    <label class="inp"><span>{label}</span>
-      <select onChange={(event) => onChoose(event.currentTarget.value)}>
-        {choices.map(({ id, label: name }, at) => <option key={id} value={id}>{name || say(word, { number: at + 1 })}</option>)}
-      </select>
-    </label>
+    <span class={big ? "level-bars tall" : "level-bars"} role="meter" aria-label={label} aria-valuenow={Math.round(level * 100)}>
+      {Array.from({ length: BARS }, (_, at) => <i key={at} class={at < level * BARS ? "lit" : undefined} />)}
+    </span>
   );
 }
 
@@ -44,7 +25,7 @@ export function SoundChoice({ devices }: { devices: Devices }): JSX.Element {
   const sound = devices.sound.value === "mixer" ? "mixer" : "room";
   return (
     <label class="inp"><span>{say("hybrid.sound")}</span>
-      <select value={sound} onChange={(event) => void devices.hear(event.currentTarget.value === "mixer" ? "mixer" : "room")}>
+      <select value={sound} onChange={(event) => devices.hear(event.currentTarget.value === "mixer" ? "mixer" : "room")}>
         {OF_A_ROOM.map((one) => <option key={one} value={one}>{say(`hybrid.sound_${one}`)}</option>)}
       </select>
       <small>{say(`hybrid.echo_${sound}`)}</small>

@@ -1,28 +1,12 @@
-/** Cameras and microphones of this device: which there are, which are used, and how loud it is before them. */
+/** Microphone, camera and loudspeaker of this machine, and the stream that is sent of them. */
 
-import { type ReadonlySignal, signal } from "@preact/signals";
-
-export interface Choice {
-  readonly id: string;
-  readonly label: string;
-}
-
-export type Trouble = "no_secure" | "permission" | "no_camera";
-
-export interface Devices {
-  readonly stream: ReadonlySignal<MediaStream | undefined>;
-  readonly cameras: ReadonlySignal<readonly Choice[]>;
-  readonly microphones: ReadonlySignal<readonly Choice[]>;
-  readonly trouble: ReadonlySignal<Trouble | undefined>;
-  /** From 0 to 1. */
-  readonly level: ReadonlySignal<number>;
-  open(picture: boolean): Promise<boolean>;
-  choose(kind: "camera" | "microphone", id: string): Promise<boolean>;
-  /** Where the sound comes from. */
-  readonly sound: ReadonlySignal<Sound>;
-  hear(sound: Sound): Promise<boolean>;
-  close(): void;
-}
+import { computed, effect, signal } from "@preact/signals";
+import { lasting } from "../storage.ts";
+import { type DeviceKind, type Notice, distinct } from "./device-list.ts";
+import { Input } from "./input.ts";
+import { Level } from "./level.ts";
+import { pageLoudspeaker } from "./loudspeaker.ts";
+import { createSpares } from "./spares.ts";
 
 const PICTURE: MediaTrackConstraints = { width: { ideal: 1280 }, height: { ideal: 720 }, frameRate: { ideal: 25 } };
 /**
@@ -38,120 +22,100 @@ const SOUNDS = {
 
 export type Sound = keyof typeof SOUNDS;
 
-const LEVEL_MS = 100;
-/** What is measured as speaking normally fills two thirds of the meter. */
-const LOUD = 5;
+const KEPT_SOUND = "nghitruong.device.sound";
 
-export function createDevices(first: Sound = "person"): Devices {
-  const sound = signal<Sound>(first);
-  const stream = signal<MediaStream | undefined>(undefined);
-  const cameras = signal<readonly Choice[]>([]);
-  const microphones = signal<readonly Choice[]>([]);
-  const trouble = signal<Trouble | undefined>(undefined);
-  const level = signal(0);
-  const wanted = { camera: "", microphone: "", picture: true };
-  let meter: (() => void) | undefined;
+export class Devices {
+  /** Where the sound comes from. */
+  readonly sound = signal<Sound>("person");
+  /** The last word on each kind of device, the microphone's first: a headset takes two with it. */
+  readonly notices = signal<readonly Notice[]>([]);
+  readonly notice = computed(() => this.notices.value[0]);
+  readonly microphone = new Input("microphone", {
+    wishes: () => SOUNDS[this.sound.peek()],
+    tell: (notice) => this.tell(notice),
+    followsSystem: () => this.sound.peek() === "person",
+  });
+  readonly camera = new Input("camera", { wishes: () => PICTURE, tell: (notice) => this.tell(notice) });
+  readonly loudspeaker = pageLoudspeaker();
+  readonly meter = new Level();
+  readonly level = this.meter.level;
+  readonly spares = createSpares(this.microphone, () => SOUNDS[this.sound.peek()]);
+  /** Another microphone that hears something, while this one is silent. */
+  readonly spare = computed(() => (this.meter.silent.value ? this.spares.hearing.value : undefined));
+  /** Whether the voice leaves this machine. */
+  readonly audible = signal(false);
+  /** A copy of the microphone's track, so that the level goes on while this one is disabled. */
+  private readonly voice = signal<MediaStreamTrack | undefined>(undefined);
+  readonly stream = computed(() => {
+    const tracks = distinct([this.voice.value, this.camera.track.value]);
+    return tracks.length > 0 ? new MediaStream(tracks) : undefined;
+  });
 
-  const list = async (): Promise<void> => {
-    const all = await navigator.mediaDevices.enumerateDevices();
-    const of = (kind: MediaDeviceKind): Choice[] =>
-      all.filter((one) => one.kind === kind && one.deviceId !== "").map(({ deviceId, label }) => ({ id: deviceId, label }));
-    cameras.value = of("videoinput");
-    microphones.value = of("audioinput");
-  };
-  const take = async (picture: boolean): Promise<MediaStream> => {
-    const video = picture ? { ...PICTURE, ...(wanted.camera ? { deviceId: { exact: wanted.camera } } : {}) } : false;
-    const audio = { ...SOUNDS[sound.peek()], ...(wanted.microphone ? { deviceId: { exact: wanted.microphone } } : {}) };
-    const found = await navigator.mediaDevices.getUserMedia({ audio, video });
-    for (const track of found.getAudioTracks()) track.contentHint = sound.peek() === "mixer" ? "music" : "speech";
-    return found;
-  };
-  const use = (found: MediaStream): void => {
-    const before = stream.value;
-    stream.value = found;
-    for (const track of before?.getTracks() ?? []) track.stop();
-    meter?.();
-    meter = metered(found, (now) => { level.value = now; });
-  };
-  const open = async (picture: boolean): Promise<boolean> => {
-    wanted.picture = picture;
-    if (navigator.mediaDevices === undefined) {
-      trouble.value = "no_secure";
-      return false;
-    }
-    try {
-      use(await take(picture));
-      trouble.value = undefined;
-    } catch (failure) {
-      if (picture && !denied(failure)) {
-        const heard = await open(false);
-        if (heard) trouble.value = "no_camera";
-        return heard;
-      }
-      trouble.value = "permission";
-      return false;
-    }
-    await list();
-    return true;
-  };
-  return {
-    stream, cameras, microphones, trouble, level, sound, open,
-    hear(from) {
-      sound.value = from;
-      return stream.peek() === undefined ? Promise.resolve(true) : open(wanted.picture);
-    },
-    choose(kind, id) {
-      wanted[kind] = id;
-      return open(wanted.picture);
-    },
-    close() {
-      meter?.();
-      meter = undefined;
-      for (const track of stream.value?.getTracks() ?? []) track.stop();
-      stream.value = undefined;
-      level.value = 0;
-    },
-  };
-}
+  constructor() {
+    effect(() => this.follow(this.microphone.track.value));
+    effect(() => {
+      if (this.voice.value) this.voice.value.enabled = this.audible.value;
+      if (this.audible.value) this.meter.restart();
+    });
+    this.loudspeaker.notice.subscribe((notice) => notice && this.tell(notice));
+  }
 
-function denied(failure: unknown): boolean {
-  return failure instanceof DOMException && (failure.name === "NotAllowedError" || failure.name === "SecurityError");
-}
+  /** Looks once more for a microphone, and with `picture` for a camera. */
+  open(picture: boolean): void {
+    this.microphone.retry();
+    if (picture) this.camera.retry();
+  }
 
-/** Measures again and again how loud a microphone hears; returns how to stop. */
-function metered(stream: MediaStream, tell: (level: number) => void): () => void {
-  const context = new AudioContext();
-  const ear = new AnalyserNode(context, { fftSize: 1024 });
-  context.createMediaStreamSource(stream).connect(ear);
-  const samples = new Float32Array(ear.fftSize);
-  const timer = setInterval(() => {
-    ear.getFloatTimeDomainData(samples);
-    const power = samples.reduce((sum, one) => sum + one * one, 0) / samples.length;
-    tell(Math.min(1, Math.sqrt(power) * LOUD));
-  }, LEVEL_MS);
-  return () => {
-    clearInterval(timer);
-    void context.close();
-  };
-}
+  /** Opens and releases; never waits for a device. */
+  want(microphone: boolean, camera: boolean): void {
+    this.microphone.want(microphone);
+    this.camera.want(camera);
+    if (!microphone) this.dismiss("microphone");
+    if (!camera) this.dismiss("camera");
+  }
 
-export const TEST_MS = 4_000;
+  async choose(kind: DeviceKind, id: string): Promise<void> {
+    this.dismiss(kind);
+    await this[kind].choose(id);
+  }
 
-/** Records a few words and plays them back; calls `stage` with what happens. */
-export async function hearMyself(stream: MediaStream, stage: (now: "speak" | "play" | undefined) => void, ms = TEST_MS): Promise<void> {
-  const voice = new MediaStream(stream.getAudioTracks());
-  const recorder = new MediaRecorder(voice);
-  const parts: Blob[] = [];
-  recorder.ondataavailable = ({ data }) => parts.push(data);
-  stage("speak");
-  recorder.start();
-  await new Promise((done) => { setTimeout(done, ms); });
-  await new Promise((done) => { recorder.onstop = done; recorder.stop(); });
-  stage("play");
-  const address = URL.createObjectURL(new Blob(parts));
-  const player = new Audio(address);
-  await player.play().catch(() => undefined);
-  await new Promise((done) => { player.onended = done; setTimeout(done, ms + 2_000); });
-  URL.revokeObjectURL(address);
-  stage(undefined);
+  /** These are a room's devices: its sound comes from where it came last time. */
+  serveRoom(otherwise: Sound): void {
+    const kept = lasting.get(KEPT_SOUND);
+    this.treatAs(kept === "room" || kept === "mixer" ? kept : otherwise);
+  }
+
+  hear(sound: Sound): void {
+    lasting.set(KEPT_SOUND, sound);
+    this.treatAs(sound);
+  }
+
+  dismiss(kind: DeviceKind): void {
+    this.notices.value = this.notices.peek().filter((one) => one.kind !== kind);
+  }
+
+  private treatAs(sound: Sound): void {
+    if (sound === this.sound.peek()) return;
+    this.sound.value = sound;
+    this.microphone.reopen();
+  }
+
+  private tell(notice: Notice): void {
+    this.dismiss(notice.kind);
+    const others = this.notices.peek();
+    this.notices.value = notice.kind === "microphone" ? [notice, ...others] : [...others, notice];
+  }
+
+  private follow(track: MediaStreamTrack | undefined): (() => void) | undefined {
+    const voice = track && Object.assign(track.clone(), { enabled: false, contentHint: this.sound.peek() === "mixer" ? "music" : "speech" });
+    this.voice.value = voice;
+    if (track === undefined) return undefined;
+    // Loudspeakers get their names with the leave to use a microphone.
+    void this.loudspeaker.refresh();
+    const stop = this.meter.follow(track);
+    return () => {
+      stop();
+      voice?.stop();
+    };
+  }
 }

@@ -16,9 +16,8 @@ export interface Sender {
   readonly state: ReadonlySignal<Standing>;
   /** Why the last try came to nothing; a key of the catalogue. */
   readonly reason: ReadonlySignal<string>;
-  start(stream: MediaStream): Promise<void>;
-  /** Another camera or microphone takes the place of the one before, in the same connection. */
-  change(stream: MediaStream): Promise<void>;
+  /** Connects with the first stream; after that cameras and microphones come and go in the same connection. */
+  send(stream: MediaStream | undefined): void;
   /** Whether this device may share a screen just now: as long as its owner has the floor. */
   readonly mayShare: ReadonlySignal<boolean>;
   /** The screen it shares. */
@@ -64,7 +63,7 @@ export function createSender(wire: MediaWire, place: () => boolean = () => false
     void active("thumbnail", pictures);
     void active("full", pictures && large);
   };
-  const add = (on: Way, track: Track, source: MediaStreamTrack | undefined, encoding: RTCRtpEncodingParameters): void => {
+  const add = (on: Way, track: Track, source: MediaStreamTrack | "audio" | "video" | undefined, encoding: RTCRtpEncodingParameters): void => {
     if (source) on.of.set(track, on.pc.addTransceiver(source, { direction: "sendonly", sendEncodings: [encoding] }).sender);
   };
   const agree = async (on: Way, restart: boolean): Promise<void> => {
@@ -84,8 +83,8 @@ export function createSender(wire: MediaWire, place: () => boolean = () => false
   const open = async (): Promise<void> => {
     close();
     const pc = new RTCPeerConnection(configured(wire));
-    const [voice] = stream?.getAudioTracks() ?? [];
-    const [picture] = stream?.getVideoTracks() ?? [];
+    const [voice = "audio" as const] = stream?.getAudioTracks() ?? [];
+    const [picture = "video" as const] = stream?.getVideoTracks() ?? [];
     const made: Way = { pc, tab: newId(), of: new Map() };
     way = made;
     add(made, "voice", voice, VOICE);
@@ -129,6 +128,7 @@ export function createSender(wire: MediaWire, place: () => boolean = () => false
     const now = way;
     if (now === undefined) return attempt(open);
     if (await attempt(() => agree(now, true))) return true;
+    if (stream === undefined) return true; // stopped meanwhile
     return passes(reason.peek()) ? false : attempt(open);
   });
   wire.onParted((parted) => {
@@ -136,6 +136,7 @@ export function createSender(wire: MediaWire, place: () => boolean = () => false
     close();
     state.value = "broken";
     reason.value = parted.why;
+    if (parted.why === "replaced") stream = undefined;
     // Whoever sends from another device, or may not send any more, is not to be fought with.
     if (parted.why !== "replaced" && parted.why !== "not_in" && parted.why !== "kicked") mending.hurry();
   });
@@ -151,24 +152,28 @@ export function createSender(wire: MediaWire, place: () => boolean = () => false
   const hurry = (): void => { if (way !== undefined) mending.hurry(); };
   addEventListener("online", hurry);
   (navigator as { connection?: EventTarget }).connection?.addEventListener("change", hurry);
+  const start = async (given: MediaStream): Promise<void> => {
+    stream = given;
+    state.value = "joining";
+    if ((await attempt(open)) || stream === undefined) return;
+    state.value = "broken";
+    mending.interrupted();
+  };
+  const change = (given: MediaStream): void => {
+    stream = given;
+    for (const [track, sender] of way?.of ?? []) {
+      const [source = null] = track === "voice" ? given.getAudioTracks() : given.getVideoTracks();
+      if (track !== "screen") sender.replaceTrack(source).catch(() => undefined); // the way is closed
+    }
+  };
 
   return {
     state, reason, mayShare, shared, share,
     stats: async () => way?.pc.getStats(),
-    async start(given) {
-      stream = given;
-      state.value = "joining";
-      if (!(await attempt(open))) {
-        state.value = "broken";
-        mending.interrupted();
-      }
-    },
-    async change(given) {
-      stream = given;
-      const [voice] = given.getAudioTracks();
-      const [picture] = given.getVideoTracks();
-      if (picture !== undefined && way?.of.has("full") === false) return void (await attempt(open));
-      for (const [track, sender] of way?.of ?? []) if (track !== "screen") await sender.replaceTrack((track === "voice" ? voice : picture) ?? null);
+    send(given) {
+      if (reason.peek() === "replaced") return;
+      if (stream !== undefined) change(given ?? new MediaStream());
+      else if (given !== undefined) void start(given);
     },
     pictures(sent) {
       pictures = sent;
@@ -181,6 +186,7 @@ export function createSender(wire: MediaWire, place: () => boolean = () => false
       close();
       stream = undefined;
       state.value = "off";
+      reason.value = "";
     },
   };
 }

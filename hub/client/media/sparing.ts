@@ -16,7 +16,7 @@ export interface Sparing {
   stop(): void;
 }
 
-export function createSparing(sender: Pick<Sender, "pictures" | "stats" | "state">, receiver: Pick<Receiver, "spare" | "stats">): Sparing {
+export function createSparing(sender: Pick<Sender, "pictures" | "stats" | "state">, receiver: Pick<Receiver, "spare" | "stats" | "state">): Sparing {
   const byHand = signal(false);
   const thrift = signal<Thrift>(THRIFT);
   const level = computed<Level>(() => (byHand.value ? SOUND_ONLY : thrift.value.level));
@@ -29,7 +29,8 @@ export function createSparing(sender: Pick<Sender, "pictures" | "stats" | "state
   const look = async (): Promise<void> => {
     const [here, there] = await Promise.all([receiver.stats(), sender.stats()]);
     // A line that is interrupted is mended, not spared.
-    if (timer !== undefined && sender.state.peek() === "on") thrift.value = after(thrift.peek(), measure(here?.values(), there?.values()));
+    const { state } = sender.state.peek() === "off" ? receiver : sender;
+    if (timer !== undefined && state.peek() === "on") thrift.value = after(thrift.peek(), measure(here?.values(), there?.values()));
   };
   return {
     level, byHand,
