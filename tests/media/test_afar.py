@@ -123,7 +123,7 @@ async def entered(tablet: Page) -> None:
     await tablet.get_by_role("button", name="Tham gia từ xa").click()
     await tablet.wait_for_function("() => document.querySelector('meter')?.value > 5")
     await tablet.evaluate(RESTED)
-    await tablet.get_by_role("button", name="Vào phòng họp").click()
+    await tablet.get_by_role("button", name="Xin vào phòng họp").click()
 
 
 async def let_in(desk: Page) -> None:

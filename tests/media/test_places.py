@@ -103,7 +103,7 @@ async def joins(tablet: Page, desk: Page) -> None:
     await tablet.wait_for_function("() => document.querySelector('meter')?.value > 5")
     await picture(tablet, "site-lobby")
     await tablet.evaluate(RESTED)
-    await tablet.get_by_role("button", name="Vào phòng họp").click()
+    await tablet.get_by_role("button", name="Xin vào phòng họp").click()
     await let_in(desk)
     await tablet.wait_for_function(HAS_PICTURE, arg=".films figure .film")
     await tablet.evaluate(HEARS, ".voices audio")

@@ -5,15 +5,17 @@ import type { JSX } from "preact";
 import type { Devices, Sound } from "./devices.ts";
 import { say } from "./words.ts";
 
-const BARS = 24;
+/** Per cent of the meter; as in devices.css. */
+const BAR = 5;
 
 interface MeterProps { devices: { readonly level: ReadonlySignal<number> }; label?: string; big?: boolean }
 
 export function Meter({ devices, label = say("hybrid.level"), big }: MeterProps): JSX.Element {
-  const level = devices.level.value;
+  const level = Math.round(devices.level.value * 100);
   return (
-    <span class={big ? "level-bars tall" : "level-bars"} role="meter" aria-label={label} aria-valuenow={Math.round(level * 100)}>
-      {Array.from({ length: BARS }, (_, at) => <i key={at} class={at < level * BARS ? "lit" : undefined} />)}
+    <span class={big ? "level-bars tall" : "level-bars"}>
+      <meter min={0} max={100} value={level} aria-label={label} />
+      <i style={{ width: `${level - (level % BAR)}%` }} />
     </span>
   );
 }
