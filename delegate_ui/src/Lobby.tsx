@@ -13,7 +13,7 @@ import { Icon } from "../../hub/client/parts/Icon.tsx";
 import { Key } from "../../hub/client/parts/Key.tsx";
 import { type Way, endings, mayJoin } from "./joining.ts";
 import { MyTime } from "./Microphone.tsx";
-import { sittingAtHand } from "./page.ts";
+import { covers, sittingAtHand } from "./page.ts";
 import { Panel, back } from "./Panel.tsx";
 import { ownName } from "./people.ts";
 import type { Tablet } from "./tablet.ts";
@@ -77,7 +77,7 @@ function verdictOn({ microphone, camera, meter }: Devices): string {
 /** Both ways in are always open; without a microphone the gold one is to listen. */
 export function JoinEdge({ tablet }: { tablet: Tablet }): JSX.Element {
   const { devices, picture } = tablet.joining;
-  const session = tablet.live.parts.session.value;
+  const { session, vote, own } = tablet.live.parts;
   const by = (way: Way) => (): void => {
     tablet.joining.enter(way);
     back(tablet);
@@ -89,9 +89,9 @@ export function JoinEdge({ tablet }: { tablet: Tablet }): JSX.Element {
   return (
     <DeskEdge
       stateFirst lead={<MyTime tablet={tablet} />}
-      bold={verdictOn(devices)} small={session && sittingAtHand(session, undefined)?.title}
+      bold={verdictOn(devices)} small={session.value && sittingAtHand(session.value, undefined)?.title}
       acts={<Key key={other.icon} look="tall" class="lobby-other" icon={other.icon} onPress={other.onAct}>{other.label}</Key>}
-      gold={<GoldKey mode="now" act={`join:${gold.icon}`} enter {...gold} />}
+      gold={<GoldKey mode="now" act={`join:${gold.icon}`} enter={!covers(vote.value, own.value)} {...gold} />}
     />
   );
 }

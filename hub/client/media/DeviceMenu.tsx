@@ -67,14 +67,10 @@ function Microphone({ devices }: Props): JSX.Element {
   const [track, spare] = [microphone.track.value, devices.spare.value];
   const compares = list !== undefined || devices.meter.silent.value;
   useEffect(() => (compares ? devices.spares.compare() : undefined), [compares]);
+  const test = track && <Key onPress={() => { if (!stage) void hearMyself(track, setStage); }}>{say("devices.test")}</Key>;
   return (
-    <DeviceRow icon="microphone" {...told(microphone, stage ? { state: say(`devices.test_${stage}`) } : hearing(devices))} keys={retryKey(microphone) ?? key}>
-      {track && (
-        <div class="device-level">
-          <Meter devices={devices} />
-          <Key onPress={() => { if (!stage) void hearMyself(track, setStage); }}>{say("devices.test")}</Key>
-        </div>
-      )}
+    <DeviceRow icon="microphone" {...told(microphone, stage ? { state: say(`devices.test_${stage}`) } : hearing(devices))} keys={retryKey(microphone) ?? <>{test}{key}</>}>
+      {track && <Meter devices={devices} />}
       {list ?? (spare && <Key onPress={() => void devices.choose("microphone", spare.id)}>{say("devices.use_spare", { name: deviceName("microphone", spare) })}</Key>)}
     </DeviceRow>
   );
