@@ -11,6 +11,7 @@ import { DeskEdge } from "../../hub/client/parts/DeskEdge.tsx";
 import { GoldKey } from "../../hub/client/parts/GoldKey.tsx";
 import { Icon } from "../../hub/client/parts/Icon.tsx";
 import { Key } from "../../hub/client/parts/Key.tsx";
+import type { SessionPart } from "../../hub/client/protocol.ts";
 import { type Way, endings, mayJoin } from "./joining.ts";
 import { MyTime } from "./Microphone.tsx";
 import { covers, sittingAtHand } from "./page.ts";
@@ -74,6 +75,13 @@ function verdictOn({ microphone, camera, meter }: Devices): string {
   return say(opening || !meter.hears.value ? "devices.verdict_trying" : "devices.verdict_good");
 }
 
+function sittingLine(session: SessionPart | undefined): string | undefined {
+  const sitting = session && sittingAtHand(session, undefined);
+  if (sitting === undefined) return undefined;
+  const day = `${Number(sitting.starts.slice(8, 10))}/${Number(sitting.starts.slice(5, 7))}`;
+  return say(`devices.sitting_${sitting.stage}`, { title: sitting.title, day, time: sitting.starts.slice(11, 16) });
+}
+
 /** Both ways in are always open; without a microphone the gold one is to listen. */
 export function JoinEdge({ tablet }: { tablet: Tablet }): JSX.Element {
   const { devices, picture } = tablet.joining;
@@ -89,8 +97,8 @@ export function JoinEdge({ tablet }: { tablet: Tablet }): JSX.Element {
   return (
     <DeskEdge
       stateFirst lead={<MyTime tablet={tablet} />}
-      bold={verdictOn(devices)} small={session.value && sittingAtHand(session.value, undefined)?.title}
-      acts={<Key key={other.icon} look="tall" class="lobby-other" icon={other.icon} onPress={other.onAct}>{other.label}</Key>}
+      bold={verdictOn(devices)} small={sittingLine(session.value)}
+      acts={<Key key={other.icon} look="tall" icon={other.icon} onPress={other.onAct}>{other.label}</Key>}
       gold={<GoldKey mode="now" act={`join:${gold.icon}`} enter={!covers(vote.value, own.value)} {...gold} />}
     />
   );
