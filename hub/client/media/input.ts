@@ -31,6 +31,8 @@ export class Input {
   private readonly options: InputOptions;
   private preferred: Choice | undefined;
   private permission: Promise<PermissionStatus | undefined> | undefined;
+  /** The first device that the last search found busy. */
+  private skipped: Choice | undefined;
   /** Counts searches; what an overtaken one finds is let go. */
   private search = 0;
   private timer: ReturnType<typeof setTimeout> | undefined;
@@ -119,7 +121,7 @@ export class Input {
     if (typeof found === "string") this.fail(found);
     else this.use(found);
     const now = this.current.peek();
-    const expected = cause === "lost" ? before : first ?? (now && !troubled ? this.preferred : undefined);
+    const expected = cause === "lost" ? before : first ?? (now && !troubled ? this.preferred ?? this.skipped : undefined);
     const lost = expected && this.lossOf(expected, cause === "lost");
     const came = now && (cause === "plugged" || (troubled !== undefined && troubled !== "unanswered"));
     if (lost || came) this.options.tell({ kind: this.kind, at: Date.now(), lost, now });
@@ -135,6 +137,7 @@ export class Input {
   private async firstThatWorks(liked: readonly (Choice | undefined)[], search: number): Promise<MediaStreamTrack | Trouble> {
     const favourites = (): Choice[] => distinct(liked.map((one) => recognised(this.choices.peek(), one)));
     let trouble: Trouble = "missing";
+    this.skipped = undefined;
     if ((await this.list()).length === 0) {
       // Devices have names only after one was allowed.
       const any = await this.attempt(distinct(liked)[0]?.id, search);
@@ -146,6 +149,7 @@ export class Input {
       if (trouble !== "missing" && trouble !== "busy") break;
       const found = await this.attempt({ exact: id }, search);
       if (typeof found !== "string") return found;
+      if (found === "busy") this.skipped ??= byId(this.choices.peek(), id);
       if (found !== "missing" && byId(this.choices.peek(), id)) trouble = found;
     }
     return trouble;

@@ -1,6 +1,7 @@
 /** How loud a microphone hears, and whether it gives a signal at all. */
 
 import { signal } from "@preact/signals";
+import { passing } from "../storage.ts";
 
 export const LEVEL_MS = 100;
 /** Leaves time to tell the hub and the desk within three seconds. */
@@ -10,6 +11,7 @@ const DEAD = 0.000_01;
 const SOUND = 0.002;
 /** The meter spans so many decibels. */
 const RANGE = 54;
+const WAKING = ["click", "keydown", "visibilitychange"] as const;
 
 export class Level {
   /** From 0 to 1. */
@@ -23,11 +25,16 @@ export class Level {
   /** Measures until what it returns is called. */
   follow(track: MediaStreamTrack): () => void {
     this.restart();
+    // Kept for the tab: a pause right after a reload or a break is still a pause.
+    const key = `nghitruong.heard.${track.getSettings().deviceId}`;
+    this.proven = passing.get(key) !== null;
+    const forget = this.hears.subscribe((hears) => { if (hears) passing.set(key, "yes"); });
     const stop = measure(track, (peak) => this.take(peak));
     return () => {
       stop();
+      forget();
       this.level.value = 0;
-      this.hears.value = this.silent.value = this.proven = false;
+      this.hears.value = this.silent.value = false;
     };
   }
 
@@ -72,5 +79,3 @@ function measure(track: MediaStreamTrack, tell: (peak: number | undefined) => vo
     void context.close();
   };
 }
-
-const WAKING = ["click", "keydown", "visibilitychange"] as const;
