@@ -5,7 +5,7 @@ import { Icon } from "../../hub/client/parts/Icon.tsx";
 import { Key } from "../../hub/client/parts/Key.tsx";
 import { Menu, type MenuAct } from "../../hub/client/parts/Menu.tsx";
 import { PersonLine, QueueRow } from "../../hub/client/parts/Rows.tsx";
-import type { RequestShape } from "../../hub/client/protocol.ts";
+import type { QueueShape } from "../../hub/client/protocol.ts";
 import type { Desk } from "./desk.ts";
 import { type Facts, nameOf, queueOf, sittingOf, waitingOf } from "./facts.ts";
 import { type RowAct, queueFacts, rowActs, skippedActs, spokenWords } from "./queue.ts";
@@ -21,7 +21,7 @@ const menu = (desk: Desk, acts: readonly RowAct[]): MenuAct[] =>
 export function QueuePanel({ desk }: { desk: Desk }): JSX.Element {
   const f = desk.facts.value;
   const queue = waitingOf(f);
-  const acts = (request: RequestShape): RowAct[] => [...rowActs(f, request), ...changePlace(f, request.person)];
+  const acts = (request: QueueShape): RowAct[] => [...rowActs(f, request), ...changePlace(f, request.person)];
   return (
     <Side desk={desk} title={say("desk.queue")} note={String(queue.length)} head={<Registration desk={desk} f={f} />} foot={listKeys(desk, f)}>
       <div class="rows" tabIndex={0} role="group">

@@ -20,6 +20,7 @@ if TYPE_CHECKING:
     from pathlib import Path
 
     from tests.media.through_hub import Hall
+    from tests.servers import Postgres, RedisServer
 
 KEY = Party(person=REMOTE).key
 
@@ -75,9 +76,15 @@ async def test_a_face_shows_at_the_door_once_its_page_has_knocked(tmp_path: Path
         await looking.sees(200)
 
 
-async def test_hubs_agree_on_who_has_seen_a_name(tmp_path: Path, postgres: str, redis: str) -> None:
-    shared = {"DATABASE_URL": postgres, "REDIS_URL": redis, "NGHITRUONG_DOORS_KEY": "ab" * 32}
-    shared["NGHITRUONG_REDIS_PREFIX"] = "door"
+async def test_hubs_agree_on_who_has_seen_a_name(
+    tmp_path: Path, postgres: Postgres, redis: RedisServer
+) -> None:
+    shared = {
+        "DATABASE_URL": postgres.new_database("door"),
+        "REDIS_URL": redis.address,
+        "NGHITRUONG_DOORS_KEY": "ab" * 32,
+        "NGHITRUONG_REDIS_PREFIX": "door",
+    }
     async with a_hall(tmp_path / "a", **shared) as one, a_hall(tmp_path / "b", **shared) as other:
         home = await knocks(await discussing(one))
         await asyncio.to_thread(other.hub.start)
