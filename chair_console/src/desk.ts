@@ -138,7 +138,7 @@ export function createDesk(live: Live): Desk {
   return {
     live, facts, panel, person, opened, wide, answer, answerWhy, undone, explained, ask, refuse,
     phase: computed(() => phaseOf(facts.value)),
-    feed: createFeed(live),
+    feed: createFeed(live, panel),
     letters: setting("nghitruong.letters", ["on", "off"]),
     run(what) {
       if ("command" in what) void ask(what.command);

@@ -5,6 +5,7 @@ import type { Live } from "../../hub/client/live.ts";
 import { Devices } from "../../hub/client/media/devices.ts";
 import { type Sender, createSender } from "../../hub/client/media/sender.ts";
 import { passing } from "../../hub/client/storage.ts";
+import type { Panel } from "./desk.ts";
 
 export interface Feed {
   readonly devices: Devices;
@@ -28,12 +29,16 @@ function rests(live: Live): boolean {
 }
 
 /** A page that is loaded anew goes on sending. At rest the connection stays, so that the first words after it are not lost. */
-export function createFeed(live: Live): Feed {
+export function createFeed(live: Live, panel: Signal<Panel>): Feed {
   const devices = new Devices();
   const sender = createSender(live.media, () => true);
   const [sending, trying] = [signal(false), signal(false)];
   const offered = computed(() => live.parts.own.value?.roles.includes("technician") === true);
-  const on = computed(() => trying.value || (sending.value && !rests(live)));
+  const resting = computed(() => rests(live));
+  const on = computed(() => trying.value || (sending.value && !resting.value));
+  // A panel that was left open must not keep the camera on; a lost device must not go unseen.
+  effect(() => { if (resting.value && panel.peek() === "feed") panel.value = "phase"; });
+  effect(() => { if (devices.notices.value.some(({ lost }) => lost) && sending.peek() && !resting.peek()) panel.value = "feed"; });
   devices.serveRoom(passing.get(KEPT) === "room" ? "room" : "mixer");
   devices.audible.value = true;
   effect(() => devices.want(on.value, on.value));

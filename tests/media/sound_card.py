@@ -54,6 +54,27 @@ class SoundCard:
         """Move the switch on a microphone."""
         self._control("set-source-mute", microphone, str(int(not on)))
 
+    async def falls_silent(self, loudspeaker: str = LOUDSPEAKER) -> None:
+        """Wait for a whole second without a sound."""
+        async with asyncio.timeout(PATIENCE):
+            while await self.sounds(loudspeaker, seconds=1):
+                pass
+
+    def is_recorded(self) -> bool:
+        """Say whether a browser holds any microphone open."""
+        return "chrom" in self._control("list", "source-outputs").lower()
+
+    @asynccontextmanager
+    async def quiet_room(self) -> AsyncIterator[None]:
+        """Let whoever talks pause: microphones hear only a hiss, 77 dB below full scale."""
+        inputs = self._control("list", "sink-inputs").split("Sink Input #")
+        (talk,) = (one.split()[0] for one in inputs if VOICE in one)
+        hiss = "--volume=4096", "/dev/urandom"
+        async with _running("pacat", "-s", self.server, "-d", "air", *FORM, *hiss):
+            self._control("set-sink-input-mute", talk, "1")
+            yield
+            self._control("set-sink-input-mute", talk, "0")
+
     async def sounds(self, loudspeaker: str = LOUDSPEAKER, seconds: float = PATIENCE) -> bool:
         """Say whether a loudspeaker gives a sound within so many seconds of listening."""
         async with _running(

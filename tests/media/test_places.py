@@ -88,13 +88,13 @@ async def other(page: Page, words: str) -> None:
     await page.get_by_role("menuitem", name=words).click()
 
 
-async def sends_the_hall(technician: Page) -> None:
+async def sends_the_hall(technician: Page, told: str = "đang thấy và nghe hội trường") -> None:
     """Try out the hall's camera and sound, and send them."""
     await other(technician, "Camera và tiếng hội trường")
     await technician.get_by_text("Chưa gửi hình và tiếng hội trường").wait_for()
     await technician.wait_for_function("() => document.querySelector('meter')?.value > 5")
     await technician.get_by_role("button", name="Bắt đầu gửi").click()
-    await technician.get_by_text("Người dự từ xa đang thấy và nghe hội trường").wait_for()
+    await technician.get_by_text(told).wait_for()
 
 
 async def joins(tablet: Page, desk: Page) -> None:
