@@ -38,7 +38,8 @@ export function createFeed(live: Live, panel: Signal<Panel>): Feed {
   const on = computed(() => trying.value || (sending.value && !resting.value));
   // A panel that was left open must not keep the camera on; a lost device must not go unseen.
   effect(() => { if (resting.value && panel.peek() === "feed") panel.value = "phase"; });
-  effect(() => { if (devices.notices.value.some(({ lost }) => lost) && sending.peek() && !resting.peek()) panel.value = "feed"; });
+  const faulty = (): boolean => devices.notices.value.some(({ lost }) => lost) || devices.microphone.trouble.value !== undefined;
+  effect(() => { if (faulty() && sending.peek() && !resting.peek()) panel.value = "feed"; });
   devices.serveRoom(passing.get(KEPT) === "room" ? "room" : "mixer");
   devices.audible.value = true;
   effect(() => devices.want(on.value, on.value));

@@ -79,6 +79,7 @@ function Microphone({ devices }: Props): JSX.Element {
 function Loudspeaker({ devices }: Props): JSX.Element {
   const { key, list } = useChoices(devices, "loudspeaker");
   const [stage, setStage] = useState<"untried" | "plays" | "played">("untried");
+  useEffect(() => void devices.loudspeaker.refresh(), []);
   const current = devices.loudspeaker.current.value;
   const test = (): void => {
     if (stage === "plays") return;

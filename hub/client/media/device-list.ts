@@ -25,6 +25,7 @@ export interface Loss {
   readonly why: "unplugged" | "absent" | "busy" | "refused";
 }
 
+const POLL_MS = 1_000;
 const KINDS = { microphone: "audioinput", camera: "videoinput", loudspeaker: "audiooutput" } as const;
 /** Chromium lists the system's choice once more under this name. */
 export const SYSTEM = "default";
@@ -37,6 +38,13 @@ export async function listDevices(kind: DeviceKind): Promise<Choice[]> {
   const real = named.filter((one) => one !== alias);
   const first = real.length === 1 ? real[0] : real.find((one) => alias?.groupId === one.groupId && alias.label.endsWith(one.label)) ?? alias;
   return distinct([first, ...real]).map(({ deviceId, label }) => ({ id: deviceId, label }));
+}
+
+/** Chromium on Linux fires `devicechange` for the sound server's own devices only once it is asked for the list; returns how to stop asking. */
+export function pollDevices(): () => void {
+  let asking: Promise<unknown> | undefined;
+  const timer = setInterval(() => { asking ??= listDevices("microphone").finally(() => { asking = undefined; }); }, POLL_MS);
+  return () => clearInterval(timer);
 }
 
 export function distinct<T>(some: readonly (T | undefined)[]): T[] {

@@ -2,7 +2,7 @@
 
 import { computed, effect, signal } from "@preact/signals";
 import { lasting } from "../storage.ts";
-import { type DeviceKind, type Notice, distinct } from "./device-list.ts";
+import { type DeviceKind, type Notice, distinct, pollDevices } from "./device-list.ts";
 import { Input } from "./input.ts";
 import { Level } from "./level.ts";
 import { pageLoudspeaker } from "./loudspeaker.ts";
@@ -52,6 +52,7 @@ export class Devices {
   });
 
   constructor() {
+    effect(() => (this.microphone.wanted.value ? pollDevices() : undefined));
     effect(() => this.follow(this.microphone.track.value));
     effect(() => {
       if (this.voice.value) this.voice.value.enabled = this.audible.value;
