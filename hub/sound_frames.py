@@ -71,7 +71,8 @@ class Audibility(FromHub, frozen=True, tag="audibility"):
 
     The `loudspeaker` is `unknown` while no display tells of it. `ready` are the rooms whose next
     speaker may be called, `frozen` those whose picture comes and stands still on the wall,
-    `spare` those with another microphone that hears something.
+    `spare` those with another microphone that hears something. `needed`: somebody takes part from
+    afar or is expected to, so a silent hall is worth a warning.
     """
 
     loudspeaker: LoudspeakerState
@@ -79,6 +80,7 @@ class Audibility(FromHub, frozen=True, tag="audibility"):
     ready: tuple[str, ...] = ()
     frozen: tuple[str, ...] = ()
     spare: tuple[str, ...] = ()
+    needed: bool = False
 
 
 FRAMES_FROM_SCREEN = (Capture, Playback, Remind)

@@ -4,6 +4,7 @@ import type { JSX } from "preact";
 import { Key } from "../../hub/client/parts/Key.tsx";
 import { pictureOf } from "../../hub/client/scenes/picture.ts";
 import { Preview } from "../../hub/client/scenes/Preview.tsx";
+import { WallTrouble } from "./Audibility.tsx";
 import type { Desk } from "./desk.ts";
 import { asOnWall } from "./privacy.ts";
 import { say } from "./words.ts";
@@ -17,6 +18,7 @@ export function HallPanel({ desk }: { desk: Desk }): JSX.Element {
         <h2>{say("desk.hall")}</h2>
         <small>{say(scene?.follow === false ? "desk.fixed" : "desk.follows")}</small>
       </div>
+      <WallTrouble f={f} />
       <div class="hp">
         {scene && <Preview picture={asOnWall(pictureOf(desk.live.parts, desk.live.link), f.wall)} now={desk.live.now} label={say(`desk.scene.${scene.kind}`)} />}
         <div class="row">

@@ -18,7 +18,7 @@ import { countsInBreak, fillsMiddle } from "./middle.ts";
 import { ReadAloud } from "./ReadAloud.tsx";
 import { RightColumn } from "./RightColumn.tsx";
 import { SeatPanel } from "./SeatPanel.tsx";
-import { Stage } from "./Stage.tsx";
+import { Stage, showsFault } from "./Stage.tsx";
 import { Voting } from "./Voting.tsx";
 import { type Key, say } from "./words.ts";
 
@@ -77,7 +77,7 @@ function Middle({ desk }: { desk: Desk }): JSX.Element {
   return (
     <div class="col middle">
       {countsInBreak(f, phase) ? <Voting desk={desk} /> : <Stage desk={desk} />}
-      {phase === "declared" ? <ReadAloud f={f} /> : !fillsMiddle(f, phase) && <SeatPanel desk={desk} />}
+      {phase === "declared" ? <ReadAloud f={f} /> : !fillsMiddle(f, phase) && !showsFault(f, phase) && <SeatPanel desk={desk} />}
     </div>
   );
 }

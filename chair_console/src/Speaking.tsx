@@ -8,39 +8,35 @@ import { Icon } from "../../hub/client/parts/Icon.tsx";
 import { DangerKey, Key } from "../../hub/client/parts/Key.tsx";
 import type { SpeechShape } from "../../hub/client/protocol.ts";
 import { heard } from "../../hub/client/questioning.ts";
+import { Verdict } from "./Audibility.tsx";
 import type { Desk } from "./desk.ts";
 import { type Facts, MINUTE, groupOf, nameOf, seatOf } from "./facts.ts";
+import { isFault, placeOf, speakerAfar } from "./hearing.ts";
 import { offWhileStale } from "./why-not.ts";
-import { say } from "./words.ts";
+import { joined, say } from "./words.ts";
 
 export function Speaking({ desk }: { desk: Desk }): JSX.Element | null {
   const f = desk.facts.value;
   const speech = f.floor?.speech;
   if (speech === undefined) return null;
+  const afar = speakerAfar(f);
+  const invited = afar?.state === "called" || afar?.state === "left" || isFault(afar);
   return (
     <div class="now">
       <Clock desk={desk} speech={speech} />
       <div>
         <div class="say">
-          <span>{say(`desk.speaks.${speech.kind}`, { attempt: speech.attempt })}</span>
-          <Heard f={f} speech={speech} />
-          <Missing desk={desk} speech={speech} />
+          <span>{joined([invited ? ["desk.voice.invited"] : [`desk.speaks.${speech.kind}`, { attempt: speech.attempt }], afar ? placeOf(f, afar) : ""])}</span>
+          {!afar && <Heard f={f} speech={speech} />}
         </div>
         <div class="name serif">{nameOf(f, speech.person)}</div>
-        <div class="sub">{about(f, speech)}</div>
+        {(!afar || f.floor?.interrupted) && <div class="sub">{about(f, speech)}</div>}
         {heard(f.questioning, speech) && <div class="sub question">{questionWords(f, speech)}</div>}
+        {afar && <Verdict desk={desk} speaker={afar} />}
         <Controls desk={desk} speech={speech} />
       </div>
     </div>
   );
-}
-
-/** The floor is somebody's of whom nothing comes: the chair learns it where the chair looks. */
-function Missing({ desk, speech }: { desk: Desk; speech: SpeechShape }): JSX.Element | null {
-  const room = desk.facts.value.attendance?.people[speech.person]?.room ?? "";
-  const frozen = desk.live.media.link.value?.frozen ?? [];
-  if (!frozen.includes(`person/${speech.person}`) && !frozen.includes(`room/${room}`)) return null;
-  return <b class="loss" role="alert"><Icon name="lost" />{say("desk.afar_missing")}</b>;
 }
 
 function about(f: Facts, speech: SpeechShape): string {
@@ -69,7 +65,7 @@ function Clock({ desk, speech }: { desk: Desk; speech: SpeechShape }): JSX.Eleme
   const minutes = say("words.clock_within_minutes", { minutes: Math.round(speech.allowed / MINUTE) });
   const note = !fresh
     ? say("words.clock_as_of", { time: moment(heardAt / 1000) })
-    : <>{say(!running ? "words.clock_paused" : speechLeft(speech, at()) > 0 ? "words.clock_left" : "words.clock_over")}<br />{minutes}</>;
+    : <>{say(speech.auto_paused ? "desk.voice.auto_paused" : !running ? "words.clock_paused" : speechLeft(speech, at()) > 0 ? "words.clock_left" : "words.clock_over")}<br />{minutes}</>;
   return (
     <DrumClock
       times="speech" size={11.25} figure={3.25} note={note} total={speech.allowed / 1000}

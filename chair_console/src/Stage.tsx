@@ -1,8 +1,10 @@
 /** The middle of the desk: the item, and what is happening now. */
 
 import type { JSX } from "preact";
+import { Fault, SpeakerLeft } from "./Audibility.tsx";
 import type { Desk } from "./desk.ts";
 import { type Facts, itemOf, numberOf } from "./facts.ts";
+import { isFault, speakerAfar } from "./hearing.ts";
 import { type Phase, isVoting } from "./phase.ts";
 import { Quiet } from "./Quiet.tsx";
 import { Speaking } from "./Speaking.tsx";
@@ -18,14 +20,22 @@ export function titleFills(f: Facts, phase: Phase): boolean {
   return (itemOf(f, read)?.title.length ?? 0) > FITS.seats;
 }
 
+/** Whether the cures for an unheard speaker take the seat plan's place. */
+export function showsFault(f: Facts, phase: Phase): boolean {
+  return phase === "speech" && isFault(speakerAfar(f));
+}
+
 export function Stage({ desk }: { desk: Desk }): JSX.Element {
   const phase = desk.phase.value;
   if (isVoting(phase)) return <Voting desk={desk} />;
-  const fills = titleFills(desk.facts.value, phase);
+  const fault = showsFault(desk.facts.value, phase);
+  const fills = fault || titleFills(desk.facts.value, phase);
   return (
     <section class={`pn stage${fills ? " filling" : ""}`} tabIndex={fills ? 0 : undefined} aria-labelledby="now">
       {phase === "speech" || phase === "item" ? <ItemHead f={desk.facts.value} whole={phase === "item"} /> : null}
       {phase === "speech" ? <Speaking desk={desk} /> : <Quiet desk={desk} />}
+      {fault && <Fault desk={desk} />}
+      {(phase === "item" || phase === "idle") && <SpeakerLeft f={desk.facts.value} />}
     </section>
   );
 }

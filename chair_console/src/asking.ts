@@ -36,7 +36,7 @@ export type Opened =
   | { readonly is: "scene" | "suspend" | "count" | "persons" | "consent" | "explain" };
 
 /** What a key does: asks the hub at once, or opens something first. */
-export type Doing = { readonly command: Command } | { readonly open: Opened };
+export type Doing = { readonly command: Command } | { readonly open: Opened } | { readonly remind: string; readonly switch?: true };
 
 const FORMS: { readonly [Is in Opened["is"]]?: CommandName } = {
   prepare: "PrepareVote", persons: "PrepareVote", relief: "PrepareVote", election: "PlanElection", committee: "ChooseCommittee",
@@ -46,6 +46,7 @@ const FORMS: { readonly [Is in Opened["is"]]?: CommandName } = {
 
 /** Whether this desk may ask for it; a form that is not named above is asked about by its own key. */
 export function mayDo(f: Facts, does: Doing): boolean {
+  if ("remind" in does) return f.may("Admit");
   const name = "command" in does ? does.command.do : does.open.is === "ask" ? does.open.asking.run("").do : FORMS[does.open.is];
   return name === undefined || f.may(name);
 }

@@ -60,7 +60,7 @@ export interface Desk {
 /** Long enough to be read twice. */
 const ANSWER_MS = 15_000;
 
-function factsOf(live: Live, passedOver: ReadonlySignal<ReadonlySet<string>>): ReadonlySignal<Facts> {
+function factsOf(live: Live, passedOver: ReadonlySignal<ReadonlySet<string>>, remindedAt: ReadonlySignal<number>): ReadonlySignal<Facts> {
   const second = computed(() => Math.floor(live.now.value / SECOND) * SECOND);
   const seen = signal(NOBODY_SEEN);
   effect(() => {
@@ -78,6 +78,9 @@ function factsOf(live: Live, passedOver: ReadonlySignal<ReadonlySet<string>>): R
     rests: restsFor(live.link.value),
     may: live.allowed,
     passedOver: passedOver.value,
+    audibility: isFresh(live.link.value) && live.welcome.value?.room === "hall" ? live.media.audibility.value : undefined,
+    link: live.media.link.value,
+    remindedAt: remindedAt.value,
     room: live.welcome.value?.room ?? "hall",
   }));
 }
@@ -119,7 +122,8 @@ function momentOf(f: Facts): string {
 
 export function createDesk(live: Live): Desk {
   const passedOver = signal<ReadonlySet<string>>(new Set());
-  const facts = factsOf(live, passedOver);
+  const remindedAt = signal(0);
+  const facts = factsOf(live, passedOver, remindedAt);
   const panel = signal<Panel>("phase");
   const person = signal("");
   const opened = signal<Opened | undefined>(undefined);
@@ -142,7 +146,10 @@ export function createDesk(live: Live): Desk {
     letters: setting("nghitruong.letters", ["on", "off"]),
     run(what) {
       if ("command" in what) void ask(what.command);
-      else if (what.open.is === "explain") show("people", EXPLAIN);
+      else if ("remind" in what) {
+        live.media.say({ say: "remind", party: what.remind, switch: what.switch === true });
+        remindedAt.value = live.hubNow();
+      } else if (what.open.is === "explain") show("people", EXPLAIN);
       else opened.value = what.open;
     },
     show,

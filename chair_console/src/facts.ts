@@ -1,6 +1,6 @@
 /** All the desk knows at one moment, and the small questions it asks of it. */
 
-import type { AttendanceKind, CommandName, ItemShape, PartName, Parts, PersonShape, Presence, QueueShape, RefusalReason, SittingShape } from "../../hub/client/protocol.ts";
+import type { AttendanceKind, Audibility, CommandName, ItemShape, Link, PartName, Parts, PersonShape, Presence, QueueShape, RefusalReason, SittingShape } from "../../hub/client/protocol.ts";
 import { isShutOut } from "../../hub/client/shut-out.ts";
 
 export type Shown = { readonly [N in PartName]: Parts[N] | undefined };
@@ -20,6 +20,11 @@ export interface Facts extends Shown {
   readonly room?: string;
   /** Usual steps this desk does not want to be reminded of. */
   readonly passedOver?: ReadonlySet<string>;
+  /** Whether the hall hears those afar; only at the plenary's desk, and only while fresh. */
+  readonly audibility?: Audibility | undefined;
+  readonly link?: Link | undefined;
+  /** When this desk last reminded a speaker of their microphone (µs). */
+  readonly remindedAt?: number;
 }
 
 export const SECOND = 1_000_000;

@@ -6,6 +6,7 @@ import { type NextAct, DUE, NOT_DUE, STEP, onwards } from "./act.ts";
 import { type Doing, addSitting, closeSession, mayDo } from "./asking.ts";
 import { type Facts, MINUTE, itemOf, itemsLeft, nameOf, nextToSpeak, plannedAt, plannedHour, sittingOf, waitingOf } from "./facts.ts";
 import { guided, stepsOf } from "./guidance.ts";
+import { hearingAct } from "./hearing-acts.ts";
 import { type Phase, phaseOf } from "./phase.ts";
 import { discreet } from "./privacy.ts";
 import { isQuestioning, questioningAct } from "./questioning.ts";
@@ -17,7 +18,7 @@ import type { Line } from "./words.ts";
 const EARLY = 30 * MINUTE;
 
 const ACTS: { readonly [P in Phase]?: (f: Facts) => NextAct | undefined } = {
-  planned: (f) => checkingIn(f) ?? opening(f), suspended: resuming, over: ending, idle: starting, item: proceeding, speech: thanking,
+  planned: (f) => checkingIn(f) ?? opening(f), suspended: resuming, over: ending, idle: starting, item: proceeding, speech: speaking,
   ready: (f) => checkingIn(f) ?? guided(f), declared: afterVote, annulled: afterVote,
 };
 
@@ -150,7 +151,13 @@ function inviting(f: Facts, reason: Line, bold: Line): NextAct | undefined {
   };
 }
 
-function thanking(f: Facts): NextAct | undefined {
+function speaking(f: Facts): NextAct | undefined {
+  const usual = thanking(f);
+  return usual && hearingAct(f, usual);
+}
+
+/** What follows a speech that the hall has heard. */
+export function thanking(f: Facts): NextAct | undefined {
   const speech = f.floor?.speech;
   if (speech === undefined) return undefined;
   const ends: Doing = { command: { do: "EndSpeech", speech: speech.id } };

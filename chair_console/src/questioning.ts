@@ -72,7 +72,9 @@ export function questioningAct(f: Facts): NextAct | undefined {
   const part = f.questioning;
   const speech = f.floor?.speech;
   const asking = speech && speech.kind !== "answer" ? heard(part, speech) : undefined;
-  const asker = roundOf(part).find(({ stage, person }) => stage === "registered" && !isAway(f, person));
+  const askers = roundOf(part).filter(({ stage, person }) => stage === "registered" && !isAway(f, person));
+  // Whoever has postponed their question asks last in the round.
+  const asker = askers.find(({ request }) => f.floor?.queue[request ?? ""]?.time_left === undefined) ?? askers[0];
   if (nextToSpeak(f)?.kind === "point_of_order") return urgent(f);
   return calling(f, asker) ?? answering(f, nextToAnswer(part, asking)) ?? urgent(f) ?? anotherRound(f);
 }

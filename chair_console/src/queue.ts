@@ -5,6 +5,7 @@ import type { IconName } from "../../hub/client/parts/Icon.tsx";
 import type { QueueShape, SpokenShape } from "../../hub/client/protocol.ts";
 import { type Doing, mayDo, reject } from "./asking.ts";
 import { type Facts, MINUTE, waitingOf } from "./facts.ts";
+import { isReady } from "./hearing.ts";
 import { shortGroup } from "./lists.ts";
 import type { Line, Words } from "./words.ts";
 
@@ -18,7 +19,9 @@ export function queueFacts(f: Facts, request: QueueShape): readonly Words[] {
   const kind: readonly Words[] = request.kind === "discussion" ? [] : [[`desk.kind.${request.kind}`]];
   const room = f.session?.rooms[f.people?.people[request.person]?.room ?? ""];
   const site: readonly Words[] = request.remote && room?.kind === "remote" ? [room.name] : [];
-  return [shortGroup(f, request.person), ["desk.waits", { minutes }], ...kind, ...site, spokenWords(f.desk?.speaking[request.person])];
+  const ready: readonly Words[] = isReady(f, request.person) ? [["desk.voice.ready"]] : [];
+  const kept: readonly Words[] = request.time_left === undefined ? [] : [["desk.voice.time_left", { time: span(request.time_left / 1000) }]];
+  return [...ready, ...kept, shortGroup(f, request.person), ["desk.waits", { minutes }], ...kind, ...site, spokenWords(f.desk?.speaking[request.person])];
 }
 
 export interface RowAct {

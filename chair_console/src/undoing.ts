@@ -7,7 +7,7 @@ import type { Line } from "./words.ts";
 const WORDS: Readonly<Record<string, Line>> = {
   SpeechEnded: ["desk.undo.speech_ended"], RequestMoved: ["desk.undo.request_moved"],
   RequestSkipped: ["desk.undo.request_skipped"], SpeechExtended: ["desk.undo.speech_extended"],
-  SceneShown: ["desk.undo.scene_shown"], ItemMoved: ["desk.undo.item_moved"],
+  SpeechPostponed: ["desk.cure.later"], SceneShown: ["desk.undo.scene_shown"], ItemMoved: ["desk.undo.item_moved"],
   ItemFinished: ["desk.finish_item"], VotePrepared: ["desk.prepare_vote"], SittingSuspended: ["desk.suspend"],
 };
 

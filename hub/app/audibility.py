@@ -7,10 +7,10 @@ from typing import TYPE_CHECKING
 from msgspec import Struct
 from msgspec.structs import replace
 
-from hub.meeting.admission import is_admitted
+from hub.meeting.admission import is_admitted, is_afar
 from hub.meeting.attendance import ATTENDING
 from hub.meeting.conditions import business_room
-from hub.meeting.kinds import VoteStage
+from hub.meeting.kinds import Stage, VoteStage
 from hub.meeting.microphones import heard
 from hub.meeting.people import Party
 from hub.meeting.remote_floor import AutoPauseClock, AutoResumeClock, ReleaseFloor
@@ -195,6 +195,20 @@ def _at_sender(
             case "silent" | "missing" as fault:
                 return "microphone", now - (SILENCE if fault == "silent" else 0)
     return None if line is None else ("line", line)
+
+
+def needs_sound(meeting: Meeting, evidence: Evidence) -> bool:
+    """Say whether anybody is there from afar, or is expected while a display tells of a fault.
+
+    Rooms that join by another video system need no display of ours, so none is missed for them.
+    """
+    if all(sitting.stage is Stage.CLOSED for sitting in meeting.sittings.values()):
+        return False
+    there = evidence.connected.union(key for key, one in evidence.sources.items() if one.present)
+    if any(is_afar(meeting, Party.of(key)) for key in there):
+        return True
+    faulty = evidence.loudspeaker in ("blocked", "no_device", "unconnected")
+    return faulty and any(is_remote(meeting, person) for person in meeting.people)
 
 
 # What follows from it.

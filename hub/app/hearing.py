@@ -7,12 +7,12 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from msgspec.structs import replace
 
-from hub.app.audibility import OUTAGE, Evidence, Voice, clock_command, judge, releases
+from hub.app.audibility import OUTAGE, Evidence, Voice, clock_command, judge, needs_sound, releases
 from hub.app.presence import LOOKERS
 from hub.app.sound_screens import SoundScreens
 from hub.meeting.closed import hidden_from_eyes
 from hub.meeting.deadlines import derived_id
-from hub.meeting.eyes import DESK
+from hub.meeting.eyes import DESK, Eyes
 from hub.meeting.words import HALL, HUB_ACTOR, SECOND, Asked
 from hub.sound_frames import Audibility, Capture, Playback, Remind, Reminded, VoiceShape
 
@@ -94,6 +94,12 @@ class Hearing:
         if remind:
             self._remind(remind)
 
+    def seen_by(self, eyes: Eyes) -> Audibility:
+        """Return the verdict; to eyes that a closed sitting shuts out, nothing of who speaks."""
+        if hidden_from_eyes(self._keeper.meeting, eyes):
+            return Audibility(self._reports.loudspeaker(), {}, needed=self.audibility.needed)
+        return self.audibility
+
     def _remind(self, said: Remind) -> None:
         for participant, party in self._screens.afar():
             if party == said.party:
@@ -148,6 +154,7 @@ class Hearing:
             ready=tuple(party for party, said in captures.items() if said.ready),
             spare=tuple(party for party, said in captures.items() if said.spare),
             frozen=self._frozen(evidence.now, flow),
+            needed=needs_sound(self._keeper.meeting, evidence),
         )
 
     def _frozen(self, now: int, flow: Flow) -> tuple[str, ...]:
@@ -160,12 +167,11 @@ class Hearing:
         return (party,) if now >= self._moved + OUTAGE else ()
 
     def _tell(self) -> None:
-        meeting, afar = self._keeper.meeting, dict(self._screens.afar())
+        afar = dict(self._screens.afar())
         for participant in self._told.keys() | afar.keys():
-            screen, told = participant.screen, self.audibility
-            if hidden_from_eyes(meeting, screen.eyes):
-                told = Audibility(self._reports.loudspeaker(), {})
-            elif screen.eyes not in LOOKERS:
+            screen = participant.screen
+            told = self.seen_by(screen.eyes)
+            if screen.eyes not in LOOKERS:
                 told = _about(told, afar.get(participant, ""))
             if screen.live and told != self._told.get(participant):
                 self._told[participant] = told

@@ -16,6 +16,7 @@ from hub.app.watching import KEPT, Look
 from hub.auth.backups import Backups
 from hub.catalogue import catalogue
 from hub.meeting.copies import copies_shape
+from hub.meeting.eyes import Eyes
 from hub.meeting.hour_state import ClockShape
 from hub.meeting.hours import clock_shape
 from hub.meeting.shapes import CopiesShape
@@ -25,9 +26,10 @@ if TYPE_CHECKING:
     from starlette.requests import Request
 
     from hub.app.house import House
+    from hub.app.hybrid import Hybrid
     from hub.meeting.state import Meeting
 
-SHOWN = re.compile(r"watch\.|words\.(?:clock|span)_")
+SHOWN = re.compile(r"watch\.|words\.(?:clock|span|wall)_")
 EVERY_MS = 1000
 DIGITS = 20
 PLOTS = ("screens", "commit_ms", "fanout_ms", "loop_ms")
@@ -49,6 +51,7 @@ class Now(Struct, frozen=True, kw_only=True):
     disk: str = ""  # what keeps the record's disk from taking anything
     damaged: bool = False
     media_port_taken: int = 0
+    wall: str = ""  # why the hall would not hear those afar, or `frozen`
 
 
 class WatchPages:
@@ -91,7 +94,15 @@ class WatchPages:
             disk=self._house.hindrance.disk or "",
             damaged=self._house.record.damaged,
             media_port_taken=self._house.media.steering.port_taken if self._house.media else 0,
+            wall=_wall_trouble(current.hybrid) if current and current.hybrid else "",
         )
+
+
+def _wall_trouble(hybrid: Hybrid) -> str:
+    told = hybrid.hearing.seen_by(Eyes.TECHNICIAN)
+    if told.needed and told.loudspeaker != "plays":
+        return told.loudspeaker
+    return "frozen" if told.frozen else ""
 
 
 def _named(meeting: Meeting) -> CopiesShape | None:

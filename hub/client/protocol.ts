@@ -620,7 +620,7 @@ export interface AttendancePart {
  * A waiting request; `turns` is how often the person has spoken in the session.
  *
  * `question` is the question it is about, in part `questioning`. `shut_out`: a closed sitting
- * keeps the person from speaking just now.
+ * keeps the person from speaking just now. `time_left` is the rest of a postponed speech.
  */
 export interface QueueShape {
   readonly id: string;
@@ -632,6 +632,7 @@ export interface QueueShape {
   readonly remote: boolean;
   readonly shut_out?: boolean;
   readonly question?: string;
+  readonly time_left?: number;
 }
 
 /** Who may be heard: `open` has everybody who may just now, the speaker included unless cut. */
@@ -3663,7 +3664,8 @@ export interface VoiceShape {
  *
  * The `loudspeaker` is `unknown` while no display tells of it. `ready` are the rooms whose next
  * speaker may be called, `frozen` those whose picture comes and stands still on the wall,
- * `spare` those with another microphone that hears something.
+ * `spare` those with another microphone that hears something. `needed`: somebody takes part from
+ * afar or is expected to, so a silent hall is worth a warning.
  */
 export interface Audibility {
   readonly say: "audibility";
@@ -3672,6 +3674,7 @@ export interface Audibility {
   readonly ready?: readonly string[];
   readonly frozen?: readonly string[];
   readonly spare?: readonly string[];
+  readonly needed?: boolean;
 }
 
 /** The parts a view consists of; a part with nothing to show is an empty object. */

@@ -69,6 +69,7 @@ def queued(meeting: Meeting, request: Request) -> QueueShape:
         remote=remote,
         shut_out=hidden_from(meeting, roles, remote=remote) or None,
         question=request.question,
+        time_left=request.time_left,
     )
 
 

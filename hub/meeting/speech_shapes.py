@@ -10,7 +10,7 @@ class QueueShape(Shape, frozen=True):
     """A waiting request; `turns` is how often the person has spoken in the session.
 
     `question` is the question it is about, in part `questioning`. `shut_out`: a closed sitting
-    keeps the person from speaking just now.
+    keeps the person from speaking just now. `time_left` is the rest of a postponed speech.
     """
 
     id: str
@@ -22,6 +22,7 @@ class QueueShape(Shape, frozen=True):
     remote: bool
     shut_out: bool | None = None
     question: str | None = None
+    time_left: int | None = None
 
 
 class SpeechShape(Shape, frozen=True):

@@ -6,17 +6,18 @@ from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace
 
-from hub.meeting.clocks import rest, speech_in
+from hub.meeting.clocks import rest, speech_in, spoken
 from hub.meeting.conditions import business_room, waits_already
 from hub.meeting.floor import HEARD, GiveFloor, counted, ending, floor_left
 from hub.meeting.kinds import RequestKind, RequestStage
+from hub.meeting.remote_floor import SpeakerLeft
 from hub.meeting.session import CHAIR
 from hub.meeting.speakers import floor_people, placed, with_request
 from hub.meeting.undoable import undoable
 from hub.meeting.words import HALL, Asked, Command, Event, Refused, Stamp
 
 if TYPE_CHECKING:
-    from hub.meeting.state import Meeting, Request
+    from hub.meeting.state import Meeting, Request, Speech
 
 
 class YieldFloor(Command, frozen=True):
@@ -78,6 +79,11 @@ class SpeechPostponed(Event, frozen=True, kw_only=True):
 
     def touches(self, meeting: Meeting) -> tuple[str, ...]:
         return (self.person, *floor_people(meeting, self.room))
+
+
+def never_held(event: Event, speech: Speech, at: int) -> bool:
+    """Say whether an event puts a speech off before its clock has run: no record tells of it."""
+    return isinstance(event, SpeechPostponed | SpeakerLeft) and not spoken(speech, at)
 
 
 def _waiting_again(meeting: Meeting, request: Request) -> Meeting:

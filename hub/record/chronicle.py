@@ -42,6 +42,7 @@ from hub.meeting.sittings import (
 from hub.meeting.step_back import ON_ITEMS
 from hub.meeting.undo import Undone
 from hub.meeting.writing import OpinionWritten
+from hub.meeting.yielding import never_held
 
 if TYPE_CHECKING:
     from hub.meeting.notice_state import Notice
@@ -183,7 +184,8 @@ class Chronicle:
         for key, (speech, room) in after.items():
             self.turns[key] = Turn(speech, room, step.after.requests[speech.request].item)
         for key in before.keys() - after.keys():
-            if isinstance(step.event, Undone):
+            unheld = never_held(step.event, before[key][0], step.stamp.at)
+            if unheld or isinstance(step.event, Undone):
                 del self.turns[key]
             else:
                 self.turns[key] = self.turns[key]._replace(ended_at=step.stamp.at)

@@ -104,11 +104,12 @@ def questions(meeting: Meeting, chronicle: Chronicle, reader: Reader) -> tuple[Q
 
 def told_turns(chronicle: Chronicle, reader: Reader) -> frozenset[str]:
     """Return the requests whose speeches may be told of: nothing of them was in private."""
-    return frozenset(
+    turns = chronicle.turns.values()  # a postponed request has several
+    return frozenset(turn.speech.request for turn in turns).difference(
         turn.speech.request
-        for turn in chronicle.turns.values()
-        if reader.may_know_span(turn.speech.started_at, turn.ended_at)
-        and reader.sees_item(turn.item)
+        for turn in turns
+        if not reader.may_know_span(turn.speech.started_at, turn.ended_at)
+        or not reader.sees_item(turn.item)
     )
 
 

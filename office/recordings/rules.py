@@ -21,6 +21,7 @@ from hub.meeting.roll import party_of
 from hub.meeting.state import Speech
 from hub.meeting.undo import Undone
 from hub.meeting.words import HALL, SECOND
+from hub.meeting.yielding import never_held
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator
@@ -67,6 +68,9 @@ class Heard:
         for key, (speech, room) in speaking.items():
             turn = self.turns.setdefault(key, _turn(after, speech, room))
             turn.since = at if turn.since is None else turn.since
+        for key, (speech, _) in _speaking(step.before):
+            if key not in _under_way(after) and never_held(step.event, speech, at):
+                self.turns.pop(key, None)
         if isinstance(step.event, Undone):
             self._see_undone(step.before, after)
 

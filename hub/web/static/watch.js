@@ -142,9 +142,15 @@ function tellRecord({ copies, copy_missing: missing, disk: hindrance, damaged })
 }
 
 /** Why nobody can be seen or heard from afar; nothing while that is as it should be. */
-function tellMedia({ media_port_taken: port }) {
-  tell("media", port === 0 ? "" : say("media_port_taken", { port }));
-  byId("media").hidden = port === 0;
+function tellMedia({ media_port_taken: port, wall }) {
+  tell("media", port === 0 ? wallTrouble(wall) : say("media_port_taken", { port }));
+  byId("media").hidden = port === 0 && !wall;
+}
+
+function wallTrouble(wall) {
+  if (!wall) return "";
+  if (wall === "frozen") return `${words.wall_frozen}. ${words.wall_cure_unconnected}`;
+  return `${wall === "unknown" ? words.wall_unproven : words.wall_silent}. ${words[`wall_cure_${wall}`]}`;
 }
 
 /** When the record was last copied to another disk, and whether that is too long ago. */

@@ -1,0 +1,82 @@
+/** The hub's verdict on a speaker afar, in the desk's words. Pure. */
+
+import { hour, moment } from "../../hub/client/format.ts";
+import type { IconName } from "../../hub/client/parts/Icon.tsx";
+import type { VoiceShape } from "../../hub/client/protocol.ts";
+import { type Facts, SECOND, nameOf, personOf } from "./facts.ts";
+import type { Line } from "./words.ts";
+
+export interface Speaker extends VoiceShape {
+  readonly party: string;
+  /** The remote room whose devices carry the voice; none at home. */
+  readonly room: string | undefined;
+  readonly seconds: number;
+}
+
+export interface ChainLink {
+  readonly icon: IconName;
+  readonly name: Line;
+  readonly state: Line;
+  readonly broken: boolean;
+}
+
+export function roomOf(f: Facts, person: string): string {
+  return f.attendance?.people[person]?.room ?? personOf(f, person)?.room ?? "";
+}
+
+/** Whoever has the floor from afar; with an empty floor, whoever has lost it by leaving. */
+export function speakerAfar(f: Facts): Speaker | undefined {
+  const speech = f.floor?.speech;
+  const found = Object.entries(f.audibility?.voices ?? {}).find(([, { person, state }]) => (speech ? person === speech.person : state === "left"));
+  if (found === undefined) return undefined;
+  const [party, voice] = found;
+  const room = party.startsWith("room/") ? party.slice("room/".length) : undefined;
+  return { ...voice, party, room, seconds: Math.max(0, Math.ceil((f.now - voice.since) / SECOND)) };
+}
+
+export function isFault(speaker: Speaker | undefined): boolean {
+  return speaker?.state === "microphone" || speaker?.state === "line" || speaker?.state === "loudspeaker";
+}
+
+export function verdictWords(speaker: Speaker): Line {
+  const { state, seconds, since } = speaker;
+  if (state === "microphone" || state === "line" || state === "loudspeaker") return ["desk.voice.unheard"];
+  return [`desk.voice.${state}`, { seconds, time: hour(since / 1000) }];
+}
+
+/** Microphone, line, loudspeaker; what can't be known is never ticked. */
+export function chain(f: Facts, { state, since, party, room }: Speaker): readonly ChainLink[] {
+  const time = moment(since / 1000);
+  const loudspeaker = f.audibility?.loudspeaker ?? "unknown";
+  const microphone: Line = state === "microphone" ? ["desk.chain.silent", { time }] : [state === "line" ? "desk.chain.unknown" : "desk.chain.open"];
+  const carries = f.link?.connected.includes(party) === true && !f.link.frozen?.includes(party);
+  const lost: Line = f.link?.waiting?.includes(party) ? ["desk.chain.at_door"] : ["desk.chain.lost", { time }];
+  return [
+    { icon: state === "microphone" ? "mute" : "microphone", name: [room ? "desk.chain.room_microphone" : "desk.chain.microphone"], state: microphone, broken: state === "microphone" },
+    { icon: state === "line" ? "lost" : "link", name: ["desk.chain.line"], state: state === "line" ? lost : [carries ? "desk.chain.connected" : "desk.chain.unknown"], broken: state === "line" },
+    { icon: "loudspeaker", name: ["desk.chain.loudspeaker"], state: [`desk.chain.${loudspeaker}`], broken: loudspeaker !== "plays" && loudspeaker !== "unknown" },
+  ];
+}
+
+/** What is wrong with the wall while it matters, and its cure. */
+export function wallTrouble({ audibility }: Facts): readonly [what: Line, cure: Line] | undefined {
+  if (!audibility?.needed) return undefined;
+  const { loudspeaker, frozen = [] } = audibility;
+  if (loudspeaker !== "plays") return [[loudspeaker === "unknown" ? "words.wall_unproven" : "words.wall_silent"], [`words.wall_cure_${loudspeaker}`]];
+  return frozen.length > 0 ? [["words.wall_frozen"], ["words.wall_cure_unconnected"]] : undefined;
+}
+
+/** The operator of somebody's room has said that its microphone is ready. */
+export function isReady(f: Facts, person: string): boolean {
+  return f.audibility?.ready?.includes(`room/${roomOf(f, person)}`) === true;
+}
+
+export function placeOf(f: Facts, speaker: Speaker): string {
+  return f.session?.rooms[roomOf(f, speaker.person ?? "")]?.name ?? "";
+}
+
+/** Who can mend the microphone: the room's operator, or the speaker. */
+export function minderOf(f: Facts, speaker: Speaker): string {
+  const operator = Object.values(f.people?.people ?? {}).find(({ room, roles }) => room === speaker.room && roles.includes("room_operator"));
+  return speaker.room ? operator?.name ?? placeOf(f, speaker) : nameOf(f, speaker.person);
+}
