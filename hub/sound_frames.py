@@ -58,12 +58,14 @@ class VoiceShape(Struct, frozen=True, kw_only=True):
     """How one voice from afar fares, and since when by the hub's clock.
 
     `called`: not opened yet. `starting`: open, and the hall has not played it yet. `microphone`,
-    `line` and `loudspeaker` name the first link that is broken.
+    `line` and `loudspeaker` name the first link that is broken. `person` is who speaks, `operator`
+    the name of whoever looks after their room's devices.
     """
 
     state: VoiceState
     since: int
     person: str = ""
+    operator: str = ""
 
 
 class Audibility(FromHub, frozen=True, tag="audibility"):

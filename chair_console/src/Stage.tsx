@@ -29,9 +29,9 @@ export function Stage({ desk }: { desk: Desk }): JSX.Element {
   const phase = desk.phase.value;
   if (isVoting(phase)) return <Voting desk={desk} />;
   const fault = showsFault(desk.facts.value, phase);
-  const fills = fault || titleFills(desk.facts.value, phase);
+  const fills = titleFills(desk.facts.value, phase);
   return (
-    <section class={`pn stage${fills ? " filling" : ""}`} tabIndex={fills ? 0 : undefined} aria-labelledby="now">
+    <section class={`pn stage${fills ? " filling" : fault ? " unheard" : ""}`} tabIndex={fills || fault ? 0 : undefined} aria-labelledby="now">
       {phase === "speech" || phase === "item" ? <ItemHead f={desk.facts.value} whole={phase === "item"} /> : null}
       {phase === "speech" ? <Speaking desk={desk} /> : <Quiet desk={desk} />}
       {fault && <Fault desk={desk} />}

@@ -77,6 +77,5 @@ export function placeOf(f: Facts, speaker: Speaker): string {
 
 /** Who can mend the microphone: the room's operator, or the speaker. */
 export function minderOf(f: Facts, speaker: Speaker): string {
-  const operator = Object.values(f.people?.people ?? {}).find(({ room, roles }) => room === speaker.room && roles.includes("room_operator"));
-  return speaker.room ? operator?.name ?? placeOf(f, speaker) : nameOf(f, speaker.person);
+  return speaker.room ? speaker.operator || placeOf(f, speaker) : nameOf(f, speaker.person);
 }

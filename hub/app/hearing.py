@@ -13,6 +13,7 @@ from hub.app.sound_screens import SoundScreens
 from hub.meeting.closed import hidden_from_eyes
 from hub.meeting.deadlines import derived_id
 from hub.meeting.eyes import DESK, Eyes
+from hub.meeting.people import Party, Role
 from hub.meeting.words import HALL, HUB_ACTOR, SECOND, Asked
 from hub.sound_frames import Audibility, Capture, Playback, Remind, Reminded, VoiceShape
 
@@ -141,7 +142,12 @@ class Hearing:
         # Of several in one room, whoever has the floor comes last and so is the one told of.
         ordered = sorted(self._voices.items(), key=lambda pair: int(pair[1].speech or 0))
         voices = {
-            voice.party: VoiceShape(state=voice.state, since=voice.since, person=person)
+            voice.party: VoiceShape(
+                state=voice.state,
+                since=voice.since,
+                person=person,
+                operator=self._operator(voice.party),
+            )
             for person, voice in ordered
             if voice.state
         }
@@ -156,6 +162,11 @@ class Hearing:
             frozen=self._frozen(evidence.now, flow),
             needed=needs_sound(self._keeper.meeting, evidence),
         )
+
+    def _operator(self, party: str) -> str:
+        people, room = self._keeper.meeting.people.values(), Party.of(party).room
+        there = (one for one in people if one.room == room and Role.ROOM_OPERATOR in one.roles)
+        return next((one.name for one in there), "")
 
     def _frozen(self, now: int, flow: Flow) -> tuple[str, ...]:
         """Return the speaker, if their picture has come for a while and moves on no display."""

@@ -3651,12 +3651,14 @@ export interface Reminded {
  * How one voice from afar fares, and since when by the hub's clock.
  *
  * `called`: not opened yet. `starting`: open, and the hall has not played it yet. `microphone`,
- * `line` and `loudspeaker` name the first link that is broken.
+ * `line` and `loudspeaker` name the first link that is broken. `person` is who speaks, `operator`
+ * the name of whoever looks after their room's devices.
  */
 export interface VoiceShape {
   readonly state: "called" | "heard" | "left" | "line" | "loudspeaker" | "microphone" | "muted" | "starting";
   readonly since: number;
   readonly person?: string;
+  readonly operator?: string;
 }
 
 /**

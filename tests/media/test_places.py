@@ -185,7 +185,7 @@ async def falls_silent(tablet: Page, desk: Page, chair: HybridScreen) -> None:
     roll = chair.parts["attendance"]["people"]
     await chair.ask(GiveFloorTo(person=next(who for who in roll if roll[who]["room"] == "ks")))
     await tablet.close()
-    await desk.locator(".now .say .loss").wait_for()
+    await desk.locator(".now .audible[data-state=line]").wait_for()
     await desk.get_by_text("Đang mất hình và tiếng").wait_for()
     await picture(desk, "desk-frozen")
 
