@@ -63,6 +63,7 @@ class Participant:
         self.tell = tell
         self.sends: dict[str, tuple[Party, bool]] = {}  # by connection, and whether for a place
         self.receives = ""
+        self.replaced = False  # another device has taken over what this one sent
         self._asks, self._line = asks, line
         self._busy: set[say.Direction] = set()
         self._asking = Allowance(ASKS, ASKS_AT_ONCE)
@@ -130,6 +131,7 @@ class Participant:
             self.receives, self._ready = "", False
             self.tell(say.Parted(tab=self._look.tab, direction=RECEIVES, why=why))
         elif self.sends.pop(connection, None):
+            self.replaced = why == "replaced" and not self.sends
             self._staged.pop(connection, None)
             self.tell(say.Parted(tab=_tab(connection), direction=SENDS, why=why))
 
@@ -179,7 +181,7 @@ class Participant:
             offer=said.sdp,
         )
         answer = await self._ask_for(connection, lambda number: frames.Publish(number, publishing))
-        self.sends[connection] = party, said.place
+        self.sends[connection], self.replaced = (party, said.place), False
         self.tell(say.Described(id=said.id, sdp=answer))
         self._staged.pop(connection, None)  # a page that asks anew has forgotten what it was told
         self._tell_staged(connection, party)

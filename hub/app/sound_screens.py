@@ -61,7 +61,7 @@ class SoundScreens:
         """Let a screen go, and remember how it went."""
         self._displays.pop(participant, None)
         source = self._sources.pop(participant, None)
-        if source is None:
+        if source is None or participant.replaced:
             return
         closed = cast("LiveProtocol", participant.screen.line).page_closed
         if source.capture.microphone != "left" and (closed or not signed_in):
@@ -90,7 +90,7 @@ class SoundScreens:
         """Forget screens gone that another has followed, or that were of an earlier sitting."""
         detached = self._detached.items()
         self._detached = {
-            party: one for party, one in detached if current.get(party) == one and one.at > before
+            party: one for party, one in detached if one.at >= max(current[party].at, before)
         }
 
     def afar(self) -> Iterator[tuple[Participant, str]]:
@@ -99,7 +99,11 @@ class SoundScreens:
 
     def report(self) -> Report:
         """Return all of it."""
-        here = (replace(source, sends=bool(one.sends)) for one, source in self._sources.items())
+        here = (
+            replace(source, sends=bool(one.sends))
+            for one, source in self._sources.items()
+            if not one.replaced
+        )
         displays = tuple(display.playback() for display in self._displays.values())
         return Report((*here, *self._detached.values()), displays)
 

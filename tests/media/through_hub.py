@@ -22,7 +22,7 @@ from tests.media.devices import Device, until
 from tests.pace import PATIENCE
 
 if TYPE_CHECKING:
-    from collections.abc import AsyncIterator
+    from collections.abc import AsyncIterator, Iterator
 
     from aiortc import MediaStreamTrack
 
@@ -68,6 +68,13 @@ class HybridScreen(SocketScreen):
         """Close the socket; the device stays."""
         await self._socket.close()
         await self.closed.wait()
+
+    @contextlib.contextmanager
+    def unplugged(self) -> Iterator[None]:
+        """Read and answer nothing for a while, without closing the socket."""
+        self._socket.transport.pause_reading()
+        yield
+        self._socket.transport.resume_reading()
 
     async def publish(
         self, party: Party, tracks: dict[Track, MediaStreamTrack], *, place: bool = False

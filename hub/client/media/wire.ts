@@ -27,6 +27,8 @@ export interface MediaWire {
   readonly audibility: ReadonlySignal<Audibility | undefined>;
   /** How often the desk has asked to look at the microphone. */
   readonly reminded: ReadonlySignal<number>;
+  /** How often it has asked for the spare microphone. */
+  readonly switched: ReadonlySignal<number>;
   /** Who waits at the door since when, for whoever may let them in. */
   readonly door: ReadonlySignal<Door["waiting"]>;
   /** Since when I wait at the door, and with how many others. */
@@ -68,6 +70,7 @@ export function createMediaWire(send: (frame: FromScreen) => boolean, doubt: () 
   const link = signal<Link | undefined>(undefined);
   const audibility = signal<Audibility | undefined>(undefined);
   const reminded = signal(0);
+  const switched = signal(0);
   const door = signal<Door["waiting"]>({});
   const atDoor = signal<AtDoor | undefined>(undefined);
   const seen = computed(() => atDoor.value?.wait?.seen ?? undefined);
@@ -88,7 +91,7 @@ export function createMediaWire(send: (frame: FromScreen) => boolean, doubt: () 
     return () => void listeners.delete(told);
   };
   return {
-    slots, levels, link, audibility, reminded, door, atDoor, seen, recording, relays, doubt,
+    slots, levels, link, audibility, reminded, switched, door, atDoor, seen, recording, relays, doubt,
     ask(question) {
       const id = newId();
       return new Promise((settle, fail) => {
@@ -110,7 +113,7 @@ export function createMediaWire(send: (frame: FromScreen) => boolean, doubt: () 
         case "relays": relays.value = [{ urls: [...frame.urls], username: frame.username, credential: frame.credential }]; return;
         case "link": link.value = frame; return;
         case "audibility": audibility.value = frame; return;
-        case "reminded": reminded.value += 1; return;
+        case "reminded": (frame.switch ? switched : reminded).value += 1; return;
         case "door": door.value = frame.waiting; return;
         case "at_door": atDoor.value = frame; return;
         case "recording": recording.value = frame.on; return;

@@ -7,7 +7,9 @@ from typing import TYPE_CHECKING, Any
 from hub.meeting.admission import Admit, SendOut, is_afar
 from hub.meeting.attendance import REMOTE
 from hub.meeting.people import Party
+from hub.meeting.remote_floor import AutoPauseClock, ReleaseFloor
 from hub.meeting.roll import party_of
+from hub.meeting.yielding import PostponeSpeech
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -31,7 +33,25 @@ def from_afar(crowd: Any, meeting: Meeting, _chosen: dict[str, Any]) -> dict[str
     }
 
 
+def speakers(meeting: Meeting) -> list[str]:
+    """Return whoever has a floor."""
+    return [room.speech.person for room in meeting.rooms.values() if room.speech]
+
+
+def leaver(crowd: Any, meeting: Meeting, _chosen: dict[str, Any]) -> dict[str, Any]:
+    """Return a speaker who has just left."""
+    return {"person": crowd.chance.choice(speakers(meeting) or [""]), "since": meeting.at}
+
+
+def successor(crowd: Any, meeting: Meeting, _chosen: dict[str, Any]) -> dict[str, Any]:
+    """Return who is called in place of a postponed speaker, if anybody."""
+    return {"call": crowd.chance.choice([None, *meeting.rooms["hall"].queue])}
+
+
 FITTED: dict[type[Command], Callable[[Any, Meeting, dict[str, Any]], dict[str, Any]]] = {
     Admit: from_afar,
     SendOut: from_afar,
+    ReleaseFloor: leaver,
+    PostponeSpeech: successor,
+    AutoPauseClock: lambda _crowd, meeting, _chosen: {"since": meeting.at},
 }
