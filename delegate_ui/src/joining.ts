@@ -148,10 +148,14 @@ export class Joining {
       untracked(this.resting.value ? sender.stop : () => sender.send(stream));
     });
     effect(() => (this.microphone.value === "silent" ? devices.spares.compare() : undefined));
+    this.live.media.switched.subscribe(() => {
+      const spare = devices.spare.peek();
+      if (spare && this.microphone.peek() === "silent") void devices.choose("microphone", spare.id);
+    });
   }
 
   private report(): void {
-    if (this.mine.value) this.live.media.say({ say: "capture", microphone: this.microphone.value, ready: this.ready.value });
+    if (this.mine.value) this.live.media.say({ say: "capture", microphone: this.microphone.value, ready: this.ready.value, ...(this.devices.spare.value && { spare: true }) });
   }
 }
 

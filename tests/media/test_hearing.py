@@ -103,7 +103,7 @@ async def test_a_standing_picture_and_a_wall_that_stops_answering_are_told(hall:
     desk, wall, home = await heard(hall, hall)
     await told(desk, frozen=[A82.key])
     await say(wall, "playback", state="plays", sounding=[A82.key], moving=[A82.key])
-    await told(desk, frozen=[])
+    await desk.until(lambda parts: "frozen" not in parts["audibility"], PATIENCE)
     with wall.unplugged():
         await told(desk, loudspeaker="unconnected")
         await judged("loudspeaker", desk, home)

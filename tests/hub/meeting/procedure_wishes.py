@@ -21,6 +21,7 @@ from hub.meeting.series import Part, PutBack
 from hub.meeting.summaries import SendSummary
 from hub.meeting.vote_state import Subject
 from hub.meeting.words import HALL
+from hub.meeting.yielding import PostponeSpeech, YieldFloor
 from tests.hub.meeting import remote_wishes
 from tests.hub.meeting.sentences import CLERK
 
@@ -124,6 +125,8 @@ def put_back(crowd: Inventive, meeting: Meeting, _chosen: dict[str, Any]) -> dic
 
 def askers(meeting: Meeting, command: Command) -> list[str]:
     """Return who can ask for it: who proposed an amendment, and the desk for a committee."""
+    if isinstance(command, YieldFloor | PostponeSpeech):
+        return [*remote_wishes.speakers(meeting), meeting.rooms["hall"].presiding or CLERK]
     if isinstance(command, ProposeAmendment):
         return [CLERK] if command.body else []
     if not isinstance(command, WithdrawAmendment):

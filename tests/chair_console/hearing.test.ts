@@ -1,0 +1,56 @@
+// What the desk says and offers about a speaker afar.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { Facts } from "../../chair_console/src/facts.ts";
+import { chain, speakerAfar, wallTrouble } from "../../chair_console/src/hearing.ts";
+import { nextAct } from "../../chair_console/src/next-act.ts";
+import { queueFacts } from "../../chair_console/src/queue.ts";
+import type { Audibility, VoiceShape } from "../../hub/client/protocol.ts";
+import { MINUTE, NINE, SECOND, floor, moment, request, speech } from "./moments.ts";
+
+const SPEECH = speech({ ends_at: NINE + MINUTE });
+const PARTY = `person/${SPEECH.person}`;
+const LATER = { command: { do: "PostponeSpeech", speech: SPEECH.id, call: "r1" } };
+const NEXT = { command: { do: "GiveFloor", request: "r1" } };
+
+function afar(state: VoiceShape["state"], seconds = 0, more: Partial<Audibility> = {}): Facts {
+  const voices = { [PARTY]: { state, since: NINE, person: SPEECH.person } };
+  const audibility = { say: "audibility", loudspeaker: "plays", needed: true, voices, ...more } as const;
+  return moment({ now: NINE + seconds * SECOND, floor: floor([request("r1", "A4")], { speech: SPEECH }), audibility }, ["presiding", "delegate"]);
+}
+
+test("who is called has fifteen seconds, and keeps the turn after them", () => {
+  assert.deepEqual([14, 15].map((seconds) => nextAct(afar("called", seconds))?.mode), ["allowed", "now"]);
+  assert.deepEqual(nextAct(afar("called", 15))?.does, LATER);
+});
+
+test("each broken link has its own gold key, and muting is no fault", () => {
+  assert.deepEqual(nextAct(afar("microphone"))?.does, { remind: PARTY });
+  assert.deepEqual(nextAct(afar("line"))?.does, LATER);
+  assert.deepEqual(nextAct(afar("loudspeaker"))?.label, ["desk.cure.technician"]);
+  assert.deepEqual(nextAct(afar("muted"))?.does, NEXT);
+});
+
+test("a speech over its time is not postponed, and who is at the door is let in", () => {
+  assert.deepEqual(nextAct(afar("line", 61))?.does, NEXT);
+  const link = { say: "link", in_force: 1, away: false, lapsed: false, connected: [], waiting: [PARTY] } as const;
+  assert.deepEqual(nextAct({ ...afar("line"), link })?.does, { command: { do: "Admit", people: [SPEECH.person] } });
+});
+
+test("behind a broken line the microphone is unknown, and a second fault shows too", () => {
+  const f = afar("line", 0, { loudspeaker: "blocked" });
+  assert.deepEqual(chain(f, speakerAfar(f)!).map(({ state, broken }) => [state[0], broken]), [["desk.chain.unknown", false], ["desk.chain.lost", true], ["desk.chain.blocked", true]]);
+});
+
+test("the wall's trouble is told only where somebody is afar", () => {
+  assert.equal(wallTrouble(afar("heard")), undefined);
+  assert.equal(wallTrouble(afar("heard", 0, { loudspeaker: "blocked", needed: false })), undefined);
+  assert.deepEqual(wallTrouble(afar("heard", 0, { frozen: [PARTY] }))?.[0], ["words.wall_frozen"]);
+});
+
+test("the queue says first that a room is ready", () => {
+  const f = afar("heard", 0, { ready: ["room/site"] });
+  const attendance = { ...f.attendance!, people: { A4: { kind: "online", at: NINE, room: "site", how: "card" } } } as const;
+  assert.deepEqual(queueFacts({ ...f, attendance }, request("r1", "A4"))[0], ["desk.voice.ready"]);
+  assert.notDeepEqual(queueFacts(f, request("r1", "A4"))[0], ["desk.voice.ready"]);
+});
