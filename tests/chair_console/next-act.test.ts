@@ -11,7 +11,7 @@ function command(f: Facts): Command | undefined {
   const does = nextAct(f)?.does;
   if (does === undefined) return undefined;
   if ("command" in does) return does.command;
-  return does.open.is === "ask" ? does.open.asking.run("vì") : undefined;
+  return "open" in does && does.open.is === "ask" ? does.open.asking.run("vì") : undefined;
 }
 
 test("a sitting is opened by its name, at once with a quorum, by holding without one", () => {
