@@ -7,12 +7,13 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from msgspec.structs import replace
 
-from hub.app.audibility import OUTAGE, Evidence, Voice, clock_command, judge, releases
+from hub.app.audibility import OUTAGE, Evidence, Voice, clock_command, judge, needs_sound, releases
 from hub.app.presence import LOOKERS
 from hub.app.sound_screens import SoundScreens
 from hub.meeting.closed import hidden_from_eyes
 from hub.meeting.deadlines import derived_id
-from hub.meeting.eyes import DESK
+from hub.meeting.eyes import DESK, Eyes
+from hub.meeting.people import Party, Role
 from hub.meeting.words import HALL, HUB_ACTOR, SECOND, Asked
 from hub.sound_frames import Audibility, Capture, Playback, Remind, Reminded, VoiceShape
 
@@ -94,6 +95,12 @@ class Hearing:
         if remind:
             self._remind(remind)
 
+    def seen_by(self, eyes: Eyes) -> Audibility:
+        """Return the verdict; to eyes that a closed sitting shuts out, nothing of who speaks."""
+        if hidden_from_eyes(self._keeper.meeting, eyes):
+            return Audibility(self._reports.loudspeaker(), {}, needed=self.audibility.needed)
+        return self.audibility
+
     def _remind(self, said: Remind) -> None:
         for participant, party in self._screens.afar():
             if party == said.party:
@@ -135,7 +142,12 @@ class Hearing:
         # Of several in one room, whoever has the floor comes last and so is the one told of.
         ordered = sorted(self._voices.items(), key=lambda pair: int(pair[1].speech or 0))
         voices = {
-            voice.party: VoiceShape(state=voice.state, since=voice.since, person=person)
+            voice.party: VoiceShape(
+                state=voice.state,
+                since=voice.since,
+                person=person,
+                operator=self._operator(voice.party),
+            )
             for person, voice in ordered
             if voice.state
         }
@@ -148,7 +160,13 @@ class Hearing:
             ready=tuple(party for party, said in captures.items() if said.ready),
             spare=tuple(party for party, said in captures.items() if said.spare),
             frozen=self._frozen(evidence.now, flow),
+            needed=needs_sound(self._keeper.meeting, evidence),
         )
+
+    def _operator(self, party: str) -> str:
+        people, room = self._keeper.meeting.people.values(), Party.of(party).room
+        there = (one for one in people if one.room == room and Role.ROOM_OPERATOR in one.roles)
+        return next((one.name for one in there), "")
 
     def _frozen(self, now: int, flow: Flow) -> tuple[str, ...]:
         """Return the speaker, if their picture has come for a while and moves on no display."""
@@ -160,12 +178,11 @@ class Hearing:
         return (party,) if now >= self._moved + OUTAGE else ()
 
     def _tell(self) -> None:
-        meeting, afar = self._keeper.meeting, dict(self._screens.afar())
+        afar = dict(self._screens.afar())
         for participant in self._told.keys() | afar.keys():
-            screen, told = participant.screen, self.audibility
-            if hidden_from_eyes(meeting, screen.eyes):
-                told = Audibility(self._reports.loudspeaker(), {})
-            elif screen.eyes not in LOOKERS:
+            screen = participant.screen
+            told = self.seen_by(screen.eyes)
+            if screen.eyes not in LOOKERS:
                 told = _about(told, afar.get(participant, ""))
             if screen.live and told != self._told.get(participant):
                 self._told[participant] = told
