@@ -88,13 +88,13 @@ async def other(page: Page, words: str) -> None:
     await page.get_by_role("menuitem", name=words).click()
 
 
-async def sends_the_hall(technician: Page) -> None:
+async def sends_the_hall(technician: Page, told: str = "đang thấy và nghe hội trường") -> None:
     """Try out the hall's camera and sound, and send them."""
     await other(technician, "Camera và tiếng hội trường")
     await technician.get_by_text("Chưa gửi hình và tiếng hội trường").wait_for()
     await technician.wait_for_function("() => document.querySelector('meter')?.value > 5")
     await technician.get_by_role("button", name="Bắt đầu gửi").click()
-    await technician.get_by_text("Người dự từ xa đang thấy và nghe hội trường").wait_for()
+    await technician.get_by_text(told).wait_for()
 
 
 async def joins(tablet: Page, desk: Page) -> None:
@@ -185,7 +185,7 @@ async def falls_silent(tablet: Page, desk: Page, chair: HybridScreen) -> None:
     roll = chair.parts["attendance"]["people"]
     await chair.ask(GiveFloorTo(person=next(who for who in roll if roll[who]["room"] == "ks")))
     await tablet.close()
-    await desk.locator(".now .say .loss").wait_for()
+    await desk.locator(".now .audible[data-state=line]").wait_for()
     await desk.get_by_text("Đang mất hình và tiếng").wait_for()
     await picture(desk, "desk-frozen")
 
