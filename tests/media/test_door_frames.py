@@ -15,6 +15,7 @@ from tests.delegate_ui.sitting import CHAIR, HA, OBSERVER, REMOTE, SECRETARY, TE
 from tests.media.devices import Grey
 from tests.media.from_afar import discussing
 from tests.media.through_hub import HybridScreen, TurnedAway, a_hall, reached
+from tests.pace import PATIENCE
 
 if TYPE_CHECKING:
     from pathlib import Path
@@ -38,7 +39,7 @@ async def knocks(hall: Hall, person: str = REMOTE) -> HybridScreen:
 
 
 async def seen_by(screen: HybridScreen) -> str:
-    await screen.until(lambda parts: "seen" in parts["at_door"]["wait"])
+    await screen.until(lambda parts: "seen" in parts["at_door"]["wait"], PATIENCE)
     return str(screen.parts["at_door"]["wait"]["seen"]["name"])
 
 

@@ -1,0 +1,147 @@
+"""A delegate falls ill: sent home from the desk, signs in there, is heard, raises a hand."""
+
+from __future__ import annotations
+
+import asyncio
+from typing import TYPE_CHECKING
+
+import pytest
+
+from hub.auth import accounts
+from hub.auth.audit import By
+from hub.auth.doors import Door
+from hub.meeting.agenda import StartItem
+from hub.meeting.attendance import CheckIn
+from hub.meeting.floor import EndSpeech, GiveFloor
+from hub.meeting.hands import ConfirmCount
+from hub.meeting.kinds import Form
+from hub.meeting.speakers import AskFor
+from hub.meeting.vote_opening import OpenVote, PrepareVote
+from hub.meeting.vote_results import DeclareResult
+from tests.delegate_ui.conftest import RESTED
+from tests.delegate_ui.sitting import (
+    CHAIR,
+    DISCUSSION,
+    HA,
+    NAMED,
+    OPERATOR,
+    REMOTE,
+    RESOLUTION_TITLE,
+    SECRETARY,
+    SITTING,
+    SON,
+)
+from tests.media.machines import Machine, a_machine, allow_devices
+from tests.media.test_doorbell import looks_right, sitting
+from tests.media.through_hub import Hall, HybridScreen, a_hall
+from tests.pace import PATIENCE, PATIENCE_MS
+
+if TYPE_CHECKING:
+    from pathlib import Path
+
+    from playwright.async_api import Page
+
+pytestmark = [pytest.mark.browser, pytest.mark.timeout(300), pytest.mark.usefixtures("bundled")]
+
+
+async def press(page: Page, name: str) -> None:
+    await page.evaluate(RESTED)
+    await page.get_by_role("button", name=name).click()
+
+
+async def signs_in(hall: Hall, machine: Machine) -> Page:
+    """Sign in with number and PIN, on a device that the hub has never seen."""
+    issuing = (hall.hub.doors, HA, By("admin", ""), hall.hub.clock.now())
+    page = await machine.browser.new_page()
+    page.set_default_timeout(PATIENCE_MS)
+    await allow_devices(page)
+    await page.goto(f"{hall.hub.url}/sign-in")
+    await page.fill("#number", HA)
+    await page.locator(".gold").click()
+    await page.fill("#pin", await asyncio.to_thread(accounts.new_pin, *issuing))
+    await page.locator(".gold").click()
+    await page.wait_for_url("**/tablet")
+    return page
+
+
+async def enters(home: Page, desk: Page) -> None:
+    await press(home, "Tham gia từ xa")
+    await home.get_by_text("Có hình, micro vẫn đóng").wait_for()
+    await press(home, "Xin vào phòng họp")
+    await home.get_by_text("Trần Thị Thư").wait_for()
+    await press(desk, "1 người chờ vào")
+    await desk.locator(".at-door .film:not(.dark)").wait_for()
+    await looks_right(desk, "face")
+    await press(desk, "Cho vào")
+    await press(desk, "Người dự từ xa")
+
+
+async def test_from_the_queue_home_and_from_the_seat_plan_back(tmp_path: Path) -> None:
+    async with a_hall(tmp_path, NGHITRUONG_LANGUAGE="vi") as hall, a_machine(camera=True) as pc:
+        await sitting(hall)
+        chair, office = await hall.screen(CHAIR, "desk"), await hall.screen(SECRETARY, "desk")
+        await chair.ask(StartItem(item=DISCUSSION))
+        request, _ = [await office.ask(AskFor(person=who)) for who in (HA, SON)]
+        desk = await pc.open(hall, "/desk", SECRETARY, Door.DESK)
+        await desk.locator(".queue > .first").get_by_role("button").click()
+        await desk.get_by_role("menuitem", name="Chuyển sang dự tại nhà").click()
+        await attends(chair, "online")
+        await enters(home := await signs_in(hall, pc), desk)
+        await desk.locator(".queue > .first", has_text=NAMED[HA]).wait_for()
+        await (await pc.open(hall, "/display", "W1", Door.WALL)).mouse.click(9, 9)
+        await chair.ask(GiveFloor(request=str(request["number"])))
+        await press(home, "Mở micro, phát biểu")
+        await home.get_by_text("Hội trường nghe rõ").first.wait_for()
+        assert await pc.card.sounds()
+        await chair.ask(EndSpeech(speech=chair.parts["floor"]["speech"]["id"]))
+        await desk.locator(f".seat[aria-label*='{NAMED[HA]}']").click()
+        await looks_right(desk, "person")
+        await press(desk, "Trở lại dự tại hội trường")
+        await attends(chair, "present")
+        await chair.until(lambda parts: parts["link"]["connected"] == [], PATIENCE)
+
+
+async def attends(chair: HybridScreen, kind: str) -> None:
+    await chair.until(lambda parts: parts["attendance"]["people"][HA]["kind"] == kind, PATIENCE)
+    assert chair.parts["attendance"]["present"] == 80
+
+
+async def counts_the_room(room: Page) -> None:
+    await press(room, "Thêm một: Tán thành")
+    await room.get_by_text("Mới đếm 1 trong 2 đại biểu.").wait_for()
+    assert await room.get_by_role("button", name="Báo số giơ tay").is_disabled()
+    await press(room, "Thêm một: Không biểu quyết")
+    await looks_right(room, "hands-room")
+    await press(room, "Báo số giơ tay")
+
+
+async def counts_the_hall(desk: Page) -> None:
+    await desk.get_by_text("Điểm cầu chưa báo").wait_for()
+    await desk.locator(".lists").get_by_text(NAMED[HA]).wait_for()
+    await press(desk, "Nhập kết quả kiểm phiếu")
+    await desk.get_by_label("Tán thành", exact=True).fill("79")
+    await looks_right(desk, "hands-desk")
+    await press(desk, "Ghi nhận")
+
+
+async def test_a_show_of_hands_in_three_places(tmp_path: Path) -> None:
+    async with a_hall(tmp_path, NGHITRUONG_LANGUAGE="vi") as hall, a_machine() as pc:
+        await sitting(hall, HA)
+        for who in (REMOTE, "D85"):
+            await (await hall.screen(who)).ask(CheckIn(sitting=SITTING))
+        home = await pc.open(hall, "/tablet", HA, Door.SEAT, (390, 844))
+        room = await pc.open(hall, "/tablet", OPERATOR, Door.DESK, (1280, 800))
+        chair = await hall.screen(CHAIR, "desk")
+        asked = await chair.ask(PrepareVote(title=RESOLUTION_TITLE, form=Form.HANDS))
+        await chair.ask(OpenVote(vote=(vote := str(asked["number"]))))
+        await counts_the_hall(desk := await pc.open(hall, "/desk", SECRETARY, Door.DESK))
+        await home.locator(".cover").get_by_text("Không tán thành", exact=True).click()
+        await desk.locator(".lists").get_by_text(NAMED[HA]).wait_for(state="detached")
+        await looks_right(home, "hands-home")
+        await looks_right(desk, "hands-entered")
+        await counts_the_room(room)
+        await chair.until(lambda parts: parts["vote"]["entry"]["abstain"] == 1, PATIENCE)
+        await chair.ask(ConfirmCount(vote=vote, entry=chair.parts["vote"]["entry"]["id"]))
+        await chair.ask(DeclareResult(vote=vote))
+        tally = {"in_favour": 80, "against": 1, "abstain": 1, "not_voted": 0}
+        await chair.until(lambda parts: parts["vote"].get("tally") == tally)

@@ -1,0 +1,43 @@
+"""A guest's loudspeaker plays the hall: after their own press, and never in a closed sitting."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+import pytest
+
+from hub.auth.doors import Door
+from hub.meeting.closed import DecidePrivacy
+from hub.meeting.gates import Track
+from hub.meeting.people import Party
+from tests.delegate_ui.sitting import CHAIR, INVITEE, OBSERVER, SITTING, TECHNICIAN
+from tests.media.devices import Grey, Tone
+from tests.media.machines import a_machine
+from tests.media.test_doorbell import looks_right, sitting
+from tests.media.through_hub import a_hall, reached
+
+if TYPE_CHECKING:
+    from pathlib import Path
+
+pytestmark = [pytest.mark.browser, pytest.mark.timeout(240), pytest.mark.usefixtures("bundled")]
+
+
+@pytest.mark.parametrize("who", [INVITEE, OBSERVER])
+async def test_the_hall_is_heard_and_seen_on_a_press(tmp_path: Path, who: str) -> None:
+    async with a_hall(tmp_path, NGHITRUONG_LANGUAGE="vi") as hall, a_machine() as machine:
+        await sitting(hall)
+        chair, feed = await hall.screen(CHAIR, "desk"), await hall.screen(TECHNICIAN, "desk")
+        await reached(feed)
+        tracks = {Track.VOICE: Tone(440), Track.FULL: Grey(120, 5)}
+        await feed.publish(Party(room="hall"), tracks, place=True)
+        page = await machine.open(hall, "/tablet", who, Door.SEAT)
+        await page.get_by_text("Theo dõi hình và tiếng").click()  # a touch that is not the key
+        assert not await machine.card.sounds(seconds=2)
+        await page.get_by_role("button", name="Xem và nghe").click()
+        assert await machine.card.sounds()
+        await page.locator(".film:not(.dark)").first.wait_for()
+        await looks_right(page, f"watching-{who}")
+        await chair.ask(DecidePrivacy(sitting=SITTING, closed=True, reason="Nhân sự"))
+        await page.locator("main.single").wait_for()
+        await looks_right(page, f"shut-out-{who}")
+        assert not await machine.card.sounds(seconds=2)
