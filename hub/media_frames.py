@@ -100,13 +100,17 @@ class Turned(FromHub, frozen=True, tag="turned"):
 
 
 class Slots(FromHub, frozen=True, tag="slots"):
-    """Whom each place of this screen shows from now on; an empty text is nobody."""
+    """Whom each place of this screen shows from now on; an empty text is nobody.
+
+    `gallery` is everybody whose small picture it may ask for with `look`, the rooms first.
+    """
 
     tab: str
     stage: tuple[str, ...]
     voices: tuple[str, ...]
     faces: tuple[str, ...]
     screen: tuple[str, ...] = ()
+    gallery: tuple[str, ...] = ()
 
 
 class Staged(FromHub, frozen=True, tag="staged"):

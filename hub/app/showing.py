@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from itertools import islice
 from typing import TYPE_CHECKING, NamedTuple
 
 from hub import media_frames as say
@@ -73,11 +72,12 @@ def showing(meeting: Meeting, screen: Screen, look: Look, around: Around) -> Sho
     stage = _filled(staged(meeting, room, look.party), places.stage)
     rest = [one for one in voices(meeting, room, look.party) if one not in stage]
     others = _filled(rest, places.voices if look.heard else 0)
-    small = _filled(_faces(meeting, screen, look, around, stage), places.faces)
+    gallery = _gallery(meeting, screen, look, around, stage)
+    small = _filled(_faces(meeting, look, gallery), places.faces)
     shared = shares_screen(meeting, room)
     shares = _filled([shared] if shared and shared != look.party else [], places.screen)
     rows = (stage, others, small, shares)
-    keys = (tuple(one.key if one else "" for one in row) for row in rows)
+    keys = (tuple(one.key if one else "" for one in row) for row in (*rows, gallery))
     return Showing(tuple(_wanted(look, *rows)), say.Slots(look.tab, *keys))
 
 
@@ -95,20 +95,25 @@ def _wanted(
     yield from ((one, Track.SCREEN) if one and pictures else None for one in shares)
 
 
-def _faces(
+def _faces(meeting: Meeting, look: Look, gallery: tuple[Party, ...]) -> tuple[Party, ...]:
+    """Return whose small pictures are shown: those asked for, else the first of the gallery."""
+    if look.spares != "nothing":
+        return ()
+    return tuple(one for one in look.faces if is_admitted(meeting, one)) if look.faces else gallery
+
+
+def _gallery(
     meeting: Meeting, screen: Screen, look: Look, around: Around, stage: Filled
 ) -> tuple[Party, ...]:
-    """Return whose small pictures are shown: those asked for, else whoever sends from afar.
+    """Return whoever sends from afar and is not on the stage.
 
     On the wall of a room these are the other rooms only.
     """
-    if look.spares != "nothing" or not look.places.faces:
+    if not look.places.faces:
         return ()
-    if look.faces:
-        return tuple(one for one in look.faces if is_admitted(meeting, one))
     into = business_room(meeting, screen.room)
     wall = screen.eyes is Eyes.HALL
-    passing = (
+    return tuple(
         one
         for one in around.sending
         if one not in (look.party, *stage)
@@ -116,7 +121,6 @@ def _faces(
         and not (wall and one.room == into)
         and Gate(one, Track.THUMBNAIL, into) in around.passing
     )
-    return tuple(islice(passing, look.places.faces))
 
 
 def _filled(parties: Collection[Party], places: int) -> Filled:

@@ -69,17 +69,21 @@ def staged(meeting: Meeting, room: str, receiving: Party) -> tuple[Party, ...]:
     """Return who stands before a screen: nobody sees themselves come back over the network.
 
     Those afar see who stands in the hall through the hall's camera; in the hall one looks there.
+    Whoever speaks from a device of their own sees the hall that they speak to.
     """
     shown = on_stage(meeting, room)
     if is_afar(meeting, receiving) or watches(meeting, receiving.person):
         shown = tuple(dict.fromkeys(seen_through(meeting, room, party) for party in shown))
+        if shown == (receiving,) and receiving.person:
+            return (Party(room=business_room(meeting, room)),)
     return tuple(party for party in shown if party != receiving)
 
 
 def is_wanted_large(meeting: Meeting, room: str, sending: Party) -> bool:
     """Say whether the large picture somebody sends is shown: it costs a device most of its line."""
     stage = on_stage(meeting, room)
-    return any(seen_through(meeting, room, party) == sending for party in stage)
+    seen = [seen_through(meeting, room, party) for party in stage]
+    return sending in seen or any(sending in staged(meeting, room, party) for party in seen)
 
 
 def voices(meeting: Meeting, room: str, receiving: Party) -> tuple[Party, ...]:

@@ -55,6 +55,13 @@ def test_a_participant_sees_the_stage_hears_the_hall_and_sees_the_others_small()
     assert len(told.wanted) == len(ALL.sections(heard=True))
 
 
+def test_the_gallery_names_all_who_pass_however_few_places_a_screen_has() -> None:
+    sending = (REMOTE, FEED, A83, A82, Party(person="A5"))
+    told = shown(apart(), A82, places=Places(stage=1, faces=1), faces=(A83,), sending=sending)
+    assert told.slots.gallery == ("room/remote1", "person/A83")
+    assert told.slots.faces == ("person/A83",)
+
+
 def test_a_narrow_line_keeps_names_and_voices() -> None:
     sitting = apart().given((CHAIR, GiveFloorTo(person="A83")))
     few = shown(sitting, A82, spares="faces")

@@ -47,7 +47,7 @@ GRANTED = {
         RecordAttendance EnterCorrection EnterHands EnterPaper EnterSheets ReceiveAnswer
         CapturePromise RewordPromise WithdrawPromise""",
     "secretary clerk room_operator": "CheckInCard",
-    "room_operator": "ReportHands",
+    "room_operator": "ReportHands AskInRoom WithdrawInRoom",
     "secretary clerk technician": "AnswerCall",
     "secretary clerk administrator": """
         PlanSession AppointPresiding AddRoom AddPerson ChangePerson CorrectSession CorrectSitting

@@ -116,13 +116,14 @@ def test_only_what_is_looked_at_is_wanted_large() -> None:
     assert not is_wanted_large(sitting.meeting, HALL, A82)
     sitting.given((CHAIR, GiveFloorTo(person="A82")))
     assert is_wanted_large(sitting.meeting, "remote1", A82)
-    assert not is_wanted_large(sitting.meeting, HALL, FEED)
+    assert is_wanted_large(sitting.meeting, HALL, FEED), "the speaker looks at the hall"
+    assert not is_wanted_large(sitting.meeting, HALL, REMOTE)
 
 
 def test_nobody_sees_or_hears_themselves() -> None:
     meeting = apart().given((CHAIR, GiveFloorTo(person="A82"))).meeting
     assert staged(meeting, HALL, FEED) == (A82,)
-    assert staged(meeting, HALL, A82) == ()
+    assert staged(meeting, HALL, A82) == (FEED,)
     assert voices(meeting, HALL, FEED) == (A82,)
     assert voices(meeting, "remote1", A82) == (FEED,)
 
