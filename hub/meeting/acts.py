@@ -43,6 +43,7 @@ from hub.meeting import (
     queue,
     registration,
     rehearsal,
+    remote_floor,
     room_hands,
     room_requests,
     rooms,
@@ -65,6 +66,7 @@ from hub.meeting import (
     vote_results,
     writing,
     written_answers,
+    yielding,
 )
 from hub.meeting.words import Command, Event
 
@@ -95,6 +97,8 @@ SUBJECTS: tuple[Any, ...] = (
     queue,
     floor,
     clocks,
+    yielding,
+    remote_floor,
     writing,
     office_holders,
     question_groups,
