@@ -6,6 +6,7 @@ import { DeskEdge } from "../../hub/client/parts/DeskEdge.tsx";
 import { GoldKey } from "../../hub/client/parts/GoldKey.tsx";
 import type { IconName } from "../../hub/client/parts/Icon.tsx";
 import { Key } from "../../hub/client/parts/Key.tsx";
+import type { MenuAct } from "../../hub/client/parts/Menu.tsx";
 import { ballotAlarm, MyBallotLine } from "../../hub/client/parts/MyBallotLine.tsx";
 import { restsFor } from "../../hub/client/link.ts";
 import type { Command, VotePart } from "../../hub/client/protocol.ts";
@@ -87,14 +88,23 @@ function press(tablet: Tablet, name: KeyName, seen: Seen): void {
   if (found) void tablet.act(found.act, found.command);
 }
 
-export function Edge({ tablet }: { tablet: Tablet }): JSX.Element | null {
+/** Keys for which an edge has no room, as entries of a menu. */
+export function standingActs(tablet: Tablet, names: readonly KeyName[]): readonly MenuAct[] {
+  const seen = seenBy(tablet);
+  return seen ? names.map((name) => ({ id: `key_${name}`, label: say(WORDS[name]), icon: ICONS[name] ?? "undo", onAct: () => press(tablet, name, seen) })) : [];
+}
+
+/** What a screen afar says and offers in place of my standing; what is `pressing` goes before a result. */
+interface Instead { told: Standing; key: JSX.Element; gold: JSX.Element | undefined; pressing: boolean }
+
+export function Edge({ tablet, instead }: { tablet: Tablet; instead?: Instead }): JSX.Element | null {
   const seen = seenBy(tablet);
   if (seen === undefined) return null;
   const { vote, own, agenda } = tablet.live.parts;
   const shown = tablet.view.value.is === "now" && showsResult(vote.value, agenda.value?.under_way, tablet.putAway.value);
-  const result = shown ? vote.value : undefined;
+  const result = shown && !instead?.pressing ? vote.value : undefined;
   if (result && own.value && !own.value.speaking && concernsMe(result, own.value)) return <BallotEdge tablet={tablet} vote={result} />;
-  return <StandingEdge tablet={tablet} seen={seen} told={standing(seen)} result={result} />;
+  return <StandingEdge tablet={tablet} seen={seen} told={instead?.told ?? standing(seen)} result={result} instead={instead} />;
 }
 
 const SETTLED: ReadonlySet<VotePart["stage"]> = new Set(["declared", "annulled"]);
@@ -111,9 +121,9 @@ function BallotEdge({ tablet, vote }: { tablet: Tablet; vote: VotePart }): JSX.E
   return <DeskEdge stateFirst state={<MyBallotLine ballot={ballot} />} alarm={ballotAlarm(ballot)} acts={<PutAway tablet={tablet} vote={vote} />} />;
 }
 
-interface StandingProps { tablet: Tablet; seen: Seen; told: Standing; result: VotePart | undefined }
+interface StandingProps { tablet: Tablet; seen: Seen; told: Standing; result: VotePart | undefined; instead: Instead | undefined }
 
-function StandingEdge({ tablet, seen, told, result }: StandingProps): JSX.Element {
+function StandingEdge({ tablet, seen, told, result, instead }: StandingProps): JSX.Element {
   const off = tablet.fresh.value ? undefined : say("tablet.needs_link_short");
   const answer = tablet.answer.value;
   const why = tablet.answerWhy.value;
@@ -134,11 +144,11 @@ function StandingEdge({ tablet, seen, told, result }: StandingProps): JSX.Elemen
         <>
           <PutAway tablet={tablet} vote={result} />
           {keys}
-          {seen.own.speaking && tablet.view.value.is !== "now" && <Key look="tall" class="half" onPress={() => back(tablet)}>{say("tablet.to_floor")}</Key>}
+          {instead ? instead.key : seen.own.speaking && tablet.view.value.is !== "now" && <Key look="tall" class="half" onPress={() => back(tablet)}>{say("tablet.to_floor")}</Key>}
           {why && <Key look="tall" onPress={() => tablet.tellWhy(why)}>{text("words.why")}</Key>}
         </>
       }
-      gold={told.gold && <Gold tablet={tablet} name={told.gold} seen={seen} off={off} />}
+      gold={told.gold ? <Gold tablet={tablet} name={told.gold} seen={seen} off={off} /> : instead?.gold}
     />
   );
 }

@@ -17,10 +17,13 @@ import { said, say } from "./words.ts";
 export function Floor({ tablet, children }: { tablet: Tablet; children: ComponentChildren }): JSX.Element {
   const { floor, own, questioning } = tablet.live.parts;
   const { speech, interrupted } = floor.value ?? {};
+  const pictured = tablet.joining.inside.value && (own.value?.admitted ?? true);
   const queue = queueOf(floor.value);
   return (
     <>
-      {speech && <Speaker tablet={tablet} speech={speech} mine={speech.person === own.value?.person} />}
+      {/* Under a picture, name and clock stand already. */}
+      {speech && pictured && <div class="asked-about k"><About tablet={tablet} speech={speech} /></div>}
+      {speech && !pictured && <Speaker tablet={tablet} speech={speech} mine={speech.person === own.value?.person} />}
       {interrupted && <Speaker tablet={tablet} speech={interrupted} stands mine={false} />}
       <Respondent tablet={tablet} />
       {children}
@@ -77,10 +80,10 @@ function Respondent({ tablet }: { tablet: Tablet }): JSX.Element | null {
   );
 }
 
-interface SpeechClockProps { tablet: Tablet; speech: SpeechShape; size: number }
+interface SpeechClockProps { tablet: Tablet; speech: SpeechShape; size: number; note?: string }
 
 /** The hub's clock; while the hub is away only an estimate. */
-export function SpeechClock({ tablet, speech, size }: SpeechClockProps): JSX.Element {
+export function SpeechClock({ tablet, speech, size, note }: SpeechClockProps): JSX.Element {
   const { live, fresh } = tablet;
   const stands = speech.ends_at === undefined;
   return (
@@ -90,7 +93,7 @@ export function SpeechClock({ tablet, speech, size }: SpeechClockProps): JSX.Ele
       size={size}
       state={stands ? "paused" : fresh.value ? "running" : "estimated"}
       remaining={() => speechLeft(speech, live.now.value)}
-      {...(stands && size > 6 ? { note: text("words.clock_paused") } : {})}
+      note={note ?? (stands && size > 6 ? text("words.clock_paused") : undefined)}
     />
   );
 }

@@ -9,7 +9,7 @@ import { LinkState } from "../../hub/client/parts/LinkState.tsx";
 import { Menu } from "../../hub/client/parts/Menu.tsx";
 import type { SessionPart } from "../../hub/client/protocol.ts";
 import { linkShown } from "../../hub/client/told.ts";
-import { otherActs } from "./acts.ts";
+import { otherActs, secretaryAct } from "./acts.ts";
 import { MicrophoneTab } from "./Microphone.tsx";
 import { callOf } from "./notices.ts";
 import { inPrivate } from "./page.ts";
@@ -28,7 +28,7 @@ export function Header({ tablet }: { tablet: Tablet }): JSX.Element {
       <Logo />
       <div class="who">
         <b>{ownName(people.value, me)}</b>
-        <span><RecordingMark on={tablet.live.media.recording} /><Marked session={session.value} />{inPrivate(session.value) && <b class="tag">{say("tablet.private")}</b>}{facts.filter(Boolean).join(" · ")}</span>
+        <span><Marks tablet={tablet} />{facts.filter(Boolean).join(" · ")}</span>
       </div>
       <MicrophoneTab tablet={tablet} />
       {tablet.live.allowed("CallSecretary") && <CallSecretary tablet={tablet} />}
@@ -40,27 +40,23 @@ export function Header({ tablet }: { tablet: Tablet }): JSX.Element {
   );
 }
 
+export function Marks({ tablet }: { tablet: Tablet }): JSX.Element {
+  const { session } = tablet.live.parts;
+  return <><RecordingMark on={tablet.live.media.recording} /><Marked session={session.value} />{inPrivate(session.value) && <b class="tag">{say("tablet.private")}</b>}</>;
+}
+
 /** Why this is no real session, where it is none. */
 export function Marked({ session }: { session: SessionPart | undefined }): JSX.Element | null {
   return session?.mark === undefined ? null : <b class="tag">{say(`tablet.mark_${session.mark}`)}</b>;
 }
 
-function Time({ tablet }: { tablet: Tablet }): JSX.Element {
+export function Time({ tablet }: { tablet: Tablet }): JSX.Element {
   const ms = tablet.live.now.value / 1000;
   return <time class="tm" dateTime={hour(ms)}>{moment(ms)}</time>;
 }
 
-/** Calls, takes the call back, or says that somebody is on the way. */
-function CallSecretary({ tablet }: { tablet: Tablet }): JSX.Element {
-  const call = callOf(tablet.live.parts.own.value, "call_secretary");
-  const state = call === undefined ? "none" : call.answered_by === undefined ? "called" : "coming";
-  const press = (): void => {
-    const command = call ? { do: "RetireNotice" as const, notice: call.id } : { do: "CallSecretary" as const };
-    void tablet.act("call_secretary", command);
-  };
-  return (
-    <Key icon="bell" look="plain" class="bell" pressed={call !== undefined} onPress={press}>
-      <span>{say(`tablet.secretary_${state}`)}</span>
-    </Key>
-  );
+export function CallSecretary({ tablet }: { tablet: Tablet }): JSX.Element {
+  const { label, onAct } = secretaryAct(tablet);
+  const called = callOf(tablet.live.parts.own.value, "call_secretary") !== undefined;
+  return <Key icon="bell" look="plain" class="bell" pressed={called} onPress={onAct}><span>{label}</span></Key>;
 }

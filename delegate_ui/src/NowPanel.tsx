@@ -10,7 +10,6 @@ import type { GroupRoomShape, SessionPart, SittingShape } from "../../hub/client
 import { Listed, Private, matterOn } from "./Asked.tsx";
 import { OpenElections } from "./Elections.tsx";
 import { Floor } from "./Floor.tsx";
-import { StageFilms } from "./StageFilms.tsx";
 import { momentOf, sittingAtHand } from "./page.ts";
 import { nameOf } from "./people.ts";
 import { meetsNow } from "./rooming.ts";
@@ -21,16 +20,22 @@ import { FORMS, showsResult } from "./voting-face.ts";
 import { type TabletKey, say } from "./words.ts";
 
 export function NowPanel({ tablet }: { tablet: Tablet }): JSX.Element {
-  const { session, attendance, agenda, vote } = tablet.live.parts;
+  const { agenda, vote } = tablet.live.parts;
   const underWay = agenda.value?.under_way;
   const shown = vote.value;
   if (shown && showsResult(shown, underWay, tablet.putAway.value)) return <VotePanel tablet={tablet} vote={shown} />;
+  return <Proceeding tablet={tablet} />;
+}
+
+/** The same without a vote's result. */
+export function Proceeding({ tablet }: { tablet: Tablet }): JSX.Element {
+  const { session, attendance, agenda } = tablet.live.parts;
   const sitting = session.value && sittingAtHand(session.value, attendance.value?.sitting);
   if (session.value === undefined) return <section class="pn" />;
   const now = momentOf(session.value, sitting);
   if (now === "break") return <Break tablet={tablet} sitting={sitting} />;
   if (now !== "open") return <Apart session={session.value} sitting={sitting} now={now} />;
-  return <UnderWay tablet={tablet} id={underWay} />;
+  return <UnderWay tablet={tablet} id={agenda.value?.under_way} />;
 }
 
 function UnderWay({ tablet, id }: { tablet: Tablet; id: string | undefined }): JSX.Element {
@@ -42,7 +47,6 @@ function UnderWay({ tablet, id }: { tablet: Tablet; id: string | undefined }): J
   const room = tablet.live.parts.session.value?.rooms[tablet.live.welcome.value?.room ?? "hall"];
   return (
     <section class="pn now going" aria-labelledby="title" tabIndex={0}>
-      <StageFilms tablet={tablet} />
       <div class="it">
         {room?.kind === "group" && <p class="k"><b>{say("tablet.group_room", { room: room.name })}</b></p>}
         <div class="k">

@@ -8,13 +8,17 @@ import { dated } from "../../hub/client/format.ts";
 import { Icon } from "../../hub/client/parts/Icon.tsx";
 import { Key } from "../../hub/client/parts/Key.tsx";
 import type { VotePart } from "../../hub/client/protocol.ts";
+import type { AfarProps } from "./afar/afar.ts";
+import { AfarEdge } from "./afar/AfarEdge.tsx";
+import { AfarHeader } from "./afar/AfarHeader.tsx";
+import { AfarSitting, DevicesView } from "./afar/AfarSitting.tsx";
+import { AfarStrips, SmallStage, Voices } from "./afar/Strips.tsx";
 import { AgendaPanel } from "./AgendaPanel.tsx";
 import { AmendEdge, AmendView } from "./Amendments.tsx";
 import { Away } from "./Away.tsx";
 import { Edge } from "./Edge.tsx";
 import { ElectionsView } from "./Elections.tsx";
 import { Header } from "./Header.tsx";
-import { JoinStrip } from "./Joining.tsx";
 import { JoinEdge, JoinView } from "./Lobby.tsx";
 import { Leaving, LeavingEdge } from "./Leaving.tsx";
 import { messagesOf } from "./notices.ts";
@@ -24,8 +28,6 @@ import { covers, pageOf } from "./page.ts";
 import { PastVote, PastVotes } from "./PastVotes.tsx";
 import { AskEdge, AskView, QuestionsView } from "./Questions.tsx";
 import { SheetCover } from "./SheetCover.tsx";
-import { SiteView } from "./Site.tsx";
-import { Voices } from "./StageFilms.tsx";
 import type { Tablet } from "./tablet.ts";
 import { TakingBack, TakingBackEdge } from "./TakingBack.tsx";
 import { ItemView, NoticesView, SeatsView, SettingsView, WhyView } from "./Views.tsx";
@@ -34,7 +36,8 @@ import { VoteCover } from "./VoteCover.tsx";
 import { Writing, WritingEdge } from "./Writing.tsx";
 import { type TabletKey, reasonText, say } from "./words.ts";
 
-export function Screen({ tablet }: { tablet: Tablet }): JSX.Element {
+export function Screen({ afar }: AfarProps): JSX.Element {
+  const { tablet } = afar;
   const { session, vote, own } = tablet.live.parts;
   const page = pageOf(session.value, tablet.live.link.value);
   if (page === "connecting") return <Alone busy title="tablet.connecting" />;
@@ -43,16 +46,18 @@ export function Screen({ tablet }: { tablet: Tablet }): JSX.Element {
   const covered = covers(vote.value, own.value);
   return (
     <>
-      <Under covered={covered}><Sitting tablet={tablet} /></Under>
-      {covered && vote.value && <Cover key={vote.value.id} tablet={tablet} vote={vote.value} />}
+      <Under covered={covered}><Sitting afar={afar} /></Under>
+      {covered && vote.value && <Cover key={vote.value.id} afar={afar} vote={vote.value} />}
     </>
   );
 }
 
 /** A personnel ballot has its own way of being marked. */
-function Cover({ tablet, vote }: { tablet: Tablet; vote: VotePart }): JSX.Element {
-  if (vote.sheet) return <SheetCover tablet={tablet} vote={vote} sheet={vote.sheet} />;
-  return <VoteCover tablet={tablet} vote={vote} />;
+function Cover({ afar, vote }: AfarProps & { vote: VotePart }): JSX.Element {
+  const { tablet } = afar;
+  const hall = <SmallStage afar={afar} />;
+  if (vote.sheet) return <SheetCover tablet={tablet} vote={vote} sheet={vote.sheet} above={hall} />;
+  return <VoteCover tablet={tablet} vote={vote} above={hall} />;
 }
 
 /** The page keeps its place while a vote covers it, and gets its focus back. */
@@ -68,32 +73,41 @@ function Under({ covered, children }: { covered: boolean; children: ComponentChi
   return <div class={covered ? "page under" : "page"}>{children}</div>;
 }
 
-function Sitting({ tablet }: { tablet: Tablet }): JSX.Element {
-  const { is } = tablet.view.value;
-  const whole = is !== "now" && is !== "item";
+function Sitting({ afar }: AfarProps): JSX.Element {
+  const { tablet } = afar;
+  const remote = afar.shown.value;
+  const form = formEdge(tablet);
   return (
     <>
-      <Header tablet={tablet} />
+      {remote ? <AfarHeader afar={afar} /> : <Header tablet={tablet} />}
       <div class="strips">
         <Away tablet={tablet} hint />
-        <JoinStrip tablet={tablet} />
+        <AfarStrips afar={afar} />
         <Missed tablet={tablet} />
         <Message tablet={tablet} />
         {tablet.live.ballot.value.superseded && <div class="strip"><Icon name="danger" /><div><b>{say("tablet.superseded")}.</b> <span>{say("tablet.superseded_hint")}</span></div></div>}
       </div>
-      <main class={`sitting${whole ? " whole" : ""}${tablet.fresh.value ? "" : " stale"}`} data-tab={tablet.tab.value} data-view={is}>
-        <Tabs tablet={tablet} />
-        <AgendaPanel tablet={tablet} />
-        <Right tablet={tablet} />
-      </main>
-      <EdgeBelow tablet={tablet} />
+      {remote ? <AfarSitting afar={afar}><Right tablet={tablet} /></AfarSitting> : <Panels tablet={tablet} />}
+      {remote ? <AfarEdge afar={afar} form={form} /> : form ?? <Edge tablet={tablet} />}
       <Voices tablet={tablet} />
     </>
   );
 }
 
+function Panels({ tablet }: { tablet: Tablet }): JSX.Element {
+  const { is } = tablet.view.value;
+  const whole = is !== "now" && is !== "item";
+  return (
+    <main class={`sitting${whole ? " whole" : ""}${tablet.fresh.value ? "" : " stale"}`} data-tab={tablet.tab.value} data-view={is}>
+      <Tabs tablet={tablet} />
+      <AgendaPanel tablet={tablet} />
+      <Right tablet={tablet} />
+    </main>
+  );
+}
+
 /** A form has its own desk edge; under everything else stands my standing. */
-function EdgeBelow({ tablet }: { tablet: Tablet }): JSX.Element {
+function formEdge(tablet: Tablet): JSX.Element | undefined {
   switch (tablet.view.value.is) {
     case "write": return <WritingEdge tablet={tablet} />;
     case "join": return <JoinEdge tablet={tablet} />;
@@ -103,7 +117,7 @@ function EdgeBelow({ tablet }: { tablet: Tablet }): JSX.Element {
     case "nominate_sure": return <NominateSureEdge tablet={tablet} />;
     case "amend": return <AmendEdge tablet={tablet} />;
     case "stand_down": case "take_back": return <TakingBackEdge tablet={tablet} />;
-    default: return <Edge tablet={tablet} />;
+    default: return undefined;
   }
 }
 
@@ -116,11 +130,11 @@ function Right({ tablet }: { tablet: Tablet }): JSX.Element {
     case "write": return <Writing tablet={tablet} />;
     case "join": return <JoinView tablet={tablet} />;
     case "leave": return <Leaving tablet={tablet} />;
+    case "devices": return <DevicesView tablet={tablet} />;
     case "seats": return <SeatsView tablet={tablet} />;
     case "versions": return <VersionsView tablet={tablet} />;
     case "votes": return <PastVotes tablet={tablet} />;
     case "notices": return <NoticesView tablet={tablet} />;
-    case "site": return <SiteView tablet={tablet} />;
     case "questions": return <QuestionsView tablet={tablet} />;
     case "question": return <AskView tablet={tablet} />;
     case "elections": return <ElectionsView tablet={tablet} />;

@@ -26,7 +26,7 @@ const TITLE = "vote-title";
 
 export interface SheetProps { tablet: Tablet; vote: VotePart; sheet: SheetShape }
 
-export function SheetCover(props: SheetProps): JSX.Element {
+export function SheetCover({ above, ...props }: SheetProps & { above: JSX.Element }): JSX.Element {
   const { tablet, vote } = props;
   const [reviewing, review] = useState(false);
   const mine = tablet.live.ballot.value;
@@ -35,6 +35,7 @@ export function SheetCover(props: SheetProps): JSX.Element {
   const marking = face.pending === undefined && face.castAt === undefined && trouble === undefined;
   return (
     <main class="cover sheets">
+      {above}
       <Away tablet={tablet} />
       {vote.interrupted_at !== undefined && <Interrupted at={vote.interrupted_at} quorum={vote.halt !== undefined} />}
       <Head {...props} />

@@ -26,7 +26,7 @@ import { reasonText, say } from "./words.ts";
 
 const TITLE = "vote-title";
 
-export function VoteCover({ tablet, vote }: { tablet: Tablet; vote: VotePart }): JSX.Element {
+export function VoteCover({ tablet, vote, above }: { tablet: Tablet; vote: VotePart; above: JSX.Element }): JSX.Element {
   const { live } = tablet;
   const mine = live.ballot.value;
   const face = ballotFace(mine, vote, tablet.fresh.value);
@@ -34,6 +34,7 @@ export function VoteCover({ tablet, vote }: { tablet: Tablet; vote: VotePart }):
   const closed = trouble === "superseded" || trouble === "interrupted";
   return (
     <main class="cover">
+      {above}
       <Away tablet={tablet} />
       {vote.interrupted_at !== undefined && <Interrupted at={vote.interrupted_at} quorum={vote.halt !== undefined} />}
       <div class="votebox">

@@ -42,10 +42,9 @@ function microphone(tablet: Tablet): readonly MenuAct[] {
 
 function looking({ live, view }: Tablet): readonly MenuAct[] {
   const { plan, votes, versions, own, questioning, elections } = live.parts;
-  const look = (is: "questions" | "elections" | "seats" | "votes" | "versions" | "notices" | "settings" | "site", label: string, icon: NonNullable<MenuAct["icon"]>): MenuAct =>
+  const look = (is: "questions" | "elections" | "seats" | "votes" | "versions" | "notices" | "settings", label: string, icon: NonNullable<MenuAct["icon"]>): MenuAct =>
     ({ id: is, label, icon, onAct: () => { view.value = { is }; } });
   const acts: MenuAct[] = [];
-  if (own.value?.roles.includes("room_operator")) acts.push(look("site", say("tablet.site"), "people"));
   const questions = Object.keys(own.value?.questions ?? {}).length;
   const asks = live.allowed("AskInWriting") && Object.keys(questioning.value?.holders ?? {}).length > 0;
   if (asks || questions > 0) acts.push(look("questions", questions > 0 ? say("tablet.questions_count", { count: questions }) : say("tablet.questions"), "page"));
@@ -59,15 +58,20 @@ function looking({ live, view }: Tablet): readonly MenuAct[] {
   return [...acts, look("settings", say("tablet.settings"), "screen")];
 }
 
-function calling(tablet: Tablet): readonly MenuAct[] {
-  const call = callOf(tablet.live.parts.own.value, "call_technician");
-  if (!tablet.live.allowed("CallTechnician")) return [];
+/** Calls, takes the call back, or says that somebody is on the way. */
+function callAct(tablet: Tablet, whom: "secretary" | "technician", asks: "CallSecretary" | "CallTechnician"): MenuAct {
+  const call = callOf(tablet.live.parts.own.value, `call_${whom}`);
   const state = call === undefined ? "none" : call.answered_by === undefined ? "called" : "coming";
-  const command = call ? { do: "RetireNotice" as const, notice: call.id } : { do: "CallTechnician" as const };
-  return [{
-    id: "technician", label: say(`tablet.technician_${state}`), icon: "bell",
-    onAct: () => void tablet.act("call_technician", command),
-  }];
+  const command = call ? { do: "RetireNotice" as const, notice: call.id } : { do: asks };
+  return { id: whom, label: say(`tablet.${whom}_${state}`), icon: "bell", onAct: () => void tablet.act(`call_${whom}`, command) };
+}
+
+export function secretaryAct(tablet: Tablet): MenuAct {
+  return callAct(tablet, "secretary", "CallSecretary");
+}
+
+export function calling(tablet: Tablet): readonly MenuAct[] {
+  return tablet.live.allowed("CallTechnician") ? [callAct(tablet, "technician", "CallTechnician")] : [];
 }
 
 function leaving({ live, view }: Tablet): readonly MenuAct[] {

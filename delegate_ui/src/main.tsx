@@ -8,6 +8,7 @@ import { pageOptions, startLive } from "../../hub/client/live.ts";
 import "../../hub/client/style/parts.css";
 import { dress } from "../../hub/client/theme.ts";
 import { keepAwake } from "../../hub/client/wake.ts";
+import { createAfar } from "./afar/afar.ts";
 import { keepOnBack } from "./back-key.ts";
 import { rehearse } from "./rehearsing.ts";
 import { goesTo } from "./rooming.ts";
@@ -17,10 +18,11 @@ import "./vote.css";
 import "./microphone.css";
 import "../../hub/client/media/film.css";
 import "../../hub/client/media/devices.css";
-import "./afar.css";
 import "./lobby.css";
 import "./sheet.css";
 import "./proposing.css";
+import "./afar/layout.css";
+import "./afar/narrow.css";
 import { createTablet, ownerOf } from "./tablet.ts";
 import { guest } from "./words.ts";
 
@@ -66,4 +68,4 @@ unlockSound();
 keepAwake();
 rehearse(tablet);
 
-render(<Screen tablet={tablet} />, document.getElementById("screen") ?? document.body);
+render(<Screen afar={createAfar(tablet)} />, document.getElementById("screen") ?? document.body);

@@ -40,7 +40,7 @@ export interface Seen {
 }
 
 const COMING: ReadonlySet<string> = new Set(["delegate", "presidium", "invitee", "behalf"]);
-const ATTENDING: ReadonlySet<AttendanceKind> = new Set(["present", "late", "online", "behalf"]);
+export const ATTENDING: ReadonlySet<AttendanceKind> = new Set(["present", "late", "online", "behalf"]);
 const MINUTE_US = 60_000_000;
 const NOTHING: readonly KeyName[] = [];
 
@@ -217,6 +217,8 @@ export function microphoneOf({ own, floor }: Pick<Seen, "own" | "floor">): Micro
 
 function microphoneLine(seen: Seen): readonly Line[] {
   const state = microphoneOf(seen);
+  // Afar, the chair's leave alone opens no microphone.
+  if (state === "open" && seen.own.admitted !== undefined) return [];
   return state === "closed" ? [] : [[`tablet.microphone_${state}`]];
 }
 

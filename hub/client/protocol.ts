@@ -1606,6 +1606,13 @@ export interface AskFor {
   readonly room?: string;
 }
 
+/** Ask for a turn in the discussion for somebody in one's remote room, by the usual rules. */
+export interface AskInRoom {
+  readonly do: "AskInRoom";
+  readonly person: string;
+  readonly room?: string;
+}
+
 /** Hand in a question form to an office-holder, before the session or during it. */
 export interface AskInWriting {
   readonly do: "AskInWriting";
@@ -3253,6 +3260,14 @@ export interface WithdrawCandidate {
   readonly room?: string;
 }
 
+/** Take back the waiting request of somebody in one's remote room. */
+export interface WithdrawInRoom {
+  readonly do: "WithdrawInRoom";
+  readonly person: string;
+  readonly request: string;
+  readonly room?: string;
+}
+
 /** Take a promise off the list that was none, with the reason; the record keeps it. */
 export interface WithdrawPromise {
   readonly do: "WithdrawPromise";
@@ -3531,7 +3546,11 @@ export interface Turned {
   readonly reason: string;
 }
 
-/** Whom each place of this screen shows from now on; an empty text is nobody. */
+/**
+ * Whom each place of this screen shows from now on; an empty text is nobody.
+ *
+ * `gallery` is everybody whose small picture it may ask for with `look`, the rooms first.
+ */
 export interface Slots {
   readonly say: "slots";
   readonly tab: string;
@@ -3539,6 +3558,7 @@ export interface Slots {
   readonly voices: readonly string[];
   readonly faces: readonly string[];
   readonly screen?: readonly string[];
+  readonly gallery?: readonly string[];
 }
 
 /** What of this sender is looked at: its large picture, and a screen it may share just now. */
@@ -3713,6 +3733,7 @@ export type Command =
   | ApproveMicrophone
   | AskAgain
   | AskFor
+  | AskInRoom
   | AskInWriting
   | AskToSpeak
   | AttendFromHome
@@ -3850,6 +3871,7 @@ export type Command =
   | WithdrawAgendaChange
   | WithdrawAmendment
   | WithdrawCandidate
+  | WithdrawInRoom
   | WithdrawPromise
   | WithdrawQuestion
   | WithdrawRequest
@@ -3914,6 +3936,7 @@ export const ALLOWED: { readonly [N in CommandName]: readonly Role[] } = {
   ApproveMicrophone: ["presiding"],
   AskAgain: ["delegate"],
   AskFor: ["clerk", "group_secretary", "presiding", "secretary"],
+  AskInRoom: ["room_operator"],
   AskInWriting: ["delegate"],
   AskToSpeak: ["behalf", "delegate", "invitee"],
   AttendFromHome: ["clerk", "presiding", "secretary"],
@@ -4051,6 +4074,7 @@ export const ALLOWED: { readonly [N in CommandName]: readonly Role[] } = {
   WithdrawAgendaChange: ["clerk", "presiding", "secretary"],
   WithdrawAmendment: ["clerk", "delegate", "presiding", "secretary"],
   WithdrawCandidate: ["clerk", "delegate", "presiding", "secretary"],
+  WithdrawInRoom: ["room_operator"],
   WithdrawPromise: ["clerk", "secretary"],
   WithdrawQuestion: ["delegate"],
   WithdrawRequest: ["behalf", "delegate", "invitee"],

@@ -86,6 +86,5 @@ async def test_an_observer_follows_and_is_asked_nothing(hall: Hall) -> None:
 async def test_an_operator_checks_in_the_people_of_the_site(hall: Hall) -> None:
     await hall.open(OPENED, present(*OTHERS))
     tablet = await hall.tablet(OPERATOR, door=Door.DESK)
-    await tablet.other("Điểm danh tại điểm cầu")
-    await tablet.key("Điểm danh").first.click()
+    await tablet.page.get_by_role("button", name="Điểm danh:").first.click()
     await tablet.page.get_by_text("1/2 có mặt").wait_for()

@@ -28,7 +28,7 @@ def test_a_raised_hand_joins_the_halls_queue_and_leaves_it() -> None:
 )
 def test_it_needs_somebody_of_the_room_and_an_open_list(person: str, reason: str) -> None:
     sitting = discussion().given(COMES, (CHAIR, CloseRegistration()))
-    sitting.when("R1", AskInRoom(person=person)).then_refused(reason)
+    sitting.refused("R1", AskInRoom(person=person), reason)
 
 
 @pytest.mark.parametrize(
@@ -37,4 +37,4 @@ def test_it_needs_somebody_of_the_room_and_an_open_list(person: str, reason: str
 def test_a_request_from_the_hall_is_not_withdrawn(person: str, reason: str) -> None:
     sitting = discussion().given(("A5", AskToSpeak()))
     [request] = sitting.meeting.rooms["hall"].queue
-    sitting.when("R1", WithdrawInRoom(person=person, request=request)).then_refused(reason)
+    sitting.refused("R1", WithdrawInRoom(person=person, request=request), reason)
