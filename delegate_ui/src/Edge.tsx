@@ -112,7 +112,7 @@ const SETTLED: ReadonlySet<VotePart["stage"]> = new Set(["declared", "annulled"]
 /** A result that is read gives the page back. */
 function PutAway({ tablet, vote }: { tablet: Tablet; vote: VotePart | undefined }): JSX.Element | null {
   if (vote === undefined || !SETTLED.has(vote.stage)) return null;
-  return <Key look="tall" onPress={() => { tablet.putAway.value = vote.id; }}>{say("tablet.put_away")}</Key>;
+  return <Key look="tall" onPress={() => { tablet.putAway.value = vote.id; }}>{say(tablet.joining.inside.value ? "tablet.afar.put_away" : "tablet.put_away")}</Key>;
 }
 
 /** After the close: what became of my ballot, until the meeting goes on. */

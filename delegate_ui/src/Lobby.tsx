@@ -59,7 +59,7 @@ function Mirror({ tablet }: { tablet: Tablet }): JSX.Element {
   );
 }
 
-function Line({ tablet }: { tablet: Tablet }): JSX.Element {
+export function Line({ tablet }: { tablet: Tablet }): JSX.Element {
   const trip = tablet.live.trip.value;
   const state = !tablet.fresh.value ? "lost" : trip === undefined ? "unknown" : trip > SLOW_MS ? "slow" : "good";
   const verdict = ({ lost: "faulty", slow: "faulty", good: "good", unknown: undefined } as const)[state];

@@ -36,8 +36,14 @@ function microphone(tablet: Tablet): readonly MenuAct[] {
   return [{
     id: "microphone", icon: "microphone",
     label: say(opens ? "tablet.microphone_open_key" : "tablet.microphone_ask_key"),
-    onAct: () => void tablet.act("microphone", { do: "OpenMicrophone" }),
+    onAct: () => openMicrophone(tablet),
   }];
+}
+
+/** Afar the same press opens the device too, once the hub agrees. */
+export function openMicrophone(tablet: Tablet): void {
+  tablet.joining.speak();
+  void tablet.act("microphone", { do: "OpenMicrophone" });
 }
 
 function looking({ live, view }: Tablet): readonly MenuAct[] {

@@ -20,6 +20,7 @@ from tests.days import day_ahead
 from tests.delegate_ui.conftest import Tablet
 from tests.elsewhere.devices import Devices, ordinary_devices, programs
 from tests.elsewhere.machine import PATIENCE, URL, Machine
+from tests.media.at_home import SPEAKERS_PICTURE, fits, from_menu, key, opens_microphone, press_due, reaches
 from tests.media.clips.tones import heard
 from tests.media.test_afar import entered, let_in
 from tests.media.test_browsers import a_tone
@@ -140,6 +141,7 @@ async def speak(machine: Machine, desk: Page, wall: Page, tablet: Tablet) -> Non
     await desk.get_by_role("button", name="Mở đăng ký", exact=True).click()
     await tablet.due("Đăng ký phát biểu")
     await press_gold(desk, SPEAKERS_NAME)
+    await opens_microphone(tablet.page)
     await wall.get_by_text(SPEAKERS_NAME.split()[-1]).first.wait_for()
 
     def has_spoken() -> bool:

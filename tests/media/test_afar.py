@@ -22,6 +22,7 @@ from tests.delegate_ui.sitting import (
     SITTING,
 )
 from tests.media import recorded
+from tests.media.at_home import SPEAKERS_PICTURE, fits, from_menu, key, opens_microphone, press_due, reaches
 from tests.media.from_afar import discussing
 from tests.media.pages import talking_browser, touch
 from tests.media.test_browsers import a_tone
@@ -149,24 +150,30 @@ async def test_from_the_lobby_to_the_wall_of_the_hall_and_silent_again(screens: 
     desk = await screens.open("/desk", SECRETARY, Door.DESK, (1366, 768))
     wall = await screens.open("/display", "W1", Door.WALL, (1920, 1080))
     await entered(tablet)
-    await tablet.get_by_text("Đang chờ thư ký cho vào").wait_for()
+    await tablet.get_by_text("Đang chờ ở cửa").wait_for()
     await desk.locator(".top").get_by_text("Chưa có tiếng để ghi").wait_for()
     await let_in(desk)
-    await tablet.get_by_text("Đã vào phòng họp", exact=True).wait_for()
+    await reaches(tablet, "listening")
     await chair.ask(GiveFloorTo(person=REMOTE))
+    await opens_microphone(tablet)
     await sees_and_hears(wall, 600)
-    await tablet.get_by_text("Micro mở: cả hội trường đang nghe").wait_for()
+    await tablet.get_by_text("Hội trường nghe rõ").wait_for()
     await desk.wait_for_function("() => document.querySelector('.ps .film')?.videoWidth > 0")
     for page, name in ((tablet, "tablet-heard"), (desk, "desk-inside"), (wall, "wall-camera")):
         await picture(page, name)
         assert await grave(page) == []
+    await is_cut_and_let_again(chair, tablet, wall)
+    await is_recorded(screens.hall, chair, tablet, desk, wall)
+
+
+async def is_cut_and_let_again(chair: HybridScreen, tablet: Page, wall: Page) -> None:
     await chair.ask(CutMicrophone(person=REMOTE))
     await wall.wait_for_function("() => window.hertz() === 0")
-    await tablet.get_by_text("Micro đóng").wait_for()
+    await tablet.get_by_text("Chủ tọa đã ngắt micro").wait_for()
     await tablet.reload()
     await chair.ask(ApproveMicrophone(person=REMOTE))
+    await opens_microphone(tablet)
     await hears(wall, 600)
-    await is_recorded(screens.hall, chair, tablet, desk, wall)
 
 
 async def is_recorded(hall: Hall, chair: HybridScreen, *pages: Page) -> None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from typing import TYPE_CHECKING
 
 import pytest
@@ -100,7 +101,7 @@ async def takes_the_spare(page: Page, home: Machine, chair: HybridScreen) -> Non
     home.card.plug_microphone("Headset")
     home.card.switch(MICROPHONE, on=False)
     await page.locator(".gold", has_text="Headset").wait_for()
-    await chair.say("remind", party=f"person/{REMOTE}")
+    await chair.send(json.dumps({"say": "remind", "party": f"person/{REMOTE}"}))
     await page.get_by_text("Bàn chủ tọa nhắc").wait_for()
     await fits(page, "silent")
     await press_due(page, "Headset")

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import asyncio
+import json
 from typing import TYPE_CHECKING
 
 import pytest
@@ -11,7 +13,7 @@ from hub.meeting.admission import Admit
 from hub.meeting.floor import GiveFloorTo
 from hub.meeting.gates import Track
 from hub.meeting.people import Party
-from hub.meeting.session import CloseSitting, SuspendSitting
+from hub.meeting.sittings import CloseSitting, SuspendSitting
 from hub.meeting.vote_closing import CloseVote
 from hub.meeting.vote_opening import OpenVote, PrepareVote
 from hub.meeting.vote_results import DeclareResult
@@ -24,6 +26,7 @@ from tests.media.machines import Machine, a_machine, glance
 from tests.media.test_home import NEIGHBOURS, at_the_door
 from tests.media.test_home import hall as hall
 from tests.media.test_home import pytestmark as pytestmark
+from tests.pace import PATIENCE
 
 if TYPE_CHECKING:
     from playwright.async_api import Page
@@ -61,7 +64,8 @@ async def the_hall_sends(hall: Hall) -> HybridScreen:
 async def is_seen_at_the_door(page: Page, hall: Hall) -> None:
     await page.get_by_text("Chưa ai xem").wait_for()
     assert await page.get_by_text("đã thấy tên").count() == 0
-    await (await hall.screen(SECRETARY, "desk")).say("saw", parties=[f"person/{REMOTE}"])
+    desk = await hall.screen(SECRETARY, "desk")
+    await desk.send(json.dumps({"say": "saw", "parties": [f"person/{REMOTE}"]}))
     await page.locator(".af-row", has_text="Thư ký đã thấy").get_by_text("Trần Thị Thư").wait_for()
     await fits(page, "waiting")
 
@@ -123,7 +127,7 @@ async def test_from_the_door_to_the_end_of_the_sitting(hall: Hall) -> None:
         await page.evaluate(LOSSY)
         await reaches(page, "weak")
         await fits(page, "weak")
-        await chair.ask(SuspendSitting(sitting=SITTING, minutes=15))
+        await chair.ask(SuspendSitting(sitting=SITTING))
         await page.get_by_text("camera và micro đã tự tắt").wait_for()
         await fits(page, "break")
         await chair.ask(CloseSitting(sitting=SITTING))
@@ -153,7 +157,7 @@ async def test_whoever_watches_is_asked_for_no_device(hall: Hall, who: str) -> N
     await the_hall_sends(hall)
     async with a_machine() as machine:
         page = await machine.open(hall, "/tablet", who, Door.SEAT)
-        await page.evaluate("() => { navigator.mediaDevices.getUserMedia = reportError }")
+        await page.evaluate("() => { navigator.mediaDevices.getUserMedia = () => reportError(Error()) }")
         await key(page, "Xem và nghe").click()
         await page.locator(SPEAKERS_PICTURE).wait_for()
         assert await machine.card.sounds()

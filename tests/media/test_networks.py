@@ -20,6 +20,7 @@ from tests.browsing import CHROMIUM, WHOLE, started
 from tests.delegate_ui.conftest import RESTED
 from tests.delegate_ui.sitting import CHAIR, REMOTE
 from tests.elsewhere.devices import install_authority
+from tests.media.at_home import SPEAKERS_PICTURE, fits, from_menu, key, opens_microphone, press_due, reaches
 from tests.media.from_afar import discussing
 from tests.media.networks import Ear, Network, a_network, everywhere
 from tests.media.pages import FLAGS, touch
@@ -119,9 +120,10 @@ async def speaks(hall: Hall, tablet: Page) -> None:
     await tablet.get_by_role("button", name="Take part from afar").click()
     await tablet.wait_for_function("() => document.querySelector('meter')?.value > 5")
     await tablet.evaluate(RESTED)
-    await tablet.get_by_role("button", name="Enter the sitting").click()
+    await tablet.get_by_role("button", name="Ask to enter").click()
     await desk.ask(Admit(people=(REMOTE,)))
     await desk.ask(GiveFloorTo(person=REMOTE))
+    await press_due(tablet, "Open microphone and speak")
     await desk.leave()
 
 

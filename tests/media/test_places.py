@@ -8,10 +8,12 @@ import pytest
 import pytest_asyncio
 
 from hub.auth.doors import Door
+from hub.meeting.admission import Admit
 from hub.meeting.agenda import StartItem
 from hub.meeting.attendance import CheckIn
 from hub.meeting.floor import EndSpeech, GiveFloorTo
 from hub.meeting.kinds import Form
+from hub.meeting.registration import OpenRegistration
 from hub.meeting.session import OpenSitting
 from hub.meeting.vote_opening import OpenVote, PrepareVote
 from hub.meeting.vote_results import AnnulVote
@@ -28,6 +30,7 @@ from tests.delegate_ui.sitting import (
     TECHNICIAN,
     council,
 )
+from tests.media.at_home import SPEAKERS_PICTURE, fits, from_menu, key, opens_microphone, press_due, reaches
 from tests.media.test_afar import MOVING, SIZES, Screens, let_in, picture
 from tests.media.test_afar import screens as screens
 from tests.media.test_afar import talking as talking
@@ -99,13 +102,13 @@ async def sends_the_hall(technician: Page) -> None:
 
 async def joins(tablet: Page, desk: Page) -> None:
     """Try out the room's devices, and be let in; the hall is seen and heard."""
-    await tablet.get_by_role("button", name="Tham gia từ xa").click()
+    await press_due(tablet, "Tham gia từ xa")
     await tablet.wait_for_function("() => document.querySelector('meter')?.value > 5")
     await picture(tablet, "site-lobby")
     await tablet.evaluate(RESTED)
     await tablet.get_by_role("button", name="Xin vào phòng họp").click()
     await let_in(desk)
-    await tablet.wait_for_function(HAS_PICTURE, arg=".films figure .film")
+    await tablet.wait_for_function(HAS_PICTURE, arg=SPEAKERS_PICTURE)
     await tablet.evaluate(HEARS, ".voices audio")
     await tablet.wait_for_function("() => window.hears()")
     await picture(tablet, "site-inside")
@@ -114,10 +117,8 @@ async def joins(tablet: Page, desk: Page) -> None:
 
 async def checks_somebody_in(tablet: Page) -> None:
     """Say who of the room has come; the hall is heard all the while."""
-    await tablet.locator(".top .menu > button").click()
-    await tablet.get_by_role("menuitem", name="Điểm danh tại điểm cầu").click()
-    await tablet.locator(".ps .key").first.click()
-    await tablet.get_by_text("có mặt", exact=True).first.wait_for()
+    await tablet.get_by_role("button", name="Điểm danh:").first.click()
+    await tablet.get_by_text("1/2 có mặt").wait_for()
     await picture(tablet, "site-attendance")
     assert await tablet.evaluate("() => window.hears()")
 
@@ -151,7 +152,7 @@ async def shows_a_screen(tablet: Page, wall: Page, chair: HybridScreen) -> None:
     """The room shows a screen, and as soon as the floor is over it does not any more."""
     await tablet.evaluate(CHOOSE_A_SCREEN)
     await tablet.get_by_role("button", name="Chiếu màn hình").click()
-    await tablet.get_by_text("Cả phòng họp đang thấy màn hình này").wait_for()
+    await tablet.get_by_text("Đang chiếu màn hình này cho phòng họp").wait_for()
     await wall.wait_for_function(MOVES, arg=".w-on-screen .w-picture .film")
     await picture(wall, "wall-screen-live")
     await picture(tablet, "site-shares")
@@ -162,7 +163,6 @@ async def shows_a_screen(tablet: Page, wall: Page, chair: HybridScreen) -> None:
 
 async def counts_hands(tablet: Page, desk: Page, chair: HybridScreen) -> None:
     """The room counts its own hands; the desk adds them to those of the hall."""
-    await tablet.get_by_role("button", name="Trở lại").click()
     asked = await chair.ask(PrepareVote(title=RESOLUTION_TITLE, form=Form.HANDS))
     await chair.ask(OpenVote(vote=str(asked["number"])))
     await tablet.get_by_label("Tán thành", exact=True).fill("1")
@@ -204,13 +204,33 @@ async def test_the_hall_and_a_remote_room_meet(screens: Screens) -> None:
     await desk.get_by_text("1/2 người có mặt").wait_for()
     await seen_small(wall, chair)
     await seen_large(wall, chair)
-    await tablet.get_by_text("Micro mở: cả hội trường đang nghe").wait_for()
+    await tablet.get_by_text("Hội trường nghe rõ").wait_for()
     await seen_at_the_desk(desk)
     await shows_a_screen(tablet, wall, chair)
-    await tablet.get_by_role("button", name="Chỉ nghe tiếng").click()
+    await from_menu(tablet, "Chỉ nghe tiếng")
     await desk.get_by_text("Chỉ có tiếng").wait_for()
     await picture(tablet, "site-sound-only")
     await counts_hands(tablet, desk, chair)
     await falls_silent(tablet, desk, chair)
     await technician.reload()
     await desk.locator(".ps", has_text="Hội trường").wait_for()
+
+
+async def test_an_operator_enters_a_raised_hand_and_tells_the_desk(screens: Screens) -> None:
+    chair = await screens.hall.screen(CHAIR, "desk")
+    tablet = await screens.open("/tablet", OPERATOR, Door.DESK, SIZES["tablet"])
+    await tablet.get_by_role("button", name="Điểm danh:").first.click()
+    await fits(tablet, "room-outside")
+    await press_due(tablet, "Tham gia từ xa")
+    await press_due(tablet, "Xin vào phòng họp")
+    await chair.ask(Admit(places=("ks",)))
+    await chair.ask(OpenRegistration())
+    await chair.ask(GiveFloorTo(person=HA))
+    await tablet.get_by_role("button", name="Đăng ký phát biểu:").click()
+    await reaches(tablet, "next")
+    await fits(tablet, "room-next")
+    await press_due(tablet, "Micro đã sẵn sàng")
+    await chair.until(lambda parts: parts["audibility"].get("ready") == ["room/ks"])
+    await tablet.get_by_role("button", name="Rút đăng ký:").click()
+    await chair.until(lambda parts: not parts["floor"]["order"])
+    await chair.until(lambda parts: not parts["audibility"].get("ready"))

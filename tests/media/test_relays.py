@@ -20,6 +20,7 @@ from hub.meeting.floor import GiveFloorTo
 from hub.settings import Settings
 from tests.delegate_ui.sitting import CHAIR, REMOTE
 from tests.hub.served import free_port
+from tests.media.at_home import SPEAKERS_PICTURE, fits, from_menu, key, opens_microphone, press_due, reaches
 from tests.media.from_afar import discussing
 from tests.media.pages import talking_browser
 from tests.media.servers import reachable
@@ -149,6 +150,7 @@ async def test_somebody_whom_no_udp_reaches_is_seen_and_heard(
         await chair.until(lambda parts: parts["link"].get("waiting") == [WHOM])
         await chair.ask(Admit(people=(REMOTE,)))
         await chair.ask(GiveFloorTo(person=REMOTE))
+        await opens_microphone(tablet)
         await wall.wait_for_function(MOVING)
         await wall.evaluate(LISTEN)
         await hears(wall, 600)

@@ -49,7 +49,7 @@ function microphoneName({ tablet }: Afar): string {
 }
 
 function Level({ afar }: AfarProps): JSX.Element {
-  return <Meter devices={afar.tablet.joining.devices} />;
+  return <Meter devices={afar.tablet.joining.devices} big={afar.state.value.tool === "mute"} />;
 }
 
 function Hearing({ afar }: AfarProps): JSX.Element {

@@ -52,6 +52,6 @@ function actFor(tablet: Tablet, person: string): readonly [TabletKey, Command] |
   if (!presence(tablet, person)) return ["tablet.check_in_short", { do: "CheckInCard", sitting, person, room: whereabouts(tablet.live, person) }];
   const request = queueOf(floor.value).find((one) => one.person === person)?.id;
   if (request !== undefined) return ["tablet.withdraw", { do: "WithdrawInRoom", person, request }];
-  const listed = people.value?.people[person]?.roles.some((role) => role === "delegate" || role === "behalf");
+  const listed = people.value?.people[person]?.mandate;
   return listed && floor.value?.registration && questioning.value?.respondent === undefined ? ["tablet.ask", { do: "AskInRoom", person }] : undefined;
 }

@@ -3,6 +3,7 @@
 import { type ReadonlySignal, type Signal, computed, effect, signal } from "@preact/signals";
 import { deviceName } from "../../../hub/client/media/device-words.ts";
 import { blocked } from "../../../hub/client/media/playback.ts";
+import { openMicrophone } from "../acts.ts";
 import { seenBy } from "../Edge.tsx";
 import { operates } from "../joining.ts";
 import { momentOf } from "../page.ts";
@@ -49,6 +50,8 @@ export function createAfar(tablet: Tablet): Afar {
   is.subscribe(() => { afar.note.value = undefined; });
   effect(() => { if (live.media.reminded.value > 0) afar.note.value = "tablet.afar.reminded"; });
   effect(() => { document.documentElement.classList.toggle("from-afar", afar.shown.value); });
+  // The microphone stood before somebody else.
+  computed(() => facts.value.next).subscribe(() => { joining.ready.value = false; });
   effect(() => giveWayToSpeaker(afar));
   addEventListener("keydown", (event) => onShortcut(afar, event));
   watchDisplay();
@@ -96,10 +99,10 @@ function deviceFacts({ live, joining, fresh }: Tablet) {
   };
 }
 
-export function toggleMicrophone({ tablet, state, note }: Afar): void {
+export function toggleMicrophone({ tablet, state, facts, note }: Afar): void {
   switch (state.peek().tool) {
     case "mute": return tablet.joining.mute();
-    case "unmute": return tablet.joining.speak();
+    case "unmute": return facts.peek().mayBeHeard ? tablet.joining.speak() : openMicrophone(tablet);
     case "missing": note.value = "tablet.afar.cause_missing"; return;
     case "closed": note.value = "tablet.afar.opens_when_called";
   }

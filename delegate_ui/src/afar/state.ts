@@ -56,9 +56,11 @@ export function hasTurn({ is }: AfarState): boolean {
 }
 
 export function afarState(facts: Facts): AfarState {
-  const passes = facts.role !== "watcher" && facts.inside && facts.admitted && facts.moment === "open" && facts.mayBeHeard;
+  const takesPart = facts.role !== "watcher" && facts.inside && facts.admitted && facts.moment === "open";
+  const passes = takesPart && facts.mayBeHeard;
+  const free = takesPart && facts.standing.keys.includes("microphone_open");
   const sends = facts.microphone === "open" || facts.microphone === "silent";
-  const tool = facts.microphone === "missing" ? "missing" : !passes ? "closed" : sends ? "mute" : "unmute";
+  const tool = facts.microphone === "missing" ? "missing" : passes && sends ? "mute" : passes || free ? "unmute" : "closed";
   return { ...(passes ? inTurn(facts, turnOf(facts)) : inQuiet(facts, quietOf(facts))), tool };
 }
 
@@ -133,5 +135,5 @@ function inQuiet(facts: Facts, is: Quiet): Omit<AfarState, "tool"> {
 function offered({ standing, microphone, role }: Facts): Standing {
   const { bold, small, gold, keys } = standing;
   const due = microphone === "missing" && role === "person" ? owed(standing) : gold && { gold };
-  return { bold, small, keys: keys.slice(0, 1), ...due };
+  return { bold, small, keys: keys.filter((key) => key !== "microphone_open").slice(0, 1), ...due };
 }
