@@ -20,7 +20,9 @@ from tests.days import day_ahead
 from tests.delegate_ui.conftest import Tablet
 from tests.elsewhere.devices import Devices, ordinary_devices, programs
 from tests.elsewhere.machine import PATIENCE, URL, Machine
-from tests.media.at_home import SPEAKERS_PICTURE, fits, from_menu, key, opens_microphone, press_due, reaches
+from tests.media.at_home import (
+    opens_microphone,
+)
 from tests.media.clips.tones import heard
 from tests.media.test_afar import entered, let_in
 from tests.media.test_browsers import a_tone

@@ -22,7 +22,10 @@ from tests.delegate_ui.sitting import (
     SITTING,
 )
 from tests.media import recorded
-from tests.media.at_home import SPEAKERS_PICTURE, fits, from_menu, key, opens_microphone, press_due, reaches
+from tests.media.at_home import (
+    opens_microphone,
+    reaches,
+)
 from tests.media.from_afar import discussing
 from tests.media.pages import talking_browser, touch
 from tests.media.test_browsers import a_tone

@@ -18,7 +18,15 @@ from hub.meeting.vote_closing import CloseVote
 from hub.meeting.vote_opening import OpenVote, PrepareVote
 from hub.meeting.vote_results import DeclareResult
 from tests.delegate_ui.sitting import (
-    CHAIR, HA, INVITEE, OBSERVER, REMOTE, RESOLUTION_TITLE, SECRETARY, SITTING, TECHNICIAN,
+    CHAIR,
+    HA,
+    INVITEE,
+    OBSERVER,
+    REMOTE,
+    RESOLUTION_TITLE,
+    SECRETARY,
+    SITTING,
+    TECHNICIAN,
 )
 from tests.media.at_home import FAULTS, SPEAKERS_PICTURE, fits, from_menu, key, press_due, reaches
 from tests.media.devices import Grey, Tone
@@ -157,7 +165,9 @@ async def test_whoever_watches_is_asked_for_no_device(hall: Hall, who: str) -> N
     await the_hall_sends(hall)
     async with a_machine() as machine:
         page = await machine.open(hall, "/tablet", who, Door.SEAT)
-        await page.evaluate("() => { navigator.mediaDevices.getUserMedia = () => reportError(Error()) }")
+        await page.evaluate(
+            "() => { navigator.mediaDevices.getUserMedia = () => reportError(Error()) }"
+        )
         await key(page, "Xem và nghe").click()
         await page.locator(SPEAKERS_PICTURE).wait_for()
         assert await machine.card.sounds()

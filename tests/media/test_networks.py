@@ -20,7 +20,9 @@ from tests.browsing import CHROMIUM, WHOLE, started
 from tests.delegate_ui.conftest import RESTED
 from tests.delegate_ui.sitting import CHAIR, REMOTE
 from tests.elsewhere.devices import install_authority
-from tests.media.at_home import SPEAKERS_PICTURE, fits, from_menu, key, opens_microphone, press_due, reaches
+from tests.media.at_home import (
+    press_due,
+)
 from tests.media.from_afar import discussing
 from tests.media.networks import Ear, Network, a_network, everywhere
 from tests.media.pages import FLAGS, touch

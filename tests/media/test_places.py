@@ -30,7 +30,13 @@ from tests.delegate_ui.sitting import (
     TECHNICIAN,
     council,
 )
-from tests.media.at_home import SPEAKERS_PICTURE, fits, from_menu, key, opens_microphone, press_due, reaches
+from tests.media.at_home import (
+    SPEAKERS_PICTURE,
+    fits,
+    from_menu,
+    press_due,
+    reaches,
+)
 from tests.media.test_afar import MOVING, SIZES, Screens, let_in, picture
 from tests.media.test_afar import screens as screens
 from tests.media.test_afar import talking as talking

@@ -20,7 +20,9 @@ from hub.meeting.floor import GiveFloorTo
 from hub.settings import Settings
 from tests.delegate_ui.sitting import CHAIR, REMOTE
 from tests.hub.served import free_port
-from tests.media.at_home import SPEAKERS_PICTURE, fits, from_menu, key, opens_microphone, press_due, reaches
+from tests.media.at_home import (
+    opens_microphone,
+)
 from tests.media.from_afar import discussing
 from tests.media.pages import talking_browser
 from tests.media.servers import reachable

@@ -18,13 +18,7 @@ from hub.meeting.state import Seat, SeatPlan
 from hub.meeting.step import decide
 from hub.meeting.vote_state import Rule
 from hub.meeting.words import HUB_ACTOR, SECOND, Asked, Command, Event, Refused
-from tests.hub.meeting import (
-    anybody_questions,
-    eagerness,
-    personnel_crowd,
-    procedure_wishes,
-    room_wishes,
-)
+from tests.hub.meeting import anybody_questions, eagerness, personnel_crowd, procedure_wishes
 from tests.hub.meeting.field_types import inner, is_choice, optional
 
 if TYPE_CHECKING:
@@ -36,8 +30,8 @@ if TYPE_CHECKING:
 WISHES = 10  # how many things somebody would like to do
 LOOKS = 4  # how often somebody thinks again before wishing for something else
 HEEDLESS = 0.1
-OFTEN = eagerness.OFTEN | anybody_questions.OFTEN | procedure_wishes.OFTEN | room_wishes.OFTEN
-FITTED = personnel_crowd.FITTED | procedure_wishes.FITTED | room_wishes.FITTED
+OFTEN = eagerness.OFTEN | anybody_questions.OFTEN | procedure_wishes.OFTEN
+FITTED = personnel_crowd.FITTED | procedure_wishes.FITTED
 KINDS = tuple(command for command in COMMANDS if command is not PlanSession)
 FIELDS = {command: fields(command) for command in KINDS}
 WORDS = ("Ý kiến", "Đề nghị", "Lý do", "Nội dung", "Bổ sung")

@@ -13,6 +13,7 @@ if TYPE_CHECKING:
 
 OFTEN: dict[str, float] = {"CastBallot": 200, "CheckIn": 3, "RecordCount": 20, "EnterPaper": 300}
 OFTEN |= {
+    "AskInRoom": 3,
     "EnterHands": 100,
     "ReportHands": 200,
     "ConfirmCount": 5,

@@ -29,6 +29,7 @@ from hub.meeting.sheets import (
     SheetLine,
     counted,
 )
+from tests.hub.meeting import room_wishes
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -263,3 +264,4 @@ FITTED: dict[type[Command], Callable[[Crowd, Meeting, dict[str, Any]], dict[str,
     WithdrawCandidate: withdrawn,
     RecordApproval: approved,
 }
+FITTED |= room_wishes.FITTED

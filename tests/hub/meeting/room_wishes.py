@@ -24,5 +24,4 @@ def lowered(_crowd: Crowd, meeting: Meeting, _chosen: dict[str, Any]) -> dict[st
     return {}
 
 
-OFTEN = {"AskInRoom": 3.0}
 FITTED = {AskInRoom: raised, WithdrawInRoom: lowered}
