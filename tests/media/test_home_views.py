@@ -34,6 +34,7 @@ from tests.media.machines import Machine, a_machine, glance
 from tests.media.test_home import NEIGHBOURS, at_the_door
 from tests.media.test_home import hall as hall
 from tests.media.test_home import pytestmark as pytestmark
+from tests.media.through_hub import reached
 from tests.pace import PATIENCE
 
 if TYPE_CHECKING:
@@ -63,6 +64,7 @@ LOSSY = """() => {
 
 async def the_hall_sends(hall: Hall) -> HybridScreen:
     feed, chair = await hall.screen(TECHNICIAN, "desk"), await hall.screen(CHAIR, "desk")
+    await reached(chair)
     tracks = {Track.VOICE: Tone(440), Track.FULL: Grey(120, 5)}
     await feed.publish(Party(room="hall"), tracks, place=True)
     await chair.ask(GiveFloorTo(person=HA))
