@@ -26,7 +26,7 @@ FAULTS = """() => {
     ? box : shared(box, at.getBoundingClientRect()), at.parentElement);
   const printed = [], faults = [], texts = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
   const add = (name, box, at) => at.checkVisibility({opacityProperty: true,
-    visibilityProperty: true}) && printed.push({name, ...inSight(box, at)});
+    visibilityProperty: true}) && printed.push({name, at, ...inSight(box, at)});
   while (texts.nextNode()) {
     const text = texts.currentNode, range = new Range();
     range.selectNode(text);
@@ -37,7 +37,7 @@ FAULTS = """() => {
   for (const one of root.querySelectorAll('video, .ic, .level-bars'))
     add(one.getAttribute('class'), one.getBoundingClientRect(), one);
   printed.forEach((a, n) => printed.slice(n + 1).forEach((b) =>
-    area(shared(a, b)) > 0 && faults.push(`${a.name} over ${b.name}`)));
+    a.at !== b.at && area(shared(a, b)) > 0 && faults.push(`${a.name} over ${b.name}`)));
   const kept = '.af-band, .af-band .drum, .af-sheet h2, .af-edge .key, .af-microphone, .ch, .menu';
   for (const one of root.querySelectorAll(kept)) {
     const box = one.getBoundingClientRect();
