@@ -58,12 +58,14 @@ class VoiceShape(Struct, frozen=True, kw_only=True):
     """How one voice from afar fares, and since when by the hub's clock.
 
     `called`: not opened yet. `starting`: open, and the hall has not played it yet. `microphone`,
-    `line` and `loudspeaker` name the first link that is broken.
+    `line` and `loudspeaker` name the first link that is broken. `person` is who speaks, `operator`
+    the name of whoever looks after their room's devices.
     """
 
     state: VoiceState
     since: int
     person: str = ""
+    operator: str = ""
 
 
 class Audibility(FromHub, frozen=True, tag="audibility"):
@@ -71,7 +73,8 @@ class Audibility(FromHub, frozen=True, tag="audibility"):
 
     The `loudspeaker` is `unknown` while no display tells of it. `ready` are the rooms whose next
     speaker may be called, `frozen` those whose picture comes and stands still on the wall,
-    `spare` those with another microphone that hears something.
+    `spare` those with another microphone that hears something. `needed`: somebody takes part from
+    afar or is expected to, so a silent hall is worth a warning.
     """
 
     loudspeaker: LoudspeakerState
@@ -79,6 +82,7 @@ class Audibility(FromHub, frozen=True, tag="audibility"):
     ready: tuple[str, ...] = ()
     frozen: tuple[str, ...] = ()
     spare: tuple[str, ...] = ()
+    needed: bool = False
 
 
 FRAMES_FROM_SCREEN = (Capture, Playback, Remind)
