@@ -11,6 +11,7 @@ from hub.meeting.committee import committee_for
 from hub.meeting.conditions import checked_text, open_sitting
 from hub.meeting.discussion import refuse_while_groups_discuss
 from hub.meeting.election_results import put_on_ballot, refuse_superseded
+from hub.meeting.hands_afar import places_of
 from hub.meeting.kinds import Base, Form, Visibility, VoteStage
 from hub.meeting.people import Role
 from hub.meeting.roll import delegates_shut_out
@@ -273,6 +274,7 @@ class VoteOpened(Event, frozen=True):
             base=self.base,
             needed=self.needed,
             shut_out=delegates_shut_out(meeting),
+            afar=places_of(meeting, self.roll) if vote.form is Form.HANDS else {},
         )
         meeting = with_vote(
             meeting,
