@@ -159,6 +159,7 @@ class Link(FromHub, frozen=True, tag="link"):
     `nothing` while neither sound nor picture comes in, `soundless` while only a picture does.
     Of `frozen` nothing has come for three seconds, of `sound_only` no picture. `port_taken` is the
     UDP port that another program has, so that sound and picture can't begin.
+    `listening` are those who take part, or ask to, and send nothing.
     """
 
     in_force: int
@@ -171,6 +172,7 @@ class Link(FromHub, frozen=True, tag="link"):
     frozen: tuple[str, ...] = ()
     sound_only: tuple[str, ...] = ()
     port_taken: int = 0
+    listening: tuple[str, ...] = ()
 
 
 class Saw(FromScreen, frozen=True, tag="saw"):

@@ -29,7 +29,7 @@ export function AfarPanel({ desk }: { desk: Desk }): JSX.Element {
   const link = media.link.value;
   const list = afarOf(f, link);
   const inside = list.filter(({ waits }) => !waits);
-  receiver.look(inside.slice(0, MOST_FACES).map(({ key }) => key));
+  receiver.look(inside.filter(({ key }) => link?.connected.includes(key)).slice(0, MOST_FACES).map(({ key }) => key));
   const films = new Map(media.slots.value?.faces.map((key, place) => [key, receiver.incoming.value.faces[place]]));
   const waiting = list.filter(({ waits }) => waits);
   const word = linkWord(link);

@@ -30,7 +30,7 @@ export function afarOf(f: Pick<Facts, "people" | "session" | "attendance" | "flo
   const frozen = new Set(link?.frozen);
   const soundOnly = new Set(link?.sound_only);
   const open = new Set(f.floor?.microphones.open);
-  const lines = [...new Set([...link?.connected ?? [], ...waits])].map((key): Afar => {
+  const lines = [...new Set([...link?.connected ?? [], ...link?.listening ?? [], ...waits])].map((key): Afar => {
     const id = key.slice(key.indexOf("/") + 1);
     const rooms = f.session?.rooms ?? {};
     const common = { key, id, waits: waits.has(key), frozen: frozen.has(key), soundOnly: soundOnly.has(key) };

@@ -43,3 +43,9 @@ export function sumOf(vote: VotePart, typed: Typed): { readonly sum: number; rea
 export function wantsFigures({ count, entry }: VotePart): boolean {
   return count !== undefined && entry === undefined && (count.by.length < 2 || count.differing.length > 0);
 }
+
+/** How many delegates afar a count of hands still lacks; those at home can press only while the vote is open. */
+export function awaited({ afar, hands, stage }: VotePart): number {
+  if (afar === undefined || afar.settled) return 0;
+  return Object.entries(afar.rooms).reduce((all, [room, count]) => all + (hands?.[room] ? 0 : count), stage === "open" ? afar.missing.length : 0);
+}

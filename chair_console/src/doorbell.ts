@@ -8,6 +8,8 @@ import { MOST_AT_ONCE, hasDoor, watchDoor } from "./door.ts";
 /** A crowd that comes together rings once. */
 const REST_MS = 2000;
 const LOOK_MS = 500;
+/** At its very edge a point is rounded onto the neighbour. */
+const INSET_PX = 3;
 
 export function keepDoor({ live, facts }: Desk): void {
   const keeps = computed(() => hasDoor(facts.value));
@@ -38,5 +40,5 @@ function inSight(key: string): boolean {
 function standsWhole(name: Element): boolean {
   const lines = [...name.getClientRects()];
   return lines.length > 0 && lines.every(({ left, right, top, height }) =>
-    [left + 1, right - 1].every((x) => document.elementFromPoint(x, top + height / 2) === name));
+    [left + INSET_PX, right - INSET_PX].every((x) => document.elementFromPoint(x, top + height / 2) === name));
 }

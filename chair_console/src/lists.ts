@@ -138,7 +138,7 @@ function counting(f: Facts, vote: VotePart): List {
 
 /** Those at home who have not pressed, and the rooms that have not reported. */
 function handsMissing(f: Facts, { afar, hands, stage }: VotePart): Group[] {
-  if (afar === undefined) return [];
+  if (afar === undefined || afar.settled) return [];
   const rooms = Object.entries(afar.rooms).filter(([room]) => hands?.[room] === undefined).map(([room, count]): Row => ({
     person: room, name: f.session?.rooms[room]?.name ?? room, lead: { icon: "screen" }, facts: [["words.delegates", { count }]],
   }));

@@ -37,6 +37,7 @@ export function hurry(mine: MyBallot, vote: VotePart, now: number): boolean {
 /** Why the vote does not ask me; undefined when it does. */
 export function whyNot(own: OwnPart, vote: VotePart): Line | undefined {
   if (vote.halt?.missing) return ["tablet.why_quorum_lost"];
+  if (own.hands_due) return undefined;
   if (vote.form === "hands" && !own.hand_on_device) return ["tablet.why_hands"];
   if (vote.form === "paper") return ["tablet.why_paper"];
   if (own.entitled) return undefined;

@@ -272,5 +272,6 @@ class Hybrid:
             recording=self._mark.state(self._passing[1].recorded if self._passing else None),
             frozen=tuple(sorted(whose(one.connection) for one in frozen)),
             sound_only=tuple(sorted(whose(one.connection) for one in sound_only)),
+            listening=tuple(sorted(asking - sending)),
             port_taken=self._line.steering.port_taken,
         )

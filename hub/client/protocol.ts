@@ -758,9 +758,11 @@ export interface RoomHandsShape {
 /**
  * Where hands are to be counted: how many in the hall and in each remote room.
  *
- * `home` is what was pressed on own devices, `missing` who has not pressed there.
+ * `home` is what was pressed on own devices, `missing` who has not pressed there. `settled`: the
+ * sums of all places were entered, so nothing is added or waited for.
  */
 export interface HandsAfarShape {
+  readonly settled: boolean;
   readonly in_hall: number;
   readonly rooms: Readonly<Record<string, number>>;
   readonly missing: readonly string[];
@@ -3642,6 +3644,7 @@ export interface Recording {
  * `nothing` while neither sound nor picture comes in, `soundless` while only a picture does.
  * Of `frozen` nothing has come for three seconds, of `sound_only` no picture. `port_taken` is the
  * UDP port that another program has, so that sound and picture can't begin.
+ * `listening` are those who take part, or ask to, and send nothing.
  */
 export interface Link {
   readonly say: "link";
@@ -3655,6 +3658,7 @@ export interface Link {
   readonly frozen?: readonly string[];
   readonly sound_only?: readonly string[];
   readonly port_taken?: number;
+  readonly listening?: readonly string[];
 }
 
 /**

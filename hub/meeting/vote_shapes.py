@@ -84,9 +84,11 @@ class SubjectShape(Shape, frozen=True):
 class HandsAfarShape(Shape, frozen=True):
     """Where hands are to be counted: how many in the hall and in each remote room.
 
-    `home` is what was pressed on own devices, `missing` who has not pressed there.
+    `home` is what was pressed on own devices, `missing` who has not pressed there. `settled`: the
+    sums of all places were entered, so nothing is added or waited for.
     """
 
+    settled: bool
     in_hall: int
     rooms: dict[str, int]
     missing: tuple[str, ...]

@@ -200,6 +200,7 @@ def _afar(vote: Vote) -> vote_shapes.HandsAfarShape | None:
         return None
     alone = counted_at(vote, OWN_DEVICE)
     return vote_shapes.HandsAfarShape(
+        settled=bool(vote.entry and vote.entry.hall is None),
         in_hall=in_hall(vote),
         rooms=dict(Counter(room for room in vote.frozen.afar.values() if room != OWN_DEVICE)),
         missing=tuple(who for who in alone if who not in vote.ballots),

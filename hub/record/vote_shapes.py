@@ -95,7 +95,10 @@ class HaltRecord(Exported, frozen=True):
 
 
 class VoteRecord(Exported, frozen=True):
-    """One vote. `given` is how many ballots there were; `proof` is the digest of the opened box."""
+    """One vote. `given` is how many ballots there were; `proof` is the digest of the opened box.
+
+    The ballots of a show of hands are those pressed at home; its `tally` is of all places.
+    """
 
     id: str
     title: str

@@ -74,7 +74,7 @@ async def test_of_forty_in_a_vote_only_names_in_sight_are_seen(tmp_path: Path) -
         asked = await chair.ask(PrepareVote(title="Thông qua chương trình", seconds=300))
         await chair.ask(OpenVote(vote=str(asked["number"])))
         desk = await machine.open(hall, "/desk", SECRETARY, Door.DESK)
-        await desk.emulate_media(color_scheme="dark")
+        await desk.evaluate("document.documentElement.dataset.theme = 'dark'")
         await seen_by(homes[-1])
         assert "seen" not in homes[0].parts["at_door"]["wait"]
         await desk.get_by_role("button", name="40 người chờ vào").click()
@@ -87,3 +87,4 @@ async def test_of_forty_in_a_vote_only_names_in_sight_are_seen(tmp_path: Path) -
         for home in homes:
             await home.until(lambda parts: parts["own"]["admitted"])
         await desk.get_by_text("không ai chờ").wait_for()
+        await desk.get_by_text("40 đã vào, 0 đang chờ").wait_for()
