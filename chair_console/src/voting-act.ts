@@ -7,7 +7,7 @@ import { type NextAct, DUE, NOT_DUE } from "./act.ts";
 import type { Doing } from "./asking.ts";
 import { boardMissing, choosingBoard } from "./committee.ts";
 import { type Counter, counterAt } from "./counter.ts";
-import { untyped } from "./counting.ts";
+import { awaited, untyped } from "./counting.ts";
 import { type Facts, SECOND, nameOf } from "./facts.ts";
 import { whoSees } from "./middle.ts";
 import type { Phase } from "./phase.ts";
@@ -132,10 +132,12 @@ function confirming(f: Facts, vote: VotePart, entry: EntryShape): NextAct {
   if (entry.entered_by === f.own?.person || !f.may("ConfirmCount")) {
     return waiting(`second:${entry.id}`, ["desk.second_person"], ["desk.second_person_then"], "second_person_needed");
   }
+  const count = awaited(vote);
   return {
-    mode: "now", act: `confirm:${entry.id}`, icon: "done", label: ["desk.confirm_count"],
+    mode: count > 0 ? "allowed" : "now", act: `confirm:${entry.id}`, icon: "done", label: ["desk.confirm_count"],
     reason: ["desk.counts", { for: entry.in_favour, against: entry.against, abstain: entry.abstain }],
-    small: DUE, bold: ["desk.read_before"], does: { command: { do: "ConfirmCount", vote: vote.id, entry: entry.id } },
+    small: count > 0 ? NOT_DUE : DUE, bold: count > 0 ? ["desk.hands_awaited", { count }] : ["desk.read_before"],
+    does: { command: { do: "ConfirmCount", vote: vote.id, entry: entry.id } },
   };
 }
 

@@ -144,6 +144,10 @@ test("hands: the clerk enters, somebody else confirms, nobody confirms their own
   const entry = { id: "e1", in_favour: 3, against: 1, abstain: 0, issued: 0, returned: 0, invalid: 0, entered_by: "C1" };
   assert.deepEqual(command(moment({ vote: { ...hands, entry } })), { do: "ConfirmCount", vote: "v1", entry: "e1" });
   assert.equal(nextAct(moment({ vote: { ...hands, entry: { ...entry, entered_by: "A1" } } }))?.mode, "locked");
+  const afar = { settled: false, in_hall: 4, rooms: { ks: 2 }, missing: ["A5"] };
+  const early = nextAct(moment({ vote: { ...hands, entry, afar } }));
+  assert.deepEqual([early?.mode, early?.bold], ["allowed", ["desk.hands_awaited", { count: 3 }]]);
+  assert.equal(nextAct(moment({ vote: { ...hands, entry, afar: { ...afar, settled: true } } }))?.mode, "now");
 });
 
 test("an annulled vote is repeated, unless the chair wants more discussion", () => {

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 import pytest
 
+from hub.meeting.registration import OpenRegistration
 from hub.auth import accounts
 from hub.auth.audit import By
 from hub.auth.doors import Door
@@ -81,6 +82,7 @@ async def test_from_the_queue_home_and_from_the_seat_plan_back(tmp_path: Path) -
         await sitting(hall)
         chair, office = await hall.screen(CHAIR, "desk"), await hall.screen(SECRETARY, "desk")
         await chair.ask(StartItem(item=DISCUSSION))
+        await chair.ask(OpenRegistration())
         request, _ = [await office.ask(AskFor(person=who)) for who in (HA, SON)]
         desk = await pc.open(hall, "/desk", SECRETARY, Door.DESK)
         await desk.locator(".queue > .first").get_by_role("button").click()
