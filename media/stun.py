@@ -79,6 +79,12 @@ def _request(data: bytes, found: dict[int, bytes], signed_until: int) -> Request
     return Request(data[8:HEADER], ours, theirs, chosen, controlled, unknown, signed, signature)
 
 
+def knock(transaction: bytes, name: str, password: str) -> bytes:
+    """Return the request by which a made-up device chooses its way."""
+    named = pack("!HH", USERNAME, len(name)) + name.encode("ascii") + bytes(-len(name) % 4)
+    return _sealed(REQUEST, transaction, named + pack("!HH", USE_CANDIDATE, 0), password)
+
+
 def answer(transaction: bytes, password: str, host: str, port: int) -> bytes:
     """Return the answer: from where the request was seen to come."""
     address = int(IPv4Address(host)) ^ COOKIE

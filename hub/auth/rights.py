@@ -58,6 +58,11 @@ def landing(roles: frozenset[Role]) -> str:
     return "/tablet"
 
 
+def only_operates(roles: frozenset[Role]) -> bool:
+    """Say whether the staff's door opens nothing for somebody but their remote room."""
+    return roles & STAFF == {Role.ROOM_OPERATOR}
+
+
 def through(session: Session) -> frozenset[Role]:
     """Return the roles a session's door lets through, whatever the meeting says."""
     return LEADING | ATTENDING if session.by_pin else _THROUGH[session.door]

@@ -28,7 +28,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterator
 
     from hub.cli import Subparsers
-    from hub.demo.simulation import Orders
+    from hub.demo.orders import Orders
     from hub.demo.ways import Ways
     from hub.settings import Settings
 
@@ -125,6 +125,7 @@ def tell(ways: Ways, *, as_json: bool) -> None:
     for wall in ways.displays:
         show(text(language, "cli.wall", name=wall.name))
         show_link(wall.url)
+    show(text(language, "demo.browsers"))
     show(text(language, "cli.serving", url=ways.url))
     sys.stdout.flush()
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 from typing import TYPE_CHECKING, Any
 
+from hub.demo.cast import FIGURES
 from hub.demo.screen import Refusal, Unanswered
 from hub.meeting.attendance import CheckIn
 from hub.meeting.ballots import CastBallot
@@ -131,7 +132,7 @@ class SimulatedDelegate:
         about = f"speak:{item['id']}"
         if "request" in parts["own"] or floor["waiting"] >= MOST_WAITING or about in self._done:
             return None
-        if self._chance.random() > TALKATIVE:
+        if self.person not in FIGURES and self._chance.random() > TALKATIVE:
             self._done.add(about)  # nothing to say on this item
             return None
         questioned = "respondent" in parts.get("questioning", {})

@@ -6,42 +6,79 @@ import asyncio
 import random
 import sys
 
+from contextlib import suppress
+from typing import TYPE_CHECKING
+
 import msgspec
-from msgspec import Struct
 from websockets.exceptions import WebSocketException
 
-from hub.demo.delegate import SimulatedDelegate
-from hub.demo.screen import SocketScreen
+from hub.demo.afar.camera import Camera
+from hub.demo.afar.reels import reels_of
+from hub.demo.afar.screen import MediaScreen
+from hub.demo.delegate import SEEN_AGAIN_SECONDS, SimulatedDelegate
+from hub.demo.orders import Actor, Feed, Orders
+from hub.demo.screen import Refusal, SocketScreen, Unanswered
+from hub.meeting.admission import Admit
+from hub.meeting.home import AttendFromHome
 from hub.settings import raise_descriptor_limit
 
+if TYPE_CHECKING:
+    from hub.meeting.people import Party
+    from hub.meeting.words import Command
+
 AGAIN_SECONDS = (0.5, 3.0)
-
-
-class Orders(Struct, frozen=True, kw_only=True):
-    """Where to go, and with which cookie each simulated delegate comes."""
-
-    url: str
-    origin: str
-    cookies: dict[str, dict[str, str]]
+AWAY = (OSError, WebSocketException, Unanswered)
 
 
 async def simulate(orders: Orders) -> None:
     """Let everybody live until cancelled."""
+    for person in orders.going_home:
+        with suppress(*AWAY):
+            await _ask_clerk(orders, AttendFromHome(person=person))
     async with asyncio.TaskGroup() as tasks:
-        for person, cookies in orders.cookies.items():
-            tasks.create_task(_attend(orders, person, cookies), name=person)
+        for actor in orders.actors:
+            tasks.create_task(_attend(orders, actor), name=actor.person)
 
 
-async def _attend(orders: Orders, person: str, cookies: dict[str, str]) -> None:
-    chance = random.Random(person)  # everybody has habits of their own
-    delegate = SimulatedDelegate(person, chance)
+async def _attend(orders: Orders, actor: Actor) -> None:
+    chance = random.Random(actor.person)  # everybody has habits of their own
+    delegate = SimulatedDelegate(actor.person, chance)
     while True:
+        screen = MediaScreen(f"{orders.url}?screen={actor.screen}", actor.cookies, orders.origin)
         try:
-            async with SocketScreen(orders.url, cookies, orders.origin) as screen:
-                await delegate.live(screen)
-        except (OSError, TimeoutError, WebSocketException):
+            async with screen, asyncio.TaskGroup() as tasks:
+                if actor.delegate:
+                    tasks.create_task(delegate.live(screen))
+                if actor.feed:
+                    tasks.create_task(_film(screen, actor.feed))
+                if actor.feed and actor.feed.scene != "hall":
+                    tasks.create_task(_enter(orders, screen, actor.feed.party))
+        except* AWAY:
             pass  # the hub is away: come again, as a tablet does
         await asyncio.sleep(chance.uniform(*AGAIN_SECONDS))
+
+
+async def _film(screen: MediaScreen, feed: Feed) -> None:
+    await Camera(screen, feed.party, await asyncio.to_thread(reels_of, feed.scene)).live()
+
+
+async def _enter(orders: Orders, screen: SocketScreen, party: Party) -> None:
+    """Be let in once in each sitting: whom a visitor sends out stays before the door."""
+    admit = Admit(places=(party.room,)) if party.room else Admit(people=(party.person,))
+    entered = None
+    while not screen.closed.is_set():
+        parts = screen.parts
+        sitting = parts.get("attendance", {}).get("sitting")
+        if sitting != entered and parts.get("session", {}).get("simulation"):
+            entered = sitting
+            await _ask_clerk(orders, admit)
+        await screen.change(SEEN_AGAIN_SECONDS)
+
+
+async def _ask_clerk(orders: Orders, command: Command) -> None:
+    async with SocketScreen(f"{orders.url}?screen=desk", orders.clerk, orders.origin) as desk:
+        with suppress(Refusal):  # it is so already
+            await desk.ask(command)
 
 
 def main() -> None:

@@ -11,6 +11,9 @@ import msgspec
 from msgspec.structs import replace
 
 from hub.catalogue import text
+from hub.demo import cast
+from hub.meeting.admission import Admit
+from hub.meeting.home import AttendFromHome
 from hub.demo.decided import told
 from hub.demo.procedure import Procedure
 from hub.demo.questioning import Questioning
@@ -205,12 +208,14 @@ class Story:
         return self._chance.choices(list(Choice), WEIGHTS)[0]
 
     def _leave_in_the_middle(self, item: Item) -> None:
-        """Leave one speaker on the floor and three waiting, and lists of drafts to be voted on."""
+        """Leave a speaker at home on the floor, three waiting, and drafts to be voted on."""
         self._procedure.leave_to_visitors()
         self._at = max(self._at, self._now - 9 * MINUTE)
         self._do(self._chair, StartItem(item=item.id))
         self._do(self._chair, OpenRegistration(), 10)
-        for person in self._delegates()[6:40:7]:
+        self._connect_those_afar()
+        first, *later = self._delegates()[6:40:14]
+        for person in (first, *cast.FIGURES, *later):
             self._do(person, AskToSpeak(), 15)
         queue = self._meeting.rooms[HALL].queue
         self._do(self._chair, GiveFloor(request=queue[0]), 5)
@@ -218,6 +223,14 @@ class Story:
         self._at = max(self._at, self._now - 2 * MINUTE)
         self._do(self._chair, EndSpeech(speech=speech.id if speech else ""))
         self._do(self._chair, GiveFloor(request=queue[1]), 3)
+
+    def _connect_those_afar(self) -> None:
+        """Let everybody far away in, so that a visitor waits at no door."""
+        secretary = self._somebody(Role.SECRETARY)
+        for person in cast.AT_HOME:
+            self._do(secretary, AttendFromHome(person=person))
+        places = (cast.VISITORS_ROOM, cast.FIGURES_ROOM)
+        self._do(secretary, Admit(people=cast.AT_HOME, places=places))
 
     def _do(self, who: str, command: Command, seconds: float = 1) -> Meeting:
         self._at = min(self._at + int(seconds * SECOND), self._now)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import partial
 from typing import TYPE_CHECKING
 
 import msgspec
@@ -13,12 +14,18 @@ from hub.auth.audit import By
 from hub.auth.doors import Door, Visit
 from hub.auth.links import Purpose
 from hub.catalogue import text
-from hub.demo.simulation import Orders
-from hub.meeting.people import Role
+from hub.demo import cast
+from hub.demo.orders import Actor, Cookies, Feed, Orders
+from hub.meeting.home import HOME
+from hub.meeting.people import Party, Role
 from hub.meeting.words import HALL, HUB_ACTOR
 from hub.web.visit import cookie_name
 
 if TYPE_CHECKING:
+    from collections.abc import Callable, Iterator
+
+    from sqlalchemy import Connection
+
     from hub.app.house import House
     from hub.meeting.people import Person
     from hub.meeting.state import Meeting
@@ -51,12 +58,13 @@ class Ways(Struct, frozen=True, kw_only=True):
 
 
 def shown_people(meeting: Meeting) -> list[tuple[str, Purpose, Person]]:
-    """Return who gets a link: the office, the chair, three delegates and one from a remote room."""
+    """Return who gets a link: the office, the chair, delegates near and far, and who looks on."""
     people = list(meeting.people.values())
     chair = meeting.people[meeting.rooms[HALL].presiding or ""]
     plain = [one for one in people if one.roles == (Role.DELEGATE,)]
     here = [one for one in plain if one.room == HALL][:SHOWN_DELEGATES]
-    away = [one for one in plain if one.room != HALL][:1]
+    away = [one for one in plain if one.room not in (HALL, HOME)][:1]
+    observers = [one for one in people if Role.OBSERVER in one.roles]
     return [
         ("administrator", Purpose.DESK, _first(people, Role.ADMINISTRATOR)),
         ("chair", Purpose.DESK, chair),
@@ -65,6 +73,9 @@ def shown_people(meeting: Meeting) -> list[tuple[str, Purpose, Person]]:
         ("technician", Purpose.DESK, _first(people, Role.TECHNICIAN)),
         *(("delegate", Purpose.SEAT, one) for one in here),
         *(("remote", Purpose.SEAT, one) for one in away),
+        ("home", Purpose.SEAT, meeting.people[cast.VISITOR_AT_HOME]),
+        *(("operator", Purpose.DESK, one) for one in _operator(meeting, cast.VISITORS_ROOM)),
+        *(("observer", Purpose.SEAT, one) for one in observers[:1]),
     ]
 
 
@@ -95,26 +106,56 @@ def leading_to(origin: str, ways: Ways) -> Ways:
 
 
 def orders(house: House, meeting: Meeting) -> Orders:
-    """Sign in everybody else at a seat of their own; visitors' seats stay free for them."""
-    visitors = {
-        person.id for _, purpose, person in shown_people(meeting) if purpose is Purpose.SEAT
-    }
-    simulated = [one.id for one in meeting.people.values() if one.mandate]
-    now = house.clock.now()
-    cookies: dict[str, dict[str, str]] = {}
-    name = cookie_name(house.site, Door.SEAT)
+    """Sign in everybody who is simulated; visitors' seats stay free for them."""
+    clerk = _first(list(meeting.people.values())[::-1], Role.CLERK)
+    feeds = {} if house.settings.media == "off" else _feeds(meeting)
     with write(house.engine) as connection:
-        for person in simulated:
-            if person not in visitors:
-                visit = Visit(device=f"simulation-{person}", address="127.0.0.1")
-                came = sessions.begin(connection, house.settings, person, Door.SEAT, visit, now)
-                cookies[person] = {name: came.token}
-    host = f"127.0.0.1:{house.settings.port}"
-    return Orders(
-        url=f"ws://{host}/live?screen=tablet",
-        origin=house.settings.public_origins[0],
-        cookies=cookies,
-    )
+        sign_in = partial(_sign_in, house, connection)
+        return Orders(
+            url=f"ws://127.0.0.1:{house.settings.port}/live",
+            origin=house.settings.public_origins[0],
+            actors=list(_actors(meeting, feeds, sign_in)),
+            clerk=sign_in(clerk.id, Door.DESK),
+            going_home=() if HOME in meeting.rooms else cast.AT_HOME,  # an earlier version's folder
+        )
+
+
+def _actors(
+    meeting: Meeting, feeds: dict[str, Feed], sign_in: Callable[[str, Door], Cookies]
+) -> Iterator[Actor]:
+    visitors = {one.id for _, purpose, one in shown_people(meeting) if purpose is Purpose.SEAT}
+    for one in meeting.people.values():
+        feed = feeds.get(one.id)
+        if (one.mandate or feed) and one.id not in visitors:
+            yield Actor(
+                person=one.id,
+                cookies=sign_in(one.id, Door.SEAT if one.mandate else Door.DESK),
+                screen="desk" if feed and feed.scene == "hall" else "tablet",
+                delegate=one.mandate,
+                feed=feed,
+            )
+
+
+def _feeds(meeting: Meeting) -> dict[str, Feed]:
+    """Return the made-up cameras by whose screen they are at."""
+    room = Feed(Party(room=cast.FIGURES_ROOM), "room")
+    return {
+        cast.FIGURE_AT_HOME: Feed(Party(person=cast.FIGURE_AT_HOME), "home"),
+        **{one.id: room for one in _operator(meeting, cast.FIGURES_ROOM)},
+        _first(list(meeting.people.values()), Role.TECHNICIAN).id: Feed(Party(room=HALL), "hall"),
+    }
+
+
+def _sign_in(house: House, connection: Connection, person: str, door: Door) -> Cookies:
+    visit = Visit(device=f"simulation-{person}", address="127.0.0.1")
+    came = sessions.begin(connection, house.settings, person, door, visit, house.clock.now())
+    return {cookie_name(house.site, door): came.token}
+
+
+def _operator(meeting: Meeting, room: str) -> list[Person]:
+    """Return a room's operator, unless a visitor has taken them away."""
+    there = (one for one in meeting.people.values() if one.room == room)
+    return [one for one in there if Role.ROOM_OPERATOR in one.roles][:1]
 
 
 def _first(people: list[Person], role: Role) -> Person:

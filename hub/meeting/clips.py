@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 MADE = "made"  # the folder beside the recorded files that all of this is put into
 PLAN, PROGRESS, ASKED, FLOOR = "plan.json", "progress.json", "asked", "floor.opus"
 FILE = re.compile(
-    r"(?:(?:speech|vote)-[0-9]{1,12}\.(?:mp3|opus|svg)|floor\.opus|stage-[0-9]{1,18}\.webm)"
+    r"(?:(?:speech|vote)-[0-9]{1,12}\.(?:mp3|opus|svg|webm)|floor\.opus|stage-[0-9]{1,18}\.webm)"
 )
 LONGEST = 120  # letters of a folder's name
 HALF_HEIGHT = 20  # of a waveform's picture, which is as wide as it has peaks
@@ -138,7 +138,7 @@ class Problem(Struct, frozen=True):
 
 
 class Progress(Struct, frozen=True, kw_only=True):
-    """How far the making has come, as the page tells it."""
+    """How far the making has come, as the page tells it; `joined` are clips with their own film."""
 
     step: Step
     done: int = 0
@@ -146,6 +146,7 @@ class Progress(Struct, frozen=True, kw_only=True):
     floor: Span | None = None
     films: tuple[Film, ...] = ()
     problems: tuple[Problem, ...] = ()
+    joined: tuple[str, ...] = ()
 
     @property
     def over(self) -> bool:

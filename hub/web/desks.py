@@ -27,6 +27,8 @@ def is_desk(ask: Ask) -> bool:
 
 def own_page(ask: Ask) -> str:
     """Return where somebody who is signed in works; a group's desk has an address of its own."""
+    if not ask.here.roles and ask.site.roles_of(ask.session.person) & rights.STAFF:
+        return "/sign-in/staff"  # they came in at a seat, and have none
     usual = rights.landing(ask.here.roles)
     if usual == "/tablet" and Role.GROUP_SECRETARY in ask.here.roles:
         for room in ask.site.at_hand().rooms.values():

@@ -6,7 +6,7 @@ from collections.abc import Callable
 from starlette.responses import Response
 from starlette.routing import Route
 
-from hub.auth import accounts, audit, links, sessions
+from hub.auth import accounts, audit, links, rights, sessions
 from hub.auth.links import Purpose
 from hub.meeting import names
 from hub.meeting.people import Role
@@ -112,7 +112,9 @@ def _set_up(ask: Ask, who: str) -> Response:
 
 
 def _sign_in_link(ask: Ask, who: str) -> Response:
-    token = links.issue(ask.site.doors, who, Purpose.SEAT, ask.by, ask.now)
+    """Issue a link to a seat, or to an operator's room; all other duties need the password."""
+    purpose = Purpose.DESK if rights.only_operates(ask.site.roles_of(who)) else Purpose.SEAT
+    token = links.issue(ask.site.doors, who, purpose, ask.by, ask.now)
     return _issued(ask, who, link=f"{_origin(ask)}/in/{token}")
 
 

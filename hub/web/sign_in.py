@@ -3,7 +3,8 @@
 from starlette.responses import Response
 from starlette.routing import Route
 
-from hub.auth import accounts, devices, forms, sign_in
+from hub.auth import accounts, devices, forms, rights, sign_in
+from hub.auth.doors import Door
 from hub.auth.sessions import Entered
 from hub.meeting.hours import clock_shape
 from hub.meeting.namesakes import with_apart
@@ -78,6 +79,8 @@ def password(ask: Ask) -> Response:
 def welcome(ask: Ask, came: Entered, *, by_card: bool = False) -> Response:
     """Lead whoever just came in to their page, in the language and look they chose earlier."""
     visit.entered(ask.site, ask.here, came)
+    if rights.only_operates(ask.here.roles):
+        visit.left(ask.site, ask.here, Door.SEAT)  # or the page would be whose seat it was before
     if not came.session.is_display:
         account = accounts.find(ask.site.doors, came.session.person)
         visit.dress(ask.here, account.language, account.theme)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from contextlib import ExitStack
+from contextlib import ExitStack, contextmanager
 from typing import TYPE_CHECKING
 
 import av
@@ -23,15 +23,22 @@ LEAST = SECOND // 10
 
 def playable(recorded: Path, file: Path) -> int:
     """Copy a film with the index it was recorded without; return its length, raise Unreadable."""
-    try:
+    with blaming(recorded):
         end = _copy(recorded, file)
-    except (av.error.FFmpegError, ValueError) as wrong:
-        if isinstance(wrong, OSError):
-            raise  # the disk's fault, not the film's
-        raise Unreadable(recorded.name) from wrong
     if end < LEAST:
         raise Unreadable(recorded.name)
     return end
+
+
+@contextmanager
+def blaming(film: Path) -> Iterator[None]:
+    """Turn what goes wrong with a film's content into Unreadable."""
+    try:
+        yield
+    except (av.error.FFmpegError, ValueError) as wrong:
+        if isinstance(wrong, OSError):
+            raise  # the disk's fault, not the film's
+        raise Unreadable(film.name) from wrong
 
 
 def _copy(recorded: Path, file: Path) -> int:
@@ -40,7 +47,7 @@ def _copy(recorded: Path, file: Path) -> int:
         source = stack.enter_context(opened(recorded))
         output = stack.enter_context(av.open(str(file), "w", format="webm"))
         streams = _copied(source, output)
-        for packet in _packets(source):
+        for packet in readable(source):
             index, base = packet.stream.index, packet.time_base
             if packet.dts is None or index not in streams or not base:
                 continue
@@ -59,7 +66,7 @@ def _copied(source: InputContainer, output: OutputContainer) -> dict[int, Stream
     return {one.index: output.add_stream_from_template(one) for one in wanted}
 
 
-def _packets(source: InputContainer) -> Iterator[Packet[Stream]]:
+def readable(source: InputContainer) -> Iterator[Packet[Stream]]:
     """Yield what can be read; a broken end costs the rest."""
     packets = source.demux()
     while True:

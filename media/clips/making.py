@@ -25,6 +25,7 @@ from hub.meeting.people import Party
 from hub.meeting.words import HALL
 from media.clips.desk import Desk, read
 from media.clips.films import playable
+from media.clips.joining import filmed, is_whole, join
 from media.clips.levelling import BLOCK, levelled, peaks_of
 from media.clips.mixing import gains_of, write_mix
 from media.clips.picture import picture
@@ -56,7 +57,8 @@ class Making:
         self._told = told
         self._recorded = recorded_in(folder)
         self._problems = list(self._recorded.problems)
-        self._films: list[Film] = []
+        self._films: dict[Film, str] = {}  # and whose they are
+        self._joined: list[str] = []
         self._gains: dict[str, list[float]] = {}
         self._done = 0
 
@@ -69,12 +71,12 @@ class Making:
         """Make everything that is not there yet; what can't be made is named."""
         with self._desk.locked():
             self._desk.write(PLAN, self._plan)
+            for film in self._recorded.films:
+                self._tell(Step.CUTTING)
+                self._film(film.file, film.began, film.whose)
             for wanted in self._of(Subject.SPEECH):
                 self._tell(Step.CUTTING)
                 self._clip(wanted, self._recorded.spells)
-            for film in self._recorded.films:
-                self._tell(Step.CUTTING)
-                self._film(film.file, film.began)
             floor = self._floor()
             for wanted in self._of(Subject.VOTE):
                 self._tell(Step.VOTES)
@@ -92,6 +94,7 @@ class Making:
             floor=floor,
             films=tuple(self._films),
             problems=tuple(self._problems),
+            joined=tuple(self._joined),
         )
         self._desk.tell(progress)
         self._told(progress)
@@ -107,7 +110,25 @@ class Making:
         if made.voice:
             self._gains.setdefault(made.voice, []).append(made.gain)
         self._problems += [Problem(wanted.id, why) for why in made.problems]
+        self._join(wanted, made)
         self._done += 1
+
+    def _join(self, wanted: Wanted, made: Made) -> None:
+        """Give a clip of the hall a film of its own, unless a recorded one has all of it."""
+        pieces = filmed(wanted.spans, self._films.items()) if wanted.room in ("", HALL) else ()
+        if not pieces or is_whole(pieces, wanted.length, made.voice or HEARD):
+            return
+        folder, name = self._desk.folder, f"{wanted.id}.webm"
+        sound = folder / f"{wanted.id}.opus" if made.peaks else None
+        wish = (made.wish if sound else "") + self._wish(wanted, pieces)
+        try:
+            if read(folder / f"{name}.json", str) != wish or not (folder / name).is_file():
+                join(pieces, wanted.length, sound, self._desk.unfinished(name))
+                self._desk.finish(name)
+                self._desk.write(f"{name}.json", wish)
+            self._joined.append(wanted.id)
+        except Unreadable:
+            self._problems.append(Problem(name, "unreadable"))
 
     def _is_there(self, made: Made) -> bool:
         """Say whether a clip's files are all there; one that was given up is tried again."""
@@ -186,7 +207,7 @@ class Making:
             "publisher": plan.council,
         }
 
-    def _film(self, file: str, began: int) -> None:
+    def _film(self, file: str, began: int, whose: str) -> None:
         name = f"stage-{began}.webm"
         film = read(self._desk.folder / f"stage-{began}.json", Film)
         try:
@@ -195,7 +216,7 @@ class Making:
                 self._desk.finish(name)
                 film = Film(file=name, began=began, length=length)
                 self._desk.write(f"stage-{began}.json", film)
-            self._films.append(film)
+            self._films[film] = whose
         except Unreadable:
             self._problems.append(Problem(file, "unreadable"))
         self._done += 1

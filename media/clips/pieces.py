@@ -44,13 +44,13 @@ def pieces_of(
     """Return a clip's pieces: of the first voice that was recorded at all in that time."""
     for voice in voices:
         own = sorted((one for one in spells if one.voice == voice), key=lambda one: one.began)
-        found = tuple(_pieces(spans, own))
+        found = tuple(in_order(spans, own))
         if found:
             return found
     return ()
 
 
-def _pieces(spans: Iterable[Span], spells: Sequence[Spell]) -> Iterable[Piece]:
+def in_order(spans: Iterable[Span], spells: Sequence[Spell]) -> Iterable[Piece]:
     """Yield the pieces in order; of two files of one moment the earlier one is taken."""
     start = 0
     for span in spans:

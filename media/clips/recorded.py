@@ -35,6 +35,11 @@ class Line(Struct, frozen=True, kw_only=True):
     began: int
     party: Whose | None = None
 
+    @property
+    def whose(self) -> str:
+        """The key of its party, if the line names one."""
+        return Party(self.party.person, self.party.room).key if self.party else ""
+
 
 class Recorded(NamedTuple):
     """What there is to work with, and what was not fit for use."""
@@ -58,8 +63,7 @@ def recorded_in(folder: Path) -> Recorded:
         except Unreadable:
             problems.append(Problem(line.file, "unreadable"))
             continue
-        voice = Party(line.party.person, line.party.room).key if line.party else ""
-        spells.append(Spell(file=line.file, voice=voice, began=line.began, length=length))
+        spells.append(Spell(file=line.file, voice=line.whose, began=line.began, length=length))
     return Recorded(tuple(spells), tuple(films), tuple(problems))
 
 

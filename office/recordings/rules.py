@@ -212,10 +212,13 @@ def by_item(wanted: Iterable[Wanted]) -> list[tuple[str, list[Wanted]]]:
 
 
 def film_of(progress: Progress | None, wanted: Wanted) -> tuple[Film, float] | None:
-    """Return the film that shows the most of a clip, and the second of it from which it does.
+    """Return the film that shows a clip, and the second of it from which it does.
 
-    There is one for each who stood on the stage, from their first whole picture on.
+    A clip that lies in several recorded films has one of its own. Where that was not made, the
+    recorded one that shows the most stands in.
     """
+    if progress and wanted.id in progress.joined:
+        return Film(file=f"{wanted.id}.webm", began=wanted.began, length=wanted.length), 0.0
     films = progress.films if progress else ()
     shown = {film.began: (film, _shared(film, wanted)) for film in films}
     film, spans = max(shown.values(), key=lambda one: _length(one[1]), default=(None, []))

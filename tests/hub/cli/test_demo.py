@@ -26,6 +26,9 @@ ROLES = [
     "delegate",
     "delegate",
     "remote",
+    "home",
+    "operator",
+    "observer",
 ]
 
 

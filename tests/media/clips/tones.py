@@ -73,22 +73,22 @@ class Recording:
         self.note(file=file.name, kind="voice", party={kind: party[2:]}, began=began)
         return file
 
-    def film(self, at: float, colours: Sequence[int]) -> Path:
+    def film(self, at: float, colours: Sequence[int], wide: int = 64, **party: str) -> Path:
         """Write a film of one grey a second, without the index that finds a moment."""
         began = self.began + round(at * SECOND)
         file = self.folder / f"stage-{began}.webm"
         with av.open(str(file), "w", format="webm", options={"live": "1"}) as output:
             stream = output.add_stream("libvpx", rate=10, options={"cpu-used": "8"})
             codec = stream.codec_context
-            codec.width, codec.height, codec.pix_fmt = 64, 48, "yuv420p"
+            codec.width, codec.height, codec.pix_fmt = wide, 48, "yuv420p"
             for number, colour in enumerate(c for c in colours for _ in range(10)):
-                frame = VideoFrame(64, 48, "yuv420p")
+                frame = VideoFrame(wide, 48, "yuv420p")
                 for plane, value in zip(frame.planes, (colour, 128, 128), strict=True):
                     plane.update(bytes([value]) * plane.buffer_size)
                 frame.pts = number
                 output.mux(stream.encode(frame))
             output.mux(stream.encode(None))
-        self.note(file=file.name, kind="stage", party=None, began=began)
+        self.note(file=file.name, kind="stage", party=party or None, began=began)
         return file
 
     def note(self, **line: object) -> None:

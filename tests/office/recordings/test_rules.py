@@ -225,6 +225,12 @@ def test_the_film_that_shows_the_most_of_a_clip_is_played_from_its_moment() -> N
     assert film_of(None, clip(1, "")) is None
 
 
+def test_a_clip_with_a_film_of_its_own_is_played_whole() -> None:
+    wanted = replace(clip(1, ""), spans=(Span(3 * SECOND, 25 * SECOND),))
+    progress = Progress(step=Step.DONE, films=(film(0, 11), film(12, 30)), joined=(wanted.id,))
+    assert film_of(progress, wanted) == (replace(film(3, 25), file=f"{wanted.id}.webm"), 0.0)
+
+
 def test_a_file_is_named_by_when_who_and_what() -> None:
     made = Plan(meeting=1, sitting="B1", sitting_title="Sáng")
     said = clip(1, "2", START, speaker='Bà Ánh "A/B"\n')

@@ -1,0 +1,35 @@
+"""What the hub tells the simulation's process: where to go, and as whom."""
+
+from msgspec import Struct
+
+from hub.demo.cast import Scene
+from hub.meeting.people import Party
+
+Cookies = dict[str, str]
+
+
+class Feed(Struct, frozen=True):
+    """A made-up camera: for whom it sends, and what it shows."""
+
+    party: Party
+    scene: Scene
+
+
+class Actor(Struct, frozen=True, kw_only=True):
+    """Somebody simulated, and the kind of screen they sit at."""
+
+    person: str
+    cookies: Cookies
+    screen: str = "tablet"
+    delegate: bool = True
+    feed: Feed | None = None
+
+
+class Orders(Struct, frozen=True, kw_only=True):
+    """Everybody who is simulated; `clerk` lets them in, and sends home who is `going_home`."""
+
+    url: str
+    origin: str
+    actors: list[Actor]
+    clerk: Cookies
+    going_home: tuple[str, ...] = ()
