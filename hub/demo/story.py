@@ -12,17 +12,17 @@ from msgspec.structs import replace
 
 from hub.catalogue import text
 from hub.demo import cast
-from hub.meeting.admission import Admit
-from hub.meeting.home import AttendFromHome
 from hub.demo.decided import told
 from hub.demo.procedure import Procedure
 from hub.demo.questioning import Questioning
+from hub.meeting.admission import Admit
 from hub.meeting.agenda import FinishItem, StartItem
 from hub.meeting.attendance import RecordAttendance
 from hub.meeting.ballots import CastBallot
 from hub.meeting.day_count import HALL_ZONE
 from hub.meeting.floor import EndSpeech, GiveFloor
 from hub.meeting.group_rooms import members_of
+from hub.meeting.home import AttendFromHome
 from hub.meeting.kinds import AttendanceKind, Choice, ItemKind, Mark, SubjectKind
 from hub.meeting.people import Role
 from hub.meeting.registration import OpenRegistration

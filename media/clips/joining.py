@@ -7,6 +7,7 @@ from before the cut is in the file.
 from __future__ import annotations
 
 import heapq
+from contextlib import suppress
 from fractions import Fraction
 from itertools import zip_longest
 from typing import TYPE_CHECKING, Any, NamedTuple
@@ -15,9 +16,8 @@ import av
 import av.error
 
 from media.clips.encoding import PictureEncoder
-from media.clips.pieces import Spell, in_order
 from media.clips.films import blaming, readable
-from contextlib import suppress
+from media.clips.pieces import Spell, in_order
 from media.clips.reading import SECOND, opened, sounding
 
 if TYPE_CHECKING:

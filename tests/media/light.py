@@ -2,29 +2,20 @@
 
 from __future__ import annotations
 
-import asyncio
-import contextlib
-import secrets
-import socket
 from collections import Counter
 from itertools import count
 from struct import pack
-from typing import TYPE_CHECKING, Self
+from typing import TYPE_CHECKING
 
-from hub.meeting.gates import Track
-from media.borrowed import OUT, Handshake
-from media.described import PICTURE_TYPE, VOICE_TYPE
 from hub.demo.afar.connection import FEEDBACK, Connection
-from media.descriptions import read
+from hub.meeting.gates import Track
+from media.described import PICTURE_TYPE, VOICE_TYPE
 from media.engine import Place, Publishing, Subscribing
 from tests.media.devices import HALL, MEETING
-from tests.media.packets import LEVEL_ID, packet
-from tests.media.test_stun import knock
+from tests.media.packets import packet
 from tests.pace import PATIENCE
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
-
     from hub.meeting.people import Party
     from media import borrowed
 

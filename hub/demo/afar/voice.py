@@ -10,8 +10,7 @@ SYLLABLE = RATE * 28 // 100
 PEAK = 9_000
 # Each syllable is its vowels and its tone; a dot is a breath. Thirty of them fill the loop.
 GREETING = (
-    "i1 ue0 u3 oa4 i2 o4 . ue0 ui1 i4 ai4 iu3 . . "
-    "oi0 i0 a1 iu3 o4 o1 i1 ie1 . e2 u4 ao3 i4 ie1 . ."
+    "i1 ue0 u3 oa4 i2 o4 . ue0 ui1 i4 ai4 iu3 . . oi0 i0 a1 iu3 o4 o1 i1 ie1 . e2 u4 ao3 i4 ie1 . ."
 )
 FORMANTS = {"a": (800, 1300), "e": (500, 1800), "i": (310, 2250), "o": (520, 900), "u": (340, 800)}
 THIRD_FORMANT, SHARPNESS = 2700, 0.975

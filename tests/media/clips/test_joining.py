@@ -76,7 +76,9 @@ async def test_a_browser_plays_it_to_its_end_and_finds_any_moment(torn: Recordin
                 path=torn.made / "speech-10.webm", headers={"accept-ranges": "bytes"}
             ),
         )
-        await page.route("**/page", lambda route: route.fulfill(body=PAGE, content_type="text/html"))
+        await page.route(
+            "**/page", lambda route: route.fulfill(body=PAGE, content_type="text/html")
+        )
         await page.goto("http://localhost/page")
         await page.wait_for_function("document.querySelector('video').ended", timeout=PATIENCE_MS)
         greys = [await page.evaluate(GREY_AT, second) for second in (2.5, 8.5, 5, 0.5)]
