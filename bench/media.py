@@ -5,7 +5,8 @@ given such a picture to decode and write anew. Measured is the processor time of
 for each packet that has arrived and for each who watches. Then, in the same run: what is lost, what
 comes after a confirmed cut, how soon somebody who comes late sees a picture, whether one freezes
 on a line that loses packets, and what 200 who watch cost the hub's own fan-out. What is told of
-recording is its part for each of some who speak all at once, one of them seen.
+recording is its part for each of some who speak all at once, one of them seen. Last, whole
+sittings through a hub: `media_sitting`, which also runs by itself.
 """
 
 from __future__ import annotations
@@ -18,7 +19,7 @@ from contextlib import contextmanager
 from statistics import median
 from typing import TYPE_CHECKING, NamedTuple
 
-from bench import media_beside, media_watching
+from bench import media_beside, media_sitting, media_watching
 from bench.machine import ROOT, pin, places, processor_ns
 from bench.rounds import BUSY_MOST, Invalid, Unable
 
@@ -39,6 +40,7 @@ BARS = {
     "after_cut": 0,
     **media_watching.BARS,
     **media_beside.BARS,
+    **media_sitting.BARS,
 }
 
 
@@ -72,7 +74,6 @@ def measure(
     if not quick:
         sides["many"] = _passed(folder / "many", "media", many, rounds, seconds)
     figures: dict[str, object] = {name: _rounded(side.passed) for name, side in sides.items()} | {
-        "bars": BARS,
         "relay_ratio": round(ratio, 5),
         "recording_core": round(_recorded(folder / "recorded", rounds, seconds), 5),
         "lost": sum(side.passed.lost for side in sides.values()),
@@ -82,6 +83,7 @@ def measure(
         figures["core_many"] = round(more.passed.core * USUAL / more.passed.megabits, 3)
     figures |= media_watching.measure(folder, quick=quick)
     figures |= media_beside.measure(folder, quick=quick, watching=watching if quick else many)
+    figures |= media_sitting.measure(folder, quick=quick) | {"bars": BARS}
     if max(side.passed.busy for side in sides.values()) > BUSY_MOST:
         raise Invalid("the load client was over 90 % busy", figures)
     return figures

@@ -63,15 +63,19 @@ async def _film(screen: MediaScreen, feed: Feed) -> None:
 
 async def _enter(orders: Orders, screen: SocketScreen, party: Party) -> None:
     """Be let in once in each sitting: whom a visitor sends out stays before the door."""
-    admit = Admit(places=(party.room,)) if party.room else Admit(people=(party.person,))
     entered = None
     while not screen.closed.is_set():
         parts = screen.parts
         sitting = parts.get("attendance", {}).get("sitting")
         if sitting != entered and parts.get("session", {}).get("simulation"):
             entered = sitting
-            await _ask_clerk(orders, admit)
+            await _ask_clerk(orders, admitting(party))
         await screen.change(SEEN_AGAIN_SECONDS)
+
+
+def admitting(party: Party) -> Admit:
+    """Return the command that lets a person or a room in."""
+    return Admit(places=(party.room,)) if party.room else Admit(people=(party.person,))
 
 
 async def _ask_clerk(orders: Orders, command: Command) -> None:

@@ -10,6 +10,7 @@ from hub.auth.doors import Door
 from hub.meeting.people import Role
 from hub.meeting.words import Refused
 from hub.web.asking import Ask, posted, shown
+from hub.web.visit import roles_held
 
 WAY, PAGE = "/sign-in/desk", "/office/desks"
 
@@ -27,7 +28,7 @@ def is_desk(ask: Ask) -> bool:
 
 def own_page(ask: Ask) -> str:
     """Return where somebody who is signed in works; a group's desk has an address of its own."""
-    if not ask.here.roles and ask.site.roles_of(ask.session.person) & rights.STAFF:
+    if not ask.here.roles and roles_held(ask.site, ask.session.person) & rights.STAFF:
         return "/sign-in/staff"  # they came in at a seat, and have none
     usual = rights.landing(ask.here.roles)
     if usual == "/tablet" and Role.GROUP_SECRETARY in ask.here.roles:

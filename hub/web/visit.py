@@ -110,8 +110,12 @@ def roles_in_force(site: Site, session: Session) -> frozenset[Role]:
     """Return what the session may be just now: by the meeting, by standing, through its door."""
     if session.is_display:
         return rights.through(session)
-    standing = accounts.standing_roles(site.doors, session.person)
-    return (site.roles_of(session.person) | standing) & rights.through(session)
+    return roles_held(site, session.person) & rights.through(session)
+
+
+def roles_held(site: Site, person: str) -> frozenset[Role]:
+    """Return all that somebody is, by the meeting and by standing, whatever their door."""
+    return site.roles_of(person) | accounts.standing_roles(site.doors, person)
 
 
 def entered(site: Site, here: Here, came: Entered) -> None:

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 import pytest
 
-from bench import media, media_beside, media_janus, media_many, media_watching
+from bench import media, media_beside, media_janus, media_many, media_sitting, media_watching
 
 if TYPE_CHECKING:
     from pathlib import Path
@@ -44,10 +44,15 @@ def test_it_tells_every_ratio_that_has_a_bar(
         (media_beside, "SCREENS", 3),
         (media_beside, "ROUNDS", 1),
         (media_beside, "TURNS", 1),
+        (media_sitting, "TIMES", (1,)),
+        (media_sitting, "HOMES", 6),
+        (media_sitting, "ROOMS", 2),
+        (media_sitting, "SECONDS", 2.0),
     ):
         monkeypatch.setattr(module, name, value)
     figures = media.measure(tmp_path, quick=False, watching=2, many=3, relayed=1)
     assert set(media.BARS) <= set(figures)
+    assert None not in [figures[name] for name in media_sitting.BARS], figures["sitting_steps"]
     assert figures["after_cut"] == 0
     forwarding = figures["forwarding"]
     assert isinstance(forwarding, dict)

@@ -30,7 +30,7 @@ PICTURES = {Track.THUMBNAIL: (7, (320, 180)), Track.FULL: (4, (960, 540))}  # ti
 
 
 class Reel(NamedTuple):
-    """One loop: each track's frames by the tick at which they are due, and how loud each tick is."""
+    """One loop: each track's frames by the tick at which they are due, and each tick's level."""
 
     frames: dict[Track, dict[int, bytes]]
     levels: list[int]

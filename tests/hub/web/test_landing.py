@@ -7,6 +7,8 @@ from typing import TYPE_CHECKING
 
 import pytest
 
+from hub.auth import accounts
+from hub.auth.audit import By
 from hub.auth.doors import Door
 from hub.meeting.people import Role
 from hub.web.pages import HUMANS
@@ -55,7 +57,8 @@ def test_a_password_leads_to_work(house: House, role: Role) -> None:
 
 
 def test_an_operator_with_other_duties_gets_none_of_them_by_link(house: House) -> None:
-    house.roles[SON], guest = frozenset({Role.ROOM_OPERATOR, Role.CLERK}), house.guest()
+    house.roles[SON], guest = frozenset({Role.ROOM_OPERATOR}), house.guest()
+    accounts.set_standing(house.doors, SON, frozenset({Role.CLERK}), By(ADMIN, ""), house.now)
     opens_issued(house, guest, "link")
     assert where(guest.send("/in")) == "/sign-in/staff"
     assert guest.cookie("nt-desk") is None

@@ -1,0 +1,126 @@
+"""The demonstration has people far away who move and speak, whatever the chair does."""
+
+from __future__ import annotations
+
+import asyncio
+from contextlib import closing
+from typing import TYPE_CHECKING
+
+import pytest
+
+from hub.demo import cast
+from hub.demo.afar.camera import Camera
+from hub.demo.afar.reels import reels_of
+from hub.demo.afar.screen import MediaScreen
+from hub.meeting.demonstration import SwitchSimulation
+from hub.meeting.floor import GiveFloor, GiveFloorTo
+from hub.meeting.people import Party
+from hub.meeting.session import OpenSitting
+from hub.meeting.sittings import AddSitting, CloseSitting, ResumeSitting, SuspendSitting
+from tests.hub.cli.running import running
+from tests.hub.cli.test_demo import demo
+from tests.hub.served import free_port
+from tests.hub.web.guests import Guest
+from tests.media.devices import until
+from tests.media.machines import a_machine
+from tests.pace import PATIENCE, PATIENCE_MS
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+    from pathlib import Path
+
+    from playwright.async_api import Page
+
+    from tests.media.machines import Machine
+
+pytestmark = [pytest.mark.timeout(240), pytest.mark.heavy, pytest.mark.usefixtures("bundled")]
+HOME, ROOM = f"person/{cast.FIGURE_AT_HOME}", f"room/{cast.FIGURES_ROOM}"
+ALL = {HOME, ROOM, "room/hall"}
+Links = dict[str, str]
+MOVES = """() => [...document.querySelectorAll("video")].some(
+  (one) => one.videoWidth === 960 && one.getVideoPlaybackQuality().totalVideoFrames > 25)"""
+
+
+@pytest.fixture
+def links(tmp_path: Path) -> Iterator[Links]:
+    media = {"MEDIA": "serve", "MEDIA_PORT": str(free_port()), "MEDIA_HOSTS": "127.0.0.1"}
+    environment = {f"NGHITRUONG_{name}": value for name, value in media.items()}
+    with running(
+        *demo(tmp_path / "d", "--json"), **environment, NGHITRUONG_LANGUAGE="vi"
+    ) as served:
+        ways = served.told()
+        people = {one["role"]: one["sign_in"] for one in ways["people"]}
+        yield people | {"wall": ways["displays"][0]["url"]}
+        assert "Traceback" not in served.stop()[1]
+
+
+def desk_of(link: str) -> MediaScreen:
+    guest = Guest(link.partition("/in/")[0])
+    with closing(guest.browser):
+        guest.open(link)
+        guest.send("/in")
+    url = f"{guest.origin.replace('http', 'ws')}/live?screen=desk"
+    return MediaScreen(url, {"nt-desk": guest.cookie("nt-desk") or ""}, guest.origin)
+
+
+async def visit(machine: Machine, link: str, size: tuple[int, int] = (1366, 768)) -> Page:
+    page = await machine.browser.new_page(viewport={"width": size[0], "height": size[1]})
+    page.set_default_timeout(PATIENCE_MS)
+    await page.goto(link)
+    await page.click("form[action='/in'] button")
+    return page
+
+
+async def sending(desk: MediaScreen, parties: set[str]) -> None:
+    await until(lambda: set(desk.told.get("link", {}).get("connected", ())) == parties)
+
+
+async def hall_hears(desk: MediaScreen, party: str) -> None:
+    def voice() -> dict[str, str]:
+        return dict(desk.told.get("audibility", {}).get("voices", {}).get(party, {}))
+
+    await until(lambda: voice().get("state") == "heard")
+
+
+async def next_sitting(desk: MediaScreen) -> None:
+    hours = {"starts": "2099-01-05T08:00", "ends": "2099-01-05T11:00"}
+    await desk.ask(AddSitting(title="Họp thêm", reason="Chưa xong", **hours))
+    await desk.ask(CloseSitting(sitting="B5"))
+    await desk.until(lambda parts: parts["attendance"]["sitting"] != "B5", PATIENCE)
+    await desk.until(lambda parts: parts["attendance"]["present"] == 80, PATIENCE)
+    await desk.ask(OpenSitting(sitting=desk.parts["attendance"]["sitting"]))
+
+
+@pytest.mark.browser
+async def test_the_wall_shows_and_plays_them_at_once_after_a_break_and_in_the_next_sitting(
+    links: Links,
+) -> None:
+    async with a_machine() as machine, desk_of(links["chair"]) as desk:
+        wall = await visit(machine, links["wall"], (1920, 1080))
+        await wall.wait_for_function(MOVES)
+        await machine.card.sounds()
+        await hall_hears(desk, HOME)
+        await desk.ask(SuspendSitting(sitting="B5"))
+        await desk.ask(ResumeSitting(sitting="B5"))
+        await desk.ask(GiveFloor(request=desk.parts["floor"]["order"][0]))
+        await hall_hears(desk, ROOM)
+        await next_sitting(desk)
+        await desk.ask(GiveFloorTo(person=cast.FIGURE_AT_HOME))
+        await hall_hears(desk, HOME)
+
+
+async def test_made_up_cameras_give_way_to_a_real_one_and_to_the_switch(links: Links) -> None:
+    reels = reels_of("home")
+    async with desk_of(links["technician"]) as desk:
+        await sending(desk, ALL)
+        real = Camera(desk, Party(room="hall"), reels)
+        sends = asyncio.create_task(real.send())
+        await until(lambda: real.player)
+        await desk.ask(SwitchSimulation(on=False))
+        await sending(desk, {"room/hall"})
+        await desk.ask(SwitchSimulation(on=True))
+        await sending(desk, ALL)
+        assert not sends.done()
+        sends.cancel()
+        await sending(desk, {HOME, ROOM})
+        await sending(desk, ALL)
