@@ -73,7 +73,7 @@ def limit(step: Figures) -> str:
     """Name what a step has failed by, as far as the processes' shares of a core tell."""
     if holds(step):
         return "not reached"
-    cores = step.get("cores", {"hub": 0, "media": 0, "load": 0})
+    cores = step["cores"]
     if cores["load"] >= max(FULL_CORE, cores["hub"] + cores["media"]):
         return "the load generator: the servers may carry more"
     if cores["hub"] + cores["media"] >= FULL_CORE:

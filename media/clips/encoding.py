@@ -15,12 +15,12 @@ AT_ONCE = {"deadline": "realtime", "cpu-used": "-8", "lag-in-frames": "0", "qmax
 class PictureEncoder:
     """One run of pictures of one size; the first is a key frame."""
 
-    def __init__(self, size: tuple[int, int]) -> None:
+    def __init__(self, size: tuple[int, int], **options: str) -> None:
         codec = av.CodecContext.create("libvpx", "w")
         codec.width, codec.height = size
         codec.pix_fmt, codec.time_base = "yuv420p", Fraction(1, RATE)
         codec.bit_rate, codec.thread_count = size[0] * size[1] * BITS_A_PIXEL, 1
-        codec.options = dict(AT_ONCE)
+        codec.options = AT_ONCE | options
         self._codec, self._size, self._count = codec, size, 0
 
     def encode(self, frame: av.VideoFrame, *, key: bool = False) -> bytes:

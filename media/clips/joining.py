@@ -82,7 +82,7 @@ def join(pieces: Sequence[Piece], length: int, sound: Path | None, file: Path) -
 def _size(film: Path) -> tuple[int, int]:
     with opened(film) as source:
         codecs = (one.codec_context for one in source.streams.video)
-        return next(((one.width, one.height) for one in codecs if one), (0, 0))
+        return next(((one.width, one.height) for one in filter(None, codecs)), (0, 0))
 
 
 def _dark(size: tuple[int, int]) -> bytes:

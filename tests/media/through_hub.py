@@ -4,9 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
-import json
 import os
-import secrets
 import signal
 from contextlib import AsyncExitStack, asynccontextmanager
 from pathlib import Path
@@ -14,7 +12,7 @@ from typing import TYPE_CHECKING, Any, Self
 
 from hub.auth import sessions
 from hub.auth.audit import By
-from hub.demo.screen import SocketScreen
+from hub.demo.afar.screen import MediaScreen, TurnedAway
 from hub.web.visit import cookie_of
 from tests.hub.forked import ForkedHub
 from tests.hub.served import DOORS, Hub, free_port
@@ -32,37 +30,21 @@ if TYPE_CHECKING:
     from hub.meeting.session import Plan
     from tests.hub.served import Told
 
+__all__ = ["TurnedAway"]
 KEPT = {"slots", "levels", "link", "parted", "staged", "recording", "audibility", "reminded"}
 
 
-class TurnedAway(Exception):
-    """The hub says why it can't be done."""
-
-
-class HybridScreen(SocketScreen):
+class HybridScreen(MediaScreen):
     """A screen that sends and receives; what it is told of sound and picture is kept as a part."""
 
     def __init__(self, *given: Any, **more: Any) -> None:
         super().__init__(*given, **more)
-        self.tab = secrets.token_hex(16)
         self.devices: list[Device] = []
 
     async def _take(self, frame: Any) -> None:
         if frame["say"] in KEPT:
             self.parts[frame["say"]] = frame
-        if frame["say"] in {"described", "turned"}:
-            self._answer(frame)
         await super()._take(frame)
-
-    async def says(self, frame: str, **fields: Any) -> str:
-        """Send a frame about sound and picture; return the description it is answered with."""
-        asked = secrets.token_hex(16)
-        told = await self.ask_text(
-            json.dumps({"say": frame, "id": asked, "tab": self.tab, **fields}), asked
-        )
-        if told["say"] == "turned":
-            raise TurnedAway(told["reason"])
-        return str(told.get("sdp", ""))
 
     async def leave(self) -> None:
         """Close the socket; the device stays."""

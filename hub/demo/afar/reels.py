@@ -62,7 +62,7 @@ def _reel(sound: array[int], picture: Callable[[Pose], av.VideoFrame]) -> Reel:
     levels = [_level(samples) for samples in ticks]
     frames = {Track.VOICE: _voice(ticks)}
     for track, (every, size) in PICTURES.items():
-        encoder = PictureEncoder(size)
+        encoder = PictureEncoder(size, qmin="8", qmax="8")  # or flat colours flicker
         frames[track] = {
             tick: encoder.encode(picture(_pose(tick, levels[tick])), key=tick % WHOLE_EVERY == 0)
             for tick in range(0, LOOP, every)

@@ -22,7 +22,7 @@ from tests.hub.cli.test_demo import demo
 from tests.hub.served import free_port
 from tests.hub.web.guests import Guest
 from tests.media.devices import until
-from tests.media.machines import a_machine
+from tests.media.machines import a_machine, allow_devices, glance
 from tests.pace import PATIENCE, PATIENCE_MS
 
 if TYPE_CHECKING:
@@ -37,8 +37,9 @@ pytestmark = [pytest.mark.timeout(240), pytest.mark.heavy, pytest.mark.usefixtur
 HOME, ROOM = f"person/{cast.FIGURE_AT_HOME}", f"room/{cast.FIGURES_ROOM}"
 ALL = {HOME, ROOM, "room/hall"}
 Links = dict[str, str]
-MOVES = """() => [...document.querySelectorAll("video")].some(
-  (one) => one.videoWidth === 960 && one.getVideoPlaybackQuality().totalVideoFrames > 25)"""
+FRAMES = """Math.max(0, ...[...document.querySelectorAll("video")]
+  .filter((one) => one.videoWidth === 960 && one.checkVisibility())
+  .map((one) => one.getVideoPlaybackQuality().totalVideoFrames))"""
 
 
 @pytest.fixture
@@ -71,6 +72,21 @@ async def visit(machine: Machine, link: str, size: tuple[int, int] = (1366, 768)
     return page
 
 
+async def enter(page: Page) -> None:
+    """Come in from home, or from a room, with microphone and camera."""
+    await allow_devices(page)
+    await page.click("[data-act=join]")
+
+
+async def moves(page: Page) -> None:
+    """Wait until a page shows a made-up camera large, picture after picture."""
+    counts: set[int] = set()
+    async with asyncio.timeout(PATIENCE):
+        while len(counts) < 5:
+            counts.add(await glance(page, FRAMES))
+            await asyncio.sleep(0.1)
+
+
 async def sending(desk: MediaScreen, parties: set[str]) -> None:
     await until(lambda: set(desk.told.get("link", {}).get("connected", ())) == parties)
 
@@ -97,8 +113,8 @@ async def test_the_wall_shows_and_plays_them_at_once_after_a_break_and_in_the_ne
 ) -> None:
     async with a_machine() as machine, desk_of(links["chair"]) as desk:
         wall = await visit(machine, links["wall"], (1920, 1080))
-        await wall.wait_for_function(MOVES)
-        await machine.card.sounds()
+        await moves(wall)
+        assert await machine.card.sounds()
         await hall_hears(desk, HOME)
         await desk.ask(SuspendSitting(sitting="B5"))
         await desk.ask(ResumeSitting(sitting="B5"))
@@ -107,6 +123,21 @@ async def test_the_wall_shows_and_plays_them_at_once_after_a_break_and_in_the_ne
         await next_sitting(desk)
         await desk.ask(GiveFloorTo(person=cast.FIGURE_AT_HOME))
         await hall_hears(desk, HOME)
+
+
+@pytest.mark.browser
+@pytest.mark.parametrize("role", ["home", "operator", "observer"])
+async def test_a_visitor_far_away_sees_and_hears_the_speaker_and_then_the_hall(
+    links: Links, role: str
+) -> None:
+    async with a_machine(camera=True) as machine, desk_of(links["chair"]) as desk:
+        page = await visit(machine, links[role])
+        await enter(page)
+        await moves(page)
+        assert await machine.card.sounds()
+        await desk.ask(GiveFloor(request=desk.parts["floor"]["order"][1]))
+        await page.get_by_text("Trịnh Công Hậu").first.wait_for()
+        await moves(page)
 
 
 async def test_made_up_cameras_give_way_to_a_real_one_and_to_the_switch(links: Links) -> None:
