@@ -58,6 +58,7 @@ class Making:
         self._recorded = recorded_in(folder)
         self._problems = list(self._recorded.problems)
         self._films: dict[Film, str] = {}  # and whose they are
+        self._made: list[tuple[Wanted, Made]] = []
         self._joined: list[str] = []
         self._gains: dict[str, list[float]] = {}
         self._done = 0
@@ -71,16 +72,18 @@ class Making:
         """Make everything that is not there yet; what can't be made is named."""
         with self._desk.locked():
             self._desk.write(PLAN, self._plan)
-            for film in self._recorded.films:
-                self._tell(Step.CUTTING)
-                self._film(film.file, film.began, film.whose)
             for wanted in self._of(Subject.SPEECH):
                 self._tell(Step.CUTTING)
                 self._clip(wanted, self._recorded.spells)
+            for film in self._recorded.films:
+                self._tell(Step.CUTTING)
+                self._film(film.file, film.began, film.whose)
+            self._join_made()
             floor = self._floor()
             for wanted in self._of(Subject.VOTE):
                 self._tell(Step.VOTES)
                 self._clip(wanted, (floor,) if floor else ())
+            self._join_made()
             return self._tell(Step.DONE, floor.span if floor else None)
 
     def _of(self, subject: Subject) -> Iterator[Wanted]:
@@ -110,8 +113,13 @@ class Making:
         if made.voice:
             self._gains.setdefault(made.voice, []).append(made.gain)
         self._problems += [Problem(wanted.id, why) for why in made.problems]
-        self._join(wanted, made)
+        self._made.append((wanted, made))
         self._done += 1
+
+    def _join_made(self) -> None:
+        """Join the films of the clips made so far: their sound is not to wait for that."""
+        while self._made:
+            self._join(*self._made.pop(0))
 
     def _join(self, wanted: Wanted, made: Made) -> None:
         """Give a clip of the hall a film of its own, unless a recorded one has all of it."""

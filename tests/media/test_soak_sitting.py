@@ -122,7 +122,8 @@ async def held_by(page: Page) -> dict[str, float]:
 @pytest.mark.timeout(MINUTES * 60 + 900)
 async def test_three_hours_of_a_hybrid_sitting_leave_nothing_behind(tmp_path: Path) -> None:
     in_browser, *others = far_places(HOMES, ROOMS)
-    async with a_hall(tmp_path) as hall, a_machine(camera=True) as pc, AsyncExitStack() as stack:
+    opening = a_hall(tmp_path, NGHITRUONG_LANGUAGE="vi")
+    async with opening as hall, a_machine(camera=True) as pc, AsyncExitStack() as stack:
         await convene(hall, [in_browser, *others])
         desk = await hall.screen(CHAIR, "desk")
         await reached(desk)

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 
 import pytest
 
+from hub.catalogue import text
 from hub.demo import cast
 from hub.demo.afar.camera import Camera
 from hub.demo.afar.reels import reels_of
@@ -23,6 +24,7 @@ from tests.hub.served import free_port
 from tests.hub.web.guests import Guest
 from tests.media.devices import until
 from tests.media.machines import a_machine, allow_devices, glance
+from tests.media.test_afar import entered, picture
 from tests.pace import PATIENCE, PATIENCE_MS
 
 if TYPE_CHECKING:
@@ -75,7 +77,7 @@ async def visit(machine: Machine, link: str, size: tuple[int, int] = (1366, 768)
 async def enter(page: Page) -> None:
     """Come in from home, or from a room, with microphone and camera."""
     await allow_devices(page)
-    await page.click("[data-act=join]")
+    await entered(page)
 
 
 async def moves(page: Page) -> None:
@@ -116,6 +118,7 @@ async def test_the_wall_shows_and_plays_them_at_once_after_a_break_and_in_the_ne
         await moves(wall)
         assert await machine.card.sounds()
         await hall_hears(desk, HOME)
+        await picture(wall, "demo-wall")
         await desk.ask(SuspendSitting(sitting="B5"))
         await desk.ask(ResumeSitting(sitting="B5"))
         await desk.ask(GiveFloor(request=desk.parts["floor"]["order"][0]))
@@ -132,12 +135,18 @@ async def test_a_visitor_far_away_sees_and_hears_the_speaker_and_then_the_hall(
 ) -> None:
     async with a_machine(camera=True) as machine, desk_of(links["chair"]) as desk:
         page = await visit(machine, links[role])
-        await enter(page)
+        if role == "observer":
+            await page.get_by_role("button", name=text("vi", "tablet.afar.watch")).click()
+        else:
+            await enter(page)
         await moves(page)
         assert await machine.card.sounds()
+        await picture(page, f"demo-{role}")
         await desk.ask(GiveFloor(request=desk.parts["floor"]["order"][1]))
         await page.get_by_text("Trịnh Công Hậu").first.wait_for()
         await moves(page)
+        assert await machine.card.sounds()
+        await picture(page, f"demo-{role}-hall")
 
 
 async def test_made_up_cameras_give_way_to_a_real_one_and_to_the_switch(links: Links) -> None:

@@ -87,7 +87,8 @@ def test_any_speech_is_heard_and_seen_again_on_every_screen(
         page.goto(f"{B1}?play={second}")
         look_at(page, f"recordings-{'-'.join(look)}")
         plays(page, first)
-        assert shown_from(page) == pytest.approx(6.0)
+        assert shown_from(page) == 0  # the recorded film ends in this speech, so it has its own
+    assert page.evaluate("document.querySelector('video').duration") == pytest.approx(4, abs=0.1)
         page.goto(f"{B1[:-1]}2")
         look_at(page, f"recordings-none-{'-'.join(look)}")
         assert complaints == []
