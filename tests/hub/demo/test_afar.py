@@ -70,7 +70,6 @@ async def visit(machine: Machine, link: str, size: tuple[int, int] = (1366, 768)
     page = await machine.browser.new_page(viewport={"width": size[0], "height": size[1]})
     page.set_default_timeout(PATIENCE_MS)
     await page.goto(link)
-    await page.click("form[action='/in'] button")
     return page
 
 
@@ -115,7 +114,9 @@ async def test_the_wall_shows_and_plays_them_at_once_after_a_break_and_in_the_ne
 ) -> None:
     async with a_machine() as machine, desk_of(links["chair"]) as desk:
         wall = await visit(machine, links["wall"], (1920, 1080))
+        await wall.wait_for_url("**/display*")
         await moves(wall)
+        await wall.mouse.click(9, 9)
         assert await machine.card.sounds()
         await hall_hears(desk, HOME)
         await picture(wall, "demo-wall")
@@ -135,6 +136,7 @@ async def test_a_visitor_far_away_sees_and_hears_the_speaker_and_then_the_hall(
 ) -> None:
     async with a_machine(camera=True) as machine, desk_of(links["chair"]) as desk:
         page = await visit(machine, links[role])
+        await page.click("form[action='/in'] button")
         if role == "observer":
             await page.get_by_role("button", name=text("vi", "tablet.afar.watch")).click()
         else:

@@ -88,7 +88,10 @@ def test_any_speech_is_heard_and_seen_again_on_every_screen(
         look_at(page, f"recordings-{'-'.join(look)}")
         plays(page, first)
         assert shown_from(page) == 0  # the recorded film ends in this speech, so it has its own
-    assert page.evaluate("document.querySelector('video').duration") == pytest.approx(4, abs=0.1)
+        length = page.evaluate("document.querySelector('video').duration")
+        assert length == pytest.approx(3, abs=0.1)
+        page.goto(f"{B1}?play={first}")
+        assert shown_from(page) == pytest.approx(1.0)
         page.goto(f"{B1[:-1]}2")
         look_at(page, f"recordings-none-{'-'.join(look)}")
         assert complaints == []
