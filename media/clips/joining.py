@@ -96,29 +96,34 @@ def _shots(folder: Path, pieces: Sequence[Piece], length: int, dark: bytes) -> I
     """Yield the pictures in the clip's time; dark ones where there are none, or players stall."""
     due = 0
     for piece in pieces:
-        with opened(folder / piece.spell.file) as source:
-            for count, shot in enumerate(_cut(source, piece)):
-                if not count:
-                    yield from (Shot(at, dark) for at in range(due, shot.at, HELD))
-                yield shot
-                due = shot.at + HELD
+        for count, shot in enumerate(_cut(folder, piece)):
+            if not count:
+                yield from (Shot(at, dark) for at in range(due, shot.at, HELD))
+            yield shot
+            due = shot.at + HELD
     yield from (Shot(at, dark) for at in range(due, length, HELD))
 
 
-def _cut(source: InputContainer, piece: Piece) -> Iterator[Shot]:
-    """Yield a piece's pictures, the first a key frame; a broken one costs itself."""
+def _cut(folder: Path, piece: Piece) -> Iterator[Shot]:
+    """Yield a piece's pictures, the first a key frame."""
     encoder, copying = None, False
-    for since, packet in _leading_to(source, piece):
-        copying = copying or (since >= 0 and packet.is_keyframe)
-        if copying:
-            yield Shot(piece.at + since, bytes(packet))
-            continue
-        with suppress(av.error.FFmpegError):
-            for frame in packet.decode():
-                if since >= 0:
-                    at = piece.at + (since if encoder else 0)
-                    encoder = encoder or PictureEncoder((frame.width, frame.height))
-                    yield Shot(at, encoder.encode(frame))
+    with opened(folder / piece.spell.file) as source:
+        for since, packet in _leading_to(source, piece):
+            copying = copying or (since >= 0 and packet.is_keyframe)
+            frame = None if copying else _decoded(packet)
+            if copying:
+                yield Shot(piece.at + since, bytes(packet))
+            if frame is not None and since >= 0:
+                at = piece.at + (since if encoder else 0)
+                encoder = encoder or PictureEncoder((frame.width, frame.height))
+                yield Shot(at, encoder.encode(frame))
+
+
+def _decoded(packet: Any) -> av.VideoFrame | None:
+    """Return a packet's picture; a broken one costs only itself."""
+    with suppress(av.error.FFmpegError):
+        return next(iter(packet.decode()), None)
+    return None
 
 
 def _leading_to(source: InputContainer, piece: Piece) -> Iterator[tuple[int, Any]]:
