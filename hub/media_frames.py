@@ -42,7 +42,8 @@ class Subscribe(FromScreen, frozen=True, tag="subscribe"):
     Its sections are, in this order, so many places on the stage (a picture and a voice each), so
     many other voices, so many small pictures, and one for a screen that somebody shares. In the
     hall no voices are offered: people there hear with their ears. Said again for the same `tab`,
-    another way to the device is taken.
+    another way to the device is taken. With `door`, whoever may let people in gets the small
+    pictures of those who wait, as named by `look`, and nothing else.
     """
 
     id: CommandId
@@ -51,6 +52,7 @@ class Subscribe(FromScreen, frozen=True, tag="subscribe"):
     voices: Annotated[int, Meta(ge=0, le=MOST_VOICES)] = 4
     faces: Annotated[int, Meta(ge=0, le=MOST_FACES)] = 0
     screen: Annotated[int, Meta(ge=0, le=1)] = 0
+    door: bool = False
 
 
 class Answer(FromScreen, frozen=True, tag="answer"):
@@ -100,13 +102,17 @@ class Turned(FromHub, frozen=True, tag="turned"):
 
 
 class Slots(FromHub, frozen=True, tag="slots"):
-    """Whom each place of this screen shows from now on; an empty text is nobody."""
+    """Whom each place of this screen shows from now on; an empty text is nobody.
+
+    `gallery` is everybody whose small picture it may ask for with `look`, the rooms first.
+    """
 
     tab: str
     stage: tuple[str, ...]
     voices: tuple[str, ...]
     faces: tuple[str, ...]
     screen: tuple[str, ...] = ()
+    gallery: tuple[str, ...] = ()
 
 
 class Staged(FromHub, frozen=True, tag="staged"):
@@ -153,6 +159,7 @@ class Link(FromHub, frozen=True, tag="link"):
     `nothing` while neither sound nor picture comes in, `soundless` while only a picture does.
     Of `frozen` nothing has come for three seconds, of `sound_only` no picture. `port_taken` is the
     UDP port that another program has, so that sound and picture can't begin.
+    `listening` are those who take part, or ask to, and send nothing.
     """
 
     in_force: int
@@ -165,12 +172,17 @@ class Link(FromHub, frozen=True, tag="link"):
     frozen: tuple[str, ...] = ()
     sound_only: tuple[str, ...] = ()
     port_taken: int = 0
+    listening: tuple[str, ...] = ()
 
 
 class Saw(FromScreen, frozen=True, tag="saw"):
-    """Say, as somebody who may let people in, whose names at the door stand on a visible desk."""
+    """Say, as somebody who may let people in, whose names at the door stand on a visible desk.
+
+    With `refer` they are left to the secretariat instead, whose desks ring again.
+    """
 
     parties: Annotated[tuple[PartyKey, ...], Meta(max_length=MOST_AT_ONCE)]
+    refer: bool = False
 
 
 class SeenShape(Struct, frozen=True, kw_only=True):
@@ -182,11 +194,15 @@ class SeenShape(Struct, frozen=True, kw_only=True):
 
 
 class WaitShape(Struct, frozen=True, kw_only=True, omit_defaults=True):
-    """Since when somebody waits at the door; whoever `listens` has no microphone."""
+    """Since when somebody waits at the door; whoever `listens` has no microphone.
+
+    `referred` is when they were last left to the secretariat.
+    """
 
     since: int
     seen: SeenShape | None = None
     listens: bool = False
+    referred: int = 0
 
 
 class Door(FromHub, frozen=True, tag="door"):

@@ -31,7 +31,18 @@ if TYPE_CHECKING:
     from tests.hub.served import Told
 
 __all__ = ["TurnedAway"]
-KEPT = {"slots", "levels", "link", "parted", "staged", "recording", "audibility", "reminded"}
+KEPT = {
+    "slots",
+    "levels",
+    "link",
+    "parted",
+    "staged",
+    "recording",
+    "audibility",
+    "reminded",
+    "door",
+    "at_door",
+}
 
 
 class HybridScreen(MediaScreen):
