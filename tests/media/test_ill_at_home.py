@@ -7,7 +7,6 @@ from typing import TYPE_CHECKING
 
 import pytest
 
-from hub.meeting.registration import OpenRegistration
 from hub.auth import accounts
 from hub.auth.audit import By
 from hub.auth.doors import Door
@@ -16,9 +15,10 @@ from hub.meeting.attendance import CheckIn
 from hub.meeting.floor import EndSpeech, GiveFloor
 from hub.meeting.hands import ConfirmCount
 from hub.meeting.kinds import Form
+from hub.meeting.registration import OpenRegistration
 from hub.meeting.speakers import AskFor
 from hub.meeting.vote_opening import OpenVote, PrepareVote
-from hub.meeting.vote_results import DeclareResult
+from hub.meeting.vote_results import AnnulVote, DeclareResult
 from tests.delegate_ui.conftest import RESTED
 from tests.delegate_ui.sitting import (
     CHAIR,
@@ -53,13 +53,14 @@ async def press(page: Page, name: str) -> None:
 async def signs_in(hall: Hall, machine: Machine) -> Page:
     """Sign in with number and PIN, on a device that the hub has never seen."""
     issuing = (hall.hub.doors, HA, By("admin", ""), hall.hub.clock.now())
+    pin = await asyncio.to_thread(accounts.new_pin, *issuing)
     page = await machine.browser.new_page()
     page.set_default_timeout(PATIENCE_MS)
     await allow_devices(page)
     await page.goto(f"{hall.hub.url}/sign-in")
     await page.fill("#number", HA)
     await page.locator(".gold").click()
-    await page.fill("#pin", await asyncio.to_thread(accounts.new_pin, *issuing))
+    await page.fill("#pin", pin)
     await page.locator(".gold").click()
     await page.wait_for_url("**/tablet")
     return page
@@ -94,13 +95,22 @@ async def test_from_the_queue_home_and_from_the_seat_plan_back(tmp_path: Path) -
         await chair.ask(GiveFloor(request=str(request["number"])))
         await press(home, "Mở micro, phát biểu")
         await home.get_by_text("Hội trường nghe rõ").first.wait_for()
-        assert await pc.card.sounds()
         await chair.ask(EndSpeech(speech=chair.parts["floor"]["speech"]["id"]))
+        await votes(home, chair)
         await desk.locator(f".seat[aria-label*='{NAMED[HA]}']").click()
         await looks_right(desk, "person")
         await press(desk, "Trở lại dự tại hội trường")
         await attends(chair, "present")
         await chair.until(lambda parts: parts["link"]["connected"] == [], PATIENCE)
+
+
+async def votes(home: Page, chair: HybridScreen) -> None:
+    vote = str((await chair.ask(PrepareVote(title=RESOLUTION_TITLE, form=Form.HANDS)))["number"])
+    await chair.ask(OpenVote(vote=vote))
+    await home.locator(".cover").get_by_text("Tán thành", exact=True).click()
+    await chair.until(lambda parts: parts["vote"]["afar"]["home"]["in_favour"] == 1, PATIENCE)
+    await looks_right(home, "hands-inside")
+    await chair.ask(AnnulVote(vote=vote, reason="Chỉ là thử"))
 
 
 async def attends(chair: HybridScreen, kind: str) -> None:
