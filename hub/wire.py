@@ -83,9 +83,13 @@ class Patch(FromHub, frozen=True, tag="patch"):
 
 
 class Presence(FromHub, frozen=True, tag="presence"):
-    """Every screen the hub knows of, for desk and technician; the newest replaces, none is kept."""
+    """Every screen the hub knows of, for desk and technician; the newest replaces, none is kept.
+
+    `lost` says whose tablet was there and has been gone for more than a moment, and since when.
+    """
 
     screens: dict[str, ScreenShape]
+    lost: dict[str, int] = {}
 
 
 class Beat(FromHub, frozen=True, tag="beat"):

@@ -6,7 +6,6 @@ import type { Live } from "../../hub/client/live.ts";
 import { type Command, type RefusalReason, PART_NAMES } from "../../hub/client/protocol.ts";
 import { setting } from "../../hub/client/storage.ts";
 import type { Doing, Opened } from "./asking.ts";
-import { NOBODY_SEEN, look, lostFor } from "./devices.ts";
 import { type Facts, type Shown, SECOND } from "./facts.ts";
 import { type Feed, createFeed } from "./feed.ts";
 import { type Phase, phaseOf } from "./phase.ts";
@@ -62,17 +61,11 @@ const ANSWER_MS = 15_000;
 
 function factsOf(live: Live, passedOver: ReadonlySignal<ReadonlySet<string>>): ReadonlySignal<Facts> {
   const second = computed(() => Math.floor(live.now.value / SECOND) * SECOND);
-  const seen = signal(NOBODY_SEEN);
-  effect(() => {
-    const screens = live.presence.value;
-    // Nothing is known of anybody while this desk itself is cut off.
-    if (live.link.value.open) seen.value = look(seen.peek(), screens, live.hubNow());
-  });
   const shown = computed(() => Object.fromEntries(PART_NAMES.map((name) => [name, live.parts[name].value])) as Shown);
   return computed(() => ({
     ...shown.value,
     screens: live.presence.value,
-    lost: lostFor(seen.value.lost, second.value),
+    lost: live.lost.value,
     now: second.value,
     fresh: isFresh(live.link.value),
     rests: restsFor(live.link.value),

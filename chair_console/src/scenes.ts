@@ -16,7 +16,8 @@ const RUNNING: ReadonlySet<string | undefined> = new Set(["open", "counting", "c
 export function scenes(f: Facts): readonly Offer[] {
   const stage = f.vote?.stage;
   const questioned = f.questioning?.respondent !== undefined ? (["questioning"] as const) : [];
-  return [...ALWAYS, ...questioned, ...(RUNNING.has(stage) ? ["vote" as const] : []), ...(stage === "declared" ? ["result" as const] : []), ...LAST];
+  const afar = Object.values(f.session?.rooms ?? {}).some(({ kind }) => kind === "remote") ? (["gallery"] as const) : [];
+  return [...ALWAYS, ...questioned, ...(RUNNING.has(stage) ? ["vote" as const] : []), ...(stage === "declared" ? ["result" as const] : []), ...LAST, ...afar];
 }
 
 /** What happens by itself, most pressing first, as the hub decides it too. */

@@ -65,12 +65,8 @@ class Roll:
         self._rank = {who: rank for rank, who in enumerate(listed)}
 
     def in_order(self, devices: Iterable[Device]) -> list[Device]:
-        """Return all devices, the wrong first; lost by one hub, alive on another is not lost."""
-        known = list(devices)
-        if any(one.state == "lost" for one in known):
-            there = {Place(one.kind, one.person) for one in known if one.state != "lost"}
-            known = [one for one in known if one.state != "lost" or _place(one) not in there]
-        return sorted(known, key=self._worst_first)
+        """Return all devices, the wrong first."""
+        return sorted(agreed(devices), key=self._worst_first)
 
     def _worst_first(self, one: Device) -> tuple[int, int, int, str, str]:
         place = self._rank.get(one.person, len(self._rank))
@@ -79,6 +75,18 @@ class Roll:
 
 def _place(one: Device) -> Place:
     return Place(one.kind, one.person)
+
+
+def agreed(devices: Iterable[Device]) -> list[Device]:
+    """Return what all hubs say together: alive at one is not lost, lost by several is lost once."""
+    known = list(devices)
+    alive = [one for one in known if one.state != "lost"]
+    if len(alive) == len(known):
+        return alive
+    there = set(map(_place, alive))
+    gone = (one for one in known if _place(one) not in there)
+    earliest_last = sorted(gone, key=lambda one: (one.since, one.hub), reverse=True)
+    return [*alive, *{_place(one): one for one in earliest_last}.values()]
 
 
 NOBODY = Roll({})
@@ -147,6 +155,18 @@ class Missing:
             hub=hub,
             address=address,
         )
+
+    def inherit(self, devices: Iterable[Device], at: int) -> None:
+        """Miss the screens of a hub that was last heard at this time."""
+        for one in devices:
+            self.miss(_place(one), one.address, one.hub, one.since if one.state == "lost" else at)
+
+    def found(self, devices: Iterable[Device], at: int) -> None:
+        """Forget those that another hub had before it at this time: they are its to miss."""
+        for one in devices if self._gone else ():
+            gone = self._gone.get(_place(one))
+            if gone and gone.since < at and one.state != "lost":
+                del self._gone[_place(one)]
 
     def look(self, screens: Iterable[Screen], now: int) -> None:
         """Forget those that are back, and those gone for too long."""

@@ -49,6 +49,7 @@ class Presence:
         self._links: dict[str, bool] = {}  # every screen here, and whether it is live
         self._said_at = 0.0
         self._others: dict[str, Said] = {}
+        self._lost: dict[str, int] = {}
         self._changed = False
 
     async def tell(self) -> None:
@@ -62,7 +63,14 @@ class Presence:
         screens = self._here()
         for said in self._others.values():
             screens |= said.screens
-        return wire.frame(wire.encode(wire.Presence(screens=screens)))
+        back = {one.person for one in self._audience.screens if one.kind == "tablet"}
+        lost = {who: since for who, since in self._lost.items() if who not in back}
+        return wire.frame(wire.encode(wire.Presence(screens=screens, lost=lost)))
+
+    def miss(self, lost: dict[str, int]) -> None:
+        """Take in whose tablets are lost, and since when."""
+        self._changed = self._changed or lost != self._lost
+        self._lost = lost
 
     def _look(self, now: float) -> None:
         links = {screen.key: screen.live for screen in self._audience.screens}

@@ -19,7 +19,8 @@ from msgspec import Struct
 from msgspec.structs import replace
 from sqlalchemy.exc import SQLAlchemyError
 
-from hub.app.devices import NOBODY, Device, Missing, Moment, Roll, device
+from hub.app.devices import NOBODY, Device, Moment, Roll, device
+from hub.app.losses import SILENT, Losses
 from hub.auth import pairing
 from hub.auth.backups import Backups, last_backup
 from hub.bus import Topic
@@ -39,7 +40,6 @@ log = logging.getLogger(__name__)
 LOOK_SECONDS, FEEL_SECONDS = 1.0, 0.25
 KEPT = 600  # ten minutes
 FRESH = SECOND // 2
-SILENT = 3 * SECOND  # another hub that has not reported for so long is not live
 FORGOTTEN = KEPT * SECOND
 SLOW_COMMIT_MS, SLOW_LOOP_MS = 500.0, 250.0
 NAMES_SECONDS = 5.0
@@ -88,8 +88,7 @@ class Watch:
         self.hub = house.settings.hub
         self.since = house.clock.now()
         self._looks: dict[str, deque[Look]] = {}
-        self._reports: dict[str, Report] = {}  # of other hubs
-        self._missing: dict[int, Missing] = {}
+        self._losses = Losses()
         self._displays: dict[str, str] = {}
         self._listed: tuple[object, object] = (None, None)
         self._roll = NOBODY
@@ -113,7 +112,7 @@ class Watch:
     def hear(self, report: Report) -> None:
         """Take in what another hub tells of itself."""
         now = self._house.clock.now()
-        self._reports[report.look.hub] = report
+        self._losses.hear(report)
         self._looks = {hub: kept for hub, kept in self._looks.items() if _lately(kept, now)}
         self._keep(report.look)
         self._seen = 0, []
@@ -121,11 +120,11 @@ class Watch:
     def left(self, number: int, screen: Screen) -> None:
         """Hear that the socket of a session's screen has closed."""
         now = self._house.clock.now()
-        self._missing.setdefault(number, Missing()).left(screen, self.hub, now)
+        self._losses.missing[number].left(screen, self.hub, now)
 
     def expect(self, number: int, screens: Mapping[Place, str]) -> None:
         """Miss these screens, last known at these addresses, until they have come."""
-        missing = self._missing.setdefault(number, Missing())
+        missing = self._losses.missing[number]
         for place, address in screens.items():
             missing.miss(place, address, self.hub, self._house.clock.now())
 
@@ -152,9 +151,7 @@ class Watch:
         roll = self._roll_of(current.keeper.meeting)
         others = [
             replace(one, name=roll.names.get(one.person, ""))
-            for report in self._reports.values()
-            if report.session == current.keeper.number and now - report.look.at < SILENT
-            for one in report.devices
+            for one in self._losses.elsewhere(current.keeper.number, now)
         ]
         self._seen = now, roll.in_order([*self._own(roll), *others])
         return self._seen[1]
@@ -170,9 +167,7 @@ class Watch:
     def look(self) -> None:
         """Keep how the hub does at this moment."""
         now = self._house.clock.now()
-        for number, missing in self._missing.items():
-            live = self._house.meetings.get(number)
-            missing.look(live.audience.screens if live else (), now)
+        self._losses.look(self._house.meetings, now, hearing=self._house.bus.carries)
         figures = self._figures
         fanout = [_ms(buckets.take_largest()) for buckets in figures.fanout.values()]
         look = Look(
@@ -210,7 +205,7 @@ class Watch:
             return []
         hours = current.keeper.meeting.hours
         moment = Moment(self._house.clock.now(), asyncio.get_running_loop().time(), hours)
-        missing = self._missing.get(current.keeper.number, Missing())
+        missing = self._losses.missing[current.keeper.number]
         here = (device(screen, self.hub, moment, roll) for screen in current.audience.screens)
         return [*here, *missing.devices(moment.now, roll)]
 

@@ -29,6 +29,7 @@ export interface Live {
   /** What the eyes in front of this screen may see; a part with nothing to show is undefined. */
   readonly parts: PartSignals;
   readonly presence: ReadonlySignal<Presence["screens"]>;
+  readonly lost: ReadonlySignal<NonNullable<Presence["lost"]>>;
   readonly link: ReadonlySignal<Link>;
   /** Open, and a word heard within the last five seconds. */
   fresh(): boolean;
@@ -180,6 +181,7 @@ export function startLive(options: Options = pageOptions()): Live {
   return {
     parts: store.parts,
     presence: store.presence,
+    lost: store.lost,
     link: connection.link,
     fresh,
     now: clock.now,

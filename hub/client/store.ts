@@ -26,6 +26,8 @@ export interface Store {
   readonly parts: PartSignals;
   /** Every screen the hub knows of; only the desk and the technician are told. */
   readonly presence: ReadonlySignal<Presence["screens"]>;
+  /** Whose tablet is lost, and since when (µs). */
+  readonly lost: ReadonlySignal<NonNullable<Presence["lost"]>>;
   /** The number a part stands at: the snapshot's, or its last patch's. */
   numberOf(part: PartName): number;
   takeSnapshot(frame: Snapshot): void;
@@ -40,6 +42,7 @@ function shown(name: PartName, part: Json): unknown {
 
 export function createStore(): Store {
   const signals = new Map(PART_NAMES.map((name) => [name, signal<unknown>(undefined)]));
+  const lost = signal<NonNullable<Presence["lost"]>>({});
   const presence = signal<Presence["screens"]>({});
   let held = new Map<PartName, Held>();
   let number = -1;
@@ -47,6 +50,7 @@ export function createStore(): Store {
   return {
     parts: Object.fromEntries(signals) as unknown as PartSignals,
     presence,
+    lost,
     numberOf: (name) => at(name).number,
     takeSnapshot(frame) {
       number = frame.number;
@@ -74,6 +78,7 @@ export function createStore(): Store {
     },
     takePresence(frame) {
       presence.value = frame.screens;
+      lost.value = frame.lost ?? {};
     },
   };
 }

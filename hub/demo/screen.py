@@ -54,6 +54,7 @@ class SocketScreen:
         self.numbers: dict[str, int] = {}
         self.welcome: Json = {}
         self.beat: Json = {}
+        self.lost: dict[str, int] = {}
         self.gone: str | None = None
         self.superseded = False
         self.refreshes = 0
@@ -174,6 +175,7 @@ class SocketScreen:
                 self.beat = frame
             case "presence":
                 self.parts["presence"] = frame["screens"]
+                self.lost = frame.get("lost", {})
             case "gone":
                 self.gone = frame["reason"]
             case "superseded":

@@ -104,6 +104,7 @@ class SceneKind(StrEnum):
     SUMMARY = "summary"
     BREAK = "break"
     BLANK = "blank"
+    GALLERY = "gallery"
 
 
 class Form(StrEnum):

@@ -5,31 +5,36 @@ import type { JSX } from "preact";
 import { RecordingMark } from "../../hub/client/media/RecordingMark.tsx";
 import { NO_FILMS } from "../../hub/client/scenes/films.ts";
 import { Scene } from "../../hub/client/scenes/Scene.tsx";
+import { say } from "../../hub/client/scenes/words.ts";
 import type { Cameras } from "./cameras.tsx";
+import type { Loudspeaker } from "./loudspeaker.ts";
+import type { Warning } from "./sound.ts";
+import { Horn, SoundCheck } from "./SoundCheck.tsx";
 import type { Stage } from "./stage.ts";
 
 interface DisplayProps {
   stage: Stage; now: ReadonlySignal<number>; cameras: Cameras; recording: ReadonlySignal<boolean>;
+  loudspeaker: Loudspeaker; warning: ReadonlySignal<Warning>; room: ReadonlySignal<string>;
 }
 
-export function Display({ stage, now, cameras, recording }: DisplayProps): JSX.Element {
+export function Display({ stage, now, cameras, recording, loudspeaker, warning, room }: DisplayProps): JSX.Element {
   const layers = stage.layers.value;
   const films = cameras.films();
   return (
     <>
-      <div class="stage">
+      <div class={recording.value || warning.value === "mark" ? "stage marked" : "stage"}>
         {layers.map(({ id, key, picture }, place) => (
-          <div
-            key={id}
-            class={id === 0 ? "layer" : "layer coming"}
-            data-key={key}
-            aria-hidden={place < layers.length - 1}
-          >
-            <Scene picture={picture} now={now} films={place === layers.length - 1 ? films : NO_FILMS} />
+          <div key={id} class={id === 0 ? "layer" : "layer coming"} data-key={key} aria-hidden={place < layers.length - 1}>
+            {warning.value === "page"
+              ? <SoundCheck picture={picture} now={now} cameras={cameras} loudspeaker={loudspeaker} room={room.value} />
+              : <Scene picture={picture} now={now} films={place === layers.length - 1 ? films : NO_FILMS} />}
           </div>
         ))}
       </div>
-      <div class="recorded"><RecordingMark on={recording} /></div>
+      <div class="recorded">
+        <RecordingMark on={recording} />
+        {warning.value === "mark" && <p class="soundless" role="status"><Horn silent />{say("hall.no_sound")}</p>}
+      </div>
       <cameras.Behind />
     </>
   );

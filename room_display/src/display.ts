@@ -6,6 +6,7 @@ import type { Language } from "../../hub/client/format.ts";
 import type { Live } from "../../hub/client/live.ts";
 import { type Picture, drawn } from "../../hub/client/scenes/picture.ts";
 import type { Theme } from "../../hub/client/theme.ts";
+import { inSitting } from "./sound.ts";
 
 /** The address may say it (`?lang=en&theme=light`); otherwise the council's language, and dark. */
 export function languageOf(query: URLSearchParams, council: string): Language {
@@ -19,9 +20,12 @@ export function themeOf(query: URLSearchParams): Theme {
 
 const WATCHED: ReadonlySet<string> = new Set(["speaker", "vote", "result"]);
 
-/** Nobody looks away from a running clock or a fresh result: an upgrade waits until they are over. */
-export function mayReload(picture: Picture): boolean {
-  return !WATCHED.has(drawn(picture));
+/**
+ * Nobody looks away from a running clock or a fresh result: an upgrade waits until they are over. A wall that `plays`
+ * those afar waits for the end of the sitting, because its browser may ask for a touch again.
+ */
+export function mayReload(picture: Picture, plays = false): boolean {
+  return !WATCHED.has(drawn(picture)) && !(plays && inSitting(picture));
 }
 
 const AGAIN_MS = 30_000;

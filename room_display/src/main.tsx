@@ -1,4 +1,4 @@
-/** A display of the hall: no keys, no sound, no pointer; it shows what the meeting is at and looks after itself. */
+/** A display of the hall: it shows what the meeting is at, plays those afar and looks after itself. */
 
 import { computed } from "@preact/signals";
 import { render } from "preact";
@@ -11,10 +11,13 @@ import "../../hub/client/scenes/scenes.css";
 import { dress, theme } from "../../hub/client/theme.ts";
 import { keepAwake } from "../../hub/client/wake.ts";
 import { createCameras } from "./cameras.tsx";
+import { createWarning } from "./checking.ts";
 import { Display } from "./Display.tsx";
 import "../../hub/client/media/film.css";
 import "./display.css";
 import { followTheDoor, languageOf, mayReload, themeOf } from "./display.ts";
+import { createLoudspeaker } from "./loudspeaker.ts";
+import { needsSound } from "./sound.ts";
 import { createStage } from "./stage.ts";
 
 const SCENE_MS = 420;
@@ -26,12 +29,17 @@ const room = query.get("room");
 const live = startLive({
   ...pageOptions(),
   ...(room === null ? {} : { room }),
-  mayReload: () => mayReload(picture.peek()) && !stage.changing(),
+  mayReload: (): boolean => mayReload(picture.peek(), needed.peek() && loudspeaker.state.peek() !== "blocked") && !stage.changing(),
 });
 const picture = computed(() => pictureOf(live.parts, live.link));
 const calm = matchMedia("(prefers-reduced-motion: reduce)");
 const stage = createStage(picture, () => (calm.matches ? 0 : SCENE_MS));
+const cameras = createCameras(live, picture);
+const loudspeaker = createLoudspeaker(live.media, cameras);
+const ownRoom = computed(() => live.welcome.value?.room ?? "");
+const needed = computed(() => cameras.offered.value && needsSound(picture.value, ownRoom.value));
+const warning = createWarning(picture, needed, loudspeaker);
 followTheDoor(live);
 keepAwake();
 
-render(<Display stage={stage} now={live.now} cameras={createCameras(live)} recording={live.media.recording} />, document.getElementById("screen") ?? document.body);
+render(<Display stage={stage} now={live.now} cameras={cameras} loudspeaker={loudspeaker} warning={warning} room={ownRoom} recording={live.media.recording} />, document.getElementById("screen") ?? document.body);

@@ -1,7 +1,7 @@
 // Other acts, keys, devices, the agenda's places and lists at rest.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { NOBODY_SEEN, deviceLines, look, lostFor } from "../../chair_console/src/devices.ts";
+import { deviceLines } from "../../chair_console/src/devices.ts";
 import { itemActs } from "../../chair_console/src/item-acts.ts";
 import { type Pressed, keyAct } from "../../chair_console/src/keys.ts";
 import { firstInView, onto, shown, step } from "../../chair_console/src/programme.ts";
@@ -31,17 +31,6 @@ test("frequent acts have keys, and letters are inert while somebody types or has
 });
 
 const tablet = (person: string, link = "live") => ({ person, kind: "tablet", link, since: NINE });
-
-test("a tablet that was there and is gone is lost, one never seen is unknown", () => {
-  const first = look(NOBODY_SEEN, { a: tablet("A1"), b: tablet("A2") }, NINE);
-  assert.deepEqual(first.lost, {});
-  const second = look(first, { a: tablet("A1") }, NINE + SECOND);
-  assert.deepEqual(second.lost, { A2: NINE + SECOND });
-  assert.deepEqual(look(second, { a: tablet("A1") }, NINE + 9 * SECOND).lost, { A2: NINE + SECOND }, "since then");
-  assert.deepEqual(look(second, { a: tablet("A1"), c: tablet("A2") }, NINE + 9 * SECOND).lost, {});
-  assert.deepEqual(lostFor(second.lost, NINE + 2 * SECOND), {}, "a page that loads anew is no loss");
-  assert.deepEqual(lostFor(second.lost, NINE + 4 * SECOND), { A2: NINE + SECOND });
-});
 
 test("devices in trouble stand on top", () => {
   const lines = deviceLines({ a: tablet("A1"), b: tablet("A2", "slow"), w: { person: "W1", kind: "hall", link: "live", since: NINE } }, { A3: NINE });

@@ -69,3 +69,36 @@ async def test_a_killed_hub_is_seen_to_be_silent(hubs: list[Hub]) -> None:
     south.kill()
     now = await until(north, lambda now: now["now"] - now["looks"]["south"][-1]["at"] > 4_000_000)
     assert now["looks"]["north"][-1]["at"] > now["looks"]["south"][-1]["at"]
+
+
+async def all_miss(hubs: list[Hub], *people: str) -> None:
+    """See that a desk opened just now, and the technician's page, say the same at every hub."""
+    told = []
+    for hub in hubs:
+        async with hub.screen(CHAIR, "desk") as desk:
+            await desk.until(lambda parts: "presence" in parts and set(desk.lost) == set(people))
+            told.append(sorted(desk.lost.items()))
+        await until(hub, lambda now: lost_tablets(now) == told[0])
+    assert told == [told[0]] * len(hubs)
+
+
+def lost_tablets(now: dict[str, Any]) -> list[tuple[str, int]]:
+    rows = (row for row in now["devices"] if (row["kind"], row["state"]) == ("tablet", "lost"))
+    return sorted((row["person"], row["since"]) for row in rows)
+
+
+async def test_a_tablet_that_wanders_between_hubs_is_lost_once_for_all(hubs: list[Hub]) -> None:
+    for hub in hubs:
+        async with hub.screen("A7"):
+            await all_miss(hubs)
+        await all_miss(hubs, "A7")
+
+
+async def test_the_tablets_of_a_killed_hub_are_lost_until_they_come_back(hubs: list[Hub]) -> None:
+    north, south = hubs
+    async with south.screen("A7"), south.screen("A8"):
+        await until(north, lambda now: one(now, "A7") and one(now, "A8"))
+        south.kill()
+    await all_miss([north], "A7", "A8")
+    async with north.screen("A8"):
+        await all_miss([north], "A7")

@@ -2,7 +2,7 @@
 
 import { signal } from "@preact/signals";
 import type { JSX } from "preact";
-import type { Films } from "../scenes/films.ts";
+import { type Films, NO_FILMS } from "../scenes/films.ts";
 import type { Picture } from "../scenes/picture.ts";
 import { Preview } from "../scenes/Preview.tsx";
 import { Scene } from "../scenes/Scene.tsx";
@@ -50,8 +50,9 @@ const PICTURE: Picture = {
   scene: { kind: "speaker", follow: true, style: "bars", text: "", next_person: "E09" },
 };
 
-const ROOMS: Films["rooms"] = ["Kỳ Sơn", "Quỳ Hợp", "xã Đông Sơn - Thanh Chương"].map((name) => ({ key: name, name, film: <div class="camera film" /> }));
-const NONE = { of: () => undefined, screen: undefined, rooms: [] };
+const PLACES = ["Kỳ Sơn", "Quỳ Hợp", "xã Đông Sơn - Thanh Chương", "xã Đông Sơn Thượng", "Hòn Trầm", "Tương Dương"];
+const TILES: Films["tiles"] = PLACES.map((name, at) => ({ key: `room/${at}`, name, speaks: at === 1, film: at === 4 ? undefined : <div class="camera film" /> }));
+const ROOMS = TILES.slice(0, 3);
 const HOLDER = "Sở Nông nghiệp và Môi trường tỉnh Nghệ\u00a0An";
 
 const ASKED: Picture = {
@@ -67,20 +68,24 @@ const ASKED: Picture = {
   scene: PICTURE.scene && { ...PICTURE.scene, kind: "questioning" },
 };
 
-const FILMED: Readonly<Record<Alone, Films>> = {
-  preview: NONE,
-  camera: { ...NONE, of: () => <div class="camera" /> },
-  rooms: { ...NONE, rooms: ROOMS },
-  screen: { of: () => <div class="camera film" />, screen: <div class="slide" />, rooms: ROOMS },
-  pair: { ...NONE, of: () => <div class="camera" />, rooms: ROOMS.slice(0, 1) },
-};
+const FILMED = {
+  preview: [PICTURE, NO_FILMS],
+  camera: [PICTURE, { ...NO_FILMS, of: () => <div class="camera" /> }],
+  rooms: [PICTURE, { ...NO_FILMS, tiles: ROOMS }],
+  screen: [PICTURE, { of: () => <div class="camera film" />, screen: <div class="slide" />, tiles: ROOMS }],
+  pair: [ASKED, { ...NO_FILMS, of: () => <div class="camera" />, tiles: ROOMS.slice(0, 1) }],
+  asker: [ASKED, { ...NO_FILMS, of: (person) => (person === "D05" ? <div class="camera" /> : undefined) }],
+  slides: [ASKED, { ...NO_FILMS, screen: <div class="slide" /> }],
+  tiles: [{ ...PICTURE, scene: PICTURE.scene && { ...PICTURE.scene, kind: "gallery" } }, { ...NO_FILMS, tiles: TILES }],
+} satisfies Record<string, [Picture, Films]>;
 
-export type Alone = "camera" | "preview" | "rooms" | "screen" | "pair";
-export const ALONE: ReadonlySet<string> = new Set(["camera", "preview", "rooms", "screen", "pair"]);
+export type Alone = keyof typeof FILMED;
+export const ALONE: ReadonlySet<string> = new Set(Object.keys(FILMED));
 
 export function SceneAlone({ state }: { state: Alone }): JSX.Element {
   if (state === "preview") {
     return <main class="page"><div class="narrow"><Preview picture={PICTURE} now={now} label="Hội trường" /></div></main>;
   }
-  return <Scene picture={state === "pair" ? ASKED : PICTURE} now={now} films={FILMED[state]} />;
+  const [picture, films] = FILMED[state];
+  return <Scene picture={picture} now={now} films={films} />;
 }

@@ -15,8 +15,13 @@ export function playSoon(player: HTMLMediaElement): void {
     // Anything else says that another source has taken this one's place.
     if (!(failure instanceof DOMException) || failure.name !== "NotAllowedError") return;
     refused.value = [...refused.peek(), player];
-    for (const touch of TOUCHES) addEventListener(touch, again, true);
+    onTouch(again);
   });
+}
+
+/** Calls back within every touch or key by which a browser may allow sound. */
+export function onTouch(told: () => void): void {
+  for (const touch of TOUCHES) addEventListener(touch, told, true);
 }
 
 export function forget(player: HTMLMediaElement): void {

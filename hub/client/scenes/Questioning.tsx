@@ -1,18 +1,16 @@
 /** Who asks whom about what: the asker on the left, who answers on the right, the clock between them. */
 
-import type { ComponentChildren, JSX } from "preact";
+import type { JSX } from "preact";
 import { text } from "../catalogue.ts";
 import { speechLeft } from "../figures.ts";
 import { DrumClock } from "../parts/DrumClock.tsx";
-import { CombLine, Icon } from "../parts/Icon.tsx";
+import { Icon } from "../parts/Icon.tsx";
 import type { QuestionShape } from "../protocol.ts";
 import { heard, nextToAnswer, nextToAsk, roundOf, topicOf } from "../questioning.ts";
 import { belonging, nameOf } from "./facts.ts";
 import { type Films, NO_FILMS } from "./films.ts";
-import { useFit } from "./fit.ts";
 import type { Picture } from "./picture.ts";
-import { Rooms } from "./Rooms.tsx";
-import { Plates } from "./Speaker.tsx";
+import { Speaker } from "./Speaker.tsx";
 import { unbroken } from "./unbroken.ts";
 import { type SceneProps, Wall } from "./Wall.tsx";
 import { say } from "./words.ts";
@@ -37,13 +35,13 @@ export function Questioning({ picture, now, films = NO_FILMS }: SceneProps & { f
   const answers = speech?.kind === "answer" ? speech.person : (question?.to ?? questioning?.respondent);
   const asks = speech !== undefined && speech.kind !== "answer";
   const anew = speech?.kind === "follow_up" || question?.stage === "follow_up";
-  const seen = [asker, answers].flatMap((person) => films.of(person ?? "") ?? []);
-  if (seen.length > 0) {
+  if (films.screen !== undefined) return <Speaker picture={picture} now={now} films={films} />;
+  if ([asker, answers].some((person) => films.of(person ?? "") !== undefined)) {
     const halves = [
       { person: asker, label: say(anew ? "hall.asks_again" : "hall.asks"), speaks: asks, word: say("hall.asking_now") },
       { person: answers, label: say("hall.answers"), speaks: speech?.kind === "answer", word: say("hall.answering_now") },
     ];
-    return <OnCameras picture={picture} now={now} films={films} seen={seen} halves={halves.filter(({ person }) => person !== undefined)} />;
+    return <OnCameras picture={picture} now={now} films={films} topic={topicOf(questioning, question)} halves={halves.filter(({ person }) => person !== undefined)} />;
   }
   return (
     <Wall picture={picture} now={now} name="questioning" steps={6}>
@@ -77,24 +75,22 @@ function Half({ picture, person, label, speaks, word }: HalfProps): JSX.Element 
   );
 }
 
-interface CamerasProps extends SceneProps { films: Films; seen: readonly ComponentChildren[]; halves: readonly Omit<HalfProps, "picture">[] }
+interface CamerasProps extends SceneProps { films: Films; topic: string; halves: readonly Omit<HalfProps, "picture">[] }
 
-/** Who asks and who answers side by side, as far as cameras show them; each in their own lower third. */
-function OnCameras({ picture, now, films, seen, halves }: CamerasProps): JSX.Element {
-  const thirds = useFit<HTMLElement>(4);
+/** Who asks and who answers side by side, each over their own name; the topic stands in for whom no camera shows. */
+function OnCameras({ picture, now, films, topic, halves }: CamerasProps): JSX.Element {
   return (
-    <div class="w-wall w-camera w-pair" data-scene="cameras">
+    <Wall picture={picture} now={now} name="cameras" class="w-pair" steps={4}>
       <div class="w-view">
-        {seen.map((film, place) => <div class="w-picture" key={place}>{film}</div>)}
-        {seen.length === 1 && <Rooms rooms={films.rooms} beside />}
+        {halves.map(({ person }) => films.of(person ?? "")).map((film, place) => (film === undefined
+          ? <div class="w-topic" key={place}><h1 class="w-title w-short-line">{unbroken(topic)}</h1></div>
+          : <div class="w-picture" key={place}>{film}</div>))}
       </div>
-      <Plates picture={picture} now={now} />
-      <main class="w-third" ref={thirds}>
-        <CombLine />
+      <div class="w-third">
         {halves.map((half, place) => <Third key={place} picture={picture} {...half} />)}
         <Clock picture={picture} now={now} small />
-      </main>
-    </div>
+      </div>
+    </Wall>
   );
 }
 

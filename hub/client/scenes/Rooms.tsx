@@ -1,24 +1,44 @@
-/** Other rooms, small, each with its name: beneath who speaks in the hall, or beside a picture. */
+/** Small pictures of those afar, each over its name: a strip beneath who speaks, or the whole wall. */
 
-import type { ComponentChildren, JSX } from "preact";
-import type { RoomFilm } from "./films.ts";
+import type { JSX } from "preact";
+import { named } from "../media/party.ts";
+import { type Films, NO_FILMS, STRIP, type Tile } from "./films.ts";
+import type { Picture } from "./picture.ts";
+import { siteName } from "./plan.ts";
+import { type SceneProps, Wall } from "./Wall.tsx";
+import { say } from "./words.ts";
 
-interface RoomsProps {
-  rooms: readonly RoomFilm[];
-  /** Whose face stands before the rooms, where a screen has taken its place. */
-  first?: ComponentChildren;
-  beside?: boolean;
+function Face({ tile: { name, film, speaks }, note }: { tile: Tile; note?: string }): JSX.Element {
+  return (
+    <li class={speaks ? "speaks" : undefined}>
+      <div class="w-picture">{film ?? <span>{say("hall.sound_only")}</span>}</div>
+      <b class="w-short-line">{name}</b>
+      {note !== undefined && <span class="w-short-line">{speaks ? say("hall.speaking_now") : note}</span>}
+    </li>
+  );
 }
 
-/** Beside a picture there is room for so many. */
-const MOST_BESIDE = 3;
+export function Rooms({ tiles }: { tiles: readonly Tile[] }): JSX.Element | null {
+  if (tiles.length === 0) return null;
+  return <ul class="w-rooms">{tiles.slice(0, STRIP).map((tile) => <Face key={tile.key} tile={tile} />)}</ul>;
+}
 
-export function Rooms({ rooms, first, beside = false }: RoomsProps): JSX.Element | null {
-  if (rooms.length === 0 && first === undefined) return null;
+/** Of a room, how many delegates attend there; of a person, where they are. */
+function noteOf({ attendance, people, session }: Picture, key: string): string {
+  const { kind, id } = named(key);
+  if (kind === "person") return siteName(session?.rooms[attendance?.people[id]?.room ?? people?.people[id]?.room ?? ""]?.name ?? "");
+  const there = Object.entries(attendance?.people ?? {}).filter(([who, { room }]) => room === id && people?.people[who]?.mandate && attends(attendance, who));
+  return say("hall.delegates_there", { count: there.length });
+}
+
+export function Gallery({ picture, now, films = NO_FILMS }: SceneProps & { films?: Films }): JSX.Element {
+  const { attendance } = picture;
   return (
-    <ul class={beside ? "w-rooms w-beside" : "w-rooms"}>
-      {first !== undefined && <li key="first">{first}</li>}
-      {(beside ? rooms.slice(0, MOST_BESIDE) : rooms).map(({ key, name, film }) => <li key={key}>{film}<span>{name}</span></li>)}
-    </ul>
+    <Wall picture={picture} now={now} name="gallery">
+      {films.tiles.length === 0
+        ? <div class="w-centre"><h1>{say("hall.gallery")}</h1></div>
+        : <ul class="w-tiles" data-count={films.tiles.length}>{films.tiles.map((tile) => <Face key={tile.key} tile={tile} note={noteOf(picture, tile.key)} />)}</ul>}
+      {attendance && <footer class="w-foot"><span><b>{attendance.present}/{attendance.total}</b> {say("hall.present")}</span></footer>}
+    </Wall>
   );
 }

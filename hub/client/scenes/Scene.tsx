@@ -3,12 +3,13 @@
 import type { JSX } from "preact";
 import { useErrorBoundary } from "preact/hooks";
 import { Attendance } from "./Attendance.tsx";
-import type { Films } from "./films.ts";
+import { type Films, wantsGallery } from "./films.ts";
 import { Item } from "./Item.tsx";
 import { type Drawn, drawn } from "./picture.ts";
 import { Questioning } from "./Questioning.tsx";
 import { Queue } from "./Queue.tsx";
 import { Result } from "./Result.tsx";
+import { Gallery } from "./Rooms.tsx";
 import { SheetResult, SheetVote } from "./Sheet.tsx";
 import { Speaker } from "./Speaker.tsx";
 import { Blank, Break, Closed, Notice, Product, Welcome } from "./Still.tsx";
@@ -35,6 +36,7 @@ const SCENES: Readonly<Record<Drawn, (props: WholeSceneProps) => JSX.Element | n
   notice: Notice,
   summary: Summary,
   break: Break,
+  gallery: Gallery,
   blank: Blank,
 };
 
@@ -45,7 +47,7 @@ const SHEETS: Readonly<Partial<typeof SCENES>> = { vote: SheetVote, result: Shee
 export function Scene(props: WholeSceneProps): JSX.Element {
   const [error] = useErrorBoundary((thrown) => console.error(thrown));
   if (error !== undefined) return <Product {...props} />;
-  const kind = drawn(props.picture);
+  const kind = props.films?.tiles.length && wantsGallery(props.picture) ? "gallery" : drawn(props.picture);
   const Shown = (props.picture.scene?.vote?.sheet && SHEETS[kind]) ?? SCENES[kind];
   return <Shown {...props} />;
 }

@@ -3,17 +3,14 @@
 import type { ComponentChildren, JSX } from "preact";
 import { text } from "../catalogue.ts";
 import { speechLeft } from "../figures.ts";
-import { hour } from "../format.ts";
 import { DrumClock } from "../parts/DrumClock.tsx";
-import { CombLine, Logo } from "../parts/Icon.tsx";
 import type { ItemKind, SpeechShape } from "../protocol.ts";
-import { belonging, nameOf, shortCouncil } from "./facts.ts";
+import { belonging, nameOf } from "./facts.ts";
 import { type Films, NO_FILMS } from "./films.ts";
 import type { Picture } from "./picture.ts";
 import { Rooms } from "./Rooms.tsx";
 import { unbroken } from "./unbroken.ts";
-import { Mark, type SceneProps, Wall } from "./Wall.tsx";
-import { useFit } from "./fit.ts";
+import { type SceneProps, Wall } from "./Wall.tsx";
 import { say } from "./words.ts";
 
 const MINUTE = 60_000_000;
@@ -33,7 +30,7 @@ function within(speech: SpeechShape): string {
   return text("words.clock_within_seconds", { seconds: Math.round(speech.allowed / 1_000_000) });
 }
 
-/** On the whole wall, over a strip of rooms, in the lower third of a picture. */
+/** On the whole wall, over a strip of rooms, beside a picture. */
 const SIZES = { large: { size: 42, figure: 11 }, medium: { size: 33, figure: 8.5 }, small: { size: 17.5, figure: 4.75 } } as const;
 
 function Clock({ picture, now, size }: SceneProps & { size: keyof typeof SIZES }): JSX.Element | null {
@@ -72,12 +69,12 @@ export function Speaker(props: SceneProps & { films?: Films }): JSX.Element {
   const camera = films.of(picture.floor?.speech?.person ?? "");
   if (camera !== undefined || films.screen !== undefined) return <OnCamera picture={picture} now={now} films={films} camera={camera} />;
   return (
-    <Wall picture={picture} now={now} name="speaker" steps={6} {...(films.rooms.length > 0 ? { class: "w-over-rooms" } : {})}>
+    <Wall picture={picture} now={now} name="speaker" steps={6} {...(films.tiles.length > 0 ? { class: "w-over-rooms" } : {})}>
       <div class="w-box w-two">
         <Who picture={picture} />
-        <Clock picture={picture} now={now} size={films.rooms.length > 0 ? "medium" : "large"} />
+        <Clock picture={picture} now={now} size={films.tiles.length > 0 ? "medium" : "large"} />
       </div>
-      <Rooms rooms={films.rooms} />
+      <Rooms tiles={films.tiles} />
       <Following picture={picture} />
     </Wall>
   );
@@ -94,39 +91,21 @@ function Who({ picture }: { picture: Picture }): JSX.Element {
   );
 }
 
-/** The picture of a camera over the whole wall, or the screen that is shown beside it; who speaks in the lower third. */
+/** The picture of a camera, or the screen that is shown; who speaks beside it, who is next and small pictures below. */
 function OnCamera({ picture, now, films, camera }: SceneProps & { films: Films; camera: ComponentChildren }): JSX.Element {
-  const person = picture.people?.people[picture.floor?.speech?.person ?? ""];
-  const third = useFit<HTMLElement>(4);
   const shows = films.screen !== undefined;
+  const face = shows && camera !== undefined ? [{ key: "", name: say("hall.speaking_now"), film: camera }] : [];
   return (
-    <div class={`w-wall w-camera${shows ? " w-on-screen" : ""}`} data-scene="camera">
-      <div class="w-view">
-        <div class="w-picture">{films.screen ?? camera}</div>
-        <Rooms rooms={films.rooms} first={shows ? camera : undefined} beside />
-      </div>
-      <Plates picture={picture} now={now} />
-      <main class="w-third" ref={third}>
-        <CombLine />
-        <div class="w-who" data-box>
-          <div class="w-kind">{kindOf(picture)}</div>
-          <h1 class="w-name" data-lines="1">{person?.name ?? ""}</h1>
-          <p class="w-group">{belonging(picture, person).join(" - ")}</p>
-        </div>
+    <Wall picture={picture} now={now} name="camera" steps={5} {...(shows ? { class: "w-on-screen" } : {})}>
+      <div class="w-picture">{films.screen ?? camera}</div>
+      <div class="w-side">
+        <Who picture={picture} />
         <Clock picture={picture} now={now} size="small" />
-      </main>
-    </div>
-  );
-}
-
-/** What every scene tells, over a picture. */
-export function Plates({ picture, now }: SceneProps): JSX.Element {
-  const { session } = picture;
-  return (
-    <div class="w-plates">
-      <span class="w-plate"><Logo />{session === undefined ? "" : shortCouncil(session.council)}</span>
-      <Mark picture={picture} />
-      <time class="w-plate w-hour">{hour(now.value / 1000)}</time>
-    </div>
+      </div>
+      <div class="w-below">
+        <Following picture={picture} />
+        <Rooms tiles={[...face, ...films.tiles]} />
+      </div>
+    </Wall>
   );
 }

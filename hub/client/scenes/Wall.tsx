@@ -29,13 +29,14 @@ export function Mark({ picture }: Pick<SceneProps, "picture">): JSX.Element | nu
 }
 
 /** The council's own emblem belongs where the mark of the house stands, once it has one. */
-function Head({ picture, now, nameless }: SceneProps & { nameless: boolean }): JSX.Element {
+function Head({ picture, now, nameless, title }: SceneProps & { nameless: boolean; title: string | undefined }): JSX.Element {
   const session = picture.session;
   const head = useFit<HTMLElement>(4);
   return (
     <header class="w-head" ref={head}>
       {!nameless && <Logo />}
-      {nameless || session === undefined
+      {title !== undefined && <h1 class="w-short-line">{title}</h1>}
+      {nameless || title !== undefined || session === undefined
         ? <b class="w-council">{session === undefined ? text("words.product") : ""}</b>
         : (
           <>
@@ -60,6 +61,8 @@ export interface WallProps extends SceneProps {
   steps?: number;
   /** Leaves the council's name out of the head, where the scene says it itself. */
   nameless?: boolean;
+  /** Stands in the head instead of the council's name. */
+  title?: string;
   class?: string;
   children?: ComponentChildren;
 }
@@ -69,7 +72,7 @@ export function Wall(props: WallProps): JSX.Element {
   const main = useFit<HTMLElement>(steps);
   return (
     <div class="w-wall" data-scene={name}>
-      <Head picture={picture} now={now} nameless={nameless} />
+      <Head picture={picture} now={now} nameless={nameless} title={props.title} />
       {picture.stopped && (
         <div class="w-halted" role="alert">
           <b>{say(picture.stopped.kind === "lost" ? "hall.figures_stopped" : "hall.vote_halted")}</b><LinkState link={picture.stopped} />

@@ -1,0 +1,70 @@
+"""A wall that is watched without being touched, and what it tells the hub of its sound."""
+
+from __future__ import annotations
+
+import asyncio
+import json
+from typing import TYPE_CHECKING, Any
+
+from hub.auth.doors import Door
+from tests.browsing import CHROMIUM
+from tests.deploy.test_autoplay import autoplay
+from tests.faults.play import until
+from tests.media.machines import glance
+from tests.pace import PATIENCE
+from tests.places import skip_without
+
+if TYPE_CHECKING:
+    from pathlib import Path
+
+    from playwright.async_api import Page
+
+    from tests.media.machines import Machine
+    from tests.media.through_hub import Hall
+
+APPEARS = """new Promise((done) => {
+  const look = () => document.querySelector(%s) ? done() : setTimeout(look, 50);
+  look();
+})"""
+
+
+class Wall:
+    def __init__(self, page: Page) -> None:
+        self.page = page
+        self.said: dict[str, Any] = {}
+        page.on("websocket", lambda socket: socket.on("framesent", self._sent))
+
+    def _sent(self, text: str | bytes) -> None:
+        if (frame := json.loads(text))["say"] == "playback":
+            self.said = frame
+
+    async def says(self, **wanted: object) -> None:
+        await until(lambda: wanted.items() <= self.said.items(), PATIENCE)
+
+    async def shows(self, selector: str) -> None:
+        await asyncio.wait_for(glance(self.page, APPEARS % json.dumps(selector)), PATIENCE)
+
+    async def reload(self) -> None:
+        await self.page.reload(wait_until="commit")
+        self.said = {}
+
+    async def is_touched(self) -> bool:
+        return bool(await glance(self.page, "navigator.userActivation.hasBeenActive"))
+
+
+async def a_wall(machine: Machine, hall: Hall, query: str = "") -> Wall:
+    wall = Wall(await machine.open(hall, "/healthz", "W1", Door.WALL, (1920, 1080)))
+    await wall.page.goto(f"{hall.hub.url}/display{query}")
+    return wall
+
+
+def browser_with_policy(folder: Path, address: str) -> Path:
+    """Return a command that starts Chromium where it alone sees what `deploy/autoplay` writes."""
+    skip_without("unshare")
+    autoplay(folder, address).check_returncode()
+    inside = f'mount --bind {folder}/etc/chromium /etc/chromium && exec {CHROMIUM} "$@"'
+    command = folder / "browser"
+    alone = f"exec unshare --mount --propagation private sh -c '{inside}' sh \"$@\""
+    command.write_text(f"#!/bin/sh\n{alone}\n", encoding="utf-8")
+    command.chmod(0o755)
+    return command
