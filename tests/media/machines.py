@@ -64,7 +64,7 @@ async def glance(page: Page, expression: str) -> Any:
 
 
 @asynccontextmanager
-async def a_machine(*, camera: bool = False) -> AsyncIterator[Machine]:
+async def a_machine(*, camera: bool = False, browser: Path = CHROMIUM) -> AsyncIterator[Machine]:
     """Give a machine; with Chromium's own camera come its own microphones, not the card's."""
     # A short name, as a socket's path must have.
     with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as name:
@@ -73,7 +73,7 @@ async def a_machine(*, camera: bool = False) -> AsyncIterator[Machine]:
         async with sound_card(home) as card, async_playwright() as playwright:
             first = await playwright.chromium.launch_persistent_context(
                 home / "profile",
-                executable_path=CHROMIUM,
+                executable_path=browser,
                 ignore_default_args=True,
                 args=[*ORDINARY, *eye, f"--user-data-dir={home}/profile", "about:blank"],
                 env={**os.environ, "HOME": name, "PULSE_SERVER": card.server},

@@ -4,7 +4,7 @@ import type { JSX } from "preact";
 import { named } from "../media/party.ts";
 import { type Films, NO_FILMS, STRIP, type Tile } from "./films.ts";
 import type { Picture } from "./picture.ts";
-import { siteName } from "./plan.ts";
+import { HERE, siteName } from "./plan.ts";
 import { type SceneProps, Wall } from "./Wall.tsx";
 import { say } from "./words.ts";
 
@@ -27,7 +27,7 @@ export function Rooms({ tiles }: { tiles: readonly Tile[] }): JSX.Element | null
 function noteOf({ attendance, people, session }: Picture, key: string): string {
   const { kind, id } = named(key);
   if (kind === "person") return siteName(session?.rooms[attendance?.people[id]?.room ?? people?.people[id]?.room ?? ""]?.name ?? "");
-  const there = Object.entries(attendance?.people ?? {}).filter(([who, { room }]) => room === id && people?.people[who]?.mandate && attends(attendance, who));
+  const there = Object.entries(attendance?.people ?? {}).filter(([who, one]) => one.room === id && people?.people[who]?.mandate && HERE.has(one.kind));
   return say("hall.delegates_there", { count: there.length });
 }
 

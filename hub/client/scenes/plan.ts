@@ -7,7 +7,7 @@ import { isShutOut } from "../shut-out.ts";
 import type { Picture } from "./picture.ts";
 
 const PRESIDIUM: ReadonlySet<string> = new Set(["presidium", "secretaries"]);
-const HERE: ReadonlySet<AttendanceKind | undefined> = new Set(["present", "late", "online"]);
+export const HERE: ReadonlySet<AttendanceKind | undefined> = new Set(["present", "late", "online"]);
 
 function seatOf({ id, label, x, y, person }: SeatShape): Seat {
   return person === undefined ? { id, label, x, y } : { id, label, x, y, person };

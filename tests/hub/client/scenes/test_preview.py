@@ -1,4 +1,4 @@
-"""The picture on the desk is the hall's own, only smaller; with a camera a lower third."""
+"""The picture on the desk is the hall's own, only smaller; no word covers a camera."""
 
 from __future__ import annotations
 
@@ -20,6 +20,21 @@ CUT = """(all) => all.flatMap((scene) => {
   return inner.filter((one) => one.getBoundingClientRect().bottom > outer.bottom + 1)
     .map((one) => one.className);
 })"""
+# Every text that is drawn on a picture, and every picture that is empty or leaves the wall.
+COVERS = """(films) => {
+  const texts = document.createTreeWalker(document.querySelector(".w-wall"), NodeFilter.SHOW_TEXT);
+  const boxes = films.map((one) => one.getBoundingClientRect()), range = new Range();
+  const found = boxes.filter((b) => !b.height || b.right > innerWidth || b.bottom > innerHeight);
+  const meet = (a, b) => Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1
+    && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 1;
+  while (texts.nextNode()) {
+    range.selectNodeContents(texts.currentNode);
+    if ([...range.getClientRects()].some((line) => boxes.some((box) => meet(line, box))))
+      found.push(texts.currentNode.data);
+  }
+  return found;
+}"""
+FILMS = {"camera": 1, "pair": 2, "asker": 1, "screen": 5, "slides": 1, "rooms": 3, "tiles": 5}
 ARTEFACTS = Path(__file__).resolve().parents[4] / "artefacts/afar"
 
 
@@ -53,17 +68,17 @@ def test_letters_of_a_preview_keep_their_share_of_the_wall(wall: Wall) -> None:
     assert page.locator(".w-who .w-name").evaluate(size) / rem >= 4.75
 
 
-def test_a_camera_fills_the_wall_behind_who_speaks(wall: Wall) -> None:
+def test_a_camera_stands_beside_who_speaks(wall: Wall) -> None:
     page = wall.show("hall/hall/vi/camera", 1920, 1080)
-    picture, third = box(wall, ".w-picture"), box(wall, ".w-third")
-    assert picture["width"] == 1920
-    assert picture["height"] + third["height"] == pytest.approx(1080, abs=1)
-    assert page.locator(".w-third .w-name").inner_text() == "Phạm Hữu Hồng Phong"
-    assert page.locator(".w-third .w-who").evaluate("(e) => e.scrollWidth <= e.clientWidth")
+    picture = box(wall, ".w-picture")
+    assert (picture["width"], picture["height"]) == pytest.approx((1240, 698), abs=1)
+    assert page.locator(".w-side .w-name").inner_text() == "Phạm Hữu Hồng Phong"
+    assert page.locator(".w-side .w-who").evaluate("(e) => e.scrollWidth <= e.clientWidth")
+    assert page.locator(".w-below").get_by_text("Trương Kim Ngọc Yến").is_visible()
     assert page.locator(".w-mark").is_visible()
 
 
-@pytest.mark.parametrize(("state", "films"), [("pair", 2), ("screen", 5), ("rooms", 3)])
+@pytest.mark.parametrize(("state", "films"), FILMS.items())
 def test_whoever_is_filmed_has_a_place_and_every_name_is_whole(
     wall: Wall, state: str, films: int
 ) -> None:
@@ -72,11 +87,19 @@ def test_whoever_is_filmed_has_a_place_and_every_name_is_whole(
         ARTEFACTS.mkdir(parents=True, exist_ok=True)
     pictured_now(page, ARTEFACTS / f"wall-{state}.png")
     assert page.locator(".camera:visible, .slide:visible").count() == films
-    assert page.locator(".w-box, .w-third").evaluate_all(CUT) == []
+    assert page.locator(".w-box, .w-third, .w-who").evaluate_all(CUT) == []
     inside = (
         "(e) => { const b = e.getBoundingClientRect(); return b.bottom <= 1081 && b.left >= 0; }"
     )
     assert all(one.evaluate(inside) for one in page.locator(".w-rooms li, .w-third").all())
+
+
+@pytest.mark.parametrize("state", FILMS)
+@pytest.mark.parametrize("size", [(1920, 1080), (1024, 768)])
+def test_no_word_covers_a_picture(wall: Wall, state: str, size: tuple[int, int]) -> None:
+    films = wall.show(f"hall/hall/vi/{state}", *size).locator(".camera, .slide")
+    assert films.count() == FILMS[state]
+    assert films.evaluate_all(COVERS) == []
 
 
 def test_two_cameras_stand_side_by_side_and_gold_says_who_speaks(wall: Wall) -> None:
