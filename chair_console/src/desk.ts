@@ -1,6 +1,6 @@
 /** Everything this desk holds beside what the hub shows: which panel and which form is open, and what became of an ask. */
 
-import { type ReadonlySignal, type Signal, batch, computed, effect, signal } from "@preact/signals";
+import { type ReadonlySignal, type Signal, batch, computed, signal } from "@preact/signals";
 import { isFresh, restsFor } from "../../hub/client/link.ts";
 import type { Live } from "../../hub/client/live.ts";
 import { type Command, type RefusalReason, PART_NAMES } from "../../hub/client/protocol.ts";

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, NamedTuple
 
 from hub import media_frames as say
-from hub.meeting.admission import is_admitted
+from hub.meeting.admission import is_admitted, is_afar
 from hub.meeting.conditions import business_room
 from hub.meeting.eyes import Eyes
 from hub.meeting.gates import Gate, Track
@@ -73,7 +73,11 @@ def showing(meeting: Meeting, screen: Screen, look: Look, around: Around) -> Sho
     rest = [one for one in voices(meeting, room, look.party) if one not in stage]
     others = _filled(rest, places.voices if look.heard else 0)
     gallery = _gallery(meeting, screen, look, around, stage)
-    small = _filled(_faces(meeting, look, gallery), places.faces)
+    unasked = gallery
+    if screen.eyes is Eyes.HALL:  # the other remote rooms only
+        away = (one for one in gallery if one.room and is_afar(meeting, one))
+        unasked = tuple(one for one in away if one not in stage)
+    small = _filled(_faces(meeting, look, unasked), places.faces)
     shared = shares_screen(meeting, room)
     shares = _filled([shared] if shared and shared != look.party else [], places.screen)
     rows = (stage, others, small, shares)
@@ -105,21 +109,15 @@ def _faces(meeting: Meeting, look: Look, gallery: tuple[Party, ...]) -> tuple[Pa
 def _gallery(
     meeting: Meeting, screen: Screen, look: Look, around: Around, stage: Filled
 ) -> tuple[Party, ...]:
-    """Return whoever sends from afar and is not on the stage.
-
-    On the wall of a room these are the other rooms only.
-    """
+    """Return whoever sends from afar and is not on the stage; a wall's gallery has those too."""
     if not look.places.faces:
         return ()
     into = business_room(meeting, screen.room)
-    wall = screen.eyes is Eyes.HALL
+    left_out = (look.party,) if screen.eyes is Eyes.HALL else (look.party, *stage)
     return tuple(
         one
         for one in around.sending
-        if one not in (look.party, *stage)
-        and (one.room or not wall)
-        and not (wall and one.room == into)
-        and Gate(one, Track.THUMBNAIL, into) in around.passing
+        if one not in left_out and Gate(one, Track.THUMBNAIL, into) in around.passing
     )
 
 

@@ -62,7 +62,7 @@ export type RequestStage = "waiting" | "speaking" | "spoken" | "withdrawn" | "re
 export type Role = "administrator" | "presiding" | "group_secretary" | "presidium" | "secretary" | "clerk" | "technician" | "delegate" | "invitee" | "behalf" | "room_operator" | "display" | "observer" | "hub";
 
 /** What a hall display can show. */
-export type SceneKind = "welcome" | "item" | "speaker" | "questioning" | "queue" | "vote" | "result" | "attendance" | "notice" | "summary" | "break" | "blank";
+export type SceneKind = "welcome" | "item" | "speaker" | "questioning" | "queue" | "vote" | "result" | "attendance" | "notice" | "summary" | "break" | "blank" | "gallery";
 
 /** Votes that belong together: issue by issue then the whole, or several drafts at once. */
 export type SeriesKind = "issues" | "consent";
@@ -1603,6 +1603,13 @@ export interface AskFor {
   readonly do: "AskFor";
   readonly person: string;
   readonly kind?: RequestKind;
+  readonly room?: string;
+}
+
+/** Ask for a turn in the discussion for somebody in one's remote room, by the usual rules. */
+export interface AskInRoom {
+  readonly do: "AskInRoom";
+  readonly person: string;
   readonly room?: string;
 }
 
@@ -3253,6 +3260,14 @@ export interface WithdrawCandidate {
   readonly room?: string;
 }
 
+/** Take back the waiting request of somebody in one's remote room. */
+export interface WithdrawInRoom {
+  readonly do: "WithdrawInRoom";
+  readonly person: string;
+  readonly request: string;
+  readonly room?: string;
+}
+
 /** Take a promise off the list that was none, with the reason; the record keeps it. */
 export interface WithdrawPromise {
   readonly do: "WithdrawPromise";
@@ -3460,10 +3475,15 @@ export interface ScreenShape {
   readonly since: number;
 }
 
-/** Every screen the hub knows of, for desk and technician; the newest replaces, none is kept. */
+/**
+ * Every screen the hub knows of, for desk and technician; the newest replaces, none is kept.
+ *
+ * `lost` says whose tablet was there and has been gone for more than a moment, and since when.
+ */
 export interface Presence {
   readonly say: "presence";
   readonly screens: Readonly<Record<string, ScreenShape>>;
+  readonly lost?: Readonly<Record<string, number>>;
 }
 
 /**
@@ -3531,7 +3551,11 @@ export interface Turned {
   readonly reason: string;
 }
 
-/** Whom each place of this screen shows from now on; an empty text is nobody. */
+/**
+ * Whom each place of this screen shows from now on; an empty text is nobody.
+ *
+ * `gallery` is everybody whose small picture it may ask for with `look`, the rooms first.
+ */
 export interface Slots {
   readonly say: "slots";
   readonly tab: string;
@@ -3539,6 +3563,7 @@ export interface Slots {
   readonly voices: readonly string[];
   readonly faces: readonly string[];
   readonly screen?: readonly string[];
+  readonly gallery?: readonly string[];
 }
 
 /** What of this sender is looked at: its large picture, and a screen it may share just now. */
@@ -3713,6 +3738,7 @@ export type Command =
   | ApproveMicrophone
   | AskAgain
   | AskFor
+  | AskInRoom
   | AskInWriting
   | AskToSpeak
   | AttendFromHome
@@ -3850,6 +3876,7 @@ export type Command =
   | WithdrawAgendaChange
   | WithdrawAmendment
   | WithdrawCandidate
+  | WithdrawInRoom
   | WithdrawPromise
   | WithdrawQuestion
   | WithdrawRequest
@@ -3914,6 +3941,7 @@ export const ALLOWED: { readonly [N in CommandName]: readonly Role[] } = {
   ApproveMicrophone: ["presiding"],
   AskAgain: ["delegate"],
   AskFor: ["clerk", "group_secretary", "presiding", "secretary"],
+  AskInRoom: ["room_operator"],
   AskInWriting: ["delegate"],
   AskToSpeak: ["behalf", "delegate", "invitee"],
   AttendFromHome: ["clerk", "presiding", "secretary"],
@@ -4051,6 +4079,7 @@ export const ALLOWED: { readonly [N in CommandName]: readonly Role[] } = {
   WithdrawAgendaChange: ["clerk", "presiding", "secretary"],
   WithdrawAmendment: ["clerk", "delegate", "presiding", "secretary"],
   WithdrawCandidate: ["clerk", "delegate", "presiding", "secretary"],
+  WithdrawInRoom: ["room_operator"],
   WithdrawPromise: ["clerk", "secretary"],
   WithdrawQuestion: ["delegate"],
   WithdrawRequest: ["behalf", "delegate", "invitee"],

@@ -25,7 +25,7 @@ export function Display({ stage, now, cameras, recording, loudspeaker, warning, 
       <div class={recording.value || warning.value === "mark" ? "stage marked" : "stage"}>
         {layers.map(({ id, key, picture }, place) => (
           <div key={id} class={id === 0 ? "layer" : "layer coming"} data-key={key} aria-hidden={place < layers.length - 1}>
-            {warning.value === "page"
+            {warning.value === "page" && place === layers.length - 1
               ? <SoundCheck picture={picture} now={now} cameras={cameras} loudspeaker={loudspeaker} room={room.value} />
               : <Scene picture={picture} now={now} films={place === layers.length - 1 ? films : NO_FILMS} />}
           </div>

@@ -86,6 +86,7 @@ def test_a_wall_shows_other_rooms_and_no_single_face() -> None:
     on_stage = shown(sitting, FEED, eyes=Eyes.HALL)
     assert on_stage.slots.stage[0] == "room/remote1"
     assert on_stage.slots.faces == ("", "")
+    assert on_stage.slots.gallery == ("room/remote1",)
 
 
 def test_a_desk_sees_whom_it_asks_for_and_nobody_before_the_door() -> None:

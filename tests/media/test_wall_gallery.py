@@ -48,7 +48,9 @@ SEEN = """(count) => {
 async def all_send(hall: Hall) -> HybridScreen:
     """Let eight join, one of them without a camera; return the chair's desk."""
     planned = council()
-    people = (replace(one, room="ks", seat=None) if one.id in AFAR else one for one in planned.people)
+    people = (
+        replace(one, room="ks", seat=None) if one.id in AFAR else one for one in planned.people
+    )
     await hall.opens(
         replace(planned, people=tuple(one for one in people if one.id != OPERATOR)),
         (CHAIR, OpenSitting(sitting=SITTING)),

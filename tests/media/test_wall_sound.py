@@ -130,7 +130,9 @@ async def test_a_session_with_nobody_afar_is_not_nagged(hall: Hall) -> None:
 
 
 async def test_the_display_of_a_commune_plays_the_hall_after_a_touch(hall: Hall) -> None:
-    await hall.opens(council(), (CHAIR, OpenSitting(sitting=SITTING)), (CHAIR, Admit(places=("ks",))))
+    await hall.opens(
+        council(), (CHAIR, OpenSitting(sitting=SITTING)), (CHAIR, Admit(places=("ks",)))
+    )
     technician = await hall.screen(TECHNICIAN, "desk")
     await reached(technician)
     await technician.publish(Party(room="hall"), {Track.VOICE: Tone(600)}, place=True)
@@ -142,7 +144,9 @@ async def test_the_display_of_a_commune_plays_the_hall_after_a_touch(hall: Hall)
         assert await machine.card.sounds()
 
 
-async def test_with_the_policy_an_untouched_reloaded_wall_sounds(hall: Hall, tmp_path: Path) -> None:
+async def test_with_the_policy_an_untouched_reloaded_wall_sounds(
+    hall: Hall, tmp_path: Path
+) -> None:
     await speaking(hall)
     async with a_machine(browser=browser_with_policy(tmp_path, hall.hub.url)) as machine:
         wall = await a_wall(machine, hall)
