@@ -89,7 +89,7 @@ class Presence(FromHub, frozen=True, tag="presence"):
     """
 
     screens: dict[str, ScreenShape]
-    lost: dict[str, int] = {}
+    lost: dict[str, int] = msgspec.field(default_factory=dict)
 
 
 class Beat(FromHub, frozen=True, tag="beat"):

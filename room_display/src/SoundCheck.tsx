@@ -15,7 +15,7 @@ export function SoundCheck({ picture, now, cameras, loudspeaker, room }: SoundCh
   const connected = cameras.connected.value;
   return (
     <Wall picture={picture} now={now} name="sound" title={say("hall.check.title", { room: picture.session?.rooms[room]?.name ?? "" })}>
-      <button type="button"><Horn silent={silent} />{say(silent ? `hall.check.do_${state}` : "hall.check.do_again")}</button>
+      <button type="button"><Horn silent={state !== "plays"} />{say(`hall.check.do_${state}`)}</button>
       <ul>
         <Row icon={<Icon name={connected ? "done" : "lost"} />} bad={!connected} what={say("hall.check.line")} how={say(connected ? "hall.check.connected" : cameras.offered.value ? "hall.check.unconnected" : "hall.check.off")} />
         <Pictures count={cameras.moving.value.length} />

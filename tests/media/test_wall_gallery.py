@@ -79,7 +79,7 @@ async def test_the_gallery_turns_and_whoever_speaks_stays(hall: Hall) -> None:
         seen = await wall.page.wait_for_function(SEEN, arg=len(GREYS), polling=500)
         wanted = {names[who]: grey for who, grey in GREYS.items()}
         assert await seen.json_value() == pytest.approx(wanted, abs=8)
-        said = await wall.page.locator(".w-tiles .speaks > *").all_text_contents()
+        said = await wall.page.locator(".w-tiles .speaks :is(b, span)").all_text_contents()
         assert said == ["Chỉ có tiếng", names[SPEAKER], "Đang phát biểu"]
         assert await grave(wall.page) == []
         await picture(wall.page, "wall-gallery")

@@ -102,7 +102,7 @@ function Third({ picture, person, label, speaks, word }: HalfProps): JSX.Element
     <div class={`w-who${speaks ? " speaks" : ""}`} data-box>
       <div class="w-kind">{speaks && <Icon name="microphone" />}{speaks ? word : label}</div>
       <p class="w-name" data-lines="2">{known?.name ?? ""}</p>
-      <p class="w-group">{unbroken(lines.join(" - "))}</p>
+      <p class="w-group">{unbroken(lines.join(", "))}</p>
     </div>
   );
 }

@@ -12,8 +12,10 @@ function Face({ tile: { name, film, speaks }, note }: { tile: Tile; note?: strin
   return (
     <li class={speaks ? "speaks" : undefined}>
       <div class="w-picture">{film ?? <span>{say("hall.sound_only")}</span>}</div>
-      <b class="w-short-line">{name}</b>
-      {note !== undefined && <span class="w-short-line">{speaks ? say("hall.speaking_now") : note}</span>}
+      <p>
+        <b class="w-short-line">{name}</b>
+        {note !== undefined && <span class="w-short-line">{speaks ? say("hall.speaking_now") : note}</span>}
+      </p>
     </li>
   );
 }

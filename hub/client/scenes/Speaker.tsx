@@ -5,7 +5,7 @@ import { text } from "../catalogue.ts";
 import { speechLeft } from "../figures.ts";
 import { DrumClock } from "../parts/DrumClock.tsx";
 import type { ItemKind, SpeechShape } from "../protocol.ts";
-import { belonging, nameOf } from "./facts.ts";
+import { belonging, entryOf, nameOf } from "./facts.ts";
 import { type Films, NO_FILMS } from "./films.ts";
 import type { Picture } from "./picture.ts";
 import { Rooms } from "./Rooms.tsx";
@@ -48,11 +48,11 @@ function Clock({ picture, now, size }: SceneProps & { size: keyof typeof SIZES }
 }
 
 /** Who follows: after a point of order the one it interrupted, otherwise the first in the queue. */
-function Following({ picture }: { picture: Picture }): JSX.Element | null {
+function Following({ picture, otherwise = null }: { picture: Picture; otherwise?: JSX.Element | null }): JSX.Element | null {
   const { floor, people, scene } = picture;
   const interrupted = nameOf(people, floor?.interrupted?.person);
   const next = nameOf(people, scene?.next_person);
-  if (interrupted === "" && next === "") return null;
+  if (interrupted === "" && next === "") return otherwise;
   return (
     <footer class="w-foot w-follow">
       {interrupted === "" && <b class="disc gilt">1</b>}
@@ -94,6 +94,7 @@ function Who({ picture }: { picture: Picture }): JSX.Element {
 /** The picture of a camera, or the screen that is shown; who speaks beside it, who is next and small pictures below. */
 function OnCamera({ picture, now, films, camera }: SceneProps & { films: Films; camera: ComponentChildren }): JSX.Element {
   const shows = films.screen !== undefined;
+  const item = entryOf(picture.agenda, picture.agenda?.under_way);
   const face = shows && camera !== undefined ? [{ key: "", name: say("hall.speaking_now"), film: camera }] : [];
   return (
     <Wall picture={picture} now={now} name="camera" steps={5} {...(shows ? { class: "w-on-screen" } : {})}>
@@ -103,7 +104,7 @@ function OnCamera({ picture, now, films, camera }: SceneProps & { films: Films; 
         <Clock picture={picture} now={now} size="small" />
       </div>
       <div class="w-below">
-        <Following picture={picture} />
+        <Following picture={picture} otherwise={<p class="w-title w-short-line">{unbroken(item?.title ?? "")}</p>} />
         <Rooms tiles={[...face, ...films.tiles]} />
       </div>
     </Wall>
