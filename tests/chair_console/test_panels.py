@@ -55,6 +55,8 @@ async def test_speaking_times_and_devices_are_told(chamber: Chamber) -> None:
     await page.locator(".ps .loss").wait_for()
     await sound(page, "devices")
     await page.locator(".legend", has_text=re.compile(r"Mất kết nối máy\s*1")).wait_for()
+    await page.reload()  # it has not seen that tablet go, and counts it all the same
+    await page.locator(".legend", has_text=re.compile(r"Mất kết nối máy\s*1")).wait_for()
 
 
 async def test_this_screen_speaks_english_and_turns_dark_at_once(chamber: Chamber) -> None:
