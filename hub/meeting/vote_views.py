@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from typing import TYPE_CHECKING, Any
 
 from hub.meeting import vote_shapes
 from hub.meeting.closed import sits_in_private
+from hub.meeting.hands_afar import OWN_DEVICE, at_home, counted_at, in_hall
 from hub.meeting.kinds import Form, Visibility, VoteStage
 from hub.meeting.roll import delegates_shut_out
 from hub.meeting.sheet_views import entries_shape, rounds, sheet_result, sheet_shape
@@ -188,8 +190,22 @@ def _workings(vote: Vote, sees: VoteSight) -> dict[str, Any]:
         "corrections": corrections or None,
         "entry": _entry(vote.entry) if vote.entry else None,
         "hands": {place: hands_shape(vote.id, one) for place, one in vote.hands.items()} or None,
+        "afar": _afar(vote),
         "sheet_entries": entries_shape(vote),
     }
+
+
+def _afar(vote: Vote) -> vote_shapes.HandsAfarShape | None:
+    if vote.frozen is None or not vote.frozen.afar:
+        return None
+    alone = counted_at(vote, OWN_DEVICE)
+    return vote_shapes.HandsAfarShape(
+        settled=bool(vote.entry and vote.entry.hall is None),
+        in_hall=in_hall(vote),
+        rooms=dict(Counter(room for room in vote.frozen.afar.values() if room != OWN_DEVICE)),
+        missing=tuple(who for who in alone if who not in vote.ballots),
+        home=hands_shape(vote.id, at_home(vote)) if alone else None,
+    )
 
 
 def hands_shape(vote: str, counted: Counted) -> vote_shapes.RoomHandsShape:
