@@ -11,7 +11,7 @@ import { attemptOf, countsOf } from "../../chair_console/src/tally.ts";
 import { undoWords } from "../../chair_console/src/undoing.ts";
 import { outcomeText, reasonText, ruleName, told } from "../../chair_console/src/words.ts";
 import { hidden } from "../../chair_console/src/whole-rows.ts";
-import { NINE, SECOND, agenda, floor, item, moment, session, speech, vote } from "./moments.ts";
+import { NINE, agenda, floor, item, moment, session, speech, vote } from "./moments.ts";
 
 const ids = (acts: readonly { readonly id: string }[]): string[] => acts.map(({ id }) => id);
 

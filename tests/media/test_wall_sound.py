@@ -25,6 +25,7 @@ from tests.media.sound_card import LOUDSPEAKER
 from tests.media.test_afar import picture
 from tests.media.through_hub import Hall, HybridScreen, a_hall, reached
 from tests.media.walls import a_wall, browser_with_policy
+from tests.pace import PATIENCE
 from tests.room_display.measuring import cut, lines, overlapping
 
 if TYPE_CHECKING:
@@ -147,13 +148,14 @@ async def test_the_display_of_a_commune_plays_the_hall_after_a_touch(hall: Hall)
 async def test_with_the_policy_an_untouched_reloaded_wall_sounds(
     hall: Hall, tmp_path: Path
 ) -> None:
-    await speaking(hall)
+    chair = await speaking(hall)
     async with a_machine(browser=browser_with_policy(tmp_path, hall.hub.url)) as machine:
         wall = await a_wall(machine, hall)
         await wall.says(state="plays")
         await wall.reload()
         await wall.says(state="plays", sounding=[SPEAKER.key])
         assert await machine.card.sounds()
+        await chair.until(lambda parts: parts["audibility"]["loudspeaker"] == "plays", PATIENCE)
         assert not await wall.is_touched()
 
 
