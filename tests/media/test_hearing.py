@@ -120,15 +120,17 @@ async def test_the_device_that_took_over_decides_and_signing_out_is_leaving(hall
     await desk.until(lambda parts: "speech" not in parts["floor"], PATIENCE)
 
 
-async def test_two_hubs_agree_and_act_once(
-    tmp_path: Path, postgres: Postgres, redis: RedisServer
-) -> None:
-    shared = {
+@pytest.fixture
+def shared(postgres: Postgres, redis: RedisServer) -> dict[str, str]:
+    return {
         "DATABASE_URL": postgres.new_database("hearing"),
         "REDIS_URL": redis.address,
         "NGHITRUONG_REDIS_PREFIX": secrets.token_hex(4),
         "NGHITRUONG_DOORS_KEY": secrets.token_hex(32),
     }
+
+
+async def test_two_hubs_agree_and_act_once(tmp_path: Path, shared: dict[str, str]) -> None:
     apart = {"NGHITRUONG_MEDIA": "apart", "NGHITRUONG_MEDIA_AT": f"{tmp_path}/a/media.sock"}
     async with (
         a_hall(tmp_path / "a", **shared) as here,
