@@ -137,4 +137,4 @@ class SimulatedDelegate:
             return None
         questioned = "respondent" in parts.get("questioning", {})
         command = RegisterQuestion() if questioned else AskToSpeak()
-        return about, self._chance.uniform(4, 60), command
+        return about, self._chance.uniform(4, 6 if self.person in FIGURES else 60), command

@@ -104,7 +104,8 @@ async def next_sitting(desk: MediaScreen) -> None:
     await desk.ask(AddSitting(title="Họp thêm", reason="Chưa xong", **hours))
     await desk.ask(CloseSitting(sitting="B5"))
     await desk.until(lambda parts: parts["attendance"]["sitting"] != "B5", PATIENCE)
-    await desk.until(lambda parts: parts["attendance"]["present"] == 80, PATIENCE)
+    await desk.until(lambda parts: parts["attendance"]["quorate"], PATIENCE)
+    await desk.until(lambda parts: cast.FIGURE_AT_HOME in parts["attendance"]["people"], PATIENCE)
     await desk.ask(OpenSitting(sitting=desk.parts["attendance"]["sitting"]))
 
 
@@ -130,7 +131,9 @@ async def test_the_wall_shows_and_plays_them_at_once_after_a_break_and_in_the_ne
 
 
 @pytest.mark.browser
-@pytest.mark.parametrize("role", ["home", "operator", "observer"])
+@pytest.mark.parametrize(
+    "role", ["home", "operator", pytest.param("observer", marks=pytest.mark.soak)]
+)
 async def test_a_visitor_far_away_sees_and_hears_the_speaker_and_then_the_hall(
     links: Links, role: str
 ) -> None:
