@@ -166,7 +166,10 @@ async def gather(
     stack: AsyncExitStack, hall: Hall, places: list[Place], reels: Callable[[Scene], Reels]
 ) -> list[Attendee]:
     """Connect the hall's camera and these places until the stack is closed; return the places'."""
-    crowd = [Attendee(hall, place, reels(place.scene)) for place in (THE_HALL, *places)]
+    # Encoding and signing in take long enough for an open socket to miss its pings.
+    crowd = await asyncio.to_thread(
+        lambda: [Attendee(hall, place, reels(place.scene)) for place in (THE_HALL, *places)]
+    )
     stack.push_async_callback(lambda: asyncio.gather(*(one.leave() for one in crowd)))
     for at in range(0, len(crowd), TOGETHER):
         await asyncio.gather(*(one.come() for one in crowd[at : at + TOGETHER]))

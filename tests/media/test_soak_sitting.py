@@ -127,11 +127,11 @@ async def test_three_hours_of_a_hybrid_sitting_leave_nothing_behind(tmp_path: Pa
         await convene(hall, [in_browser, *others])
         desk = await hall.screen(CHAIR, "desk")
         await reached(desk)
+        crowd = await gather(stack, hall, others, reels_of)
         wall = await pc.open(hall, "/display", "W1", Door.WALL, (1920, 1080))
         await wall.mouse.click(9, 9)
         home = await pc.open(hall, "/tablet", in_browser.person, Door.SEAT)
         await enter(home)
-        crowd = await gather(stack, hall, others, reels_of)
         sitting = LongSitting(hall, desk, crowd, {"wall": wall, "home": home})
         samples: list[dict[str, float]] = []
         ends = time.monotonic() + MINUTES * 60
