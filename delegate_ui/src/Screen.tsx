@@ -12,6 +12,7 @@ import type { AfarProps } from "./afar/afar.ts";
 import { AfarEdge } from "./afar/AfarEdge.tsx";
 import { AfarHeader } from "./afar/AfarHeader.tsx";
 import { AfarSitting, DevicesView } from "./afar/AfarSitting.tsx";
+import { SiteView } from "./afar/RoomPeople.tsx";
 import { AfarStrips, SmallStage, Voices } from "./afar/Strips.tsx";
 import { AgendaPanel } from "./AgendaPanel.tsx";
 import { AmendEdge, AmendView } from "./Amendments.tsx";
@@ -130,6 +131,7 @@ function Right({ tablet }: { tablet: Tablet }): JSX.Element {
     case "write": return <Writing tablet={tablet} />;
     case "join": return <JoinView tablet={tablet} />;
     case "leave": return <Leaving tablet={tablet} />;
+    case "site": return <SiteView tablet={tablet} />;
     case "devices": return <DevicesView tablet={tablet} />;
     case "seats": return <SeatsView tablet={tablet} />;
     case "versions": return <VersionsView tablet={tablet} />;

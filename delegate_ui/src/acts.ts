@@ -48,9 +48,10 @@ export function openMicrophone(tablet: Tablet): void {
 
 function looking({ live, view }: Tablet): readonly MenuAct[] {
   const { plan, votes, versions, own, questioning, elections } = live.parts;
-  const look = (is: "questions" | "elections" | "seats" | "votes" | "versions" | "notices" | "settings", label: string, icon: NonNullable<MenuAct["icon"]>): MenuAct =>
+  const look = (is: "questions" | "elections" | "seats" | "votes" | "versions" | "notices" | "settings" | "site", label: string, icon: NonNullable<MenuAct["icon"]>): MenuAct =>
     ({ id: is, label, icon, onAct: () => { view.value = { is }; } });
   const acts: MenuAct[] = [];
+  if (own.value?.roles.includes("room_operator")) acts.push(look("site", say("tablet.afar.room_roll"), "people"));
   const questions = Object.keys(own.value?.questions ?? {}).length;
   const asks = live.allowed("AskInWriting") && Object.keys(questioning.value?.holders ?? {}).length > 0;
   if (asks || questions > 0) acts.push(look("questions", questions > 0 ? say("tablet.questions_count", { count: questions }) : say("tablet.questions"), "page"));

@@ -24,7 +24,7 @@ export function AfarHeader({ afar }: AfarProps): JSX.Element {
   return (
     <header class="af-top">
       <Logo />
-      <div class="who"><b class="serif">{site ? say("tablet.afar.room_name", { name: site }) : session.value?.name}</b><span><Marks tablet={tablet} />{who}</span></div>
+      <div class="who"><b class="serif">{site ? say("tablet.afar.room_name", { name: site }) : session.value?.name}</b><span><Marks tablet={tablet} /><span class="af-me">{who}</span></span></div>
       {site ? <Calls afar={afar} /> : <Views afar={afar} />}
       <div class="af-hour"><Time tablet={tablet} />{link.kind !== "lost" && <LinkState link={link} />}</div>
       <Menu acts={menuActs(afar)} label={say("tablet.other_acts")} look="bare" />

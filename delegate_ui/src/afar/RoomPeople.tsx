@@ -5,6 +5,7 @@ import { hour } from "../../../hub/client/format.ts";
 import { sorted } from "../../../hub/client/names.ts";
 import { Key } from "../../../hub/client/parts/Key.tsx";
 import type { AttendanceShape, Command, PersonShape } from "../../../hub/client/protocol.ts";
+import { Panel } from "../Panel.tsx";
 import { queueOf } from "../people.ts";
 import { ATTENDING } from "../standing.ts";
 import type { Tablet } from "../tablet.ts";
@@ -27,6 +28,11 @@ export function RoomPeople({ tablet }: { tablet: Tablet }): JSX.Element {
       <small>{say("tablet.afar.room_votes")}</small>
     </Card>
   );
+}
+
+/** For when a vote stands in the list's place: one that has lost its quorum waits for people to be checked in. */
+export function SiteView({ tablet }: { tablet: Tablet }): JSX.Element {
+  return <Panel tablet={tablet} title={say("tablet.afar.room_roll")}><RoomPeople tablet={tablet} /></Panel>;
 }
 
 function Person({ tablet, person: { id, name } }: { tablet: Tablet; person: PersonShape }): JSX.Element {
