@@ -94,7 +94,7 @@ export function standingActs(tablet: Tablet, names: readonly KeyName[]): readonl
   return seen ? names.map((name) => ({ id: `key_${name}`, label: say(WORDS[name]), icon: ICONS[name] ?? "undo", onAct: () => press(tablet, name, seen) })) : [];
 }
 
-/** What a screen afar says and offers in place of my standing; what is `pressing` goes before a result. */
+/** What a screen afar says and offers in place of my standing; what is `pressing` goes before my ballot. */
 interface Instead { told: Standing; key: JSX.Element; gold: JSX.Element | undefined; pressing: boolean }
 
 export function Edge({ tablet, instead }: { tablet: Tablet; instead?: Instead }): JSX.Element | null {
@@ -102,8 +102,8 @@ export function Edge({ tablet, instead }: { tablet: Tablet; instead?: Instead })
   if (seen === undefined) return null;
   const { vote, own, agenda } = tablet.live.parts;
   const shown = tablet.view.value.is === "now" && showsResult(vote.value, agenda.value?.under_way, tablet.putAway.value);
-  const result = shown && !instead?.pressing ? vote.value : undefined;
-  if (result && own.value && !own.value.speaking && concernsMe(result, own.value)) return <BallotEdge tablet={tablet} vote={result} />;
+  const result = shown ? vote.value : undefined;
+  if (result && own.value && !own.value.speaking && !instead?.pressing && concernsMe(result, own.value)) return <BallotEdge tablet={tablet} vote={result} />;
   return <StandingEdge tablet={tablet} seen={seen} told={instead?.told ?? standing(seen)} result={result} instead={instead} />;
 }
 

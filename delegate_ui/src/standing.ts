@@ -61,7 +61,9 @@ export function mayCheckIn({ own, attendance, sitting }: Seen): boolean {
 export function attendanceLine(own: OwnPart): Line | undefined {
   const { attendance } = own;
   if (attendance === undefined) return undefined;
-  return [`tablet.attends_${attendance.kind}`, { time: hour(attendance.at / 1000) }];
+  // Whoever is alone with a device sits at no site.
+  const kind = attendance.kind === "online" && own.admitted !== undefined ? "present" : attendance.kind;
+  return [`tablet.attends_${kind}`, { time: hour(attendance.at / 1000) }];
 }
 
 export function standing(seen: Seen): Standing {

@@ -21,7 +21,7 @@ const NEXT: Facts = { ...LISTENS, role: "operator", next: "A1" };
 const CASES: readonly (readonly [Facts, string])[] = [
   [LISTENS, "listening closed discussion debate"],
   [{ ...LISTENS, microphone: "missing" }, "listening missing debate"],
-  [{ ...LISTENS, standing: { ...LISTENS.standing, keys: ["microphone_open", "write"] } }, "listening unmute discussion write"],
+  [{ ...LISTENS, standing: { ...LISTENS.standing, keys: ["microphone_open", "write"] } }, "listening unmute discussion"],
   [{ ...LISTENS, weak: true }, "weak closed discussion debate"],
   [{ ...LISTENS, receiving: false }, "connecting closed discussion debate"],
   [{ ...LISTENS, blocked: true }, "blocked closed play"],

@@ -16,8 +16,18 @@ from hub.meeting.floor import EndSpeech, GiveFloor, GiveFloorTo
 from hub.meeting.microphones import CutMicrophone
 from hub.meeting.registration import OpenRegistration
 from hub.meeting.session import OpenSitting
+from hub.meeting.vote_opening import OpenVote, PrepareVote
+from hub.meeting.vote_results import AnnulVote
 from tests.delegate_ui.conftest import RESTED
-from tests.delegate_ui.sitting import CHAIR, DISCUSSION, OPERATOR, REMOTE, SITTING, council
+from tests.delegate_ui.sitting import (
+    CHAIR,
+    DISCUSSION,
+    OPERATOR,
+    REMOTE,
+    RESOLUTION_TITLE,
+    SITTING,
+    council,
+)
 from tests.media.at_home import fits, from_menu, key, opens_microphone, press_due, reaches
 from tests.media.machines import Machine, a_machine, allow_devices
 from tests.media.pages import touch
@@ -109,6 +119,17 @@ async def takes_the_spare(page: Page, home: Machine, chair: HybridScreen) -> Non
     assert await page.get_by_text("Bàn chủ tọa nhắc").count() == 0
 
 
+async def mutes_in_a_vote(page: Page, chair: HybridScreen) -> None:
+    vote = str((await chair.ask(PrepareVote(title=RESOLUTION_TITLE, seconds=600)))["number"])
+    await chair.ask(OpenVote(vote=vote))
+    await page.locator(".cover").get_by_role("button", name="Tắt micro").click()
+    await page.locator(".af-small").get_by_role("timer").wait_for()
+    await fits(page, "vote-speaking")
+    await key(page, "Mở micro").click()
+    await chair.ask(AnnulVote(vote=vote, reason="Mở nhầm"))
+    await key(page, "Về phòng họp").click()
+
+
 async def ends_the_speech(page: Page, chair: HybridScreen) -> None:
     await page.evaluate(RESTED)
     await page.locator(".gold", has_text="Kết thúc phát biểu").hover()
@@ -147,6 +168,7 @@ async def test_a_turn_from_the_call_to_its_end(hall: Hall) -> None:
         await fits(page, "heard")
         await mutes_on_other_pages(page, chair)
         await takes_the_spare(page, home, chair)
+        await mutes_in_a_vote(page, chair)
         await ends_the_speech(page, chair)
         await is_cut(page, chair)
         await from_menu(page, "Rời phòng họp")

@@ -4,7 +4,6 @@ import type { ComponentChildren, JSX } from "preact";
 import { moment, span } from "../../../hub/client/format.ts";
 import { deviceName } from "../../../hub/client/media/device-words.ts";
 import { Meter } from "../../../hub/client/media/Trying.tsx";
-import { say as hybrid } from "../../../hub/client/media/words.ts";
 import { Key } from "../../../hub/client/parts/Key.tsx";
 import { beginWriting } from "../acts.ts";
 import { say } from "../words.ts";
@@ -26,7 +25,7 @@ export function Concerns({ afar }: AfarProps): JSX.Element {
       {hasTurn(state) && state.is !== "called" && <Hearing afar={afar} />}
       {state.is === "silent" && <OtherMicrophones afar={afar} />}
       {(state.is === "cut" || afar.cut.value) && <CutOff afar={afar} />}
-      {afar.spared.value.length > 0 && <WeakLine afar={afar} />}
+      {now === "open" && afar.spared.value.length > 0 && <WeakLine afar={afar} />}
       {role === "person" && inside && now === "open" && microphone === "missing" && !hasTurn(state) && <NoMicrophone afar={afar} />}
     </>
   );
@@ -147,8 +146,7 @@ export function Myself({ afar, children }: AfarProps & { children?: ComponentChi
 function ownTitle({ state, facts }: Afar): string {
   const { is, tool } = state.value;
   if (facts.value.role === "operator") return say("tablet.afar.room_picture");
-  if (is === "paused" && facts.value.moment === "break") return say("tablet.afar.self_resting");
   if (is === "paused") return say("tablet.afar.self_off");
   if (tool === "missing") return say("tablet.afar.tool_missing");
-  return tool === "mute" ? say("tablet.microphone_live") : hybrid("hybrid.not_heard");
+  return say(tool === "mute" ? "tablet.microphone_live" : "tablet.afar.tool_closed");
 }

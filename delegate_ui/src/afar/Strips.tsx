@@ -12,6 +12,7 @@ import { said, say } from "../words.ts";
 import type { AfarProps } from "./afar.ts";
 import { MicrophoneKey } from "./AfarEdge.tsx";
 import { captionOf } from "./places.ts";
+import { Clock } from "./Stage.tsx";
 import { hasTurn } from "./state.ts";
 import { Frame } from "./Tiles.tsx";
 
@@ -47,7 +48,7 @@ function WayIn({ afar }: AfarProps): JSX.Element | null {
 /** Over a vote: the hall small, and the key of a microphone that may be heard. */
 export function SmallStage({ afar }: AfarProps): JSX.Element | null {
   const { live, joining } = afar.tablet;
-  const { inside, admitted } = afar.facts.value;
+  const { inside, admitted, speech } = afar.facts.value;
   const state = afar.state.value;
   if (!inside || !admitted) return null;
   const party = live.media.slots.value?.stage[0];
@@ -56,6 +57,7 @@ export function SmallStage({ afar }: AfarProps): JSX.Element | null {
     <div class={plain ? "af-small plain" : "af-small"}>
       {party && <Frame stream={joining.receiver.incoming.value.stage[0]} name={captionOf(live, party).name} />}
       <p>{plain ? say("tablet.afar.vote_sound") : said(state.told.bold)}</p>
+      {speech && <Clock afar={afar} speech={speech} />}
       {hasTurn(state) && <MicrophoneKey afar={afar} />}
     </div>
   );

@@ -80,7 +80,8 @@ function SharedScreen({ afar, shown, onShown }: AfarProps & { shown: boolean; on
 /** A name gets its picture once the hub has said in which place that comes. */
 function Faces({ afar, faces }: AfarProps & { faces: readonly string[] }): JSX.Element {
   const { live, joining: { receiver } } = afar.tablet;
-  useEffect(() => receiver.look(faces), [faces.join()]);
+  const wanted = receiver.state.value === "on" ? faces : [];
+  useEffect(() => receiver.look(wanted), [wanted.join()]);
   const places = live.media.slots.value?.faces ?? [];
   return <>{faces.map((party) => <Tile key={party} kind="face" caption={captionOf(live, party)} stream={receiver.incoming.value.faces[places.indexOf(party)]} />)}</>;
 }

@@ -88,11 +88,11 @@ function deviceFacts({ live, joining, fresh }: Tablet) {
   const { devices, receiver, sparing } = joining;
   const audibility = fresh.value ? live.media.audibility.value : undefined;
   return {
-    inside: joining.inside.value,
+    inside: joining.inside.value && joining.sender.reason.value !== "replaced",
     microphone: joining.microphone.value,
     voice: audibility?.voices[ownParty(live)],
     spare: devices.spare.value && deviceName("microphone", devices.spare.value),
-    receiving: receiver.state.value === "on",
+    receiving: fresh.value && receiver.state.value === "on",
     blocked: blocked.value,
     weak: sparing.level.value >= 2 && !sparing.byHand.value,
     ready: joining.ready.value,

@@ -115,7 +115,10 @@ function owed({ gold }: Standing): { gold?: KeyName } {
 
 function inQuiet(facts: Facts, is: Quiet): Omit<AfarState, "tool"> {
   const standing = offered(facts);
-  if (is === "paused") return { is, told: standing };
+  if (is === "paused") {
+    const rests = facts.moment === "break" && facts.role !== "watcher";
+    return { is, told: rests ? { ...standing, bold: ["tablet.afar.self_resting"], small: [["tablet.afar.resumes"]] } : standing };
+  }
   const bold: Line = [`tablet.afar.is_${is}`];
   if (is === "listening" || is === "weak" || is === "connecting") {
     const urgent = owed(standing).gold !== undefined || facts.speech !== undefined;
@@ -135,5 +138,6 @@ function inQuiet(facts: Facts, is: Quiet): Omit<AfarState, "tool"> {
 function offered({ standing, microphone, role }: Facts): Standing {
   const { bold, small, gold, keys } = standing;
   const due = microphone === "missing" && role === "person" ? owed(standing) : gold && { gold };
-  return { bold, small, keys: keys.filter((key) => key !== "microphone_open").slice(0, 1), ...due };
+  const beside = keys.filter((key) => key !== "microphone_open" && (key !== "write" || due?.gold === undefined));
+  return { bold, small, keys: beside.slice(0, 1), ...due };
 }
