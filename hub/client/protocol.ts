@@ -62,7 +62,7 @@ export type RequestStage = "waiting" | "speaking" | "spoken" | "withdrawn" | "re
 export type Role = "administrator" | "presiding" | "group_secretary" | "presidium" | "secretary" | "clerk" | "technician" | "delegate" | "invitee" | "behalf" | "room_operator" | "display" | "observer" | "hub";
 
 /** What a hall display can show. */
-export type SceneKind = "welcome" | "item" | "speaker" | "questioning" | "queue" | "vote" | "result" | "attendance" | "notice" | "summary" | "break" | "blank";
+export type SceneKind = "welcome" | "item" | "speaker" | "questioning" | "queue" | "vote" | "result" | "attendance" | "notice" | "summary" | "break" | "blank" | "gallery";
 
 /** Votes that belong together: issue by issue then the whole, or several drafts at once. */
 export type SeriesKind = "issues" | "consent";
@@ -3511,10 +3511,15 @@ export interface ScreenShape {
   readonly since: number;
 }
 
-/** Every screen the hub knows of, for desk and technician; the newest replaces, none is kept. */
+/**
+ * Every screen the hub knows of, for desk and technician; the newest replaces, none is kept.
+ *
+ * `lost` says whose tablet was there and has been gone for more than a moment, and since when.
+ */
 export interface Presence {
   readonly say: "presence";
   readonly screens: Readonly<Record<string, ScreenShape>>;
+  readonly lost?: Readonly<Record<string, number>>;
 }
 
 /**
