@@ -43,7 +43,7 @@ export function Screen({ afar }: AfarProps): JSX.Element {
   const page = pageOf(session.value, tablet.live.link.value);
   if (page === "connecting") return <Alone busy title="tablet.connecting" />;
   if (page === "ended") return <Ended reason={tablet.live.link.value.ended ?? ""} />;
-  if (page === "hidden") return <Alone title="tablet.hidden" hint="tablet.hidden_hint" icon />;
+  if (page === "hidden") return <Alone title="tablet.hidden" hint="tablet.hidden_hint" icon>{tablet.joining.inside.value && <p>{say("tablet.afar.self_off")}</p>}</Alone>;
   const covered = covers(vote.value, own.value);
   return (
     <>

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from hub import media_frames as say
 from hub.meeting.admission import is_admitted, is_afar
+from hub.meeting.closed import eyes_in, shut_out
 from hub.meeting.conditions import business_room
 from hub.meeting.eyes import Eyes
 from hub.meeting.gates import Gate, Track
@@ -70,6 +71,9 @@ class Look(NamedTuple):
 def showing(meeting: Meeting, screen: Screen, look: Look, around: Around) -> Showing:
     """Return what each place shows, in the order in which the places were offered."""
     room, places = screen.room, look.places
+    if eyes_in(meeting, room, screen.eyes) & shut_out(meeting):
+        nothing = (None,) * len(places.sections(heard=look.heard))
+        return Showing(nothing, say.Slots(look.tab, (), (), ()))
     stage = _filled(staged(meeting, room, look.party), places.stage)
     rest = [one for one in voices(meeting, room, look.party) if one not in stage]
     others = _filled(rest, places.voices if look.heard else 0)

@@ -77,6 +77,7 @@ async def is_seen_at_the_door(page: Page, hall: Hall) -> None:
     desk = await hall.screen(SECRETARY, "desk")
     await desk.send(json.dumps({"say": "saw", "parties": [f"person/{REMOTE}"]}))
     await page.locator(".af-row", has_text="Thư ký đã thấy").get_by_text("Trần Thị Thư").wait_for()
+    await page.get_by_text("Chỉ người cho vào thấy được hình này").wait_for()
     await fits(page, "waiting")
 
 

@@ -14,7 +14,7 @@ from hub.meeting.gates import Track, gates
 from hub.meeting.people import Party
 from tests.hub.meeting.discussions import discussion
 from tests.hub.meeting.sentences import CHAIR, SECRETARY
-from tests.hub.meeting.test_gates import FEED, REMOTE, apart
+from tests.hub.meeting.test_gates import CLOSE, FEED, REMOTE, apart
 
 if TYPE_CHECKING:
     from hub.app.showing import Showing
@@ -60,6 +60,14 @@ def test_the_gallery_names_all_who_pass_however_few_places_a_screen_has() -> Non
     told = shown(apart(), A82, places=Places(stage=1, faces=1), faces=(A83,), sending=sending)
     assert told.slots.gallery == ("room/remote1", "person/A83")
     assert told.slots.faces == ("person/A83",)
+
+
+def test_whoever_is_shut_out_learns_neither_who_speaks_nor_who_attends() -> None:
+    sitting = apart().given((CHAIR, CLOSE), (CHAIR, GiveFloorTo(person="A83")))
+    told = shown(sitting, Party(person="O1"), eyes=Eyes.OBSERVER, faces=(A82,))
+    slots = told.slots
+    assert not any((*slots.stage, *slots.voices, *slots.faces, *slots.screen, *slots.gallery))
+    assert told.wanted == (None,) * len(ALL.sections(heard=True))
 
 
 def test_a_narrow_line_keeps_names_and_voices() -> None:

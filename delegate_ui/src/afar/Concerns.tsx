@@ -74,9 +74,9 @@ function OtherMicrophones({ afar }: AfarProps): JSX.Element | null {
   if (others.length === 0) return null;
   return (
     <Card title={say("tablet.afar.others")}>
-      {others.map(({ id, label }) => (
-        <Row key={id} icon="microphone" title={label} note={id === devices.spare.value?.id ? say("tablet.afar.spare_hears") : undefined}>
-          <Key onPress={() => void devices.choose("microphone", id)}>{say("tablet.afar.choose")}</Key>
+      {others.map((one) => (
+        <Row key={one.id} icon="microphone" title={deviceName("microphone", one)} note={one.id === devices.spare.value?.id ? say("tablet.afar.spare_hears") : undefined}>
+          <Key onPress={() => void devices.choose("microphone", one.id)}>{say("tablet.afar.choose")}</Key>
         </Row>
       ))}
     </Card>
@@ -125,18 +125,18 @@ function NoMicrophone({ afar }: AfarProps): JSX.Element {
 
 /** My own picture, and whether it goes anywhere. */
 export function Myself({ afar, children }: AfarProps & { children?: ComponentChildren }): JSX.Element {
-  const { live, joining: { devices, sender, sparing } } = afar.tablet;
+  const { live, joining: { devices, sparing } } = afar.tablet;
   const { is } = afar.state.value;
   const { admitted, moment: now, microphone, role } = afar.facts.value;
-  const films = devices.camera.track.value !== undefined;
-  const sent = films && admitted && now === "open" && sender.state.value === "on" && sparing.level.value < 3;
+  const films = devices.camera.track.value !== undefined && sparing.level.value < 3;
+  const picture = films && !admitted ? "door" : films && now === "open" ? "sent" : "unsent";
   return (
     <div class="pn af-card af-self">
       <Frame stream={devices.stream.value} name={captionOf(live, ownParty(live)).name} own />
       <div>
         <b>{ownTitle(afar)}</b>
         {(is === "called" || is === "waiting") && role === "person" && microphone !== "missing" && <Level afar={afar} />}
-        <small>{say(sent ? "tablet.afar.self_sent" : "tablet.afar.self_unsent")}</small>
+        <small>{say(`tablet.afar.self_${picture}`)}</small>
         {children}
       </div>
     </div>

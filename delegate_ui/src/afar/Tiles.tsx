@@ -12,9 +12,9 @@ import { stopFloating } from "./display.ts";
 import { type GalleryPage, galleryPage } from "./gallery.ts";
 import { type Caption, captionOf, ownParty } from "./places.ts";
 
-interface FrameProps { stream: MediaStream | undefined; name: string; own?: boolean; onShown?: (shown: boolean) => void }
+interface FrameProps { stream: MediaStream | undefined; name: string; own?: boolean; large?: boolean; onShown?: (shown: boolean) => void }
 
-export function Frame({ stream, name, own = false, onShown }: FrameProps): JSX.Element {
+export function Frame({ stream, name, own = false, large, onShown }: FrameProps): JSX.Element {
   const [shown, show] = useState(false);
   // Anew for each name, or the last speaker's face would stand over it. The element stays: it may be floating.
   const track = stream?.getVideoTracks()[0];
@@ -22,7 +22,7 @@ export function Frame({ stream, name, own = false, onShown }: FrameProps): JSX.E
   return (
     <div class="af-frame">
       <Film stream={picture} label={hybrid("hybrid.picture_of", { name })} own={own} muted onShown={(now) => { show(now); onShown?.(now); }} />
-      {!shown && <span><Icon name="camera_off" /><span class="vh">{say("tablet.afar.no_picture")}</span></span>}
+      {!shown && <span><Icon name="camera_off" /><span class={large ? undefined : "vh"}>{say("tablet.afar.no_picture", { name })}</span></span>}
     </div>
   );
 }
@@ -32,7 +32,7 @@ interface TileProps extends Omit<FrameProps, "name"> { caption: Caption; kind: s
 function Tile({ caption, kind, bare, ...frame }: TileProps): JSX.Element {
   return (
     <figure class={`af-tile ${kind}${caption.speaks ? " speaks" : ""}`} aria-hidden={kind === "idle"}>
-      <Frame {...frame} name={caption.name} />
+      <Frame {...frame} name={caption.name} large={bare === true} />
       {!bare && <figcaption><b>{caption.name}</b><small>{caption.note}</small></figcaption>}
     </figure>
   );
