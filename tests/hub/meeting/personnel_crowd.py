@@ -18,6 +18,7 @@ from hub.meeting.elections import CloseCandidates, Nominate, PlanElection, Withd
 from hub.meeting.hands import EnterHands, EnterPaper
 from hub.meeting.kinds import AttendanceKind, Form, VoteStage
 from hub.meeting.room_hands import ReportHands
+from hub.meeting.room_requests import AskInRoom, WithdrawInRoom
 from hub.meeting.sheet_ballots import DropSheet, RecordSheets
 from hub.meeting.sheet_counts import EnterSheets
 from hub.meeting.sheets import (
@@ -256,6 +257,8 @@ FITTED: dict[type[Command], Callable[[Crowd, Meeting, dict[str, Any]], dict[str,
     EnterFigures: at_the_desk,
     RecordAttendance: walked_out,
     ReportHands: reported,
+    AskInRoom: room_wishes.raised,
+    WithdrawInRoom: room_wishes.lowered,
     PlanElection: planned,
     Nominate: nominated,
     ChooseCommittee: chosen_by,
@@ -264,4 +267,3 @@ FITTED: dict[type[Command], Callable[[Crowd, Meeting, dict[str, Any]], dict[str,
     WithdrawCandidate: withdrawn,
     RecordApproval: approved,
 }
-FITTED |= room_wishes.FITTED

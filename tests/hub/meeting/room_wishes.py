@@ -4,8 +4,6 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from hub.meeting.room_requests import AskInRoom, WithdrawInRoom
-
 if TYPE_CHECKING:
     from hub.meeting.state import Meeting
     from tests.hub.meeting.anybody import Crowd
@@ -22,6 +20,3 @@ def lowered(_crowd: Crowd, meeting: Meeting, _chosen: dict[str, Any]) -> dict[st
         if known and known.room == "remote1":
             return {"person": request.person, "request": request.id}
     return {}
-
-
-FITTED = {AskInRoom: raised, WithdrawInRoom: lowered}
