@@ -15,7 +15,7 @@ from hub.app.hearing import Flow, Hearing
 from hub.app.media_recording import Mark
 from hub.app.participant import SENDS, Participant, whose
 from hub.app.presence import LOOKERS
-from hub.app.showing import Around
+from hub.app.showing import Around, is_shut_out
 from hub.meeting.admission import is_admitted
 from hub.meeting.eyes import DESK
 from hub.meeting.gates import Track, door_gates, gates, listening
@@ -217,7 +217,8 @@ class Hybrid:
         for participant in self._participants.values():
             screen = participant.screen
             looks = screen.eyes in DESK and screen.room == HALL and self.hearing.audibility.voices
-            if participant.receives or (looks and screen.live):
+            follows = participant.receives and not is_shut_out(self.meeting, screen)
+            if follows or (looks and screen.live):
                 screen.line.pipe.write(frame)
 
     def _flow(self) -> Flow:

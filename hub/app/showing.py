@@ -68,10 +68,16 @@ class Look(NamedTuple):
     spares: say.Spares = "nothing"
 
 
+def is_shut_out(meeting: Meeting, screen: Screen) -> bool:
+    """Say whether a closed sitting hides from this screen even who speaks and who attends."""
+    hidden = shut_out(meeting)
+    return bool(hidden and hidden & eyes_in(meeting, screen.room, screen.eyes))
+
+
 def showing(meeting: Meeting, screen: Screen, look: Look, around: Around) -> Showing:
     """Return what each place shows, in the order in which the places were offered."""
     room, places = screen.room, look.places
-    if eyes_in(meeting, room, screen.eyes) & shut_out(meeting):
+    if is_shut_out(meeting, screen):
         nothing = (None,) * len(places.sections(heard=look.heard))
         return Showing(nothing, say.Slots(look.tab, (), (), ()))
     stage = _filled(staged(meeting, room, look.party), places.stage)
