@@ -19,7 +19,7 @@ if TYPE_CHECKING:
     from tests.media.machines import Machine
     from tests.media.through_hub import Hall, HybridScreen
 
-HEADSET, EARPHONES = "Headset", "Earphones"
+HEADSET, EARPHONES = "Headset-Jabra-Evolve2-40-Stereo", "Earphones"
 LEVEL = "document.querySelector('meter')?.value > 5"
 # Only takes note of what the page opens.
 NOTE_TRACKS = """{

@@ -4,7 +4,7 @@ import type { ComponentChildren, JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { Icon, type IconName } from "../parts/Icon.tsx";
 import { Key } from "../parts/Key.tsx";
-import type { DeviceKind } from "./device-list.ts";
+import { type Choice, type DeviceKind, SYSTEM } from "./device-list.ts";
 import { deviceName, say, troubleWords } from "./device-words.ts";
 import type { Devices } from "./devices.ts";
 import type { Input } from "./input.ts";
@@ -28,9 +28,15 @@ export function DeviceMenu({ devices, children }: Props & { children?: Component
 
 interface Told { name: string; state: string; verdict?: "good" | "faulty" | undefined }
 
-export function DeviceRow({ icon, name, state, verdict, keys, children }: Told & { icon: IconName; keys?: ComponentChildren; children?: ComponentChildren }): JSX.Element {
+interface RowProps extends Told { icon: IconName; wide?: boolean; keys?: ComponentChildren; children?: ComponentChildren }
+
+/** A longer name has no room beside two keys: they go below it. */
+const SHORT_NAME = 24;
+const isLong = (choice: Choice | undefined): boolean => (choice?.label.length ?? 0) > SHORT_NAME && choice?.id !== SYSTEM;
+
+export function DeviceRow({ icon, name, state, verdict, wide, keys, children }: RowProps): JSX.Element {
   return (
-    <li class={verdict} data-device={icon}>
+    <li class={verdict} data-device={icon} data-long={wide || undefined}>
       <Icon name={icon} />
       <div class="device-name" role="status"><span>{name}</span> <small>{verdict === "good" && <Icon name="done" />}{state}</small></div>
       <div class="device-keys">{keys}</div>
@@ -69,7 +75,7 @@ function Microphone({ devices }: Props): JSX.Element {
   useEffect(() => (compares ? devices.spares.compare() : undefined), [compares]);
   const test = track && <Key onPress={() => { if (!stage) void hearMyself(track, setStage); }}>{say("devices.test")}</Key>;
   return (
-    <DeviceRow icon="microphone" {...told(microphone, stage ? { state: say(`devices.test_${stage}`) } : hearing(devices))} keys={retryKey(microphone) ?? <>{test}{key}</>}>
+    <DeviceRow icon="microphone" wide={isLong(microphone.current.value)} {...told(microphone, stage ? { state: say(`devices.test_${stage}`) } : hearing(devices))} keys={retryKey(microphone) ?? <>{test}{key}</>}>
       {track && <Meter devices={devices} />}
       {list ?? (spare && <Key onPress={() => void devices.choose("microphone", spare.id)}>{say("devices.use_spare", { name: deviceName("microphone", spare) })}</Key>)}
     </DeviceRow>
@@ -87,7 +93,7 @@ function Loudspeaker({ devices }: Props): JSX.Element {
     void playChime().finally(() => setStage("played"));
   };
   const name = current ? deviceName("loudspeaker", current) : say("devices.system.loudspeaker");
-  return <DeviceRow icon="loudspeaker" name={name} state={say(`devices.chime_${stage}`)} keys={<><Key onPress={test}>{say("devices.chime")}</Key>{key}</>}>{list}</DeviceRow>;
+  return <DeviceRow icon="loudspeaker" wide={isLong(current)} name={name} state={say(`devices.chime_${stage}`)} keys={<><Key onPress={test}>{say("devices.chime")}</Key>{key}</>}>{list}</DeviceRow>;
 }
 
 function retryKey(input: Input): JSX.Element | undefined {

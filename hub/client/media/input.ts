@@ -31,6 +31,8 @@ export class Input {
   private readonly options: InputOptions;
   private preferred: Choice | undefined;
   private permission: Promise<PermissionStatus | undefined> | undefined;
+  /** What was open last, so that one unplugged in a break is missed. */
+  private last: Choice | undefined;
   /** The first device that the last search found busy. */
   private skipped: Choice | undefined;
   /** Counts searches; what an overtaken one finds is let go. */
@@ -113,15 +115,15 @@ export class Input {
     const before = this.current.peek();
     const troubled = this.trouble.peek();
     this.release();
-    const { search } = this;
+    const { search, last } = this;
     this.timer = setTimeout(() => { this.trouble.value ??= "unanswered"; }, ANSWER_MS);
-    const found = await this.firstThatWorks([first, before, this.preferred], search);
+    const found = await this.firstThatWorks([first, before, this.preferred, last], search);
     if (search !== this.search) return typeof found === "string" ? undefined : found.stop();
     clearTimeout(this.timer);
     if (typeof found === "string") this.fail(found);
     else this.use(found);
     const now = this.current.peek();
-    const expected = cause === "lost" ? before : first ?? (now && !troubled ? this.preferred ?? this.skipped : undefined);
+    const expected = cause === "lost" ? before : first ?? (now && !troubled ? this.preferred ?? last ?? this.skipped : undefined);
     const lost = expected && this.lossOf(expected, cause === "lost");
     const came = now && (cause === "plugged" || (troubled !== undefined && troubled !== "unanswered"));
     if (lost || came) this.options.tell({ kind: this.kind, at: Date.now(), lost, now });
@@ -178,7 +180,7 @@ export class Input {
     track.onmute = track.onunmute = () => { this.stalled.value = this.track.peek()?.muted === true; };
     batch(() => {
       this.track.value = track;
-      this.current.value = byId(this.choices.peek(), id) ?? { id, label: track.label };
+      this.current.value = this.last = byId(this.choices.peek(), id) ?? { id, label: track.label };
       this.stalled.value = track.muted;
       this.trouble.value = undefined;
     });

@@ -109,6 +109,16 @@ for (const [sound, used] of [["person", "usb"], ["mixer", "inner"]] as const) {
   });
 }
 
+test("a device that was unplugged in a break is missed after it", async (t) => {
+  const { machine } = laptop(t);
+  const devices = await opened(machine);
+  devices.want(false, false);
+  machine.unplug("inner");
+  devices.want(true, true);
+  await machine.pass();
+  assert.deepEqual(told(devices), ["inner", "absent", "headset"]);
+});
+
 test("of quick choices the last holds, and no other device stays on", async (t) => {
   const { machine } = laptop(t);
   const devices = await opened(machine);
