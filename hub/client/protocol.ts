@@ -62,7 +62,7 @@ export type RequestStage = "waiting" | "speaking" | "spoken" | "withdrawn" | "re
 export type Role = "administrator" | "presiding" | "group_secretary" | "presidium" | "secretary" | "clerk" | "technician" | "delegate" | "invitee" | "behalf" | "room_operator" | "display" | "observer" | "hub";
 
 /** What a hall display can show. */
-export type SceneKind = "welcome" | "item" | "speaker" | "questioning" | "queue" | "vote" | "result" | "attendance" | "notice" | "summary" | "break" | "blank";
+export type SceneKind = "welcome" | "item" | "speaker" | "questioning" | "queue" | "vote" | "result" | "attendance" | "notice" | "summary" | "break" | "blank" | "gallery";
 
 /** Votes that belong together: issue by issue then the whole, or several drafts at once. */
 export type SeriesKind = "issues" | "consent";
@@ -758,9 +758,11 @@ export interface RoomHandsShape {
 /**
  * Where hands are to be counted: how many in the hall and in each remote room.
  *
- * `home` is what was pressed on own devices, `missing` who has not pressed there.
+ * `home` is what was pressed on own devices, `missing` who has not pressed there. `settled`: the
+ * sums of all places were entered, so nothing is added or waited for.
  */
 export interface HandsAfarShape {
+  readonly settled: boolean;
   readonly in_hall: number;
   readonly rooms: Readonly<Record<string, number>>;
   readonly missing: readonly string[];
@@ -3511,10 +3513,15 @@ export interface ScreenShape {
   readonly since: number;
 }
 
-/** Every screen the hub knows of, for desk and technician; the newest replaces, none is kept. */
+/**
+ * Every screen the hub knows of, for desk and technician; the newest replaces, none is kept.
+ *
+ * `lost` says whose tablet was there and has been gone for more than a moment, and since when.
+ */
 export interface Presence {
   readonly say: "presence";
   readonly screens: Readonly<Record<string, ScreenShape>>;
+  readonly lost?: Readonly<Record<string, number>>;
 }
 
 /**
@@ -3642,6 +3649,7 @@ export interface Recording {
  * `nothing` while neither sound nor picture comes in, `soundless` while only a picture does.
  * Of `frozen` nothing has come for three seconds, of `sound_only` no picture. `port_taken` is the
  * UDP port that another program has, so that sound and picture can't begin.
+ * `listening` are those who take part, or ask to, and send nothing.
  */
 export interface Link {
   readonly say: "link";
@@ -3655,6 +3663,7 @@ export interface Link {
   readonly frozen?: readonly string[];
   readonly sound_only?: readonly string[];
   readonly port_taken?: number;
+  readonly listening?: readonly string[];
 }
 
 /**
