@@ -16,6 +16,7 @@ const WAYS = ["picture", "sound", "listen"] as const;
 export type Way = (typeof WAYS)[number];
 
 const PLACES = { stage: 2, voices: 4, faces: 5, screen: 1 } as const;
+const SETTLE_MS = 2_000;
 const KEPT = "nghitruong.inside";
 const KEPT_ENDED = "nghitruong.inside_after";
 
@@ -51,7 +52,7 @@ export class Joining {
   /** In a break, and in a closed sitting that shuts me out, camera and microphone are released. */
   readonly resting = computed(() => {
     const session = this.live.parts.session.value;
-    return session?.hidden === true || session?.sittings[session.sitting ?? ""]?.stage === "suspended";
+    return session?.hidden === true || !mayJoin(this.live) || session?.sittings[session.sitting ?? ""]?.stage === "suspended";
   });
   /** Once another device of mine has taken over, it alone speaks for me. */
   private readonly mine = computed(() => this.place.value === "in" && this.sender.reason.value !== "replaced");
@@ -74,6 +75,7 @@ export class Joining {
     this.ready = this.own.ready;
     effect(() => { if (operates(live) && this.devices.sound.peek() === "person") this.devices.serveRoom("room"); });
     effect(() => this.followMeeting());
+    this.leaveWhenNotAfar();
     this.driveDevices();
     effect(() => this.report());
     live.media.onOpened(() => this.report());
@@ -129,8 +131,18 @@ export class Joining {
     if (place !== "out" && live.link.value.ended !== undefined) return untracked(this.leave);
     if ((place !== "in" && place !== "returning") || live.parts.own.value === undefined || live.parts.session.value?.hidden !== false) return;
     if (place === "returning") this.endedBefore = Number(passing.get(KEPT_ENDED) ?? Infinity);
-    if (!mayJoin(live) || endings(live) > this.endedBefore) untracked(this.leave);
-    else if (place === "returning") untracked(() => this.enter(WAYS.find((way) => way === passing.get(KEPT)) ?? "listen"));
+    if (endings(live) > this.endedBefore) untracked(this.leave);
+    else if (place === "returning" && mayJoin(live)) untracked(() => this.enter(WAYS.find((way) => way === passing.get(KEPT)) ?? "listen"));
+  }
+
+  /** Parts come one by one: as a closed sitting begins or ends, my own looks for a moment like that of somebody in the hall. */
+  private leaveWhenNotAfar(): void {
+    const { live } = this;
+    const misplaced = computed(() => ["in", "returning"].includes(this.place.value) && live.parts.session.value?.hidden === false && !mayJoin(live));
+    effect(() => {
+      const timer = misplaced.value ? setTimeout(this.leave, SETTLE_MS) : undefined;
+      return () => clearTimeout(timer);
+    });
   }
 
   private driveDevices(): void {

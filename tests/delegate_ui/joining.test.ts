@@ -141,13 +141,15 @@ test("a room opens with the call of one of its people, which uses up its readine
   assert.equal(captures().at(-1)?.ready, false);
 });
 
-const RESTS: Record<string, Parts> = { "a break": { session: session("suspended") }, "a closed sitting": { session: { hidden: true, sittings: {} }, own: undefined } };
+const RESTS: Record<string, Parts> = { "a break": { session: session("suspended") }, "a closed sitting": { session: { hidden: true, sittings: {} }, own: { ...ME, admitted: undefined } } };
 for (const [rest, parts] of Object.entries(RESTS)) {
   test(`${rest} releases the devices; they come back with the microphone closed`, async (t) => {
     const { machine, hub, stands } = await speaking(t);
     await hub(parts);
     assert.deepEqual(machine.lit(), []);
-    await hub({ session: session("open"), own: ME });
+    await machine.pass(5_000);
+    await hub({ session: session("open") });
+    await hub({ own: ME });
     assert.deepEqual(machine.lit(), ["camera", "microphone"]);
     stands("closed", false);
   });
@@ -166,6 +168,14 @@ test("a page that wakes in the next sitting turns nothing on", async (t) => {
   const next = { ...session("open"), sitting: "B2", sittings: { B1: { stage: "closed" }, B2: { stage: "open" } } };
   const { joining, said } = await page(machine, { session: next });
   assert.deepEqual([joining.inside.value, joining.devices.stream.value, said], [false, undefined, []]);
+});
+
+test("whoever is moved to the hall lets go at once, and leaves", async (t) => {
+  const { machine, hub, joining } = await inside(t);
+  await hub({ own: { ...ME, admitted: undefined } });
+  assert.deepEqual(machine.lit(), []);
+  await machine.pass(2_000);
+  assert.equal(joining.inside.value, false);
 });
 
 test("being signed out releases the devices", async (t) => {

@@ -21,5 +21,5 @@ export function troubleWords(kind: InputKind, trouble: Trouble): { what: string;
 export function noticeText({ kind, lost, now }: Notice): string {
   const device = say(`devices.kind.${kind}`).toLowerCase();
   const loss = lost && say(`devices.lost.${lost.why}`, { device, name: deviceName(kind, lost.device) });
-  return [loss, now && say("devices.now", { name: deviceName(kind, now) })].filter(Boolean).join(" ");
+  return [loss, now && say(lost ? "devices.now" : "devices.found", { device, name: deviceName(kind, now) })].filter(Boolean).join(" ");
 }

@@ -181,3 +181,15 @@ test("a loudspeaker that does not open gives way to the system's", async (t) => 
   await machine.pass();
   assert.deepEqual(told(loudspeaker), ["television", "busy", "inner"]);
 });
+
+test("a wall follows the loudspeaker that another page of its machine chooses", async (t) => {
+  const machine = new Machine(t);
+  for (const label of ["inner", "mixer"]) machine.plug("audiooutput", label);
+  const [desk, wall, sinks] = [new Loudspeaker(), new Loudspeaker(), [] as string[]];
+  wall.route({ setSinkId: async (id: string) => { sinks.push(id); } } as HTMLMediaElement);
+  await machine.pass();
+  desk.choose("mixer");
+  machine.dispatchEvent(new Event("storage"));
+  await machine.pass();
+  assert.deepEqual(sinks, ["mixer"]);
+});

@@ -66,7 +66,8 @@ export class Machine extends EventTarget {
     const query = async ({ name }: { name: string }) => this.permissions[name === "camera" ? "videoinput" : "audioinput"];
     return {
       navigator: { mediaDevices: this, permissions: { query }, get userAgent() { return machine.userAgent; } },
-      localStorage: storage(), sessionStorage: storage(), addEventListener() {}, removeEventListener() {},
+      localStorage: storage(), sessionStorage: storage(),
+      addEventListener: this.addEventListener.bind(this), removeEventListener: this.removeEventListener.bind(this),
       MediaStream: Stream, AnalyserNode: Analyser, HTMLMediaElement: class { setSinkId() {} },
       AudioContext: class {
         get state() { return machine.audio; }
