@@ -109,6 +109,16 @@ for (const [sound, used] of [["person", "usb"], ["mixer", "inner"]] as const) {
   });
 }
 
+test("a device that was unplugged in a break is missed after it", async (t) => {
+  const { machine } = laptop(t);
+  const devices = await opened(machine);
+  devices.want(false, false);
+  machine.unplug("inner");
+  devices.want(true, true);
+  await machine.pass();
+  assert.deepEqual(told(devices), ["inner", "absent", "headset"]);
+});
+
 test("of quick choices the last holds, and no other device stays on", async (t) => {
   const { machine } = laptop(t);
   const devices = await opened(machine);
@@ -170,4 +180,16 @@ test("a loudspeaker that does not open gives way to the system's", async (t) => 
   loudspeaker.choose("television");
   await machine.pass();
   assert.deepEqual(told(loudspeaker), ["television", "busy", "inner"]);
+});
+
+test("a wall follows the loudspeaker that another page of its machine chooses", async (t) => {
+  const machine = new Machine(t);
+  for (const label of ["inner", "mixer"]) machine.plug("audiooutput", label);
+  const [desk, wall, sinks] = [new Loudspeaker(), new Loudspeaker(), [] as string[]];
+  wall.route({ setSinkId: async (id: string) => { sinks.push(id); } } as HTMLMediaElement);
+  await machine.pass();
+  desk.choose("mixer");
+  machine.dispatchEvent(new Event("storage"));
+  await machine.pass();
+  assert.deepEqual(sinks, ["mixer"]);
 });
