@@ -82,14 +82,17 @@ class LongSitting:
 
     async def _break(self) -> None:
         await self._desk.ask(SuspendSitting(sitting=SITTING))
-        await self._desk.until(lambda parts: parts["link"]["recording"] == "off", PATIENCE)
+        await self._desk.until(lambda _: self._recording() == "off", PATIENCE)
         await asyncio.sleep(SPEECH_SECONDS / 2)  # the break itself
         await self._desk.ask(ResumeSitting(sitting=SITTING))
+
+    def _recording(self) -> str:
+        return str(self._desk.told["link"].get("recording", "off"))
 
     async def _speech(self, place: Place) -> None:
         await self._desk.ask(GiveFloorTo(person=place.delegate))
         await all_follow(self._crowd, place.party)
-        await self._desk.until(lambda parts: parts["link"]["recording"] == "on", PATIENCE)
+        await self._desk.until(lambda _: self._recording() == "on", PATIENCE)
         if place != THE_HALL:
             await hall_hears(self._desk, place.party.key)
             await asyncio.gather(*map(moves, self._pages.values()))
