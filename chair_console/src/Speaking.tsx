@@ -11,7 +11,7 @@ import { heard } from "../../hub/client/questioning.ts";
 import { Verdict } from "./Audibility.tsx";
 import type { Desk } from "./desk.ts";
 import { type Facts, MINUTE, groupOf, nameOf, seatOf } from "./facts.ts";
-import { isFault, placeOf, speakerAfar } from "./hearing.ts";
+import { isFault, placeOf, roomOf, speakerAfar } from "./hearing.ts";
 import { offWhileStale } from "./why-not.ts";
 import { joined, say } from "./words.ts";
 
@@ -32,11 +32,18 @@ export function Speaking({ desk }: { desk: Desk }): JSX.Element | null {
         <div class="name serif">{nameOf(f, speech.person)}</div>
         {(!afar || f.floor?.interrupted) && <div class="sub">{about(f, speech)}</div>}
         {heard(f.questioning, speech) && <div class="sub question">{questionWords(f, speech)}</div>}
-        {afar && <Verdict desk={desk} speaker={afar} />}
+        {afar ? <Verdict desk={desk} speaker={afar} /> : <Missing f={f} speech={speech} />}
         <Controls desk={desk} speech={speech} />
       </div>
     </div>
   );
+}
+
+/** Where the hub gives no verdict, as in a group's room, the chair still learns that nothing comes. */
+function Missing({ f, speech: { person } }: { f: Facts; speech: SpeechShape }): JSX.Element | null {
+  const frozen = f.link?.frozen ?? [];
+  if (!frozen.includes(`person/${person}`) && !frozen.includes(`room/${roomOf(f, person)}`)) return null;
+  return <b class="audible fault" role="alert"><Icon name="lost" />{say("desk.afar_missing")}</b>;
 }
 
 function about(f: Facts, speech: SpeechShape): string {
@@ -65,7 +72,8 @@ function Clock({ desk, speech }: { desk: Desk; speech: SpeechShape }): JSX.Eleme
   const minutes = say("words.clock_within_minutes", { minutes: Math.round(speech.allowed / MINUTE) });
   const note = !fresh
     ? say("words.clock_as_of", { time: moment(heardAt / 1000) })
-    : <>{say(speech.auto_paused ? "desk.voice.auto_paused" : !running ? "words.clock_paused" : speechLeft(speech, at()) > 0 ? "words.clock_left" : "words.clock_over")}<br />{minutes}</>;
+    : speech.auto_paused ? say("desk.voice.auto_paused")
+    : <>{say(!running ? "words.clock_paused" : speechLeft(speech, at()) > 0 ? "words.clock_left" : "words.clock_over")}<br />{minutes}</>;
   return (
     <DrumClock
       times="speech" size={11.25} figure={3.25} note={note} total={speech.allowed / 1000}

@@ -24,7 +24,7 @@ if TYPE_CHECKING:
 
 SILENCE = 3 * SECOND  # a device and the media process tell of silence once it has lasted so long
 OUTAGE = 5 * SECOND  # a reload or a change of network takes less, and stops no clock
-RELOAD = 10 * SECOND  # a page that was closed and is not back by then has left
+RELOAD = 15 * SECOND  # a page that was closed and is not back by then has left
 RESTART = 15 * SECOND  # until all screens are back before a hub that has started
 PROOF = 10 * SECOND  # how long a voice counts as heard after it was last played
 LEFT_SHOWN = 60 * SECOND

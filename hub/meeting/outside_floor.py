@@ -28,7 +28,7 @@ def known_requests(sieve: Sieve) -> dict[str, Request]:
     known = sieve.sift("request", lambda meeting: meeting.requests, present=present)
     stages = {key: whole.requests[key].stage for key in known}
     return {  # a speech that began in public is known, wherever it ended
-        key: replace(one, stage=stages[key])
+        key: replace(one, stage=stages[key], time_left=None)  # it may tell of time in private
         for key, one in known.items()
         if one.stage in (stages[key], RequestStage.SPEAKING)
     }

@@ -145,7 +145,7 @@ def test_the_desks_resume_outlasts_the_fault_and_the_hub_but_not_the_next_fault(
 
 
 def test_a_closed_tab_has_left_after_the_grace_of_a_reload() -> None:
-    play = heard().says("open", attached=False, closed=True).lasts(10, connected=NONE)
+    play = heard().says("open", attached=False, closed=True).lasts(15, connected=NONE)
     assert play.stands == ("line", 21)
     assert room(play.lasts(2)).speech is None
     assert (play.voices[WHO].state, play.voices[WHO].since) == ("left", START + 21 * SECOND)

@@ -24,7 +24,7 @@ from tests.pace import PATIENCE
 if TYPE_CHECKING:
     from playwright.async_api import Page
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(240), pytest.mark.usefixtures("bundled")]
+pytestmark = [pytest.mark.browser, pytest.mark.timeout(300), pytest.mark.usefixtures("bundled")]
 ARTEFACTS = Path(__file__).resolve().parents[2] / "artefacts/hearing"
 NO_SOUND, HEARD = "Màn hình hội trường chưa có tiếng", "Hội trường nghe rõ"
 
@@ -84,6 +84,8 @@ class Play(NamedTuple):
         await press_due(self.desk, "Kiểm tra micro")
         await self.home.page.get_by_text("Bàn chủ tọa nhắc").wait_for()
         await pictured(self.home.page, ARTEFACTS / "home-reminded.png")
+        await self.desk.evaluate("document.documentElement.dataset.theme = 'dark'")
+        await pictured(self.desk, ARTEFACTS / "desk-reminded-dark.png")
         await key(self.desk, "Đổi micro").click()
         await self.heard()
 

@@ -2,13 +2,17 @@
 
 import pytest
 
+from hub.meeting import views
+from hub.meeting.closed import DecidePrivacy
+from hub.meeting.eyes import Eyes
 from hub.meeting.floor import EndSpeech, GiveFloor, GiveFloorTo
 from hub.meeting.floor_state import SpeakingTime
 from hub.meeting.kinds import RequestStage
 from hub.meeting.question_state import QuestionStage
 from hub.meeting.speakers import WithdrawRequest
+from hub.meeting.speech_shapes import FloorPart
 from hub.meeting.undo import Undo
-from hub.meeting.words import SECOND
+from hub.meeting.words import HALL, SECOND
 from hub.meeting.yielding import PostponeSpeech, YieldFloor
 from tests.hub.meeting import askings
 from tests.hub.meeting.discussions import (
@@ -89,6 +93,16 @@ def test_a_postponed_point_of_order_gives_the_floor_back_and_stays_first() -> No
     sitting = postpone(call(speaking().given(ask("A9", ORDER)), "A9").after(9))
     assert (speech(sitting).person, speech(sitting).ends_at) == ("A82", sitting.now + 6 * MINUTE)
     assert queue(postpone(sitting)) == ("A9", "A6", "A82", "A7")
+
+
+@pytest.mark.parametrize(("eyes", "left"), [(Eyes.DESK, 6 * MINUTE), (Eyes.OBSERVER, None)])
+def test_the_queue_tells_no_outsider_of_time_in_private(eyes: Eyes, left: int | None) -> None:
+    sitting = discussion("A6").given((CHAIR, DecidePrivacy(sitting="B1", closed=True, reason="x")))
+    postpone(call(sitting, "A6").after(60))
+    sitting.given((CHAIR, DecidePrivacy(sitting="B1", closed=False, reason="x")))
+    floor = views.show("floor", views.Look(sitting.meeting, HALL, eyes))
+    assert isinstance(floor, FloorPart)
+    assert [one.time_left for one in floor.queue.values()] == [left]
 
 
 def test_nobody_waits_twice_or_under_another_item() -> None:
