@@ -10,7 +10,6 @@ from hub.meeting.floor_state import SpeakingTime
 from hub.meeting.kinds import RequestStage
 from hub.meeting.question_state import QuestionStage
 from hub.meeting.speakers import WithdrawRequest
-from hub.meeting.speech_shapes import FloorPart
 from hub.meeting.undo import Undo
 from hub.meeting.words import HALL, SECOND
 from hub.meeting.yielding import PostponeSpeech, YieldFloor
@@ -101,8 +100,8 @@ def test_the_queue_tells_no_outsider_of_time_in_private(eyes: Eyes, left: int | 
     postpone(call(sitting, "A6").after(60))
     sitting.given((CHAIR, DecidePrivacy(sitting="B1", closed=False, reason="x")))
     floor = views.show("floor", views.Look(sitting.meeting, HALL, eyes))
-    assert isinstance(floor, FloorPart)
-    assert [one.time_left for one in floor.queue.values()] == [left]
+    assert isinstance(floor, dict)
+    assert [one.get("time_left") for one in floor["queue"].values()] == [left]
 
 
 def test_nobody_waits_twice_or_under_another_item() -> None:
