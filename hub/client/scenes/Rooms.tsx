@@ -3,16 +3,18 @@
 import type { JSX } from "preact";
 import { named } from "../media/party.ts";
 import { type Films, NO_FILMS, STRIP, type Tile } from "./films.ts";
+import { useFit } from "./fit.ts";
 import type { Picture } from "./picture.ts";
 import { HERE, siteName } from "./plan.ts";
 import { type SceneProps, Wall } from "./Wall.tsx";
 import { say } from "./words.ts";
 
 function Face({ tile: { name, film, speaks }, note }: { tile: Tile; note?: string }): JSX.Element {
+  const words = useFit<HTMLParagraphElement>(2);
   return (
     <li class={speaks ? "speaks" : undefined}>
       <div class="w-picture">{film ?? <span>{say("hall.sound_only")}</span>}</div>
-      <p>
+      <p ref={words}>
         <b class="w-short-line">{name}</b>
         {note !== undefined && <span class="w-short-line">{speaks ? say("hall.speaking_now") : note}</span>}
       </p>
