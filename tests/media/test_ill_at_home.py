@@ -75,7 +75,7 @@ async def enters(home: Page, desk: Page) -> None:
     await desk.locator(".at-door .film:not(.dark)").wait_for()
     await looks_right(desk, "face")
     await press(desk, "Cho vào")
-    await press(desk, "Người dự từ xa")
+    await desk.locator(".side.afar .hd").get_by_role("button").click()
 
 
 async def test_from_the_queue_home_and_from_the_seat_plan_back(tmp_path: Path) -> None:
@@ -95,6 +95,7 @@ async def test_from_the_queue_home_and_from_the_seat_plan_back(tmp_path: Path) -
         await chair.ask(GiveFloor(request=str(request["number"])))
         await press(home, "Mở micro, phát biểu")
         await home.get_by_text("Hội trường nghe rõ").first.wait_for()
+        assert await pc.card.sounds()
         await chair.ask(EndSpeech(speech=chair.parts["floor"]["speech"]["id"]))
         await votes(home, chair)
         await desk.locator(f".seat[aria-label*='{NAMED[HA]}']").click()
