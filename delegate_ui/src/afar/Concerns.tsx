@@ -4,7 +4,6 @@ import type { ComponentChildren, JSX } from "preact";
 import { moment, span } from "../../../hub/client/format.ts";
 import { deviceName } from "../../../hub/client/media/device-words.ts";
 import { Meter } from "../../../hub/client/media/Trying.tsx";
-import { say as hybrid } from "../../../hub/client/media/words.ts";
 import { Key } from "../../../hub/client/parts/Key.tsx";
 import { beginWriting } from "../acts.ts";
 import { say } from "../words.ts";
@@ -26,7 +25,7 @@ export function Concerns({ afar }: AfarProps): JSX.Element {
       {hasTurn(state) && state.is !== "called" && <Hearing afar={afar} />}
       {state.is === "silent" && <OtherMicrophones afar={afar} />}
       {(state.is === "cut" || afar.cut.value) && <CutOff afar={afar} />}
-      {afar.spared.value.length > 0 && <WeakLine afar={afar} />}
+      {now === "open" && afar.spared.value.length > 0 && <WeakLine afar={afar} />}
       {role === "person" && inside && now === "open" && microphone === "missing" && !hasTurn(state) && <NoMicrophone afar={afar} />}
     </>
   );
@@ -75,9 +74,9 @@ function OtherMicrophones({ afar }: AfarProps): JSX.Element | null {
   if (others.length === 0) return null;
   return (
     <Card title={say("tablet.afar.others")}>
-      {others.map(({ id, label }) => (
-        <Row key={id} icon="microphone" title={label} note={id === devices.spare.value?.id ? say("tablet.afar.spare_hears") : undefined}>
-          <Key onPress={() => void devices.choose("microphone", id)}>{say("tablet.afar.choose")}</Key>
+      {others.map((one) => (
+        <Row key={one.id} icon="microphone" title={deviceName("microphone", one)} note={one.id === devices.spare.value?.id ? say("tablet.afar.spare_hears") : undefined}>
+          <Key onPress={() => void devices.choose("microphone", one.id)}>{say("tablet.afar.choose")}</Key>
         </Row>
       ))}
     </Card>
@@ -126,18 +125,18 @@ function NoMicrophone({ afar }: AfarProps): JSX.Element {
 
 /** My own picture, and whether it goes anywhere. */
 export function Myself({ afar, children }: AfarProps & { children?: ComponentChildren }): JSX.Element {
-  const { live, joining: { devices, sender, sparing } } = afar.tablet;
+  const { live, joining: { devices, sparing } } = afar.tablet;
   const { is } = afar.state.value;
   const { admitted, moment: now, microphone, role } = afar.facts.value;
-  const films = devices.camera.track.value !== undefined;
-  const sent = films && admitted && now === "open" && sender.state.value === "on" && sparing.level.value < 3;
+  const films = devices.camera.track.value !== undefined && sparing.level.value < 3;
+  const picture = films && !admitted ? "door" : films && now === "open" ? "sent" : "unsent";
   return (
     <div class="pn af-card af-self">
       <Frame stream={devices.stream.value} name={captionOf(live, ownParty(live)).name} own />
       <div>
         <b>{ownTitle(afar)}</b>
         {(is === "called" || is === "waiting") && role === "person" && microphone !== "missing" && <Level afar={afar} />}
-        <small>{say(sent ? "tablet.afar.self_sent" : "tablet.afar.self_unsent")}</small>
+        <small>{say(`tablet.afar.self_${picture}`)}</small>
         {children}
       </div>
     </div>
@@ -147,8 +146,7 @@ export function Myself({ afar, children }: AfarProps & { children?: ComponentChi
 function ownTitle({ state, facts }: Afar): string {
   const { is, tool } = state.value;
   if (facts.value.role === "operator") return say("tablet.afar.room_picture");
-  if (is === "paused" && facts.value.moment === "break") return say("tablet.afar.self_resting");
   if (is === "paused") return say("tablet.afar.self_off");
   if (tool === "missing") return say("tablet.afar.tool_missing");
-  return tool === "mute" ? say("tablet.microphone_live") : hybrid("hybrid.not_heard");
+  return say(tool === "mute" ? "tablet.microphone_live" : "tablet.afar.tool_closed");
 }
