@@ -67,7 +67,9 @@ export function PeoplePanel({ desk }: { desk: Desk }): JSX.Element {
 
 function pick(desk: Desk, person: PersonShape): void {
   const errand = desk.person.value;
-  if (errand === "home") for (const { does } of changePlace(desk.facts.value, person.id)) desk.run(does);
+  // Whoever is at home already is only shown: nobody asked to bring them back.
+  const [move] = changePlace(desk.facts.value, person.id);
+  if (errand === "home" && move?.label[0] === "desk.to_home") desk.run(move.does);
   if (errand === "mandate" && person.mandate) desk.run({ open: { is: "ask", asking: endMandate(person) } });
   if (errand !== EXPLAIN) return desk.show("person", person.id);
   desk.run({ command: { do: "GiveFloorTo", person: person.id } });

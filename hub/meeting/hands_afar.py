@@ -12,6 +12,7 @@ from msgspec.structs import replace
 
 from hub.meeting.kinds import Choice
 from hub.meeting.roll import is_remote, party_of
+from hub.meeting.vote_shapes import HandsAfarShape, RoomHandsShape
 from hub.meeting.vote_state import Counted
 from hub.meeting.votes import frozen_of, with_vote
 
@@ -81,3 +82,27 @@ def added_anew(meeting: Meeting, name: str, stamp: Stamp) -> Meeting:
         return meeting
     entry = replace(vote.entry, id=stamp.id, counted=with_afar(vote, vote.entry.hall))
     return with_vote(meeting, name, entry=entry)
+
+
+def afar_shape(vote: Vote) -> HandsAfarShape | None:
+    """Return where hands are to be counted and who is missing, for the desk."""
+    if vote.frozen is None or not vote.frozen.afar:
+        return None
+    alone = counted_at(vote, OWN_DEVICE)
+    return HandsAfarShape(
+        settled=bool(vote.entry and vote.entry.hall is None),
+        in_hall=in_hall(vote),
+        rooms=dict(Counter(room for room in vote.frozen.afar.values() if room != OWN_DEVICE)),
+        missing=tuple(who for who in alone if who not in vote.ballots),
+        home=hands_shape(vote.id, at_home(vote)) if alone else None,
+    )
+
+
+def hands_shape(vote: str, counted: Counted) -> RoomHandsShape:
+    """Return the hands counted in a remote room, as screens see them."""
+    return RoomHandsShape(
+        vote=vote,
+        in_favour=counted.in_favour,
+        against=counted.against,
+        abstain=counted.abstain,
+    )

@@ -7,11 +7,11 @@ from typing import TYPE_CHECKING, ClassVar
 from hub.meeting.attendance import REMOTE
 from hub.meeting.conditions import business_room
 from hub.meeting.hands import vote_to_count
-from hub.meeting.hands_afar import added_anew, counted_at
+from hub.meeting.hands_afar import added_anew, counted_at, hands_shape
 from hub.meeting.kinds import Form
 from hub.meeting.people import Role
 from hub.meeting.vote_state import Counted
-from hub.meeting.vote_views import hands_shape, vote_before
+from hub.meeting.vote_views import vote_before
 from hub.meeting.votes import with_vote
 from hub.meeting.words import Asked, Command, Event, Refused, Stamp
 

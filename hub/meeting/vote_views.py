@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-from collections import Counter
 from typing import TYPE_CHECKING, Any
 
 from hub.meeting import vote_shapes
 from hub.meeting.closed import sits_in_private
-from hub.meeting.hands_afar import OWN_DEVICE, at_home, counted_at, in_hall
+from hub.meeting.hands_afar import afar_shape, hands_shape
 from hub.meeting.kinds import Form, Visibility, VoteStage
 from hub.meeting.roll import delegates_shut_out
 from hub.meeting.sheet_views import entries_shape, rounds, sheet_result, sheet_shape
@@ -21,7 +20,7 @@ if TYPE_CHECKING:
     from hub.meeting.eyes import Eyes
     from hub.meeting.state import Meeting
     from hub.meeting.vote_sight import VoteSight
-    from hub.meeting.vote_state import Correction, Counted, Entry, Rule, Tally, Vote
+    from hub.meeting.vote_state import Correction, Entry, Rule, Tally, Vote
 
 PLAIN = (  # what everybody sees just as it is
     "id",
@@ -190,32 +189,9 @@ def _workings(vote: Vote, sees: VoteSight) -> dict[str, Any]:
         "corrections": corrections or None,
         "entry": _entry(vote.entry) if vote.entry else None,
         "hands": {place: hands_shape(vote.id, one) for place, one in vote.hands.items()} or None,
-        "afar": _afar(vote),
+        "afar": afar_shape(vote),
         "sheet_entries": entries_shape(vote),
     }
-
-
-def _afar(vote: Vote) -> vote_shapes.HandsAfarShape | None:
-    if vote.frozen is None or not vote.frozen.afar:
-        return None
-    alone = counted_at(vote, OWN_DEVICE)
-    return vote_shapes.HandsAfarShape(
-        settled=bool(vote.entry and vote.entry.hall is None),
-        in_hall=in_hall(vote),
-        rooms=dict(Counter(room for room in vote.frozen.afar.values() if room != OWN_DEVICE)),
-        missing=tuple(who for who in alone if who not in vote.ballots),
-        home=hands_shape(vote.id, at_home(vote)) if alone else None,
-    )
-
-
-def hands_shape(vote: str, counted: Counted) -> vote_shapes.RoomHandsShape:
-    """Return the hands counted in a remote room, as screens see them."""
-    return vote_shapes.RoomHandsShape(
-        vote=vote,
-        in_favour=counted.in_favour,
-        against=counted.against,
-        abstain=counted.abstain,
-    )
 
 
 def _private(meeting: Meeting, vote: Vote) -> bool:
