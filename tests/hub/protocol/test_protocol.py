@@ -26,6 +26,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterator
 
 ROOT = Path(__file__).resolve().parents[3]
+HYBRID = {"capture", "playback", "remind", "saw"}
 MEDIA = {"publish", "subscribe", "answer", "look", "spare", "hang_up"}
 Json = dict[str, Any]
 
@@ -166,7 +167,7 @@ def test_operations_use_only_messages_of_their_channel(document: Json) -> None:
         for ref in refs([*operation["messages"], *replies]):
             assert ref.removeprefix("#/channels/live/messages/") in messages
     receives = {name for name, one in document["operations"].items() if one["action"] == "receive"}
-    assert receives == {"ask", "ping", "refresh", "signal"} | MEDIA
+    assert receives == {"ask", "ping", "refresh", "signal"} | MEDIA | HYBRID
     assert set(messages) == document["operations"].keys()
 
 
