@@ -56,10 +56,17 @@ class Afar:
     async def floor(self) -> Any:
         """Return whose speech it is, since when and until when, and which page it comes from."""
         desk = await self.hall.screen(CHAIR, "desk", device=f"desk-{time.monotonic()}")
-        await desk.until(lambda parts: bool(parts.get("floor", {}).get("speech")))
+        await desk.until(lambda parts: "ends_at" in parts.get("floor", {}).get("speech", {}))
         speech = desk.parts["floor"]["speech"]
         await desk.leave()
         return speech, await self.page.evaluate("performance.timeOrigin")
+
+    async def keeps(self, before: Any) -> float:
+        """See that speech and page are the same and no time is lost; return the seconds gained."""
+        (was, loaded), (speech, page) = before, await self.floor()
+        assert (speech | {"ends_at": was["ends_at"]}, page) == (was, loaded)
+        assert was["ends_at"] <= speech["ends_at"] <= time.time() * 1e6 + speech["allowed"]
+        return float(speech["ends_at"] - was["ends_at"]) / 1e6
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
@@ -134,7 +141,7 @@ async def test_another_network_is_heard_within_three_seconds(afar: Afar, pace: P
     for way in (2, 1):
         silent = await afar.ear.silence(afar.network.change(way))
         assert silent < pace.bar(BACK)
-    assert await afar.floor() == before
+    assert await afar.keeps(before) < pace.bar(2 * BACK)
 
 
 async def test_a_device_that_slept_and_woke_elsewhere_is_heard_again(
@@ -151,7 +158,7 @@ async def test_a_device_that_slept_and_woke_elsewhere_is_heard_again(
     silent = await afar.ear.silence(woke)
     assert silent < pace.bar(BACK)
     afar.network.change(1)
-    assert await afar.floor() == before
+    assert SLEEP - 1 < await afar.keeps(before) < SLEEP + pace.bar(2 * BACK)
 
 
 async def test_a_hub_that_falls_and_starts_again_is_hardly_heard(afar: Afar, pace: Pace) -> None:
@@ -161,7 +168,7 @@ async def test_a_hub_that_falls_and_starts_again_is_hardly_heard(afar: Afar, pac
     await asyncio.to_thread(afar.hall.hub.start)
     silent = await afar.ear.silence(fell, 6.0)
     assert silent < pace.bar(BACK)
-    assert await afar.floor() == before
+    assert await afar.keeps(before) < pace.bar(2 * BACK)
 
 
 async def test_sound_that_falls_is_back_within_three_seconds(afar: Afar, pace: Pace) -> None:
@@ -170,4 +177,4 @@ async def test_sound_that_falls_is_back_within_three_seconds(afar: Afar, pace: P
     afar.hall.kill_media()
     silent = await afar.ear.silence(fell)
     assert silent < pace.bar(BACK)
-    assert await afar.floor() == before
+    assert await afar.keeps(before) < pace.bar(2 * BACK)
