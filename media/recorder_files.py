@@ -195,7 +195,8 @@ class Film:
         self._began = began
         self._at = {"video": -1, "audio": -1}
         at = folder.moment(began)
-        name = f"stage-{at}.webm"
+        while (folder.path / (name := f"stage-{at}.webm")).exists():
+            at += 1  # packets that are read together have one moment, and may begin two films
         os.close(os.open(folder.path / name, NEW, 0o600))
         self._file: Any = av.open(str(folder.path / name), "w", format="webm", options=FILM)
         width, height = size

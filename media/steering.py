@@ -20,7 +20,8 @@ if TYPE_CHECKING:
 
 AGAIN = 0.1  # seconds until the next try to reach the media process
 PATIENCE = 5.0  # for an answer
-MOST_ASKED = 256
+MOST_ASKED = 2048  # a new speaker turns the places of every screen at once
+UNDER_WAY = 16  # the others wait here: the media process takes only so many, of all hubs together
 
 Heard = InForce | Levels | Joined | Gone | Comes | Lapsed
 
@@ -39,6 +40,7 @@ class Steering:
         self._path, self._heard, self._away = path, heard, away
         self._orders: dict[str, Order] = {}
         self._asked: dict[int, asyncio.Future[str]] = {}
+        self._under_way = asyncio.Semaphore(UNDER_WAY)
         self._next = 0
         self._writer: asyncio.StreamWriter | None = None
 
@@ -77,8 +79,9 @@ class Steering:
         number = self._next
         self._asked[number] = asyncio.get_running_loop().create_future()
         try:
-            self._send(question(number))
-            async with asyncio.timeout(PATIENCE):
+            async with asyncio.timeout(PATIENCE), self._under_way:
+                if not self._asked[number].done():  # else the line has broken meanwhile
+                    self._send(question(number))
                 return await self._asked[number]
         except TimeoutError:
             raise Turned("media_away") from None

@@ -260,7 +260,8 @@ class Participant:
         before = self._shown or (None,) * len(wanted)
         self._shown = wanted
         for place, (was, shown) in enumerate(zip(before, wanted, strict=True)):
-            if was != shown:
+            overtaken = self._shown and self._shown[place : place + 1] != (shown,)
+            if was != shown and not overtaken:  # by a later turn, while this one waited
                 await self._show(place, shown)
 
     async def _show(self, place: int, shown: tuple[Party, Track] | None) -> None:

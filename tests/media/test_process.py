@@ -109,6 +109,19 @@ async def a_process(data: Path) -> AsyncIterator[Process]:
         await asyncio.wait_for(process.communicate(), PATIENCE)
 
 
+async def test_a_burst_of_questions_is_answered_and_not_turned_away(data: Path) -> None:
+    async with a_process(data):
+        hub = Hub(data)
+        await until(lambda: not hub.away)
+        burst = (
+            hub.steering.ask(lambda id: frames.Switch(id, "nobody", 0, A82, Track.VOICE))
+            for _ in range(300)
+        )
+        answers = await asyncio.gather(*burst, return_exceptions=True)
+        await hub.die()
+    assert {getattr(one, "reason", one) for one in answers} == {"unknown_connection"}
+
+
 async def test_hubs_steer_it_and_one_dead_hub_cuts_nobody(data: Path, loopback: None) -> None:
     async with a_process(data):
         one, other = Hub(data), Hub(data)

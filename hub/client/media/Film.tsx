@@ -31,19 +31,24 @@ export function Voice({ stream }: { stream: MediaStream }): JSX.Element {
   const player = useRef<HTMLAudioElement>(null);
   useEffect(() => (player.current ? pageLoudspeaker().route(player.current) : undefined), []);
   useEffect(() => play(player.current, stream), [stream]);
-  useEffect(() => {
-    const own = player.current;
-    return () => { if (own) forget(own); };
-  }, []);
   return <audio ref={player} autoplay />;
 }
 
-/** A page whose films wait for somebody to be seen would never be loaded: they begin when it is. */
-function play(element: HTMLMediaElement | null, stream: MediaStream | undefined): void {
-  if (element === null || element.srcObject === (stream ?? null)) return;
-  if (document.readyState !== "complete") return addEventListener("load", () => play(element, stream), { once: true });
-  element.srcObject = stream ?? null;
-  if (stream !== undefined) playSoon(element);
+/** Plays a stream; returns how to let it go: a browser keeps every element that still has a live one. */
+function play(element: HTMLMediaElement | null, stream: MediaStream | undefined): (() => void) | undefined {
+  if (element === null || stream === undefined) return undefined;
+  const begin = (): void => {
+    element.srcObject = stream;
+    playSoon(element);
+  };
+  // A page whose films wait for somebody to be seen would never be loaded: they begin when it is.
+  if (document.readyState === "complete") begin();
+  else addEventListener("load", begin, { once: true });
+  return () => {
+    removeEventListener("load", begin);
+    forget(element);
+    element.srcObject = null;
+  };
 }
 
 /** Looks whether frames go on coming; returns how to stop that. */

@@ -9,6 +9,9 @@ import av
 import pytest
 from playwright.async_api import async_playwright
 
+from hub.meeting.people import Party
+from media.clips.recorded import recorded_in
+from media.recorder_files import Film, Folder
 from tests.browsing import CHROMIUM
 from tests.media.clips.test_making import HALL, A, B, make
 from tests.media.clips.tones import Recording, heard, plan, speech, tone
@@ -94,6 +97,13 @@ def test_who_has_no_camera_is_heard_under_the_picture_of_the_hall(tmp_path: Path
     in_group = speech(12, "person/A5", (1, 3), room="to1")
     assert make(recording, plan(afar, in_hall, in_group)).joined == ("speech-10",)
     assert {one.tone for one in heard(recording.made / "speech-10.webm", A, HALL)} - {0} == {A}
+
+
+def test_two_films_that_begin_in_one_moment_are_both_recorded(tmp_path: Path) -> None:
+    for party in (Party(room="hall"), Party(person="A5")):
+        Film(Folder(tmp_path, 0), party, 1.0, (64, 48)).close()
+    films = [(one.whose, one.began) for one in recorded_in(tmp_path).films]
+    assert films == [("room/hall", 1_000_000), ("person/A5", 1_000_001)]
 
 
 def test_it_is_joined_again_only_when_there_is_more_to_see(torn: Recording) -> None:
