@@ -9,13 +9,15 @@ import pytest
 
 from hub.auth.doors import Door
 from hub.meeting.sittings import ResumeSitting, SuspendSitting
+from hub.meeting.vote_opening import OpenVote, PrepareVote
 from tests.browsing import grave
 from tests.delegate_ui.sitting import CHAIR, SITTING, TECHNICIAN
 from tests.faults.play import until
 from tests.media.machines import a_machine, allow_devices
 from tests.media.own_devices import EARPHONES, HEADSET, choose, in_the_lobby, row
 from tests.media.sound_card import LOUDSPEAKER, MICROPHONE
-from tests.media.test_afar import SIZES, hall, picture
+from tests.media.test_afar import SIZES, picture
+from tests.media.test_home import hall
 from tests.media.test_places import sends_the_hall
 from tests.pace import PATIENCE
 
@@ -27,7 +29,6 @@ pytestmark = [
     pytest.mark.browser,
     pytest.mark.timeout(180),
     pytest.mark.usefixtures("bundled"),
-    pytest.mark.asyncio(loop_scope="session"),
 ]
 
 
@@ -88,6 +89,17 @@ async def test_a_refusal_is_named_with_its_cure_and_the_cure_works(hall: Hall) -
         assert await grave(page) == []
         await allow_devices(page)
         await page.get_by_text("Máy dùng được").wait_for()
+
+
+async def test_whoever_is_refused_every_device_still_votes(hall: Hall) -> None:
+    async with a_machine() as machine:
+        home = await in_the_lobby(hall, machine, allowed=False)
+        await row(home.page, "microphone", "đang chặn").wait_for()
+        await home.enter("Vào chỉ để nghe")
+        prepared = await home.chair.ask(PrepareVote(title="Nghị quyết", seconds=600))
+        await home.chair.ask(OpenVote(vote=str(prepared["number"])))
+        await home.press("Tán thành")
+        await home.chair.until(lambda parts: parts["vote"]["pressed"] == 1)
 
 
 async def test_the_halls_microphone_is_replaced_and_rests_in_a_break(hall: Hall) -> None:
