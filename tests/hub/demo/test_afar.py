@@ -18,6 +18,7 @@ from hub.meeting.floor import GiveFloor, GiveFloorTo
 from hub.meeting.people import Party
 from hub.meeting.session import OpenSitting
 from hub.meeting.sittings import AddSitting, CloseSitting, ResumeSitting, SuspendSitting
+from tests.delegate_ui.conftest import RESTED
 from tests.hub.cli.running import running
 from tests.hub.cli.test_demo import demo
 from tests.hub.served import free_port
@@ -76,6 +77,8 @@ async def visit(machine: Machine, link: str, size: tuple[int, int] = (1366, 768)
 async def enter(page: Page) -> None:
     """Come in from home, or from a room, with microphone and camera."""
     await allow_devices(page)
+    await page.get_by_role("button", name=text("vi", "hybrid.join")).wait_for()
+    await page.evaluate(RESTED)  # a gold key that has just appeared takes no press
     await entered(page)
 
 
