@@ -22,6 +22,7 @@ session = Table(
     Column("ended_by", Text),
     Column("by_pin", Boolean, nullable=False, server_default="0"),  # at a desk, without a password
     Column("desk_of", Integer),  # the meeting whose hall's desk was opened with it last
+    Column("room_only", Boolean, nullable=False, server_default="0"),  # by an operator's link
     Index(None, "person", "signed_in", unique=True),
     Index(None, "device"),
 )

@@ -9,6 +9,7 @@ from msgspec.structs import replace
 
 from hub.app.audibility import OUTAGE, Evidence, Voice, clock_command, judge, needs_sound, releases
 from hub.app.presence import LOOKERS
+from hub.app.showing import is_shut_out
 from hub.app.sound_screens import SoundScreens
 from hub.meeting.closed import hidden_from_eyes
 from hub.meeting.deadlines import derived_id
@@ -99,8 +100,11 @@ class Hearing:
     def seen_by(self, eyes: Eyes) -> Audibility:
         """Return the verdict; to eyes that a closed sitting shuts out, nothing of who speaks."""
         if hidden_from_eyes(self._keeper.meeting, eyes):
-            return Audibility(self._reports.loudspeaker(), {}, needed=self.audibility.needed)
+            return self._nameless()
         return self.audibility
+
+    def _nameless(self) -> Audibility:
+        return Audibility(self._reports.loudspeaker(), {}, needed=self.audibility.needed)
 
     def _remind(self, said: Remind) -> None:
         for participant, party in self._screens.afar():
@@ -185,6 +189,8 @@ class Hearing:
         for participant in self._told.keys() | afar.keys():
             screen = participant.screen
             told = self.seen_by(screen.eyes)
+            if is_shut_out(self._keeper.meeting, screen):
+                told = self._nameless()
             if screen.eyes not in LOOKERS:
                 told = _about(told, afar.get(participant, ""))
             if screen.live and told != self._told.get(participant):

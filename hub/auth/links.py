@@ -9,12 +9,14 @@ import secrets
 from enum import StrEnum
 
 from msgspec import Struct
+from msgspec.structs import replace
 from sqlalchemy import ColumnElement, Connection, RowMapping, Select, func, select, update
 from sqlalchemy import insert as insert_into
 
 from db.accounts import account, link
 from db.displays import display
 from db.engine import write
+from db.sessions import session
 from hub.auth import accounts, sessions, sign_in, totp
 from hub.auth.audit import Act, By, note
 from hub.auth.doors import DAY, HOUR, Door, Doors, Visit
@@ -34,6 +36,7 @@ class Purpose(StrEnum):
     SEAT = "seat"
     DESK = "desk"
     WALL = "wall"
+    ROOM = "room"  # the staff's door, for operating a remote room and nothing else
     REHEARSAL = "rehearsal"  # one for all tablets: each that comes gets a seat of its own
     SET_UP = "set_up"  # choose a password and enrol a phone: new staff, and recovery
 
@@ -101,12 +104,21 @@ def enter(doors: Doors, token: str, visit: Visit, now: int) -> Entered:
     """Sign in by a link whose button was pressed; a one-time link ends with it."""
     with write(doors.engine) as connection:
         row = _use(connection, token, now)
-        if row["purpose"] not in set(Door):
+        for_room = row["purpose"] == Purpose.ROOM
+        if not for_room and row["purpose"] not in set(Door):
             raise Refused("doors.link_ended")
-        door = Door(row["purpose"])
+        door = Door.DESK if for_room else Door(row["purpose"])
         entered = sign_in.enter_by_link(connection, doors, row["person"], door, visit, now)
+        entered = _for_room_only(connection, entered) if for_room else entered
     doors.tell_revoked(list(entered.replaced))
     return entered
+
+
+def _for_room_only(connection: Connection, came: Entered) -> Entered:
+    """Keep from a sign-in without password whatever duties its person is given later."""
+    own = session.c.id == came.session.id
+    connection.execute(update(session).where(own).values(room_only=True))
+    return replace(came, session=replace(came.session, room_only=True))
 
 
 def set_up(

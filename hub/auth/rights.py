@@ -65,4 +65,6 @@ def only_operates(roles: frozenset[Role]) -> bool:
 
 def through(session: Session) -> frozenset[Role]:
     """Return the roles a session's door lets through, whatever the meeting says."""
+    if session.room_only:
+        return ATTENDING | {Role.ROOM_OPERATOR}
     return LEADING | ATTENDING if session.by_pin else _THROUGH[session.door]

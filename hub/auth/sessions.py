@@ -49,6 +49,7 @@ class Session(Struct, frozen=True, kw_only=True):
     seen_at: int
     expires_at: int
     by_pin: bool = False
+    room_only: bool = False
     desk_of: int | None = None
 
     @property

@@ -114,7 +114,7 @@ def _set_up(ask: Ask, who: str) -> Response:
 
 def _sign_in_link(ask: Ask, who: str) -> Response:
     """Issue a link to a seat, or to an operator's room; all other duties need the password."""
-    purpose = Purpose.DESK if rights.only_operates(roles_held(ask.site, who)) else Purpose.SEAT
+    purpose = Purpose.ROOM if rights.only_operates(roles_held(ask.site, who)) else Purpose.SEAT
     token = links.issue(ask.site.doors, who, purpose, ask.by, ask.now)
     return _issued(ask, who, link=f"{_origin(ask)}/in/{token}")
 

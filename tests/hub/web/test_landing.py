@@ -70,3 +70,11 @@ def test_an_operator_is_not_shown_the_seat_of_who_used_the_browser_before(house:
     opens_issued(house, guest, "link")
     assert where(guest.send("/in")) == "/tablet"
     assert guest.cookie("nt-seat") is None
+
+
+def test_duties_given_later_do_not_reach_an_operators_link(house: House) -> None:
+    house.roles[SON], guest = frozenset({Role.ROOM_OPERATOR}), house.guest()
+    opens_issued(house, guest, "link")
+    house.roles[SON] |= {Role.SECRETARY, Role.ADMINISTRATOR}
+    assert where(guest.send("/in")) == "/tablet"
+    assert 200 not in {guest.open(page).status_code for page in ("/desk", "/office")}
