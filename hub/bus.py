@@ -28,7 +28,9 @@ class Topic(StrEnum):
     ROWS = "rows"  # what one of them appended to a journal
     PRESENCE = "presence"  # the screens before one of them
     REVOKED = "revoked"  # a session that ended
+    SOUND = "sound"  # what screens say of their microphones and loudspeakers
     WATCH = "watch"  # how one of them fares
+    DOOR = "door"  # who waits to be let in, and who has seen them
     BEAT = "beat"  # that the bus carries
 
 

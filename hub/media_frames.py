@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from typing import Annotated, Literal
 
-from msgspec import Meta
+from msgspec import Meta, Struct
 
 from hub.frames import CommandId, FromHub, FromScreen
+from hub.meeting.admission import MOST_AT_ONCE
 from hub.meeting.gates import Track
 
 MOST_STAGE, MOST_VOICES, MOST_FACES = 2, 6, 16
@@ -41,7 +42,8 @@ class Subscribe(FromScreen, frozen=True, tag="subscribe"):
     Its sections are, in this order, so many places on the stage (a picture and a voice each), so
     many other voices, so many small pictures, and one for a screen that somebody shares. In the
     hall no voices are offered: people there hear with their ears. Said again for the same `tab`,
-    another way to the device is taken.
+    another way to the device is taken. With `door`, whoever may let people in gets the small
+    pictures of those who wait, as named by `look`, and nothing else.
     """
 
     id: CommandId
@@ -50,6 +52,7 @@ class Subscribe(FromScreen, frozen=True, tag="subscribe"):
     voices: Annotated[int, Meta(ge=0, le=MOST_VOICES)] = 4
     faces: Annotated[int, Meta(ge=0, le=MOST_FACES)] = 0
     screen: Annotated[int, Meta(ge=0, le=1)] = 0
+    door: bool = False
 
 
 class Answer(FromScreen, frozen=True, tag="answer"):
@@ -99,13 +102,17 @@ class Turned(FromHub, frozen=True, tag="turned"):
 
 
 class Slots(FromHub, frozen=True, tag="slots"):
-    """Whom each place of this screen shows from now on; an empty text is nobody."""
+    """Whom each place of this screen shows from now on; an empty text is nobody.
+
+    `gallery` is everybody whose small picture it may ask for with `look`, the rooms first.
+    """
 
     tab: str
     stage: tuple[str, ...]
     voices: tuple[str, ...]
     faces: tuple[str, ...]
     screen: tuple[str, ...] = ()
+    gallery: tuple[str, ...] = ()
 
 
 class Staged(FromHub, frozen=True, tag="staged"):
@@ -146,12 +153,13 @@ class Link(FromHub, frozen=True, tag="link"):
     Up to journal number `in_force` every gate is as the meeting says. `away`: sound and picture
     can't be reached; `lapsed`: no hub has said for two seconds what may pass, so nothing does.
     `settled`: the last change of what may pass is obeyed, so whoever was cut is not heard.
-    `connected` are the parties that send, `waiting` those of them that have not been let in.
+    `connected` are the parties that send, `waiting` those that ask and have not been let in.
     `recording` is `off` where nothing is to be recorded, `starting` and `on` where it is; else what
     is wrong: `missing`, `full` (the disk), `failed`, or `behind`, when some of it is lost;
     `nothing` while neither sound nor picture comes in, `soundless` while only a picture does.
     Of `frozen` nothing has come for three seconds, of `sound_only` no picture. `port_taken` is the
     UDP port that another program has, so that sound and picture can't begin.
+    `listening` are those who take part, or ask to, and send nothing.
     """
 
     in_force: int
@@ -164,6 +172,50 @@ class Link(FromHub, frozen=True, tag="link"):
     frozen: tuple[str, ...] = ()
     sound_only: tuple[str, ...] = ()
     port_taken: int = 0
+    listening: tuple[str, ...] = ()
+
+
+class Saw(FromScreen, frozen=True, tag="saw"):
+    """Say, as somebody who may let people in, whose names at the door stand on a visible desk.
+
+    With `refer` they are left to the secretariat instead, whose desks ring again.
+    """
+
+    parties: Annotated[tuple[PartyKey, ...], Meta(max_length=MOST_AT_ONCE)]
+    refer: bool = False
+
+
+class SeenShape(Struct, frozen=True, kw_only=True):
+    """On whose desk a name stood first, and when; who doesn't preside is of the secretariat."""
+
+    name: str
+    at: int
+    presides: bool
+
+
+class WaitShape(Struct, frozen=True, kw_only=True, omit_defaults=True):
+    """Since when somebody waits at the door; whoever `listens` has no microphone.
+
+    `referred` is when they were last left to the secretariat.
+    """
+
+    since: int
+    seen: SeenShape | None = None
+    listens: bool = False
+    referred: int = 0
+
+
+class Door(FromHub, frozen=True, tag="door"):
+    """For whoever may let people in: how each of those who wait stands."""
+
+    waiting: dict[str, WaitShape]
+
+
+class AtDoor(FromHub, frozen=True, tag="at_door"):
+    """For somebody at the door: their `wait`, and how many `others` wait; empty when it is over."""
+
+    wait: WaitShape | None = None
+    others: int = 0
 
 
 class Relays(FromHub, frozen=True, tag="relays"):
@@ -177,5 +229,17 @@ class Relays(FromHub, frozen=True, tag="relays"):
     credential: str
 
 
-FRAMES_FROM_SCREEN = (Publish, Subscribe, Answer, Look, Spare, HangUp)
-FRAMES_FROM_HUB = (Described, Turned, Slots, Staged, Parted, Levels, Recording, Link, Relays)
+FRAMES_FROM_SCREEN = (Publish, Subscribe, Answer, Look, Spare, HangUp, Saw)
+FRAMES_FROM_HUB = (
+    Described,
+    Turned,
+    Slots,
+    Staged,
+    Parted,
+    Levels,
+    Recording,
+    Link,
+    Relays,
+    Door,
+    AtDoor,
+)

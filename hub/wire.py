@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Annotated, Any, Union
 import msgspec
 from msgspec import Meta, Raw, Struct
 
-from hub import media_frames
+from hub import media_frames, sound_frames
 from hub.frames import CommandId, FromHub, FromScreen
 from hub.meeting.acts import AnyCommand
 from hub.meeting.shapes import ScreenShape
@@ -83,9 +83,13 @@ class Patch(FromHub, frozen=True, tag="patch"):
 
 
 class Presence(FromHub, frozen=True, tag="presence"):
-    """Every screen the hub knows of, for desk and technician; the newest replaces, none is kept."""
+    """Every screen the hub knows of, for desk and technician; the newest replaces, none is kept.
+
+    `lost` says whose tablet was there and has been gone for more than a moment, and since when.
+    """
 
     screens: dict[str, ScreenShape]
+    lost: dict[str, int] = msgspec.field(default_factory=dict)
 
 
 class Beat(FromHub, frozen=True, tag="beat"):
@@ -137,7 +141,14 @@ class Superseded(FromHub, frozen=True, tag="superseded"):
     """The person signed in on another device; ballots from this one no longer count."""
 
 
-FRAMES_FROM_SCREEN = (Ask, Ping, Refresh, Signal, *media_frames.FRAMES_FROM_SCREEN)
+FRAMES_FROM_SCREEN = (
+    Ask,
+    Ping,
+    Refresh,
+    Signal,
+    *media_frames.FRAMES_FROM_SCREEN,
+    *sound_frames.FRAMES_FROM_SCREEN,
+)
 FRAMES_FROM_HUB = (
     Welcome,
     Snapshot,
@@ -150,6 +161,7 @@ FRAMES_FROM_HUB = (
     Gone,
     Superseded,
     *media_frames.FRAMES_FROM_HUB,
+    *sound_frames.FRAMES_FROM_HUB,
 )
 
 

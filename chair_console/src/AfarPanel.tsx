@@ -10,6 +10,7 @@ import { DangerKey, Key } from "../../hub/client/parts/Key.tsx";
 import { PersonLine } from "../../hub/client/parts/Rows.tsx";
 import { type Afar, afarOf, linkWord } from "./afar.ts";
 import type { Desk } from "./desk.ts";
+import { admitting } from "./door.ts";
 import { Side } from "./RightColumn.tsx";
 import { say } from "./words.ts";
 
@@ -28,7 +29,7 @@ export function AfarPanel({ desk }: { desk: Desk }): JSX.Element {
   const link = media.link.value;
   const list = afarOf(f, link);
   const inside = list.filter(({ waits }) => !waits);
-  receiver.look(inside.slice(0, MOST_FACES).map(({ key }) => key));
+  receiver.look(inside.filter(({ key }) => link?.connected.includes(key)).slice(0, MOST_FACES).map(({ key }) => key));
   const films = new Map(media.slots.value?.faces.map((key, place) => [key, receiver.incoming.value.faces[place]]));
   const waiting = list.filter(({ waits }) => waits);
   const word = linkWord(link);
@@ -63,11 +64,6 @@ function OnStage({ stream, name }: { stream: MediaStream; name: string }): JSX.E
       <figcaption>{name}</figcaption>
     </figure>
   );
-}
-
-function admitting(list: readonly Afar[]): { do: "Admit"; people: string[]; places: string[] } {
-  const of = (kind: Afar["kind"]): string[] => list.filter((one) => one.kind === kind).map(({ id }) => id);
-  return { do: "Admit", people: of("person"), places: of("room") };
 }
 
 function Line({ desk, one, film }: { desk: Desk; one: Afar; film: MediaStream | undefined }): JSX.Element {

@@ -1,12 +1,11 @@
 /** Everything this desk holds beside what the hub shows: which panel and which form is open, and what became of an ask. */
 
-import { type ReadonlySignal, type Signal, batch, computed, effect, signal } from "@preact/signals";
+import { type ReadonlySignal, type Signal, batch, computed, signal } from "@preact/signals";
 import { isFresh, restsFor } from "../../hub/client/link.ts";
 import type { Live } from "../../hub/client/live.ts";
 import { type Command, type RefusalReason, PART_NAMES } from "../../hub/client/protocol.ts";
 import { setting } from "../../hub/client/storage.ts";
 import type { Doing, Opened } from "./asking.ts";
-import { NOBODY_SEEN, look, lostFor } from "./devices.ts";
 import { type Facts, type Shown, SECOND } from "./facts.ts";
 import { type Feed, createFeed } from "./feed.ts";
 import { type Phase, phaseOf } from "./phase.ts";
@@ -16,7 +15,7 @@ import type { Outcome } from "../../hub/client/asks.ts";
 
 /** What stands in the right column: the list the moment is about, or what was chosen instead. */
 export type Panel =
-  | "phase" | "queue" | "people" | "person" | "speaking" | "microphones" | "devices" | "afar" | "feed" | "notices" | "presiding" | "votes" | "series" | "versions" | "groups" | "promises" | "elections" | "print" | "screen" | "why";
+  | "phase" | "queue" | "people" | "person" | "speaking" | "microphones" | "devices" | "afar" | "door" | "feed" | "notices" | "presiding" | "votes" | "series" | "versions" | "groups" | "promises" | "elections" | "print" | "screen" | "why";
 
 /** The panel `people` chooses whom to call for an explanation. */
 export const EXPLAIN = "explain";
@@ -60,24 +59,21 @@ export interface Desk {
 /** Long enough to be read twice. */
 const ANSWER_MS = 15_000;
 
-function factsOf(live: Live, passedOver: ReadonlySignal<ReadonlySet<string>>): ReadonlySignal<Facts> {
+function factsOf(live: Live, passedOver: ReadonlySignal<ReadonlySet<string>>, remindedAt: ReadonlySignal<number>): ReadonlySignal<Facts> {
   const second = computed(() => Math.floor(live.now.value / SECOND) * SECOND);
-  const seen = signal(NOBODY_SEEN);
-  effect(() => {
-    const screens = live.presence.value;
-    // Nothing is known of anybody while this desk itself is cut off.
-    if (live.link.value.open) seen.value = look(seen.peek(), screens, live.hubNow());
-  });
   const shown = computed(() => Object.fromEntries(PART_NAMES.map((name) => [name, live.parts[name].value])) as Shown);
   return computed(() => ({
     ...shown.value,
     screens: live.presence.value,
-    lost: lostFor(seen.value.lost, second.value),
+    lost: live.lost.value,
     now: second.value,
     fresh: isFresh(live.link.value),
     rests: restsFor(live.link.value),
     may: live.allowed,
     passedOver: passedOver.value,
+    audibility: isFresh(live.link.value) && live.welcome.value?.room === "hall" ? live.media.audibility.value : undefined,
+    link: live.media.link.value,
+    remindedAt: remindedAt.value,
     room: live.welcome.value?.room ?? "hall",
   }));
 }
@@ -119,7 +115,8 @@ function momentOf(f: Facts): string {
 
 export function createDesk(live: Live): Desk {
   const passedOver = signal<ReadonlySet<string>>(new Set());
-  const facts = factsOf(live, passedOver);
+  const remindedAt = signal(0);
+  const facts = factsOf(live, passedOver, remindedAt);
   const panel = signal<Panel>("phase");
   const person = signal("");
   const opened = signal<Opened | undefined>(undefined);
@@ -138,11 +135,14 @@ export function createDesk(live: Live): Desk {
   return {
     live, facts, panel, person, opened, wide, answer, answerWhy, undone, explained, ask, refuse,
     phase: computed(() => phaseOf(facts.value)),
-    feed: createFeed(live),
+    feed: createFeed(live, panel),
     letters: setting("nghitruong.letters", ["on", "off"]),
     run(what) {
       if ("command" in what) void ask(what.command);
-      else if (what.open.is === "explain") show("people", EXPLAIN);
+      else if ("remind" in what) {
+        live.media.say({ say: "remind", party: what.remind, switch: what.switch === true });
+        remindedAt.value = live.hubNow();
+      } else if (what.open.is === "explain") show("people", EXPLAIN);
       else opened.value = what.open;
     },
     show,

@@ -40,7 +40,7 @@ export interface Seen {
 }
 
 const COMING: ReadonlySet<string> = new Set(["delegate", "presidium", "invitee", "behalf"]);
-const ATTENDING: ReadonlySet<AttendanceKind> = new Set(["present", "late", "online", "behalf"]);
+export const ATTENDING: ReadonlySet<AttendanceKind> = new Set(["present", "late", "online", "behalf"]);
 const MINUTE_US = 60_000_000;
 const NOTHING: readonly KeyName[] = [];
 
@@ -61,7 +61,9 @@ export function mayCheckIn({ own, attendance, sitting }: Seen): boolean {
 export function attendanceLine(own: OwnPart): Line | undefined {
   const { attendance } = own;
   if (attendance === undefined) return undefined;
-  return [`tablet.attends_${attendance.kind}`, { time: hour(attendance.at / 1000) }];
+  // Whoever is alone with a device sits at no site.
+  const kind = attendance.kind === "online" && own.admitted !== undefined ? "present" : attendance.kind;
+  return [`tablet.attends_${kind}`, { time: hour(attendance.at / 1000) }];
 }
 
 export function standing(seen: Seen): Standing {
@@ -217,6 +219,8 @@ export function microphoneOf({ own, floor }: Pick<Seen, "own" | "floor">): Micro
 
 function microphoneLine(seen: Seen): readonly Line[] {
   const state = microphoneOf(seen);
+  // Afar, the chair's leave alone opens no microphone.
+  if (state === "open" && seen.own.admitted !== undefined) return [];
   return state === "closed" ? [] : [[`tablet.microphone_${state}`]];
 }
 

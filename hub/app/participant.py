@@ -3,17 +3,19 @@
 from __future__ import annotations
 
 import asyncio
-from typing import TYPE_CHECKING, Any, Protocol
+from typing import TYPE_CHECKING, Any
 
 from hub import media_frames as say
-from hub.app.showing import Look, Places, Showing, showing
+from hub.app.showing import Look, Places, Showing, at_door, showing
+from hub.meeting.admission import DOOR
 from hub.meeting.conditions import business_room
-from hub.meeting.gates import Track
+from hub.meeting.eyes import DESK
+from hub.meeting.gates import DOORWAY, Track
 from hub.meeting.people import Party
 from hub.meeting.reception import hears, is_wanted_large, receiver, sender
 from hub.meeting.stage import shares_screen
 from hub.meeting.step import roles_in_force
-from hub.meeting.words import Refused
+from hub.meeting.words import HALL, Refused
 from media import frames
 from media.engine import Publishing, Subscribing, Turned
 from media.stream.allowance import Allowance
@@ -21,34 +23,15 @@ from media.stream.allowance import Allowance
 if TYPE_CHECKING:
     from collections.abc import Callable, Container, Coroutine
 
-    from hub.app.showing import Around
+    from hub.app.participant_line import Line
     from hub.frames import FromHub, FromScreen
     from hub.gallery import Screen
-    from hub.meeting.state import Meeting
     from hub.meeting.words import Asked
     from media.frames import Question
 
 SENDS: say.Direction = "sends"
 RECEIVES: say.Direction = "receives"
 ASKS, ASKS_AT_ONCE = 5, 30  # a second: each description costs the media process some work
-
-
-class Line(Protocol):
-    """The way to sound and picture, for one meeting."""
-
-    name: str  # of the meeting, as the media process knows it
-
-    async def ask(self, question: Callable[[int], Question]) -> str:
-        """Ask for something; raise Turned where it can't be done."""
-
-    def start(self, work: Coroutine[Any, Any, None]) -> None:
-        """Let work be done beside the conversation."""
-
-    @property
-    def meeting(self) -> Meeting: ...
-
-    @property
-    def around(self) -> Around: ...
 
 
 class Participant:
@@ -61,6 +44,7 @@ class Participant:
         self.tell = tell
         self.sends: dict[str, tuple[Party, bool]] = {}  # by connection, and whether for a place
         self.receives = ""
+        self.replaced = False  # another device has taken over what this one sent
         self._asks, self._line = asks, line
         self._busy: set[say.Direction] = set()
         self._asking = Allowance(ASKS, ASKS_AT_ONCE)
@@ -89,6 +73,10 @@ class Participant:
                 self.follow()
             case say.HangUp():
                 self._line.start(self._hang_up(said))
+            case say.Saw() if self.keeps_door:
+                self._line.doorbell.saw(self.screen.person, said)
+            case _:
+                self._line.hearing.hear(self, said)
 
     def _connection(self, party: Party, tab: str, direction: say.Direction) -> str:
         """Return the name of a connection: the hub says whose it is, the screen which of theirs."""
@@ -98,6 +86,12 @@ class Participant:
     def connections(self) -> tuple[str, ...]:
         """Every connection of this screen."""
         return tuple(one for one in (*self.sends, self.receives) if one)
+
+    @property
+    def keeps_door(self) -> bool:
+        """Whether this is the desk of somebody who may let people in."""
+        at_desk = self.screen.eyes in DESK
+        return at_desk and bool(DOOR & roles_in_force(self._line.meeting, self._asks(), HALL))
 
     def compare(self, connected: Container[str]) -> None:
         """Take note which connections there are: the others are over."""
@@ -126,13 +120,14 @@ class Participant:
             self.receives, self._ready = "", False
             self.tell(say.Parted(tab=self._look.tab, direction=RECEIVES, why=why))
         elif self.sends.pop(connection, None):
+            self.replaced = why == "replaced" and not self.sends
             self._staged.pop(connection, None)
             self.tell(say.Parted(tab=_tab(connection), direction=SENDS, why=why))
 
     def follow(self) -> None:
         """Bring what is sent and shown in line with the meeting."""
         for connection, (party, place) in list(self.sends.items()):
-            if self._sender(place=place) == party:
+            if self.sender(place=place) == party:
                 self._tell_staged(connection, party)
             else:
                 self._line.start(self._part(connection))
@@ -163,7 +158,7 @@ class Participant:
             self._busy.discard(way)
 
     async def _publish(self, said: say.Publish) -> None:
-        party = self._sender(place=said.place)
+        party = self.sender(place=said.place)
         if party is None:
             raise Turned("not_afar")
         connection = self._connection(party, said.tab, SENDS)
@@ -175,15 +170,18 @@ class Participant:
             offer=said.sdp,
         )
         answer = await self._ask_for(connection, lambda number: frames.Publish(number, publishing))
-        self.sends[connection] = party, said.place
+        self.sends[connection], self.replaced = (party, said.place), False
         self.tell(say.Described(id=said.id, sdp=answer))
         self._staged.pop(connection, None)  # a page that asks anew has forgotten what it was told
         self._tell_staged(connection, party)
 
     async def _subscribe(self, said: say.Subscribe) -> None:
+        if said.door and not self.keeps_door:
+            raise Refused("not_allowed")
         meeting, screen = self._line.meeting, self.screen
         party = receiver(meeting, screen.person, screen.eyes, screen.room)
         places = Places(said.stage, said.voices, said.faces, said.screen)
+        places = Places(faces=said.faces, door=True) if said.door else places
         heard = hears(meeting, party)
         self._look = self._look._replace(party=party, places=places, heard=heard, tab=said.tab)
         self._ready, self._shown = False, ()
@@ -194,7 +192,7 @@ class Participant:
             meeting=self._line.name,
             connection=self.receives,
             party=party,
-            room=business_room(meeting, screen.room),
+            room=DOORWAY if said.door else business_room(meeting, screen.room),
             places=places.sections(heard=heard),
         )
         offer = await self._ask_for(
@@ -224,7 +222,8 @@ class Participant:
 
     # What follows from the meeting.
 
-    def _sender(self, *, place: bool) -> Party | None:
+    def sender(self, *, place: bool) -> Party | None:
+        """Return as whom this screen may send, if it may."""
         meeting, screen = self._line.meeting, self.screen
         roles = roles_in_force(meeting, self._asks(), screen.room)
         try:
@@ -261,7 +260,8 @@ class Participant:
         before = self._shown or (None,) * len(wanted)
         self._shown = wanted
         for place, (was, shown) in enumerate(zip(before, wanted, strict=True)):
-            if was != shown:
+            overtaken = self._shown and self._shown[place : place + 1] != (shown,)
+            if was != shown and not overtaken:  # by a later turn, while this one waited
                 await self._show(place, shown)
 
     async def _show(self, place: int, shown: tuple[Party, Track] | None) -> None:
@@ -275,6 +275,8 @@ class Participant:
             self._shown = ()  # said anew with whatever comes next
 
     def _wanted(self) -> Showing:
+        if self._look.places.door:
+            return at_door(self._look, self._line.hearing.present if self.keeps_door else ())
         return showing(self._line.meeting, self.screen, self._look, self._line.around)
 
 

@@ -58,6 +58,13 @@ def landing(roles: frozenset[Role]) -> str:
     return "/tablet"
 
 
+def only_operates(roles: frozenset[Role]) -> bool:
+    """Say whether the staff's door opens nothing for somebody but their remote room."""
+    return roles & STAFF == {Role.ROOM_OPERATOR}
+
+
 def through(session: Session) -> frozenset[Role]:
     """Return the roles a session's door lets through, whatever the meeting says."""
+    if session.room_only:
+        return ATTENDING | {Role.ROOM_OPERATOR}
     return LEADING | ATTENDING if session.by_pin else _THROUGH[session.door]

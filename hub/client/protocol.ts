@@ -62,7 +62,7 @@ export type RequestStage = "waiting" | "speaking" | "spoken" | "withdrawn" | "re
 export type Role = "administrator" | "presiding" | "group_secretary" | "presidium" | "secretary" | "clerk" | "technician" | "delegate" | "invitee" | "behalf" | "room_operator" | "display" | "observer" | "hub";
 
 /** What a hall display can show. */
-export type SceneKind = "welcome" | "item" | "speaker" | "questioning" | "queue" | "vote" | "result" | "attendance" | "notice" | "summary" | "break" | "blank";
+export type SceneKind = "welcome" | "item" | "speaker" | "questioning" | "queue" | "vote" | "result" | "attendance" | "notice" | "summary" | "break" | "blank" | "gallery";
 
 /** Votes that belong together: issue by issue then the whole, or several drafts at once. */
 export type SeriesKind = "issues" | "consent";
@@ -185,6 +185,7 @@ export type RefusalReason =
   | "group_not_finished"
   | "groups_discussing"
   | "has_the_floor"
+  | "home_left_out"
   | "issue_group_adopted"
   | "issue_group_dropped"
   | "issue_group_not_on_item"
@@ -358,6 +359,7 @@ export type RefusalReason =
   | "sitting_suspended"
   | "speech_interrupted"
   | "speech_over"
+  | "speech_time_up"
   | "staff_by_administrator"
   | "stale"
   | "stands_there_already"
@@ -619,7 +621,7 @@ export interface AttendancePart {
  * A waiting request; `turns` is how often the person has spoken in the session.
  *
  * `question` is the question it is about, in part `questioning`. `shut_out`: a closed sitting
- * keeps the person from speaking just now.
+ * keeps the person from speaking just now. `time_left` is the rest of a postponed speech.
  */
 export interface QueueShape {
   readonly id: string;
@@ -631,6 +633,7 @@ export interface QueueShape {
   readonly remote: boolean;
   readonly shut_out?: boolean;
   readonly question?: string;
+  readonly time_left?: number;
 }
 
 /** Who may be heard: `open` has everybody who may just now, the speaker included unless cut. */
@@ -646,6 +649,7 @@ export interface MicrophonesShape {
  *
  * Past `ends_at`, or with `left` below zero, the speech is over its time. `attempt` is which turn
  * of this kind on the item it is, `turns` how often the person has spoken before in the session.
+ * `auto_paused`: the hub has stopped the clock of a speaker afar, and will start it again.
  */
 export interface SpeechShape {
   readonly id: string;
@@ -658,6 +662,7 @@ export interface SpeechShape {
   readonly ends_at?: number;
   readonly left?: number;
   readonly question?: string;
+  readonly auto_paused?: boolean;
 }
 
 /** Part `floor`: the speaker, the queue and the microphones of the room. */
@@ -748,6 +753,20 @@ export interface RoomHandsShape {
   readonly in_favour: number;
   readonly against: number;
   readonly abstain: number;
+}
+
+/**
+ * Where hands are to be counted: how many in the hall and in each remote room.
+ *
+ * `home` is what was pressed on own devices, `missing` who has not pressed there. `settled`: the
+ * sums of all places were entered, so nothing is added or waited for.
+ */
+export interface HandsAfarShape {
+  readonly settled: boolean;
+  readonly in_hall: number;
+  readonly rooms: Readonly<Record<string, number>>;
+  readonly missing: readonly string[];
+  readonly home?: RoomHandsShape;
 }
 
 /** A declared result; percentages in hundredths of a per cent, rounded half up. */
@@ -910,6 +929,7 @@ export interface VotePart {
   readonly tally?: TallyShape;
   readonly entry?: EntryShape;
   readonly hands?: Readonly<Record<string, RoomHandsShape>>;
+  readonly afar?: HandsAfarShape;
   readonly result?: ResultShape;
   readonly sheet?: SheetShape;
   readonly sheet_result?: SheetResultShape;
@@ -1461,6 +1481,8 @@ export interface PastBallotShape {
  * `group_room` is where their group discusses, while it does. `admitted` is told to whoever takes
  * part from afar with devices they send from: whether they were let in. `hands` is what whoever
  * looks after a remote room has reported of it. `past` is their ballots in votes that are over.
+ * Whoever `watches` may receive sound and picture, sends none and waits at no door.
+ * In a show of hands, `hand_on_device` asks for a ballot, `hands_due` for so many of a room.
  */
 export interface OwnPart {
   readonly person: string;
@@ -1482,6 +1504,9 @@ export interface OwnPart {
   readonly admitted?: boolean;
   readonly hands?: RoomHandsShape;
   readonly past?: Readonly<Record<string, PastBallotShape>>;
+  readonly watches?: boolean;
+  readonly hand_on_device?: boolean;
+  readonly hands_due?: number;
 }
 
 /**
@@ -1601,6 +1626,13 @@ export interface AskFor {
   readonly room?: string;
 }
 
+/** Ask for a turn in the discussion for somebody in one's remote room, by the usual rules. */
+export interface AskInRoom {
+  readonly do: "AskInRoom";
+  readonly person: string;
+  readonly room?: string;
+}
+
 /** Hand in a question form to an office-holder, before the session or during it. */
 export interface AskInWriting {
   readonly do: "AskInWriting";
@@ -1627,6 +1659,21 @@ export interface AttendFromHome {
   readonly do: "AttendFromHome";
   readonly person: string;
   readonly home?: boolean;
+  readonly room?: string;
+}
+
+/** Stop the clock of a speaker whom the hall can't hear, and give back the time `since`. */
+export interface AutoPauseClock {
+  readonly do: "AutoPauseClock";
+  readonly speech: string;
+  readonly since: number;
+  readonly room?: string;
+}
+
+/** Start a clock again that the hub has stopped; never one that the desk has. */
+export interface AutoResumeClock {
+  readonly do: "AutoResumeClock";
+  readonly speech: string;
   readonly room?: string;
 }
 
@@ -1683,7 +1730,11 @@ export interface CapturePromise {
   readonly room?: string;
 }
 
-/** Press a choice in a named vote; `replaces` is the number of the press before it, or 0. */
+/**
+ * Press a choice in a named vote; `replaces` is the number of the press before it, or 0.
+ *
+ * Whoever is alone with a device afar votes so in a show of hands too.
+ */
 export interface CastBallot {
   readonly do: "CastBallot";
   readonly vote: string;
@@ -2106,22 +2157,29 @@ export interface EnterCorrection {
  *
  * `figures` are named as the fields of EnterHands, EnterPaper or EnterSheets, those of a sheet's
  * lines as `high-0` or `line_invalid-0`. Whoever has entered paper before may leave figures out:
- * they stay as that person entered them.
+ * they stay as that person entered them. `hall_only` is that of EnterHands.
  */
 export interface EnterFigures {
   readonly do: "EnterFigures";
   readonly vote: string;
   readonly figures: Readonly<Record<string, number>>;
+  readonly hall_only?: boolean;
   readonly room?: string;
 }
 
-/** Enter how many raised their hands for each choice. */
+/**
+ * Enter how many raised their hands for each choice.
+ *
+ * To figures of the `hall_only` the hands of remote rooms and of those at home are added, also
+ * those that come later. Other figures are the sums of all places.
+ */
 export interface EnterHands {
   readonly do: "EnterHands";
   readonly vote: string;
   readonly in_favour: number;
   readonly against: number;
   readonly abstain: number;
+  readonly hall_only?: boolean;
   readonly room?: string;
 }
 
@@ -2499,6 +2557,8 @@ export interface Speech {
   readonly used?: number;
   readonly running_since?: number;
   readonly held?: boolean;
+  readonly auto_paused?: boolean;
+  readonly resumed_at?: number;
 }
 
 /**
@@ -2667,6 +2727,18 @@ export interface Plan {
 export interface PlanSession {
   readonly do: "PlanSession";
   readonly plan: Plan;
+  readonly room?: string;
+}
+
+/**
+ * Speak later, keeping the turn and the unused time; the speaker asks it, or the chair.
+ *
+ * With `call` the chair gives the floor to that request in the same act.
+ */
+export interface PostponeSpeech {
+  readonly do: "PostponeSpeech";
+  readonly speech: string;
+  readonly call?: string;
   readonly room?: string;
 }
 
@@ -2929,6 +3001,14 @@ export interface RejectRequest {
   readonly do: "RejectRequest";
   readonly request: string;
   readonly reason: string;
+  readonly room?: string;
+}
+
+/** Take floor, clock and microphone from somebody who has been gone `since`. */
+export interface ReleaseFloor {
+  readonly do: "ReleaseFloor";
+  readonly person: string;
+  readonly since: number;
   readonly room?: string;
 }
 
@@ -3211,6 +3291,14 @@ export interface WithdrawCandidate {
   readonly room?: string;
 }
 
+/** Take back the waiting request of somebody in one's remote room. */
+export interface WithdrawInRoom {
+  readonly do: "WithdrawInRoom";
+  readonly person: string;
+  readonly request: string;
+  readonly room?: string;
+}
+
 /** Take a promise off the list that was none, with the reason; the record keeps it. */
 export interface WithdrawPromise {
   readonly do: "WithdrawPromise";
@@ -3230,6 +3318,13 @@ export interface WithdrawQuestion {
 export interface WithdrawRequest {
   readonly do: "WithdrawRequest";
   readonly request: string;
+  readonly room?: string;
+}
+
+/** End one's own speech; it counts as if the chair had ended it. */
+export interface YieldFloor {
+  readonly do: "YieldFloor";
+  readonly speech: string;
   readonly room?: string;
 }
 
@@ -3287,7 +3382,8 @@ export interface Publish {
  * Its sections are, in this order, so many places on the stage (a picture and a voice each), so
  * many other voices, so many small pictures, and one for a screen that somebody shares. In the
  * hall no voices are offered: people there hear with their ears. Said again for the same `tab`,
- * another way to the device is taken.
+ * another way to the device is taken. With `door`, whoever may let people in gets the small
+ * pictures of those who wait, as named by `look`, and nothing else.
  */
 export interface Subscribe {
   readonly say: "subscribe";
@@ -3297,6 +3393,7 @@ export interface Subscribe {
   readonly voices?: number;
   readonly faces?: number;
   readonly screen?: number;
+  readonly door?: boolean;
 }
 
 /** Answer the hub's description with the device's own. */
@@ -3330,6 +3427,50 @@ export interface HangUp {
   readonly say: "hang_up";
   readonly tab: string;
   readonly direction: "receives" | "sends";
+}
+
+/**
+ * Say, as somebody who may let people in, whose names at the door stand on a visible desk.
+ *
+ * With `refer` they are left to the secretariat instead, whose desks ring again.
+ */
+export interface Saw {
+  readonly say: "saw";
+  readonly parties: readonly string[];
+  readonly refer?: boolean;
+}
+
+/**
+ * Say how the microphone of this device afar stands, from asking to enter until `left`.
+ *
+ * It is `closed` until its owner opens it, `muted` by their own hand after that, `silent` when it
+ * is open and gives no signal, `missing` when there is none. With `ready` a room's operator says
+ * that the next speaker of the room may be called; with `spare`, that another microphone hears.
+ */
+export interface Capture {
+  readonly say: "capture";
+  readonly microphone: "closed" | "left" | "missing" | "muted" | "open" | "silent";
+  readonly ready?: boolean;
+  readonly spare?: boolean;
+}
+
+/**
+ * Say, as a display, whether sound plays, whose voices it has just played, whose pictures move.
+ *
+ * `blocked`: the browser waits for a touch. `unconnected`: nothing reaches this display.
+ */
+export interface Playback {
+  readonly say: "playback";
+  readonly state: "blocked" | "no_device" | "plays" | "unconnected";
+  readonly sounding?: readonly string[];
+  readonly moving?: readonly string[];
+}
+
+/** Ask, from the desk, somebody afar to look at their microphone, or `switch` to the spare. */
+export interface Remind {
+  readonly say: "remind";
+  readonly party: string;
+  readonly switch?: boolean;
 }
 
 /** The first frame: which build serves, whose eyes these are, and the hub's time (µs). */
@@ -3372,10 +3513,15 @@ export interface ScreenShape {
   readonly since: number;
 }
 
-/** Every screen the hub knows of, for desk and technician; the newest replaces, none is kept. */
+/**
+ * Every screen the hub knows of, for desk and technician; the newest replaces, none is kept.
+ *
+ * `lost` says whose tablet was there and has been gone for more than a moment, and since when.
+ */
 export interface Presence {
   readonly say: "presence";
   readonly screens: Readonly<Record<string, ScreenShape>>;
+  readonly lost?: Readonly<Record<string, number>>;
 }
 
 /**
@@ -3443,7 +3589,11 @@ export interface Turned {
   readonly reason: string;
 }
 
-/** Whom each place of this screen shows from now on; an empty text is nobody. */
+/**
+ * Whom each place of this screen shows from now on; an empty text is nobody.
+ *
+ * `gallery` is everybody whose small picture it may ask for with `look`, the rooms first.
+ */
 export interface Slots {
   readonly say: "slots";
   readonly tab: string;
@@ -3451,6 +3601,7 @@ export interface Slots {
   readonly voices: readonly string[];
   readonly faces: readonly string[];
   readonly screen?: readonly string[];
+  readonly gallery?: readonly string[];
 }
 
 /** What of this sender is looked at: its large picture, and a screen it may share just now. */
@@ -3492,12 +3643,13 @@ export interface Recording {
  * Up to journal number `in_force` every gate is as the meeting says. `away`: sound and picture
  * can't be reached; `lapsed`: no hub has said for two seconds what may pass, so nothing does.
  * `settled`: the last change of what may pass is obeyed, so whoever was cut is not heard.
- * `connected` are the parties that send, `waiting` those of them that have not been let in.
+ * `connected` are the parties that send, `waiting` those that ask and have not been let in.
  * `recording` is `off` where nothing is to be recorded, `starting` and `on` where it is; else what
  * is wrong: `missing`, `full` (the disk), `failed`, or `behind`, when some of it is lost;
  * `nothing` while neither sound nor picture comes in, `soundless` while only a picture does.
  * Of `frozen` nothing has come for three seconds, of `sound_only` no picture. `port_taken` is the
  * UDP port that another program has, so that sound and picture can't begin.
+ * `listening` are those who take part, or ask to, and send nothing.
  */
 export interface Link {
   readonly say: "link";
@@ -3511,6 +3663,7 @@ export interface Link {
   readonly frozen?: readonly string[];
   readonly sound_only?: readonly string[];
   readonly port_taken?: number;
+  readonly listening?: readonly string[];
 }
 
 /**
@@ -3523,6 +3676,76 @@ export interface Relays {
   readonly urls: readonly string[];
   readonly username: string;
   readonly credential: string;
+}
+
+/** On whose desk a name stood first, and when; who doesn't preside is of the secretariat. */
+export interface SeenShape {
+  readonly name: string;
+  readonly at: number;
+  readonly presides: boolean;
+}
+
+/**
+ * Since when somebody waits at the door; whoever `listens` has no microphone.
+ *
+ * `referred` is when they were last left to the secretariat.
+ */
+export interface WaitShape {
+  readonly since: number;
+  readonly seen?: SeenShape;
+  readonly listens?: boolean;
+  readonly referred?: number;
+}
+
+/** For whoever may let people in: how each of those who wait stands. */
+export interface Door {
+  readonly say: "door";
+  readonly waiting: Readonly<Record<string, WaitShape>>;
+}
+
+/** For somebody at the door: their `wait`, and how many `others` wait; empty when it is over. */
+export interface AtDoor {
+  readonly say: "at_door";
+  readonly wait?: WaitShape;
+  readonly others?: number;
+}
+
+/** The desk asks whoever is before this screen to look at their microphone, or to `switch`. */
+export interface Reminded {
+  readonly say: "reminded";
+  readonly switch?: boolean;
+}
+
+/**
+ * How one voice from afar fares, and since when by the hub's clock.
+ *
+ * `called`: not opened yet. `starting`: open, and the hall has not played it yet. `microphone`,
+ * `line` and `loudspeaker` name the first link that is broken. `person` is who speaks, `operator`
+ * the name of whoever looks after their room's devices.
+ */
+export interface VoiceShape {
+  readonly state: "called" | "heard" | "left" | "line" | "loudspeaker" | "microphone" | "muted" | "starting";
+  readonly since: number;
+  readonly person?: string;
+  readonly operator?: string;
+}
+
+/**
+ * Whether the hall hears those afar who may be heard; the desk and they are told the same.
+ *
+ * The `loudspeaker` is `unknown` while no display tells of it. `ready` are the rooms whose next
+ * speaker may be called, `frozen` those whose picture comes and stands still on the wall,
+ * `spare` those with another microphone that hears something. `needed`: somebody takes part from
+ * afar or is expected to, so a silent hall is worth a warning.
+ */
+export interface Audibility {
+  readonly say: "audibility";
+  readonly loudspeaker: "blocked" | "no_device" | "no_display" | "plays" | "unconnected" | "unknown";
+  readonly voices: Readonly<Record<string, VoiceShape>>;
+  readonly ready?: readonly string[];
+  readonly frozen?: readonly string[];
+  readonly spare?: readonly string[];
+  readonly needed?: boolean;
 }
 
 /** The parts a view consists of; a part with nothing to show is an empty object. */
@@ -3564,9 +3787,12 @@ export type Command =
   | ApproveMicrophone
   | AskAgain
   | AskFor
+  | AskInRoom
   | AskInWriting
   | AskToSpeak
   | AttendFromHome
+  | AutoPauseClock
+  | AutoResumeClock
   | AwaitQuorum
   | CallRespondent
   | CallRound
@@ -3648,6 +3874,7 @@ export type Command =
   | PauseClock
   | PlanElection
   | PlanSession
+  | PostponeSpeech
   | PrepareConfidenceVote
   | PrepareElection
   | PrepareRating
@@ -3667,6 +3894,7 @@ export type Command =
   | RegisterQuestion
   | RegisterQuestionFor
   | RejectRequest
+  | ReleaseFloor
   | RenameGroupRoom
   | ReopenItem
   | RepeatVote
@@ -3697,9 +3925,11 @@ export type Command =
   | WithdrawAgendaChange
   | WithdrawAmendment
   | WithdrawCandidate
+  | WithdrawInRoom
   | WithdrawPromise
   | WithdrawQuestion
-  | WithdrawRequest;
+  | WithdrawRequest
+  | YieldFloor;
 
 /** Every frame a screen sends. */
 export type FromScreen =
@@ -3712,7 +3942,11 @@ export type FromScreen =
   | Answer
   | Look
   | Spare
-  | HangUp;
+  | HangUp
+  | Saw
+  | Capture
+  | Playback
+  | Remind;
 
 /** Every frame the hub sends. */
 export type FromHub =
@@ -3734,7 +3968,11 @@ export type FromHub =
   | Levels
   | Recording
   | Link
-  | Relays;
+  | Relays
+  | Door
+  | AtDoor
+  | Reminded
+  | Audibility;
 
 export type CommandName = Command["do"];
 
@@ -3752,9 +3990,12 @@ export const ALLOWED: { readonly [N in CommandName]: readonly Role[] } = {
   ApproveMicrophone: ["presiding"],
   AskAgain: ["delegate"],
   AskFor: ["clerk", "group_secretary", "presiding", "secretary"],
+  AskInRoom: ["room_operator"],
   AskInWriting: ["delegate"],
   AskToSpeak: ["behalf", "delegate", "invitee"],
   AttendFromHome: ["clerk", "presiding", "secretary"],
+  AutoPauseClock: ["hub"],
+  AutoResumeClock: ["hub"],
   AwaitQuorum: ["presiding"],
   CallRespondent: ["presiding"],
   CallRound: ["presiding"],
@@ -3836,6 +4077,7 @@ export const ALLOWED: { readonly [N in CommandName]: readonly Role[] } = {
   PauseClock: ["group_secretary", "presiding", "secretary"],
   PlanElection: ["clerk", "presiding", "secretary"],
   PlanSession: ["administrator", "clerk", "secretary"],
+  PostponeSpeech: ["behalf", "delegate", "invitee", "presiding", "presidium", "secretary"],
   PrepareConfidenceVote: ["clerk", "presiding", "secretary"],
   PrepareElection: ["clerk", "presiding", "secretary"],
   PrepareRating: ["clerk", "presiding", "secretary"],
@@ -3855,6 +4097,7 @@ export const ALLOWED: { readonly [N in CommandName]: readonly Role[] } = {
   RegisterQuestion: ["delegate"],
   RegisterQuestionFor: ["clerk", "presiding", "secretary"],
   RejectRequest: ["presiding"],
+  ReleaseFloor: ["hub"],
   RenameGroupRoom: ["administrator", "clerk", "secretary"],
   ReopenItem: ["presiding"],
   RepeatVote: ["clerk", "presiding", "secretary"],
@@ -3885,9 +4128,11 @@ export const ALLOWED: { readonly [N in CommandName]: readonly Role[] } = {
   WithdrawAgendaChange: ["clerk", "presiding", "secretary"],
   WithdrawAmendment: ["clerk", "delegate", "presiding", "secretary"],
   WithdrawCandidate: ["clerk", "delegate", "presiding", "secretary"],
+  WithdrawInRoom: ["room_operator"],
   WithdrawPromise: ["clerk", "secretary"],
   WithdrawQuestion: ["delegate"],
   WithdrawRequest: ["behalf", "delegate", "invitee"],
+  YieldFloor: ["behalf", "delegate", "invitee", "presidium", "secretary"],
 };
 
 /** The rules behind refusals, and since when; empty: the council's own. */
@@ -3992,6 +4237,7 @@ export const BEHIND: { readonly [R in RefusalReason]?: Ground } = {
   entry_out_of_date: "hands_confirmed_by_second",
   form_day_out_of_range: "questioning_form",
   groups_discussing: "in_the_hall",
+  home_left_out: "ballots_agree",
   issue_group_not_on_item: "questioning_decided",
   issues_unfinished: "issue_by_issue",
   item_not_begun: "speaking_order",

@@ -43,7 +43,9 @@ from hub.meeting import (
     queue,
     registration,
     rehearsal,
+    remote_floor,
     room_hands,
+    room_requests,
     rooms,
     rule_book,
     secret_ballots,
@@ -64,6 +66,7 @@ from hub.meeting import (
     vote_results,
     writing,
     written_answers,
+    yielding,
 )
 from hub.meeting.words import Command, Event
 
@@ -94,6 +97,8 @@ SUBJECTS: tuple[Any, ...] = (
     queue,
     floor,
     clocks,
+    yielding,
+    remote_floor,
     writing,
     office_holders,
     question_groups,
@@ -117,6 +122,7 @@ SUBJECTS: tuple[Any, ...] = (
     corrections,
     hands,
     room_hands,
+    room_requests,
     vote_results,
     sheet_preparing,
     sheet_ballots,

@@ -24,11 +24,14 @@ from hub.meeting.microphones import heard
 from hub.meeting.people import Party
 from hub.meeting.roll import is_remote, party_of, whereabouts
 from hub.meeting.stage import on_stage, shares_screen
+from hub.meeting.watchers import watches
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator
 
     from hub.meeting.state import Meeting
+
+DOORWAY = ""  # in place of a room: no room has this name
 
 
 class Track(StrEnum):
@@ -78,15 +81,27 @@ def gates(meeting: Meeting) -> frozenset[Gate]:
     return audible(meeting) | visible(meeting)
 
 
+def door_gates(meeting: Meeting) -> frozenset[Gate]:
+    """Return the small pictures of those not let in yet, for whoever has to recognise them."""
+    people = (Party(person=who) for who in meeting.people)
+    parties = (*people, *(Party(room=room) for room in meeting.rooms))
+    waiting = (party for party in parties if not is_admitted(meeting, party))
+    return frozenset(Gate(party, Track.THUMBNAIL, DOORWAY) for party in waiting)
+
+
 def listening(meeting: Meeting) -> frozenset[Party]:
-    """Return who may receive what passes: those inside whom a closed sitting does not shut out."""
+    """Return who may receive: those inside or watching whom no closed sitting shuts out."""
     people = (Party(person=who) for who in meeting.people if not _shut_out(meeting, who))
     rooms = (
         Party(room=room.id)
         for room in meeting.rooms.values()
         if not hidden_from_eyes(meeting, Eyes.REMOTE if room.kind == REMOTE else Eyes.HALL)
     )
-    return frozenset(party for party in (*people, *rooms) if is_admitted(meeting, party))
+    return frozenset(
+        party
+        for party in (*people, *rooms)
+        if is_admitted(meeting, party) or watches(meeting, party.person)
+    )
 
 
 def _passing(meeting: Meeting) -> bool:

@@ -129,7 +129,7 @@ _BEHIND: dict[str, str] = {
         sheet_is_secret""",
     "ballots_agree": """
         ballots_disagree more_than_issued more_than_present returned_over_issued line_disagrees
-        more_chosen_than_seats count_negative""",
+        more_chosen_than_seats count_negative home_left_out""",
     "committee_needed": "committee_needed",
     "counting_committee": """
         candidate_counts not_chosen_openly member_no_delegate committee_size not_a_counter""",
@@ -206,6 +206,7 @@ read_only ready_already record_unreachable registration_open remote_room_joins r
 request_on_other_item resumption_out_of_range room_exists room_joins_another room_not_remote
 seat_outside_plan seat_taken seat_twice seconds_out_of_bounds setting_out_of_range
 sitting_ends_before_it_starts sitting_not_planned sitting_not_suspended speech_over stale
+speech_time_up
 stands_there_already text_needed text_too_long title_needed unanswered unknown_citation
 unknown_correction unknown_group unknown_item unknown_notice unknown_person unknown_request
 unknown_room unknown_setting unknown_sitting unknown_style unknown_vote vote_not_interrupted

@@ -10,7 +10,7 @@ class QueueShape(Shape, frozen=True):
     """A waiting request; `turns` is how often the person has spoken in the session.
 
     `question` is the question it is about, in part `questioning`. `shut_out`: a closed sitting
-    keeps the person from speaking just now.
+    keeps the person from speaking just now. `time_left` is the rest of a postponed speech.
     """
 
     id: str
@@ -22,6 +22,7 @@ class QueueShape(Shape, frozen=True):
     remote: bool
     shut_out: bool | None = None
     question: str | None = None
+    time_left: int | None = None
 
 
 class SpeechShape(Shape, frozen=True):
@@ -29,6 +30,7 @@ class SpeechShape(Shape, frozen=True):
 
     Past `ends_at`, or with `left` below zero, the speech is over its time. `attempt` is which turn
     of this kind on the item it is, `turns` how often the person has spoken before in the session.
+    `auto_paused`: the hub has stopped the clock of a speaker afar, and will start it again.
     """
 
     id: str
@@ -41,6 +43,7 @@ class SpeechShape(Shape, frozen=True):
     ends_at: int | None = None
     left: int | None = None
     question: str | None = None
+    auto_paused: bool | None = None
 
 
 class MicrophonesShape(Shape, frozen=True):

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, Any
 
 from hub.meeting import vote_shapes
 from hub.meeting.closed import sits_in_private
+from hub.meeting.hands_afar import afar_shape, hands_shape
 from hub.meeting.kinds import Form, Visibility, VoteStage
 from hub.meeting.roll import delegates_shut_out
 from hub.meeting.sheet_views import entries_shape, rounds, sheet_result, sheet_shape
@@ -19,7 +20,7 @@ if TYPE_CHECKING:
     from hub.meeting.eyes import Eyes
     from hub.meeting.state import Meeting
     from hub.meeting.vote_sight import VoteSight
-    from hub.meeting.vote_state import Correction, Counted, Entry, Rule, Tally, Vote
+    from hub.meeting.vote_state import Correction, Entry, Rule, Tally, Vote
 
 PLAIN = (  # what everybody sees just as it is
     "id",
@@ -188,18 +189,9 @@ def _workings(vote: Vote, sees: VoteSight) -> dict[str, Any]:
         "corrections": corrections or None,
         "entry": _entry(vote.entry) if vote.entry else None,
         "hands": {place: hands_shape(vote.id, one) for place, one in vote.hands.items()} or None,
+        "afar": afar_shape(vote),
         "sheet_entries": entries_shape(vote),
     }
-
-
-def hands_shape(vote: str, counted: Counted) -> vote_shapes.RoomHandsShape:
-    """Return the hands counted in a remote room, as screens see them."""
-    return vote_shapes.RoomHandsShape(
-        vote=vote,
-        in_favour=counted.in_favour,
-        against=counted.against,
-        abstain=counted.abstain,
-    )
 
 
 def _private(meeting: Meeting, vote: Vote) -> bool:

@@ -22,8 +22,12 @@ from tests.delegate_ui.sitting import (
     SITTING,
 )
 from tests.media import recorded
+from tests.media.at_home import (
+    opens_microphone,
+    reaches,
+)
 from tests.media.from_afar import discussing
-from tests.media.pages import talking_browser
+from tests.media.pages import talking_browser, touch
 from tests.media.test_browsers import a_tone
 from tests.media.through_hub import Hall, HybridScreen, a_hall
 from tests.pace import PATIENCE_MS
@@ -96,6 +100,8 @@ class Screens:
         page.set_default_timeout(PATIENCE_MS)
         page.on("pageerror", lambda error: self.complaints.append(str(error)))
         await page.goto(f"{url}{path}")
+        if door is Door.WALL:
+            await touch(page)
         return page
 
     async def close(self) -> None:
@@ -121,7 +127,7 @@ async def entered(tablet: Page) -> None:
     await tablet.get_by_role("button", name="Tham gia từ xa").click()
     await tablet.wait_for_function("() => document.querySelector('meter')?.value > 5")
     await tablet.evaluate(RESTED)
-    await tablet.get_by_role("button", name="Vào phòng họp").click()
+    await tablet.get_by_role("button", name="Xin vào phòng họp").click()
 
 
 async def let_in(desk: Page) -> None:
@@ -147,24 +153,30 @@ async def test_from_the_lobby_to_the_wall_of_the_hall_and_silent_again(screens: 
     desk = await screens.open("/desk", SECRETARY, Door.DESK, (1366, 768))
     wall = await screens.open("/display", "W1", Door.WALL, (1920, 1080))
     await entered(tablet)
-    await tablet.get_by_text("Đang chờ thư ký cho vào").wait_for()
+    await tablet.get_by_text("Đang chờ ở cửa").wait_for()
     await desk.locator(".top").get_by_text("Chưa có tiếng để ghi").wait_for()
     await let_in(desk)
-    await tablet.get_by_text("Đã vào phòng họp", exact=True).wait_for()
+    await reaches(tablet, "listening")
     await chair.ask(GiveFloorTo(person=REMOTE))
+    await opens_microphone(tablet)
     await sees_and_hears(wall, 600)
-    await tablet.get_by_text("Micro mở: cả hội trường đang nghe").wait_for()
+    await tablet.get_by_text("Hội trường nghe rõ").wait_for()
     await desk.wait_for_function("() => document.querySelector('.ps .film')?.videoWidth > 0")
     for page, name in ((tablet, "tablet-heard"), (desk, "desk-inside"), (wall, "wall-camera")):
         await picture(page, name)
         assert await grave(page) == []
+    await is_cut_and_let_again(chair, tablet, wall)
+    await is_recorded(screens.hall, chair, tablet, desk, wall)
+
+
+async def is_cut_and_let_again(chair: HybridScreen, tablet: Page, wall: Page) -> None:
     await chair.ask(CutMicrophone(person=REMOTE))
     await wall.wait_for_function("() => window.hertz() === 0")
-    await tablet.get_by_text("Micro đóng").wait_for()
+    await tablet.get_by_text("Chủ tọa đã ngắt micro").wait_for()
     await tablet.reload()
     await chair.ask(ApproveMicrophone(person=REMOTE))
+    await opens_microphone(tablet)
     await hears(wall, 600)
-    await is_recorded(screens.hall, chair, tablet, desk, wall)
 
 
 async def is_recorded(hall: Hall, chair: HybridScreen, *pages: Page) -> None:

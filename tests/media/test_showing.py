@@ -55,11 +55,18 @@ def test_a_participant_sees_the_stage_hears_the_hall_and_sees_the_others_small()
     assert len(told.wanted) == len(ALL.sections(heard=True))
 
 
+def test_the_gallery_names_all_who_pass_however_few_places_a_screen_has() -> None:
+    sending = (REMOTE, FEED, A83, A82, Party(person="A5"))
+    told = shown(apart(), A82, places=Places(stage=1, faces=1), faces=(A83,), sending=sending)
+    assert told.slots.gallery == ("room/remote1", "person/A83")
+    assert told.slots.faces == ("person/A83",)
+
+
 def test_whoever_is_shut_out_learns_neither_who_speaks_nor_who_attends() -> None:
     sitting = apart().given((CHAIR, CLOSE), (CHAIR, GiveFloorTo(person="A83")))
     told = shown(sitting, Party(person="O1"), eyes=Eyes.OBSERVER, faces=(A82,))
     slots = told.slots
-    assert not any((*slots.stage, *slots.voices, *slots.faces, *slots.screen))
+    assert not any((*slots.stage, *slots.voices, *slots.faces, *slots.screen, *slots.gallery))
     assert told.wanted == (None,) * len(ALL.sections(heard=True))
 
 
@@ -87,6 +94,7 @@ def test_a_wall_shows_other_rooms_and_no_single_face() -> None:
     on_stage = shown(sitting, FEED, eyes=Eyes.HALL)
     assert on_stage.slots.stage[0] == "room/remote1"
     assert on_stage.slots.faces == ("", "")
+    assert on_stage.slots.gallery == ("room/remote1",)
 
 
 def test_a_desk_sees_whom_it_asks_for_and_nobody_before_the_door() -> None:

@@ -4,9 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
-import json
 import os
-import secrets
 import signal
 from contextlib import AsyncExitStack, asynccontextmanager
 from pathlib import Path
@@ -14,14 +12,15 @@ from typing import TYPE_CHECKING, Any, Self
 
 from hub.auth import sessions
 from hub.auth.audit import By
-from hub.demo.screen import SocketScreen
+from hub.demo.afar.screen import MediaScreen, TurnedAway
+from hub.web.visit import cookie_of
 from tests.hub.forked import ForkedHub
 from tests.hub.served import DOORS, Hub, free_port
 from tests.media.devices import Device, until
 from tests.pace import PATIENCE
 
 if TYPE_CHECKING:
-    from collections.abc import AsyncIterator
+    from collections.abc import AsyncIterator, Iterator
 
     from aiortc import MediaStreamTrack
 
@@ -31,42 +30,44 @@ if TYPE_CHECKING:
     from hub.meeting.session import Plan
     from tests.hub.served import Told
 
-KEPT = {"slots", "levels", "link", "parted", "staged", "recording"}
+__all__ = ["TurnedAway"]
+KEPT = {
+    "slots",
+    "levels",
+    "link",
+    "parted",
+    "staged",
+    "recording",
+    "audibility",
+    "reminded",
+    "door",
+    "at_door",
+}
 
 
-class TurnedAway(Exception):
-    """The hub says why it can't be done."""
-
-
-class HybridScreen(SocketScreen):
+class HybridScreen(MediaScreen):
     """A screen that sends and receives; what it is told of sound and picture is kept as a part."""
 
     def __init__(self, *given: Any, **more: Any) -> None:
         super().__init__(*given, **more)
-        self.tab = secrets.token_hex(16)
         self.devices: list[Device] = []
 
     async def _take(self, frame: Any) -> None:
         if frame["say"] in KEPT:
             self.parts[frame["say"]] = frame
-        if frame["say"] in {"described", "turned"}:
-            self._answer(frame)
         await super()._take(frame)
-
-    async def says(self, frame: str, **fields: Any) -> str:
-        """Send a frame about sound and picture; return the description it is answered with."""
-        asked = secrets.token_hex(16)
-        told = await self.ask_text(
-            json.dumps({"say": frame, "id": asked, "tab": self.tab, **fields}), asked
-        )
-        if told["say"] == "turned":
-            raise TurnedAway(told["reason"])
-        return str(told.get("sdp", ""))
 
     async def leave(self) -> None:
         """Close the socket; the device stays."""
         await self._socket.close()
         await self.closed.wait()
+
+    @contextlib.contextmanager
+    def unplugged(self) -> Iterator[None]:
+        """Read and answer nothing for a while, without closing the socket."""
+        self._socket.transport.pause_reading()
+        yield
+        self._socket.transport.resume_reading()
 
     async def publish(
         self, party: Party, tracks: dict[Track, MediaStreamTrack], *, place: bool = False
@@ -131,13 +132,19 @@ class Hall:
         """Kill the media process as a power cut would, or one of several."""
         os.kill(media_process(self.hub.data, share), signal.SIGKILL)
 
+    def cookies(self, person: str, door: Door, device: str) -> dict[str, str]:
+        """Sign somebody in; over HTTPS the cookie has another name."""
+        (token,) = self.hub.cookies(person, door, device).values()
+        return {cookie_of(door, secure=self.hub.url.startswith("https")): token}
+
     async def screen(
         self, person: str, kind: str = "tablet", device: str = "", door: Door | None = None
     ) -> HybridScreen:
         """Return a screen of somebody."""
-        cookies = self.hub.cookies(person, door or DOORS[kind], device or person)
+        cookies = self.cookies(person, door or DOORS[kind], device or person)
         url = f"{self.hub.url.replace('http', 'ws')}/live?screen={kind}"
-        screen = await self._stack.enter_async_context(HybridScreen(url, cookies))
+        made = HybridScreen(url, cookies, self.hub.url, ssl=self.hub.trust())
+        screen = await self._stack.enter_async_context(made)
         self._stack.push_async_callback(_closed, screen)
         return screen
 

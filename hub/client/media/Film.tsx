@@ -2,6 +2,8 @@
 
 import type { JSX } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
+import { pageLoudspeaker } from "./loudspeaker.ts";
+import { forget, playSoon } from "./playback.ts";
 
 export interface FilmProps {
   readonly stream: MediaStream | undefined;
@@ -19,6 +21,7 @@ const STILL_MS = 3_000;
 export function Film({ stream, label, own = false, muted = own, onShown }: FilmProps): JSX.Element {
   const film = useRef<HTMLVideoElement>(null);
   const [shown, show] = useState(false);
+  useEffect(() => (film.current && !muted ? pageLoudspeaker().route(film.current) : undefined), [muted]);
   useEffect(() => play(film.current, stream), [stream]);
   useEffect(() => watched(film.current, (now) => { show(now); onShown?.(now); }), [stream]);
   return <video ref={film} class={`film${own ? " own" : ""}${shown ? "" : " dark"}`} aria-label={label} autoplay playsInline muted={muted} />;
@@ -26,16 +29,26 @@ export function Film({ stream, label, own = false, muted = own, onShown }: FilmP
 
 export function Voice({ stream }: { stream: MediaStream }): JSX.Element {
   const player = useRef<HTMLAudioElement>(null);
+  useEffect(() => (player.current ? pageLoudspeaker().route(player.current) : undefined), []);
   useEffect(() => play(player.current, stream), [stream]);
   return <audio ref={player} autoplay />;
 }
 
-/** A page whose films wait for somebody to be seen would never be loaded: they begin when it is. */
-function play(element: HTMLMediaElement | null, stream: MediaStream | undefined): void {
-  if (element === null || element.srcObject === (stream ?? null)) return;
-  if (document.readyState !== "complete") return addEventListener("load", () => play(element, stream), { once: true });
-  element.srcObject = stream ?? null;
-  if (stream !== undefined) void element.play().catch(() => undefined);
+/** Plays a stream; returns how to let it go: a browser keeps every element that still has a live one. */
+function play(element: HTMLMediaElement | null, stream: MediaStream | undefined): (() => void) | undefined {
+  if (element === null || stream === undefined) return undefined;
+  const begin = (): void => {
+    element.srcObject = stream;
+    playSoon(element);
+  };
+  // A page whose films wait for somebody to be seen would never be loaded: they begin when it is.
+  if (document.readyState === "complete") begin();
+  else addEventListener("load", begin, { once: true });
+  return () => {
+    removeEventListener("load", begin);
+    forget(element);
+    element.srcObject = null;
+  };
 }
 
 /** Looks whether frames go on coming; returns how to stop that. */
