@@ -22,7 +22,8 @@ const KEPT_ENDED = "nghitruong.inside_after";
 
 /** Somebody sends from here only as the hub says: alone before a device, or for a remote room they operate. */
 export function mayJoin(live: Live): boolean {
-  return live.parts.own.value?.admitted !== undefined;
+  const own = live.parts.own.value;
+  return own?.admitted !== undefined && !own.watches;
 }
 
 /** Grows when a sitting or the session ends. */
@@ -56,6 +57,8 @@ export class Joining {
   });
   /** Once another device of mine has taken over, it alone speaks for me. */
   private readonly mine = computed(() => this.place.value === "in" && this.sender.reason.value !== "replaced");
+  /** An observer afar waits at the door like anybody without a microphone. */
+  private readonly knocks = computed(() => this.place.value === "watching" && this.live.parts.own.value?.admitted !== undefined);
   private readonly sends = computed(() => this.mine.value && !this.resting.value);
   readonly microphone = computed((): Capture["microphone"] => {
     if (this.place.value !== "in") return "left";
@@ -99,7 +102,7 @@ export class Joining {
   };
 
   readonly leave = (): void => batch(() => {
-    if (this.mine.peek()) this.live.media.say({ say: "capture", microphone: "left" });
+    if (this.mine.peek() || this.knocks.peek()) this.live.media.say({ say: "capture", microphone: "left" });
     this.place.value = "out";
     this.ready.value = false;
     passing.set(KEPT, undefined);
@@ -167,6 +170,7 @@ export class Joining {
   }
 
   private report(): void {
+    if (this.knocks.value) this.live.media.say({ say: "capture", microphone: "missing" });
     if (this.mine.value) this.live.media.say({ say: "capture", microphone: this.microphone.value, ready: this.ready.value, ...(this.devices.spare.value && { spare: true }) });
   }
 }

@@ -15,12 +15,14 @@ from hub.meeting.microphones import heard
 from hub.meeting.people import Party
 from hub.meeting.remote_floor import AutoPauseClock, AutoResumeClock, ReleaseFloor
 from hub.meeting.roll import is_remote, party_of, whereabouts
+from hub.meeting.watchers import watches
 from hub.meeting.words import HALL, SECOND
 from hub.sound_frames import Capture, LoudspeakerState, VoiceState
 
 if TYPE_CHECKING:
     from hub.meeting.state import Meeting, Speech
-    from hub.meeting.words import Command
+    from hub.meeting.watchers import watches
+from hub.meeting.words import Command
 
 SILENCE = 3 * SECOND  # a device and the media process tell of silence once it has lasted so long
 OUTAGE = 5 * SECOND  # a reload or a change of network takes less, and stops no clock
@@ -205,7 +207,8 @@ def needs_sound(meeting: Meeting, evidence: Evidence) -> bool:
     if all(sitting.stage is Stage.CLOSED for sitting in meeting.sittings.values()):
         return False
     there = evidence.connected.union(key for key, one in evidence.sources.items() if one.present)
-    if any(is_afar(meeting, Party.of(key)) for key in there):
+    parties = map(Party.of, there)
+    if any(is_afar(meeting, one) and not watches(meeting, one.person) for one in parties):
         return True
     faulty = evidence.loudspeaker in ("blocked", "no_device", "unconnected")
     return faulty and any(is_remote(meeting, person) for person in meeting.people)

@@ -9,8 +9,10 @@ from msgspec.structs import replace
 
 from hub.app.audibility import Source
 from hub.app.sound_reports import Report
-from hub.meeting.admission import is_afar
+from hub.meeting.admission import is_afar, own_admission
 from hub.meeting.eyes import Eyes
+from hub.meeting.people import Party
+from hub.meeting.watchers import watches
 from hub.meeting.words import HALL
 from hub.sound_frames import Capture, Playback
 
@@ -72,7 +74,7 @@ class SoundScreens:
             self._detached[source.party] = replace(source, attached=False)
 
     def capture(self, meeting: Meeting, participant: Participant, said: Capture, now: int) -> None:
-        """Keep what a screen says of its microphone, if it may send from afar."""
+        """Keep what a screen says of its microphone, if it may enter from afar."""
         if party := _party(meeting, participant):
             self._sources[participant] = Source(party=party, capture=said, at=now)
 
@@ -109,5 +111,8 @@ class SoundScreens:
 
 
 def _party(meeting: Meeting, participant: Participant) -> str:
+    person = participant.screen.person
+    if watches(meeting, person) and own_admission(meeting, person) is not None:
+        return Party(person=person).key  # sends nothing, and asks to enter by saying so
     party = participant.sender(place=False) or participant.sender(place=True)
     return party.key if party and is_afar(meeting, party) else ""

@@ -1481,7 +1481,7 @@ export interface PastBallotShape {
  * `group_room` is where their group discusses, while it does. `admitted` is told to whoever takes
  * part from afar with devices they send from: whether they were let in. `hands` is what whoever
  * looks after a remote room has reported of it. `past` is their ballots in votes that are over.
- * Whoever `watches` may receive sound and picture, sends none and waits at no door.
+ * Whoever `watches` may receive sound and picture and sends none; afar, they knock with `capture`.
  * In a show of hands, `hand_on_device` asks for a ballot, `hands_due` for so many of a room.
  */
 export interface OwnPart {

@@ -14,7 +14,6 @@ from hub.meeting.attendance import REMOTE, ROLL, sitting_at_hand
 from hub.meeting.conditions import checked_text, refuse_closed_session
 from hub.meeting.people import Party, Role
 from hub.meeting.roll import is_remote, party_of, whereabouts
-from hub.meeting.watchers import watches
 from hub.meeting.words import Command, Event, Refused
 
 if TYPE_CHECKING:
@@ -48,7 +47,7 @@ def own_admission(meeting: Meeting, person: str) -> bool | None:
     """
     operates = Role.ROOM_OPERATOR in meeting.people[person].roles
     party = Party(room=whereabouts(meeting, person)) if operates else party_of(meeting, person)
-    if not is_afar(meeting, party) or (party.room and not operates) or watches(meeting, person):
+    if not is_afar(meeting, party) or (party.room and not operates):
         return None
     return is_admitted(meeting, party)
 

@@ -90,18 +90,20 @@ def door_gates(meeting: Meeting) -> frozenset[Gate]:
 
 
 def listening(meeting: Meeting) -> frozenset[Party]:
-    """Return who may receive: those inside or watching whom no closed sitting shuts out."""
+    """Return who may receive: those inside whom no closed sitting shuts out."""
     people = (Party(person=who) for who in meeting.people if not _shut_out(meeting, who))
     rooms = (
         Party(room=room.id)
         for room in meeting.rooms.values()
         if not hidden_from_eyes(meeting, Eyes.REMOTE if room.kind == REMOTE else Eyes.HALL)
     )
-    return frozenset(
-        party
-        for party in (*people, *rooms)
-        if is_admitted(meeting, party) or watches(meeting, party.person)
-    )
+    return frozenset(party for party in (*people, *rooms) if _is_inside(meeting, party))
+
+
+def _is_inside(meeting: Meeting, party: Party) -> bool:
+    """Whoever watches in a room with an operator is let in, and sent out, with that room."""
+    with_room = watches(meeting, party.person)
+    return is_admitted(meeting, party_of(meeting, party.person) if with_room else party)
 
 
 def _passing(meeting: Meeting) -> bool:

@@ -15,7 +15,7 @@ TAKING_PART = frozenset({Role.DELEGATE, Role.PRESIDIUM, Role.ROOM_OPERATOR})
 
 
 def watches(meeting: Meeting, person: str) -> bool:
-    """Say whether somebody only receives, and so waits at no door.
+    """Say whether somebody only receives.
 
     A guest who is alone with a device afar may be given the floor, and enters like a delegate.
     """

@@ -5,12 +5,16 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 import pytest
+from msgspec.structs import replace
 
 from hub.auth.doors import Door
+from hub.meeting.admission import Admit, SendOut
 from hub.meeting.closed import DecidePrivacy
 from hub.meeting.gates import Track
-from hub.meeting.people import Party
-from tests.delegate_ui.sitting import CHAIR, INVITEE, OBSERVER, SITTING, TECHNICIAN
+from hub.meeting.home import HOME, AttendFromHome
+from hub.meeting.membership import ChangePerson
+from hub.meeting.people import Party, Person, Role
+from tests.delegate_ui.sitting import CHAIR, HA, INVITEE, OBSERVER, SECRETARY, SITTING, TECHNICIAN
 from tests.media.devices import Grey, Tone
 from tests.media.machines import a_machine
 from tests.media.test_doorbell import looks_right, sitting
@@ -40,4 +44,28 @@ async def test_the_hall_is_heard_and_seen_on_a_press(tmp_path: Path, who: str) -
         await chair.ask(DecidePrivacy(sitting=SITTING, closed=True, reason="Nhân sự"))
         await page.locator("main.single").wait_for()
         await looks_right(page, f"shut-out-{who}")
+        assert not await machine.card.sounds(seconds=2)
+
+
+async def test_an_observer_afar_waits_at_the_door_and_can_be_sent_out(tmp_path: Path) -> None:
+    async with a_hall(tmp_path, NGHITRUONG_LANGUAGE="vi") as hall, a_machine() as machine:
+        await sitting(hall)
+        desk, feed = await hall.screen(SECRETARY, "desk"), await hall.screen(TECHNICIAN, "desk")
+        await desk.ask(AttendFromHome(person=HA))
+        was = Person(id=OBSERVER, name="Phan Quan Sát", roles=(Role.OBSERVER,))
+        await desk.ask(ChangePerson(was=was, person=replace(was, room=HOME)))
+        await reached(feed)
+        await feed.publish(Party(room="hall"), {Track.VOICE: Tone(440)}, place=True)
+        page = await machine.open(hall, "/tablet", OBSERVER, Door.SEAT)
+        await page.get_by_role("button", name="Xem và nghe").click()
+        await desk.until(
+            lambda _: Party(person=OBSERVER).key in desk.told["link"].get("waiting", ())
+        )
+        await looks_right(page, "observer-waits")
+        assert not await machine.card.sounds(seconds=2)
+        await desk.ask(Admit(people=(OBSERVER,)))
+        assert await machine.card.sounds()
+        await desk.ask(SendOut(people=(OBSERVER,), reason="Hết phần công khai"))
+        await page.get_by_text("Đang chờ ở cửa").wait_for()
+        await looks_right(page, "observer-sent-out")
         assert not await machine.card.sounds(seconds=2)

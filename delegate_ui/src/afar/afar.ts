@@ -75,7 +75,7 @@ function meetingFacts(tablet: Tablet) {
   const first = queueOf(floor.value)[0]?.person;
   return {
     role,
-    admitted: own.value?.admitted === true,
+    admitted: own.value?.admitted ?? role === "watcher",
     moment: session.value ? momentOf(session.value, seen?.sitting) : "none",
     standing: seen ? standing(seen) : UNKNOWN,
     speech: speech && carries(speech.person) ? speech : undefined,

@@ -99,7 +99,7 @@ function quietOf(facts: Facts): Quiet {
   const over = facts.moment === "closed" || facts.moment === "session_closed";
   if (over) return "paused";
   if (!facts.inside) return "outside";
-  if (!facts.admitted && facts.role !== "watcher") return "waiting";
+  if (!facts.admitted) return "waiting";
   if (facts.blocked) return "blocked";
   if (facts.moment !== "open") return "paused";
   if (facts.speech !== undefined && !facts.mayBeHeard) return "cut";
@@ -124,7 +124,7 @@ function inQuiet(facts: Facts, is: Quiet): Omit<AfarState, "tool"> {
     const urgent = owed(standing).gold !== undefined || facts.speech !== undefined;
     return { is, told: urgent ? standing : { ...standing, bold, small: [...standing.small.slice(0, 1), standing.bold] } };
   }
-  const told: Standing = { bold, small: [[`tablet.afar.hint_${is}`]], keys: [] };
+  const told: Standing = { bold, small: is === "waiting" && facts.role === "watcher" ? [] : [[`tablet.afar.hint_${is}`]], keys: [] };
   switch (is) {
     case "outside": return { is, told, gold: "join" };
     case "blocked": return { is, told, gold: "play" };

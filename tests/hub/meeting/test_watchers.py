@@ -38,9 +38,8 @@ def with_one(world: Voting, room: str, *roles: Role) -> Meeting:
 
 
 @pytest.mark.parametrize(("role", "room"), WATCHERS)
-def test_they_get_the_hall_without_a_door_and_send_nothing(role: Role, room: str) -> None:
-    meeting = with_one(sitting(), room, role)
-    assert own_admission(meeting, "X") is None
+def test_once_inside_they_get_the_hall_and_send_nothing(role: Role, room: str) -> None:
+    meeting = let_in(with_one(sitting(), room, role))
     assert ONE in listening(meeting)
     assert hears(meeting, ONE)
     assert staged(meeting, HALL, ONE) == (Party(room=HALL),)
@@ -53,7 +52,18 @@ def test_they_get_the_hall_without_a_door_and_send_nothing(role: Role, room: str
 @pytest.mark.parametrize(("role", "room"), WATCHERS)
 def test_a_closed_sitting_shuts_them_out(role: Role, room: str) -> None:
     world = sitting().given((CHAIR, DecidePrivacy(sitting="B1", closed=True, reason="Nhân sự")))
-    assert ONE not in listening(with_one(world, room, role))
+    assert ONE not in listening(let_in(with_one(world, room, role)))
+
+
+def let_in(meeting: Meeting) -> Meeting:
+    return replace(meeting, admitted={"B1": frozenset({ONE, Party(room="remote1")})})
+
+
+@pytest.mark.parametrize(("role", "room"), WATCHERS)
+def test_only_in_the_hall_they_need_no_admission(role: Role, room: str) -> None:
+    meeting = with_one(sitting(), room, role)
+    assert (ONE in listening(meeting)) == (room == HALL)
+    assert own_admission(meeting, "X") is (False if room == HOME else None)
 
 
 @pytest.mark.parametrize("role", [Role.INVITEE, Role.DELEGATE])
