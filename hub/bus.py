@@ -30,7 +30,7 @@ class Topic(StrEnum):
     REVOKED = "revoked"  # a session that ended
     SOUND = "sound"  # what screens say of their microphones and loudspeakers
     WATCH = "watch"  # how one of them fares
-    DOOR = "door"  # who waits to be let in, and who has seen them
+    LOBBY = "lobby"  # who waits to be let in, and who has seen them
     BEAT = "beat"  # that the bus carries
 
 

@@ -42,7 +42,7 @@ class Subscribe(FromScreen, frozen=True, tag="subscribe"):
     Its sections are, in this order, so many places on the stage (a picture and a voice each), so
     many other voices, so many small pictures, and one for a screen that somebody shares. In the
     hall no voices are offered: people there hear with their ears. Said again for the same `tab`,
-    another way to the device is taken. With `door`, whoever may let people in gets the small
+    another way to the device is taken. With `lobby`, whoever may let people in gets the small
     pictures of those who wait, as named by `look`, and nothing else.
     """
 
@@ -52,7 +52,7 @@ class Subscribe(FromScreen, frozen=True, tag="subscribe"):
     voices: Annotated[int, Meta(ge=0, le=MOST_VOICES)] = 4
     faces: Annotated[int, Meta(ge=0, le=MOST_FACES)] = 0
     screen: Annotated[int, Meta(ge=0, le=1)] = 0
-    door: bool = False
+    lobby: bool = False
 
 
 class Answer(FromScreen, frozen=True, tag="answer"):
@@ -205,13 +205,13 @@ class WaitShape(Struct, frozen=True, kw_only=True, omit_defaults=True):
     referred: int = 0
 
 
-class Door(FromHub, frozen=True, tag="door"):
+class Lobby(FromHub, frozen=True, tag="lobby"):
     """For whoever may let people in: how each of those who wait stands."""
 
     waiting: dict[str, WaitShape]
 
 
-class AtDoor(FromHub, frozen=True, tag="at_door"):
+class InLobby(FromHub, frozen=True, tag="in_lobby"):
     """For somebody at the door: their `wait`, and how many `others` wait; empty when it is over."""
 
     wait: WaitShape | None = None
@@ -240,6 +240,6 @@ FRAMES_FROM_HUB = (
     Recording,
     Link,
     Relays,
-    Door,
-    AtDoor,
+    Lobby,
+    InLobby,
 )

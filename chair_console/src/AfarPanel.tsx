@@ -10,7 +10,7 @@ import { DangerKey, Key } from "../../hub/client/parts/Key.tsx";
 import { PersonLine } from "../../hub/client/parts/Rows.tsx";
 import { type Afar, afarOf, linkWord } from "./afar.ts";
 import type { Desk } from "./desk.ts";
-import { admitting } from "./door.ts";
+import { admitting } from "./lobby.ts";
 import { Side } from "./RightColumn.tsx";
 import { say } from "./words.ts";
 

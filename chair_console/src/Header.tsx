@@ -11,7 +11,7 @@ import { whenHeld } from "./closing.ts";
 import { oneCopy } from "./copies.ts";
 import { delay, delayWords, forecast } from "./delay.ts";
 import type { Desk } from "./desk.ts";
-import { DoorFact } from "./DoorFact.tsx";
+import { LobbyFact } from "./LobbyFact.tsx";
 import { type Facts, inGroup, nameOf, presidingOf, shortName, sittingOf } from "./facts.ts";
 import { unanswered } from "./notices.ts";
 import { recordingTrouble } from "./recording.ts";
@@ -27,7 +27,7 @@ export function Header({ desk }: { desk: Desk }): JSX.Element {
       <div class="facts">
         <Present desk={desk} f={f} />
         <Behind desk={desk} f={f} />
-        <DoorFact desk={desk} f={f} />
+        <LobbyFact desk={desk} f={f} />
         <Bell desk={desk} f={f} />
         <button type="button" class="fact time" onClick={() => desk.show("devices")}>
           <b><Time desk={desk} /></b>

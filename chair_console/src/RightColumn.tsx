@@ -6,7 +6,7 @@ import { Key } from "../../hub/client/parts/Key.tsx";
 import type { Desk, Panel } from "./desk.ts";
 import { AfarPanel } from "./AfarPanel.tsx";
 import { DevicesPanel } from "./DevicesPanel.tsx";
-import { DoorPanel } from "./DoorPanel.tsx";
+import { LobbyPanel } from "./LobbyPanel.tsx";
 import { ElectionsPanel } from "./ElectionsPanel.tsx";
 import { FeedPanel } from "./FeedPanel.tsx";
 import { FollowsPanel } from "./FollowsPanel.tsx";
@@ -38,7 +38,7 @@ import { say } from "./words.ts";
 const PANELS: Readonly<Record<Exclude<Panel, "phase">, (props: { desk: Desk }) => JSX.Element>> = {
   queue: QueuePanel, people: PeoplePanel, person: PersonPanel, speaking: SpeakingPanel, microphones: MicrophonePanel,
   devices: DevicesPanel, afar: AfarPanel, feed: FeedPanel, notices: NoticesPanel, presiding: PresidingPanel, votes: VotesPanel, series: SeriesPanel, versions: VersionsPanel, groups: GroupsPanel, promises: PromisesPanel, elections: ElectionsPanel, screen: ScreenPanel,
-  door: DoorPanel, print: PrintPanel, why: WhyPanel,
+  door: LobbyPanel, print: PrintPanel, why: WhyPanel,
 };
 
 export function RightColumn({ desk }: { desk: Desk }): JSX.Element {

@@ -12,7 +12,7 @@ import "../../hub/client/scenes/scenes.css";
 import { dress } from "../../hub/client/theme.ts";
 import { keepAwake } from "../../hub/client/wake.ts";
 import { createDesk } from "./desk.ts";
-import { keepDoor } from "./doorbell.ts";
+import { keepLobby } from "./lobby-bell.ts";
 import { guardDoublePresses, leaveKeyboardFree } from "./pointing.ts";
 import { listenToKeys } from "./shortcuts.ts";
 import { Screen } from "./Screen.tsx";
@@ -31,6 +31,6 @@ keepAwake();
 listenToKeys(desk);
 leaveKeyboardFree();
 guardDoublePresses();
-keepDoor(desk);
+keepLobby(desk);
 
 render(<Screen desk={desk} />, document.getElementById("screen") ?? document.body);

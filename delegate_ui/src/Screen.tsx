@@ -20,7 +20,7 @@ import { Away } from "./Away.tsx";
 import { Edge } from "./Edge.tsx";
 import { ElectionsView } from "./Elections.tsx";
 import { Header } from "./Header.tsx";
-import { JoinEdge, JoinView } from "./Lobby.tsx";
+import { JoinEdge, JoinView } from "./Prejoin.tsx";
 import { Leaving, LeavingEdge } from "./Leaving.tsx";
 import { messagesOf } from "./notices.ts";
 import { NominateEdge, NominateSure, NominateSureEdge, NominateView } from "./Nominating.tsx";

@@ -42,7 +42,7 @@ export class Joining {
   readonly inside = computed(() => this.place.value === "in" || this.place.value === "watching");
   /** Whether my picture is wanted. */
   readonly picture = signal(true);
-  /** The lobby is open. */
+  /** The page for trying devices is open. */
   readonly trying = signal(false);
   readonly devices = new Devices();
   readonly sender: Sender;

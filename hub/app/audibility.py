@@ -21,8 +21,7 @@ from hub.sound_frames import Capture, LoudspeakerState, VoiceState
 
 if TYPE_CHECKING:
     from hub.meeting.state import Meeting, Speech
-    from hub.meeting.watchers import watches
-from hub.meeting.words import Command
+    from hub.meeting.words import Command
 
 SILENCE = 3 * SECOND  # a device and the media process tell of silence once it has lasted so long
 OUTAGE = 5 * SECOND  # a reload or a change of network takes less, and stops no clock

@@ -10,15 +10,15 @@ from typing import TYPE_CHECKING
 
 from hub import media_frames as say
 from hub import wire
-from hub.app.doorbell import Doorbell
 from hub.app.hearing import Flow, Hearing
+from hub.app.lobby import LobbyWatch
 from hub.app.media_recording import Mark
 from hub.app.participant import SENDS, Participant, whose
 from hub.app.presence import LOOKERS
 from hub.app.showing import Around, is_shut_out
 from hub.meeting.admission import is_admitted
 from hub.meeting.eyes import DESK
-from hub.meeting.gates import Track, door_gates, gates, listening
+from hub.meeting.gates import Track, gates, listening, lobby_gates
 from hub.meeting.kept import same
 from hub.meeting.people import Party
 from hub.meeting.recording import recorded
@@ -67,7 +67,7 @@ class Hybrid:
         self._passing: tuple[tuple[object, ...], Passing] | None = None
         self._levels: dict[str, int] = {}
         self.hearing = Hearing(keeper, reports, self._flow, self._tell_soon)
-        self.doorbell = Doorbell(keeper, line.bus, self._tell_soon)
+        self.lobby = LobbyWatch(keeper, line.bus, self._tell_soon)
         keeper.on_commit(lambda meeting, _events: self._follow(meeting))
         keeper.on_anew(self._follow)
         self._order(keeper.meeting)
@@ -161,7 +161,7 @@ class Hybrid:
 
     def _pass(self, meeting: Meeting, pieces: tuple[object, ...]) -> None:
         passing = Passing(
-            gates(meeting) | door_gates(meeting), listening(meeting), recorded(meeting)
+            gates(meeting) | lobby_gates(meeting), listening(meeting), recorded(meeting)
         )
         if self._passing is None or self._passing[1] != passing:
             self._changed = meeting.number
@@ -246,7 +246,7 @@ class Hybrid:
         self._mark.show(anew=self._joined)
         self._joined = False
         link = self._link()
-        self.doorbell.tell(link.waiting, self.hearing.listeners, self._participants.values())
+        self.lobby.tell(link.waiting, self.hearing.listeners, self._participants.values())
         if link != self._told:
             self._told = link
             self._audience.broadcast(wire.frame(wire.encode(link)), LOOKERS)

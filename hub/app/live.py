@@ -154,7 +154,7 @@ class LiveMeeting:
         while True:
             self.say_beat()
             if self.hybrid is not None:
-                self.hybrid.doorbell.share()
+                self.hybrid.lobby.share()
             await asyncio.sleep(BEAT_SECONDS)
 
     def say_beat(self) -> None:

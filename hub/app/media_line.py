@@ -7,8 +7,8 @@ import logging
 from typing import TYPE_CHECKING
 from weakref import WeakValueDictionary
 
-from hub.app.doorbell import waits_said
 from hub.app.hybrid import Hybrid
+from hub.app.lobby import waits_said
 from hub.app.sound_reports import Reports, decode
 from hub.bus import Topic
 from media.lines import Lines
@@ -41,7 +41,7 @@ class MediaLine:
         self._at_work = 0
         self.bus, self._shared = bus, shared
         bus.listen(Topic.SOUND, self._reported)
-        bus.listen(Topic.DOOR, self._door_heard)
+        bus.listen(Topic.LOBBY, self._lobby_heard)
 
     @property
     def away(self) -> bool:
@@ -85,10 +85,10 @@ class MediaLine:
         if meeting is not None:
             meeting.hearing.hear_hub(hub, report, remind)
 
-    def _door_heard(self, _hub: str, body: bytes) -> None:
+    def _lobby_heard(self, _hub: str, body: bytes) -> None:
         number, waits = waits_said(body)
         if meeting := self._meetings.get(str(number)):
-            meeting.doorbell.hear(waits)
+            meeting.lobby.hear(waits)
 
     def _heard(self, said: Heard) -> None:
         meeting = self._meetings.get(said.meeting)

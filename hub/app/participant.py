@@ -6,11 +6,11 @@ import asyncio
 from typing import TYPE_CHECKING, Any
 
 from hub import media_frames as say
-from hub.app.showing import Look, Places, Showing, at_door, showing
-from hub.meeting.admission import DOOR
+from hub.app.showing import Look, Places, Showing, in_lobby, showing
+from hub.meeting.admission import ADMITTING
 from hub.meeting.conditions import business_room
 from hub.meeting.eyes import DESK
-from hub.meeting.gates import DOORWAY, Track
+from hub.meeting.gates import LOBBY, Track
 from hub.meeting.people import Party
 from hub.meeting.reception import hears, is_wanted_large, receiver, sender
 from hub.meeting.stage import shares_screen
@@ -73,8 +73,8 @@ class Participant:
                 self.follow()
             case say.HangUp():
                 self._line.start(self._hang_up(said))
-            case say.Saw() if self.keeps_door:
-                self._line.doorbell.saw(self.screen.person, said)
+            case say.Saw() if self.admits:
+                self._line.lobby.saw(self.screen.person, said)
             case _:
                 self._line.hearing.hear(self, said)
 
@@ -88,10 +88,10 @@ class Participant:
         return tuple(one for one in (*self.sends, self.receives) if one)
 
     @property
-    def keeps_door(self) -> bool:
+    def admits(self) -> bool:
         """Whether this is the desk of somebody who may let people in."""
         at_desk = self.screen.eyes in DESK
-        return at_desk and bool(DOOR & roles_in_force(self._line.meeting, self._asks(), HALL))
+        return at_desk and bool(ADMITTING & roles_in_force(self._line.meeting, self._asks(), HALL))
 
     def compare(self, connected: Container[str]) -> None:
         """Take note which connections there are: the others are over."""
@@ -176,12 +176,12 @@ class Participant:
         self._tell_staged(connection, party)
 
     async def _subscribe(self, said: say.Subscribe) -> None:
-        if said.door and not self.keeps_door:
+        if said.lobby and not self.admits:
             raise Refused("not_allowed")
         meeting, screen = self._line.meeting, self.screen
         party = receiver(meeting, screen.person, screen.eyes, screen.room)
         places = Places(said.stage, said.voices, said.faces, said.screen)
-        places = Places(faces=said.faces, door=True) if said.door else places
+        places = Places(faces=said.faces, lobby=True) if said.lobby else places
         heard = hears(meeting, party)
         self._look = self._look._replace(party=party, places=places, heard=heard, tab=said.tab)
         self._ready, self._shown = False, ()
@@ -192,7 +192,7 @@ class Participant:
             meeting=self._line.name,
             connection=self.receives,
             party=party,
-            room=DOORWAY if said.door else business_room(meeting, screen.room),
+            room=LOBBY if said.lobby else business_room(meeting, screen.room),
             places=places.sections(heard=heard),
         )
         offer = await self._ask_for(
@@ -275,8 +275,8 @@ class Participant:
             self._shown = ()  # said anew with whatever comes next
 
     def _wanted(self) -> Showing:
-        if self._look.places.door:
-            return at_door(self._look, self._line.hearing.present if self.keeps_door else ())
+        if self._look.places.lobby:
+            return in_lobby(self._look, self._line.hearing.present if self.admits else ())
         return showing(self._line.meeting, self.screen, self._look, self._line.around)
 
 

@@ -7,8 +7,8 @@ from typing import TYPE_CHECKING, Any, Protocol
 if TYPE_CHECKING:
     from collections.abc import Callable, Coroutine
 
-    from hub.app.doorbell import Doorbell
     from hub.app.hearing import Hearing
+    from hub.app.lobby import LobbyWatch
     from hub.app.showing import Around
     from hub.meeting.state import Meeting
     from media.frames import Question
@@ -19,7 +19,7 @@ class Line(Protocol):
 
     name: str  # of the meeting, as the media process knows it
     hearing: Hearing
-    doorbell: Doorbell
+    lobby: LobbyWatch
 
     async def ask(self, question: Callable[[int], Question]) -> str:
         """Ask for something; raise Turned where it can't be done."""

@@ -32,7 +32,7 @@ class Places(NamedTuple):
     voices: int = 0
     faces: int = 0
     screen: int = 0
-    door: bool = False  # the faces are of those who wait
+    lobby: bool = False  # the faces are of those who wait
 
     def sections(self, *, heard: bool) -> tuple[Place, ...]:
         """Return the places to offer: on the stage a picture and, where it is heard, a voice."""
@@ -96,7 +96,7 @@ def showing(meeting: Meeting, screen: Screen, look: Look, around: Around) -> Sho
     return Showing(tuple(_wanted(look, *rows)), say.Slots(look.tab, *keys))
 
 
-def at_door(look: Look, knocking: Collection[str]) -> Showing:
+def in_lobby(look: Look, knocking: Collection[str]) -> Showing:
     """Return the faces asked for, each in its place.
 
     Only who is `knocking` with `capture` is shown: older pages promise that nobody sees them yet.

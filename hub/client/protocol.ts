@@ -3382,7 +3382,7 @@ export interface Publish {
  * Its sections are, in this order, so many places on the stage (a picture and a voice each), so
  * many other voices, so many small pictures, and one for a screen that somebody shares. In the
  * hall no voices are offered: people there hear with their ears. Said again for the same `tab`,
- * another way to the device is taken. With `door`, whoever may let people in gets the small
+ * another way to the device is taken. With `lobby`, whoever may let people in gets the small
  * pictures of those who wait, as named by `look`, and nothing else.
  */
 export interface Subscribe {
@@ -3393,7 +3393,7 @@ export interface Subscribe {
   readonly voices?: number;
   readonly faces?: number;
   readonly screen?: number;
-  readonly door?: boolean;
+  readonly lobby?: boolean;
 }
 
 /** Answer the hub's description with the device's own. */
@@ -3698,14 +3698,14 @@ export interface WaitShape {
 }
 
 /** For whoever may let people in: how each of those who wait stands. */
-export interface Door {
-  readonly say: "door";
+export interface Lobby {
+  readonly say: "lobby";
   readonly waiting: Readonly<Record<string, WaitShape>>;
 }
 
 /** For somebody at the door: their `wait`, and how many `others` wait; empty when it is over. */
-export interface AtDoor {
-  readonly say: "at_door";
+export interface InLobby {
+  readonly say: "in_lobby";
   readonly wait?: WaitShape;
   readonly others?: number;
 }
@@ -3969,8 +3969,8 @@ export type FromHub =
   | Recording
   | Link
   | Relays
-  | Door
-  | AtDoor
+  | Lobby
+  | InLobby
   | Reminded
   | Audibility;
 

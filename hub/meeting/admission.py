@@ -22,7 +22,7 @@ if TYPE_CHECKING:
     from hub.meeting.state import Meeting
     from hub.meeting.words import Asked, Stamp
 
-DOOR = ROLL | {Role.PRESIDING}
+ADMITTING = ROLL | {Role.PRESIDING}
 MOST_AT_ONCE = 200
 
 
@@ -55,7 +55,7 @@ def own_admission(meeting: Meeting, person: str) -> bool | None:
 class Admit(Command, frozen=True):
     """Let people and remote rooms in who wait before the door."""
 
-    allowed: ClassVar = DOOR
+    allowed: ClassVar = ADMITTING
     people: tuple[str, ...] = ()
     places: tuple[str, ...] = ()
 
@@ -70,7 +70,7 @@ class Admit(Command, frozen=True):
 class SendOut(Command, frozen=True):
     """Send somebody back before the door, with the reason: they are neither seen nor heard."""
 
-    allowed: ClassVar = DOOR
+    allowed: ClassVar = ADMITTING
     reason: str
     people: tuple[str, ...] = ()
     places: tuple[str, ...] = ()
@@ -84,7 +84,7 @@ class SendOut(Command, frozen=True):
         return [SentOut(sitting=sitting, people=self.people, places=self.places, reason=reason)]
 
 
-class _AtTheDoor(Event, frozen=True, kw_only=True):
+class _Admission(Event, frozen=True, kw_only=True):
     """Something that concerns people and remote rooms at the door of a sitting."""
 
     sitting: str
@@ -96,7 +96,7 @@ class _AtTheDoor(Event, frozen=True, kw_only=True):
         return (*self.people, *there)
 
 
-class Admitted(_AtTheDoor, frozen=True, kw_only=True):
+class Admitted(_Admission, frozen=True, kw_only=True):
     """They take part from now on."""
 
     def apply(self, meeting: Meeting, stamp: Stamp) -> Meeting:
@@ -104,7 +104,7 @@ class Admitted(_AtTheDoor, frozen=True, kw_only=True):
         return _with(meeting, self.sitting, _let_in(meeting, self.sitting) | parties)
 
 
-class SentOut(_AtTheDoor, frozen=True, kw_only=True):
+class SentOut(_Admission, frozen=True, kw_only=True):
     """They wait before the door again."""
 
     reason: str

@@ -31,7 +31,7 @@ if TYPE_CHECKING:
 
     from hub.meeting.state import Meeting
 
-DOORWAY = ""  # in place of a room: no room has this name
+LOBBY = ""  # in place of a room: no room has this name
 
 
 class Track(StrEnum):
@@ -81,12 +81,12 @@ def gates(meeting: Meeting) -> frozenset[Gate]:
     return audible(meeting) | visible(meeting)
 
 
-def door_gates(meeting: Meeting) -> frozenset[Gate]:
+def lobby_gates(meeting: Meeting) -> frozenset[Gate]:
     """Return the small pictures of those not let in yet, for whoever has to recognise them."""
     people = (Party(person=who) for who in meeting.people)
     parties = (*people, *(Party(room=room) for room in meeting.rooms))
     waiting = (party for party in parties if not is_admitted(meeting, party))
-    return frozenset(Gate(party, Track.THUMBNAIL, DOORWAY) for party in waiting)
+    return frozenset(Gate(party, Track.THUMBNAIL, LOBBY) for party in waiting)
 
 
 def listening(meeting: Meeting) -> frozenset[Party]:

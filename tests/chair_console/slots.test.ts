@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { signal } from "@preact/signals";
-import { watchDoor } from "../../chair_console/src/door.ts";
+import { watchLobby } from "../../chair_console/src/lobby.ts";
 import type { Facts } from "../../chair_console/src/facts.ts";
 import { nextAct } from "../../chair_console/src/next-act.ts";
 import { actsFound, otherActs } from "../../chair_console/src/other-acts.ts";
@@ -81,7 +81,7 @@ test("acts are found by the chair's own words, with marks or without", () => {
 test("the door rings once for each arrival", () => {
   const link = signal<{ waiting: string[] } | undefined>(undefined);
   let rung = 0;
-  watchDoor(link, () => { rung += 1; });
+  watchLobby(link, () => { rung += 1; });
   const heard = [["a"], ["a"], undefined, ["a"], ["b"], []].map((waiting) => {
     link.value = waiting && { waiting };
     return rung;

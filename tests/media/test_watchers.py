@@ -17,7 +17,7 @@ from hub.meeting.people import Party, Person, Role
 from tests.delegate_ui.sitting import CHAIR, HA, INVITEE, OBSERVER, SECRETARY, SITTING, TECHNICIAN
 from tests.media.devices import Grey, Tone
 from tests.media.machines import a_machine
-from tests.media.test_doorbell import looks_right, sitting
+from tests.media.test_lobby_bell import looks_right, sitting
 from tests.media.through_hub import a_hall, reached
 
 if TYPE_CHECKING:

@@ -40,8 +40,8 @@ KEPT = {
     "recording",
     "audibility",
     "reminded",
-    "door",
-    "at_door",
+    "lobby",
+    "in_lobby",
 }
 
 

@@ -4,7 +4,7 @@ import type { ComponentChildren, JSX } from "preact";
 import { DeviceMenu } from "../../../hub/client/media/DeviceMenu.tsx";
 import { Key } from "../../../hub/client/parts/Key.tsx";
 import { AgendaPanel } from "../AgendaPanel.tsx";
-import { Line } from "../Lobby.tsx";
+import { Line } from "../Prejoin.tsx";
 import { Proceeding } from "../NowPanel.tsx";
 import { Panel } from "../Panel.tsx";
 import type { Tablet } from "../tablet.ts";

@@ -21,7 +21,7 @@ export function Concerns({ afar }: AfarProps): JSX.Element {
   const { role, microphone, inside, moment: now } = afar.facts.value;
   return (
     <>
-      {state.is === "waiting" && <AtDoor afar={afar} />}
+      {state.is === "waiting" && <InLobby afar={afar} />}
       {hasTurn(state) && state.is !== "called" && <Hearing afar={afar} />}
       {state.is === "silent" && <OtherMicrophones afar={afar} />}
       {(state.is === "cut" || afar.cut.value) && <CutOff afar={afar} />}
@@ -31,9 +31,9 @@ export function Concerns({ afar }: AfarProps): JSX.Element {
   );
 }
 
-function AtDoor({ afar }: AfarProps): JSX.Element {
-  const { atDoor, seen: { value: seen } } = afar.tablet.live.media;
-  const wait = atDoor.value?.wait;
+function InLobby({ afar }: AfarProps): JSX.Element {
+  const { inLobby, seen: { value: seen } } = afar.tablet.live.media;
+  const wait = inLobby.value?.wait;
   return (
     <Card title={say("tablet.afar.door_card")}>
       {wait ? <Row icon="bell" title={say("tablet.afar.door_listed")} note={at(wait.since)} /> : <Row icon="clock" title={say("tablet.afar.door_sending")} />}

@@ -25,7 +25,7 @@ export function Stage({ afar, grid, paged }: AfarProps & { grid: boolean; paged:
     <div class="pn af-stage">
       {is === "waiting" ? <div class="af-tiles"><OwnTile afar={afar} bare /></div> : <Tiles afar={afar} grid={grid} />}
       {!paged && <Notice afar={afar} />}
-      {is === "waiting" ? <DoorBand afar={afar} /> : <SpeakerBand afar={afar} />}
+      {is === "waiting" ? <LobbyBand afar={afar} /> : <SpeakerBand afar={afar} />}
     </div>
   );
 }
@@ -56,9 +56,9 @@ function Band({ name, note, mine, children }: { name: string; note: string; mine
   return <div class={mine ? "af-band me" : "af-band"}><div><b class="serif">{name}</b><small>{note}</small></div>{children}</div>;
 }
 
-function DoorBand({ afar }: AfarProps): JSX.Element {
+function LobbyBand({ afar }: AfarProps): JSX.Element {
   const { live } = afar.tablet;
-  const { wait, others = 0 } = live.media.atDoor.value ?? {};
+  const { wait, others = 0 } = live.media.inLobby.value ?? {};
   const since = wait ? say("tablet.afar.door_since", { time: moment(wait.since / 1000) }) : "";
   return <Band name={captionOf(live, ownParty(live)).name} note={dotted(since, others > 0 && say("tablet.afar.door_others", { count: others }))} />;
 }

@@ -15,7 +15,7 @@ export interface Places {
   /** A screen that somebody shares. */
   readonly screen?: 0 | 1;
   /** The faces are of those who wait at the door. */
-  readonly door?: true;
+  readonly lobby?: true;
 }
 
 /** What comes in each place; a place of the stage has a picture and, where one is heard, a voice. */

@@ -2,7 +2,7 @@
 
 import { type ReadonlySignal, computed, signal } from "@preact/signals";
 import { newId } from "../ids.ts";
-import type { Answer, AtDoor, Audibility, Door, FromHub, FromScreen, Levels, Link, Parted, Publish, SeenShape, Slots, Staged, Subscribe } from "../protocol.ts";
+import type { Answer, InLobby, Audibility, Lobby, FromHub, FromScreen, Levels, Link, Parted, Publish, SeenShape, Slots, Staged, Subscribe } from "../protocol.ts";
 
 export const PATIENCE_MS = 8_000;
 
@@ -30,9 +30,9 @@ export interface MediaWire {
   /** How often it has asked for the spare microphone. */
   readonly switched: ReadonlySignal<number>;
   /** Who waits at the door since when, for whoever may let them in. */
-  readonly door: ReadonlySignal<Door["waiting"]>;
+  readonly lobby: ReadonlySignal<Lobby["waiting"]>;
   /** Since when I wait at the door, and with how many others. */
-  readonly atDoor: ReadonlySignal<AtDoor | undefined>;
+  readonly inLobby: ReadonlySignal<InLobby | undefined>;
   /** On whose desk my name has really stood while I wait, and when. */
   readonly seen: ReadonlySignal<SeenShape | undefined>;
   /** Whether the sitting is being recorded, as far as this screen has heard. */
@@ -71,9 +71,9 @@ export function createMediaWire(send: (frame: FromScreen) => boolean, doubt: () 
   const audibility = signal<Audibility | undefined>(undefined);
   const reminded = signal(0);
   const switched = signal(0);
-  const door = signal<Door["waiting"]>({});
-  const atDoor = signal<AtDoor | undefined>(undefined);
-  const seen = computed(() => atDoor.value?.wait?.seen ?? undefined);
+  const lobby = signal<Lobby["waiting"]>({});
+  const inLobby = signal<InLobby | undefined>(undefined);
+  const seen = computed(() => inLobby.value?.wait?.seen ?? undefined);
   const recording = signal(false);
   const relays = signal<RTCIceServer[]>([]);
   const waiting = new Map<string, Waiting>();
@@ -91,7 +91,7 @@ export function createMediaWire(send: (frame: FromScreen) => boolean, doubt: () 
     return () => void listeners.delete(told);
   };
   return {
-    slots, levels, link, audibility, reminded, switched, door, atDoor, seen, recording, relays, doubt,
+    slots, levels, link, audibility, reminded, switched, lobby, inLobby, seen, recording, relays, doubt,
     ask(question) {
       const id = newId();
       return new Promise((settle, fail) => {
@@ -114,8 +114,8 @@ export function createMediaWire(send: (frame: FromScreen) => boolean, doubt: () 
         case "link": link.value = frame; return;
         case "audibility": audibility.value = frame; return;
         case "reminded": (frame.switch ? switched : reminded).value += 1; return;
-        case "door": door.value = frame.waiting; return;
-        case "at_door": atDoor.value = frame; return;
+        case "lobby": lobby.value = frame.waiting; return;
+        case "in_lobby": inLobby.value = frame; return;
         case "recording": recording.value = frame.on; return;
         case "staged": for (const told of staged) told(frame); return;
         case "parted": for (const told of parted) told(frame); return;
@@ -126,8 +126,8 @@ export function createMediaWire(send: (frame: FromScreen) => boolean, doubt: () 
     lost() {
       recording.value = false;
       audibility.value = undefined;
-      door.value = {};
-      atDoor.value = undefined;
+      lobby.value = {};
+      inLobby.value = undefined;
       for (const id of [...waiting.keys()]) take(id)?.fail(new Turned("stale"));
     },
   };

@@ -9,7 +9,7 @@ from msgspec.structs import replace
 
 from hub.meeting.admission import Admit, own_admission
 from hub.meeting.closed import DecidePrivacy
-from hub.meeting.gates import DOORWAY, Gate, Track, door_gates, listening
+from hub.meeting.gates import LOBBY, Gate, Track, listening, lobby_gates
 from hub.meeting.home import HOME, AttendFromHome
 from hub.meeting.people import Party, Person, Role
 from hub.meeting.reception import hears, sender, staged, voices
@@ -75,6 +75,6 @@ def test_whoever_may_speak_from_home_comes_through_the_door(role: Role) -> None:
 
 
 def test_only_a_small_picture_passes_at_the_door_and_only_until_one_is_in() -> None:
-    world, face = sitting(), Gate(Party(person="A5"), Track.THUMBNAIL, DOORWAY)
-    assert {gate for gate in door_gates(world.meeting) if gate.party == face.party} == {face}
-    assert face not in door_gates(world.given((CLERK, Admit(people=("A5",)))).meeting)
+    world, face = sitting(), Gate(Party(person="A5"), Track.THUMBNAIL, LOBBY)
+    assert {gate for gate in lobby_gates(world.meeting) if gate.party == face.party} == {face}
+    assert face not in lobby_gates(world.given((CLERK, Admit(people=("A5",)))).meeting)

@@ -12,7 +12,7 @@ import msgspec
 from msgspec.structs import replace
 
 from hub.bus import Topic
-from hub.media_frames import AtDoor, Door, SeenShape, WaitShape
+from hub.media_frames import InLobby, Lobby, SeenShape, WaitShape
 from hub.meeting.reception import receiver
 from hub.meeting.words import HALL
 
@@ -25,17 +25,17 @@ if TYPE_CHECKING:
     from hub.media_frames import Saw
 
 Waits = dict[str, WaitShape]
-NOTHING = (AtDoor(), Door({}))
+NOTHING = (InLobby(), Lobby({}))
 waits_said = msgspec.msgpack.Decoder(tuple[int, Waits]).decode
 
 
-class Doorbell:
+class LobbyWatch:
     """The door of one meeting; `changed` is called when screens have to be told anew."""
 
     def __init__(self, keeper: Keeper, bus: Bus, changed: Callable[[], None]) -> None:
         self._keeper, self._bus, self._changed = keeper, bus, changed
         self._waits: Waits = {}
-        self._told: WeakKeyDictionary[Participant, Door | AtDoor] = WeakKeyDictionary()
+        self._told: WeakKeyDictionary[Participant, Lobby | InLobby] = WeakKeyDictionary()
 
     def tell(
         self, waiting: Iterable[str], listeners: Container[str], screens: Iterable[Participant]
@@ -49,8 +49,8 @@ class Doorbell:
             self._tell(screen)
 
     def _tell(self, to: Participant) -> None:
-        frame = Door(dict(self._waits)) if to.keeps_door else self._own(to)
-        if isinstance(frame, Door):
+        frame = Lobby(dict(self._waits)) if to.admits else self._own(to)
+        if isinstance(frame, Lobby):
             to.follow()  # a face may have been asked for before its owner knocked
         if frame in NOTHING:
             if self._told.pop(to, None):
@@ -59,11 +59,11 @@ class Doorbell:
             self._told[to] = frame
             to.tell(frame)
 
-    def _own(self, to: Participant) -> AtDoor:
+    def _own(self, to: Participant) -> InLobby:
         screen = to.screen
         party = receiver(self._keeper.meeting, screen.person, screen.eyes, screen.room)
         wait = self._waits.get(party.key)
-        return AtDoor(wait, len(self._waits) - 1) if wait else AtDoor()
+        return InLobby(wait, len(self._waits) - 1) if wait else InLobby()
 
     def saw(self, person: str, said: Saw) -> None:
         """Note that names stood before somebody who may let them in."""
@@ -85,7 +85,7 @@ class Doorbell:
     def share(self) -> None:
         """Tell the other hubs."""
         if self._waits:
-            self._bus.say(Topic.DOOR, msgspec.msgpack.encode((self._keeper.number, self._waits)))
+            self._bus.say(Topic.LOBBY, msgspec.msgpack.encode((self._keeper.number, self._waits)))
 
 
 def _merged(ours: WaitShape, theirs: WaitShape) -> WaitShape:

@@ -5,19 +5,19 @@ import { canRing, sound } from "../../hub/client/alarm.ts";
 import { Icon } from "../../hub/client/parts/Icon.tsx";
 import { afarOf } from "./afar.ts";
 import type { Desk } from "./desk.ts";
-import { hasDoor, inLine } from "./door.ts";
+import { hasLobby, inLine } from "./lobby.ts";
 import type { Facts } from "./facts.ts";
 import { type Key, say } from "./words.ts";
 
-export function DoorFact({ desk, f }: { desk: Desk; f: Facts }): JSX.Element {
-  const { link, door } = desk.live.media;
-  const waiting = f.fresh ? inLine(afarOf(f, link.value), door.value).reverse() : [];
+export function LobbyFact({ desk, f }: { desk: Desk; f: Facts }): JSX.Element {
+  const { link, lobby } = desk.live.media;
+  const waiting = f.fresh ? inLine(afarOf(f, link.value), lobby.value).reverse() : [];
   const count = waiting.length;
   const names = waiting.map(({ key, name }, place) => [place > 0 && ", ", <bdi key={key} data-waits={key}>{name}</bdi>]);
-  const note = hasDoor(f) && noteOf(waiting.some(({ key }) => door.value[key]?.referred));
+  const note = hasLobby(f) && noteOf(waiting.some(({ key }) => lobby.value[key]?.referred));
   return (
     <div class="doorway">
-      <button type="button" class={`fact r door${count > 0 ? " on" : ""}`} onClick={() => desk.show(count > 0 && hasDoor(f) ? "door" : "afar")}>
+      <button type="button" class={`fact r door${count > 0 ? " on" : ""}`} onClick={() => desk.show(count > 0 && hasLobby(f) ? "door" : "afar")}>
         {count === 0 && <Icon name="door" />}
         <span aria-live="polite">
           <b>{count > 0 && <Icon name="door" />}{say(count > 0 ? "desk.door_waiting" : "desk.door", { count })}</b>

@@ -9,16 +9,16 @@ import type { MediaWire } from "../../hub/client/media/wire.ts";
 import { Key } from "../../hub/client/parts/Key.tsx";
 import { type Afar, afarOf } from "./afar.ts";
 import type { Desk } from "./desk.ts";
-import { MOST_AT_ONCE, admitting, inLine, slotted } from "./door.ts";
+import { MOST_AT_ONCE, admitting, inLine, slotted } from "./lobby.ts";
 import { shortGroup } from "./lists.ts";
 import { Side } from "./RightColumn.tsx";
 import { say, told } from "./words.ts";
 
 const MOST_FACES = 9;
 
-export function DoorPanel({ desk }: { desk: Desk }): JSX.Element {
+export function LobbyPanel({ desk }: { desk: Desk }): JSX.Element {
   const { media } = desk.live;
-  const waiting = inLine(afarOf(desk.facts.value, media.link.value), media.door.value);
+  const waiting = inLine(afarOf(desk.facts.value, media.link.value), media.lobby.value);
   const films = useFaces(media, waiting.filter((one) => sends(media, one) && !one.soundOnly).map(({ key }) => key));
   const count = waiting.length;
   useEffect(() => { if (count === 0) desk.show("afar"); }, [count]);
@@ -38,7 +38,7 @@ function sends(media: MediaWire, { key, frozen }: Afar): boolean {
 function useFaces(media: MediaWire, wanted: readonly string[]): ReadonlyMap<string, MediaStream | undefined> {
   const receiver = useMemo(() => createReceiver(media), [media]);
   useEffect(() => {
-    void receiver.start({ stage: 0, voices: 0, faces: MOST_FACES, door: true });
+    void receiver.start({ stage: 0, voices: 0, faces: MOST_FACES, lobby: true });
     return () => receiver.stop();
   }, [receiver]);
   const slots = useRef<readonly string[]>([]);
@@ -64,7 +64,7 @@ function Keys({ desk, waiting }: { desk: Desk; waiting: readonly Afar[] }): JSX.
 
 function Waiting({ desk, one, film }: { desk: Desk; one: Afar; film: MediaStream | undefined }): JSX.Element {
   const f = desk.facts.value;
-  const wait = desk.live.media.door.value[one.key];
+  const wait = desk.live.media.lobby.value[one.key];
   const whose = one.kind === "room" ? say("desk.afar_room_count", { present: one.present ?? 0, total: one.total ?? 0 }) : told(shortGroup(f, one.id));
   const time = wait && say("desk.door_since", { time: span(Math.max(0, f.now - wait.since) / 1000) });
   const sent = sends(desk.live.media, one);

@@ -1,11 +1,11 @@
 /** The door of those who take part from afar: who waits before it, and one bell for whoever comes. */
 
 import { type ReadonlySignal, effect } from "@preact/signals";
-import type { Admit, Door, Link } from "../../hub/client/protocol.ts";
+import type { Admit, Lobby, Link } from "../../hub/client/protocol.ts";
 import type { Afar } from "./afar.ts";
 import type { Facts } from "./facts.ts";
 
-export function watchDoor(link: ReadonlySignal<Pick<Link, "waiting"> | undefined>, ring: () => void): () => void {
+export function watchLobby(link: ReadonlySignal<Pick<Link, "waiting"> | undefined>, ring: () => void): () => void {
   let known: readonly string[] = [];
   return effect(() => {
     // A desk that is cut off knows nothing of the door; the same people are no news afterwards.
@@ -20,12 +20,12 @@ export function watchDoor(link: ReadonlySignal<Pick<Link, "waiting"> | undefined
 export const MOST_AT_ONCE = 200;
 
 /** Whether anybody can come to the door, and this desk may let them in. */
-export function hasDoor(f: Pick<Facts, "may" | "session">): boolean {
+export function hasLobby(f: Pick<Facts, "may" | "session">): boolean {
   return f.may("Admit") && Object.values(f.session?.rooms ?? {}).some(({ kind }) => kind === "remote");
 }
 
 /** Those who wait, in the order of their coming: a newcomer moves no key under a finger. */
-export function inLine(all: readonly Afar[], door: Door["waiting"]): Afar[] {
+export function inLine(all: readonly Afar[], door: Lobby["waiting"]): Afar[] {
   const since = ({ key }: Afar): number => door[key]?.since ?? Number.MAX_SAFE_INTEGER;
   return all.filter(({ waits }) => waits).sort((one, other) => since(one) - since(other));
 }

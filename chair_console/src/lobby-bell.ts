@@ -3,7 +3,7 @@
 import { computed, effect } from "@preact/signals";
 import { ring, wakeSound } from "../../hub/client/alarm.ts";
 import type { Desk } from "./desk.ts";
-import { MOST_AT_ONCE, hasDoor, watchDoor } from "./door.ts";
+import { MOST_AT_ONCE, hasLobby, watchLobby } from "./lobby.ts";
 
 /** A crowd that comes together rings once. */
 const REST_MS = 2000;
@@ -11,8 +11,8 @@ const LOOK_MS = 500;
 /** At its very edge a point is rounded onto the neighbour. */
 const INSET_PX = 3;
 
-export function keepDoor({ live, facts }: Desk): void {
-  const keeps = computed(() => hasDoor(facts.value));
+export function keepLobby({ live, facts }: Desk): void {
+  const keeps = computed(() => hasLobby(facts.value));
   let rung = -Infinity;
   const bell = (): void => {
     if (!keeps.peek() || performance.now() - rung < REST_MS) return;
@@ -20,13 +20,13 @@ export function keepDoor({ live, facts }: Desk): void {
     ring("door");
   };
   const referred = computed(() => ({
-    waiting: Object.values(live.media.door.value).flatMap((wait) => (wait.referred ? [String(wait.referred)] : [])),
+    waiting: Object.values(live.media.lobby.value).flatMap((wait) => (wait.referred ? [String(wait.referred)] : [])),
   }));
   effect(() => { if (keeps.value) wakeSound(); });
-  watchDoor(live.media.link, bell);
-  watchDoor(referred, () => { if (!facts.peek().own?.roles.includes("presiding")) bell(); });
+  watchLobby(live.media.link, bell);
+  watchLobby(referred, () => { if (!facts.peek().own?.roles.includes("presiding")) bell(); });
   setInterval(() => {
-    const unseen = Object.entries(live.media.door.peek()).filter(([, wait]) => wait.seen === undefined).map(([key]) => key);
+    const unseen = Object.entries(live.media.lobby.peek()).filter(([, wait]) => wait.seen === undefined).map(([key]) => key);
     const parties = unseen.filter(inSight).slice(0, MOST_AT_ONCE);
     if (parties.length > 0) live.media.say({ say: "saw", parties });
   }, LOOK_MS);

@@ -34,13 +34,13 @@ async def knocks(hall: Hall, person: str = REMOTE) -> HybridScreen:
     """Ask to enter without sending anything."""
     screen = await hall.screen(person)
     await tells(screen, "capture", microphone="missing")
-    await screen.until(lambda parts: "wait" in parts.get("at_door", {}))
+    await screen.until(lambda parts: "wait" in parts.get("in_lobby", {}))
     return screen
 
 
 async def seen_by(screen: HybridScreen) -> str:
-    await screen.until(lambda parts: "seen" in parts["at_door"]["wait"], PATIENCE)
-    return str(screen.parts["at_door"]["wait"]["seen"]["name"])
+    await screen.until(lambda parts: "seen" in parts["in_lobby"]["wait"], PATIENCE)
+    return str(screen.parts["in_lobby"]["wait"]["seen"]["name"])
 
 
 async def test_only_whoever_lets_people_in_has_to_do_with_the_door(tmp_path: Path) -> None:
@@ -52,14 +52,14 @@ async def test_only_whoever_lets_people_in_has_to_do_with_the_door(tmp_path: Pat
         for screen in (home, *others):
             await tells(screen, "saw", parties=[KEY])
             with pytest.raises(TurnedAway, match="not_allowed"):
-                await screen.says("subscribe", door=True, faces=1)
+                await screen.says("subscribe", lobby=True, faces=1)
         desk = await hall.screen(SECRETARY, "desk")
         await tells(desk, "saw", parties=[KEY, "person/nobody"])
         assert await seen_by(home) == "Trần Thị Thư"
-        await desk.until(lambda parts: list(parts.get("door", {}).get("waiting", ())) == [KEY])
+        await desk.until(lambda parts: list(parts.get("lobby", {}).get("waiting", ())) == [KEY])
         await desk.ask(Admit(people=(REMOTE,)))
-        await home.until(lambda parts: "wait" not in parts["at_door"])
-        assert not any({"door", "at_door"} & screen.parts.keys() for screen in others)
+        await home.until(lambda parts: "wait" not in parts["in_lobby"])
+        assert not any({"lobby", "in_lobby"} & screen.parts.keys() for screen in others)
 
 
 async def test_a_face_shows_at_the_door_once_its_page_has_knocked(tmp_path: Path) -> None:
@@ -69,7 +69,7 @@ async def test_a_face_shows_at_the_door_once_its_page_has_knocked(tmp_path: Path
         home = await hall.screen(REMOTE)
         sending = await home.publish(Party(person=REMOTE), {Track.THUMBNAIL: Grey(200)})
         await tells(desk, "look", tab=desk.tab, faces=[KEY])
-        looking = await desk.subscribe(Party(person=SECRETARY), door=True, faces=1)
+        looking = await desk.subscribe(Party(person=SECRETARY), lobby=True, faces=1)
         await desk.shows(faces=[""])
         await sending.sends_on(10)
         assert await looking.received() == 0
@@ -81,17 +81,17 @@ async def test_hubs_agree_on_who_has_seen_a_name(
     tmp_path: Path, postgres: Postgres, redis: RedisServer
 ) -> None:
     shared = {
-        "DATABASE_URL": postgres.new_database("door"),
+        "DATABASE_URL": postgres.new_database("lobby"),
         "REDIS_URL": redis.address,
         "NGHITRUONG_DOORS_KEY": "ab" * 32,
-        "NGHITRUONG_REDIS_PREFIX": "door",
+        "NGHITRUONG_REDIS_PREFIX": "lobby",
     }
     async with a_hall(tmp_path / "a", **shared) as one, a_hall(tmp_path / "b", **shared) as other:
         home = await knocks(await discussing(one))
         await asyncio.to_thread(other.hub.start)
         desk = await other.screen(CHAIR, "desk")
-        wait = home.parts["at_door"]["wait"]
-        await desk.until(lambda parts: parts.get("door", {}).get("waiting") == {KEY: wait})
+        wait = home.parts["in_lobby"]["wait"]
+        await desk.until(lambda parts: parts.get("lobby", {}).get("waiting") == {KEY: wait})
         await tells(desk, "saw", parties=[KEY])
         assert await seen_by(home) == "Lý Minh Đạt"
-        assert home.parts["at_door"]["wait"]["seen"]["presides"]
+        assert home.parts["in_lobby"]["wait"]["seen"]["presides"]

@@ -17,7 +17,7 @@ from hub.meeting.vote_opening import OpenVote, PrepareVote
 from tests.browsing import grave, pictured
 from tests.delegate_ui.sitting import CHAIR, DELEGATES, SECRETARY, SITTING, council
 from tests.media.machines import a_machine, glance
-from tests.media.test_door_frames import knocks, seen_by
+from tests.media.test_lobby_frames import knocks, seen_by
 from tests.media.through_hub import Hall, a_hall
 
 if TYPE_CHECKING:
@@ -76,11 +76,11 @@ async def test_of_forty_in_a_vote_only_names_in_sight_are_seen(tmp_path: Path) -
         desk = await machine.open(hall, "/desk", SECRETARY, Door.DESK)
         await desk.evaluate("document.documentElement.dataset.theme = 'dark'")
         await seen_by(homes[-1])
-        assert "seen" not in homes[0].parts["at_door"]["wait"]
+        assert "seen" not in homes[0].parts["in_lobby"]["wait"]
         await desk.get_by_role("button", name="40 người chờ vào").click()
         await seen_by(homes[0])
         await looks_right(desk, "forty")
-        assert "seen" not in homes[20].parts["at_door"]["wait"]
+        assert "seen" not in homes[20].parts["in_lobby"]["wait"]
         await desk.get_by_role("button", name="Cho vào").nth(20).click()
         await homes[20].until(lambda parts: parts["own"]["admitted"])
         await desk.get_by_role("button", name="Cho cả 39 vào").click()

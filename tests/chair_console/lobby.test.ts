@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Afar } from "../../chair_console/src/afar.ts";
-import { MOST_AT_ONCE, admitting, inLine, slotted } from "../../chair_console/src/door.ts";
+import { MOST_AT_ONCE, admitting, inLine, slotted } from "../../chair_console/src/lobby.ts";
 
 const person = (id: string, waits = true): Afar => ({ key: `person/${id}`, kind: "person", id, waits }) as Afar;
 
