@@ -20,12 +20,12 @@ from bench.machine import processor_ns
 from bench.peers.installing import SERVERS, python_of
 from bench.product import asked, doors, started
 from bench.rounds import Round, as_figures, check, in_turn, middle, steadiness
-from hub.meeting.attendance import RecordAttendance
-from hub.meeting.ballots import CastBallot
 from hub.meeting.kinds import AttendanceKind, Choice
 from hub.meeting.people import Person, Role
-from hub.meeting.session import OpenSitting
-from hub.meeting.vote_opening import OpenVote, PrepareVote
+from hub.meeting.sitting.attendance import RecordAttendance
+from hub.meeting.sitting.session import OpenSitting
+from hub.meeting.votes.ballots import CastBallot
+from hub.meeting.votes.vote_opening import OpenVote, PrepareVote
 from tests.hub.meeting.sentences import CHAIR, CLERK, people, plan
 from tests.hub.served import a_hub, free_port
 
@@ -33,8 +33,8 @@ if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
     from pathlib import Path
 
-    from hub.meeting.session import Plan
-    from hub.meeting.words import Command
+    from hub.meeting.base import Command
+    from hub.meeting.sitting.session import Plan
     from tests.hub.served import Hub
 
 VOTERS = 500

@@ -18,7 +18,7 @@ from av.video.frame import VideoFrame
 
 from bench.machine import ROOT
 from bench.rounds import Unable
-from hub.meeting.clips import Plan, Span, Subject, Wanted
+from hub.meeting.media.clips import Plan, Span, Subject, Wanted
 from tests.media.clips.tones import BEGAN, SECOND, Recording, write_opus
 
 if TYPE_CHECKING:

@@ -10,7 +10,7 @@ from pathlib import Path
 
 import msgspec
 
-from hub.meeting.clips import Plan
+from hub.meeting.media.clips import Plan
 from media.clips.making import Making
 
 LOUDNESS = -23.0

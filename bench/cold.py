@@ -9,7 +9,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bench.starting import compared
-from hub.meeting.session import OpenSitting
+from hub.meeting.sitting.session import OpenSitting
 from tests.hub.meeting.sentences import CHAIR
 from tests.hub.served import a_hub
 

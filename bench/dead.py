@@ -17,7 +17,7 @@ from bench.notices import show
 from bench.product import doors, screens_of, started
 from bench.rounds import Round, Unable, as_figures, check, in_turn, middle, steadiness
 from hub.meeting.conditions import MESSAGE
-from hub.meeting.session import OpenSitting
+from hub.meeting.sitting.session import OpenSitting
 from tests.hub.meeting.sentences import CHAIR
 from tests.hub.rude import never_reading
 from tests.hub.served import DOORS, a_hub

@@ -20,7 +20,7 @@ from bench.machine import ROOT, machine, memory_kb, pin, places, processor_ns
 from bench.notices import EVENT_BYTES, show
 from bench.product import doors, started
 from bench.rounds import Round, as_figures, check, middle, steadiness
-from hub.meeting.session import OpenSitting
+from hub.meeting.sitting.session import OpenSitting
 from tests.cluster import a_cluster
 from tests.hub.edge.edges import an_edge, let_edges_read, prefix_of, wall
 from tests.hub.meeting.sentences import CHAIR

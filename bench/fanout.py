@@ -15,7 +15,7 @@ from bench.machine import memory_kb
 from bench.notices import EVENT_BYTES, say, show
 from bench.product import doors, started
 from bench.rounds import Round, as_figures, check, in_turn, middle, steadiness
-from hub.meeting.session import OpenSitting
+from hub.meeting.sitting.session import OpenSitting
 from tests.hub.meeting.sentences import CHAIR
 from tests.hub.served import a_hub, free_port
 

@@ -14,16 +14,16 @@ from bench.load import Screens
 from bench.long_sitting import acts
 from bench.machine import processor_ns
 from bench.product import doors, started
-from hub.meeting.agenda import FinishItem, ReopenItem, StartItem
-from hub.meeting.attendance import RecordAttendance
-from hub.meeting.ballots import CastBallot
-from hub.meeting.floor import EndSpeech, GiveFloorTo
-from hub.meeting.hall import ShowScene
+from hub.meeting.agenda.agenda import FinishItem, ReopenItem, StartItem
 from hub.meeting.kinds import AttendanceKind, Choice, ItemKind, SceneKind
-from hub.meeting.state import Item
-from hub.meeting.vote_closing import CloseVote
-from hub.meeting.vote_opening import OpenVote, PrepareVote
-from hub.meeting.vote_results import DeclareResult
+from hub.meeting.sitting.attendance import RecordAttendance
+from hub.meeting.sitting.hall import ShowScene
+from hub.meeting.speaking.floor import EndSpeech, GiveFloorTo
+from hub.meeting.state.meeting import Item
+from hub.meeting.votes.ballots import CastBallot
+from hub.meeting.votes.vote_closing import CloseVote
+from hub.meeting.votes.vote_opening import OpenVote, PrepareVote
+from hub.meeting.votes.vote_results import DeclareResult
 from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.hub.served import DOORS, a_hub
 
@@ -33,7 +33,7 @@ if TYPE_CHECKING:
 
     from bench.long_sitting import Told
     from hub.demo.screen import SocketScreen
-    from hub.meeting.session import Plan
+    from hub.meeting.sitting.session import Plan
     from tests.hub.served import Hub
 
 HALLS, TABLETS, DESKS = 20, 20, 5  # that only look

@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING
 from bench.growing import Cost, Size, costs
 from bench.load import compiled
 from bench.machine import ROOT
-from bench.plot import Line, Panel, drawn
+from bench.plot import Curve, Panel, drawn
 from bench.rounds import check, steadiness
 from bench.starting import bare_start
 
@@ -96,7 +96,7 @@ def _panel(what: str, column: dict[int, Costs]) -> Panel:
     first = next(iter(points.values()))
     time = {step: cost.microseconds / first.microseconds for step, cost in points.items()}
     sent = {step: cost.bytes / first.bytes for step, cost in points.items()}
-    return Panel(what, (Line("processor time an event", time), Line("bytes an event", sent)))
+    return Panel(what, (Curve("processor time an event", time), Curve("bytes an event", sent)))
 
 
 def _column(what: str, steps: tuple[int, ...], known: dict[Size, Costs]) -> dict[int, Costs]:

@@ -13,12 +13,12 @@ from hub.demo.afar.camera import Camera
 from hub.demo.afar.connection import FEEDBACK, Connection
 from hub.demo.afar.screen import MediaScreen
 from hub.demo.simulation import admitting
-from hub.meeting.agenda import StartItem
-from hub.meeting.attendance import CheckIn
+from hub.meeting.agenda.agenda import StartItem
+from hub.meeting.base import HALL
 from hub.meeting.people import Party, Person, Role
-from hub.meeting.session import OpenSitting
-from hub.meeting.state import Room
-from hub.meeting.words import HALL
+from hub.meeting.sitting.attendance import CheckIn
+from hub.meeting.sitting.session import OpenSitting
+from hub.meeting.state.meeting import Room
 from media import borrowed
 from media.descriptions import read
 from media.stream.feedback import Arrived

@@ -19,12 +19,12 @@ from bench.product import doors
 from bench.rounds import Invalid, Unable
 from hub.auth.doors import Door
 from hub.conversation import FRAMES_A_SECOND
-from office.tables.formats import open_file
+from office.kit.tables.formats import open_file
 from tests.hub.meeting.sentences import CLERK
 from tests.hub.served import a_hub
+from tests.office.kit.tables.formats.made import changed
 from tests.office.secretariat import Visitor
-from tests.office.session_import.office_files import workbook
-from tests.office.tables.formats.made import changed
+from tests.office.session.reading.office_files import workbook
 
 if TYPE_CHECKING:
     from collections.abc import Callable

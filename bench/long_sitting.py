@@ -8,23 +8,23 @@ from __future__ import annotations
 import itertools
 from typing import TYPE_CHECKING
 
-from hub.meeting.ballots import CastBallot
-from hub.meeting.floor import EndSpeech, GiveFloor
-from hub.meeting.hall import ShowScene
+from hub.meeting.base import HALL
 from hub.meeting.kinds import Choice, SceneKind
-from hub.meeting.registration import OpenRegistration
-from hub.meeting.speakers import AskToSpeak
-from hub.meeting.vote_closing import CloseVote
-from hub.meeting.vote_opening import OpenVote, PrepareVote
-from hub.meeting.vote_results import DeclareResult
-from hub.meeting.words import HALL
+from hub.meeting.sitting.hall import ShowScene
+from hub.meeting.speaking.floor import EndSpeech, GiveFloor
+from hub.meeting.speaking.registration import OpenRegistration
+from hub.meeting.speaking.speakers import AskToSpeak
+from hub.meeting.votes.ballots import CastBallot
+from hub.meeting.votes.vote_closing import CloseVote
+from hub.meeting.votes.vote_opening import OpenVote, PrepareVote
+from hub.meeting.votes.vote_results import DeclareResult
 from tests.hub.meeting.sentences import CHAIR, CLERK
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
 
-    from hub.meeting.state import Meeting
-    from hub.meeting.words import Command
+    from hub.meeting.base import Command
+    from hub.meeting.state.meeting import Meeting
 
     Told = Command | Callable[[Meeting], Command]
 

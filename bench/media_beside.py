@@ -14,7 +14,7 @@ from bench.load import Screens, compiled
 from bench.notices import show
 from bench.product import doors, started
 from bench.rounds import Round, middle
-from hub.meeting.session import OpenSitting
+from hub.meeting.sitting.session import OpenSitting
 from tests.hub.meeting.sentences import CHAIR
 from tests.hub.served import a_hub
 

@@ -29,13 +29,13 @@ from aiortc import (
 )
 from av import VideoFrame
 
-from hub.meeting.gates import Gate, Track
+from hub.meeting.media.gates import Gate, Track
 from hub.meeting.people import Party
 from media import frames
 from media.engine import Place, Publishing, Subscribing
 from media.frames import InForce
-from media.lines import Lines
 from media.orders import Passing
+from media.pool import ProcessPool
 from tests.media.packets import packet, picture
 
 if TYPE_CHECKING:
@@ -144,7 +144,7 @@ def a_device() -> RTCPeerConnection:
     return RTCPeerConnection(bundle)
 
 
-async def speak(lines: Lines, shown: MediaStreamTrack) -> RTCPeerConnection:
+async def speak(lines: ProcessPool, shown: MediaStreamTrack) -> RTCPeerConnection:
     """Connect the one who is seen."""
     device = a_device()
     device.addTransceiver(shown, direction="sendonly")
@@ -156,12 +156,12 @@ async def speak(lines: Lines, shown: MediaStreamTrack) -> RTCPeerConnection:
         tracks={"0": Track.FULL},
         offer=device.localDescription.sdp,
     )
-    answer = await lines.ask(lambda id: frames.Publish(id, asked))
+    answer = await lines.request(lambda id: frames.Publish(id, asked))
     await device.setRemoteDescription(RTCSessionDescription(answer, "answer"))
     return await connected(device)
 
 
-async def watch(lines: Lines, name: str, counter: Counter) -> RTCPeerConnection:
+async def watch(lines: ProcessPool, name: str, counter: Counter) -> RTCPeerConnection:
     """Connect one who watches."""
     asked = Subscribing(
         meeting=MEETING,
@@ -170,15 +170,15 @@ async def watch(lines: Lines, name: str, counter: Counter) -> RTCPeerConnection:
         room=ROOM,
         places=(Place("video", "stage"),),
     )
-    offer = await lines.ask(lambda id: frames.Subscribe(id, asked))
+    offer = await lines.request(lambda id: frames.Subscribe(id, asked))
     device = a_device()
     await device.setRemoteDescription(RTCSessionDescription(offer, "offer"))
     await device.setLocalDescription(await device.createAnswer())
     answer = device.localDescription.sdp
-    await lines.ask(lambda id: frames.Answered(id, name, answer))
+    await lines.request(lambda id: frames.Answered(id, name, answer))
     await connected(device)
     counter.watch(device)
-    await lines.ask(lambda id: frames.Switch(id, name, 0, SPEAKER, Track.FULL))
+    await lines.request(lambda id: frames.Switch(id, name, 0, SPEAKER, Track.FULL))
     return device
 
 
@@ -194,7 +194,7 @@ class Load:
 
     def __init__(self, paths: list[Path]) -> None:
         self.counter, self.reached, self.closed = Counter(), asyncio.Event(), asyncio.Event()
-        self.lines = Lines(paths, self._heard, self._turned)
+        self.lines = ProcessPool(paths, self._heard, self._turned)
         self.devices: list[RTCPeerConnection] = []
 
     def _turned(self) -> None:

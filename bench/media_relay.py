@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 
     from aiortc import MediaStreamTrack
 
-    from hub.meeting.gates import Track
+    from hub.meeting.media.gates import Track
     from hub.meeting.people import Party
     from media.engine import Publishing, Subscribing
     from media.incoming import Recorder

@@ -23,8 +23,8 @@ from bench.machine import memory_kb, pin, places, processor_ns
 from hub.demo.afar.reels import LOOP, TICK, WHOLE_EVERY, Reel, Reels
 from hub.demo.afar.screen import TurnedAway
 from hub.demo.screen import Unanswered
-from hub.meeting.floor import GiveFloorTo
-from hub.meeting.gates import Track
+from hub.meeting.media.gates import Track
+from hub.meeting.speaking.floor import GiveFloorTo
 from tests.hub.meeting.sentences import CHAIR
 from tests.hub.served import by_command
 from tests.media.light import PICTURE

@@ -17,9 +17,9 @@ from aiortc import RTCSessionDescription
 from aiortc.mediastreams import AudioStreamTrack
 
 from bench.media_load import MEETING, PATIENCE, ROOM, Noise, a_device, connected
-from hub.meeting.gates import Gate, Track
+from hub.meeting.media.gates import Gate, Track
+from hub.meeting.media.recording import Recorded
 from hub.meeting.people import Party
-from hub.meeting.recording import Recorded
 from media import frames
 from media.engine import Publishing
 from media.frames import InForce
@@ -48,7 +48,7 @@ async def take_part(steering: Steering, party: Party, *, seen: bool) -> RTCPeerC
         tracks={str(place): track for place, track in enumerate(tracks)},
         offer=device.localDescription.sdp,
     )
-    answer = await steering.ask(lambda id: frames.Publish(id, asked))
+    answer = await steering.request(lambda id: frames.Publish(id, asked))
     await device.setRemoteDescription(RTCSessionDescription(answer, "answer"))
     return await connected(device)
 

@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, Any
 
 import aioice.ice
 
-from hub.meeting.gates import Track
+from hub.meeting.media.gates import Track
 from tests.browsing import WHOLE, started
 from tests.media.devices import MEETING, World, a_world
 from tests.media.pages import FLAGS, BrowserDevice, a_device

@@ -10,8 +10,8 @@ from bench.machine import processor_ns
 from bench.product import asked
 from bench.rounds import Round
 from hub import wire
-from hub.meeting.hall import ShowScene
 from hub.meeting.kinds import SceneKind
+from hub.meeting.sitting.hall import ShowScene
 
 if TYPE_CHECKING:
     from collections.abc import Callable

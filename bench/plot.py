@@ -12,7 +12,7 @@ COLOURS = ("#b3261e", "#1f5fa8", "#3a7d34")
 INK, FAINT = "#333", "#ddd"
 
 
-class Line(NamedTuple):
+class Curve(NamedTuple):
     """One line: what it shows, and how much of it at each size."""
 
     name: str
@@ -23,7 +23,7 @@ class Panel(NamedTuple):
     """What grows, and the lines over it."""
 
     name: str
-    lines: tuple[Line, ...]
+    lines: tuple[Curve, ...]
 
 
 class Scale(NamedTuple):
@@ -57,7 +57,7 @@ def _ceiling(number: float) -> int:
     return int(-(-number // 1))
 
 
-def _legend(lines: tuple[Line, ...], scale: Scale) -> list[str]:
+def _legend(lines: tuple[Curve, ...], scale: Scale) -> list[str]:
     parts = []
     for place, line in enumerate(lines):
         x = LEFT + place * LEGEND
@@ -87,7 +87,7 @@ def _panel(panel: Panel, left: float, top: float, scale: Scale) -> list[str]:
     return parts
 
 
-def _line(line: Line, colour: str, steps: list[int], left: float, top: float) -> list[str]:
+def _line(line: Curve, colour: str, steps: list[int], left: float, top: float) -> list[str]:
     places = [(_x(step, steps, left), _y(line.points[step], top)) for step in steps]
     path = "L".join(f"{x:.1f} {y:.1f}" for x, y in places)
     dots = [f'<circle cx="{x:.1f}" cy="{y:.1f}" r="3" fill="{colour}"/>' for x, y in places]

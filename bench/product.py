@@ -15,7 +15,7 @@ from tests.hub.served import DOORS
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
-    from hub.meeting.words import Command
+    from hub.meeting.base import Command
     from tests.hub.served import Hub
 
 

@@ -22,7 +22,7 @@ from bench.starting import bare_start, launched
 from db.engine import write
 from db.sessions import session
 from hub.auth.doors import HOUR
-from hub.meeting.session import OpenSitting
+from hub.meeting.sitting.session import OpenSitting
 from tests.hub.meeting.sentences import CHAIR
 from tests.hub.served import a_hub
 

@@ -16,7 +16,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from bench.edge import KNOWN
 from bench.machine import ROOT
-from bench.plot import Line, Panel, Scale, drawn
+from bench.plot import Curve, Panel, Scale, drawn
 from bench.rounds import Unable
 from bench.viewers import Known, Plan, Seen, simulated
 
@@ -76,9 +76,9 @@ def row(viewers: int, plan: Plan, known: Known, seeds: range) -> Row:
 def picture(rows: list[Row]) -> str:
     """Return the plot: how late the last viewer is, in calm and in a storm; what it takes."""
 
-    def line(text: str, name: str) -> Line:
+    def line(text: str, name: str) -> Curve:
         """Return a line over thousands of viewers."""
-        return Line(text, {one.viewers // 1_000: one.figures[name] for one in rows})
+        return Curve(text, {one.viewers // 1_000: one.figures[name] for one in rows})
 
     # Both panels have the one legend, which is the first one's.
     lasts = (

@@ -17,9 +17,9 @@ from bench.machine import pin, places
 from bench.notices import LEAST_SECONDS
 from bench.product import asked, doors, started
 from bench.rounds import Round, as_figures, check, in_turn, middle
-from hub.meeting.hall import ShowScene
 from hub.meeting.kinds import SceneKind
-from hub.meeting.session import OpenSitting
+from hub.meeting.sitting.hall import ShowScene
+from hub.meeting.sitting.session import OpenSitting
 from tests.cluster import a_cluster
 from tests.hub.meeting.sentences import CHAIR
 from tests.servers import Postgres, RedisServer, running

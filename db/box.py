@@ -20,8 +20,8 @@ from db.box_keys import BoxLost, BoxName
 from db.box_lines import RANDOM_BYTES, count_lines, counted_line, lines_in, write_lines
 from db.tables import live
 from hub.meeting.kinds import Choice
-from hub.meeting.secret_ballots import choice_on, paper_of
-from hub.meeting.sheet_ballots import SHEET_PAPER_BYTES, marks_on
+from hub.meeting.personnel.sheet_ballots import SHEET_PAPER_BYTES, marks_on
+from hub.meeting.votes.secret_ballots import choice_on, paper_of
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -30,8 +30,8 @@ if TYPE_CHECKING:
 
     from db.box_keys import Keys
     from db.box_lines import SheetCount
-    from hub.meeting.sheets import Sheet
-    from hub.meeting.words import SealedBallot
+    from hub.meeting.base import SealedBallot
+    from hub.meeting.personnel.sheets import Sheet
 
 Paper = TypeVar("Paper")
 

@@ -16,7 +16,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from sqlalchemy import Column, Integer, LargeBinary, Table, Text, insert, select
 
 from db.tables import live
-from hub.meeting.sheets import SheetMark, judged, line_of
+from hub.meeting.personnel.sheets import SheetMark, judged, line_of
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -24,7 +24,7 @@ if TYPE_CHECKING:
     from sqlalchemy import Connection
 
     from db.box_keys import BoxName
-    from hub.meeting.sheets import LineTally, Sheet
+    from hub.meeting.personnel.sheets import LineTally, Sheet
 
 RANDOM_BYTES = 16
 INVALID = -1  # the line of ballots of which nothing counts; a blank mark is one not counted here

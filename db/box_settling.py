@@ -11,17 +11,17 @@ from db.box_keys import BoxLost, BoxName
 from db.box_lines import SheetCount
 from db.engine import write
 from hub.meeting.kinds import Form, VoteStage
-from hub.meeting.secret_ballots import RecordCount, ReportBoxLost
-from hub.meeting.sheet_ballots import RecordSheets
-from hub.meeting.votes import OVER
+from hub.meeting.personnel.sheet_ballots import RecordSheets
+from hub.meeting.votes.secret_ballots import RecordCount, ReportBoxLost
+from hub.meeting.votes.votes import OVER
 
 if TYPE_CHECKING:
     from sqlalchemy import Connection, Engine
 
     from db.box_keys import Keys
-    from hub.meeting.state import Meeting
-    from hub.meeting.vote_state import Vote
-    from hub.meeting.words import Command
+    from hub.meeting.base import Command
+    from hub.meeting.state.meeting import Meeting
+    from hub.meeting.state.vote_state import Vote
 
 COUNTED = OVER | {VoteStage.CLOSED}
 

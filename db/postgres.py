@@ -1,7 +1,8 @@
 """PostgreSQL as the place of the record: several hubs write to it, one after the other.
 
 A hub that stops while it holds a lock is cut off by the server; a server that stops answering is
-cut off by the hub (`Lines.cut`). Which of several servers is the record says `db/succession.py`.
+cut off by the hub (`Connections.cut`).
+`db/succession.py` says which of several servers is the record.
 """
 
 from __future__ import annotations
@@ -181,7 +182,7 @@ _SOME_MEGABYTES = """
 """
 
 
-class Lines:
+class Connections:
     """All connections of one hub, so that those to a server that hangs can be cut at once."""
 
     def __init__(self) -> None:

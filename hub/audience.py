@@ -15,19 +15,19 @@ from hub import wire
 from hub.figures import AT_ONCE, PICTURE, Figures
 from hub.gallery import Gallery, Moment
 from hub.meeting import views
-from hub.meeting.closed import sits_in_private
 from hub.meeting.merge import diff
 from hub.meeting.own_views import own_part
+from hub.meeting.sitting.closed import sits_in_private
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Sequence
 
     from hub.gallery import Screen
     from hub.line import Tap
+    from hub.meeting.base import Event
     from hub.meeting.eyes import Eyes
     from hub.meeting.shape import Shape
-    from hub.meeting.state import Meeting
-    from hub.meeting.words import Event
+    from hub.meeting.state.meeting import Meeting
 
 OWN = "own"
 PACE_SECONDS = 0.05  # a burst of presses is at most twenty pictures a second

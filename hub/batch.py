@@ -11,10 +11,10 @@ from typing import TYPE_CHECKING, NamedTuple
 import msgspec
 
 from db import journal
-from hub.meeting.acts import decode_event, encode_event
-from hub.meeting.state import Meeting
+from hub.meeting.base import Asked, Command, Event, Refused, SealedBallot, Stamp
+from hub.meeting.registry import decode_event, encode_event
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.step import decide, happen
-from hub.meeting.words import Asked, Command, Event, Refused, SealedBallot, Stamp
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable

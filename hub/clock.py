@@ -4,7 +4,7 @@ import time
 from datetime import datetime
 from typing import Protocol
 
-from hub.meeting.day_count import HALL_ZONE
+from hub.meeting.rules.day_count import HALL_ZONE
 
 NANOSECONDS_PER_MICROSECOND = 1_000
 FOLLOWED_A_SECOND = 500  # microseconds: ten times what machines' clocks drift apart

@@ -13,7 +13,7 @@ from db.journal import Decided
 from hub import wire
 from hub.figures import UNREADABLE, outcome_of
 from hub.media_frames import Answer, Publish, Subscribe, Turned
-from hub.meeting.words import SECOND, Asked, Refused
+from hub.meeting.base import SECOND, Asked, Refused
 
 if TYPE_CHECKING:
     from starlette.websockets import WebSocket
@@ -24,7 +24,7 @@ if TYPE_CHECKING:
     from hub.figures import Figures
     from hub.frames import FromHub, FromScreen
     from hub.gallery import Screen
-    from hub.meeting.words import Command
+    from hub.meeting.base import Command
 
 log = logging.getLogger(__name__)
 

@@ -12,8 +12,8 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 import msgspec
 from msgspec import Struct
 
+from hub.meeting.base import HALL
 from hub.meeting.eyes import Eyes
-from hub.meeting.words import HALL
 
 if TYPE_CHECKING:
     from collections.abc import Iterable

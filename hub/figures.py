@@ -11,12 +11,12 @@ from collections import Counter
 from time import perf_counter
 from typing import TYPE_CHECKING
 
-from hub.meeting.words import Refused
+from hub.meeting.base import Refused
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
-    from hub.meeting.words import Command
+    from hub.meeting.base import Command
 
 AT_ONCE, PICTURE = "at_once", "picture"
 UNREADABLE = "unreadable"  # stands for the name of a command that made no sense

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 
 from hub import wire
 from hub.meeting import views
-from hub.meeting.kept import same
+from hub.meeting.memo import same
 from hub.meeting.merge import diff
 from hub.meeting.own_views import NOTHING
 
@@ -22,7 +22,7 @@ if TYPE_CHECKING:
     from hub.line import Line, Pipe, Tap
     from hub.meeting.eyes import Eyes
     from hub.meeting.shape import Shape
-    from hub.meeting.state import Meeting
+    from hub.meeting.state.meeting import Meeting
 
 
 class Screen:

@@ -23,9 +23,9 @@ from hub.batch import BEGINNING, Batch, BrokenJournal, Waiting, follow
 from hub.clock import JournalClock
 from hub.figures import Figures
 from hub.hindrance import STUCK_SECONDS, Hindrance
-from hub.meeting.comparing import resumed
+from hub.meeting.base import SECOND, Asked, Command, Refused
+from hub.meeting.sitting.comparing import resumed
 from hub.meeting.step import decide
-from hub.meeting.words import SECOND, Asked, Command, Refused
 from hub.scribe import Scribe
 
 if TYPE_CHECKING:
@@ -36,8 +36,8 @@ if TYPE_CHECKING:
     from db import journal
     from hub.batch import Answer, Outcome, Standing
     from hub.clock import Clock
-    from hub.meeting.state import Meeting
-    from hub.meeting.words import Event
+    from hub.meeting.base import Event
+    from hub.meeting.state.meeting import Meeting
     from hub.scribe import Give, Publish
 
     Committed = Callable[[Meeting, Sequence[Event]], None]

@@ -18,7 +18,7 @@ from queue import Full, Queue
 from time import monotonic
 from typing import TYPE_CHECKING
 
-from hub.meeting.day_count import HALL_ZONE
+from hub.meeting.rules.day_count import HALL_ZONE
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator

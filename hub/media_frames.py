@@ -7,8 +7,8 @@ from typing import Annotated, Literal
 from msgspec import Meta, Struct
 
 from hub.frames import CommandId, FromHub, FromScreen
-from hub.meeting.admission import MOST_AT_ONCE
-from hub.meeting.gates import Track
+from hub.meeting.media.admission import MOST_AT_ONCE
+from hub.meeting.media.gates import Track
 
 MOST_STAGE, MOST_VOICES, MOST_FACES = 2, 6, 16
 PartyKey = Annotated[

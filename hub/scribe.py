@@ -18,7 +18,7 @@ if TYPE_CHECKING:
     from sqlalchemy import Connection, Engine
 
     from hub.batch import Known
-    from hub.meeting.words import Event
+    from hub.meeting.base import Event
 
     Give = Callable[Concatenate[Connection, int, ...], None]
     Publish = Callable[[int, Sequence[journal.Row]], None]

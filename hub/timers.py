@@ -6,14 +6,14 @@ import asyncio
 from typing import TYPE_CHECKING
 
 from hub.clock import asleep
+from hub.meeting.base import SECOND
 from hub.meeting.deadlines import Due, deadline
-from hub.meeting.words import SECOND
 
 if TYPE_CHECKING:
     from collections.abc import Awaitable, Callable
 
     from hub.clock import Ticking
-    from hub.meeting.state import Meeting
+    from hub.meeting.state.meeting import Meeting
 
 LONGEST_WAIT = ASK_AGAIN_SECONDS = 1.0  # a machine that has slept wakes up in the middle of a wait
 

@@ -10,7 +10,7 @@ from msgspec import Meta, Raw, Struct
 
 from hub import media_frames, sound_frames
 from hub.frames import CommandId, FromHub, FromScreen
-from hub.meeting.acts import AnyCommand
+from hub.meeting.registry import AnyCommand
 from hub.meeting.shapes import ScreenShape
 
 if TYPE_CHECKING:

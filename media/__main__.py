@@ -117,7 +117,7 @@ async def follow(settings: Settings, engine: Embedded | Janus) -> None:
         hosts = await asyncio.to_thread(lambda: settings.media_addresses)
         try:
             if isinstance(engine, Embedded):  # Janus looks by itself for each connection
-                engine.doors.open_at(hosts)
+                engine.udp.open_at(hosts)
         except OSError as failure:  # somebody else has the port there
             if hosts != failed:
                 log.warning("not reached at every address: %s", failure.strerror)

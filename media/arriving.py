@@ -10,7 +10,7 @@ from media.stream import vp8
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-    from hub.meeting.gates import Track
+    from hub.meeting.media.gates import Track
     from hub.meeting.people import Party
     from media.stream.cache import Kept
 

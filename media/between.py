@@ -14,7 +14,7 @@ import secrets
 import time
 from typing import TYPE_CHECKING, cast
 
-from hub.meeting.gates import Track
+from hub.meeting.media.gates import Track
 from hub.meeting.people import Party
 from media.arriving import Arriving
 from media.control import listening

@@ -10,7 +10,7 @@ from media.descriptions import BadDescription, Description, Section
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-    from hub.meeting.gates import Track
+    from hub.meeting.media.gates import Track
 
 
 def declared(description: Description, tracks: Mapping[str, Track]) -> dict[Track, Section]:

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from msgspec import Struct
 
-from hub.meeting.gates import Track
+from hub.meeting.media.gates import Track
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping, Sequence

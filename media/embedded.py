@@ -11,7 +11,6 @@ from typing import TYPE_CHECKING, Self
 from media import borrowed, contract, described
 from media.between import Between
 from media.descriptions import BadDescription, Description, read
-from media.door import Doors
 from media.engine import (
     MOST_SLOTS,
     Comes,
@@ -27,12 +26,13 @@ from media.exchange import Exchange
 from media.peer import OUR_SSRC
 from media.publisher import Publisher
 from media.subscriber import Slot, Subscriber
+from media.udp import UdpPort
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Mapping, Sequence
     from pathlib import Path
 
-    from hub.meeting.gates import Track
+    from hub.meeting.media.gates import Track
     from hub.meeting.people import Party
     from media.incoming import Recorder
     from media.orders import Passing
@@ -72,7 +72,7 @@ class Embedded:
     async def __aenter__(self) -> Self:
         """Open the port, unless what is borrowed no longer keeps its contract."""
         await contract.prove()
-        self.doors = Doors(self._hosts, self._port)
+        self.udp = UdpPort(self._hosts, self._port)
         await self._between.open()
         self.ticking = asyncio.create_task(self._tick())
         return self
@@ -83,12 +83,12 @@ class Embedded:
         for connection in list(self._meetings):
             self._part(connection, "stopped")
         await asyncio.gather(self.ticking, *self._leaving, return_exceptions=True)
-        self.doors.close()
+        self.udp.close()
 
     @property
     def addresses(self) -> tuple[tuple[str, int], ...]:
         """Where devices reach us."""
-        return self.doors.addresses
+        return self.udp.addresses
 
     # What the hub asks.
 
@@ -125,7 +125,7 @@ class Embedded:
             slots = [Slot(place.kind, place.stream) for place in asked.places]
             self._make_room(asked.party, exchange)
             gone = self._goodbye(asked.connection)
-            subscriber = Subscriber(self.doors, asked.party, asked.room, slots, gone)
+            subscriber = Subscriber(self.udp, asked.party, asked.room, slots, gone)
             exchange.subscribes(asked.connection, subscriber)
             self._meetings[asked.connection] = asked.meeting
         elif subscriber.party != asked.party:
@@ -171,7 +171,7 @@ class Embedded:
 
     def _new_publisher(self, asked: Publishing) -> Publisher:
         self._refuse_taken(asked.connection)
-        return Publisher(self.doors, asked.party, self._goodbye(asked.connection), time.time)
+        return Publisher(self.udp, asked.party, self._goodbye(asked.connection), time.time)
 
     def _refuse_taken(self, connection: str) -> None:
         if connection in self._meetings:

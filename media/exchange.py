@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from typing import TYPE_CHECKING
 
-from hub.meeting.gates import Track
+from hub.meeting.media.gates import Track
 from media.orders import CLOSED, Orders, Passing
 
 if TYPE_CHECKING:

@@ -9,9 +9,9 @@ from __future__ import annotations
 import msgspec
 from msgspec import Struct
 
-from hub.meeting.gates import Gate, Track
+from hub.meeting.media.gates import Gate, Track
+from hub.meeting.media.recording import Recorded
 from hub.meeting.people import Party
-from hub.meeting.recording import Recorded
 from media.engine import Comes, Gone, Joined, Lapsed, Publishing, Subscribing
 
 LONGEST = 1 << 20

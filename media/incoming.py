@@ -16,7 +16,7 @@ from media.stream.wrapping import SEQUENCES
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-    from hub.meeting.gates import Track
+    from hub.meeting.media.gates import Track
     from hub.meeting.people import Party
     from media.stream.packet import Packet
     from media.stream.reports import SenderReport

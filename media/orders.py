@@ -8,9 +8,9 @@ from __future__ import annotations
 
 from msgspec import Struct
 
-from hub.meeting.gates import Gate
+from hub.meeting.media.gates import Gate
+from hub.meeting.media.recording import Recorded
 from hub.meeting.people import Party
-from hub.meeting.recording import Recorded
 
 LEASE = 2.0
 RENEWED = 0.5  # how often hubs say it anew

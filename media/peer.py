@@ -14,8 +14,8 @@ from media.stream import distance
 
 if TYPE_CHECKING:
     from media.descriptions import Description
-    from media.door import Door, Doors
     from media.stream.feedback import Feedback
+    from media.udp import UdpPath, UdpPort
 
 OUR_SSRC = 1  # the name under which we ourselves say anything
 CONSENT = 30.0  # seconds without a knock, then we send nothing any more (RFC 7675)
@@ -33,7 +33,7 @@ class Owner(Protocol):
         """Take a sealed packet."""
 
     def told(self, said: Feedback, now: float) -> None: ...
-    def moved(self, way: Door) -> None: ...
+    def moved(self, way: UdpPath) -> None: ...
     def ended(self, why: str) -> None: ...
 
 
@@ -46,7 +46,7 @@ class _Nobody:
     def told(self, said: Feedback, now: float) -> None:
         return
 
-    def moved(self, way: Door) -> None:
+    def moved(self, way: UdpPath) -> None:
         return
 
     def ended(self, why: str) -> None:
@@ -59,15 +59,15 @@ NOBODY = _Nobody()
 class Peer:
     """A connection, from the first knock to the last."""
 
-    def __init__(self, doors: Doors, owner: Owner) -> None:
+    def __init__(self, udp: UdpPort, owner: Owner) -> None:
         self.seals: Seals | None = None
-        self.way: Door | None = None
+        self.way: UdpPath | None = None
         self.since = self.heard = time.monotonic()
         self.measured = float("-inf")  # when they were last told how far away we are
-        self._doors, self._owner = doors, owner
+        self._udp, self._owner = udp, owner
         self._handshake = Handshake(self, lambda: self._owner.ended("left"))
         self._passwords: dict[str, str] = {}
-        self._ways: list[Door] = []
+        self._ways: list[UdpPath] = []
         self._senders: set[bytes] = set()
         self._knocked = asyncio.Event()
         self._version = 0
@@ -76,14 +76,14 @@ class Peer:
     def end(self) -> End:
         """Return how we are reached, anew each time: the last name before holds until the next."""
         for old in list(self._passwords)[:-1]:
-            self._doors.forget_name(old)
+            self._udp.forget_name(old)
             del self._passwords[old]
         name, password = secrets.token_hex(4), secrets.token_hex(12)
         self._passwords[name] = password
-        self._doors.expect(name, self)
+        self._udp.expect(name, self)
         self._version += 1
         fingerprint = self._handshake.fingerprint
-        return End(name, password, fingerprint, self._doors.addresses, self._version)
+        return End(name, password, fingerprint, self._udp.addresses, self._version)
 
     def same(self, description: Description) -> bool:
         """Say whether this describes the device that is connected already."""
@@ -108,7 +108,7 @@ class Peer:
     def password(self, name: str) -> str:
         return self._passwords[name]
 
-    def came(self, way: Door, *, chosen: bool, now: float) -> None:
+    def came(self, way: UdpPath, *, chosen: bool, now: float) -> None:
         """Remember a way they came; send on the one they chose last."""
         self.heard = now
         if way not in self._ways:
@@ -116,7 +116,7 @@ class Peer:
             if len(self._ways) > MOST_WAYS:
                 unused = next(one for one in self._ways if one != self.way)
                 self._ways.remove(unused)
-                self._doors.forget_way(unused)
+                self._udp.forget_way(unused)
         if self.way is None or (chosen and way != self.way):
             self.way = way
             self._knocked.set()
@@ -167,12 +167,12 @@ class Peer:
         """Expect them no more, from this moment on: what still comes is for nobody."""
         self._owner = NOBODY
         for name in self._passwords:
-            self._doors.forget_name(name)
+            self._udp.forget_name(name)
 
     async def close(self) -> None:
         """Say good-bye, and take nothing more of them."""
         self.forget()
         await self._handshake.stop()
         for way in self._ways:
-            self._doors.forget_way(way)
+            self._udp.forget_way(way)
         self.seals = None

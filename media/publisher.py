@@ -7,7 +7,7 @@ from functools import partial
 from struct import Struct as Layout
 from typing import TYPE_CHECKING, NamedTuple
 
-from hub.meeting.gates import Track
+from hub.meeting.media.gates import Track
 from media import borrowed
 from media.declared import declared
 from media.described import LEVEL, RATES, written_as
@@ -24,7 +24,7 @@ if TYPE_CHECKING:
 
     from hub.meeting.people import Party
     from media.descriptions import Description, Section
-    from media.door import Door, Doors
+    from media.udp import UdpPath, UdpPort
 
 STREAM = Layout("!L").unpack_from
 REPEATED = Layout("!H").unpack_from
@@ -44,9 +44,9 @@ class Publisher:
     """One device that publishes, and its tracks by the streams it has declared: nothing else."""
 
     def __init__(
-        self, doors: Doors, party: Party, gone: Callable[[str], None], clock: Callable[[], float]
+        self, udp: UdpPort, party: Party, gone: Callable[[str], None], clock: Callable[[], float]
     ) -> None:
-        self.peer = Peer(doors, self)
+        self.peer = Peer(udp, self)
         self.party = party
         self.tracks: dict[Track, Incoming] = {}
         self.foreign = self.forged = 0
@@ -111,7 +111,7 @@ class Publisher:
         ours = self._sender_clock.ours(said.at, ntp(self._clock()))
         stream.incoming.clock(SenderReport(ours, said.time))
 
-    def moved(self, way: Door) -> None:
+    def moved(self, way: UdpPath) -> None:
         """The device has changed its way to us; what it sends comes as before."""
 
     def ended(self, why: str) -> None:

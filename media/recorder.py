@@ -9,7 +9,7 @@ import asyncio
 import time
 from typing import TYPE_CHECKING, NamedTuple
 
-from hub.meeting.gates import Track
+from hub.meeting.media.gates import Track
 from media.orders import CLOSED, Orders, Passing
 from media.recorder_writer import FAILED, Begin, End, Only, Taken, Writer
 from media.stream.naming import safe

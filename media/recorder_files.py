@@ -38,7 +38,7 @@ GROWING = os.O_RDWR | os.O_CREAT | os.O_APPEND
 FILM = {"cluster_time_limit": "900", "flush_packets": "1", "max_interleave_delta": "300000"}
 
 
-class Line(Struct, omit_defaults=False):
+class IndexEntry(Struct, omit_defaults=False):
     """What the index says of one file."""
 
     file: str
@@ -58,7 +58,7 @@ class Folder:
         """Return a moment of our own clock on the journal's."""
         return round(at * MICROSECONDS) + self._clock
 
-    def index(self, line: Line) -> None:
+    def index(self, line: IndexEntry) -> None:
         """Say that a file begins; what a crash left unfinished before stays a line of its own."""
         file = os.open(self.path / INDEX, GROWING, 0o600)
         try:
@@ -119,7 +119,7 @@ class VoiceFile:
             name = f"voice-{began}-{named(self._party)}.opus"
             self._file = os.open(self._folder.path / name, NEW, 0o600)
             self._all(data)
-            self._folder.index(Line(name, "voice", told(self._party), began))
+            self._folder.index(IndexEntry(name, "voice", told(self._party), began))
         else:
             self._all(data)
 
@@ -204,7 +204,7 @@ class Film:
         with _sound() as sound:
             self._audio = self._file.add_stream_from_template(sound)
         self._file.start_encoding()
-        folder.index(Line(name, "stage", told(party), at))
+        folder.index(IndexEntry(name, "stage", told(party), at))
 
     def show(self, at: float, picture: Picture) -> None:
         """Add a picture that was taken at this moment."""

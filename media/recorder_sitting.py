@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from hub.meeting.gates import Track
+from hub.meeting.media.gates import Track
 from media.recorder_files import StageFile, VoiceFile, let_go
 
 if TYPE_CHECKING:

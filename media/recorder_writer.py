@@ -18,7 +18,7 @@ from media.recorder_sitting import SittingFiles
 if TYPE_CHECKING:
     from pathlib import Path
 
-    from hub.meeting.gates import Track
+    from hub.meeting.media.gates import Track
     from hub.meeting.people import Party
     from media.stream.cache import Kept
 

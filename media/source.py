@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Protocol
 
-from hub.meeting.gates import Track
+from hub.meeting.media.gates import Track
 from media.fanout import pass_on
 from media.stream.cache import Cache
 from media.stream.keyframes import KeyframeRequests
@@ -99,7 +99,7 @@ class Source:
 
     def want_picture(self, now: float) -> None:
         """Ask for a whole picture, as often as may be."""
-        if self.picture and self.rooms and self._requests.ask(now):
+        if self.picture and self.rooms and self._requests.try_request(now):
             self._ask()
 
     def tick(self, now: float) -> None:

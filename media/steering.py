@@ -68,7 +68,7 @@ class Steering:
         """Say nothing more about a meeting: its gates close when the lease is over."""
         self._orders.pop(meeting, None)
 
-    async def ask(self, question: Callable[[int], Question]) -> str:
+    async def request(self, question: Callable[[int], Question]) -> str:
         """Ask for something under a number of our own; return the description that comes of it.
 
         Raise Turned where it can't be done, with `media_away` where nobody answers.

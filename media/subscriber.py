@@ -5,7 +5,7 @@ from __future__ import annotations
 import secrets
 from typing import TYPE_CHECKING
 
-from hub.meeting.gates import Track
+from hub.meeting.media.gates import Track
 from media import borrowed
 from media.described import Offered, kind_of, written_as
 from media.descriptions import BadDescription, Description, Section
@@ -19,11 +19,11 @@ if TYPE_CHECKING:
     from collections.abc import Callable, Sequence
 
     from hub.meeting.people import Party
-    from media.door import Door, Doors
     from media.orders import Passing
     from media.source import Source
     from media.stream.reports import SenderReport
     from media.stream.rewriting import Rewriting, Standing
+    from media.udp import UdpPath, UdpPort
 
 CLOCKS = {"audio": 48_000, "video": 90_000}  # samples a second
 AGAIN, AGAIN_AT_ONCE = 400, 200  # packets sent again, a second, for one device
@@ -111,13 +111,13 @@ class Subscriber:
 
     def __init__(
         self,
-        doors: Doors,
+        udp: UdpPort,
         party: Party,
         room: str,
         slots: Sequence[Slot],
         gone: Callable[[str], None],
     ) -> None:
-        self.peer = Peer(doors, self)
+        self.peer = Peer(udp, self)
         self.party, self.room, self.slots = party, room, tuple(slots)
         self.worst_loss = self.loss = 0
         self._gone = gone
@@ -179,7 +179,7 @@ class Subscriber:
             self.loss = said.fraction_lost
             self.worst_loss = max(self.worst_loss, self.loss)
 
-    def moved(self, way: Door) -> None:
+    def moved(self, way: UdpPath) -> None:
         for slot in self.slots:
             if slot.listener is not None:
                 slot.listener.send, slot.listener.address = way.socket.sendto, way.address

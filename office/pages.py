@@ -7,21 +7,23 @@ from typing import TYPE_CHECKING
 from starlette.routing import Mount
 from starlette.staticfiles import StaticFiles
 
-from office.details import pages as details
-from office.groups import pages as groups
-from office.importing.pages import ImportPages
-from office.paper import counts, desk_counts, sheet_counts
-from office.paper import pages as paper
-from office.people import card_pages
-from office.people import pages as people
-from office.questioning import pages as questioning
-from office.recordings import pages as recordings
-from office.rehearsing.pages import RehearsalPages
-from office.rendering import STATIC
-from office.seats.pages import SeatPages
-from office.settings import pages as settings
-from office.start import pages as start
-from office.what_if import pages as what_if
+from office.accounts import devices, displays
+from office.accounts import people as accounts
+from office.kit.rendering import STATIC
+from office.session.details import pages as details
+from office.session.groups import pages as groups
+from office.session.importing.pages import ImportPages
+from office.session.paper import counts, desk_counts, sheet_counts
+from office.session.paper import pages as paper
+from office.session.people import card_pages
+from office.session.people import pages as people
+from office.session.questioning import pages as questioning
+from office.session.recordings import pages as recordings
+from office.session.rehearsing.pages import RehearsalPages
+from office.session.seats.pages import SeatPages
+from office.session.settings import pages as settings
+from office.session.start import pages as start
+from office.session.what_if import pages as what_if
 
 if TYPE_CHECKING:
     from starlette.routing import BaseRoute, Route
@@ -57,4 +59,10 @@ def office_pages() -> list[Route]:
 
 def office_routes() -> list[BaseRoute]:
     """Return the routes; they need `app.state.site`, and `guard.protection` before them."""
-    return [Mount("/static/office", StaticFiles(directory=STATIC)), *office_pages()]
+    return [
+        Mount("/static/office", StaticFiles(directory=STATIC)),
+        *office_pages(),
+        *accounts.ROUTES,
+        *devices.ROUTES,
+        *displays.ROUTES,
+    ]

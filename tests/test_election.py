@@ -13,7 +13,7 @@ import pytest
 import pytest_asyncio
 from docx import Document
 
-from hub.meeting.sheet_ballots import DropSheet
+from hub.meeting.personnel.sheet_ballots import DropSheet
 from tests.browsing import faults_on, pictured
 from tests.chair_console.page import gold, other
 from tests.delegate_ui.conftest import RESTED

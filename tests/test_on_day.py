@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 
 import pytest
 
-from hub.meeting.day_count import HALL_ZONE
+from hub.meeting.rules.day_count import HALL_ZONE
 from tests.browsing import ROOT
 from tests.clocks import COMPILER
 

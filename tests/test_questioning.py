@@ -11,18 +11,18 @@ from msgspec.structs import replace
 from playwright.async_api import ViewportSize
 
 from hub.auth.doors import Door
-from hub.meeting.agenda import StartItem
-from hub.meeting.answering import GiveAnswer
-from hub.meeting.floor import EndSpeech, GiveFloor
+from hub.meeting.agenda.agenda import StartItem
+from hub.meeting.base import HALL
 from hub.meeting.kinds import ItemKind
-from hub.meeting.office_holders import ListOfficeHolder
 from hub.meeting.people import Person, Role
-from hub.meeting.question_groups import AdoptGroups, ProposeGroup
-from hub.meeting.question_rounds import CallRound
-from hub.meeting.questioning import RegisterQuestion
-from hub.meeting.questions import AskInWriting, SortQuestion
-from hub.meeting.registration import OpenRegistration
-from hub.meeting.words import HALL
+from hub.meeting.questioning.answering import GiveAnswer
+from hub.meeting.questioning.office_holders import ListOfficeHolder
+from hub.meeting.questioning.question_groups import AdoptGroups, ProposeGroup
+from hub.meeting.questioning.question_rounds import CallRound
+from hub.meeting.questioning.questioning import RegisterQuestion
+from hub.meeting.questioning.questions import AskInWriting, SortQuestion
+from hub.meeting.speaking.floor import EndSpeech, GiveFloor
+from hub.meeting.speaking.registration import OpenRegistration
 from tests.browsing import ROOT, grave, pictured
 from tests.chair_console.chamber import OPENED, Chamber, present
 from tests.chair_console.page import press_gold, sound
@@ -49,8 +49,8 @@ if TYPE_CHECKING:
 
     from playwright.async_api import Browser, Page
 
-    from hub.meeting.session import Plan
-    from hub.meeting.state import Meeting
+    from hub.meeting.sitting.session import Plan
+    from hub.meeting.state.meeting import Meeting
     from tests.hub.served import Hub
 
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(120)]

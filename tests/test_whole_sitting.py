@@ -15,10 +15,10 @@ import pytest_asyncio
 from msgspec.structs import replace
 
 from hub.auth.doors import Door
-from hub.meeting.attendance import CheckIn
-from hub.meeting.ballots import CastBallot
 from hub.meeting.kinds import Choice, ItemKind
-from hub.meeting.state import Item
+from hub.meeting.sitting.attendance import CheckIn
+from hub.meeting.state.meeting import Item
+from hub.meeting.votes.ballots import CastBallot
 from tests.browsing import pictured
 from tests.chair_console.page import TAKEN, settled
 from tests.delegate_ui.conftest import Hall, Tablet
@@ -33,7 +33,7 @@ if TYPE_CHECKING:
     from playwright.async_api import Browser, Page
 
     from hub.demo.screen import SocketScreen
-    from hub.meeting.session import Plan
+    from hub.meeting.sitting.session import Plan
 
 ARTEFACTS = Path(__file__).resolve().parents[1] / "artefacts/sitting"
 AT_TABLETS, ON_SOCKETS = DELEGATES[1:13], (CHAIR, *DELEGATES[13:74])

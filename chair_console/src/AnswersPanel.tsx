@@ -10,7 +10,7 @@ import type { Desk } from "./desk.ts";
 import type { Facts } from "./facts.ts";
 import { LeadMark } from "./Lead.tsx";
 import { type Answer, ANSWERS, answered } from "./lists.ts";
-import { ToQueue } from "./RightColumn.tsx";
+import { ToQueue } from "./Side.tsx";
 import { say, told } from "./words.ts";
 
 const WORDS = {

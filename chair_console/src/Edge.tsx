@@ -14,10 +14,10 @@ import { nextAct } from "./next-act.ts";
 import { OtherActs } from "./OtherActs.tsx";
 import { type Slot, breakSlot, endSlot, undoOffer } from "./slots.ts";
 import { undoWords } from "./undoing.ts";
-import { type Line, say, told } from "./words.ts";
+import { type Phrase, say, told } from "./words.ts";
 
 /** A dashed key that was pressed, and why it rests. */
-interface Resting { readonly label: Line; readonly off: Line }
+interface Resting { readonly label: Phrase; readonly off: Phrase }
 type Press = (slot: Slot) => void;
 
 const RESTING_MS = 6000;

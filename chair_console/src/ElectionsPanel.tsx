@@ -6,7 +6,7 @@ import type { CandidateShape, ElectionShape, PostShape } from "../../hub/client/
 import { outcomeShort, sayBallot } from "../../hub/client/sheet-words.ts";
 import type { Desk } from "./desk.ts";
 import { type Facts, nameOf } from "./facts.ts";
-import { Side } from "./RightColumn.tsx";
+import { Side } from "./Side.tsx";
 import { say } from "./words.ts";
 import { withdraw } from "./election-acts.ts";
 

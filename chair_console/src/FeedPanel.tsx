@@ -12,7 +12,7 @@ import { Key } from "../../hub/client/parts/Key.tsx";
 import type { Desk } from "./desk.ts";
 import { type Facts, sittingOf } from "./facts.ts";
 import type { Feed } from "./feed.ts";
-import { Side } from "./RightColumn.tsx";
+import { Side } from "./Side.tsx";
 
 export function FeedPanel({ desk }: { desk: Desk }): JSX.Element {
   const { feed } = desk;

@@ -4,7 +4,7 @@ import type { JSX } from "preact";
 import { Key } from "../../hub/client/parts/Key.tsx";
 import { outcomeWord } from "../../hub/client/sheet-words.ts";
 import type { Desk } from "./desk.ts";
-import { Side, ToQueue } from "./RightColumn.tsx";
+import { Side, ToQueue } from "./Side.tsx";
 import type { Consequence } from "./ways-on.ts";
 import { say, told } from "./words.ts";
 

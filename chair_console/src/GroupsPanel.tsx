@@ -8,8 +8,8 @@ import type { GroupRoomShape, SummaryShape } from "../../hub/client/protocol.ts"
 import { summariesOf } from "../../hub/client/groups.ts";
 import type { Desk } from "./desk.ts";
 import { type Facts, nameOf } from "./facts.ts";
-import { Side } from "./RightColumn.tsx";
-import { type Line, say, told } from "./words.ts";
+import { Side } from "./Side.tsx";
+import { type Phrase, say, told } from "./words.ts";
 
 export function GroupsPanel({ desk }: { desk: Desk }): JSX.Element {
   const f = desk.facts.value;
@@ -27,7 +27,7 @@ export function GroupsPanel({ desk }: { desk: Desk }): JSX.Element {
   );
 }
 
-function standing(room: GroupRoomShape): Line {
+function standing(room: GroupRoomShape): Phrase {
   if (room.item !== undefined) return ["desk.group_now", { count: room.spoken, waiting: room.waiting }];
   if (room.summary !== undefined) return ["desk.group_sent", { count: room.spoken }];
   if (room.ended !== undefined) return ["desk.group_ended", { count: room.spoken }];

@@ -15,7 +15,7 @@ import { LobbyFact } from "./LobbyFact.tsx";
 import { type Facts, inGroup, nameOf, presidingOf, shortName, sittingOf } from "./facts.ts";
 import { unanswered } from "./notices.ts";
 import { recordingTrouble } from "./recording.ts";
-import { type Line, say, told } from "./words.ts";
+import { type Phrase, say, told } from "./words.ts";
 
 export function Header({ desk }: { desk: Desk }): JSX.Element {
   const f = desk.facts.value;
@@ -61,7 +61,7 @@ function dayAndPart(sitting: SittingShape): string {
 
 function Who({ desk, f, heardAt }: { desk: Desk; f: Facts; heardAt: number }): JSX.Element {
   const sitting = sittingOf(f);
-  const stage: Line = [`desk.stage.${sitting?.stage ?? "planned"}`];
+  const stage: Phrase = [`desk.stage.${sitting?.stage ?? "planned"}`];
   return (
     <div class="who">
       <span>

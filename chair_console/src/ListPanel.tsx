@@ -8,7 +8,7 @@ import type { Desk } from "./desk.ts";
 import { personOf } from "./facts.ts";
 import { LeadMark } from "./Lead.tsx";
 import { type Group, type List, type Row, leavers } from "./lists.ts";
-import { ToQueue } from "./RightColumn.tsx";
+import { ToQueue } from "./Side.tsx";
 import { say, told } from "./words.ts";
 
 export function ListPanel({ desk, list }: { desk: Desk; list: List }): JSX.Element {
@@ -50,12 +50,12 @@ function Part({ desk, group, first }: { desk: Desk; group: Group; first: boolean
         <h2>{told(group.title)} {group.note && <small>{told(group.note)}</small>}</h2>
         {first && desk.phase.value !== "planned" && <ToQueue desk={desk} />}
       </div>
-      <ol>{group.rows.map((row) => <Line key={row.correction?.id ?? row.person} desk={desk} row={row} />)}</ol>
+      <ol>{group.rows.map((row) => <Phrase key={row.correction?.id ?? row.person} desk={desk} row={row} />)}</ol>
     </>
   );
 }
 
-function Line({ desk, row }: { desk: Desk; row: Row }): JSX.Element {
+function Phrase({ desk, row }: { desk: Desk; row: Row }): JSX.Element {
   return (
     <PersonLine
       lead={<LeadMark lead={row.lead} />} name={row.name} facts={row.facts.map(told)}

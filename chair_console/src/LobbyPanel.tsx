@@ -11,7 +11,7 @@ import { type Afar, afarOf } from "./afar.ts";
 import type { Desk } from "./desk.ts";
 import { MOST_AT_ONCE, admitting, inLine, slotted } from "./lobby.ts";
 import { shortGroup } from "./lists.ts";
-import { Side } from "./RightColumn.tsx";
+import { Side } from "./Side.tsx";
 import { say, told } from "./words.ts";
 
 const MOST_FACES = 9;

@@ -8,7 +8,7 @@ import type { MicrophoneMode } from "../../hub/client/protocol.ts";
 import type { Desk } from "./desk.ts";
 import { nameOf } from "./facts.ts";
 import { shortGroup } from "./lists.ts";
-import { Side } from "./RightColumn.tsx";
+import { Side } from "./Side.tsx";
 import { say, told } from "./words.ts";
 
 const MODES: readonly MicrophoneMode[] = ["chair_approved", "automatic", "open"];

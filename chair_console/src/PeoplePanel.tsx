@@ -13,7 +13,7 @@ import { type Desk, EXPLAIN } from "./desk.ts";
 import { type Facts, groupOf, isHere, seatOf } from "./facts.ts";
 import { attends, shortGroup } from "./lists.ts";
 import { changePlace, endMandate } from "./person-acts.ts";
-import { Side } from "./RightColumn.tsx";
+import { Side } from "./Side.tsx";
 import { type Key as Word, say, told } from "./words.ts";
 
 type Filter = "all" | "away" | "not_spoken" | "guests";
@@ -58,7 +58,7 @@ export function PeoplePanel({ desk }: { desk: Desk }): JSX.Element {
         </div>
       </div>
       <ol class="rows">
-        {found.map((person) => <Line key={person.id} desk={desk} f={f} person={person} />)}
+        {found.map((person) => <Phrase key={person.id} desk={desk} f={f} person={person} />)}
       </ol>
       {found.length === 0 && <p class="empty">{say("desk.nobody_found")}</p>}
     </Side>
@@ -76,7 +76,7 @@ function pick(desk: Desk, person: PersonShape): void {
   desk.show("phase");
 }
 
-function Line({ desk, f, person }: { desk: Desk; f: Facts; person: PersonShape }): JSX.Element {
+function Phrase({ desk, f, person }: { desk: Desk; f: Facts; person: PersonShape }): JSX.Element {
   const here = isHere(f, person.id);
   return (
     <li class="ps">

@@ -12,11 +12,11 @@ import { attends } from "./lists.ts";
 import { changePlace, endMandate } from "./person-acts.ts";
 import { isQuestioning } from "./questioning.ts";
 import { spokenWords } from "./queue.ts";
-import { Side } from "./RightColumn.tsx";
-import { type Line, say, told } from "./words.ts";
+import { Side } from "./Side.tsx";
+import { type Phrase, say, told } from "./words.ts";
 
 interface Act {
-  readonly label: Line;
+  readonly label: Phrase;
   readonly icon: IconName;
   readonly command: Command;
   readonly done?: boolean;

@@ -7,7 +7,7 @@ import { handOver, takePresiding } from "./asking.ts";
 import type { Desk } from "./desk.ts";
 import { type Facts, isHere, nameOf, personOf, presidingOf } from "./facts.ts";
 import { attends } from "./lists.ts";
-import { Side } from "./RightColumn.tsx";
+import { Side } from "./Side.tsx";
 import { say, told } from "./words.ts";
 
 /** Whoever sits at the presidium's table; the hub knows who belongs to it and refuses others. */

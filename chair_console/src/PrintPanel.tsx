@@ -4,7 +4,7 @@ import type { JSX } from "preact";
 import { Key } from "../../hub/client/parts/Key.tsx";
 import type { Desk } from "./desk.ts";
 import { papers } from "./printing.ts";
-import { Side } from "./RightColumn.tsx";
+import { Side } from "./Side.tsx";
 import { offWhileStale } from "./why-not.ts";
 import { say } from "./words.ts";
 

@@ -9,7 +9,7 @@ import { day } from "../../hub/client/questioning.ts";
 import { withdrawPromise } from "./asking.ts";
 import type { Desk } from "./desk.ts";
 import { nameOf } from "./facts.ts";
-import { Side } from "./RightColumn.tsx";
+import { Side } from "./Side.tsx";
 import { say } from "./words.ts";
 
 export function PromisesPanel({ desk }: { desk: Desk }): JSX.Element {
@@ -18,14 +18,14 @@ export function PromisesPanel({ desk }: { desk: Desk }): JSX.Element {
   return (
     <Side desk={desk} title={say("desk.promises")} note={String(list.filter(({ withdrawn }) => withdrawn === undefined).length)}>
       <ol class="rows" tabIndex={0}>
-        {list.map((promise) => <Line key={promise.id} desk={desk} promise={promise} />)}
+        {list.map((promise) => <Phrase key={promise.id} desk={desk} promise={promise} />)}
         {list.length === 0 && <li class="empty">{say("desk.no_promises")}</li>}
       </ol>
     </Side>
   );
 }
 
-function Line({ desk, promise }: { desk: Desk; promise: PromiseShape }): JSX.Element {
+function Phrase({ desk, promise }: { desk: Desk; promise: PromiseShape }): JSX.Element {
   const f = desk.facts.value;
   const off = promise.withdrawn !== undefined;
   const acts: MenuAct[] = [

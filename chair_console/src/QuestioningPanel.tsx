@@ -12,7 +12,7 @@ import { type Facts, nameOf, queueOf } from "./facts.ts";
 import { shortGroup } from "./lists.ts";
 import { candidates, questionActs, registered, stageWords } from "./questioning.ts";
 import { type RowAct, rowActs } from "./queue.ts";
-import { Side } from "./RightColumn.tsx";
+import { Side } from "./Side.tsx";
 import { say, told } from "./words.ts";
 
 const menu = (desk: Desk, acts: readonly RowAct[]): MenuAct[] =>

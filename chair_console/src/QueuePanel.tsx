@@ -11,7 +11,7 @@ import { type Facts, nameOf, queueOf, sittingOf, waitingOf } from "./facts.ts";
 import { type RowAct, queueFacts, rowActs, skippedActs, spokenWords } from "./queue.ts";
 import { shortGroup } from "./lists.ts";
 import { changePlace } from "./person-acts.ts";
-import { Side } from "./RightColumn.tsx";
+import { Side } from "./Side.tsx";
 import { offBecause, offWhileStale } from "./why-not.ts";
 import { say, told } from "./words.ts";
 

@@ -1,8 +1,7 @@
 /** Who is next: the list the moment is about, or the panel that was chosen instead. */
 
-import type { ComponentChildren, JSX } from "preact";
+import type { JSX } from "preact";
 import { useRef } from "preact/hooks";
-import { Key } from "../../hub/client/parts/Key.tsx";
 import type { Desk, Panel } from "./desk.ts";
 import { AfarPanel } from "./AfarPanel.tsx";
 import { DevicesPanel } from "./DevicesPanel.tsx";
@@ -11,7 +10,6 @@ import { ElectionsPanel } from "./ElectionsPanel.tsx";
 import { FeedPanel } from "./FeedPanel.tsx";
 import { FollowsPanel } from "./FollowsPanel.tsx";
 import { GroupsPanel } from "./GroupsPanel.tsx";
-import { waitingOf } from "./facts.ts";
 import { listOf } from "./lists.ts";
 import { ListPanel } from "./ListPanel.tsx";
 import { MicrophonePanel } from "./MicrophonePanel.tsx";
@@ -33,7 +31,6 @@ import { VotesPanel } from "./VotesPanel.tsx";
 import { consequences } from "./ways-on.ts";
 import { WhyPanel } from "./WhyPanel.tsx";
 import { useWholeRows } from "./whole-rows.ts";
-import { say } from "./words.ts";
 
 const PANELS: Readonly<Record<Exclude<Panel, "phase">, (props: { desk: Desk }) => JSX.Element>> = {
   queue: QueuePanel, people: PeoplePanel, person: PersonPanel, speaking: SpeakingPanel, microphones: MicrophonePanel,
@@ -62,39 +59,4 @@ function Chosen({ desk }: { desk: Desk }): JSX.Element {
   const list = listOf(f, phase);
   if (list) return <ListPanel desk={desk} list={list} />;
   return isQuestioning(f) ? <QuestioningPanel desk={desk} /> : <QueuePanel desk={desk} />;
-}
-
-export interface SideProps {
-  desk: Desk;
-  title: string;
-  note?: string;
-  /** Keys in the heading. */
-  head?: ComponentChildren;
-  /** Keys below the list. */
-  foot?: ComponentChildren;
-  children: ComponentChildren;
-  class?: string;
-}
-
-/** A panel of the right column; whatever was chosen can be closed again. */
-export function Side({ desk, title, note, head, foot, children, class: name }: SideProps): JSX.Element {
-  const chosen = desk.panel.value !== "phase";
-  return (
-    <section class={`pn side ${name ?? ""}`.trimEnd()} aria-label={title}>
-      <div class="ph">
-        <h2>{title} {note && <small>{note}</small>}</h2>
-        <span class="hd">
-          {head}
-          {chosen && <Key look="bare" icon="close" label={say("desk.close_panel", { panel: title })} onPress={() => desk.back()} />}
-        </span>
-      </div>
-      {children}
-      {foot && <div class="foot">{foot}</div>}
-    </section>
-  );
-}
-
-/** Leads to the queue while something else stands in its place. */
-export function ToQueue({ desk }: { desk: Desk }): JSX.Element {
-  return <Key look="plain" onPress={() => desk.show("queue")}>{say("desk.queue_count", { count: waitingOf(desk.facts.value).length })}</Key>;
 }

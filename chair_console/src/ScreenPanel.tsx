@@ -7,7 +7,7 @@ import { LanguageSwitch, ThemeSwitch } from "../../hub/client/parts/Switches.tsx
 import { text } from "../../hub/client/catalogue.ts";
 import type { Signal } from "@preact/signals";
 import type { Desk } from "./desk.ts";
-import { Side } from "./RightColumn.tsx";
+import { Side } from "./Side.tsx";
 import { type Key as WordKey, say } from "./words.ts";
 
 const STROKES: readonly (readonly [stroke: string, word: WordKey])[] = [

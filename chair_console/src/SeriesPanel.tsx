@@ -8,7 +8,7 @@ import { amendmentsOf, listed, partsOf, seriesOf } from "../../hub/client/series
 import type { AmendmentShape, DraftShape, SeriesShape } from "../../hub/client/protocol.ts";
 import type { Desk } from "./desk.ts";
 import { type Facts, itemOf, nameOf, numberOf } from "./facts.ts";
-import { Side } from "./RightColumn.tsx";
+import { Side } from "./Side.tsx";
 import { type Question, dropSeries, mayVote, ofAmendment, ofPart, ofWhole, prepares, proposer, unfinished, withdraw } from "./series.ts";
 import { say, told } from "./words.ts";
 

@@ -7,10 +7,10 @@ import { Key } from "../../hub/client/parts/Key.tsx";
 import type { SpokenShape } from "../../hub/client/protocol.ts";
 import type { Desk } from "./desk.ts";
 import { type Facts, nameOf } from "./facts.ts";
-import { Side } from "./RightColumn.tsx";
+import { Side } from "./Side.tsx";
 import { say } from "./words.ts";
 
-interface Line {
+interface SpeakerRow {
   readonly id: string;
   readonly name: string;
   readonly used: number;
@@ -18,7 +18,7 @@ interface Line {
 }
 
 /** Longest first; groups that were not heard yet at the end. */
-function lines(f: Facts, by: "people" | "groups"): readonly Line[] {
+function lines(f: Facts, by: "people" | "groups"): readonly SpeakerRow[] {
   const spoken: Readonly<Record<string, SpokenShape>> = (by === "people" ? f.desk?.speaking : f.desk?.groups_speaking) ?? {};
   const ids = by === "groups" ? Object.keys(f.people?.groups ?? {}) : Object.keys(spoken);
   return ids

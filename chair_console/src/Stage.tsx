@@ -9,7 +9,7 @@ import { type Phase, isVoting } from "./phase.ts";
 import { Quiet } from "./Quiet.tsx";
 import { Speaking } from "./Speaking.tsx";
 import { Voting } from "./Voting.tsx";
-import { type Line, type Words, say, told } from "./words.ts";
+import { type Phrase, type Words, say, told } from "./words.ts";
 
 /** Letters of a title that leave room for the seats, and that fit the stage at full size. */
 const FITS = { seats: 150, stage: 330 } as const;
@@ -43,7 +43,7 @@ export function Stage({ desk }: { desk: Desk }): JSX.Element {
 function ItemHead({ f, whole }: { f: Facts; whole: boolean }): JSX.Element {
   const item = itemOf(f, f.agenda?.under_way);
   if (item === undefined) return <Head kind={["desk.no_item_under_way"]} title={f.session?.name ?? ""} />;
-  const kind: Line = [`desk.item.${item.kind}`];
+  const kind: Phrase = [`desk.item.${item.kind}`];
   return <Head number={numberOf(f.agenda, item.id)} kind={kind} title={item.title} folded={!whole} whole={whole} />;
 }
 

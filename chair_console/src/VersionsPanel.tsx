@@ -10,7 +10,7 @@ import { pendingProposals, versionsOf } from "../../hub/client/versions.ts";
 import { adopting, changing, isVoted, withdrawChange } from "./agenda-vote.ts";
 import type { Desk } from "./desk.ts";
 import { type Facts, nameOf } from "./facts.ts";
-import { Side } from "./RightColumn.tsx";
+import { Side } from "./Side.tsx";
 import { mayVote, prepares } from "./series.ts";
 import { say } from "./words.ts";
 

@@ -5,7 +5,7 @@ import { useEffect, useRef } from "preact/hooks";
 import { WhyText } from "../../hub/client/parts/Why.tsx";
 import { ruleText } from "../../hub/client/why.ts";
 import type { Desk } from "./desk.ts";
-import { Side } from "./RightColumn.tsx";
+import { Side } from "./Side.tsx";
 import { say } from "./words.ts";
 
 export function WhyPanel({ desk }: { desk: Desk }): JSX.Element {

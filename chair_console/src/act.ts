@@ -7,7 +7,7 @@ import type { Why } from "../../hub/client/why.ts";
 import { type Doing, closeSitting } from "./asking.ts";
 import { budget } from "./delay.ts";
 import { type Facts, inGroup, isLastSitting, itemOf, itemsLeft, nextToSpeak, numberOf, sittingOf } from "./facts.ts";
-import type { Line, Words } from "./words.ts";
+import type { Phrase, Words } from "./words.ts";
 
 export interface NextAct {
   readonly mode: GoldMode;
@@ -18,7 +18,7 @@ export interface NextAct {
   readonly icon?: IconName;
   readonly number?: number;
   /** Beside the key: why now, or why not yet. */
-  readonly small: Line;
+  readonly small: Phrase;
   readonly bold: Words;
   readonly does?: Doing;
   /** The refusal it would meet while it is locked; its rule answers "why not?". */
@@ -27,8 +27,8 @@ export interface NextAct {
   readonly others?: boolean;
 }
 
-export const DUE: Line = ["desk.next_act"];
-export const NOT_DUE: Line = ["desk.nothing_due"];
+export const DUE: Phrase = ["desk.next_act"];
+export const NOT_DUE: Phrase = ["desk.nothing_due"];
 /** An act named so is a suggestion that the desk can pass over. */
 export const STEP = "step:";
 
@@ -36,12 +36,12 @@ export const STEP = "step:";
 const returnTo = (f: Facts, item: string): string => `${STEP}return:${item}:${f.agenda?.under_way ?? ""}`;
 
 /** To the next item, back to one that lacks its vote, or to the end of the sitting when nothing is left. */
-export function onwards(f: Facts, bold: Line, ready = true): NextAct | undefined {
+export function onwards(f: Facts, bold: Phrase, ready = true): NextAct | undefined {
   const ahead = [f.agenda?.next, ...f.desk?.ahead?.items ?? []];
   const next = itemOf(f, ahead.find((id) => id !== undefined && !f.passedOver?.has(returnTo(f, id))));
   const owed = f.desk?.ahead?.owed === true;
   const shared = ready && !owed ? { mode: "now" as const, small: DUE } : { mode: "allowed" as const, small: NOT_DUE };
-  const why: Line = owed ? ["desk.still_unvoted"] : bold;
+  const why: Phrase = owed ? ["desk.still_unvoted"] : bold;
   if (next === undefined) return closing(f, shared, owed || !ready ? why : undefined);
   const number = numberOf(f.agenda, next.id);
   const back = next.unvoted ?? (number ?? 0) < (numberOf(f.agenda, f.agenda?.under_way) ?? 0);
@@ -73,7 +73,7 @@ export function starts(f: Facts, item: string): Doing {
   return { command: { do: "StartItem", item, ...(waits ? { leave_waiting: true } : {}) } };
 }
 
-function closing(f: Facts, shared: Pick<NextAct, "mode" | "small">, why: Line | undefined): NextAct | undefined {
+function closing(f: Facts, shared: Pick<NextAct, "mode" | "small">, why: Phrase | undefined): NextAct | undefined {
   const sitting = inGroup(f) ? undefined : sittingOf(f);
   const count = itemsLeft(f);
   return sitting && {

@@ -5,13 +5,13 @@ import type { Command, CommandName, DraftShape, ItemShape, PromiseShape, SeriesS
 import type { ElectionForm } from "./election-acts.ts";
 import { type Facts, isAdopted, itemsLeft, nameOf, numberOf } from "./facts.ts";
 import type { Question } from "./series.ts";
-import { type Line, type Words, say } from "./words.ts";
+import { type Phrase, type Words, say } from "./words.ts";
 
 export interface Asking {
   readonly title: Words;
-  readonly consequence: Line;
+  readonly consequence: Phrase;
   readonly reason?: "wanted" | "required";
-  readonly danger: Line;
+  readonly danger: Phrase;
   readonly run: (reason: string) => Command;
 }
 
@@ -100,7 +100,7 @@ export function decidePrivacy(sitting: SittingShape): Doing {
 }
 
 /** What is put away has not begun, what is declared has a result. */
-export function annulWord(vote: VotePart): Line {
+export function annulWord(vote: VotePart): Phrase {
   if (vote.stage === "prepared") return ["desk.put_away"];
   return [vote.stage === "declared" ? "desk.annul" : "desk.annul_vote"];
 }

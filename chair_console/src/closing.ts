@@ -9,13 +9,13 @@ import { type Facts, isLastSitting, itemOf, nextToSpeak, numberOf, plannedHour }
 import { nextAct } from "./next-act.ts";
 import { phaseOf } from "./phase.ts";
 import { consequences } from "./ways-on.ts";
-import { type Line, say } from "./words.ts";
+import { type Phrase, say } from "./words.ts";
 
 export interface Matter {
   readonly number: number | undefined;
   readonly title: string;
-  readonly state: Line;
-  readonly key: Line;
+  readonly state: Phrase;
+  readonly key: Phrase;
   /** Without it the key leads back to the desk, where the matter stands already. */
   readonly does?: Doing | undefined;
   /** The hub ends no sitting before this is dealt with. */
@@ -46,7 +46,7 @@ function ofVote(f: Facts, vote: VotePart): Matter | undefined {
   if (vote.stage === "declared" || vote.stage === "annulled") return undefined;
   const matter = { number: numberOf(f.agenda, vote.item), title: vote.title, key: ["desk.left.go"] as const };
   if (vote.stage === "prepared") return { ...matter, state: ["desk.left.prepared"] };
-  const state: Line = vote.closed_at === undefined ? ["words.outcome_under_way"] : ["desk.left.undeclared", { time: moment(vote.closed_at / 1000) }];
+  const state: Phrase = vote.closed_at === undefined ? ["words.outcome_under_way"] : ["desk.left.undeclared", { time: moment(vote.closed_at / 1000) }];
   const does = nextAct(f)?.does;
   const declares = does !== undefined && "command" in does && does.command.do === "DeclareResult";
   return { ...matter, state, blocks: true, ...(declares ? { key: ["desk.left.declare"], does } : {}) };

@@ -3,7 +3,7 @@
 import { oclock } from "../../hub/client/format.ts";
 import type { AgendaPart, SittingShape } from "../../hub/client/protocol.ts";
 import { MINUTE, plannedAt } from "./facts.ts";
-import type { Line } from "./words.ts";
+import type { Phrase } from "./words.ts";
 
 function ran(agenda: AgendaPart, now: number): number {
   return agenda.run_used + (agenda.run_since === undefined ? 0 : Math.max(0, now - agenda.run_since));
@@ -37,7 +37,7 @@ export function forecast(agenda: AgendaPart, sitting: SittingShape, now: number)
 }
 
 /** "Chậm 18 phút", "Sớm 4 phút", "Đúng giờ": in whole minutes, never early by rounding. */
-export function delayWords(us: number): { readonly late: boolean; readonly words: Line } {
+export function delayWords(us: number): { readonly late: boolean; readonly words: Phrase } {
   const minutes = Math.floor(Math.abs(us) / MINUTE);
   if (minutes === 0) return { late: false, words: ["desk.on_time"] };
   if (minutes >= 120) {

@@ -8,7 +8,7 @@ import { type Doing, annul } from "./asking.ts";
 import { board } from "./committee.ts";
 import { type Facts, itemOf } from "./facts.ts";
 import { prepares } from "./series.ts";
-import { type Line, say } from "./words.ts";
+import { type Phrase, say } from "./words.ts";
 
 /** One step on one matter: passed over once, it is not offered again there. */
 export function stepName(step: StepShape): string {
@@ -59,7 +59,7 @@ function said({ kind, vote }: StepShape): Said {
 }
 
 /** Minutes, a list of names or a procedure are no draft. */
-function label(f: Facts, step: StepShape): Line {
+function label(f: Facts, step: StepShape): Phrase {
   const item = itemOf(f, step.item);
   const draft = item?.kind === "draft_resolution" || /nghi quyet|du thao/u.test(fold(item?.title ?? ""));
   if (step.kind === "vote" && step.item === f.desk?.ahead?.minutes) return ["desk.step.minutes"];
@@ -67,7 +67,7 @@ function label(f: Facts, step: StepShape): Line {
 }
 
 /** Without groups of issues there are no rounds, answers or promises: the chair should know before it begins. */
-function why(f: Facts, step: StepShape): Line {
+function why(f: Facts, step: StepShape): Phrase {
   const unprepared = step.kind === "discuss" && itemOf(f, step.item)?.kind === "questioning" && f.questioning?.respondent === undefined;
   return [unprepared ? "desk.no_respondent" : `desk.step_why.${said(step)}`];
 }

@@ -7,7 +7,7 @@ import { type NextAct, DUE, NOT_DUE } from "./act.ts";
 import type { Doing } from "./asking.ts";
 import { type Facts, nameOf } from "./facts.ts";
 import { type Speaker, isFault, minderOf, placeOf, speakerAfar, verdictWords, wallTrouble } from "./hearing.ts";
-import { type Line, type Words, say } from "./words.ts";
+import { type Phrase, type Words, say } from "./words.ts";
 
 /** How long somebody who is called has to open their microphone. */
 const CALL_SECONDS = 15;
@@ -15,8 +15,8 @@ const CALL_SECONDS = 15;
 type Act = Omit<NextAct, "small" | "bold">;
 
 export interface Cure {
-  readonly what: Line;
-  readonly how: Line;
+  readonly what: Phrase;
+  readonly how: Phrase;
   readonly key?: { readonly act: string; readonly label: Words; readonly icon?: IconName; readonly does?: Doing };
 }
 

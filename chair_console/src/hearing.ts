@@ -4,7 +4,7 @@ import { hour, moment } from "../../hub/client/format.ts";
 import type { IconName } from "../../hub/client/parts/Icon.tsx";
 import type { VoiceShape } from "../../hub/client/protocol.ts";
 import { type Facts, SECOND, nameOf, personOf } from "./facts.ts";
-import type { Line } from "./words.ts";
+import type { Phrase } from "./words.ts";
 
 export interface Speaker extends VoiceShape {
   readonly party: string;
@@ -15,8 +15,8 @@ export interface Speaker extends VoiceShape {
 
 export interface ChainLink {
   readonly icon: IconName;
-  readonly name: Line;
-  readonly state: Line;
+  readonly name: Phrase;
+  readonly state: Phrase;
   readonly broken: boolean;
 }
 
@@ -38,7 +38,7 @@ export function isFault(speaker: Speaker | undefined): boolean {
   return speaker?.state === "microphone" || speaker?.state === "line" || speaker?.state === "loudspeaker";
 }
 
-export function verdictWords(speaker: Speaker): Line {
+export function verdictWords(speaker: Speaker): Phrase {
   const { state, seconds, since } = speaker;
   if (state === "microphone" || state === "line" || state === "loudspeaker") return ["desk.voice.unheard"];
   return [`desk.voice.${state}`, { seconds, time: hour(since / 1000) }];
@@ -48,9 +48,9 @@ export function verdictWords(speaker: Speaker): Line {
 export function chain(f: Facts, { state, since, party, room }: Speaker): readonly ChainLink[] {
   const time = moment(since / 1000);
   const loudspeaker = f.audibility?.loudspeaker ?? "unknown";
-  const microphone: Line = state === "microphone" ? ["desk.chain.silent", { time }] : [state === "line" ? "desk.chain.unknown" : "desk.chain.open"];
+  const microphone: Phrase = state === "microphone" ? ["desk.chain.silent", { time }] : [state === "line" ? "desk.chain.unknown" : "desk.chain.open"];
   const carries = f.link?.connected.includes(party) === true && !f.link.frozen?.includes(party);
-  const lost: Line = f.link?.waiting?.includes(party) ? ["desk.chain.at_door"] : ["desk.chain.lost", { time }];
+  const lost: Phrase = f.link?.waiting?.includes(party) ? ["desk.chain.at_door"] : ["desk.chain.lost", { time }];
   return [
     { icon: state === "microphone" ? "mute" : "microphone", name: [room ? "desk.chain.room_microphone" : "desk.chain.microphone"], state: microphone, broken: state === "microphone" },
     { icon: state === "line" ? "lost" : "link", name: ["desk.chain.line"], state: state === "line" ? lost : [carries ? "desk.chain.connected" : "desk.chain.unknown"], broken: state === "line" },
@@ -59,7 +59,7 @@ export function chain(f: Facts, { state, since, party, room }: Speaker): readonl
 }
 
 /** What is wrong with the wall while it matters, and its cure. */
-export function wallTrouble({ audibility }: Facts): readonly [what: Line, cure: Line] | undefined {
+export function wallTrouble({ audibility }: Facts): readonly [what: Phrase, cure: Phrase] | undefined {
   if (!audibility?.needed) return undefined;
   const { loudspeaker, frozen = [] } = audibility;
   if (loudspeaker !== "plays") return [[loudspeaker === "unknown" ? "words.wall_unproven" : "words.wall_silent"], [`words.wall_cure_${loudspeaker}`]];

@@ -7,11 +7,11 @@ import { proposeStanding, takesVote } from "./agenda-vote.ts";
 import { type Doing, dropItem, mayDo, reopenItem } from "./asking.ts";
 import { type Facts, sittingOf } from "./facts.ts";
 import { step } from "./programme.ts";
-import type { Line } from "./words.ts";
+import type { Phrase } from "./words.ts";
 
 export interface ItemAct {
   readonly id: string;
-  readonly label: Line;
+  readonly label: Phrase;
   readonly icon: IconName;
   readonly danger?: boolean;
   readonly does: Doing;

@@ -8,7 +8,7 @@ import { isShutOut } from "../../hub/client/shut-out.ts";
 import { type Facts, SECOND, delegatesOf, groupOf, isHere, nameOf, personOf, seatOf } from "./facts.ts";
 import { countsInBreak } from "./middle.ts";
 import type { Phase } from "./phase.ts";
-import type { Line, Words } from "./words.ts";
+import type { Phrase, Words } from "./words.ts";
 
 export type Lead = { readonly icon: IconName; readonly loss?: boolean } | { readonly mark: Choice } | { readonly seat: "absent" | "unpressed" | "silent" };
 
@@ -23,15 +23,15 @@ export interface Row {
 }
 
 export interface Group {
-  readonly title: Line;
-  readonly note?: Line;
+  readonly title: Phrase;
+  readonly note?: Phrase;
   readonly rows: readonly Row[];
 }
 
 export interface List {
   readonly groups: readonly Group[];
   /** Stands below the list. */
-  readonly foot?: Line;
+  readonly foot?: Phrase;
 }
 
 /** "Tổ 4" where the group has a number, else its own name. */
@@ -50,7 +50,7 @@ function place(f: Facts, person: string): Words {
   return seat ? ["desk.seat", { seat }] : shortGroup(f, person);
 }
 
-function lostWords(f: Facts, person: string): Line | undefined {
+function lostWords(f: Facts, person: string): Phrase | undefined {
   const since = f.lost[person];
   return since === undefined ? undefined : ["desk.lost_for", { seconds: Math.max(0, Math.round((f.now - since) / SECOND)) }];
 }
@@ -68,12 +68,12 @@ function absent(f: Facts): Group {
 }
 
 /** How somebody attends, in words. */
-export function attends(f: Facts, person: string): Line {
+export function attends(f: Facts, person: string): Phrase {
   if (isShutOut(f.attendance, person)) return ["desk.shut_out"];
   return [`desk.attends.${f.attendance?.people[person]?.kind ?? "unknown"}`];
 }
 
-function waitingFor(f: Facts, people: readonly string[], title: Line, still: Line): Group {
+function waitingFor(f: Facts, people: readonly string[], title: Phrase, still: Phrase): Group {
   const list = rows(f, people, (person) => {
     const lost = lostWords(f, person);
     return {
@@ -157,8 +157,8 @@ function open(f: Facts): List {
   const not = vote.roll.filter((person) => voted[person] === undefined);
   const running = vote.stage === "open";
   const still = vote.interrupted_at === undefined ? "desk.ballot_open" : "desk.ballot_halted";
-  const foot: Line = vote.form === "secret" ? ["desk.secret_note"] : [running ? "desk.named_note" : "words.revealed_after"];
-  const title: Line = running ? ["desk.not_pressed"] : ["words.silent"];
+  const foot: Phrase = vote.form === "secret" ? ["desk.secret_note"] : [running ? "desk.named_note" : "words.revealed_after"];
+  const title: Phrase = running ? ["desk.not_pressed"] : ["words.silent"];
   return { groups: [...corrections(f), waitingFor(f, not, title, [running ? still : "desk.ballot_closed"])], foot };
 }
 

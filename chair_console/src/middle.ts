@@ -7,7 +7,7 @@ import { counterAt } from "./counter.ts";
 import { wantsFigures } from "./counting.ts";
 import type { Shown } from "./facts.ts";
 import { type Phase, isVoting } from "./phase.ts";
-import type { Line } from "./words.ts";
+import type { Phrase } from "./words.ts";
 
 /** Paper is counted during a break too. */
 export function countsInBreak(f: Shown, phase: Phase): boolean {
@@ -26,7 +26,7 @@ export function fillsMiddle(f: Shown, phase: Phase): boolean {
 }
 
 /** Of a vote that is closed and not declared; the wall may have been fixed on something else. */
-export function whoSees(f: Shown, vote: VotePart): Line {
+export function whoSees(f: Shown, vote: VotePart): Phrase {
   if (hallsVote(vote).tally === undefined) return ["desk.only_desk_sees"];
   if (f.wall?.hidden) return ["desk.delegates_see"];
   return [f.scene?.vote?.id === vote.id ? "desk.wall_shows_figures" : "desk.figures_not_hidden"];

@@ -12,7 +12,7 @@ import { discreet } from "./privacy.ts";
 import { isQuestioning, questioningAct } from "./questioning.ts";
 import { votingAct } from "./voting-act.ts";
 import { lawAsks } from "./ways-on.ts";
-import type { Line } from "./words.ts";
+import type { Phrase } from "./words.ts";
 
 /** The door may be opened for a sitting this long before its time. */
 const EARLY = 30 * MINUTE;
@@ -64,7 +64,7 @@ function opening(f: Facts): NextAct | undefined {
   if (sitting === undefined) return undefined;
   const missing = Math.max(0, (f.attendance?.needed ?? 0) - (f.attendance?.present ?? 0));
   const late = notToday(f, sitting) ?? tooEarly(f, sitting);
-  const why: Line = missing > 0 ? ["desk.quorum_missing", { missing }] : ["desk.quorum_there"];
+  const why: Phrase = missing > 0 ? ["desk.quorum_missing", { missing }] : ["desk.quorum_there"];
   return {
     mode: missing > 0 || late ? "allowed" : "now",
     act: `open_sitting:${sitting.id}`, icon: "call",
@@ -75,13 +75,13 @@ function opening(f: Facts): NextAct | undefined {
 }
 
 /** Another day's sitting can be opened, but not in passing: perhaps it is the clock that has the wrong day. */
-function notToday(f: Facts, sitting: SittingShape): Line | undefined {
+function notToday(f: Facts, sitting: SittingShape): Phrase | undefined {
   const day = sitting.starts.slice(0, 10).split("-").reverse().join("/");
   const today = date(f.now / 1000);
   return day === today ? undefined : ["desk.planned_day", { day, today }];
 }
 
-function tooEarly(f: Facts, sitting: SittingShape): Line | undefined {
+function tooEarly(f: Facts, sitting: SittingShape): Phrase | undefined {
   const starts = plannedAt(sitting.starts);
   if (starts === undefined || oclock(f.now / 1000) * 1000 >= starts - EARLY) return undefined;
   return ["desk.planned_for", { time: plannedHour(sitting.starts) ?? "" }];
@@ -143,7 +143,7 @@ function afterVote(f: Facts): NextAct | undefined {
   return guided(f) ?? onwards(f, lawAsks(vote) ?? [sittingOf(f)?.closed ? "desk.declared_in_private" : "desk.declared"]);
 }
 
-function inviting(f: Facts, reason: Line, bold: Line): NextAct | undefined {
+function inviting(f: Facts, reason: Phrase, bold: Phrase): NextAct | undefined {
   const first = nextToSpeak(f);
   return first && {
     mode: "now", act: `floor:${first.id}`, number: 1, label: nameOf(f, first.person), reason, small: DUE, bold,

@@ -9,12 +9,12 @@ import { type Facts, inGroup, sittingOf } from "./facts.ts";
 import { type Phase, isVoting } from "./phase.ts";
 import { mayPrint } from "./printing.ts";
 import { type Offer, breakSlot, endSlot, notSitting } from "./slots.ts";
-import { type Key, type Line, say, told } from "./words.ts";
+import { type Key, type Phrase, say, told } from "./words.ts";
 
 export type Way = Doing | { readonly panel: Panel; readonly errand?: Errand } | { readonly wide: true };
 type IdOf<K> = K extends `desk.also.${infer Id}` ? Id : never;
 type Id = IdOf<Key>;
-export type OtherAct = Offer<Way> & { readonly id: Id; readonly label: Line; readonly icon: IconName; readonly danger?: boolean };
+export type OtherAct = Offer<Way> & { readonly id: Id; readonly label: Phrase; readonly icon: IconName; readonly danger?: boolean };
 
 export interface ActGroup {
   readonly title: Key;

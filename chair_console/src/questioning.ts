@@ -7,7 +7,7 @@ import { type NextAct, DUE } from "./act.ts";
 import { type Doing, mayDo } from "./asking.ts";
 import { type Facts, isAway, nameOf, nextToSpeak, queueOf } from "./facts.ts";
 import type { RowAct } from "./queue.ts";
-import type { Line, Words } from "./words.ts";
+import type { Phrase, Words } from "./words.ts";
 
 /** The item under way questions somebody. */
 export function isQuestioning(f: Facts): boolean {
@@ -35,14 +35,14 @@ export function usualRound(f: Facts): readonly string[] {
   return candidates(f).slice(0, f.questioning?.most ?? 0).map(({ id }) => id);
 }
 
-export function stageWords(question: QuestionShape): Line {
+export function stageWords(question: QuestionShape): Phrase {
   const due = question.due === undefined ? "" : day(question.due);
   return [`words.question_stage.${question.stage}`, { due }];
 }
 
 /** What can be done with a question of the round or of the list, as far as this desk may. */
 export function questionActs(f: Facts, question: QuestionShape): readonly RowAct[] {
-  const act = (id: string, label: Line, icon: IconName, does: Doing): RowAct => ({ id, label, icon, does });
+  const act = (id: string, label: Phrase, icon: IconName, does: Doing): RowAct => ({ id, label, icon, does });
   const { stage } = question;
   const answerable = stage === "asked" || stage === "asking" || stage === "answered" || stage === "follow_up" || stage === "answering";
   const acts: RowAct[] = [];
@@ -79,7 +79,7 @@ export function questioningAct(f: Facts): NextAct | undefined {
   return calling(f, asker) ?? answering(f, nextToAnswer(part, asking)) ?? urgent(f) ?? anotherRound(f);
 }
 
-const thanks = (f: Facts, silent: Line, speaking: Line): Line => (f.floor?.speech ? speaking : silent);
+const thanks = (f: Facts, silent: Phrase, speaking: Phrase): Phrase => (f.floor?.speech ? speaking : silent);
 const finished = (f: Facts, quiet: Words): Words => (f.floor?.speech === undefined ? quiet : [f.floor.speech.kind === "answer" ? "desk.when_answered" : "words.when_finished"]);
 
 function calling(f: Facts, question: QuestionShape | undefined): NextAct | undefined {

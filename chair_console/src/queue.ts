@@ -7,9 +7,9 @@ import { type Doing, mayDo, reject } from "./asking.ts";
 import { type Facts, MINUTE, waitingOf } from "./facts.ts";
 import { isReady } from "./hearing.ts";
 import { shortGroup } from "./lists.ts";
-import type { Line, Words } from "./words.ts";
+import type { Phrase, Words } from "./words.ts";
 
-export function spokenWords(spoken: SpokenShape | undefined): Line {
+export function spokenWords(spoken: SpokenShape | undefined): Phrase {
   if (spoken === undefined || spoken.turns === 0) return ["desk.not_spoken"];
   return ["desk.spoken", { turns: spoken.turns, time: span(spoken.used / 1000) }];
 }
@@ -26,7 +26,7 @@ export function queueFacts(f: Facts, request: QueueShape): readonly Words[] {
 
 export interface RowAct {
   readonly id: string;
-  readonly label: Line;
+  readonly label: Phrase;
   readonly icon: IconName;
   readonly danger?: boolean;
   readonly does: Doing;
@@ -38,7 +38,7 @@ function moves(queue: readonly QueueShape[], request: QueueShape): RowAct[] {
     const id = queue[place]?.id;
     return id === undefined ? {} : { before: id };
   };
-  const move = (id: string, label: Line, icon: IconName, to: object): RowAct =>
+  const move = (id: string, label: Phrase, icon: IconName, to: object): RowAct =>
     ({ id, label, icon, does: { command: { do: "MoveRequest", request: request.id, ...to } } });
   return [
     ...(at > 1 ? [move("first", ["desk.move_first"], "call", before(0))] : []),

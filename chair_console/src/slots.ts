@@ -3,10 +3,10 @@
 import type { CommandName } from "../../hub/client/protocol.ts";
 import { type Doing, closeSession, closeSitting } from "./asking.ts";
 import { type Facts, MINUTE, inGroup, isLastSitting, sittingOf } from "./facts.ts";
-import type { Line } from "./words.ts";
+import type { Phrase } from "./words.ts";
 
-export type Offer<D = Doing> = { readonly does: D } | { readonly off: Line };
-export type Slot = Offer & { readonly label: Line };
+export type Offer<D = Doing> = { readonly does: D } | { readonly off: Phrase };
+export type Slot = Offer & { readonly label: Phrase };
 
 export const USUAL_BREAK = 15;
 const LONGER = 5;
@@ -16,13 +16,13 @@ export function resumesAt(now: number, minutes: number): number {
   return Math.ceil((now + minutes * MINUTE) / MINUTE) * MINUTE;
 }
 
-function barred(f: Facts, command: CommandName): Line | undefined {
+function barred(f: Facts, command: CommandName): Phrase | undefined {
   if (!f.fresh) return ["desk.nothing_is_sent"];
   if (inGroup(f)) return ["desk.off.group"];
   return f.may(command) ? undefined : ["desk.chair_does"];
 }
 
-export function notSitting(f: Facts): Line {
+export function notSitting(f: Facts): Phrase {
   if (f.session?.stage === "closed") return ["desk.session_closed"];
   return [sittingOf(f)?.stage === "planned" ? "desk.not_opened" : "desk.all_sittings_over"];
 }
@@ -30,7 +30,7 @@ export function notSitting(f: Facts): Line {
 /** Only ever opens a question. */
 export function endSlot(f: Facts): Slot {
   const sitting = sittingOf(f);
-  const label: Line = [isLastSitting(f) ? "desk.close_session" : "desk.close_sitting"];
+  const label: Phrase = [isLastSitting(f) ? "desk.close_session" : "desk.close_sitting"];
   const off = barred(f, "CloseSitting");
   if (off) return { label, off };
   if (sitting === undefined || sitting.stage === "planned" || f.session?.stage === "closed") return { label, off: notSitting(f) };
@@ -42,7 +42,7 @@ export function endSlot(f: Facts): Slot {
 export function breakSlot(f: Facts): Slot {
   const sitting = sittingOf(f);
   const resting = sitting?.stage === "suspended";
-  const label: Line = resting ? ["desk.break_longer", { minutes: LONGER }] : ["desk.suspend"];
+  const label: Phrase = resting ? ["desk.break_longer", { minutes: LONGER }] : ["desk.suspend"];
   const off = barred(f, resting ? "ChangeResumption" : "SuspendSitting");
   if (off) return { label, off };
   if (resting) {

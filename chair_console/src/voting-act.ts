@@ -11,7 +11,7 @@ import { awaited, untyped } from "./counting.ts";
 import { type Facts, SECOND, nameOf } from "./facts.ts";
 import { whoSees } from "./middle.ts";
 import type { Phase } from "./phase.ts";
-import type { Line } from "./words.ts";
+import type { Phrase } from "./words.ts";
 
 export function votingAct(f: Facts, phase: Phase): NextAct | undefined {
   const { vote } = f;
@@ -32,7 +32,7 @@ export function byPeople(vote: VotePart): boolean {
   return vote.form === "hands" || vote.form === "paper";
 }
 
-function waiting(act: string, label: Line, bold: Line, reason: RefusalReason): NextAct {
+function waiting(act: string, label: Phrase, bold: Phrase, reason: RefusalReason): NextAct {
   return { mode: "locked", act, label, small: NOT_DUE, bold, why: { reason } };
 }
 
@@ -41,17 +41,17 @@ function opening(f: Facts, vote: VotePart): NextAct {
   const missing = vote.quorum - vote.present;
   const blocked = missing > 0 && f.desk?.preparing.quorum !== false;
   const does: Doing = { command: { do: "OpenVote", vote: vote.id } };
-  const label: Line = ["words.open_vote"];
+  const label: Phrase = ["words.open_vote"];
   if (blocked) {
     const why: Why = { reason: "no_quorum", values: { present: vote.present, total: vote.total, needed: vote.quorum } };
     return { mode: "locked", act: `open:${vote.id}:short`, label, reason: ["desk.missing", { missing }], small: NOT_DUE, bold: ["desk.no_quorum"], why };
   }
-  const reason: Line = byPeople(vote)
+  const reason: Phrase = byPeople(vote)
     ? ["desk.roll", { count: vote.present }]
     : ["desk.roll_seconds", { count: vote.present, seconds: vote.seconds }];
   const about = aboutOf(f.proceedings, vote.about);
-  const quorum: Line = missing > 0 ? ["desk.quorum_missing", { missing }] : ["desk.quorum_can_open"];
-  const bold: Line = about?.is === "consent" ? ["desk.drafts_read_first", { count: about.drafts.length }] : quorum;
+  const quorum: Phrase = missing > 0 ? ["desk.quorum_missing", { missing }] : ["desk.quorum_can_open"];
+  const bold: Phrase = about?.is === "consent" ? ["desk.drafts_read_first", { count: about.drafts.length }] : quorum;
   return { mode: "now", act: `open:${vote.id}`, label, reason, icon: "people", small: DUE, bold, does };
 }
 
@@ -68,7 +68,7 @@ function closing(f: Facts, vote: VotePart): NextAct {
   };
 }
 
-const NOT_DECLARABLE: Line = ["desk.not_declarable"];
+const NOT_DECLARABLE: Phrase = ["desk.not_declarable"];
 
 /** Without its quorum nothing is declared; with it back the vote goes on at the chair's word. */
 function halted(f: Facts, vote: VotePart, { missing, seconds, remedy }: HaltShape): NextAct {
@@ -149,7 +149,7 @@ function declaring(f: Facts, vote: VotePart): NextAct {
   }
   const tally = vote.tally;
   if (vote.sheet) return { mode: "now", act: `declare:${vote.id}`, icon: "call", label: ["words.declare"], small: DUE, bold: ["desk.only_desk_sees"], does };
-  const counts: Line = tally
+  const counts: Phrase = tally
     ? ["desk.for_needed", { count: tally.in_favour, needed: vote.needed, base: vote.base }]
     : ["desk.closed"];
   return { mode: "now", act: `declare:${vote.id}`, icon: "call", label: ["words.declare"], reason: counts, small: DUE, bold: whoSees(f, vote), does };

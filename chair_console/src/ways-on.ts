@@ -4,10 +4,10 @@ import type { VotePart } from "../../hub/client/protocol.ts";
 import type { Doing } from "./asking.ts";
 import { type Facts, itemOf } from "./facts.ts";
 import { stepName, stepsOf } from "./guidance.ts";
-import type { Line } from "./words.ts";
+import type { Phrase } from "./words.ts";
 
 export interface Way {
-  readonly label: Line;
+  readonly label: Phrase;
   readonly does?: Doing;
   /** Steps that the gold key offers no more once this way is taken. */
   readonly passes?: readonly string[];
@@ -16,7 +16,7 @@ export interface Way {
 export interface Consequence {
   readonly name: string;
   readonly outcome: string;
-  readonly label: Line;
+  readonly label: Phrase;
   readonly does: Doing;
 }
 
@@ -32,7 +32,7 @@ export function consequences(vote: Pick<VotePart, "sheet" | "sheet_result" | "it
   });
 }
 
-export function lawAsks(vote: VotePart): Line | undefined {
+export function lawAsks(vote: VotePart): Phrase | undefined {
   const count = consequences(vote).length;
   return count === 0 ? undefined : ["desk.follows_count", { count }];
 }

@@ -17,9 +17,9 @@ export type Key = Parameters<typeof say>[0];
 type RefusalKey = keyof typeof viRefusals;
 
 /** A sentence that is not yet said: logic names it, markup says it in the language of the screen. */
-export type Line = readonly [key: Key, values?: Values];
+export type Phrase = readonly [key: Key, values?: Values];
 /** What the desk says by itself, or a name or title as the council wrote it. */
-export type Words = Line | string;
+export type Words = Phrase | string;
 
 export function told(words: Words): string {
   return typeof words === "string" ? words : say(...words);

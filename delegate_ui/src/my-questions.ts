@@ -2,7 +2,7 @@
 
 import type { MyQuestionShape, OwnPart, QuestioningPart, QuestionShape } from "../../hub/client/protocol.ts";
 import { day, questionsBy, roundOf } from "../../hub/client/questioning.ts";
-import type { Line } from "./words.ts";
+import type { Phrase } from "./words.ts";
 
 /** Only a delegate in office questions; the item under way has somebody who answers. */
 export function mayQuestion(own: OwnPart, part: QuestioningPart | undefined): boolean {
@@ -16,7 +16,7 @@ export function mineNow(own: OwnPart, part: QuestioningPart | undefined): Questi
 }
 
 /** What became of it, once it was called: nothing before, the queue tells that. */
-export function mineWords(question: QuestionShape | undefined): Line | undefined {
+export function mineWords(question: QuestionShape | undefined): Phrase | undefined {
   switch (question?.stage) {
     case "asked": case "answering": case "answered": return [`tablet.mine_${question.stage}`];
     case "in_writing": return ["tablet.mine_in_writing", { due: day(question.due ?? "") }];
@@ -25,7 +25,7 @@ export function mineWords(question: QuestionShape | undefined): Line | undefined
 }
 
 /** My place among those called to ask one after another. */
-export function inRound(own: OwnPart, part: QuestioningPart | undefined): Line | undefined {
+export function inRound(own: OwnPart, part: QuestioningPart | undefined): Phrase | undefined {
   const round = roundOf(part);
   const place = round.findIndex(({ person, stage }) => person === own.person && stage === "registered");
   return place < 0 ? undefined : ["tablet.in_round", { number: part?.round?.number ?? 1, place: place + 1 }];

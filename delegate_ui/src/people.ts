@@ -2,7 +2,7 @@
 
 import type { FloorPart, OwnPart, PeoplePart, QueueShape, SessionPart, SpeechShape } from "../../hub/client/protocol.ts";
 import { siteName } from "../../hub/client/scenes/plan.ts";
-import type { Line, TabletKey } from "./words.ts";
+import type { Phrase, TabletKey } from "./words.ts";
 
 export function nameOf(people: PeoplePart | undefined, person: string): string {
   return people?.people[person]?.name ?? person;
@@ -20,7 +20,7 @@ export function belongsTo(people: PeoplePart | undefined, person: string): strin
 }
 
 /** "Tổ 4" where the group has a number, else its own name. */
-export function shortGroup(people: PeoplePart | undefined, person: string): Line | string {
+export function shortGroup(people: PeoplePart | undefined, person: string): Phrase | string {
   const name = belongsTo(people, person);
   const number = /\d+/u.exec(name)?.[0];
   return number !== undefined && people?.people[person]?.group !== undefined ? ["tablet.group_short", { number }] : name;

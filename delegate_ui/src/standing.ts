@@ -9,7 +9,7 @@ import type {
 } from "../../hub/client/protocol.ts";
 import { inRound, mayQuestion, mineNow, mineWords } from "./my-questions.ts";
 import { onTablets } from "./page.ts";
-import type { Line, TabletKey } from "./words.ts";
+import type { Phrase, TabletKey } from "./words.ts";
 
 export type Asking = "discussion" | "question" | "debate" | "explanation";
 export type KeyName =
@@ -17,8 +17,8 @@ export type KeyName =
   | "microphone_close" | "microphone_stop" | "microphone_open";
 
 export interface Standing {
-  readonly small: readonly Line[];
-  readonly bold: Line;
+  readonly small: readonly Phrase[];
+  readonly bold: Phrase;
   /** My place in the queue, in figures that can be read from two metres. */
   readonly place?: number;
   readonly gold?: KeyName;
@@ -58,7 +58,7 @@ export function mayCheckIn({ own, attendance, sitting }: Seen): boolean {
 }
 
 /** How I am recorded at the sitting, in a few words. */
-export function attendanceLine(own: OwnPart): Line | undefined {
+export function attendanceLine(own: OwnPart): Phrase | undefined {
   const { attendance } = own;
   if (attendance === undefined) return undefined;
   // Whoever is alone with a device sits at no site.
@@ -70,7 +70,7 @@ export function standing(seen: Seen): Standing {
   const told = matter(seen);
   const line = attendanceLine(seen.own);
   const coming = seen.own.roles.some((role) => COMING.has(role));
-  const first: readonly Line[] = line ? [line] : coming ? [["tablet.attends_not"]] : [];
+  const first: readonly Phrase[] = line ? [line] : coming ? [["tablet.attends_not"]] : [];
   const microphone = microphoneKey(seen);
   return {
     ...told,
@@ -110,8 +110,8 @@ export function waitMinutes(request: MyRequestShape, now: number): number {
 
 function waiting(seen: Seen, request: MyRequestShape, place: number): Standing {
   const minutes = waitMinutes(request, seen.now);
-  const bold: Line = minutes < 1 ? ["tablet.place_soon", { place }] : ["tablet.place_in", { place, minutes }];
-  const before: Line = place === 1 ? ["tablet.nobody_before"] : ["tablet.before_me", { count: place - 1 }];
+  const bold: Phrase = minutes < 1 ? ["tablet.place_soon", { place }] : ["tablet.place_in", { place, minutes }];
+  const before: Phrase = place === 1 ? ["tablet.nobody_before"] : ["tablet.before_me", { count: place - 1 }];
   const called = inRound(seen.own, seen.questioning);
   return { small: [called ?? ["tablet.asked_at", { time: time(request.asked_at) }], before], bold, place, keys: ["withdraw"] };
 }
@@ -139,7 +139,7 @@ function idle(seen: Seen): Standing {
   if (!sits(seen)) return { small: [], bold: apart(seen), keys: again(seen) };
   const { gold, keys } = mayAsk(seen);
   const count = seen.floor?.waiting ?? 0;
-  const line: Line = count === 0 ? ["tablet.nobody_waits"] : ["tablet.waiting", { count }];
+  const line: Phrase = count === 0 ? ["tablet.nobody_waits"] : ["tablet.waiting", { count }];
   const closed = gold === undefined && keys.length === 0;
   const mine = mineNow(seen.own, seen.questioning);
   const told = mineWords(mine);
@@ -156,7 +156,7 @@ function sits({ sitting }: Seen): boolean {
 }
 
 /** Before the sitting and after it nothing is asked of anybody. */
-function apart({ own, sitting }: Seen): Line {
+function apart({ own, sitting }: Seen): Phrase {
   if (sitting === undefined) return ["tablet.no_sitting"];
   if (sitting.stage === "closed") return ["tablet.sitting_closed"];
   return [attends(own) ? "tablet.recorded" : "tablet.not_recorded"];
@@ -178,7 +178,7 @@ function mayBeHeard(seen: Seen): boolean {
   return is(seen, "delegate") || is(seen, "behalf") || is(seen, "invitee");
 }
 
-function onlooker(seen: Seen): Line {
+function onlooker(seen: Seen): Phrase {
   const key: TabletKey = is(seen, "room_operator") ? "tablet.onlooker_operator" : "tablet.onlooker";
   return [key];
 }
@@ -217,7 +217,7 @@ export function microphoneOf({ own, floor }: Pick<Seen, "own" | "floor">): Micro
   return own.speaking ? "cut" : "closed";
 }
 
-function microphoneLine(seen: Seen): readonly Line[] {
+function microphoneLine(seen: Seen): readonly Phrase[] {
   const state = microphoneOf(seen);
   // Afar, the chair's leave alone opens no microphone.
   if (state === "open" && seen.own.admitted !== undefined) return [];

@@ -5,7 +5,7 @@ import type { Ballot } from "../../hub/client/parts/ballot.ts";
 import type { OwnPart, PastVoteShape, VotePart } from "../../hub/client/protocol.ts";
 import { ballotShown } from "../../hub/client/told.ts";
 import { asksMe } from "./page.ts";
-import type { Line, TabletKey } from "./words.ts";
+import type { Phrase, TabletKey } from "./words.ts";
 
 /** Whether the vote takes a ballot just now. */
 export function takesBallots(vote: VotePart): boolean {
@@ -35,7 +35,7 @@ export function hurry(mine: MyBallot, vote: VotePart, now: number): boolean {
 }
 
 /** Why the vote does not ask me; undefined when it does. */
-export function whyNot(own: OwnPart, vote: VotePart): Line | undefined {
+export function whyNot(own: OwnPart, vote: VotePart): Phrase | undefined {
   if (vote.halt?.missing) return ["tablet.why_quorum_lost"];
   if (own.hands_due) return undefined;
   if (vote.form === "hands" && !own.hand_on_device) return ["tablet.why_hands"];

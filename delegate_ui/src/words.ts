@@ -25,14 +25,14 @@ export function say(key: TabletKey, values?: Values): string {
 }
 
 /** A sentence that is not yet said: logic names it, markup says it in the language of the screen. */
-export type Line = readonly [key: TabletKey, values?: Values];
+export type Phrase = readonly [key: TabletKey, values?: Values];
 
-export function said([key, values]: Line): string {
+export function said([key, values]: Phrase): string {
   return say(key, values);
 }
 
 /** Several short sentences on one line. */
-export function joined(lines: readonly Line[]): string {
+export function joined(lines: readonly Phrase[]): string {
   return lines.map(said).join(" · ");
 }
 

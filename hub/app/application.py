@@ -15,7 +15,7 @@ import chair_console.pages
 import delegate_ui.pages
 import office.pages
 import room_display.pages
-from hub.app.door import LiveDoor
+from hub.app.endpoint import LiveEndpoint
 from hub.app.metrics import Metrics
 from hub.app.watch_pages import watch_routes
 from hub.web.bundle import BundleFiles, bundle_of, folder_of
@@ -48,7 +48,7 @@ def application(house: House, stop: Callable[[], None]) -> Starlette:
         task.cancel()
         await asyncio.gather(task, return_exceptions=True)
 
-    live = LiveDoor(house, bundle_of(SCREENS[0]).build)
+    live = LiveEndpoint(house, bundle_of(SCREENS[0]).build)
     short = (Route("/healthz", healthz), WebSocketRoute("/live", live.serve))
     made = Starlette(
         routes=[*short, *_routes(house)],

@@ -7,21 +7,21 @@ from typing import TYPE_CHECKING
 from msgspec import Struct
 from msgspec.structs import replace
 
-from hub.meeting.admission import is_admitted, is_afar
-from hub.meeting.attendance import ATTENDING
+from hub.meeting.base import HALL, SECOND
 from hub.meeting.conditions import business_room
 from hub.meeting.kinds import Stage, VoteStage
-from hub.meeting.microphones import heard
+from hub.meeting.media.admission import is_admitted, is_afar
+from hub.meeting.media.remote_floor import AutoPauseClock, AutoResumeClock, ReleaseFloor
+from hub.meeting.media.watchers import watches
 from hub.meeting.people import Party
-from hub.meeting.remote_floor import AutoPauseClock, AutoResumeClock, ReleaseFloor
-from hub.meeting.roll import is_remote, party_of, whereabouts
-from hub.meeting.watchers import watches
-from hub.meeting.words import HALL, SECOND
+from hub.meeting.sitting.attendance import ATTENDING
+from hub.meeting.sitting.roll import is_remote, party_of, whereabouts
+from hub.meeting.speaking.microphones import heard
 from hub.sound_frames import Capture, LoudspeakerState, VoiceState
 
 if TYPE_CHECKING:
-    from hub.meeting.state import Meeting, Speech
-    from hub.meeting.words import Command
+    from hub.meeting.base import Command
+    from hub.meeting.state.meeting import Meeting, Speech
 
 SILENCE = 3 * SECOND  # a device and the media process tell of silence once it has lasted so long
 OUTAGE = 5 * SECOND  # a reload or a change of network takes less, and stops no clock

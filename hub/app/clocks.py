@@ -1,7 +1,7 @@
 """The machine's clock beside those of the journals: looked at every second, and told when wrong.
 
-What that means for the hour is settled by the rules (`hub/meeting/hours.py`) and kept in the
-journal, from which the desk, the technician's page and other hubs have it.
+What that means for the hour is settled by the rules (`hub/meeting/sitting/hours.py`) and kept in
+the journal, from which the desk, the technician's page and other hubs have it.
 """
 
 from __future__ import annotations
@@ -14,11 +14,11 @@ from statistics import median
 from typing import TYPE_CHECKING
 
 from hub.auth.redating import catch_up, redate
-from hub.meeting.comparing import AGREE, Clocks, Seen, compare, slow_by
+from hub.meeting.base import HUB_ACTOR, SECOND, Asked, Refused
 from hub.meeting.deadlines import derived_id
-from hub.meeting.hours import clock_shape
 from hub.meeting.kinds import Stage
-from hub.meeting.words import HUB_ACTOR, SECOND, Asked, Refused
+from hub.meeting.sitting.comparing import AGREE, Clocks, Seen, compare, slow_by
+from hub.meeting.sitting.hours import clock_shape
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Mapping
@@ -28,8 +28,8 @@ if TYPE_CHECKING:
     from hub.auth.doors import Doors
     from hub.gallery import Screen
     from hub.keeper import Keeper
-    from hub.meeting.hour_state import ClockShape
-    from hub.meeting.state import Meeting
+    from hub.meeting.state.hour_state import ClockShape
+    from hub.meeting.state.meeting import Meeting
 
 log = logging.getLogger(__name__)
 

@@ -8,10 +8,10 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy.exc import SQLAlchemyError
 
-from hub.meeting.copies import RecordCopies
+from hub.meeting.base import Refused
 from hub.meeting.deadlines import derived_id
 from hub.meeting.kinds import Stage
-from hub.meeting.words import Refused
+from hub.meeting.sitting.copies import RecordCopies
 
 if TYPE_CHECKING:
     from collections.abc import Awaitable, Callable, Mapping
@@ -21,7 +21,7 @@ if TYPE_CHECKING:
     from hub.app.record import Record
     from hub.batch import Waiting
     from hub.keeper import Keeper
-    from hub.meeting.words import Command
+    from hub.meeting.base import Command
 
     Ask = Callable[[str, Command], Awaitable[str]]
 

@@ -20,8 +20,8 @@ if TYPE_CHECKING:
 
     from db.box import SecretBox
     from hub.keeper import Keeper
-    from hub.meeting.state import Meeting
-    from hub.meeting.words import Command
+    from hub.meeting.base import Command
+    from hub.meeting.state.meeting import Meeting
 
     Ask = Callable[[str, Command], Awaitable[str]]
 

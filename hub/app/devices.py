@@ -11,9 +11,9 @@ from typing import TYPE_CHECKING, NamedTuple
 from msgspec import Struct
 from msgspec.structs import replace
 
-from hub.meeting.hour_state import Hours
-from hub.meeting.names import sort_key
-from hub.meeting.words import SECOND
+from hub.meeting.base import SECOND
+from hub.meeting.sitting.names import sort_key
+from hub.meeting.state.hour_state import Hours
 from hub.wire import Signal
 
 if TYPE_CHECKING:

@@ -12,16 +12,16 @@ from sqlalchemy.exc import SQLAlchemyError
 
 from hub.app.making import enrol, without_account
 from hub.meeting.kinds import Stage
-from hub.meeting.membership import PersonAdded, PersonChanged
-from hub.meeting.session import SessionPlanned
+from hub.meeting.sitting.membership import PersonAdded, PersonChanged
+from hub.meeting.sitting.session import SessionPlanned
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
     from hub.auth.doors import Doors
     from hub.clock import Clock
-    from hub.meeting.state import Meeting
-    from hub.meeting.words import Event
+    from hub.meeting.base import Event
+    from hub.meeting.state.meeting import Meeting
 
 log = logging.getLogger(__name__)
 

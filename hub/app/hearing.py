@@ -11,11 +11,11 @@ from hub.app.audibility import OUTAGE, Evidence, Voice, clock_command, judge, ne
 from hub.app.presence import LOOKERS
 from hub.app.showing import is_shut_out
 from hub.app.sound_screens import SoundScreens
-from hub.meeting.closed import hidden_from_eyes
+from hub.meeting.base import HALL, HUB_ACTOR, SECOND, Asked
 from hub.meeting.deadlines import derived_id
 from hub.meeting.eyes import DESK, Eyes
 from hub.meeting.people import Party, Role
-from hub.meeting.words import HALL, HUB_ACTOR, SECOND, Asked
+from hub.meeting.sitting.closed import hidden_from_eyes
 from hub.sound_frames import Audibility, Capture, Playback, Remind, Reminded, VoiceShape
 
 if TYPE_CHECKING:
@@ -25,7 +25,7 @@ if TYPE_CHECKING:
     from hub.app.sound_reports import Report, Reports
     from hub.frames import FromScreen
     from hub.keeper import Keeper
-    from hub.meeting.words import Command
+    from hub.meeting.base import Command
 
 LOOK_SECONDS = 0.2
 

@@ -36,18 +36,18 @@ from hub.bus import Topic, rows_of
 from hub.figures import Figures
 from hub.hindrance import Hindrance
 from hub.keeper import Keeper
+from hub.meeting.base import Refused
 from hub.meeting.conditions import begun
-from hub.meeting.discussion import roles_anywhere
-from hub.meeting.words import Refused
+from hub.meeting.sitting.discussion import roles_anywhere
 from hub.web.visit import Site
 
 if TYPE_CHECKING:
     from collections.abc import Awaitable, Callable, Sequence
 
     from hub.app.opening import Opening
+    from hub.meeting.base import Event
     from hub.meeting.people import Role
-    from hub.meeting.state import Meeting
-    from hub.meeting.words import Event
+    from hub.meeting.state.meeting import Meeting
     from hub.settings import Settings
 
 AGAIN_SECONDS = 0.5

@@ -16,13 +16,13 @@ from hub.app.media_recording import Mark
 from hub.app.participant import SENDS, Participant, whose
 from hub.app.presence import LOOKERS
 from hub.app.showing import Around, is_shut_out
-from hub.meeting.admission import is_admitted
+from hub.meeting.base import HALL
 from hub.meeting.eyes import DESK
-from hub.meeting.gates import Track, gates, listening, lobby_gates
-from hub.meeting.kept import same
+from hub.meeting.media.admission import is_admitted
+from hub.meeting.media.gates import Track, gates, listening, lobby_gates
+from hub.meeting.media.recording import recorded
+from hub.meeting.memo import same
 from hub.meeting.people import Party
-from hub.meeting.recording import recorded
-from hub.meeting.words import HALL
 from media.engine import Comes, Gone, Joined, Lapsed, Turned
 from media.frames import InForce, Kick, Levels
 from media.orders import Passing
@@ -36,7 +36,7 @@ if TYPE_CHECKING:
     from hub.audience import Audience
     from hub.conversation import Conversation
     from hub.keeper import Keeper
-    from hub.meeting.state import Meeting
+    from hub.meeting.state.meeting import Meeting
     from media.frames import Question
     from media.steering import Heard
 
@@ -87,9 +87,9 @@ class Hybrid:
         passing = self._passing[1].open if self._passing else frozenset()
         return Around(passing, self._sending)
 
-    async def ask(self, question: Callable[[int], Question]) -> str:
+    async def request(self, question: Callable[[int], Question]) -> str:
         """Ask the media process; raise Turned where it can't be done."""
-        return await self._line.steering.ask(question)
+        return await self._line.steering.request(question)
 
     def start(self, work: Coroutine[Any, Any, None]) -> None:
         """Let work be done beside the conversation."""
@@ -137,7 +137,7 @@ class Hybrid:
 
     async def _kick(self, connection: str) -> None:
         with contextlib.suppress(Turned):  # it is gone already
-            await self.ask(lambda number: Kick(number, connection))
+            await self.request(lambda number: Kick(number, connection))
 
     # What the meeting and the media process say.
 

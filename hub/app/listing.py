@@ -8,12 +8,12 @@ from typing import TYPE_CHECKING
 from msgspec import DecodeError
 
 from db.glances import glances, telling
-from hub.meeting.acts import decode_event
+from hub.meeting.base import Stamp
 from hub.meeting.kinds import Stage
-from hub.meeting.outline import Outline, outline_of
-from hub.meeting.state import Meeting
+from hub.meeting.registry import decode_event
+from hub.meeting.sitting.outline import Outline, outline_of
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.step import happen
-from hub.meeting.words import Stamp
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping

@@ -12,10 +12,10 @@ from hub.app.copying import Copying
 from hub.app.counting import Counting
 from hub.app.presence import Presence
 from hub.audience import Audience
+from hub.meeting.base import HUB_ACTOR, SECOND, Asked, Refused
 from hub.meeting.deadlines import deadline, derived_id
 from hub.meeting.kinds import VoteStage
-from hub.meeting.vote_closing import MarkInterrupted
-from hub.meeting.words import HUB_ACTOR, SECOND, Asked, Refused
+from hub.meeting.votes.vote_closing import MarkInterrupted
 from hub.timers import keep_time
 
 if TYPE_CHECKING:
@@ -25,10 +25,10 @@ if TYPE_CHECKING:
     from hub.app.hybrid import Hybrid
     from hub.bus import Bus
     from hub.keeper import Keeper
+    from hub.meeting.base import Command, Event
     from hub.meeting.deadlines import Due
     from hub.meeting.kinds import Stage
-    from hub.meeting.state import Meeting
-    from hub.meeting.words import Command, Event
+    from hub.meeting.state.meeting import Meeting
 
 BEAT_SECONDS = 2.0
 LEFT_OPEN = 60 * SECOND  # a hub that serves a vote has closed it long before

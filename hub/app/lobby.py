@@ -13,8 +13,8 @@ from msgspec.structs import replace
 
 from hub.bus import Topic
 from hub.media_frames import InLobby, Lobby, SeenShape, WaitShape
-from hub.meeting.reception import receiver
-from hub.meeting.words import HALL
+from hub.meeting.base import HALL
+from hub.meeting.media.reception import receiver
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Container, Iterable

@@ -6,7 +6,7 @@ from collections import defaultdict
 from typing import TYPE_CHECKING
 
 from hub.app.devices import NOBODY, Missing, agreed
-from hub.meeting.words import SECOND
+from hub.meeting.base import SECOND
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping

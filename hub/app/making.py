@@ -12,9 +12,9 @@ from hub.auth import accounts
 from hub.auth.accounts import NewAccount
 from hub.auth.audit import By
 from hub.batch import BEGINNING, Batch, Standing, Waiting
+from hub.meeting.base import HUB_ACTOR, Asked, Command, Refused
 from hub.meeting.people import Role
-from hub.meeting.state import Meeting
-from hub.meeting.words import HUB_ACTOR, Asked, Command, Refused
+from hub.meeting.state.meeting import Meeting
 
 if TYPE_CHECKING:
     from sqlalchemy import Engine

@@ -11,7 +11,7 @@ from hub.app.hybrid import Hybrid
 from hub.app.lobby import waits_said
 from hub.app.sound_reports import Reports, decode
 from hub.bus import Topic
-from media.lines import Lines
+from media.pool import ProcessPool
 
 if TYPE_CHECKING:
     from collections.abc import Coroutine, Sequence
@@ -35,7 +35,7 @@ class MediaLine:
         self, paths: Sequence[Path], relays: RelayDesk | None, bus: Bus, *, shared: bool
     ) -> None:
         self.relays = relays
-        self.steering = Lines(paths, self._heard, self._turned)
+        self.steering = ProcessPool(paths, self._heard, self._turned)
         self._meetings: WeakValueDictionary[str, Hybrid] = WeakValueDictionary()  # those served
         self._tasks: asyncio.TaskGroup | None = None
         self._at_work = 0

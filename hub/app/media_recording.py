@@ -10,7 +10,7 @@ from hub.media_frames import Recording
 if TYPE_CHECKING:
     from hub.audience import Audience
     from hub.media_frames import RecordingState
-    from hub.meeting.recording import Recorded
+    from hub.meeting.media.recording import Recorded
     from media.frames import InForce
 
 TROUBLES: dict[str, RecordingState] = {

@@ -17,8 +17,8 @@ from msgspec import DecodeError
 from hub.app.listing import STAGES
 from hub.app.opening import Opening
 from hub.batch import BrokenJournal
+from hub.meeting.base import SECOND, Refused
 from hub.meeting.kinds import Stage
-from hub.meeting.words import SECOND, Refused
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator

@@ -12,7 +12,7 @@ from msgspec.structs import replace
 from db import journal
 from hub.app.making import MadeBefore, enrol, new_session
 from hub.batch import BrokenJournal, Standing, follow
-from hub.meeting.words import Refused
+from hub.meeting.base import Refused
 from hub.web.sessions import StillOpening
 
 if TYPE_CHECKING:
@@ -22,10 +22,10 @@ if TYPE_CHECKING:
     from hub.app.live import LiveMeeting
     from hub.app.making import Ask
     from hub.keeper import Keeper
-    from hub.meeting.outline import Outline
-    from hub.meeting.session import PlanSession
-    from hub.meeting.state import Meeting
-    from hub.meeting.words import Asked
+    from hub.meeting.base import Asked
+    from hub.meeting.sitting.outline import Outline
+    from hub.meeting.sitting.session import PlanSession
+    from hub.meeting.state.meeting import Meeting
     from hub.web.sessions import Wishes
 
 Result = TypeVar("Result")

@@ -7,15 +7,15 @@ from typing import TYPE_CHECKING, Any
 
 from hub import media_frames as say
 from hub.app.showing import Look, Places, Showing, in_lobby, showing
-from hub.meeting.admission import ADMITTING
+from hub.meeting.base import HALL, Refused
 from hub.meeting.conditions import business_room
 from hub.meeting.eyes import DESK
-from hub.meeting.gates import LOBBY, Track
+from hub.meeting.media.admission import ADMITTING
+from hub.meeting.media.gates import LOBBY, Track
+from hub.meeting.media.reception import hears, is_wanted_large, receiver, sender
+from hub.meeting.media.stage import shares_screen
 from hub.meeting.people import Party
-from hub.meeting.reception import hears, is_wanted_large, receiver, sender
-from hub.meeting.stage import shares_screen
 from hub.meeting.step import roles_in_force
-from hub.meeting.words import HALL, Refused
 from media import frames
 from media.engine import Publishing, Subscribing, Turned
 from media.stream.allowance import Allowance
@@ -23,10 +23,10 @@ from media.stream.allowance import Allowance
 if TYPE_CHECKING:
     from collections.abc import Callable, Container, Coroutine
 
-    from hub.app.participant_line import Line
+    from hub.app.media_context import MediaContext
     from hub.frames import FromHub, FromScreen
     from hub.gallery import Screen
-    from hub.meeting.words import Asked
+    from hub.meeting.base import Asked
     from media.frames import Question
 
 SENDS: say.Direction = "sends"
@@ -38,7 +38,11 @@ class Participant:
     """A screen that sends or receives; `tell` reaches the screen, `asks` tells who is before it."""
 
     def __init__(
-        self, screen: Screen, asks: Callable[[], Asked], line: Line, tell: Callable[[FromHub], None]
+        self,
+        screen: Screen,
+        asks: Callable[[], Asked],
+        line: MediaContext,
+        tell: Callable[[FromHub], None],
     ) -> None:
         self.screen = screen
         self.tell = tell
@@ -203,13 +207,13 @@ class Participant:
     async def _ask_for(self, connection: str, question: Callable[[int], Question]) -> str:
         self._wanted_now.add(connection)
         try:
-            return await self._line.ask(question)
+            return await self._line.request(question)
         finally:
             self._wanted_now.discard(connection)
 
     async def _answered(self, said: say.Answer) -> None:
         connection = self._connection(self._look.party, said.tab, RECEIVES)
-        await self._line.ask(lambda number: frames.Answered(number, connection, said.sdp))
+        await self._line.request(lambda number: frames.Answered(number, connection, said.sdp))
         self.tell(say.Described(id=said.id))
         self._ready, self._said = True, None
         await self._turn()
@@ -247,7 +251,7 @@ class Participant:
 
     async def _kick(self, connection: str) -> None:
         try:
-            await self._line.ask(lambda number: frames.Kick(number, connection))
+            await self._line.request(lambda number: frames.Kick(number, connection))
         except Turned:
             return  # it is gone already, or nothing passes at all
 
@@ -268,7 +272,7 @@ class Participant:
         party, track = shown or (None, Track.VOICE)
         connection = self.receives
         try:
-            await self._line.ask(
+            await self._line.request(
                 lambda number: frames.Switch(number, connection, place, party, track)
             )
         except Turned:

@@ -12,15 +12,15 @@ from typing import TYPE_CHECKING, NamedTuple
 import msgspec
 
 from hub.app.media_process import stopped
-from hub.meeting.clips import ASKED, MADE, Progress, Step, folder_name
 from hub.meeting.kinds import Stage
+from hub.meeting.media.clips import ASKED, MADE, Progress, Step, folder_name
 from media.clips.desk import Busy, Desk
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Mapping
     from pathlib import Path
 
-    from hub.meeting.state import Meeting
+    from hub.meeting.state.meeting import Meeting
     from hub.settings import Settings
 
 log = logging.getLogger(__name__)

@@ -10,12 +10,12 @@ from sqlalchemy.exc import SQLAlchemyError
 from hub.app.devices import Place
 from hub.auth import sessions
 from hub.auth.doors import Door
-from hub.meeting.comparing import sits
 from hub.meeting.kinds import Stage
+from hub.meeting.sitting.comparing import sits
 
 if TYPE_CHECKING:
     from hub.app.house import House
-    from hub.meeting.state import Meeting
+    from hub.meeting.state.meeting import Meeting
 
 log = logging.getLogger(__name__)
 

@@ -29,7 +29,7 @@ class SharedRecord(Record):
     shared = True
 
     def __init__(self, settings: Settings) -> None:
-        self._lines = postgres.Lines()
+        self._lines = postgres.Connections()
         super().__init__(settings)
         self._roll = postgres.Roll(self.engine)
         with self.engine.connect() as connection:

@@ -5,13 +5,13 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, NamedTuple
 
 from hub import media_frames as say
-from hub.meeting.admission import is_admitted, is_afar
-from hub.meeting.closed import eyes_in, shut_out
 from hub.meeting.conditions import business_room
 from hub.meeting.eyes import Eyes
-from hub.meeting.gates import Gate, Track
-from hub.meeting.reception import staged, voices
-from hub.meeting.stage import shares_screen
+from hub.meeting.media.admission import is_admitted, is_afar
+from hub.meeting.media.gates import Gate, Track
+from hub.meeting.media.reception import staged, voices
+from hub.meeting.media.stage import shares_screen
+from hub.meeting.sitting.closed import eyes_in, shut_out
 from media.engine import Place
 
 if TYPE_CHECKING:
@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 
     from hub.gallery import Screen
     from hub.meeting.people import Party
-    from hub.meeting.state import Meeting
+    from hub.meeting.state.meeting import Meeting
 
 Filled = tuple["Party | None", ...]
 Wanted = tuple["tuple[Party, Track] | None", ...]

@@ -9,18 +9,18 @@ from msgspec.structs import replace
 
 from hub.app.audibility import Source
 from hub.app.sound_reports import Report
-from hub.meeting.admission import is_afar, own_admission
+from hub.meeting.base import HALL
 from hub.meeting.eyes import Eyes
+from hub.meeting.media.admission import is_afar, own_admission
+from hub.meeting.media.watchers import watches
 from hub.meeting.people import Party
-from hub.meeting.watchers import watches
-from hub.meeting.words import HALL
 from hub.sound_frames import Capture, Playback
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
     from hub.app.participant import Participant
-    from hub.meeting.state import Meeting
+    from hub.meeting.state.meeting import Meeting
     from hub.socket import LiveProtocol
 
 PROBE_SECONDS = 1.0

@@ -10,8 +10,8 @@ from typing import TYPE_CHECKING
 from hub.auth import accounts, rights, sessions
 from hub.auth.sessions import Living
 from hub.bus import Topic
+from hub.meeting.base import Asked
 from hub.meeting.people import Role
-from hub.meeting.words import Asked
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Sequence

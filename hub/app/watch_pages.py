@@ -15,11 +15,11 @@ from hub.app.devices import STATES, Device
 from hub.app.watching import KEPT, Look
 from hub.auth.backups import Backups
 from hub.catalogue import catalogue
-from hub.meeting.copies import copies_shape
 from hub.meeting.eyes import Eyes
-from hub.meeting.hour_state import ClockShape
-from hub.meeting.hours import clock_shape
 from hub.meeting.shapes import CopiesShape
+from hub.meeting.sitting.copies import copies_shape
+from hub.meeting.sitting.hours import clock_shape
+from hub.meeting.state.hour_state import ClockShape
 from hub.web.asking import Ask, shown
 
 if TYPE_CHECKING:
@@ -27,7 +27,7 @@ if TYPE_CHECKING:
 
     from hub.app.house import House
     from hub.app.hybrid import Hybrid
-    from hub.meeting.state import Meeting
+    from hub.meeting.state.meeting import Meeting
 
 SHOWN = re.compile(r"watch\.|words\.(?:clock|span|wall)_")
 EVERY_MS = 1000

@@ -24,8 +24,8 @@ from hub.app.losses import SILENT, Losses
 from hub.auth import pairing
 from hub.auth.backups import Backups, last_backup
 from hub.bus import Topic
-from hub.meeting.namesakes import told_apart
-from hub.meeting.words import SECOND
+from hub.meeting.base import SECOND
+from hub.meeting.sitting.namesakes import told_apart
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
@@ -33,7 +33,7 @@ if TYPE_CHECKING:
     from hub.app.devices import Place
     from hub.app.house import House
     from hub.gallery import Screen
-    from hub.meeting.state import Meeting
+    from hub.meeting.state.meeting import Meeting
 
 log = logging.getLogger(__name__)
 

@@ -14,8 +14,8 @@ from hub.auth.audit import Act, By, note
 from hub.auth.doors import Doors
 from hub.auth.keys import token_digest
 from hub.auth.totp import Enrolment
+from hub.meeting.base import Refused
 from hub.meeting.people import Role
-from hub.meeting.words import Refused
 
 _STANDING = select(account.c.person, account.c.standing).where(
     account.c.person.in_(bindparam("people", expanding=True)), ~account.c.closed

@@ -10,7 +10,7 @@ from sqlalchemy import func, select
 from db.audit import audit
 from db.engine import write
 from hub.auth.audit import Act, By, note
-from hub.meeting.words import HUB_ACTOR
+from hub.meeting.base import HUB_ACTOR
 
 if TYPE_CHECKING:
     from sqlalchemy import Engine

@@ -14,7 +14,7 @@ from hub.auth.accounts import CARD_DIGITS
 from hub.auth.audit import Act, By, note
 from hub.auth.doors import Doors
 from hub.auth.keys import token_digest
-from hub.meeting.words import Refused
+from hub.meeting.base import Refused
 
 
 class NewCard(Struct, frozen=True, kw_only=True):

@@ -17,7 +17,7 @@ from hub.auth.audit import Act, By, note
 from hub.auth.devices import MARK_LENGTH, mark
 from hub.auth.doors import Door, Doors, Visit
 from hub.auth.sessions import Entered, Session
-from hub.meeting.words import Refused
+from hub.meeting.base import Refused
 
 
 def every(doors: Doors) -> list[str]:

@@ -16,7 +16,7 @@ from hub.auth.audit import Act, By, note
 from hub.auth.doors import MINUTE, Doors, Visit
 from hub.auth.keys import new_token
 from hub.auth.limits import network
-from hub.meeting.words import SECOND, Refused
+from hub.meeting.base import SECOND, Refused
 from hub.settings import Settings
 
 MARK_LENGTH = 6

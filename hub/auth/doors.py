@@ -9,7 +9,7 @@ from sqlalchemy import Engine
 
 from hub.auth.keys import Key
 from hub.auth.limits import Limit
-from hub.meeting.words import SECOND
+from hub.meeting.base import SECOND
 from hub.settings import Settings
 
 MINUTE = 60 * SECOND

@@ -7,7 +7,7 @@ import msgspec
 
 from hub.auth.doors import MINUTE
 from hub.auth.keys import Key
-from hub.meeting.words import Refused
+from hub.meeting.base import Refused
 
 CARRIED_FOR = 10 * MINUTE
 

@@ -13,7 +13,7 @@ from argon2 import PasswordHasher
 from argon2.exceptions import InvalidHashError, VerificationError
 
 from hub.auth.keys import Key
-from hub.meeting.words import Refused
+from hub.meeting.base import Refused
 
 WAIT_SECONDS = 20
 _turns = BoundedSemaphore(2)

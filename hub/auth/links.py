@@ -23,8 +23,8 @@ from hub.auth.doors import DAY, HOUR, Door, Doors, Visit
 from hub.auth.keys import new_token, token_digest
 from hub.auth.sessions import Entered
 from hub.auth.totp import Enrolment
+from hub.meeting.base import HUB_ACTOR, Refused
 from hub.meeting.people import Role
-from hub.meeting.words import HUB_ACTOR, Refused
 
 FIRST_ADMINISTRATOR = "admin"
 REUSABLE_DAYS = 3650

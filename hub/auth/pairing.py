@@ -12,7 +12,7 @@ from hub.auth.audit import Act, By, note
 from hub.auth.doors import MINUTE, Door, Doors, Visit
 from hub.auth.limits import network
 from hub.auth.sessions import Entered
-from hub.meeting.words import Refused
+from hub.meeting.base import Refused
 
 DIGITS = 6
 LIFE = 5 * MINUTE
@@ -36,7 +36,7 @@ class Display(Struct, frozen=True, kw_only=True):
 
 def show(doors: Doors, visit: Visit, now: int) -> Code:
     """Return the code a device shows: the same until it runs out, then a fresh one."""
-    return waiting(doors, visit, now) or ask(doors, visit, now)
+    return waiting(doors, visit, now) or issue_code(doors, visit, now)
 
 
 def waiting(doors: Doors, visit: Visit, now: int) -> Code | None:
@@ -47,7 +47,7 @@ def waiting(doors: Doors, visit: Visit, now: int) -> Code | None:
     return Code(digits=row["digits"], expires_at=row["expires_at"]) if row else None
 
 
-def ask(doors: Doors, visit: Visit, now: int) -> Code:
+def issue_code(doors: Doors, visit: Visit, now: int) -> Code:
     """Return a fresh code for a device; its earlier one ends."""
     if not doors.addresses.take(network(visit.address), now):
         raise Refused("doors.too_many")

@@ -6,8 +6,8 @@ from db.accounts import device, link
 from db.engine import write
 from db.sessions import session
 from hub.auth.doors import MINUTE, Doors
-from hub.meeting.comparing import AGREE, LONGEST_REST, LONGEST_STRETCH
-from hub.meeting.hours import FIRST_DAY
+from hub.meeting.sitting.comparing import AGREE, LONGEST_REST, LONGEST_STRETCH
+from hub.meeting.sitting.hours import FIRST_DAY
 
 DATED = ((session, session.c.created_at), (link, link.c.made_at))
 

@@ -28,7 +28,7 @@ from db.sessions import session
 from hub.auth.audit import Act, By, note
 from hub.auth.doors import DAY, HOUR, MINUTE, Door, Doors, Visit
 from hub.auth.keys import new_token, token_digest
-from hub.meeting.words import Refused
+from hub.meeting.base import Refused
 from hub.settings import Settings
 
 AGENT_LENGTH = 200

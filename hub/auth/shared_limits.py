@@ -61,7 +61,7 @@ class SharedTries:
         """Return one limit: `most` at once, coming back evenly over `per` microseconds."""
         return SharedLimit(self, f"{self._prefix}:limit:{name}", most, per)
 
-    def ask(self, script: str, key: str, *given: int) -> int | None:
+    def run_script(self, script: str, key: str, *given: int) -> int | None:
         """Run a script on a key; None when Redis is away."""
         return self._try(lambda: self._client.eval(script, 1, key, *map(str, given)))
 
@@ -92,13 +92,13 @@ class SharedLimit(Limit):
     def take(self, key: str, now: int) -> bool:
         """Use one try up and say whether there was one."""
         here = super().take(key, now)
-        told = self._tries.ask(_TAKE, self._place(key), now, self._step, self._per)
+        told = self._tries.run_script(_TAKE, self._place(key), now, self._step, self._per)
         return here if told is None else told == 1
 
     def give_back(self, key: str) -> None:
         """Undo one `take`: the try was a good one."""
         super().give_back(key)
-        self._tries.ask(_GIVE_BACK, self._place(key), self._step)
+        self._tries.run_script(_GIVE_BACK, self._place(key), self._step)
 
     def forget(self, key: str) -> None:
         """Give this key all its tries again."""

@@ -14,7 +14,7 @@ from hub.auth.audit import Act, By, note
 from hub.auth.doors import Door, Doors, Visit
 from hub.auth.limits import network
 from hub.auth.sessions import Entered
-from hub.meeting.words import Refused
+from hub.meeting.base import Refused
 
 
 class Caller(Struct, frozen=True, kw_only=True):

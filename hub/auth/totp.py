@@ -5,7 +5,7 @@ import hmac
 import pyotp
 from msgspec import Struct
 
-from hub.meeting.words import SECOND
+from hub.meeting.base import SECOND
 
 ISSUER = "Nghị Trường"
 STEP_SECONDS = 30

@@ -14,7 +14,7 @@ import psycopg
 from sqlalchemy.exc import DBAPIError, SQLAlchemyError
 
 from db.engine import LIVE_FILE, live_engine
-from db.postgres import Lines, engine_of
+from db.postgres import Connections, engine_of
 from db.succession import Succession
 from hub.auth.backups import note_backup
 from hub.catalogue import text
@@ -140,7 +140,7 @@ def taken(data: Path, folder: Path) -> tuple[dict[int, Proven], Path]:
 
 def write_down(data: Path, folder: Path, *, proven: bool) -> None:
     """Let the technician's page know; a record that can't be written to just now is no worse."""
-    database, lines = settings_in(data).database_url, Lines()
+    database, lines = settings_in(data).database_url, Connections()
     patience = Timer(NOTED_SECONDS, lines.cut)  # a record that waits for its standby may not answer
     patience.start()
     with suppress(SQLAlchemyError, psycopg.Error, sqlite3.Error, OSError):

@@ -9,7 +9,7 @@ from hub.cli import spoken_language
 from hub.clock import hall_time, machine_time
 
 if TYPE_CHECKING:
-    from hub.meeting.hour_state import ClockShape
+    from hub.meeting.state.hour_state import ClockShape
 
 
 def tell_clock(amiss: ClockShape | None, file: TextIO | None = None) -> None:

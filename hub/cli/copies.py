@@ -13,8 +13,8 @@ from hub.batch import BEGINNING, Waiting
 from hub.catalogue import text
 from hub.cli import Stopped, command_parser, settings_in, spoken_language
 from hub.clock import Clock
-from hub.meeting.copies import RecordCopies
-from hub.meeting.words import HUB_ACTOR, Asked
+from hub.meeting.base import HUB_ACTOR, Asked
+from hub.meeting.sitting.copies import RecordCopies
 from hub.scribe import Scribe
 
 if TYPE_CHECKING:

@@ -21,7 +21,7 @@ from hub.cli import Stopped, command_parser, path, settings_in, spoken_language
 from hub.cli.failures import explained
 from hub.cli.verify import place_of, told_misfit
 from hub.clock import Clock
-from hub.meeting.words import HUB_ACTOR
+from hub.meeting.base import HUB_ACTOR
 from hub.record.chronicle import Chronicle
 from hub.record.export import as_bytes, export
 from hub.record.folder import prove_session, sessions

@@ -8,14 +8,14 @@ from typing import TYPE_CHECKING
 from hub.catalogue import text
 from hub.cli import Stopped, spoken_language
 from hub.cli.import_report import tell
-from office.matching.rules import NEW, matched
+from office.session.matching.rules import NEW, matched
 
 if TYPE_CHECKING:
     from argparse import ArgumentParser, Namespace
 
-    from hub.meeting.session import Plan
-    from office.importing.placing import Placed
-    from office.matching.rules import Doubt, Known
+    from hub.meeting.sitting.session import Plan
+    from office.session.importing.placing import Placed
+    from office.session.matching.rules import Doubt, Known
 
 
 def add_answers(parser: ArgumentParser) -> None:

@@ -6,15 +6,15 @@ from typing import TYPE_CHECKING
 
 from hub.cli import Stopped, spoken_language
 from hub.cli.import_report import tell, tell_question
-from office.importing.labels import labels_in
-from office.preview.rules import possible
-from office.tables.review import Choice, Question, Review
+from office.kit.preview.rules import possible
+from office.kit.tables.review import Choice, Question, Review
+from office.session.importing.labels import labels_in
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
 
-    from hub.meeting.outline import Outline
-    from office.importing.placing import Placed
+    from hub.meeting.sitting.outline import Outline
+    from office.session.importing.placing import Placed
 
 STOP = Choice("stop", "cli.import_stop")
 MOSTLY = 3 / 4  # a list that is shorter than this of the stored one may be one group's

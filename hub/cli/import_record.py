@@ -16,24 +16,24 @@ from hub.auth.doors import Doors
 from hub.auth.keys import load_key
 from hub.batch import BEGINNING, follow
 from hub.clock import Clock
-from hub.meeting.comparing import resumed
+from hub.meeting.base import HUB_ACTOR, Asked
 from hub.meeting.people import Role
-from hub.meeting.session import PlanSession
-from hub.meeting.words import HUB_ACTOR, Asked
-from office.importing.labels import KIND
-from office.matching.rules import known_people
-from office.preview.memory import Memory
+from hub.meeting.sitting.comparing import resumed
+from hub.meeting.sitting.session import PlanSession
+from office.kit.preview.memory import Memory
+from office.session.importing.labels import KIND
+from office.session.matching.rules import known_people
 
 if TYPE_CHECKING:
     from contextlib import ExitStack
 
     from hub.batch import Standing
-    from hub.meeting.outline import Outline
-    from hub.meeting.session import Plan
-    from hub.meeting.state import Meeting
+    from hub.meeting.sitting.outline import Outline
+    from hub.meeting.sitting.session import Plan
+    from hub.meeting.state.meeting import Meeting
     from hub.settings import Settings
-    from office.matching.rules import Known
-    from office.tables.review import Layout
+    from office.kit.tables.review import Layout
+    from office.session.matching.rules import Known
 
 
 class ImportRecord:

@@ -7,18 +7,18 @@ from typing import TYPE_CHECKING
 
 from hub.catalogue import text
 from hub.cli import spoken_language
-from office.importing.changes import changes, sitting_said
-from office.importing.differences import differences
-from office.preview.rules import remembered
-from office.preview.sorting import FEW, alike, left_out
-from office.tables.problems import Severity
-from office.tables.tell import place_of, sentence_of, severity_of
+from office.kit.preview.rules import remembered
+from office.kit.preview.sorting import FEW, alike, left_out
+from office.kit.tables.problems import Severity
+from office.kit.tables.tell import place_of, sentence_of, severity_of
+from office.session.importing.changes import changes, sitting_said
+from office.session.importing.differences import differences
 
 if TYPE_CHECKING:
-    from hub.meeting.session import Plan
-    from hub.meeting.state import Meeting
-    from office.session_import import Reading
-    from office.tables.review import Question, Review, SeenRow, SeenTable
+    from hub.meeting.sitting.session import Plan
+    from hub.meeting.state.meeting import Meeting
+    from office.kit.tables.review import Question, Review, SeenRow, SeenTable
+    from office.session.reading import Reading
 
 
 def tell(key: str, **values: object) -> None:

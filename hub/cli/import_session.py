@@ -14,22 +14,22 @@ from hub.cli.import_questions import accept, put_questions
 from hub.cli.import_record import ImportRecord
 from hub.cli.import_report import tell, tell_changes, tell_gist, tell_reading
 from hub.clock import Clock
-from hub.meeting.words import Refused
+from hub.meeting.base import Refused
 from hub.web.rendering import reason
-from office.importing.completing import completed
-from office.importing.differences import changes_nothing
-from office.importing.placing import SEPARATE, placed
-from office.preview.rules import learnt
-from office.session_import import open_source
-from office.tables.review import Decisions
+from office.kit.preview.rules import learnt
+from office.kit.tables.review import Decisions
+from office.session.importing.completing import completed
+from office.session.importing.differences import changes_nothing
+from office.session.importing.placing import SEPARATE, placed
+from office.session.reading import open_source
 
 if TYPE_CHECKING:
     from argparse import Namespace
     from pathlib import Path
 
     from hub.cli import Subparsers
-    from office.importing.placing import Placed
-    from office.session_import import Source
+    from office.session.importing.placing import Placed
+    from office.session.reading import Source
 
 MAX_BYTES = 32 * 1024 * 1024
 

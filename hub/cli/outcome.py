@@ -14,7 +14,7 @@ if TYPE_CHECKING:
     from argparse import Namespace
 
     from hub.cli import Subparsers
-    from hub.meeting.outcomes import Impossible
+    from hub.meeting.rules.outcomes import Impossible
 
 MAX_BYTES = 32 * 1024 * 1024
 STDIN = "-"

@@ -11,12 +11,12 @@ from hub.catalogue import text
 from hub.cli import Stopped, command_parser, settings_in, spoken_language
 from hub.cli.export import chosen
 from hub.cli.verify import place_of, told_misfit
-from hub.meeting.clips import MADE, folder_name
 from hub.meeting.kinds import Stage
-from hub.meeting.state import Meeting
+from hub.meeting.media.clips import MADE, folder_name
+from hub.meeting.state.meeting import Meeting
 from hub.record.folder import readable, sessions
 from hub.record.replay import Misfit, replay
-from office.recordings.rules import Heard, plan_of
+from office.session.recordings.rules import Heard, plan_of
 
 if TYPE_CHECKING:
     from argparse import Namespace
@@ -25,7 +25,7 @@ if TYPE_CHECKING:
 
     from db.journal import Row
     from hub.cli import Subparsers
-    from hub.meeting.clips import Plan, Progress
+    from hub.meeting.media.clips import Plan, Progress
     from hub.record.folder import Place
 
 LOWER = 10  # whatever else this machine has to do comes first

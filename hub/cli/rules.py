@@ -11,8 +11,8 @@ from hub.catalogue import catalogue, text
 from hub.cli import Stopped, command_parser, settings_in, spoken_language
 from hub.cli.export import chosen
 from hub.cli.verify import place_of
-from hub.meeting.rule_table import rule_table
-from hub.meeting.state import Meeting
+from hub.meeting.rules.rule_table import rule_table
+from hub.meeting.state.meeting import Meeting
 from hub.record.folder import prove_session, sessions
 from hub.record.replay import Misfit
 
@@ -20,8 +20,8 @@ if TYPE_CHECKING:
     from argparse import Namespace
 
     from hub.cli import Subparsers
-    from hub.meeting.rule_table import RuleTable, SettingLine
-    from hub.meeting.vote_state import Rule
+    from hub.meeting.rules.rule_table import RuleTable, SettingLine
+    from hub.meeting.state.vote_state import Rule
 
 Json = dict[str, Any]
 

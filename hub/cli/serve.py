@@ -24,7 +24,7 @@ from hub.cli import Stopped, command_parser, filled, settings_in, spoken_languag
 from hub.cli.clock import tell_clock
 from hub.cli.listening import refuse_unusable
 from hub.cli.places import obstacle, share_of
-from hub.meeting.words import Refused
+from hub.meeting.base import Refused
 
 if TYPE_CHECKING:
     from argparse import ArgumentParser, Namespace

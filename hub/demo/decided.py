@@ -8,7 +8,7 @@ import msgspec
 from msgspec import Struct
 
 from hub.meeting.kinds import ItemKind
-from hub.meeting.sheets import Excluded, LineTally, SheetMark
+from hub.meeting.personnel.sheets import Excluded, LineTally, SheetMark
 
 POST = "p1"  # the one to which people are elected
 

@@ -7,21 +7,21 @@ from typing import TYPE_CHECKING, Any
 
 from hub.demo.cast import FIGURES
 from hub.demo.screen import Refusal, Unanswered
-from hub.meeting.attendance import CheckIn
-from hub.meeting.ballots import CastBallot
 from hub.meeting.kinds import Choice
-from hub.meeting.questioning import RegisterQuestion
-from hub.meeting.secret_ballots import DropSecretBallot
-from hub.meeting.sheet_ballots import DropSheet
-from hub.meeting.speakers import AskToSpeak
-from hub.meeting.vote_opening import ReadyToVote
+from hub.meeting.personnel.sheet_ballots import DropSheet
+from hub.meeting.questioning.questioning import RegisterQuestion
+from hub.meeting.sitting.attendance import CheckIn
+from hub.meeting.speaking.speakers import AskToSpeak
+from hub.meeting.votes.ballots import CastBallot
+from hub.meeting.votes.secret_ballots import DropSecretBallot
+from hub.meeting.votes.vote_opening import ReadyToVote
 
 if TYPE_CHECKING:
     import random
     from collections.abc import Iterator
 
     from hub.demo.screen import SocketScreen
-    from hub.meeting.words import Command
+    from hub.meeting.base import Command
 
 WEIGHTS = (86, 8, 6)
 LEVELS = (62, 30, 8)  # how a hundred rate somebody

@@ -5,30 +5,30 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from hub.demo.decided import POST, told
-from hub.meeting.agenda_versions import ProposeAgendaChange
-from hub.meeting.amendments import ProposeAmendment
-from hub.meeting.committee import ChooseCommittee
-from hub.meeting.election_ballots import PrepareElection
-from hub.meeting.election_state import Nomination, Post
-from hub.meeting.elections import CloseCandidates, Nominate, PlanElection
-from hub.meeting.hands import ConfirmCount, EnterHands
+from hub.meeting.agenda.agenda_versions import ProposeAgendaChange
+from hub.meeting.agenda.programme import InsertItem
+from hub.meeting.base import HALL
 from hub.meeting.kinds import Form, SeriesKind, SubjectKind
-from hub.meeting.programme import InsertItem
-from hub.meeting.series import Part, PrepareSeries, TakeOut
-from hub.meeting.sheet_counts import ConfirmSheets, EnterSheets
-from hub.meeting.sheet_preparing import PrepareRating
-from hub.meeting.sheets import LineTally, SheetLine, SheetMark
-from hub.meeting.vote_opening import OpenVote, PrepareVote
-from hub.meeting.vote_results import DeclareResult
-from hub.meeting.vote_state import Subject
-from hub.meeting.vote_subjects import of_candidates
-from hub.meeting.words import HALL
+from hub.meeting.personnel.election_ballots import PrepareElection
+from hub.meeting.personnel.elections import CloseCandidates, Nominate, PlanElection
+from hub.meeting.personnel.sheet_counts import ConfirmSheets, EnterSheets
+from hub.meeting.personnel.sheet_preparing import PrepareRating
+from hub.meeting.personnel.sheets import LineTally, SheetLine, SheetMark
+from hub.meeting.state.election_state import Nomination, Post
+from hub.meeting.state.vote_state import Subject
+from hub.meeting.votes.amendments import ProposeAmendment
+from hub.meeting.votes.committee import ChooseCommittee
+from hub.meeting.votes.hands import ConfirmCount, EnterHands
+from hub.meeting.votes.series import Part, PrepareSeries, TakeOut
+from hub.meeting.votes.vote_opening import OpenVote, PrepareVote
+from hub.meeting.votes.vote_results import DeclareResult
+from hub.meeting.votes.vote_subjects import of_candidates
 
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-    from hub.meeting.state import Item, Meeting
-    from hub.meeting.words import Command
+    from hub.meeting.base import Command
+    from hub.meeting.state.meeting import Item, Meeting
 
     Do = Callable[[str, Command, float], Meeting]
 

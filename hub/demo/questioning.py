@@ -9,25 +9,25 @@ from typing import TYPE_CHECKING
 import msgspec
 from msgspec import Struct
 
-from hub.meeting.answering import GiveAnswer
-from hub.meeting.day_count import day_of
-from hub.meeting.floor import EndSpeech, GiveFloor
-from hub.meeting.office_holders import ListOfficeHolder
-from hub.meeting.promises import CapturePromise
-from hub.meeting.question_groups import AdoptGroups, ProposeGroup
-from hub.meeting.question_rounds import CallRound, FinishRound
-from hub.meeting.question_state import InWriting
-from hub.meeting.questioning import AskAgain, RegisterQuestion
-from hub.meeting.questions import AskInWriting, SortQuestion
-from hub.meeting.registration import OpenRegistration
-from hub.meeting.words import HALL
-from hub.meeting.written_answers import DeferAnswer
+from hub.meeting.base import HALL
+from hub.meeting.questioning.answering import GiveAnswer
+from hub.meeting.questioning.office_holders import ListOfficeHolder
+from hub.meeting.questioning.promises import CapturePromise
+from hub.meeting.questioning.question_groups import AdoptGroups, ProposeGroup
+from hub.meeting.questioning.question_rounds import CallRound, FinishRound
+from hub.meeting.questioning.questioning import AskAgain, RegisterQuestion
+from hub.meeting.questioning.questions import AskInWriting, SortQuestion
+from hub.meeting.questioning.written_answers import DeferAnswer
+from hub.meeting.rules.day_count import day_of
+from hub.meeting.speaking.floor import EndSpeech, GiveFloor
+from hub.meeting.speaking.registration import OpenRegistration
+from hub.meeting.state.question_state import InWriting
 
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-    from hub.meeting.state import Item, Meeting
-    from hub.meeting.words import Command
+    from hub.meeting.base import Command
+    from hub.meeting.state.meeting import Item, Meeting
 
     Do = Callable[[str, Command, float], Meeting]
 

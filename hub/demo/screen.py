@@ -19,7 +19,7 @@ if TYPE_CHECKING:
     from collections.abc import Callable
     from types import TracebackType
 
-    from hub.meeting.words import Command
+    from hub.meeting.base import Command
 
 LARGEST_FRAME = 8 * 1024 * 1024
 ANSWER_SECONDS = 10.0

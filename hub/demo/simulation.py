@@ -17,13 +17,13 @@ from hub.demo.afar.screen import MediaScreen
 from hub.demo.delegate import SEEN_AGAIN_SECONDS, SimulatedDelegate
 from hub.demo.orders import Actor, Feed, Orders
 from hub.demo.screen import Refusal, SocketScreen, Unanswered
-from hub.meeting.admission import Admit
-from hub.meeting.home import AttendFromHome
+from hub.meeting.media.admission import Admit
+from hub.meeting.sitting.home import AttendFromHome
 from hub.settings import raise_descriptor_limit
 
 if TYPE_CHECKING:
+    from hub.meeting.base import Command
     from hub.meeting.people import Party
-    from hub.meeting.words import Command
 
 AGAIN_SECONDS = (0.5, 3.0)
 AWAY = (OSError, WebSocketException, Unanswered)

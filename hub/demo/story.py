@@ -15,36 +15,36 @@ from hub.demo import cast
 from hub.demo.decided import told
 from hub.demo.procedure import Procedure
 from hub.demo.questioning import Questioning
-from hub.meeting.admission import Admit
-from hub.meeting.agenda import FinishItem, StartItem
-from hub.meeting.attendance import RecordAttendance
-from hub.meeting.ballots import CastBallot
-from hub.meeting.day_count import HALL_ZONE
-from hub.meeting.floor import EndSpeech, GiveFloor
-from hub.meeting.group_rooms import members_of
-from hub.meeting.home import AttendFromHome
+from hub.meeting.agenda.agenda import FinishItem, StartItem
+from hub.meeting.base import HALL, HUB_ACTOR, SECOND, Asked
 from hub.meeting.kinds import AttendanceKind, Choice, ItemKind, Mark, SubjectKind
+from hub.meeting.media.admission import Admit
 from hub.meeting.people import Role
-from hub.meeting.registration import OpenRegistration
-from hub.meeting.rooms import AppointPresiding
-from hub.meeting.session import OpenSitting, PlanSession
-from hub.meeting.sittings import CloseSitting
-from hub.meeting.speakers import AskToSpeak
-from hub.meeting.state import Meeting, SeatPlan, Sitting
-from hub.meeting.summaries import AppointGroupSecretary, SendSummary
-from hub.meeting.vote_closing import CloseVote
-from hub.meeting.vote_opening import OpenVote, PrepareVote
-from hub.meeting.vote_results import DeclareResult
-from hub.meeting.vote_state import Subject
-from hub.meeting.words import HALL, HUB_ACTOR, SECOND, Asked
-from office.session_import import read_session
-from office.session_import.commands import plan_of
+from hub.meeting.rules.day_count import HALL_ZONE
+from hub.meeting.sitting.attendance import RecordAttendance
+from hub.meeting.sitting.group_rooms import members_of
+from hub.meeting.sitting.home import AttendFromHome
+from hub.meeting.sitting.rooms import AppointPresiding
+from hub.meeting.sitting.session import OpenSitting, PlanSession
+from hub.meeting.sitting.sittings import CloseSitting
+from hub.meeting.sitting.summaries import AppointGroupSecretary, SendSummary
+from hub.meeting.speaking.floor import EndSpeech, GiveFloor
+from hub.meeting.speaking.registration import OpenRegistration
+from hub.meeting.speaking.speakers import AskToSpeak
+from hub.meeting.state.meeting import Meeting, SeatPlan, Sitting
+from hub.meeting.state.vote_state import Subject
+from hub.meeting.votes.ballots import CastBallot
+from hub.meeting.votes.vote_closing import CloseVote
+from hub.meeting.votes.vote_opening import OpenVote, PrepareVote
+from hub.meeting.votes.vote_results import DeclareResult
+from office.session.reading import read_session
+from office.session.reading.commands import plan_of
 
 if TYPE_CHECKING:
     from hub.app.making import Ask
-    from hub.meeting.session import Plan
-    from hub.meeting.state import Item
-    from hub.meeting.words import Command
+    from hub.meeting.base import Command
+    from hub.meeting.sitting.session import Plan
+    from hub.meeting.state.meeting import Item
 
 MINUTE = 60 * SECOND
 ABSENT = 5

@@ -16,9 +16,9 @@ from hub.auth.links import Purpose
 from hub.catalogue import text
 from hub.demo import cast
 from hub.demo.orders import Actor, Cookies, Feed, Orders
-from hub.meeting.home import HOME
+from hub.meeting.base import HALL, HUB_ACTOR
 from hub.meeting.people import Party, Role
-from hub.meeting.words import HALL, HUB_ACTOR
+from hub.meeting.sitting.home import HOME
 from hub.web.visit import cookie_name
 
 if TYPE_CHECKING:
@@ -28,7 +28,7 @@ if TYPE_CHECKING:
 
     from hub.app.house import House
     from hub.meeting.people import Person
-    from hub.meeting.state import Meeting
+    from hub.meeting.state.meeting import Meeting
 
 OUR_OWN = By(HUB_ACTOR, "")
 SHOWN_DELEGATES = 3

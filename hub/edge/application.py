@@ -12,7 +12,7 @@ from starlette.middleware import Middleware
 from starlette.responses import JSONResponse
 from starlette.routing import Route, WebSocketRoute
 
-from hub.edge.door import EdgeDoor
+from hub.edge.endpoint import EdgeEndpoint
 from hub.edge.metrics import EdgeMetrics
 from hub.web.bundle import bundle_of
 from hub.web.security import BodyLimit, KnownOrigins, StrictHeaders
@@ -62,7 +62,7 @@ def _routes(house: EdgeHouse) -> list[BaseRoute]:
         ready = house.is_ready()
         return JSONResponse({"ready": ready}, status_code=200 if ready else 503)
 
-    door = EdgeDoor(house, bundle_of("room_display").build)
+    door = EdgeEndpoint(house, bundle_of("room_display").build)
     return [
         Route("/healthz", healthz),
         Route("/readyz", readyz),

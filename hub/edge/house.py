@@ -15,7 +15,7 @@ from hub.edge.mirror import UNREADABLE, Mirror
 from hub.feed import SILENT_SECONDS, Place, place_of
 from hub.figures import AT_ONCE, Figures
 from hub.media_frames import Recording
-from hub.meeting.words import SECOND, Asked, Refused
+from hub.meeting.base import SECOND, Asked, Refused
 from hub.wire import frame
 
 if TYPE_CHECKING:
@@ -24,7 +24,7 @@ if TYPE_CHECKING:
     from hub.batch import Answer
     from hub.feed import FeedBeat, Told
     from hub.gallery import Screen
-    from hub.meeting.words import Command
+    from hub.meeting.base import Command
     from hub.settings import Settings
 
 log = logging.getLogger(__name__)

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from hub.meeting.base import HALL, Refused
 from hub.meeting.kinds import RequestKind, Stage, SubjectKind, VoteStage
-from hub.meeting.words import HALL, Refused
 
 if TYPE_CHECKING:
-    from hub.meeting.state import Meeting, Room, Sitting
+    from hub.meeting.state.meeting import Meeting, Room, Sitting
 
 TITLE = 1000  # letters a title, a name or a reason may have
 MESSAGE = 500  # letters a message or a notice may have

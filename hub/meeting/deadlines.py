@@ -5,16 +5,16 @@ from __future__ import annotations
 import hashlib
 from typing import TYPE_CHECKING, NamedTuple
 
+from hub.meeting.base import SECOND
 from hub.meeting.kinds import VoteStage
-from hub.meeting.vote_closing import CloseVoteByClock
-from hub.meeting.words import SECOND
+from hub.meeting.votes.vote_closing import CloseVoteByClock
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-    from hub.meeting.state import Meeting
-    from hub.meeting.vote_state import Vote
-    from hub.meeting.words import Command
+    from hub.meeting.base import Command
+    from hub.meeting.state.meeting import Meeting
+    from hub.meeting.state.vote_state import Vote
 
 
 class Due(NamedTuple):

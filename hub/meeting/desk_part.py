@@ -6,31 +6,31 @@ from typing import TYPE_CHECKING, Any
 
 from msgspec import to_builtins
 
-from hub.meeting.advice_shapes import AheadShape, StepShape
-from hub.meeting.agenda_tree import belongs
-from hub.meeting.calling import away
-from hub.meeting.copies import copies_shape
-from hub.meeting.floor_shapes import (
+from hub.meeting.agenda.advice_shapes import AheadShape, StepShape
+from hub.meeting.agenda.agenda_tree import belongs
+from hub.meeting.agenda.guidance import next_steps
+from hub.meeting.agenda.onwards import ahead, turn_of_groups, waiting
+from hub.meeting.agenda.progress import progress
+from hub.meeting.agenda.purposes import Purpose
+from hub.meeting.base import HALL
+from hub.meeting.personnel.sheet_views import committee_shape
+from hub.meeting.shapes import DeskPart
+from hub.meeting.sitting.copies import copies_shape
+from hub.meeting.sitting.hours import clock_shape
+from hub.meeting.speaking.calling import away
+from hub.meeting.speaking.floor_shapes import (
     groups_speaking,
     not_spoken,
     skipped_requests,
     speaking_times,
     undo_shape,
 )
-from hub.meeting.guidance import next_steps
-from hub.meeting.hours import clock_shape
-from hub.meeting.onwards import ahead, turn_of_groups, waiting
-from hub.meeting.progress import progress
-from hub.meeting.purposes import Purpose
-from hub.meeting.shapes import DeskPart
-from hub.meeting.sheet_views import committee_shape
-from hub.meeting.vote_views import preparing
-from hub.meeting.words import HALL
+from hub.meeting.votes.vote_views import preparing
 
 if TYPE_CHECKING:
-    from hub.meeting.state import Meeting
-    from hub.meeting.steps import Step
-    from hub.meeting.words import Command
+    from hub.meeting.agenda.steps import Step
+    from hub.meeting.base import Command
+    from hub.meeting.state.meeting import Meeting
 
 
 def desk_part(meeting: Meeting, place: str) -> DeskPart:

@@ -11,15 +11,15 @@ from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
-from hub.meeting.outside_floor import known_questioning, known_requests, known_speaking
-from hub.meeting.outside_votes import known_decisions
-from hub.meeting.progress import progress
-from hub.meeting.sieve import Sieve, among, those_among
-from hub.meeting.state import Item, Meeting, Scene
+from hub.meeting.agenda.progress import progress
+from hub.meeting.sitting.sieve import Sieve, among, those_among
+from hub.meeting.speaking.outside_floor import known_questioning, known_requests, known_speaking
+from hub.meeting.state.meeting import Item, Meeting, Scene
+from hub.meeting.votes.outside_votes import known_decisions
 
 if TYPE_CHECKING:
-    from hub.meeting.course_state import Progress
-    from hub.meeting.state import Room
+    from hub.meeting.state.course_state import Progress
+    from hub.meeting.state.meeting import Room
 
 STANDING = (
     *("number", "at", "mark", "simulation", "session", "settings", "rules", "citations"),

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from hub.meeting.people import Role
-from hub.meeting.question_shapes import MyQuestionShape
+from hub.meeting.questioning.question_shapes import MyQuestionShape
 from hub.meeting.shape import Shape
 from hub.meeting.shapes import AttendanceShape, NoticeShape
-from hub.meeting.speech_shapes import MyRequestShape
-from hub.meeting.vote_shapes import BallotShape, PastBallotShape, RoomHandsShape
+from hub.meeting.speaking.speech_shapes import MyRequestShape
+from hub.meeting.votes.vote_shapes import BallotShape, PastBallotShape, RoomHandsShape
 
 
 class OwnPart(Shape, frozen=True):

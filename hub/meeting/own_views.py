@@ -6,25 +6,25 @@ from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
-from hub.meeting.admission import own_admission
-from hub.meeting.closed import eyes_in, shut_out
-from hub.meeting.discussion import discussing_in
-from hub.meeting.floor_shapes import can_write, own_request
-from hub.meeting.hands_afar import on_device
-from hub.meeting.notices import own_notices
+from hub.meeting.media.admission import own_admission
+from hub.meeting.media.watchers import watches
 from hub.meeting.outside import known_outside
 from hub.meeting.own_shapes import OwnPart
-from hub.meeting.past_ballots import own_past
-from hub.meeting.question_views import own_questions
-from hub.meeting.roll import own_attendance, whereabouts
-from hub.meeting.room_hands import own_hands, own_hands_due
+from hub.meeting.questioning.question_views import own_questions
 from hub.meeting.shape import Shape
-from hub.meeting.vote_views import own_ballot, own_entitled, own_ready, vote_before
-from hub.meeting.watchers import watches
+from hub.meeting.sitting.closed import eyes_in, shut_out
+from hub.meeting.sitting.discussion import discussing_in
+from hub.meeting.sitting.notices import own_notices
+from hub.meeting.sitting.roll import own_attendance, whereabouts
+from hub.meeting.speaking.floor_shapes import can_write, own_request
+from hub.meeting.votes.hands_afar import on_device
+from hub.meeting.votes.past_ballots import own_past
+from hub.meeting.votes.room_hands import own_hands, own_hands_due
+from hub.meeting.votes.vote_views import own_ballot, own_entitled, own_ready, vote_before
 
 if TYPE_CHECKING:
     from hub.meeting.eyes import Eyes
-    from hub.meeting.state import Meeting
+    from hub.meeting.state.meeting import Meeting
 
 NOTHING = Shape()
 

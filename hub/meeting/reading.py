@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from hub.meeting.kept import kept
-from hub.meeting.votes import OVER
+from hub.meeting.memo import kept
+from hub.meeting.votes.votes import OVER
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
+    from hub.meeting.state.vote_state import Vote
     from hub.meeting.views import Look
-    from hub.meeting.vote_state import Vote
 
 # What the parts read of rooms: a change of scene on the wall makes nobody look at the agenda anew.
 _PLACES = ("id", "name", "kind", "joins", "presiding")

@@ -7,9 +7,7 @@ unless the name ends in `_s` (seconds). Nothing here decides who may see what: `
 
 from __future__ import annotations
 
-from hub.meeting.advice_shapes import AheadShape, StepShape
-from hub.meeting.citations import CitationShape
-from hub.meeting.hour_state import ClockShape, HourShape
+from hub.meeting.agenda.advice_shapes import AheadShape, StepShape
 from hub.meeting.kinds import (
     AttendanceKind,
     ItemKind,
@@ -18,10 +16,12 @@ from hub.meeting.kinds import (
     SceneKind,
     Stage,
 )
+from hub.meeting.personnel.sheet_shapes import CommitteeShape
+from hub.meeting.rules.citations import CitationShape
 from hub.meeting.shape import Shape
-from hub.meeting.sheet_shapes import CommitteeShape
-from hub.meeting.speech_shapes import QueueShape, SpokenShape, UndoShape
-from hub.meeting.vote_shapes import PreparingShape, VotePart
+from hub.meeting.speaking.speech_shapes import QueueShape, SpokenShape, UndoShape
+from hub.meeting.state.hour_state import ClockShape, HourShape
+from hub.meeting.votes.vote_shapes import PreparingShape, VotePart
 
 
 class SittingShape(Shape, frozen=True):

@@ -6,10 +6,10 @@ from typing import TYPE_CHECKING
 
 from hub.meeting.eyes import Eyes
 from hub.meeting.people import Role
-from hub.meeting.roll import is_remote
+from hub.meeting.sitting.roll import is_remote
 
 if TYPE_CHECKING:
-    from hub.meeting.state import Meeting
+    from hub.meeting.state.meeting import Meeting
 
 DESK, TABLET, HALL = "desk", "tablet", "hall"
 _DESK_ROLES = frozenset({Role.PRESIDING, Role.PRESIDIUM, Role.SECRETARY, Role.GROUP_SECRETARY})

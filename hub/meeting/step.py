@@ -6,18 +6,18 @@ from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
-from hub.meeting.closed import hidden_from
-from hub.meeting.roll import is_remote
-from hub.meeting.session import PlanSession
-from hub.meeting.step_back import with_step_back
-from hub.meeting.veils import with_privacy
-from hub.meeting.vote_quorum import being_taken, halts
-from hub.meeting.words import Refused, Stamp
+from hub.meeting.agenda.step_back import with_step_back
+from hub.meeting.base import Refused, Stamp
+from hub.meeting.sitting.closed import hidden_from
+from hub.meeting.sitting.roll import is_remote
+from hub.meeting.sitting.session import PlanSession
+from hub.meeting.sitting.veils import with_privacy
+from hub.meeting.votes.vote_quorum import being_taken, halts
 
 if TYPE_CHECKING:
+    from hub.meeting.base import Asked, Command, Event
     from hub.meeting.people import Role
-    from hub.meeting.state import Meeting
-    from hub.meeting.words import Asked, Command, Event
+    from hub.meeting.state.meeting import Meeting
 
 
 def check_permission(meeting: Meeting, asked: Asked, command: Command) -> None:

@@ -15,31 +15,19 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 import msgspec
 from msgspec.structs import replace
 
-from hub.meeting import (
-    group_shapes,
-    procedure_shapes,
-    question_shapes,
-    shapes,
-    speech_shapes,
-    version_shapes,
-    vote_shapes,
-)
-from hub.meeting.agenda import agenda_part
-from hub.meeting.closed import eyes_in, shut_out
+from hub.meeting import shapes
+from hub.meeting.agenda import version_shapes
+from hub.meeting.agenda.agenda import agenda_part
+from hub.meeting.agenda.version_views import versions_part
 from hub.meeting.conditions import business_room
 from hub.meeting.desk_part import desk_part
-from hub.meeting.election_shapes import ElectionsPart, elections_part
 from hub.meeting.eyes import DESK, EVERYBODY, OPERATED, SEATED, Eyes
-from hub.meeting.floor_shapes import floor_part
-from hub.meeting.group_views import groups_part
-from hub.meeting.hall import scene_of, scene_part
-from hub.meeting.membership import people_part
-from hub.meeting.notices import notices_part
 from hub.meeting.outside import known_outside
 from hub.meeting.own_shapes import OwnPart
 from hub.meeting.own_views import NOTHING, own_part
-from hub.meeting.procedure_views import proceedings_part, proceedings_reads
-from hub.meeting.question_views import questioning_part, questions_part
+from hub.meeting.personnel.election_shapes import ElectionsPart, elections_part
+from hub.meeting.questioning import question_shapes
+from hub.meeting.questioning.question_views import questioning_part, questions_part
 from hub.meeting.reading import (
     agenda_reads,
     all_of,
@@ -51,23 +39,32 @@ from hub.meeting.reading import (
     vote_reads,
     votes_over,
 )
-from hub.meeting.roll import AttendancePart, attendance_part
-from hub.meeting.rooms import plan_part
-from hub.meeting.session import session_part
-from hub.meeting.version_views import versions_part
-from hub.meeting.vote_sight import sight
-from hub.meeting.vote_views import (
+from hub.meeting.sitting import group_shapes
+from hub.meeting.sitting.closed import eyes_in, shut_out
+from hub.meeting.sitting.group_views import groups_part
+from hub.meeting.sitting.hall import scene_of, scene_part
+from hub.meeting.sitting.membership import people_part
+from hub.meeting.sitting.notices import notices_part
+from hub.meeting.sitting.roll import AttendancePart, attendance_part
+from hub.meeting.sitting.rooms import plan_part
+from hub.meeting.sitting.session import session_part
+from hub.meeting.sitting.wall_part import WallPart, wall_part
+from hub.meeting.speaking import speech_shapes
+from hub.meeting.speaking.floor_shapes import floor_part
+from hub.meeting.votes import procedure_shapes, vote_shapes
+from hub.meeting.votes.procedure_views import proceedings_part, proceedings_reads
+from hub.meeting.votes.vote_sight import sight
+from hub.meeting.votes.vote_views import (
     past_votes,
     vote_part,
 )
-from hub.meeting.wall_part import WallPart, wall_part
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Hashable
 
     from hub.meeting.shape import Shape
-    from hub.meeting.state import Meeting, Room
-    from hub.meeting.vote_sight import VoteSight
+    from hub.meeting.state.meeting import Meeting, Room
+    from hub.meeting.votes.vote_sight import VoteSight
 
 Json = dict[str, Any]
 

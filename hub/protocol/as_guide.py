@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 
     from msgspec import Struct
 
-    from hub.meeting.words import Command
+    from hub.meeting.base import Command
 
 BOUNDS = (
     ("a frame", "64 KB", "the socket is closed"),

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from msgspec import inspect as types
 
-from hub.meeting.grounds import BEHIND, GROUNDS
+from hub.meeting.rules.grounds import BEHIND, GROUNDS
 from hub.protocol import terms
 
 if TYPE_CHECKING:

@@ -9,7 +9,7 @@ from msgspec import inspect as types
 
 from hub import wire
 from hub.catalogue import catalogue
-from hub.meeting import acts, views
+from hub.meeting import registry, views
 from hub.meeting.eyes import Eyes
 
 if TYPE_CHECKING:
@@ -18,7 +18,7 @@ if TYPE_CHECKING:
 
     from msgspec import Struct
 
-    from hub.meeting.words import Command
+    from hub.meeting.base import Command
 
 PARTS = views.PARTS
 FRAMES_FROM_SCREEN: tuple[type[Struct], ...] = wire.FRAMES_FROM_SCREEN
@@ -44,7 +44,7 @@ DOORS = (
 
 def commands() -> list[type[Command]]:
     """Return every command by its name."""
-    return sorted(acts.COMMANDS, key=lambda command: command.__name__)
+    return sorted(registry.COMMANDS, key=lambda command: command.__name__)
 
 
 def reasons(language: str = "en") -> dict[str, str]:

@@ -6,12 +6,12 @@ from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
-from hub.meeting.attendance import AttendanceRecorded, CheckedIn
+from hub.meeting.sitting.attendance import AttendanceRecorded, CheckedIn
 from hub.record.shapes import AttendanceRecord, SittingRecord, StretchRecord
 from hub.record.telling import told
 
 if TYPE_CHECKING:
-    from hub.meeting.state import Sitting
+    from hub.meeting.state.meeting import Sitting
     from hub.record.chronicle import Act, Chronicle
     from hub.record.public import Reader
 

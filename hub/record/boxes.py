@@ -7,16 +7,16 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from db.box_lines import count_lines
 from hub.meeting.kinds import Choice, Form, VoteStage
-from hub.meeting.secret_ballots import paper_of
-from hub.meeting.votes import sheet_of, tally_of
+from hub.meeting.votes.secret_ballots import paper_of
+from hub.meeting.votes.votes import sheet_of, tally_of
 from hub.record.replay import Misfit
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
     from db.box_lines import CountedLine, SheetCount
-    from hub.meeting.state import Meeting
-    from hub.meeting.vote_state import Tally, Vote
+    from hub.meeting.state.meeting import Meeting
+    from hub.meeting.state.vote_state import Tally, Vote
 
 
 class Box(NamedTuple):

@@ -6,48 +6,48 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 import msgspec
 
-from hub.meeting.agenda import ItemFinished, ItemReopened, ItemStarted
-from hub.meeting.attendance import AttendanceRecorded, CheckedIn
-from hub.meeting.clocks import spoken
-from hub.meeting.closed import PrivacyDecided
-from hub.meeting.convening import SessionCorrected, SittingCorrected
-from hub.meeting.copies import TwoCopiesKept, WentOnWithOneCopy
-from hub.meeting.election_results import ElectionApproved
-from hub.meeting.elections import (
-    CandidateNominated,
-    CandidatesClosed,
-    CandidateWithdrawn,
-    ElectionPlanned,
-)
-from hub.meeting.membership import PersonAdded, PersonChanged
-from hub.meeting.notices import CallAnswered, CallMade, MessageSent
-from hub.meeting.programme import (
+from hub.meeting.agenda.agenda import ItemFinished, ItemReopened, ItemStarted
+from hub.meeting.agenda.programme import (
     ItemChanged,
     ItemDropped,
     ItemInserted,
     ItemMoved,
     new_item_id,
 )
-from hub.meeting.rooms import PresidingHandedOver, RoomAdded
-from hub.meeting.rule_book import RulesChanged
-from hub.meeting.session import SessionPlanned, SittingOpened
-from hub.meeting.setting_table import SettingsChanged
-from hub.meeting.sittings import (
+from hub.meeting.agenda.step_back import ON_ITEMS
+from hub.meeting.personnel.election_results import ElectionApproved
+from hub.meeting.personnel.elections import (
+    CandidateNominated,
+    CandidatesClosed,
+    CandidateWithdrawn,
+    ElectionPlanned,
+)
+from hub.meeting.rules.rule_book import RulesChanged
+from hub.meeting.rules.setting_table import SettingsChanged
+from hub.meeting.sitting.attendance import AttendanceRecorded, CheckedIn
+from hub.meeting.sitting.closed import PrivacyDecided
+from hub.meeting.sitting.convening import SessionCorrected, SittingCorrected
+from hub.meeting.sitting.copies import TwoCopiesKept, WentOnWithOneCopy
+from hub.meeting.sitting.membership import PersonAdded, PersonChanged
+from hub.meeting.sitting.notices import CallAnswered, CallMade, MessageSent
+from hub.meeting.sitting.rooms import PresidingHandedOver, RoomAdded
+from hub.meeting.sitting.session import SessionPlanned, SittingOpened
+from hub.meeting.sitting.sittings import (
     ResumptionChanged,
     SittingAdded,
     SittingClosed,
     SittingResumed,
     SittingSuspended,
 )
-from hub.meeting.step_back import ON_ITEMS
-from hub.meeting.undo import Undone
-from hub.meeting.writing import OpinionWritten
-from hub.meeting.yielding import never_held
+from hub.meeting.speaking.clocks import spoken
+from hub.meeting.speaking.undo import Undone
+from hub.meeting.speaking.writing import OpinionWritten
+from hub.meeting.speaking.yielding import never_held
 
 if TYPE_CHECKING:
-    from hub.meeting.notice_state import Notice
-    from hub.meeting.state import Item, Meeting, Speech
-    from hub.meeting.words import Event, Stamp
+    from hub.meeting.base import Event, Stamp
+    from hub.meeting.state.meeting import Item, Meeting, Speech
+    from hub.meeting.state.notice_state import Notice
     from hub.record.replay import Step
 
 OF_ITEMS = (ItemStarted, ItemFinished, ItemReopened, ItemMoved, ItemDropped, ItemChanged)

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from hub.meeting.election_results import ElectionApproved
-from hub.meeting.elections import CandidateNominated, CandidatesClosed, ElectionPlanned
 from hub.meeting.kinds import VoteStage
+from hub.meeting.personnel.election_results import ElectionApproved
+from hub.meeting.personnel.elections import CandidateNominated, CandidatesClosed, ElectionPlanned
 from hub.record.election_shapes import (
     ApprovalRecord,
     CandidateRecord,
@@ -16,9 +16,9 @@ from hub.record.election_shapes import (
 )
 
 if TYPE_CHECKING:
-    from hub.meeting.election_state import Candidate, Election
-    from hub.meeting.state import Meeting
-    from hub.meeting.vote_state import Vote
+    from hub.meeting.state.election_state import Candidate, Election
+    from hub.meeting.state.meeting import Meeting
+    from hub.meeting.state.vote_state import Vote
     from hub.record.chronicle import Act, Chronicle
     from hub.record.public import Reader
 

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from hub.meeting.election_state import Nomination
-from hub.meeting.sheets import SheetStyle
+from hub.meeting.personnel.sheets import SheetStyle
+from hub.meeting.state.election_state import Nomination
 from hub.record.shape import Exported
 
 

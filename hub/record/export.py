@@ -8,11 +8,11 @@ import msgspec
 from msgspec.structs import asdict, replace
 
 from hub.catalogue import text
-from hub.meeting.agenda import ItemFinished, ItemStarted
-from hub.meeting.notices import MESSAGE_KIND
-from hub.meeting.onwards import left_open
-from hub.meeting.progress import decided_ahead
-from hub.meeting.state import Session
+from hub.meeting.agenda.agenda import ItemFinished, ItemStarted
+from hub.meeting.agenda.onwards import left_open
+from hub.meeting.agenda.progress import decided_ahead
+from hub.meeting.sitting.notices import MESSAGE_KIND
+from hub.meeting.state.meeting import Session
 from hub.record import floor_export, question_export
 from hub.record.attendance_export import sitting_record
 from hub.record.election_export import elections
@@ -32,9 +32,9 @@ from hub.record.telling import told
 from hub.record.vote_export import vote_record
 
 if TYPE_CHECKING:
-    from hub.meeting.notice_state import Notice
     from hub.meeting.people import Person
-    from hub.meeting.state import Item, Meeting
+    from hub.meeting.state.meeting import Item, Meeting
+    from hub.meeting.state.notice_state import Notice
     from hub.record.chronicle import Chronicle
     from hub.record.proof import Proven
     from hub.record.shapes import SpeechRecord

@@ -4,15 +4,15 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, TypedDict
 
-from hub.meeting.floor_shapes import groups_speaking, speaking_times
+from hub.meeting.speaking.floor_shapes import groups_speaking, speaking_times
 from hub.record.moments import milliseconds
 from hub.record.shapes import RequestRecord, SpeakingRecord, SpeechRecord
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-    from hub.meeting.speech_shapes import SpokenShape
-    from hub.meeting.state import Meeting, Request
+    from hub.meeting.speaking.speech_shapes import SpokenShape
+    from hub.meeting.state.meeting import Meeting, Request
     from hub.record.chronicle import Chronicle, Turn
     from hub.record.public import Reader
 

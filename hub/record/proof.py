@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from db import journal
 from hub.meeting.kinds import VoteStage
-from hub.meeting.state import Meeting
+from hub.meeting.state.meeting import Meeting
 from hub.record.recount import Recount
 from hub.record.replay import Misfit, replay
 

@@ -6,21 +6,21 @@ from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
-from hub.meeting.agenda import ItemStarted
-from hub.meeting.closed import PrivacyDecided, kept_from_export
-from hub.meeting.day_count import day_of
+from hub.meeting.agenda.agenda import ItemStarted
+from hub.meeting.agenda.programme import ItemChanged, ItemInserted
 from hub.meeting.eyes import Eyes
 from hub.meeting.outside import known_outside
-from hub.meeting.programme import ItemChanged, ItemInserted
-from hub.meeting.sittings import SittingClosed
+from hub.meeting.rules.day_count import day_of
+from hub.meeting.sitting.closed import PrivacyDecided, kept_from_export
+from hub.meeting.sitting.sittings import SittingClosed
 from hub.record.moments import moment
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
     from datetime import date
 
-    from hub.meeting.state import Item, Meeting
-    from hub.meeting.vote_state import Vote
+    from hub.meeting.state.meeting import Item, Meeting
+    from hub.meeting.state.vote_state import Vote
     from hub.record.chronicle import Act, Chronicle
 
 

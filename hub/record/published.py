@@ -10,7 +10,7 @@ import json
 from collections import Counter
 from typing import TYPE_CHECKING, Any
 
-from hub.meeting.outcomes import (
+from hub.meeting.rules.outcomes import (
     BallotFigures,
     Impossible,
     PercentBase,
@@ -20,13 +20,13 @@ from hub.meeting.outcomes import (
     vote_outcome,
     written,
 )
-from hub.meeting.thresholds import RULES, newest
+from hub.meeting.rules.thresholds import RULES, newest
 
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-    from hub.meeting.outcomes import Shares
-    from hub.meeting.vote_state import Rule
+    from hub.meeting.rules.outcomes import Shares
+    from hub.meeting.state.vote_state import Rule
 
 Row = dict[str, Any]
 

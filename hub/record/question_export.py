@@ -6,10 +6,10 @@ from typing import TYPE_CHECKING, TypedDict
 
 from hub.catalogue import text
 from hub.meeting.kinds import RequestKind, RequestStage
-from hub.meeting.question_stages import ASKS, stage_of, turns_by_question
-from hub.meeting.question_state import GroupStage, QuestionStage
-from hub.meeting.sieve import among
-from hub.meeting.written_answers import words_of
+from hub.meeting.questioning.question_stages import ASKS, stage_of, turns_by_question
+from hub.meeting.questioning.written_answers import words_of
+from hub.meeting.sitting.sieve import among
+from hub.meeting.state.question_state import GroupStage, QuestionStage
 from hub.record.question_shapes import (
     IssueGroupRecord,
     PromiseRecord,
@@ -21,8 +21,8 @@ from hub.record.question_shapes import (
 if TYPE_CHECKING:
     from datetime import date
 
-    from hub.meeting.question_state import Promise, Question, Wording
-    from hub.meeting.state import Meeting, Request
+    from hub.meeting.state.meeting import Meeting, Request
+    from hub.meeting.state.question_state import Promise, Question, Wording
     from hub.record.chronicle import Chronicle
     from hub.record.public import Reader
 

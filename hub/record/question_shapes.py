@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from hub.meeting.question_state import GroupStage, InWriting, QuestionStage
+from hub.meeting.state.question_state import GroupStage, InWriting, QuestionStage
 from hub.record.shape import Exported
 
 

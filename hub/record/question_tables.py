@@ -11,12 +11,12 @@ from openpyxl.styles import Alignment, Font
 from openpyxl.utils import get_column_letter
 
 from hub.catalogue import text
-from hub.meeting.namesakes import told_apart
+from hub.meeting.sitting.namesakes import told_apart
 
 if TYPE_CHECKING:
     from openpyxl.worksheet.worksheet import Worksheet
 
-    from hub.meeting.state import Meeting
+    from hub.meeting.state.meeting import Meeting
     from hub.record.question_shapes import PromiseRecord, QuestionRecord, Questions
 
 QUESTIONS = ("number", "asker", "to", "office", "body", "topic", "text", "form", "handed_in",

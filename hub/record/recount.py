@@ -5,20 +5,20 @@ from __future__ import annotations
 from collections import Counter, defaultdict
 from typing import TYPE_CHECKING
 
-from hub.meeting.attendance import quorum_needed
-from hub.meeting.ballots import BallotCast, form_pressed
-from hub.meeting.corrections import CorrectionConfirmed, CorrectionEntered
-from hub.meeting.hands import CountConfirmed, CountEntered
-from hub.meeting.hands_afar import added, counted_at, hands_of, in_hall
 from hub.meeting.kinds import Base, Choice, Form, VoteStage
-from hub.meeting.secret_ballots import SecretBallotGiven, VoteCounted
-from hub.meeting.sheet_results import SheetDeclared
-from hub.meeting.thresholds import needed, passes
-from hub.meeting.vote_closing import VoteClosed, VoteContinued
-from hub.meeting.vote_opening import VoteOpened
-from hub.meeting.vote_quorum import shortfall
-from hub.meeting.vote_results import ResultDeclared
-from hub.meeting.votes import frozen_of, tally_of
+from hub.meeting.personnel.sheet_results import SheetDeclared
+from hub.meeting.rules.thresholds import needed, passes
+from hub.meeting.sitting.attendance import quorum_needed
+from hub.meeting.votes.ballots import BallotCast, form_pressed
+from hub.meeting.votes.corrections import CorrectionConfirmed, CorrectionEntered
+from hub.meeting.votes.hands import CountConfirmed, CountEntered
+from hub.meeting.votes.hands_afar import added, counted_at, hands_of, in_hall
+from hub.meeting.votes.secret_ballots import SecretBallotGiven, VoteCounted
+from hub.meeting.votes.vote_closing import VoteClosed, VoteContinued
+from hub.meeting.votes.vote_opening import VoteOpened
+from hub.meeting.votes.vote_quorum import shortfall
+from hub.meeting.votes.vote_results import ResultDeclared
+from hub.meeting.votes.votes import frozen_of, tally_of
 from hub.record.boxes import EMPTY, check_boxes, counted_again
 from hub.record.recount_sheets import SheetRecount
 from hub.record.replay import Misfit
@@ -26,8 +26,8 @@ from hub.record.replay import Misfit
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-    from hub.meeting.state import Meeting
-    from hub.meeting.vote_state import Counted, Tally, Vote
+    from hub.meeting.state.meeting import Meeting
+    from hub.meeting.state.vote_state import Counted, Tally, Vote
     from hub.record.boxes import Box
     from hub.record.replay import Step
 

@@ -5,19 +5,19 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from hub.meeting.kinds import Form, VoteStage
-from hub.meeting.sheet_ballots import SheetsCounted, box_tally
-from hub.meeting.sheet_counts import SheetsConfirmed, SheetsEntered
-from hub.meeting.sheet_results import SheetDeclared, outcomes
-from hub.meeting.sheets import sums_wrong
-from hub.meeting.thresholds import needed
-from hub.meeting.votes import frozen_of, sheet_of
+from hub.meeting.personnel.sheet_ballots import SheetsCounted, box_tally
+from hub.meeting.personnel.sheet_counts import SheetsConfirmed, SheetsEntered
+from hub.meeting.personnel.sheet_results import SheetDeclared, outcomes
+from hub.meeting.personnel.sheets import sums_wrong
+from hub.meeting.rules.thresholds import needed
+from hub.meeting.votes.votes import frozen_of, sheet_of
 from hub.record.boxes import EMPTY, sheets_again
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-    from hub.meeting.sheets import SheetTally
-    from hub.meeting.vote_state import Vote
+    from hub.meeting.personnel.sheets import SheetTally
+    from hub.meeting.state.vote_state import Vote
     from hub.record.boxes import Box
     from hub.record.replay import Step
 

@@ -8,10 +8,10 @@ from typing import TYPE_CHECKING, NamedTuple
 import msgspec
 
 from db import journal
-from hub.meeting.acts import decode_event
-from hub.meeting.state import Meeting
+from hub.meeting.base import Event, Stamp
+from hub.meeting.registry import decode_event
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.step import happen
-from hub.meeting.words import Event, Stamp
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator

@@ -6,8 +6,8 @@ from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
-from hub.meeting.sheet_results import base_of
-from hub.meeting.sheets import (
+from hub.meeting.personnel.sheet_results import base_of
+from hub.meeting.personnel.sheets import (
     InvalidScope,
     PercentBase,
     Sheet,
@@ -15,11 +15,11 @@ from hub.meeting.sheets import (
     SheetMark,
     SheetStyle,
 )
-from hub.meeting.thresholds import percent
+from hub.meeting.rules.thresholds import percent
 from hub.record.shape import Exported
 
 if TYPE_CHECKING:
-    from hub.meeting.vote_state import Vote
+    from hub.meeting.state.vote_state import Vote
 
 PAPERS = ("issued", "returned", "valid", "invalid")
 

@@ -5,9 +5,9 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from hub.meeting.kinds import Form, VoteStage
-from hub.meeting.thresholds import percent
-from hub.meeting.vote_sight import sight
-from hub.meeting.votes import frozen_of
+from hub.meeting.rules.thresholds import percent
+from hub.meeting.votes.vote_sight import sight
+from hub.meeting.votes.votes import frozen_of
 from hub.record.sheet_export import sheet_record
 from hub.record.vote_shapes import (
     ChoiceRecord,
@@ -22,8 +22,8 @@ from hub.record.vote_shapes import (
 )
 
 if TYPE_CHECKING:
-    from hub.meeting.vote_sight import VoteSight
-    from hub.meeting.vote_state import Frozen, Halt, Rule, Tally, Vote
+    from hub.meeting.state.vote_state import Frozen, Halt, Rule, Tally, Vote
+    from hub.meeting.votes.vote_sight import VoteSight
     from hub.record.public import Reader
 
 # An annulled vote of these forms shows its counts to nobody any more.

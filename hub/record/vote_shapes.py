@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from hub.meeting.kinds import Base, Choice, Form, Visibility, VoteStage
-from hub.meeting.vote_state import Remedy
+from hub.meeting.state.vote_state import Remedy
 from hub.record.shape import Exported
 from hub.record.sheet_export import SheetRecord
 

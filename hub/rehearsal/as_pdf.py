@@ -6,7 +6,7 @@ from math import log10
 from typing import TYPE_CHECKING
 
 from hub.rehearsal.figures import LIMIT_MS, Verdict
-from office.pdf import GREY, SANS, SERIF, Paper
+from office.kit.pdf import GREY, SANS, SERIF, Paper
 
 if TYPE_CHECKING:
     from hub.rehearsal.report import Bar, Report, Table

@@ -8,9 +8,9 @@ from hub.catalogue import text
 from hub.clock import hall_time
 from hub.meeting.kinds import ItemKind, Mark
 from hub.meeting.people import Person, Role
-from hub.meeting.session import Plan
-from hub.meeting.settings import Settings
-from hub.meeting.state import Item, Session, Sitting
+from hub.meeting.rules.settings import Settings
+from hub.meeting.sitting.session import Plan
+from hub.meeting.state.meeting import Item, Session, Sitting
 
 if TYPE_CHECKING:
     from collections.abc import Iterator

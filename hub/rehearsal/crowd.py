@@ -18,8 +18,8 @@ from hub.web.rehearsing import START
 if TYPE_CHECKING:
     from ssl import SSLContext
 
+    from hub.meeting.base import Command
     from hub.meeting.merge import Json
-    from hub.meeting.words import Command
 
 # Keeps a screen open in the background, under a name.
 Stay = Callable[[Coroutine[Any, Any, None], str], None]

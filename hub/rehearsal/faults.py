@@ -7,8 +7,8 @@ import random
 import time
 from typing import TYPE_CHECKING
 
-from hub.meeting.ballots import CastBallot
-from hub.meeting.vote_closing import ContinueVote
+from hub.meeting.votes.ballots import CastBallot
+from hub.meeting.votes.vote_closing import ContinueVote
 from hub.rehearsal.crowd import tablets_on
 from hub.rehearsal.notes import Strike, Struck
 from hub.rehearsal.sitting import TABLETS_PRESS_WITHIN

@@ -10,9 +10,9 @@ from sqlalchemy.exc import DBAPIError
 from db import journal
 from db.engine import LIVE_FILE, OFFICE_FILE, reading_engine
 from hub.app.record import LOCK_FILE, lock
-from hub.meeting.attendance import total_delegates
 from hub.meeting.kinds import Mark
-from hub.meeting.session import SessionPlanned
+from hub.meeting.sitting.attendance import total_delegates
+from hub.meeting.sitting.session import SessionPlanned
 from hub.record.replay import Misfit, replay
 from hub.settings import FILE as SETTINGS_FILE
 
@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterator
     from pathlib import Path
 
-    from hub.meeting.state import Meeting
+    from hub.meeting.state.meeting import Meeting
 
 SIGN = "rehearsal.sign"  # lies in every folder that a rehearsal has made its own
 ALLOWED = frozenset({SETTINGS_FILE, LOCK_FILE})

@@ -19,8 +19,8 @@ from hub.auth.doors import Door, Visit
 from hub.auth.keys import write_private
 from hub.auth.links import Purpose
 from hub.catalogue import text
-from hub.meeting.session import PlanSession
-from hub.meeting.words import HALL, HUB_ACTOR, Asked
+from hub.meeting.base import HALL, HUB_ACTOR, Asked
+from hub.meeting.sitting.session import PlanSession
 from hub.rehearsal.council import CHAIR, CLERK, TECHNICIAN, delegate_id, rehearsal_plan
 from hub.rehearsal.crowd import Address
 from hub.rehearsal.served import Orders

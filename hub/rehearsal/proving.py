@@ -10,11 +10,11 @@ from typing import TYPE_CHECKING
 
 from db import journal
 from db.engine import reading_engine
-from hub.meeting.acts import decode_event
-from hub.meeting.ballots import BallotCast
-from hub.meeting.membership import PersonAdded
-from hub.meeting.notices import MessageSent
-from hub.meeting.rehearsal import NoticeShown
+from hub.meeting.registry import decode_event
+from hub.meeting.sitting.membership import PersonAdded
+from hub.meeting.sitting.notices import MessageSent
+from hub.meeting.sitting.rehearsal import NoticeShown
+from hub.meeting.votes.ballots import BallotCast
 from hub.rehearsal.notes import Proven, TabletSeated, TabletShowed
 from hub.rehearsal.served import APART
 from hub.settings import PREFIX
@@ -24,7 +24,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator
     from pathlib import Path
 
-    from hub.meeting.words import Event
+    from hub.meeting.base import Event
     from hub.rehearsal.notes import Ballot, Note
 
 SESSION = 1

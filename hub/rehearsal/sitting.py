@@ -9,26 +9,26 @@ from contextlib import suppress
 from typing import TYPE_CHECKING
 
 from hub.catalogue import text
-from hub.meeting.agenda import FinishItem, StartItem
-from hub.meeting.attendance import CheckIn
-from hub.meeting.ballots import CastBallot
-from hub.meeting.floor import EndSpeech, GiveFloor
+from hub.meeting.agenda.agenda import FinishItem, StartItem
 from hub.meeting.kinds import Choice
-from hub.meeting.membership import AddPerson
-from hub.meeting.notices import SendMessage
-from hub.meeting.registration import OpenRegistration
-from hub.meeting.session import OpenSitting
-from hub.meeting.sittings import CloseSitting, ResumeSitting, SuspendSitting
-from hub.meeting.speakers import AskToSpeak
-from hub.meeting.vote_closing import CloseVote
-from hub.meeting.vote_opening import OpenVote, PrepareVote
-from hub.meeting.vote_results import DeclareResult
+from hub.meeting.sitting.attendance import CheckIn
+from hub.meeting.sitting.membership import AddPerson
+from hub.meeting.sitting.notices import SendMessage
+from hub.meeting.sitting.session import OpenSitting
+from hub.meeting.sitting.sittings import CloseSitting, ResumeSitting, SuspendSitting
+from hub.meeting.speaking.floor import EndSpeech, GiveFloor
+from hub.meeting.speaking.registration import OpenRegistration
+from hub.meeting.speaking.speakers import AskToSpeak
+from hub.meeting.votes.ballots import CastBallot
+from hub.meeting.votes.vote_closing import CloseVote
+from hub.meeting.votes.vote_opening import OpenVote, PrepareVote
+from hub.meeting.votes.vote_results import DeclareResult
 from hub.rehearsal.council import LONG, delegate, items_of, sitting_id
 from hub.rehearsal.crowd import tablets_on
 from hub.rehearsal.notes import Ballot, Phase, Told
 
 if TYPE_CHECKING:
-    from hub.meeting.words import Command
+    from hub.meeting.base import Command
     from hub.rehearsal.crowd import Crowd, Delegate, Recorded, Stay
     from hub.rehearsal.notes import Notebook
 

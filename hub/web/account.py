@@ -6,7 +6,7 @@ from starlette.routing import Route
 from hub.auth import accounts, sessions
 from hub.auth.doors import Door
 from hub.catalogue import LANGUAGES
-from hub.meeting.words import Refused
+from hub.meeting.base import Refused
 from hub.web import visit
 from hub.web.asking import Ask, posted, shown
 from hub.web.desks import own_page

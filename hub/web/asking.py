@@ -11,7 +11,7 @@ from starlette.responses import RedirectResponse, Response
 
 from hub.auth.audit import By
 from hub.auth.sessions import Session
-from hub.meeting.words import Refused
+from hub.meeting.base import Refused
 from hub.web.rendering import dressed, page
 from hub.web.sessions import StillOpening
 from hub.web.visit import Here, Site, check_form

@@ -13,7 +13,7 @@ from sqlalchemy.exc import TimeoutError as PoolTimeout
 from starlette.requests import HTTPConnection
 
 from db.trouble import Trouble, trouble_of
-from hub.meeting.words import Refused
+from hub.meeting.base import Refused
 from hub.web.rendering import page
 from hub.web.visit import stranger
 

@@ -4,7 +4,7 @@ from starlette.responses import Response
 from starlette.routing import Route
 
 from hub.auth import certificates
-from hub.meeting.words import Refused
+from hub.meeting.base import Refused
 from hub.web.asking import Ask, shown
 
 FILE = "nghi-truong.crt"

@@ -7,8 +7,8 @@ from starlette.routing import Route
 
 from hub.auth import accounts, desks, devices, rights, sessions
 from hub.auth.doors import Door
+from hub.meeting.base import Refused
 from hub.meeting.people import Role
-from hub.meeting.words import Refused
 from hub.web.asking import Ask, posted, shown
 from hub.web.visit import roles_held
 

@@ -3,7 +3,7 @@
 from starlette.routing import BaseRoute, Mount, Route
 from starlette.staticfiles import StaticFiles
 
-from hub.web import account, card, certificate, desks, devices, links, pairing, people, sign_in
+from hub.web import account, card, certificate, desks, links, pairing, sign_in
 from hub.web.rendering import STATIC, STYLE
 
 PAGES: list[Route] = [
@@ -11,8 +11,6 @@ PAGES: list[Route] = [
     *links.ROUTES,
     *pairing.ROUTES,
     *account.ROUTES,
-    *people.ROUTES,
-    *devices.ROUTES,
     *desks.ROUTES,
     *certificate.ROUTES,
     *card.ROUTES,

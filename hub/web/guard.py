@@ -18,7 +18,7 @@ from hub.auth import desks
 from hub.auth.audit import Act, By, note
 from hub.auth.doors import Door
 from hub.auth.limits import network
-from hub.meeting.words import Refused
+from hub.meeting.base import Refused
 from hub.web.away import RecordAway
 from hub.web.pages import ANYBODY, BY_TOKEN, FILES, Rule, may, rule_for
 from hub.web.rendering import dressed, page

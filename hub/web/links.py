@@ -6,7 +6,7 @@ from starlette.routing import Route
 
 from hub.auth import forms, links, totp
 from hub.auth.links import Opened, Purpose
-from hub.meeting.words import Refused
+from hub.meeting.base import Refused
 from hub.web.asking import Ask, posted, shown
 from hub.web.rehearsing import take_part
 from hub.web.sign_in import welcome

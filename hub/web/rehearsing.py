@@ -11,15 +11,15 @@ from hub.auth.accounts import NewAccount
 from hub.auth.audit import By
 from hub.auth.doors import Door
 from hub.catalogue import text
+from hub.meeting.base import HUB_ACTOR, Asked, Refused
 from hub.meeting.kinds import Mark
-from hub.meeting.membership import AddPerson
 from hub.meeting.people import Person, Role
-from hub.meeting.words import HUB_ACTOR, Asked, Refused
+from hub.meeting.sitting.membership import AddPerson
 
 if TYPE_CHECKING:
     from hub.auth.links import Opened
     from hub.auth.sessions import Entered
-    from hub.meeting.state import Meeting
+    from hub.meeting.state.meeting import Meeting
     from hub.web.asking import Ask
 
 MOST = 500

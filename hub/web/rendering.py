@@ -10,10 +10,10 @@ from starlette.responses import HTMLResponse, Response
 
 from hub.catalogue import catalogue, text
 from hub.clock import hall_time
-from hub.meeting.grounds import BEHIND
-from hub.meeting.rule_table import cited
-from hub.meeting.state import Meeting
-from hub.meeting.words import Refused
+from hub.meeting.base import Refused
+from hub.meeting.rules.grounds import BEHIND
+from hub.meeting.rules.rule_table import cited
+from hub.meeting.state.meeting import Meeting
 from hub.web.pages import PAGES, may
 from hub.web.visit import Cookie, Here, Site, form_token
 

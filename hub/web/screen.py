@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from hub.auth import desks
-from hub.meeting.words import HALL, Refused
+from hub.meeting.base import HALL, Refused
 from hub.web.asking import shown
 from hub.web.bundle import screen_page
 from hub.web.rendering import dressed

@@ -2,10 +2,10 @@
 
 from typing import Protocol
 
-from hub.meeting.outline import Outline
-from hub.meeting.session import PlanSession
-from hub.meeting.state import Meeting
-from hub.meeting.words import Asked, Command, Refused
+from hub.meeting.base import Asked, Command, Refused
+from hub.meeting.sitting.outline import Outline
+from hub.meeting.sitting.session import PlanSession
+from hub.meeting.state.meeting import Meeting
 
 Wishes = list[tuple[str, Command]]  # each with the id it is asked under
 

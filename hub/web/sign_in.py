@@ -6,9 +6,9 @@ from starlette.routing import Route
 from hub.auth import accounts, devices, forms, rights, sign_in
 from hub.auth.doors import Door
 from hub.auth.sessions import Entered
-from hub.meeting.hours import clock_shape
-from hub.meeting.namesakes import with_apart
-from hub.meeting.words import Refused
+from hub.meeting.base import Refused
+from hub.meeting.sitting.hours import clock_shape
+from hub.meeting.sitting.namesakes import with_apart
 from hub.web import desks, visit
 from hub.web.asking import Ask, posted, shown
 

@@ -11,10 +11,10 @@ from hub.auth.doors import DAY, Door, Doors, Visit
 from hub.auth.keys import token_digest
 from hub.auth.sessions import Entered, Session
 from hub.catalogue import LANGUAGES
+from hub.meeting.base import SECOND, Refused
 from hub.meeting.kinds import Mark
 from hub.meeting.people import Role
-from hub.meeting.state import Meeting
-from hub.meeting.words import SECOND, Refused
+from hub.meeting.state.meeting import Meeting
 from hub.web.pages import Allowed, may
 from hub.web.sessions import NoSessions, Sessions
 

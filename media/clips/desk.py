@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, TypeVar
 
 import msgspec
 
-from hub.meeting.clips import MADE, PROGRESS, Made, Progress
+from hub.meeting.media.clips import MADE, PROGRESS, Made, Progress
 
 if TYPE_CHECKING:
     from collections.abc import Iterator

@@ -26,7 +26,7 @@ if TYPE_CHECKING:
 
     from av.container import InputContainer
 
-    from hub.meeting.clips import Film, Span
+    from hub.meeting.media.clips import Film, Span
     from media.clips.pieces import Piece
 
 MILLISECOND = SECOND // 1000

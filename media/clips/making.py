@@ -8,7 +8,8 @@ from typing import TYPE_CHECKING
 
 import msgspec
 
-from hub.meeting.clips import (
+from hub.meeting.base import HALL
+from hub.meeting.media.clips import (
     FLOOR,
     PLAN,
     Film,
@@ -22,7 +23,6 @@ from hub.meeting.clips import (
     Wanted,
 )
 from hub.meeting.people import Party
-from hub.meeting.words import HALL
 from media.clips.desk import Desk, read
 from media.clips.films import playable
 from media.clips.joining import filmed, is_whole, join

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from hub.meeting.clips import HALF_HEIGHT, waveform
+from hub.meeting.media.clips import HALF_HEIGHT, waveform
 
 if TYPE_CHECKING:
     from collections.abc import Sequence

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 
 from msgspec import Struct
 
-from hub.meeting.clips import Span
+from hub.meeting.media.clips import Span
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping, Sequence

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, NamedTuple
 import msgspec
 from msgspec import Struct
 
-from hub.meeting.clips import Problem
+from hub.meeting.media.clips import Problem
 from hub.meeting.people import Party
 from media.clips.pieces import Spell
 from media.clips.reading import Unreadable, length_of
@@ -27,7 +27,7 @@ class Whose(Struct, frozen=True):
     room: str = ""
 
 
-class Line(Struct, frozen=True, kw_only=True):
+class ListedFile(Struct, frozen=True, kw_only=True):
     """One line of the recorder's list."""
 
     file: str
@@ -45,14 +45,14 @@ class Recorded(NamedTuple):
     """What there is to work with, and what was not fit for use."""
 
     spells: tuple[Spell, ...]
-    films: tuple[Line, ...]
+    films: tuple[ListedFile, ...]
     problems: tuple[Problem, ...]
 
 
 def recorded_in(folder: Path) -> Recorded:
     """Read a sitting's folder; what can't be used is named, and stops nothing else."""
     spells: list[Spell] = []
-    films: list[Line] = []
+    films: list[ListedFile] = []
     problems: list[Problem] = []
     for line in _lines(folder, problems):
         if line.kind == "stage":
@@ -67,7 +67,7 @@ def recorded_in(folder: Path) -> Recorded:
     return Recorded(tuple(spells), tuple(films), tuple(problems))
 
 
-def _lines(folder: Path, problems: list[Problem]) -> Iterator[Line]:
+def _lines(folder: Path, problems: list[Problem]) -> Iterator[ListedFile]:
     """Yield the list's lines; the last one may have been cut off by a crash."""
     try:
         written = (folder / INDEX).read_bytes().splitlines()[:MOST_LINES]
@@ -76,7 +76,7 @@ def _lines(folder: Path, problems: list[Problem]) -> Iterator[Line]:
         return
     for number, text in enumerate(written, 1):
         try:
-            line = msgspec.json.decode(text, type=Line)
+            line = msgspec.json.decode(text, type=ListedFile)
         except msgspec.MsgspecError:
             problems.append(Problem(f"{INDEX}:{number}", "bad_line"))
             continue

@@ -12,8 +12,8 @@ if TYPE_CHECKING:
     from collections.abc import Callable
 
     from media.engine import Happening
+    from media.janus.client import Frame, JanusClient
     from media.janus.exchange import Exchange
-    from media.janus.line import Frame, Line
     from media.janus.receiver import Receiver
     from media.janus.sender import Stream
 
@@ -95,7 +95,7 @@ class Connections:
         connection.exchange.close(connection.device)
         self._happened(Gone(connection.meeting, name, why))
 
-    def lost(self, line: Line) -> None:
+    def lost(self, line: JanusClient) -> None:
         """A Janus can't be reached: whoever was connected there is so no more."""
         names = [key for key, one in self.known.items() if one.device.room.line is line]
         for name in names:

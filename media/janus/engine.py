@@ -10,10 +10,10 @@ from typing import TYPE_CHECKING, Self, TypeVar
 
 from media.descriptions import BadDescription, read
 from media.engine import MOST_SLOTS, Happening, Lapsed, Publishing, Subscribing, Turned
+from media.janus.client import JanusClient, Objection
 from media.janus.connections import Connection, Connections
 from media.janus.exchange import Exchange
 from media.janus.forwarded import Forwarded
-from media.janus.line import Line, Objection
 from media.janus.receiver import Receiver
 from media.janus.room import Room
 from media.janus.sender import Sender
@@ -22,7 +22,7 @@ from media.janus.written import SILENT
 if TYPE_CHECKING:
     from collections.abc import Callable, Coroutine, Mapping
 
-    from hub.meeting.gates import Track
+    from hub.meeting.media.gates import Track
     from hub.meeting.people import Party
     from media.descriptions import Description
     from media.incoming import Recorder
@@ -43,8 +43,8 @@ class Janus:
 
     def __init__(self, servers: Servers, happened: Callable[[Happening], None]) -> None:
         self._servers, self._happened = servers, happened
-        self.lines: list[Line] = []
-        self._forwarded: dict[Line, Forwarded] = {}
+        self.lines: list[JanusClient] = []
+        self._forwarded: dict[JanusClient, Forwarded] = {}
         self._exchanges: dict[str, Exchange] = {}
         self._connections = Connections(happened)
         self._tasks: list[asyncio.Task[None]] = []
@@ -53,7 +53,7 @@ class Janus:
     async def __aenter__(self) -> Self:
         """Prepare every server and begin to look for it; none needs to be there already."""
         for where, secret in self._servers.prepare():
-            self.lines.append(Line(where, secret, self._lost))
+            self.lines.append(JanusClient(where, secret, self._lost))
         self._forwarded = {line: Forwarded() for line in self.lines}
         self._tasks = [asyncio.create_task(line.run()) for line in self.lines]
         self._tasks += [asyncio.create_task(one.run()) for one in self._servers.programs]
@@ -201,7 +201,7 @@ class Janus:
             await device.close()
             raise
 
-    async def _lost(self, line: Line) -> None:
+    async def _lost(self, line: JanusClient) -> None:
         """Take note that a Janus can't be reached: what it may still do ends by itself."""
         self._connections.lost(line)
         self._forwarded[line].close()

@@ -7,9 +7,9 @@ import time
 from collections import defaultdict
 from typing import TYPE_CHECKING
 
-from hub.meeting.gates import Track
+from hub.meeting.media.gates import Track
 from media.engine import Turned
-from media.janus.line import Objection
+from media.janus.client import Objection
 from media.orders import CLOSED, Orders, Passing
 
 if TYPE_CHECKING:
@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 
     from hub.meeting.people import Party
     from media.incoming import Recorder
-    from media.janus.line import Line
+    from media.janus.client import JanusClient
     from media.janus.receiver import Receiver, Slot
     from media.janus.room import Room
     from media.janus.sender import Sender, Stream
@@ -36,7 +36,7 @@ class Exchange:
 
     def __init__(self) -> None:
         self.orders = Orders()
-        self.rooms: dict[Line, Room] = {}
+        self.rooms: dict[JanusClient, Room] = {}
         self.senders: dict[str, Sender] = {}
         self.receivers: dict[str, Receiver] = {}
         self._recorder: Recorder | None = None
@@ -140,7 +140,7 @@ class Exchange:
             stream.incoming.open_into(open_into, now, self.orders.until)
 
     async def _shut(self, standing: Passing, rooms: dict[Key, set[str]]) -> bool:
-        work: list[tuple[Line, Coroutine[None, None, None]]] = [
+        work: list[tuple[JanusClient, Coroutine[None, None, None]]] = [
             (stream.sender.room.line, stream.turn(on=False))
             for stream in self._streams()
             if stream.open and _key(stream) not in rooms

@@ -9,18 +9,18 @@ from typing import TYPE_CHECKING
 from media.described import kind_of, written_as
 from media.descriptions import BadDescription
 from media.engine import Turned
-from media.janus.line import Objection
+from media.janus.client import Objection
 from media.janus.room import PLACEHOLDERS
 from media.janus.texts import grouped, taken
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
 
-    from hub.meeting.gates import Track
+    from hub.meeting.media.gates import Track
     from hub.meeting.people import Party
     from media.descriptions import Description
     from media.engine import Place
-    from media.janus.line import Frame
+    from media.janus.client import Frame
     from media.janus.room import Room
     from media.janus.sender import Stream
 

@@ -8,11 +8,11 @@ import secrets
 from typing import TYPE_CHECKING
 
 from media.engine import Turned
-from media.janus.line import Objection
+from media.janus.client import Objection
 
 if TYPE_CHECKING:
+    from media.janus.client import Frame, JanusClient
     from media.janus.forwarded import Forwarded
-    from media.janus.line import Frame, Line
 
 MOST_SENDING = 1000
 NO_SUCH_FEED, NO_SUCH_ROOM = 428, 426
@@ -22,7 +22,7 @@ PLACEHOLDERS = {"audio": "0", "video": "1"}  # what a slot shows while it shows 
 class Room:
     """A VideoRoom, its placeholders, and what can be asked of it as its owner."""
 
-    def __init__(self, line: Line, forwarded: Forwarded) -> None:
+    def __init__(self, line: JanusClient, forwarded: Forwarded) -> None:
         self.line, self.forwarded = line, forwarded
         self.number = secrets.randbelow(1 << 50) + 1
         self.nobody = 0  # the feed of the placeholders

@@ -8,13 +8,13 @@ import secrets
 import time
 from typing import TYPE_CHECKING
 
-from hub.meeting.gates import Track
+from hub.meeting.media.gates import Track
 from media.declared import declared
 from media.described import LEVEL, RATES
 from media.descriptions import BadDescription
 from media.engine import Turned
 from media.incoming import Incoming
-from media.janus.line import Objection
+from media.janus.client import Objection
 from media.janus.texts import taken
 
 if TYPE_CHECKING:
@@ -23,7 +23,7 @@ if TYPE_CHECKING:
     from hub.meeting.people import Party
     from media.descriptions import Description, Section
     from media.incoming import Recorder
-    from media.janus.line import Frame
+    from media.janus.client import Frame
     from media.janus.room import Room
 
 

@@ -19,7 +19,7 @@ class KeyframeRequests:
         self._in_vain = 0
         self._wanted = False
 
-    def ask(self, now: float) -> bool:
+    def try_request(self, now: float) -> bool:
         """Say whether to ask the publisher just now; if not, `due` says when."""
         if not self._wanted:
             self._wanted, self._in_vain = True, -1

@@ -9,10 +9,10 @@ from typing import TYPE_CHECKING, Any
 from playwright.async_api import ViewportSize
 
 from hub.auth.doors import Door
-from hub.meeting.agenda import StartItem
-from hub.meeting.attendance import RecordAttendance
+from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.kinds import AttendanceKind
-from hub.meeting.session import OpenSitting
+from hub.meeting.sitting.attendance import RecordAttendance
+from hub.meeting.sitting.session import OpenSitting
 from tests.delegate_ui.sitting import CHAIR, CLERK, DELEGATES, DISCUSSION, SITTING, council
 from tests.delegate_ui.wire import Wire
 from tests.pace import PATIENCE_MS
@@ -23,8 +23,8 @@ if TYPE_CHECKING:
     from playwright.async_api import Browser, Page
 
     from hub.demo.screen import SocketScreen
-    from hub.meeting.session import Plan
-    from hub.meeting.words import Command
+    from hub.meeting.base import Command
+    from hub.meeting.sitting.session import Plan
     from tests.hub.served import Hub, Told
 
 SMALL, LARGE = (1366, 768), (1920, 1080)

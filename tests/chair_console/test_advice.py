@@ -7,14 +7,14 @@ from typing import TYPE_CHECKING
 import pytest
 from msgspec.structs import replace
 
-from hub.meeting.agenda import StartItem
+from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.kinds import Form, ItemKind
-from hub.meeting.sheet_ballots import DropSheet
-from hub.meeting.sheet_preparing import PrepareRating
-from hub.meeting.sheets import SheetLine
-from hub.meeting.state import Item
-from hub.meeting.vote_closing import CloseVote
-from hub.meeting.vote_results import AnnulVote
+from hub.meeting.personnel.sheet_ballots import DropSheet
+from hub.meeting.personnel.sheet_preparing import PrepareRating
+from hub.meeting.personnel.sheets import SheetLine
+from hub.meeting.state.meeting import Item
+from hub.meeting.votes.vote_closing import CloseVote
+from hub.meeting.votes.vote_results import AnnulVote
 from tests.chair_console.chamber import OPENED, PRESENT, present
 from tests.chair_console.page import gold, other, press_gold, settled, sound
 from tests.delegate_ui.sitting import CHAIR, RESOLUTION_TITLE, SITTING, council

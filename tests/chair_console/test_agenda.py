@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 import pytest
 
-from hub.meeting.registration import OpenRegistration
+from hub.meeting.speaking.registration import OpenRegistration
 from tests.chair_console.chamber import DISCUSSED, OPENED, PRESENT, present
 from tests.chair_console.page import sound
 from tests.delegate_ui.sitting import (

@@ -6,14 +6,14 @@ from typing import TYPE_CHECKING
 
 import pytest
 
-from hub.meeting.agenda import StartItem
-from hub.meeting.closed import DecidePrivacy
-from hub.meeting.floor import GiveFloorTo
-from hub.meeting.hall import ShowScene
+from hub.meeting.agenda.agenda import StartItem
+from hub.meeting.agenda.programme import InsertItem
 from hub.meeting.kinds import SceneKind
-from hub.meeting.programme import InsertItem
-from hub.meeting.registration import OpenRegistration
-from hub.meeting.speakers import AskToSpeak
+from hub.meeting.sitting.closed import DecidePrivacy
+from hub.meeting.sitting.hall import ShowScene
+from hub.meeting.speaking.floor import GiveFloorTo
+from hub.meeting.speaking.registration import OpenRegistration
+from hub.meeting.speaking.speakers import AskToSpeak
 from tests.chair_console.chamber import OPENED, PRESENT, present
 from tests.chair_console.page import says, sound
 from tests.delegate_ui.sitting import CHAIR, SITTING, YEN

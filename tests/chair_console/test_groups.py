@@ -9,13 +9,13 @@ import pytest
 from msgspec.structs import replace
 
 from hub.auth.doors import Door
-from hub.meeting.agenda import FinishItem, StartItem
-from hub.meeting.floor import EndSpeech, GiveFloor
+from hub.meeting.agenda.agenda import FinishItem, StartItem
 from hub.meeting.kinds import ItemKind
-from hub.meeting.registration import OpenRegistration
-from hub.meeting.speakers import AskToSpeak
-from hub.meeting.state import Item, Room
-from hub.meeting.summaries import SendSummary
+from hub.meeting.sitting.summaries import SendSummary
+from hub.meeting.speaking.floor import EndSpeech, GiveFloor
+from hub.meeting.speaking.registration import OpenRegistration
+from hub.meeting.speaking.speakers import AskToSpeak
+from hub.meeting.state.meeting import Item, Room
 from tests.chair_console.chamber import OPENED, PRESENT, present
 from tests.chair_console.page import gold, other, press_gold, sound
 from tests.delegate_ui.sitting import CHAIR, SITTING, council, name_of
@@ -23,7 +23,7 @@ from tests.delegate_ui.sitting import CHAIR, SITTING, council, name_of
 if TYPE_CHECKING:
     from playwright.async_api import Page
 
-    from hub.meeting.session import Plan
+    from hub.meeting.sitting.session import Plan
     from tests.chair_console.chamber import Chamber
 
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(90)]

@@ -8,11 +8,11 @@ from typing import TYPE_CHECKING
 
 import pytest
 
-from hub.meeting.floor import EndSpeech, GiveFloor
-from hub.meeting.microphones import OpenMicrophone
-from hub.meeting.registration import OpenRegistration
-from hub.meeting.sittings import SuspendSitting
-from hub.meeting.speakers import AskToSpeak
+from hub.meeting.sitting.sittings import SuspendSitting
+from hub.meeting.speaking.floor import EndSpeech, GiveFloor
+from hub.meeting.speaking.microphones import OpenMicrophone
+from hub.meeting.speaking.registration import OpenRegistration
+from hub.meeting.speaking.speakers import AskToSpeak
 from tests.chair_console.chamber import DISCUSSED, OPENED, PRESENT, present
 from tests.chair_console.page import other, picture, sound
 from tests.delegate_ui.sitting import CHAIR, PHONG, SECRETARY, SITTING, YEN

@@ -6,8 +6,8 @@ from typing import TYPE_CHECKING
 
 import pytest
 
-from hub.meeting.agenda import StartItem
-from hub.meeting.sheet_ballots import DropSheet
+from hub.meeting.agenda.agenda import StartItem
+from hub.meeting.personnel.sheet_ballots import DropSheet
 from tests.chair_console.chamber import LARGE, OPENED, PRESENT, present
 from tests.chair_console.page import gold, other, press_gold, settled, sound
 from tests.delegate_ui.sitting import CHAIR, RESOLUTION, name_of

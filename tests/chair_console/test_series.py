@@ -6,15 +6,15 @@ from typing import TYPE_CHECKING
 
 import pytest
 
-from hub.meeting.agenda import StartItem
-from hub.meeting.amendments import ProposeAmendment
-from hub.meeting.ballots import CastBallot
+from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.kinds import Choice, SeriesKind, SubjectKind
-from hub.meeting.series import Part, PrepareSeries
-from hub.meeting.vote_closing import CloseVote
-from hub.meeting.vote_opening import OpenVote, PrepareVote
-from hub.meeting.vote_results import DeclareResult
-from hub.meeting.vote_state import Subject
+from hub.meeting.state.vote_state import Subject
+from hub.meeting.votes.amendments import ProposeAmendment
+from hub.meeting.votes.ballots import CastBallot
+from hub.meeting.votes.series import Part, PrepareSeries
+from hub.meeting.votes.vote_closing import CloseVote
+from hub.meeting.votes.vote_opening import OpenVote, PrepareVote
+from hub.meeting.votes.vote_results import DeclareResult
 from tests.chair_console.chamber import OPENED, PRESENT, present
 from tests.chair_console.page import gold, other, press_gold, says, sound
 from tests.delegate_ui.sitting import CHAIR, RESOLUTION, YEN

@@ -7,11 +7,11 @@ from typing import TYPE_CHECKING, Any
 
 import pytest
 
-from hub.meeting.attendance import RecordAttendance
 from hub.meeting.kinds import AttendanceKind, RequestKind
-from hub.meeting.notices import CallTechnician
-from hub.meeting.registration import OpenRegistration
-from hub.meeting.speakers import AskToSpeak
+from hub.meeting.sitting.attendance import RecordAttendance
+from hub.meeting.sitting.notices import CallTechnician
+from hub.meeting.speaking.registration import OpenRegistration
+from hub.meeting.speaking.speakers import AskToSpeak
 from tests.chair_console.chamber import DISCUSSED, OPENED, PRESENT, present
 from tests.chair_console.page import gold, other, picture, press_gold, says, settled, sound
 from tests.delegate_ui.sitting import (

@@ -6,14 +6,14 @@ from typing import TYPE_CHECKING
 
 import pytest
 
-from hub.meeting.agenda import StartItem
-from hub.meeting.ballots import CastBallot
+from hub.meeting.agenda.agenda import StartItem
+from hub.meeting.agenda.programme import ChangeItem
 from hub.meeting.kinds import Choice, SubjectKind
-from hub.meeting.programme import ChangeItem
-from hub.meeting.vote_closing import CloseVote
-from hub.meeting.vote_opening import OpenVote, PrepareVote
-from hub.meeting.vote_results import DeclareResult
-from hub.meeting.vote_state import Subject
+from hub.meeting.state.vote_state import Subject
+from hub.meeting.votes.ballots import CastBallot
+from hub.meeting.votes.vote_closing import CloseVote
+from hub.meeting.votes.vote_opening import OpenVote, PrepareVote
+from hub.meeting.votes.vote_results import DeclareResult
 from tests.chair_console.chamber import OPENED, PRESENT, present
 from tests.chair_console.page import other, press_gold, sound
 from tests.delegate_ui.sitting import CHAIR, RESOLUTION

@@ -10,24 +10,24 @@ import pytest
 from hub.auth import accounts
 from hub.auth.audit import By
 from hub.auth.doors import Door
-from hub.meeting.attendance import LeaveEarly
 from hub.meeting.kinds import Form, SubjectKind
-from hub.meeting.sheet_preparing import PrepareRating
-from hub.meeting.sittings import SuspendSitting
-from hub.meeting.vote_opening import PrepareVote
-from hub.meeting.vote_state import Subject
+from hub.meeting.personnel.sheet_preparing import PrepareRating
+from hub.meeting.sitting.attendance import LeaveEarly
+from hub.meeting.sitting.sittings import SuspendSitting
+from hub.meeting.state.vote_state import Subject
+from hub.meeting.votes.vote_opening import PrepareVote
 from tests.chair_console.chamber import OPENED, PRESENT, present
 from tests.chair_console.page import gold, press_gold, says, sound
 from tests.chair_console.test_series import LIST
 from tests.chair_console.test_voting import BEGUN, VOTERS, prepared, press, vote_of
 from tests.delegate_ui.sitting import CHAIR, CLERK, CLERK_2, RESOLUTION, SITTING, YEN
-from tests.hub.meeting.personnel import RATED, office_holders
+from tests.hub.meeting.personnel.ratings import RATED, office_holders
 from tests.pace import PATIENCE_MS
 
 if TYPE_CHECKING:
     from playwright.async_api import Page
 
-    from hub.meeting.state import Meeting
+    from hub.meeting.state.meeting import Meeting
     from tests.chair_console.chamber import Chamber
 
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(120)]

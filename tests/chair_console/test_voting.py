@@ -7,11 +7,11 @@ from typing import TYPE_CHECKING
 
 import pytest
 
-from hub.meeting.agenda import StartItem
-from hub.meeting.ballots import CastBallot
+from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.kinds import Choice, Form
-from hub.meeting.secret_ballots import DropSecretBallot
-from hub.meeting.vote_opening import OpenVote, PrepareVote, ReadyToVote
+from hub.meeting.votes.ballots import CastBallot
+from hub.meeting.votes.secret_ballots import DropSecretBallot
+from hub.meeting.votes.vote_opening import OpenVote, PrepareVote, ReadyToVote
 from tests.chair_console.chamber import LARGE, OPENED, PRESENT, present
 from tests.chair_console.page import gold, other, picture, press_gold, says, settled, sound
 from tests.delegate_ui.sitting import CHAIR, CLERK, CLERK_2, RESOLUTION, RESOLUTION_TITLE, YEN

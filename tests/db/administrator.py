@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 
     from sqlalchemy import Connection
 
-    from hub.meeting.words import SealedBallot
+    from hub.meeting.base import SealedBallot
 
 
 class Row(NamedTuple):

@@ -11,7 +11,7 @@ from db.box import Count, SecretBox, Waiting
 from db.box_keys import BoxName, KeyFolder
 from db.box_settling import settle
 from db.engine import live_engine, write
-from hub.meeting.words import SealedBallot
+from hub.meeting.base import SealedBallot
 from tests.db.secret_vote import KEYS, NUMBER, closed_vote, papers
 
 

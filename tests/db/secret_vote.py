@@ -8,9 +8,9 @@ from db import journal
 from db.box_keys import BoxName
 from db.engine import live_engine, write
 from db.migrate import upgrade
-from hub.meeting.acts import encode_event
 from hub.meeting.kinds import Choice, Form
-from hub.meeting.secret_ballots import DropSecretBallot
+from hub.meeting.registry import encode_event
+from hub.meeting.votes.secret_ballots import DropSecretBallot
 from tests.hub.meeting.sentences import DELEGATES
 from tests.hub.meeting.voting import Voting
 
@@ -21,7 +21,7 @@ if TYPE_CHECKING:
     from sqlalchemy import Engine
 
     from db.box import Box
-    from hub.meeting.words import SealedBallot
+    from hub.meeting.base import SealedBallot
 
 NUMBER = 1
 KEYS = "keys"

@@ -12,10 +12,10 @@ from db import journal
 from db.box import SecretBox, _forget_sealed
 from db.box_lines import RANDOM_BYTES, SheetCount, count_lines, counted_line, lines_in
 from db.engine import write
-from hub.meeting.acts import encode_event
-from hub.meeting.sheet_ballots import DropSheet, marks_on
+from hub.meeting.personnel.sheet_ballots import DropSheet, marks_on
+from hub.meeting.registry import encode_event
 from tests.db.secret_vote import NUMBER
-from tests.hub.meeting.personnel import Personnel
+from tests.hub.meeting.personnel.ratings import Personnel
 from tests.hub.meeting.sentences import DELEGATES
 
 if TYPE_CHECKING:
@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 
     from db.box import Box, Waiting
     from db.box_keys import BoxName
-    from hub.meeting.sheets import Sheet
+    from hub.meeting.personnel.sheets import Sheet
 
 PERSONS = 30
 _CHANCE = random.Random(85)

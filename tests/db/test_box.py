@@ -8,7 +8,7 @@ from sqlalchemy import insert, select, update
 from db.box import Count, SecretBox, counted_ballot, sealed_ballot
 from db.box_keys import BoxLost, KeyFolder, KeyTable
 from db.engine import write
-from hub.meeting.words import SealedBallot
+from hub.meeting.base import SealedBallot
 from tests.db.secret_vote import KEYS, NUMBER, closed_vote, name_of, new_record, papers
 from tests.hub.meeting.sentences import DELEGATES
 

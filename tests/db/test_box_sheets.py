@@ -18,11 +18,11 @@ from db.box_keys import BoxLost, BoxName, KeyFolder
 from db.box_lines import INVALID, SheetCount, counted_line
 from db.box_settling import settle
 from db.engine import LIVE_FILE, write
-from hub.meeting.secret_ballots import ReportBoxLost
-from hub.meeting.sheet_ballots import RecordSheets, paper_of_sheet
-from hub.meeting.sheets import counted
-from hub.meeting.votes import sheet_of
-from hub.meeting.words import HUB_ACTOR, SealedBallot
+from hub.meeting.base import HUB_ACTOR, SealedBallot
+from hub.meeting.personnel.sheet_ballots import RecordSheets, paper_of_sheet
+from hub.meeting.personnel.sheets import counted
+from hub.meeting.votes.secret_ballots import ReportBoxLost
+from hub.meeting.votes.votes import sheet_of
 from tests.db.administrator import Administrator
 from tests.db.secret_vote import KEYS, NUMBER, new_record
 from tests.db.sheet_vote import MARKED, PERSONS, CarelessLines, RatingRecord

@@ -32,7 +32,7 @@ test("nobody more is chosen than there are seats, and against is always free", (
   assert.equal(mark(ELECTION, "-yy-", 1, "y"), "--y-");
 });
 
-// The cases of the rules' own table (tests/hub/meeting/test_sheets.py), as far as a tablet can make them.
+// The cases of the rules' own table (tests/hub/meeting/personnel/test_sheets.py), as far as a tablet can make them.
 const CASES: readonly (readonly [SheetShape, string, ReturnType<typeof validityOf>])[] = [
   [RATING, "hcl", "valid"], [RATING, "h-l", "invalid"], [{ ...RATING, by_line: true }, "h-l", "partly"], [{ ...RATING, by_line: true }, "---", "invalid"],
   [ELECTION, "yyyx", "valid"], [ELECTION, "xyyx", "valid"], [ELECTION, "yxxx", "invalid"], [{ ...ELECTION, none_counts: true }, "yxxx", "valid"],

@@ -6,9 +6,9 @@ from math import cos, pi, sin
 
 from hub.meeting.kinds import ItemKind
 from hub.meeting.people import Group, Person, Role
-from hub.meeting.session import Plan
-from hub.meeting.settings import Settings
-from hub.meeting.state import Item, Room, Seat, SeatPlan, Session, Sitting
+from hub.meeting.rules.settings import Settings
+from hub.meeting.sitting.session import Plan
+from hub.meeting.state.meeting import Item, Room, Seat, SeatPlan, Session, Sitting
 from tests.days import day_ahead
 
 CHAIR, SECRETARY, CLERK, CLERK_2, TECHNICIAN = "D01", "TK1", "VP1", "VP2", "KT1"

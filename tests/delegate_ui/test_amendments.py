@@ -6,20 +6,20 @@ from typing import TYPE_CHECKING, Any
 
 import pytest
 
-from hub.meeting.agenda import StartItem
-from hub.meeting.amendments import ProposeAmendment, WithdrawAmendment
-from hub.meeting.hands import ConfirmCount, EnterHands
+from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.kinds import Form, SubjectKind
-from hub.meeting.vote_opening import OpenVote, PrepareVote
-from hub.meeting.vote_results import DeclareResult
-from hub.meeting.vote_state import Subject
+from hub.meeting.state.vote_state import Subject
+from hub.meeting.votes.amendments import ProposeAmendment, WithdrawAmendment
+from hub.meeting.votes.hands import ConfirmCount, EnterHands
+from hub.meeting.votes.vote_opening import OpenVote, PrepareVote
+from hub.meeting.votes.vote_results import DeclareResult
 from tests.browsing import looks
 from tests.delegate_ui.conftest import OPENED, OTHERS, RESTED, present
 from tests.delegate_ui.sitting import CHAIR, CLERK, CLERK_2, HA, INVITEE, RESOLUTION, YEN
 from tests.delegate_ui.test_look import dressed, looked_over
 
 if TYPE_CHECKING:
-    from hub.meeting.state import Meeting
+    from hub.meeting.state.meeting import Meeting
     from tests.delegate_ui.conftest import Hall, Tablet
 
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(60)]

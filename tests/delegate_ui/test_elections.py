@@ -7,20 +7,20 @@ from typing import TYPE_CHECKING, Any
 import pytest
 from msgspec.structs import replace
 
-from hub.meeting.agenda import StartItem
-from hub.meeting.election_state import Nomination, Post
-from hub.meeting.elections import CloseCandidates, Nominate, PlanElection
-from hub.meeting.hands import ConfirmCount, EnterHands
+from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.kinds import Form, ItemKind
-from hub.meeting.membership import ChangePerson
-from hub.meeting.vote_results import DeclareResult
+from hub.meeting.personnel.elections import CloseCandidates, Nominate, PlanElection
+from hub.meeting.sitting.membership import ChangePerson
+from hub.meeting.state.election_state import Nomination, Post
+from hub.meeting.votes.hands import ConfirmCount, EnterHands
+from hub.meeting.votes.vote_results import DeclareResult
 from tests.delegate_ui.conftest import OPENED, OTHERS, present
 from tests.delegate_ui.sitting import CHAIR, CLERK, CLERK_2, HA, INVITEE, PHONG, SON, YEN, council
 from tests.delegate_ui.test_look import looked_over
 
 if TYPE_CHECKING:
-    from hub.meeting.session import Plan
-    from hub.meeting.state import Meeting
+    from hub.meeting.sitting.session import Plan
+    from hub.meeting.state.meeting import Meeting
     from tests.delegate_ui.conftest import Hall, Tablet
 
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(60)]

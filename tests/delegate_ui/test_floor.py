@@ -6,16 +6,16 @@ from typing import TYPE_CHECKING
 
 import pytest
 
-from hub.meeting.agenda import StartItem
-from hub.meeting.clocks import ExtendSpeech
-from hub.meeting.floor import EndSpeech, GiveFloor, GiveFloorTo
+from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.kinds import MicrophoneMode, RequestKind
-from hub.meeting.microphones import CutMicrophone, SetMicrophoneMode
-from hub.meeting.notices import AnswerCall, SendMessage
-from hub.meeting.queue import RejectRequest, SkipRequest
-from hub.meeting.registration import OpenDebate, OpenRegistration
-from hub.meeting.speakers import AskFor
-from hub.meeting.vote_closing import CloseVote
+from hub.meeting.sitting.notices import AnswerCall, SendMessage
+from hub.meeting.speaking.clocks import ExtendSpeech
+from hub.meeting.speaking.floor import EndSpeech, GiveFloor, GiveFloorTo
+from hub.meeting.speaking.microphones import CutMicrophone, SetMicrophoneMode
+from hub.meeting.speaking.queue import RejectRequest, SkipRequest
+from hub.meeting.speaking.registration import OpenDebate, OpenRegistration
+from hub.meeting.speaking.speakers import AskFor
+from hub.meeting.votes.vote_closing import CloseVote
 from tests.delegate_ui.conftest import DISCUSSED, OPENED, OTHERS, PHONE, present
 from tests.delegate_ui.sitting import CHAIR, HA, INVITEE, SECRETARY, SON, YEN
 

@@ -7,17 +7,17 @@ from typing import TYPE_CHECKING
 import pytest
 from msgspec.structs import replace
 
-from hub.meeting.agenda import FinishItem, StartItem
+from hub.meeting.agenda.agenda import FinishItem, StartItem
 from hub.meeting.kinds import ItemKind
-from hub.meeting.registration import OpenRegistration
-from hub.meeting.state import Item, Room
-from hub.meeting.summaries import SendSummary
+from hub.meeting.sitting.summaries import SendSummary
+from hub.meeting.speaking.registration import OpenRegistration
+from hub.meeting.state.meeting import Item, Room
 from tests.delegate_ui.conftest import DISCUSSED, OPENED, OTHERS, PHONE, present
 from tests.delegate_ui.sitting import DISCUSSION, HA, SITTING, council
 from tests.delegate_ui.test_look import looked_over
 
 if TYPE_CHECKING:
-    from hub.meeting.session import Plan
+    from hub.meeting.sitting.session import Plan
     from tests.delegate_ui.conftest import Hall
 
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(90)]

@@ -10,13 +10,13 @@ import pytest
 from msgspec.structs import replace
 from playwright.async_api import expect
 
-from hub.meeting.agenda import FinishItem, StartItem
-from hub.meeting.closed import DecidePrivacy
-from hub.meeting.floor import GiveFloorTo
+from hub.meeting.agenda.agenda import FinishItem, StartItem
 from hub.meeting.kinds import RequestKind
-from hub.meeting.vote_closing import CloseVote, ContinueVote
-from hub.meeting.vote_opening import OpenVote, PrepareVote
-from hub.meeting.vote_results import DeclareResult
+from hub.meeting.sitting.closed import DecidePrivacy
+from hub.meeting.speaking.floor import GiveFloorTo
+from hub.meeting.votes.vote_closing import CloseVote, ContinueVote
+from hub.meeting.votes.vote_opening import OpenVote, PrepareVote
+from hub.meeting.votes.vote_results import DeclareResult
 from tests.browsing import pictured
 from tests.delegate_ui.conftest import LANDSCAPE, PHONE
 from tests.delegate_ui.sitting import (

@@ -8,11 +8,11 @@ import pytest
 
 from hub.auth import sessions
 from hub.auth.audit import By
-from hub.meeting.agenda import StartItem
-from hub.meeting.closed import DecidePrivacy
+from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.kinds import Choice
-from hub.meeting.vote_closing import CloseVote
-from hub.meeting.vote_results import DeclareResult
+from hub.meeting.sitting.closed import DecidePrivacy
+from hub.meeting.votes.vote_closing import CloseVote
+from hub.meeting.votes.vote_results import DeclareResult
 from tests.delegate_ui.conftest import DISCUSSED, OPENED, OTHERS, present
 from tests.delegate_ui.sitting import CHAIR, HA, INVITEE, RESOLUTION, SITTING
 

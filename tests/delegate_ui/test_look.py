@@ -7,14 +7,14 @@ from typing import TYPE_CHECKING
 import pytest
 
 from hub.addresses import lan_addresses
-from hub.meeting.agenda import StartItem
-from hub.meeting.floor import GiveFloorTo
+from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.kinds import RequestKind
-from hub.meeting.registration import OpenRegistration
-from hub.meeting.sittings import SuspendSitting
-from hub.meeting.speakers import AskFor
-from hub.meeting.vote_closing import CloseVote
-from hub.meeting.vote_results import DeclareResult
+from hub.meeting.sitting.sittings import SuspendSitting
+from hub.meeting.speaking.floor import GiveFloorTo
+from hub.meeting.speaking.registration import OpenRegistration
+from hub.meeting.speaking.speakers import AskFor
+from hub.meeting.votes.vote_closing import CloseVote
+from hub.meeting.votes.vote_results import DeclareResult
 from tests.browsing import ROOT, grave, looks, pictured
 from tests.delegate_ui.conftest import (
     DISCUSSED,

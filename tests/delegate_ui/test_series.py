@@ -6,13 +6,13 @@ from typing import TYPE_CHECKING
 
 import pytest
 
-from hub.meeting.agenda import StartItem
-from hub.meeting.amendments import ProposeAmendment
-from hub.meeting.floor import GiveFloorTo
+from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.kinds import SeriesKind, SubjectKind
-from hub.meeting.series import Part, PrepareSeries
-from hub.meeting.vote_opening import OpenVote, PrepareVote
-from hub.meeting.vote_state import Subject
+from hub.meeting.speaking.floor import GiveFloorTo
+from hub.meeting.state.vote_state import Subject
+from hub.meeting.votes.amendments import ProposeAmendment
+from hub.meeting.votes.series import Part, PrepareSeries
+from hub.meeting.votes.vote_opening import OpenVote, PrepareVote
 from tests.delegate_ui.conftest import OPENED, OTHERS, PHONE, PORTRAIT, present
 from tests.delegate_ui.sitting import CHAIR, HA, RESOLUTION, YEN
 from tests.delegate_ui.test_look import looked_over

@@ -6,14 +6,14 @@ from typing import TYPE_CHECKING
 
 import pytest
 
-from hub.meeting.agenda import StartItem
+from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.kinds import Form
-from hub.meeting.sheet_ballots import DropSheet
-from hub.meeting.sheet_preparing import PrepareRating
-from hub.meeting.sheets import SheetLine
-from hub.meeting.vote_closing import CloseVote
-from hub.meeting.vote_opening import OpenVote
-from hub.meeting.vote_results import DeclareResult
+from hub.meeting.personnel.sheet_ballots import DropSheet
+from hub.meeting.personnel.sheet_preparing import PrepareRating
+from hub.meeting.personnel.sheets import SheetLine
+from hub.meeting.votes.vote_closing import CloseVote
+from hub.meeting.votes.vote_opening import OpenVote
+from hub.meeting.votes.vote_results import DeclareResult
 from tests.delegate_ui.conftest import OPENED, OTHERS, RESTED, present
 from tests.delegate_ui.sitting import HA, RESOLUTION, SON, name_of
 

@@ -8,12 +8,12 @@ from typing import TYPE_CHECKING
 
 import pytest
 
-from hub.meeting.agenda import StartItem
-from hub.meeting.hands import ConfirmCount, EnterHands
+from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.kinds import Choice, Form, Visibility
-from hub.meeting.vote_closing import CloseVote, ContinueVote
-from hub.meeting.vote_opening import OpenVote, PrepareVote
-from hub.meeting.vote_results import AnnulVote, DeclareResult
+from hub.meeting.votes.hands import ConfirmCount, EnterHands
+from hub.meeting.votes.vote_closing import CloseVote, ContinueVote
+from hub.meeting.votes.vote_opening import OpenVote, PrepareVote
+from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
 from tests.delegate_ui.conftest import LANDSCAPE, OPENED, OTHERS, PORTRAIT, present
 from tests.delegate_ui.sitting import (
     CHAIR,

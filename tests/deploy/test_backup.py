@@ -20,9 +20,9 @@ from db.box import sealed_ballot
 from db.box_keys import wrapped_names
 from db.engine import live_engine
 from hub.demo.screen import Refusal
-from hub.meeting.ballots import CastBallot
 from hub.meeting.kinds import Choice, Form
-from hub.meeting.secret_ballots import DropSecretBallot
+from hub.meeting.votes.ballots import CastBallot
+from hub.meeting.votes.secret_ballots import DropSecretBallot
 from tests.cluster import a_cluster
 from tests.hub.crowd import open_vote, prepare_vote
 from tests.hub.forked import ForkedHub

@@ -23,13 +23,13 @@ from hub.app.relays import RelayDesk
 from hub.auth.doors import Door
 from hub.demo.screen import SocketScreen
 from hub.settings import Settings
-from office.tables.limits import FILE_LIMIT
+from office.kit.tables.limits import FILE_LIMIT
 from tests.deploy.guides import shown
 from tests.deploy.test_units import complaints
 from tests.hub.meeting.sentences import CLERK
 from tests.hub.placed import PlacedHub
-from tests.office.importing.test_pages import IMPORT, session_file
 from tests.office.secretariat import Visitor
+from tests.office.session.importing.test_pages import IMPORT, session_file
 from tests.places import at, places
 from tests.servers import wait_until
 

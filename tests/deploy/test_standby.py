@@ -16,9 +16,9 @@ from db.pen import Pen
 from db.postgres import engine_of, line_to
 from db.succession import FILE, NotTheRecord, Succession
 from hub.demo.screen import Refusal, Unanswered
-from hub.meeting.ballots import CastBallot
-from hub.meeting.copies import GoOnWithOneCopy
 from hub.meeting.kinds import Choice
+from hub.meeting.sitting.copies import GoOnWithOneCopy
+from hub.meeting.votes.ballots import CastBallot
 from tests.cluster import a_cluster
 from tests.hub.crowd import open_vote, prepare_vote
 from tests.hub.forked import ForkedHub

@@ -13,7 +13,7 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from hub.meeting.attendance import CheckIn
+from hub.meeting.sitting.attendance import CheckIn
 from tests.browsing import ROOT
 from tests.chair_console.page import TAKEN, gold, other, press_gold, settled
 from tests.days import day_ahead
@@ -26,8 +26,8 @@ from tests.media.at_home import (
 from tests.media.clips.tones import heard
 from tests.media.test_afar import entered, let_in
 from tests.media.test_browsers import a_tone
-from tests.office.people.test_cards import pin_on
 from tests.office.secretariat import ONE, read_pdf
+from tests.office.session.people.test_cards import pin_on
 from tests.places import places
 from tests.servers import wait_until
 from tests.test_whole_sitting import cast

@@ -9,9 +9,9 @@ from contextlib import asynccontextmanager
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from hub.meeting.kinds import Form
-from hub.meeting.vote_closing import CloseVote, ContinueVote
-from hub.meeting.vote_opening import OpenVote, PrepareVote
-from hub.meeting.vote_results import DeclareResult
+from hub.meeting.votes.vote_closing import CloseVote, ContinueVote
+from hub.meeting.votes.vote_opening import OpenVote, PrepareVote
+from hub.meeting.votes.vote_results import DeclareResult
 from tests.faults.checker import Tally, Wrong, check
 from tests.faults.deeds import DEEDS
 from tests.faults.players import GONE, Chair, Delegate, Player

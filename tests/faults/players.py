@@ -14,9 +14,9 @@ from websockets.exceptions import InvalidHandshake, InvalidMessage
 
 from db.trouble import TROUBLES
 from hub.demo.screen import Refusal, SocketScreen, Unanswered
-from hub.meeting.ballots import CastBallot
 from hub.meeting.kinds import Choice, Form
-from hub.meeting.secret_ballots import DropSecretBallot
+from hub.meeting.votes.ballots import CastBallot
+from hub.meeting.votes.secret_ballots import DropSecretBallot
 
 if TYPE_CHECKING:
     import random
@@ -24,7 +24,7 @@ if TYPE_CHECKING:
     from pathlib import Path
     from typing import TextIO
 
-    from hub.meeting.words import Command
+    from hub.meeting.base import Command
     from tests.faults.stage import Stage
 
 GONE = (OSError, TimeoutError, EOFError, InvalidMessage, InvalidHandshake)

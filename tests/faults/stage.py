@@ -7,10 +7,10 @@ import secrets
 from typing import TYPE_CHECKING, Self
 
 from db.succession import FILE
-from hub.meeting.attendance import RecordAttendance
 from hub.meeting.kinds import AttendanceKind
-from hub.meeting.session import OpenSitting
-from hub.meeting.settings import Settings
+from hub.meeting.rules.settings import Settings
+from hub.meeting.sitting.attendance import RecordAttendance
+from hub.meeting.sitting.session import OpenSitting
 from tests.faults.wires import Wire
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR, CLERK, plan
@@ -23,7 +23,7 @@ if TYPE_CHECKING:
     from collections.abc import Awaitable, Callable
     from pathlib import Path
 
-    from hub.meeting.words import Command
+    from hub.meeting.base import Command
 
 HUBS = 3
 TRIES = 3

@@ -7,19 +7,19 @@ from contextlib import AsyncExitStack, asynccontextmanager
 from typing import TYPE_CHECKING, Any
 
 from hub.demo.screen import SocketScreen
-from hub.meeting.attendance import RecordAttendance
 from hub.meeting.kinds import AttendanceKind, Form
 from hub.meeting.people import Person, Role
-from hub.meeting.session import OpenSitting
-from hub.meeting.settings import Settings
-from hub.meeting.vote_opening import OpenVote, PrepareVote
+from hub.meeting.rules.settings import Settings
+from hub.meeting.sitting.attendance import RecordAttendance
+from hub.meeting.sitting.session import OpenSitting
+from hub.meeting.votes.vote_opening import OpenVote, PrepareVote
 from tests.hub.meeting.sentences import CHAIR, CLERK, people, plan
 from tests.hub.served import DOORS
 
 if TYPE_CHECKING:
     from collections.abc import AsyncIterator, Iterable, Sequence
 
-    from hub.meeting.words import Command
+    from hub.meeting.base import Command
     from tests.hub.served import Hub
 
 LONG = 300  # seconds no test lasts

@@ -6,9 +6,9 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy import text
 
-from hub.meeting.session import OpenSitting
-from hub.meeting.sittings import CloseSession, CloseSitting
-from hub.meeting.state import Session
+from hub.meeting.sitting.session import OpenSitting
+from hub.meeting.sitting.sittings import CloseSession, CloseSitting
+from hub.meeting.state.meeting import Session
 from tests.hub.meeting.sentences import CHAIR, plan
 
 if TYPE_CHECKING:

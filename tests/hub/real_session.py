@@ -9,26 +9,26 @@ from typing import TYPE_CHECKING, Any, Self
 
 from hub.auth.doors import Door
 from hub.demo.screen import Refusal
-from hub.meeting.attendance import CheckIn, RecordAttendance
-from hub.meeting.ballots import CastBallot
-from hub.meeting.floor import EndSpeech, GiveFloor
-from hub.meeting.hands import ConfirmCount, EnterHands, EnterPaper
 from hub.meeting.kinds import AttendanceKind, Choice, Form
-from hub.meeting.queue import RejectRequest
-from hub.meeting.registration import OpenRegistration
-from hub.meeting.speakers import AskToSpeak
-from hub.meeting.vote_closing import CloseVote
-from hub.meeting.vote_opening import OpenVote, PrepareVote, ReadyToVote
-from hub.meeting.vote_results import DeclareResult
-from hub.meeting.writing import SendInWriting
-from tests.office.session_import.office_files import real
+from hub.meeting.sitting.attendance import CheckIn, RecordAttendance
+from hub.meeting.speaking.floor import EndSpeech, GiveFloor
+from hub.meeting.speaking.queue import RejectRequest
+from hub.meeting.speaking.registration import OpenRegistration
+from hub.meeting.speaking.speakers import AskToSpeak
+from hub.meeting.speaking.writing import SendInWriting
+from hub.meeting.votes.ballots import CastBallot
+from hub.meeting.votes.hands import ConfirmCount, EnterHands, EnterPaper
+from hub.meeting.votes.vote_closing import CloseVote
+from hub.meeting.votes.vote_opening import OpenVote, PrepareVote, ReadyToVote
+from hub.meeting.votes.vote_results import DeclareResult
+from tests.office.session.reading.office_files import real
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
     from types import TracebackType
 
     from hub.demo.screen import SocketScreen
-    from hub.meeting.words import Command
+    from hub.meeting.base import Command
     from tests.hub.served import Hub
 
     Json = dict[str, Any]

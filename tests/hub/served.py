@@ -28,9 +28,9 @@ from hub.auth.doors import Door, Doors, Visit
 from hub.auth.keys import load_key
 from hub.clock import Clock
 from hub.demo.screen import SocketScreen
-from hub.meeting.session import PlanSession
-from hub.meeting.state import Meeting
-from hub.meeting.words import HUB_ACTOR, Asked, Command
+from hub.meeting.base import HUB_ACTOR, Asked, Command
+from hub.meeting.sitting.session import PlanSession
+from hub.meeting.state.meeting import Meeting
 from tests.hub.meeting.sentences import ADMIN, plan
 from tests.pace import PATIENCE
 
@@ -38,7 +38,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator
     from pathlib import Path
 
-    from hub.meeting.session import Plan
+    from hub.meeting.sitting.session import Plan
 
     Told = Command | Callable[[Meeting], Command]
 

@@ -8,22 +8,22 @@ import pytest
 from msgspec.structs import replace
 
 from hub.app.audibility import Evidence, Source, Voice, clock_command, judge, needs_sound, releases
-from hub.meeting.admission import Admit, SendOut
-from hub.meeting.attendance import CheckIn, LeaveEarly
-from hub.meeting.clocks import ResumeClock, spoken
-from hub.meeting.floor import EndSpeech, GiveFloorTo
-from hub.meeting.home import AttendFromHome
-from hub.meeting.microphones import CutMicrophone
-from hub.meeting.session import OpenSitting
-from hub.meeting.vote_opening import OpenVote, PrepareVote
-from hub.meeting.words import HUB_ACTOR, SECOND
+from hub.meeting.base import HUB_ACTOR, SECOND
+from hub.meeting.media.admission import Admit, SendOut
+from hub.meeting.sitting.attendance import CheckIn, LeaveEarly
+from hub.meeting.sitting.home import AttendFromHome
+from hub.meeting.sitting.session import OpenSitting
+from hub.meeting.speaking.clocks import ResumeClock, spoken
+from hub.meeting.speaking.floor import EndSpeech, GiveFloorTo
+from hub.meeting.speaking.microphones import CutMicrophone
+from hub.meeting.votes.vote_opening import OpenVote, PrepareVote
 from hub.sound_frames import Capture
 from tests.hub.meeting.discussions import ORDER, room, speech
+from tests.hub.meeting.media.test_gates import without_operator
 from tests.hub.meeting.sentences import CHAIR, DELEGATES, START, Sitting85
-from tests.hub.meeting.test_gates import without_operator
 
 if TYPE_CHECKING:
-    from hub.meeting.words import Command
+    from hub.meeting.base import Command
     from hub.sound_frames import MicrophoneState
 
 WHO, PARTY = "A82", "person/A82"

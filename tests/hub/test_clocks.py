@@ -13,13 +13,13 @@ import pytest
 from httpx import AsyncClient
 
 from hub.auth.doors import Door
-from hub.meeting.agenda import StartItem
-from hub.meeting.attendance import RecordAttendance
-from hub.meeting.floor import EndSpeech, GiveFloorTo
+from hub.meeting.agenda.agenda import StartItem
+from hub.meeting.base import SECOND
 from hub.meeting.kinds import AttendanceKind, RequestKind
-from hub.meeting.session import OpenSitting
-from hub.meeting.vote_opening import OpenVote, PrepareVote
-from hub.meeting.words import SECOND
+from hub.meeting.sitting.attendance import RecordAttendance
+from hub.meeting.sitting.session import OpenSitting
+from hub.meeting.speaking.floor import EndSpeech, GiveFloorTo
+from hub.meeting.votes.vote_opening import OpenVote, PrepareVote
 from tests.clocks import COMPILER, LIBRARIES, Clock, Sleeper
 from tests.hub.cli.running import running
 from tests.hub.meeting.sentences import CHAIR, CLERK, plan

@@ -12,13 +12,13 @@ from msgspec.structs import replace
 
 from db.journal import Head
 from hub.meeting import views
-from hub.meeting.closed import DecidePrivacy, sits_in_private
+from hub.meeting.agenda.programme import InsertItem
+from hub.meeting.base import HALL, SECOND, Asked, Refused
 from hub.meeting.eyes import Eyes
 from hub.meeting.kinds import VoteStage
-from hub.meeting.programme import InsertItem
+from hub.meeting.sitting.closed import DecidePrivacy, sits_in_private
+from hub.meeting.state.veil_state import Privacy
 from hub.meeting.step import decide
-from hub.meeting.veil_state import Privacy
-from hub.meeting.words import HALL, SECOND, Asked, Refused
 from hub.record.chronicle import Chronicle
 from hub.record.export import export
 from hub.record.proof import Proven
@@ -28,7 +28,7 @@ from tests.hub.meeting.confidences import Confidences
 from tests.hub.test_everything import Glass, House
 
 if TYPE_CHECKING:
-    from hub.meeting.words import Command, Event
+    from hub.meeting.base import Command, Event
 
 RUNS, ASKS, LOOK_EVERY = 8, 400, 25
 TURNS = 0.04  # how likely the chair closes or opens the doors at each step

@@ -18,13 +18,13 @@ from db.postgres import MOST
 from hub.auth import sessions
 from hub.auth.audit import By
 from hub.auth.doors import Door
-from hub.meeting.ballots import CastBallot
-from hub.meeting.hall import ShowScene
 from hub.meeting.kinds import Choice, Form, SceneKind
-from hub.meeting.secret_ballots import DropSecretBallot
-from hub.meeting.session import OpenSitting
-from hub.meeting.vote_closing import CloseVote
-from hub.meeting.vote_opening import LEAST_SECONDS
+from hub.meeting.sitting.hall import ShowScene
+from hub.meeting.sitting.session import OpenSitting
+from hub.meeting.votes.ballots import CastBallot
+from hub.meeting.votes.secret_ballots import DropSecretBallot
+from hub.meeting.votes.vote_closing import CloseVote
+from hub.meeting.votes.vote_opening import LEAST_SECONDS
 from tests.cluster import a_cluster
 from tests.hub.crowd import all_ask, all_see, council, open_vote, prepare_vote, screens
 from tests.hub.forked import ForkedHub

@@ -14,8 +14,8 @@ import pytest
 from hub.auth.doors import Door
 from hub.conversation import COMMANDS_A_SECOND
 from hub.demo.screen import Refusal
-from hub.meeting.hall import ShowScene
 from hub.meeting.kinds import SceneKind
+from hub.meeting.sitting.hall import ShowScene
 from tests.cluster import a_cluster
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import ADMIN, CHAIR

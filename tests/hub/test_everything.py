@@ -14,18 +14,18 @@ from msgspec.structs import replace
 from hub.audience import Audience
 from hub.gallery import Screen
 from hub.meeting import views
-from hub.meeting.acts import decode_event, encode_event
-from hub.meeting.attendance import RecordAttendance
-from hub.meeting.ballots import CastBallot
-from hub.meeting.closed import DecidePrivacy
+from hub.meeting.base import HALL, SECOND, Stamp
 from hub.meeting.eyes import Eyes
 from hub.meeting.kinds import AttendanceKind, Choice, Mark, Visibility
 from hub.meeting.merge import merge
-from hub.meeting.rooms import AddRoom
-from hub.meeting.session import OpenSitting
-from hub.meeting.settings import Settings
+from hub.meeting.registry import decode_event, encode_event
+from hub.meeting.rules.settings import Settings
+from hub.meeting.sitting.attendance import RecordAttendance
+from hub.meeting.sitting.closed import DecidePrivacy
+from hub.meeting.sitting.rooms import AddRoom
+from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.step import happen
-from hub.meeting.words import HALL, SECOND, Stamp
+from hub.meeting.votes.ballots import CastBallot
 from tests.hub.meeting.anybody import KINDS, Crowd, is_over
 from tests.hub.meeting.anybody_questions import PREPARED, begun
 from tests.hub.meeting.askings import questioning_plan
@@ -37,8 +37,8 @@ from tests.hub.meeting.voting import PRESENT_80, Voting
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-    from hub.meeting.state import Meeting
-    from hub.meeting.words import Event
+    from hub.meeting.base import Event
+    from hub.meeting.state.meeting import Meeting
 
 RUNS, ASKS = 14, 500
 LOOK_EVERY = 40

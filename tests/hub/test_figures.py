@@ -16,10 +16,10 @@ from prometheus_client.parser import text_string_to_metric_families
 from hub.app.metrics import MEASURES, PREFIX
 from hub.auth.doors import Door
 from hub.demo.screen import Refusal
-from hub.meeting.attendance import CheckIn
-from hub.meeting.hall import ShowScene
 from hub.meeting.kinds import SceneKind
-from hub.meeting.session import OpenSitting
+from hub.meeting.sitting.attendance import CheckIn
+from hub.meeting.sitting.hall import ShowScene
+from hub.meeting.sitting.session import OpenSitting
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import ADMIN, CHAIR, CLERK, TECHNICIAN
 from tests.hub.rude import Rude, never_reading, text

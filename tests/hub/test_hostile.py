@@ -11,9 +11,9 @@ from websockets.frames import Opcode
 
 from db import journal
 from hub.demo.screen import Refusal
-from hub.meeting.hall import ShowScene
 from hub.meeting.kinds import SceneKind
-from hub.meeting.session import OpenSitting
+from hub.meeting.sitting.hall import ShowScene
+from hub.meeting.sitting.session import OpenSitting
 from tests.hub.meeting.sentences import CHAIR, SECRETARY
 from tests.hub.rude import Rude, frame, text
 from tests.hub.served import DOORS, Hub, a_hub

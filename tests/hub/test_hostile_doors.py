@@ -11,8 +11,8 @@ import pytest
 from hub.auth import sessions
 from hub.auth.audit import By
 from hub.demo.screen import Refusal
-from hub.meeting.ballots import CastBallot
 from hub.meeting.kinds import Choice
+from hub.meeting.votes.ballots import CastBallot
 from tests.hub.crowd import open_vote, prepare_vote
 from tests.hub.meeting.sentences import CHAIR, DELEGATES
 from tests.hub.rude import connected, knock, never_reading

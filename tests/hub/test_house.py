@@ -8,8 +8,8 @@ from typing import TYPE_CHECKING
 from hub import settings
 from hub.app.house import House
 from hub.app.making import new_session
-from hub.meeting.session import PlanSession
-from hub.meeting.words import HUB_ACTOR, Asked
+from hub.meeting.base import HUB_ACTOR, Asked
+from hub.meeting.sitting.session import PlanSession
 from tests.hub.meeting.sentences import plan
 
 if TYPE_CHECKING:

@@ -17,8 +17,8 @@ from db.tables import live
 from hub.batch import BrokenJournal
 from hub.clock import Clock
 from hub.keeper import Keeper
-from hub.meeting.session import OpenSitting, PlanSession
-from hub.meeting.words import Asked, Command, Event, Refused
+from hub.meeting.base import Asked, Command, Event, Refused
+from hub.meeting.sitting.session import OpenSitting, PlanSession
 from tests.hub.meeting.sentences import ADMIN, CHAIR, plan
 
 if TYPE_CHECKING:
@@ -27,7 +27,7 @@ if TYPE_CHECKING:
 
     from sqlalchemy import Engine
 
-    from hub.meeting.state import Meeting
+    from hub.meeting.state.meeting import Meeting
 
 
 class Faulty(Command, frozen=True):

@@ -14,9 +14,9 @@ from hub.auth import accounts
 from hub.auth.audit import By
 from hub.auth.doors import Door
 from hub.demo.screen import Refusal
-from hub.meeting.membership import ChangePerson
 from hub.meeting.people import Role
-from hub.meeting.session import OpenSitting
+from hub.meeting.sitting.membership import ChangePerson
+from hub.meeting.sitting.session import OpenSitting
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR, people
 from tests.hub.served import Hub, a_hub

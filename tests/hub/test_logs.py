@@ -16,8 +16,8 @@ import pytest
 from hub import logs
 from hub.auth.doors import Door
 from hub.demo.screen import Refusal
-from hub.meeting.attendance import CheckIn
-from hub.meeting.session import OpenSitting
+from hub.meeting.sitting.attendance import CheckIn
+from hub.meeting.sitting.session import OpenSitting
 from tests.hub.meeting.sentences import CHAIR, DELEGATES, SECRETARY
 from tests.hub.rude import Rude, text
 from tests.hub.served import DOORS, Hub

@@ -10,8 +10,8 @@ import pytest
 from hub.app.media_recording import Mark
 from hub.audience import Audience
 from hub.figures import Figures
+from hub.meeting.media.recording import Recorded
 from hub.meeting.people import Party
-from hub.meeting.recording import Recorded
 from media.frames import InForce
 from tests.hub.meeting.sentences import Sitting85
 

@@ -20,12 +20,12 @@ from hub.app.application import application
 from hub.app.house import House
 from hub.app.opened import TooManyOpen
 from hub.auth.doors import DAY, Door
-from hub.meeting.attendance import RecordAttendance
+from hub.meeting.base import HALL, HUB_ACTOR, Asked, Refused
 from hub.meeting.kinds import AttendanceKind
-from hub.meeting.session import OpenSitting, PlanSession
-from hub.meeting.sittings import CloseSession, CloseSitting
-from hub.meeting.vote_opening import OpenVote, PrepareVote
-from hub.meeting.words import HALL, HUB_ACTOR, Asked, Refused
+from hub.meeting.sitting.attendance import RecordAttendance
+from hub.meeting.sitting.session import OpenSitting, PlanSession
+from hub.meeting.sitting.sittings import CloseSession, CloseSitting
+from hub.meeting.votes.vote_opening import OpenVote, PrepareVote
 from hub.web.sessions import StillOpening
 from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES, plan
 from tests.hub.past import hold

@@ -13,9 +13,9 @@ from sqlalchemy import update
 from db import journal
 from db.engine import LIVE_FILE
 from hub.auth.doors import Door
-from hub.meeting.hall import ShowScene
 from hub.meeting.kinds import SceneKind
-from hub.meeting.session import OpenSitting
+from hub.meeting.sitting.hall import ShowScene
+from hub.meeting.sitting.session import OpenSitting
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.hub.past import hold

@@ -8,16 +8,16 @@ from typing import TYPE_CHECKING, Any
 
 import pytest
 
-from hub.meeting.agenda import StartItem
-from hub.meeting.answering import GiveAnswer
-from hub.meeting.floor import EndSpeech, GiveFloor
-from hub.meeting.office_holders import ListOfficeHolder
-from hub.meeting.promises import CapturePromise
-from hub.meeting.question_groups import AdoptGroups, ProposeGroup
-from hub.meeting.question_rounds import CallRound, FinishRound
-from hub.meeting.questioning import AskAgain, RegisterQuestion
-from hub.meeting.registration import OpenRegistration
-from hub.meeting.session import OpenSitting
+from hub.meeting.agenda.agenda import StartItem
+from hub.meeting.questioning.answering import GiveAnswer
+from hub.meeting.questioning.office_holders import ListOfficeHolder
+from hub.meeting.questioning.promises import CapturePromise
+from hub.meeting.questioning.question_groups import AdoptGroups, ProposeGroup
+from hub.meeting.questioning.question_rounds import CallRound, FinishRound
+from hub.meeting.questioning.questioning import AskAgain, RegisterQuestion
+from hub.meeting.sitting.session import OpenSitting
+from hub.meeting.speaking.floor import EndSpeech, GiveFloor
+from hub.meeting.speaking.registration import OpenRegistration
 from tests.hub.meeting.askings import FARMING, QUESTIONING, questioning_plan
 from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES, SECRETARY
 from tests.hub.served import Hub

@@ -9,20 +9,20 @@ import pytest
 
 from db import journal
 from hub.demo.screen import Refusal
-from hub.meeting.attendance import RecordAttendance
 from hub.meeting.kinds import AttendanceKind, Form
-from hub.meeting.session import OpenSitting
-from hub.meeting.settings import Settings
-from hub.meeting.sheet_ballots import DropSheet
-from hub.meeting.sheet_preparing import PrepareRating
-from hub.meeting.sheets import counted
-from hub.meeting.vote_closing import CloseVote, ContinueVote
-from hub.meeting.vote_results import DeclareResult
-from hub.meeting.votes import sheet_of
+from hub.meeting.personnel.sheet_ballots import DropSheet
+from hub.meeting.personnel.sheet_preparing import PrepareRating
+from hub.meeting.personnel.sheets import counted
+from hub.meeting.rules.settings import Settings
+from hub.meeting.sitting.attendance import RecordAttendance
+from hub.meeting.sitting.session import OpenSitting
+from hub.meeting.votes.vote_closing import CloseVote, ContinueVote
+from hub.meeting.votes.vote_results import DeclareResult
+from hub.meeting.votes.votes import sheet_of
 from hub.record.folder import Place, prove_session
 from tests.hub.crowd import all_ask, all_see, council, open_vote, screens
 from tests.hub.forked import ForkedHub
-from tests.hub.meeting.personnel import RATED, office_holders
+from tests.hub.meeting.personnel.ratings import RATED, office_holders
 from tests.hub.meeting.sentences import CHAIR, CLERK, plan
 from tests.hub.served import Hub, a_hub
 

@@ -12,9 +12,9 @@ import pytest
 from hub.app.serving import END_SECONDS
 from hub.auth.doors import Door
 from hub.demo.screen import Refusal
-from hub.meeting.ballots import CastBallot
-from hub.meeting.hall import ShowScene
 from hub.meeting.kinds import Choice, SceneKind
+from hub.meeting.sitting.hall import ShowScene
+from hub.meeting.votes.ballots import CastBallot
 from tests.cluster import a_cluster
 from tests.hub.crowd import open_vote, prepare_vote
 from tests.hub.forked import ForkedHub

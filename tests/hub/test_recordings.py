@@ -13,17 +13,17 @@ from hub import settings
 from hub.app import recordings
 from hub.app.recordings import Recordings
 from hub.keeper import Keeper
-from hub.meeting.clips import ASKED, Step
+from hub.meeting.media.clips import ASKED, Step
 from media.clips.desk import LOCK, Desk
 from tests.hub.served import Hub, a_hub
 from tests.media.clips.tones import Recording, tone
-from tests.office.recordings.recorded import held
+from tests.office.session.recordings.recorded import held
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
     from pathlib import Path
 
-    from hub.meeting.state import Meeting
+    from hub.meeting.state.meeting import Meeting
 
 pytestmark = pytest.mark.timeout(120)
 

@@ -9,9 +9,9 @@ from typing import TYPE_CHECKING, Any
 
 import pytest
 
-from hub.meeting.hall import ShowScene
 from hub.meeting.kinds import SceneKind
-from hub.meeting.session import OpenSitting
+from hub.meeting.sitting.hall import ShowScene
+from hub.meeting.sitting.session import OpenSitting
 from tests.hub.crowd import all_see, screens
 from tests.hub.meeting.sentences import CHAIR
 from tests.hub.rude import never_reading

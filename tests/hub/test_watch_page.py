@@ -11,8 +11,8 @@ import pytest
 from hub.auth import pairing
 from hub.auth.backups import note_backup
 from hub.auth.doors import Door
-from hub.meeting.attendance import CheckIn
-from hub.meeting.session import OpenSitting
+from hub.meeting.sitting.attendance import CheckIn
+from hub.meeting.sitting.session import OpenSitting
 from tests.browsing import ROOT, grave, looks, pictured
 from tests.hub.cli.test_damage import enlarge, overwrite
 from tests.hub.cli.typed import typed

@@ -14,8 +14,8 @@ from hub.app.house import House
 from hub.app.making import enrol, new_session
 from hub.app.watching import KEPT, Look, Report
 from hub.figures import SECONDS, Buckets, outcome_of
-from hub.meeting.session import PlanSession
-from hub.meeting.words import HUB_ACTOR, SECOND, Asked, Refused
+from hub.meeting.base import HUB_ACTOR, SECOND, Asked, Refused
+from hub.meeting.sitting.session import PlanSession
 from tests.hub.meeting.sentences import plan
 
 if TYPE_CHECKING:

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Any
 
 import pytest
 
-from hub.meeting.session import OpenSitting
+from hub.meeting.sitting.session import OpenSitting
 from tests.cluster import a_cluster
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR

@@ -13,12 +13,12 @@ import hub.__main__
 import hub.cli.demo
 import hub.cli.serve
 import hub.web.rendering
-import office.rendering
-import office.session_import.template
-from office.letters import known
+import office.kit.rendering
+import office.session.reading.template
+from office.kit.letters import known
 
 for family in ("sans", "serif"):
     known(family)
-for templates in (hub.web.rendering.templates(), office.rendering.templates()):
+for templates in (hub.web.rendering.templates(), office.kit.rendering.templates()):
     for name in templates.list_templates(("html", "txt")):
         templates.get_template(name)

@@ -6,9 +6,9 @@ from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
-from hub.meeting.agenda import StartItem
-from hub.meeting.attendance import CheckIn
-from hub.meeting.session import OpenSitting
+from hub.meeting.agenda.agenda import StartItem
+from hub.meeting.sitting.attendance import CheckIn
+from hub.meeting.sitting.session import OpenSitting
 from tests.delegate_ui.sitting import CHAIR, DISCUSSION, OPERATOR, REMOTE, SITTING, council
 
 if TYPE_CHECKING:

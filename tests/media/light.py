@@ -8,7 +8,7 @@ from struct import pack
 from typing import TYPE_CHECKING
 
 from hub.demo.afar.connection import FEEDBACK, Connection
-from hub.meeting.gates import Track
+from hub.meeting.media.gates import Track
 from media.described import PICTURE_TYPE, VOICE_TYPE
 from media.engine import Place, Publishing, Subscribing
 from tests.media.devices import HALL, MEETING

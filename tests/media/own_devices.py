@@ -6,7 +6,7 @@ import json
 from typing import TYPE_CHECKING
 
 from hub.auth.doors import Door
-from hub.meeting.admission import Admit
+from hub.meeting.media.admission import Admit
 from tests.delegate_ui.conftest import RESTED
 from tests.delegate_ui.sitting import CHAIR, REMOTE
 from tests.faults.play import until

@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 
     from playwright.async_api import Browser, Page
 
-    from hub.meeting.gates import Track
+    from hub.meeting.media.gates import Track
     from media.engine import Engine
 
 ORIGIN = (

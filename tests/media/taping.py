@@ -12,9 +12,9 @@ from typing import TYPE_CHECKING, Any
 
 from av import AudioFrame
 
-from hub.meeting.gates import Gate, Track
+from hub.meeting.media.gates import Gate, Track
+from hub.meeting.media.recording import Recorded
 from hub.meeting.people import Party
-from hub.meeting.recording import Recorded
 from media.orders import Passing
 from media.recorder import Recordings
 from tests.media.devices import HALL, MEETING, RATE, SAMPLES, Tone, World, a_world, until

@@ -10,9 +10,9 @@ import pytest
 import pytest_asyncio
 
 from hub.auth.doors import Door
-from hub.meeting.closed import DecidePrivacy
-from hub.meeting.floor import GiveFloorTo
-from hub.meeting.microphones import ApproveMicrophone, CutMicrophone
+from hub.meeting.sitting.closed import DecidePrivacy
+from hub.meeting.speaking.floor import GiveFloorTo
+from hub.meeting.speaking.microphones import ApproveMicrophone, CutMicrophone
 from tests.browsing import grave, looks, pictured
 from tests.delegate_ui.conftest import RESTED
 from tests.delegate_ui.sitting import (

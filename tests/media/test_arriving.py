@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 import pytest
 
-from hub.meeting.gates import Gate, Track
+from hub.meeting.media.gates import Gate, Track
 from hub.meeting.people import Party
 from media.arriving import Arriving
 from media.exchange import Exchange

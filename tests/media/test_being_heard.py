@@ -8,8 +8,8 @@ from typing import TYPE_CHECKING, NamedTuple
 import pytest
 
 from hub.auth.doors import Door
-from hub.meeting.registration import OpenRegistration
-from hub.meeting.speakers import AskFor
+from hub.meeting.speaking.registration import OpenRegistration
+from hub.meeting.speaking.speakers import AskFor
 from tests.browsing import grave, pictured
 from tests.chair_console.page import gold, press_gold
 from tests.delegate_ui.sitting import CHAIR, PHONG, REMOTE, TECHNICIAN

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 
 import pytest
 
-from hub.meeting.gates import Track
+from hub.meeting.media.gates import Track
 from hub.meeting.people import Party
 from media.between import MOST_UNREAD, Between, way
 from media.embedded import Embedded

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 import pytest
 import pytest_asyncio
 
-from hub.meeting.gates import Track
+from hub.meeting.media.gates import Track
 from media.embedded import Embedded
 from media.engine import Gone
 from tests.media.devices import MEETING, RATE, World, a_world, until
@@ -22,8 +22,8 @@ if TYPE_CHECKING:
 
     from playwright.async_api import Browser
 
-    from media.door import Address
     from media.fanout import Listener
+    from media.udp import Address
     from tests.media.pages import BrowserDevice
     from tests.media.servers import Server
     from tests.pace import Pace

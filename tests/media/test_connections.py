@@ -11,12 +11,12 @@ from typing import TYPE_CHECKING, NoReturn
 import pytest
 from aiortc import MediaStreamTrack
 
-from hub.meeting.gates import Track
+from hub.meeting.media.gates import Track
 from hub.meeting.people import Party
-from media.door import Doors
 from media.engine import Comes, Gone, Place, Publishing, Subscribing, Turned
 from media.peer import MEASURED
 from media.stream.distance import ASKS, EXTENDED
+from media.udp import UdpPort
 from tests.media.devices import MEETING, Grey, Tone, until
 from tests.pace import PATIENCE
 
@@ -44,7 +44,7 @@ async def test_a_device_can_be_shown_the_door(world: World) -> None:
     assert Gone(MEETING, speaker.connection, "kicked") in world.told
     await until(lambda: speaker.pc.connectionState == "closed")
     assert world.engine.levels(MEETING) == {}
-    assert not world.engine.doors._names
+    assert not world.engine.udp._names
 
 
 async def test_what_a_device_leaves_behind_is_nothing(world: World) -> None:
@@ -54,8 +54,8 @@ async def test_what_a_device_leaves_behind_is_nothing(world: World) -> None:
     gone = {Gone(MEETING, one.connection, "left") for one in (speaker, listener)}
     await until(lambda: gone <= set(world.told))
     await until(lambda: not world.engine._leaving)
-    assert not world.engine.doors._names
-    assert not world.engine.doors._ways
+    assert not world.engine.udp._names
+    assert not world.engine.udp._ways
     assert not world.engine._tasks
 
 
@@ -92,13 +92,13 @@ async def test_an_offer_nobody_answers_is_forgotten(
         places=(Place("audio", "stage"),),
     )
     await world.engine.subscribe(asked)
-    assert world.engine.doors._names
+    assert world.engine.udp._names
     await until(lambda: world.told == [Gone(MEETING, "c0", "never_came")])
-    assert not world.engine.doors._names
+    assert not world.engine.udp._names
 
 
 async def test_all_addresses_share_one_port() -> None:
-    doors = Doors(["127.0.0.1", "127.0.0.2"], 0)
+    doors = UdpPort(["127.0.0.1", "127.0.0.2"], 0)
     (one, port), (other, same) = doors.addresses
     assert (one, other, port) == ("127.0.0.1", "127.0.0.2", same)
     doors.open_at(["127.0.0.3"])  # the network has changed

@@ -4,7 +4,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from hub.meeting.gates import Track
+from hub.meeting.media.gates import Track
 from media.described import LEVEL, End, Offered, answer, offer
 from media.descriptions import LONGEST, MOST_SECTIONS, BadDescription, Codec, read
 

@@ -7,8 +7,8 @@ from typing import TYPE_CHECKING
 
 import pytest
 
-from hub.meeting.clips import Plan, Span, Step, Subject, Wanted, folder_name
-from hub.meeting.gates import Track
+from hub.meeting.media.clips import Plan, Span, Step, Subject, Wanted, folder_name
+from hub.meeting.media.gates import Track
 from media.clips.making import Making
 from media.stream.naming import safe
 from tests.media.clips.tones import heard, loudness

@@ -9,12 +9,12 @@ from typing import TYPE_CHECKING, Any
 
 import pytest
 
-from hub.meeting.admission import Admit
-from hub.meeting.closed import DecidePrivacy
-from hub.meeting.floor import GiveFloorTo
-from hub.meeting.gates import Track
+from hub.meeting.media.admission import Admit
+from hub.meeting.media.gates import Track
+from hub.meeting.sitting.closed import DecidePrivacy
+from hub.meeting.speaking.floor import GiveFloorTo
+from tests.hub.meeting.media.test_gates import without_operator
 from tests.hub.meeting.sentences import CHAIR, TECHNICIAN
-from tests.hub.meeting.test_gates import without_operator
 from tests.media.devices import Grey, Tone
 from tests.media.test_through_hub import A82, BEGUN
 from tests.media.through_hub import Hall, HybridScreen, TurnedAway, a_hall, reached

@@ -9,15 +9,15 @@ import pytest
 from msgspec.structs import replace
 
 from hub.auth.doors import Door
-from hub.meeting.admission import Admit
-from hub.meeting.agenda import StartItem
-from hub.meeting.attendance import CheckIn
-from hub.meeting.floor import EndSpeech, GiveFloor, GiveFloorTo
-from hub.meeting.microphones import CutMicrophone
-from hub.meeting.registration import OpenRegistration
-from hub.meeting.session import OpenSitting
-from hub.meeting.vote_opening import OpenVote, PrepareVote
-from hub.meeting.vote_results import AnnulVote
+from hub.meeting.agenda.agenda import StartItem
+from hub.meeting.media.admission import Admit
+from hub.meeting.sitting.attendance import CheckIn
+from hub.meeting.sitting.session import OpenSitting
+from hub.meeting.speaking.floor import EndSpeech, GiveFloor, GiveFloorTo
+from hub.meeting.speaking.microphones import CutMicrophone
+from hub.meeting.speaking.registration import OpenRegistration
+from hub.meeting.votes.vote_opening import OpenVote, PrepareVote
+from hub.meeting.votes.vote_results import AnnulVote
 from tests.delegate_ui.conftest import RESTED
 from tests.delegate_ui.sitting import (
     CHAIR,

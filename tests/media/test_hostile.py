@@ -11,15 +11,15 @@ from typing import TYPE_CHECKING, Any
 import pytest
 from aiortc import rtp
 
-from hub.meeting.gates import Track
+from hub.meeting.media.gates import Track
 from hub.meeting.people import Party
 from media.descriptions import LONGEST
-from media.door import KNOCKS_AT_ONCE
 from media.engine import Gone, Publishing, Turned
 from media.peer import MOST_SENDERS, MOST_WAYS
 from media.stream.allowance import Allowance
 from media.stream.keyframes import INTERVAL
 from media.subscriber import AGAIN_AT_ONCE
+from media.udp import KNOCKS_AT_ONCE
 from tests.media.devices import MEETING, Grey, Tone, until
 from tests.media.packets import packet
 from tests.media.test_stun import knock
@@ -105,12 +105,12 @@ async def test_a_recording_played_from_elsewhere_opens_no_door(world: World) -> 
     speaker = await world.speaker("A82")
     sent = eavesdrop(speaker)
     await until(lambda: len(sent) > 10)
-    turned_away = world.engine.doors.turned_away
+    turned_away = world.engine.udp.turned_away
     with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as stranger:
         recording = tuple(sent)
         for one in recording:
-            stranger.sendto(one, world.engine.doors.addresses[0])
-        await until(lambda: world.engine.doors.turned_away == turned_away + len(recording))
+            stranger.sendto(one, world.engine.udp.addresses[0])
+        await until(lambda: world.engine.udp.turned_away == turned_away + len(recording))
 
 
 async def test_a_flood_of_knocks_changes_nothing_for_the_others(world: World) -> None:
@@ -118,7 +118,7 @@ async def test_a_flood_of_knocks_changes_nothing_for_the_others(world: World) ->
     await world.order(("A82", VOICE), listening="A1")
     await world.show(listener, 0, "A82")
     await listener.hears(440)
-    doors, voice = world.engine.doors, world.incoming(speaker)
+    doors, voice = world.engine.udp, world.incoming(speaker)
     name = next(iter(doors._names))
     flood = [knock(f"{name}:x", "wrong"), knock("nobody:x"), b"\0", b"\0\1" + bytes(600)]
     ways, turned_away, lost = len(doors._ways), doors.turned_away, voice._received.lost
@@ -135,7 +135,7 @@ async def test_a_flood_of_knocks_changes_nothing_for_the_others(world: World) ->
 
 async def test_knocks_that_fail_are_soon_not_even_looked_at(world: World) -> None:
     await world.speaker("A82")
-    doors = world.engine.doors
+    doors = world.engine.udp
     name, guest = next(iter(doors._names.items()))
     doors._knocks[name] = Allowance(rate=0, burst=KNOCKS_AT_ONCE)
     right, wrong = (knock(f"{name}:x", word) for word in (guest.password(name), "wrong"))
@@ -150,7 +150,7 @@ async def test_knocks_that_fail_are_soon_not_even_looked_at(world: World) -> Non
 
 async def test_what_is_not_understood_is_said_and_opens_no_way(world: World) -> None:
     await world.speaker("A82")
-    doors, loop = world.engine.doors, asyncio.get_running_loop()
+    doors, loop = world.engine.udp, asyncio.get_running_loop()
     name, guest = next(iter(doors._names.items()))
     ways = dict(doors._ways)
     with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as stranger:
@@ -166,7 +166,7 @@ async def test_what_is_not_understood_is_said_and_opens_no_way(world: World) -> 
 
 async def test_one_device_holds_few_ways_open(world: World) -> None:
     await world.speaker("A82")
-    doors = world.engine.doors
+    doors = world.engine.udp
     name, guest = next(iter(doors._names.items()))
     way: Any = getattr(guest, "way", None)
     strangers = [socket.socket(socket.AF_INET, socket.SOCK_DGRAM) for _ in range(MOST_WAYS * 2)]
@@ -262,7 +262,7 @@ async def test_a_giant_description_is_refused_before_it_is_read(world: World) ->
         with pytest.raises(Turned, match="bad_description"):
             await world.engine.publish(asked)
     assert not world.engine._meetings
-    assert not world.engine.doors._names
+    assert not world.engine.udp._names
 
 
 async def test_somebody_elses_connection_can_not_be_taken_over(world: World) -> None:
@@ -297,4 +297,4 @@ async def test_a_device_that_is_not_the_one_described_gets_no_keys(world: World)
     taking = asyncio.create_task(impostor.take_answer(answer))
     await until(lambda: world.told == [Gone(MEETING, impostor.connection, "never_came")])
     taking.cancel()
-    assert not world.engine.doors._names
+    assert not world.engine.udp._names

@@ -11,16 +11,16 @@ from typing import TYPE_CHECKING
 import pytest
 
 from bench.machine import memory_kb
-from hub.meeting.admission import Admit
-from hub.meeting.attendance import CheckIn
-from hub.meeting.floor import GiveFloorTo
-from hub.meeting.gates import Track
+from hub.meeting.media.admission import Admit
+from hub.meeting.media.gates import Track
 from hub.meeting.people import Party
-from hub.meeting.session import OpenSitting
+from hub.meeting.sitting.attendance import CheckIn
+from hub.meeting.sitting.session import OpenSitting
+from hub.meeting.speaking.floor import GiveFloorTo
 from media.embedded import MOST_OF_A_PERSON
 from media.engine import Gone, Publishing, Turned
+from tests.hub.meeting.media.test_gates import without_operator
 from tests.hub.meeting.sentences import CHAIR
-from tests.hub.meeting.test_gates import without_operator
 from tests.media.devices import MEETING, Grey, Tone, until
 from tests.media.test_stun import knock
 from tests.media.through_hub import Hall, HybridScreen, TurnedAway, a_hall, media_process, reached
@@ -169,8 +169,8 @@ async def test_ever_new_offers_leave_nothing_behind(world: World) -> None:
         offer=speaker.pc.localDescription.sdp,
     )
     await world.engine.publish(asked)
-    names, tasks = len(world.engine.doors._names), len(world.engine._tasks)
+    names, tasks = len(world.engine.udp._names), len(world.engine._tasks)
     for _ in range(200):
         await world.engine.publish(asked)
-    assert (len(world.engine.doors._names), len(world.engine._tasks)) == (names, tasks)
+    assert (len(world.engine.udp._names), len(world.engine._tasks)) == (names, tasks)
     await listener.hears(440)

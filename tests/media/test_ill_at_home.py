@@ -10,15 +10,15 @@ import pytest
 from hub.auth import accounts
 from hub.auth.audit import By
 from hub.auth.doors import Door
-from hub.meeting.agenda import StartItem
-from hub.meeting.attendance import CheckIn
-from hub.meeting.floor import EndSpeech, GiveFloor
-from hub.meeting.hands import ConfirmCount
+from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.kinds import Form
-from hub.meeting.registration import OpenRegistration
-from hub.meeting.speakers import AskFor
-from hub.meeting.vote_opening import OpenVote, PrepareVote
-from hub.meeting.vote_results import AnnulVote, DeclareResult
+from hub.meeting.sitting.attendance import CheckIn
+from hub.meeting.speaking.floor import EndSpeech, GiveFloor
+from hub.meeting.speaking.registration import OpenRegistration
+from hub.meeting.speaking.speakers import AskFor
+from hub.meeting.votes.hands import ConfirmCount
+from hub.meeting.votes.vote_opening import OpenVote, PrepareVote
+from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
 from tests.delegate_ui.conftest import RESTED
 from tests.delegate_ui.sitting import (
     CHAIR,

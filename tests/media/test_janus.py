@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 
 import pytest
 
-from hub.meeting.gates import Track
+from hub.meeting.media.gates import Track
 from hub.meeting.people import Party
 from media.engine import Gone, Place, Publishing, Subscribing, Turned
 from media.frames import InForce
@@ -171,7 +171,7 @@ async def test_a_cut_that_janus_does_not_confirm_is_not_called_one(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setattr("aioice.ice.get_host_addresses", lambda **_: [*reachable()])
-    monkeypatch.setattr("media.janus.line.PATIENCE", 0.5)
+    monkeypatch.setattr("media.janus.client.PATIENCE", 0.5)
     with a_janus() as server:
         async with a_world(server) as world:
             speaker, _ = await heard(world)

@@ -37,7 +37,7 @@ ASKED = Subscribing(
 async def offered(hub: Hub) -> tuple[dict[str, str], dict[str, int]]:
     """Ask how a device is to come in: name and password, and the port at each address."""
     try:
-        offer = await hub.steering.ask(lambda id: frames.Subscribe(id, ASKED))
+        offer = await hub.steering.request(lambda id: frames.Subscribe(id, ASKED))
     except Turned:  # Janus is being started
         return {}, {}
     found = re.findall(r"^a=candidate:\S+ 1 udp \d+ (\S+) (\d+) ", offer, FLAGS)

@@ -11,7 +11,7 @@ import pytest
 from OpenSSL import SSL
 from pylibsrtp import Session
 
-from hub.meeting.gates import Gate, Track
+from hub.meeting.media.gates import Gate, Track
 from media import borrowed
 from media.borrowed import OUT, Handshake, Seals
 from media.embedded import Embedded

@@ -8,8 +8,8 @@ from typing import TYPE_CHECKING
 
 import pytest
 
-from hub.meeting.admission import Admit
-from hub.meeting.gates import Track
+from hub.meeting.media.admission import Admit
+from hub.meeting.media.gates import Track
 from hub.meeting.people import Party
 from tests.delegate_ui.sitting import CHAIR, HA, OBSERVER, REMOTE, SECRETARY, TECHNICIAN
 from tests.media.devices import Grey

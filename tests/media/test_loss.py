@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 import pytest
 
-from hub.meeting.gates import Track
+from hub.meeting.media.gates import Track
 from tests.browsing import WHOLE, started
 from tests.media.devices import a_world
 from tests.media.networks import a_network

@@ -9,13 +9,13 @@ import pytest
 import pytest_asyncio
 from msgspec.structs import replace
 
-from hub.meeting.admission import Admit
-from hub.meeting.attendance import CheckIn
-from hub.meeting.floor import EndSpeech, GiveFloorTo
-from hub.meeting.gates import Track
-from hub.meeting.microphones import ApproveMicrophone
+from hub.meeting.media.admission import Admit
+from hub.meeting.media.gates import Track
 from hub.meeting.people import Party
-from hub.meeting.session import OpenSitting
+from hub.meeting.sitting.attendance import CheckIn
+from hub.meeting.sitting.session import OpenSitting
+from hub.meeting.speaking.floor import EndSpeech, GiveFloorTo
+from hub.meeting.speaking.microphones import ApproveMicrophone
 from tests.browsing import WHOLE, started
 from tests.hub.meeting.sentences import CHAIR, people, plan
 from tests.media.devices import Grey, Tone

@@ -14,8 +14,8 @@ import pytest_asyncio
 
 from hub.auth.certificates import authority_file
 from hub.auth.doors import Door
-from hub.meeting.admission import Admit
-from hub.meeting.floor import GiveFloorTo
+from hub.meeting.media.admission import Admit
+from hub.meeting.speaking.floor import GiveFloorTo
 from tests.browsing import CHROMIUM, WHOLE, started
 from tests.delegate_ui.conftest import RESTED
 from tests.delegate_ui.sitting import CHAIR, REMOTE

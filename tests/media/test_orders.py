@@ -3,7 +3,7 @@
 from hypothesis import given
 from hypothesis import strategies as st
 
-from hub.meeting.gates import Gate, Track
+from hub.meeting.media.gates import Gate, Track
 from hub.meeting.people import Party
 from media.orders import CLOSED, LEASE, Orders, Passing
 

@@ -8,10 +8,10 @@ from typing import TYPE_CHECKING
 import pytest
 
 from hub.auth.doors import Door
-from hub.meeting.closed import DecidePrivacy
-from hub.meeting.floor import GiveFloorTo
-from hub.meeting.microphones import CutMicrophone
-from hub.meeting.sittings import CloseSitting, ResumeSitting, SuspendSitting
+from hub.meeting.sitting.closed import DecidePrivacy
+from hub.meeting.sitting.sittings import CloseSitting, ResumeSitting, SuspendSitting
+from hub.meeting.speaking.floor import GiveFloorTo
+from hub.meeting.speaking.microphones import CutMicrophone
 from tests.delegate_ui.sitting import REMOTE, SITTING
 from tests.media.machines import a_machine, glance
 from tests.media.own_devices import HEADSET, LEVEL, choose, in_the_lobby, row

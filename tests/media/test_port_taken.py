@@ -13,9 +13,9 @@ import pytest
 
 from hub.addresses import lan_addresses
 from hub.auth.doors import Door
-from media.door import is_taken
+from media.udp import is_taken
+from tests.hub.meeting.media.test_gates import without_operator
 from tests.hub.meeting.sentences import ADMIN, CHAIR
-from tests.hub.meeting.test_gates import without_operator
 from tests.media.through_hub import a_hall, media_process, reached
 from tests.pace import PATIENCE
 

@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING
 
 import pytest
 
-from hub.meeting.gates import Gate, Track
+from hub.meeting.media.gates import Gate, Track
 from hub.meeting.people import Party
 from media import frames
 from media.engine import Gone, Joined, Lapsed, Place, Publishing, Subscribing, Turned
@@ -61,7 +61,7 @@ class Hub:
             tracks={"0": Track.VOICE},
             offer=await device.offer([Tone(tone)]),
         )
-        await device.take_answer(await self.steering.ask(lambda id: frames.Publish(id, asked)))
+        await device.take_answer(await self.steering.request(lambda id: frames.Publish(id, asked)))
         return device
 
     async def subscribe(self, device: Device) -> Device:
@@ -72,10 +72,10 @@ class Hub:
             room=HALL,
             places=(Place("audio", "stage"),),
         )
-        offer = await self.steering.ask(lambda id: frames.Subscribe(id, asked))
+        offer = await self.steering.request(lambda id: frames.Subscribe(id, asked))
         answer, known = await device.answer(offer), device.connection
-        await self.steering.ask(lambda id: frames.Answered(id, known, answer))
-        await self.steering.ask(lambda id: frames.Switch(id, known, 0, A82, Track.VOICE))
+        await self.steering.request(lambda id: frames.Answered(id, known, answer))
+        await self.steering.request(lambda id: frames.Switch(id, known, 0, A82, Track.VOICE))
         return device
 
 
@@ -114,7 +114,7 @@ async def test_a_burst_of_questions_is_answered_and_not_turned_away(data: Path) 
         hub = Hub(data)
         await until(lambda: not hub.away)
         burst = (
-            hub.steering.ask(lambda id: frames.Switch(id, "nobody", 0, A82, Track.VOICE))
+            hub.steering.request(lambda id: frames.Switch(id, "nobody", 0, A82, Track.VOICE))
             for _ in range(300)
         )
         answers = await asyncio.gather(*burst, return_exceptions=True)
@@ -171,7 +171,7 @@ async def test_a_cut_is_confirmed_at_once_and_what_is_older_is_not(
 async def test_it_comes_back_and_the_hub_finds_it_again(data: Path) -> None:
     hub = Hub(data)
     with pytest.raises(Turned, match="media_away"):
-        await hub.steering.ask(lambda id: frames.Kick(id, "c1"))
+        await hub.steering.request(lambda id: frames.Kick(id, "c1"))
     for _ in range(2):
         async with a_process(data) as process:
             await until(lambda: not hub.away)
@@ -189,10 +189,10 @@ async def test_a_question_has_one_answer_and_nonsense_ends_the_line(data: Path) 
         await until(lambda: not hub.away)
         asked = Subscribing(meeting="m", connection="c", party=A1, room=HALL, places=())
         with pytest.raises(Turned, match="too_many_slots"):
-            await hub.steering.ask(lambda id: frames.Subscribe(id, asked))
+            await hub.steering.request(lambda id: frames.Subscribe(id, asked))
         with pytest.raises(Turned, match="unknown_connection"):
-            await hub.steering.ask(lambda id: frames.Switch(id, "c", 0))
-        assert await hub.steering.ask(lambda id: frames.Kick(id, "c")) == ""
+            await hub.steering.request(lambda id: frames.Switch(id, "c", 0))
+        assert await hub.steering.request(lambda id: frames.Kick(id, "c")) == ""
         for nonsense in (b"{}\n", b"x" * (frames.LONGEST + 1) + b"\n", b'{"type":"order"}\n'):
             reader, writer = await asyncio.open_unix_connection(data / "media.sock")
             frames.said(await reader.readline())
@@ -200,7 +200,7 @@ async def test_a_question_has_one_answer_and_nonsense_ends_the_line(data: Path) 
             async with asyncio.timeout(PATIENCE):
                 assert await reader.read() == b""
             writer.close()
-        assert await hub.steering.ask(lambda id: frames.Kick(id, "c")) == ""
+        assert await hub.steering.request(lambda id: frames.Kick(id, "c")) == ""
         await hub.die()
 
 

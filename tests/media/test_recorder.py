@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 import pytest
 
-from hub.meeting.gates import Track
+from hub.meeting.media.gates import Track
 from hub.meeting.people import Party
 from media import recorder_writer
 from media.orders import LEASE

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 import av
 import pytest
 
-from hub.meeting.gates import Track
+from hub.meeting.media.gates import Track
 from hub.meeting.people import Party
 from media import recorder_files
 from media.recorder_files import INDEX, Folder

@@ -12,8 +12,8 @@ from typing import TYPE_CHECKING
 
 import pytest
 
-from hub.meeting.gates import Gate, Track
-from hub.meeting.recording import Recorded
+from hub.meeting.media.gates import Gate, Track
+from hub.meeting.media.recording import Recorded
 from media import frames
 from media.engine import Publishing
 from media.frames import InForce
@@ -43,7 +43,7 @@ async def speaking(hub: Hub) -> Device:
         tracks={"0": Track.VOICE, "1": Track.FULL},
         offer=await device.offer([Tone(440), Grey(200)]),
     )
-    await device.take_answer(await hub.steering.ask(lambda id: frames.Publish(id, asked)))
+    await device.take_answer(await hub.steering.request(lambda id: frames.Publish(id, asked)))
     return device
 
 

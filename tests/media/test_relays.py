@@ -15,8 +15,8 @@ from aioice.turn import create_turn_endpoint
 
 from hub.app.relays import RelayDesk
 from hub.auth.doors import Door
-from hub.meeting.admission import Admit
-from hub.meeting.floor import GiveFloorTo
+from hub.meeting.media.admission import Admit
+from hub.meeting.speaking.floor import GiveFloorTo
 from hub.settings import Settings
 from tests.delegate_ui.sitting import CHAIR, REMOTE
 from tests.hub.served import free_port

@@ -12,13 +12,13 @@ from typing import TYPE_CHECKING
 
 import pytest
 
-from hub.meeting.gates import Gate, Track
+from hub.meeting.media.gates import Gate, Track
 from hub.meeting.people import Party
 from media import frames
 from media.engine import Lapsed, Place, Publishing, Subscribing, Turned
 from media.frames import InForce
-from media.lines import Lines
 from media.orders import Passing
+from media.pool import ProcessPool
 from media.stream import shares
 from tests.media.devices import HALL, Device, Grey, Tone, until
 from tests.media.test_process import ROOT
@@ -46,7 +46,7 @@ class Hub:
     def __init__(self, data: Path) -> None:
         self.heard: list[Heard] = []
         paths = (data / "media.sock", data / "media1.sock")
-        self.lines = Lines(paths, self.heard.append, lambda: None)
+        self.lines = ProcessPool(paths, self.heard.append, lambda: None)
         self.running = asyncio.create_task(self.lines.run())
 
     @property
@@ -78,7 +78,7 @@ class Hub:
             tracks={"0": Track.VOICE, "1": Track.THUMBNAIL} if grey else {"0": Track.VOICE},
             offer=await device.offer(tracks),
         )
-        await device.take_answer(await self.lines.ask(lambda id: frames.Publish(id, asked)))
+        await device.take_answer(await self.lines.request(lambda id: frames.Publish(id, asked)))
         return device
 
     async def subscribe(self, at: int, meeting: str = ONE, *, sees: bool = False) -> Device:
@@ -94,15 +94,15 @@ class Hub:
             room=HALL,
             places=tuple(Place(kind, "stage") for kind in kinds),
         )
-        offer = await self.lines.ask(lambda id: frames.Subscribe(id, asked))
+        offer = await self.lines.request(lambda id: frames.Subscribe(id, asked))
         answer = await device.answer(offer)
-        await self.lines.ask(lambda id: frames.Answered(id, known, answer))
+        await self.lines.request(lambda id: frames.Answered(id, known, answer))
         for place, track in enumerate(kinds.values()):
             await self.switch(known, place, track)
         return device
 
     async def switch(self, connection: str, place: int, track: Track) -> None:
-        await self.lines.ask(lambda id: frames.Switch(id, connection, place, A82, track))
+        await self.lines.request(lambda id: frames.Switch(id, connection, place, A82, track))
 
 
 def started(data: Path, share: int) -> subprocess.Popen[bytes]:
@@ -252,7 +252,7 @@ async def test_lines_know_who_is_connected_where(hall: Hall, hub: Hub) -> None:
     assert hub.lines.known == hub.lines.connected
     late = Hub(hall.data)
     await until(lambda: late.lines.connected == hub.lines.connected)
-    assert await hub.lines.ask(lambda id: frames.Kick(id, "31/sends")) == ""
+    assert await hub.lines.request(lambda id: frames.Kick(id, "31/sends")) == ""
     await until(lambda: "31/sends" not in hub.lines.known | late.lines.known)
     await late.die()
     await asyncio.gather(speaker.close(), far.close())

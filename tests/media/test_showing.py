@@ -6,15 +6,15 @@ from types import SimpleNamespace
 from typing import TYPE_CHECKING, Any
 
 from hub.app.showing import Around, Look, Places, showing
-from hub.meeting.admission import Admit
-from hub.meeting.attendance import CheckIn
 from hub.meeting.eyes import Eyes
-from hub.meeting.floor import GiveFloorTo
-from hub.meeting.gates import Track, gates
+from hub.meeting.media.admission import Admit
+from hub.meeting.media.gates import Track, gates
 from hub.meeting.people import Party
+from hub.meeting.sitting.attendance import CheckIn
+from hub.meeting.speaking.floor import GiveFloorTo
 from tests.hub.meeting.discussions import discussion
+from tests.hub.meeting.media.test_gates import CLOSE, FEED, REMOTE, apart
 from tests.hub.meeting.sentences import CHAIR, SECRETARY
-from tests.hub.meeting.test_gates import CLOSE, FEED, REMOTE, apart
 
 if TYPE_CHECKING:
     from hub.app.showing import Showing

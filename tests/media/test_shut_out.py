@@ -6,12 +6,12 @@ from typing import TYPE_CHECKING
 
 import pytest
 
-from hub.meeting.admission import Admit
-from hub.meeting.floor import GiveFloorTo
+from hub.meeting.media.admission import Admit
 from hub.meeting.people import Party
-from hub.meeting.settings import Settings
+from hub.meeting.rules.settings import Settings
+from hub.meeting.speaking.floor import GiveFloorTo
+from tests.hub.meeting.media.test_gates import CLOSE, REOPEN, without_operator
 from tests.hub.meeting.sentences import CHAIR
-from tests.hub.meeting.test_gates import CLOSE, REOPEN, without_operator
 from tests.media.test_through_hub import A82, A83, BEGUN, speaking
 from tests.media.through_hub import TurnedAway, a_hall, reached
 

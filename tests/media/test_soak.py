@@ -11,9 +11,9 @@ from typing import TYPE_CHECKING
 
 import pytest
 
-from hub.meeting.gates import Gate, Track
+from hub.meeting.media.gates import Gate, Track
+from hub.meeting.media.recording import Recorded
 from hub.meeting.people import Party
-from hub.meeting.recording import Recorded
 from media import frames
 from media.engine import Joined
 from media.frames import InForce
@@ -65,24 +65,24 @@ class Soak:
         """Let a device send; return how it gets to us."""
         self.connections += 1
         asked = device.publishing()
-        return await self.hub.steering.ask(lambda id: frames.Publish(id, asked))
+        return await self.hub.steering.request(lambda id: frames.Publish(id, asked))
 
     async def listener(self, party: Party, seen: Party) -> Light:
         """Let a device receive the voice of who speaks all the time and a picture."""
         self.connections += 1
         device = Light(party, self.hub.steering.addresses[0])
         known, asked = device.connection, device.subscribing()
-        offer = await self.hub.steering.ask(lambda id: frames.Subscribe(id, asked))
-        await self.hub.steering.ask(lambda id: frames.Answered(id, known, device.answer(offer)))
+        offer = await self.hub.steering.request(lambda id: frames.Subscribe(id, asked))
+        await self.hub.steering.request(lambda id: frames.Answered(id, known, device.answer(offer)))
         for place, shown in enumerate(((A82, Track.VOICE), (seen, Track.FULL))):
-            await self.hub.steering.ask(
+            await self.hub.steering.request(
                 lambda id, place=place, shown=shown: frames.Switch(id, known, place, *shown)  # type: ignore[misc]
             )
         return await device.connect(offer)
 
     async def kick(self, device: Light) -> None:
         known = device.connection
-        await self.hub.steering.ask(lambda id: frames.Kick(id, known))
+        await self.hub.steering.request(lambda id: frames.Kick(id, known))
         await until(lambda: device.over)
 
 

@@ -10,15 +10,15 @@ from typing import TYPE_CHECKING
 
 import pytest
 
-from hub.meeting.admission import Admit
-from hub.meeting.attendance import CheckIn
-from hub.meeting.floor import GiveFloorTo
-from hub.meeting.hall import ShowScene
 from hub.meeting.kinds import SceneKind
+from hub.meeting.media.admission import Admit
 from hub.meeting.people import Party
-from hub.meeting.session import OpenSitting
+from hub.meeting.sitting.attendance import CheckIn
+from hub.meeting.sitting.hall import ShowScene
+from hub.meeting.sitting.session import OpenSitting
+from hub.meeting.speaking.floor import GiveFloorTo
+from tests.hub.meeting.media.test_gates import without_operator
 from tests.hub.meeting.sentences import CHAIR
-from tests.hub.meeting.test_gates import without_operator
 from tests.hub.served import DOORS
 from tests.media.devices import until
 from tests.media.flatness import Flatness

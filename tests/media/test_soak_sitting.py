@@ -16,13 +16,13 @@ from bench.machine import memory_kb
 from bench.media_sitting import HOMES, ROOMS
 from hub.auth.doors import Door
 from hub.demo.afar.reels import reels_of
-from hub.meeting.ballots import CastBallot
-from hub.meeting.floor import EndSpeech, GiveFloorTo
 from hub.meeting.kinds import Choice
-from hub.meeting.sittings import ResumeSitting, SuspendSitting
-from hub.meeting.vote_closing import CloseVote
-from hub.meeting.vote_opening import OpenVote, PrepareVote
-from hub.meeting.vote_results import DeclareResult
+from hub.meeting.sitting.sittings import ResumeSitting, SuspendSitting
+from hub.meeting.speaking.floor import EndSpeech, GiveFloorTo
+from hub.meeting.votes.ballots import CastBallot
+from hub.meeting.votes.vote_closing import CloseVote
+from hub.meeting.votes.vote_opening import OpenVote, PrepareVote
+from hub.meeting.votes.vote_results import DeclareResult
 from tests.hub.demo.test_afar import enter, hall_hears, moves
 from tests.hub.meeting.sentences import CHAIR
 from tests.media.growth import LEAST_SAMPLES, unexplained

@@ -9,15 +9,15 @@ import pytest
 
 from hub.app.hybrid import BACK_SECONDS
 from hub.auth.doors import Door
-from hub.meeting.admission import Admit
-from hub.meeting.attendance import CheckIn
-from hub.meeting.floor import EndSpeech, GiveFloorTo
-from hub.meeting.gates import Track
-from hub.meeting.microphones import CutMicrophone
+from hub.meeting.media.admission import Admit
+from hub.meeting.media.gates import Track
 from hub.meeting.people import Party
-from hub.meeting.session import OpenSitting
+from hub.meeting.sitting.attendance import CheckIn
+from hub.meeting.sitting.session import OpenSitting
+from hub.meeting.speaking.floor import EndSpeech, GiveFloorTo
+from hub.meeting.speaking.microphones import CutMicrophone
+from tests.hub.meeting.media.test_gates import without_operator
 from tests.hub.meeting.sentences import CHAIR, SECRETARY, TECHNICIAN, plan
-from tests.hub.meeting.test_gates import without_operator
 from tests.media.devices import Grey, Tone
 from tests.media.servers import reachable
 from tests.media.through_hub import Hall, HybridScreen, TurnedAway, a_hall, reached
@@ -27,7 +27,7 @@ if TYPE_CHECKING:
     from collections.abc import AsyncIterator
     from pathlib import Path
 
-    from hub.meeting.words import Command
+    from hub.meeting.base import Command
 
 pytestmark = [pytest.mark.heavy, pytest.mark.timeout(90), pytest.mark.usefixtures("bundled")]
 NAMED = {"0": "voice", "1": "thumbnail", "2": "full"}

@@ -7,15 +7,15 @@ from typing import TYPE_CHECKING
 import pytest
 from msgspec.structs import replace
 
-from hub.meeting.admission import Admit
-from hub.meeting.agenda import StartItem
-from hub.meeting.attendance import CheckIn
-from hub.meeting.floor import GiveFloorTo
-from hub.meeting.gates import Track
-from hub.meeting.hall import ShowScene
+from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.kinds import SceneKind
+from hub.meeting.media.admission import Admit
+from hub.meeting.media.gates import Track
 from hub.meeting.people import Party
-from hub.meeting.session import OpenSitting
+from hub.meeting.sitting.attendance import CheckIn
+from hub.meeting.sitting.hall import ShowScene
+from hub.meeting.sitting.session import OpenSitting
+from hub.meeting.speaking.floor import GiveFloorTo
 from tests.browsing import grave
 from tests.delegate_ui.sitting import CHAIR, DELEGATES, DISCUSSION, OPERATOR, SITTING, council
 from tests.media.devices import Grey, Tone

@@ -9,12 +9,12 @@ import pytest
 import pytest_asyncio
 from msgspec.structs import replace
 
-from hub.meeting.admission import Admit
-from hub.meeting.floor import GiveFloorTo
-from hub.meeting.gates import Track
-from hub.meeting.microphones import CutMicrophone
+from hub.meeting.media.admission import Admit
+from hub.meeting.media.gates import Track
 from hub.meeting.people import Party
-from hub.meeting.session import OpenSitting
+from hub.meeting.sitting.session import OpenSitting
+from hub.meeting.speaking.floor import GiveFloorTo
+from hub.meeting.speaking.microphones import CutMicrophone
 from tests.browsing import grave
 from tests.delegate_ui.sitting import CHAIR, REMOTE, SITTING, TECHNICIAN, council
 from tests.media.devices import Grey, Tone

@@ -8,12 +8,12 @@ import pytest
 from msgspec.structs import replace
 
 from hub.auth.doors import Door
-from hub.meeting.admission import Admit, SendOut
-from hub.meeting.closed import DecidePrivacy
-from hub.meeting.gates import Track
-from hub.meeting.home import HOME, AttendFromHome
-from hub.meeting.membership import ChangePerson
+from hub.meeting.media.admission import Admit, SendOut
+from hub.meeting.media.gates import Track
 from hub.meeting.people import Party, Person, Role
+from hub.meeting.sitting.closed import DecidePrivacy
+from hub.meeting.sitting.home import HOME, AttendFromHome
+from hub.meeting.sitting.membership import ChangePerson
 from tests.delegate_ui.sitting import CHAIR, HA, INVITEE, OBSERVER, SECRETARY, SITTING, TECHNICIAN
 from tests.media.devices import Grey, Tone
 from tests.media.machines import a_machine

@@ -25,9 +25,9 @@ if TYPE_CHECKING:
     from aiortc import MediaStreamTrack
 
     from hub.auth.doors import Door
-    from hub.meeting.gates import Track
+    from hub.meeting.media.gates import Track
     from hub.meeting.people import Party
-    from hub.meeting.session import Plan
+    from hub.meeting.sitting.session import Plan
     from tests.hub.served import Told
 
 __all__ = ["TurnedAway"]

@@ -24,8 +24,8 @@ if TYPE_CHECKING:
 
     from hub.auth.accounts import Account
     from hub.auth.audit import Act
-    from hub.meeting.session import Plan
-    from hub.meeting.state import Meeting
+    from hub.meeting.sitting.session import Plan
+    from hub.meeting.state.meeting import Meeting
     from tests.hub.served import Told
 
 ONE = "/office/sessions/1"

@@ -9,14 +9,14 @@ from typing import TYPE_CHECKING
 import pytest
 
 from hub.auth.doors import Door
-from hub.meeting.state import Seat, SeatPlan
-from office.seats.rules import plan_file
+from hub.meeting.state.meeting import Seat, SeatPlan
+from office.session.seats.rules import plan_file
 from tests.cluster import a_cluster
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CLERK
 from tests.office.forms import filled
-from tests.office.importing.test_pages import handed_in, session_file
 from tests.office.secretariat import ONE, Visitor
+from tests.office.session.importing.test_pages import handed_in, session_file
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator

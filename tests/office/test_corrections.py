@@ -2,14 +2,14 @@
 
 import pytest
 
-from hub.meeting.session import OpenSitting
-from hub.meeting.words import Refused
-from office.written import iso_time
+from hub.meeting.base import Refused
+from hub.meeting.sitting.session import OpenSitting
+from office.kit.written import iso_time
 from tests.hub.meeting.sentences import CHAIR
 from tests.office.conftest import ROOT
 from tests.office.forms import filled
-from tests.office.importing.test_pages import IMPORT, session_file
 from tests.office.secretariat import ONE, Secretariat, Visitor
+from tests.office.session.importing.test_pages import IMPORT, session_file
 
 DETAILS, CHANGE = f"{ONE}/details", f"{ONE}/settings/change"
 

@@ -9,25 +9,25 @@ import pytest
 
 from hub.auth.audit import Act
 from hub.auth.doors import Door
-from hub.meeting.amendments import ProposeAmendment
-from hub.meeting.attendance import RecordAttendance
 from hub.meeting.kinds import AttendanceKind, Form, SeriesKind
-from hub.meeting.office_holders import ListOfficeHolder
-from hub.meeting.questions import EnterQuestion
-from hub.meeting.rooms import AddRoom
-from hub.meeting.series import Part, PrepareSeries
-from hub.meeting.session import OpenSitting
-from hub.meeting.vote_opening import OpenVote, PrepareVote
-from office.session_import import read_session
-from office.session_import.commands import plan_of
+from hub.meeting.questioning.office_holders import ListOfficeHolder
+from hub.meeting.questioning.questions import EnterQuestion
+from hub.meeting.sitting.attendance import RecordAttendance
+from hub.meeting.sitting.rooms import AddRoom
+from hub.meeting.sitting.session import OpenSitting
+from hub.meeting.votes.amendments import ProposeAmendment
+from hub.meeting.votes.series import Part, PrepareSeries
+from hub.meeting.votes.vote_opening import OpenVote, PrepareVote
+from office.session.reading import read_session
+from office.session.reading.commands import plan_of
 from tests.browsing import faults, looks, pictured_now
 from tests.hub.meeting.askings import questioning_plan
 from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES, people, plan
 from tests.hub.web.test_in_browser import SIDEWAYS, SIZES
-from tests.office.importing.test_pages import session_file
-from tests.office.paper.test_sheet_counts import current, enters, rated
-from tests.office.questioning.test_pages import answered
 from tests.office.secretariat import ONE
+from tests.office.session.importing.test_pages import session_file
+from tests.office.session.paper.test_sheet_counts import current, enters, rated
+from tests.office.session.questioning.test_pages import answered
 from tests.pace import PATIENCE_MS
 
 if TYPE_CHECKING:
@@ -35,7 +35,7 @@ if TYPE_CHECKING:
 
     from playwright.sync_api import Browser, BrowserContext, ConsoleMessage, Page
 
-    from hub.meeting.state import Meeting
+    from hub.meeting.state.meeting import Meeting
     from tests.office.secretariat import Secretariat
 
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(180)]

@@ -8,7 +8,7 @@ from hub.auth import accounts, devices
 from hub.auth.audit import By
 from hub.auth.doors import Visit
 from hub.meeting.people import Role
-from hub.meeting.rooms import AddRoom
+from hub.meeting.sitting.rooms import AddRoom
 from tests.hub.meeting.sentences import CHAIR, CLERK, people, plan
 from tests.hub.web.guests import where
 from tests.office.secretariat import ONE, Secretariat, Visitor

@@ -5,7 +5,7 @@ from urllib.parse import urlsplit
 
 import pytest
 
-from hub.meeting.session import OpenSitting
+from hub.meeting.sitting.session import OpenSitting
 from tests.hub.meeting.sentences import CHAIR, DELEGATES, people, plan
 from tests.hub.served import free_port
 from tests.office.secretariat import Secretariat, Visitor, read_pdf

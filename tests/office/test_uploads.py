@@ -10,14 +10,14 @@ from sqlalchemy import func, select
 
 from db.uploads import upload
 from hub.auth.tidying import tidy
-from hub.meeting.state import SeatPlan
+from hub.meeting.state.meeting import SeatPlan
 from hub.web.asking import Ask
 from hub.web.visit import Here, Site
-from office import uploads
-from office.session_import import Reading, read_session
-from office.uploads import KEPT_FOR, Uploads
+from office.kit import uploads
+from office.kit.uploads import KEPT_FOR, Uploads
+from office.session.reading import Reading, read_session
 from tests.hub.auth.hall import HA, SON, Hall, refused
-from tests.office.importing.test_pages import session_file
+from tests.office.session.importing.test_pages import session_file
 
 if TYPE_CHECKING:
     from collections.abc import Iterator

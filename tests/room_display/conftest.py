@@ -11,16 +11,16 @@ import pytest_asyncio
 
 from hub.app.making import enrol, new_session
 from hub.auth.doors import Door
-from hub.meeting.agenda import StartItem
-from hub.meeting.attendance import RecordAttendance
-from hub.meeting.ballots import CastBallot
+from hub.meeting.agenda.agenda import StartItem
+from hub.meeting.base import HALL, HUB_ACTOR, Asked
 from hub.meeting.kinds import AttendanceKind, Choice
-from hub.meeting.session import OpenSitting, PlanSession
-from hub.meeting.state import Meeting
-from hub.meeting.vote_closing import CloseVote
-from hub.meeting.vote_opening import OpenVote, PrepareVote
-from hub.meeting.vote_results import DeclareResult
-from hub.meeting.words import HALL, HUB_ACTOR, Asked
+from hub.meeting.sitting.attendance import RecordAttendance
+from hub.meeting.sitting.session import OpenSitting, PlanSession
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.votes.ballots import CastBallot
+from hub.meeting.votes.vote_closing import CloseVote
+from hub.meeting.votes.vote_opening import OpenVote, PrepareVote
+from hub.meeting.votes.vote_results import DeclareResult
 from tests.pace import PATIENCE_MS
 from tests.room_display.council import CHAIR, CLERK, DISPLAY, SITTING, council, ids
 
@@ -31,8 +31,8 @@ if TYPE_CHECKING:
 
     from hub.app.making import Ask
     from hub.demo.screen import SocketScreen
-    from hub.meeting.session import Plan
-    from hub.meeting.words import Command
+    from hub.meeting.base import Command
+    from hub.meeting.sitting.session import Plan
     from tests.hub.served import Hub
 
 ROOT = Path(__file__).resolve().parents[2]

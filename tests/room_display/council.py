@@ -8,9 +8,9 @@ from msgspec.structs import replace
 
 from hub.meeting.kinds import ItemKind
 from hub.meeting.people import Group, Person, Role
-from hub.meeting.session import Plan
-from hub.meeting.settings import Settings
-from hub.meeting.state import Item, Room, Seat, SeatPlan, Session, Sitting
+from hub.meeting.rules.settings import Settings
+from hub.meeting.sitting.session import Plan
+from hub.meeting.state.meeting import Item, Room, Seat, SeatPlan, Session, Sitting
 from tests.days import day_ahead
 
 CHAIR, SECRETARY, CLERK, DISPLAY = "D001", "TK1", "VP1", "W1"

@@ -67,7 +67,7 @@ _CUT = """
 """
 
 
-class Line(NamedTuple):
+class TextLine(NamedTuple):
     """One line of text on the wall; `cap` is a share of the display's height."""
 
     text: str
@@ -79,16 +79,16 @@ class Line(NamedTuple):
     top: float
     bottom: float
 
-    def meets(self, other: Line) -> bool:
+    def meets(self, other: TextLine) -> bool:
         """Say whether two lines touch; each keeps its letters and their marks, not its leading."""
         beside = self.right <= other.left + 1 or other.right <= self.left + 1
         upper, lower = sorted((self, other), key=lambda line: line.top)
         return not beside and upper.bottom - upper.size * 0.2 > lower.top + lower.size * 0.2
 
 
-async def lines(page: Page) -> list[Line]:
+async def lines(page: Page) -> list[TextLine]:
     """Return every line of text on the wall."""
-    return [Line(**line) for line in await page.evaluate(_LINES)]
+    return [TextLine(**line) for line in await page.evaluate(_LINES)]
 
 
 async def cut(page: Page) -> list[str]:
@@ -97,7 +97,7 @@ async def cut(page: Page) -> list[str]:
     return found
 
 
-def overlapping(found: list[Line]) -> list[tuple[str, str]]:
+def overlapping(found: list[TextLine]) -> list[tuple[str, str]]:
     """Return the texts that are drawn over each other."""
     return [(a.text, b.text) for a, b in combinations(found, 2) if a.meets(b)]
 

@@ -13,22 +13,22 @@ import pytest
 from playwright.async_api import expect
 
 from hub.auth.doors import Door
-from hub.meeting.agenda import StartItem
-from hub.meeting.agenda_versions import ProposeAgendaChange
-from hub.meeting.attendance import RecordAttendance
-from hub.meeting.ballots import CastBallot
-from hub.meeting.election_state import Post
-from hub.meeting.elections import Nominate, PlanElection
-from hub.meeting.floor import GiveFloorTo
-from hub.meeting.hall import ShowScene
-from hub.meeting.hands import ConfirmCount, EnterHands, EnterPaper
+from hub.meeting.agenda.agenda import StartItem
+from hub.meeting.agenda.agenda_versions import ProposeAgendaChange
+from hub.meeting.agenda.programme import InsertItem
 from hub.meeting.kinds import AttendanceKind, Choice, Form, SceneKind, SubjectKind
-from hub.meeting.programme import InsertItem
-from hub.meeting.secret_ballots import DropSecretBallot
-from hub.meeting.vote_closing import CloseVote
-from hub.meeting.vote_opening import OpenVote, PrepareVote
-from hub.meeting.vote_results import DeclareResult
-from hub.meeting.vote_state import Subject
+from hub.meeting.personnel.elections import Nominate, PlanElection
+from hub.meeting.sitting.attendance import RecordAttendance
+from hub.meeting.sitting.hall import ShowScene
+from hub.meeting.speaking.floor import GiveFloorTo
+from hub.meeting.state.election_state import Post
+from hub.meeting.state.vote_state import Subject
+from hub.meeting.votes.ballots import CastBallot
+from hub.meeting.votes.hands import ConfirmCount, EnterHands, EnterPaper
+from hub.meeting.votes.secret_ballots import DropSecretBallot
+from hub.meeting.votes.vote_closing import CloseVote
+from hub.meeting.votes.vote_opening import OpenVote, PrepareVote
+from hub.meeting.votes.vote_results import DeclareResult
 from tests.browsing import ROOT, pictured
 from tests.pace import PATIENCE, PATIENCE_MS
 from tests.room_display.conftest import shows

@@ -7,11 +7,11 @@ from typing import TYPE_CHECKING
 import pytest
 from msgspec.structs import replace
 
-from hub.meeting.agenda import FinishItem, StartItem
-from hub.meeting.hall import ShowScene
+from hub.meeting.agenda.agenda import FinishItem, StartItem
 from hub.meeting.kinds import ItemKind, SceneKind
-from hub.meeting.state import Item, Room
-from hub.meeting.summaries import SendSummary
+from hub.meeting.sitting.hall import ShowScene
+from hub.meeting.sitting.summaries import SendSummary
+from hub.meeting.state.meeting import Item, Room
 from tests.browsing import ROOT, pictured
 from tests.room_display.conftest import Past, shows
 from tests.room_display.council import SITTING, council

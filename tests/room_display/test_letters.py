@@ -6,19 +6,19 @@ from typing import TYPE_CHECKING
 
 import pytest
 
-from hub.meeting.agenda import StartItem
-from hub.meeting.floor import GiveFloor
-from hub.meeting.hall import FollowMeeting, ShowScene
+from hub.meeting.agenda.agenda import StartItem
+from hub.meeting.agenda.programme import InsertItem
+from hub.meeting.base import HALL, SECOND
 from hub.meeting.kinds import ItemKind, SceneKind, Visibility
-from hub.meeting.office_holders import ListOfficeHolder
-from hub.meeting.programme import InsertItem
-from hub.meeting.question_groups import AdoptGroups, ProposeGroup
-from hub.meeting.questioning import RegisterQuestion
-from hub.meeting.registration import OpenRegistration
-from hub.meeting.sittings import SuspendSitting
-from hub.meeting.speakers import AskFor
-from hub.meeting.vote_opening import OpenVote
-from hub.meeting.words import HALL, SECOND
+from hub.meeting.questioning.office_holders import ListOfficeHolder
+from hub.meeting.questioning.question_groups import AdoptGroups, ProposeGroup
+from hub.meeting.questioning.questioning import RegisterQuestion
+from hub.meeting.sitting.hall import FollowMeeting, ShowScene
+from hub.meeting.sitting.sittings import SuspendSitting
+from hub.meeting.speaking.floor import GiveFloor
+from hub.meeting.speaking.registration import OpenRegistration
+from hub.meeting.speaking.speakers import AskFor
+from hub.meeting.votes.vote_opening import OpenVote
 from tests.room_display.conftest import shows
 from tests.room_display.council import (
     CHAIR,

@@ -6,20 +6,20 @@ from typing import TYPE_CHECKING
 
 import pytest
 
-from hub.meeting.agenda import StartItem
-from hub.meeting.ballots import CastBallot
-from hub.meeting.closed import DecidePrivacy
-from hub.meeting.floor import EndSpeech, GiveFloor
-from hub.meeting.hall import FollowMeeting, ShowScene
+from hub.meeting.agenda.agenda import StartItem
+from hub.meeting.base import HUB_ACTOR, SECOND
 from hub.meeting.kinds import Choice, Form, SceneKind, Visibility
-from hub.meeting.registration import OpenRegistration
-from hub.meeting.secret_ballots import DropSecretBallot, RecordCount
-from hub.meeting.sittings import ResumeSitting, SuspendSitting
-from hub.meeting.speakers import AskFor
-from hub.meeting.vote_closing import CloseVote
-from hub.meeting.vote_opening import OpenVote, PrepareVote
-from hub.meeting.vote_results import DeclareResult
-from hub.meeting.words import HUB_ACTOR, SECOND
+from hub.meeting.sitting.closed import DecidePrivacy
+from hub.meeting.sitting.hall import FollowMeeting, ShowScene
+from hub.meeting.sitting.sittings import ResumeSitting, SuspendSitting
+from hub.meeting.speaking.floor import EndSpeech, GiveFloor
+from hub.meeting.speaking.registration import OpenRegistration
+from hub.meeting.speaking.speakers import AskFor
+from hub.meeting.votes.ballots import CastBallot
+from hub.meeting.votes.secret_ballots import DropSecretBallot, RecordCount
+from hub.meeting.votes.vote_closing import CloseVote
+from hub.meeting.votes.vote_opening import OpenVote, PrepareVote
+from hub.meeting.votes.vote_results import DeclareResult
 from tests.room_display.conftest import Past, shows, until
 from tests.room_display.council import (
     CHAIR,

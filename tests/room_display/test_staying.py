@@ -11,10 +11,10 @@ import pytest
 
 from hub.auth import pairing, sessions
 from hub.auth.audit import By
-from hub.meeting.floor import GiveFloorTo
-from hub.meeting.hall import ShowScene
 from hub.meeting.kinds import SceneKind
-from hub.meeting.vote_opening import OpenVote
+from hub.meeting.sitting.hall import ShowScene
+from hub.meeting.speaking.floor import GiveFloorTo
+from hub.meeting.votes.vote_opening import OpenVote
 from tests.browsing import ROOT, pictured
 from tests.room_display.conftest import shows, until
 from tests.room_display.council import DISCUSSION, DISPLAY, LONGEST_NAME, SHORT

@@ -4,7 +4,7 @@ import { moment } from "../../../hub/client/format.ts";
 import type { Capture, SpeechShape, VoiceShape } from "../../../hub/client/protocol.ts";
 import type { Moment } from "../page.ts";
 import type { KeyName, Standing } from "../standing.ts";
-import type { Line } from "../words.ts";
+import type { Phrase } from "../words.ts";
 
 export interface Facts {
   readonly role: "person" | "operator" | "watcher";
@@ -80,15 +80,15 @@ const GOLD: Readonly<Record<Turn, AfarGold>> = {
 function inTurn(facts: Facts, is: Turn): Omit<AfarState, "tool"> {
   const holds = facts.speech !== undefined && facts.role === "person";
   const gold = is === "silent" && facts.spare !== undefined ? "spare" : GOLD[is];
-  const bold: Line = [is === "called" && facts.speech === undefined ? "tablet.afar.may_open" : `tablet.afar.is_${is}`];
+  const bold: Phrase = [is === "called" && facts.speech === undefined ? "tablet.afar.may_open" : `tablet.afar.is_${is}`];
   const told = { bold, small: turnHints(facts, is), keys: facts.standing.keys.filter((key) => key === "microphone_close") };
   if (gold === "finish" && !holds) return { is, told: { ...told, ...owed(facts.standing) } };
   return { is, told, gold, ...(holds && is === "called" ? { key: "postpone" as const } : {}) };
 }
 
-function turnHints({ speech, voice }: Facts, is: Turn): readonly Line[] {
+function turnHints({ speech, voice }: Facts, is: Turn): readonly Phrase[] {
   const runs = speech?.ends_at !== undefined;
-  const clock: readonly Line[] = speech ? [[runs ? "tablet.afar.clock_runs" : "tablet.afar.clock_stands"]] : [];
+  const clock: readonly Phrase[] = speech ? [[runs ? "tablet.afar.clock_runs" : "tablet.afar.clock_stands"]] : [];
   if (is === "called") return [["tablet.afar.still_closed"]];
   if (is === "heard" && runs) return [["tablet.afar.may_cough"]];
   const dated = voice !== undefined && isUnheard({ is }) && voice.state === (is === "silent" ? "microphone" : is);
@@ -119,7 +119,7 @@ function inQuiet(facts: Facts, is: Quiet): Omit<AfarState, "tool"> {
     const rests = facts.moment === "break" && facts.role !== "watcher";
     return { is, told: rests ? { ...standing, bold: ["tablet.afar.self_resting"], small: [["tablet.afar.resumes"]] } : standing };
   }
-  const bold: Line = [`tablet.afar.is_${is}`];
+  const bold: Phrase = [`tablet.afar.is_${is}`];
   if (is === "listening" || is === "weak" || is === "connecting") {
     const urgent = owed(standing).gold !== undefined || facts.speech !== undefined;
     return { is, told: urgent ? standing : { ...standing, bold, small: [...standing.small.slice(0, 1), standing.bold] } };

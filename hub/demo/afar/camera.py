@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 from hub.demo.afar.player import TRACKS, Player
 from hub.demo.afar.screen import TurnedAway
 from hub.demo.screen import Unanswered
-from hub.meeting.words import HALL
+from hub.meeting.base import HALL
 from hub.sound_frames import Capture
 from media.described import kind_of
 

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 
 from hub.demo.afar.connection import LEVEL_ID, Connection
 from hub.demo.afar.reels import LOOP, TICK, WHOLE_EVERY
-from hub.meeting.gates import Track
+from hub.meeting.media.gates import Track
 from media import borrowed
 from media.described import PICTURE_TYPE, VOICE_TYPE
 from media.stream.reports import ntp

@@ -12,7 +12,7 @@ import av
 
 from hub.demo.afar import voice
 from hub.demo.afar.drawing import Pose, drawn
-from hub.meeting.gates import Track
+from hub.meeting.media.gates import Track
 from media.clips.encoding import PictureEncoder
 
 if TYPE_CHECKING:

@@ -4,21 +4,21 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from hub.meeting.agenda import FinishItem, StartItem
-from hub.meeting.agenda_versions import ProposeAgendaChange
-from hub.meeting.amendments import ProposeAmendment
-from hub.meeting.closed import DecidePrivacy
-from hub.meeting.floor_shapes import undo_shape
+from hub.meeting.agenda.agenda import FinishItem, StartItem
+from hub.meeting.agenda.agenda_versions import ProposeAgendaChange
+from hub.meeting.agenda.programme import InsertItem
+from hub.meeting.base import HALL
 from hub.meeting.kinds import AttendanceKind, ItemKind, ItemStage, RequestKind, SeriesKind
-from hub.meeting.programme import InsertItem
-from hub.meeting.questioning import RegisterQuestion
-from hub.meeting.series import Part, PrepareSeries, TakeOut
-from hub.meeting.sittings import SuspendSitting
-from hub.meeting.speakers import AskToSpeak
-from hub.meeting.undo import Undo
-from hub.meeting.vote_opening import PrepareVote
-from hub.meeting.vote_results import AnnulVote
-from hub.meeting.words import HALL
+from hub.meeting.questioning.questioning import RegisterQuestion
+from hub.meeting.sitting.closed import DecidePrivacy
+from hub.meeting.sitting.sittings import SuspendSitting
+from hub.meeting.speaking.floor_shapes import undo_shape
+from hub.meeting.speaking.speakers import AskToSpeak
+from hub.meeting.speaking.undo import Undo
+from hub.meeting.votes.amendments import ProposeAmendment
+from hub.meeting.votes.series import Part, PrepareSeries, TakeOut
+from hub.meeting.votes.vote_opening import PrepareVote
+from hub.meeting.votes.vote_results import AnnulVote
 from tests.chair_console.gold.walk import OFFICE
 
 if TYPE_CHECKING:

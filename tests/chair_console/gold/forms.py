@@ -6,29 +6,29 @@ from typing import TYPE_CHECKING
 
 import msgspec
 
-from hub.meeting.committee import ChooseCommittee
-from hub.meeting.election_ballots import PrepareElection
-from hub.meeting.election_state import Post
-from hub.meeting.elections import Nominate, PlanElection
-from hub.meeting.floor import GiveFloorTo
-from hub.meeting.guidance import next_steps
+from hub.meeting.agenda.guidance import next_steps
+from hub.meeting.agenda.progress import THE_BOARD
 from hub.meeting.kinds import Form
-from hub.meeting.progress import THE_BOARD
-from hub.meeting.sheet_counts import EnterSheets
-from hub.meeting.sheet_preparing import PrepareRating
-from hub.meeting.sheets import LineTally, SheetLine, SheetMark
-from hub.meeting.sittings import CloseSitting
-from hub.meeting.summaries import SendSummary
-from hub.meeting.vote_opening import PrepareVote
-from hub.meeting.votes import frozen_of, sheet_of
+from hub.meeting.personnel.election_ballots import PrepareElection
+from hub.meeting.personnel.elections import Nominate, PlanElection
+from hub.meeting.personnel.sheet_counts import EnterSheets
+from hub.meeting.personnel.sheet_preparing import PrepareRating
+from hub.meeting.personnel.sheets import LineTally, SheetLine, SheetMark
+from hub.meeting.sitting.sittings import CloseSitting
+from hub.meeting.sitting.summaries import SendSummary
+from hub.meeting.speaking.floor import GiveFloorTo
+from hub.meeting.state.election_state import Post
+from hub.meeting.votes.committee import ChooseCommittee
+from hub.meeting.votes.vote_opening import PrepareVote
+from hub.meeting.votes.votes import frozen_of, sheet_of
 
 if TYPE_CHECKING:
     from collections.abc import Callable
     from random import Random
 
-    from hub.meeting.state import Meeting
-    from hub.meeting.vote_state import Vote
-    from hub.meeting.words import Command
+    from hub.meeting.base import Command
+    from hub.meeting.state.meeting import Meeting
+    from hub.meeting.state.vote_state import Vote
     from tests.chair_console.gold.key import Json
 
 RELIEF = "Miễn nhiệm chức vụ Ủy viên UBND tỉnh đối với ông Hồ Văn Sáu"

@@ -11,14 +11,14 @@ from typing import TYPE_CHECKING, Any
 
 from hub.meeting import views
 from hub.meeting.eyes import Eyes
-from hub.meeting.kept import same
+from hub.meeting.memo import same
 from tests.hub.client.test_merge_agrees import NODE
 from tests.pace import PATIENCE
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-    from hub.meeting.state import Meeting
+    from hub.meeting.state.meeting import Meeting
 
 Json = dict[str, Any]
 

@@ -9,24 +9,24 @@ from typing import TYPE_CHECKING
 import pytest
 
 from hub.demo.story import demonstration_plan
-from hub.meeting.agenda import StartItem
-from hub.meeting.drafts import drafts
+from hub.meeting.agenda.agenda import StartItem
+from hub.meeting.agenda.progress import THE_BOARD, THE_PROGRAMME, decided_ahead
+from hub.meeting.base import HALL
 from hub.meeting.kinds import ItemStage, SubjectKind, VoteStage
-from hub.meeting.progress import THE_BOARD, THE_PROGRAMME, decided_ahead
-from hub.meeting.words import HALL
-from office.session_import import read_session
-from office.session_import.commands import plan_of
+from hub.meeting.votes.drafts import drafts
+from office.session.reading import read_session
+from office.session.reading.commands import plan_of
 from tests.chair_console.gold.detours import ASIDE, detour
 from tests.chair_console.gold.key import gold_key
 from tests.chair_console.gold.programmes import random_plan
 from tests.chair_console.gold.walk import Walk
-from tests.office.session_import.office_files import real
+from tests.office.session.reading.office_files import real
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-    from hub.meeting.state import Meeting
-    from hub.meeting.vote_state import Vote
+    from hub.meeting.state.meeting import Meeting
+    from hub.meeting.state.vote_state import Vote
     from tests.chair_console.gold.key import GoldKey
 
 

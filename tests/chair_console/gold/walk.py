@@ -8,18 +8,18 @@ from typing import TYPE_CHECKING
 import msgspec
 from msgspec.structs import replace
 
-from hub.meeting.acts import COMMANDS
-from hub.meeting.attendance import RecordAttendance
-from hub.meeting.ballots import CastBallot
-from hub.meeting.desk_counts import waits_for_figures
-from hub.meeting.floor import FloorGiven
-from hub.meeting.hands import ConfirmCount, EnterPaper
+from hub.meeting.base import HALL, Refused
 from hub.meeting.kinds import AttendanceKind, Choice, Form, Stage, VoteStage
 from hub.meeting.people import Person, Role
-from hub.meeting.question_groups import AdoptGroups
-from hub.meeting.rooms import AppointPresiding
-from hub.meeting.votes import frozen_of
-from hub.meeting.words import HALL, Refused
+from hub.meeting.questioning.question_groups import AdoptGroups
+from hub.meeting.registry import COMMANDS
+from hub.meeting.sitting.attendance import RecordAttendance
+from hub.meeting.sitting.rooms import AppointPresiding
+from hub.meeting.speaking.floor import FloorGiven
+from hub.meeting.votes.ballots import CastBallot
+from hub.meeting.votes.desk_counts import waits_for_figures
+from hub.meeting.votes.hands import ConfirmCount, EnterPaper
+from hub.meeting.votes.votes import frozen_of
 from tests.chair_console.gold.forms import counted, filled_in
 from tests.hub.meeting.sentences import Sitting85
 
@@ -27,9 +27,9 @@ if TYPE_CHECKING:
     from collections.abc import Callable
     from random import Random
 
-    from hub.meeting.session import Plan
-    from hub.meeting.vote_state import Vote
-    from hub.meeting.words import Command
+    from hub.meeting.base import Command
+    from hub.meeting.sitting.session import Plan
+    from hub.meeting.state.vote_state import Vote
     from tests.chair_console.gold.key import GoldKey, Json
 
 BY_NAME = {command.__name__: command for command in COMMANDS}

@@ -16,8 +16,8 @@ from hub.auth.audit import By
 from hub.auth.doors import Door, Doors, Visit
 from hub.auth.links import Purpose
 from hub.auth.totp import Enrolment
+from hub.meeting.base import HUB_ACTOR, SECOND, Refused
 from hub.meeting.people import Role
-from hub.meeting.words import HUB_ACTOR, SECOND, Refused
 from hub.settings import Settings
 
 if TYPE_CHECKING:

@@ -9,7 +9,7 @@ import pytest
 from hub.auth import forms, keys
 from hub.auth.keys import Key
 from hub.auth.limits import Limit, network
-from hub.meeting.words import SECOND
+from hub.meeting.base import SECOND
 from tests.hub.auth.hall import START, refused
 
 KEY, OTHER = Key(bytes(32)), Key(bytes([1] * 32))

@@ -8,7 +8,7 @@ BY_CLERK = By(CLERK, "10.0.0.2")
 
 
 def show(hall: Hall, device: str = "tv") -> str:
-    return pairing.ask(hall.doors, at(device), hall.now).digits
+    return pairing.issue_code(hall.doors, at(device), hall.now).digits
 
 
 def typed(hall: Hall, digits: str, name: str = "Màn hình 1") -> pairing.Display:

@@ -11,7 +11,7 @@ from hub.auth.doors import DAY, HOUR
 from hub.auth.limits import Limit
 from hub.auth.redating import catch_up, redate
 from hub.auth.tidying import tidy
-from hub.meeting.words import SECOND
+from hub.meeting.base import SECOND
 from tests.hub.auth.hall import CLERK, HA, PASSWORD, SON, START, refused
 
 if TYPE_CHECKING:

@@ -5,7 +5,7 @@ from concurrent.futures import ThreadPoolExecutor
 from hub.auth import accounts, devices, sessions, sign_in
 from hub.auth.audit import Act, By
 from hub.auth.doors import Door
-from hub.meeting.words import Refused
+from hub.meeting.base import Refused
 from tests.hub.auth.hall import (
     CLERK,
     HA,

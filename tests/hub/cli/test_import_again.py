@@ -10,15 +10,15 @@ import pytest
 
 from hub.app.making import change_session
 from hub.batch import BEGINNING
-from hub.meeting.session import OpenSitting, PlanSession
-from hub.meeting.words import HUB_ACTOR, Asked, Refused
+from hub.meeting.base import HUB_ACTOR, Asked, Refused
+from hub.meeting.sitting.session import OpenSitting, PlanSession
 from tests.hub.cli.test_import import events
 from tests.hub.cli.typed import asked, done, stopped
 from tests.hub.meeting.sentences import CHAIR, plan
 from tests.hub.served import Hub
-from tests.office.importing.lists import LIST, PROGRAMME, UNSURE
-from tests.office.importing.test_pages import session_file
 from tests.office.secretariat import ONE, secretariat
+from tests.office.session.importing.lists import LIST, PROGRAMME, UNSURE
+from tests.office.session.importing.test_pages import session_file
 from tests.pace import PATIENCE
 from tests.servers import wait_until
 

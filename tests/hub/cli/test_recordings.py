@@ -12,7 +12,7 @@ import pytest
 
 from media.clips.desk import Desk
 from tests.hub.served import Hub, a_hub
-from tests.office.recordings.recorded import held, recorded
+from tests.office.session.recordings.recorded import held, recorded
 
 if TYPE_CHECKING:
     from collections.abc import Iterator

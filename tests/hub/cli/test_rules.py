@@ -5,11 +5,11 @@ from __future__ import annotations
 import json
 from typing import TYPE_CHECKING
 
-from hub.meeting.citations import Citation
-from hub.meeting.rule_book import ChangeRules
-from hub.meeting.setting_table import TABLE, ChangeSettings
-from hub.meeting.thresholds import CONSEQUENCES, MAJORITY_OF_TOTAL
-from hub.meeting.vote_state import Rule
+from hub.meeting.rules.citations import Citation
+from hub.meeting.rules.rule_book import ChangeRules
+from hub.meeting.rules.setting_table import TABLE, ChangeSettings
+from hub.meeting.rules.thresholds import CONSEQUENCES, MAJORITY_OF_TOTAL
+from hub.meeting.state.vote_state import Rule
 from tests.hub.cli.typed import asked, done, stopped
 from tests.hub.meeting.sentences import CLERK
 

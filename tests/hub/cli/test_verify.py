@@ -10,14 +10,14 @@ from typing import TYPE_CHECKING
 
 import pytest
 
-from hub.meeting.attendance import RecordAttendance
 from hub.meeting.kinds import AttendanceKind, Choice, Form
-from hub.meeting.secret_ballots import DropSecretBallot
-from hub.meeting.session import OpenSitting
-from hub.meeting.setting_table import ChangeSettings
-from hub.meeting.vote_closing import CloseVote
-from hub.meeting.vote_opening import OpenVote, PrepareVote
-from hub.meeting.vote_results import AnnulVote, DeclareResult
+from hub.meeting.rules.setting_table import ChangeSettings
+from hub.meeting.sitting.attendance import RecordAttendance
+from hub.meeting.sitting.session import OpenSitting
+from hub.meeting.votes.secret_ballots import DropSecretBallot
+from hub.meeting.votes.vote_closing import CloseVote
+from hub.meeting.votes.vote_opening import OpenVote, PrepareVote
+from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
 from tests.hub.cli.typed import asked, done, stopped, typed
 from tests.hub.meeting.sentences import ADMIN, CHAIR, CLERK, DELEGATES
 from tests.hub.record.records import everything

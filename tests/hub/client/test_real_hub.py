@@ -8,8 +8,8 @@ from typing import TYPE_CHECKING
 import pytest
 
 from hub.auth.doors import Door
-from hub.meeting.attendance import CheckIn
-from hub.meeting.session import OpenSitting
+from hub.meeting.sitting.attendance import CheckIn
+from hub.meeting.sitting.session import OpenSitting
 from tests.hub.client.looking import until, value
 from tests.hub.meeting.sentences import CHAIR, DELEGATES
 from tests.hub.served import Hub, a_hub

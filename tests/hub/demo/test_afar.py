@@ -13,11 +13,11 @@ from hub.demo import cast
 from hub.demo.afar.camera import Camera
 from hub.demo.afar.reels import reels_of
 from hub.demo.afar.screen import MediaScreen
-from hub.meeting.demonstration import SwitchSimulation
-from hub.meeting.floor import GiveFloor, GiveFloorTo
 from hub.meeting.people import Party
-from hub.meeting.session import OpenSitting
-from hub.meeting.sittings import AddSitting, CloseSitting, ResumeSitting, SuspendSitting
+from hub.meeting.sitting.demonstration import SwitchSimulation
+from hub.meeting.sitting.session import OpenSitting
+from hub.meeting.sitting.sittings import AddSitting, CloseSitting, ResumeSitting, SuspendSitting
+from hub.meeting.speaking.floor import GiveFloor, GiveFloorTo
 from tests.delegate_ui.conftest import RESTED
 from tests.hub.cli.running import running
 from tests.hub.cli.test_demo import demo

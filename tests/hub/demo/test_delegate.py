@@ -9,9 +9,17 @@ import msgspec
 import pytest
 
 from hub.demo.delegate import SimulatedDelegate
-from hub.meeting.sheet_ballots import DropSheet
-from hub.meeting.sheet_views import sheet_shape
-from hub.meeting.sheets import Sheet, SheetKind, SheetLine, SheetPart, fits, judged, too_many
+from hub.meeting.personnel.sheet_ballots import DropSheet
+from hub.meeting.personnel.sheet_views import sheet_shape
+from hub.meeting.personnel.sheets import (
+    Sheet,
+    SheetKind,
+    SheetLine,
+    SheetPart,
+    fits,
+    judged,
+    too_many,
+)
 
 LINES = tuple(SheetLine(name=f"Người {n}", part="a" if n < 3 else "b") for n in range(5))
 PARTS = (SheetPart(id="a", name="Ủy viên", seats=2), SheetPart(id="b", name="Trưởng Ban"))

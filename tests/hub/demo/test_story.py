@@ -12,24 +12,24 @@ from db.migrate import upgrade
 from hub.app.making import new_session
 from hub.clock import hall_time
 from hub.demo.story import Story, demonstration_plan, moved
-from hub.meeting.consequences import Consequence
-from hub.meeting.discussion import group_rooms, groups_places
-from hub.meeting.election_ballots import PrepareElection
-from hub.meeting.floor import EndSpeech
+from hub.meeting.base import Asked
 from hub.meeting.kinds import Outcome, SeriesKind, SubjectKind, VoteStage
-from hub.meeting.question_report import report
-from hub.meeting.series import PutBack
-from hub.meeting.sheet_results import outcomes
-from hub.meeting.sheets import SheetKind
+from hub.meeting.personnel.consequences import Consequence
+from hub.meeting.personnel.election_ballots import PrepareElection
+from hub.meeting.personnel.sheet_results import outcomes
+from hub.meeting.personnel.sheets import SheetKind
+from hub.meeting.questioning.question_report import report
+from hub.meeting.sitting.discussion import group_rooms, groups_places
+from hub.meeting.speaking.floor import EndSpeech
+from hub.meeting.state.vote_state import Subject
 from hub.meeting.step import decide
-from hub.meeting.vote_opening import PrepareVote
-from hub.meeting.vote_state import Subject
-from hub.meeting.vote_subjects import outcome
-from hub.meeting.words import Asked
+from hub.meeting.votes.series import PutBack
+from hub.meeting.votes.vote_opening import PrepareVote
+from hub.meeting.votes.vote_subjects import outcome
 
 if TYPE_CHECKING:
-    from hub.meeting.state import Meeting
-    from hub.meeting.words import Command
+    from hub.meeting.base import Command
+    from hub.meeting.state.meeting import Meeting
 
 
 # A morning, a Sunday just after midnight, the first and the last minutes of a year.

@@ -8,14 +8,14 @@ from typing import TYPE_CHECKING
 
 import pytest
 
-from hub.meeting.attendance import RecordAttendance
-from hub.meeting.ballots import CastBallot
-from hub.meeting.closed import DecidePrivacy
+from hub.meeting.agenda.programme import InsertItem
 from hub.meeting.kinds import AttendanceKind, Choice
-from hub.meeting.programme import InsertItem
-from hub.meeting.vote_closing import CloseVote
-from hub.meeting.vote_opening import OpenVote, PrepareVote
-from hub.meeting.vote_results import DeclareResult
+from hub.meeting.sitting.attendance import RecordAttendance
+from hub.meeting.sitting.closed import DecidePrivacy
+from hub.meeting.votes.ballots import CastBallot
+from hub.meeting.votes.vote_closing import CloseVote
+from hub.meeting.votes.vote_opening import OpenVote, PrepareVote
+from hub.meeting.votes.vote_results import DeclareResult
 from tests.hub.crowd import LONG, all_see, prepare_vote, screens
 from tests.hub.edge.edges import wall
 from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES

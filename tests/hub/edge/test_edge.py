@@ -13,15 +13,15 @@ from redis import Redis
 from hub.auth import sessions
 from hub.auth.audit import By
 from hub.feed import SILENT_SECONDS
-from hub.meeting.ballots import CastBallot
-from hub.meeting.closed import DecidePrivacy
 from hub.meeting.eyes import Eyes
-from hub.meeting.hall import ShowScene
 from hub.meeting.kinds import Choice, SceneKind
-from hub.meeting.session import OpenSitting
-from hub.meeting.sittings import CloseSession, CloseSitting
+from hub.meeting.sitting.closed import DecidePrivacy
+from hub.meeting.sitting.hall import ShowScene
+from hub.meeting.sitting.session import OpenSitting
+from hub.meeting.sitting.sittings import CloseSession, CloseSitting
 from hub.meeting.views import parts_for
-from hub.meeting.vote_closing import CloseVote
+from hub.meeting.votes.ballots import CastBallot
+from hub.meeting.votes.vote_closing import CloseVote
 from tests.hub.crowd import all_see, open_vote, prepare_vote
 from tests.hub.edge.edges import TOKEN, let_edges_read, prefix_of, wall
 from tests.hub.meeting.sentences import CHAIR

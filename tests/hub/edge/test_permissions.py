@@ -15,13 +15,13 @@ from hub.auth.doors import Door
 from hub.demo.screen import Refusal
 from hub.edge.mirror import texts_in
 from hub.feed import FED, Names, beat_of, place_of, told_of
-from hub.meeting.ballots import CastBallot
 from hub.meeting.eyes import Eyes
-from hub.meeting.hall import ShowScene
 from hub.meeting.kinds import Choice, Form, SceneKind
-from hub.meeting.secret_ballots import DropSecretBallot
+from hub.meeting.sitting.hall import ShowScene
 from hub.meeting.views import parts_for
-from hub.meeting.vote_closing import CloseVote
+from hub.meeting.votes.ballots import CastBallot
+from hub.meeting.votes.secret_ballots import DropSecretBallot
+from hub.meeting.votes.vote_closing import CloseVote
 from tests.hub.crowd import open_vote, prepare_vote
 from tests.hub.edge.edges import let_edges_read, prefix_of, wall
 from tests.hub.meeting.sentences import CHAIR

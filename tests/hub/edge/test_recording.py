@@ -11,10 +11,10 @@ from typing import TYPE_CHECKING
 import pytest
 
 from hub.auth.doors import Door
-from hub.meeting.closed import DecidePrivacy
-from hub.meeting.gates import Track
+from hub.meeting.media.gates import Track
 from hub.meeting.people import Party
-from hub.meeting.session import OpenSitting
+from hub.meeting.sitting.closed import DecidePrivacy
+from hub.meeting.sitting.session import OpenSitting
 from tests.hub.edge.edges import wall
 from tests.hub.meeting.sentences import CHAIR
 from tests.hub.served import by_command, free_port

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from hub.meeting.admission import Admit, SendOut
-from hub.meeting.attendance import CheckIn
-from hub.meeting.session import OpenSitting
+from hub.meeting.media.admission import Admit, SendOut
+from hub.meeting.sitting.attendance import CheckIn
+from hub.meeting.sitting.session import OpenSitting
 from tests.hub.golden.journals import keep
 from tests.hub.golden.questioning import Written
+from tests.hub.meeting.media.test_gates import without_operator
 from tests.hub.meeting.sentences import CHAIR, SECRETARY
-from tests.hub.meeting.test_gates import without_operator
 
 NAME = "v5-afar"
 

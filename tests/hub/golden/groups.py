@@ -4,16 +4,16 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from hub.meeting.group_rooms import (
+from hub.meeting.sitting.group_rooms import (
     GiveUpGroupRoom,
     RenameGroupRoom,
     Share,
     ShareDelegatesOut,
     shares_of,
 )
-from hub.meeting.question_state import IssueGroup, OfficeHolder
-from hub.meeting.rooms import AddRoom, AppointPresiding
-from hub.meeting.summaries import AppointGroupSecretary
+from hub.meeting.sitting.rooms import AddRoom, AppointPresiding
+from hub.meeting.sitting.summaries import AppointGroupSecretary
+from hub.meeting.state.question_state import IssueGroup, OfficeHolder
 from tests.hub.golden.journals import keep
 from tests.hub.golden.questioning import Written
 from tests.hub.meeting.askings import FARMING, QUESTIONING, questioning_plan

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from hub.meeting.hours import CompareClocks, ConfirmHour
-from hub.meeting.session import OpenSitting
-from hub.meeting.words import HUB_ACTOR, SECOND
+from hub.meeting.base import HUB_ACTOR, SECOND
+from hub.meeting.sitting.hours import CompareClocks, ConfirmHour
+from hub.meeting.sitting.session import OpenSitting
 from tests.hub.golden.journals import keep
 from tests.hub.golden.questioning import Written
 from tests.hub.meeting.sentences import CHAIR, plan

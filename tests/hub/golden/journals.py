@@ -15,15 +15,15 @@ from typing import TYPE_CHECKING, Any
 
 from db.journal import GENESIS, Chain, Entry, Head
 from hub.meeting import views
-from hub.meeting.acts import EVENTS, decode_event, encode_event
-from hub.meeting.attendance import RecordAttendance
+from hub.meeting.base import HALL, HUB_ACTOR, SECOND, Asked, Event, Stamp
 from hub.meeting.eyes import Eyes
 from hub.meeting.kinds import AttendanceKind, Mark
-from hub.meeting.session import OpenSitting, PlanSession
-from hub.meeting.settings import Settings
-from hub.meeting.state import Meeting
+from hub.meeting.registry import EVENTS, decode_event, encode_event
+from hub.meeting.rules.settings import Settings
+from hub.meeting.sitting.attendance import RecordAttendance
+from hub.meeting.sitting.session import OpenSitting, PlanSession
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.step import decide, happen
-from hub.meeting.words import HALL, HUB_ACTOR, SECOND, Asked, Event, Stamp
 from tests.hub.meeting.anybody import Crowd, is_over
 from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES, START, plan
 

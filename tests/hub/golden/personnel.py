@@ -9,30 +9,35 @@ import random
 from typing import TYPE_CHECKING
 
 from db.journal import GENESIS, Chain, Head
-from hub.meeting.committee import ChooseCommittee
-from hub.meeting.election_ballots import PrepareElection
-from hub.meeting.election_results import RecordApproval
-from hub.meeting.election_state import Post
-from hub.meeting.elections import CloseCandidates, Nominate, PlanElection, WithdrawCandidate
-from hub.meeting.hands import ConfirmCount, EnterHands
+from hub.meeting.base import HUB_ACTOR, SECOND, Asked
 from hub.meeting.kinds import Form
-from hub.meeting.sheet_ballots import DropSheet, RecordSheets
-from hub.meeting.sheet_counts import ConfirmSheets, EnterSheets
-from hub.meeting.sheet_preparing import PrepareRating
-from hub.meeting.sheets import LineTally, SheetMark, counted
-from hub.meeting.state import Meeting
+from hub.meeting.personnel.election_ballots import PrepareElection
+from hub.meeting.personnel.election_results import RecordApproval
+from hub.meeting.personnel.elections import (
+    CloseCandidates,
+    Nominate,
+    PlanElection,
+    WithdrawCandidate,
+)
+from hub.meeting.personnel.sheet_ballots import DropSheet, RecordSheets
+from hub.meeting.personnel.sheet_counts import ConfirmSheets, EnterSheets
+from hub.meeting.personnel.sheet_preparing import PrepareRating
+from hub.meeting.personnel.sheets import LineTally, SheetMark, counted
+from hub.meeting.state.election_state import Post
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.step import decide
-from hub.meeting.vote_closing import CloseVote
-from hub.meeting.vote_opening import OpenVote, PrepareVote
-from hub.meeting.vote_results import DeclareResult
-from hub.meeting.votes import sheet_of
-from hub.meeting.words import HUB_ACTOR, SECOND, Asked
+from hub.meeting.votes.committee import ChooseCommittee
+from hub.meeting.votes.hands import ConfirmCount, EnterHands
+from hub.meeting.votes.vote_closing import CloseVote
+from hub.meeting.votes.vote_opening import OpenVote, PrepareVote
+from hub.meeting.votes.vote_results import DeclareResult
+from hub.meeting.votes.votes import sheet_of
 from tests.hub.golden.journals import _opening, _recorded, keep
-from tests.hub.meeting.personnel import office_holders
+from tests.hub.meeting.personnel.ratings import office_holders
 from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES, SECRETARY, START
 
 if TYPE_CHECKING:
-    from hub.meeting.words import Command
+    from hub.meeting.base import Command
 
 NAME = "v3-personnel"
 MARKS = ("hcl", "hhh", "llc", "h-l")

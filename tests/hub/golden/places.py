@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from hub.meeting.attendance import CheckInCard, RecordAttendance
-from hub.meeting.hands import EnterHands
 from hub.meeting.kinds import AttendanceKind, Form
-from hub.meeting.room_hands import ReportHands
-from hub.meeting.session import OpenSitting
-from hub.meeting.vote_opening import OpenVote, PrepareVote
+from hub.meeting.sitting.attendance import CheckInCard, RecordAttendance
+from hub.meeting.sitting.session import OpenSitting
+from hub.meeting.votes.hands import EnterHands
+from hub.meeting.votes.room_hands import ReportHands
+from hub.meeting.votes.vote_opening import OpenVote, PrepareVote
 from tests.hub.golden.journals import keep
 from tests.hub.golden.questioning import Written
 from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES, plan

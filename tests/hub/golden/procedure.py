@@ -2,21 +2,21 @@
 
 from __future__ import annotations
 
-from hub.meeting.agenda import FinishItem, StartItem
-from hub.meeting.agenda_versions import ProposeAgendaChange, WithdrawAgendaChange
-from hub.meeting.amendments import MoveAmendment, ProposeAmendment, WithdrawAmendment
-from hub.meeting.attendance import RecordAttendance
-from hub.meeting.ballots import CastBallot
+from hub.meeting.agenda.agenda import FinishItem, StartItem
+from hub.meeting.agenda.agenda_versions import ProposeAgendaChange, WithdrawAgendaChange
+from hub.meeting.agenda.programme import ChangeItem, InsertItem
 from hub.meeting.kinds import AttendanceKind, Choice, ItemKind, SeriesKind, SubjectKind
-from hub.meeting.programme import ChangeItem, InsertItem
-from hub.meeting.rooms import AddRoom
-from hub.meeting.series import DropSeries, Part, PrepareSeries, PutBack, TakeOut
-from hub.meeting.session import OpenSitting
-from hub.meeting.summaries import AppointGroupSecretary, SendSummary
-from hub.meeting.vote_closing import CloseVote
-from hub.meeting.vote_opening import OpenVote, PrepareVote
-from hub.meeting.vote_results import DeclareResult
-from hub.meeting.vote_state import Subject
+from hub.meeting.sitting.attendance import RecordAttendance
+from hub.meeting.sitting.rooms import AddRoom
+from hub.meeting.sitting.session import OpenSitting
+from hub.meeting.sitting.summaries import AppointGroupSecretary, SendSummary
+from hub.meeting.state.vote_state import Subject
+from hub.meeting.votes.amendments import MoveAmendment, ProposeAmendment, WithdrawAmendment
+from hub.meeting.votes.ballots import CastBallot
+from hub.meeting.votes.series import DropSeries, Part, PrepareSeries, PutBack, TakeOut
+from hub.meeting.votes.vote_closing import CloseVote
+from hub.meeting.votes.vote_opening import OpenVote, PrepareVote
+from hub.meeting.votes.vote_results import DeclareResult
 from tests.hub.golden.journals import keep
 from tests.hub.golden.questioning import Written
 from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES

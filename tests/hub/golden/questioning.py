@@ -5,15 +5,15 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from db.journal import GENESIS, Chain, Entry, Head
-from hub.meeting.acts import encode_event
-from hub.meeting.answering import CallRespondent
-from hub.meeting.office_holders import ListOfficeHolder, UnlistOfficeHolder
-from hub.meeting.promises import CapturePromise, RewordPromise, WithdrawPromise
-from hub.meeting.question_groups import AdoptGroups, ChangeGroup, ProposeGroup
-from hub.meeting.question_rounds import ChangeRound, FinishRound
-from hub.meeting.questioning import AskAgain, RegisterQuestion
-from hub.meeting.questions import AskInWriting, SortQuestion, WithdrawQuestion
-from hub.meeting.written_answers import DeferAnswer, ReceiveAnswer
+from hub.meeting.questioning.answering import CallRespondent
+from hub.meeting.questioning.office_holders import ListOfficeHolder, UnlistOfficeHolder
+from hub.meeting.questioning.promises import CapturePromise, RewordPromise, WithdrawPromise
+from hub.meeting.questioning.question_groups import AdoptGroups, ChangeGroup, ProposeGroup
+from hub.meeting.questioning.question_rounds import ChangeRound, FinishRound
+from hub.meeting.questioning.questioning import AskAgain, RegisterQuestion
+from hub.meeting.questioning.questions import AskInWriting, SortQuestion, WithdrawQuestion
+from hub.meeting.questioning.written_answers import DeferAnswer, ReceiveAnswer
+from hub.meeting.registry import encode_event
 from tests.hub.golden.journals import keep
 from tests.hub.meeting.askings import (
     FARMING,
@@ -35,8 +35,8 @@ from tests.hub.meeting.askings import (
 from tests.hub.meeting.sentences import CHAIR, CLERK, SECRETARY, Sitting85
 
 if TYPE_CHECKING:
-    from hub.meeting.session import Plan
-    from hub.meeting.words import Command, Event
+    from hub.meeting.base import Command, Event
+    from hub.meeting.sitting.session import Plan
 
 NAME = "v3-questioning"
 ASKING = ("A5", "A6", "A7", "A8")

@@ -9,11 +9,11 @@ import pytest
 from msgspec.structs import replace
 
 from db.journal import GENESIS, Entry, digest_of
-from hub.meeting.acts import EVENTS, decode_event, encode_event
-from hub.meeting.closed import was_private
 from hub.meeting.eyes import Eyes
-from hub.meeting.state import Meeting
-from hub.meeting.veil_state import Privacy
+from hub.meeting.registry import EVENTS, decode_event, encode_event
+from hub.meeting.sitting.closed import was_private
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.veil_state import Privacy
 from tests.hub.golden.journals import FOLDER, lines_of, pictures, replayed, steps
 from tests.hub.meeting.confidences import Confidences
 

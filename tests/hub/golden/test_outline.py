@@ -8,10 +8,10 @@ from typing import TYPE_CHECKING
 import pytest
 
 from db.journal import TELLING
-from hub.meeting.outline import outline_of
-from hub.meeting.state import Meeting
+from hub.meeting.base import Stamp
+from hub.meeting.sitting.outline import outline_of
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.step import happen
-from hub.meeting.words import Stamp
 from tests.hub.golden.journals import lines_of, steps
 from tests.hub.golden.test_golden import JOURNALS
 

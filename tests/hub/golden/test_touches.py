@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 
     from hub.meeting.eyes import Eyes
     from hub.meeting.shape import Shape
-    from hub.meeting.state import Meeting
+    from hub.meeting.state.meeting import Meeting
 
 SCREENS = ("tablet", "desk")
 

@@ -1,8 +1,8 @@
 """What the hub advises first."""
 
-from hub.meeting.guidance import next_steps
-from hub.meeting.state import Meeting
-from hub.meeting.steps import Step
+from hub.meeting.agenda.guidance import next_steps
+from hub.meeting.agenda.steps import Step
+from hub.meeting.state.meeting import Meeting
 
 
 def next_step(meeting: Meeting, room: str) -> Step | None:

@@ -7,17 +7,17 @@ from typing import TYPE_CHECKING, Any, get_origin
 
 from msgspec.structs import fields, replace
 
-from hub.meeting.acts import COMMANDS
-from hub.meeting.citations import Citation
-from hub.meeting.floor_shapes import undo_shape
+from hub.meeting.base import HUB_ACTOR, SECOND, Asked, Command, Event, Refused
 from hub.meeting.kinds import AttendanceKind, Form, Stage, VoteStage
 from hub.meeting.people import Person, Role
-from hub.meeting.session import PlanSession
-from hub.meeting.setting_table import TABLE
-from hub.meeting.state import Seat, SeatPlan
+from hub.meeting.registry import COMMANDS
+from hub.meeting.rules.citations import Citation
+from hub.meeting.rules.setting_table import TABLE
+from hub.meeting.sitting.session import PlanSession
+from hub.meeting.speaking.floor_shapes import undo_shape
+from hub.meeting.state.meeting import Seat, SeatPlan
+from hub.meeting.state.vote_state import Rule
 from hub.meeting.step import decide
-from hub.meeting.vote_state import Rule
-from hub.meeting.words import HUB_ACTOR, SECOND, Asked, Command, Event, Refused
 from tests.hub.meeting import anybody_questions, eagerness, personnel_crowd, procedure_wishes
 from tests.hub.meeting.field_types import inner, is_choice, optional
 
@@ -25,7 +25,7 @@ if TYPE_CHECKING:
     import random
     from collections.abc import Callable, Iterable
 
-    from hub.meeting.state import Meeting
+    from hub.meeting.state.meeting import Meeting
 
 WISHES = 10  # how many things somebody would like to do
 LOOKS = 4  # how often somebody thinks again before wishing for something else

@@ -4,25 +4,25 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from hub.meeting.agenda import StartItem
-from hub.meeting.day_count import day_of
+from hub.meeting.agenda.agenda import StartItem
+from hub.meeting.base import HALL
 from hub.meeting.kinds import RequestKind
-from hub.meeting.office_holders import ListOfficeHolder
-from hub.meeting.question_groups import AdoptGroups, ProposeGroup
-from hub.meeting.question_stages import called_in
-from hub.meeting.question_state import GroupStage
-from hub.meeting.questioning import AskAgain
-from hub.meeting.questions import WithdrawQuestion
-from hub.meeting.registration import OpenRegistration
-from hub.meeting.words import HALL
+from hub.meeting.questioning.office_holders import ListOfficeHolder
+from hub.meeting.questioning.question_groups import AdoptGroups, ProposeGroup
+from hub.meeting.questioning.question_stages import called_in
+from hub.meeting.questioning.questioning import AskAgain
+from hub.meeting.questioning.questions import WithdrawQuestion
+from hub.meeting.rules.day_count import day_of
+from hub.meeting.speaking.registration import OpenRegistration
+from hub.meeting.state.question_state import GroupStage
 from tests.hub.meeting.askings import FARMING, FINANCE, QUESTIONING
 from tests.hub.meeting.sentences import CHAIR, CLERK
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable
 
-    from hub.meeting.state import Meeting
-    from hub.meeting.words import Command
+    from hub.meeting.base import Command
+    from hub.meeting.state.meeting import Meeting
     from tests.hub.meeting.anybody import Crowd
 
 PREPARED: tuple[tuple[str, Command], ...] = (

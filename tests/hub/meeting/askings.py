@@ -6,27 +6,27 @@ from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
-from hub.meeting.agenda import StartItem
-from hub.meeting.answering import GiveAnswer
-from hub.meeting.floor import EndSpeech, GiveFloor
+from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.kinds import ItemKind
-from hub.meeting.office_holders import ListOfficeHolder
-from hub.meeting.question_groups import AdoptGroups, ProposeGroup
-from hub.meeting.question_rounds import CallRound
-from hub.meeting.question_stages import stage_of
-from hub.meeting.questioning import RegisterQuestion
-from hub.meeting.registration import OpenRegistration
-from hub.meeting.session import OpenSitting
-from hub.meeting.state import Item
+from hub.meeting.questioning.answering import GiveAnswer
+from hub.meeting.questioning.office_holders import ListOfficeHolder
+from hub.meeting.questioning.question_groups import AdoptGroups, ProposeGroup
+from hub.meeting.questioning.question_rounds import CallRound
+from hub.meeting.questioning.question_stages import stage_of
+from hub.meeting.questioning.questioning import RegisterQuestion
+from hub.meeting.sitting.session import OpenSitting
+from hub.meeting.speaking.floor import EndSpeech, GiveFloor
+from hub.meeting.speaking.registration import OpenRegistration
+from hub.meeting.state.meeting import Item
 from tests.hub.meeting.discussions import room
 from tests.hub.meeting.sentences import CHAIR, CLERK, Sitting85, items, plan
 
 if TYPE_CHECKING:
-    from hub.meeting.question_state import Question, QuestionStage, Round
-    from hub.meeting.session import Plan
-    from hub.meeting.settings import Settings
-    from hub.meeting.state import Request
-    from hub.meeting.words import Command
+    from hub.meeting.base import Command
+    from hub.meeting.rules.settings import Settings
+    from hub.meeting.sitting.session import Plan
+    from hub.meeting.state.meeting import Request
+    from hub.meeting.state.question_state import Question, QuestionStage, Round
 
 FARMING, FINANCE = "I1", "A9"  # a head of department, and one who is a delegate as well
 QUESTIONING = "q"

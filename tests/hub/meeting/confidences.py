@@ -12,16 +12,16 @@ import msgspec
 
 from hub.meeting.eyes import Eyes
 from hub.meeting.kinds import SubjectKind
-from hub.meeting.vote_opening import VotePrepared
+from hub.meeting.votes.vote_opening import VotePrepared
 from tests.hub.meeting.anybody import WORDS
 from tests.hub.meeting.secrecy import is_shut_out
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-    from hub.meeting.state import Meeting, Room
-    from hub.meeting.vote_state import Vote
-    from hub.meeting.words import Event
+    from hub.meeting.base import Event
+    from hub.meeting.state.meeting import Meeting, Room
+    from hub.meeting.state.vote_state import Vote
 
 SAID = re.compile(rf"(?:{'|'.join(WORDS)}) \d+")
 IDS = re.compile(r'(?<!"was":)(?<!"now":)(?<!"number":)"(\d\d+)"')

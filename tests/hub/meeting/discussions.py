@@ -6,16 +6,16 @@ from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
+from hub.meeting.base import HALL, SECOND, Event
 from hub.meeting.kinds import ItemStage, RequestKind, Stage
-from hub.meeting.registration import OpenDebate, OpenRegistration
-from hub.meeting.session import OpenSitting
-from hub.meeting.speakers import AskToSpeak, floor_for_item
-from hub.meeting.words import HALL, SECOND, Event
+from hub.meeting.sitting.session import OpenSitting
+from hub.meeting.speaking.registration import OpenDebate, OpenRegistration
+from hub.meeting.speaking.speakers import AskToSpeak, floor_for_item
 from tests.hub.meeting.sentences import CHAIR, Sitting85, plan
 
 if TYPE_CHECKING:
-    from hub.meeting.state import Meeting, Request, Room, Speech
-    from hub.meeting.words import Command, Stamp
+    from hub.meeting.base import Command, Stamp
+    from hub.meeting.state.meeting import Meeting, Request, Room, Speech
 
 MINUTE = 60 * SECOND
 DISCUSSION, DEBATE = RequestKind.DISCUSSION, RequestKind.DEBATE

@@ -6,17 +6,17 @@ from typing import TYPE_CHECKING, Self
 
 from msgspec.structs import replace
 
-from hub.meeting.election_ballots import PrepareElection
-from hub.meeting.election_state import Post
-from hub.meeting.elections import CloseCandidates, Nominate, PlanElection
 from hub.meeting.kinds import Form
-from hub.meeting.sheets import SheetStyle
-from tests.hub.meeting.personnel import Personnel
+from hub.meeting.personnel.election_ballots import PrepareElection
+from hub.meeting.personnel.elections import CloseCandidates, Nominate, PlanElection
+from hub.meeting.personnel.sheets import SheetStyle
+from hub.meeting.state.election_state import Post
+from tests.hub.meeting.personnel.ratings import Personnel
 from tests.hub.meeting.sentences import CLERK
 from tests.hub.meeting.voting import PRESENT_80
 
 if TYPE_CHECKING:
-    from hub.meeting.election_state import Election
+    from hub.meeting.state.election_state import Election
 
 CHIEF = Post(id="ct", name="Chủ tịch UBND", proposer="Chủ tịch HĐND", approved_by="Thủ tướng")
 DEPUTY = Post(id="pct", name="Phó Chủ tịch UBND", seats=2)

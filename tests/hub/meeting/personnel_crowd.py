@@ -7,21 +7,18 @@ from typing import TYPE_CHECKING, Any
 
 from msgspec.structs import asdict
 
-from hub.meeting.attendance import RecordAttendance
-from hub.meeting.committee import ChooseCommittee
-from hub.meeting.count_figures import entries_of, names_of
-from hub.meeting.desk_counts import EnterFigures, waits_for_figures
-from hub.meeting.election_ballots import PrepareElection
-from hub.meeting.election_results import RecordApproval
-from hub.meeting.election_state import Candidate, Election, Nomination, Post
-from hub.meeting.elections import CloseCandidates, Nominate, PlanElection, WithdrawCandidate
-from hub.meeting.hands import EnterHands, EnterPaper
 from hub.meeting.kinds import AttendanceKind, Form, VoteStage
-from hub.meeting.room_hands import ReportHands
-from hub.meeting.room_requests import AskInRoom, WithdrawInRoom
-from hub.meeting.sheet_ballots import DropSheet, RecordSheets
-from hub.meeting.sheet_counts import EnterSheets
-from hub.meeting.sheets import (
+from hub.meeting.personnel.election_ballots import PrepareElection
+from hub.meeting.personnel.election_results import RecordApproval
+from hub.meeting.personnel.elections import (
+    CloseCandidates,
+    Nominate,
+    PlanElection,
+    WithdrawCandidate,
+)
+from hub.meeting.personnel.sheet_ballots import DropSheet, RecordSheets
+from hub.meeting.personnel.sheet_counts import EnterSheets
+from hub.meeting.personnel.sheets import (
     BLANK,
     LETTERS,
     MARKS,
@@ -30,14 +27,22 @@ from hub.meeting.sheets import (
     SheetLine,
     counted,
 )
+from hub.meeting.sitting.attendance import RecordAttendance
+from hub.meeting.speaking.room_requests import AskInRoom, WithdrawInRoom
+from hub.meeting.state.election_state import Candidate, Election, Nomination, Post
+from hub.meeting.votes.committee import ChooseCommittee
+from hub.meeting.votes.count_figures import entries_of, names_of
+from hub.meeting.votes.desk_counts import EnterFigures, waits_for_figures
+from hub.meeting.votes.hands import EnterHands, EnterPaper
+from hub.meeting.votes.room_hands import ReportHands
 from tests.hub.meeting import room_wishes
 
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-    from hub.meeting.sheets import Sheet
-    from hub.meeting.state import Meeting
-    from hub.meeting.words import Command
+    from hub.meeting.base import Command
+    from hub.meeting.personnel.sheets import Sheet
+    from hub.meeting.state.meeting import Meeting
     from tests.hub.meeting.anybody import Crowd
 
 

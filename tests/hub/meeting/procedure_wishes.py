@@ -4,24 +4,24 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any, Protocol
 
-from hub.meeting.amendments import ProposeAmendment, WithdrawAmendment
-from hub.meeting.discussion import group_rooms, groups_places
-from hub.meeting.group_rooms import (
+from hub.meeting.agenda.programme import ChangeItem, DropItem
+from hub.meeting.base import HALL
+from hub.meeting.kinds import SubjectKind
+from hub.meeting.people import Role
+from hub.meeting.sitting.discussion import group_rooms, groups_places
+from hub.meeting.sitting.group_rooms import (
     GiveUpGroupRoom,
     RenameGroupRoom,
     Share,
     ShareDelegatesOut,
     shares_of,
 )
-from hub.meeting.kinds import SubjectKind
-from hub.meeting.people import Role
-from hub.meeting.programme import ChangeItem, DropItem
-from hub.meeting.rooms import AddRoom
-from hub.meeting.series import Part, PutBack
-from hub.meeting.summaries import SendSummary
-from hub.meeting.vote_state import Subject
-from hub.meeting.words import HALL
-from hub.meeting.yielding import PostponeSpeech, YieldFloor
+from hub.meeting.sitting.rooms import AddRoom
+from hub.meeting.sitting.summaries import SendSummary
+from hub.meeting.speaking.yielding import PostponeSpeech, YieldFloor
+from hub.meeting.state.vote_state import Subject
+from hub.meeting.votes.amendments import ProposeAmendment, WithdrawAmendment
+from hub.meeting.votes.series import Part, PutBack
 from tests.hub.meeting import remote_wishes
 from tests.hub.meeting.sentences import CLERK
 
@@ -29,9 +29,9 @@ if TYPE_CHECKING:
     import random
     from collections.abc import Callable, Iterable
 
-    from hub.meeting.agenda_changes import Change
-    from hub.meeting.state import Meeting
-    from hub.meeting.words import Command
+    from hub.meeting.agenda.agenda_changes import Change
+    from hub.meeting.base import Command
+    from hub.meeting.state.meeting import Meeting
 
 
 class Inventive(Protocol):

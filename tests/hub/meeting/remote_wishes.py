@@ -4,18 +4,18 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from hub.meeting.admission import Admit, SendOut, is_afar
-from hub.meeting.attendance import REMOTE
+from hub.meeting.media.admission import Admit, SendOut, is_afar
+from hub.meeting.media.remote_floor import AutoPauseClock, ReleaseFloor
 from hub.meeting.people import Party
-from hub.meeting.remote_floor import AutoPauseClock, ReleaseFloor
-from hub.meeting.roll import party_of
-from hub.meeting.yielding import PostponeSpeech
+from hub.meeting.sitting.attendance import REMOTE
+from hub.meeting.sitting.roll import party_of
+from hub.meeting.speaking.yielding import PostponeSpeech
 
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-    from hub.meeting.state import Meeting
-    from hub.meeting.words import Command
+    from hub.meeting.base import Command
+    from hub.meeting.state.meeting import Meeting
 
 
 def from_afar(crowd: Any, meeting: Meeting, _chosen: dict[str, Any]) -> dict[str, Any]:

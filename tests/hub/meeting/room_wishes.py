@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 if TYPE_CHECKING:
-    from hub.meeting.state import Meeting
+    from hub.meeting.state.meeting import Meeting
     from tests.hub.meeting.anybody import Crowd
 
 

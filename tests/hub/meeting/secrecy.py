@@ -10,8 +10,8 @@ from hub.meeting.kinds import Form, Stage, Visibility, VoteStage
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-    from hub.meeting.state import Meeting
-    from hub.meeting.vote_state import Vote
+    from hub.meeting.state.meeting import Meeting
+    from hub.meeting.state.vote_state import Vote
 
 Parts = dict[str, Any]
 DESKS = (Eyes.DESK, Eyes.CLERK)

@@ -7,16 +7,16 @@ from typing import TYPE_CHECKING
 from msgspec.structs import replace
 
 from hub.meeting import views
+from hub.meeting.base import HALL
 from hub.meeting.kinds import ItemKind, Outcome, SeriesKind, SubjectKind
-from hub.meeting.series import (
+from hub.meeting.state.meeting import Item
+from hub.meeting.state.vote_state import Subject
+from hub.meeting.votes.series import (
     Part,
     PrepareSeries,
 )
-from hub.meeting.state import Item
-from hub.meeting.vote_opening import OpenVote, PrepareVote
-from hub.meeting.vote_state import Subject
-from hub.meeting.vote_subjects import outcome
-from hub.meeting.words import HALL
+from hub.meeting.votes.vote_opening import OpenVote, PrepareVote
+from hub.meeting.votes.vote_subjects import outcome
 from tests.hub.meeting.sentences import CHAIR, CLERK, SECRETARY
 from tests.hub.meeting.voting import AGAINST, FOR, PRESENT_80, Voting
 

@@ -2,6 +2,7 @@
 
 import pytest
 
+from hub.meeting.base import Refused
 from hub.meeting.conditions import (
     adopted_reason,
     business_room,
@@ -15,8 +16,7 @@ from hub.meeting.conditions import (
     refuse_undeclared_vote,
 )
 from hub.meeting.kinds import VoteStage
-from hub.meeting.sittings import CloseSession, CloseSitting, SuspendSitting
-from hub.meeting.words import Refused
+from hub.meeting.sitting.sittings import CloseSession, CloseSitting, SuspendSitting
 from tests.hub.meeting.pieces import opened, put_vote
 from tests.hub.meeting.sentences import CHAIR, Sitting85
 

@@ -1,9 +1,14 @@
 """What is due when: an open vote's clock, unless the hub was away."""
 
+from hub.meeting.base import HUB_ACTOR, SECOND
 from hub.meeting.deadlines import deadline
 from hub.meeting.kinds import Form
-from hub.meeting.vote_closing import CloseVoteByClock, ContinueVote, ExtendVote, MarkInterrupted
-from hub.meeting.words import HUB_ACTOR, SECOND
+from hub.meeting.votes.vote_closing import (
+    CloseVoteByClock,
+    ContinueVote,
+    ExtendVote,
+    MarkInterrupted,
+)
 from tests.hub.meeting.sentences import CHAIR
 from tests.hub.meeting.voting import PRESENT_80, Voting
 

@@ -7,30 +7,30 @@ from typing import TYPE_CHECKING, Any
 import pytest
 
 from hub.meeting import views
-from hub.meeting.agenda import FinishItem, StartItem
-from hub.meeting.attendance import CheckInCard
-from hub.meeting.closed import DecidePrivacy
-from hub.meeting.election_results import RecordApproval
+from hub.meeting.agenda.agenda import FinishItem, StartItem
+from hub.meeting.agenda.programme import ChangeItem, InsertItem, MoveItem
+from hub.meeting.base import HALL
 from hub.meeting.eyes import Eyes
-from hub.meeting.floor import GiveFloor
-from hub.meeting.hall import ShowScene
 from hub.meeting.kinds import SceneKind, SubjectKind
 from hub.meeting.outside import MOST_REMEMBERED, known_outside
-from hub.meeting.programme import ChangeItem, InsertItem, MoveItem
-from hub.meeting.registration import OpenRegistration
-from hub.meeting.series import Part, PrepareSeries
-from hub.meeting.setting_table import ChangeSettings
+from hub.meeting.personnel.election_results import RecordApproval
+from hub.meeting.rules.setting_table import ChangeSettings
 from hub.meeting.sight import eyes_for
-from hub.meeting.undo import Undo
-from hub.meeting.vote_opening import OpenVote, RepeatVote
-from hub.meeting.words import HALL
+from hub.meeting.sitting.attendance import CheckInCard
+from hub.meeting.sitting.closed import DecidePrivacy
+from hub.meeting.sitting.hall import ShowScene
+from hub.meeting.speaking.floor import GiveFloor
+from hub.meeting.speaking.registration import OpenRegistration
+from hub.meeting.speaking.undo import Undo
+from hub.meeting.votes.series import Part, PrepareSeries
+from hub.meeting.votes.vote_opening import OpenVote, RepeatVote
 from tests.hub.meeting import askings
+from tests.hub.meeting.agenda.test_agenda_versions import Agenda
 from tests.hub.meeting.discussions import ask
 from tests.hub.meeting.electing import DEPUTY, Electing
 from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.hub.meeting.serial import ISSUES, LIST, Series
-from tests.hub.meeting.test_agenda_versions import Agenda
-from tests.hub.meeting.test_discussion import SUMMARY, Groups, finished
+from tests.hub.meeting.sitting.test_discussion import SUMMARY, Groups, finished
 from tests.hub.meeting.voting import PRESENT_80, TITLE, Voting
 
 if TYPE_CHECKING:

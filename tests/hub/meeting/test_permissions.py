@@ -5,10 +5,10 @@ from typing import Any
 import pytest
 from msgspec.structs import fields
 
-from hub.meeting.acts import COMMANDS
+from hub.meeting.base import Asked, Command, Refused
 from hub.meeting.people import Role
+from hub.meeting.registry import COMMANDS
 from hub.meeting.step import check_permission
-from hub.meeting.words import Asked, Command, Refused
 from tests.hub.meeting.sentences import START, Sitting85
 
 # fmt: off

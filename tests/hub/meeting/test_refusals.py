@@ -15,7 +15,7 @@ REASON_AT = {"Refused": 0, "checked_text": 1}
 
 
 def reasons() -> Iterator[str]:
-    for source in RULES.glob("*.py"):
+    for source in RULES.rglob("*.py"):
         for node in ast.walk(ast.parse(source.read_text(encoding="utf-8"))):
             if isinstance(node, ast.Call) and isinstance(node.func, ast.Name):
                 yield from texts(reason_of(node, node.func.id))

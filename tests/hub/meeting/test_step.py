@@ -2,12 +2,12 @@
 
 import pytest
 
-from hub.meeting.notices import CallSecretary
+from hub.meeting.base import Asked, Refused
 from hub.meeting.people import Role
-from hub.meeting.session import OpenSitting, PlanSession
-from hub.meeting.state import Meeting
+from hub.meeting.sitting.notices import CallSecretary
+from hub.meeting.sitting.session import OpenSitting, PlanSession
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.step import decide
-from hub.meeting.words import Asked, Refused
 from tests.hub.meeting.sentences import CHAIR, START, Sitting85, plan
 
 OPEN = OpenSitting(sitting="B1")

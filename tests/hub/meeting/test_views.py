@@ -7,10 +7,10 @@ from msgspec import NODEFAULT
 from msgspec.structs import fields
 
 from hub.meeting import views
+from hub.meeting.base import HALL
 from hub.meeting.eyes import Eyes
 from hub.meeting.people import Role
 from hub.meeting.shape import Shape
-from hub.meeting.words import HALL
 from tests.hub.meeting.sentences import CHAIR, Sitting85
 from tests.hub.meeting.voting import PRESENT_80, Voting
 

@@ -7,24 +7,24 @@ from typing import TYPE_CHECKING, Self
 import pytest
 from msgspec.structs import replace
 
-from hub.meeting.ballots import CastBallot
-from hub.meeting.hands import EnterHands
+from hub.meeting.base import HUB_ACTOR, Command, Refused
 from hub.meeting.kinds import AttendanceKind, Choice, Form
 from hub.meeting.people import Person, Role
-from hub.meeting.secret_ballots import DropSecretBallot, RecordCount
-from hub.meeting.session import OpenSitting
-from hub.meeting.settings import Settings
-from hub.meeting.state import Attendance
-from hub.meeting.vote_closing import CloseVote
-from hub.meeting.vote_opening import OpenVote, PrepareVote
-from hub.meeting.vote_results import AnnulVote, DeclareResult
-from hub.meeting.words import HUB_ACTOR, Command, Refused
+from hub.meeting.rules.settings import Settings
+from hub.meeting.sitting.session import OpenSitting
+from hub.meeting.state.meeting import Attendance
+from hub.meeting.votes.ballots import CastBallot
+from hub.meeting.votes.hands import EnterHands
+from hub.meeting.votes.secret_ballots import DropSecretBallot, RecordCount
+from hub.meeting.votes.vote_closing import CloseVote
+from hub.meeting.votes.vote_opening import OpenVote, PrepareVote
+from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
 from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES, Sitting85, people, plan
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
-    from hub.meeting.vote_state import Rule, Vote
+    from hub.meeting.state.vote_state import Rule, Vote
 
 FOR, AGAINST, ABSTAIN = Choice.FOR, Choice.AGAINST, Choice.ABSTAIN
 PRESENT_80 = DELEGATES[:80]

@@ -14,7 +14,7 @@ from hub.auth import accounts
 from hub.auth.audit import By
 from hub.auth.doors import Door
 from hub.demo.screen import SocketScreen
-from hub.meeting.words import HUB_ACTOR
+from hub.meeting.base import HUB_ACTOR
 from tests.hub.forked import ForkedHub
 from tests.hub.served import a_hub
 from tests.pace import PATIENCE
@@ -23,7 +23,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterator
     from pathlib import Path
 
-    from hub.meeting.words import Command
+    from hub.meeting.base import Command
     from tests.hub.served import Hub
 
 HIDDEN = re.compile(r'type="hidden" name="(\w+)" value="([^"]*)"')

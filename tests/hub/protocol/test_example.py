@@ -11,13 +11,13 @@ from typing import TYPE_CHECKING
 import pytest
 
 from hub import protocol
-from hub.meeting.attendance import RecordAttendance
 from hub.meeting.kinds import AttendanceKind
-from hub.meeting.session import OpenSitting
-from hub.meeting.sittings import CloseSitting
-from hub.meeting.vote_closing import CloseVote
-from hub.meeting.vote_opening import OpenVote, PrepareVote
-from hub.meeting.vote_results import DeclareResult
+from hub.meeting.sitting.attendance import RecordAttendance
+from hub.meeting.sitting.session import OpenSitting
+from hub.meeting.sitting.sittings import CloseSitting
+from hub.meeting.votes.vote_closing import CloseVote
+from hub.meeting.votes.vote_opening import OpenVote, PrepareVote
+from hub.meeting.votes.vote_results import DeclareResult
 from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES
 from tests.hub.protocol.programme import a_hall, at_desk, pin_of
 from tests.pace import PATIENCE

@@ -17,8 +17,8 @@ from hub import protocol
 from hub.auth import links, pairing, sessions
 from hub.auth.links import Purpose
 from hub.conversation import FRAMES_A_SECOND
-from hub.meeting.membership import ChangePerson
 from hub.meeting.people import Role
+from hub.meeting.sitting.membership import ChangePerson
 from hub.protocol import terms
 from hub.settings import Settings
 from tests.hub.meeting.sentences import CLERK, people

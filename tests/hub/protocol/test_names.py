@@ -7,11 +7,11 @@ from typing import TYPE_CHECKING, Any
 import pytest
 
 from hub.demo.screen import Refusal
-from hub.meeting.closed import DecidePrivacy
-from hub.meeting.notices import CallSecretary
-from hub.meeting.session import OpenSitting
-from hub.meeting.sittings import CloseSitting
-from hub.meeting.vote_opening import PrepareVote
+from hub.meeting.sitting.closed import DecidePrivacy
+from hub.meeting.sitting.notices import CallSecretary
+from hub.meeting.sitting.session import OpenSitting
+from hub.meeting.sitting.sittings import CloseSitting
+from hub.meeting.votes.vote_opening import PrepareVote
 from tests.hub.golden.journals import lines_of, steps
 from tests.hub.golden.test_golden import JOURNALS
 from tests.hub.meeting.sentences import CHAIR
@@ -22,7 +22,7 @@ if TYPE_CHECKING:
 
     from msgspec import Struct
 
-    from hub.meeting.state import Meeting
+    from hub.meeting.state.meeting import Meeting
     from tests.hub.served import Hub
 
 COMMON = {"session", "own"}

@@ -16,7 +16,7 @@ from msgspec import NODEFAULT, structs
 
 from hub import conversation, keeper, protocol
 from hub import socket as screens_socket
-from hub.meeting import acts, views
+from hub.meeting import registry, views
 from hub.meeting.shape import Shape
 from hub.protocol import __main__ as command
 from hub.protocol import as_guide, as_typescript, terms
@@ -101,7 +101,7 @@ def test_every_part_a_view_shows_has_its_shape_in_the_protocol() -> None:
 
 def test_every_command_part_and_reason_is_in_all_three_files() -> None:
     texts = {path: make() for path, make in protocol.FILES.items()}
-    for name in (one.__name__ for one in (*acts.COMMANDS, *terms.PARTS.values())):
+    for name in (one.__name__ for one in (*registry.COMMANDS, *terms.PARTS.values())):
         assert all(re.search(rf"\b{name}\b", text) for text in texts.values()), name
     for reason in terms.reasons():
         assert all(reason in text for text in texts.values()), reason

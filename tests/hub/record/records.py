@@ -10,27 +10,27 @@ from msgspec.structs import replace
 
 from db import journal
 from hub.batch import BEGINNING, Batch, Waiting
-from hub.meeting.agenda import FinishItem, StartItem
-from hub.meeting.attendance import RecordAttendance
-from hub.meeting.ballots import CastBallot
-from hub.meeting.corrections import ConfirmCorrection, EnterCorrection
-from hub.meeting.hands import ConfirmCount, EnterHands, EnterPaper
+from hub.meeting.agenda.agenda import FinishItem, StartItem
+from hub.meeting.base import HUB_ACTOR, SECOND, Asked, Refused
 from hub.meeting.kinds import AttendanceKind, Choice, Form
-from hub.meeting.secret_ballots import DropSecretBallot, RecordCount, paper_of
-from hub.meeting.session import OpenSitting, PlanSession
-from hub.meeting.settings import Settings
-from hub.meeting.vote_closing import CloseVote
-from hub.meeting.vote_opening import OpenVote, PrepareVote, RepeatVote
-from hub.meeting.vote_results import AnnulVote, DeclareResult
-from hub.meeting.words import HUB_ACTOR, SECOND, Asked, Refused
+from hub.meeting.rules.settings import Settings
+from hub.meeting.sitting.attendance import RecordAttendance
+from hub.meeting.sitting.session import OpenSitting, PlanSession
+from hub.meeting.votes.ballots import CastBallot
+from hub.meeting.votes.corrections import ConfirmCorrection, EnterCorrection
+from hub.meeting.votes.hands import ConfirmCount, EnterHands, EnterPaper
+from hub.meeting.votes.secret_ballots import DropSecretBallot, RecordCount, paper_of
+from hub.meeting.votes.vote_closing import CloseVote
+from hub.meeting.votes.vote_opening import OpenVote, PrepareVote, RepeatVote
+from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
 from hub.record.boxes import Box
 from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES, SECRETARY, START, plan
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Sequence
 
-    from hub.meeting.state import Meeting
-    from hub.meeting.words import Command
+    from hub.meeting.base import Command
+    from hub.meeting.state.meeting import Meeting
 
 PRESENT = DELEGATES[:70]
 FOR, AGAINST, ABSTAIN = Choice.FOR, Choice.AGAINST, Choice.ABSTAIN

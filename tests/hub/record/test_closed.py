@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from hub.meeting.agenda import StartItem
-from hub.meeting.closed import DecidePrivacy
-from hub.meeting.floor import GiveFloorTo
-from hub.meeting.sittings import CloseSitting
+from hub.meeting.agenda.agenda import StartItem
+from hub.meeting.sitting.closed import DecidePrivacy
+from hub.meeting.sitting.sittings import CloseSitting
+from hub.meeting.speaking.floor import GiveFloorTo
 from tests.hub.meeting.sentences import CHAIR
 from tests.hub.record.exported import exported, file_of
 from tests.hub.record.records import Recorded

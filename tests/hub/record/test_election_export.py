@@ -4,14 +4,19 @@ from __future__ import annotations
 
 import msgspec
 
-from hub.meeting.closed import DecidePrivacy
-from hub.meeting.election_ballots import PrepareElection
-from hub.meeting.election_state import Post
-from hub.meeting.elections import CloseCandidates, Nominate, PlanElection, WithdrawCandidate
-from hub.meeting.sheet_counts import ConfirmSheets, EnterSheets
-from hub.meeting.sheets import LineTally, SheetMark
-from hub.meeting.vote_opening import OpenVote
-from hub.meeting.vote_results import AnnulVote, DeclareResult
+from hub.meeting.personnel.election_ballots import PrepareElection
+from hub.meeting.personnel.elections import (
+    CloseCandidates,
+    Nominate,
+    PlanElection,
+    WithdrawCandidate,
+)
+from hub.meeting.personnel.sheet_counts import ConfirmSheets, EnterSheets
+from hub.meeting.personnel.sheets import LineTally, SheetMark
+from hub.meeting.sitting.closed import DecidePrivacy
+from hub.meeting.state.election_state import Post
+from hub.meeting.votes.vote_opening import OpenVote
+from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
 from hub.record.chronicle import Chronicle
 from hub.record.export import as_bytes, export
 from hub.record.proof import prove

@@ -9,23 +9,23 @@ from typing import TYPE_CHECKING
 import pytest
 from msgspec.structs import asdict
 
-from hub.meeting.agenda import FinishItem, ReopenItem, StartItem
-from hub.meeting.attendance import LeaveEarly
-from hub.meeting.floor import EndSpeech, GiveFloor, GiveFloorTo
+from hub.meeting.agenda.agenda import FinishItem, ReopenItem, StartItem
+from hub.meeting.agenda.programme import ChangeItem, DropItem, InsertItem, MoveItem
+from hub.meeting.base import SECOND
 from hub.meeting.kinds import AttendanceKind, Choice, Form, ItemStage, RequestKind, VoteStage
-from hub.meeting.notices import AnswerCall, CallSecretary, RetireNotice, SendMessage
-from hub.meeting.programme import ChangeItem, DropItem, InsertItem, MoveItem
-from hub.meeting.queue import RejectRequest
-from hub.meeting.registration import OpenRegistration
-from hub.meeting.rooms import HandOverPresiding
-from hub.meeting.setting_table import ChangeSettings
-from hub.meeting.sittings import CloseSitting, ResumeSitting, SuspendSitting
-from hub.meeting.speakers import AskToSpeak, WithdrawRequest
-from hub.meeting.undo import Undo
-from hub.meeting.vote_closing import CloseVote
-from hub.meeting.vote_opening import OpenVote
-from hub.meeting.words import SECOND
-from hub.meeting.writing import SendInWriting
+from hub.meeting.rules.setting_table import ChangeSettings
+from hub.meeting.sitting.attendance import LeaveEarly
+from hub.meeting.sitting.notices import AnswerCall, CallSecretary, RetireNotice, SendMessage
+from hub.meeting.sitting.rooms import HandOverPresiding
+from hub.meeting.sitting.sittings import CloseSitting, ResumeSitting, SuspendSitting
+from hub.meeting.speaking.floor import EndSpeech, GiveFloor, GiveFloorTo
+from hub.meeting.speaking.queue import RejectRequest
+from hub.meeting.speaking.registration import OpenRegistration
+from hub.meeting.speaking.speakers import AskToSpeak, WithdrawRequest
+from hub.meeting.speaking.undo import Undo
+from hub.meeting.speaking.writing import SendInWriting
+from hub.meeting.votes.vote_closing import CloseVote
+from hub.meeting.votes.vote_opening import OpenVote
 from hub.record import written
 from hub.record.moments import moment
 from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES, SECRETARY

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import pytest
 
-from hub.meeting.hands import ConfirmCount, EnterHands
-from hub.meeting.home import AttendFromHome
 from hub.meeting.kinds import Choice, Form
-from hub.meeting.vote_results import DeclareResult
-from hub.meeting.vote_state import Counted
+from hub.meeting.sitting.home import AttendFromHome
+from hub.meeting.state.vote_state import Counted
+from hub.meeting.votes.hands import ConfirmCount, EnterHands
+from hub.meeting.votes.vote_results import DeclareResult
 from hub.record.proof import prove
-from office.paper.minutes import counted_of
+from office.session.paper.minutes import counted_of
 from tests.hub.meeting.sentences import CHAIR, CLERK, SECRETARY
 from tests.hub.record.records import Recorded, saying, written
 from tests.hub.record.test_recount import misfit, place

@@ -2,10 +2,10 @@
 
 from itertools import pairwise
 
-from hub.meeting.words import SECOND, Stamp
+from hub.meeting.base import SECOND, Stamp
 from hub.record.chronicle import Chronicle
 from hub.record.replay import Step
-from office.recordings.rules import Heard
+from office.session.recordings.rules import Heard
 from tests.hub.golden.journals import FOLDER, lines_of, steps
 
 

@@ -9,10 +9,10 @@ from datetime import date, timedelta
 import msgspec
 from openpyxl import load_workbook
 
-from hub.meeting.closed import DecidePrivacy
-from hub.meeting.promises import CapturePromise
-from hub.meeting.questions import AskInWriting
-from hub.meeting.written_answers import DeferAnswer
+from hub.meeting.questioning.promises import CapturePromise
+from hub.meeting.questioning.questions import AskInWriting
+from hub.meeting.questioning.written_answers import DeferAnswer
+from hub.meeting.sitting.closed import DecidePrivacy
 from hub.record.chronicle import Chronicle
 from hub.record.export import export
 from hub.record.proof import Proven, prove

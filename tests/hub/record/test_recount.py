@@ -6,9 +6,9 @@ from typing import TYPE_CHECKING
 
 import pytest
 
-from hub.meeting.hands import EnterHands
 from hub.meeting.kinds import Choice, Form, VoteStage
-from hub.meeting.vote_results import AnnulVote, DeclareResult
+from hub.meeting.votes.hands import EnterHands
+from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
 from hub.record.boxes import Box
 from hub.record.proof import prove
 from hub.record.replay import Misfit

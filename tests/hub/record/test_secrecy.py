@@ -7,20 +7,20 @@ from typing import TYPE_CHECKING, Any
 
 import pytest
 
-from hub.meeting.agenda import FinishItem, StartItem
-from hub.meeting.attendance import RecordAttendance
-from hub.meeting.ballots import CastBallot
-from hub.meeting.closed import DecidePrivacy
-from hub.meeting.corrections import ConfirmCorrection, EnterCorrection
-from hub.meeting.floor import EndSpeech, GiveFloorTo
-from hub.meeting.hands import EnterHands
+from hub.meeting.agenda.agenda import FinishItem, StartItem
+from hub.meeting.agenda.programme import ChangeItem, InsertItem
 from hub.meeting.kinds import AttendanceKind, Choice, Form
-from hub.meeting.notices import CallSecretary, SendMessage
-from hub.meeting.programme import ChangeItem, InsertItem
-from hub.meeting.sittings import CloseSitting
-from hub.meeting.vote_closing import CloseVote
-from hub.meeting.vote_results import AnnulVote, DeclareResult
-from hub.meeting.writing import SendInWriting
+from hub.meeting.sitting.attendance import RecordAttendance
+from hub.meeting.sitting.closed import DecidePrivacy
+from hub.meeting.sitting.notices import CallSecretary, SendMessage
+from hub.meeting.sitting.sittings import CloseSitting
+from hub.meeting.speaking.floor import EndSpeech, GiveFloorTo
+from hub.meeting.speaking.writing import SendInWriting
+from hub.meeting.votes.ballots import CastBallot
+from hub.meeting.votes.corrections import ConfirmCorrection, EnterCorrection
+from hub.meeting.votes.hands import EnterHands
+from hub.meeting.votes.vote_closing import CloseVote
+from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
 from tests.hub.meeting.sentences import CHAIR, CLERK, SECRETARY
 from tests.hub.record.exported import exported, file_of
 from tests.hub.record.records import ABSTAIN, AGAINST, FOR, PRESENT, Recorded

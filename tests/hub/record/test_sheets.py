@@ -10,19 +10,19 @@ import pytest
 from msgspec.structs import replace
 
 from db.box_lines import INVALID, CountedLine, count_lines
+from hub.meeting.base import HUB_ACTOR
 from hub.meeting.kinds import Form
-from hub.meeting.sheet_ballots import DropSheet, RecordSheets
-from hub.meeting.sheet_preparing import PrepareRating
-from hub.meeting.sheets import Excluded, judged
-from hub.meeting.vote_closing import CloseVote
-from hub.meeting.vote_opening import OpenVote
-from hub.meeting.vote_results import AnnulVote, DeclareResult
-from hub.meeting.votes import sheet_of
-from hub.meeting.words import HUB_ACTOR
+from hub.meeting.personnel.sheet_ballots import DropSheet, RecordSheets
+from hub.meeting.personnel.sheet_preparing import PrepareRating
+from hub.meeting.personnel.sheets import Excluded, judged
+from hub.meeting.votes.vote_closing import CloseVote
+from hub.meeting.votes.vote_opening import OpenVote
+from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
+from hub.meeting.votes.votes import sheet_of
 from hub.record.boxes import Box
 from hub.record.proof import prove
 from hub.record.replay import Misfit
-from tests.hub.meeting.personnel import office_holders
+from tests.hub.meeting.personnel.ratings import office_holders
 from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.hub.record.exported import exported, file_of
 from tests.hub.record.records import PRESENT, Recorded, saying, written

@@ -23,7 +23,7 @@ from tests.hub.served import a_hub
 if TYPE_CHECKING:
     from pathlib import Path
 
-    from hub.meeting.session import Plan
+    from hub.meeting.sitting.session import Plan
 
 
 def with_sessions(data: Path, *plans: Plan) -> Path:

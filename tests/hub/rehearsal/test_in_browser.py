@@ -10,8 +10,8 @@ import pytest
 
 from db import journal
 from db.engine import reading_engine
-from hub.meeting.acts import decode_event
-from hub.meeting.ballots import BallotCast
+from hub.meeting.registry import decode_event
+from hub.meeting.votes.ballots import BallotCast
 from hub.rehearsal.notes import Phase, TabletShowed, Told, kept, of
 from tests.browsing import ROOT, pictured_now
 from tests.hub.cli.running import running

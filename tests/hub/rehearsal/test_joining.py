@@ -11,10 +11,10 @@ from hub.auth import links
 from hub.auth.audit import By
 from hub.auth.links import Purpose
 from hub.catalogue import text
+from hub.meeting.base import HUB_ACTOR
 from hub.meeting.kinds import Mark
-from hub.meeting.notices import SendMessage
-from hub.meeting.rehearsal import TellShown
-from hub.meeting.words import HUB_ACTOR
+from hub.meeting.sitting.notices import SendMessage
+from hub.meeting.sitting.rehearsal import TellShown
 from tests.hub.meeting.sentences import CLERK, plan
 from tests.hub.web.guests import Guest, where
 

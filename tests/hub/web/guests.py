@@ -22,6 +22,7 @@ from hub.web.guard import protection
 from hub.web.pages import PAGES
 from hub.web.rendering import dressed
 from hub.web.visit import Here, Site
+from office.accounts import devices, displays, people
 from tests.hub.auth.hall import ADMIN, CLERK, HA, SON, Hall
 from tests.pace import PATIENCE
 
@@ -35,7 +36,9 @@ if TYPE_CHECKING:
     from hub.auth.doors import Door
 
 SECONDS = PATIENCE
-OWN_PAGES = {route.path for route in doors.PAGES}
+ACCOUNTS = [*people.ROUTES, *devices.ROUTES, *displays.ROUTES]
+ROUTES = [*doors.PAGES, *ACCOUNTS]
+OWN_PAGES = {route.path for route in ROUTES}
 # Pages that are not the doors' own: only who reaches them is looked at here.
 PLAIN = tuple(path for path in PAGES if path not in OWN_PAGES and not path.startswith("/static"))
 ROLES = {
@@ -81,7 +84,10 @@ class House(Hall):
             council=lambda: "Hội đồng nhân dân tỉnh Nghệ An",
         )
         rooms = [Route(path, _room) for path in PLAIN]
-        self.app = Starlette(routes=[*rooms, *doors_routes()], middleware=protection(site))
+        self.app = Starlette(
+            routes=[*rooms, *doors_routes(), *ACCOUNTS],
+            middleware=protection(site),
+        )
         self.app.state.site = site
         return self
 

@@ -70,7 +70,7 @@ def furnish(house: House) -> dict[str, str]:
         house.knock(SON, "x", "stranger")
     house.knock(HA, "x", "tablet-of-ha")
     wall = pairing.make_display(house.doors, "Màn hình bên trái chủ tọa", "hall", house.now)
-    digits = pairing.ask(house.doors, at("tv"), house.now).digits
+    digits = pairing.issue_code(house.doors, at("tv"), house.now).digits
     pairing.type_in(house.doors, digits, "Màn hình sảnh", "hall", THE_HUB, house.now)
     pairing.enter(house.doors, at("tv"), house.now)
     set_up = links.issue(house.doors, CLERK, Purpose.SET_UP, THE_HUB, house.now)

@@ -8,10 +8,10 @@ from hub.auth.audit import Act
 from hub.auth.doors import Door
 from hub.auth.rights import ATTENDING, STAFF
 from hub.meeting.people import Role
-from hub.web import doors, pages
+from hub.web import pages
 from hub.web.pages import ANYBODY, FILES, PAGES, rule_for
 from tests.hub.auth.hall import HA
-from tests.hub.web.guests import House, every_path
+from tests.hub.web.guests import ROUTES, House, every_path
 
 SOMEBODY = tuple(role for role in Role if role is not Role.HUB)
 # What each role reaches beyond the pages of everybody; written out by hand, against the table.
@@ -140,7 +140,7 @@ def everybodys(path: str) -> bool:
 
 
 def answers_get(path: str) -> bool:
-    found = [route.methods or set() for route in doors.PAGES if route.path_regex.match(path)]
+    found = [route.methods or set() for route in ROUTES if route.path_regex.match(path)]
     return found == [] or any("GET" in methods for methods in found)
 
 
@@ -178,7 +178,7 @@ def test_what_is_not_in_the_table_does_not_exist(house: House) -> None:
 
 
 def test_every_page_of_the_doors_is_in_the_table() -> None:
-    missing = [route.path for route in doors.PAGES if route.path not in PAGES]
+    missing = [route.path for route in ROUTES if route.path not in PAGES]
     assert missing == []
 
 

@@ -9,7 +9,7 @@ import av
 import msgspec
 import pytest
 
-from hub.meeting.clips import Made, Problem, Progress, Step, Subject, Wanted
+from hub.meeting.media.clips import Made, Problem, Progress, Step, Subject, Wanted
 from media.clips.desk import Busy, Desk
 from media.clips.making import Making
 from tests.media.clips.tones import (
@@ -26,7 +26,7 @@ from tests.media.clips.tones import (
 if TYPE_CHECKING:
     from pathlib import Path
 
-    from hub.meeting.clips import Plan
+    from hub.meeting.media.clips import Plan
 
 A, B, HALL = 440, 1000, 2200
 TARGET = -23.0

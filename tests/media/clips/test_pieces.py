@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from hub.meeting.clips import Span
+from hub.meeting.media.clips import Span
 from media.clips.pieces import Piece, Spell, mixed, pieces_of, without
 
 

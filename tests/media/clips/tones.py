@@ -13,7 +13,7 @@ import av
 from av.audio.frame import AudioFrame
 from av.video.frame import VideoFrame
 
-from hub.meeting.clips import Plan, Span, Subject, Wanted
+from hub.meeting.media.clips import Plan, Span, Subject, Wanted
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping, Sequence

@@ -13,8 +13,8 @@ from media.stream.keyframes import INTERVAL, KeyframeRequests
 
 def test_a_request_too_soon_is_made_up_for() -> None:
     requests = KeyframeRequests()
-    assert requests.ask(1.0)
-    assert not requests.ask(1.1)
+    assert requests.try_request(1.0)
+    assert not requests.try_request(1.1)
     assert not requests.due(1.2)
     assert requests.due(1.0 + INTERVAL)
 
@@ -22,23 +22,23 @@ def test_a_request_too_soon_is_made_up_for() -> None:
 def test_it_is_asked_for_until_it_comes_less_and_less_often() -> None:
     """A request may be lost, and a browser leaves one out that comes too soon after another."""
     requests, asked = KeyframeRequests(), [0.0]
-    assert requests.ask(0.0)
+    assert requests.try_request(0.0)
     asked += [tick / 50 for tick in range(1, 500) if requests.due(tick / 50)]
     between = [later - sooner for sooner, later in itertools.pairwise(asked)]
     assert between == pytest.approx([0.3, 0.6, 1.2, 2.4, 2.4, 2.4], abs=0.03)
     requests.came()
     assert not requests.due(99.0)
-    assert requests.ask(100.0)
+    assert requests.try_request(100.0)
     assert requests.due(100.5)  # as if nothing had been in vain
 
 
 def test_a_picture_that_came_settles_it() -> None:
     requests = KeyframeRequests()
-    assert requests.ask(1.0)
-    assert not requests.ask(1.1)
+    assert requests.try_request(1.0)
+    assert not requests.try_request(1.1)
     requests.came()
     assert not requests.due(2.0)
-    assert requests.ask(2.0)
+    assert requests.try_request(2.0)
 
 
 @given(st.lists(st.tuples(st.floats(0, 1), st.booleans()), min_size=1, max_size=100))
@@ -46,7 +46,7 @@ def test_there_is_never_more_than_one_each_interval(steps: list[tuple[float, boo
     requests, now, sent = KeyframeRequests(), 0.0, []
     for wait, asks in steps:
         now += wait
-        if requests.ask(now) if asks else requests.due(now):
+        if requests.try_request(now) if asks else requests.due(now):
             sent.append(now)
     assert all(later - sooner >= INTERVAL for sooner, later in itertools.pairwise(sent))
     assert sent or not any(asks for _, asks in steps)

@@ -1,0 +1,1 @@
+"""The agenda, its versions and time budget, and what the chair is advised to do next."""

@@ -1,0 +1,123 @@
+"""Which items still owe their vote, and which are decided, wherever that happened."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from hub.meeting.agenda.agenda_tree import headings
+from hub.meeting.agenda.purposes import RELIEF, Purpose, purposes_of, says
+from hub.meeting.kinds import ItemKind, ItemStage, SeriesKind, SubjectKind, VoteStage
+from hub.meeting.memo import kept
+from hub.meeting.personnel.election_results import posts_left
+from hub.meeting.reading import votes_over
+from hub.meeting.state.course_state import Progress
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Subject, Vote
+from hub.meeting.votes.drafts import drafts
+
+if TYPE_CHECKING:
+    from typing import Any
+
+    from hub.meeting.state.election_state import Election
+
+PIECES = ("items", "agenda", "procedure", "elections", "committee", "settings")
+CEREMONIES = ItemKind.OPENING, ItemKind.CLOSING  # held though their vote is over
+THE_PROGRAMME = Subject(kind=SubjectKind.AGENDA)
+THE_BOARD = Subject(kind=SubjectKind.PROCEDURE, part="board")
+
+
+def progress(meeting: Meeting) -> Progress:
+    """Return how far the programme has come; those who were shut out are told, they can't count."""
+    pieces = (getattr(meeting, name) for name in PIECES)
+    return meeting.progress_told or _progress(*pieces, *votes_over(meeting.votes))
+
+
+def left_unvoted(meeting: Meeting) -> set[str]:
+    """Return the items that were left without their vote."""
+    return {key for key in progress(meeting).owed if meeting.items[key].stage is ItemStage.FINISHED}
+
+
+def decided_ahead(meeting: Meeting) -> set[str]:
+    """Return the items that need not begin: they were decided before their turn, as in a list."""
+    items = (meeting.items[key] for key in progress(meeting).decided)
+    return {
+        one.id for one in items if one.stage is ItemStage.PLANNED and one.kind not in CEREMONIES
+    }
+
+
+@kept
+def _progress(*pieces: Any) -> Progress:
+    """Work it out of what `PIECES` names and the votes that are over: a ballot changes nothing."""
+    votes = {one.id: one for one in pieces[len(PIECES) :] if one.stage is VoteStage.DECLARED}
+    meeting = Meeting(votes=votes, **dict(zip(PIECES, pieces, strict=False)))
+    voted = frozenset(item for vote in votes.values() for item in drafts(meeting, vote))
+    so_far = Progress(frozenset(), voted, *_purposes(meeting))
+    owed = frozenset(key for key in so_far.purposes if _owes(meeting, so_far, key))
+    return so_far._replace(owed=owed, decided=frozenset(so_far.purposes) - owed)
+
+
+def _purposes(meeting: Meeting) -> tuple[dict[str, Purpose], dict[str, str]]:
+    """Return what the titles say, and over it what the desk has prepared."""
+    listed = (meeting.items[key] for key in meeting.agenda if key not in headings(meeting.items))
+    items = [item for item in listed if item.stage is not ItemStage.DROPPED]
+    worded, voted_under = purposes_of(items)
+    known: dict[str | None, Purpose] = {
+        series.item if series.kind is SeriesKind.ISSUES else part.item: Purpose.DRAFT
+        for series in meeting.procedure.series.values()
+        for part in series.parts.values()
+        if not series.dropped
+    }
+    known.update(worded.items())
+    for election in meeting.elections.values():
+        if known.get(election.item) is not Purpose.CANDIDATES:
+            known[election.item] = Purpose.ELECTION
+    own = (item.id for item in items if item.id in known and item.id not in voted_under)
+    return {key: known[key] for key in own}, voted_under
+
+
+def _owes(meeting: Meeting, so_far: Progress, item: str) -> bool:
+    purpose, votes = so_far.purposes[item], meeting.votes.values()
+    if elections := elections_for(meeting, so_far, item):
+        listing = purpose is Purpose.CANDIDATES
+        return any(not one.closed_by if listing else goes_on(meeting, one) for one in elections)
+    if purpose is Purpose.ELECTION:
+        return not any(vote.item == item and _elects(vote) for vote in votes)
+    if item in so_far.decided:
+        return False
+    if purpose is Purpose.PROGRAMME:
+        return not meeting.procedure.versions and all(vote.about != THE_PROGRAMME for vote in votes)
+    if purpose is Purpose.BOARD:
+        return _owes_board(meeting, so_far, item)
+    held = {key for key, host in so_far.voted_under.items() if host == item}
+    return not held or not held <= so_far.decided
+
+
+def _elects(vote: Vote) -> bool:
+    """Say whether a vote stood for an election that nobody has put down as one."""
+    return vote.about is None and not says(RELIEF, vote.title)
+
+
+def _owes_board(meeting: Meeting, so_far: Progress, item: str) -> bool:
+    """The first such item is met by any board; a later one asks for a new one."""
+    first = next(key for key, purpose in so_far.purposes.items() if purpose is Purpose.BOARD)
+    own = any((vote.item, vote.about) == (item, THE_BOARD) for vote in meeting.votes.values())
+    return meeting.committee is None or not (item == first or own)
+
+
+def elections_for(meeting: Meeting, now: Progress, item: str) -> list[Election]:
+    """Return the elections of an item; the list and the ballot may stand under two."""
+    ours = ballot_item(now, item)
+    return [one for one in meeting.elections.values() if ballot_item(now, one.item or "") == ours]
+
+
+def ballot_item(now: Progress, item: str) -> str:
+    """Return under which item those are elected whose list stands under this one."""
+    if now.purposes.get(item) is not Purpose.CANDIDATES:
+        return item
+    keys = list(now.purposes)
+    return next(key for key in keys[keys.index(item) :] if now.purposes[key] is Purpose.ELECTION)
+
+
+def goes_on(meeting: Meeting, election: Election) -> bool:
+    """Say whether an election has another ballot before it."""
+    return election.closed_by is None or bool(posts_left(meeting, election))

@@ -1,0 +1,1 @@
+"""Who is admitted, heard, seen and recorded over the network."""

@@ -1,0 +1,1 @@
+"""Elections, confidence ratings and their ballot sheets."""

@@ -1,0 +1,1 @@
+"""Questioning (chất vấn): questions, rounds, answers and promises."""

@@ -1,0 +1,1 @@
+"""Thresholds, settings and time limits, each with the law behind it."""

@@ -1,0 +1,1 @@
+"""Session and sittings: who attends and where, closed times, groups, notices and the clock."""

@@ -1,0 +1,137 @@
+"""What o'clock it was stands in the journal, where that is not simply the journal's own time.
+
+Screens, papers and exports read it from here, so that they say the same for ever.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, ClassVar
+
+from msgspec.structs import replace
+
+from hub.meeting.base import SECOND, Asked, Command, Event, Refused, Stamp
+from hub.meeting.conditions import refuse_closed_session
+from hub.meeting.people import Role
+from hub.meeting.state.hour_state import Amiss, ClockShape, Hours, HourShape, Spell, Unit
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable
+
+    from hub.meeting.state.meeting import Meeting
+
+SLIGHT = 30 * SECOND  # two clocks that differ by less are not worth a word
+DAY = 24 * 3600 * SECOND
+FIRST_DAY = 1_767_225_600 * SECOND  # 2026: whatever says that it is earlier has a flat battery
+UNITS = (
+    (Unit.YEARS, 365 * DAY),
+    (Unit.DAYS, DAY),
+    (Unit.HOURS, DAY // 24),
+    (Unit.MINUTES, DAY // 1440),
+    (Unit.SECONDS, SECOND),
+)
+DESK = frozenset({Role.PRESIDING, Role.SECRETARY, Role.CLERK, Role.TECHNICIAN, Role.ADMINISTRATOR})
+
+
+class CompareClocks(Command, frozen=True):
+    """Record how far the journal's time is ahead of the hour and of the machine's clock (µs).
+
+    `since`: from which moment of the journal on; without it from now on. `sure`: other clocks say
+    the same as the machine's. `witnessed`: screens confirm the hour. `withdraws`: the last word on
+    the clock was a mistake, and the one before it holds until `since`.
+    """
+
+    allowed: ClassVar = frozenset({Role.HUB})
+    ahead: int = 0
+    machine: int = 0
+    since: int | None = None
+    sure: bool = False
+    witnessed: bool = False
+    withdraws: bool = False
+
+    def decide(self, meeting: Meeting, asked: Asked) -> list[Event]:
+        refuse_closed_session(meeting)
+        known = meeting.hours.last
+        apart = max(abs(known.ahead - self.ahead), abs(known.machine - self.machine))
+        home = self.ahead == self.machine == 0
+        same = (known.together, known.sure, known.witnessed) == (home, self.sure, self.witnessed)
+        if apart <= SLIGHT // 2 and same:
+            raise Refused("nothing_changed")  # another hub was first
+        told = {name: getattr(self, name) for name in ClocksCompared.__struct_fields__}
+        return [ClocksCompared(**told)]
+
+
+class ConfirmHour(Command, frozen=True):
+    """Say that the machine's clock is right: whoever stands before it has a watch."""
+
+    allowed: ClassVar = DESK
+
+    def decide(self, meeting: Meeting, asked: Asked) -> list[Event]:
+        known = meeting.hours.last
+        if known.together or known.sure:
+            raise Refused("nothing_changed")
+        right = known.machine
+        if asked.now - right < FIRST_DAY:
+            raise Refused("clock_never_set")
+        since = None if known.witnessed else known.since
+        return [ClocksCompared(ahead=right, machine=right, since=since, sure=True)]
+
+
+class ClocksCompared(Event, frozen=True):
+    """From this moment of the journal on, its time is so far ahead of the hour and the machine."""
+
+    ahead: int = 0
+    machine: int = 0
+    since: int | None = None
+    sure: bool = False
+    witnessed: bool = False
+    withdraws: bool = False
+
+    def apply(self, meeting: Meeting, stamp: Stamp) -> Meeting:
+        since = stamp.at if self.since is None else self.since
+        kept = meeting.hours.spells[:-1] if self.withdraws else meeting.hours.spells
+        earlier = (spell for spell in kept if spell.since < since)
+        spell = Spell(
+            since=since,
+            ahead=self.ahead,
+            machine=self.machine,
+            sure=self.sure,
+            witnessed=self.witnessed,
+        )
+        return replace(meeting, hours=Hours((*earlier, spell)))
+
+    def touches(self, meeting: Meeting) -> Iterable[str]:
+        return ()
+
+
+# What the desk is told.
+
+
+def clock_shape(meeting: Meeting) -> ClockShape | None:
+    """Return what is wrong with the machine's clock, as far as the journal knows."""
+    known = meeting.hours.last
+    slow = known.machine - known.ahead
+    if abs(slow) > SLIGHT:
+        return _apart(Amiss.SLOW if slow > 0 else Amiss.FAST, abs(slow))
+    behind = meeting.hours.behind
+    return _apart(Amiss.BEHIND, behind) if behind > SLIGHT and not known.sure else None
+
+
+def hour_shapes(meeting: Meeting) -> tuple[HourShape, ...] | None:
+    """Return where the hour was another than the journal's time; nothing where it never was."""
+    return tuple(map(_hour_shape, meeting.hours.spells)) or None
+
+
+def _hour_shape(spell: Spell) -> HourShape:
+    machine = None if spell.machine == spell.ahead else spell.machine
+    return HourShape(
+        since=spell.since, ahead=spell.ahead, machine=machine, witnessed=spell.witnessed or None
+    )
+
+
+def _apart(amiss: Amiss, by: int) -> ClockShape:
+    unit, length = next(one for one in UNITS if by >= 2 * one[1] or one == UNITS[-1])
+    return ClockShape(amiss=amiss, count=round(by / length), unit=unit)
+
+
+COMMANDS = (CompareClocks, ConfirmHour)
+EVENTS = (ClocksCompared,)

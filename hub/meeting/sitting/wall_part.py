@@ -1,0 +1,57 @@
+"""What the wall knows once there has been a closed time: the desk's preview must not know more."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from hub.meeting.agenda.agenda import agenda_part
+from hub.meeting.agenda.version_shapes import VersionsPart
+from hub.meeting.agenda.version_views import versions_part
+from hub.meeting.personnel.election_shapes import ElectionsPart, elections_part
+from hub.meeting.questioning.question_shapes import QuestioningPart
+from hub.meeting.questioning.question_views import questioning_part
+from hub.meeting.shape import Shape
+from hub.meeting.shapes import AgendaPart
+from hub.meeting.sitting.group_shapes import GroupsPart
+from hub.meeting.sitting.group_views import groups_part
+from hub.meeting.speaking.floor_shapes import floor_part
+from hub.meeting.speaking.speech_shapes import FloorPart
+from hub.meeting.votes.procedure_shapes import ProceedingsPart
+from hub.meeting.votes.procedure_views import proceedings_part
+
+if TYPE_CHECKING:
+    from hub.meeting.state.meeting import Meeting
+
+
+class WallPart(Shape, frozen=True):
+    """Part `wall`: other parts as hall displays have them; empty until there is a closed time.
+
+    `hidden`: they are shut out just now. `vote` is the id of the vote that they know of.
+    """
+
+    hidden: bool
+    vote: str | None = None
+    agenda: AgendaPart | None = None
+    floor: FloorPart | None = None
+    questioning: QuestioningPart | None = None
+    proceedings: ProceedingsPart | None = None
+    groups: GroupsPart | None = None
+    versions: VersionsPart | None = None
+    elections: ElectionsPart | None = None
+
+
+def wall_part(known: Meeting, place: str, *, hidden: bool) -> WallPart:
+    """Return what the wall of a room is drawn from, given the meeting as walls know it."""
+    if hidden:
+        return WallPart(hidden=True)
+    return WallPart(
+        hidden=False,
+        vote=known.rooms[place].vote,
+        agenda=agenda_part(known, place),
+        floor=floor_part(known, place),
+        questioning=questioning_part(known, place),
+        proceedings=proceedings_part(known),
+        groups=groups_part(known),
+        versions=versions_part(known),
+        elections=elections_part(known),
+    )

@@ -1,0 +1,1 @@
+"""Requests to speak, the queue, the floor, its clocks and microphones."""

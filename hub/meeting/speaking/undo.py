@@ -1,0 +1,258 @@
+"""The desk takes back what it has just done: a call, a move, a passing over, more time, a scene.
+
+Taking back is an event of its own; the journal keeps both. Whoever spoke before has the floor again
+with the time the clock showed when it was taken, whoever was called waits in their old place, and
+nothing that arrived in between is lost.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, ClassVar
+
+from msgspec.structs import replace
+
+from hub.meeting.agenda.step_back import (
+    ON_ITEMS,
+    STEPS,
+    speech_ended_by,
+    step_back,
+    with_item_before,
+    with_vote_before,
+)
+from hub.meeting.base import HALL, SECOND, Asked, Command, Event, Refused, Stamp
+from hub.meeting.conditions import open_sitting
+from hub.meeting.kinds import RequestKind, RequestStage
+from hub.meeting.people import Role
+from hub.meeting.sitting.sittings import SittingResumed
+from hub.meeting.speaking.clocks import lengthened, running, standing_still
+from hub.meeting.speaking.floor import counted
+from hub.meeting.speaking.microphones import followed
+from hub.meeting.speaking.queue import moved
+from hub.meeting.speaking.speakers import (
+    QUEUE_DESK,
+    floor_people,
+    out_of_queue,
+    placed,
+    refuse_second,
+    with_request,
+)
+from hub.meeting.votes.vote_results import VoteAnnulled
+
+if TYPE_CHECKING:
+    from collections.abc import Callable
+
+    from hub.meeting.state.course_state import StepBack
+    from hub.meeting.state.meeting import Meeting, Request, Room, Speech, Undoable
+
+TAKEN_BACK = "Hoàn tác"  # a reason, in the language of the record
+FLOOR_TAKEN = frozenset({"FloorGiven", "SpeechEnded", "SpeechPostponed"})
+STAGE_SINCE = {"RequestMoved": RequestStage.WAITING, "RequestSkipped": RequestStage.SKIPPED}
+GIVEN_UP = frozenset({RequestStage.WITHDRAWN, RequestStage.REJECTED, RequestStage.WRITTEN})
+FLOOR_ACTS = FLOOR_TAKEN | STAGE_SINCE.keys() | {"SpeechExtended"}
+
+
+class Undo(Command, frozen=True):
+    """Take back the desk's last act, named by its number, while it can be; chair and secretary may.
+
+    What a vote has been opened on since stands. The next item, a prepared vote and a break are
+    taken back by whoever presides or did it.
+    """
+
+    allowed: ClassVar = QUEUE_DESK
+    number: int
+
+    def decide(self, meeting: Meeting, asked: Asked) -> list[Event]:
+        step = step_back(meeting, self.room)
+        if step and step.number == self.number:
+            return stepping_back(meeting, asked, self.room, step)
+        room = meeting.rooms[self.room]
+        kept = room.undoable
+        if kept is None or kept.number != self.number:
+            raise Refused("nothing_to_undo")
+        if asked.now > kept.until:
+            raise Refused("undo_too_late")
+        refuse_vote_since(meeting, self.room, kept.until - meeting.settings.undo * SECOND)
+        if kept.act in FLOOR_ACTS:
+            open_sitting(meeting)
+            refuse_overtaken(meeting, room, kept)
+        speaking = tuple(speech.person for speech in (room.speech, room.interrupted) if speech)
+        return [Undone(room=self.room, number=self.number, act=kept.act, people=speaking)]
+
+
+def stepping_back(meeting: Meeting, asked: Asked, room: str, step: StepBack) -> list[Event]:
+    """Return the events that take a step back; the record tells them as it always has."""
+    if asked.actor != step.actor and Role.PRESIDING not in asked.roles(meeting, room):
+        raise Refused("not_allowed")
+    if asked.now > step.until:
+        raise Refused("undo_too_late")
+    undone = Undone(room=room, number=step.number, act=step.act)
+    if step.act == "VotePrepared":
+        return [VoteAnnulled(vote=str(step.number), reason=TAKEN_BACK), undone]
+    if step.act == "SittingSuspended":
+        return [SittingResumed(sitting=meeting.sitting or ""), undone]
+    return [undone]
+
+
+def with_step_before(meeting: Meeting, room: str, step: StepBack, at: int) -> Meeting:
+    """Return the meeting as before a step, whoever spoke with the floor and the clock they had."""
+    if step.act == "VotePrepared":
+        return with_vote_before(meeting, room, step)
+    if step.act in ON_ITEMS:
+        meeting, floor = with_item_before(meeting, room, step.before), speech_ended_by(step, room)
+        return with_floor_before(meeting, room, floor, at) if floor else meeting
+    was = step.before.rooms[room]
+    speech = was.speech and taken_up(was.speech, step.after.at, at)
+    return meeting.with_room(room, speech=speech, interrupted=was.interrupted)
+
+
+def refuse_vote_since(meeting: Meeting, room: str, since: int) -> None:
+    """Raise Refused if a vote was opened in the room since then."""
+    for vote in meeting.votes.values():
+        if vote.room == room and vote.opened_at is not None and vote.opened_at >= since:
+            raise Refused("vote_opened_since")
+
+
+def refuse_overtaken(meeting: Meeting, room: Room, kept: Undoable) -> None:
+    """Raise Refused if the request moved, passed over or postponed has gone another way."""
+    speech = kept.before.speech if kept.act in FLOOR_TAKEN else None
+    queued = speech and speech.kind is not RequestKind.ANSWER
+    if speech and queued and meeting.requests[speech.request].stage in GIVEN_UP:
+        raise Refused("undo_overtaken")
+    if kept.request is None:
+        return
+    request = meeting.requests[kept.request]
+    if request.stage is not STAGE_SINCE[kept.act]:
+        raise Refused("undo_overtaken")
+    if request.stage is RequestStage.SKIPPED:
+        refuse_second(meeting, room, request.person, request.kind)
+
+
+class Undone(Event, frozen=True, kw_only=True):
+    """The desk's last act was taken back; `people` had the floor until then."""
+
+    room: str = HALL
+    number: int
+    act: str
+    people: tuple[str, ...] = ()
+
+    def apply(self, meeting: Meeting, stamp: Stamp) -> Meeting:
+        # After any undo nothing older comes up in its place: a second press does nothing.
+        steps = dict(meeting.steps_back)
+        step, meeting = steps.pop(self.room, None), replace(meeting, steps_back=steps)
+        if step and step.number == self.number:
+            meeting = with_step_before(meeting, self.room, step, stamp.at)
+            return meeting.with_room(self.room, undoable=None)
+        kept = meeting.rooms[self.room].undoable
+        if kept is None:  # only what can be taken back is
+            return meeting
+        taken_back = ACTS.get(self.act, with_order_and_scene)
+        meeting = taken_back(meeting, self.room, kept, stamp.at)
+        return meeting.with_room(self.room, undoable=None)
+
+    def touches(self, meeting: Meeting) -> tuple[str, ...]:
+        if self.act in STEPS:
+            return tuple(meeting.people)
+        if self.act not in FLOOR_ACTS:
+            return ()
+        return tuple(dict.fromkeys((*self.people, *floor_people(meeting, self.room))))
+
+
+def with_order_and_scene(meeting: Meeting, room: str, kept: Undoable, at: int) -> Meeting:
+    """Return the meeting with the agenda's order, or the room's scene, as before."""
+    if kept.agenda is None:
+        return meeting.with_room(room, scene=kept.before.scene)
+    return replace(meeting, agenda=kept.agenda, items={**meeting.items, **kept.items})
+
+
+def with_floor_before(meeting: Meeting, room_id: str, kept: Undoable, at: int) -> Meeting:
+    """Return the meeting with the floor and the clock back to whom they were taken from."""
+    now, before = meeting.rooms[room_id], kept.before
+    here = {speech.id: speech for speech in (now.speech, now.interrupted) if speech}
+    earlier = {speech.id: speech for speech in (before.speech, before.interrupted) if speech}
+    for speech in earlier.values():
+        if speech.id not in here:
+            meeting = speaking_again(meeting, speech, kept)
+    for speech in here.values():
+        if speech.id not in earlier:
+            meeting = uncalled(meeting, speech, before)
+    room = replace(
+        meeting.rooms[room_id],
+        speech=before.speech and taken_up(before.speech, kept.at, at),
+        interrupted=before.interrupted,
+    )
+    return replace(meeting, rooms={**meeting.rooms, room_id: followed(room)})
+
+
+def taken_up(speech: Speech, stopped: int, at: int) -> Speech:
+    """Return the speech with its clock as it was when it was stopped, from now on."""
+    return speech if speech.held else running(standing_still(speech, stopped), at)
+
+
+def speaking_again(meeting: Meeting, speech: Speech, kept: Undoable) -> Meeting:
+    """Return the meeting with a speech not over after all; what was counted of it is taken off."""
+    request = meeting.requests[speech.request]
+    meeting = out_of_queue(meeting, replace(request, stage=RequestStage.SPEAKING))
+    if kept.act not in FLOOR_TAKEN:
+        return meeting
+    return counted(meeting, speech, kept.at, sign=-1, turn=request.stage is RequestStage.SPOKEN)
+
+
+def uncalled(meeting: Meeting, speech: Speech, before: Room) -> Meeting:
+    """Return the meeting with somebody not called after all, waiting where they waited."""
+    if speech.request == speech.id:  # called without having asked
+        left = {key: one for key, one in meeting.requests.items() if key != speech.request}
+        return replace(meeting, requests=left)
+    request = meeting.requests[speech.request]
+    if request.id not in before.queue:
+        return with_request(meeting, replace(request, stage=RequestStage.SKIPPED))
+    return in_place_again(meeting, request, before)
+
+
+def in_place_again(meeting: Meeting, request: Request, before: Room) -> Meeting:
+    """Return the meeting with a request waiting where it did, whoever came or went since."""
+    waiting = replace(request, stage=RequestStage.WAITING)
+    meeting = with_request(meeting, waiting)
+    room = meeting.rooms[request.room]
+    queue = tuple(other for other in room.queue if other != request.id)
+    by_hand = tuple(other for other in room.moved if other != request.id)
+    by_hand += (request.id,) if request.id in before.moved else ()
+    place = before.queue.index(request.id)
+    behind = [other for other in before.queue[place + 1 :] if other in queue]
+    ahead = [queue.index(other) for other in before.queue[:place] if other in queue]
+    room = replace(room, queue=queue, moved=by_hand)
+    if behind:
+        queue = moved(room, request.id, behind[0])
+    elif ahead:
+        queue = (*queue[: max(ahead) + 1], request.id, *queue[max(ahead) + 1 :])
+    else:
+        queue = placed(meeting, room, waiting)
+    return meeting.with_room(request.room, queue=queue, moved=by_hand)
+
+
+def with_request_in_place(meeting: Meeting, room: str, kept: Undoable, at: int) -> Meeting:
+    """Return the meeting with the moved or passed-over request, or its speech, as it was."""
+    request = meeting.requests[kept.request or ""]
+    if request.id in kept.before.queue:
+        return in_place_again(meeting, request, kept.before)
+    return with_floor_before(meeting, room, kept, at)
+
+
+def with_time_before(meeting: Meeting, room: str, kept: Undoable, at: int) -> Meeting:
+    """Return the meeting with the speaker's time no longer extended."""
+    speech, before = meeting.rooms[room].speech, kept.before.speech
+    given = speech.allowed - before.allowed if speech and before else 0
+    return meeting.with_room(room, speech=speech and lengthened(speech, -given))
+
+
+ACTS: dict[str, Callable[[Meeting, str, Undoable, int], Meeting]] = {
+    "FloorGiven": with_floor_before,
+    "SpeechEnded": with_floor_before,
+    "SpeechPostponed": with_floor_before,
+    "RequestMoved": with_request_in_place,
+    "RequestSkipped": with_request_in_place,
+    "SpeechExtended": with_time_before,
+}
+
+
+COMMANDS = (Undo,)
+EVENTS = (Undone,)

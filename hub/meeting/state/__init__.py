@@ -1,0 +1,1 @@
+"""What a meeting is: its state, piece by piece."""

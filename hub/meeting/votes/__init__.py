@@ -1,0 +1,1 @@
+"""Votes from preparing to declaring: ballots, counts, amendments and series."""

@@ -1,0 +1,43 @@
+"""Which drafts a vote decides as a whole: its item's, or those of its list."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from hub.meeting.agenda.purposes import RELIEF, is_on_a_text, says
+from hub.meeting.kinds import SeriesKind, SubjectKind, VoteStage
+from hub.meeting.state.vote_state import Subject
+
+if TYPE_CHECKING:
+    from hub.meeting.state.meeting import Meeting
+    from hub.meeting.state.procedure_state import Draft, Series
+    from hub.meeting.state.vote_state import Vote
+
+OF_A_SERIES = frozenset({SubjectKind.ISSUE, SubjectKind.WHOLE, SubjectKind.CONSENT})
+
+
+def deciding(series: Series, part: Draft) -> Subject:
+    """Return what decides a part: its own vote, or the one on the whole consent list."""
+    if series.kind is SeriesKind.CONSENT and part.out_by is None:
+        return Subject(kind=SubjectKind.CONSENT, of=series.id)
+    return Subject(kind=SubjectKind.ISSUE, of=series.id, part=part.id)
+
+
+def draft_decided(meeting: Meeting, item: str | None) -> bool:
+    """Say whether the result on an item's draft as a whole is declared."""
+    declared = (vote for vote in meeting.votes.values() if vote.stage is VoteStage.DECLARED)
+    return item is not None and any(item in drafts(meeting, vote) for vote in declared)
+
+
+def drafts(meeting: Meeting, vote: Vote) -> tuple[str, ...]:
+    """Return the items whose drafts a vote decides as a whole."""
+    about, item = vote.about, meeting.items.get(vote.item or "")
+    if item and not about and (vote.sheet or says(RELIEF, vote.title)) and is_on_a_text(item):
+        return ()
+    if about is None or about.kind is SubjectKind.WHOLE:
+        return (vote.item,) if vote.item else ()
+    series = meeting.procedure.series.get(about.of) if about.kind in OF_A_SERIES else None
+    if series is None or series.kind is SeriesKind.ISSUES:
+        return ()
+    decided = (part for part in series.parts.values() if deciding(series, part) == about)
+    return tuple(part.item for part in decided if part.item)

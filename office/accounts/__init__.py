@@ -1,0 +1,1 @@
+"""People's accounts, devices, displays and the audit trail."""

@@ -1,0 +1,52 @@
+"""The hall's displays: paired by the code they show, and signed out."""
+
+from starlette.responses import Response
+from starlette.routing import Route
+
+from hub.auth import pairing, sessions
+from hub.meeting.base import HALL, Refused
+from hub.web.asking import Ask, posted, shown
+
+NAME_LENGTH = 60
+
+
+def displays(ask: Ask) -> Response:
+    """Show the hall's displays and the field for a new one's code."""
+    return _displays(ask)
+
+
+def type_in(ask: Ask) -> Response:
+    """Take the code somebody reads off the wall."""
+    name = " ".join(ask.form.get("name", "").split())[:NAME_LENGTH]
+    digits, room = ask.form.get("digits", ""), ask.form.get("room") or HALL
+    try:
+        if not name:
+            raise Refused("doors.name_needed")
+        pairing.type_in(ask.site.doors, digits, name, room, ask.by, ask.now)
+    except Refused as refusal:
+        return _displays(ask, name, refusal)
+    return ask.go("/office/displays")
+
+
+def sign_out(ask: Ask) -> Response:
+    """Turn a display off: its sessions end."""
+    sessions.revoke_person(ask.site.doors, ask.form.get("display", ""), ask.by, ask.now)
+    return ask.go("/office/displays")
+
+
+def _displays(ask: Ask, name: str = "", refusal: Refused | None = None) -> Response:
+    known = pairing.displays(ask.site.doors)
+    running = {
+        display.id: sessions.of_person(ask.site.doors, display.id, ask.now) for display in known
+    }
+    status = 400 if refusal else 200
+    return ask.show(
+        "displays.html", status, refusal=refusal, displays=known, running=running, typed=name
+    )
+
+
+ROUTES = [
+    Route("/office/displays", shown(displays), methods=["GET"]),
+    Route("/office/displays", posted(type_in), methods=["POST"]),
+    Route("/office/displays/sign-out", posted(sign_out), methods=["POST"]),
+]

@@ -1,0 +1,56 @@
+"""Collects what one reading finds and asks, and holds the clerk's decisions."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+from typing import TYPE_CHECKING
+
+from msgspec.structs import replace
+
+from office.kit.tables.review import Choice, Review
+
+if TYPE_CHECKING:
+    from office.kit.tables.problems import Problem
+    from office.kit.tables.review import Decisions, Question, SeenTable
+    from office.kit.tables.rows import Row
+    from office.kit.tables.schema import Schema
+
+
+@dataclass
+class Findings:
+    schema: Schema
+    decisions: Decisions
+    problems: list[Problem] = field(default_factory=list)
+    questions: dict[str, Question] = field(default_factory=dict)
+    tables: list[SeenTable] = field(default_factory=list)
+    rows: list[Row] = field(default_factory=list)
+    covers: list[str] = field(default_factory=list)  # lines of text that head no table
+
+    def put_question(self, question: Question) -> str:
+        """Return the clerk's answer, or else the likely one. Each id is asked once."""
+        question = self.questions.get(question.id, question)
+        answer = self.decisions.answers.get(question.id)
+        if answer not in [choice.value for choice in question.choices]:
+            answer = None
+        self.questions[question.id] = replace(question, answer=answer)
+        return answer or question.choices[0].value
+
+    def review(self) -> Review:
+        # The parts of a row are made later than the rows below it.
+        places = {row.id: at for at, row in enumerate(self.rows)}
+        rows = sorted(self.rows, key=lambda row: places[row.whole_id])
+        return Review(
+            tables=tuple(self.tables),
+            rows=tuple(row.seen() for row in rows),
+            questions=tuple(self.questions.values()),
+        )
+
+
+def choices(*values: str) -> tuple[Choice, ...]:
+    """Return answers that the catalogue has words for, the likely one first."""
+    return tuple(Choice(value, f"office.answer.{value}") for value in dict.fromkeys(values))
+
+
+def quoted(value: str, label: str) -> Choice:
+    """Return an answer whose label comes from the file or the schema."""
+    return Choice(value, "office.answer.quoted", {"label": label})

@@ -1,0 +1,95 @@
+"""From the bytes of a file to its grids, by its content and never by its name."""
+
+from __future__ import annotations
+
+import re
+import struct
+import zlib
+from pathlib import PureWindowsPath
+from typing import TYPE_CHECKING
+from xml.parsers.expat import ExpatError
+from zipfile import BadZipFile
+
+from office.kit.tables.formats import signatures
+from office.kit.tables.formats.book import Book
+from office.kit.tables.formats.charsets import beginning, decode
+from office.kit.tables.formats.docx import read_docx
+from office.kit.tables.formats.excel_xml import read_excel_xml
+from office.kit.tables.formats.grids import grids_of
+from office.kit.tables.formats.markup import parse
+from office.kit.tables.formats.ods import is_open_document, read_ods, read_ods_tree
+from office.kit.tables.formats.package import Package
+from office.kit.tables.formats.text import read_text
+from office.kit.tables.formats.xlsx import read_xlsx
+from office.kit.tables.limits import FILE_LIMIT, MB
+from office.kit.tables.problems import Unreadable
+
+if TYPE_CHECKING:
+    from office.kit.tables.grid import Grid
+
+# Whatever a broken file makes a reader stumble over.
+_DAMAGED = (
+    BadZipFile,
+    ExpatError,
+    zlib.error,
+    struct.error,
+    ArithmeticError,
+    EOFError,
+    LookupError,
+    OSError,
+    RuntimeError,
+    ValueError,
+)
+# Neither RTF's `{\rtf` nor a pasted "[Dự thảo] …" or "[1] …".
+_JSON = re.compile(r'\{(?!\\)|\[\s*(?:[\[\]{"]|[-\d.]+\s*(?:,|\]\s*$)|$)')
+_XML_WORKBOOK = re.compile(r"(<[?!][^>]*>\s*)*<((\w+:)?Workbook|(?P<ods>office:document))\s")
+
+
+def is_json(data: bytes) -> bool:
+    """Whether a file is meant as JSON and small enough; all others are for `open_file`."""
+    return len(data) <= FILE_LIMIT and bool(_JSON.match(beginning(data)))
+
+
+def open_file(data: bytes, name: str = "") -> tuple[Grid, ...]:
+    """Return a file's sheets or raise Unreadable; a format without sheets is called by `name`."""
+    if len(data) > FILE_LIMIT:
+        raise Unreadable("office.import.file_too_big", limit=FILE_LIMIT // MB)
+    book = Book(PureWindowsPath(name).stem or "Bảng")
+    try:
+        _read(data, book)
+    except _DAMAGED as broken:
+        raise Unreadable("office.import.file_damaged") from broken
+    grids = grids_of(book)
+    if any(grid.rows for grid in grids):
+        return grids
+    if book.has_pictures:
+        raise Unreadable("office.import.file_only_picture")
+    raise Unreadable("office.import.file_empty")
+
+
+def _read(data: bytes, book: Book) -> None:
+    if data.startswith(signatures.ZIP):
+        _read_package(Package(data), book)
+    elif data.startswith(signatures.COMPOUND):
+        from office.kit.tables.formats.xls import read_xls  # only this format needs libraries
+
+        read_xls(data, book)
+    elif root := _XML_WORKBOOK.match(beginning(data)):
+        read = read_ods_tree if root["ods"] else read_excel_xml
+        read(parse(data.lstrip()), book)
+    else:
+        signatures.refuse_known(data)
+        read_text(decode(data), book)
+
+
+def _read_package(package: Package, book: Book) -> None:
+    book.has_pictures = package.has_pictures()
+    main = package.main_part()
+    if main.startswith("xl/") and main.endswith(".xml"):
+        read_xlsx(package, book)
+    elif main.startswith("word/"):
+        read_docx(package, book)
+    elif is_open_document(package):
+        read_ods(package, book)
+    else:
+        raise signatures.other_package(main)

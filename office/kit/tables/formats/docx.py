@@ -1,0 +1,69 @@
+"""Reads Word's documents since 2007: paragraphs and tables in their order."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from office.kit.tables.formats.docx_layout import Block, Table, TableCell, lay_out
+from office.kit.tables.formats.docx_paragraphs import Paragraphs, clear_prompts, within
+from office.kit.tables.formats.markup import child, setting
+from office.kit.tables.problems import Unreadable
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+    from xml.etree.ElementTree import Element
+
+    from office.kit.tables.formats.book import Book
+    from office.kit.tables.formats.package import Package
+
+
+def read_docx(package: Package, book: Book) -> None:
+    main = package.main_part()
+    body = child(package.tree(main), "body")
+    # Web applications wrap a page like this; only Word makes paragraphs of it.
+    if body.find("altChunk") is not None:
+        raise Unreadable("office.import.file_web_page")
+    clear_prompts(body)
+    paragraphs = Paragraphs(package.linked(main, "styles"), package.linked(main, "numbering"))
+    lay_out(_blocks(body, paragraphs), book.add_sheet())
+
+
+def _blocks(parent: Element, paragraphs: Paragraphs) -> Iterator[Block]:
+    for element in within(parent, "p", "tbl"):
+        if element.tag == "tbl":
+            yield _table(element, paragraphs)
+            continue
+        yield paragraphs.read(element)
+        for box in within(element, "txbxContent"):
+            yield from _blocks(box, paragraphs)
+
+
+def _table(element: Element, paragraphs: Paragraphs) -> Table:
+    table, above = Table([]), dict[int, TableCell]()
+    for row in within(element, "tr"):
+        if row.find("trPr/del") is None:
+            above = _row(row, above, paragraphs)
+            table.rows.append([cell for cell in above.values() if cell.height == 1])
+    return table
+
+
+def _row(row: Element, above: dict[int, TableCell], paragraphs: Paragraphs) -> dict[int, TableCell]:
+    """Return a row's cells by column, with those that reach down into it."""
+    cells: dict[int, TableCell] = {}
+    column = int(setting(row, "trPr/gridBefore", "0"))
+    for element in within(row, "tc"):
+        width = max(1, int(setting(element, "tcPr/gridSpan", "1")))
+        if _continues(element, "tcPr/vMerge") and column in above:
+            cells[column] = above[column]
+            cells[column].height += 1
+        elif _continues(element, "tcPr/hMerge") and cells:
+            left = cells[max(cells)]
+            left.width = column + width - left.column
+        else:
+            cells[column] = TableCell(column, list(_blocks(element, paragraphs)), width)
+        column += width
+    return cells
+
+
+def _continues(cell: Element, merge: str) -> bool:
+    return cell.find(merge) is not None and setting(cell, merge) != "restart"

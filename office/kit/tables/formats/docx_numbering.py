@@ -1,0 +1,86 @@
+"""Counts Word's automatic numbers, which stand nowhere in a document's text."""
+
+from __future__ import annotations
+
+import re
+from xml.etree.ElementTree import Element
+
+from office.kit.tables.formats.markup import is_on, setting
+
+_SERIES = {
+    "decimalZero": "01",
+    "lowerLetter": "a",
+    "upperLetter": "A",
+    "lowerRoman": "i",
+    "upperRoman": "I",
+    "none": "",
+}
+_ROMAN = {"C": 100, "XC": 90, "L": 50, "XL": 40, "X": 10, "IX": 9, "V": 5, "IV": 4, "I": 1}
+_LAST_IN_LETTERS = 399
+
+
+class Numbering:
+    """Lists with the same definition count on together, unless one says where it starts."""
+
+    def __init__(self, root: Element) -> None:
+        self._levels: dict[str, dict[int, Element]] = {}
+        self._counts: dict[str, dict[int, int]] = {}
+        self._restarts: dict[tuple[str, int], int] = {}
+        definitions = _definitions(root)
+        counts: dict[Element, dict[int, int]] = {}
+        for entry in root.findall("num"):
+            name = entry.get("numId", "")
+            definition = definitions.get(setting(entry, "abstractNumId"), Element(""))
+            levels = (*definition.findall("lvl"), *entry.findall("lvlOverride/lvl"))
+            self._levels[name] = {int(level.get("ilvl", 0)): level for level in levels}
+            self._counts[name] = counts.setdefault(definition, {})
+            for override in entry.findall("lvlOverride"):
+                if start := setting(override, "startOverride"):
+                    self._restarts[name, int(override.get("ilvl", 0))] = int(start)
+
+    def next_label(self, name: str, depth: int) -> str:
+        """Count one more paragraph of a list and return what stands before it."""
+        level = self._levels.get(name, {}).get(depth)
+        if level is None:
+            return ""
+        counts = self._counts[name]
+        following = counts[depth] + 1 if depth in counts else _start(level)
+        counts[depth] = self._restarts.pop((name, depth), following)
+        for deeper in [other for other in counts if other > depth]:
+            del counts[deeper]
+        pattern, legal = setting(level, "lvlText"), is_on(level, "isLgl")
+        if setting(level, "numFmt") == "bullet":
+            # Offices put "+" one level below "-".
+            return "+" if pattern in {"+", "\uf02b"} else "-"
+        return re.sub(r"%(\d)", lambda at: self._numeral(name, int(at[1]) - 1, legal), pattern)
+
+    def _numeral(self, name: str, depth: int, legal: bool) -> str:
+        level = self._levels[name].get(depth, Element(""))
+        series = "1" if legal else _SERIES.get(setting(level, "numFmt"), "1")
+        return _written(self._counts[name].setdefault(depth, _start(level)), series)
+
+
+def _written(number: int, first: str) -> str:
+    """Return a number in the series that begins with `first`."""
+    if not first.isalpha() or not 0 < number <= _LAST_IN_LETTERS:
+        return str(number).zfill(len(first)) if first else ""
+    if first in {"a", "A"}:
+        rounds, place = divmod(number - 1, 26)
+        return chr(ord(first) + place) * (rounds + 1)
+    written = ""
+    for letters, worth in _ROMAN.items():
+        times, number = divmod(number, worth)
+        written += letters * times
+    return written if first.isupper() else written.lower()
+
+
+def _start(level: Element) -> int:
+    return int(setting(level, "start", "1"))
+
+
+def _definitions(root: Element) -> dict[str, Element]:
+    found = root.findall("abstractNum")
+    styled = {style: one for one in found if (style := setting(one, "styleLink"))}
+    return {
+        one.get("abstractNumId", ""): styled.get(setting(one, "numStyleLink"), one) for one in found
+    }

@@ -1,0 +1,66 @@
+"""Reads "XML Spreadsheet 2003", which personnel software often hands out as .xls."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from office.kit.tables.formats.book import PLAIN, Book, Cell, Font, Sheet, Span, cell_of, text_cell
+from office.kit.tables.formats.markup import child, is_true
+from office.kit.tables.formats.values import iso_value, number_of
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+    from xml.etree.ElementTree import Element
+
+
+def read_excel_xml(root: Element, book: Book) -> None:
+    fonts: dict[str, Font] = {}
+    for style in child(root, "Styles"):
+        parent, own = fonts.get(style.get("Parent", "Default"), PLAIN), child(style, "Font")
+        struck = is_true(own.get("StrikeThrough")) or parent.struck
+        fonts[style.get("ID", "")] = Font(own.get("FontName", parent.name), struck)
+    for source in root.findall("Worksheet"):
+        hidden = "Hidden" in source.findtext("WorksheetOptions/Visible", "")
+        sheet = book.add_sheet(source.get("Name", ""), hidden=hidden)
+        _read_table(child(source, "Table"), sheet, fonts)
+
+
+def _places(parent: Element, tag: str, more: str) -> Iterator[tuple[int, int, Element]]:
+    """Yield rows, columns or cells with their first place, from 1, and how many they take."""
+    place = 1
+    for element in parent.findall(tag):
+        place, count = int(element.get("Index", place)), 1 + int(element.get(more, 0))
+        yield place, count, element
+        place += count
+
+
+def _read_table(table: Element, sheet: Sheet, fonts: dict[str, Font]) -> None:
+    for place, count, column in _places(table, "Column", "Span"):
+        if is_true(column.get("Hidden")):
+            sheet.hide_columns(place - 1, count)
+    for number, _, row in _places(table, "Row", "Span"):
+        if is_true(row.get("Hidden")):
+            sheet.hidden_rows.add(number)
+        for place, width, element in _places(row, "Cell", "MergeAcross"):
+            font = fonts.get(element.get("StyleID", row.get("StyleID", "Default")), PLAIN)
+            cell = _cell(child(element, "Data"), font)
+            if cell.is_filled() or element.find("Data") is None:
+                sheet.put(number, place - 1, cell._replace(formula="Formula" in element.attrib))
+            sheet.merge(number, place - 1, 1 + int(element.get("MergeDown", 0)), width)
+
+
+def _cell(data: Element, font: Font) -> Cell:
+    kind, text = data.get("Type"), (data.text or "").strip()
+    if kind == "Number" and text:
+        return cell_of(number_of(float(text)), font)
+    if kind == "Boolean":
+        return cell_of(is_true(text), font)
+    return cell_of(iso_value(text), font) if kind == "DateTime" else text_cell(_spans(data, font))
+
+
+def _spans(element: Element, around: Font) -> Iterator[Span]:
+    font = Font(element.get("Face", around.name), around.struck or element.tag == "S")
+    yield element.text or "", font
+    for inner in element:
+        yield from _spans(inner, font)
+        yield inner.tail or "", font

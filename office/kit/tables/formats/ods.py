@@ -1,0 +1,126 @@
+"""Reads LibreOffice's spreadsheets, zipped (ODS) or flat (FODS)."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from office.kit.tables.formats.book import (
+    ALL_COLUMNS,
+    Book,
+    Cell,
+    Font,
+    Sheet,
+    Span,
+    cell_of,
+    joined,
+    text_cell,
+)
+from office.kit.tables.formats.markup import is_true
+from office.kit.tables.formats.ods_styles import Styles
+from office.kit.tables.formats.values import iso_value, number_of
+from office.kit.tables.problems import Unreadable
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Iterator
+    from xml.etree.ElementTree import Element
+
+    from office.kit.tables.formats.package import Package
+    from office.kit.tables.grid import Value
+
+_SIGNS = {"tab": "\t", "line-break": "\n"}
+_MANIFEST = "meta-inf/manifest.xml"
+
+
+def is_open_document(package: Package) -> bool:
+    return "content.xml" in package or "encrypted-package" in package
+
+
+def read_ods(package: Package, book: Book) -> None:
+    if _MANIFEST in package and b"encryption-data" in package.read(_MANIFEST):
+        raise Unreadable("office.import.file_password")
+    styles = [package.tree("styles.xml")] if "styles.xml" in package else []
+    read_ods_tree(package.tree("content.xml"), book, *styles)
+
+
+def read_ods_tree(content: Element, book: Book, *other_styles: Element) -> None:
+    if content.find("body/text") is not None:
+        raise Unreadable("office.import.file_odt")
+    if content.find("body/spreadsheet") is None:
+        raise Unreadable("office.import.file_slides")
+    styles = Styles(*other_styles, content)
+    for table in content.iterfind("body/spreadsheet/table"):
+        sheet = book.add_sheet(table.get("name", ""), hidden=styles.hides(table))
+        _Table(sheet, styles).read(table)
+
+
+def _places(elements: Iterable[Element], what: str, first: int) -> Iterator[tuple[range, Element]]:
+    """Yield each row, column or cell with all the places in which it is repeated."""
+    for element in elements:
+        count = max(1, int(element.get(f"number-{what}-repeated", 1)))
+        yield range(first, first + count), element
+        first += count
+
+
+def _is_hidden(line: Element) -> bool:
+    return line.get("visibility", "visible") != "visible"
+
+
+class _Table:
+    def __init__(self, sheet: Sheet, styles: Styles) -> None:
+        self._sheet, self._styles = sheet, styles
+        self._column_styles: dict[int, str | None] = {}
+
+    def read(self, table: Element) -> None:
+        for columns, element in _places(table.iter("table-column"), "columns", 0):
+            columns = range(columns.start, min(columns.stop, ALL_COLUMNS))
+            self._column_styles |= dict.fromkeys(columns, element.get("default-cell-style-name"))
+            if _is_hidden(element):
+                self._sheet.hidden_columns.update(columns)
+        for numbers, row in _places(table.iter("table-row"), "rows", 1):
+            for columns, element in _places(row, "columns", 0):
+                self._merge(element, numbers.start, columns.start)
+                cell = self._cell(element, row, columns.start)
+                if cell.is_filled():
+                    self._sheet.fill(numbers, columns, cell)
+            if _is_hidden(row) and numbers.start in self._sheet.rows:
+                self._sheet.hidden_rows.update(numbers)
+
+    def _merge(self, cell: Element, row: int, column: int) -> None:
+        height, width = (int(cell.get(f"number-{way}-spanned", 1)) for way in ("rows", "columns"))
+        self._sheet.merge(row, column, height, width)
+
+    def _cell(self, element: Element, row: Element, column: int) -> Cell:
+        style = element.get("style-name") or row.get("default-cell-style-name")
+        font = self._styles.font(style or self._column_styles.get(column) or "Default")
+        value, paragraphs = _value(element), element.findall("p")
+        if value is None:
+            cell = text_cell(joined((list(self._spans(line, font)) for line in paragraphs), "\n"))
+        else:
+            cell = cell_of(value, font)
+        # A formula that worked out to "" has an empty paragraph, one never calculated has none.
+        blank = bool(paragraphs) and not cell.is_filled()
+        return cell._replace(formula="formula" in element.attrib and not blank)
+
+    def _spans(self, element: Element, around: Font) -> Iterator[Span]:
+        font = self._styles.font(element.get("style-name"), around)
+        if element.tag == "s":
+            spaces = abs(int(element.get("c", 1)))
+            self._sheet.book.count(letters=spaces)
+            yield " " * spaces, font
+        yield element.text or _SIGNS.get(element.tag, ""), font
+        for inner in element:
+            yield from self._spans(inner, font)
+            yield inner.tail or "", font
+
+
+def _value(cell: Element) -> Value:
+    """Return a cell's value; None if it is the text that the cell shows."""
+    kind = cell.get("value-type")
+    if kind in {"float", "percentage", "currency"} and cell.get("value"):
+        return number_of(float(cell.attrib["value"]))
+    if kind == "error" and cell.findtext("p", "").startswith("Err:"):
+        return "#VALUE!"
+    saved = cell.get(f"{kind}-value")
+    if not saved or kind == "string":
+        return saved or None
+    return is_true(saved) if kind == "boolean" else iso_value(saved)

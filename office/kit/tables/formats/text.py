@@ -1,0 +1,160 @@
+"""Reads CSV and pasted text: finds what separates the columns, if anything does."""
+
+from __future__ import annotations
+
+import csv
+import re
+import unicodedata
+from collections import Counter
+from typing import TYPE_CHECKING, NamedTuple
+
+from office.kit.tables.formats.book import Book, cell_of
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+_SPACES = " "
+_PUNCTUATION = (";", ",")
+# Where two fit equally well, the earlier is taken.
+_SEPARATORS = ("\t", "|", *_PUNCTUATION, _SPACES)
+_SAMPLE_LINES = 300
+_DECLARED = re.compile(r'"?sep=([^"\n])"?[,;\t]*\n', re.IGNORECASE)
+_BETWEEN_GAPS = re.compile(r"\S+(?:[ \xa0]\S+)*")
+_RULE = re.compile(r"(?=.*[-=]{3})[-=+|:\s]+")
+_MARK = r"(?:\d+(?:\.\d+)*[.)/]|[IVX]+[.)]|[a-zđ][.)]|[-+*•·–\uf000-\uf0ff])"
+_LIST_LINE = re.compile(rf"\s*(?:{_MARK}\s|\d\d?[hg:]\d*\s*[:–\- ])[-–:\s\dhg]*[^\W\dhg]")
+_FIRST_COLUMN = re.compile(r"s?tt|họ (?:và )?tên|thời gian|nội dung", re.IGNORECASE)
+_AFTER_FIRST_HEADING = re.compile(
+    rf'"?(?:{_FIRST_COLUMN.pattern})"?([:#~^!@$*\\\x1f])\S', re.IGNORECASE
+)
+_KEPT_AS_TEXT = re.compile(r'^="(.*)"$')
+
+
+class _Record(NamedTuple):
+    line: str
+    fields: list[str]
+
+
+def read_text(text: str, book: Book) -> None:
+    text = unicodedata.normalize("NFC", re.sub(r"\r+\n?", "\n", text))
+    declared = _DECLARED.match(text)
+    lines = text[declared.end() if declared else 0 :].split("\n")
+    separator = declared[1] if declared else _separator(lines)
+    sheet, in_table = book.add_sheet(), bool(declared)
+    records = list(_records(lines, separator))
+    for number, record in enumerate(_aligned(records) if separator == _SPACES else records, 1):
+        if _RULE.fullmatch(record.line):
+            continue
+        in_table = in_table or _is_row(record, separator)
+        if _is_prose(record, separator, in_table):
+            whole = record.fields[0] if len(record.fields) == 1 else record.line
+            sheet.put_prose(number, cell_of(whole.strip().replace("\t", " ")))
+            continue
+        for column, field in enumerate(record.fields):
+            if field:
+                sheet.put(number, column, cell_of(_KEPT_AS_TEXT.sub(r"\1", field.strip())))
+
+
+def _is_prose(record: _Record, separator: str, in_table: bool) -> bool:
+    if separator not in _PUNCTUATION:
+        return len(record.fields) < 2
+    # Above a table, a title may have commas of its own; a spreadsheet pads it with more.
+    padded = len(record.fields) > 1 and not all(record.fields)
+    return not (in_table or padded)
+
+
+def _separator(lines: list[str]) -> str:
+    """Return the separator that makes the most rows of one width; empty for plain lines."""
+    sample = [line for line in lines if line.strip(" \t,;")][:_SAMPLE_LINES]
+    unusual = [found[1] for line in sample if (found := _AFTER_FIRST_HEADING.match(line))]
+    fits = {separator: _fit(sample, separator) for separator in (*_SEPARATORS, *unusual)}
+    best = max(fits, key=fits.__getitem__)
+    return best if fits[best] else ""
+
+
+def _fit(lines: list[str], separator: str) -> int:
+    records = list(_records(lines, separator))
+    first = next((at for at, record in enumerate(records) if _is_row(record, separator)), None)
+    if first is None:
+        return 0
+    widths = Counter(len(record.fields) for record in records[first:] if len(record.fields) > 1)
+    if separator == "\t":  # unlike the others, it is in no sentence
+        return widths.total()
+    rows = sum(_is_row(record, separator) for record in records)
+    alike = max(widths.values())
+    headed = _FIRST_COLUMN.fullmatch(records[first].fields[0].strip()) and widths.total() > 1
+    plenty = rows >= min(2, len(records)) and 2 * widths.total() > len(records) - first
+    return alike if headed or plenty else 0
+
+
+def _is_row(record: _Record, separator: str) -> bool:
+    """Whether a line is plainly one of a table, and not a sentence or an entry of a list."""
+    filled = [field for field in record.fields if field.strip()]
+    if len(filled) < 2 or (len(filled) == 2 and re.fullmatch(_MARK, filled[0].strip())):
+        return False
+    if separator in {"\t", "|"} or _FIRST_COLUMN.fullmatch(filled[0].strip()):
+        return True
+    if _LIST_LINE.match(filled[0]):
+        return False
+    return separator not in _PUNCTUATION or _is_tight(record.line, separator)
+
+
+def _is_tight(line: str, separator: str) -> bool:
+    """Whether a program wrote these commas: people put a space after theirs, but for "1,5"."""
+    bare = re.sub(r'"[^"]*"', "x", line)
+    tight = re.findall(rf"(?<!\d){separator}(?! )|{separator}(?![ \d])|;(?=\d)", bare)
+    return len(tight) > bare.count(f"{separator} ")
+
+
+def _records(lines: list[str], separator: str) -> Iterator[_Record]:
+    if separator == "|":
+        lines = _unframed(lines)
+    at = 0
+    while at < len(lines):
+        fields, taken = _quoted(lines, at, separator) or (_split(lines[at], separator), 1)
+        yield _Record("\n".join(lines[at : at + taken]), fields)
+        at += taken
+
+
+def _quoted(lines: list[str], at: int, separator: str) -> tuple[list[str], int] | None:
+    """Return the fields of a well-quoted record and how many lines it takes.
+
+    Each record is tried by itself, so that a stray quotation mark swallows no rows.
+    """
+    if '"' not in lines[at] or separator == _SPACES:
+        return None
+    following = (lines[index] + "\n" for index in range(at, len(lines)))
+    reader = csv.reader(following, delimiter=separator or "\t", strict=True, skipinitialspace=True)
+    try:
+        fields = next(reader)
+    except csv.Error:
+        return None
+    return fields if separator else [" ".join(fields)], reader.line_num
+
+
+def _unframed(lines: list[str]) -> list[str]:
+    """Take away the left edge of a table that is drawn with bars."""
+    if all(line.lstrip().startswith("|") for line in lines if "|" in line):
+        return [line.lstrip().removeprefix("|") for line in lines]
+    return lines
+
+
+def _aligned(records: list[_Record]) -> Iterator[_Record]:
+    """Give short rows their empty cells, where the others stand right below a full row's."""
+    columns = _starts(max(records, key=lambda record: len(record.fields)).line)
+    for record in records:
+        placed = dict(zip(_starts(record.line), record.fields, strict=True))
+        if len(placed) > 1 and placed.keys() <= set(columns):
+            yield _Record(record.line, [placed.get(start, "") for start in columns])
+        else:
+            yield record
+
+
+def _starts(line: str) -> list[int]:
+    return [field.start() for field in _BETWEEN_GAPS.finditer(line)]
+
+
+def _split(line: str, separator: str) -> list[str]:
+    if separator == _SPACES:
+        return _BETWEEN_GAPS.findall(line)
+    return line.split(separator) if separator else [line]

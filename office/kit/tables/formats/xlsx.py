@@ -1,0 +1,158 @@
+"""Reads Excel's workbooks since 2007, ordinary or strict, with or without macros."""
+
+from __future__ import annotations
+
+import re
+from functools import lru_cache
+from typing import TYPE_CHECKING
+
+from office.kit.tables.formats.book import (
+    ALL_COLUMNS,
+    ALL_ROWS,
+    PLAIN,
+    Book,
+    Cell,
+    Font,
+    Sheet,
+    cell_of,
+    text_cell,
+)
+from office.kit.tables.formats.markup import child, is_on, is_true, setting
+from office.kit.tables.formats.values import Shown, iso_value, serial_value, shown_by
+from office.kit.tables.formats.xlsx_empty_rows import without_empty_rows
+from office.kit.tables.grid import Area, Value
+
+if TYPE_CHECKING:
+    from xml.etree.ElementTree import Element
+
+    from office.kit.tables.formats.package import Package
+
+_DIGITS = "0123456789"
+_ESCAPED = re.compile(r"_x(00[0-9A-Fa-f]{2})_")
+
+
+def read_xlsx(package: Package, book: Book) -> None:
+    main = package.main_part()
+    workbook, links = package.tree(main), package.links(main)
+    if workbook.tag != "workbook":
+        raise ValueError("no workbook")
+    cells = _Cells(
+        package.linked(main, "sharedStrings"),
+        package.linked(main, "styles"),
+        since_1904=is_true(child(workbook, "workbookPr").get("date1904")),
+    )
+    for entry in workbook.iterfind("sheets/sheet"):
+        # Old macro modules are listed as sheets without a part.
+        if entry.get("id") and (link := links[entry.attrib["id"]]).kind == "worksheet":
+            hidden = entry.get("state", "visible") != "visible"
+            sheet = book.add_sheet(entry.get("name", ""), hidden=hidden)
+            _read_sheet(package.tree(link.part, without_empty_rows), sheet, cells)
+
+
+def _read_sheet(root: Element, sheet: Sheet, cells: _Cells) -> None:
+    number = 0
+    for row in root.iterfind("sheetData/row"):
+        number, column = int(float(row.get("r", number + 1))), -1
+        if _is_hidden(row, "ht"):
+            sheet.hidden_rows.add(number)
+        for cell in row.findall("c"):
+            letters = cell.get("r", "").rstrip(_DIGITS)
+            column = _column(letters) if letters else column + 1
+            if len(cell):
+                sheet.put(number, column, cells.read(cell))
+    for columns in root.iterfind("cols/col"):
+        if _is_hidden(columns, "width"):
+            first = int(columns.get("min", 1))
+            sheet.hide_columns(first - 1, int(columns.get("max", first)) - first + 1)
+    sheet.merged += (_area(area.attrib["ref"]) for area in root.iterfind("mergeCells/mergeCell"))
+
+
+def _is_hidden(line: Element, size: str) -> bool:
+    return is_true(line.get("hidden")) or float(line.get(size) or 1) == 0
+
+
+@lru_cache(maxsize=512)
+def _column(letters: str) -> int:
+    if not re.fullmatch("[A-Za-z]{1,3}", letters):
+        raise ValueError("no column")
+    number = 0
+    for letter in letters.upper():
+        number = number * 26 + ord(letter) - ord("A") + 1
+    return number - 1
+
+
+def _area(reference: str) -> Area:
+    """Return an area such as `A1:C3`; `A:C` means whole columns, `1:3` whole rows."""
+    first, _, last = reference.replace("$", "").partition(":")
+    return Area(*_corner(first, 1, 0), *_corner(last or first, ALL_ROWS, ALL_COLUMNS - 1))
+
+
+def _corner(address: str, row: int, column: int) -> tuple[int, int]:
+    letters = address.rstrip(_DIGITS)
+    return int(address[len(letters) :] or row), _column(letters) if letters else column
+
+
+class _Cells:
+    """Reads cells with the texts and styles that all sheets share."""
+
+    def __init__(self, texts: Element, styles: Element, *, since_1904: bool) -> None:
+        self._texts = texts.findall("si")
+        self._styles = _styles(styles)
+        self._since_1904 = since_1904
+        self._shared: dict[tuple[str, Font], Cell] = {}
+
+    def read(self, element: Element) -> Cell:
+        font, shown = self._styles.get(int(element.get("s") or 0), (PLAIN, Shown.NUMBER))
+        kind, saved = element.get("t", "n"), element.findtext("v")
+        if kind == "inlineStr":
+            cell = _rich_text(child(element, "is"), font)
+        elif kind == "s" and saved:
+            if (saved, font) not in self._shared:
+                self._shared[saved, font] = _rich_text(self._texts[int(saved)], font)
+            cell = self._shared[saved, font]
+        else:
+            cell = cell_of(self._value(kind, saved, shown) if saved else None, font)
+        # A formula that worked out to "" is an empty cell, unlike one never calculated.
+        blank = kind == "str" and saved is not None and not cell.is_filled()
+        return cell if blank or element.find("f") is None else cell._replace(formula=True)
+
+    def _value(self, kind: str, saved: str, shown: Shown) -> Value:
+        if kind == "n":
+            return serial_value(float(saved), shown, since_1904=self._since_1904)
+        if kind == "b":
+            return is_true(saved)
+        return iso_value(saved) if kind == "d" else _unescaped(saved)
+
+
+def _styles(root: Element) -> dict[int, tuple[Font, Shown]]:
+    fonts = {
+        index: Font(setting(font, "name"), is_on(font, "strike"))
+        for index, font in enumerate(root.iterfind("fonts//font"))
+    }
+    codes = {code.get("numFmtId"): code.get("formatCode") for code in child(root, "numFmts")}
+    return {
+        index: (
+            fonts.get(int(style.get("fontId", 0)), PLAIN),
+            shown_by(int(style.get("numFmtId", 0)), codes.get(style.get("numFmtId"))),
+        )
+        for index, style in enumerate(child(root, "cellXfs"))
+    }
+
+
+def _rich_text(text: Element, font: Font) -> Cell:
+    return text_cell(
+        (_unescaped(letters), _font_of(run, font))
+        for run in (text, *text.findall("r"))
+        if (letters := run.findtext("t"))
+    )
+
+
+def _font_of(run: Element, of_cell: Font) -> Font:
+    own = run.find("rPr")
+    if own is None:
+        return of_cell
+    return Font(setting(own, "rFont", of_cell.name), is_on(own, "strike"))
+
+
+def _unescaped(text: str) -> str:
+    return _ESCAPED.sub(lambda found: chr(int(found[1], 16)), text).replace("\r\n", "\n")

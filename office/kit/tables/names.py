@@ -1,0 +1,64 @@
+"""Tells a person's name from what else stands in a column of names."""
+
+from __future__ import annotations
+
+import re
+
+from office.kit.tables.words import COMMON, says, split_marker
+
+_AFTER_NAME = re.compile(r"\s*(?:[,;:(]|\s[-–]\s)\s*")
+MOST_WORDS = 7
+
+
+def split_name(text: str) -> tuple[str, str]:
+    """Return the name, and what follows it in its cell: `Lê Thị Hoa, Chủ tịch HĐND`."""
+    text = re.sub(r"^(Ông|Bà|Đ/c):", r"\1", split_marker(text)[1], flags=re.I)
+    name, *rest = _AFTER_NAME.split(text, maxsplit=1)
+    return name.rstrip("*. "), "".join(rest).strip("().; ")
+
+
+def split_honorific(name: str) -> tuple[str, str]:
+    """Return `Bà` and `Lê Thị Hoa`; a name keeps two words at least."""
+    found = says(COMMON.honorific, name)
+    rest = name[found.end() :].lstrip(".: ") if found else ""
+    return (found[0], rest) if found and re.search("[ '’]", rest) else ("", name)
+
+
+def is_nobody(text: str) -> bool:
+    """Whether this names a unit, a post or a gap rather than a person."""
+    name = split_honorific(split_name(text)[0])[1]
+    if not any(map(str.isalpha, name)) or len(name.split()) > MOST_WORDS:
+        return True
+    # `Kính mời` is a phrase; `Lê thị Hoa` and `Ksor h'Bia` are names typed in haste.
+    phrase = " " in name and name[0].isupper() and name[1:].islower()
+    if phrase and not says(COMMON.family, name):
+        return True
+    return bool(says(COMMON.nobody, name)) or name.lower().startswith("tổ ")
+
+
+def is_capitalised(text: str) -> bool:
+    return all(word[0].isupper() for word in text.split())
+
+
+def is_person(text: str) -> bool:
+    """Whether this is very likely a name: capitals, and a title or a common family name."""
+    title, name = split_honorific(split_name(text)[0])
+    known = title or (" " in name and says(COMMON.family, name))
+    return bool(known) and is_capitalised(name) and not is_nobody(text)
+
+
+def names_in(lines: list[str]) -> list[str]:
+    """Return the people of a cell that names several: one a line, or `Các ông: A, B và C`."""
+    listed = re.sub(
+        r"(?i)^(các )?(ông|bà|đ/c|đồng chí)[^:]{0,8}:", "", split_marker(" ".join(lines))[1]
+    )
+    inline = re.split(r"\s*(?:[,;]|\bvà\b)\s*", listed.strip(" .;"))
+    # Two short lines may be one long name.
+    lined = lines if len(lines) > 2 or len(listed.split()) > 5 else []
+    for names in (lined, inline):
+        alike = all(
+            is_capitalised(split_honorific(split_name(it)[0])[1]) and " " in it for it in names
+        )
+        if alike and sum(map(is_person, names)) > 1:
+            return names
+    return []

@@ -1,0 +1,47 @@
+"""Makes columns of a list that was typed as paragraphs: number, hours, text."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from msgspec.structs import replace
+
+from office.kit.tables.cells import written
+from office.kit.tables.names import is_person
+from office.kit.tables.times import split_hours
+from office.kit.tables.words import split_marker
+
+if TYPE_CHECKING:
+    from office.kit.tables.grid import Grid, GridRow
+
+
+def in_columns(grid: Grid, numbers: list[int]) -> Grid:
+    """Return these rows, listed lines in columns, unless tables hold more than such lines do."""
+    wanted = set(numbers)
+    own = tuple(row for row in grid.rows if row.number in wanted)
+    rows: list[GridRow] = []
+    for row in own:
+        above = rows[-1].values if rows and not rows[-1].prose else ("",) * 3
+        # An hour on a line of its own belongs to the line below.
+        hours = written(rows.pop().values[1]) if row.prose and above[1] and not above[2] else ""
+        rows.append(_split(row, hours) if row.prose else replace(row, prose=True))
+    if sum(not row.prose for row in rows) > sum(not row.prose for row in own):
+        return replace(grid, rows=tuple(rows), merged=())
+    return replace(grid, rows=own)
+
+
+def cells_of(line: str) -> tuple[str, str, str] | None:
+    """Return number, hours and text of a line that is part of a list."""
+    marker, rest = split_marker(line)
+    hours, rest = split_hours(rest)
+    return (marker, hours, rest) if marker or hours or is_person(rest) else None
+
+
+def _split(row: GridRow, hours: str) -> GridRow:
+    line = " ".join(map(written, row.values)).strip()
+    marker, own, rest = cells_of(line) or ("", "", line)
+    if not (hours or cells_of(line)):
+        return row
+    return replace(
+        row, values=(marker, own or hours, rest), prose=False, struck=row.struck and (2,)
+    )

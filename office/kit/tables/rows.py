@@ -1,0 +1,233 @@
+"""One row of the office's tables, read field by field; whatever is odd about it is written down."""
+
+from __future__ import annotations
+
+import re
+from typing import TYPE_CHECKING, TypeVar
+
+from msgspec import Struct
+from msgspec.structs import replace
+
+from office.kit.tables import cells
+from office.kit.tables.findings import choices
+from office.kit.tables.problems import Problem
+from office.kit.tables.review import KEEP, SKIP, Question, SeenRow
+
+T = TypeVar("T")
+
+if TYPE_CHECKING:
+    from collections.abc import Callable
+    from datetime import date, time
+
+    from office.kit.tables.findings import Findings
+    from office.kit.tables.review import Choice
+    from office.kit.tables.schema import Table
+
+
+class Cell(Struct, frozen=True):
+    """A value, and where it stands: its address (`G14`) and its column's heading."""
+
+    value: object
+    address: str = ""
+    heading: str = ""
+    merged: bool = False  # with the cell above
+    formula: bool = False
+    struck: bool = False
+
+
+class Row:
+    """A row of one table, with the clerk's corrections; `why` says why it is left out."""
+
+    def __init__(
+        self, id: str, table: str, sheet: str, number: int, fields: dict[str, Cell], of: Findings
+    ) -> None:
+        self.id = self.whole_id = id  # the latter: of the row that this one is part of
+        self.table = table
+        self.sheet = sheet
+        self.number = number
+        self.fields = fields
+        self.findings = of
+        self.told: list[Problem] = []
+        self.texts: list[str] = []  # every cell but its number, also of columns that aren't read
+        self.across = False  # one text over several columns
+        self.why = ""
+        self.answer = of.decisions.answers.get(id)
+        self.corrected = of.decisions.cells.get(id, {})
+        for field, text in self.corrected.items():
+            self.put(field, text)
+        of.rows.append(self)
+
+    @property
+    def rules(self) -> Table:
+        return self.findings.schema.tables[self.table]
+
+    @property
+    def key_fields(self) -> list[str]:
+        return [*self.rules.needed[:1], *self.rules.instead.values()]
+
+    @property
+    def key(self) -> str:
+        """Return what tells this record from others: a name, a title."""
+        return next(filter(None, map(self.written, self.key_fields)), "")
+
+    @property
+    def numbered(self) -> bool:
+        return bool(re.fullmatch(r"\d[\d.,]*[a-z]?[.)/]?", self.written("order")))
+
+    @property
+    def wanted(self) -> bool:
+        """Whether the clerk has said that this is a record."""
+        return self.answer == KEEP or self.answer in self.findings.schema.tables
+
+    def put(self, field: str, value: object) -> None:
+        self.fields[field] = replace(self.fields.get(field, Cell(None)), value=value, formula=False)
+
+    def fill(self, field: str, value: object) -> None:
+        """Give a field a value that the row's surroundings imply, unless it has its own."""
+        if value and not self.has(field):
+            self.put(field, value)
+
+    def leave_out(self, why: str) -> None:
+        if not self.wanted and self.why in ("", "by_hand"):
+            self.why = why
+
+    def put_question(
+        self, about: str, field: str, offered: tuple[Choice, ...], **values: str | int
+    ) -> str:
+        """Ask something beside a cell; return the answer that holds."""
+        question = self._question(about, field, offered, values)
+        return self.findings.put_question(replace(question, id=f"{self.id}.{about}"))
+
+    def doubt(self, why: str, *answers: str, **values: str | int) -> str:
+        """Ask whether this is a record at all, and act on the answer."""
+        if self.wanted and self.answer not in answers:
+            return self.table  # the clerk has said so at the row itself
+        question = self._question(why, self.key_fields[0], choices(*answers), values)
+        answer = self.findings.put_question(question)
+        if answer == SKIP:
+            self.leave_out(why)
+        return answer
+
+    def _question(
+        self, about: str, field: str, offered: tuple[Choice, ...], values: dict[str, str | int]
+    ) -> Question:
+        return Question(
+            id=self.id,
+            key=f"office.ask.{about}",
+            choices=offered,
+            values={"value": cells.shown(self.written(field) or " ".join(self.texts)), **values},
+            sheet=self.sheet,
+            row=self.number,
+            column=self.heading(field) if field else "",
+            cell=self.fields.get(field, Cell(None)).address,
+            at=self.id,
+            field=field,
+        )
+
+    def seen(self) -> SeenRow:
+        return SeenRow(
+            id=self.id,
+            sheet=self.sheet,
+            row=self.number,
+            table=self.table,
+            cells={it: self.written(it) for it in self.fields if it in self.rules.columns},
+            text=" · ".join(self.texts)[: cells.LONGEST],
+            why=self.why and f"office.left_out.{self.why}",
+        )
+
+    def report_formulas(self) -> None:
+        for field, cell in self.fields.items():
+            if field != "order" and cell.formula:
+                empty = cell.value is None
+                key = "office.import.formula_without_value" if empty else "office.import.formula"
+                self.report(key, field, value=cells.shown(cell.value))
+
+    def report_untidy(self) -> None:
+        """Tell of letters in a form, or of signs, that no eye tells apart; they are put right."""
+        untidy = [name for name, cell in self.fields.items() if cells.untidy(cell.value)]
+        if untidy:
+            columns = ", ".join(self.heading(name) for name in untidy)
+            self.report("office.import.tidied", columns=columns)
+
+    def heading(self, field: str) -> str:
+        """Return a column's heading as the file has it, or as a template would."""
+        cell = self.fields.get(field)
+        return (cell and cell.heading) or self.rules.heading_of(field)
+
+    def report(self, key: str, field: str = "", **values: str | int) -> None:
+        """Write down a problem of this row, at one of its fields; said twice it stands once."""
+        cell = self.fields.get(field)
+        problem = Problem(
+            key=key,
+            sheet=self.sheet,
+            row=self.number,
+            column=self.heading(field) if field else "",
+            cell=cell.address if cell else "",
+            values=values,
+            at=self.id,
+            field=field,
+        )
+        if self.number == 0 and cell:
+            # A record written downwards has each field in a row of its own.
+            row = int("0" + "".join(filter(str.isdigit, cell.address)))
+            problem = replace(problem, row=row)
+        if problem not in self.told:
+            self.told.append(problem)
+            self.findings.problems.append(problem)
+
+    def has(self, field: str) -> bool:
+        """Whether a field holds anything."""
+        return self.value(field) not in (None, "")
+
+    def value(self, field: str) -> object:
+        cell = self.fields.get(field)
+        value = cell.value if cell else None
+        return cells.tidy(value) if isinstance(value, str) else value
+
+    def _read(self, field: str, understand: Callable[[object], tuple[T, str | None]]) -> T:
+        value = self.value(field)
+        understood, said = understand(value)
+        if said:
+            self.report(said, field, value=cells.shown(value))
+        return understood
+
+    def text(self, field: str) -> str:
+        return self._read(field, cells.as_text)
+
+    def written(self, field: str) -> str:
+        """Return a field as it would be typed, without a word about anything odd."""
+        return cells.written(self.value(field))
+
+    def lines(self, field: str) -> list[str]:
+        value = self.fields.get(field, Cell(None)).value
+        lines = value.splitlines() if isinstance(value, str) else [self.written(field)]
+        return list(filter(None, map(cells.tidy, lines)))
+
+    def needed(self, field: str) -> str:
+        """Return a text that must be there; its absence is a problem."""
+        text = self.text(field)
+        if not text and not self.has(field):
+            self.report("office.import.missing", field)
+        return text
+
+    def whole(self, field: str) -> int | None:
+        return self._read(field, cells.as_whole)
+
+    def ordinal(self, field: str) -> int | None:
+        """Return the number of a group or a draft, of `3` or of `Tổ số 3`."""
+        return self._read(field, lambda value: cells.as_whole(value, inside=True))
+
+    def date(self, field: str) -> date | None:
+        return self._read(field, cells.as_date)
+
+    def clock(self, field: str) -> time | None:
+        return self._read(field, cells.as_clock)
+
+    def minutes(self, field: str) -> int | None:
+        return self._read(field, cells.as_minutes)
+
+    def year(self, field: str) -> int | None:
+        return self._read(field, cells.as_year)
+
+    def flag(self, field: str) -> bool:
+        return self._read(field, cells.as_flag)

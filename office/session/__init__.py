@@ -1,0 +1,1 @@
+"""The pages that prepare a session and work with its journal."""

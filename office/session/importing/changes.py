@@ -1,0 +1,117 @@
+"""What an import changes in a stored session, in words: for the preview and for the shell."""
+
+from __future__ import annotations
+
+from functools import partial
+from typing import TYPE_CHECKING
+
+from hub.catalogue import text
+from hub.meeting.base import HALL
+from office.kit.rendering import day, hours
+from office.session.importing.differences import after
+
+if TYPE_CHECKING:
+    from hub.meeting.people import Person
+    from hub.meeting.sitting.session import Plan
+    from hub.meeting.state.meeting import Item, Meeting, Sitting
+    from office.session.importing.differences import Differences
+
+_BY_TITLE = ("sittings_added", "sittings_gone", "rooms_changed", "items_added", "items_gone")
+Said = dict[str, str]  # values by the key of their label
+
+
+def sitting_said(one: Sitting) -> str:
+    """Return a sitting with its day, once, and its hours."""
+    when = day(one.starts)
+    title = one.title + when[5:] if one.title.endswith(when[:5]) else one.title  # lacks the year
+    return " · ".join(
+        filter(None, (title, "" if when in title else when, hours(one.starts, one.ends)))
+    )
+
+
+def changes(found: Differences, old: Meeting, plan: Plan, language: str) -> dict[str, list[str]]:
+    """Return the changes line by line, under their headings."""
+    new, say = after(old, plan), partial(text, language)
+    item, told = partial(_item, language), partial(_told, language)
+    lines = {
+        "votes_lost": _voting_only(old, [*found.people_gone, *found.people_changed], new),
+        "votes_gained": _voting_only(new, [*found.people_added, *found.people_changed], old),
+        "details": [told(_detail(key, was), _detail(key, now)) for key, was, now in found.details],
+        "sittings": [" → ".join(map(sitting_said, pair)) for pair in found.sittings],
+        "presiding": [f"{_chair(old)} → {_chair(new)}"] if found.presiding else [],
+        **{key: list(getattr(found, key)) for key in _BY_TITLE},
+        "items_changed": [
+            f"{now.title} · {told(item(was, old), item(now, new))}"
+            for was, now in found.items_changed
+        ],
+        "items_moved": [f"{title}: {was} → {now}" for title, was, now in found.items_moved],
+        **_of_people(found, old, new, language),
+        "others": [say(key) for key in found.others],
+    }
+    return {say(f"office.diff_{key}", count=len(some)): some for key, some in lines.items() if some}
+
+
+def _of_people(
+    found: Differences, old: Meeting, new: Meeting, language: str
+) -> dict[str, list[str]]:
+    person, told = partial(_person, language), partial(_told, language)
+    return {
+        "people_added": [f"{one.name} ({one.id})" for one in found.people_added],
+        "people_gone": [f"{one.name} ({one.id})" for one in found.people_gone],
+        "people_changed": [
+            f"{one.name} ({one.id}) · {told(person(old.people[one.id], old), person(one, new))}"
+            for one in found.people_changed
+        ],
+    }
+
+
+def _voting_only(meeting: Meeting, people: list[Person], other: Meeting) -> list[str]:
+    """Return who votes in one session and not the other: one line, so that none is folded away."""
+    here, there = ({one.id for one in it.people.values() if one.mandate} for it in (meeting, other))
+    names = [one.name for one in people if one.id in here and one.id not in there]
+    return [", ".join(names)] if names else []
+
+
+def _told(language: str, was: Said, now: Said) -> str:
+    return "; ".join(
+        f"{text(language, key)}: {was[key] or '–'} → {now[key] or '–'}"
+        for key in now
+        if was[key] != now[key]
+    )
+
+
+def _detail(key: str, value: str) -> Said:
+    label = f"office.session_{key}" if key in ("name", "number", "kind") else f"office.{key}"
+    return {label: day(value) if key in ("starts", "ends") else value}
+
+
+def _chair(meeting: Meeting) -> str:
+    person = meeting.people.get(meeting.rooms[HALL].presiding or "")
+    return person.name if person else "–"
+
+
+def _item(language: str, item: Item, meeting: Meeting) -> Said:
+    sitting, parent = meeting.sittings.get(item.sitting), meeting.items.get(item.parent or "")
+    return {
+        "office.item": item.title,
+        "office.kind": text(language, f"office.kind_{item.kind}"),
+        "office.presenter": item.presenter,
+        "office.minutes": str(item.minutes or ""),
+        "office.sitting": sitting.title if sitting else "",
+        "office.importing.resolution": item.resolution,
+        "office.importing.part_of": parent.title if parent else "",
+    }
+
+
+def _person(language: str, person: Person, meeting: Meeting) -> Said:
+    group, room = meeting.groups.get(person.group or ""), meeting.rooms.get(person.room)
+    return {
+        "office.name": person.name,
+        "office.importing.votes": text(language, "office.importing.yes") if person.mandate else "",
+        "office.duty": ", ".join(text(language, f"doors.role_{role}") for role in person.roles),
+        "office.title": person.title,
+        "office.group": f"{group.name} ({group.id})" if group else "",
+        "office.seat": person.seat or "",
+        "office.importing.room": room.name if room else "",
+        "office.importing.represents": person.represents or "",
+    }

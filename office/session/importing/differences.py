@@ -1,0 +1,161 @@
+"""What a plan would change in a stored session."""
+
+from __future__ import annotations
+
+from difflib import SequenceMatcher
+from operator import attrgetter
+from typing import TYPE_CHECKING
+
+from msgspec import Struct
+from msgspec.structs import replace
+
+from hub.meeting.base import HALL, HUB_ACTOR, Stamp
+from hub.meeting.people import Person
+from hub.meeting.sitting.convening import OF_SESSION, OF_SITTING
+from hub.meeting.sitting.session import SessionPlanned
+from hub.meeting.state.meeting import Item, Sitting
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable
+
+    from hub.meeting.sitting.session import Plan
+    from hub.meeting.state.meeting import Meeting, Room
+    from office.session.matching.rules import Matched
+
+_CONTENT = attrgetter("title", "kind", "presenter", "minutes", "sitting", "resolution")
+_OTHERS = {
+    "groups": "office.group",
+    "plan": "office.seat_plan",
+    "questioning": "office.counted_questioning",
+}
+
+
+class Differences(Struct, frozen=True):
+    """What replacing a session's plan would change, in the order of the new one."""
+
+    details: tuple[tuple[str, str, str], ...] = ()  # which, as stored, as in the file
+    sittings: tuple[tuple[Sitting, Sitting], ...] = ()
+    sittings_added: tuple[str, ...] = ()
+    sittings_gone: tuple[str, ...] = ()
+    rooms_changed: tuple[str, ...] = ()
+    items_added: tuple[str, ...] = ()
+    items_gone: tuple[str, ...] = ()
+    items_changed: tuple[tuple[Item, Item], ...] = ()
+    items_moved: tuple[tuple[str, int, int], ...] = ()  # which, from which place, to which
+    people_added: tuple[Person, ...] = ()
+    people_gone: tuple[Person, ...] = ()
+    people_changed: tuple[Person, ...] = ()
+    presiding: tuple[str | None, ...] = ()  # who does from now on, if another
+    others: tuple[str, ...] = ()  # the keys of what else differs
+
+    @property
+    def count(self) -> int:
+        """Return how many things are different."""
+        return sum(len(getattr(self, field)) for field in self.__struct_fields__)
+
+
+def after(before: Meeting, plan: Plan) -> Meeting:
+    """Return a session as it would be under the plan."""
+    return SessionPlanned(plan=plan).apply(before, Stamp(before.number, before.at, HUB_ACTOR))
+
+
+def changes_nothing(before: Meeting, plan: Plan) -> bool:
+    """Say whether the plan is what is stored, so that nothing need be written."""
+    return after(before, plan) == before
+
+
+def differences(before: Meeting, plan: Plan) -> Differences:
+    """Return what is new, gone and changed."""
+    new = after(before, plan)
+    return replace(
+        _with_items(_of_convening(before, plan), before, new),
+        people_added=tuple(one for one in plan.people if one.id not in before.people),
+        people_gone=tuple(one for one in before.people.values() if one.id not in new.people),
+        people_changed=tuple(one for one in plan.people if before.people.get(one.id, one) != one),
+        presiding=() if before.rooms[HALL].presiding == plan.presiding else (plan.presiding,),
+        others=tuple(key for it, key in _OTHERS.items() if getattr(before, it) != getattr(new, it)),
+    )
+
+
+def settled(found: Differences, match: Matched) -> Differences:
+    """Return the differences without those still asked about: they are neither new nor gone yet."""
+    maybe = {one.person.id for doubt in match.open for one in doubt.among}
+    return replace(
+        found,
+        people_added=tuple(one for one in found.people_added if one.id not in match.unsure),
+        people_gone=tuple(one for one in found.people_gone if one.id not in maybe),
+        presiding=tuple(who for who in found.presiding if who not in match.unsure),
+    )
+
+
+def _of_convening(before: Meeting, plan: Plan) -> Differences:
+    details = (
+        (key, getattr(before.session, key), getattr(plan.session, key)) for key in OF_SESSION
+    )
+    old, new = before.sittings, {one.id: one for one in plan.sittings}
+    said = attrgetter(*OF_SITTING)
+    pairs = ((old.get(key, one), one) for key, one in new.items())
+    return Differences(
+        details=tuple((key, was, now) for key, was, now in details if was != now),
+        sittings=tuple((was, now) for was, now in pairs if said(was) != said(now)),
+        sittings_added=tuple(one.title for key, one in new.items() if key not in old),
+        sittings_gone=tuple(one.title for key, one in old.items() if key not in new),
+        rooms_changed=tuple(
+            sorted({room[0] for room in _rooms(before.rooms.values()) ^ _rooms(plan.rooms)})
+        ),
+    )
+
+
+def _rooms(rooms: Iterable[Room]) -> set[tuple[str, object]]:
+    return {
+        (one.name, (one.presiding, one.secretary, frozenset(one.groups), frozenset(one.members)))
+        for one in rooms
+        if one.id != HALL and not one.aside
+    }
+
+
+def _with_items(found: Differences, before: Meeting, then: Meeting) -> Differences:
+    old, new = ([one.items[key] for key in one.agenda] for one in (before, then))
+    stayed, moved = paired([one.title for one in old], [one.title for one in new])
+    pairs = [(old[was], new[now]) for now, was in sorted((stayed | moved).items())]
+    ids = {was.id: now.id for was, now in pairs}
+    return replace(
+        found,
+        items_added=tuple(
+            one.title for at, one in enumerate(new) if at not in stayed and at not in moved
+        ),
+        items_gone=tuple(one.title for one in old if one.id not in ids),
+        items_changed=tuple(
+            (was, now)
+            for was, now in pairs
+            if _CONTENT(was) != _CONTENT(now) or ids.get(was.parent or "") != now.parent
+        ),
+        items_moved=tuple((new[now].title, was + 1, now + 1) for now, was in moved.items()),
+    )
+
+
+def paired(old: list[str], new: list[str]) -> tuple[dict[int, int], dict[int, int]]:
+    """Return the old place by the new one: of titles that kept their order, and of those moved.
+
+    Ids are mere places, so items are the same by title; one reworded in its place is too.
+    """
+    steps = SequenceMatcher(None, old, new).get_opcodes()
+    gone, come = set(old) - set(new), set(new) - set(old)
+    stayed = {
+        now: was
+        for _, start, end, first, last in steps
+        for was, now in zip(range(start, end), range(first, last), strict=False)
+        if old[was] == new[now]
+        or (old[was] in gone and new[now] in come and _reworded(old[was], new[now]))
+    }
+    free: dict[str, list[int]] = {}
+    for was in sorted(set(range(len(old))) - set(stayed.values())):
+        free.setdefault(old[was], []).append(was)
+    loose = ((now, free.get(title)) for now, title in enumerate(new) if now not in stayed)
+    return stayed, {now: places.pop(0) for now, places in loose if places}
+
+
+def _reworded(old: str, new: str) -> bool:
+    """Say whether two titles share at least half of their words."""
+    was, now = set(old.casefold().split()), set(new.casefold().split())
+    return 2 * len(was & now) >= len(was | now)

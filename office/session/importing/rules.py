@@ -1,0 +1,87 @@
+"""What becomes of a prepared session: who stays, what is kept, and who may store it."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from msgspec.structs import replace
+
+from hub.meeting.base import HALL, Refused
+from hub.meeting.people import Person, Role
+from hub.meeting.sitting.membership import STAFF
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable
+
+    from hub.meeting.sitting.session import Plan
+    from hub.meeting.state.meeting import Meeting, Room, SeatPlan
+
+STANDING = frozenset({Role.ADMINISTRATOR, Role.TECHNICIAN})
+
+
+def carried_over(plan: Plan, before: Meeting | None) -> Plan:
+    """Return a plan with what the council keeps: its settings, its rules, the office's people.
+
+    The seats of a plan drawn before stay where everybody of the new list still finds theirs.
+    """
+    if before is None:
+        return plan
+    people = (*plan.people, *kept_staff(plan, before))
+    seats = before.plan if fits(before.plan, plan.people) else plan.seats
+    rooms = {room.id for room in plan.rooms}
+    people = tuple(
+        person if person.room in rooms else replace(person, room=HALL) for person in people
+    )
+    return replace(plan, people=people, seats=seats, settings=before.settings, rules=before.rules)
+
+
+def with_leaders(plan: Plan, before: Meeting) -> Plan:
+    """Return a plan whose unchanged groups keep leader and secretary: no file names those."""
+    listed = {person.id: person.id for person in plan.people}
+
+    def led(room: Room) -> Room:
+        was = before.rooms.get(room.id)
+        if was is None or room.id == HALL or set(was.groups) != set(room.groups):
+            return room
+        leader, secretary = listed.get(was.presiding or ""), listed.get(was.secretary or "")
+        return replace(room, presiding=leader, secretary=secretary)
+
+    return replace(plan, rooms=tuple(map(led, plan.rooms)))
+
+
+def as_convened(plan: Plan, before: Meeting) -> Plan:
+    """Return a plan with the stored details of the session and of the sittings it still has."""
+    sittings = tuple(before.sittings.get(one.id, one) for one in plan.sittings)
+    return replace(plan, session=before.session, sittings=sittings)
+
+
+def kept_staff(plan: Plan, before: Meeting) -> tuple[Person, ...]:
+    """Return the office's people whom the file does not name: without them nobody could go on."""
+    named = {person.id for person in plan.people}
+    taken = {person.seat for person in plan.people}
+    return tuple(
+        replace(person, group=None, seat=None if person.seat in taken else person.seat)
+        for person in before.people.values()
+        if person.id not in named and not person.mandate and STAFF & set(person.roles)
+    )
+
+
+def fits(seats: SeatPlan, people: Iterable[Person]) -> bool:
+    """Say whether everybody's seat is on the plan."""
+    known = {seat.id for seat in seats.seats}
+    return bool(known) and all(person.seat in known for person in people if person.seat)
+
+
+def refuse_more_rights(
+    plan: Plan, asker: str, roles: frozenset[Role], before: Meeting | None
+) -> None:
+    """Raise Refused when somebody who is no administrator would make one, or raise themselves."""
+    if Role.ADMINISTRATOR in roles:
+        return
+    for person in plan.people:
+        known = before.people.get(person.id) if before else None
+        had = set(known.roles) if known else set()
+        watched = STAFF if person.id == asker else STANDING
+        own = roles if person.id == asker else frozenset()
+        if watched & (set(person.roles) - had - own):
+            raise Refused("office.import_rights", name=person.name)

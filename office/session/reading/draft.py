@@ -1,0 +1,87 @@
+"""A session's file half understood: every record beside the row it came from."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+from typing import TYPE_CHECKING, TypeVar
+
+from office.session.reading.plan import SessionPlan
+
+if TYPE_CHECKING:
+    from office.kit.tables.findings import Findings
+    from office.kit.tables.rows import Row
+    from office.session.reading.plan import (
+        DelegateGroup,
+        DiscussionGroup,
+        PlannedDelegate,
+        PlannedHolder,
+        PlannedIssueGroup,
+        PlannedItem,
+        PlannedPerson,
+        PlannedResolution,
+        PlannedSession,
+        PlannedSitting,
+        RemoteRoom,
+    )
+
+T = TypeVar("T")
+Entries = list[tuple["Row", T]]
+
+TABLES = (
+    "session",
+    "sittings",
+    "agenda",
+    "resolutions",
+    "discussion_groups",
+    "delegates",
+    "people",
+    "rooms",
+    "office_holders",
+    "issue_groups",
+)
+
+
+@dataclass
+class Tables:
+    """What a file holds, row by row; sheets come in order, with the `parents` of items."""
+
+    findings: Findings
+    rows: dict[str, list[Row]] = field(default_factory=dict)
+    parents: dict[Row, Row] | None = None
+
+    def of(self, table: str) -> list[Row]:
+        return self.rows.get(table, [])
+
+
+@dataclass
+class Draft:
+    """The records of a plan, each with its row; `stated` names the tables the file really has."""
+
+    session_row: Row
+    session: PlannedSession
+    sittings: Entries[PlannedSitting]
+    agenda: Entries[PlannedItem]
+    resolutions: Entries[PlannedResolution]
+    discussion_groups: Entries[DiscussionGroup]
+    groups: tuple[DelegateGroup, ...]
+    delegates: Entries[PlannedDelegate]
+    people: Entries[PlannedPerson]
+    rooms: Entries[RemoteRoom]
+    office_holders: Entries[PlannedHolder]
+    issue_groups: Entries[PlannedIssueGroup]
+    stated: set[str]
+
+    def plan(self) -> SessionPlan:
+        return SessionPlan(
+            session=self.session,
+            sittings=tuple(it for _, it in self.sittings),
+            agenda=tuple(it for _, it in self.agenda),
+            resolutions=tuple(it for _, it in self.resolutions),
+            discussion_groups=tuple(it for _, it in self.discussion_groups),
+            groups=self.groups,
+            delegates=tuple(it for _, it in self.delegates),
+            people=tuple(it for _, it in self.people),
+            rooms=tuple(it for _, it in self.rooms),
+            office_holders=tuple(it for _, it in self.office_holders),
+            issue_groups=tuple(it for _, it in self.issue_groups),
+        )

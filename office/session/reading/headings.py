@@ -1,0 +1,57 @@
+"""The office's own words for a session's tables, kinds of business, roles and sections."""
+
+from __future__ import annotations
+
+from functools import cache
+from importlib.resources import files
+
+import msgspec
+
+from office.kit.tables.schema import Schema
+from office.kit.tables.words import first_said, plain
+
+Wording = dict[str, tuple[str, ...]]
+
+
+class Wordings(msgspec.Struct, frozen=True, kw_only=True):
+    """Lists are exact wordings, a template's first; single texts are patterns, tried in order."""
+
+    kinds: Wording
+    kind_leads: dict[str, str]
+    kind_hints: dict[str, str]
+    roles: Wording
+    duties: Wording
+    sexes: Wording
+    sections: dict[str, str]
+    vague: str  # headings that may name a group of delegates, or any other unit
+    doubtful: dict[str, str]  # remarks that are asked about, by the likely answer
+    guest_clause: str  # counts as part of a cell too, `guest` only as a whole one
+    guest: str
+    former: str
+    staff: str
+    moved: str
+    pause: str
+    aside: str
+    withdrawn: str
+    abbreviations: dict[str, str]
+
+
+_FOLDER = files(__name__.rpartition(".")[0])
+WORDINGS = msgspec.json.decode((_FOLDER / "wordings.json").read_bytes(), type=Wordings)
+SCHEMA = msgspec.json.decode((_FOLDER / "tables.json").read_bytes(), type=Schema)
+
+
+@cache
+def _choices(subject: str) -> dict[str, str]:
+    wording: Wording = getattr(WORDINGS, subject)
+    return {plain(name): key for key in wording for name in (key, *wording[key])}
+
+
+def choose(subject: str, text: str) -> str | None:
+    """Return which kind, role, duty or sex a text names exactly."""
+    return _choices(subject).get(plain(text))
+
+
+def hinted(text: str) -> str | None:
+    """Return the kind of business that a text speaks of; a report on questioning is a report."""
+    return first_said(WORDINGS.kind_leads, text) or first_said(WORDINGS.kind_hints, text)

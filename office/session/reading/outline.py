@@ -1,0 +1,240 @@
+"""Says which rows of a programme are items, which are headings, and what is part of what."""
+
+from __future__ import annotations
+
+import re
+from typing import TYPE_CHECKING
+
+from office.kit.tables.findings import choices
+from office.kit.tables.records import part_of
+from office.kit.tables.review import KEEP, SKIP
+from office.kit.tables.rows import Cell, Row
+from office.kit.tables.times import split_hours, when_in
+from office.kit.tables.words import COMMON, says, split_marker
+from office.session.reading.headings import WORDINGS, hinted
+
+if TYPE_CHECKING:
+    from office.kit.tables.blocks import Block
+
+TIMES = ("date", "sitting", "time", "start", "end", "minutes")
+DAY_NUMBER = "^ngày (làm việc |họp )?thứ|^ngày(?= \\d$)"
+_DEPTHS = (
+    r"[A-H]|(?i:phần) \w+",
+    r"[IVX]+",
+    r"\d+[a-z]?",
+    r"\d+[.,]\d+",
+    r"[\d.]+",
+    "[a-zđ]",
+    "[-–*•]",
+    r"\+",
+)
+_ASIDE = re.compile(
+    r"(\(|[.…]{3,} ?)(từ |khoảng |dự kiến )?\d{1,3} ?(phút|['’p]|[h:g]\d\d[\d h:g'’–-]*)\)?[.;]?$"
+)
+NUMBERS = 2  # the depth of `1`, `2`, `3`
+
+
+def read_outline(block: Block) -> None:
+    block.rows = [part for row in block.rows for part in _split(row)]
+    rows = [row for row in block.rows if not row.why]
+    for row in rows:
+        _unpack(row)
+    above = None
+    for row, below in zip(rows, [*rows[1:], None], strict=False):
+        why = _no_item(row, above, below, prose=block.sheet.rows[row.number].prose)
+        if why == "heading" and row is not rows[0] and _heads_nothing(row, below):
+            row.doubt("heading", KEEP, SKIP)
+            _take_title(row)
+        elif why:
+            row.leave_out(why)
+        if row.why == "continued" and above:
+            _append(row, above)
+        else:
+            above = None if row.why else row
+        if not row.why and (row.across or row.wanted) and not row.key:
+            _take_title(row)
+        if not row.why and any(says(WORDINGS.withdrawn, it) for it in row.texts):
+            row.doubt("withdrawn", SKIP, KEEP)
+
+
+def depth(row: Row) -> int | None:
+    """Return how deep a row's number says that it lies; None without a number."""
+    label = row.written("order").rstrip(".)/ ")
+    return next((at for at, form in enumerate(_DEPTHS) if re.fullmatch(form, label)), None)
+
+
+def tells_time(text: str) -> bool:
+    """Whether a line announces a day or a half-day, and doesn't merely mention one."""
+    text = split_marker(text)[1]
+    when = when_in(text)
+    return bool(says(COMMON.when, text) and (when.day or when.part or says(DAY_NUMBER, text)))
+
+
+def _split(row: Row) -> list[Row]:
+    """Return a row for each item where one cell lists several, as programmes in Word do."""
+    lines = row.lines("title")
+    if row.why or len(lines) < 2:
+        return [row]
+    timed = any(len(_hour_lines(row, it)) == len(lines) for it in ("time", "start"))
+    items: list[str] = []
+    for line in lines:
+        begins = timed or split_marker(line)[0] or split_hours(line)[0] or tells_time(line)
+        if not items or (begins and not line.startswith("ngày")) or tells_time(items[-1]):
+            items.append(line)
+        else:
+            items[-1] += f" {line}"
+    if len(items) < 2:
+        return [row]
+    sure = timed or split_marker(items[0])[0] or split_hours(items[0])[0] or tells_time(items[0])
+    offered = choices("split", "one")
+    if row.wanted or not (
+        sure or row.put_question("several", "title", offered, count=len(items)) == "split"
+    ):
+        return [row]
+    row.leave_out("split")
+    return [row, *(_part(row, items, at) for at in range(len(items)))]
+
+
+def _hour_lines(row: Row, field: str) -> list[str]:
+    lines = row.lines(field)
+    return lines if all(split_hours(it)[0] and it[-1] not in "-–" for it in lines) else []
+
+
+def _part(row: Row, items: list[str], at: int) -> Row:
+    cells = dict(row.fields)
+    for field, cell in row.fields.items():
+        hours = field in ("time", "start", "end")
+        lines = (
+            items if field == "title" else _hour_lines(row, field) if hours else row.lines(field)
+        )
+        if len(lines) == len(items) and field not in ("date", "sitting"):
+            value = lines[at] if field == "title" else lines[at].lstrip("-–+• ")
+            cells[field] = Cell(value, cell.address, cell.heading)
+        elif field not in row.rules.shared and (
+            at or (field == "order" and items[0][0] in "-–+•1")
+        ):
+            cells[field] = Cell(None, cell.address, cell.heading, merged=True)
+    return part_of(row, at + 1, cells)
+
+
+def _unpack(row: Row) -> None:
+    """Move a number, hours and a length that were typed with the title into their own fields."""
+    marker, title = split_marker(row.key)
+    hours, title = split_hours(title)
+    if (aside := _ASIDE.search(title)) and not row.has("minutes") and not tells_time(title):
+        title, hours = title[: aside.start()].rstrip(), f"{hours} {aside[0]}"
+    if title and title != row.key and "title" not in row.corrected:
+        row.fill("order", marker)
+        row.put("time", f"{row.written('time')} {hours}".strip())
+        row.put("title", title)
+    row.fill("presenter", row.value("chairing"))
+
+
+def _take_title(row: Row) -> None:
+    title = max(row.texts, key=len, default="")
+    for field in [it for it in row.fields if row.written(it) == title]:
+        row.put(field, None)
+    row.put("title", title)
+    _unpack(row)
+
+
+def _no_item(row: Row, above: Row | None, below: Row | None, *, prose: bool) -> str:
+    text, lone = row.key or " ".join(row.texts), len(row.texts) == 1
+    if row.key and row.has("kind"):
+        return ""
+    if _announces(row, text):
+        return "" if _fills_half_day(row, below) else "day"
+    if above and lone and (by := re.match(r"(?i)\W*(?:người |cơ quan )?trình bày: ?(.+)", text)):
+        row.put("title", None)
+        row.put("presenter", by[1])
+        return "continued"
+    if says(WORDINGS.pause, split_hours(text)[1]) and not row.numbered:
+        return "pause"
+    if above and not row.has("order") and not prose and _runs_over(row):
+        return "continued"
+    if lone and says(WORDINGS.aside, text):
+        return "heading"
+    if prose or (not row.key and not row.numbered and (lone or row.across)):
+        return "heading"
+    if row.key and _heads(row, below):
+        return "heading"
+    return ""
+
+
+def _heads_nothing(row: Row, below: Row | None) -> bool:
+    """Whether a heading names business and ends its half-day, so that it may be the item itself."""
+    text = " ".join(row.texts)
+    named = (row.across or text.isupper()) and hinted(text) and not text.startswith("(")
+    ends = below is None or _announces(below, below.key or " ".join(below.texts))
+    return bool(
+        named and ends and not says(f"^(phần|phiên)|{WORDINGS.aside}", split_marker(text)[1])
+    )
+
+
+def _announces(row: Row, text: str) -> bool:
+    if not row.key:
+        return not (row.numbered and len(row.texts) > 1) and any(map(tells_time, row.texts))
+    business = ":" in text and says("báo cáo|thảo luận|chất vấn|thông qua", text.partition(":")[2])
+    staffed = len(row.texts) > 1 and (
+        row.has("presenter") or (row.numbered and says("^phiên", text))
+    )
+    return tells_time(text) and not staffed and not (business and row.numbered)
+
+
+def _fills_half_day(row: Row, below: Row | None) -> bool:
+    """Make an item of `Buổi chiều: Thảo luận tổ` where no item follows it."""
+    when, _, title = (row.key or " ".join(row.texts)).partition(": ")
+    ends = below is None or (tells_time(below.key or " ".join(below.texts)) and when_in(when).part)
+    if not (ends and hinted(title) and tells_time(when)):
+        return False
+    for field in (*TIMES, "order"):
+        row.put(field, when if field == "time" else None)
+    row.put("title", title)
+    return True
+
+
+def _runs_over(row: Row) -> bool:
+    if any(row.has(it) and not row.fields[it].merged for it in TIMES) or row.across:
+        return False
+    return row.key[0].islower() or row.key[0] == "(" if row.key else row.has("presenter")
+
+
+def _append(row: Row, above: Row) -> None:
+    for field, between in (("title", " "), ("presenter", "; ")):
+        parts = dict.fromkeys(filter(None, (above.written(field), row.written(field))))
+        if field not in above.corrected:
+            above.put(field, between.join(parts))
+
+
+def _heads(row: Row, below: Row | None) -> bool:
+    """Whether a row only names the section below it: `II. THẢO LUẬN`."""
+    own, deeper = depth(row), depth(below) if below else 0
+    if own is not None:
+        return own < NUMBERS and (deeper is None or deeper > own)
+    titled = row.key.isupper() or bool(says("^phần (thứ|[ivx\\d]+)", row.key))
+    return len(row.texts) == 1 and titled
+
+
+def parents(rows: list[Row]) -> dict[Row, Row]:
+    """Return the item that each part stands under. A row without a number is nobody's part."""
+    found: dict[Row, Row] = {}
+    open_items: list[tuple[int, Row]] = []
+    for row in rows:
+        own = depth(row)
+        if own is None:
+            open_items = [(0, row)] if row.key.endswith(":") else []
+            continue
+        open_items = [(at, it) for at, it in open_items if at < own and _holds(it, row)]
+        if open_items:
+            found[row] = open_items[-1][1]
+        open_items += [(own, row)] * (own >= NUMBERS)
+    return found
+
+
+def _holds(parent: Row, row: Row) -> bool:
+    label, above = (it.written("order").replace(",", ".").rstrip(".)") for it in (row, parent))
+    if "." in label:
+        return label.startswith(f"{above}.")
+    same = row.written("sitting") == parent.written("sitting")
+    # A parent never comes up by itself, so what somebody presents stays an item of its own.
+    return same and (parent.key.endswith(":") or label.isalpha() or not parent.has("presenter"))

@@ -1,0 +1,129 @@
+"""Reads from delegates' posts who presides over this council; they may chair another at home."""
+
+from __future__ import annotations
+
+import re
+from typing import TYPE_CHECKING
+
+from office.kit.tables.findings import quoted
+from office.kit.tables.words import plain
+from office.session.reading.headings import WORDINGS, choose
+from office.session.reading.plan import DelegateRole
+
+if TYPE_CHECKING:
+    from office.kit.tables.rows import Row
+    from office.session.reading.plan import PlannedSession
+
+_LEVELS = ("tinh", "thanh pho", "quan", "huyen", "thi xa", "dac khu", "phuong", "thi tran", "xa")
+_COUNCIL = rf"hdnd(?: (?:cap )?(?P<level>{'|'.join(_LEVELS)})\b)?(?P<place>.*)"
+_CHAIRS = re.compile(
+    rf"(?P<vice>pho )?chu tich (?:thuong truc |phu trach |tt |chuyen trach )?{_COUNCIL}"
+)
+_AFTER_PLACE = re.compile(r"\b(khoa|nhiem ky|chu toa|chuyen trach|phu trach|bi thu|va|tu \d+)\b.*")
+_NOT_HELD = re.compile(r"^(nguyen|cuu|thu ky|tro ly|giup viec|ung cu|du kien)\b|\bnguyen (pho|chu)")
+_PARTY = re.compile(r"bi thu (?:thuong truc )?(?:(huyen|quan|thanh|thi) uy|dang uy (xa|phuong))")
+_SHORT = re.compile(rf"\b({'|'.join(WORDINGS.abbreviations)})\b")
+# How surely a post makes somebody the chair.
+_NAMED, _LEVELLED, _BARE, _PRESIDING, _DEPUTISING = 5, 4, 3, 2, 1
+
+Council = tuple[str, str]  # level and place
+
+
+def roles_of(rows: list[Row], session: PlannedSession) -> dict[Row, DelegateRole]:
+    posts = {row: _placed(_posts(row)) for row in rows}
+    council = _council(session, [post for held in posts.values() for post in held])
+    claims = {row: _claim(held, council) for row, held in posts.items()}
+    stated = {row: role for row in rows if (role := _stated(row))}
+    roles = {row: _lesser(posts[row], council) for row in rows}
+    best = max(claims.values(), default=0)
+    if best > _NAMED or (best and DelegateRole.CHAIR not in stated.values()):
+        rivals = [row for row in rows if claims[row] == best]
+        roles[_chosen(rivals)] = DelegateRole.CHAIR
+    return roles | stated
+
+
+def _stated(row: Row) -> DelegateRole | None:
+    stated = row.text("role")
+    known = choose("roles", stated)
+    if stated and not known:
+        row.report("office.import.role_unknown", "role", value=stated)
+    return DelegateRole(known) if known else None
+
+
+def _spelt_out(text: str) -> str:
+    return _SHORT.sub(lambda found: WORDINGS.abbreviations[found[0]], plain(text))
+
+
+def _posts(row: Row) -> list[str]:
+    held = row.lines("role_vi")
+    if _spelt_out(row.written("role_vi")).endswith("chu tich"):
+        held[-1] += f" {row.written('body')}"
+    lines = [*held, row.written("note"), row.written("standing")]
+    # A line may end in the middle of a post: `Phó` above `Chủ tịch HĐND` above `xã An Hòa`.
+    text = re.sub(
+        r"(?i)(?<=phó)\n|\n(?=hđnd|hội đồng|xã|phường|huyện|t[hỉp](?!ư))", " ", "\n".join(lines)
+    )
+    return [_spelt_out(post) for post in re.split(r"[,;\n()/–-]|\bkiêm\b", text)]
+
+
+def _placed(posts: list[str]) -> list[str]:
+    """Name the level of a bare `Chủ tịch HĐND`: it is that of the holder's party committee."""
+    party = next(filter(None, map(_PARTY.search, posts)), None)
+    level = (
+        (party[1] or party[2]).replace("thanh", "thanh pho").replace("thi", "thi xa")
+        if party
+        else ""
+    )
+    return [f"{post} {level}".strip() if post.endswith("hdnd") else post for post in posts]
+
+
+def _seat(found: re.Match[str]) -> Council:
+    return found["level"] or "", _AFTER_PLACE.sub("", found["place"]).strip()
+
+
+def _council(session: PlannedSession, posts: list[str]) -> Council:
+    """Return which council sits; if no title says so, the highest that anybody chairs."""
+    named = re.search(_COUNCIL, _spelt_out(session.council or session.name))
+    if named and named["level"]:
+        return _seat(named)
+    levels = {found["level"] for post in posts if (found := _CHAIRS.search(post))}
+    highest = next((level for level in _LEVELS if level in levels), "")
+    return plain(session.level) or highest, plain(session.province)
+
+
+def _office(post: str, council: Council, *, vice: bool) -> int:
+    found = _CHAIRS.search(post)
+    if not found or bool(found["vice"]) != vice or _NOT_HELD.search(post):
+        return 0
+    level, place = _seat(found)
+    if level not in ("", council[0]) or (place and not f"{place} ".startswith(council[1])):
+        return 0
+    return _NAMED if place and council[1] else _LEVELLED if level else _BARE
+
+
+def _presides(posts: list[str]) -> bool:
+    return any(re.fullmatch(r"((thanh vien )?doan )?chu toa( ky hop.*)?", it) for it in posts)
+
+
+def _claim(posts: list[str], council: Council) -> int:
+    office = max(_office(post, council, vice=False) for post in posts)
+    office = office or (_BARE if "chu tich" in posts else 0)
+    if _presides(posts) and not any(post.startswith("pho chu tich") for post in posts):
+        return office + _NAMED if office else _PRESIDING
+    return office or (_DEPUTISING if _presides(posts) else 0)
+
+
+def _lesser(posts: list[str], council: Council) -> DelegateRole:
+    vice = "pho chu tich" in posts or any(_office(it, council, vice=True) for it in posts)
+    if vice or _presides(posts):
+        return DelegateRole.VICE_CHAIR
+    writes = any(re.search(r"^thu ky$|thu ky (cua )?ky hop|(doan|to) thu ky", it) for it in posts)
+    return DelegateRole.SECRETARY if writes else DelegateRole.DELEGATE
+
+
+def _chosen(rivals: list[Row]) -> Row:
+    if len(rivals) == 1:
+        return rivals[0]
+    offered = tuple(quoted(row.id, f"{row.key}, {row.written('role_vi')}") for row in rivals[:20])
+    answer = rivals[0].put_question("chair", "role_vi", offered)
+    return next(row for row in rivals if row.id == answer)

@@ -1,0 +1,275 @@
+"""Says of each row of a list of people whether it is a delegate, a guest, or nobody."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass, replace
+from itertools import pairwise
+from typing import TYPE_CHECKING
+
+from office.kit.tables.findings import choices
+from office.kit.tables.names import is_nobody, is_person
+from office.kit.tables.review import KEEP, SKIP
+from office.kit.tables.words import first_said, plain, says, split_marker, unbracketed
+from office.session.reading.headings import WORDINGS
+from office.session.reading.mandates import DELEGATES, LISTS, PEOPLE, ask_remarks, is_guest
+from office.session.reading.roster_cells import (
+    ask_cut_names,
+    complete_details,
+    complete_names,
+    number_groups,
+    one_each,
+)
+from office.session.reading.totals import is_counted
+
+if TYPE_CHECKING:
+    from office.kit.tables.blocks import Block
+    from office.kit.tables.rows import Row
+
+_TELLING = ("id", "birth_year", "delegation_no", "district", "seat", "sex")
+
+
+@dataclass(frozen=True)
+class Section:
+    """What the last heading says of the rows below it."""
+
+    table: str
+    group: str = ""
+    last: Row | None = None
+    signed: bool = False
+    summed: bool = False
+
+
+def read_roster(blocks: list[Block]) -> None:
+    ended: dict[tuple[str, str], Section] = {}
+    several = sum(block.table == DELEGATES for block in blocks) > 1
+    for block in blocks:
+        block.rows = [part for row in block.rows for part in one_each(row)]
+        complete_names(block.rows)
+        # Column names that are repeated on a new page don't end the guests' section.
+        place = block.row_id(0), block.table
+        section = ended.get(place)
+        if section is None or (section.signed and _is_titled(block)):
+            section = Section(block.table, _group_of(block, several=several))
+        ended[place] = _read_list(block, section)
+        kept = [row for row in block.rows if not row.why]
+        complete_details(kept)
+        # `Hoà` is a word in Unicode and `Hồ` in VNI; only as a family name is it suspect.
+        for row in (it for it in kept if block.sheet.grid.recoded and not is_person(it.key)):
+            row.report("office.import.name_recoded", "name", value=row.key)
+    rows = [row for block in blocks for row in block.rows if row.table == DELEGATES and not row.why]
+    number_groups(rows)
+    _ask_twice(rows)
+    ask_cut_names(rows)
+
+
+def _group_of(block: Block, *, several: bool) -> str:
+    """Return the group that a caption names, or the name of one sheet among several."""
+    named = (re.search(r"\bTổ (đại biểu|số|\d).*", it, re.I) for it in reversed(block.caption[-3:]))
+    lines = [*(it[0] for it in named if it and several), *block.caption[-1:], block.sheet.name]
+    lines = [split_marker(line)[1] for line in lines]
+    own = block.sheet.name if several and " " in block.sheet.name and _is_place(lines[-1]) else ""
+    return next((_group(it) for it in lines if says(WORDINGS.sections["group"], it)), own)
+
+
+def _is_titled(block: Block) -> bool:
+    return any(
+        first_said(WORDINGS.sections, it) in ("members", "group") for it in block.caption[-3:]
+    )
+
+
+def _group(heading: str) -> str:
+    counted = r"^danh sách (đại biểu )?|[\s:,(–-]*(gồm |có )?\d+ (đại biểu|đb|người|vị)\)?\.?$"
+    return re.sub(counted, "", heading, flags=re.I).strip(": ")
+
+
+def _read_list(block: Block, section: Section) -> Section:
+    people = [row for row in block.rows if not row.why and is_person(row.key)]
+    numbered = 2 * sum(row.numbered for row in people) > len(people)
+    detailed = len(people) > 1 and all(len(row.texts) > 1 for row in people[:-1])
+    units, rich = _numbered_units(block.rows), numbered or detailed
+    for row in block.rows:
+        if row.why == "signature":
+            section = replace(section, signed=True)
+        elif row.why == "total":
+            section = replace(section, summed=True)
+        if row in units:
+            row.leave_out("heading")
+            section = Section(section.table, row.key)
+        elif row.why in ("", "by_hand", "hidden") and _is_heading(row, section, rich):
+            row.leave_out("heading")
+            section = _under(row, section, block)
+        elif row.why in ("", "by_hand"):
+            section = _after_break(row, section)
+            _place(row, section)
+            if row.table == DELEGATES:
+                odd = _is_odd(row, block, numbered=numbered, detailed=detailed)
+                _ask_mandate(row, block, odd=odd)
+    return section
+
+
+def _numbered_units(rows: list[Row]) -> set[Row]:
+    """Return each `2` that a `2.1` follows: a place may be named after a person."""
+    above = (
+        it for it, below in pairwise(rows) if below.written("order") == f"{it.written('order')}.1"
+    )
+    return {it for it in above if len(it.texts) == 1 and not it.wanted and not is_nobody(it.key)}
+
+
+def _is_heading(row: Row, section: Section, rich: bool) -> bool:
+    words = [text for text in row.texts if not re.fullmatch(r"\(?\d+( \D{2,9})?\)?", text)]
+    if (row.wanted and row.key) or not row.texts:
+        return False
+    if not row.key:
+        return not row.numbered or len(words) < 2
+    if len(words) > 1 and not is_nobody(row.key):
+        return False
+    if re.fullmatch(r"([IVX]+|[A-H])[.)/]?", row.written("order")):
+        return True
+    if row.texts[-1].endswith(":"):
+        return True
+    if row.numbered:
+        return section.table == DELEGATES and len(words) < 2 and _names_section(row.key)
+    return is_nobody(row.key) or (
+        not is_person(row.key) and (rich or row.across) and _is_title(row)
+    )
+
+
+def _names_section(text: str) -> bool:
+    return is_nobody(text) and first_said(WORDINGS.sections, text) is not None
+
+
+def _is_title(row: Row) -> bool:
+    return len(row.texts) == 1 and (row.across or row.key != row.key.title())
+
+
+def _under(row: Row, section: Section, block: Block) -> Section:
+    """Return the section that a heading begins. Only plain words lead back to the delegates."""
+    heading = split_marker(row.key if row.key and len(row.texts) > 1 else row.texts[0])[1]
+    if _continues(row, section):
+        return section
+    kind = first_said(WORDINGS.sections, heading)
+    if kind in ("guests", "former"):
+        return Section(PEOPLE if kind == "guests" else SKIP)
+    at = block.rows.index(row)
+    first = all(it.why or it.table != DELEGATES for it in block.rows[:at])
+    grouping = kind == "group" or (kind is None and (first or section.group) and _is_place(heading))
+    # A unit that was asked about stood among the groups: the answer holds for it alone.
+    resumes = grouping and says(WORDINGS.vague, section.group)
+    if section.table != DELEGATES and not resumes:
+        named = kind == "members" or says("^(tổ (đại biểu|số|\\d+)|đơn vị bầu cử)", heading)
+        back = named and block.table != PEOPLE
+        if not back or (not first and _ask_section(row, DELEGATES) != DELEGATES):
+            return Section(section.table)
+    if kind in ("members", "bodies"):
+        return Section(DELEGATES)
+    if grouping:
+        return Section(_of_group(row, heading, section), _group(heading))
+    if all(it.why or is_nobody(it.key) for it in block.rows[at + 1 :]):
+        return replace(section, signed=True)
+    return Section(_ask_section(row, PEOPLE if kind == "outsiders" else DELEGATES))
+
+
+def _of_group(row: Row, heading: str, above: Section) -> str:
+    if _is_other_unit(heading, above.group):
+        return _ask_section(row, PEOPLE)
+    return _ask_section(row, DELEGATES) if above.group and above.table != DELEGATES else DELEGATES
+
+
+def _is_other_unit(heading: str, before: str) -> bool:
+    """`Tổ Phong Hải` names a place, `Tổ kỹ thuật` doesn't; in capitals, the group above tells."""
+    vague = says(WORDINGS.vague, heading)
+    name = " ".join(_group(heading).split()[len(vague[0].split()) :]) if vague else ""
+    common = any(it.islower() for it in unbracketed(name).split()[:2])
+    unlike = name.isupper() and before and not says(WORDINGS.vague, before)
+    return bool(common or unlike or says(WORDINGS.sections["outsiders"], name))
+
+
+def _is_place(heading: str) -> bool:
+    words = re.findall(r"\w+", unbracketed(heading))
+    return len(words) < 5 and all(word[0].isupper() for word in words) and not is_nobody(heading)
+
+
+def _continues(row: Row, section: Section) -> bool:
+    """Add a post that runs over into a row of its own to the person above."""
+    above = section.last
+    if above is None or row.key or row.across or row.has("order") or not row.has("role_vi"):
+        return False
+    post = "role_vi" if above.table == DELEGATES else "title"
+    if post not in above.corrected:
+        above.put(post, "\n".join([*above.lines(post), row.written("role_vi")]))
+    row.why = "continued"
+    return True
+
+
+def _ask_section(row: Row, likely: str) -> str:
+    return row.put_question("section", "", choices(likely, *LISTS, SKIP))
+
+
+def _after_break(row: Row, section: Section) -> Section:
+    """Ask who follows where the list has ended, or counts from 1 again, without saying why."""
+    last = section.last
+    again = last and re.fullmatch(r"0*1[.)]?", row.written("order"))
+    same = last and all(
+        row.written(it) in ("", last.written(it)) for it in ("delegation_no", "district")
+    )
+    ended = section.signed or ((again or section.summed) and same)
+    if section.table == DELEGATES and ended and not row.wanted:
+        section = Section(row.put_question("second_list", "name", choices(PEOPLE, *LISTS, SKIP)))
+    return replace(section, last=row, summed=False)
+
+
+def _place(row: Row, section: Section) -> None:
+    table = PEOPLE if section.table == DELEGATES and is_guest(row) else section.table
+    table = row.answer if row.answer in LISTS else table
+    if table == SKIP:
+        row.leave_out("section")
+    elif table == DELEGATES:
+        row.table = DELEGATES
+        row.fill("role_vi", row.value("title"))
+        row.fill("delegation_no", section.group)
+    else:
+        row.table = PEOPLE
+        row.fill("title", row.value("role_vi"))
+        row.fill("role", WORDINGS.duties["invitee"][0])
+
+
+def _is_odd(row: Row, block: Block, *, numbered: bool, detailed: bool) -> bool:
+    """Whether a row has less than its neighbours, as a name under a signature has."""
+    bare = all(map(is_person, row.texts)) and not row.has("note")
+    last = all(it.why for it in block.rows[block.rows.index(row) + 1 :])
+    serves = says(WORDINGS.staff, row.written("role_vi"))
+    apart = numbered and bool(
+        serves or not is_person(row.key) or not block.sheet.texts(row.number - 1)
+    )
+    return (
+        not row.numbered
+        and row.id == row.whole_id
+        and (apart or (bare and (numbered or (detailed and last))))
+    )
+
+
+def _ask_mandate(row: Row, block: Block, *, odd: bool) -> None:
+    answer = ask_remarks(row)
+    if answer == PEOPLE:
+        _place(row, Section(PEOPLE))
+    elif answer is None and row.key and (odd or is_nobody(row.key)):
+        counted = not is_nobody(row.key) and is_counted(row, block)
+        row.doubt("nobody", DELEGATES if counted else SKIP, SKIP, *LISTS)
+
+
+def _ask_twice(rows: list[Row]) -> None:
+    """Ask of namesakes whom nothing tells apart: one person must not have two votes."""
+    earlier: dict[str, list[Row]] = {}
+    for row in filter(lambda it: it.key, rows):
+        namesakes = earlier.setdefault(row.key.casefold(), [])
+        if twin := next((it for it in namesakes[:20] if not _differ(row, it)), None):
+            row.doubt("twice", SKIP, KEEP, sheet=twin.sheet, row=twin.number)
+            for field in (*_TELLING, "delegation") if row.why else ():
+                twin.fill(field, row.value(field))
+        namesakes.append(row)
+
+
+def _differ(one: Row, other: Row) -> bool:
+    both = (it for it in _TELLING if one.has(it) and other.has(it))
+    return any(plain(one.written(it)) != plain(other.written(it)) for it in both)

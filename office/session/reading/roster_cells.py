@@ -1,0 +1,158 @@
+"""Puts together what lists of people spread over cells: names, sex and year, groups."""
+
+from __future__ import annotations
+
+import re
+from itertools import count
+from typing import TYPE_CHECKING
+
+from office.kit.tables.cells import as_date, as_flag, as_year
+from office.kit.tables.findings import choices
+from office.kit.tables.names import (
+    is_capitalised,
+    is_nobody,
+    is_person,
+    names_in,
+    split_honorific,
+    split_name,
+)
+from office.kit.tables.records import part_of
+from office.kit.tables.rows import Cell
+from office.kit.tables.words import COMMON, numeral, says, spoken
+from office.session.reading.headings import choose
+
+if TYPE_CHECKING:
+    from office.kit.tables.rows import Row
+
+_PARTS = ("family", "middle", "given")
+_NUMBERED = (
+    r"^(tổ|t|đơn vị|đvbc)? ?(đại biểu |đb |bầu cử |thảo luận )?(hđnd \w+ )?(số )?(\d+|[ivx]+)"
+)
+
+
+def one_each(row: Row) -> list[Row]:
+    """Return a row for each person where one cell names several."""
+    names = [] if row.why or row.wanted else names_in(row.lines("name"))
+    parts = []
+    for at, name in enumerate(names):
+        lines = {it: row.lines(it) for it in row.fields if it not in row.rules.shared}
+        cells = {it: Cell(own[at] if len(own) == len(names) else None) for it, own in lines.items()}
+        parts.append(part_of(row, at + 1, cells | {"name": Cell(name)}))
+        row.leave_out("split")
+    return [row, *parts]
+
+
+def complete_names(rows: list[Row]) -> None:
+    """Give each row its whole name and nothing else in the field `name`."""
+    both = [row for row in rows if row.has("name") and row.has("given")]
+    # Beside whole names, a column of given names only serves to sort by.
+    sorting = 2 * sum(it.written("name").endswith(it.written("given")) for it in both) > len(both)
+    titled = 2 * sum(bool(split_honorific(row.key)[0]) for row in rows) > len(rows)
+    for row in rows:
+        if "name" not in row.corrected:
+            _join(row, sorting=sorting)
+            _strip(row, titled=titled)
+    for field in ("delegation_no", "district", "standing"):
+        _carry(rows, field)
+    _ask_unmarked([row for row in rows if not row.why and not is_nobody(row.key)])
+
+
+def _ask_unmarked(rows: list[Row]) -> None:
+    """Ask what an empty cell means where others are marked as having a vote."""
+    empty = [row for row in rows if not row.has("votes") and not row.has("invited")]
+    if empty and any(as_flag(row.value("votes"))[0] for row in rows):
+        answer = empty[0].put_question(
+            "unmarked", "votes", choices("people", "delegates"), count=len(empty)
+        )
+        for row in empty if answer == "people" else ():
+            row.put("votes", COMMON.no[0])
+
+
+def _join(row: Row, *, sorting: bool) -> None:
+    if "given" not in row.fields or (sorting and row.has("name")):
+        return
+    if row.numbered and row.has("family") and not is_nobody(row.written("family")):
+        row.needed("given")
+    first = row.written("name") or row.written("family")
+    row.put("name", " ".join(filter(None, (first, *map(row.written, _PARTS[1:])))))
+
+
+def _strip(row: Row, *, titled: bool) -> None:
+    lines = row.lines("name")
+    below = " ".join(lines[1:])
+    whole = (" " if is_capitalised(below) and not says(COMMON.post, below) else ", ").join(lines)
+    if is_nobody(whole):
+        return
+    name, rest = split_name(whole)
+    if says(COMMON.post, rest) or len(rest.split()) > 1:
+        row.fill("note" if row.has("role_vi") else "role_vi", rest)
+    elif rest.strip("*") and not choose("sexes", rest):
+        name = whole  # `(A)` and `(1975)` tell namesakes apart
+    # Ông is also a family name.
+    while (parts := split_honorific(name))[0] and (
+        titled or len(parts[0]) > 3 or is_person(parts[1])
+    ):
+        row.fill("sex", choose("sexes", parts[0]))
+        name, titled = parts[1], False
+    if name != row.written("name"):
+        row.put("name", name)
+
+
+def ask_cut_names(rows: list[Row]) -> None:
+    """Ask where names look as if a column of them were missing: nobody's ends in `Thị`."""
+    cut = [row for row in rows if says("thị$", row.key) and not row.key.isascii()]
+    headless = [row for row in rows if says("^thị", row.key)]
+    if len(odd := cut + headless) > max(1, len(rows) / 20):
+        odd[0].put_question("cut_names", "name", choices("whole"), count=len(odd))
+
+
+def _carry(rows: list[Row], field: str) -> None:
+    """Let a group that is written once, beside its first member, hold for those below."""
+    people = [row for row in rows if not is_nobody(row.key) and not row.why]
+    values = [row.written(field) for row in people if row.has(field)]
+    if len(values) < 2 or len(set(values)) < len(values) or not people[0].has(field):
+        return
+    above: object = None
+    for row in people:
+        row.fill(field, above)
+        above = row.value(field)
+
+
+def complete_details(rows: list[Row]) -> None:
+    """Read sex and year of birth; neither is a reason to refuse a list."""
+    for row in rows:
+        for field, sex in (("male", "Nam"), ("female", "Nữ")):
+            if row.written(field).strip("-0"):
+                row.fill("sex", sex)
+                row.fill("birth_year", _year(row, field))
+        if as_year(row.value("birth_year"))[1]:
+            year = _year(row, "birth_year")
+            if year is None:
+                row.report(
+                    "office.import.year_unread", "birth_year", value=row.written("birth_year")
+                )
+            row.put("birth_year", year)
+
+
+def _year(row: Row, field: str) -> int | None:
+    if found := re.search(r"\b(19|20)\d\d\b", row.written(field)):
+        return int(found[0])
+    day = as_date(row.value(field))[0]
+    return day.year if day else None
+
+
+def number_groups(rows: list[Row]) -> None:
+    """Give groups that have only a name the numbers that no other has."""
+    for row in rows:
+        row.fill("delegation_no", row.value("delegation"))
+    for field in ("delegation_no", "discussion_group"):
+        names = dict.fromkeys(filter(None, (spoken(row.written(field)) for row in rows)))
+        stated = {it: numeral(found.groups()[-1]) for it in names if (found := says(_NUMBERED, it))}
+        taken = set(stated.values())
+        free = (number for number in count(1) if number not in taken)
+        numbers = {name: stated[name] if name in stated else next(free) for name in names}
+        for row in (it for it in rows if it.has(field)):
+            name = row.written(field)
+            if field == "delegation_no" and spoken(name) and not says(f"{_NUMBERED}$", name):
+                row.fill("delegation", name)
+            row.put(field, numbers.get(spoken(name)))

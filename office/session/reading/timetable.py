@@ -1,0 +1,206 @@
+"""Gives every item of a programme its day and sitting, wherever the file says them."""
+
+from __future__ import annotations
+
+import dataclasses
+import re
+from datetime import date, time, timedelta
+from typing import TYPE_CHECKING
+
+from office.kit.tables.cells import as_date, written
+from office.kit.tables.findings import quoted
+from office.kit.tables.times import When, when_in
+from office.kit.tables.words import numeral, says, split_marker, spoken
+from office.session.reading.hours import on_twelve_hours, read_hours
+from office.session.reading.outline import DAY_NUMBER, tells_time
+from office.session.reading.titles import dates_paper, days_in
+
+if TYPE_CHECKING:
+    from office.kit.tables.blocks import Block
+    from office.kit.tables.rows import Row
+
+PARTS = ("sáng", "chiều", "tối")
+_BEFORE_DAY = re.compile(r"^.*, (?=sáng|chiều)|^chương trình( làm việc)?\W*", re.I)
+_BEGIN = (time(0), time(12, 30), time(18, 30))
+
+
+@dataclasses.dataclass
+class Timetable:
+    """Walks down a programme; what was said last holds until something else is said."""
+
+    first: date | None
+    year: int
+    listed: bool  # a table of sittings says the days
+    day: date | None = None
+    part: str = ""
+    name: str = ""
+    sheet: str = ""
+    start: time | None = None  # a heading's hour, for the first item below it
+    closes: dict[tuple[date | None, str], time] = dataclasses.field(default_factory=dict)
+    last: Row | None = None
+    above: tuple[date | None, str] = (None, "")  # the previous item's day and half-day
+    dated: bool = False  # a day was named since that item
+
+    def read(self, block: Block) -> None:
+        if not block.rows:
+            return
+        name = re.sub(r"^(?:CT\W*)?(?=\d\d?[._-]\d)", "ngày ", block.sheet.name)
+        for line in [name] * (block.sheet.id != self.sheet) + block.caption:
+            self.sheet = block.sheet.id
+            line = line if tells_time(line) else _BEFORE_DAY.sub("", line, count=1)
+            if tells_time(line) and len(days_in(line)) < 2 and not dates_paper(line):
+                self._announce(line, block.rows[0])
+        self.part = self.part or ("chiều" if on_twelve_hours(block.rows) else "")
+        for row in block.rows:
+            if row.why == "day":
+                self._announce(" ".join([*row.texts, row.written("time")]), row)
+            elif not row.why:
+                self._place(row)
+            elif row.why in ("heading", "pause", "hidden", "struck", "by_hand"):
+                self._pass(row)
+
+    def _announce(self, line: str, row: Row) -> None:
+        when = when_in(line)
+        if not when.day and (day := _implied(line, self.first, self.day)):
+            self._turn(day)
+        self._hear(when, row, "")
+        self.start = when.hours[0] if when.hours else self.start
+        if self.day and when.part and len(when.hours) == 2 and when.hours[0] < when.hours[1]:
+            self.closes[self.day, when.part] = when.hours[1]
+
+    def _pass(self, row: Row) -> None:
+        """Take the day from a row that is left out: those below rely on it."""
+        if row.across or (row.why == "heading" and not row.has("time")):
+            when = when_in(" ".join(row.texts))
+            if when.day and (when.part or re.search(r"(?i)[(:–-] ?ngày", " ".join(row.texts))):
+                self._hear(when, row, "")
+        if not row.across:
+            self._read_cells(row)
+        hours = when_in(f"{row.written('time')} {row.written('start')}").hours
+        if hours and row.why == "heading" and row.key:
+            self.start = hours[0]
+        elif hours and row.why == "pause" and self.last and part_at(hours[0]) == self.above[1]:
+            self.last.fill("closes", hours[0])
+
+    def _turn(self, day: date) -> None:
+        if day != self.day:
+            self.part, self.name = self.part if self.day is None else "", ""
+        self.day, self.dated = day, True
+
+    def _hear(self, when: When, row: Row, field: str) -> None:
+        if when.day and (day := self._day_of(when, row, field)):
+            self._turn(day)
+        elif when.day and "date" not in row.corrected:
+            value = "/".join(str(it) for it in when.day if it)
+            row.report("office.import.date_unreadable", field, value=value)
+        if when.part and when.part != self.part:
+            self.start = None if self.part else self.start
+            self.part, self.name = when.part, ""
+
+    def _day_of(self, when: When, row: Row, field: str) -> date | None:
+        if not self.year and when.day and not when.day[2]:
+            years = (str(date.today().year + ahead) for ahead in (0, 1, -1))
+            self.year = int(row.put_question("year", field, tuple(quoted(it, it) for it in years)))
+        day = when.on(self.year)
+        if day and self.day and (day.month, self.day.month) == (1, 12):
+            day = when.on(self.day.year + 1)
+        self.year = day.year if day else self.year
+        return day
+
+    def _read_cells(self, row: Row) -> None:
+        stated = as_date(row.value("date"))[0]
+        if stated:
+            self._turn(stated)
+        for field in ("date", "sitting", "time", "start"):
+            when = when_in(row.written(field))
+            self._hear(When(part=when.part) if stated else when, row, field)
+            if not stated and not when.day and _implied(row.written(field), self.first, self.day):
+                self._announce(row.written(field), row)
+        name = row.written("sitting")
+        if name and (self.listed or not tells_time(name) or when_in(name).part):
+            self.name = name
+
+    def _place(self, row: Row) -> None:
+        self._read_cells(row)
+        start = read_hours(row, self.start, self.part)
+        self.start = None
+        if self.listed:
+            row.fill("sitting", self.name)
+            return
+        if start and not row.has("sitting"):
+            self._follow(start)
+        self.part = self.part or (part_at(start) if start else "")
+        self._settle_day(row)
+        said = row.written("date")
+        if (
+            self.day
+            and not as_date(row.value("date"))[0]
+            and (not said or tells_time(said) or _implied(said, self.first, self.day))
+        ):
+            row.put("date", self.day)
+        half = f"{self.part or 'ngày'} {self.day:%d/%m}" if self.day else self.part
+        row.put("sitting", self.name or half.capitalize())
+        self._make_last(row)
+
+    def _make_last(self, row: Row) -> None:
+        """Only a half-day's last item says when it closes: a break before it closed nothing."""
+        if self.last and self.above == (self.day, self.part):
+            self.last.put("closes", None)
+        self.above, self.dated, self.last = (self.day, self.part), False, row
+        row.fill("closes", self.closes.get(self.above))
+
+    def _follow(self, start: time) -> None:
+        """Begin another sitting where the hours have left the half-day."""
+        part = part_at(start)
+        if part != self.part:
+            self.name = "" if when_in(self.name).part else self.name
+            self.part = part
+
+    def _settle_day(self, row: Row) -> None:
+        self.day = self.day or self.first
+        day, part = self.above
+        earlier = part and self.part and PARTS.index(self.part) < PARTS.index(part)
+        if day and day.year < date.max.year and earlier and not self.dated:
+            days = {written(it): it for it in (day + timedelta(1), day)}
+            self.day = days[
+                row.put_question("next_day", "title", tuple(quoted(it, it) for it in days))
+            ]
+
+
+def _implied(text: str, first: date | None, now: date | None) -> date | None:
+    """Return the day that `Ngày thứ hai`, `Ngày 11` or `Sáng thứ Sáu` means in this session."""
+    if first is None or max(first, now or first).year == date.max.year:
+        return None
+    words = spoken(split_marker(text)[1])
+    week = [(now or first) + timedelta(ahead) for ahead in range(7)]
+    of_month = (
+        says(r"^(?:(?:sáng|chiều) )?(?:ngày )?(\d\d?)$", words) if not words.isdigit() else None
+    )
+    if day := next((it for it in week if of_month and it.day == int(of_month[1])), None):
+        return day
+    if counted := says(DAY_NUMBER, words):
+        return first + timedelta(min(numeral(words[counted.end() :]) or 1, 31) - 1)
+    named = says("^((buổi )?(sáng|chiều) )?thứ", words)
+    return next(
+        (it for it in week if named and it.weekday() + 2 == numeral(words[named.end() :])), None
+    )
+
+
+def part_at(hour: time) -> str:
+    return PARTS[sum(hour >= begin for begin in _BEGIN) - 1]
+
+
+def ask_swapped(rows: list[Row], first: date | None, last: date | None) -> None:
+    """Ask of days outside the session that fit it with day and month swapped, as Excel does."""
+    answers: dict[date, str] = {}
+    for row in rows:
+        day = as_date(row.value("date"))[0]
+        if not (day and first and last) or day.day > 12 or first <= day <= last:
+            continue
+        days = {written(it): it for it in (date(day.year, day.day, day.month), day)}
+        if first <= next(iter(days.values())) <= last:
+            if day not in answers:
+                answers[day] = row.put_question(
+                    "swapped", "date", tuple(quoted(it, it) for it in days)
+                )
+            row.put("date", days[answers[day]])

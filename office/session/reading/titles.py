@@ -1,0 +1,121 @@
+"""What the title lines above a table say of the session: council, number, term and days."""
+
+from __future__ import annotations
+
+import re
+from datetime import date
+from itertools import takewhile
+from typing import TYPE_CHECKING
+
+from hub.catalogue import text
+from office.kit.tables.times import HOUR, When, in_figures, when_in
+from office.kit.tables.words import is_dateline, numeral, says
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+
+Said = dict[str, str | int | date]
+
+_LEVEL = r"(tỉnh|thành phố|tp\.?|thị xã|thị trấn|huyện|quận|xã|phường|đặc khu)"
+_BODY = r"(?:hội đồng nhân dân|hđnd)"
+_COUNCIL = re.compile(rf"{_BODY}\s+{_LEVEL}\s+(.+)$", re.I)
+_AFTER_PLACE = re.compile(
+    r"(?:[,(;:_]|\b(?:khóa|khoá|nhiệm k[ỳì]|k[ỳì] họp|lần thứ|năm \d|ngày|dự|tham dự|về|cộng h)).*",
+    re.I,
+)
+_NUMBER = re.compile(r"k[ỳìy] h[ọo]p\b(?:[^,]{0,40}?\b(?:thứ|thu|số)\s+|\s*(?=\d\d?\b))(.+)", re.I)
+_SPECIAL = re.compile(
+    r"kỳ họp (?:chuyên đề|bất thường|đột xuất|(?:thường lệ )?\w+ năm \d{4})", re.I
+)
+_TERM_NO = re.compile(r"kh[óo][áa]?\s+([IVXLC]{1,8}|\d{1,2})\b", re.I)
+_TERM = re.compile(r"nhiệm k[ỳì]\s+(\d{4})\s*[-–]\s*(\d{4})", re.I)
+_VENUE = re.compile(r"địa điểm(?: họp)?\s*:\s*(?:tại )?(.+?)[.)]*$", re.I)
+_AND = r"\s*(?:,|[-–&]|và|đến(?: hết)?)\s*(?:sáng |chiều )?(?:ngày )?"
+_DAYS = re.compile(
+    rf"(?<![\d/])((?:\d\d?{_AND}){{0,9}}\d\d?)\s*(?:tháng|/)\s*(\d\d?)\b(?:\s*(?:năm|/)\s*(\d{{4}}))?",
+    re.I,
+)
+_OTHER_FIGURES = re.compile(r"(thứ|khóa|họp) \d+\b(?!/)|\((thay|tức|nhằm|dời|lùi)[^)]*\)", re.I)
+# Lines that date a paper, not the session.
+_PAPER = (
+    "kèm|ngày bầu cử|căn cứ|ban hành|cập nhật|tính đến|^số|^dự thảo|(in|lập|sửa) ngày|ngày (in|lập)"
+)
+
+
+def said_in_titles(lines: Sequence[str], others: Sequence[str] = ()) -> Said:
+    """Return what the lines say, the first being believed. Days in `lines` come first."""
+    said: Said = {}
+    # A letterhead may name the council above as well; the session's own line says which sits.
+    sits = (re.search(rf"kỳ họp.*?{_BODY}\s+{_LEVEL}", it, re.I) for it in (*lines, *others))
+    level = next((_level(it[1]) for it in sits if it), None)
+    for line in sorted(_rejoined([*lines, *others]), key=lambda it: bool(says(_PAPER, it))):
+        there = _said(line[:500])
+        said = (there if level in (None, there.get("level", level)) else {}) | said
+    titles = [line for line in others if says("họp", line)]
+    if days := [it for line in lines for it in days_in(line)] or [
+        it for line in titles for it in days_in(line)
+    ]:
+        said |= {"start": min(days), "end": max(days)}
+    if "number" in said:
+        said["name"] = text("vi", "office.import.session_named", number=said["number"])
+    if "name" in said:
+        term = "term_no" in said and text("vi", "office.import.term_named", term=said["term_no"])
+        said["name"] = " ".join(str(it) for it in (said["name"], said.get("council"), term) if it)
+    return said
+
+
+def _rejoined(lines: list[str]) -> list[str]:
+    """Return the lines with a letterhead's two halves of the council's name as one."""
+    whole = list(lines)
+    for at, line in enumerate(lines):
+        if re.search(rf"{_BODY}$", line, re.I):
+            below = (it for it in lines[at + 1 : at + 4] if re.match(rf"{_LEVEL}\s", it, re.I))
+            whole[at] = f"{line} {next(below, '')}"
+    return whole
+
+
+def _said(line: str) -> Said:
+    said = _council(line)
+    if (found := _NUMBER.search(line)) and (number := numeral(found[1])):
+        said["number"] = number
+    if found := _SPECIAL.search(line):
+        said["name"] = found[0].capitalize()
+    if found := _TERM_NO.search(line):
+        said["term_no"] = found[1].upper()
+    if found := _TERM.search(line):
+        said["term"] = f"{found[1]}-{found[2]}"
+    if found := _VENUE.search(line):
+        said["venue"] = found[1]
+    return said
+
+
+def _level(written: str) -> str:
+    return "thành phố" if written.lower().startswith("tp") else written.lower()
+
+
+def _council(line: str) -> Said:
+    found = _COUNCIL.search(line)
+    place = _AFTER_PLACE.sub("", found[2]).strip(" -–.)") if found else ""
+    place = " ".join(takewhile(lambda word: not word[0].islower(), place.split())).strip(" -–")
+    if not found or not place:
+        return {}
+    level = _level(found[1])
+    place = place.title() if place.isupper() else place
+    council = text("vi", "office.import.council_named", level=level, place=place)
+    return {"level": level, "province": place, "council": council}
+
+
+def dates_paper(line: str) -> bool:
+    return is_dateline(line) or bool(says(_PAPER, line))
+
+
+def days_in(line: str) -> list[date]:
+    """Return the days of the session that a line names: `08, 09 và 10/12/2026`."""
+    if dates_paper(line):
+        return []
+    line = _OTHER_FIGURES.sub(" ", in_figures(line))
+    days, year = [], 0
+    for found in reversed(list(_DAYS.finditer(HOUR.sub(" ", line[:500])))):
+        year = int(found[3] or year)
+        days += [When(day=(int(it), int(found[2]), year)) for it in re.findall(r"\d+", found[1])]
+    return [day for when in days or [when_in(line)] if (day := when.on())]

@@ -1,0 +1,53 @@
+"""Compares the sums that a list states with the rows that were read."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from typing import TYPE_CHECKING
+
+from office.kit.tables.findings import choices
+from office.kit.tables.words import says
+
+if TYPE_CHECKING:
+    from office.kit.tables.blocks import Block
+    from office.kit.tables.rows import Row
+
+
+def check_totals(blocks: list[Block]) -> None:
+    """A sum may be of its section, of its sheet, or of all."""
+    everybody = Counter(row.table for block in blocks for row in block.rows if not row.why)
+    for block in (it for it in blocks if it.table in ("delegates", "agenda")):
+        here = Counter(row.table for row in block.rows if not row.why)
+        section = above = 0
+        for row in block.rows:
+            if row.why == "total":
+                # Guests below a sum are no part of it, unless it stands above the whole list.
+                with_guests = above or here.total()
+                _compare(row, here[block.table], {section, with_guests, everybody[block.table]})
+            above += not row.why
+            section = 0 if row.why in ("total", "heading") else section + (not row.why)
+
+
+def is_counted(row: Row, block: Block) -> bool:
+    """Whether the sum right below a row comes out only with that row."""
+    below = block.rows.index(row) + 1
+    count = sum(not it.why and it.table == row.table for it in block.rows[:below])
+    return any(
+        it.why == "total" and _stated(it)[:1] == [count] for it in block.rows[below : below + 1]
+    )
+
+
+def _stated(row: Row) -> list[int]:
+    return [int(number) for number in re.findall(r"\b[0-9]{1,4}\b", " ".join(row.texts))]
+
+
+def _compare(row: Row, count: int, others: set[int]) -> None:
+    text = " ".join(row.texts)
+    stated = _stated(row)
+    if not stated or {count, *others} & {*stated, sum(stated)}:
+        return
+    if row.table == "delegates" and max(stated) < count:
+        row.put_question("total", "", choices("counted"), stated=stated[0], count=count)
+    elif row.table == "delegates" or not (row.has("minutes") or says("phút|thời", text)):
+        row.report("office.import.total_differs", stated=stated[0], count=count)

@@ -1,0 +1,126 @@
+"""What has to be done before a session can sit, in order, and which of it is done."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+from urllib.parse import quote
+
+from msgspec import Struct
+
+from hub.auth.rights import ATTENDING
+from hub.meeting.base import HALL
+from hub.meeting.kinds import ItemKind, Stage
+from hub.meeting.sitting.discussion import group_rooms, groups_places
+from office.session.details.rules import astray
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Iterable, Mapping
+
+    from hub.auth.accounts import Account
+    from hub.meeting.sitting.outline import Outline
+    from hub.meeting.state.meeting import Meeting
+
+
+class Step(Struct, frozen=True):
+    """One thing of the list: how much of it is done, of how many, and where it is done."""
+
+    key: str
+    count: int
+    whole: int
+    path: str
+    how: str = "how"  # which sentence says how it stands
+    name: str = ""
+    mark: str = ""
+
+    @property
+    def done(self) -> bool:
+        """Return whether nothing of it is left."""
+        return self.whole > 0 and self.count >= self.whole
+
+
+def checklist(
+    meeting: Meeting,
+    path: str,
+    accounts: Mapping[str, Account],
+    displays: int,
+    reviewed: bool,
+) -> tuple[Step, ...]:
+    """Return the list for a session whose pages are at `path`."""
+    attending = [person for person in meeting.people.values() if ATTENDING & set(person.roles)]
+    delegates = [person for person in meeting.people.values() if person.mandate]
+    carded = sum(has_both(accounts, person.id) for person in attending)
+    seats = {seat.id for seat in meeting.plan.seats}
+    seated = sum(person.seat in seats for person in delegates)
+    known = sum(person in accounts for person in meeting.people)
+    items = len(meeting.agenda)
+    return (
+        Step("agenda", items, max(items, 1), "/office/import"),
+        *_days(meeting, path),
+        Step("people", len(delegates), max(len(delegates), 1), f"{path}/people"),
+        Step("accounts", known, len(meeting.people), f"{path}/people"),
+        Step("seats", seated, len(delegates), f"{path}/seats"),
+        *_groups(meeting, path),
+        Step("settings", int(reviewed), 1, f"{path}/settings"),
+        Step("cards", carded, len(attending), f"{path}/cards"),
+        Step("displays", displays, max(displays, 1), "/office/displays"),
+    )
+
+
+def desk_step(
+    meeting: Meeting, path: str, accounts: Mapping[str, Account], desks: int, opened_on: str
+) -> Step:
+    """Return the last line: the chair has opened the desk, or what still keeps the chair out."""
+    chair = meeting.people.get(meeting.rooms[HALL].presiding or "")
+    if chair is None:
+        return Step("chair", 0, 1, "/office/import")
+    known = accounts.get(chair.id)
+    if opened_on:
+        how = "opened"
+    elif known is None or known.closed or not (known.has_pin or known.has_password):
+        how = "no_card"
+    else:
+        how = "waiting" if desks or known.has_password else "no_machine"
+    return Step("desk", int(bool(opened_on)), 1, "/office/desks", how, chair.name, opened_on)
+
+
+def _groups(meeting: Meeting, path: str) -> tuple[Step, ...]:
+    """Return the sharing out of the delegates, where the programme has them discuss in groups."""
+    discussed = ItemKind.GROUP_DISCUSSION
+    if not any(meeting.items[key].kind is discussed for key in meeting.agenda):
+        return ()
+    delegates = sum(person.mandate for person in meeting.people.values())
+    # Groups may discuss without a desk, so a missing leader is said and holds nothing up.
+    rooms = (meeting.rooms[key] for key in group_rooms(meeting))
+    unled = ", ".join(room.name for room in rooms if not (room.presiding and room.secretary))
+    how = "unled" if unled else "how"
+    return (Step("groups", len(groups_places(meeting)), delegates, f"{path}/groups", how, unled),)
+
+
+def _days(meeting: Meeting, path: str) -> tuple[Step, ...]:
+    """Return a line for sittings still to come that lie outside the session's days, if any do."""
+    wrong = [one for one in astray(meeting, meeting.session) if one.stage is Stage.PLANNED]
+    if not wrong:
+        return ()
+    first = f"{path}/details?sitting={quote(wrong[0].id)}"
+    return (Step("days", 0, 1, first, name="; ".join(one.title for one in wrong)),)
+
+
+def has_both(accounts: Mapping[str, Account], person: str) -> bool:
+    """Say whether somebody has a card and a PIN, so that they can sign in."""
+    known = accounts.get(person)
+    return known is not None and known.has_card and known.has_pin and not known.closed
+
+
+def by_year(
+    sessions: Iterable[tuple[int, Outline]],
+) -> list[tuple[str, list[tuple[int, Outline]]]]:
+    """Return sessions under the years they began in, the latest first; without one under none."""
+    years: dict[str, list[tuple[int, Outline]]] = {}
+    for number, one in sessions:
+        years.setdefault(one.session.starts[:4], []).append((number, one))
+    return sorted(years.items(), reverse=True)
+
+
+def next_step(steps: Collection[Step]) -> Step | None:
+    """Return the first thing that is not done."""
+    return next((step for step in steps if not step.done), None)

@@ -1,0 +1,1 @@
+"""Tests of hub/meeting/sitting."""

@@ -1,0 +1,90 @@
+"""A Word document is one grid, as it would be printed."""
+
+from __future__ import annotations
+
+import pytest
+
+from office.kit.tables.formats import open_file
+from office.kit.tables.grid import Area, GridRow
+from tests.office.kit.tables.formats.made import document, package, refusal, saved, values
+
+
+def word(body: str, numbering: str = "") -> bytes:
+    return package(
+        {
+            "word/document.xml": f"<document><body>{body}</body></document>",
+            "word/_rels/document.xml.rels": '<all><one Type="numbering" Target="n.xml"/></all>',
+            "word/n.xml": f"<numbering>{numbering}</numbering>",
+        }
+    )
+
+
+def run(text: str) -> str:
+    return f"<r><t>{text}</t></r>"
+
+
+def cell(text: str, more: str = "") -> str:
+    return f"<tc><p>{run(text)}</p>{more}</tc>"
+
+
+def table(*rows: str) -> str:
+    return "<tbl>" + "".join(f"<tr>{row}</tr>" for row in rows) + "</tbl>"
+
+
+@pytest.mark.parametrize("by_libreoffice", [False, True])
+def test_paragraphs_and_tables_come_in_their_order(by_libreoffice: bool) -> None:
+    (grid,) = open_file(saved("document.docx") if by_libreoffice else document(), "Kỳ 7.docx")
+    assert grid.rows == (
+        GridRow(number=1, values=("CHƯƠNG TRÌNH",), prose=True),
+        GridRow(number=2, values=("Sáng 09/7",)),
+        GridRow(number=3, values=("1.", "7h30", "Báo cáo\n- Ngân sách")),
+        GridRow(number=4, values=("2.", None, "Thảo luận"), struck=(2,)),
+        GridRow(number=5, values=("3. Bế mạc",), prose=True),
+    )
+    assert (grid.name, grid.merged) == ("Kỳ 7", (Area(2, 0, 2, 2), Area(3, 1, 4, 1)))
+
+
+def test_tracked_changes_are_accepted() -> None:
+    changes = f"<del>{run('7')}</del><moveFrom>{run('9')}</moveFrom><ins>{run('8')}</ins>"
+    rows = table("<trPr><del/></trPr>" + cell("bỏ"), cell("giữ"))
+    assert values(word(f"<p>{changes}{run('h30')}</p>{rows}")) == [("8h30",), ("giữ",)]
+
+
+def test_content_controls_are_read_but_not_their_prompts() -> None:
+    prompt = "<sdt><sdtPr><showingPlcHdr/></sdtPr><sdtContent>{}</sdtContent></sdt>"
+    cells = prompt.format(cell("Chọn")) + f"<sdt><sdtContent>{cell('An')}</sdtContent></sdt>"
+    assert values(word(f"<p>{prompt.format(run('Nhập'))}</p>{table(cells)}")) == [(None, "An")]
+
+
+def test_a_text_box_is_read_once() -> None:
+    box = f"<txbxContent><p>{run('DỰ THẢO')}</p></txbxContent>"
+    assert values(word(f"<p><r><Choice>{box}</Choice><Fallback>{box}</Fallback></r></p>")) == [
+        ("DỰ THẢO",)
+    ]
+
+
+def test_a_row_may_begin_further_right() -> None:
+    rows = table(cell("1") + cell("a"), '<trPr><gridBefore val="1"/></trPr>' + cell("b"))
+    assert values(word(rows)) == [("1", "a"), (None, "b")]
+
+
+def test_a_table_in_a_frame_is_a_table_and_one_in_a_cell_is_text() -> None:
+    inner = table(cell("a") + cell("b"))
+    assert values(word(table(cell("Khung", inner)))) == [("Khung",), ("a", "b")]
+    assert values(word(table(cell("1") + cell("Gồm", inner), cell("2"))))[0] == ("1", "Gồm\na b")
+
+
+def test_levels_count_anew_under_each_heading_and_where_a_list_says_so() -> None:
+    numbering = """<abstractNum abstractNumId="0">
+        <lvl ilvl="0"><start val="3"/><numFmt val="upperRoman"/><lvlText val="%1."/></lvl>
+        <lvl ilvl="1"><numFmt val="lowerLetter"/><lvlText val="%1.%2)"/></lvl></abstractNum>
+        <num numId="1"><abstractNumId val="0"/></num><num numId="2"><abstractNumId val="0"/>
+        <lvlOverride ilvl="0"><startOverride val="1"/></lvlOverride></num>"""
+    entry = '<p><pPr><numPr><numId val="{}"/><ilvl val="{}"/></numPr></pPr></p>'
+    body = "".join(entry.format(*place) for place in ("10", "11", "11", "10", "11", "20", "20"))
+    labels = [row[0] for row in values(word(body, numbering))]
+    assert labels == ["III.", "III.a)", "III.b)", "IV.", "IV.a)", "I.", "II."]
+
+
+def test_a_wrapped_web_page_is_not_passed_over() -> None:
+    assert refusal(word(f"<p>{run('Chương trình')}</p><altChunk/>")) == "web_page"

@@ -1,0 +1,32 @@
+"""The office's page adds the hands of those at home, unless it is given the sums of all places."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from hub.meeting.kinds import Choice, Form
+from hub.meeting.sitting.home import AttendFromHome
+from hub.meeting.votes.ballots import CastBallot
+from tests.hub.meeting.sentences import CLERK
+from tests.office.session.paper.test_pages import COUNTS, opened, vote_of
+
+if TYPE_CHECKING:
+    from hub.meeting.state.meeting import Meeting
+    from tests.office.secretariat import Secretariat
+
+
+def hand(meeting: Meeting) -> CastBallot:
+    return CastBallot(vote=meeting.rooms["hall"].vote or "", choice=Choice.FOR)
+
+
+def test_a_hand_at_home_is_added_to_figures_of_the_hall_only(office: Secretariat) -> None:
+    *before, opening = opened(Form.HANDS)
+    ill = (CLERK, AttendFromHome(person="A5"))
+    clerk = office.opens(None, *before, ill, opening, ("A5", hand)).visitor("C1")
+    vote, hands = vote_of(office), {"in_favour": "59", "against": "0", "abstain": "0"}
+    for unticked, total in (((), 60), (("hall_only",), 59)):
+        clerk.open(COUNTS)
+        clerk.follow(clerk.fill_in(f"{COUNTS}/{vote}", **hands, **dict.fromkeys(unticked)))
+        entry = office.meeting().votes[vote].entry
+        assert entry
+        assert entry.counted.in_favour == total

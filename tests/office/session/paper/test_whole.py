@@ -1,0 +1,102 @@
+"""Nothing is lost on paper: no letter, no sign, and no text above the signatures."""
+
+from __future__ import annotations
+
+import io
+import subprocess
+import unicodedata
+
+import pytest
+from docx import Document
+from msgspec.structs import replace
+from PIL import Image, ImageChops
+
+from office.kit.pdf import SERIF, Paper
+from office.session.paper.as_docx import as_docx
+from office.session.paper.as_pdf import as_pdf
+from office.session.paper.blocks import Ballots, Block, Facts, Grid, Named, Sheet, Signatures, Text
+from tests.office.secretariat import read_pdf
+from tests.office.session.paper.test_dates import papers
+
+EDE = "ɃƀČčĔĕÊ̆ê̆ĬĭÑñŎŏÔ̆ô̆Ơ̆ơ̆ŬŭƯ̆ư̆"
+SAID = f"{EDE} H’Bơ̆ Niê ≥ 50 ≤ ☐ ☑ ✓ → m² ‰ {{nb}}"
+GRID = Grid(("Tên",), (100,), ((SAID,),))
+SIGNED = Signatures(("THƯ KÝ", "CHỦ TỌA"), "(Ký tên)", ("Tôn Nữ Hoàng Phương Uyên " * 2, "Y Ƀlŏk"))
+
+
+def a_sheet(*blocks: Block) -> Sheet:
+    return replace(papers()[0], blocks=blocks, mark="Diễn tập")
+
+
+def bare(text: str) -> str:
+    return unicodedata.normalize("NFC", "".join(text.split()))
+
+
+@pytest.mark.parametrize(
+    "block",
+    [
+        Text(SAID),
+        Text(unicodedata.normalize("NFD", SAID), strong=True),
+        GRID,
+        Ballots(1, SAID, ("Có",), "", ""),
+        Ballots(1, "Bầu", (), "", "", (Named("", GRID),)),
+    ],
+)
+def test_every_letter_and_sign_is_printed(block: Block) -> None:
+    assert bare(SAID) in bare(read_pdf(as_pdf(a_sheet(block)), "-raw"))
+
+
+def as_line(said: str) -> bytes:
+    paper = Paper("vi", "", 0)
+    paper.add_page()
+    paper.write_in(SERIF, 12)
+    paper.put(30, 6, said)
+    return paper.done()
+
+
+def pictured(pdf: bytes) -> Image.Image:
+    done = subprocess.run(["pdftoppm", "-gray"], input=pdf, capture_output=True, check=True)
+    return Image.open(io.BytesIO(done.stdout))
+
+
+@pytest.mark.parametrize("on_card", [False, True])
+def test_a_breve_stands_above_the_hat(on_card: bool) -> None:
+    made = (as_line(one) if on_card else as_pdf(a_sheet(Text(one))) for one in ("E", "Ê", "Ê̆"))
+    plain, *marked = map(pictured, made)
+    hat, breve = (ImageChops.difference(plain, one).getbbox() or (0, 0) for one in marked)
+    assert 0 < breve[1] < hat[1] - 2
+
+
+def test_a_line_too_long_for_a_card_says_so() -> None:
+    assert read_pdf(as_line("Giám đốc " * 9), "-raw").strip().endswith("…")
+
+
+def test_what_no_font_has_is_named_and_what_nobody_sees_is_not() -> None:
+    made = a_sheet(Text("Lý 李\u200b\tA\x01"), Text(SAID))
+    assert "Lý [U+674E] A[U+0001]" in read_pdf(as_pdf(made), "-raw")
+    written = {one.text for one in Document(io.BytesIO(as_docx(made))).paragraphs}
+    assert {"Lý 李 A[U+0001]", SAID} <= written
+
+
+def of_lines(kind: str, count: int) -> Block:
+    lines = [f"dòng {number}." for number in range(count, 0, -1)]
+    if kind == "grid":
+        return Grid(("Tên",), (100,), tuple((line,) for line in lines))
+    return Text("\n".join(lines)) if kind == "text" else Facts(tuple(("A", one) for one in lines))
+
+
+@pytest.mark.parametrize("kind", ["text", "facts", "grid"])
+def test_signatures_stand_below_what_they_sign(kind: str) -> None:
+    lengths = set()
+    for count in range(18, 38, 3):
+        pages = read_pdf(as_pdf(a_sheet(of_lines(kind, count), SIGNED)), "-raw").strip().split("\f")
+        assert all(said in pages[-1] for said in ("dòng 2.", "dòng 1.", "THƯ KÝ", "Ƀlŏk")), count
+        lengths.add(len(pages))
+    assert lengths == {1, 2}
+
+
+def test_word_is_told_to_keep_them_there() -> None:
+    file = Document(io.BytesIO(as_docx(a_sheet(of_lines("grid", 3), SIGNED, Text("Hết"), SIGNED))))
+    rows = (row.cells[0].paragraphs[0] for row in file.tables[1].rows)
+    held = [one.text for one in (*rows, *file.paragraphs) if one.paragraph_format.keep_with_next]
+    assert held == ["dòng 2.", "dòng 1.", "", "Hết"]
