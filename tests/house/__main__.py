@@ -17,6 +17,8 @@ def main(arguments: list[str]) -> int:
         generated.write(ROOT)
         return 0
     sources = tracked(ROOT)
+    for note in sizes.long_files(ROOT, sources):
+        print(note)
     problems = list(
         chain(
             sizes.problems(ROOT, sources),

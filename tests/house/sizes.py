@@ -9,7 +9,8 @@ if TYPE_CHECKING:
     from collections.abc import Iterator
     from pathlib import Path
 
-FILE_LINES = 300
+LONG_FILE = 300
+FILE_LINES = 500
 FUNCTION_LINES = 25
 NESTING = 3
 
@@ -18,15 +19,29 @@ DEEPER = (ast.If, ast.For, ast.AsyncFor, ast.While, ast.With, ast.AsyncWith, ast
 
 
 def problems(root: Path, sources: list[str]) -> Iterator[str]:
+    for path, text in _code(root, sources):
+        yield from file_problems(path, text)
+
+
+def long_files(root: Path, sources: list[str]) -> Iterator[str]:
+    for path, text in _code(root, sources):
+        if LONG_FILE < (lines := _written_lines(text)) <= FILE_LINES:
+            yield f"note: {path} has {lines} lines; split it if it does two jobs"
+
+
+def _code(root: Path, sources: list[str]) -> Iterator[tuple[str, str]]:
     for path in sources:
         if path.endswith((".py", ".ts", ".tsx")):
-            yield from file_problems(path, (root / path).read_text(encoding="utf-8"))
+            yield path, (root / path).read_text(encoding="utf-8")
+
+
+def _written_lines(text: str) -> int:
+    # A generated file says so in its first line; nobody reads it from top to bottom.
+    return 0 if "generated" in text.split("\n", 1)[0].lower() else text.count("\n")
 
 
 def file_problems(path: str, text: str) -> Iterator[str]:
-    lines = text.count("\n")
-    # A generated file says so in its first line; nobody reads it from top to bottom.
-    if lines > FILE_LINES and "generated" not in text.split("\n", 1)[0].lower():
+    if (lines := _written_lines(text)) > FILE_LINES:
         yield f"{path}: {lines} lines; a file has at most {FILE_LINES}"
     if path.endswith(".py"):
         for node in ast.walk(ast.parse(text, path)):

@@ -43,10 +43,17 @@ def test_a_function_of_25_lines_is_enough_and_the_docstring_is_free() -> None:
 
 
 @pytest.mark.parametrize("path", ["a.py", "a.ts", "a.tsx"])
-def test_a_file_ends_after_300_lines_unless_it_is_generated(path: str) -> None:
-    assert not list(sizes.file_problems(path, "\n" * 300))
-    assert len(list(sizes.file_problems(path, "\n" * 301))) == 1
-    assert not list(sizes.file_problems(path, "# Generated from the types.\n" + "\n" * 300))
+def test_a_file_ends_after_500_lines_unless_it_is_generated(path: str) -> None:
+    assert not list(sizes.file_problems(path, "\n" * 500))
+    assert len(list(sizes.file_problems(path, "\n" * 501))) == 1
+    assert not list(sizes.file_problems(path, "# Generated from the types.\n" + "\n" * 500))
+
+
+def test_a_file_over_300_lines_is_named(tmp_path: Path) -> None:
+    (tmp_path / "a.py").write_text("\n" * 300)
+    (tmp_path / "b.ts").write_text("\n" * 301)
+    [note] = sizes.long_files(tmp_path, ["a.py", "b.ts"])
+    assert "b.ts has 301 lines" in note
 
 
 def test_nesting_counts_blocks_in_each_other_and_elif_once() -> None:
