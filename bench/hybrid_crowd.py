@@ -20,7 +20,7 @@ from hub.meeting.sitting.attendance import CheckIn
 from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.state.meeting import Room
 from media import borrowed
-from media.descriptions import read
+from media.sdp import read
 from media.stream.feedback import Arrived
 from tests.hub.meeting.sentences import CHAIR, TECHNICIAN, people, plan
 from tests.media.devices import until

@@ -1,4 +1,4 @@
-"""What all media processes together have confirmed of a meeting: the least of them counts."""
+"""The lowest journal number that all media processes have confirmed for a meeting."""
 
 from __future__ import annotations
 

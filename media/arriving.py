@@ -1,4 +1,4 @@
-"""One voice or picture that comes by way of another process, to this one's own devices."""
+"""A track relayed from another media process to this one's subscribers."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The ways from one media process to the others: what has passed a gate here is heard there too.
+"""Relays RTP packets that have passed a gate to the other media processes.
 
 Each process listens on a socket of its own, which only the owner of the process can open, and goes
 to those of all the others to receive. A link carries tracks one way, and back the wish for a whole

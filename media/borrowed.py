@@ -1,4 +1,4 @@
-"""Keys and seals: the inner parts of aiortc and pylibsrtp that sound and picture rest on.
+"""DTLS and SRTP: every private part of aiortc and pylibsrtp that the engine uses.
 
 None of these names is promised to anybody, so they stand in this file only, their versions are
 fixed, and `media.contract` proves before anything starts that they still do what is needed.

@@ -1,4 +1,4 @@
-"""Proves before the start that what is borrowed still works as it did when it was borrowed."""
+"""Checks at start-up that the private aiortc and pylibsrtp calls still behave as expected."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Where hubs steer sound and picture: a local socket that only this hall's processes can open."""
+"""The control socket: a local socket on which hubs steer the media process."""
 
 from __future__ import annotations
 

@@ -8,9 +8,8 @@ import time
 from collections import defaultdict
 from typing import TYPE_CHECKING, Self
 
-from media import borrowed, contract, described
+from media import borrowed, contract
 from media.between import Between
-from media.descriptions import BadDescription, Description, read
 from media.engine import (
     MOST_SLOTS,
     Comes,
@@ -25,6 +24,7 @@ from media.engine import (
 from media.exchange import Exchange
 from media.peer import OUR_SSRC
 from media.publisher import Publisher
+from media.sdp import BadDescription, Description, read, write_answer, write_offer
 from media.subscriber import Slot, Subscriber
 from media.udp import UdpPort
 
@@ -113,7 +113,7 @@ class Embedded:
             self._happened(Joined(asked.meeting, asked.connection))  # its screen is back
         exchange.publishes(asked.connection, publisher, time.monotonic())
         self._between.follow(asked.meeting, publisher, exchange.orders)
-        return described.answer(offer, asked.tracks, publisher.peer.end())
+        return write_answer(offer, asked.tracks, publisher.peer.end())
 
     async def subscribe(self, asked: Subscribing) -> str:
         exchange = self._exchanges[asked.meeting]
@@ -132,7 +132,7 @@ class Embedded:
             raise Turned("connection_taken")
         else:
             self._happened(Joined(asked.meeting, asked.connection))
-        return described.offer(subscriber.offered(), subscriber.peer.end())
+        return write_offer(subscriber.offered(), subscriber.peer.end())
 
     async def answered(self, connection: str, answer: str) -> None:
         description = _understood(answer)

@@ -1,4 +1,4 @@
-"""Hands one packet to everybody who may have it: the busiest lines of the whole house.
+"""The hot path: rewrites, encrypts and sends one RTP packet to each subscriber.
 
 Each gets the packet under their own numbers, sealed with their own key, all in one buffer and
 without anything being made anew for it.

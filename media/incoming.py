@@ -1,4 +1,4 @@
-"""One voice or picture as it comes in from a device, past the gate, to those who may have it."""
+"""One incoming RTP track: checks its gate and forwards its packets."""
 
 from __future__ import annotations
 

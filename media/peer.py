@@ -1,4 +1,4 @@
-"""One connection to somebody's device: the way to it, the keys, and how long it may be silent."""
+"""One WebRTC peer: its ICE path, DTLS handshake, SRTP keys and idle timeout."""
 
 from __future__ import annotations
 
@@ -9,11 +9,11 @@ import time
 from typing import TYPE_CHECKING, Protocol
 
 from media.borrowed import Handshake, Seals, feedback
-from media.described import End
+from media.sdp import End
 from media.stream import distance
 
 if TYPE_CHECKING:
-    from media.descriptions import Description
+    from media.sdp import Description
     from media.stream.feedback import Feedback
     from media.udp import UdpPath, UdpPort
 

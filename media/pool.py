@@ -1,4 +1,4 @@
-"""One hub's lines to all media processes of its machine, to be spoken on as if there were one."""
+"""One hub's control connections to all media processes of its machine, used as one."""
 
 from __future__ import annotations
 

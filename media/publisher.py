@@ -1,4 +1,4 @@
-"""Somebody whose device sends sound and pictures."""
+"""A peer that sends audio and video tracks."""
 
 from __future__ import annotations
 
@@ -9,11 +9,10 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from hub.meeting.media.gates import Track
 from media import borrowed
-from media.declared import declared
-from media.described import LEVEL, RATES, written_as
 from media.engine import heard_and_seen
 from media.incoming import Incoming
 from media.peer import OUR_SSRC, Peer
+from media.sdp import LEVEL, RATES, declared, written_as
 from media.stream.estimate import Estimate
 from media.stream.feedback import Clock, Feedback
 from media.stream.packet import read
@@ -23,7 +22,7 @@ if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
 
     from hub.meeting.people import Party
-    from media.descriptions import Description, Section
+    from media.sdp import Description, Section
     from media.udp import UdpPath, UdpPort
 
 STREAM = Layout("!L").unpack_from

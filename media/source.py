@@ -1,4 +1,4 @@
-"""One voice or picture behind its gate, handed to those who show it."""
+"""A gated track, and the subscribers' slots that it feeds."""
 
 from __future__ import annotations
 

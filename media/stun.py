@@ -1,4 +1,4 @@
-"""The knock at the door: who may send to us proves it with a password, on any way they come.
+"""STUN binding requests and responses, authenticated with the ICE password.
 
 Of STUN (RFC 8489) and ICE (RFC 8445) only what the lite side needs: to read binding requests and to
 answer those that are authentic. Nothing is kept here, and an answer is never longer than a request.

@@ -1,4 +1,4 @@
-"""Somebody whose device receives sound and pictures, in slots that change what they show."""
+"""A peer that receives tracks in fixed slots whose sources change."""
 
 from __future__ import annotations
 
@@ -7,10 +7,9 @@ from typing import TYPE_CHECKING
 
 from hub.meeting.media.gates import Track
 from media import borrowed
-from media.described import Offered, kind_of, written_as
-from media.descriptions import BadDescription, Description, Section
 from media.fanout import Listener
 from media.peer import Peer
+from media.sdp import BadDescription, Description, Offered, Section, kind_of, written_as
 from media.stream import vp8
 from media.stream.allowance import Allowance
 from media.stream.feedback import Feedback, Missed, PictureWanted, Report

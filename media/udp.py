@@ -1,4 +1,4 @@
-"""The one door: every datagram of every connection comes and goes through one UDP port.
+"""The single UDP port that carries STUN, DTLS, RTP and RTCP for all connections.
 
 Who knocks is told apart by the name in the knock (STUN), and from then on by the address. Strangers
 cost as little as possible: nothing is kept for them and nothing is sent to them.

@@ -1,4 +1,4 @@
-"""The door of the live socket: who comes, with whose eyes, through which screen."""
+"""The live socket's endpoint: who comes, with whose eyes, through which screen."""
 
 from __future__ import annotations
 

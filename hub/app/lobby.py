@@ -1,4 +1,4 @@
-"""Who waits at the door since when, and on whose desk their name has stood; nothing of it is kept.
+"""Who waits in the lobby since when, and on whose desk their name has stood; nothing of it is kept.
 
 Every hub tells the others what it knows, at once and again with every beat, so that they agree.
 """
@@ -30,7 +30,7 @@ waits_said = msgspec.msgpack.Decoder(tuple[int, Waits]).decode
 
 
 class LobbyWatch:
-    """The door of one meeting; `changed` is called when screens have to be told anew."""
+    """The lobby of one meeting; `changed` is called when screens have to be told anew."""
 
     def __init__(self, keeper: Keeper, bus: Bus, changed: Callable[[], None]) -> None:
         self._keeper, self._bus, self._changed = keeper, bus, changed

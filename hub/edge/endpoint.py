@@ -1,4 +1,4 @@
-"""The door of an edge: anybody to what the public sees, paired displays to the hall, nobody else.
+"""An edge's endpoint: anybody to what the public sees, paired displays to the hall, nobody else.
 
 Every socket that is turned away is told why by its closing code and, in one word, its reason.
 """

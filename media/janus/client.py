@@ -1,4 +1,4 @@
-"""The line to one Janus: asks over its WebSocket, each question answered once and in time.
+"""A Janus WebSocket client: each request gets one response or times out.
 
 Everything that a Janus does for us hangs on this line: when it breaks, Janus ends every connection
 made over it, so that nothing passes which nobody steers.

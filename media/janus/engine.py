@@ -8,7 +8,6 @@ import time
 import zlib
 from typing import TYPE_CHECKING, Self, TypeVar
 
-from media.descriptions import BadDescription, read
 from media.engine import MOST_SLOTS, Happening, Lapsed, Publishing, Subscribing, Turned
 from media.janus.client import JanusClient, Objection
 from media.janus.connections import Connection, Connections
@@ -18,16 +17,17 @@ from media.janus.receiver import Receiver
 from media.janus.room import Room
 from media.janus.sender import Sender
 from media.janus.written import SILENT
+from media.sdp import BadDescription, read
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Coroutine, Mapping
 
     from hub.meeting.media.gates import Track
     from hub.meeting.people import Party
-    from media.descriptions import Description
     from media.incoming import Recorder
     from media.janus.servers import Servers
     from media.orders import Passing
+    from media.sdp import Description
 
 log = logging.getLogger("media")
 T = TypeVar("T")

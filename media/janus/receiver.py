@@ -6,23 +6,22 @@ import asyncio
 import contextlib
 from typing import TYPE_CHECKING
 
-from media.described import kind_of, written_as
-from media.descriptions import BadDescription
 from media.engine import Turned
 from media.janus.client import Objection
 from media.janus.room import PLACEHOLDERS
 from media.janus.texts import grouped, taken
+from media.sdp import BadDescription, kind_of, written_as
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
 
     from hub.meeting.media.gates import Track
     from hub.meeting.people import Party
-    from media.descriptions import Description
     from media.engine import Place
     from media.janus.client import Frame
     from media.janus.room import Room
     from media.janus.sender import Stream
+    from media.sdp import Description
 
 
 class Slot:

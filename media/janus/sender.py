@@ -9,22 +9,20 @@ import time
 from typing import TYPE_CHECKING
 
 from hub.meeting.media.gates import Track
-from media.declared import declared
-from media.described import LEVEL, RATES
-from media.descriptions import BadDescription
 from media.engine import Turned
 from media.incoming import Incoming
 from media.janus.client import Objection
 from media.janus.texts import taken
+from media.sdp import LEVEL, RATES, BadDescription, declared
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
 
     from hub.meeting.people import Party
-    from media.descriptions import Description, Section
     from media.incoming import Recorder
     from media.janus.client import Frame
     from media.janus.room import Room
+    from media.sdp import Description, Section
 
 
 class Stream:

@@ -1,4 +1,4 @@
-"""So many a second and no more: what bounds the work that strangers can cause."""
+"""A rate limit on the work that a peer can cause."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Keeps the last packets of a track, for those who have lost one on the way."""
+"""Keeps a track's latest RTP packets for retransmission after a NACK."""
 
 from __future__ import annotations
 

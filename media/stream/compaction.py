@@ -1,4 +1,4 @@
-"""Closes the holes that packets leave which are not passed on, so that nobody asks for them."""
+"""Closes the sequence number gaps that dropped packets leave, so that receivers send no NACK."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Tells a device that only receives how far away it is: it asks by extended reports (RFC 3611).
+"""RTCP extended reports (RFC 3611), from which a receive-only peer learns its round-trip time.
 
 Browsers ask anew for a lost packet as soon as an answer could be there, and hold pictures back for
 as long as one may take. Where they do not know how long that is, they take it for 100 ms.

@@ -1,4 +1,4 @@
-"""How much a publisher may send: more while everything arrives, less when packets are lost."""
+"""A loss-based estimate of the bitrate that a publisher may send."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What the two ends of a stream tell each other about it, in words of our own."""
+"""RTCP reports and feedback messages as plain values."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Asks for a whole picture until one comes, but never in a storm."""
+"""Repeats a keyframe request until one arrives, at a limited rate."""
 
 from __future__ import annotations
 

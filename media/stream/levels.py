@@ -1,4 +1,4 @@
-"""How loud somebody is, as their own device says: trusted among open microphones only."""
+"""Audio levels from the RTP header extension, trusted only among open microphones."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""When the samples of a stream were taken, on our own clock, though devices' clocks go wrong."""
+"""Maps RTP timestamps to the local clock, allowing for the sender's drift."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Names of files for names that people gave: nothing in them leads out of their folder."""
+"""File names from user-given names that cannot escape their folder."""
 
 from __future__ import annotations
 

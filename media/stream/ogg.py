@@ -1,4 +1,4 @@
-"""Writes packets of sound into the pages of a file that plays as far as it goes (Ogg, RFC 7845)."""
+"""Writes Opus packets as Ogg pages (RFC 7845); a truncated file still plays."""
 
 from __future__ import annotations
 

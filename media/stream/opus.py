@@ -1,4 +1,4 @@
-"""How long a packet of sound lasts, and packets of silence to stand where none has come."""
+"""The duration of an Opus packet, and silent packets to fill gaps."""
 
 from __future__ import annotations
 

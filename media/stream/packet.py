@@ -1,4 +1,4 @@
-"""One packet of sound or picture as it came: what its header says and where its content lies."""
+"""An RTP packet: its header fields and the offset of its payload."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What media processes say to each other, one after another in a stream of bytes."""
+"""The framing of messages between media processes."""
 
 from __future__ import annotations
 

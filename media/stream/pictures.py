@@ -1,4 +1,4 @@
-"""Puts packets together into whole pictures, one after the other, as a film needs them."""
+"""Assembles RTP packets into complete video frames, in order."""
 
 from __future__ import annotations
 

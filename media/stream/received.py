@@ -1,4 +1,4 @@
-"""What has come of one stream of packets: what is new, what is missing, how much was lost."""
+"""Tracks a stream's sequence numbers: new packets, gaps and loss."""
 
 from __future__ import annotations
 

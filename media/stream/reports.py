@@ -1,4 +1,4 @@
-"""Puts the clocks of all publishers onto ours, so that lips and voice stay together."""
+"""Moves publishers' RTCP sender reports onto the local clock, for lip sync."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Makes one even stream of whatever a slot shows, one source after the other."""
+"""Rewrites sequence numbers and timestamps so that a slot's sources form one stream."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""One voice for as long as it goes on: second t of its file is the moment t after it began."""
+"""One continuous run of Opus packets: second t of its file is t seconds after its start."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What a packet of VP8 says about its picture: whether one can begin here, and its numbers."""
+"""The VP8 payload descriptor: keyframe start, picture id and layer index."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Numbers on the wire begin again at zero; here they go on counting."""
+"""Unwraps RTP sequence numbers and timestamps."""
 
 SEQUENCES = 1 << 16  # packets are numbered with 16 bits,
 TIMES = 1 << 32  # sampled at times of 32,

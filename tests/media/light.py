@@ -9,8 +9,8 @@ from typing import TYPE_CHECKING
 
 from hub.demo.afar.connection import FEEDBACK, Connection
 from hub.meeting.media.gates import Track
-from media.described import PICTURE_TYPE, VOICE_TYPE
 from media.engine import Place, Publishing, Subscribing
+from media.sdp import PICTURE_TYPE, VOICE_TYPE
 from tests.media.devices import HALL, MEETING
 from tests.media.packets import packet
 from tests.pace import PATIENCE

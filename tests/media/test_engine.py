@@ -9,8 +9,8 @@ import pytest
 
 from hub.meeting.media.gates import Track
 from hub.meeting.people import Party
-from media.described import REPEATED_TYPE
 from media.engine import Joined, Lapsed
+from media.sdp import REPEATED_TYPE
 from tests.media.devices import MEETING, Grey, Tone, a_world, until
 
 if TYPE_CHECKING:

@@ -13,9 +13,9 @@ from aiortc import rtp
 
 from hub.meeting.media.gates import Track
 from hub.meeting.people import Party
-from media.descriptions import LONGEST
 from media.engine import Gone, Publishing, Turned
 from media.peer import MOST_SENDERS, MOST_WAYS
+from media.sdp import LONGEST
 from media.stream.allowance import Allowance
 from media.stream.keyframes import INTERVAL
 from media.subscriber import AGAIN_AT_ONCE

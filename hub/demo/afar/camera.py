@@ -12,7 +12,7 @@ from hub.demo.afar.screen import TurnedAway
 from hub.demo.screen import Unanswered
 from hub.meeting.base import HALL
 from hub.sound_frames import Capture
-from media.described import kind_of
+from media.sdp import kind_of
 
 if TYPE_CHECKING:
     from collections.abc import Callable

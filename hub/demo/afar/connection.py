@@ -11,8 +11,7 @@ from typing import TYPE_CHECKING, Self
 
 from media import borrowed, stun
 from media.borrowed import OUT, Handshake
-from media.described import LEVEL, OPUS, PICTURE_TYPE, REPEATED_TYPE, VOICE_TYPE
-from media.descriptions import read
+from media.sdp import LEVEL, OPUS, PICTURE_TYPE, REPEATED_TYPE, VOICE_TYPE, read
 
 if TYPE_CHECKING:
     from collections.abc import Sequence

@@ -11,7 +11,7 @@ from hub.demo.afar.connection import LEVEL_ID, Connection
 from hub.demo.afar.reels import LOOP, TICK, WHOLE_EVERY
 from hub.meeting.media.gates import Track
 from media import borrowed
-from media.described import PICTURE_TYPE, VOICE_TYPE
+from media.sdp import PICTURE_TYPE, VOICE_TYPE
 from media.stream.reports import ntp
 
 if TYPE_CHECKING:

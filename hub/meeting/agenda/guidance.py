@@ -10,46 +10,228 @@ from itertools import islice
 from typing import TYPE_CHECKING
 
 from hub.meeting.agenda.agenda import FinishItem, StartItem
-from hub.meeting.agenda.draft_guidance import amend, on_draft, on_drafts, on_programme
 from hub.meeting.agenda.onwards import next_item, turn_of_groups
-from hub.meeting.agenda.personnel_guidance import (
-    board_agreed,
-    on_board,
-    on_candidates,
-    on_election,
-    on_persons,
+from hub.meeting.agenda.progress import (
+    THE_BOARD,
+    THE_PROGRAMME,
+    ballot_item,
+    elections_for,
+    progress,
 )
-from hub.meeting.agenda.progress import THE_PROGRAMME, progress
-from hub.meeting.agenda.purposes import CONCLUDING, EXPLAINING, Purpose, says
+from hub.meeting.agenda.purposes import CONCLUDING, EXPLAINING, RELIEF, Purpose, plain, says
 from hub.meeting.agenda.steps import Place, Step
 from hub.meeting.base import HALL, HUB_ACTOR, Asked, Refused
+from hub.meeting.conditions import TITLE
 from hub.meeting.kinds import (
     ItemKind,
     Outcome,
     RequestKind,
     RequestStage,
+    SeriesKind,
     Stage,
     StepKind,
     SubjectKind,
     VoteStage,
 )
+from hub.meeting.personnel.election_ballots import posts_to_come
+from hub.meeting.personnel.elections import CloseCandidates
+from hub.meeting.personnel.sheet_preparing import PrepareConfidenceVote, PrepareRating
+from hub.meeting.personnel.sheets import SheetKind
 from hub.meeting.sitting.discussion import GROUP_ROOM, group_rooms, summary_key
 from hub.meeting.sitting.groups_ending import EndGroupDiscussions
 from hub.meeting.speaking.calling import next_to_speak
 from hub.meeting.speaking.registration import OpenRegistration
 from hub.meeting.state.vote_state import Subject
+from hub.meeting.votes.committee import OPEN_FORMS, is_person, sheets_to_come
+from hub.meeting.votes.drafts import deciding, draft_decided
 from hub.meeting.votes.vote_opening import PrepareVote, RepeatVote
-from hub.meeting.votes.vote_subjects import outcome, refuse_untimely
-from hub.meeting.votes.votes import UNDECIDED, just_annulled
+from hub.meeting.votes.vote_subjects import (
+    amendment_outcome,
+    of_amendment,
+    of_candidates,
+    outcome,
+    refuse_untimely,
+    series_on,
+)
+from hub.meeting.votes.votes import UNDECIDED, just_annulled, put_by
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
 
     from hub.meeting.base import Command
+    from hub.meeting.personnel.sheets import SheetLine
+    from hub.meeting.state.election_state import Candidate, Election
     from hub.meeting.state.meeting import Item, Meeting
+    from hub.meeting.state.procedure_state import Draft, Series
     from hub.meeting.state.vote_state import Vote
 
     Advice = Callable[[Place], Iterator[Step]]
+
+
+def on_draft(at: Place) -> Iterator[Step]:
+    """Drafts that go together are voted on together, unless one was taken out."""
+    series, part = _in_list(at)
+    about = deciding(series, part) if series and part else None
+    if series and about and about.kind is SubjectKind.CONSENT:
+        for listed in (one for one in series.parts.values() if one.out_by is None):
+            yield from _before_the_whole(at._replace(item=at.meeting.items[listed.item or ""]))
+        yield _vote(at, StepKind.CONSENT, series.title, about)
+    else:
+        yield from _before_the_whole(at)
+        yield _vote(at, StepKind.VOTE, at.item.title, about)
+
+
+def on_drafts(at: Place) -> Iterator[Step]:
+    """Under "the resolutions are adopted", those presented before are put one by one."""
+    for key, host in progress(at.meeting).voted_under.items():
+        if host == at.item.id and not draft_decided(at.meeting, key):
+            yield from on_draft(at._replace(item=at.meeting.items[key]))
+
+
+def on_programme(at: Place) -> Iterator[Step]:
+    """An item that is this vote gives its title; under another the desk words it."""
+    if at.item.kind is ItemKind.VOTE:
+        yield _vote(at, StepKind.ADOPT_AGENDA, at.item.title, THE_PROGRAMME)
+    else:
+        yield Step(StepKind.ADOPT_AGENDA, at.item.id)
+
+
+def amend(at: Place) -> Iterator[Step]:
+    """Amendments are voted on first, in their order."""
+    procedure = at.meeting.procedure
+    for one in (procedure.amendments[key] for key in procedure.order):
+        if one.item == at.item.id and amendment_outcome(at.meeting, one) is Outcome.WAITING:
+            title = ": ".join(part for part in (one.place, one.text) if part)
+            yield _vote(at, StepKind.AMENDMENT, title, of_amendment(one))
+
+
+def _before_the_whole(at: Place) -> Iterator[Step]:
+    yield from amend(at)
+    series = series_on(at.meeting, at.item.id)
+    for part in series.parts.values() if series else ():
+        if series and outcome(at.meeting, deciding(series, part)) is Outcome.WAITING:
+            yield _vote(at, StepKind.ISSUE, part.title, deciding(series, part))
+
+
+def _in_list(at: Place) -> tuple[Series, Draft] | tuple[None, None]:
+    found = (
+        (series, part)
+        for series in at.meeting.procedure.series.values()
+        for part in series.parts.values()
+        if series.kind is SeriesKind.CONSENT and not series.dropped and part.item == at.item.id
+    )
+    return next(found, None) or (None, None)
+
+
+def _vote(at: Place, kind: StepKind, title: str, about: Subject | None) -> Step:
+    held = (one for one in reversed(at.meeting.votes.values()) if one.opened_at is not None)
+    last = next((one for one in held if (one.item, one.about) == (at.item.id, about)), None)
+    repeats = last.id if last and not last.repeated_by else None  # it was annulled
+    command = PrepareVote(
+        room=at.room, title=title[:TITLE], item=at.item.id, about=about, repeats=repeats
+    )
+    return Step(kind, at.item.id, command)
+
+
+def on_candidates(at: Place) -> Iterator[Step]:
+    """The posts, somebody for every seat, then the council's open vote on the list."""
+    if not _elections(at):
+        target = ballot_item(progress(at.meeting), at.item.id)
+        yield Step(StepKind.PLAN_ELECTION, at.item.id, of=target)
+    for election in (one for one in _elections(at) if one.closed_by is None):
+        standing = [(len(election.standing(post.id)), post.seats) for post in election.posts]
+        if vote := _agreed(at, of_candidates(election.id), "danh sach"):
+            closing = CloseCandidates(election=election.id, vote=vote)
+            yield Step(StepKind.CLOSE_LIST, at.item.id, closing, election.id, vote)
+        if any(count < seats for count, seats in standing):
+            yield Step(StepKind.NOMINATE, at.item.id, of=election.id)
+        if not vote and all(count for count, _ in standing):
+            yield Step(StepKind.CLOSE_LIST, at.item.id, of=election.id)
+
+
+def on_election(at: Place) -> Iterator[Step]:
+    """A post is freed before it is filled; ballots follow each other while seats are free."""
+    if _relief_due(at):
+        yield from on_persons(at)
+    yield from on_candidates(at)
+    for election in (one for one in _elections(at) if posts_to_come(at.meeting, one)):
+        yield from _board_first(at)
+        yield Step(StepKind.ELECTION_BALLOT, at.item.id, of=election.id)
+
+
+def on_persons(at: Place) -> Iterator[Step]:
+    """Once there is a board the desk asks on whom, unless a sheet has only waited for the board."""
+    yield from _board_first(at)
+    for vote in _votes(at):
+        if vote.sheet and not vote.election and put_by(at.meeting, vote):
+            rating = vote.sheet.kind is SheetKind.CONFIDENCE_RATING
+            again = (PrepareRating if rating else PrepareConfidenceVote)(
+                title=vote.title,
+                item=vote.item,
+                form=vote.form,
+                seconds=vote.seconds or None,
+                persons=vote.sheet.lines,
+                excluded=vote.sheet.excluded,
+            )
+            yield Step(StepKind.SECRET_VOTE, at.item.id, again)
+            return
+    yield Step(StepKind.RELIEF if _relief_due(at) else StepKind.NAME_PERSONS, at.item.id)
+
+
+def on_board(at: Place) -> Iterator[Step]:
+    """The council chooses the board by an open vote; then its members are put down."""
+    yield Step(StepKind.COUNTING_BOARD, at.item.id, vote=board_agreed(at))
+
+
+def board_agreed(at: Place) -> str | None:
+    """Return the vote that has chosen a board which is not put down yet."""
+    return _agreed(at, THE_BOARD, "kiem phieu")
+
+
+def _board_first(at: Place) -> Iterator[Step]:
+    if board_agreed(at) or not board_fits(at.meeting, _elections(at)):
+        yield from on_board(at)
+
+
+def board_fits(meeting: Meeting, elections: list[Election]) -> bool:
+    """Say whether those chosen to count may count these ballots: delegates, and no candidates."""
+    if meeting.committee is None:
+        return False
+    standing: list[SheetLine | Candidate] = [
+        line for sheet in sheets_to_come(meeting) for line in sheet.lines
+    ]
+    standing += [one for each in elections for one in each.candidates.values() if not one.withdrawn]
+    members = [meeting.people[member] for member in meeting.committee.members]
+    return all(member.mandate for member in members) and not any(
+        is_person(one, member.id, member.name) for one in standing for member in members
+    )
+
+
+def _agreed(at: Place, about: Subject, words: str) -> str | None:
+    """Return the newest open vote that passed on this, by its subject or title, unless used."""
+    used = {one.closed_by for one in at.meeting.elections.values()}
+    used.add(at.meeting.committee.vote if at.meeting.committee else None)
+    for vote in reversed(at.meeting.votes.values()):
+        passed = vote.stage is VoteStage.DECLARED and vote.result and vote.result.passed
+        titled = vote.item == at.item.id and words in plain(vote.title)
+        on_it = vote.about == about if vote.about and vote.about.part else titled
+        if passed and on_it and vote.form in OPEN_FORMS:
+            return None if vote.id in used else vote.id
+    return None
+
+
+def _relief_due(at: Place) -> bool:
+    held = (vote for vote in _votes(at) if vote.stage is VoteStage.DECLARED and not vote.about)
+    return says(RELIEF, at.item.title) and not any(held)
+
+
+def _votes(at: Place) -> Iterator[Vote]:
+    return (vote for vote in reversed(at.meeting.votes.values()) if vote.item == at.item.id)
+
+
+def _elections(at: Place) -> list[Election]:
+    return elections_for(at.meeting, progress(at.meeting), at.item.id)
+
 
 SPOKEN = frozenset({RequestStage.SPOKEN, RequestStage.SPEAKING, RequestStage.WRITTEN})
 DISCUSSIONS = ItemKind.GROUP_DISCUSSION, ItemKind.PLENARY_DISCUSSION

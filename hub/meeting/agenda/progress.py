@@ -9,11 +9,11 @@ from hub.meeting.agenda.purposes import RELIEF, Purpose, purposes_of, says
 from hub.meeting.kinds import ItemKind, ItemStage, SeriesKind, SubjectKind, VoteStage
 from hub.meeting.memo import kept
 from hub.meeting.personnel.election_results import posts_left
-from hub.meeting.reading import votes_over
 from hub.meeting.state.course_state import Progress
 from hub.meeting.state.meeting import Meeting
 from hub.meeting.state.vote_state import Subject, Vote
 from hub.meeting.votes.drafts import drafts
+from hub.meeting.votes.votes import votes_over
 
 if TYPE_CHECKING:
     from typing import Any

@@ -11,8 +11,8 @@ from typing import TYPE_CHECKING
 
 from hub.meeting.kinds import Form
 from hub.meeting.memo import Kept, kept
-from hub.meeting.reading import votes_over
 from hub.meeting.votes.vote_shapes import PastBallotShape
+from hub.meeting.votes.votes import votes_over
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping

@@ -8,10 +8,13 @@ from msgspec.structs import replace
 
 from hub.meeting.base import Refused
 from hub.meeting.kinds import Choice, VoteStage
+from hub.meeting.memo import kept
 from hub.meeting.sitting.attendance import present_delegates
 from hub.meeting.state.vote_state import Tally
 
 if TYPE_CHECKING:
+    from collections.abc import Mapping
+
     from hub.meeting.personnel.sheets import Sheet, SheetTally
     from hub.meeting.state.meeting import Item, Meeting
     from hub.meeting.state.vote_state import Frozen, Vote
@@ -94,3 +97,9 @@ def tally_of(vote: Vote, *, in_favour: int, against: int, abstain: int, invalid:
         invalid=invalid,
         not_voted=frozen_of(vote).present - counted,
     )
+
+
+@kept
+def votes_over(votes: Mapping[str, Vote]) -> tuple[Vote, ...]:
+    """Return the votes of which nothing more becomes."""
+    return tuple(vote for vote in votes.values() if vote.stage in OVER)

@@ -5,8 +5,18 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from hub.meeting.media.gates import Track
-from media.described import LEVEL, End, Offered, answer, offer
-from media.descriptions import LONGEST, MOST_SECTIONS, BadDescription, Codec, read
+from media.sdp import (
+    LEVEL,
+    LONGEST,
+    MOST_SECTIONS,
+    BadDescription,
+    Codec,
+    End,
+    Offered,
+    read,
+    write_answer,
+    write_offer,
+)
 
 END = End("name", "secret", "AA:BB", (("192.0.2.1", 8001),), 3)
 SLOTS = [Offered("audio", "stage", 11, 12), Offered("video", "stage", 21, 22)]
@@ -59,7 +69,7 @@ def test_what_a_browser_offers_is_understood() -> None:
 
 
 def test_our_answer_takes_what_was_asked_and_refuses_the_rest() -> None:
-    said = answer(read(BROWSER), TRACKS, END)
+    said = write_answer(read(BROWSER), TRACKS, END)
     found = read(said)
     assert "a=ice-lite" in said.splitlines()
     assert "a=group:BUNDLE 0 1" in said.splitlines()
@@ -73,7 +83,7 @@ def test_our_answer_takes_what_was_asked_and_refuses_the_rest() -> None:
 
 
 def test_our_offer_names_its_streams() -> None:
-    found = read(offer(SLOTS, END))
+    found = read(write_offer(SLOTS, END))
     assert found.setup == "actpass"
     assert [one.ssrcs for one in found.sections] == [[11], [21, 22]]
     assert [one.pairs for one in found.sections] == [{}, {21: 22}]
@@ -81,7 +91,7 @@ def test_our_offer_names_its_streams() -> None:
 
 
 def test_of_what_can_be_sent_again_a_device_may_ask_how_far_away_we_are() -> None:
-    voice, picture = offer(SLOTS, END).split("m=")[1:]
+    voice, picture = write_offer(SLOTS, END).split("m=")[1:]
     assert "a=rtcp-fb:96 rrtr\r\n" in picture
     assert "rrtr" not in voice
 
