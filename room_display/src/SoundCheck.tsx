@@ -1,11 +1,14 @@
 /** The page on which the technician lets the wall sound, and reads what is proven of it. */
 
 import type { JSX } from "preact";
+import { useEffect, useState } from "preact/hooks";
+import { Film } from "../../hub/client/media/Film.tsx";
 import { Icon } from "../../hub/client/parts/Icon.tsx";
 import { type SceneProps, Wall } from "../../hub/client/scenes/Wall.tsx";
 import { say } from "../../hub/client/scenes/words.ts";
 import type { Cameras } from "./cameras.tsx";
 import type { Loudspeaker } from "./loudspeaker.ts";
+import { sendTestPicture } from "./test-picture.ts";
 
 interface SoundCheckProps extends SceneProps { cameras: Cameras; loudspeaker: Loudspeaker; room: string }
 
@@ -28,12 +31,19 @@ export function SoundCheck({ picture, now, cameras, loudspeaker, room }: SoundCh
   );
 }
 
-/** No camera passes outside a sitting: until one does, only the browser's ability is known. */
+/** No camera passes outside a sitting: until one does, a test picture stands in. */
 function Pictures({ count }: { count: number }): JSX.Element {
   const what = say("hall.check.picture");
   if (count > 0) return <Row icon={<Icon name="done" />} what={what} how={say("hall.check.pictures", { count })} />;
   const able = globalThis.RTCRtpReceiver?.getCapabilities?.("video")?.codecs.some(({ mimeType }) => mimeType === "video/VP8") ?? "RTCRtpReceiver" in globalThis;
-  return <Row icon={<Icon name={able ? "clock" : "danger"} />} bad={!able} what={what} how={say(able ? "hall.check.no_picture_yet" : "hall.check.no_decoder")} />;
+  return able ? <TestPicture what={what} /> : <Row icon={<Icon name="danger" />} bad what={what} how={say("hall.check.no_decoder")} />;
+}
+
+function TestPicture({ what }: { what: string }): JSX.Element {
+  const [stream, receive] = useState<MediaStream>();
+  const [moves, tell] = useState(false);
+  useEffect(() => sendTestPicture(receive), []);
+  return <Row icon={<Film stream={stream} label={what} muted onShown={tell} />} what={what} how={say(moves ? "hall.check.test_moves" : "hall.check.no_picture_yet")} />;
 }
 
 function Row({ icon, what, how, bad = false }: { icon: JSX.Element; what: string; how: string; bad?: boolean }): JSX.Element {

@@ -89,6 +89,7 @@ async def test_before_a_sitting_one_touch_rings_the_loudspeaker(hall: Hall) -> N
         wall = await a_wall(machine, hall)
         await wall.says(state="blocked")
         await wall.page.get_by_text("đã thông với máy chủ").wait_for()
+        await wall.page.get_by_text("hình thử đang chạy").wait_for()
         await picture(wall.page, "wall-sound")
         rings = asyncio.create_task(machine.card.sounds())
         assert await grave(wall.page) + await cut(wall.page) == []
