@@ -157,7 +157,7 @@ class Conversation:
         try:
             said = wire.decode(text)
         except wire.UNREADABLE:
-            self._misunderstood(text)
+            self._on_misunderstood(text)
         else:
             self._take(said, now)
 
@@ -250,7 +250,7 @@ class Conversation:
         self._again = None
         self._refresh(self._clock.now())
 
-    def _misunderstood(self, text: bytes) -> None:
+    def _on_misunderstood(self, text: bytes) -> None:
         """Refuse a command that makes no sense; nothing of it is logged, a choice may be in it."""
         command_id = wire.id_of(text)
         if command_id is None:

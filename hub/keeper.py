@@ -243,7 +243,7 @@ class Keeper:
         doing = loop.run_in_executor(self._writer, self._disk.watched, work)
         _, late = await asyncio.wait((doing,), timeout=STUCK_SECONDS)
         if late:
-            self._unreachable()
+            self._on_unreachable()
             self._cut()
         return await doing
 
@@ -275,7 +275,7 @@ class Keeper:
 
     async def _settle(self, batch: list[Waiting]) -> None:
         """Read the journal until it can be read, then answer what was waiting from it."""
-        self._unreachable()
+        self._on_unreachable()
         while True:
             try:
                 work = partial(self._scribe.settle, self._standing, batch, self.trouble)
@@ -286,7 +286,7 @@ class Keeper:
                 break
         self._conclude(batch, done)
 
-    def _unreachable(self) -> None:
+    def _on_unreachable(self) -> None:
         """Refuse what is waiting and what will be asked, at once."""
         self._reach(readable=False)
         while self._waiting:

@@ -58,7 +58,7 @@ class LiveProtocol(WebSocketsSansIOProtocol):
 
     def connection_lost(self, exc: Exception | None) -> None:
         """Let nothing be written any more."""
-        self._lost()
+        self._on_lost()
         super().connection_lost(exc)
 
     async def run_asgi(self) -> None:
@@ -119,7 +119,7 @@ class LiveProtocol(WebSocketsSansIOProtocol):
             self.conn.send_close(code)
             self.transport.write(b"".join(self.conn.data_to_send()))
             self.close_sent = True
-            self._lost()
+            self._on_lost()
             self.transport.close()
             self.loop.call_later(CLOSE_SECONDS, self.transport.abort)  # it may never read that
 
@@ -136,14 +136,14 @@ class LiveProtocol(WebSocketsSansIOProtocol):
 
     def abort(self) -> None:
         """Drop the connection with whatever it has not read."""
-        self._lost()
+        self._on_lost()
         self.transport.abort()
 
     def waiting(self) -> int:
         """Return how many bytes the hub holds for this screen; the kernel's are not among them."""
         return self.transport.get_write_buffer_size()
 
-    def _lost(self) -> None:
+    def _on_lost(self) -> None:
         self.pipe = NOWHERE
         if self.lose is not None:
             self.lose()

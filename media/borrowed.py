@@ -165,7 +165,7 @@ class Handshake:
             raise ConnectionError from None
         if self._dtls.state != "connected":
             raise ConnectionError
-        self._dtls.on("statechange", self._ended)
+        self._dtls.on("statechange", self._on_ended)
         return Seals(self._dtls._rx_srtp, self._dtls._tx_srtp)
 
     async def stop(self) -> None:
@@ -183,7 +183,7 @@ class Handshake:
         self._dtls._ssl = self._dtls._rx_srtp = self._dtls._tx_srtp = None
         self._line.way, self._closed = NOWHERE, nothing
 
-    def _ended(self) -> None:
+    def _on_ended(self) -> None:
         if self._dtls.state in ("closed", "failed"):
             self._closed()
 

@@ -47,7 +47,7 @@ class Control:
     async def serve(self, engine: Engine, path: Path) -> None:
         """Listen on the socket until cancelled; nobody but the owner of the process may open it."""
         server = await asyncio.start_unix_server(
-            lambda reader, writer: self._hub(engine, reader, writer),
+            lambda reader, writer: self._serve_hub(engine, reader, writer),
             sock=listening(path),
             limit=frames.LONGEST,
         )
@@ -72,7 +72,7 @@ class Control:
             self._joined[happening.connection] = None if whole else happening
         self._tell(happening)
 
-    async def _hub(
+    async def _serve_hub(
         self, engine: Engine, reader: asyncio.StreamReader, writer: asyncio.StreamWriter
     ) -> None:
         self._hubs.add(writer)

@@ -42,7 +42,7 @@ def application(house: House, stop: Callable[[], None]) -> Starlette:
     async def open_house(_: Starlette) -> AsyncIterator[None]:
         ready = asyncio.Event()
         task = asyncio.create_task(house.run(ready), name="house")
-        task.add_done_callback(lambda done: _over(done, stop))
+        task.add_done_callback(lambda done: _on_over(done, stop))
         await ready.wait()
         yield
         task.cancel()
@@ -59,7 +59,7 @@ def application(house: House, stop: Callable[[], None]) -> Starlette:
     return made
 
 
-def _over(done: asyncio.Task[None], stop: Callable[[], None]) -> None:
+def _on_over(done: asyncio.Task[None], stop: Callable[[], None]) -> None:
     """End the process when the house ended by itself, and leave word why."""
     if not done.cancelled():
         log.critical("the house has failed", exc_info=done.exception())

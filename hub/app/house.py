@@ -83,8 +83,8 @@ class House:
         self.copies = CopyWatch(self.record, self.meetings)
         self.recordings = Recordings(settings, self.pages.meetings)
         self.clocks = ClockWatch(self.record, self.doors, self.meetings)
-        self.bus.listen(Topic.ROWS, self._rows_heard)
-        self.bus.listen(Topic.PRESENCE, self._presence_heard)
+        self.bus.listen(Topic.ROWS, self._on_rows_heard)
+        self.bus.listen(Topic.PRESENCE, self._on_presence_heard)
 
     def _site(self) -> Site:
         """Return what pages know of the house."""
@@ -251,7 +251,7 @@ class House:
             hindrance=self.hindrance,
         )
         keeper.load(opening.run(self.engine) if opening else BEGINNING)
-        keeper.on_commit(partial(self._happened, number))
+        keeper.on_commit(partial(self._on_events, number))
         made = LiveMeeting(keeper, self.bus, self.box)
         keeper.on_free(partial(self.copies.free, made.copying))
         return made
@@ -263,19 +263,19 @@ class House:
             return LOOK_SECONDS if live and not begun(live.keeper.meeting) else None
         return LOOK_SECONDS if self.bus.carries else LOOK_ALONE_SECONDS
 
-    def _rows_heard(self, _hub: str, body: bytes) -> None:
+    def _on_rows_heard(self, _hub: str, body: bytes) -> None:
         number, rows = rows_of(body)
         if number in self.meetings:
             self.meetings[number].keeper.heard(rows)
         else:
             self.opened.turned((row.name for row in rows), here=False)
 
-    def _presence_heard(self, hub: str, body: bytes) -> None:
+    def _on_presence_heard(self, hub: str, body: bytes) -> None:
         number, screens = said(body)
         if number in self.meetings:
             self.meetings[number].presence.hear(hub, screens)
 
-    def _happened(self, number: int, meeting: Meeting, events: Sequence[Event]) -> None:
+    def _on_events(self, number: int, meeting: Meeting, events: Sequence[Event]) -> None:
         self.enrolling.look(number, meeting, events)
         self.opened.turned((type(event).__name__ for event in events), here=True)
 

@@ -197,21 +197,21 @@ class Hybrid:
                 if coming_back := self._leaving.pop(connection, None):
                     coming_back.cancel()
             case Gone():
-                self._gone(said)
+                self._on_gone(said)
             case Comes(connection=connection):
                 self._lacking[connection] = said
             case Levels(levels=levels):
-                self._loud({party.key: level for party, level in levels})
+                self._on_levels({party.key: level for party, level in levels})
         if not isinstance(said, Levels):
             self._tell_soon()
 
-    def _gone(self, said: Gone) -> None:
+    def _on_gone(self, said: Gone) -> None:
         self._connected.discard(said.connection)
         self._lacking.pop(said.connection, None)
         for participant in self._participants.values():
             participant.parted(said.connection, said.why)
 
-    def _loud(self, levels: dict[str, int]) -> None:
+    def _on_levels(self, levels: dict[str, int]) -> None:
         self._levels = levels
         frame = wire.frame(wire.encode(say.Levels(levels=levels)))
         for participant in self._participants.values():

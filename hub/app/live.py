@@ -49,9 +49,9 @@ class LiveMeeting:
         self.copying = Copying(keeper, self._ask, self.say_beat)
         self._rights: tuple[object, ...] = ()
         self._missed: set[str] = set()  # what was due while the record could not be reached
-        keeper.on_commit(self._committed)
-        keeper.on_anew(self._shown_anew)
-        keeper.on_reach(self._reached)
+        keeper.on_commit(self._on_committed)
+        keeper.on_anew(self._on_shown_anew)
+        keeper.on_reach(self._on_reached)
 
     @property
     def stage(self) -> Stage:
@@ -79,19 +79,19 @@ class LiveMeeting:
             if self.hybrid is not None:
                 tasks.create_task(self.hybrid.hearing.run(), name="hearing")
 
-    def _committed(self, meeting: Meeting, events: Sequence[Event]) -> None:
+    def _on_committed(self, meeting: Meeting, events: Sequence[Event]) -> None:
         self._let_go(meeting)
         self.audience.show(meeting, events, self.keeper.shown_from)
         self._changed.set()
         self._counting.look(meeting)
 
-    def _shown_anew(self, meeting: Meeting) -> None:
+    def _on_shown_anew(self, meeting: Meeting) -> None:
         self._let_go(meeting)
         self.audience.show_anew(meeting)
         self._changed.set()
         self._counting.look(meeting)
 
-    def _reached(self, _readable: bool) -> None:
+    def _on_reached(self, _readable: bool) -> None:
         """Say at once that the record can't be reached, and when it can be again."""
         self.say_beat()
 

@@ -35,13 +35,13 @@ class MediaLine:
         self, paths: Sequence[Path], relays: RelayDesk | None, bus: Bus, *, shared: bool
     ) -> None:
         self.relays = relays
-        self.steering = ProcessPool(paths, self._heard, self._turned)
+        self.steering = ProcessPool(paths, self._on_message, self._on_reachability)
         self._meetings: WeakValueDictionary[str, Hybrid] = WeakValueDictionary()  # those served
         self._tasks: asyncio.TaskGroup | None = None
         self._at_work = 0
         self.bus, self._shared = bus, shared
-        bus.listen(Topic.SOUND, self._reported)
-        bus.listen(Topic.LOBBY, self._lobby_heard)
+        bus.listen(Topic.SOUND, self._on_reported)
+        bus.listen(Topic.LOBBY, self._on_lobby)
 
     @property
     def away(self) -> bool:
@@ -69,28 +69,28 @@ class MediaLine:
             work.close()
             return
         self._at_work += 1
-        self._tasks.create_task(work).add_done_callback(self._done)
+        self._tasks.create_task(work).add_done_callback(self._on_done)
 
-    def _done(self, _task: asyncio.Task[None]) -> None:
+    def _on_done(self, _task: asyncio.Task[None]) -> None:
         self._at_work -= 1
 
-    def _turned(self) -> None:
+    def _on_reachability(self) -> None:
         log.info("sound and picture can be reached: %s", not self.away)
         for meeting in self._meetings.values():
             meeting.turned()
 
-    def _reported(self, hub: str, body: bytes) -> None:
+    def _on_reported(self, hub: str, body: bytes) -> None:
         number, report, remind = decode(body)
         meeting = self._meetings.get(str(number))
         if meeting is not None:
             meeting.hearing.hear_hub(hub, report, remind)
 
-    def _lobby_heard(self, _hub: str, body: bytes) -> None:
+    def _on_lobby(self, _hub: str, body: bytes) -> None:
         number, waits = waits_said(body)
         if meeting := self._meetings.get(str(number)):
             meeting.lobby.hear(waits)
 
-    def _heard(self, said: Heard) -> None:
+    def _on_message(self, said: Heard) -> None:
         meeting = self._meetings.get(said.meeting)
         if meeting is not None:
             meeting.heard(said)

@@ -64,11 +64,11 @@ class Participant:
         """Take one frame of the screen; what it asks for is answered later, one at a time."""
         match said:
             case say.Publish():
-                self._once(said.id, SENDS, self._publish(said))
+                self._run_once(said.id, SENDS, self._publish(said))
             case say.Subscribe():
-                self._once(said.id, RECEIVES, self._subscribe(said))
+                self._run_once(said.id, RECEIVES, self._subscribe(said))
             case say.Answer():
-                self._once(said.id, RECEIVES, self._answered(said))
+                self._run_once(said.id, RECEIVES, self._on_answered(said))
             case say.Look():
                 self._look = self._look._replace(faces=tuple(map(Party.of, said.faces)))
                 self.follow()
@@ -140,16 +140,16 @@ class Participant:
 
     # What the screen asks.
 
-    def _once(self, asked: str, way: say.Direction, work: Coroutine[Any, Any, None]) -> None:
+    def _run_once(self, asked: str, way: say.Direction, work: Coroutine[Any, Any, None]) -> None:
         """Do one thing at a time in each direction, and not too many."""
         if way in self._busy or not self._asking.take(asyncio.get_running_loop().time()):
             work.close()
             self.tell(say.Turned(id=asked, reason="busy"))
             return
         self._busy.add(way)
-        self._line.start(self._answering(asked, way, work))
+        self._line.start(self._run_and_answer(asked, way, work))
 
-    async def _answering(
+    async def _run_and_answer(
         self, asked: str, way: say.Direction, work: Coroutine[Any, Any, None]
     ) -> None:
         try:
@@ -211,7 +211,7 @@ class Participant:
         finally:
             self._wanted_now.discard(connection)
 
-    async def _answered(self, said: say.Answer) -> None:
+    async def _on_answered(self, said: say.Answer) -> None:
         connection = self._connection(self._look.party, said.tab, RECEIVES)
         await self._line.request(lambda number: frames.Answered(number, connection, said.sdp))
         self.tell(say.Described(id=said.id))

@@ -106,7 +106,7 @@ class OwnRecord(Record):
 
     def enter(self) -> bool:
         """Begin to serve, and heed damage from now on, whoever comes upon it."""
-        event.listen(self.engine, "handle_error", self._failed)
+        event.listen(self.engine, "handle_error", self._on_failed)
         return True
 
     async def check(self) -> None:
@@ -122,7 +122,7 @@ class OwnRecord(Record):
         finally:
             over.set()
 
-    def _failed(self, context: ExceptionContext) -> None:
+    def _on_failed(self, context: ExceptionContext) -> None:
         if is_damage(context.original_exception):
             self._tell_damage()
 

@@ -64,14 +64,14 @@ class Visitors:
         loop = asyncio.get_running_loop()
 
         def end(session: str) -> None:
-            self._ended(session)
+            self._on_ended(session)
             bus.say(Topic.REVOKED, session.encode())
 
         def tell(session: str) -> None:
             loop.call_soon_threadsafe(end, session)
 
         self._doors.on_revoked(tell)
-        bus.listen(Topic.REVOKED, lambda _, session: self._ended(session.decode()))
+        bus.listen(Topic.REVOKED, lambda _, session: self._on_ended(session.decode()))
 
     async def admit(self, token: str) -> Visitor | None:
         """Return who holds a living session's token.
@@ -163,11 +163,11 @@ class Visitors:
                 continue  # came while the doors were being asked: nothing was said about them
             was_latest, visitor.latest = visitor.latest, visitor.session in living.latest
             if visitor.session not in living.all:
-                self._ended(visitor.session)
+                self._on_ended(visitor.session)
             elif was_latest and not visitor.latest:
                 tell("superseded")
 
-    def _ended(self, session: str) -> None:
+    def _on_ended(self, session: str) -> None:
         for visitor, tell in list(self._present.items()):
             if visitor.session == session and visitor.inside:
                 visitor.inside = False

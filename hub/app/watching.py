@@ -96,7 +96,7 @@ class Watch:
         self.backups = Backups()
         self._commands = 0
         self._spent = time.process_time(), time.monotonic()
-        house.bus.listen(Topic.WATCH, self._heard)
+        house.bus.listen(Topic.WATCH, self._on_message)
 
     async def run(self) -> None:
         """Look until cancelled."""
@@ -237,7 +237,7 @@ class Watch:
         if report is not None:
             self._house.bus.say(Topic.WATCH, _encode(report))
 
-    def _heard(self, _hub: str, body: bytes) -> None:
+    def _on_message(self, _hub: str, body: bytes) -> None:
         self.hear(_decode(body))
 
     async def _learn(self) -> None:

@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 
 def tell(key: str, **values: object) -> None:
     """Say one sentence of the catalogue."""
-    _line(_said(key, **values))
+    _print_line(_said(key, **values))
 
 
 def tell_reading(reading: Reading) -> None:
@@ -31,7 +31,9 @@ def tell_reading(reading: Reading) -> None:
     for group in alike(reading.problems):
         told = group[:FEW] if group[0].severity is Severity.NOTE else group
         for one in told:
-            _line(*(part(one, spoken_language()) for part in (severity_of, place_of, sentence_of)))
+            _print_line(
+                *(part(one, spoken_language()) for part in (severity_of, place_of, sentence_of))
+            )
         if len(told) < len(group):
             tell("office.preview.and_alike", count=len(group) - len(told))
     _tell_left_out(reading.review)
@@ -42,7 +44,7 @@ def tell_reading(reading: Reading) -> None:
 def tell_question(question: Question) -> None:
     """Say where a question stands, and what to type for each answer."""
     place = place_of(question, spoken_language())
-    _line(_said("cli.import_question"), place, _said(question.key, **question.values))
+    _print_line(_said("cli.import_question"), place, _said(question.key, **question.values))
     for number, choice in enumerate(question.choices):
         key = "cli.import_choice" if number else "cli.import_choice_likely"
         tell(key, said=_said(choice.key, **choice.values), answer=f"{question.id}={choice.value}")
@@ -53,27 +55,27 @@ def tell_gist(plan: Plan) -> None:
     chair = next((one.name for one in plan.people if one.id == plan.presiding), "–")
     tell("cli.import_gist", count=sum(one.mandate for one in plan.people), chair=chair)
     for sitting in plan.sittings:
-        _line(f"  {sitting_said(sitting)}")
+        _print_line(f"  {sitting_said(sitting)}")
 
 
 def tell_changes(old: Meeting, plan: Plan) -> None:
     """Say what the plan has changed."""
     for heading, lines in changes(differences(old, plan), old, plan, spoken_language()).items():
-        _line(heading)
+        _print_line(heading)
         for line in lines:
-            _line(f"  {line}")
+            _print_line(f"  {line}")
 
 
 def _tell_left_out(review: Review) -> None:
     left, word = left_out(review), _said("cli.import_left_out")
     for table in left.tables:
         whole = _said("office.preview.whole_table", count=table.count)
-        _line(word, _place(table), whole, table.why and _said(table.why))
+        _print_line(word, _place(table), whole, table.why and _said(table.why))
     for table, column in left.columns:
         place = _said("office.preview.column_at", sheet=table.sheet, letter=column.letter)
-        _line(word, f"{place} [{column.id}]", column.heading or column.sample)
+        _print_line(word, f"{place} [{column.id}]", column.heading or column.sample)
     for row in left.rows:
-        _line(word, _place(row), row.text, _said(row.why))
+        _print_line(word, _place(row), row.text, _said(row.why))
 
 
 def _place(one: SeenRow | SeenTable) -> str:
@@ -85,7 +87,7 @@ def _said(key: str, **values: object) -> str:
     return text(spoken_language(), key, **values)
 
 
-def _line(*parts: str) -> None:
+def _print_line(*parts: str) -> None:
     # A cell's text must not steer the terminal.
     line = "".join(it if it.isprintable() else " " for it in " · ".join(filter(None, parts)))
     print(line, file=sys.stderr, flush=True)

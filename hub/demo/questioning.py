@@ -136,9 +136,9 @@ class Questioning:
         groups = self._groups()
         for told in self._told.rounds:
             if self._meeting.questioning.groups[groups[told.group]].item == item.id:
-                self._round(told)
+                self._hold_round(told)
 
-    def _round(self, told: _Round) -> None:
+    def _hold_round(self, told: _Round) -> None:
         self._ask(self._chair, OpenRegistration(), 20)
         for one in told.asks:
             form = self._form(one.person) if one.form else None
@@ -150,11 +150,11 @@ class Questioning:
             self._ask(self._chair, GiveFloor(request=request), 5)
             self._thank(54)
         for one, key in zip(told.asks, questions, strict=True):
-            self._answered(one, key)
+            self._answer(one, key)
         last = list(self._meeting.questioning.rounds)[-1]
         self._ask(self._chair, FinishRound(round=last), 10)
 
-    def _answered(self, one: _Asked, key: str) -> None:
+    def _answer(self, one: _Asked, key: str) -> None:
         if one.in_writing:
             self._ask(self._chair, DeferAnswer(question=key, why=InWriting.VERIFICATION), 20)
             return

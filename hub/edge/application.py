@@ -35,7 +35,7 @@ def application(house: EdgeHouse, stop: Callable[[], None]) -> Starlette:
     @asynccontextmanager
     async def open_house(_: Starlette) -> AsyncIterator[None]:
         task = asyncio.create_task(house.run(), name="edge")
-        task.add_done_callback(lambda done: _over(done, stop))
+        task.add_done_callback(lambda done: _on_over(done, stop))
         yield
         task.cancel()
         await asyncio.gather(task, return_exceptions=True)
@@ -46,7 +46,7 @@ def application(house: EdgeHouse, stop: Callable[[], None]) -> Starlette:
     return Starlette(routes=_routes(house), lifespan=open_house, middleware=protection)
 
 
-def _over(done: asyncio.Task[None], stop: Callable[[], None]) -> None:
+def _on_over(done: asyncio.Task[None], stop: Callable[[], None]) -> None:
     """End the process when the edge ended by itself, and leave word why."""
     if not done.cancelled():
         log.critical("the edge has failed", exc_info=done.exception())

@@ -69,7 +69,7 @@ class EdgeHouse:
         self._heard: float | None = None
         self._fresh = False
         self._hearing = Hearing(
-            settings.redis_url, settings.redis_prefix, self._beaten, self._told, self._behind
+            settings.redis_url, settings.redis_prefix, self._on_beat, self._on_message, self._behind
         )
 
     async def run(self) -> None:
@@ -112,7 +112,7 @@ class EdgeHouse:
         self.figures.answered(command, refusal)
         answer(refusal)
 
-    def _beaten(self, beat: FeedBeat) -> None:
+    def _on_beat(self, beat: FeedBeat) -> None:
         if beat.term < self._term and self.age() < SILENT_SECONDS:
             return  # a hub that does not know yet that another feeds
         self._set_clock(beat.now)
@@ -153,7 +153,7 @@ class EdgeHouse:
                 viewer.inside = False
                 tell("revoked")
 
-    def _told(self, place: Place, told: Told) -> None:
+    def _on_message(self, place: Place, told: Told) -> None:
         began, mirror = time.perf_counter(), self._mirrors.get(place)
         if mirror is None or told.term < self._term:
             return

@@ -31,10 +31,10 @@ def as_pdf(report: Report) -> bytes:
     paper = Paper(report.language, report.title, report.now, report.mark)
     paper.set_auto_page_break(auto=False)
     paper.add_page()
-    _head(paper, report)
-    _verdict(paper, report)
-    _facts(paper, report)
-    _chart(paper, report)
+    _draw_head(paper, report)
+    _draw_verdict(paper, report)
+    _draw_facts(paper, report)
+    _draw_chart(paper, report)
     loads, strikes, tablets = report.tables
     top, half = paper.get_y(), (paper.epw - GAP) / 2
     left = _table(paper, loads, paper.l_margin, top, half - 12, WIDTHS[0])
@@ -50,7 +50,7 @@ def as_pdf(report: Report) -> bytes:
     return paper.done()
 
 
-def _head(paper: Paper, report: Report) -> None:
+def _draw_head(paper: Paper, report: Report) -> None:
     lines = ((report.council.upper(), 10.5, 5.0), (report.title, 15.0, 8.0))
     for said, size, high in lines:
         paper.write_in(SERIF, size, bold=True)
@@ -60,7 +60,7 @@ def _head(paper: Paper, report: Report) -> None:
     paper.ln(2)
 
 
-def _verdict(paper: Paper, report: Report) -> None:
+def _draw_verdict(paper: Paper, report: Report) -> None:
     """Write the verdict and its reasons beside a bar of its colour."""
     x, top = paper.l_margin, paper.get_y()
     paper.set_xy(x + 4, top)
@@ -80,7 +80,7 @@ def _verdict(paper: Paper, report: Report) -> None:
     paper.ln(3)
 
 
-def _facts(paper: Paper, report: Report) -> None:
+def _draw_facts(paper: Paper, report: Report) -> None:
     """Write the facts in two columns, read downwards."""
     half, wide = (len(report.facts) + 1) // 2, paper.epw / 2
     top = paper.get_y()
@@ -101,9 +101,9 @@ def _facts(paper: Paper, report: Report) -> None:
     paper.set_y(max(ends) + 3)
 
 
-def _chart(paper: Paper, report: Report) -> None:
+def _draw_chart(paper: Paper, report: Report) -> None:
     """Draw from the typical wait to the worst, on a scale on which each line is ten times more."""
-    _title(paper, report.chart_title, paper.l_margin, paper.get_y(), paper.epw)
+    _draw_title(paper, report.chart_title, paper.l_margin, paper.get_y(), paper.epw)
     left = paper.l_margin + LABEL
     width = paper.epw - LABEL - 3 * FIGURE - 3
     top = paper.get_y()
@@ -119,7 +119,7 @@ def _chart(paper: Paper, report: Report) -> None:
             16, ROW, f"{decade} ms" if decade < LIMIT_MS else f"{decade // 1000} s", align="C"
         )
     paper.set_draw_color(0)
-    _figures(paper, left + width + 3, top, report.chart_heads, 7)
+    _draw_figures(paper, left + width + 3, top, report.chart_heads, 7)
     for number, bar in enumerate(report.bars, 1):
         _bar(paper, bar, top + number * ROW, left, width)
     paper.set_y(bottom + 3)
@@ -137,10 +137,10 @@ def _bar(paper: Paper, bar: Bar, y: float, left: float, width: float) -> None:
     paper.rect(median, middle - 1.1, max(0.4, high - median), 2.2, "F")
     paper.line(worst, middle - 1.1, worst, middle + 1.1)
     said = tuple(f"{value:.0f}" for value in (bar.median, bar.high, bar.worst))
-    _figures(paper, left + width + 3, y, said, SMALL)
+    _draw_figures(paper, left + width + 3, y, said, SMALL)
 
 
-def _figures(paper: Paper, x: float, y: float, said: tuple[str, ...], size: float) -> None:
+def _draw_figures(paper: Paper, x: float, y: float, said: tuple[str, ...], size: float) -> None:
     for place, one in enumerate(said):
         paper.set_xy(x + place * FIGURE, y)
         paper.write_in(SANS, size, bold=place == 2)
@@ -153,7 +153,7 @@ def _place(wait: float) -> float:
     return log10(inside / LEAST_MS) / log10(MOST_MS / LEAST_MS)
 
 
-def _title(paper: Paper, said: str, x: float, y: float, width: float) -> None:
+def _draw_title(paper: Paper, said: str, x: float, y: float, width: float) -> None:
     paper.set_xy(x, y)
     paper.write_in(SANS, 10, bold=True)
     paper.multi_cell(width, 5, said, align="L", new_x="LMARGIN", new_y="NEXT")
@@ -164,9 +164,9 @@ def _table(
     paper: Paper, table: Table, x: float, y: float, width: float, shares: tuple[float, ...]
 ) -> float:
     """Draw a small table; return where it ends."""
-    _title(paper, table.title, x, y, width)
+    _draw_title(paper, table.title, x, y, width)
     for number, row in enumerate((table.heads, *table.rows) if table.heads else table.rows):
-        _row(paper, row, x, [share * width for share in shares], head=number == 0)
+        _draw_row(paper, row, x, [share * width for share in shares], head=number == 0)
     if table.said:
         paper.set_x(x)
         paper.write_in(SANS, SMALL)
@@ -174,7 +174,9 @@ def _table(
     return paper.get_y()
 
 
-def _row(paper: Paper, row: tuple[str, ...], x: float, widths: list[float], *, head: bool) -> None:
+def _draw_row(
+    paper: Paper, row: tuple[str, ...], x: float, widths: list[float], *, head: bool
+) -> None:
     paper.write_in(SANS, 7.5 if head else SMALL, bold=head)
     lines = (paper.lines(said, wide - 1) for said, wide in zip(row, widths, strict=True))
     high, top = max(1, *lines) * LINE, paper.get_y()

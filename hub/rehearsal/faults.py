@@ -74,10 +74,10 @@ async def _kill(hall: Hall, hub: HubProcess, hearing: list[Delegate], vote: str)
     await _note(hall, Strike.KILLED, everybody, began)
     await hall.chair_sees("vote", "interrupted_at")
     await hall.chair.ask(ContinueVote(vote=vote))
-    await _tablets_back(hall, tablets)
+    await _await_tablets_back(hall, tablets)
 
 
-async def _tablets_back(hall: Hall, tablets: set[str]) -> None:
+async def _await_tablets_back(hall: Hall, tablets: set[str]) -> None:
     """Give real tablets time to come back and vote, but not longer than a simulated one has."""
     if not tablets:
         return

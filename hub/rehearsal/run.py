@@ -102,7 +102,7 @@ class Rehearsal:
             began, hall.step = time.monotonic(), step
             delegates = factor * self._bounds.delegates
             self._tell("step", step=step, steps=len(FACTORS), delegates=delegates)
-            await self._sitting(hall, delegates, tasks)
+            await self._hold_sitting(hall, delegates, tasks)
             worst = worst_of(self._notebook.notes, step)
             self._tell("step_over", step=step, worst=round(worst))
             if worst > LIMIT_MS:
@@ -112,7 +112,7 @@ class Rehearsal:
                 return Ending.TIME
         return Ending.DONE
 
-    async def _sitting(self, hall: Hall, delegates: int, tasks: asyncio.TaskGroup) -> None:
+    async def _hold_sitting(self, hall: Hall, delegates: int, tasks: asyncio.TaskGroup) -> None:
         now = self._notebook.since(time.monotonic())
         self._notebook.write(StepBegan(at=now, step=hall.step, delegates=delegates))
         here = len(hall.crowd.delegates)
@@ -173,11 +173,11 @@ class Rehearsal:
                 links = tablets_on(clerk)
                 now = {tablet: links.get(tablet, "lost") for tablet in {**known, **links}}
                 for tablet in (one for one in now if known.get(one) != now[one]):
-                    self._seen(tablet, now[tablet])
+                    self._on_seen(tablet, now[tablet])
                 known = now
             await clerk.screen.change(LOOK_SECONDS)
 
-    def _seen(self, tablet: str, link: str) -> None:
+    def _on_seen(self, tablet: str, link: str) -> None:
         now = self._notebook.since(time.monotonic())
         self._notebook.write(TabletSeen(at=now, tablet=tablet, link=link))
         self._tell(f"tablet_{link}", tablet=tablet)

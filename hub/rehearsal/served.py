@@ -44,7 +44,7 @@ def main() -> None:
     house = House(chosen)
     house.load()
     authority = Pair(*map(Path, orders.authority)) if orders.authority else None
-    made = server(house, _ready, authority=authority)
+    made = server(house, _await_ready, authority=authority)
     for stop in (signal.SIGTERM, signal.SIGINT):
         signal.signal(stop, lambda *_: None)  # the server stops on these, then raises them again
     try:
@@ -54,7 +54,7 @@ def main() -> None:
         house.close()
 
 
-def _ready() -> None:
+def _await_ready() -> None:
     print(READY, flush=True)
 
 

@@ -74,15 +74,15 @@ class Making:
             self._desk.write(PLAN, self._plan)
             for wanted in self._of(Subject.SPEECH):
                 self._tell(Step.CUTTING)
-                self._clip(wanted, self._recorded.spells)
+                self._make_clip(wanted, self._recorded.spells)
             for film in self._recorded.films:
                 self._tell(Step.CUTTING)
-                self._film(film.file, film.began, film.whose)
+                self._make_film(film.file, film.began, film.whose)
             self._join_made()
             floor = self._floor()
             for wanted in self._of(Subject.VOTE):
                 self._tell(Step.VOTES)
-                self._clip(wanted, (floor,) if floor else ())
+                self._make_clip(wanted, (floor,) if floor else ())
             self._join_made()
             return self._tell(Step.DONE, floor.span if floor else None)
 
@@ -103,7 +103,7 @@ class Making:
         self._told(progress)
         return progress
 
-    def _clip(self, wanted: Wanted, spells: Sequence[Spell]) -> None:
+    def _make_clip(self, wanted: Wanted, spells: Sequence[Spell]) -> None:
         voices = wanted.voices or (HEARD,)
         pieces = pieces_of(wanted.spans, voices, spells)
         wish = self._wish(wanted, pieces)
@@ -215,7 +215,7 @@ class Making:
             "publisher": plan.council,
         }
 
-    def _film(self, file: str, began: int, whose: str) -> None:
+    def _make_film(self, file: str, began: int, whose: str) -> None:
         name = f"stage-{began}.webm"
         film = read(self._desk.folder / f"stage-{began}.json", Film)
         try:

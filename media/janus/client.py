@@ -72,7 +72,7 @@ class JanusClient:
                 if self.up.is_set():
                     log.warning("janus can't be reached", extra={"reason": type(why).__name__})
             finally:
-                await self._over()
+                await self._on_over()
             await asyncio.sleep(AGAIN)
 
     def drop(self) -> None:
@@ -167,7 +167,7 @@ class JanusClient:
             log.warning("janus does not answer", extra={"reason": str(why)})
             self.drop()
 
-    async def _over(self) -> None:
+    async def _on_over(self) -> None:
         was_up = self.up.is_set()
         self.up.clear()
         self._socket, self._session = None, 0

@@ -53,7 +53,7 @@ class Janus:
     async def __aenter__(self) -> Self:
         """Prepare every server and begin to look for it; none needs to be there already."""
         for where, secret in self._servers.prepare():
-            self.lines.append(JanusClient(where, secret, self._lost))
+            self.lines.append(JanusClient(where, secret, self._on_lost))
         self._forwarded = {line: Forwarded() for line in self.lines}
         self._tasks = [asyncio.create_task(line.run()) for line in self.lines]
         self._tasks += [asyncio.create_task(one.run()) for one in self._servers.programs]
@@ -201,7 +201,7 @@ class Janus:
             await device.close()
             raise
 
-    async def _lost(self, line: JanusClient) -> None:
+    async def _on_lost(self, line: JanusClient) -> None:
         """Take note that a Janus can't be reached: what it may still do ends by itself."""
         self._connections.lost(line)
         self._forwarded[line].close()

@@ -91,7 +91,7 @@ class Program:
         try:
             return await process.wait()
         finally:
-            await _stopped(process)
+            await _on_stopped(process)
 
     def _wanted(self) -> Wanted:
         return Wanted(
@@ -127,7 +127,7 @@ def _that_dies_with_us() -> tuple[str, ...]:
     return (setpriv, "--pdeathsig", "TERM", "--") if setpriv else ()
 
 
-async def _stopped(process: Process) -> None:
+async def _on_stopped(process: Process) -> None:
     if process.returncode is not None:
         return
     with suppress(ProcessLookupError):

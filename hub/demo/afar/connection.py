@@ -39,7 +39,7 @@ class Connection:
         self.over = False
         self._reached = reached
         self._socket: socket.socket | None = None
-        self._handshake = Handshake(self, self._ended, role="client")
+        self._handshake = Handshake(self, self._on_ended, role="client")
         self._answered = asyncio.Event()
         self._seals: borrowed.Seals | None = None
         self._ssrc = secrets.randbelow(1 << 28) * 16 + 1
@@ -140,7 +140,7 @@ class Connection:
             elif self._seals is not None:
                 self.take(self._seals, data)
 
-    def _ended(self) -> None:
+    def _on_ended(self) -> None:
         self.over = True
 
 

@@ -58,11 +58,13 @@ class Pen(NamedTuple):
 def drawn(scene: Scene, pose: Pose) -> Image.Image:
     """Return one picture of 960 by 540."""
     image = Image.new("RGB", (WIDTH * FINE, HEIGHT * FINE))
-    {"home": _home, "room": _room, "hall": _hall}[scene](Pen(ImageDraw.Draw(image)), pose)
+    {"home": _draw_home, "room": _draw_room, "hall": _draw_hall}[scene](
+        Pen(ImageDraw.Draw(image)), pose
+    )
     return image.reduce(2)
 
 
-def _home(pen: Pen, pose: Pose) -> None:
+def _draw_home(pen: Pen, pose: Pose) -> None:
     pen.box((0, 0, WIDTH, HEIGHT), "#d0c3ad")
     pen.box((236, 0, WIDTH, 118), "#dfe3da")
     for bar in ((276, 0, 280, 118), (236, 56, WIDTH, 60), (18, 16, 88, 108)):
@@ -71,22 +73,22 @@ def _home(pen: Pen, pose: Pose) -> None:
         pen.box((18, shelf, 88, shelf + 3), "#9d8a6e")
         for at, high in enumerate((15, 20, 13, 17)):
             pen.box((left + 7 * at, shelf - high, left + 7 * at + 5, shelf), "#805c46")
-    _person(pen.at(160, HEIGHT, 1.1), pose, 3)
+    _draw_person(pen.at(160, HEIGHT, 1.1), pose, 3)
 
 
-def _room(pen: Pen, pose: Pose) -> None:
+def _draw_room(pen: Pen, pose: Pose) -> None:
     pen.box((0, 0, WIDTH, HEIGHT), "#aab3b4")
     pen.box((96, 10, 224, 36), "#7d2a23")
     pen.box((112, 21, 208, 25), "#e8cb84")
     for place, look in enumerate((1, 0, 6)):
         seat = pen.at(64 + 96 * place, 152, 0.7)
-        _person(seat, pose if place == 1 else pose.of_neighbour(place), look)
+        _draw_person(seat, pose if place == 1 else pose.of_neighbour(place), look)
         seat.shape((36, 0, 39, 0, 28, -32, 25, -31), HAIR)
         seat.oval((22, -38, 30, -28), HAIR)
     pen.box((0, 151, WIDTH, HEIGHT), "#6d4b37")
 
 
-def _hall(pen: Pen, pose: Pose) -> None:
+def _draw_hall(pen: Pen, pose: Pose) -> None:
     pen.box((0, 0, WIDTH, HEIGHT), "#5b3931")
     pen.box((0, 0, WIDTH, 32), "#6e473b")
     for left in range(16, WIDTH, 32):
@@ -94,11 +96,11 @@ def _hall(pen: Pen, pose: Pose) -> None:
     for seats, desk, scale in ((9, 68, 0.26), (7, 110, 0.35), (5, 166, 0.48)):
         for place in range(seats):
             own = pose if (seats, place) == (5, 2) else pose.of_neighbour(place)
-            _person(pen.at(WIDTH * (place + 0.5) / seats, desk, scale), own, place + seats + 1)
+            _draw_person(pen.at(WIDTH * (place + 0.5) / seats, desk, scale), own, place + seats + 1)
         pen.box((0, desk, WIDTH, desk + 14), "#7c4c31")
 
 
-def _person(pen: Pen, pose: Pose, look: int) -> None:
+def _draw_person(pen: Pen, pose: Pose, look: int) -> None:
     """Draw somebody upwards from the edge of their table; odd looks have long hair."""
     head = pen.at(pose.lean * 0.7, -94 + abs(pose.lean) * 0.3)
     if look % 2:

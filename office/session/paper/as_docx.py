@@ -42,15 +42,15 @@ def as_docx(sheet: Sheet) -> bytes:
     """Return the finished file."""
     file = Document()
     _set_page(file, sheet)
-    _letterhead(file, sheet)
-    _line(file.add_paragraph(), sheet.title, BODY, bold=True, align=CENTRE)
+    _add_letterhead(file, sheet)
+    _add_line(file.add_paragraph(), sheet.title, BODY, bold=True, align=CENTRE)
     if sheet.subtitle:
-        _line(file.add_paragraph(), sheet.subtitle, BODY, bold=True, align=CENTRE)
+        _add_line(file.add_paragraph(), sheet.subtitle, BODY, bold=True, align=CENTRE)
     for block in sheet.blocks:
         draw(block, file)
-    _line(file.add_paragraph(), sheet.foot, SMALL, italic=True)
+    _add_line(file.add_paragraph(), sheet.foot, SMALL, italic=True)
     if sheet.mark:
-        _line(file.add_paragraph(), sheet.mark, SMALL, bold=True, align=CENTRE)
+        _add_line(file.add_paragraph(), sheet.mark, SMALL, bold=True, align=CENTRE)
     written = io.BytesIO()
     file.save(written)
     return written.getvalue()
@@ -88,25 +88,25 @@ def _number(paragraph: Paragraph) -> None:
         run._r.append(mark)
 
 
-def _letterhead(file: File, sheet: Sheet) -> None:
+def _add_letterhead(file: File, sheet: Sheet) -> None:
     """Write council and country side by side, as official papers begin."""
     table = file.add_table(rows=1, cols=2)
     table.alignment = WD_TABLE_ALIGNMENT.CENTER
     left, right = table.rows[0].cells
     left.width, right.width = Mm(70), Mm(95)
-    _lines(left, ((sheet.council.upper(), True, False), (sheet.session, False, False)))
+    _add_lines(left, ((sheet.council.upper(), True, False), (sheet.session, False, False)))
     country, motto = sheet.state
-    _lines(right, ((country, True, False), (motto, True, False), (sheet.place, False, True)))
+    _add_lines(right, ((country, True, False), (motto, True, False), (sheet.place, False, True)))
     file.add_paragraph()
 
 
-def _lines(cell: _Cell, said: tuple[tuple[str, bool, bool], ...]) -> None:
+def _add_lines(cell: _Cell, said: tuple[tuple[str, bool, bool], ...]) -> None:
     for number, (text, bold, italic) in enumerate(said):
         paragraph = cell.paragraphs[0] if number == 0 else cell.add_paragraph()
-        _line(paragraph, text, HEAD, bold=bold, italic=italic, align=CENTRE, space=0)
+        _add_line(paragraph, text, HEAD, bold=bold, italic=italic, align=CENTRE, space=0)
 
 
-def _line(
+def _add_line(
     paragraph: Paragraph,
     text: str,
     size: Pt,
@@ -132,32 +132,32 @@ def draw(block: Block, file: File) -> None:
 
 
 @draw.register
-def _text(block: Text, file: File) -> None:
+def _add_text(block: Text, file: File) -> None:
     align = CENTRE if block.middle else JUSTIFY
-    _line(file.add_paragraph(), block.said, BODY, bold=block.strong, align=align)
+    _add_line(file.add_paragraph(), block.said, BODY, bold=block.strong, align=align)
 
 
 @draw.register
-def _facts(block: Facts, file: File) -> None:
+def _add_facts(block: Facts, file: File) -> None:
     for label, value in block.rows:
-        _line(file.add_paragraph(), f"- {label}: {value}", BODY)
+        _add_line(file.add_paragraph(), f"- {label}: {value}", BODY)
 
 
 @draw.register
-def _grid(block: Grid, file: File) -> None:
+def _add_grid(block: Grid, file: File) -> None:
     table = file.add_table(rows=1, cols=len(block.heads))
     table.style, table.alignment = "Table Grid", WD_TABLE_ALIGNMENT.CENTER
     table.autofit = False
-    _row(table.rows[0].cells, block.heads, block.widths, bold=True)
+    _add_row(table.rows[0].cells, block.heads, block.widths, bold=True)
     # The head of a table that goes on stands on every page.
     repeated = OxmlElement("w:tblHeader")
     table.rows[0]._tr.get_or_add_trPr().append(repeated)
     for row in block.rows:
-        _row(table.add_row().cells, row, block.widths)
+        _add_row(table.add_row().cells, row, block.widths)
     file.add_paragraph()
 
 
-def _row(
+def _add_row(
     cells: tuple[_Cell, ...], row: tuple[str, ...], widths: tuple[float, ...], *, bold: bool = False
 ) -> None:
     scale = 165 / sum(widths)
@@ -165,21 +165,21 @@ def _row(
         cell.width = Mm(width * scale)
         shown = {EMPTY: "☐", TICKED: "☒"}.get(said, said)
         align = CENTRE if bold or not any(letter.isalpha() for letter in shown) else None
-        _line(cell.paragraphs[0], shown, TABLE, bold=bold, align=align, space=0)
+        _add_line(cell.paragraphs[0], shown, TABLE, bold=bold, align=align, space=0)
 
 
 @draw.register
-def _signatures(block: Signatures, file: File) -> None:
+def _add_signatures(block: Signatures, file: File) -> None:
     _hold_end(file)
     table = file.add_table(rows=1, cols=len(block.who))
     table.rows[0]._tr.get_or_add_trPr().append(OxmlElement("w:cantSplit"))
     table.alignment = WD_TABLE_ALIGNMENT.CENTER
     for cell, who in zip(table.rows[0].cells, block.who, strict=True):
-        _lines(cell, ((who, True, False), (block.how, False, True)))
+        _add_lines(cell, ((who, True, False), (block.how, False, True)))
         for _ in range(SIGNING_LINES):
             cell.add_paragraph()
     for cell, name in zip(table.rows[0].cells, block.names, strict=False):
-        _line(cell.add_paragraph(), name, HEAD, bold=True, align=CENTRE, space=0)
+        _add_line(cell.add_paragraph(), name, HEAD, bold=True, align=CENTRE, space=0)
     _hold(table.rows[0])
 
 

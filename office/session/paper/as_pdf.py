@@ -26,7 +26,7 @@ def as_pdf(sheet: Sheet) -> bytes:
         cut_apart(paper, sheet, sheet.ballots)
         return paper.done()
     paper.add_page()
-    _letterhead(paper, sheet)
+    _draw_letterhead(paper, sheet)
     for block, keep in zip(sheet.blocks, _kept(paper, sheet), strict=True):
         draw(block, paper, keep)
     paper.ln(4)
@@ -55,7 +55,7 @@ def _signed_height(block: Signatures, paper: Paper) -> float:
     return SIGN_ROOM + 5 * max(lines, default=1)
 
 
-def _letterhead(paper: Paper, sheet: Sheet) -> None:
+def _draw_letterhead(paper: Paper, sheet: Sheet) -> None:
     """Write council and country side by side, as official papers begin."""
     wide = paper.epw / 2
     top = paper.get_y()
@@ -98,7 +98,7 @@ def draw(block: Block, paper: Paper, keep: float) -> None:
 
 
 @draw.register
-def _text(block: Text, paper: Paper, keep: float) -> None:
+def _draw_text(block: Text, paper: Paper, keep: float) -> None:
     paper.write_in(SERIF, SIZE, bold=block.strong)
     below = 4 * LINE if block.strong else 0  # a heading never ends a page
     _flow(paper, block.said, "C" if block.middle else "L", max(keep, below))
@@ -106,7 +106,7 @@ def _text(block: Text, paper: Paper, keep: float) -> None:
 
 
 @draw.register
-def _facts(block: Facts, paper: Paper, keep: float) -> None:
+def _draw_facts(block: Facts, paper: Paper, keep: float) -> None:
     paper.write_in(SERIF, SIZE)
     if block.rows:
         _flow(paper, "\n".join(f"- {label}: {value}" for label, value in block.rows), "L", keep)
@@ -121,7 +121,7 @@ def _flow(paper: Paper, said: str, align: str, keep: float) -> None:
 
 
 @draw.register
-def _signatures(block: Signatures, paper: Paper, keep: float) -> None:
+def _draw_signatures(block: Signatures, paper: Paper, keep: float) -> None:
     high = _signed_height(block, paper)
     paper.make_room(GAP + high)
     paper.ln(GAP)
@@ -140,5 +140,5 @@ def _signatures(block: Signatures, paper: Paper, keep: float) -> None:
 
 
 @draw.register
-def _grid(block: Grid, paper: Paper, keep: float) -> None:
+def _draw_grid(block: Grid, paper: Paper, keep: float) -> None:
     draw_grid(block, paper, keep)

@@ -19,7 +19,7 @@ EDGE, POST, FEET = 10.0, 6.0, 24.0
 def cut_apart(paper: Paper, sheet: Sheet, ballots: Ballots) -> None:
     """Lay out four ballots a sheet, two where the question is long; persons as they need room."""
     if ballots.named:
-        _of_persons(paper, sheet, ballots)
+        _draw_sheet(paper, sheet, ballots)
         return
     paper.set_auto_page_break(auto=False)
     columns = 2 if len(ballots.question) <= SHORT_QUESTION else 1
@@ -32,15 +32,15 @@ def cut_apart(paper: Paper, sheet: Sheet, ballots: Ballots) -> None:
             paper.cut(0, high, A4[0], high)
             if columns == 2:
                 paper.cut(wide, 0, wide, A4[1])
-        _ballot(paper, sheet, ballots, place % columns * wide, place // columns * high, wide)
+        _draw_ballot(paper, sheet, ballots, place % columns * wide, place // columns * high, wide)
 
 
-def _ballot(
+def _draw_ballot(
     paper: Paper, sheet: Sheet, ballots: Ballots, left: float, top: float, width: float
 ) -> None:
     x, wide, foot = left + 10, width - 20, top + A4[1] / 2 - 22
     paper.set_xy(x, top + 10)
-    _ballot_head(paper, sheet, ballots, x, wide)
+    _draw_ballot_head(paper, sheet, ballots, x, wide)
     y = max(paper.get_y() + 3, top + 66)
     for choice in ballots.choices:
         draw_box(paper, x + 8, y, 7, ticked=False)
@@ -58,7 +58,7 @@ def _ballot(
     paper.cell(wide / 2, 4, sheet.mark)
 
 
-def _ballot_head(paper: Paper, sheet: Sheet, ballots: Ballots, x: float, wide: float) -> None:
+def _draw_ballot_head(paper: Paper, sheet: Sheet, ballots: Ballots, x: float, wide: float) -> None:
     for said, size, bold in _head_lines(sheet, ballots):
         paper.set_x(x)
         paper.write_in(SERIF, size, bold=bold)
@@ -84,7 +84,7 @@ def _head_height(paper: Paper, sheet: Sheet, ballots: Ballots) -> float:
     return high
 
 
-def _of_persons(paper: Paper, sheet: Sheet, ballots: Ballots) -> None:
+def _draw_sheet(paper: Paper, sheet: Sheet, ballots: Ballots) -> None:
     """Lay out two ballots a sheet where they fit, else each on paper of its own."""
     tables = sum(grid_height(one.grid, paper) + POST for one in ballots.named)
     half = EDGE + _head_height(paper, sheet, ballots) + tables + FEET <= A4[1] / 2
@@ -94,12 +94,12 @@ def _of_persons(paper: Paper, sheet: Sheet, ballots: Ballots) -> None:
             paper.add_page()
         if half and not top:
             paper.cut(0, A4[1] / 2, A4[0], A4[1] / 2)
-        _persons(paper, sheet, ballots, top)
+        _draw_persons(paper, sheet, ballots, top)
 
 
-def _persons(paper: Paper, sheet: Sheet, ballots: Ballots, top: float) -> None:
+def _draw_persons(paper: Paper, sheet: Sheet, ballots: Ballots, top: float) -> None:
     paper.set_xy(paper.l_margin, top + EDGE)
-    _ballot_head(paper, sheet, ballots, paper.l_margin, paper.epw)
+    _draw_ballot_head(paper, sheet, ballots, paper.l_margin, paper.epw)
     for one in ballots.named:
         paper.set_x(paper.l_margin)
         if one.title:

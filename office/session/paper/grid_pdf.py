@@ -24,11 +24,11 @@ def draw_grid(block: Grid, paper: Paper, keep: float = 0) -> None:
     if keep:
         needs[max(0, len(needs) - CARRIED)] = sum(needs[-CARRIED:]) + keep
     paper.make_room(row_height(paper, block.heads, widths, head=True) + needs[0])
-    _row(paper, block.heads, widths, head=True)
+    _draw_row(paper, block.heads, widths, head=True)
     for row, need in zip(block.rows, needs, strict=False):
         if paper.make_room(need):
-            _row(paper, block.heads, widths, head=True)
-        _row(paper, row, widths)
+            _draw_row(paper, block.heads, widths, head=True)
+        _draw_row(paper, row, widths)
     paper.ln(3)
 
 
@@ -45,7 +45,9 @@ def row_height(
     return max(1, *lines) * ROW + 2.6
 
 
-def _row(paper: Paper, row: tuple[str, ...], widths: list[float], *, head: bool = False) -> None:
+def _draw_row(
+    paper: Paper, row: tuple[str, ...], widths: list[float], *, head: bool = False
+) -> None:
     height, x, y = row_height(paper, row, widths, head=head), paper.l_margin, paper.get_y()
     paper.set_line_width(0.2)
     for said, width in zip(row, widths, strict=True):

@@ -51,16 +51,16 @@ def cards_pdf(cards: Sequence[PrintedCard], printing: Printing) -> bytes:
     for number, card in enumerate(cards):
         if number % ROWS == 0:
             paper.add_page()
-            _cuts(paper, min(ROWS, len(cards) - number))
+            _draw_cuts(paper, min(ROWS, len(cards) - number))
         y = TOP + number % ROWS * HEIGHT
         if card.card:
-            _card(paper, LEFT, y, card, printing)
+            _draw_card(paper, LEFT, y, card, printing)
         if card.pin:
             _slip(paper, LEFT + WIDTH + GAP, y, card, printing)
     return paper.done()
 
 
-def _cuts(paper: Paper, rows: int) -> None:
+def _draw_cuts(paper: Paper, rows: int) -> None:
     bottom = TOP + rows * HEIGHT
     for x in (LEFT, LEFT + WIDTH, LEFT + WIDTH + GAP, LEFT + 2 * WIDTH + GAP):
         paper.cut(x, TOP - 4, x, bottom + 4)
@@ -69,35 +69,39 @@ def _cuts(paper: Paper, rows: int) -> None:
         paper.cut(LEFT - 4, y, LEFT + 2 * WIDTH + GAP + 4, y)
 
 
-def _card(paper: Paper, x: float, y: float, card: PrintedCard, printing: Printing) -> None:
+def _draw_card(paper: Paper, x: float, y: float, card: PrintedCard, printing: Printing) -> None:
     language = printing.language
     wide, beside = WIDTH - 2 * PAD, QR_X - PAD - 2
-    _line(paper, x + PAD, y + 3.5, wide, printing.council, SANS, 8.5)
-    _line(paper, x + PAD, y + 7.8, wide, printing.session, SANS, 7, bold=False)
-    _line(paper, x + PAD, y + 14, beside, card.kind.upper(), SANS, 8)
+    _draw_line(paper, x + PAD, y + 3.5, wide, printing.council, SANS, 8.5)
+    _draw_line(paper, x + PAD, y + 7.8, wide, printing.session, SANS, 7, bold=False)
+    _draw_line(paper, x + PAD, y + 14, beside, card.kind.upper(), SANS, 8)
     _name(paper, x + PAD, y + 19, beside, card.name)
-    _line(paper, x + PAD, y + 34, beside, card.title, SANS, 7.5, bold=False)
-    _line(paper, x + PAD, y + 40, beside, text(language, "office.card_number"), SANS, 7, bold=False)
-    _line(paper, x + PAD, y + 43.5, beside, card.number, SANS, 16)
-    _line(paper, x + QR_X, y + QR_Y + QR + 2, QR, printing.mark, SANS, 7.5, align="C")
-    _code(paper, x + QR_X, y + QR_Y, card.card)
+    _draw_line(paper, x + PAD, y + 34, beside, card.title, SANS, 7.5, bold=False)
+    _draw_line(
+        paper, x + PAD, y + 40, beside, text(language, "office.card_number"), SANS, 7, bold=False
+    )
+    _draw_line(paper, x + PAD, y + 43.5, beside, card.number, SANS, 16)
+    _draw_line(paper, x + QR_X, y + QR_Y + QR + 2, QR, printing.mark, SANS, 7.5, align="C")
+    _draw_code(paper, x + QR_X, y + QR_Y, card.card)
 
 
 def _slip(paper: Paper, x: float, y: float, card: PrintedCard, printing: Printing) -> None:
     language, wide = printing.language, WIDTH - 2 * PAD
-    _line(paper, x + PAD, y + 3.5, wide, printing.council, SANS, 8.5)
-    _line(paper, x + PAD, y + 10, wide, card.name, SERIF, 12)
+    _draw_line(paper, x + PAD, y + 3.5, wide, printing.council, SANS, 8.5)
+    _draw_line(paper, x + PAD, y + 10, wide, card.name, SERIF, 12)
     number = text(language, "office.slip_number", number=card.number)
-    _line(paper, x + PAD, y + 16, wide, number, SANS, 8, bold=False)
-    _line(paper, x + PAD, y + 22, wide, text(language, "doors.pin"), SANS, 8, bold=False, align="C")
+    _draw_line(paper, x + PAD, y + 16, wide, number, SANS, 8, bold=False)
+    _draw_line(
+        paper, x + PAD, y + 22, wide, text(language, "doors.pin"), SANS, 8, bold=False, align="C"
+    )
     paper.set_char_spacing(5)
-    _line(paper, x + PAD, y + 26, wide, card.pin, SANS, 26, align="C")
+    _draw_line(paper, x + PAD, y + 26, wide, card.pin, SANS, 26, align="C")
     paper.set_char_spacing(0)
     paper.set_xy(x + PAD, y + 39)
     paper.write_in(SANS, 7)
     paper.multi_cell(wide, 3.3, text(language, "office.slip_hint"), align="L")
     said = " · ".join(filter(None, (printing.issued, printing.mark)))
-    _line(paper, x + PAD, y + 48, wide, said, SANS, 7, bold=False)
+    _draw_line(paper, x + PAD, y + 48, wide, said, SANS, 7, bold=False)
 
 
 def _name(paper: Paper, x: float, y: float, width: float, name: str) -> None:
@@ -111,7 +115,7 @@ def _name(paper: Paper, x: float, y: float, width: float, name: str) -> None:
     paper.multi_cell(width, size * 0.5, name, align="L")
 
 
-def _line(
+def _draw_line(
     paper: Paper,
     x: float,
     y: float,
@@ -129,7 +133,7 @@ def _line(
     paper.put(width, size * 0.45, said, align)
 
 
-def _code(paper: Paper, x: float, y: float, digits: str) -> None:
+def _draw_code(paper: Paper, x: float, y: float, digits: str) -> None:
     """Draw a QR code of the card's digits as squares, so that it prints sharply at any size."""
     rows = [list(row) for row in segno.make(digits, error="m", micro=False).matrix]
     side = QR / (len(rows) + 2 * BORDER)

@@ -68,11 +68,11 @@ def template_xlsx(plan: SessionPlan | None = None, language: str = "vi") -> byte
     _guide(book, language)
     for table in SHEETS:
         sheet = book.create_sheet(SCHEMA.tables[table].names[0])
-        _titles(sheet, table, plan, language)
+        _write_titles(sheet, table, plan, language)
         if table == "session":
-            _labels(sheet, plan or SessionPlan(), language)
+            _write_labels(sheet, plan or SessionPlan(), language)
         else:
-            _table(sheet, table, plan, language)
+            _write_table(sheet, table, plan, language)
     stream = io.BytesIO()
     book.save(stream)
     return stream.getvalue()
@@ -87,7 +87,7 @@ def _guide(book: Workbook, language: str) -> None:
         cell.alignment = Alignment(wrap_text=True, vertical="top")
 
 
-def _titles(sheet: Worksheet, table: str, plan: SessionPlan | None, language: str) -> None:
+def _write_titles(sheet: Worksheet, table: str, plan: SessionPlan | None, language: str) -> None:
     council = plan.session.council.upper() if plan else ""
     _put(sheet, 1, 1, council)
     _put(sheet, 2, 1, text(language, f"office.template.title_{table}"))
@@ -110,7 +110,7 @@ def _put(sheet: Worksheet, row: int, column: int, value: object) -> Cell | Merge
     return cell
 
 
-def _headings(sheet: Worksheet, names: list[str]) -> None:
+def _write_headings(sheet: Worksheet, names: list[str]) -> None:
     for column, name in enumerate(names, 1):
         cell = _put(sheet, HEADINGS_ROW, column, name)
         cell.font, cell.fill, cell.border = Font(bold=True), _PAPER, _LINE
@@ -118,10 +118,10 @@ def _headings(sheet: Worksheet, names: list[str]) -> None:
     sheet.freeze_panes = f"A{HEADINGS_ROW + 1}"
 
 
-def _labels(sheet: Worksheet, plan: SessionPlan, language: str) -> None:
+def _write_labels(sheet: Worksheet, plan: SessionPlan, language: str) -> None:
     """Write the session itself: labels on the left, their values beside them."""
     heading = SCHEMA.tables["session"].columns["heading"][0]
-    _headings(sheet, [heading, text(language, "office.template.value")])
+    _write_headings(sheet, [heading, text(language, "office.template.value")])
     fields = [field for field in columns_of("session") if field != "note"]
     for row, field in enumerate(fields, HEADINGS_ROW + 1):
         _put(sheet, row, 1, SCHEMA.tables["session"].columns[field][0]).border = _LINE
@@ -132,9 +132,9 @@ def _labels(sheet: Worksheet, plan: SessionPlan, language: str) -> None:
     sheet.column_dimensions["A"].width, sheet.column_dimensions["B"].width = 28, 70
 
 
-def _table(sheet: Worksheet, table: str, plan: SessionPlan | None, language: str) -> None:
+def _write_table(sheet: Worksheet, table: str, plan: SessionPlan | None, language: str) -> None:
     fields = columns_of(table)
-    _headings(sheet, [SCHEMA.tables[table].columns[field][0] for field in fields])
+    _write_headings(sheet, [SCHEMA.tables[table].columns[field][0] for field in fields])
     rows = [EXAMPLES[table]] if plan is None else rows_of(plan, table)
     for number, row in enumerate(rows, HEADINGS_ROW + 1):
         for column, field in enumerate(fields, 1):
