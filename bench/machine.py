@@ -45,6 +45,12 @@ def memory_kb(process: int) -> int:
     return int(Path(f"/proc/{process}/statm").read_text().split()[1]) * KB_A_PAGE
 
 
+def allocated_kb(process: int) -> int:
+    """Return its memory without mapped files: dropping their pages would hide a leak."""
+    _, resident, shared, *_ = Path(f"/proc/{process}/statm").read_text().split()
+    return (int(resident) - int(shared)) * KB_A_PAGE
+
+
 def _processor() -> str:
     for line in Path("/proc/cpuinfo").read_text().splitlines():
         name, _, value = line.partition(":")

@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING
 import pytest
 
 from bench.hybrid_crowd import SITTING, THE_HALL, all_follow, convene, far_places, gather
-from bench.machine import memory_kb
+from bench.machine import allocated_kb
 from bench.media_sitting import HOMES, ROOMS
 from hub.auth.doors import Door
 from hub.demo.afar.reels import reels_of
@@ -103,7 +103,7 @@ class LongSitting:
         assert hub.process is not None
         sample: dict[str, float] = {"events": max(self._desk.numbers.values())}
         for name, process in (("hub", hub.process.pid), ("media", self._media)):
-            sample[f"{name} KB"] = memory_kb(process)
+            sample[f"{name} KB"] = allocated_kb(process)
             sample[f"{name} descriptors"] = len(os.listdir(f"/proc/{process}/fd"))
         for name, page in self._pages.items():
             sample |= {f"{name} {kind}": held for kind, held in (await held_by(page)).items()}
