@@ -127,9 +127,13 @@ def walk(seed: int, done: Counter[str]) -> Overheard:
 @pytest.mark.timeout(300)
 async def test_nothing_of_a_closed_time_is_told_at_any_later_moment() -> None:
     done: Counter[str] = Counter()
-    in_private = {name for seed in range(RUNS) for name in walk(seed, done).in_private}
-    assert in_private >= {"VoteOpened", "ResultDeclared", "ItemInserted", "CandidateNominated"}
-    assert in_private >= {"FloorGiven", "MessageSent", "SceneShown", "AgendaChangeProposed"}
+    unseen = {"VoteOpened", "ResultDeclared", "ItemInserted", "CandidateNominated"}
+    unseen |= {"FloorGiven", "MessageSent", "SceneShown", "AgendaChangeProposed"}
+    for seed in range(3 * RUNS):  # each new command changes what a seed leads to
+        unseen.difference_update(walk(seed, done).in_private)
+        if seed + 1 >= RUNS and not unseen:
+            break
+    assert not unseen
 
 
 async def test_the_search_finds_secrets_in_what_those_inside_are_shown() -> None:
