@@ -47,7 +47,7 @@ class Recorded(Sitting85):
 
     steps: list[replay.Step]
 
-    def request_clips(self, who: str, command: Command) -> list[Event]:
+    def ask(self, who: str, command: Command) -> list[Event]:
         at, self.events = decide(self.meeting, Asked(who, self.now), command)
         for event in self.events:
             before, stamp = self.meeting, self.stamp(at, who)
