@@ -48,7 +48,7 @@ export function AfarPanel({ desk }: { desk: Desk }): JSX.Element {
       </div>
       {frozen.length > 0 && <p class="foot note loss" role="alert">{say("desk.afar_frozen_now", { names: frozen.join(", ") })}</p>}
       <ol class="rows" tabIndex={0}>
-        {[...waiting, ...inside].map((one) => <Phrase key={one.key} desk={desk} one={one} film={films.get(one.key)} />)}
+        {[...waiting, ...inside].map((one) => <AfarRow key={one.key} desk={desk} one={one} film={films.get(one.key)} />)}
       </ol>
       {list.length === 0 && <p class="empty">{say("desk.afar_nobody")}</p>}
     </Side>
@@ -66,7 +66,7 @@ function OnStage({ stream, name }: { stream: MediaStream; name: string }): JSX.E
   );
 }
 
-function Phrase({ desk, one, film }: { desk: Desk; one: Afar; film: MediaStream | undefined }): JSX.Element {
+function AfarRow({ desk, one, film }: { desk: Desk; one: Afar; film: MediaStream | undefined }): JSX.Element {
   const f = desk.facts.value;
   const [sending, send] = useState(false);
   if (sending) return <SendOut desk={desk} one={one} done={() => send(false)} />;

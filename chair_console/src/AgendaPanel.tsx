@@ -42,12 +42,12 @@ function Lines({ list, f, open }: { list: readonly Entry[]; f: Facts; open: () =
   }, [first, list.length, fresh]);
   return (
     <ol class="rows" ref={rows}>
-      {list.map((entry) => <Phrase key={entry.item.id} entry={entry} f={f} open={open} />)}
+      {list.map((entry) => <ItemRow key={entry.item.id} entry={entry} f={f} open={open} />)}
     </ol>
   );
 }
 
-function Phrase({ entry, f, open }: { entry: Entry; f: Facts; open: () => void }): JSX.Element {
+function ItemRow({ entry, f, open }: { entry: Entry; f: Facts; open: () => void }): JSX.Element {
   const { item, number, state } = entry;
   const now = state === "now";
   const time = now

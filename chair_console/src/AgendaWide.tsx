@@ -68,7 +68,7 @@ function Lines({ desk, f }: { desk: Desk; f: Facts }): JSX.Element {
           <h3>{sitting ? <Sitting sitting={sitting} /> : say("desk.without_sitting")}</h3>
           <ol>
             {lines.map((entry) => (
-              <Phrase key={entry.item.id} desk={desk} f={f} entry={entry} may={may} over={over === entry.item.id} hover={hover} />
+              <ItemRow key={entry.item.id} desk={desk} f={f} entry={entry} may={may} over={over === entry.item.id} hover={hover} />
             ))}
           </ol>
         </section>
@@ -94,7 +94,7 @@ interface LineProps {
   hover: (item: string | undefined) => void;
 }
 
-function Phrase({ desk, f, entry, may, over, hover }: LineProps): JSX.Element {
+function ItemRow({ desk, f, entry, may, over, hover }: LineProps): JSX.Element {
   const { item, number, state } = entry;
   const acts = itemActs(f, item).map(({ id, label, icon, danger, does }) => ({ id, label: told(label), icon, ...(danger ? { danger } : {}), onAct: () => desk.run(does) }));
   return (

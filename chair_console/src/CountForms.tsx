@@ -43,8 +43,7 @@ function HandsForm({ desk, vote }: { desk: Desk; vote: VotePart }): JSX.Element 
           </label>
         ))}
       </div>
-      <HandsAfar f={desk.facts.value} vote={vote} whole={whole} />
-      {vote.afar && <label class="pick"><input type="checkbox" checked={whole} onChange={() => setWhole(!whole)} /><span>{say("desk.hands_whole")}</span></label>}
+      <HandsAfar f={desk.facts.value} vote={vote} whole={whole} onWhole={setWhole} />
     </FormFrame>
   );
 }

@@ -7,7 +7,7 @@ import { Icon } from "../../hub/client/parts/Icon.tsx";
 import { Key } from "../../hub/client/parts/Key.tsx";
 import type { VotePart } from "../../hub/client/protocol.ts";
 import { figureWord } from "../../hub/client/sheet-words.ts";
-import { type Counter, counterAt, handIn, stepBack, write } from "./counter.ts";
+import { type Counter, countWhole, counterAt, handIn, stepBack, write } from "./counter.ts";
 import { HANDS, askedFor, figuresOf, sumOf, untyped } from "./counting.ts";
 import type { Desk } from "./desk.ts";
 import { type Facts, nameOf } from "./facts.ts";
@@ -40,7 +40,7 @@ export function CountStage({ desk, vote }: { desk: Desk; vote: VotePart }): JSX.
           <tbody>{askedFor(vote).map((name) => <Row key={name} vote={vote} name={name} columns={columns} />)}</tbody>
           <Sums vote={vote} columns={columns} />
         </table>
-        <HandsAfar f={desk.facts.value} vote={vote} />
+        <HandsAfar f={desk.facts.value} vote={vote} whole={counter?.whole === true} onWhole={counter && countWhole} />
       </div>
       {refused && <p class="foot note loss" role="alert">{refused}</p>}
       {desk.facts.value.fresh && desk.facts.value.may("EnterFigures") && <Keys desk={desk} vote={vote} />}
@@ -84,7 +84,7 @@ function useHandingIn(desk: Desk, vote: VotePart): [string | undefined, (event: 
 function toNextField(event: TargetedKeyboardEvent<HTMLFormElement>): void {
   if (event.key !== "Enter" || !(event.target instanceof HTMLInputElement)) return;
   event.preventDefault();
-  const stops = [...event.currentTarget.querySelectorAll<HTMLElement>("input, [type=submit]")];
+  const stops = [...event.currentTarget.querySelectorAll<HTMLElement>("table input, [type=submit]")];
   stops[stops.indexOf(event.target) + 1]?.focus();
 }
 
@@ -139,12 +139,13 @@ function Sums({ vote, columns }: { vote: VotePart; columns: readonly Column[] })
   const counter = counterAt(vote);
   const added = counter && sumOf(vote, counter.typed);
   if (added === undefined) return null;
-  const rest = added.whole - added.sum;
+  const due = counter?.whole ? vote.present : added.whole;
+  const rest = due - added.sum;
   return (
     <tfoot>
       <tr>
         <th scope="row">{say(vote.form === "hands" ? "desk.count_sum_present" : "desk.count_sum")}</th>
-        {columns.map(({ at, typing }, place) => <td key={place}>{typing ? <b>{of(added.sum, added.whole)}</b> : at !== undefined && say("desk.count_fits")}</td>)}
+        {columns.map(({ at, typing }, place) => <td key={place}>{typing ? <b>{of(added.sum, due)}</b> : at !== undefined && say("desk.count_fits")}</td>)}
         <td>{rest !== 0 && say(rest > 0 ? "desk.count_rest" : "desk.count_over", { count: Math.abs(rest) })}</td>
       </tr>
     </tfoot>

@@ -22,7 +22,7 @@ export function DevicesPanel({ desk }: { desk: Desk }): JSX.Element {
   const trip = desk.live.trip.value;
   return (
     <Side desk={desk} title={say("desk.devices")} note={say("desk.devices_count", { count: list.length, troubled })}>
-      <ol class="rows" tabIndex={0}>{list.map((line) => <Phrase key={line.key} f={f} line={line} />)}</ol>
+      <ol class="rows" tabIndex={0}>{list.map((line) => <DeviceRow key={line.key} f={f} line={line} />)}</ol>
       {trouble && <p class="foot note loss">{say(trouble.why)}</p>}
       {oneCopy(f) && <p class="foot note">{oneCopy(f)}</p>}
       {trip !== undefined && <p class="foot note">{say("desk.trip", { ms: Math.round(trip) })}</p>}
@@ -30,7 +30,7 @@ export function DevicesPanel({ desk }: { desk: Desk }): JSX.Element {
   );
 }
 
-function Phrase({ f, line }: { f: Facts; line: DeviceLine }): JSX.Element {
+function DeviceRow({ f, line }: { f: Facts; line: DeviceLine }): JSX.Element {
   const kind = say(KINDS[line.kind] ?? "desk.device.tablet");
   const lost = line.state === "lost";
   const state = say(lost ? "words.lost_since" : line.state === "slow" ? "desk.device.slow" : "desk.device.live", { time: moment(line.since / 1000) });

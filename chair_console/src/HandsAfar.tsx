@@ -9,8 +9,10 @@ function figures({ in_favour, against, abstain }: RoomHandsShape): string {
   return say("desk.hands_of_room", { in_favour, against, abstain });
 }
 
+interface HandsAfarProps { f: Facts; vote: VotePart; whole: boolean; onWhole: ((whole: boolean) => void) | undefined }
+
 /** With `whole` they are only there to be read: whoever enters adds them up. */
-export function HandsAfar({ f, vote, whole }: { f: Facts; vote: VotePart; whole?: boolean }): JSX.Element | null {
+export function HandsAfar({ f, vote, whole, onWhole }: HandsAfarProps): JSX.Element | null {
   const { afar, hands } = vote;
   if (afar === undefined) return null;
   return (
@@ -23,6 +25,7 @@ export function HandsAfar({ f, vote, whole }: { f: Facts; vote: VotePart; whole?
         {afar.home && <li><b>{say("desk.hands_home")}</b> {figures(afar.home)}</li>}
         {afar.missing.length > 0 && <li><b>{say("desk.not_pressed")}:</b> {afar.missing.map((person) => nameOf(f, person)).join(", ")}</li>}
       </ul>
+      {onWhole && <label class="pick"><input type="checkbox" checked={whole} onChange={() => onWhole(!whole)} /><span>{say("desk.hands_whole")}</span></label>}
     </div>
   );
 }

@@ -50,12 +50,12 @@ function Part({ desk, group, first }: { desk: Desk; group: Group; first: boolean
         <h2>{told(group.title)} {group.note && <small>{told(group.note)}</small>}</h2>
         {first && desk.phase.value !== "planned" && <ToQueue desk={desk} />}
       </div>
-      <ol>{group.rows.map((row) => <Phrase key={row.correction?.id ?? row.person} desk={desk} row={row} />)}</ol>
+      <ol>{group.rows.map((row) => <ListRow key={row.correction?.id ?? row.person} desk={desk} row={row} />)}</ol>
     </>
   );
 }
 
-function Phrase({ desk, row }: { desk: Desk; row: Row }): JSX.Element {
+function ListRow({ desk, row }: { desk: Desk; row: Row }): JSX.Element {
   return (
     <PersonLine
       lead={<LeadMark lead={row.lead} />} name={row.name} facts={row.facts.map(told)}

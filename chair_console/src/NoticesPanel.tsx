@@ -18,7 +18,7 @@ export function NoticesPanel({ desk }: { desk: Desk }): JSX.Element {
   return (
     <Side desk={desk} title={say("desk.notices")} note={String(list.length)}>
       <ol class="rows" tabIndex={0}>
-        {list.map((notice) => <Phrase key={notice.id} desk={desk} f={f} notice={notice} />)}
+        {list.map((notice) => <NoticeRow key={notice.id} desk={desk} f={f} notice={notice} />)}
         {list.length === 0 && <li class="empty">{say("desk.no_notices")}</li>}
       </ol>
       {f.fresh && f.may("SendMessage") && <Compose desk={desk} f={f} />}
@@ -32,7 +32,7 @@ function to(f: Facts, notice: NoticeShape): string {
   return notice.to.map((id) => nameOf(f, id)).join(", ");
 }
 
-function Phrase({ desk, f, notice }: { desk: Desk; f: Facts; notice: NoticeShape }): JSX.Element {
+function NoticeRow({ desk, f, notice }: { desk: Desk; f: Facts; notice: NoticeShape }): JSX.Element {
   const call = isCall(notice);
   const seat = seatOf(f, notice.sender);
   const head = call ? say(notice.kind === "call_technician" ? "desk.calls_technician" : "desk.calls_secretary") : say("desk.message_to", { to: to(f, notice) });

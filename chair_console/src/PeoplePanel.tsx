@@ -58,7 +58,7 @@ export function PeoplePanel({ desk }: { desk: Desk }): JSX.Element {
         </div>
       </div>
       <ol class="rows">
-        {found.map((person) => <Phrase key={person.id} desk={desk} f={f} person={person} />)}
+        {found.map((person) => <PersonRow key={person.id} desk={desk} f={f} person={person} />)}
       </ol>
       {found.length === 0 && <p class="empty">{say("desk.nobody_found")}</p>}
     </Side>
@@ -76,7 +76,7 @@ function pick(desk: Desk, person: PersonShape): void {
   desk.show("phase");
 }
 
-function Phrase({ desk, f, person }: { desk: Desk; f: Facts; person: PersonShape }): JSX.Element {
+function PersonRow({ desk, f, person }: { desk: Desk; f: Facts; person: PersonShape }): JSX.Element {
   const here = isHere(f, person.id);
   return (
     <li class="ps">

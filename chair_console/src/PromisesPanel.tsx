@@ -18,14 +18,14 @@ export function PromisesPanel({ desk }: { desk: Desk }): JSX.Element {
   return (
     <Side desk={desk} title={say("desk.promises")} note={String(list.filter(({ withdrawn }) => withdrawn === undefined).length)}>
       <ol class="rows" tabIndex={0}>
-        {list.map((promise) => <Phrase key={promise.id} desk={desk} promise={promise} />)}
+        {list.map((promise) => <PromiseRow key={promise.id} desk={desk} promise={promise} />)}
         {list.length === 0 && <li class="empty">{say("desk.no_promises")}</li>}
       </ol>
     </Side>
   );
 }
 
-function Phrase({ desk, promise }: { desk: Desk; promise: PromiseShape }): JSX.Element {
+function PromiseRow({ desk, promise }: { desk: Desk; promise: PromiseShape }): JSX.Element {
   const f = desk.facts.value;
   const off = promise.withdrawn !== undefined;
   const acts: MenuAct[] = [

@@ -21,7 +21,7 @@ export function VotesPanel({ desk }: { desk: Desk }): JSX.Element {
   return (
     <Side desk={desk} title={say("desk.past_votes")} note={String(list.length)} foot={mayPrint(desk.facts.value) && <Key icon="print" onPress={() => desk.show("print")}>{say("desk.print")}</Key>}>
       <ol class="rows" tabIndex={0}>
-        {list.map((vote) => <Phrase key={vote.id} desk={desk} vote={vote} />)}
+        {list.map((vote) => <VoteRow key={vote.id} desk={desk} vote={vote} />)}
         {list.length === 0 && <li class="empty">{say("desk.no_votes")}</li>}
       </ol>
     </Side>
@@ -35,7 +35,7 @@ function sheetCount({ sheet, sheet_result: result }: PastVoteShape): string {
   return sayBallot("ballots.elected_count", { count: lines.filter(({ outcome }) => outcome === "elected").length });
 }
 
-function Phrase({ desk, vote }: { desk: Desk; vote: PastVoteShape }): JSX.Element {
+function VoteRow({ desk, vote }: { desk: Desk; vote: PastVoteShape }): JSX.Element {
   const f = desk.facts.value;
   const { result, tally } = vote;
   const why = explainOutcome(vote);

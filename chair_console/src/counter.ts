@@ -11,6 +11,8 @@ export interface Counter {
   readonly person: string;
   readonly proof: string;
   readonly typed: Typed;
+  /** The hands typed are the sums of all places, not the hall's alone. */
+  readonly whole?: boolean;
 }
 
 const counter = signal<Counter | undefined>(undefined);
@@ -27,6 +29,10 @@ export function counterAt(vote: VotePart): Counter | undefined {
 
 export function write(typed: Typed): void {
   counter.value = counter.value && { ...counter.value, typed };
+}
+
+export function countWhole(whole: boolean): void {
+  counter.value = counter.value && { ...counter.value, whole };
 }
 
 export function stepBack(): void {
@@ -61,12 +67,12 @@ export async function stepUp(vote: VotePart, who: Typed): Promise<Refusal | unde
   const answer = await post<{ person: string; proof: string }>(vote, "counter", who);
   if ("reason" in answer) return answer;
   const turn = turnOf(vote, answer.person);
-  counter.value = { ...answer, turn, typed: counter.value?.turn === turn ? counter.value.typed : {} };
+  counter.value = { typed: {}, ...(counter.value?.turn === turn && counter.value), ...answer, turn };
   return undefined;
 }
 
-export async function handIn(vote: VotePart, { person, proof }: Counter, figures: Readonly<Record<string, number>>): Promise<Refusal | undefined> {
-  const answer = await post<{ reason?: undefined }>(vote, "figures", { person, proof, ask: newId(), hall_only: "on", figures: JSON.stringify(figures) });
+export async function handIn(vote: VotePart, { person, proof, whole }: Counter, figures: Readonly<Record<string, number>>): Promise<Refusal | undefined> {
+  const answer = await post<{ reason?: undefined }>(vote, "figures", { person, proof, ask: newId(), ...(!whole && { hall_only: "on" }), figures: JSON.stringify(figures) });
   if (answer.reason !== undefined) return answer;
   // A late answer must not send away the next person, who may have stepped up meanwhile.
   if (counter.peek()?.proof === proof) stepBack();

@@ -59,12 +59,13 @@ function mending(f: Facts, speaker: Speaker): Act | undefined {
   }
   const shared = { icon: "bell", reason: ["words.wall_silent"] } as const;
   // The key stays where it is: a second press must not take the speaker's floor.
-  if (technicianCalled(f)) return { ...shared, mode: "locked", act: "technician:called", label: ["desk.cure.technician_called"] };
+  if (technicianCalled(f, speaker.since)) return { ...shared, mode: "locked", act: "technician:called", label: ["desk.cure.technician_called"] };
   return { ...shared, mode: "now", act: "technician", label: ["desk.cure.technician"], does: { command: { do: "CallTechnician", text: say("words.wall_silent") } } };
 }
 
-function technicianCalled(f: Facts): boolean {
-  return Object.values(f.notices?.notices ?? {}).some(({ kind, sender, answered_by }) => kind === "call_technician" && sender === f.own?.person && answered_by === undefined);
+/** A call about an earlier fault says nothing of this one. */
+function technicianCalled(f: Facts, since: number): boolean {
+  return Object.values(f.notices?.notices ?? {}).some(({ kind, sender, at, answered_by }) => kind === "call_technician" && at >= since && sender === f.own?.person && answered_by === undefined);
 }
 
 export function cures(f: Facts, speaker: Speaker, usual: NextAct): readonly Cure[] {

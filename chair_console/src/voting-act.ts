@@ -133,10 +133,12 @@ function confirming(f: Facts, vote: VotePart, entry: EntryShape): NextAct {
     return waiting(`second:${entry.id}`, ["desk.second_person"], ["desk.second_person_then"], "second_person_needed");
   }
   const count = awaited(vote);
+  const decisive = entry.in_favour < vote.needed && entry.in_favour + count >= vote.needed;
+  const awaiting = decisive ? "desk.hands_decisive" : "desk.hands_wait";
   return {
     mode: count > 0 ? "allowed" : "now", act: `confirm:${entry.id}`, icon: "done", label: ["desk.confirm_count"],
     reason: ["desk.counts", { for: entry.in_favour, against: entry.against, abstain: entry.abstain }],
-    small: count > 0 ? NOT_DUE : DUE, bold: count > 0 ? ["desk.hands_awaited", { count }] : ["desk.read_before"],
+    small: count > 0 ? [awaiting] : DUE, bold: count > 0 ? ["desk.hands_awaited", { count }] : ["desk.read_before"],
     does: { command: { do: "ConfirmCount", vote: vote.id, entry: entry.id } },
   };
 }

@@ -22,7 +22,7 @@ export function Header({ tablet }: { tablet: Tablet }): JSX.Element {
   const me = own.value;
   const link = linkShown(tablet.live.link.value, tablet.quarter.value);
   const site = me && siteOf(session.value, me.room);
-  const facts = [me && belongsTo(people.value, me.person), site && say("tablet.at_site", { name: site })];
+  const facts = [me && belongsTo(people.value, me.person), site && (me?.room === "home" ? site : say("tablet.at_site", { name: site }))];
   return (
     <header class="top">
       <Logo />

@@ -37,7 +37,7 @@ export function JoinView({ tablet }: { tablet: Tablet }): JSX.Element {
       <Mirror tablet={tablet} />
       <Panel tablet={tablet} title={say("devices.lobby")}>
         <DeviceNotice devices={devices} />
-        <DeviceMenu devices={devices}><Phrase tablet={tablet} /></DeviceMenu>
+        <DeviceMenu devices={devices}><ConnectionRow tablet={tablet} /></DeviceMenu>
         <p class="lobby-note">{say("devices.lobby_note")}</p>
       </Panel>
     </div>
@@ -59,7 +59,7 @@ function Mirror({ tablet }: { tablet: Tablet }): JSX.Element {
   );
 }
 
-export function Phrase({ tablet }: { tablet: Tablet }): JSX.Element {
+export function ConnectionRow({ tablet }: { tablet: Tablet }): JSX.Element {
   const trip = tablet.live.trip.value;
   const state = !tablet.fresh.value ? "lost" : trip === undefined ? "unknown" : trip > SLOW_MS ? "slow" : "good";
   const verdict = ({ lost: "faulty", slow: "faulty", good: "good", unknown: undefined } as const)[state];

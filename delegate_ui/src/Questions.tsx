@@ -36,7 +36,7 @@ export function QuestionsView({ tablet }: { tablet: Tablet }): JSX.Element {
       {toMe.length > 0 && (
         <div class="qs">
           <div class="ph ruled"><h2>{say("tablet.questions_to_me")}</h2></div>
-          <ol>{toMe.map((question) => <Phrase key={question.id} tablet={tablet} question={question} who={question.person} />)}</ol>
+          <ol>{toMe.map((question) => <QuestionRow key={question.id} tablet={tablet} question={question} who={question.person} />)}</ol>
         </div>
       )}
     </Panel>
@@ -87,7 +87,7 @@ function Mine({ tablet, question }: { tablet: Tablet; question: MyQuestion }): J
   const off = tablet.fresh.value ? undefined : say("tablet.needs_link_short");
   const registration = tablet.live.parts.floor.value?.registration === true;
   return (
-    <Phrase tablet={tablet} question={question} who={question.to}>
+    <QuestionRow tablet={tablet} question={question} who={question.to}>
       {mayAskAloud(question, part) && registration && (
         <Key icon="hand" off={off} onPress={() => void tablet.act("register", { do: "RegisterQuestion", question: question.id })}>{say("tablet.ask_aloud")}</Key>
       )}
@@ -97,11 +97,11 @@ function Mine({ tablet, question }: { tablet: Tablet; question: MyQuestion }): J
       {question.form && question.stage === "submitted" && (
         <Key off={off} onPress={() => void tablet.act("withdraw_question", { do: "WithdrawQuestion", question: question.id })}>{say("tablet.withdraw_question")}</Key>
       )}
-    </Phrase>
+    </QuestionRow>
   );
 }
 
-function Phrase({ tablet, question, who, children }: { tablet: Tablet; question: MyQuestion; who: string; children?: JSX.Element | false | (JSX.Element | false)[] }): JSX.Element {
+function QuestionRow({ tablet, question, who, children }: { tablet: Tablet; question: MyQuestion; who: string; children?: JSX.Element | false | (JSX.Element | false)[] }): JSX.Element {
   const { people, questioning } = tablet.live.parts;
   const shown = questioning.value?.questions[question.id];
   const due = question.due === undefined ? "" : day(question.due);

@@ -9,7 +9,7 @@ import { Icon } from "../../hub/client/parts/Icon.tsx";
 import { Key } from "../../hub/client/parts/Key.tsx";
 import type { VotePart } from "../../hub/client/protocol.ts";
 import type { AfarProps } from "./afar/afar.ts";
-import { AfarEdge } from "./afar/AfarEdge.tsx";
+import { AfarEdge, UnjoinedEdge } from "./afar/AfarEdge.tsx";
 import { AfarHeader } from "./afar/AfarHeader.tsx";
 import { AfarSitting, DevicesView } from "./afar/AfarSitting.tsx";
 import { SiteView } from "./afar/RoomPeople.tsx";
@@ -17,7 +17,6 @@ import { AfarStrips, SmallStage, Voices } from "./afar/Strips.tsx";
 import { AgendaPanel } from "./AgendaPanel.tsx";
 import { AmendEdge, AmendView } from "./Amendments.tsx";
 import { Away } from "./Away.tsx";
-import { Edge } from "./Edge.tsx";
 import { ElectionsView } from "./Elections.tsx";
 import { Header } from "./Header.tsx";
 import { JoinEdge, JoinView } from "./Prejoin.tsx";
@@ -89,7 +88,7 @@ function Sitting({ afar }: AfarProps): JSX.Element {
         {tablet.live.ballot.value.superseded && <div class="strip"><Icon name="danger" /><div><b>{say("tablet.superseded")}.</b> <span>{say("tablet.superseded_hint")}</span></div></div>}
       </div>
       {remote ? <AfarSitting afar={afar}><Right tablet={tablet} /></AfarSitting> : <Panels tablet={tablet} />}
-      {remote ? <AfarEdge afar={afar} form={form} /> : form ?? <Edge tablet={tablet} />}
+      {remote ? <AfarEdge afar={afar} form={form} /> : form ?? <UnjoinedEdge afar={afar} />}
       <Voices tablet={tablet} />
     </>
   );

@@ -43,12 +43,12 @@ function Part(props: LinesProps & { section: Section }): JSX.Element {
           <b aria-live="polite">{sayBallot("ballots.post_chosen", { count: chosenIn(sheet, marks, section), seats: part.seats })}</b>
         </div>
       )}
-      {section.rows.map((row) => <Phrase key={row} {...props} row={row} />)}
+      {section.rows.map((row) => <SheetRow key={row} {...props} row={row} />)}
     </>
   );
 }
 
-function Phrase({ sheet, marks, row, onPress }: LinesProps & { row: number }): JSX.Element | null {
+function SheetRow({ sheet, marks, row, onPress }: LinesProps & { row: number }): JSX.Element | null {
   const line = sheet.lines[row];
   if (line === undefined) return null;
   const strikes = sheet.kind === "election" && sheet.style === "strike";

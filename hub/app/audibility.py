@@ -15,6 +15,7 @@ from hub.meeting.media.remote_floor import AutoPauseClock, AutoResumeClock, Rele
 from hub.meeting.media.watchers import watches
 from hub.meeting.people import Party
 from hub.meeting.sitting.attendance import ATTENDING
+from hub.meeting.sitting.home import HOME
 from hub.meeting.sitting.roll import is_remote, party_of, whereabouts
 from hub.meeting.speaking.microphones import heard
 from hub.sound_frames import Capture, LoudspeakerState, VoiceState
@@ -60,6 +61,7 @@ class Evidence(Struct, frozen=True, kw_only=True):
     stalled: frozenset[str]  # connected, and no sound comes
     loud: frozenset[str]
     sounding: frozenset[str]  # played in the hall
+    complete: bool = True  # the other hubs and the media process can be heard
 
 
 class Voice(Struct, frozen=True, kw_only=True):
@@ -73,6 +75,7 @@ class Voice(Struct, frozen=True, kw_only=True):
     unheard_since: int | None = None  # over one fault after another
     played_at: int = 0
     unplayed: int = 0  # how much speech has come since, of which the hall has played nothing
+    unreported: bool = False  # no page of theirs tells any hub of a microphone
     was_there: bool = False
     was_fine: bool = False
 
@@ -121,11 +124,12 @@ def _next(meeting: Meeting, evidence: Evidence, person: str, last: Voice) -> Voi
     left, voice = _left_at(meeting, evidence, person, last), _listened(evidence, last)
     inside = is_admitted(meeting, Party.of(last.party))
     passes = last.party in evidence.open and person in heard(meeting, HALL)
-    state, since = _state(evidence, voice) if passes else (None, evidence.now)
+    ours = _uses_this_system(meeting, evidence, person)
+    state, since = _state(evidence, voice) if passes and ours else (None, evidence.now)
     since = max(since, last.since) if last.at else last.since
     if left is not None:
         state, since = "left", left
-    elif not inside and last.party in evidence.sources:
+    elif not inside and ours:
         state = "line"  # called while still before the door
     since = last.since if state == last.state else since
     faulty = state == "left" or state in PAUSES_AFTER
@@ -136,9 +140,18 @@ def _next(meeting: Meeting, evidence: Evidence, person: str, last: Voice) -> Voi
         at=evidence.now,
         unheard_since=(last.unheard_since or since) if faulty else None,
         played_at=voice.played_at if state == "heard" else 0,
+        unreported=evidence.complete and last.party not in evidence.sources,
         was_there=last.was_there or (inside and left is None),
         was_fine=last.was_fine or (state is not None and not faulty),
     )
+
+
+def _uses_this_system(meeting: Meeting, evidence: Evidence, person: str) -> bool:
+    """A room that was never let in here may reach the hall by another video system."""
+    party = party_of(meeting, person)
+    seen = party.key in evidence.sources or party.key in evidence.connected
+    let_in = party in meeting.admitted.get(meeting.sitting or "", ())
+    return seen or let_in or whereabouts(meeting, person) == HOME
 
 
 def _listened(evidence: Evidence, voice: Voice) -> Voice:
@@ -170,8 +183,6 @@ def _left_at(meeting: Meeting, evidence: Evidence, person: str, last: Voice) -> 
 def _state(evidence: Evidence, voice: Voice) -> tuple[VoiceState | None, int]:
     """Return the first broken link of microphone, line and loudspeaker, and since when."""
     now, source = evidence.now, evidence.sources.get(voice.party)
-    if source is None and voice.party not in evidence.connected:
-        return None, now  # it may reach the hall by another system
     if fault := _at_sender(evidence, voice.party, source):
         return fault
     if evidence.loudspeaker not in ("plays", "unknown") or voice.unplayed >= SILENCE:
@@ -228,7 +239,7 @@ def releases(meeting: Meeting, voices: dict[str, Voice]) -> list[Command]:
 
 
 def clock_command(meeting: Meeting, evidence: Evidence, voices: dict[str, Voice]) -> Command | None:
-    """Return what the speaker's clock needs; nothing for a device that tells nothing."""
+    """Return what the speaker's clock needs; nothing for a device that sends and tells nothing."""
     speech = meeting.rooms[HALL].speech
     if speech is None:
         return None
@@ -236,7 +247,8 @@ def clock_command(meeting: Meeting, evidence: Evidence, voices: dict[str, Voice]
     resume = AutoResumeClock(speech=speech.id) if speech.auto_paused else None
     if voice is None:  # has come into the hall
         return resume
-    if voice.state is None or voice.party not in evidence.sources:
+    missed = voice.unreported and (speech.auto_paused or voice.party not in evidence.connected)
+    if voice.state is None or not (missed or voice.party in evidence.sources):
         return None
     voting = _voting_since(meeting, speech)
     if voice.unheard_since is None and voting is None:

@@ -38,6 +38,7 @@ class Flow(NamedTuple):
     stalled: frozenset[str]
     loud: frozenset[str]
     pictured: frozenset[str]
+    away: bool
 
 
 class Hearing:
@@ -142,6 +143,7 @@ class Hearing:
             connected=flow.connected,
             stalled=flow.stalled,
             loud=flow.loud,
+            complete=not (flow.away or self._reports.partial),
             sounding=frozenset(party for one in playing for party in one.sounding),
         )
 

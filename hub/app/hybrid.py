@@ -229,6 +229,7 @@ class Hybrid:
         return Flow(
             open=frozenset(gate.party.key for gate in passing if gate.track is Track.VOICE),
             connected=connected,
+            away=self._line.away,
             stalled=frozenset(whose(one.connection) for one in lacking if not one.voice),
             loud=frozenset(key for key, level in self._levels.items() if level <= SPEECH_LEVEL),
             pictured=connected - {whose(one.connection) for one in lacking if not one.picture},

@@ -147,6 +147,8 @@ test("hands: the clerk enters, somebody else confirms, nobody confirms their own
   const afar = { settled: false, in_hall: 4, rooms: { ks: 2 }, missing: ["A5"] };
   const early = nextAct(moment({ vote: { ...hands, entry, afar } }));
   assert.deepEqual([early?.mode, early?.bold], ["allowed", ["desk.hands_awaited", { count: 3 }]]);
+  const advice = [3, 4, 6, 7].map((needed) => nextAct(moment({ vote: { ...hands, needed, entry, afar } }))?.small);
+  assert.deepEqual(advice.flat(), ["desk.hands_wait", "desk.hands_decisive", "desk.hands_decisive", "desk.hands_wait"]);
   assert.equal(nextAct(moment({ vote: { ...hands, entry, afar: { ...afar, settled: true } } }))?.mode, "now");
 });
 

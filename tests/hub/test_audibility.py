@@ -33,10 +33,12 @@ ONE, NONE = frozenset({PARTY}), frozenset[str]()
 class Called(Sitting85):
     """A delegate at home has just been called, and a hub looks once a second."""
 
-    def __init__(self) -> None:
+    def __init__(self, *, let_in: bool = True) -> None:
         super().__init__(without_operator())
         self.given((CHAIR, OpenSitting(sitting="B1")), (WHO, CheckIn(sitting="B1")))
-        self.given((CHAIR, Admit(people=(WHO,))), (CHAIR, GiveFloorTo(person=WHO)))
+        if let_in:
+            self.given((CHAIR, Admit(people=(WHO,))))
+        self.given((CHAIR, GiveFloorTo(person=WHO)))
         self.voices: dict[str, Voice] = {}
         self.evidence = Evidence(
             now=START,
@@ -129,8 +131,20 @@ def test_a_lost_network_never_costs_the_floor() -> None:
 
 
 def test_another_system_or_an_old_client_is_left_alone() -> None:
-    assert Called().lasts(60, connected=NONE, loudspeaker="no_display").stands == (None, 60)
+    never_in = Called(let_in=False)
+    assert never_in.lasts(60, connected=NONE, loudspeaker="no_display").stands == (None, 60)
     assert Called().lasts(60, stalled=ONE).stands == ("line", 60)
+
+
+def test_whoever_is_called_before_joining_is_unheard_and_loses_no_time() -> None:
+    play = Called().lasts(40, connected=NONE)
+    assert play.stands == ("line", 0)
+    assert play.lasts(5, connected=ONE).stands == ("starting", 5)
+    assert Called().lasts(40, connected=NONE, complete=False).stands == ("line", 40)
+
+
+def test_a_speaker_who_is_not_back_after_a_restart_is_unheard() -> None:
+    assert heard().restart().lasts(40, sources={}, connected=NONE).stands == ("line", 21)
 
 
 def test_a_cut_speaker_is_not_said_to_be_heard() -> None:

@@ -92,7 +92,7 @@ async def turns_the_gallery(page: Page, hall: Hall) -> None:
     await page.get_by_text("Trang 2/2").wait_for()
     await page.wait_for_function(OWN_FACES, arg=[GREYS, 2], polling=200)
     assert len({*names, *await page.locator(".face b").all_inner_texts()}) == len(NEIGHBOURS)
-    await key(page, "Người nói lớn").click()
+    await key(page, "Người phát biểu").click()
 
 
 async def fills_and_floats(page: Page) -> None:

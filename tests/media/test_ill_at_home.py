@@ -12,8 +12,9 @@ from hub.auth.audit import By
 from hub.auth.doors import Door
 from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.kinds import Form
+from hub.meeting.media.admission import Admit
 from hub.meeting.sitting.attendance import CheckIn
-from hub.meeting.speaking.floor import EndSpeech, GiveFloor
+from hub.meeting.speaking.floor import EndSpeech, GiveFloor, GiveFloorTo
 from hub.meeting.speaking.registration import OpenRegistration
 from hub.meeting.speaking.speakers import AskFor
 from hub.meeting.votes.hands import ConfirmCount
@@ -158,3 +159,48 @@ async def test_a_show_of_hands_in_three_places(tmp_path: Path) -> None:
         await chair.ask(DeclareResult(vote=vote))
         tally = {"in_favour": 80, "against": 1, "abstain": 1, "not_voted": 0}
         await chair.until(lambda parts: parts["vote"].get("tally") == tally)
+
+
+async def test_whoever_is_called_before_joining_is_led_in(tmp_path: Path) -> None:
+    async with a_hall(tmp_path, NGHITRUONG_LANGUAGE="vi") as hall, a_machine() as pc:
+        await sitting(hall, HA)
+        home = await pc.open(hall, "/tablet", HA, Door.SEAT, (390, 844))
+        desk = await pc.open(hall, "/desk", CHAIR, Door.DESK)
+        await allow_devices(home)
+        chair = await hall.screen(CHAIR, "desk")
+        await chair.ask(GiveFloorTo(person=HA))
+        await home.get_by_text("Máy này chưa vào phòng họp").wait_for()
+        await chair.until(lambda parts: "ends_at" not in parts["floor"]["speech"], PATIENCE)
+        await looks_right(home, "unjoined-home")
+        await looks_right(desk, "unjoined-desk")
+        await press(home, "Thử tiếng và hình trước")
+        await press(home, "Xin vào phòng họp")
+        await chair.until(lambda parts: parts["link"].get("waiting"), PATIENCE)
+        await chair.ask(Admit(people=(HA,)))
+        await home.get_by_role("button", name="Mở micro, phát biểu").wait_for()
+        await desk.locator(".fact.door:not(.on)").click()
+        await press(desk, f"Mời {NAMED[HA]} ra ngoài")
+        await looks_right(desk, "unjoined-send-out")
+        assert await desk.get_by_label("Lý do mời").evaluate("(one) => one.offsetWidth") > 200
+
+
+async def test_hands_told_by_telephone_are_entered_at_the_chairs_desk(tmp_path: Path) -> None:
+    async with a_hall(tmp_path, NGHITRUONG_LANGUAGE="vi") as hall, a_machine() as pc:
+        await sitting(hall, HA)
+        chair, desk = (
+            await hall.screen(CHAIR, "desk"),
+            await pc.open(hall, "/desk", CHAIR, Door.DESK),
+        )
+        asked = await chair.ask(PrepareVote(title=RESOLUTION_TITLE, form=Form.HANDS))
+        await chair.ask(OpenVote(vote=str(asked["number"])))
+        await desk.get_by_role("button", name="Nhập kết quả kiểm phiếu").wait_for()
+        await press(desk, "Nhập kết quả kiểm phiếu")
+        await desk.get_by_role("button", name="Dùng thử, không cần thẻ").first.click()
+        for place, count in enumerate(("80", "0", "0")):
+            await desk.locator(".count td input").nth(place).fill(count)
+        await desk.get_by_label("Có nơi báo qua điện thoại").check()
+        await desk.get_by_text("80/80").wait_for()
+        await looks_right(desk, "unjoined-telephone")
+        await press(desk, "Xong, ghi số liệu")
+        await chair.until(lambda parts: parts["vote"]["afar"]["settled"], PATIENCE)
+        assert chair.parts["vote"]["entry"]["in_favour"] == 80

@@ -66,6 +66,6 @@ async def test_an_observer_afar_waits_at_the_door_and_can_be_sent_out(tmp_path: 
         await desk.ask(Admit(people=(OBSERVER,)))
         assert await machine.card.sounds()
         await desk.ask(SendOut(people=(OBSERVER,), reason="Hết phần công khai"))
-        await page.get_by_text("Đang chờ ở cửa").wait_for()
+        await page.get_by_text("đã mời ra khỏi phòng họp").wait_for()
         await looks_right(page, "observer-sent-out")
         assert not await machine.card.sounds(seconds=2)

@@ -12,7 +12,8 @@ import { back } from "../Panel.tsx";
 import { nameOf } from "../people.ts";
 import { say } from "../words.ts";
 import { postpone, pressGold } from "./acts.ts";
-import { type AfarProps, toggleMicrophone } from "./afar.ts";
+import { mayJoin } from "../joining.ts";
+import { type Afar, type AfarProps, toggleMicrophone } from "./afar.ts";
 import { type AfarGold, hasTurn, isUnheard } from "./state.ts";
 
 /** A form keeps its own edge, unless the hall waits for me or can't hear me. */
@@ -22,6 +23,21 @@ export function AfarEdge({ afar, form }: AfarProps & { form: JSX.Element | undef
   const gold = state.gold && <Gold afar={afar} name={state.gold} />;
   const instead = { told: state.told, gold, key: <SecondKey afar={afar} />, pressing: hasTurn(state) || gold !== undefined };
   return <div class="af-edge lacq"><Tools afar={afar} />{form && !urgent ? form : <Edge tablet={afar.tablet} instead={instead} />}</div>;
+}
+
+/** Whoever is to speak from afar and has not joined is led there by the gold key. */
+export function leadsIn({ tablet: { live, joining }, facts }: Afar): boolean {
+  const own = live.parts.own.value;
+  const waits = own?.request !== undefined && facts.value.standing.gold === undefined;
+  return mayJoin(live) && !joining.inside.value && (own?.speaking === true || waits);
+}
+
+export function UnjoinedEdge({ afar }: AfarProps): JSX.Element {
+  const { tablet } = afar;
+  if (!leadsIn(afar)) return <Edge tablet={tablet} />;
+  const { standing } = afar.facts.value;
+  const told = tablet.live.parts.own.value?.speaking ? afar.state.value.told : standing;
+  return <Edge tablet={tablet} instead={{ told, gold: <Gold afar={afar} name="join" />, key: <></>, pressing: false }} />;
 }
 
 const ICONS: Readonly<Partial<Record<AfarGold, IconName>>> = { join: "door", play: "play" };

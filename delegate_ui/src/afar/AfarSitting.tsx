@@ -4,7 +4,7 @@ import type { ComponentChildren, JSX } from "preact";
 import { DeviceMenu } from "../../../hub/client/media/DeviceMenu.tsx";
 import { Key } from "../../../hub/client/parts/Key.tsx";
 import { AgendaPanel } from "../AgendaPanel.tsx";
-import { Phrase } from "../Prejoin.tsx";
+import { ConnectionRow } from "../Prejoin.tsx";
 import { Proceeding } from "../NowPanel.tsx";
 import { Panel } from "../Panel.tsx";
 import type { Tablet } from "../tablet.ts";
@@ -84,7 +84,7 @@ function Room({ afar }: AfarProps): JSX.Element {
 function RoomDevices({ afar }: AfarProps): JSX.Element {
   return (
     <Card title={say("tablet.afar.room_devices")}>
-      {afar.facts.value.inside ? <DeviceMenu devices={afar.tablet.joining.devices}><Phrase tablet={afar.tablet} /></DeviceMenu> : <p>{say("tablet.afar.self_off")}</p>}
+      {afar.facts.value.inside ? <DeviceMenu devices={afar.tablet.joining.devices}><ConnectionRow tablet={afar.tablet} /></DeviceMenu> : <p>{say("tablet.afar.self_off")}</p>}
       <small>{say("tablet.afar.room_rule")}</small>
     </Card>
   );
@@ -93,7 +93,7 @@ function RoomDevices({ afar }: AfarProps): JSX.Element {
 export function DevicesView({ tablet }: { tablet: Tablet }): JSX.Element {
   return (
     <Panel tablet={tablet} title={say("tablet.afar.devices")}>
-      <div class="af-devices"><DeviceMenu devices={tablet.joining.devices}><Phrase tablet={tablet} /></DeviceMenu><p class="k">{say("tablet.afar.shortcut")}</p></div>
+      <div class="af-devices"><DeviceMenu devices={tablet.joining.devices}><ConnectionRow tablet={tablet} /></DeviceMenu><p class="k">{say("tablet.afar.shortcut")}</p></div>
     </Panel>
   );
 }

@@ -39,7 +39,8 @@ function Notice({ afar }: AfarProps): JSX.Element | null {
   const { is } = afar.state.value;
   const { speech, voice } = afar.facts.value;
   const stopped = afar.spared.value[1];
-  if (is === "waiting") return <Sheet title={say("tablet.afar.door")} hint={say(afar.facts.value.role === "watcher" ? "tablet.afar.door_hint_watcher" : "tablet.afar.door_hint")} />;
+  const usual = afar.facts.value.role === "watcher" ? "tablet.afar.door_hint_watcher" : "tablet.afar.door_hint";
+  if (is === "waiting") return <Sheet title={say("tablet.afar.door")} hint={say(afar.sentOut.value ? "tablet.afar.sent_out" : usual)} />;
   if (is === "called" && speech) {
     const since = voice?.state === "called" ? voice.since : speech.started_at;
     return (

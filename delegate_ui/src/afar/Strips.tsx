@@ -10,7 +10,7 @@ import { mayJoin } from "../joining.ts";
 import type { Tablet } from "../tablet.ts";
 import { said, say } from "../words.ts";
 import type { AfarProps } from "./afar.ts";
-import { MicrophoneKey } from "./AfarEdge.tsx";
+import { MicrophoneKey, leadsIn } from "./AfarEdge.tsx";
 import { captionOf } from "./places.ts";
 import { Clock } from "./Stage.tsx";
 import { hasTurn } from "./state.ts";
@@ -41,7 +41,7 @@ function WayIn({ afar }: AfarProps): JSX.Element | null {
   if (role === "watcher" && (moment === "open" || moment === "break")) {
     return <Strip icon="screen" text={say("tablet.afar.watch_hint")}><Key icon="play" onPress={() => joining.watch()}>{say("tablet.afar.watch")}</Key></Strip>;
   }
-  if (!mayJoin(live) || view.value.is === "join") return null;
+  if (!mayJoin(live) || view.value.is === "join" || (view.value.is === "now" && leadsIn(afar))) return null;
   return <Strip icon="screen" text={say("tablet.afar.self_off")}><Key icon="screen" onPress={() => { view.value = { is: "join" }; }}>{hybrid("hybrid.join")}</Key></Strip>;
 }
 

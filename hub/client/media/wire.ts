@@ -75,6 +75,8 @@ export function createMediaWire(send: (frame: FromScreen) => boolean, doubt: () 
   const inLobby = signal<InLobby | undefined>(undefined);
   const seen = computed(() => inLobby.value?.wait?.seen ?? undefined);
   const recording = signal(false);
+  // Sound is still recorded while only the socket is lost: the mark stays until a hub answers.
+  let outdated = false;
   const relays = signal<RTCIceServer[]>([]);
   const waiting = new Map<string, Waiting>();
   const parted = new Set<(parted: Parted) => void>();
@@ -116,15 +118,18 @@ export function createMediaWire(send: (frame: FromScreen) => boolean, doubt: () 
         case "reminded": (frame.switch ? switched : reminded).value += 1; return;
         case "lobby": lobby.value = frame.waiting; return;
         case "in_lobby": inLobby.value = frame; return;
-        case "recording": recording.value = frame.on; return;
+        case "recording": recording.value = frame.on; outdated = false; return;
         case "staged": for (const told of staged) told(frame); return;
         case "parted": for (const told of parted) told(frame); return;
         default: return;
       }
     },
-    opened() { for (const told of opened) told(); },
+    opened() {
+      if (outdated) recording.value = false;
+      for (const told of opened) told();
+    },
     lost() {
-      recording.value = false;
+      outdated = true;
       audibility.value = undefined;
       lobby.value = {};
       inLobby.value = undefined;
