@@ -10,10 +10,10 @@ cluster: ## three hubs, PostgreSQL, Redis and nginx on this machine; ARGS="--por
 	@scripts/install
 	@.venv/bin/python scripts/cluster.py $(ARGS)
 
-test: ## all tests, with real servers and a real browser
+test: ## all tests, with real servers and a real browser; ARGS=office/guests for one part
 	@scripts/debian-packages
 	@scripts/install dev
-	@scripts/test
+	@scripts/test $(ARGS)
 
 check: ## form, types, imports, words, sizes, locks
 	@scripts/install dev
