@@ -17,6 +17,7 @@ if TYPE_CHECKING:
 FOLDER = "hub/catalogue"
 LANGUAGES = ("vi", "en")
 AREAS = (
+    "shell",
     "devices",
     *("words", "refusals", "desk", "tablet", "hall", "doors", "office", "cli", "live", "demo"),
     *("watch", "rehearsal", "rules", "ballots", "hybrid"),

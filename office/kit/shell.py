@@ -1,0 +1,56 @@
+"""What the frame around every office page shows to the person signed in."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+from urllib.parse import quote, urlencode
+
+from msgspec import Struct
+
+from hub.auth import accounts
+from hub.catalogue import text
+from hub.meeting.base import HALL
+from hub.meeting.kinds import Stage
+from hub.web.rendering import named
+from office.kit.navigation import AreaLink, navigation
+
+if TYPE_CHECKING:
+    from hub.meeting.state.meeting import Meeting
+    from hub.web.asking import Ask
+
+
+class Shell(Struct, frozen=True, kw_only=True):
+    """The values of `office/shell.html`, in the reader's language."""
+
+    name: str
+    position: str
+    areas: list[AreaLink]
+    sitting: str
+    unread: int
+    sought: str  # stays in the search field above its results
+    address: str  # of this page, to return to after a change of language or theme
+
+
+def shell_of(ask: Ask) -> Shell:
+    """Return the frame for the page that is asked for."""
+    here = ask.here
+    return Shell(
+        name=accounts.find(ask.site.doors, ask.session.person).name,
+        position=", ".join(named(here.language, "role", role) for role in sorted(here.roles)),
+        areas=navigation(ask),
+        sitting=sitting_line(ask.site.at_hand(), here.language),
+        unread=0,
+        sought=ask.query.get("q", "") if here.path == "/office/search" else "",
+        address=f"{quote(here.path)}?{urlencode(ask.query)}".removesuffix("?"),
+    )
+
+
+def sitting_line(meeting: Meeting, language: str) -> str:
+    """Say that the council is sitting, and on which item unless it sits in private."""
+    sitting = meeting.sittings.get(meeting.sitting or "")
+    if sitting is None or sitting.stage is not Stage.OPEN:
+        return ""
+    item = meeting.rooms[HALL].item
+    if sitting.closed or item not in meeting.agenda:
+        return text(language, "shell.sitting")
+    return text(language, "shell.sitting_item", number=meeting.agenda.index(item) + 1)
