@@ -6,6 +6,7 @@ from starlette.routing import Route
 from hub.auth import certificates
 from hub.meeting.base import Refused
 from hub.web.asking import Ask, shown
+from hub.web.download import download
 
 FILE = "nghi-truong.crt"
 
@@ -17,18 +18,15 @@ def explained(ask: Ask) -> Response:
     return ask.show("certificate.html", mark=mark)
 
 
-def download(ask: Ask) -> Response:
+def authority(ask: Ask) -> Response:
     """Send the authority's certificate; there is nothing secret in it."""
     file = certificates.authority_file(ask.site.doors.settings.keys_dir)
     if not file.exists():
         raise Refused("doors.no_certificate")
-    headers = {"Content-Disposition": f'attachment; filename="{FILE}"'}
-    return Response(
-        certificates.der(file), media_type="application/x-x509-ca-cert", headers=headers
-    )
+    return download(ask, certificates.der(file), FILE)
 
 
 ROUTES = [
     Route("/certificate", shown(explained), methods=["GET"]),
-    Route("/certificate/authority.crt", shown(download), methods=["GET"]),
+    Route("/certificate/authority.crt", shown(authority), methods=["GET"]),
 ]

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import gc
-import os
 import pickle
 import resource
 import signal
@@ -11,14 +10,13 @@ import sys
 import traceback
 from contextlib import redirect_stdout, suppress
 
+from office.kit.priority import lower_priority
+
 
 def _restrain(memory: int, seconds: int) -> None:
-    os.nice(10)  # at 19, a busy machine would leave too little to read a small file in time
+    lower_priority()
     with suppress(ValueError):  # the machine's own bound is lower already
         resource.setrlimit(resource.RLIMIT_AS, (memory, memory))
-    # A machine short of memory shall end this process rather than the hub.
-    with suppress(OSError), open("/proc/self/oom_score_adj", "wb") as score:
-        score.write(b"1000")
     # In case the hub is gone and cannot end it.
     signal.alarm(2 * seconds)
     # Nearly all that is read lives to the end; looking for garbage in it only takes time.

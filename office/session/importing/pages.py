@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+from typing import TYPE_CHECKING
+
 from msgspec.structs import replace
-from starlette.responses import Response
 from starlette.routing import Route
 
 from hub.auth.doors import DAY
@@ -11,6 +12,7 @@ from hub.catalogue import text
 from hub.meeting.base import Refused
 from hub.meeting.kinds import Mark
 from hub.web.asking import Ask, posted, shown
+from office.kit.download import download, make_file
 from office.kit.preview.rules import decided, learnt, pressed, remembered, within
 from office.kit.preview.view import way_back
 from office.kit.rendering import show
@@ -25,9 +27,11 @@ from office.session.importing.storing import current, marked, open_to, store
 from office.session.importing.work import Work
 from office.session.visiting import held_as
 
+if TYPE_CHECKING:
+    from starlette.responses import Response
+
 FIELDS = 20_000  # for each row of two tables a question and a cell, as shown and as sent
 ANSWER = "who-"
-XLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 
 
 class ImportPages:
@@ -111,11 +115,8 @@ def front(ask: Ask) -> Response:
 
 def template(ask: Ask) -> Response:
     """Hand out the workbook to fill in."""
-    from office.session.reading.template import template_xlsx  # workbooks load slowly
-
     name = "mau-ky-hop.xlsx" if ask.here.language == "vi" else "session-template.xlsx"
-    headers = {"content-disposition": f'attachment; filename="{name}"'}
-    return Response(template_xlsx(language=ask.here.language), media_type=XLSX, headers=headers)
+    return download(ask, make_file(sample.blank_xlsx, ask.here.language), name)
 
 
 def write_down(ask: Ask) -> Response:
@@ -150,7 +151,7 @@ def _front(ask: Ask, refusal: Refused | None = None, written: Refused | None = N
 
 def _handed_in(ask: Ask) -> list[tuple[str, bytes]]:
     if "sample" in ask.form and ask.site.mark() is Mark.DEMONSTRATION:
-        return [(sample.NAME, sample.sample_xlsx())]
+        return [(sample.NAME, make_file(sample.sample_xlsx))]
     files = [(one.name[:200], one.content) for one in ask.uploads if one.name]
     if (pasted := ask.form.get("pasted", "")).strip():
         files.append((text(ask.here.language, "office.importing.pasted"), pasted.encode()))

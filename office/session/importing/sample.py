@@ -1,4 +1,4 @@
-"""A made-up workbook with the habits of a real one, for a visitor of the demonstration to try."""
+"""The workbooks that the import offers: a blank one, and a made-up one for the demonstration."""
 
 import io
 import json
@@ -8,7 +8,7 @@ NAME = "ky-hop-thu-40-ban-nhap.xlsx"
 
 
 def sample_xlsx() -> bytes:
-    """Return the workbook."""
+    """Return a made-up workbook with the habits of a real one."""
     from openpyxl import Workbook  # workbooks load slowly
 
     book, saved = Workbook(write_only=True), io.BytesIO()
@@ -18,3 +18,10 @@ def sample_xlsx() -> bytes:
             sheet.append(row)
     book.save(saved)
     return saved.getvalue()
+
+
+def blank_xlsx(language: str) -> bytes:
+    """Return the workbook to fill in."""
+    from office.session.reading.template import template_xlsx
+
+    return template_xlsx(language=language)

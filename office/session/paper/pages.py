@@ -5,7 +5,6 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 from urllib.parse import urlencode
 
-from starlette.responses import Response
 from starlette.routing import Route
 
 from db.engine import write
@@ -16,17 +15,19 @@ from hub.meeting.sitting.attendance import present_delegates, sitting_at_hand, t
 from hub.meeting.votes.votes import put_by
 from hub.web.asking import Ask, shown
 from hub.web.pages import COUNTING
-from hub.web.rendering import dressed
+from office.kit.download import download, make_file
 from office.kit.rendering import show
+from office.session.paper.files import sheet_docx, sheet_pdf
 from office.session.paper.sheets import ANNEXES, KEYS, MOST_COPIES, Asked, sheet
 from office.session.visiting import Held, held
 
 if TYPE_CHECKING:
+    from starlette.responses import Response
+
     from hub.meeting.state.meeting import Meeting
     from hub.meeting.state.vote_state import Vote
     from office.session.paper.blocks import Sheet
 
-WORD = "application/vnd.openxmlformats-officedocument.wordprocessingml.document"
 BY_HAND = frozenset({Form.HANDS, Form.PAPER})
 
 
@@ -79,24 +80,16 @@ def one(ask: Ask) -> Response:
 
 def pdf(ask: Ask) -> Response:
     """Hand out one sheet as a PDF."""
-    from office.session.paper.as_pdf import as_pdf  # loaded by the first print, not by every start
-
     made = _made(ask, held(ask))
-    headers = {"content-disposition": f'inline; filename="{made.key}.pdf"'}
-    answer = Response(as_pdf(made), media_type="application/pdf", headers=headers)
-    return dressed(ask.site, ask.here, answer)
+    return download(ask, make_file(sheet_pdf, made), f"{made.key}.pdf", inline=True)
 
 
 def docx(ask: Ask) -> Response:
     """Hand out one sheet as a Word file, to be completed by hand."""
-    from office.session.paper.as_docx import as_docx  # loaded by the first one, not by every start
-
     made = _made(ask, held(ask))
     if made.ballots:
         raise Refused("doors.no_page")
-    headers = {"content-disposition": f'attachment; filename="{made.key}.docx"'}
-    answer = Response(as_docx(made), media_type=WORD, headers=headers)
-    return dressed(ask.site, ask.here, answer)
+    return download(ask, make_file(sheet_docx, made), f"{made.key}.docx")
 
 
 def _recorded(vote: Vote) -> bool:

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from starlette.responses import Response
 from starlette.routing import Route
 
 from hub.auth import accounts, cards
@@ -13,17 +12,20 @@ from hub.meeting.base import Refused
 from hub.meeting.sitting import names
 from hub.meeting.sitting.namesakes import with_apart
 from hub.web.asking import Ask, posted, shown
-from hub.web.rendering import dressed, moment, named
+from hub.web.rendering import moment, named
+from office.kit.download import download, make_file
 from office.kit.rendering import paper_mark, show
+from office.session.people.printing import PrintedCard, Printing, print_cards
 from office.session.people.rules import gets_card
 from office.session.start.rules import has_both
 from office.session.visiting import Held, held
 
 if TYPE_CHECKING:
+    from starlette.responses import Response
+
     from hub.auth.accounts import Account
     from hub.auth.cards import NewCard
     from hub.meeting.people import Person
-    from office.session.people.cards import PrintedCard
 
 FIELDS = 1100  # one box for each person
 WHAT = {"both": (True, True), "card": (True, False), "pin": (False, True)}
@@ -51,9 +53,7 @@ def issue(ask: Ask) -> Response:
     sheets = _sheets(ask, found, chosen, made, known)
     cards.store(ask.site.doors, made, ask.by, ask.now, earlier.mark)
     name = f"the-ky-hop-{found.number}.pdf" if ask.here.language == "vi" else "cards.pdf"
-    headers = {"content-disposition": f'attachment; filename="{name}"'}
-    answer = Response(sheets, media_type="application/pdf", headers=headers)
-    return dressed(ask.site, ask.here, answer)
+    return download(ask, sheets, name)
 
 
 def _ask_first(ask: Ask, found: Held, chosen: list[Person], earlier: cards.Earlier) -> Response:
@@ -78,8 +78,6 @@ def _sheets(
     made: list[NewCard],
     known: dict[str, Account],
 ) -> bytes:
-    from office.session.people.cards import Printing, cards_pdf  # not by every start
-
     language, meeting = ask.here.language, found.meeting
     now = ask.site.sessions.hour(found.number)
     printing = Printing(
@@ -94,14 +92,12 @@ def _sheets(
         _printed(person, known[person.id], new, found, language)
         for person, new in zip(people, made, strict=True)
     ]
-    return cards_pdf(printed, printing)
+    return make_file(print_cards, printed, printing)
 
 
 def _printed(
     person: Person, account: Account, new: NewCard, found: Held, language: str
 ) -> PrintedCard:
-    from office.session.people.cards import PrintedCard
-
     kind = next((role for role in person.roles if role in ("delegate", "invitee", "behalf")), None)
     said = named(language, "role", kind or next(iter(person.roles), "observer"))
     group = found.meeting.groups.get(person.group or "")

@@ -5,13 +5,14 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 import segno
-from msgspec import Struct
 
 from hub.catalogue import text
 from office.kit.pdf import SANS, SERIF, Paper
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
+
+    from office.session.people.printing import PrintedCard, Printing
 
 WIDTH, HEIGHT = 85.6, 54.0  # a bank card's size: it fits every holder
 LEFT, TOP, GAP = 16.4, 13.5, 6.0
@@ -20,28 +21,6 @@ QR = 32.0
 QR_X, QR_Y = WIDTH - QR - 4, 12.0
 PAD = 4.5
 BORDER = 4  # modules of quiet around the code, as its standard asks
-
-
-class PrintedCard(Struct, frozen=True, kw_only=True):
-    """What stands on one card and its slip; empty digits leave that half out."""
-
-    name: str
-    number: str
-    kind: str
-    title: str
-    card: str
-    pin: str
-
-
-class Printing(Struct, frozen=True, kw_only=True):
-    """What all cards of one printing have in common."""
-
-    council: str
-    session: str
-    language: str
-    issued: str
-    mark: str
-    now: int
 
 
 def cards_pdf(cards: Sequence[PrintedCard], printing: Printing) -> bytes:

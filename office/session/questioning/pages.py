@@ -5,7 +5,6 @@ from __future__ import annotations
 from functools import partial
 from typing import TYPE_CHECKING
 
-from starlette.responses import Response
 from starlette.routing import Route
 
 from db.engine import write
@@ -20,14 +19,17 @@ from hub.meeting.sitting.names import sort_key
 from hub.meeting.sitting.namesakes import told_apart
 from hub.meeting.state.question_state import GroupStage, InWriting, QuestionStage
 from hub.web.asking import Ask, posted, shown
-from hub.web.rendering import dressed
+from office.kit.download import download, make_file
 from office.kit.rendering import show
+from office.session.paper.files import sheet_pdf
 from office.session.paper.sheets import Asked
 from office.session.questioning.paper import FIGURES, KEY, form_day, name_of, paper, result, who
 from office.session.questioning.rules import wished
 from office.session.visiting import Held, do, held
 
 if TYPE_CHECKING:
+    from starlette.responses import Response
+
     from hub.meeting.state.meeting import Meeting
     from office.session.paper.blocks import Sheet
 
@@ -65,12 +67,8 @@ def one(ask: Ask) -> Response:
 
 def pdf(ask: Ask) -> Response:
     """Hand out the report as a PDF."""
-    from office.session.paper.as_pdf import as_pdf  # loaded by the first print, not by every start
-
     made = _made(ask, held(ask))
-    headers = {"content-disposition": f'inline; filename="{made.key}.pdf"'}
-    answer = Response(as_pdf(made), media_type="application/pdf", headers=headers)
-    return dressed(ask.site, ask.here, answer)
+    return download(ask, make_file(sheet_pdf, made), f"{made.key}.pdf", inline=True)
 
 
 def _asked(ask: Ask, found: Held) -> Asked:

@@ -6,7 +6,7 @@ from functools import partial
 from typing import TYPE_CHECKING, Any, NamedTuple
 from urllib.parse import quote
 
-from starlette.responses import FileResponse, JSONResponse, Response
+from starlette.responses import JSONResponse, Response
 from starlette.routing import Route
 
 from db.engine import write
@@ -19,6 +19,7 @@ from hub.meeting.media.clips import FLOOR, HALF_HEIGHT, Made, Subject, Wanted, w
 from hub.web.asking import Ask, posted, shown
 from hub.web.pages import RECORDING
 from hub.web.rendering import dressed
+from office.kit.download import download
 from office.kit.rendering import show
 from office.session.recordings.rules import by_item, clock, file_name, film_of
 from office.session.recordings.shelf import Shelf
@@ -174,8 +175,8 @@ def file(ask: Ask) -> Response:
         with write(ask.site.doors.engine) as connection:
             subject = f"session-{found.held.number}"
             note(connection, Act.EXPORTED, ask.by, subject, ask.now, recording=kept)
-    answer = FileResponse(lies, media_type=TYPES[name.rpartition(".")[2]], filename=kept)
-    return dressed(ask.site, ask.here, answer)
+    media_type = TYPES[name.rpartition(".")[2]]
+    return download(ask, lies, kept or name, inline=kept is None, media_type=media_type)
 
 
 def _kept_as(plan: Plan, name: str) -> str:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from starlette.responses import FileResponse, JSONResponse, Response
+from starlette.responses import JSONResponse, Response
 from starlette.routing import Route
 
 from db.engine import write
@@ -13,6 +13,7 @@ from hub.meeting.kinds import Stage
 from hub.web.asking import Ask, posted, shown
 from hub.web.links import picture
 from hub.web.rehearsing import MOST
+from office.kit.download import download
 from office.kit.rendering import show
 from office.session.rehearsing.running import REPORT, Rehearsals, folder_of
 
@@ -81,7 +82,7 @@ class RehearsalPages:
         if not file.is_file():
             raise Refused("doors.no_page")
         name = "bao-cao-dien-tap.pdf" if ask.here.language == "vi" else "rehearsal.pdf"
-        return FileResponse(file, filename=name)
+        return download(ask, file, name)
 
 
 def _refuse_beside_a_sitting(ask: Ask) -> None:

@@ -22,10 +22,9 @@ from office.session.people.cards import (
     QR_X,
     QR_Y,
     TOP,
-    PrintedCard,
-    Printing,
     cards_pdf,
 )
+from office.session.people.printing import PrintedCard, Printing
 from tests.hub.auth.hall import refused
 from tests.hub.meeting.sentences import people, plan
 from tests.office.secretariat import ONE, read_pdf

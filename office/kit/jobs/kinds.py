@@ -1,0 +1,59 @@
+"""What a slice declares to have work done, and what its function is handed."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from datetime import timedelta
+from typing import Any
+
+from msgspec import Struct
+from sqlalchemy import Engine
+
+from hub.meeting.base import Refused
+from hub.settings import Settings
+
+
+class JobKind(Struct, frozen=True):
+    """A kind of work; `name` is also the key of its title, which may quote the job's arguments.
+
+    `run` may be called more than once for a job. Raising `Refused` gives up with that reason; any
+    other exception is tried again later. With `every` it runs by itself, on one worker at a time.
+    """
+
+    name: str
+    run: Callable[[Job], Outcome | None]
+    every: timedelta | None = None
+    attempts: int = 5
+    timeout: timedelta = timedelta(minutes=10)  # without a call of `progress`
+
+
+class Outcome(Struct, frozen=True):
+    """What came of a job: a key of the catalogue, its values, and the page with the result."""
+
+    key: str
+    values: dict[str, str | int] = {}
+    link: str = ""
+
+
+class Retry(Refused):
+    """A failure that may pass; its reason is what people read if it never does."""
+
+
+class Interrupted(BaseException):
+    """Raised by `Job.progress` when the job was cancelled or is another worker's by now."""
+
+
+class Job(Struct, frozen=True, kw_only=True):
+    """One attempt at a job, begun at `now`.
+
+    `progress(done, total)` says how far it is; `done` is how far earlier attempts came.
+    """
+
+    id: int
+    args: dict[str, Any]
+    owner: str | None
+    done: int
+    now: int
+    office: Engine
+    settings: Settings
+    progress: Callable[[int, int], None]

@@ -1,0 +1,40 @@
+"""The table of the job queue."""
+
+from enum import StrEnum
+
+from sqlalchemy import JSON, BigInteger, Column, Index, Integer, Table, Text
+
+from db.tables import office
+
+
+class State(StrEnum):
+    WAITING = "waiting"
+    RUNNING = "running"
+    DONE = "done"
+    GIVEN_UP = "given_up"
+    CANCELLED = "cancelled"
+
+
+ACTIVE = (State.WAITING, State.RUNNING)
+STOPPED = (State.GIVEN_UP, State.CANCELLED)
+
+jobs = Table(
+    "jobs",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("kind", Text, nullable=False),
+    Column("args", JSON, nullable=False),
+    Column("owner", Text, index=True),
+    Column("periodic", Text, unique=True),  # the kind again: it has one row, used for every run
+    Column("state", Text, nullable=False),
+    Column("due_at", BigInteger),  # when a worker may take it: while it runs, the end of its lease
+    Column("lease", Text),
+    Column("attempts", Integer, nullable=False, default=0),
+    Column("done", BigInteger, nullable=False, default=0),
+    Column("total", BigInteger, nullable=False, default=0),
+    Column("seconds_left", Integer),
+    Column("outcome", JSON(none_as_null=True)),
+    Column("updated_at", BigInteger),
+    Index(None, "due_at"),
+    sqlite_autoincrement=True,
+)

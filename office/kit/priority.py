@@ -1,0 +1,13 @@
+"""What every process of the office does first: it lets the hub go before it."""
+
+import os
+from contextlib import suppress
+
+NICE = 10  # at 19, a busy machine would leave too little to read a small file in time
+
+
+def lower_priority() -> None:
+    """Yield the processor to the hub, and be ended before it on a machine short of memory."""
+    os.nice(NICE)
+    with suppress(OSError), open("/proc/self/oom_score_adj", "wb") as score:
+        score.write(b"1000")

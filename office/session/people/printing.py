@@ -1,0 +1,32 @@
+"""What the hub hands to the process that prints cards."""
+
+from msgspec import Struct
+
+
+class PrintedCard(Struct, frozen=True, kw_only=True):
+    """What stands on one card and its slip; empty digits leave that half out."""
+
+    name: str
+    number: str
+    kind: str
+    title: str
+    card: str
+    pin: str
+
+
+class Printing(Struct, frozen=True, kw_only=True):
+    """What all cards of one printing have in common."""
+
+    council: str
+    session: str
+    language: str
+    issued: str
+    mark: str
+    now: int
+
+
+def print_cards(cards: list[PrintedCard], printing: Printing) -> bytes:
+    """Return the sheets; only the child of `make_file` loads the library for it."""
+    from office.session.people.cards import cards_pdf
+
+    return cards_pdf(cards, printing)
