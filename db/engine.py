@@ -10,7 +10,7 @@ password hash inside `write`.
 import fcntl
 import os
 import sqlite3
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import closing, contextmanager
 from pathlib import Path
 from typing import TypeVar
@@ -37,16 +37,24 @@ _PRAGMAS = (
 def live_engine(data_dir: Path, database: str = "") -> Engine:
     """Open all the live meeting needs: the folder's file, or the database of this address."""
     if not database:
+        _log_ahead(data_dir / LIVE_FILE)
         return _sqlite_engine(data_dir / LIVE_FILE)
+    return postgres.engine_of(_connector(data_dir, database))
+
+
+def office_engine(data_dir: Path, database: str = "") -> Engine:
+    """Open the office's file, or its own pool and lock in a database; neither is touched yet."""
+    if not database:
+        engine = _sqlite_engine(data_dir / OFFICE_FILE)
+        event.listen(engine, "do_connect", lambda *_: _log_ahead(data_dir / OFFICE_FILE))
+        return engine
+    return postgres.office_engine_of(_connector(data_dir, database))
+
+
+def _connector(data_dir: Path, database: str) -> Callable[[], "postgres.Line"]:
     from db.succession import FILE, Succession  # a hub with a file of its own need not load it
 
-    succession = Succession(database, postgres.line_to, data_dir / FILE)
-    return postgres.engine_of(succession.connect)
-
-
-def office_engine(data_dir: Path) -> Engine:
-    """Open the file of the back office and of search."""
-    return _sqlite_engine(data_dir / OFFICE_FILE)
+    return Succession(database, postgres.line_to, data_dir / FILE).connect
 
 
 def reading_engine(data_dir: Path, database: str = "") -> Engine:
@@ -83,7 +91,7 @@ def locked(connection: Connection, lock: int = DOORS) -> Iterator[None]:
     """Hold a write lock for one transaction of a connection that is kept.
 
     SQLite has one lock for its whole file; PostgreSQL has one for each meeting and one for the
-    rest, so that nobody signing in holds up a vote.
+    rest, so that nobody signing in holds up a vote. The office's engine only ever takes its own.
     """
     connection.execution_options(begin="BEGIN IMMEDIATE")
     with connection.begin():
@@ -100,8 +108,6 @@ def portions(asked: Iterable[Sort]) -> Iterator[list[Sort]]:
 
 
 def _sqlite_engine(file: Path) -> Engine:
-    file.parent.mkdir(parents=True, exist_ok=True)
-    _log_ahead(file)
     engine = create_engine(
         URL.create("sqlite+pysqlite", database=str(file)),
         pool_size=4,
@@ -119,6 +125,7 @@ def _log_ahead(file: Path) -> None:
     SQLite does not wait for another connection that is just doing the same: of two hubs started at
     once on a new folder one in five was refused.
     """
+    file.parent.mkdir(parents=True, exist_ok=True)
     folder = os.open(file.parent, os.O_RDONLY)
     try:
         fcntl.flock(folder, fcntl.LOCK_EX)

@@ -27,7 +27,9 @@ if TYPE_CHECKING:
 
 CONNECT_SECONDS = 2
 KEPT, MOST = 8, 28  # connections of one hub: three hubs leave some of PostgreSQL's hundred
+OFFICE_KEPT, OFFICE_MOST = 2, 6
 POOL_SECONDS = 10
+OFFICE = -2  # the lock of all office tables
 HUBS = -1  # the lock that every serving hub holds, shared
 LOCKS = 0x4E54  # the space of this programme's advisory locks in a database it may share
 DURABLE = ("fsync", "full_page_writes", "synchronous_commit")
@@ -42,6 +44,7 @@ _SESSION = {
 ENDED = "01000"  # a warning at COMMIT: it is on this disk, perhaps on no other
 _ended: weakref.WeakSet[Line] = weakref.WeakSet()
 HOLDER = "1s"  # a hub that stopped while it holds a lock holds nobody up for longer
+OFFICE_HOLDER = "10s"  # only clerks wait for this one
 _DRIVER: dict[str, Any] = {
     "application_name": "nghitruong",
     "client_encoding": "UTF8",
@@ -85,16 +88,23 @@ def was_ended(line: Line) -> bool:
     return line in _ended
 
 
-def engine_of(connect: Callable[[], Line]) -> Engine:
+def engine_of(connect: Callable[[], Line], kept: int = KEPT, most: int = MOST) -> Engine:
     """Open a database by what connects to it; nothing is connected before it is needed."""
     return create_engine(
         "postgresql+psycopg://",
         creator=connect,
-        pool_size=KEPT,
-        max_overflow=MOST - KEPT,
+        pool_size=kept,
+        max_overflow=most - kept,
         pool_timeout=POOL_SECONDS,
         pool_pre_ping=True,
     )
+
+
+def office_engine_of(connect: Callable[[], Line]) -> Engine:
+    """Open the same database for the office, which shares no connection and no lock with a vote."""
+    engine = engine_of(connect, OFFICE_KEPT, OFFICE_MOST)
+    engine.update_execution_options(office=True)
+    return engine
 
 
 def reading_line_to(address: str) -> Line:
@@ -123,7 +133,10 @@ def _connected(address: str, given: dict[str, Any]) -> Line:
 
 def lock(connection: Connection, number: int) -> None:
     """Wait for one of this programme's locks; it is held until the transaction ends."""
-    connection.exec_driver_sql(_LOCK, (HOLDER, LOCKS, number))
+    if connection.get_execution_options().get("office"):
+        connection.exec_driver_sql(_LOCK, (OFFICE_HOLDER, LOCKS, OFFICE))
+    else:
+        connection.exec_driver_sql(_LOCK, (HOLDER, LOCKS, number))
 
 
 def copy_in(connection: Connection, table: Table, rows: Iterable[Sequence[object]]) -> None:

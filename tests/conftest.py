@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import secrets
 import sys
 from typing import TYPE_CHECKING
 
@@ -12,6 +13,7 @@ from hypothesis import HealthCheck, settings
 from playwright.sync_api import sync_playwright
 
 import hatch_build
+from office.kit.database.engine import open_office
 from tests.browsing import QUICK, ROOT, started
 from tests.hub.forked import ForkedHub
 from tests.hub.served import Hub, a_hub
@@ -24,6 +26,7 @@ if TYPE_CHECKING:
 
     from playwright.async_api import Browser
     from playwright.sync_api import Browser as SyncBrowser
+    from sqlalchemy import Engine
 
 
 # Hubs of tests pass on no sound and no picture unless a test wants them to.
@@ -115,6 +118,35 @@ def hub(tmp_path: Path, bundled: None) -> Iterator[Hub]:
 def postgres() -> Iterator[Postgres]:
     with running(Postgres()) as server:
         yield server
+
+
+@pytest.fixture(scope="session")
+def office_postgres(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Postgres]:
+    """One server for all office tests, with a migrated database that each gets a copy of."""
+    with running(Postgres(fsync="off")) as server:
+        engine = open_office(tmp_path_factory.mktemp("office"), server.new_database("migrated"))
+        engine.connect().close()
+        engine.dispose()
+        yield server
+
+
+@pytest.fixture(params=["sqlite", pytest.param("postgres", marks=pytest.mark.postgres)])
+def office_url(request: pytest.FixtureRequest) -> Iterator[str]:
+    """The `database_url` of `office_db`; empty for the file in `tmp_path`."""
+    if request.param == "sqlite":
+        yield ""
+        return
+    server, name = request.getfixturevalue("office_postgres"), secrets.token_hex(8)
+    yield server.new_database(name, "TEMPLATE migrated")
+    server.drop_database(name)
+
+
+@pytest.fixture
+def office_db(tmp_path: Path, office_url: str) -> Iterator[Engine]:
+    """An empty office database with all tables; the test runs on SQLite and on PostgreSQL."""
+    engine = open_office(tmp_path, office_url)
+    yield engine
+    engine.dispose()
 
 
 @pytest.fixture

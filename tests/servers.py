@@ -126,6 +126,11 @@ class Postgres(Server):
             connection.execute(f'CREATE DATABASE "{name}" {how}'.encode())
         return self.address(name)
 
+    def drop_database(self, name: str) -> None:
+        """Remove a database, whoever is still connected."""
+        with psycopg.connect(self.address(), autocommit=True) as connection:
+            connection.execute(f'DROP DATABASE "{name}" WITH (FORCE)'.encode())
+
     def answers(self) -> bool:
         """Say whether it lets somebody in."""
         try:

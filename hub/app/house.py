@@ -90,6 +90,7 @@ class House:
         """Return what pages know of the house."""
         return Site(
             doors=self.doors,
+            office=self.record.office,
             roles_of=self.roles_of,
             now=self.clock.now,
             council=self.council,

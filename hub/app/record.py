@@ -13,11 +13,12 @@ from typing import TYPE_CHECKING
 from sqlalchemy import event
 
 from db.damage import Damaged, damage_in, is_damage
-from db.engine import LIVE_FILE, live_engine
+from db.engine import LIVE_FILE, live_engine, office_engine
 from db.migrate import upgrade
 from db.trouble import disk_trouble
 from hub.catalogue import spoken_language, text
 from hub.clock import Clock, machine_time
+from office.kit.database.engine import migrate_on_first_use
 
 if TYPE_CHECKING:
     from pathlib import Path
@@ -51,6 +52,7 @@ class Record:
     def __init__(self, settings: Settings) -> None:
         self.clock = Clock()
         self.engine = self._open(settings)
+        self.office = migrate_on_first_use(self._open_office(settings))
 
     def enter(self) -> bool:
         """Begin to serve; return whether no other hub is serving."""
@@ -86,9 +88,13 @@ class Record:
     def close(self) -> None:
         """Let go of the record."""
         self.engine.dispose()
+        self.office.dispose()
 
     def _open(self, settings: Settings) -> Engine:
         return live_engine(settings.data_dir)
+
+    def _open_office(self, settings: Settings) -> Engine:
+        return office_engine(settings.data_dir)
 
 
 class OwnRecord(Record):

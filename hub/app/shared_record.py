@@ -100,3 +100,6 @@ class SharedRecord(Record):
         memory = settings.data_dir / FILE
         self._succession = Succession(settings.database_url, self._lines.open, memory)
         return postgres.engine_of(self._succession.connect)
+
+    def _open_office(self, settings: Settings) -> Engine:
+        return postgres.office_engine_of(self._succession.connect)

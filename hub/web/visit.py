@@ -3,6 +3,7 @@
 from collections.abc import Callable, Iterable
 
 from msgspec import Struct
+from sqlalchemy import Engine
 from starlette.requests import HTTPConnection
 
 from hub.auth import accounts, forms, rights, sessions
@@ -28,6 +29,7 @@ class Site(Struct, frozen=True, kw_only=True):
     """What the pages know of the house around them."""
 
     doors: Doors
+    office: Engine
     roles_of: rights.RolesOf
     now: Callable[[], int]
     council: Callable[[], str] = str

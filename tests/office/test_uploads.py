@@ -37,7 +37,9 @@ def hall(tmp_path: Path) -> Iterator[Hall]:
 def asking(hall: Hall, person: str, upload: str = "") -> Ask:
     """Return somebody's request for a page, in a session begun by their PIN."""
     came = hall.enter(person, hall.pin_of(person), f"{person}-{hall.now}")
-    site = Site(doors=hall.doors, roles_of=lambda _: frozenset(), now=lambda: hall.now)
+    site = Site(
+        doors=hall.doors, office=hall.office, roles_of=lambda _: frozenset(), now=lambda: hall.now
+    )
     here = Here(path="", device="", address="", agent="", language="en", theme="")
     here.session = came.session
     return Ask(site=site, here=here, now=hall.now, path={"upload": upload}, query={})

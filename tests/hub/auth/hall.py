@@ -19,6 +19,7 @@ from hub.auth.totp import Enrolment
 from hub.meeting.base import HUB_ACTOR, SECOND, Refused
 from hub.meeting.people import Role
 from hub.settings import Settings
+from office.kit.database.engine import open_office
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -46,6 +47,7 @@ class Hall:
         self.now = START
         self.engine = live_engine(folder)
         upgrade(self.engine)
+        self.office = open_office(folder)
         self.key = keys.load_key(folder / "keys")
         self.doors = self._doors(Settings(data_dir=folder))
         self.shown_out: list[str] = []
@@ -62,6 +64,7 @@ class Hall:
 
     def close(self) -> None:
         self.engine.dispose()
+        self.office.dispose()
 
     def later(self, seconds: float) -> int:
         self.now += int(seconds * SECOND)

@@ -79,6 +79,7 @@ class House(Hall):
         self.set(**settings)
         site = Site(
             doors=self.doors,
+            office=self.office,
             roles_of=lambda person: self.roles.get(person, frozenset()),
             now=lambda: self.now,
             council=lambda: "Hội đồng nhân dân tỉnh Nghệ An",

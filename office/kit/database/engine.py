@@ -1,0 +1,43 @@
+"""Opens the office's database for a hub, a command or a worker."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from sqlalchemy import event
+
+from db.engine import office_engine
+from office.kit.database.migrate import known, upgrade
+
+if TYPE_CHECKING:
+    from pathlib import Path
+
+    from sqlalchemy import Connection, Engine
+
+
+def open_office(data_dir: Path, database_url: str = "") -> Engine:
+    """Return the office's engine: read with `connect()`, write with `change` or `write`."""
+    return migrate_on_first_use(office_engine(data_dir, database_url))
+
+
+def migrate_on_first_use(engine: Engine) -> Engine:
+    """Let the first connection bring the tables up to date, and the next one if that fails.
+
+    So a hub starts, and a sitting goes on, whatever state the office's database is in.
+    """
+    current = False
+
+    @event.listens_for(engine, "engine_connect")
+    def migrate(connection: Connection) -> None:
+        nonlocal current
+        if current:
+            return
+        try:
+            upgrade(connection, known())
+        except BaseException:
+            connection.close()
+            raise
+        connection.execution_options(begin="BEGIN")  # whoever gets it may only want to read
+        current = True
+
+    return engine

@@ -1,0 +1,28 @@
+"""The log of changes to office tables."""
+
+from sqlalchemy import BigInteger, Column, ForeignKey, Index, Integer, Table, Text
+
+from db.tables import office
+
+changes = Table(
+    "office_change",
+    office,
+    Column("id", BigInteger, primary_key=True, autoincrement=False),  # without gaps
+    Column("at", BigInteger, nullable=False),
+    Column("actor", Text, nullable=False),
+    Column("address", Text, nullable=False),
+    Column("undoes", BigInteger, index=True),
+    Column("digest", Text, nullable=False),  # of the digest before, this change and its rows
+)
+
+changed_rows = Table(
+    "office_change_row",
+    office,
+    Column("change", BigInteger, ForeignKey(changes.c.id), primary_key=True),
+    Column("position", Integer, primary_key=True),
+    Column("table_name", Text, nullable=False),
+    Column("row_id", Text, nullable=False),
+    Column("before", Text),  # the whole row as JSON; NULL where it was inserted
+    Column("after", Text),  # NULL where it was deleted
+    Index(None, "table_name", "row_id", "change"),
+)

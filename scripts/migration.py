@@ -1,0 +1,67 @@
+"""Writes the next migration of an office package from what its `tables.py` declares.
+
+python -m scripts.migration office/guests "Add guests"
+"""
+
+from __future__ import annotations
+
+import re
+import subprocess
+import sys
+from argparse import ArgumentParser
+from importlib import import_module
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from alembic.autogenerate import produce_migrations, render_python_code
+from alembic.migration import MigrationContext
+from sqlalchemy import NullPool, create_engine
+
+from office.kit.database.migrate import declared, known, migrations, upgrade
+
+if TYPE_CHECKING:
+    from sqlalchemy import Connection
+
+TEMPLATE = '''"""{message}."""
+
+import sqlalchemy as sa
+from alembic import op
+
+
+def upgrade() -> None:
+{operations}
+'''
+
+
+def missing_operations(connection: Connection) -> str:
+    """Return the code that would make the database's tables equal the declared ones."""
+    options = {"include_name": lambda name, *_: name != migrations.name}
+    context = MigrationContext.configure(connection, opts=options)
+    operations = produce_migrations(context, declared()).upgrade_ops
+    if operations is None or operations.is_empty():
+        return ""
+    return re.sub(r" *# ###.*\n?", "", render_python_code(operations))
+
+
+def main() -> None:
+    parser = ArgumentParser(description=__doc__)
+    parser.add_argument("package", type=Path)
+    parser.add_argument("message")
+    given = parser.parse_args()
+    import_module(".".join((*given.package.parts, "tables")))
+    with create_engine("sqlite://", poolclass=NullPool).connect() as connection:
+        upgrade(connection, known())
+        operations = missing_operations(connection)
+    if not operations:
+        sys.exit("The migrations already make the declared tables.")
+    folder = given.package / "migrations"
+    folder.mkdir(exist_ok=True)
+    name = "_".join(re.findall(r"\w+", given.message.lower()))
+    file = folder / f"v{len(list(folder.glob('v*.py'))) + 1:04}_{name}.py"
+    file.write_text(TEMPLATE.format(message=given.message.rstrip("."), operations=operations))
+    subprocess.run([sys.executable, "-m", "ruff", "format", "-q", file], check=True)
+    print(file)
+
+
+if __name__ == "__main__":
+    main()
