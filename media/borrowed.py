@@ -1,4 +1,4 @@
-"""Keys and seals: the inner parts of aiortc and pylibsrtp that sound and picture rest on.
+"""DTLS and SRTP: every private part of aiortc and pylibsrtp that the engine uses.
 
 None of these names is promised to anybody, so they stand in this file only, their versions are
 fixed, and `media.contract` proves before anything starts that they still do what is needed.
@@ -165,7 +165,7 @@ class Handshake:
             raise ConnectionError from None
         if self._dtls.state != "connected":
             raise ConnectionError
-        self._dtls.on("statechange", self._ended)
+        self._dtls.on("statechange", self._on_ended)
         return Seals(self._dtls._rx_srtp, self._dtls._tx_srtp)
 
     async def stop(self) -> None:
@@ -183,7 +183,7 @@ class Handshake:
         self._dtls._ssl = self._dtls._rx_srtp = self._dtls._tx_srtp = None
         self._line.way, self._closed = NOWHERE, nothing
 
-    def _ended(self) -> None:
+    def _on_ended(self) -> None:
         if self._dtls.state in ("closed", "failed"):
             self._closed()
 
