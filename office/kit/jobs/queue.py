@@ -27,7 +27,7 @@ if TYPE_CHECKING:
 LEASE = 30 * SECOND
 MOST_WAITING = 10_000  # of one kind
 _SCHEDULE = text(
-    "INSERT INTO jobs (kind, periodic, args, state, due_at, updated_at, attempts, done, total) "
+    "INSERT INTO job (kind, periodic, args, state, due_at, updated_at, attempts, done, total) "
     "VALUES (:kind, :kind, '{}', 'waiting', :due_at, :now, 0, 0, 0) ON CONFLICT DO NOTHING"
 )
 

@@ -19,7 +19,7 @@ ACTIVE = (State.WAITING, State.RUNNING)
 STOPPED = (State.GIVEN_UP, State.CANCELLED)
 
 jobs = Table(
-    "jobs",
+    "job",
     office,
     Column("id", Integer, primary_key=True),
     Column("kind", Text, nullable=False),
