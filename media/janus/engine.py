@@ -8,7 +8,6 @@ import time
 import zlib
 from typing import TYPE_CHECKING, Self, TypeVar
 
-from media.descriptions import BadDescription, read
 from media.engine import MOST_SLOTS, Happening, Lapsed, Publishing, Subscribing, Turned
 from media.janus.client import JanusClient, Objection
 from media.janus.connections import Connection, Connections
@@ -18,16 +17,17 @@ from media.janus.receiver import Receiver
 from media.janus.room import Room
 from media.janus.sender import Sender
 from media.janus.written import SILENT
+from media.sdp import BadDescription, read
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Coroutine, Mapping
 
     from hub.meeting.media.gates import Track
     from hub.meeting.people import Party
-    from media.descriptions import Description
     from media.incoming import Recorder
     from media.janus.servers import Servers
     from media.orders import Passing
+    from media.sdp import Description
 
 log = logging.getLogger("media")
 T = TypeVar("T")
@@ -53,7 +53,7 @@ class Janus:
     async def __aenter__(self) -> Self:
         """Prepare every server and begin to look for it; none needs to be there already."""
         for where, secret in self._servers.prepare():
-            self.lines.append(JanusClient(where, secret, self._lost))
+            self.lines.append(JanusClient(where, secret, self._on_lost))
         self._forwarded = {line: Forwarded() for line in self.lines}
         self._tasks = [asyncio.create_task(line.run()) for line in self.lines]
         self._tasks += [asyncio.create_task(one.run()) for one in self._servers.programs]
@@ -201,7 +201,7 @@ class Janus:
             await device.close()
             raise
 
-    async def _lost(self, line: JanusClient) -> None:
+    async def _on_lost(self, line: JanusClient) -> None:
         """Take note that a Janus can't be reached: what it may still do ends by itself."""
         self._connections.lost(line)
         self._forwarded[line].close()
