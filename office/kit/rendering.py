@@ -1,4 +1,4 @@
-"""The office's pages as they are sent: the doors' paper, with the session's own ways on top."""
+"""The office's pages as they are sent: a slice's template inside the shell."""
 
 from __future__ import annotations
 
@@ -13,6 +13,7 @@ from starlette.responses import HTMLResponse
 
 from hub.catalogue import text
 from hub.web.rendering import drawn, dressed, environment
+from office.kit.shell import shell_of
 from office.kit.written import calendar, length
 from office.session.visiting import mark_of, new_ask
 
@@ -56,6 +57,7 @@ def show(ask: Ask, template: str, status: int = 200, **values: object) -> Respon
         percent=percent,
         office_file=versioned,
         now=ask.now,
+        shell=shell_of(ask),
     )
     return dressed(ask.site, ask.here, HTMLResponse(html, status))
 
