@@ -63,6 +63,11 @@ def only_operates(roles: frozenset[Role]) -> bool:
     return roles & STAFF == {Role.ROOM_OPERATOR}
 
 
+def opens_posts(session: Session) -> bool:
+    """Say whether a person's posts count: at the staff's door, and never by PIN or room link."""
+    return session.door is Door.DESK and not (session.by_pin or session.room_only)
+
+
 def through(session: Session) -> frozenset[Role]:
     """Return the roles a session's door lets through, whatever the meeting says."""
     if session.room_only:

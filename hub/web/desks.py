@@ -30,6 +30,8 @@ def own_page(ask: Ask) -> str:
     """Return where somebody who is signed in works; a group's desk has an address of its own."""
     if not ask.here.roles and roles_held(ask.site, ask.session.person) & rights.STAFF:
         return "/sign-in/staff"  # they came in at a seat, and have none
+    if not ask.here.roles and ask.here.posts():
+        return "/office"
     usual = rights.landing(ask.here.roles)
     if usual == "/tablet" and Role.GROUP_SECRETARY in ask.here.roles:
         for room in ask.site.at_hand().rooms.values():

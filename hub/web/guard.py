@@ -20,7 +20,7 @@ from hub.auth.doors import Door
 from hub.auth.limits import network
 from hub.meeting.base import Refused
 from hub.web.away import RecordAway
-from hub.web.pages import ANYBODY, BY_TOKEN, FILES, Rule, may, rule_for
+from hub.web.pages import ANYBODY, BY_TOKEN, FILES, Rule, rule_for
 from hub.web.rendering import dressed, page
 from hub.web.security import BodyLimit, KnownOrigins, StrictHeaders
 from hub.web.visit import Here, Site, look
@@ -96,7 +96,7 @@ class Guard:
         named = [door for door in rule.doors if door == asked.query_params.get("door")]
         doors = dict.fromkeys((*named, *rule.doors))
         here = look(self._site, asked, doors, rule.allowed)
-        if may(here.roles, rule.allowed):
+        if here.may(rule.allowed):
             return here, None
         if here.session is None:
             return here, self._to_the_door(rule, here, asked)

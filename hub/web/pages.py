@@ -13,6 +13,7 @@ from msgspec import Struct
 from starlette.routing import compile_path
 
 from hub.auth.doors import Door
+from hub.auth.posts import POST_HOLDERS, PostRole
 from hub.meeting.people import Role
 
 R = Role
@@ -26,7 +27,7 @@ class Everyone(Enum):
 
 
 FILES, ANYBODY = Everyone.FILES, Everyone.ANYBODY
-Allowed = frozenset[Role] | Everyone
+Allowed = frozenset[Role | PostRole] | Everyone
 
 HUMANS = frozenset(Role) - {R.DISPLAY, R.HUB}
 DESK = frozenset({R.PRESIDING, R.PRESIDIUM, R.SECRETARY, R.CLERK, R.TECHNICIAN})
@@ -79,10 +80,10 @@ PAGES: dict[str, tuple[Allowed, tuple[Door, ...]]] = {
     "/tablet": (TABLET, SEAT_DOOR),
     "/display": (frozenset({R.DISPLAY, R.TECHNICIAN}), (Door.WALL, Door.DESK)),
     # one's own account
-    "/account": (HUMANS, OWN_DOOR),
-    "/account/session": (HUMANS, OWN_DOOR),
-    "/account/others": (HUMANS, OWN_DOOR),
-    "/sign-out": (HUMANS, OWN_DOOR),
+    "/account": (HUMANS | POST_HOLDERS, OWN_DOOR),
+    "/account/session": (HUMANS | POST_HOLDERS, OWN_DOOR),
+    "/account/others": (HUMANS | POST_HOLDERS, OWN_DOOR),
+    "/sign-out": (HUMANS | POST_HOLDERS, OWN_DOOR),
     # how the hubs and the screens fare
     "/metrics": (TECHNICAL, STAFF_DOOR),
     "/watch": (TECHNICAL, STAFF_DOOR),
@@ -179,7 +180,7 @@ def rule_for(path: str) -> Rule | None:
     return next((rule for rule in _rules() if rule.pattern.match(path)), None)
 
 
-def may(roles: frozenset[Role], allowed: Allowed) -> bool:
+def may(roles: frozenset[Role | PostRole], allowed: Allowed) -> bool:
     """Say whether somebody with these roles in force may see a page."""
     return isinstance(allowed, Everyone) or bool(roles & allowed)
 

@@ -14,7 +14,7 @@ from hub.meeting.base import Refused
 from hub.meeting.rules.grounds import BEHIND
 from hub.meeting.rules.rule_table import cited
 from hub.meeting.state.meeting import Meeting
-from hub.web.pages import PAGES, may
+from hub.web.pages import PAGES
 from hub.web.visit import Cookie, Here, Site, form_token
 
 
@@ -75,7 +75,7 @@ def behind(site: Site, refusal: Refused, meeting: Meeting | None = None) -> Grou
 
 def may_see(here: Here, path: str) -> bool:
     """Say whether a way to a page should be shown at all."""
-    return may(here.roles, PAGES[path][0])
+    return here.may(PAGES[path][0])
 
 
 def named(language: str, kind: str, name: str) -> str:

@@ -1,14 +1,16 @@
 """Who stands before a page: which device, which session, with which rights, in which language."""
 
 from collections.abc import Callable, Iterable
+from functools import cache
 
-from msgspec import Struct
+from msgspec import Struct, structs
 from starlette.requests import HTTPConnection
 
 from hub.auth import accounts, forms, rights, sessions
 from hub.auth.devices import new_cookie
 from hub.auth.doors import DAY, Door, Doors, Visit
 from hub.auth.keys import token_digest
+from hub.auth.posts import POST_HOLDERS, Post
 from hub.auth.sessions import Entered, Session
 from hub.catalogue import LANGUAGES
 from hub.meeting.base import SECOND, Refused
@@ -29,6 +31,7 @@ class Site(Struct, frozen=True, kw_only=True):
 
     doors: Doors
     roles_of: rights.RolesOf
+    posts_of: Callable[[str], tuple[Post, ...]] = lambda _: ()
     now: Callable[[], int]
     council: Callable[[], str] = str
     sessions: Sessions = NoSessions()
@@ -63,8 +66,17 @@ class Here(Struct, kw_only=True):
     theme: str
     session: Session | None = None
     roles: frozenset[Role] = frozenset()
+    posts: Callable[[], tuple[Post, ...]] = tuple
     name: str = ""
     cookies: list[Cookie] = []
+
+    def may(self, allowed: Allowed) -> bool:
+        """Say whether a role or a post opens a page; posts are read only where they can matter."""
+        if may(self.roles, allowed):
+            return True
+        return may(POST_HOLDERS, allowed) and may(
+            frozenset(post.role for post in self.posts()), allowed
+        )
 
     @property
     def visit(self) -> Visit:
@@ -90,20 +102,24 @@ def cookie_of(name: str, *, secure: bool) -> str:
 def look(site: Site, connection: HTTPConnection, doors: Iterable[Door], allowed: Allowed) -> Here:
     """Return who asks: by the first door whose living session is allowed, else by any door."""
     here = stranger(site, connection)
-    found: list[tuple[Session, frozenset[Role]]] = []
+    found: list[Here] = []
     for door in doors:
         name = cookie_name(site, door)
         token = connection.cookies.get(name, "")
         session = sessions.find(site.doors, token, site.now()) if token else None
         if session is not None and session.door is door:
-            found.append((session, roles_in_force(site, session)))
+            roles, posts = roles_in_force(site, session), _posts_in_force(site, session)
+            found.append(structs.replace(here, session=session, roles=roles, posts=posts))
         elif token:  # ended: the browser forgets it, so that it stands before no other
             here.cookies.append(Cookie(name=name, value="", seconds=0))
-    fitting = (row for row in found if may(row[1], allowed))
-    chosen = next(fitting, found[0] if found else None)
-    if chosen is not None:
-        here.session, here.roles = chosen
-    return here
+    return next((one for one in found if one.may(allowed)), found[0] if found else here)
+
+
+def _posts_in_force(site: Site, session: Session) -> Callable[[], tuple[Post, ...]]:
+    """Return the posts to be read on demand: a sitting's pages never ask the office's database."""
+    if not rights.opens_posts(session):
+        return tuple
+    return cache(lambda: site.posts_of(session.person))
 
 
 def roles_in_force(site: Site, session: Session) -> frozenset[Role]:
@@ -122,6 +138,7 @@ def entered(site: Site, here: Here, came: Entered) -> None:
     """Let the browser keep the session just opened."""
     here.session = came.session
     here.roles = roles_in_force(site, came.session)
+    here.posts = _posts_in_force(site, came.session)
     seconds = (came.session.expires_at - came.session.created_at) // SECOND
     name = cookie_name(site, came.session.door)
     here.cookies.append(Cookie(name=name, value=came.token, seconds=seconds))

@@ -1,0 +1,39 @@
+"""Notices, and where each person wants them mailed. Times are microseconds."""
+
+from sqlalchemy import JSON, BigInteger, Column, Date, Integer, Table, Text
+
+from db.tables import office
+
+notice = Table(
+    "notice",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("person", Text, nullable=False, index=True),
+    Column("key", Text, nullable=False),  # of the catalogue: worded in the reader's language
+    Column("facts", JSON, nullable=False),  # for its placeholders
+    Column("link", Text, nullable=False),
+    Column("due", Date),
+    Column("at", BigInteger, nullable=False, index=True),
+    Column("read_at", BigInteger),
+    Column("mailed_at", BigInteger),
+    sqlite_autoincrement=True,
+)
+
+mailbox = Table(
+    "mailbox",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("person", Text, nullable=False, unique=True),
+    Column("address", Text, nullable=False),
+    Column("language", Text, nullable=False),
+    Column("muted", Text, nullable=False),  # topics that are not mailed, with spaces between
+    sqlite_autoincrement=True,
+)
+
+mail_failure = Table(
+    "mail_failure",
+    office,
+    Column("address", Text, primary_key=True),
+    Column("at", BigInteger, nullable=False),
+    Column("reason", Text, nullable=False),
+)

@@ -1,0 +1,57 @@
+"""Who somebody is at a moment: the posts they hold, and those they stand in for."""
+
+import logging
+from datetime import date
+
+from sqlalchemy import ColumnElement, Connection, Engine, Table, and_, or_, select
+from sqlalchemy.exc import SQLAlchemyError
+
+from hub.auth.posts import Post, PostRole
+from hub.clock import hall_time
+from hub.meeting.people import Role
+from hub.web.asking import Ask
+from office.kit.rights.rules import Actor
+from office.kit.rights.tables import deputy, post, unit
+
+log = logging.getLogger(__name__)
+
+
+def actor_of(ask: Ask) -> Actor:
+    """Return who asks for a page. Their posts are read once a request."""
+    return Actor(ask.session.person, ask.here.roles, ask.here.posts())
+
+
+def actor(
+    connection: Connection, person: str, now: int, roles: frozenset[Role] = frozenset()
+) -> Actor:
+    """Return a person with the posts in force at `now`, their own before those as a deputy."""
+    day = hall_time(now).date()
+    deputised = select(deputy.c.post).where(deputy.c.person == person, in_force(deputy, day))
+    rows = connection.execute(
+        select(post, unit.c.kind, unit.c.name)
+        .join(unit)
+        .where(in_force(post, day), in_force(unit, day))
+        .where(or_(post.c.person == person, post.c.id.in_(deputised)))
+        .order_by(post.c.person != person, post.c.id)
+    )
+    posts = (
+        Post(PostRole(f"{row.kind}_{row.rank}"), row.unit, row.person, row.title, row.name)
+        for row in rows
+    )
+    return Actor(person, roles, tuple(posts))
+
+
+def posts_of(office: Engine, person: str, now: int) -> tuple[Post, ...]:
+    """Return a person's posts for the guard; none while the office's database is broken."""
+    try:
+        with office.connect() as connection:
+            return actor(connection, person, now).posts
+    except SQLAlchemyError:
+        log.warning("posts could not be read")
+        return ()
+
+
+def in_force(table: Table, day: date) -> ColumnElement[bool]:
+    """Return the WHERE clause for the units, posts or deputies of a day."""
+    first, last = table.c.first_day, table.c.last_day
+    return and_(or_(first.is_(None), first <= day), or_(last.is_(None), last >= day))
