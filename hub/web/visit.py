@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterable
 from functools import cache
 
 from msgspec import Struct, structs
+from sqlalchemy import Engine
 from starlette.requests import HTTPConnection
 
 from hub.auth import accounts, forms, rights, sessions
@@ -30,6 +31,7 @@ class Site(Struct, frozen=True, kw_only=True):
     """What the pages know of the house around them."""
 
     doors: Doors
+    office: Engine
     roles_of: rights.RolesOf
     posts_of: Callable[[str], tuple[Post, ...]] = lambda _: ()
     now: Callable[[], int]
