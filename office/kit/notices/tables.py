@@ -13,9 +13,9 @@ notice = Table(
     Column("facts", JSON, nullable=False),  # for its placeholders
     Column("link", Text, nullable=False),
     Column("due", Date),
-    Column("at", BigInteger, nullable=False, index=True),
+    Column("at", BigInteger, nullable=False),
     Column("read_at", BigInteger),
-    Column("mailed_at", BigInteger),
+    Column("mail_at", BigInteger),  # while it waits to be mailed
     sqlite_autoincrement=True,
 )
 
@@ -28,12 +28,4 @@ mailbox = Table(
     Column("language", Text, nullable=False),
     Column("muted", Text, nullable=False),  # topics that are not mailed, with spaces between
     sqlite_autoincrement=True,
-)
-
-mail_failure = Table(
-    "mail_failure",
-    office,
-    Column("address", Text, primary_key=True),
-    Column("at", BigInteger, nullable=False),
-    Column("reason", Text, nullable=False),
 )

@@ -18,6 +18,8 @@ unit = Table(
     Column("name", Text, nullable=False),
     Column("first_day", Date),
     Column("last_day", Date),
+    Column("name_order", Text, nullable=False),
+    Column("words", Text, nullable=False),
     sqlite_autoincrement=True,
 )
 
