@@ -1,68 +1,60 @@
-"""All pages of the office: each slice brings its own, the table says who sees which."""
+"""Turns the pages that slices register into routes and into rows of the guard's table."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from starlette.routing import Mount
+from starlette.exceptions import HTTPException
+from starlette.routing import Mount, Route
 from starlette.staticfiles import StaticFiles
 
-from office.accounts import devices, displays
-from office.accounts import people as accounts
+from hub.web.asking import posted, shown
+from hub.web.pages import PageTable, precedence
+from office.kit.registry import pages
 from office.kit.rendering import STATIC
-from office.session.details import pages as details
-from office.session.groups import pages as groups
-from office.session.importing.pages import ImportPages
-from office.session.paper import counts, desk_counts, sheet_counts
-from office.session.paper import pages as paper
-from office.session.people import card_pages
-from office.session.people import pages as people
-from office.session.questioning import pages as questioning
-from office.session.recordings import pages as recordings
-from office.session.rehearsing.pages import RehearsalPages
-from office.session.seats.pages import SeatPages
-from office.session.settings import pages as settings
-from office.session.start import pages as start
-from office.session.what_if import pages as what_if
 
 if TYPE_CHECKING:
-    from starlette.routing import BaseRoute, Route
+    from collections.abc import Iterable
 
-UPLOADS: tuple[str, ...] = (
-    "/office/import",
-    "/office/import/{upload}/store",
-    "/office/sessions/{session}/seats/plan",
-)
+    from starlette.requests import Request
+    from starlette.responses import Response
+    from starlette.routing import BaseRoute
+
+    from hub.web.asking import Endpoint
+    from office.kit.slice import Page
 
 
-def office_pages() -> list[Route]:
-    """Return the pages with what they keep between two looks."""
-    return [
-        *start.ROUTES,
-        *details.ROUTES,
-        *RehearsalPages().routes(),
-        *ImportPages().routes(),
-        *settings.ROUTES,
-        *people.ROUTES,
-        *card_pages.ROUTES,
-        *SeatPages().routes(),
-        *paper.ROUTES,
-        *sheet_counts.ROUTES,
-        *counts.ROUTES,
-        *desk_counts.ROUTES,
-        *what_if.ROUTES,
-        *questioning.ROUTES,
-        *groups.ROUTES,
-        *recordings.ROUTES,
-    ]
+def page_table() -> PageTable:
+    """Return the guard's table with the office's pages in it."""
+    return PageTable((page.path, page.allowed, page.doors) for page in pages())
+
+
+def upload_paths() -> tuple[str, ...]:
+    """Return the pages whose forms may be as large as an upload."""
+    return tuple(page.path for page in pages() if page.file)
 
 
 def office_routes() -> list[BaseRoute]:
     """Return the routes; they need `app.state.site`, and `guard.protection` before them."""
-    return [
-        Mount("/static/office", StaticFiles(directory=STATIC)),
-        *office_pages(),
-        *accounts.ROUTES,
-        *devices.ROUTES,
-        *displays.ROUTES,
-    ]
+    return [Mount("/static/office", StaticFiles(directory=STATIC)), *routes_of(pages())]
+
+
+def routes_of(some: Iterable[Page]) -> list[Route]:
+    """Return routes in the guard's order, so that the page that runs is the one it judged."""
+    return [_route(page) for page in sorted(some, key=lambda page: precedence(page.path))]
+
+
+def _route(page: Page) -> Route:
+    endpoints: dict[str, Endpoint] = {}
+    if page.get:
+        endpoints["GET"] = endpoints["HEAD"] = shown(page.get)
+    if page.post:
+        endpoints["POST"] = posted(page.post, page.fields, file=page.file)
+
+    async def answer(request: Request) -> Response:
+        # Left to itself the router would go on to another page that fits, with other rights.
+        if request.method not in endpoints:
+            raise HTTPException(405, headers={"allow": ", ".join(endpoints)})
+        return await endpoints[request.method](request)
+
+    return Route(page.path, answer, methods=["GET", "POST"])

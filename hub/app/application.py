@@ -7,6 +7,7 @@ import logging
 from contextlib import asynccontextmanager
 from typing import TYPE_CHECKING
 
+from msgspec.structs import replace
 from starlette.applications import Starlette
 from starlette.responses import JSONResponse, Response
 from starlette.routing import Mount, Route, WebSocketRoute
@@ -50,10 +51,11 @@ def application(house: House, stop: Callable[[], None]) -> Starlette:
 
     live = LiveEndpoint(house, bundle_of(SCREENS[0]).build)
     short = (Route("/healthz", healthz), WebSocketRoute("/live", live.serve))
+    house.site = replace(house.site, pages=office.pages.page_table())
     made = Starlette(
         routes=[*short, *_routes(house)],
         lifespan=open_house,
-        middleware=protection(house.site, office.pages.UPLOADS, short),
+        middleware=protection(house.site, office.pages.upload_paths(), short),
     )
     made.state.house, made.state.site = house, house.site
     return made

@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 import os
 from functools import cache
-from importlib.resources import files
+from pathlib import Path
 from types import MappingProxyType
 from typing import TYPE_CHECKING
 
@@ -13,6 +13,9 @@ if TYPE_CHECKING:
     from collections.abc import Mapping
 
 LANGUAGES = ("vi", "en")
+ROOT = Path(__file__).parents[2]
+# A slice of the office keeps its words in its own folder.
+WORD_FILES = ("hub/catalogue/{}/*.json", "office/*/words/{}.json", "office/*/*/words/{}.json")
 
 
 @cache
@@ -21,9 +24,9 @@ def catalogue(language: str) -> Mapping[str, str]:
     if language not in LANGUAGES:
         raise LookupError(f"no catalogue in the language {language!r}")
     texts: dict[str, str] = {}
-    for area in (files(__name__) / language).iterdir():
-        if area.name.endswith(".json"):
-            texts |= json.loads(area.read_text(encoding="utf-8"))
+    for pattern in WORD_FILES:
+        for file in ROOT.glob(pattern.format(language)):
+            texts |= json.loads(file.read_text(encoding="utf-8"))
     return MappingProxyType(texts)
 
 

@@ -22,6 +22,7 @@ from hub.cli.serve import add_address, look_at, serve, settings_of
 from hub.clock import hall_time
 from hub.demo.story import Story, demonstration_plan, moved
 from hub.demo.ways import leading_to, orders, ways_in
+from office.kit.registry import slices
 
 if TYPE_CHECKING:
     from argparse import Namespace
@@ -86,6 +87,9 @@ def open_demonstration(chosen: Settings) -> House:
         made = new_session(house.engine, story.tell)
         enrol(house.doors, made.meeting, now)
         house.load()
+        for one in slices():
+            if one.demo:
+                one.demo(house.site)
     return house
 
 

@@ -1,4 +1,4 @@
-"""The way to the desk with card and PIN: told to whoever leads, and set up by the technician."""
+"""The way to the desk with card and PIN, as it is told to whoever leads."""
 
 from urllib.parse import urlencode
 
@@ -7,12 +7,11 @@ from starlette.routing import Route
 
 from hub.auth import accounts, desks, devices, rights, sessions
 from hub.auth.doors import Door
-from hub.meeting.base import Refused
 from hub.meeting.people import Role
-from hub.web.asking import Ask, posted, shown
+from hub.web.asking import Ask, shown
 from hub.web.visit import roles_held
 
-WAY, PAGE = "/sign-in/desk", "/office/desks"
+WAY = "/sign-in/desk"
 
 
 def leads(ask: Ask, person: str) -> bool:
@@ -56,39 +55,4 @@ def way(ask: Ask) -> Response:
     return ask.show("desk_way.html", mark=mark, any_desk=bool(desks.every(ask.site.doors)))
 
 
-def every(ask: Ask, refusal: Refused | None = None) -> Response:
-    """Show the desks' machines, and how another becomes one."""
-    return ask.show(
-        "desks.html",
-        400 if refusal else 200,
-        refusal=refusal,
-        desks={id: devices.mark(id) for id in desks.every(ask.site.doors)},
-        mark=devices.mark(ask.here.visit.device),
-        typed=ask.form.get("mark", ""),
-    )
-
-
-def make(ask: Ask) -> Response:
-    """Make the machine with a mark a desk, or this one, which then waits for the chair."""
-    doors, own = ask.site.doors, ask.here.visit
-    devices.arrive(doors, own, ask.now)
-    try:
-        id = desks.marked(doors, ask.form["mark"]) if "mark" in ask.form else own.device
-    except Refused as refusal:
-        return every(ask, refusal)
-    desks.appoint(doors, id, ask.by, ask.now, desk=True)
-    return ask.go("/sign-in" if id == own.device else PAGE)
-
-
-def end(ask: Ask) -> Response:
-    """Let a machine be a desk no longer."""
-    desks.appoint(ask.site.doors, ask.form.get("device", ""), ask.by, ask.now, desk=False)
-    return ask.go(PAGE)
-
-
-ROUTES = [
-    Route(WAY, shown(way), methods=["GET"]),
-    Route(PAGE, shown(every), methods=["GET"]),
-    Route(f"{PAGE}/make", posted(make), methods=["POST"]),
-    Route(f"{PAGE}/end", posted(end), methods=["POST"]),
-]
+ROUTES = [Route(WAY, shown(way), methods=["GET"])]

@@ -20,7 +20,7 @@ from hub.auth.doors import Door
 from hub.auth.limits import network
 from hub.meeting.base import Refused
 from hub.web.away import RecordAway
-from hub.web.pages import ANYBODY, BY_TOKEN, FILES, Rule, may, rule_for
+from hub.web.pages import ANYBODY, BY_TOKEN, FILES, Rule, may
 from hub.web.rendering import dressed, page
 from hub.web.security import BodyLimit, KnownOrigins, StrictHeaders
 from hub.web.visit import Here, Site, look
@@ -70,7 +70,7 @@ class Guard:
         self._site = site
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        rule = rule_for(scope["path"]) if scope["type"] == "http" else None
+        rule = self._site.pages.rule_for(scope["path"]) if scope["type"] == "http" else None
         if scope["type"] != "http" or (rule and rule.allowed is FILES):
             await self._app(scope, receive, send)
             return

@@ -4,6 +4,7 @@ from functools import cache, partial
 from hashlib import sha256
 from pathlib import Path
 from typing import NamedTuple
+from urllib.parse import urlsplit
 
 from jinja2 import BaseLoader, Environment, PackageLoader, StrictUndefined
 from starlette.responses import HTMLResponse, Response
@@ -14,7 +15,7 @@ from hub.meeting.base import Refused
 from hub.meeting.rules.grounds import BEHIND
 from hub.meeting.rules.rule_table import cited
 from hub.meeting.state.meeting import Meeting
-from hub.web.pages import PAGES, may
+from hub.web.pages import may
 from hub.web.visit import Cookie, Here, Site, form_token
 
 
@@ -47,7 +48,7 @@ def drawn(environment: Environment, template: str, site: Site, here: Here, **val
         token=form_token(site, here),
         file=versioned,
         moment=moment,
-        may_see=may_see,
+        may_see=partial(may_see, site),
         named=partial(named, here.language),
         detail=partial(detail, here.language),
         reason=partial(reason, here.language),
@@ -73,9 +74,10 @@ def behind(site: Site, refusal: Refused, meeting: Meeting | None = None) -> Grou
     return Ground(f"rules.why.{ground}", line.own.text if line.own else "", line.citation, since)
 
 
-def may_see(here: Here, path: str) -> bool:
-    """Say whether a way to a page should be shown at all."""
-    return may(here.roles, PAGES[path][0])
+def may_see(site: Site, here: Here, path: str) -> bool:
+    """Say whether a way to a page should be shown at all; by its address or its pattern."""
+    rule = site.pages.rules.get(path) or site.pages.rule_for(urlsplit(path).path)
+    return rule is not None and may(here.roles, rule.allowed)
 
 
 def named(language: str, kind: str, name: str) -> str:

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterable
 
-from msgspec import Struct
+from msgspec import Struct, field
 from starlette.requests import HTTPConnection
 
 from hub.auth import accounts, forms, rights, sessions
@@ -15,7 +15,7 @@ from hub.meeting.base import SECOND, Refused
 from hub.meeting.kinds import Mark
 from hub.meeting.people import Role
 from hub.meeting.state.meeting import Meeting
-from hub.web.pages import Allowed, may
+from hub.web.pages import Allowed, PageTable, may
 from hub.web.sessions import NoSessions, Sessions
 
 THEMES = ("light", "dark")
@@ -30,6 +30,7 @@ class Site(Struct, frozen=True, kw_only=True):
     doors: Doors
     roles_of: rights.RolesOf
     now: Callable[[], int]
+    pages: PageTable = field(default_factory=PageTable)
     council: Callable[[], str] = str
     sessions: Sessions = NoSessions()
 

@@ -3,11 +3,10 @@
 from contextlib import suppress
 
 from starlette.responses import Response
-from starlette.routing import Route
 
 from hub.auth import accounts, devices
 from hub.meeting.base import Refused
-from hub.web.asking import Ask, posted, shown
+from hub.web.asking import Ask
 from office.accounts import finding
 
 
@@ -54,10 +53,3 @@ def _whose(ask: Ask, typed: str) -> str:
     if len(found) != 1:
         raise Refused("doors.seat_several" if found else "doors.seat_nobody", typed=typed)
     return found[0]
-
-
-ROUTES = [
-    Route("/office/devices", shown(every), methods=["GET"]),
-    Route("/office/devices/unlock", posted(unlock), methods=["POST"]),
-    Route("/office/devices/bind", posted(bind), methods=["POST"]),
-]

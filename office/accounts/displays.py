@@ -1,11 +1,10 @@
 """The hall's displays: paired by the code they show, and signed out."""
 
 from starlette.responses import Response
-from starlette.routing import Route
 
 from hub.auth import pairing, sessions
 from hub.meeting.base import HALL, Refused
-from hub.web.asking import Ask, posted, shown
+from hub.web.asking import Ask
 
 NAME_LENGTH = 60
 
@@ -43,10 +42,3 @@ def _displays(ask: Ask, name: str = "", refusal: Refused | None = None) -> Respo
     return ask.show(
         "displays.html", status, refusal=refusal, displays=known, running=running, typed=name
     )
-
-
-ROUTES = [
-    Route("/office/displays", shown(displays), methods=["GET"]),
-    Route("/office/displays", posted(type_in), methods=["POST"]),
-    Route("/office/displays/sign-out", posted(sign_out), methods=["POST"]),
-]

@@ -4,14 +4,13 @@ import re
 from collections.abc import Callable
 
 from starlette.responses import Response
-from starlette.routing import Route
 
 from hub.auth import accounts, audit, links, rights, sessions
 from hub.auth.links import Purpose
 from hub.meeting.base import Refused
 from hub.meeting.people import Role
 from hub.meeting.sitting import names
-from hub.web.asking import Ask, posted, shown
+from hub.web.asking import Ask
 from hub.web.links import picture
 from hub.web.visit import roles_held
 from office.accounts.finding import accounts_apart, seated_at
@@ -177,11 +176,3 @@ _ACTS: dict[str, Callable[[Ask, str], Response]] = {
     "sign-out": _sign_out,
     "session": _end_session,
 }
-
-ROUTES = [
-    Route("/office/people", shown(people), methods=["GET"]),
-    Route("/office/people", posted(add), methods=["POST"]),
-    Route("/office/people/{person}", shown(person), methods=["GET"]),
-    Route("/office/people/{person}/{act}", posted(act), methods=["POST"]),
-    Route("/office/audit", shown(trail), methods=["GET"]),
-]

@@ -8,13 +8,14 @@ from hashlib import sha256
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from jinja2 import ChoiceLoader, Environment, PackageLoader, PrefixLoader
+from jinja2 import ChoiceLoader, Environment, FileSystemLoader, PackageLoader, PrefixLoader
 from starlette.responses import HTMLResponse
 
 from hub.catalogue import text
 from hub.web.rendering import drawn, dressed, environment
+from office.kit.form_marks import mark_of, new_ask
+from office.kit.registry import folders
 from office.kit.written import calendar, length
-from office.session.visiting import mark_of, new_ask
 
 if TYPE_CHECKING:
     from starlette.responses import Response
@@ -23,20 +24,6 @@ if TYPE_CHECKING:
     from hub.web.asking import Ask
 
 STATIC = Path(__file__).parents[1] / "static"
-SLICES = (
-    "start",
-    "details",
-    "rehearsing",
-    "importing",
-    "settings",
-    "people",
-    "seats",
-    "paper",
-    "what_if",
-    "questioning",
-    "groups",
-    "recordings",
-)
 
 
 def show(ask: Ask, template: str, status: int = 200, **values: object) -> Response:
@@ -94,12 +81,6 @@ def _mark(name: str) -> str:
 @cache
 def templates() -> Environment:
     """Return the templates of the office, of its slices, and of the doors."""
-    slices = {name: PackageLoader("office", f"session/{name}/templates") for name in SLICES}
-    own = PrefixLoader(
-        {
-            "office": PackageLoader("office"),
-            "preview": PackageLoader("office", "kit/preview/templates"),
-            **slices,
-        }
-    )
+    slices = {name: FileSystemLoader(folder) for name, folder in folders("templates").items()}
+    own = PrefixLoader({"office": PackageLoader("office"), **slices})
     return environment(ChoiceLoader([own, PackageLoader("hub.web")]))

@@ -3,18 +3,17 @@
 from __future__ import annotations
 
 import re
-import secrets
 from hashlib import sha256
 from typing import TYPE_CHECKING
 
-import msgspec
 from msgspec import Struct
 
 from hub.auth import accounts, rights
 from hub.meeting.base import Asked, Refused
 from hub.meeting.people import Role
 from hub.meeting.state.meeting import Meeting
-from hub.web.pages import Everyone, rule_for
+from hub.web.pages import Everyone
+from office.kit.form_marks import mark_of
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -23,7 +22,6 @@ if TYPE_CHECKING:
     from hub.meeting.sitting.outline import Outline
     from hub.web.asking import Ask
 
-MARK = 16
 PATIENCE, FORM_PATIENCE = 1.0, 10.0  # a page shows how far it is; a form can't be sent again
 
 
@@ -81,7 +79,7 @@ def may_enter(ask: Ask, outlines: Mapping[int, Outline]) -> set[int]:
 
 
 def _allowed(ask: Ask) -> frozenset[Role]:
-    rule = rule_for(ask.here.path)
+    rule = ask.site.pages.rule_for(ask.here.path)
     if rule is None or isinstance(rule.allowed, Everyone):
         raise Refused("doors.no_page")
     return rule.allowed
@@ -102,16 +100,6 @@ def command_id(ask: Ask, step: int = 0) -> str:
     if not re.fullmatch("[0-9a-f]{32}", given):
         raise Refused("doors.form_expired")
     return sha256(f"{given} {step}".encode()).hexdigest()[:32] if step else given
-
-
-def new_ask() -> str:
-    """Return a fresh id for the form of a page."""
-    return secrets.token_hex(16)
-
-
-def mark_of(thing: object) -> str:
-    """Return a short mark of a thing as it was shown, to find out whether it still is so."""
-    return sha256(msgspec.json.encode(thing)).hexdigest()[:MARK]
 
 
 def refuse_changed(ask: Ask, thing: object) -> None:

@@ -7,27 +7,26 @@ import json
 import re
 import string
 import unicodedata
-from collections import defaultdict
-from pathlib import Path
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator
+    from pathlib import Path
 
 FOLDER = "hub/catalogue"
 LANGUAGES = ("vi", "en")
-AREAS = (
-    "devices",
-    *("words", "refusals", "desk", "tablet", "hall", "doors", "office", "cli", "live", "demo"),
-    *("watch", "rehearsal", "rules", "ballots", "hybrid"),
+# A file of the catalogue, or a slice's own: its keys begin with the name of the file or slice.
+WORD_FILES = (
+    re.compile(rf"{FOLDER}/(?P<language>\w+)/(?P<area>\w+)\.json"),
+    re.compile(r"office/(?:\w+/)?(?P<area>\w+)/words/(?P<language>\w+)\.json"),
 )
 # Folders whose strings are not shown to anybody.
-NOT_SHOWN = ("tests/", "bench/", "scripts/", "docs/")
+NOT_SHOWN = ("tests/", "bench/", "scripts/", "docs/", "office/slices.py")
 FILE_NAMES = r"(?:css|db|html|js|json|log|pdf|png|py|sqlite|sqlite3|svg|ts|tsx|txt|xlsx)"
 
-KEY = re.compile(rf"(?:{'|'.join(AREAS)})\.(?!{FILE_NAMES}$)[a-z0-9_]+(?:\.[a-z0-9_]+)*")
+KEY = re.compile(rf"[a-z_]+\.(?!{FILE_NAMES}$)[a-z0-9_]+(?:\.[a-z0-9_]+)*")
 # A key that is finished while running: the part before the first placeholder, or before `~`.
-START = re.compile(rf"(?:{'|'.join(AREAS)})\.[a-z0-9_.]*")
+START = re.compile(r"[a-z_]+\.[a-z0-9_.]*")
 QUOTED = re.compile(r"""(["'`])([a-z_]+\.[a-z0-9_.]*)(\$\{|\1(?: ~)?)""")
 
 Texts = dict[str, str]
@@ -39,6 +38,7 @@ def problems(root: Path, sources: list[str]) -> Iterator[str]:
         for path, texts in languages[language].items():
             yield from text_problems(path, texts)
     yield from parity_problems(*(languages[language] for language in LANGUAGES))
+    yield from shared_areas(languages["vi"])
     known = {key for texts in languages["vi"].values() for key in texts}
     for path in sources:
         if not path.startswith(NOT_SHOWN) and path.endswith((".py", ".ts", ".tsx", ".html")):
@@ -46,15 +46,17 @@ def problems(root: Path, sources: list[str]) -> Iterator[str]:
 
 
 def _load(root: Path, sources: list[str], language: str) -> dict[str, Texts]:
-    within = f"{FOLDER}/{language}/"
-    paths = [path for path in sources if path.startswith(within) and path.endswith(".json")]
+    paths = [path for path in sources if _named(path, "language") == language]
     return {path: json.loads((root / path).read_text(encoding="utf-8")) for path in paths}
 
 
+def _named(path: str, part: str) -> str:
+    """Return the area or the language of a file of words; nothing for any other file."""
+    return next((found[part] for form in WORD_FILES if (found := form.fullmatch(path))), "")
+
+
 def text_problems(path: str, texts: Texts) -> Iterator[str]:
-    area = Path(path).stem
-    if area not in AREAS:
-        yield f"{path}: {area} is no area of the catalogue ({', '.join(AREAS)})"
+    area = _named(path, "area")
     for key, text in texts.items():
         if not key.startswith(f"{area}.") or not KEY.fullmatch(key):
             yield f"{path}: {key} is not a key like {area}.thing"
@@ -85,23 +87,33 @@ def placeholders(text: str) -> set[str]:
 
 
 def parity_problems(first: dict[str, Texts], second: dict[str, Texts]) -> Iterator[str]:
-    ours, theirs = _by_area(first), _by_area(second)
-    for area in sorted(ours.keys() | theirs.keys()):
-        vi, en = ours[area], theirs[area]
+    for ours in sorted({*first, *(_in("vi", path) for path in second)}):
+        theirs = _in("en", ours)
+        vi, en = first.get(ours, {}), second.get(theirs, {})
         for key in sorted(vi.keys() ^ en.keys()):
-            yield f"{FOLDER}/{'en' if key in vi else 'vi'}/{area}.json: {key} is missing"
+            yield f"{theirs if key in vi else ours}: {key} is missing"
         for key in sorted(vi.keys() & en.keys()):
             if placeholders(vi[key]) != placeholders(en[key]):
-                yield f"{FOLDER}/en/{area}.json: {key} has other placeholders than in Vietnamese"
+                yield f"{theirs}: {key} has other placeholders than in Vietnamese"
 
 
-def _by_area(files: dict[str, Texts]) -> defaultdict[str, Texts]:
-    return defaultdict(dict, {Path(path).stem: texts for path, texts in files.items()})
+def _in(language: str, path: str) -> str:
+    return re.sub(r"\b(?:vi|en)(?=/|\.json)", language, path)
+
+
+def shared_areas(paths: Iterable[str]) -> Iterator[str]:
+    first: dict[str, str] = {}
+    for path in paths:
+        if (other := first.setdefault(_named(path, "area"), path)) != path:
+            yield f"{path}: its keys begin like those of {other}"
 
 
 def unknown_keys(path: str, text: str, known: Iterable[str]) -> Iterator[str]:
     keys = set(known)
+    areas = {key.partition(".")[0] for key in keys}
     for line, key, whole in _python_keys(text) if path.endswith(".py") else _quoted_keys(text):
+        if key.partition(".")[0] not in areas:
+            continue
         if whole and KEY.fullmatch(key) and key not in keys:
             yield f"{path}:{line}: {key} is not in the catalogue"
         elif not whole and START.fullmatch(key) and not any(k.startswith(key) for k in keys):

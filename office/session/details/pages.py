@@ -4,15 +4,12 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from starlette.routing import Route
-
 from hub.meeting.agenda.agenda_tree import known_item
 from hub.meeting.agenda.programme import LONGEST, PREPARING, ChangeItem
 from hub.meeting.base import Refused
 from hub.meeting.conditions import begun, known_sitting
 from hub.meeting.kinds import ItemKind
 from hub.meeting.sitting.convening import OF_SESSION, CorrectSession, CorrectSitting
-from hub.web.asking import Ask, posted, shown
 from office.kit.rendering import day, show
 from office.kit.written import iso_day, iso_time
 from office.session.details.rules import moved_along
@@ -23,6 +20,7 @@ if TYPE_CHECKING:
     from starlette.responses import Response
 
     from hub.meeting.base import Command
+    from hub.web.asking import Ask
 
 Fields = dict[str, str]
 
@@ -119,10 +117,3 @@ def _item(id: str, changed: Fields, reason: str) -> ChangeItem:
     return ChangeItem(
         item=id, title=title, kind=kind, presenter=presenter, minutes=minutes, reason=reason
     )
-
-
-PATH = "/office/sessions/{session}/details"
-ROUTES = [
-    Route(PATH, shown(front), methods=["GET"]),
-    Route(PATH, posted(correct), methods=["POST"]),
-]

@@ -5,23 +5,22 @@ from __future__ import annotations
 from collections import Counter
 from typing import TYPE_CHECKING
 
-from starlette.routing import Route
-
 from hub.meeting.base import Refused
 from hub.meeting.kinds import Stage
 from hub.meeting.sitting.group_rooms import GiveUpGroupRoom, ShareDelegatesOut, shares_of
 from hub.meeting.sitting.names import sort_key
 from hub.meeting.sitting.namesakes import told_apart
-from hub.web.asking import Ask, posted, shown
+from office.kit.form_marks import mark_of
 from office.kit.rendering import show
 from office.session.groups import rules
-from office.session.visiting import Held, do, held, mark_of, refuse_changed
+from office.session.visiting import Held, do, held, refuse_changed
 
 if TYPE_CHECKING:
     from starlette.responses import Response
 
     from hub.meeting.sitting.group_rooms import Share
     from hub.meeting.state.meeting import Meeting, Room
+    from hub.web.asking import Ask
 
 FIELDS = 1500  # one for every delegate and every delegate group
 
@@ -128,13 +127,3 @@ def _led(room: Room) -> tuple[str, str | None, str | None]:
 def _open(found: Held) -> bool:
     """Say whether anything can still be changed: a closed session's record stands."""
     return found.meeting.session.stage is not Stage.CLOSED
-
-
-PATH = "/office/sessions/{session}/groups"
-ROUTES = [
-    Route(PATH, shown(front), methods=["GET"]),
-    Route(PATH, posted(make), methods=["POST"]),
-    Route(f"{PATH}/share", posted(share, FIELDS), methods=["POST"]),
-    Route(f"{PATH}/{{room}}", posted(change), methods=["POST"]),
-    Route(f"{PATH}/{{room}}/give-up", posted(give_up), methods=["POST"]),
-]

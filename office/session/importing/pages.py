@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
+from typing import TYPE_CHECKING
+
 from msgspec.structs import replace
 from starlette.responses import Response
-from starlette.routing import Route
 
 from hub.auth.doors import DAY
 from hub.catalogue import text
 from hub.meeting.base import Refused
 from hub.meeting.kinds import Mark
-from hub.web.asking import Ask, posted, shown
 from office.kit.preview.rules import decided, learnt, pressed, remembered, within
 from office.kit.preview.view import way_back
 from office.kit.rendering import show
@@ -25,6 +25,9 @@ from office.session.importing.storing import current, marked, open_to, store
 from office.session.importing.work import Work
 from office.session.visiting import held_as
 
+if TYPE_CHECKING:
+    from hub.web.asking import Ask
+
 FIELDS = 20_000  # for each row of two tables a question and a cell, as shown and as sent
 ANSWER = "who-"
 XLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
@@ -35,21 +38,6 @@ class ImportPages:
 
     def __init__(self) -> None:
         self.uploads = Uploads(KIND, Work, DAY)
-
-    def routes(self) -> list[Route]:
-        """Return the routes of these pages."""
-        return [
-            Route("/office/import", shown(front), methods=["GET"]),
-            Route("/office/import", posted(self.hand_in, file=True), methods=["POST"]),
-            Route("/office/import/template", shown(template), methods=["GET"]),
-            Route("/office/import/{upload}", shown(self.preview), methods=["GET"]),
-            Route(
-                "/office/import/{upload}/store",
-                posted(self.send, FIELDS, file=True),
-                methods=["POST"],
-            ),
-            Route("/office/sessions", posted(write_down), methods=["POST"]),
-        ]
 
     def hand_in(self, ask: Ask) -> Response:
         """Read files and keep what was understood; nothing is stored yet."""

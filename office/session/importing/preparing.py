@@ -11,6 +11,7 @@ from hub.auth import accounts
 from hub.meeting.base import Refused
 from hub.meeting.sitting.outline import outline_of
 from hub.meeting.sitting.planning import refuse_wrong_plan
+from office.kit.form_marks import mark_of
 from office.kit.preview.memory import Memory
 from office.kit.tables.apart import apart
 from office.kit.tables.problems import Unreadable
@@ -21,7 +22,7 @@ from office.session.importing.rules import refuse_more_rights
 from office.session.importing.storing import current, marked, open_to
 from office.session.importing.work import MOST_FILES, Work, read, with_doubts
 from office.session.matching.rules import comparisons, doubts_about, known_people, matched
-from office.session.visiting import held_as, mark_of
+from office.session.visiting import held_as
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping, Sequence

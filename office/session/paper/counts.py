@@ -4,14 +4,11 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from starlette.routing import Route
-
 from hub.meeting.base import Refused
 from hub.meeting.kinds import Form, VoteStage
 from hub.meeting.sitting.namesakes import told_apart
 from hub.meeting.votes.count_figures import FIELDS
 from hub.meeting.votes.hands import OFFICE, SECOND_PERSON, ConfirmCount, EnterHands, EnterPaper
-from hub.web.asking import Ask, posted, shown
 from office.kit.rendering import show
 from office.session.visiting import Held, do, held
 
@@ -19,6 +16,7 @@ if TYPE_CHECKING:
     from starlette.responses import Response
 
     from hub.meeting.state.vote_state import Vote
+    from hub.web.asking import Ask
 
 WAITING = frozenset({VoteStage.OPEN, VoteStage.CLOSED})
 MOST = 1000
@@ -130,11 +128,3 @@ def _sheets(found: Held) -> dict[str, object]:
 def _chooses(vote: Vote) -> bool:
     """Say whether a vote could be the one that chose the counting committee."""
     return vote.form in (Form.NAMED, Form.HANDS) and bool(vote.result and vote.result.passed)
-
-
-PATH = "/office/sessions/{session}/counts"
-ROUTES = [
-    Route(PATH, shown(front), methods=["GET"]),
-    Route(f"{PATH}/{{vote}}", posted(enter), methods=["POST"]),
-    Route(f"{PATH}/{{vote}}/confirm", posted(confirm), methods=["POST"]),
-]

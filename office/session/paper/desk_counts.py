@@ -7,17 +7,16 @@ from typing import TYPE_CHECKING
 import msgspec
 from msgspec.structs import replace
 from starlette.responses import JSONResponse
-from starlette.routing import Route
 
 from hub.auth import forms
 from hub.auth.proving import prove
 from hub.meeting.base import Asked, Refused
 from hub.meeting.votes.desk_counts import EnterFigures, counted_by
 from hub.meeting.votes.hands import OFFICE
-from hub.web.asking import WAIT, Ask, posted, shown
+from hub.web.asking import WAIT, Ask
 from hub.web.rendering import dressed, reason
 from hub.web.visit import form_token
-from office.session.paper.counts import PATH, counted_vote
+from office.session.paper.counts import counted_vote
 from office.session.paper.pages import pdf
 from office.session.visiting import Held, command_id, held
 
@@ -85,7 +84,7 @@ def record(ask: Ask) -> Response:
     return pdf(replace(ask, path={**ask.path, "sheet": "minutes"}, query={"vote": vote.id}))
 
 
-def _as_json(handler: Callable[[Ask], dict[str, str]]) -> Callable[[Ask], Response]:
+def as_json(handler: Callable[[Ask], dict[str, str]]) -> Callable[[Ask], Response]:
     def answer(ask: Ask) -> Response:
         try:
             said, status = handler(ask), 200
@@ -95,11 +94,3 @@ def _as_json(handler: Callable[[Ask], dict[str, str]]) -> Callable[[Ask], Respon
         return dressed(ask.site, ask.here, JSONResponse(said, status))
 
     return answer
-
-
-ROUTES = [
-    Route(f"{PATH}/{{vote}}/counter", shown(_as_json(token)), methods=["GET"]),
-    Route(f"{PATH}/{{vote}}/counter", posted(_as_json(counter)), methods=["POST"]),
-    Route(f"{PATH}/{{vote}}/figures", posted(_as_json(enter)), methods=["POST"]),
-    Route(f"{PATH}/{{vote}}/record", shown(record), methods=["GET"]),
-]

@@ -6,7 +6,6 @@ from typing import TYPE_CHECKING, Any
 from urllib.parse import urlencode
 
 from starlette.responses import Response
-from starlette.routing import Route
 
 from db.engine import write
 from hub.auth.audit import Act, note
@@ -14,16 +13,16 @@ from hub.meeting.base import HALL, Refused
 from hub.meeting.kinds import Form, ItemKind, VoteStage
 from hub.meeting.sitting.attendance import present_delegates, sitting_at_hand, total_delegates
 from hub.meeting.votes.votes import put_by
-from hub.web.asking import Ask, shown
-from hub.web.pages import COUNTING
 from hub.web.rendering import dressed
 from office.kit.rendering import show
+from office.kit.roles import COUNTING
 from office.session.paper.sheets import ANNEXES, KEYS, MOST_COPIES, Asked, sheet
 from office.session.visiting import Held, held
 
 if TYPE_CHECKING:
     from hub.meeting.state.meeting import Meeting
     from hub.meeting.state.vote_state import Vote
+    from hub.web.asking import Ask
     from office.session.paper.blocks import Sheet
 
 WORD = "application/vnd.openxmlformats-officedocument.wordprocessingml.document"
@@ -147,12 +146,3 @@ def _next_vote(meeting: Meeting) -> str | None:
     return next(
         (item.id for item in items if item.kind is ItemKind.VOTE and item.id not in voted), None
     )
-
-
-PATH = "/office/sessions/{session}/paper"
-ROUTES = [
-    Route(PATH, shown(front), methods=["GET"]),
-    Route(f"{PATH}/{{sheet}}", shown(one), methods=["GET"]),
-    Route(f"{PATH}/{{sheet}}/pdf", shown(pdf), methods=["GET"]),
-    Route(f"{PATH}/{{sheet}}/docx", shown(docx), methods=["GET"]),
-]

@@ -5,7 +5,6 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from msgspec.structs import asdict
-from starlette.routing import Route
 
 from hub.meeting.base import Refused
 from hub.meeting.kinds import Form, VoteStage
@@ -16,7 +15,6 @@ from hub.meeting.votes.committee import ChooseCommittee
 from hub.meeting.votes.count_figures import entries_of, names_of, sheet_tally
 from hub.meeting.votes.hands import OFFICE, SECOND_PERSON
 from hub.meeting.votes.votes import sheet_of
-from hub.web.asking import Ask, posted, shown
 from office.kit.rendering import show
 from office.session.visiting import Held, do, held
 
@@ -27,6 +25,7 @@ if TYPE_CHECKING:
 
     from hub.meeting.personnel.sheets import Sheet
     from hub.meeting.state.vote_state import Vote
+    from hub.web.asking import Ask
 
 MOST = 1000
 MOST_FIELDS = 500  # a hundred lines, three marks each and what is not counted, and the papers
@@ -141,12 +140,3 @@ def may_enter(vote: Vote, person: str) -> bool:
     """Say whether somebody's count is wanted: one of the first two, and not once it stands."""
     running = vote.stage in (VoteStage.OPEN, VoteStage.CLOSED) and vote.sheet_tally is None
     return running and (person in vote.sheet_entries or len(vote.sheet_entries) < 2)
-
-
-PATH = "/office/sessions/{session}/counts"
-ROUTES = [
-    Route(f"{PATH}/committee", posted(committee, MOST_MEMBERS), methods=["POST"]),
-    Route(f"{PATH}/{{vote}}/sheets", shown(page), methods=["GET"]),
-    Route(f"{PATH}/{{vote}}/sheets", posted(enter, MOST_FIELDS), methods=["POST"]),
-    Route(f"{PATH}/{{vote}}/sheets/confirm", posted(confirm), methods=["POST"]),
-]

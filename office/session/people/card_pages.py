@@ -5,14 +5,12 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from starlette.responses import Response
-from starlette.routing import Route
 
 from hub.auth import accounts, cards
 from hub.catalogue import text
 from hub.meeting.base import Refused
 from hub.meeting.sitting import names
 from hub.meeting.sitting.namesakes import with_apart
-from hub.web.asking import Ask, posted, shown
 from hub.web.rendering import dressed, moment, named
 from office.kit.rendering import paper_mark, show
 from office.session.people.rules import gets_card
@@ -23,6 +21,7 @@ if TYPE_CHECKING:
     from hub.auth.accounts import Account
     from hub.auth.cards import NewCard
     from hub.meeting.people import Person
+    from hub.web.asking import Ask
     from office.session.people.cards import PrintedCard
 
 FIELDS = 1100  # one box for each person
@@ -148,10 +147,3 @@ def _people(found: Held) -> list[Person]:
 def _accounts(ask: Ask) -> dict[str, Account]:
     every = accounts.every(ask.site.doors)
     return {account.person: account for account in every if not account.closed}
-
-
-PATH = "/office/sessions/{session}/cards"
-ROUTES = [
-    Route(PATH, shown(front), methods=["GET"]),
-    Route(f"{PATH}/issue", posted(issue, FIELDS), methods=["POST"]),
-]

@@ -4,23 +4,22 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from starlette.routing import Route
-
 from hub.auth import accounts
 from hub.meeting.base import Refused
 from hub.meeting.conditions import begun
 from hub.meeting.people import Role
 from hub.meeting.sitting.membership import STAFF, AddPerson, ChangePerson, without_mandate
-from hub.web.asking import Ask, posted, shown
+from office.kit.form_marks import mark_of
 from office.kit.rendering import show
 from office.session.matching.rules import spelt
 from office.session.people import rules
-from office.session.visiting import Held, do, held, mark_of, refuse_changed
+from office.session.visiting import Held, do, held, refuse_changed
 
 if TYPE_CHECKING:
     from starlette.responses import Response
 
     from hub.meeting.people import Person
+    from hub.web.asking import Ask
 
 
 def people(ask: Ask) -> Response:
@@ -155,13 +154,3 @@ def _choices(ask: Ask, found: Held, person: Person | None) -> dict[str, object]:
         ],
         "open": begun(meeting),
     }
-
-
-PATH = "/office/sessions/{session}/people"
-ROUTES = [
-    Route(PATH, shown(people), methods=["GET"]),
-    Route(PATH, posted(add), methods=["POST"]),
-    Route(f"{PATH}/{{person}}", shown(one), methods=["GET"]),
-    Route(f"{PATH}/{{person}}", posted(change), methods=["POST"]),
-    Route(f"{PATH}/{{person}}/mandate", posted(end_mandate), methods=["POST"]),
-]

@@ -6,7 +6,6 @@ from functools import partial
 from typing import TYPE_CHECKING
 
 from starlette.responses import Response
-from starlette.routing import Route
 
 from db.engine import write
 from hub.auth.audit import Act, note
@@ -19,7 +18,6 @@ from hub.meeting.rules.day_count import day_of
 from hub.meeting.sitting.names import sort_key
 from hub.meeting.sitting.namesakes import told_apart
 from hub.meeting.state.question_state import GroupStage, InWriting, QuestionStage
-from hub.web.asking import Ask, posted, shown
 from hub.web.rendering import dressed
 from office.kit.rendering import show
 from office.session.paper.sheets import Asked
@@ -29,6 +27,7 @@ from office.session.visiting import Held, do, held
 
 if TYPE_CHECKING:
     from hub.meeting.state.meeting import Meeting
+    from hub.web.asking import Ask
     from office.session.paper.blocks import Sheet
 
 FIELDS = 60
@@ -144,12 +143,3 @@ def _rights(found: Held) -> dict[str, bool]:
         "may_adopt": bool(AdoptGroups.allowed & found.roles),
         "may_receive": bool(ReceiveAnswer.allowed & found.roles),
     }
-
-
-PATH = "/office/sessions/{session}/questioning"
-ROUTES = [
-    Route(PATH, shown(front), methods=["GET"]),
-    Route(f"{PATH}/report", shown(one), methods=["GET"]),
-    Route(f"{PATH}/report/pdf", shown(pdf), methods=["GET"]),
-    Route(f"{PATH}/act/{{act}}", posted(change, FIELDS), methods=["POST"]),
-]

@@ -2,12 +2,10 @@
 
 from __future__ import annotations
 
-from functools import partial
 from typing import TYPE_CHECKING, Any, NamedTuple
 from urllib.parse import quote
 
 from starlette.responses import FileResponse, JSONResponse, Response
-from starlette.routing import Route
 
 from db.engine import write
 from hub.auth.audit import Act, note
@@ -16,10 +14,9 @@ from hub.clock import hall_time
 from hub.meeting.base import Refused
 from hub.meeting.kinds import Stage
 from hub.meeting.media.clips import FLOOR, HALF_HEIGHT, Made, Subject, Wanted, waveform
-from hub.web.asking import Ask, posted, shown
-from hub.web.pages import RECORDING
 from hub.web.rendering import dressed
 from office.kit.rendering import show
+from office.kit.roles import RECORDING
 from office.session.recordings.rules import by_item, clock, file_name, film_of
 from office.session.recordings.shelf import Shelf
 from office.session.visiting import Held, held
@@ -27,6 +24,7 @@ from office.session.visiting import Held, held
 if TYPE_CHECKING:
     from hub.meeting.media.clips import Film, Plan, Progress
     from hub.meeting.state.meeting import Sitting
+    from hub.web.asking import Ask
 
 TYPES = {
     "mp3": "audio/mpeg",
@@ -194,14 +192,3 @@ def _found(ask: Ask) -> Found:
 
 def _shelf(ask: Ask, found: Held, sitting: str) -> Shelf:
     return Shelf.of(ask.site.doors.settings, found.number, sitting)
-
-
-PATH = "/office/sessions/{session}/recordings"
-get = partial(Route, methods=["GET"])
-ROUTES = [
-    get(PATH, shown(front)),
-    get(f"{PATH}/{{sitting}}", shown(one)),
-    get(f"{PATH}/{{sitting}}/progress", shown(how_far)),
-    Route(f"{PATH}/{{sitting}}/make", posted(make), methods=["POST"]),
-    get(f"{PATH}/{{sitting}}/{{file}}", shown(file)),
-]

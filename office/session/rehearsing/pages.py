@@ -2,19 +2,22 @@
 
 from __future__ import annotations
 
+from typing import TYPE_CHECKING
+
 from starlette.responses import FileResponse, JSONResponse, Response
-from starlette.routing import Route
 
 from db.engine import write
 from hub.auth.audit import Act, note
 from hub.catalogue.errors import reason
 from hub.meeting.base import Refused
 from hub.meeting.kinds import Stage
-from hub.web.asking import Ask, posted, shown
 from hub.web.links import picture
 from hub.web.rehearsing import MOST
 from office.kit.rendering import show
 from office.session.rehearsing.running import REPORT, Rehearsals, folder_of
+
+if TYPE_CHECKING:
+    from hub.web.asking import Ask
 
 PATH = "/office/rehearsal"
 PORT, PORTS = 8100, (1024, 65_535)
@@ -25,16 +28,6 @@ class RehearsalPages:
 
     def __init__(self) -> None:
         self._rehearsals = Rehearsals()
-
-    def routes(self) -> list[Route]:
-        """Return the routes of these pages."""
-        return [
-            Route(PATH, shown(self.front), methods=["GET"]),
-            Route(PATH, posted(self.start), methods=["POST"]),
-            Route(f"{PATH}/stop", posted(self.stop), methods=["POST"]),
-            Route(f"{PATH}/progress", shown(self.progress), methods=["GET"]),
-            Route(f"{PATH}/report", shown(self.report), methods=["GET"]),
-        ]
 
     def front(self, ask: Ask, refusal: Refused | None = None) -> Response:
         """Show the rehearsal under way, or the last verdict and the key for another."""

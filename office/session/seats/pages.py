@@ -4,24 +4,22 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from starlette.routing import Route
-
 from hub.meeting.base import Refused
 from hub.meeting.sitting import names
 from hub.meeting.sitting.namesakes import told_apart
 from hub.meeting.sitting.rooms import ChangeSeats
 from hub.meeting.state.meeting import SeatPlan
-from hub.web.asking import Ask, posted, shown
+from office.kit.form_marks import mark_of
 from office.kit.rendering import paper_mark, show
 from office.kit.uploads import Uploads
 from office.session.seats import rules
 from office.session.seats.picture import picture_of
-from office.session.visiting import Held, do, held, mark_of, refuse_changed
+from office.session.visiting import Held, do, held, refuse_changed
 
 if TYPE_CHECKING:
     from starlette.responses import Response
 
-PATH = "/office/sessions/{session}/seats"
+    from hub.web.asking import Ask
 
 
 class SeatPages:
@@ -29,18 +27,6 @@ class SeatPages:
 
     def __init__(self) -> None:
         self.uploads = Uploads("seats", SeatPlan)
-
-    def routes(self) -> list[Route]:
-        """Return the routes of these pages."""
-        return [
-            Route(PATH, shown(seats), methods=["GET"]),
-            Route(f"{PATH}/print", shown(printed), methods=["GET"]),
-            Route(f"{PATH}/sit", posted(sit), methods=["POST"]),
-            Route(f"{PATH}/generate", posted(generate), methods=["POST"]),
-            Route(f"{PATH}/plan", posted(self.hand_in, file=True), methods=["POST"]),
-            Route(f"{PATH}/plan/{{upload}}", shown(self.preview), methods=["GET"]),
-            Route(f"{PATH}/plan/{{upload}}/store", posted(self.store), methods=["POST"]),
-        ]
 
     def hand_in(self, ask: Ask) -> Response:
         """Read a plan; it is shown before it is stored."""

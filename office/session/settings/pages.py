@@ -5,7 +5,6 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from msgspec.structs import asdict
-from starlette.routing import Route
 
 from db.engine import write
 from hub.auth.audit import Act, note
@@ -17,17 +16,17 @@ from hub.meeting.rules.citations import Citation
 from hub.meeting.rules.rule_book import OF_THE_LAW, ChangeRules
 from hub.meeting.rules.rule_table import rule_table
 from hub.meeting.rules.setting_table import ChangeSettings
-from hub.web.asking import Ask, posted
-from hub.web.asking import shown as page_shown
+from office.kit.form_marks import mark_of
 from office.kit.rendering import show
 from office.kit.written import iso_day
 from office.session.settings import rules, voting_rules
-from office.session.visiting import Held, do, held, mark_of, refuse_changed
+from office.session.visiting import Held, do, held, refuse_changed
 
 if TYPE_CHECKING:
     from starlette.responses import Response
 
     from hub.meeting.state.vote_state import Rule
+    from hub.web.asking import Ask
 
 FIELDS = 200
 # What an installation decides outside any session; folders and secrets are nobody's business here.
@@ -165,13 +164,3 @@ def _beside(ask: Ask, found: Held) -> dict[str, object]:
         "bases": tuple(Base),
         "installed": {key: installed[key] for key in INSTALLATION},
     }
-
-
-PATH = "/office/sessions/{session}"
-ROUTES = [
-    Route(f"{PATH}/settings", page_shown(front), methods=["GET"]),
-    Route(f"{PATH}/settings/change", posted(change, FIELDS), methods=["POST"]),
-    Route(f"{PATH}/settings/cite", posted(cite), methods=["POST"]),
-    Route(f"{PATH}/rules", posted(add_rule), methods=["POST"]),
-    Route(f"{PATH}/rules/drop", posted(drop_rule), methods=["POST"]),
-]

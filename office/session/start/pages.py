@@ -4,13 +4,10 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from starlette.routing import Route
-
 from hub.auth import accounts, audit, desks
 from hub.auth import sessions as signed_in
 from hub.auth.audit import Act
 from hub.meeting.base import HALL
-from hub.web.asking import Ask, shown
 from office.kit.rendering import show
 from office.session.details.pages import may_correct_items
 from office.session.start.rules import Step, by_year, checklist, desk_step, next_step
@@ -18,6 +15,8 @@ from office.session.visiting import Held, held, held_as, may_enter
 
 if TYPE_CHECKING:
     from starlette.responses import Response
+
+    from hub.web.asking import Ask
 
 LATEST = 12  # sessions that stand before the eyes; the others are folded by their years
 
@@ -67,9 +66,3 @@ def _steps(ask: Ask, found: Held) -> tuple[Step, ...]:
     opened_on = desks.opened_on(doors, chair, found.number, ask.now)
     last = desk_step(found.meeting, found.path, known, len(desks.every(doors)), opened_on)
     return (*checklist(found.meeting, found.path, known, displays, reviewed), last)
-
-
-ROUTES = [
-    Route("/office", shown(front), methods=["GET"]),
-    Route("/office/sessions/{session}", shown(session), methods=["GET"]),
-]

@@ -4,21 +4,20 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from starlette.routing import Route
-
 from hub.meeting.base import Refused
 from hub.meeting.rules.outcomes import PercentBase
 from hub.meeting.rules.rule_table import cited
 from hub.meeting.rules.thresholds import consequence_rules_of, rules_of
 from hub.meeting.sitting.attendance import present_delegates, total_delegates
 from hub.meeting.state.meeting import Meeting
-from hub.web.asking import Ask, shown
 from office.kit.rendering import show
 from office.session.visiting import Held, held, held_as
 from office.session.what_if.rules import COUNTED, PAPERS, Trial, needed_of, tried
 
 if TYPE_CHECKING:
     from starlette.responses import Response
+
+    from hub.web.asking import Ask
 
 TOTAL = 85  # a council without a session yet begins with the commonest size
 
@@ -89,9 +88,3 @@ def _first(meeting: Meeting) -> dict[str, str]:
         "total": str(_total(meeting)),
         "present": str(present) if present else "",
     }
-
-
-ROUTES = [
-    Route("/office/what-if", shown(by_law), methods=["GET"]),
-    Route("/office/sessions/{session}/what-if", shown(front), methods=["GET"]),
-]

@@ -19,10 +19,10 @@ from hub.meeting.people import Role
 from hub.web import doors
 from hub.web.doors import doors_routes
 from hub.web.guard import protection
-from hub.web.pages import PAGES
 from hub.web.rendering import dressed
 from hub.web.visit import Here, Site
-from office.accounts import devices, displays, people
+from office.accounts.slice import SLICE
+from office.pages import page_table, routes_of
 from tests.hub.auth.hall import ADMIN, CLERK, HA, SON, Hall
 from tests.pace import PATIENCE
 
@@ -36,7 +36,9 @@ if TYPE_CHECKING:
     from hub.auth.doors import Door
 
 SECONDS = PATIENCE
-ACCOUNTS = [*people.ROUTES, *devices.ROUTES, *displays.ROUTES]
+TABLE = page_table()
+PAGES = TABLE.rules
+ACCOUNTS = routes_of(SLICE.pages)
 ROUTES = [*doors.PAGES, *ACCOUNTS]
 OWN_PAGES = {route.path for route in ROUTES}
 # Pages that are not the doors' own: only who reaches them is looked at here.
@@ -81,6 +83,7 @@ class House(Hall):
             doors=self.doors,
             roles_of=lambda person: self.roles.get(person, frozenset()),
             now=lambda: self.now,
+            pages=TABLE,
             council=lambda: "Hội đồng nhân dân tỉnh Nghệ An",
         )
         rooms = [Route(path, _room) for path in PLAIN]
@@ -179,7 +182,11 @@ def where(answer: httpx.Response) -> str:
 
 def every_path() -> list[str]:
     """Return every path of the table, with something in the placeholders."""
-    return [re.sub(r"\{[^}]+\}", "x", path) for path in PAGES]
+    return [with_x(path) for path in PAGES]
+
+
+def with_x(path: str) -> str:
+    return re.sub(r"\{[^}]+\}", "x", path)
 
 
 def _room(request: Request) -> Response:

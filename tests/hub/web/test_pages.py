@@ -9,105 +9,33 @@ from hub.auth.doors import Door
 from hub.auth.rights import ATTENDING, STAFF
 from hub.meeting.people import Role
 from hub.web import pages
-from hub.web.pages import ANYBODY, FILES, PAGES, rule_for
+from hub.web.pages import ANYBODY, FILES
+from office.accounts.slice import SLICE as ACCOUNTS
 from tests.hub.auth.hall import HA
-from tests.hub.web.guests import ROUTES, House, every_path
+from tests.hub.web.guests import PAGES, ROUTES, TABLE, House, every_path, with_x
+from tests.office import access
 
 SOMEBODY = tuple(role for role in Role if role is not Role.HUB)
 # What each role reaches beyond the pages of everybody; written out by hand, against the table.
 OWN = {"/account", "/account/session", "/account/others", "/sign-out"}
-DEVICES = {"/office/devices", "/office/devices/unlock", "/office/devices/bind"}
-DEVICES |= {f"/office/rehearsal{part}" for part in ("", "/stop", "/progress", "/report")}
-DISPLAYS = {"/office/displays", "/office/displays/sign-out"}
-PEOPLE = {"/office/people", "/office/people/x", "/office/people/x/x", "/office/audit"}
-ONE = "/office/sessions/x"
-IMPORT = {"/office/import", "/office/import/template", "/office/import/x", "/office/import/x/store"}
-SEATS = {f"{ONE}/seats{part}" for part in ("", "/print", "/sit", "/generate", "/plan", "/plan/x")}
-SETTLING = {
-    *(f"{ONE}/settings{part}" for part in ("", "/change", "/cite")),
-    f"{ONE}/rules",
-    f"{ONE}/rules/drop",
-}
-COUNTS = {
-    *(f"{ONE}/counts{part}" for part in ("", "/x", "/x/confirm", "/committee")),
-    *(f"{ONE}/counts/x/{part}" for part in ("counter", "figures", "record")),
-    *(f"{ONE}/counts/x/sheets{part}" for part in ("", "/confirm")),
-}
-HEARING = {f"{ONE}/recordings{part}" for part in ("", "/x", "/x/progress", "/x/x")}
-RECORDING = {*HEARING, f"{ONE}/recordings/x/make"}
-QUESTIONING = {f"{ONE}/questioning{part}" for part in ("", "/act/x", "/report", "/report/pdf")}
-CARDS = {f"{ONE}/cards", f"{ONE}/cards/issue"}
-TRIALS = {"/office/what-if", f"{ONE}/what-if"}
 WATCH = {"/metrics", "/watch", "/watch/now"}
-DESKS = {"/office/desks", "/office/desks/make", "/office/desks/end"}
-SET_UP = {
-    *IMPORT,
-    *SEATS,
-    *SETTLING,
-    "/office/sessions",
-    "/office/desks",
-    f"{ONE}/details",
-    ONE,
-    *(f"{ONE}/people{part}" for part in ("", "/x", "/x/mandate")),
-    *(f"{ONE}/paper{part}" for part in ("", "/x", "/x/pdf", "/x/docx")),
-    *(f"{ONE}/groups{part}" for part in ("", "/share", "/x", "/x/give-up")),
-    f"{ONE}/seats/plan/x/store",
+OF_THE_HUB: dict[Role, set[str]] = {
+    Role.ADMINISTRATOR: WATCH,
+    Role.PRESIDING: {"/desk"},
+    Role.GROUP_SECRETARY: {"/desk"},
+    Role.PRESIDIUM: {"/desk"},
+    Role.SECRETARY: {"/desk", "/card"},
+    Role.CLERK: {"/desk", "/card"},
+    Role.TECHNICIAN: {"/desk", "/display", *WATCH},
+    Role.DELEGATE: {"/tablet"},
+    Role.INVITEE: {"/tablet"},
+    Role.BEHALF: {"/tablet"},
+    Role.ROOM_OPERATOR: {"/card", "/tablet"},
+    Role.OBSERVER: {"/tablet"},
 }
-REACHES: dict[Role, set[str]] = {
-    Role.ADMINISTRATOR: {
-        *OWN,
-        "/office",
-        *DEVICES,
-        *DISPLAYS,
-        *PEOPLE,
-        *SET_UP,
-        *CARDS,
-        *DESKS,
-        *WATCH,
-        *TRIALS,
-    },
-    Role.PRESIDING: {
-        *(*OWN, "/desk", f"{ONE}/paper/x/pdf"),
-        *(*SETTLING, *COUNTS, *TRIALS, *QUESTIONING, *HEARING),
-    },
-    Role.GROUP_SECRETARY: {*OWN, "/desk"},
-    Role.PRESIDIUM: {*OWN, "/desk", *COUNTS, *TRIALS, *HEARING},
-    Role.SECRETARY: {
-        *(*OWN, "/desk", "/card", "/office"),
-        *(*SET_UP, *COUNTS, *TRIALS, *QUESTIONING, *RECORDING),
-    },
-    Role.CLERK: {
-        *OWN,
-        "/desk",
-        "/card",
-        "/office",
-        *DEVICES,
-        *DISPLAYS,
-        *SET_UP,
-        *CARDS,
-        *COUNTS,
-        *RECORDING,
-        *TRIALS,
-        *QUESTIONING,
-    },
-    Role.TECHNICIAN: {
-        *OWN,
-        "/desk",
-        "/display",
-        "/office",
-        *DEVICES,
-        *DISPLAYS,
-        *DESKS,
-        *WATCH,
-        *TRIALS,
-        ONE,
-        f"{ONE}/settings",
-    },
-    Role.DELEGATE: {*OWN, "/tablet"},
-    Role.INVITEE: {*OWN, "/tablet"},
-    Role.BEHALF: {*OWN, "/tablet"},
-    Role.ROOM_OPERATOR: {*OWN, "/card", "/tablet"},
-    Role.OBSERVER: {*OWN, "/tablet"},
+REACHES = {
+    role: OWN | paths | set(map(with_x, access.reached_by(role)))
+    for role, paths in OF_THE_HUB.items()
 }
 
 
@@ -134,12 +62,14 @@ def closed() -> list[str]:
 
 
 def everybodys(path: str) -> bool:
-    rule = rule_for(path)
+    rule = TABLE.rule_for(path)
     assert rule is not None
     return rule.allowed in (ANYBODY, FILES)
 
 
 def answers_get(path: str) -> bool:
+    if any(with_x(page.path) == path and not page.get for page in ACCOUNTS.pages):
+        return False
     found = [route.methods or set() for route in ROUTES if route.path_regex.match(path)]
     return found == [] or any("GET" in methods for methods in found)
 
@@ -151,7 +81,7 @@ def test_staffs_door_gives_each_role_its_pages(house: House, role: Role) -> None
 
 @pytest.mark.parametrize("role", REACHES)
 def test_seats_door_gives_no_staff_page_whatever_the_role(house: House, role: Role) -> None:
-    wanted = REACHES[role] if role in ATTENDING else set()
+    wanted = OWN | OF_THE_HUB[role] if role in ATTENDING else set()
     assert let_in(house, role, Door.SEAT) == wanted
 
 

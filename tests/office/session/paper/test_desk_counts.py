@@ -9,7 +9,7 @@ import pytest
 
 from hub.auth import accounts
 from hub.auth.audit import Act, By
-from office.session.visiting import new_ask
+from office.kit.form_marks import new_ask
 from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.office.secretariat import read_pdf
 from tests.office.session.paper.test_sheet_counts import COUNTS, FIGURES, current, rated

@@ -1,0 +1,89 @@
+"""The areas and entries that somebody may enter, with what waits for them in each."""
+
+from __future__ import annotations
+
+import logging
+from typing import TYPE_CHECKING
+
+from msgspec import Struct
+from sqlalchemy.exc import SQLAlchemyError
+
+from hub.catalogue import text
+from hub.web.rendering import may_see
+from office.kit.registry import slices
+from office.kit.slice import Area, Entry
+
+if TYPE_CHECKING:
+    from hub.web.asking import Ask
+
+GROUPS = {
+    "areas.group_session": (Area.PREPARE, Area.DOCUMENTS, Area.MINUTES, Area.ARCHIVE),
+    "areas.group_citizens": (Area.PETITIONS, Area.LETTERS),
+    "areas.group_follow_up": (Area.TASKS, Area.SUPERVISION, Area.PROMISES),
+    "areas.group_office": (Area.REGISTERS, Area.REPORTS, Area.SETTINGS),
+}
+log = logging.getLogger(__name__)
+
+
+class Link(Struct, frozen=True, kw_only=True):
+    """An entry as it is shown, in the reader's language."""
+
+    label: str
+    path: str
+    count: int
+    current: bool
+
+
+class AreaLink(Link, frozen=True, kw_only=True):
+    """An area as it is shown: it leads to its first entry and sums the counts of all."""
+
+    group: str  # the heading it stands under; today has none
+    entries: list[Link]
+
+
+def navigation(ask: Ask) -> list[AreaLink]:
+    """Return the areas in their order, without those in which the visitor may enter nothing."""
+    entries = open_entries(ask)
+    current = max((path for path in entries if _leads_here(ask, path)), key=len, default=None)
+    links: dict[Area, list[Link]] = {area: [] for area in Area}
+    for path, entry in entries.items():
+        label, count = text(ask.here.language, entry.label), _count(ask, entry)
+        links[entry.area].append(Link(label=label, path=path, count=count, current=path == current))
+    return [_area(ask.here.language, area, found) for area, found in links.items() if found]
+
+
+def open_entries(ask: Ask) -> dict[str, Entry]:
+    """Return the entries that the visitor may follow, by their addresses."""
+    typed = ask.path.get("session", "")
+    session = typed if typed.isdecimal() else ask.site.sessions.current()
+    return {
+        entry.path.format(session=session): entry
+        for one in slices()
+        for entry in one.entries
+        if may_see(ask.site, ask.here, entry.path) and (session or "{session}" not in entry.path)
+    }
+
+
+def _leads_here(ask: Ask, path: str) -> bool:
+    """Say whether the page asked for is at a path or below it; all are below the first page."""
+    return ask.here.path == path or (path != "/office" and ask.here.path.startswith(f"{path}/"))
+
+
+def _count(ask: Ask, entry: Entry) -> int:
+    try:
+        return entry.count(ask) if entry.count else 0
+    except SQLAlchemyError:
+        # The pages that a sitting needs must open while the office's database does not.
+        log.warning("a count of the office could not be read")
+        return 0
+
+
+def _area(language: str, area: Area, entries: list[Link]) -> AreaLink:
+    return AreaLink(
+        label=text(language, f"areas.{area}"),
+        path=entries[0].path,
+        count=sum(entry.count for entry in entries),
+        current=any(entry.current for entry in entries),
+        group=next((text(language, key) for key, areas in GROUPS.items() if area in areas), ""),
+        entries=entries,
+    )

@@ -1,0 +1,20 @@
+"""The sets of roles that pages of the office are open to."""
+
+from hub.meeting.people import Role
+from hub.web import pages
+
+R = Role
+
+OFFICE = frozenset({R.ADMINISTRATOR, R.TECHNICIAN, R.CLERK, R.SECRETARY})
+HANDS_ON = frozenset({R.ADMINISTRATOR, R.TECHNICIAN, R.CLERK})
+ADMINISTRATOR = frozenset({R.ADMINISTRATOR})
+SET_UP = frozenset({R.ADMINISTRATOR, R.CLERK, R.SECRETARY})
+SETTLING = SET_UP | {R.PRESIDING}
+LOOKING = SETTLING | {R.TECHNICIAN}
+CARDS = frozenset({R.ADMINISTRATOR, R.CLERK})
+TECHNICAL = pages.TECHNICAL
+TRYING = OFFICE | pages.DESK
+QUESTIONING = frozenset({R.CLERK, R.SECRETARY, R.PRESIDING})
+HEARING = frozenset({R.CLERK, R.SECRETARY, R.PRESIDING, R.PRESIDIUM})
+RECORDING = frozenset({R.CLERK, R.SECRETARY})
+COUNTING = frozenset({R.CLERK, R.SECRETARY, R.PRESIDING, R.PRESIDIUM})

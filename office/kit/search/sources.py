@@ -1,0 +1,34 @@
+"""What a slice lets people find."""
+
+from collections.abc import Callable, Iterable
+from typing import Any
+
+from msgspec import Struct
+from sqlalchemy import ColumnElement, Table
+
+from hub.web.asking import Ask
+
+
+class Hit(Struct, frozen=True):
+    """Something to be found by its title and text; shown only to those who may open `path`."""
+
+    title: str
+    path: str
+    text: str = ""
+    place: str = ""  # where the words stand, such as a page or a minute; not searched
+
+
+class TableSearch(Struct, frozen=True):
+    """The rows of a table with an `id`. Every `change`, and its undo, keeps the index current."""
+
+    label: str  # a key of the words: what one result is called
+    table: Table
+    hit: Callable[[Any], Hit]  # of a row; leave out what any of its readers may not see
+    visible: Callable[[Ask], ColumnElement[bool]]  # the rows that the visitor may find
+
+
+class ListSearch(Struct, frozen=True):
+    """A few hundred things outside the office's tables, looked through at every search."""
+
+    label: str
+    hits: Callable[[Ask], Iterable[Hit]]  # all that the visitor may find

@@ -1,0 +1,70 @@
+"""What a slice tells the office about itself, as `SLICE` in its `slice.py`.
+
+Its `templates/`, `words/` and `migrations/` are found in its folder.
+"""
+
+from collections.abc import Callable, Iterable, Sequence
+from enum import StrEnum, auto
+
+from msgspec import Struct
+from starlette.responses import Response
+
+from hub.auth.doors import Door
+from hub.web.asking import FIELDS, Ask
+from hub.web.pages import STAFF_DOOR, Allowed
+from hub.web.visit import Site
+from office.kit.search.sources import ListSearch, TableSearch
+from office.kit.today import Panel, Todo
+
+SESSION = "/office/sessions/{session}"
+
+Handler = Callable[[Ask], Response]
+
+
+class Area(StrEnum):
+    """The areas of the office, in the order in which they are shown."""
+
+    TODAY = auto()
+    PREPARE = auto()
+    DOCUMENTS = auto()
+    MINUTES = auto()
+    ARCHIVE = auto()
+    PETITIONS = auto()
+    LETTERS = auto()
+    TASKS = auto()
+    SUPERVISION = auto()
+    PROMISES = auto()
+    REGISTERS = auto()
+    REPORTS = auto()
+    SETTINGS = auto()
+
+
+class Page(Struct, frozen=True):
+    """An address, who gets past the guard to it, and what answers there."""
+
+    path: str
+    allowed: Allowed
+    get: Handler | None = None
+    post: Handler | None = None  # runs only for a form that this hub showed to this browser
+    fields: int = FIELDS  # how many the form may have
+    file: bool = False  # the form may bring files, up to the upload limit
+    doors: tuple[Door, ...] = STAFF_DOOR
+
+
+class Entry(Struct, frozen=True):
+    """A link in an area, shown to whoever may see the page it leads to."""
+
+    area: Area
+    label: str  # a key of the words
+    path: str  # `{session}` becomes the session being looked at, or else the current one
+    count: Callable[[Ask], int] | None = None  # what waits there for the visitor
+
+
+class Slice(Struct, frozen=True, kw_only=True):
+    """One subject of the office."""
+
+    pages: Sequence[Page] = ()
+    entries: Sequence[Entry] = ()
+    search: Sequence[TableSearch | ListSearch] = ()
+    today: Callable[[Ask], Iterable[Todo | Panel]] | None = None
+    demo: Callable[[Site], None] | None = None  # adds made-up data to a new demonstration

@@ -1,0 +1,20 @@
+"""Every slice of the office, one a line. What is not listed here does not exist.
+
+A line names a package whose `slice.py` has a `SLICE`. Entries of one area stand in this order.
+"""
+
+SLICES = (
+    "office.session.start",
+    "office.session.details",
+    "office.session.importing",
+    "office.session.people",
+    "office.session.seats",
+    "office.session.groups",
+    "office.session.questioning",
+    "office.session.settings",
+    "office.session.what_if",
+    "office.session.rehearsing",
+    "office.session.paper",
+    "office.session.recordings",
+    "office.accounts",
+)
