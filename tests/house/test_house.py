@@ -83,10 +83,28 @@ def test_a_text_that_may_not_be_shown_is_named(key: str, text: str, problem: str
     assert problem in found[0]
 
 
+def test_a_slices_own_words_are_checked_like_all_others(tmp_path: Path) -> None:
+    files = {
+        "office/gifts/words/vi.json": '{"gifts.title": "Quà tặng", "desk.open": "Mở"}',
+        "office/gifts/words/en.json": '{"gifts.title": "Gifts"}',
+        "office/gifts/pages.py": 'told("gifts.title"); told("gifts.lost")',
+        "hub/catalogue/vi/gifts.json": "{}",
+    }
+    for path, text in files.items():
+        (tmp_path / path).parent.mkdir(parents=True, exist_ok=True)
+        (tmp_path / path).write_text(text, encoding="utf-8")
+    assert list(words.problems(tmp_path, list(files))) == [
+        "office/gifts/words/vi.json: desk.open is not a key like gifts.thing",
+        "office/gifts/words/en.json: desk.open is missing",
+        "hub/catalogue/vi/gifts.json: its keys begin like those of office/gifts/words/vi.json",
+        "office/gifts/pages.py:1: gifts.lost is not in the catalogue",
+    ]
+
+
 def test_both_languages_have_the_same_keys_and_placeholders() -> None:
-    vi = {"vi/desk.json": {"desk.a": "{n} phiếu", "desk.b": "Chủ tọa"}}
-    en = {"en/desk.json": {"desk.a": "{count} ballots", "desk.c": "Chair"}}
-    assert list(words.parity_problems(vi, vi)) == []
+    vi = {"hub/catalogue/vi/desk.json": {"desk.a": "{n} phiếu", "desk.b": "Chủ tọa"}}
+    en = {"hub/catalogue/en/desk.json": {"desk.a": "{count} ballots", "desk.c": "Chair"}}
+    assert list(words.parity_problems(vi, dict(zip(en, vi.values(), strict=True)))) == []
     assert list(words.parity_problems(vi, en)) == [
         "hub/catalogue/en/desk.json: desk.b is missing",
         "hub/catalogue/vi/desk.json: desk.c is missing",

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any, NamedTuple
 from urllib.parse import quote
 
-from starlette.responses import FileResponse, JSONResponse, Response
+from starlette.responses import JSONResponse, Response
 
 from db.engine import write
 from hub.auth.audit import Act, note
@@ -15,6 +15,7 @@ from hub.meeting.base import Refused
 from hub.meeting.kinds import Stage
 from hub.meeting.media.clips import FLOOR, HALF_HEIGHT, Made, Subject, Wanted, waveform
 from hub.web.rendering import dressed
+from office.kit.download import download
 from office.kit.rendering import show
 from office.kit.roles import RECORDING
 from office.session.recordings.rules import by_item, clock, file_name, film_of
@@ -172,8 +173,8 @@ def file(ask: Ask) -> Response:
         with write(ask.site.doors.engine) as connection:
             subject = f"session-{found.held.number}"
             note(connection, Act.EXPORTED, ask.by, subject, ask.now, recording=kept)
-    answer = FileResponse(lies, media_type=TYPES[name.rpartition(".")[2]], filename=kept)
-    return dressed(ask.site, ask.here, answer)
+    media_type = TYPES[name.rpartition(".")[2]]
+    return download(ask, lies, kept or name, inline=kept is None, media_type=media_type)
 
 
 def _kept_as(plan: Plan, name: str) -> str:
