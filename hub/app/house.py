@@ -40,6 +40,7 @@ from hub.meeting.base import Refused
 from hub.meeting.conditions import begun
 from hub.meeting.sitting.discussion import roles_anywhere
 from hub.web.visit import Site
+from office.kit.rights.actors import posts_of
 
 if TYPE_CHECKING:
     from collections.abc import Awaitable, Callable, Sequence
@@ -92,6 +93,7 @@ class House:
             doors=self.doors,
             office=self.record.office,
             roles_of=self.roles_of,
+            posts_of=lambda person: posts_of(self.record.office, person, self.clock.now()),
             now=self.clock.now,
             council=self.council,
             sessions=self.pages,

@@ -15,7 +15,6 @@ from hub.meeting.base import Refused
 from hub.meeting.rules.grounds import BEHIND
 from hub.meeting.rules.rule_table import cited
 from hub.meeting.state.meeting import Meeting
-from hub.web.pages import may
 from hub.web.visit import Cookie, Here, Site, form_token
 
 
@@ -77,7 +76,7 @@ def behind(site: Site, refusal: Refused, meeting: Meeting | None = None) -> Grou
 def may_see(site: Site, here: Here, path: str) -> bool:
     """Say whether a way to a page should be shown at all; by its address or its pattern."""
     rule = site.pages.rules.get(path) or site.pages.rule_for(urlsplit(path).path)
-    return rule is not None and may(here.roles, rule.allowed)
+    return rule is not None and here.may(rule.allowed)
 
 
 def named(language: str, kind: str, name: str) -> str:

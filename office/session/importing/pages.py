@@ -5,13 +5,11 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
-from starlette.responses import Response
 
 from hub.auth.doors import DAY
 from hub.catalogue import text
 from hub.meeting.base import Refused
 from hub.meeting.kinds import Mark
-from hub.web.asking import Ask
 from office.kit.download import download, make_file
 from office.kit.preview.rules import decided, learnt, pressed, remembered, within
 from office.kit.preview.view import way_back

@@ -5,16 +5,12 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 from urllib.parse import urlencode
 
-from starlette.responses import Response
-
 from db.engine import write
 from hub.auth.audit import Act, note
 from hub.meeting.base import HALL, Refused
 from hub.meeting.kinds import Form, ItemKind, VoteStage
 from hub.meeting.sitting.attendance import present_delegates, sitting_at_hand, total_delegates
 from hub.meeting.votes.votes import put_by
-from hub.web.asking import Ask
-from hub.web.pages import COUNTING
 from office.kit.download import download, make_file
 from office.kit.rendering import show
 from office.kit.roles import COUNTING

@@ -4,18 +4,14 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from starlette.responses import Response
-
 from hub.auth import accounts, cards
 from hub.catalogue import text
 from hub.meeting.base import Refused
 from hub.meeting.sitting import names
 from hub.meeting.sitting.namesakes import with_apart
-from hub.web.asking import Ask
 from hub.web.rendering import moment, named
 from office.kit.download import download, make_file
 from office.kit.rendering import paper_mark, show
-from office.session.people.cards import PrintedCard
 from office.session.people.printing import PrintedCard, Printing, print_cards
 from office.session.people.rules import gets_card
 from office.session.start.rules import has_both

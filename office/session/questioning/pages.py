@@ -5,8 +5,6 @@ from __future__ import annotations
 from functools import partial
 from typing import TYPE_CHECKING
 
-from starlette.responses import Response
-
 from db.engine import write
 from hub.auth.audit import Act, note
 from hub.meeting.base import Refused
@@ -18,7 +16,6 @@ from hub.meeting.rules.day_count import day_of
 from hub.meeting.sitting.names import sort_key
 from hub.meeting.sitting.namesakes import told_apart
 from hub.meeting.state.question_state import GroupStage, InWriting, QuestionStage
-from hub.web.asking import Ask
 from office.kit.download import download, make_file
 from office.kit.rendering import show
 from office.session.paper.files import sheet_pdf
