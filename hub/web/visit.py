@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterable
 from functools import cache
 
-from msgspec import Struct, structs
+from msgspec import Struct, field, structs
 from sqlalchemy import Engine
 from starlette.requests import HTTPConnection
 
@@ -18,7 +18,7 @@ from hub.meeting.base import SECOND, Refused
 from hub.meeting.kinds import Mark
 from hub.meeting.people import Role
 from hub.meeting.state.meeting import Meeting
-from hub.web.pages import Allowed, may
+from hub.web.pages import Allowed, PageTable, may
 from hub.web.sessions import NoSessions, Sessions
 
 THEMES = ("light", "dark")
@@ -35,6 +35,7 @@ class Site(Struct, frozen=True, kw_only=True):
     roles_of: rights.RolesOf
     posts_of: Callable[[str], tuple[Post, ...]] = lambda _: ()
     now: Callable[[], int]
+    pages: PageTable = field(default_factory=PageTable)
     council: Callable[[], str] = str
     sessions: Sessions = NoSessions()
 

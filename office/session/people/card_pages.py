@@ -4,14 +4,11 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from starlette.routing import Route
-
 from hub.auth import accounts, cards
 from hub.catalogue import text
 from hub.meeting.base import Refused
 from hub.meeting.sitting import names
 from hub.meeting.sitting.namesakes import with_apart
-from hub.web.asking import Ask, posted, shown
 from hub.web.rendering import moment, named
 from office.kit.download import download, make_file
 from office.kit.rendering import paper_mark, show
@@ -26,6 +23,7 @@ if TYPE_CHECKING:
     from hub.auth.accounts import Account
     from hub.auth.cards import NewCard
     from hub.meeting.people import Person
+    from hub.web.asking import Ask
 
 FIELDS = 1100  # one box for each person
 WHAT = {"both": (True, True), "card": (True, False), "pin": (False, True)}
@@ -144,10 +142,3 @@ def _people(found: Held) -> list[Person]:
 def _accounts(ask: Ask) -> dict[str, Account]:
     every = accounts.every(ask.site.doors)
     return {account.person: account for account in every if not account.closed}
-
-
-PATH = "/office/sessions/{session}/cards"
-ROUTES = [
-    Route(PATH, shown(front), methods=["GET"]),
-    Route(f"{PATH}/issue", posted(issue, FIELDS), methods=["POST"]),
-]
