@@ -5,8 +5,6 @@ from __future__ import annotations
 from functools import partial
 from typing import TYPE_CHECKING
 
-from starlette.routing import Route
-
 from db.engine import write
 from hub.auth.audit import Act, note
 from hub.meeting.base import Refused
@@ -18,7 +16,6 @@ from hub.meeting.rules.day_count import day_of
 from hub.meeting.sitting.names import sort_key
 from hub.meeting.sitting.namesakes import told_apart
 from hub.meeting.state.question_state import GroupStage, InWriting, QuestionStage
-from hub.web.asking import Ask, posted, shown
 from office.kit.download import download, make_file
 from office.kit.rendering import show
 from office.session.paper.files import sheet_pdf
@@ -31,6 +28,7 @@ if TYPE_CHECKING:
     from starlette.responses import Response
 
     from hub.meeting.state.meeting import Meeting
+    from hub.web.asking import Ask
     from office.session.paper.blocks import Sheet
 
 FIELDS = 60
@@ -142,12 +140,3 @@ def _rights(found: Held) -> dict[str, bool]:
         "may_adopt": bool(AdoptGroups.allowed & found.roles),
         "may_receive": bool(ReceiveAnswer.allowed & found.roles),
     }
-
-
-PATH = "/office/sessions/{session}/questioning"
-ROUTES = [
-    Route(PATH, shown(front), methods=["GET"]),
-    Route(f"{PATH}/report", shown(one), methods=["GET"]),
-    Route(f"{PATH}/report/pdf", shown(pdf), methods=["GET"]),
-    Route(f"{PATH}/act/{{act}}", posted(change, FIELDS), methods=["POST"]),
-]
