@@ -1,0 +1,46 @@
+"""Sessions and their agenda items as search finds them; no past session is opened for it."""
+
+from __future__ import annotations
+
+from datetime import date
+from typing import TYPE_CHECKING
+from urllib.parse import quote
+
+from office.kit.rendering import day
+from office.kit.roles import OFFICE
+from office.kit.search.sources import Hit, joined
+from office.session.details.pages import item_keepers
+from office.session.visiting import roles_in
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+    from hub.meeting.state.meeting import Session
+    from hub.web.asking import Ask
+
+
+def sessions(ask: Ask) -> Iterator[Hit]:
+    """Yield the sessions whose overview the visitor may open."""
+    outlines = ask.site.sessions.outlines()
+    for number, roles in roles_in(ask, outlines).items():
+        if roles & OFFICE:
+            one = outlines[number].session
+            about = joined(one.council, one.term, day(one.starts), one.venue)
+            yield Hit(one.name, f"/office/sessions/{number}", about, day=_first_day(one))
+
+
+def items(ask: Ask) -> Iterator[Hit]:
+    """Yield items to those who keep their session's agenda: no closed sitting shuts them out."""
+    outlines = ask.site.sessions.outlines()
+    for number, roles in roles_in(ask, outlines).items():
+        if roles & OFFICE and roles & item_keepers(begun=outlines[number].begun):
+            session = outlines[number].session
+            place = day(session.starts)
+            for item in ask.site.sessions.items(number):
+                path = f"/office/sessions/{number}?item={quote(item.id)}#sought"
+                about = joined(item.resolution, item.presenter)
+                yield Hit(item.title, path, about, place, _first_day(session))
+
+
+def _first_day(session: Session) -> date | None:
+    return date.fromisoformat(session.starts[:10]) if session.starts else None

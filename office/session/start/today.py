@@ -1,0 +1,95 @@
+"""What the current session puts on "Việc hôm nay": its open steps, its sittings, how it stands."""
+
+from __future__ import annotations
+
+from collections import Counter
+from datetime import date, time
+from functools import partial
+from typing import TYPE_CHECKING
+
+from msgspec.structs import asdict
+
+from hub.catalogue import text
+from hub.clock import hall_time
+from hub.meeting.kinds import Stage
+from office.kit.roles import OFFICE
+from office.kit.today import Panel, Todo
+from office.kit.written import weekday
+from office.session.start.pages import steps_of
+from office.session.start.rules import Step, needed_by, next_step
+from office.session.visiting import Held, current
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+    from hub.web.asking import Ask
+
+
+def today(ask: Ask) -> Iterator[Todo | Panel]:
+    """Yield what is left to prepare; in a new house, the first import."""
+    found, say = current(ask), partial(text, ask.here.language)
+    if found is None:
+        title, detail = say("start.first"), say("office.no_sessions")
+        yield Todo(title=title, detail=detail, path="/office/import", act=say("office.bring_in"))
+    elif found.roles & OFFICE:
+        over = found.meeting.session.stage is Stage.CLOSED
+        steps = () if over else steps_of(ask, found)
+        yield _panel(ask, found, steps)
+        yield from (_step(ask, found, step) for step in steps if not step.done)
+        yield from () if over else _sittings(ask, found)
+
+
+def _step(ask: Ask, found: Held, step: Step) -> Todo:
+    say = partial(text, ask.here.language)
+    waiting = step.how == "waiting"
+    due, hour = _day_and_hour(needed_by(found.meeting))
+    return Todo(
+        title=say("start.wait_chair" if waiting else f"start.do_{step.key}"),
+        detail=_how(ask, step),
+        path=_address(found, step),
+        act=say(f"office.step_{step.key}_go"),
+        due=due,
+        hour=hour,
+        waiting=waiting,
+    )
+
+
+def _sittings(ask: Ask, found: Held) -> Iterator[Todo]:
+    say = partial(text, ask.here.language)
+    for sitting in found.meeting.sittings.values():
+        due, hour = _day_and_hour(sitting.starts)
+        if sitting.stage is Stage.PLANNED and due and due >= hall_time(ask.now).date():
+            title, act = say("start.serve", sitting=sitting.title), say("start.see_session")
+            yield Todo(title=title, path=found.path, act=act, due=due, hour=hour)
+
+
+def _panel(ask: Ask, found: Held, steps: tuple[Step, ...]) -> Panel:
+    day, (opens, _) = hall_time(ask.now).date(), _day_and_hour(found.meeting.session.starts)
+    values = {
+        "held": found,
+        "opens": weekday(ask.here.language, opens, day.year) if opens else "",
+        "days": (opens - day).days if opens else 0,
+        "stages": Counter(item.stage for item in found.meeting.items.values()),
+        "steps": [(step, _how(ask, step), _address(found, step)) for step in steps],
+        "next": next_step(steps),
+    }
+    return Panel("start/panel.html", values)
+
+
+def _how(ask: Ask, step: Step) -> str:
+    values = asdict(step)
+    how = text(ask.here.language, f"office.step_{values.pop('key')}_{step.how}", **values)
+    return how[0].upper() + how[1:]
+
+
+def _address(found: Held, step: Step) -> str:
+    """Return where a step is done; a list is imported again only until the session opens."""
+    if step.path != "/office/import":
+        return step.path
+    again = found.meeting.session.stage is Stage.PLANNED and not step.done
+    return f"{step.path}?session={found.number}" if again else found.path
+
+
+def _day_and_hour(iso: str) -> tuple[date | None, time | None]:
+    day, hour = iso[:10], iso[11:16]
+    return date.fromisoformat(day) if day else None, time.fromisoformat(hour) if hour else None

@@ -1,0 +1,1 @@
+"""The first page of the office, "Việc hôm nay": what all slices have for the visitor."""

@@ -1,0 +1,65 @@
+"""Gathers what every slice has for the visitor today."""
+
+from __future__ import annotations
+
+import logging
+from functools import partial
+from typing import TYPE_CHECKING
+
+from msgspec import Struct
+from sqlalchemy.exc import SQLAlchemyError
+
+from hub.clock import hall_time
+from hub.web.rendering import may_see
+from office.kit.registry import slices
+from office.kit.rendering import show
+from office.kit.today import Panel, Todo
+from office.today.rules import by_heading, when
+
+if TYPE_CHECKING:
+    from starlette.responses import Response
+
+    from hub.web.asking import Ask
+
+log = logging.getLogger(__name__)
+
+
+class Gathered(Struct):
+    """What the slices have brought; `failed` if one could not read its tables."""
+
+    todos: list[Todo] = []
+    panels: list[Panel] = []
+    failed: bool = False
+
+
+def front(ask: Ask) -> Response:
+    """Show what is due and what waits for others; the gold key opens the most urgent."""
+    now, found = hall_time(ask.now), _gather(ask)
+    return show(
+        ask,
+        "today/front.html",
+        date=now.date(),
+        found=found,
+        todos=by_heading(found.todos, now.date()),
+        when=partial(when, ask.here.language, now),
+    )
+
+
+def count(ask: Ask) -> int:
+    """Return how many things wait for the visitor."""
+    return sum(not todo.waiting for todo in _gather(ask).todos)
+
+
+def _gather(ask: Ask) -> Gathered:
+    found = Gathered()
+    for today in (one.today for one in slices() if one.today):
+        try:
+            for part in today(ask):
+                if isinstance(part, Panel):
+                    found.panels.append(part)
+                elif may_see(ask.site, ask.here, part.path):
+                    found.todos.append(part)
+        except SQLAlchemyError:
+            log.warning("a slice could not say what is to be done", exc_info=True)
+            found.failed = True
+    return found

@@ -1,0 +1,58 @@
+"""Under which heading something to be done stands, in which order, and how its time is said."""
+
+from __future__ import annotations
+
+from datetime import date, datetime, time, timedelta
+from typing import TYPE_CHECKING, NamedTuple
+
+from hub.catalogue import text
+from office.kit.written import weekday
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable
+
+    from office.kit.today import Todo
+
+SOON = 180  # minutes within which the time that is left is said
+
+
+class When(NamedTuple):
+    """The two lines before something to be done."""
+
+    main: str
+    note: str = ""
+    late: bool = False
+
+
+def by_heading(todos: Iterable[Todo], today: date) -> dict[str, list[Todo]]:
+    """Return what is for today, this week, later, and for others, the most urgent first."""
+    found: dict[str, list[Todo]] = {"today": [], "week": [], "later": [], "waiting": []}
+    sunday = today + timedelta(days=6 - today.weekday())
+    for todo in sorted(todos, key=lambda one: (one.due or date.min, one.hour or time.max)):
+        due = todo.due or today
+        heading = "today" if due <= today else "week" if due <= sunday else "later"
+        found["waiting" if todo.waiting else heading].append(todo)
+    return found
+
+
+def when(language: str, now: datetime, todo: Todo) -> When:
+    """Return when something is due as it is said on this day at this hour."""
+    if todo.due is None:
+        return When(text(language, "today.pending" if todo.waiting else "today.now"))
+    hour, late = f"{todo.hour:%H:%M}" if todo.hour else "", (now.date() - todo.due).days
+    if late:
+        note = text(language, "today.late_days", count=late) if late > 0 else hour
+        return When(weekday(language, todo.due, now.year), note, late > 0)
+    if todo.hour is None:
+        return When(text(language, "today.today"))
+    left = (todo.hour.hour - now.hour) * 60 + todo.hour.minute - now.minute
+    return When(hour, _left(language, left), left < 0)
+
+
+def _left(language: str, minutes: int) -> str:
+    if minutes < 0:
+        return text(language, "today.late_hour")
+    if minutes < 60:
+        return text(language, "today.minutes_left", count=minutes)
+    key = "today.hours_left" if minutes < SOON else "today.in_the_day"
+    return text(language, key, count=minutes // 60)
