@@ -7,9 +7,9 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, NamedTuple
 
-from sqlalchemy import text
+from sqlalchemy import select, text
 
-from db.journal import SESSIONS, TELLING, Row
+from db.journal import SESSIONS, TELLING, Row, event
 
 if TYPE_CHECKING:
     from sqlalchemy import Connection
@@ -36,6 +36,15 @@ def telling(connection: Connection, meeting: int) -> list[Row]:
     return [Row(*row) for row in rows]
 
 
+def wording_items(connection: Connection, meeting: int) -> list[Row]:
+    """Return the events of a session that give its agenda items their words, in order."""
+    rows = select(*event.c[Row._fields]).where(
+        event.c.meeting == meeting, event.c.name.in_(WORDING)
+    )
+    return [Row(*row) for row in connection.execute(rows.order_by(event.c.number))]
+
+
+WORDING = ("SessionPlanned", "ItemInserted", "ItemChanged")
 # Left to itself SQLite would rather read a session backwards until it comes upon such an event.
 _INDEXES = {"sqlite": "INDEXED BY ix_event_telling", "postgresql": ""}
 _TURNED = "name IN ('SessionPlanned', 'SittingOpened', 'SessionClosed')"

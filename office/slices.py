@@ -4,6 +4,8 @@ A line names a package whose `slice.py` has a `SLICE`. Entries of one area stand
 """
 
 SLICES = (
+    "office.today",
+    "office.kit.search",
     "office.session.start",
     "office.session.details",
     "office.session.importing",

@@ -18,10 +18,12 @@ from alembic.migration import MigrationContext
 from sqlalchemy import NullPool, create_engine
 
 from office.kit.database.migrate import declared, known, migrations, upgrade
+from office.kit.search.tables import FULL_TEXT
 
 if TYPE_CHECKING:
     from sqlalchemy import Connection
 
+UNDECLARED = (migrations.name, FULL_TEXT)
 TEMPLATE = '''"""{message}."""
 
 import sqlalchemy as sa
@@ -35,7 +37,7 @@ def upgrade() -> None:
 
 def missing_operations(connection: Connection) -> str:
     """Return the code that would make the database's tables equal the declared ones."""
-    options = {"include_name": lambda name, *_: name != migrations.name}
+    options = {"include_name": lambda name, *_: not (name or "").startswith(UNDECLARED)}
     context = MigrationContext.configure(connection, opts=options)
     operations = produce_migrations(context, declared()).upgrade_ops
     if operations is None or operations.is_empty():

@@ -7,12 +7,12 @@ from typing import TYPE_CHECKING
 
 from msgspec import DecodeError
 
-from db.glances import glances, telling
+from db.glances import glances, telling, wording_items
 from hub.meeting.base import Stamp
 from hub.meeting.kinds import Stage
 from hub.meeting.registry import decode_event
 from hub.meeting.sitting.outline import Outline, outline_of
-from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.meeting import Item, Meeting
 from hub.meeting.step import happen
 
 if TYPE_CHECKING:
@@ -38,6 +38,7 @@ class Listing:
         self.glances: dict[int, Glance] = {}
         self._engine = engine
         self._outlines: dict[int, tuple[bytes, Outline]] = {}  # under the digest they are good for
+        self._items: dict[int, tuple[Glance | None, list[Item]]] = {}
         self._reading = Lock()
 
     def look(self, after: int = 0) -> None:
@@ -54,6 +55,15 @@ class Listing:
             kept = {number: self._outline(connection, number, now[number]) for number in now}
             self._outlines = kept
         return {number: outline for number, (_, outline) in kept.items()}
+
+    def items(self, number: int) -> list[Item]:
+        """Return a session's items as they are worded; read again only when it has gone on."""
+        glance, known = self.glances.get(number), self._items.get(number)
+        if known is None or known[0] != glance:
+            with self._engine.connect() as connection:
+                sketch = sketch_in(wording_items(connection, number)) or Meeting()
+            known = self._items[number] = glance, list(sketch.items.values())
+        return known[1]
 
     def foremost(self, stages: Mapping[int, Stage]) -> int | None:
         """Return the session pages lead to: the latest under way, else not closed, else of all.

@@ -25,7 +25,7 @@ if TYPE_CHECKING:
     from hub.meeting.base import Asked
     from hub.meeting.sitting.outline import Outline
     from hub.meeting.sitting.session import PlanSession
-    from hub.meeting.state.meeting import Meeting
+    from hub.meeting.state.meeting import Item, Meeting
     from hub.web.sessions import Wishes
 
 Result = TypeVar("Result")
@@ -56,6 +56,11 @@ class PagesSessions:
     def outlines(self) -> dict[int, Outline]:
         """Return every session there is in a few lines, by its number."""
         return self._house.listing.outlines()
+
+    def items(self, number: int) -> list[Item]:
+        """Return a session's agenda items as they are worded, without opening it."""
+        meeting = self.meetings().get(number)
+        return list(meeting.items.values()) if meeting else self._house.listing.items(number)
 
     def meeting(self, number: int, patience: float = PATIENCE) -> Meeting:
         """Return a session, opened if nobody has looked at it for long."""

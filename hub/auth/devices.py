@@ -133,6 +133,13 @@ def every(doors: Doors, count: int = 500) -> list[Device]:
     ]
 
 
+def locked_marks(doors: Doors, now: int) -> list[str]:
+    """Return the marks of the devices that are locked just now."""
+    with doors.engine.connect() as connection:
+        locked = connection.scalars(select(device.c.id).where(device.c.locked_until > now))
+        return sorted(map(mark, locked))
+
+
 def _seen(connection: Connection, visit: Visit, now: int) -> RowMapping:
     found = select(device).where(device.c.id == visit.device)
     fresh = {"address": visit.address, "seen_at": now}

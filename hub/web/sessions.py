@@ -5,7 +5,7 @@ from typing import Protocol
 from hub.meeting.base import Asked, Command, Refused
 from hub.meeting.sitting.outline import Outline
 from hub.meeting.sitting.session import PlanSession
-from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.meeting import Item, Meeting
 
 Wishes = list[tuple[str, Command]]  # each with the id it is asked under
 
@@ -24,6 +24,10 @@ class Sessions(Protocol):
 
     def outlines(self) -> dict[int, Outline]:
         """Return every session there is in a few lines, by its number; none is opened for it."""
+        ...
+
+    def items(self, number: int) -> list[Item]:
+        """Return a session's agenda items without opening it: their words, not stage or order."""
         ...
 
     def meeting(self, number: int, patience: float = 1.0) -> Meeting:
@@ -70,6 +74,10 @@ class NoSessions:
     def outlines(self) -> dict[int, Outline]:
         """Return nothing."""
         return {}
+
+    def items(self, number: int) -> list[Item]:
+        """Return nothing."""
+        return []
 
     def meeting(self, number: int, patience: float = 0.0) -> Meeting:
         """Refuse."""

@@ -1,7 +1,8 @@
 """Registers accounts, devices, desks, displays and the audit trail."""
 
-from office.accounts import desks, devices, displays, people
+from office.accounts import desks, devices, displays, people, search, today
 from office.kit.roles import ADMINISTRATOR, HANDS_ON, OFFICE, TECHNICAL
+from office.kit.search.sources import ListSearch
 from office.kit.slice import Area, Entry, Page, Slice
 
 SLICE = Slice(
@@ -28,4 +29,6 @@ SLICE = Slice(
         Entry(Area.SETTINGS, "doors.watch", "/watch"),
         Entry(Area.SETTINGS, "doors.audit", "/office/audit"),
     ],
+    search=[ListSearch("accounts.account", search.every)],
+    today=today.today,
 )

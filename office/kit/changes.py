@@ -22,6 +22,7 @@ from hub.meeting.base import Refused
 from office.kit.database.migrate import declared
 from office.kit.database.rows import Values, decode, digest_of, encode, key_of
 from office.kit.database.tables import changed_rows, changes
+from office.kit.search.index import index
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -75,8 +76,9 @@ class Change:
 
     def delete(self, table: Table, id: Id, /) -> None:
         """Remove a row; Stale if it is gone."""
-        self._note(table, id, self._read(table, id), None)
+        before = self._read(table, id)
         self.connection.execute(table.delete().where(key_of(table) == id))
+        self._note(table, id, before, None)
 
     def expect(self, table: Table, id: Id, shown: int, /) -> None:
         """Raise Stale unless the row still has the `version` that the person was shown."""
@@ -121,6 +123,7 @@ class Change:
     def _note(self, table: Table, id: Id, before: str | None, after: str | None) -> None:
         if before != after:
             self._rows.append((self.id, len(self._rows), table.name, str(id), before, after))
+            index(self.connection, table, id)
 
     def _write_log(self) -> None:
         if not self._rows:

@@ -40,6 +40,12 @@ def calendar(kept: str) -> str:
     return ", ".join("/".join(reversed(day.split("-"))) for day in kept.split())
 
 
+def weekday(language: str, day: date, this_year: int) -> str:
+    """Return a day as it is spoken of, `Thứ Ba 8/12`; with its year if that is another."""
+    name = text(language, f"dates.weekday_{day.isoweekday()}")
+    return f"{name} {day.day}/{day.month}" + ("" if day.year == this_year else f"/{day.year}")
+
+
 def length(language: str, seconds: int) -> str:
     """Return a length of time in minutes, and seconds where there are any."""
     minutes, rest = divmod(seconds, 60)

@@ -67,15 +67,23 @@ def held_as(ask: Ask, number: int) -> Held:
 
 def may_enter(ask: Ask, outlines: Mapping[int, Outline]) -> set[int]:
     """Return those of the sessions in which the visitor may see a page like this one."""
-    asked, allowed = asked_by(ask), _allowed(ask)
-    through = allowed if asked.through is None else allowed & asked.through
-    if through & asked.standing:
-        return set(outlines)
+    allowed = _allowed(ask)
+    return {number for number, roles in roles_in(ask, outlines).items() if roles & allowed}
+
+
+def roles_in(ask: Ask, outlines: Mapping[int, Outline]) -> dict[int, frozenset[Role]]:
+    """Return what the visitor is among the staff of each session, without opening any."""
+    asked, through = asked_by(ask), rights.through(ask.session)
     return {
-        number
+        number: (asked.standing | outline.staff.get(asked.actor, frozenset())) & through
         for number, outline in outlines.items()
-        if through & outline.staff.get(asked.actor, frozenset())
     }
+
+
+def current(ask: Ask) -> Held | None:
+    """Return the session that the guard read the visitor's roles from, whatever they are."""
+    number = ask.site.sessions.current()
+    return None if number is None else Held(number, ask.site.at_hand(), ask.here.roles)
 
 
 def _allowed(ask: Ask) -> frozenset[Role]:

@@ -28,11 +28,15 @@ def by_heading(todos: Iterable[Todo], today: date) -> dict[str, list[Todo]]:
     """Return what is for today, this week, later, and for others, the most urgent first."""
     found: dict[str, list[Todo]] = {"today": [], "week": [], "later": [], "waiting": []}
     sunday = today + timedelta(days=6 - today.weekday())
-    for todo in sorted(todos, key=lambda one: (one.due or date.min, one.hour or time.max)):
+    for todo in sorted(todos, key=_urgency):
         due = todo.due or today
         heading = "today" if due <= today else "week" if due <= sunday else "later"
         found["waiting" if todo.waiting else heading].append(todo)
     return found
+
+
+def _urgency(todo: Todo) -> tuple[bool, date, time]:
+    return not todo.urgent, todo.due or date.min, todo.hour or time.max
 
 
 def when(language: str, now: datetime, todo: Todo) -> When:

@@ -68,7 +68,7 @@ async def test_hundreds_of_past_sessions_cost_a_hub_nothing(hub: Hub, tmp_path: 
     assert health(hub) == {"sessions": HELD + 1, "open": 1, "screens": 0}
     async with hub.screen(CHAIR, "desk") as desk:
         assert desk.parts["session"]["name"] == "Kỳ họp thứ 31"
-    front = page(hub, "/office").text
+    front = page(hub, "/office/prepare").text
     assert front.count("Kỳ họp đã qua") == HELD
     assert f'href="/office/sessions/{HELD}"' in front
 
@@ -98,7 +98,7 @@ def test_a_damaged_past_session_stops_nobody(hub: Hub) -> None:
     with hub.engine.begin() as connection:
         connection.execute(update(journal.event).where(second).values(body=b"{}"))
     hub.start()
-    assert page(hub, "/office").text.count("Kỳ họp đã qua") == 2
+    assert page(hub, "/office/prepare").text.count("Kỳ họp đã qua") == 2
     told = page(hub, "/office/sessions/2")
     assert told.status_code == 400
     assert "nghitruong verify" in told.text

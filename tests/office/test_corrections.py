@@ -29,7 +29,7 @@ def test_session_sitting_and_item_are_corrected_and_lists_follow(office: Secreta
     for said in ("Chuyên đề", "Nhà khách", "08/12/2026 08:00–11:00", "Thảo luận chung", "45 min"):
         assert said in admin.text()
     assert office.meeting().session.starts == "2026-12-08"
-    assert "<b>Kỳ họp cuối năm</b>" in admin.open("/office").text
+    assert "<b>Kỳ họp cuối năm</b>" in admin.open("/office/prepare").text
 
 
 def test_items_of_an_open_session_are_shown_to_the_secretariat_alone(office: Secretariat) -> None:
@@ -84,9 +84,9 @@ def test_sittings_move_with_the_session_or_the_checklist_names_them(office: Secr
         ("Sáng", "2026-12-31T08:00", "2026-12-31T11:30"),
         ("Chiều 01/01/2027", "2027-01-01T14:00", "2027-01-01T17:00"),
     ]
-    assert "details?sitting" not in clerk.open("/office").text
+    assert "details?sitting" not in clerk.open("/office/prepare").text
     corrects(clerk, starts="31/12/2026", ends="31/12/2026")
-    assert "details?sitting=B2" in clerk.open("/office").text
+    assert "details?sitting=B2" in clerk.open("/office/prepare").text
     assert "days: Chiều 01/01/2027" in clerk.text()
 
 

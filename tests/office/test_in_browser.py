@@ -50,7 +50,7 @@ SMALL = """() => [...document.querySelectorAll(
 GOLD = """() => [...document.querySelectorAll('.key.gold')]
     .filter((key) => key.checkVisibility()).length"""
 PAGES = {
-    "start": "/office",
+    "start": "/office/prepare",
     "session": ONE,
     "import": "/office/import",
     "settings": f"{ONE}/settings",
@@ -213,7 +213,7 @@ def test_a_clerk_brings_a_session_in_with_mouse_and_keyboard(
 ) -> None:
     office.opens()
     page = signed_in(context, office, CLERK)
-    page.goto("/office")
+    page.goto("/office/prepare")
     page.get_by_role("link", name="Nhập kỳ họp", exact=True).click()
     page.set_input_files("#file", {"name": "k.json", "mimeType": "", "buffer": session_file()})
     page.locator(".gold").focus()

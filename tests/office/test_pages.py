@@ -67,6 +67,6 @@ def test_whoever_is_nothing_in_another_session_does_not_see_it(office: Secretari
     assert clerk.open("/office/sessions/2/people").status_code == 200
     for other in ("1", "3", "x"):
         assert clerk.open(f"/office/sessions/{other}/people").status_code == 400, other
-    clerk.open("/office")
+    clerk.open("/office/prepare")
     assert 'href="/office/sessions/2"' in clerk.page
     assert 'href="/office/sessions/1"' not in clerk.page

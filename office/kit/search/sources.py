@@ -1,6 +1,7 @@
 """What a slice lets people find."""
 
 from collections.abc import Callable, Iterable
+from datetime import date
 from typing import Any
 
 from msgspec import Struct
@@ -16,10 +17,11 @@ class Hit(Struct, frozen=True):
     path: str
     text: str = ""
     place: str = ""  # where the words stand, such as a page or a minute; not searched
+    day: date | None = None  # for "newest first"
 
 
 class TableSearch(Struct, frozen=True):
-    """The rows of a table with an `id`. Every `change`, and its undo, keeps the index current."""
+    """The rows of a table with an integer `id`. Every `change` keeps their index current."""
 
     label: str  # a key of the words: what one result is called
     table: Table
@@ -28,7 +30,12 @@ class TableSearch(Struct, frozen=True):
 
 
 class ListSearch(Struct, frozen=True):
-    """A few hundred things outside the office's tables, looked through at every search."""
+    """A few thousand things outside the office's tables, looked through at every search."""
 
     label: str
     hits: Callable[[Ask], Iterable[Hit]]  # all that the visitor may find
+
+
+def joined(*facts: str | None) -> str:
+    """Return those of some facts that are there as the text of a hit."""
+    return " · ".join(filter(None, facts))

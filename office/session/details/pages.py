@@ -20,14 +20,20 @@ if TYPE_CHECKING:
     from starlette.responses import Response
 
     from hub.meeting.base import Command
+    from hub.meeting.people import Role
     from hub.web.asking import Ask
 
 Fields = dict[str, str]
 
 
+def item_keepers(*, begun: bool) -> frozenset[Role]:
+    """Return whose business the programme is: an administrator's only until it opens."""
+    return PREPARING if begun else ChangeItem.allowed
+
+
 def may_correct_items(found: Held) -> bool:
-    """Say whether the programme is the visitor's business: an administrator's until it opens."""
-    return bool(found.roles & (PREPARING if begun(found.meeting) else ChangeItem.allowed))
+    """Say whether the programme is the visitor's business."""
+    return bool(found.roles & item_keepers(begun=begun(found.meeting)))
 
 
 def front(ask: Ask, refusal: Refused | None = None) -> Response:

@@ -2,7 +2,7 @@
 
 from office.kit.roles import COUNTING, SET_UP, SETTLING
 from office.kit.slice import SESSION, Area, Entry, Page, Slice
-from office.session.paper import counts, desk_counts, pages, sheet_counts
+from office.session.paper import counts, desk_counts, pages, sheet_counts, today
 
 SLICE = Slice(
     pages=[
@@ -44,4 +44,5 @@ SLICE = Slice(
         Entry(Area.MINUTES, "office.way_paper", f"{SESSION}/paper"),
         Entry(Area.MINUTES, "office.way_counts", f"{SESSION}/counts"),
     ],
+    today=today.today,
 )

@@ -1,8 +1,9 @@
 """Registers a session's people and their cards."""
 
 from office.kit.roles import CARDS, SET_UP
+from office.kit.search.sources import ListSearch
 from office.kit.slice import SESSION, Area, Entry, Page, Slice
-from office.session.people import card_pages, pages
+from office.session.people import card_pages, pages, search
 
 SLICE = Slice(
     pages=[
@@ -16,4 +17,5 @@ SLICE = Slice(
         Entry(Area.PREPARE, "office.way_people", f"{SESSION}/people"),
         Entry(Area.PREPARE, "office.way_cards", f"{SESSION}/cards"),
     ],
+    search=[ListSearch("search.person", search.people)],
 )

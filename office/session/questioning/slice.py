@@ -2,7 +2,7 @@
 
 from office.kit.roles import QUESTIONING
 from office.kit.slice import SESSION, Area, Entry, Page, Slice
-from office.session.questioning import pages
+from office.session.questioning import pages, today
 
 SLICE = Slice(
     pages=[
@@ -17,4 +17,5 @@ SLICE = Slice(
         ),
     ],
     entries=[Entry(Area.PREPARE, "office.way_questioning", f"{SESSION}/questioning")],
+    today=today.today,
 )

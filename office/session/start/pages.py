@@ -1,4 +1,4 @@
-"""The office's first page: every session, how it stands, and what to do next."""
+"""Every session, how it stands, and what to do next."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ def front(ask: Ask) -> Response:
     current, outlines = ask.site.sessions.current(), ask.site.sessions.outlines()
     allowed = may_enter(ask, outlines)
     at_hand = held_as(ask, current) if current in allowed and current else None
-    steps = _steps(ask, at_hand) if at_hand else ()
+    steps = steps_of(ask, at_hand) if at_hand else ()
     sessions = sorted(outlines.items(), reverse=True)
     return show(
         ask,
@@ -44,20 +44,22 @@ def front(ask: Ask) -> Response:
 def session(ask: Ask) -> Response:
     """Show one session and its list."""
     found = held(ask)
-    steps = _steps(ask, found)
+    steps = steps_of(ask, found)
     return show(
         ask,
         "start/session.html",
         held=found,
         page="overview",
         saved="saved" in ask.query,
+        sought=ask.query.get("item"),
         with_items=may_correct_items(found),
         steps=steps,
         next=next_step(steps),
     )
 
 
-def _steps(ask: Ask, found: Held) -> tuple[Step, ...]:
+def steps_of(ask: Ask, found: Held) -> tuple[Step, ...]:
+    """Return what has to be done before a session can sit, and how far each is."""
     doors = ask.site.doors
     known = {account.person: account for account in accounts.every(doors)}
     reviewed = audit.stands(doors, Act.SETTINGS_REVIEWED, f"session-{found.number}")

@@ -124,3 +124,11 @@ def by_year(
 def next_step(steps: Collection[Step]) -> Step | None:
     """Return the first thing that is not done."""
     return next((step for step in steps if not step.done), None)
+
+
+def needed_by(meeting: Meeting) -> str:
+    """Return when the next sitting begins (ISO); nothing while one is under way."""
+    ahead = [one for one in meeting.sittings.values() if one.stage is not Stage.CLOSED]
+    if any(one.stage is not Stage.PLANNED for one in ahead):
+        return ""
+    return min((one.starts for one in ahead), default=meeting.session.starts)

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 import pytest
 
+from db.glances import WORDING
 from db.journal import TELLING
 from hub.meeting.base import Stamp
 from hub.meeting.sitting.outline import outline_of
@@ -23,8 +24,15 @@ NAMES = frozenset(re.findall(r"\w+(?=')", TELLING))
 
 @pytest.mark.parametrize("path", JOURNALS, ids=lambda path: path.stem)
 def test_after_every_event_the_few_say_as_much_as_all(path: Path) -> None:
-    told = Meeting()
+    told = worded = Meeting()
     for event, whole in steps(lines_of(path)):
         if type(event).__name__ in NAMES:
             told = happen(told, event, Stamp(whole.number, whole.at, ""))
         assert outline_of(told) == outline_of(whole)
+        if type(event).__name__ in WORDING:
+            worded = happen(worded, event, Stamp(whole.number, whole.at, ""))
+        assert words_of(worded) == words_of(whole)
+
+
+def words_of(meeting: Meeting) -> set[tuple[str, ...]]:
+    return {(one.id, one.title, one.presenter, one.resolution) for one in meeting.items.values()}

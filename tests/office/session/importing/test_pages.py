@@ -56,7 +56,7 @@ def test_preview_names_every_problem_by_its_row_and_stores_nothing(office: Secre
     assert "delegates, row 2" in clerk.text()
     assert "It can't be stored" in clerk.text()
     assert "Store the session" not in clerk.text()
-    clerk.open("/office")
+    clerk.open("/office/prepare")
     assert "Session 2" not in clerk.text()
 
 
@@ -107,7 +107,7 @@ def test_store_pressed_twice_stores_once(office: Secretariat) -> None:
     assert clerk.send(f"{preview}/store").status_code == 303
     assert clerk.send(f"{preview}/store").status_code == 400
     assert "expired" in clerk.refusal()
-    clerk.open("/office")
+    clerk.open("/office/prepare")
     assert "Session 3" not in clerk.text()
 
 

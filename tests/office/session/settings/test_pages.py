@@ -80,12 +80,12 @@ def test_a_value_out_of_range_changes_nothing_and_is_told_beside_its_field(
 
 def test_saved_unchanged_they_are_reviewed(office: Secretariat) -> None:
     clerk = office.opens().visitor("C1")
-    clerk.open("/office")
+    clerk.open("/office/prepare")
     assert "Done · look at each value" not in clerk.text()
     clerk.open(PAGE)
     assert clerk.fill_in(CHANGE).status_code == 303
     assert office.meeting().number == 1
-    clerk.open("/office")
+    clerk.open("/office/prepare")
     assert "Done · look at each value" in clerk.text()
 
 
