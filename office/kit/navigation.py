@@ -6,7 +6,6 @@ import logging
 from typing import TYPE_CHECKING
 
 from msgspec import Struct
-from sqlalchemy.exc import SQLAlchemyError
 
 from hub.catalogue import text
 from hub.web.rendering import may_see
@@ -72,9 +71,9 @@ def _leads_here(ask: Ask, path: str) -> bool:
 def _count(ask: Ask, entry: Entry) -> int:
     try:
         return entry.count(ask) if entry.count else 0
-    except SQLAlchemyError:
-        # The pages that a sitting needs must open while the office's database does not.
-        log.warning("a count of the office could not be read")
+    except Exception:
+        # The pages that a sitting needs must open whatever is wrong with another slice's data.
+        log.exception("a count of the office could not be read")
         return 0
 
 

@@ -4,9 +4,11 @@ from collections.abc import Iterator
 from functools import partial
 
 from hub.catalogue import text
+from hub.meeting.personnel.sheet_counts import TIMES
+from hub.meeting.votes.count_figures import FIELDS
 from hub.web.asking import Ask
 from office.kit.today import Todo
-from office.session.paper.counts import FIELDS, WAITING
+from office.session.paper.counts import WAITING
 from office.session.visiting import current
 
 
@@ -17,12 +19,13 @@ def today(ask: Ask) -> Iterator[Todo]:
         return
     for vote in found.meeting.votes.values():
         if vote.form in FIELDS and vote.stage in WAITING and not (vote.tally or vote.sheet_tally):
-            entry = vote.entry or vote.sheet_entry
+            by = [vote.entry.entered_by] if vote.entry else list(vote.sheet_entries)
+            entered = len(by) == (TIMES if vote.sheet else 1)
             yield Todo(
-                title=say("paper.confirm" if entry else "paper.enter"),
+                title=say("paper.confirm" if entered else "paper.enter"),
                 detail=vote.title,
                 path=f"{found.path}/counts" + (f"/{vote.id}/sheets" if vote.sheet else ""),
-                act=say("paper.see_count" if entry else "office.enter_count"),
-                waiting=entry is not None and entry.entered_by == ask.session.person,
+                act=say("paper.see_count" if entered else "office.enter_count"),
+                waiting=by == [ask.session.person],
                 urgent=True,
             )

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import date, datetime, time
 from typing import TYPE_CHECKING
 from urllib.parse import quote
 
@@ -124,6 +125,14 @@ def by_year(
 def next_step(steps: Collection[Step]) -> Step | None:
     """Return the first thing that is not done."""
     return next((step for step in steps if not step.done), None)
+
+
+def day_and_hour(iso: str) -> tuple[date | None, time | None]:
+    """Return the day and the hour of a planned time, as far as it has them."""
+    if not iso:
+        return None, None
+    moment = datetime.fromisoformat(iso)
+    return moment.date(), moment.time() if len(iso) > 10 else None
 
 
 def needed_by(meeting: Meeting) -> str:

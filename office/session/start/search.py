@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from datetime import date
 from typing import TYPE_CHECKING
 from urllib.parse import quote
 
@@ -10,12 +9,12 @@ from office.kit.rendering import day
 from office.kit.roles import OFFICE
 from office.kit.search.sources import Hit, joined
 from office.session.details.pages import item_keepers
+from office.session.start.rules import day_and_hour
 from office.session.visiting import roles_in
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-    from hub.meeting.state.meeting import Session
     from hub.web.asking import Ask
 
 
@@ -26,7 +25,9 @@ def sessions(ask: Ask) -> Iterator[Hit]:
         if roles & OFFICE:
             one = outlines[number].session
             about = joined(one.council, one.term, day(one.starts), one.venue)
-            yield Hit(one.name, f"/office/sessions/{number}", about, day=_first_day(one))
+            yield Hit(
+                one.name, f"/office/sessions/{number}", about, day=day_and_hour(one.starts)[0]
+            )
 
 
 def items(ask: Ask) -> Iterator[Hit]:
@@ -35,12 +36,8 @@ def items(ask: Ask) -> Iterator[Hit]:
     for number, roles in roles_in(ask, outlines).items():
         if roles & OFFICE and roles & item_keepers(begun=outlines[number].begun):
             session = outlines[number].session
-            place = day(session.starts)
+            place, (first, _) = day(session.starts), day_and_hour(session.starts)
             for item in ask.site.sessions.items(number):
                 path = f"/office/sessions/{number}?item={quote(item.id)}#sought"
                 about = joined(item.resolution, item.presenter)
-                yield Hit(item.title, path, about, place, _first_day(session))
-
-
-def _first_day(session: Session) -> date | None:
-    return date.fromisoformat(session.starts[:10]) if session.starts else None
+                yield Hit(item.title, path, about, place, first)

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections import Counter
-from datetime import date, time
 from functools import partial
 from typing import TYPE_CHECKING
 
@@ -12,11 +11,11 @@ from msgspec.structs import asdict
 from hub.catalogue import text
 from hub.clock import hall_time
 from hub.meeting.kinds import Stage
-from office.kit.roles import OFFICE
+from office.kit.roles import OFFICE, SET_UP
 from office.kit.today import Panel, Todo
 from office.kit.written import weekday
 from office.session.start.pages import steps_of
-from office.session.start.rules import Step, needed_by, next_step
+from office.session.start.rules import Step, day_and_hour, needed_by, next_step
 from office.session.visiting import Held, current
 
 if TYPE_CHECKING:
@@ -35,14 +34,20 @@ def today(ask: Ask) -> Iterator[Todo | Panel]:
         over = found.meeting.session.stage is Stage.CLOSED
         steps = () if over else steps_of(ask, found)
         yield _panel(ask, found, steps)
-        yield from (_step(ask, found, step) for step in steps if not step.done)
+        yield from (_step(ask, found, step) for step in steps if _is_left(found, step))
         yield from () if over else _sittings(ask, found)
+
+
+def _is_left(found: Held, step: Step) -> bool:
+    """Say whether a step is open and the visitor's: some may look at a page and change nothing."""
+    keepers = OFFICE if step.key in ("displays", "desk") else SET_UP
+    return not step.done and bool(found.roles & keepers)
 
 
 def _step(ask: Ask, found: Held, step: Step) -> Todo:
     say = partial(text, ask.here.language)
     waiting = step.how == "waiting"
-    due, hour = _day_and_hour(needed_by(found.meeting))
+    due, hour = day_and_hour(needed_by(found.meeting))
     return Todo(
         title=say("start.wait_chair" if waiting else f"start.do_{step.key}"),
         detail=_how(ask, step),
@@ -57,14 +62,14 @@ def _step(ask: Ask, found: Held, step: Step) -> Todo:
 def _sittings(ask: Ask, found: Held) -> Iterator[Todo]:
     say = partial(text, ask.here.language)
     for sitting in found.meeting.sittings.values():
-        due, hour = _day_and_hour(sitting.starts)
+        due, hour = day_and_hour(sitting.starts)
         if sitting.stage is Stage.PLANNED and due and due >= hall_time(ask.now).date():
             title, act = say("start.serve", sitting=sitting.title), say("start.see_session")
             yield Todo(title=title, path=found.path, act=act, due=due, hour=hour)
 
 
 def _panel(ask: Ask, found: Held, steps: tuple[Step, ...]) -> Panel:
-    day, (opens, _) = hall_time(ask.now).date(), _day_and_hour(found.meeting.session.starts)
+    day, (opens, _) = hall_time(ask.now).date(), day_and_hour(found.meeting.session.starts)
     values = {
         "held": found,
         "opens": weekday(ask.here.language, opens, day.year) if opens else "",
@@ -88,8 +93,3 @@ def _address(found: Held, step: Step) -> str:
         return step.path
     again = found.meeting.session.stage is Stage.PLANNED and not step.done
     return f"{step.path}?session={found.number}" if again else found.path
-
-
-def _day_and_hour(iso: str) -> tuple[date | None, time | None]:
-    day, hour = iso[:10], iso[11:16]
-    return date.fromisoformat(day) if day else None, time.fromisoformat(hour) if hour else None

@@ -1,4 +1,4 @@
-"""Index terms: FTS5 on SQLite, GIN on PostgreSQL. Both follow the table, so a copy needs no step."""
+"""Index terms: FTS5 on SQLite, GIN on PostgreSQL. Both follow the table, also in a copy."""
 
 import sqlalchemy as sa
 from alembic import op

@@ -190,3 +190,10 @@ def test_nobody_else_sees_it(office: Secretariat) -> None:
             answer = visitor.browser.get(path)
             assert answer.status_code in (303, 403), (person, path)
             assert WORDS not in answer.text
+
+
+def test_an_answer_that_is_owed_waits_on_the_first_page(office: Secretariat) -> None:
+    clerk = office.opens(questioning_plan(), *answered()).visitor(CLERK)
+    clerk.open("/office")
+    assert "answers a question in writing Kè sông" in clerk.text().split("Waiting for others")[1]
+    assert "Kè sông" not in office.visitor("admin").open("/office").text

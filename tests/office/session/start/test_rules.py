@@ -2,14 +2,23 @@
 
 from __future__ import annotations
 
+from datetime import date, time
+
 from msgspec.structs import replace
 
 from hub.auth.accounts import Account
-from hub.meeting.kinds import ItemKind
+from hub.meeting.kinds import ItemKind, Stage
 from hub.meeting.people import Person, Role
 from hub.meeting.sitting.outline import Outline
-from hub.meeting.state.meeting import Item, Meeting, Room, Seat, SeatPlan, Session
-from office.session.start.rules import by_year, checklist, desk_step, next_step
+from hub.meeting.state.meeting import Item, Meeting, Room, Seat, SeatPlan, Session, Sitting
+from office.session.start.rules import (
+    by_year,
+    checklist,
+    day_and_hour,
+    desk_step,
+    needed_by,
+    next_step,
+)
 
 AN = Person(id="A1", name="Lê An", roles=(Role.DELEGATE,), mandate=True, seat="S1")
 CLERK = Person(id="C1", name="Võ Thư", roles=(Role.CLERK,))
@@ -78,3 +87,17 @@ def test_groups_without_leader_or_secretary_are_named_and_hold_nothing_up() -> N
     items = {"1": replace(ITEM, kind=ItemKind.GROUP_DISCUSSION)}
     steps = checklist(replace(READY, items=items, rooms=rooms), "/s", {}, 1, True)
     assert [(one.name, one.done) for one in steps if one.how == "unled"] == [("Tổ 2", True)]
+
+
+def test_steps_are_needed_by_the_next_sitting_or_at_once() -> None:
+    def due(*stages: Stage) -> object:
+        sittings = {
+            str(n): Sitting(id="", title="", starts=f"2026-12-0{n}T08:00", ends="", stage=stage)
+            for n, stage in enumerate(stages, 2)
+        }
+        meeting = Meeting(session=Session(starts="2026-12-01"), sittings=sittings)
+        return day_and_hour(needed_by(meeting))
+
+    assert due() == (date(2026, 12, 1), None)
+    assert due(Stage.CLOSED, Stage.PLANNED, Stage.PLANNED) == (date(2026, 12, 3), time(8))
+    assert due(Stage.OPEN, Stage.PLANNED) == (None, None)

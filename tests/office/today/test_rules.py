@@ -1,0 +1,46 @@
+"""The order of the day, and how a time is said."""
+
+from datetime import date, datetime, time
+
+import pytest
+
+from office.kit.today import Todo
+from office.today.rules import by_heading, when
+
+NOW = datetime(2026, 11, 30, 9, 20)  # a Monday
+TODAY = NOW.date()
+
+
+def todo(**fields: object) -> Todo:
+    return Todo(title="", path="", act="", **fields)
+
+
+def test_things_stand_under_their_headings_the_most_urgent_first() -> None:
+    wanted = {
+        "today": [
+            *(todo(urgent=True), todo(), todo(due=date(2026, 11, 2))),
+            *(todo(due=TODAY, hour=time(11)), todo(due=TODAY, hour=time(16)), todo(due=TODAY)),
+        ],
+        "week": [todo(due=date(2026, 12, 1)), todo(due=date(2026, 12, 6))],
+        "later": [todo(due=date(2026, 12, 7))],
+        "waiting": [todo(due=TODAY, waiting=True)],
+    }
+    assert by_heading([one for some in wanted.values() for one in some][::-1], TODAY) == wanted
+
+
+@pytest.mark.parametrize(
+    ("one", "said"),
+    [
+        (todo(), ("Bây giờ", "", False)),
+        (todo(waiting=True), ("Đang chờ", "", False)),
+        (todo(due=TODAY), ("Hôm nay", "", False)),
+        (todo(due=TODAY, hour=time(9, 19)), ("09:19", "đã quá giờ", True)),
+        (todo(due=TODAY, hour=time(10)), ("10:00", "còn 40 phút", False)),
+        (todo(due=TODAY, hour=time(11, 30)), ("11:30", "còn 2 giờ", False)),
+        (todo(due=TODAY, hour=time(16, 30)), ("16:30", "trong ngày", False)),
+        (todo(due=date(2026, 11, 29)), ("Chủ nhật 29/11", "quá hạn 1 ngày", True)),
+        (todo(due=date(2027, 1, 5), hour=time(8)), ("Thứ Ba 5/1/2027", "08:00", False)),
+    ],
+)
+def test_a_time_is_said_as_seen_from_now(one: Todo, said: tuple[str, str, bool]) -> None:
+    assert when("vi", NOW, one) == said
