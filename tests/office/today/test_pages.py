@@ -5,7 +5,7 @@ from datetime import timedelta
 
 from sqlalchemy import update
 
-from db.sessions import device
+from db.accounts import device
 from hub.clock import hall_time
 from hub.meeting.state.meeting import Session, Sitting
 from tests.hub.meeting.sentences import plan
