@@ -41,6 +41,7 @@ def test_what_holds_up_the_hall_comes_first(office: Secretariat) -> None:
     clerk, secretary, admin = map(office.visitor, ("C1", "S1", "admin"))
     assert (gold(secretary), gold(clerk)) == (f"{ONE}/counts", f"{ONE}/seats")
     assert re.search("Waiting for others.*Confirm the count of a vote Ban kiểm", clerk.text())
+    admin.open("/sign-in/desk")  # now the house knows a device
     with office.hub.engine.begin() as connection:
         connection.execute(update(device).values(locked_until=2 * office.hub.clock.now()))
     assert gold(admin) == "/office/devices"
