@@ -62,6 +62,11 @@ class Change:
         self._undoes: int | None = None
         self._rows: list[tuple[int, int, str, str, str | None, str | None]] = []
 
+    @property
+    def logged_id(self) -> int:
+        """What `id` will be if the change ends now."""
+        return self.id if self._rows else 0
+
     def insert(self, table: Table, /, **values: object) -> Any:
         """Add a row and return its id."""
         row = self.connection.execute(table.insert().returning(table), values).mappings().one()

@@ -16,7 +16,7 @@ from hub.web.rendering import drawn, dressed, environment
 from office.kit.form_marks import mark_of, new_ask
 from office.kit.registry import folders
 from office.kit.shell import shell_of
-from office.kit.written import calendar, length
+from office.kit.written import calendar, length, number
 
 if TYPE_CHECKING:
     from starlette.responses import Response
@@ -41,6 +41,7 @@ def show(ask: Ask, template: str, status: int = 200, **values: object) -> Respon
         hours=hours,
         calendar=calendar,
         length=partial(length, ask.here.language),
+        figure=partial(number, ask.here.language),
         percent=percent,
         office_file=versioned,
         now=ask.now,

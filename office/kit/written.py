@@ -54,6 +54,11 @@ def length(language: str, seconds: int) -> str:
     return f"{whole} {part}".strip()
 
 
+def number(language: str, count: int) -> str:
+    """Return a count with its thousands marked: `1.284`."""
+    return f"{count:,}".replace(",", "." if language == "vi" else ",")
+
+
 def _turned(typed: str) -> str:
     found = _DAY.fullmatch(typed)
     return "-".join(part.zfill(2) for part in found.group(3, 2, 1) if part) if found else typed

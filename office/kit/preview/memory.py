@@ -14,7 +14,7 @@ from office.kit.tables.review import Layout
 if TYPE_CHECKING:
     from collections.abc import Collection, Mapping
 
-    from sqlalchemy import Engine
+    from sqlalchemy import Engine, Table
 
 MOST = 200
 
@@ -22,20 +22,21 @@ MOST = 200
 class Memory:
     """The layouts of one kind of import, by signature; the longest unused go first."""
 
-    def __init__(self, engine: Engine, kind: str) -> None:
-        self._engine, self._kind = engine, kind
+    def __init__(self, engine: Engine, kind: str, layout: Table = layout) -> None:
+        self._engine, self._kind, self._table = engine, kind, layout
         self._ours = layout.c.kind == kind
 
     def recall(self) -> dict[str, Layout]:
         """Return all that are kept."""
         with self._engine.connect() as connection:
-            rows = connection.execute(select(layout).where(self._ours))
+            rows = connection.execute(select(self._table).where(self._ours))
             return {row.signature: msgspec.json.decode(row.layout, type=Layout) for row in rows}
 
     def keep(self, layouts: Mapping[str, Layout], now: int) -> None:
         """Keep these in place of what was known of the same headings."""
         if not layouts:
             return
+        layout = self._table
         rows = [
             {"signature": signature, "layout": msgspec.json.encode(one).decode()}
             for signature, one in layouts.items()
@@ -49,5 +50,6 @@ class Memory:
 
     def forget(self, signatures: Collection[str]) -> None:
         """Let tables with these headings be read afresh."""
+        layout = self._table
         with write(self._engine) as connection:
             connection.execute(delete(layout).where(self._ours, layout.c.signature.in_(signatures)))

@@ -48,7 +48,9 @@ def decided(
     # The fields of one kind of table mean nothing in another.
     void = {column.id for table in review.tables if table.id in given for column in table.columns}
     answers = {id: value for id, value in (before.answers | given).items() if id not in void}
-    cells = _corrected(before, form, review, labels)
+    cell, _, suggestion = subject.partition("=")
+    typed = {**form, f"cell:{cell}": suggestion} if act == "use" else form
+    cells = _corrected(before, typed, review, labels)
     if act == "undo":
         answers.pop(subject, None)
         cells.pop(subject, None)

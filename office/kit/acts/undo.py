@@ -1,0 +1,49 @@
+"""What an act did, for the strip that says so and offers to take it back."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, NamedTuple
+
+from sqlalchemy import func, select
+
+from office.kit.acts.tables import portions
+from office.kit.database.tables import changed_rows, changes
+
+if TYPE_CHECKING:
+    from sqlalchemy import Connection, Table
+
+    from hub.web.asking import Ask
+
+
+class Done(NamedTuple):
+    act: str
+    verb: str  # added, changed, deleted or undone
+    rows: int
+
+
+def changes_of(connection: Connection, act: str, person: str) -> list[int]:
+    """Return the changes of a person's act that still stand, the latest first."""
+    undone = select(changes.c.undoes).where(changes.c.undoes.is_not(None)).correlate(None)
+    made = select(changes.c.id).join(portions, portions.c.change == changes.c.id)
+    own = made.where(portions.c.act == act, changes.c.actor == person, changes.c.id.not_in(undone))
+    return list(connection.scalars(own.order_by(changes.c.id.desc()))) if act.isalnum() else []
+
+
+def done_by(connection: Connection, ask: Ask, table: Table) -> Done | None:
+    """Return what the act named by `?done=` did to a table."""
+    act = ask.query.get("done", "")
+    if not (made := changes_of(connection, act, ask.session.person)):
+        return None
+    counted = changed_rows.c.row_id, changed_rows.c.before, changed_rows.c.after, changes.c.undoes
+    rows, before, after, undoes = connection.execute(
+        select(*map(func.count, counted))
+        .select_from(changed_rows.join(changes))
+        .where(changes.c.id.in_(made), changed_rows.c.table_name == table.name)
+    ).one()
+    return Done(act, verb_of(before, after, undoes), rows) if rows else None
+
+
+def verb_of(before: object, after: object, undoes: object) -> str:
+    if undoes:
+        return "undone"
+    return "changed" if before and after else "added" if after else "deleted"

@@ -1,0 +1,130 @@
+"""A table as a workbook or a document. Slow to load and to run: for jobs and child processes."""
+
+from __future__ import annotations
+
+import io
+from copy import deepcopy
+from dataclasses import dataclass
+from datetime import date
+from typing import TYPE_CHECKING
+
+import docx
+from docx.enum.section import WD_ORIENT
+from docx.enum.text import WD_ALIGN_PARAGRAPH
+from docx.oxml import OxmlElement
+from docx.oxml.ns import qn
+from docx.shared import Mm, Pt
+from openpyxl import Workbook
+from openpyxl.cell import WriteOnlyCell
+from openpyxl.styles import Alignment, Font
+
+from office.kit.letters import tidied
+from office.kit.tables.cells import written
+from office.kit.tables.grid import letter
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+
+    from docx.document import Document
+    from docx.table import Table
+    from openpyxl.cell import Cell
+    from openpyxl.worksheet._write_only import WriteOnlyWorksheet
+
+Value = str | int | date | None
+PRINTED_MM = 262  # of A4 lying, between the margins
+_WRAPPED = Alignment(vertical="top", wrap_text=True)
+
+
+@dataclass(frozen=True)
+class Export:
+    """`note` stands under the title: when the table was made, and with which filters."""
+
+    title: str
+    note: str
+    headings: Sequence[str]
+    rows: Sequence[Sequence[Value]]
+
+    def widths(self) -> list[int]:
+        """Return the width of each column in letters."""
+        columns = zip(self.headings, *self.rows[:200], strict=True)
+        return [4 + min(32, max(len(_text(it)) for it in column)) for column in columns]
+
+
+def as_xlsx(export: Export) -> bytes:
+    book = Workbook(write_only=True)
+    sheet = book.create_sheet("Sheet1")
+    for at, width in enumerate(export.widths()):
+        sheet.column_dimensions[letter(at)].width = width
+    sheet.freeze_panes, sheet.print_title_rows = "A4", "3:3"
+    sheet.auto_filter.ref = f"A3:{letter(len(export.headings) - 1)}{len(export.rows) + 3}"
+    sheet.page_setup.orientation, sheet.page_setup.fitToHeight = "landscape", 0
+    sheet.sheet_properties.pageSetUpPr.fitToPage = True
+    for line in ([export.title], [export.note], export.headings):
+        sheet.append([_cell(sheet, it, heading=True) for it in line])
+    for row in export.rows:
+        sheet.append([_cell(sheet, it) for it in row])
+    book.save(made := io.BytesIO())
+    return made.getvalue()
+
+
+def _cell(sheet: WriteOnlyWorksheet, value: Value, *, heading: bool = False) -> Cell:
+    cell = WriteOnlyCell(sheet)
+    cell.value = tidied(value) if isinstance(value, str) else value
+    if isinstance(value, str):  # also one that begins with `=`, and after it is edited
+        cell.data_type, cell.number_format = "s", "@"
+    elif isinstance(value, date):
+        cell.number_format = "dd/mm/yyyy"
+    if heading:
+        cell.font = Font(name="Calibri", size=11, bold=True)
+    else:
+        cell.alignment = _WRAPPED
+    return cell
+
+
+def as_docx(export: Export) -> bytes:
+    document = _landscape(export.title)
+    for line, bold in ((export.title.upper(), True), (export.note, False)):
+        paragraph = document.add_paragraph()
+        paragraph.alignment = WD_ALIGN_PARAGRAPH.CENTER
+        paragraph.add_run(tidied(line)).bold = bold
+    table = _headed(document, export)
+    # Copying one row takes a fraction of the time that `add_row` and its cells do.
+    pattern = table.rows[1]._tr
+    for row in export.rows:
+        pattern.addprevious(copy := deepcopy(pattern))
+        for run, value in zip(list(copy.iter(qn("w:r"))), row, strict=True):
+            run.text = _text(value)
+    table._tbl.remove(pattern)
+    document.save(made := io.BytesIO())
+    return made.getvalue()
+
+
+def _landscape(title: str) -> Document:
+    document = docx.Document()
+    about, page = document.core_properties, document.sections[0]
+    about.title, about.author, about.comments = title, "", ""
+    page.orientation, page.page_width, page.page_height = WD_ORIENT.LANDSCAPE, Mm(297), Mm(210)
+    page.left_margin = page.top_margin = page.bottom_margin = Mm(20)
+    page.right_margin = Mm(15)
+    font = document.styles["Normal"].font
+    font.name, font.size = "Times New Roman", Pt(11)
+    return document
+
+
+def _headed(document: Document, export: Export) -> Table:
+    """Add a table with headings that every page repeats, and one empty row."""
+    table = document.add_table(2, len(export.headings), "Table Grid")
+    table.autofit = False
+    widths = [width**0.7 for width in export.widths()]  # long texts can wrap, dates can't
+    for column, heading, width in zip(table.columns, export.headings, widths, strict=True):
+        head, body = column.cells
+        column.width = head.width = body.width = Mm(PRINTED_MM * width / sum(widths))
+        head.paragraphs[0].add_run(heading).bold = True
+        body.paragraphs[0].add_run()
+    for row, kind in zip(table.rows, ("w:tblHeader", "w:cantSplit"), strict=True):
+        row._tr.get_or_add_trPr().append(OxmlElement(kind))
+    return table
+
+
+def _text(value: Value) -> str:
+    return tidied(value) if isinstance(value, str) else written(value)

@@ -1,0 +1,23 @@
+"""Forms on WTForms that take what an office types and say what is wrong at the field."""
+
+from office.kit.forms.fields import (
+    ChoiceField,
+    DateField,
+    Field,
+    Invalid,
+    LongTextField,
+    PhoneField,
+    TextField,
+)
+from office.kit.forms.form import Form
+
+__all__ = (
+    "ChoiceField",
+    "DateField",
+    "Field",
+    "Form",
+    "Invalid",
+    "LongTextField",
+    "PhoneField",
+    "TextField",
+)

@@ -1,0 +1,66 @@
+"""Columns worked out from others, by which either database sorts and searches Vietnamese text.
+
+SQLite has no such collation and PostgreSQL's depends on how it was installed. A key of figures
+sorts alike everywhere, and the work stays in the database, away from the hub's interpreter.
+"""
+
+from __future__ import annotations
+
+import re
+from functools import partial
+from typing import TYPE_CHECKING, Any
+
+from sqlalchemy import Column, Text
+
+from hub.meeting.sitting.names import given, sort_key
+from office.kit.form_marks import mark_of
+from office.kit.tables.words import plain, spoken
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from sqlalchemy import Table
+
+COMPARED = 80  # letters of a text that decide its place
+
+
+def text_key(text: str) -> str:
+    """Letters decide first (a ă â … d đ), then tones; `Tổ 2` comes before `Tổ 10`."""
+    padded = re.sub(r"[0-9]+", lambda number: number[0].zfill(8), text[:COMPARED])
+    letters, tones, _ = sort_key(padded)[1]
+    ranks = (20 + rank if rank else 2 + "0123456789".find(sign or " ") for rank, sign in letters)
+    return text and "".join(f"{rank:02}" for rank in ranks) + "00" + "".join(map(str, tones))
+
+
+def name_key(name: str) -> str:
+    """People are listed by their given name."""
+    return text_key(given(name)) + text_key(name)
+
+
+def order_column(source: str, *, person: bool = False) -> Column[str]:
+    """Return the column `<source>_order`, which a list sorts by in place of `source`."""
+    key = name_key if person else text_key
+    info = {"derive": lambda row: key(row[source])}
+    return Column(f"{source}_order", Text, nullable=False, info=info)
+
+
+def words_column(*sources: str) -> Column[str]:
+    """Return the column `words`, in which a list's search looks."""
+    info = {"derive": lambda row: " " + plain(" ".join(row[it] for it in sources))}
+    return Column("words", Text, nullable=False, info=info)
+
+
+def identity_column(*sources: str) -> Column[str]:
+    """Return the column `identity`, by which an import knows a row that it has brought before."""
+    info = {"derive": partial(_identity, sources)}  # no lambda: it is sent to a child process
+    return Column("identity", Text, nullable=False, index=True, info=info)
+
+
+def _identity(sources: tuple[str, ...], row: Mapping[Any, Any]) -> str:
+    """Capitals, punctuation and where a tone stands (Hòa, Hoà) make no other row."""
+    return mark_of([" ".join(map(spoken, str(row[it] or "").split())).split() for it in sources])
+
+
+def keys_of(table: Table, row: Mapping[Any, Any]) -> dict[str, str]:
+    """Return the values of these columns for a whole row; write them with every change of it."""
+    return {it.name: it.info["derive"](row) for it in table.c if "derive" in it.info}

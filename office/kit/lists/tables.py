@@ -1,0 +1,17 @@
+"""The views of lists that people have saved."""
+
+from sqlalchemy import Boolean, Column, Integer, Table, Text
+
+from db.tables import office
+
+saved_views = Table(
+    "saved_view",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("path", Text, nullable=False),
+    Column("owner", Text, nullable=False),
+    Column("shared", Boolean, nullable=False),
+    Column("name", Text, nullable=False),
+    Column("query", Text, nullable=False),
+    sqlite_autoincrement=True,
+)

@@ -1,0 +1,74 @@
+// Checks a field when it is left, and keeps a form on the page while it can't be sent.
+// The server does all checking; without this script it does so when the form is sent.
+
+const form = document.querySelector("form[data-checked]");
+const address = form.getAttribute("action");
+const RETRY_MS = 3000;
+const warn = (event) => event.preventDefault();
+let cleared = false;
+let retry;
+
+/** Returns the answer's status, and this form in it if it is there. */
+async function load(body) {
+  const answer = await fetch(address, { method: body ? "POST" : "GET", body, signal: AbortSignal.timeout(8000) });
+  const page = new DOMParser().parseFromString(await answer.text(), "text/html");
+  return { status: answer.status, fresh: page.querySelector("form[data-checked]") };
+}
+
+function check() {
+  return load(new URLSearchParams([...new FormData(form), ["check", "1"]]));
+}
+
+async function checkField(control) {
+  const typed = control.value;
+  const { fresh } = await check();
+  const checked = fresh?.elements.namedItem(control.name);
+  // A colleague's text is shown on sending, where there is room for both.
+  if (!checked || control.value !== typed || checked.closest(".both")) return;
+  const verdict = (one) => one.closest(".field").querySelector(".verdict");
+  verdict(control).replaceChildren(...verdict(checked).childNodes);
+  if (checked.hasAttribute("aria-invalid")) control.setAttribute("aria-invalid", "true");
+  else control.removeAttribute("aria-invalid");
+}
+
+/** Returns why the form would be lost if it were sent now, or nothing. */
+async function obstacle() {
+  const { status, fresh } = await check();
+  if (fresh) return "";
+  if (status >= 500) return "offline";
+  if (status === 413) return "too-large";
+  // Whoever has signed in again in another tab needs the new session's token.
+  const token = (await load()).fresh?.elements.token.value;
+  if (!token || token === form.elements.token.value) return "refused";
+  form.elements.token.value = token;
+  return "";
+}
+
+async function send(key) {
+  const why = await obstacle().catch(() => "offline");
+  clearTimeout(retry);
+  for (const note of form.querySelectorAll("[data-held]")) {
+    const appears = note.hidden && note.dataset.held === why;
+    note.hidden = note.dataset.held !== why;
+    if (appears) note.scrollIntoView({ block: "center" });
+  }
+  if (why === "offline") retry = setTimeout(() => send(key), RETRY_MS);
+  if (why) return;
+  removeEventListener("beforeunload", warn);
+  cleared = true;
+  (key?.isConnected ? key : form.querySelector("button")).click();
+  cleared = false;
+}
+
+form.addEventListener("input", () => addEventListener("beforeunload", warn));
+form.addEventListener("change", ({ target }) => { checkField(target).catch(() => {}); });
+form.addEventListener("submit", (event) => {
+  if (cleared) return;
+  event.preventDefault();
+  const key = event.submitter;
+  const control = key?.closest(".verdict")?.parentElement.querySelector("input.box");
+  if (!control) return void send(key);
+  control.value = key.value.slice(control.name.length + 1);
+  control.focus();
+  checkField(control).catch(() => {});
+});

@@ -1,0 +1,73 @@
+// Choosing rows, and the menus of a list. Without this script the strip of acts is always shown.
+
+const UNFOLDED = "nt-unfolded";
+
+function showChosen(form, boxes) {
+  const page = form.querySelector("[data-page]");
+  const all = form.elements.all;
+  const ticked = boxes.filter((box) => box.checked).length;
+  page.checked = ticked === boxes.length;
+  page.indeterminate = ticked > 0 && !page.checked;
+  if (all) {
+    all.checked = all.checked && page.checked;
+    all.parentElement.hidden = !page.checked;
+  }
+  for (const box of boxes) box.closest("tr").classList.toggle("chosen", box.checked);
+  const count = (all?.checked ? Number(all.value) : ticked).toLocaleString(document.documentElement.lang);
+  for (const place of document.querySelectorAll("[data-count]")) place.textContent = count;
+  for (const strip of document.querySelectorAll(".next")) {
+    strip.hidden = (strip.querySelector("[data-count]") === null) === ticked > 0;
+  }
+}
+
+function setUpChoosing(form) {
+  const boxes = [...form.querySelectorAll('[name="row"]')];
+  const tickAll = (checked) => boxes.forEach((box) => { box.checked = checked; });
+  form.addEventListener("change", ({ target }) => {
+    if (target.matches("[data-page]")) tickAll(target.checked);
+    showChosen(form, boxes);
+  });
+  form.addEventListener("reset", (event) => {
+    event.preventDefault();
+    tickAll(false);
+    showChosen(form, boxes);
+  });
+  form.querySelector("tbody").addEventListener("click", ({ target }) => {
+    if (target.closest("a, td:first-child") || String(getSelection())) return;
+    target.closest("tr")?.querySelector("a").click();
+  });
+  // Going back, the browser ticks the boxes again by itself.
+  addEventListener("pageshow", () => showChosen(form, boxes));
+  showChosen(form, boxes);
+}
+
+function setUpMenu(menu) {
+  for (const type of ["click", "keyup"]) {
+    document.addEventListener(type, ({ target }) => { if (!menu.contains(target)) menu.open = false; });
+  }
+  menu.addEventListener("keydown", ({ key }) => {
+    if (key !== "Escape") return;
+    menu.open = false;
+    menu.querySelector("summary").focus();
+  });
+}
+
+function setUpFolding(key) {
+  key.setAttribute("aria-expanded", "false");
+  key.addEventListener("click", () => key.setAttribute("aria-expanded", String(key.matches('[aria-expanded="false"]'))));
+}
+
+function setUpUnfolding(box) {
+  const show = () => document.querySelector(".listed").classList.toggle("unfolded", box.checked);
+  box.checked = localStorage.getItem(UNFOLDED) === "true";
+  box.addEventListener("change", () => {
+    show();
+    localStorage.setItem(UNFOLDED, String(box.checked));
+  });
+  show();
+}
+
+document.querySelectorAll("form#chosen").forEach(setUpChoosing);
+document.querySelectorAll("details.drop").forEach(setUpMenu);
+document.querySelectorAll("[data-filters]").forEach(setUpFolding);
+document.querySelectorAll("[data-unfold]").forEach(setUpUnfolding);
