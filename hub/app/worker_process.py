@@ -1,0 +1,94 @@
+"""The office's worker: the hub starts it when a job is due, and again if it has ended."""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+import pickle
+import sqlite3
+import sys
+from contextlib import suppress
+from time import monotonic
+from typing import TYPE_CHECKING
+
+from sqlalchemy.exc import SQLAlchemyError
+from sqlalchemy import inspect
+
+from db.engine import OFFICE_FILE, office_engine
+from hub.app.media_process import stopped
+from office.kit.jobs import queue
+from office.kit.jobs.tables import jobs
+from office.kit.registry import job_kinds
+
+if TYPE_CHECKING:
+    from sqlalchemy import Engine
+
+    from hub.settings import Settings
+
+log = logging.getLogger(__name__)
+
+LOOK_SECONDS = 1.0
+LONGEST_PAUSE_SECONDS = 60.0
+
+
+class WorkerProcess:
+    """Keeps `nghitruong work` running for a hub; nothing that goes wrong here ends the hub."""
+
+    def __init__(self, settings: Settings) -> None:
+        self._settings = settings
+        self._scheduled = False
+
+    async def run(self) -> None:
+        """Go on until cancelled."""
+        pause = LOOK_SECONDS
+        while True:
+            await asyncio.sleep(pause)
+            began = monotonic()
+            try:
+                await self._wait_for_a_job()
+                log.warning("the worker has ended with status %d", await self._run_worker())
+            except Exception as failure:
+                log.warning("no worker for now: %s", type(failure).__name__)
+            steady = monotonic() - began > LONGEST_PAUSE_SECONDS
+            pause = LOOK_SECONDS if steady else min(2 * pause, LONGEST_PAUSE_SECONDS)
+
+    async def _wait_for_a_job(self) -> None:
+        # Not the pages' engine: a hub whose office nobody opens need not make its tables.
+        settings = self._settings
+        office = await asyncio.to_thread(office_engine, settings.data_dir, settings.database_url)
+        try:
+            while True:
+                if await asyncio.to_thread(self._is_due, office):
+                    return
+                await asyncio.sleep(LOOK_SECONDS)
+        finally:
+            office.dispose()
+
+    def _is_due(self, office: Engine) -> bool:
+        if not (self._settings.database_url or (self._settings.data_dir / OFFICE_FILE).exists()):
+            return False
+        if not self._scheduled:
+            if not inspect(office).has_table(jobs.name):
+                return False
+            with office.begin() as connection:
+                queue.schedule(connection, job_kinds().values(), queue.queue_time(connection))
+            self._scheduled = True
+        with office.connect() as connection:
+            return queue.is_due(connection, job_kinds(), queue.queue_time(connection))
+
+    async def _run_worker(self) -> int:
+        """The pipe brings it our settings, typed ones too, and closes even if we are killed."""
+        process = await asyncio.create_subprocess_exec(
+            *(sys.executable, "-m", "hub", "work", "--watched"),
+            *("--data", str(self._settings.data_dir)),
+            stdin=asyncio.subprocess.PIPE,
+            stdout=asyncio.subprocess.DEVNULL,
+            # No session of its own: Linux would give that a fair share whatever `nice` says.
+        )
+        try:
+            assert process.stdin is not None
+            process.stdin.write(pickle.dumps(self._settings))
+            return await process.wait()
+        finally:
+            if process.returncode is None:
+                await stopped(process)

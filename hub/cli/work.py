@@ -1,0 +1,64 @@
+"""Runs the office's jobs, at a lower priority than any hub."""
+
+from __future__ import annotations
+
+import os
+import pickle
+import signal
+import sys
+from argparse import SUPPRESS
+from threading import Thread
+from typing import TYPE_CHECKING
+
+from hub import logs
+from hub.cli import Stopped, command_parser, settings_in
+from office.kit.priority import lower_priority
+
+if TYPE_CHECKING:
+    from argparse import Namespace
+    from threading import Event
+
+    from hub.cli import Subparsers
+    from hub.settings import Settings
+
+
+def add_parser(subparsers: Subparsers) -> None:
+    parser = command_parser(subparsers, "work", run)
+    parser.add_argument("--watched", action="store_true", help=SUPPRESS)  # started by a hub
+
+
+def run(arguments: Namespace) -> int:
+    """Work until told to stop; 1 when a job was stuck."""
+    lower_priority()
+    from db.engine import LIVE_FILE  # only now, so that loading has low priority too
+
+    settings = pickle.load(sys.stdin.buffer) if arguments.watched else settings_in(arguments.data)
+    if not (settings.database_url or (settings.data_dir / LIVE_FILE).exists()):
+        raise Stopped("cli.no_record", data=settings.data_dir)
+    with logs.kept(settings.logs, settings.log_level):
+        return _serve(settings, arguments.watched)
+
+
+def _serve(settings: Settings, watched: bool) -> int:
+    from office.kit.database.engine import open_office
+    from office.kit.jobs.worker import Worker
+    from office.kit.registry import job_kinds
+
+    office = open_office(settings.data_dir, settings.database_url)
+    office.connect().close()  # a database that can't be used is said at once, as by any command
+    worker = Worker(office, settings, job_kinds().values())
+    for stop in (signal.SIGTERM, signal.SIGINT):
+        signal.signal(stop, lambda *_: worker.stopping.set())
+    if watched:
+        Thread(target=_stop_with_the_hub, args=(worker.stopping,), daemon=True).start()
+    try:
+        return 0 if worker.serve() else 1
+    finally:
+        office.dispose()
+
+
+def _stop_with_the_hub(stopping: Event) -> None:
+    try:
+        os.read(sys.stdin.fileno(), 1)
+    finally:
+        stopping.set()

@@ -1,0 +1,71 @@
+"""Files by their SHA-256: the same content is kept once, and never changes."""
+
+from __future__ import annotations
+
+import hashlib
+from functools import partial
+from itertools import chain
+from typing import IO, TYPE_CHECKING
+
+from db.engine import write
+from office.kit.download import download
+from office.kit.files.sniffing import type_of
+from office.kit.files.store import CHUNK, FolderStore, open_store, store_errors
+from office.kit.files.tables import files
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable
+
+    from sqlalchemy import Engine
+    from starlette.responses import Response
+
+    from hub.settings import Settings
+    from hub.web.asking import Ask
+    from office.kit.files.store import Store
+
+
+def save_file(office: Engine, settings: Settings, content: IO[bytes], now: int) -> str:
+    """Keep a file and return its digest. It reads all of it: for jobs, outside a transaction."""
+    content.seek(0)
+    digest = digest_of(iter(partial(content.read, CHUNK), b""))
+    facts = {"size": content.tell(), "type": type_of(content), "used_at": now}
+    known = files.update().where(files.c.digest == digest)
+    with write(office) as connection:  # first, so that no clean-up takes what is put next
+        if not connection.execute(known.values(facts)).rowcount:
+            connection.execute(files.insert().values(digest=digest, damaged=True, **facts))
+    content.seek(0)
+    with store_errors():
+        open_store(settings).put(key_of(digest), content)  # again if known: that mends it
+    with write(office) as connection:
+        connection.execute(known.values(damaged=False))
+    return digest
+
+
+def send_file(ask: Ask, digest: str, name: str, *, inline: bool = False) -> Response:
+    """Answer with a kept file. Whether the visitor may have it is for the page to say."""
+    store = open_store(ask.site.doors.settings)
+    with store_errors():  # while a page can still say that it is missing
+        if isinstance(store, FolderStore):
+            path = (store.root / key_of(digest)).resolve(strict=True)
+            return download(ask, path, name, inline=inline)
+        chunks = store.read(key_of(digest))
+        return download(ask, chain([next(chunks, b"")], chunks), name, inline=inline)
+
+
+def is_intact(store: Store, digest: str) -> bool:
+    """Say whether a store has the file, with the content it had."""
+    try:
+        return digest_of(store.read(key_of(digest))) == digest
+    except FileNotFoundError:
+        return False
+
+
+def key_of(digest: str) -> str:
+    return f"{digest[:2]}/{digest}"
+
+
+def digest_of(chunks: Iterable[bytes]) -> str:
+    digest = hashlib.sha256()
+    for chunk in chunks:
+        digest.update(chunk)
+    return digest.hexdigest()

@@ -1,0 +1,74 @@
+"""Tells a file's type by its content. A type is named by its usual suffix."""
+
+from __future__ import annotations
+
+import codecs
+import re
+from pathlib import PurePath
+from typing import IO
+from zipfile import ZipFile
+
+from office.kit.tables.formats.signatures import COMPOUND, ZIP
+
+_SIGNATURES = {
+    "pdf": rb"(\xef\xbb\xbf)?\s{0,99}%PDF-",
+    "rtf": rb"\{\\rtf",
+    "png": rb"\x89PNG\r\n\x1a\n",
+    "jpg": rb"\xff\xd8\xff",
+    "gif": rb"GIF8[79]a",
+    "tif": rb"II\*\x00|MM\x00\*",
+    "webp": rb"RIFF.{4}WEBP",
+    "heic": rb".{4}ftyp(hei[cx]|mif1)",
+    "m4a": rb".{4}ftypM4A",
+    "mp4": rb".{4}ftyp(iso|mp4|avc1|qt)",
+    "mp3": rb"ID3[\x02-\x04]|\xff[\xfb\xf3\xf2]",
+    "rar": rb"Rar!\x1a\x07",
+    "7z": rb"7z\xbc\xaf\x27\x1c",
+    "odt": rb"PK.{28}mimetypeapplication/vnd.oasis.opendocument.text",
+    "ods": rb"PK.{28}mimetypeapplication/vnd.oasis.opendocument.spreadsheet",
+    "odp": rb"PK.{28}mimetypeapplication/vnd.oasis.opendocument.presentation",
+}
+_MEMBERS = {"docx": "word/document.xml", "xlsx": "xl/workbook.xml", "pptx": "ppt/presentation.xml"}
+_STREAMS = {"doc": "WordDocument", "xls": "Workbook", "ppt": "PowerPoint Document"}
+_ALSO = {"jpeg": "jpg", "tiff": "tif", "csv": "txt", "mov": "mp4"}
+
+
+def type_of(content: IO[bytes]) -> str:
+    """Return the type; "" for programs, web pages, broken packages and all else."""
+    content.seek(0)
+    head = content.read(4096)
+    for name, signature in _SIGNATURES.items():
+        if re.match(signature, head, re.DOTALL):
+            return name
+    try:
+        if head.startswith(ZIP):
+            return _package_type(content)
+        return _compound_type(content) if head.startswith(COMPOUND) else _text_type(head)
+    except Exception:  # the readers raise all sorts over a broken file
+        return ""
+
+
+def name_for(name: str, type: str) -> str:
+    """Return a name whose suffix tells the truth, since a PC opens a file by that."""
+    suffix = PurePath(name).suffix[1:].lower()
+    return name if _ALSO.get(suffix, suffix) == type else f"{name}.{type or 'bin'}"
+
+
+def _package_type(content: IO[bytes]) -> str:
+    with ZipFile(content) as package:  # nothing is unpacked
+        members = set(package.namelist())
+    return next((name for name, member in _MEMBERS.items() if member in members), "zip")
+
+
+def _compound_type(content: IO[bytes]) -> str:
+    from olefile import OleFileIO
+
+    content.seek(0)
+    with OleFileIO(content) as compound:
+        return next((name for name, stream in _STREAMS.items() if compound.exists(stream)), "")
+
+
+def _text_type(head: bytes) -> str:
+    wide = head.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
+    text = head.decode("utf-16" if wide else "utf-8-sig", errors="replace")
+    return "" if re.search(r"\A\s*(<|\Z)|[\x00-\x08\x0e-\x19]", text) else "txt"

@@ -1,0 +1,47 @@
+"""What the database knows of files; their content is in the store."""
+
+from sqlalchemy import JSON, BigInteger, Boolean, Column, ForeignKey, Index, Integer, Table, Text
+
+from db.tables import office
+
+# A file is kept as long as any foreign key points to its digest.
+files = Table(
+    "file",
+    office,
+    Column("digest", Text, primary_key=True),  # SHA-256
+    Column("size", BigInteger, nullable=False),
+    Column("type", Text, nullable=False),
+    Column("used_at", BigInteger, nullable=False),
+    Column("damaged", Boolean, nullable=False),
+)
+
+uploads = Table(
+    "file_upload",
+    office,
+    Column("id", Text, primary_key=True),
+    Column("owner", Text, nullable=False, index=True),
+    Column("address", Text, nullable=False),
+    Column("page", Text, nullable=False),  # that began it
+    Column("name", Text, nullable=False),
+    Column("size", BigInteger, nullable=False),
+    Column("modified", Text, nullable=False),  # with name and size: is it the same file again?
+    Column("received", BigInteger, nullable=False, default=0),
+    Column("parts", JSON, nullable=False, default=[]),
+    Column("kind", Text, nullable=False),  # with `args`, the job that the last byte starts
+    Column("args", JSON, nullable=False),
+    Column("job", Integer),
+    Column("updated_at", BigInteger, nullable=False),
+)
+
+attachments = Table(
+    "attachment",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("table_name", Text, nullable=False),
+    Column("row_id", Text, nullable=False),
+    Column("file", ForeignKey(files.c.digest), nullable=False, index=True),
+    Column("name", Text, nullable=False),
+    Column("added_at", BigInteger, nullable=False),
+    Index(None, "table_name", "row_id"),
+    sqlite_autoincrement=True,
+)

@@ -1,0 +1,99 @@
+"""The store's periodic jobs: removing what nothing needs, and reading back what is needed."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from typing import TYPE_CHECKING
+
+from sqlalchemy import Text, cast, exists, func, or_, select
+
+from db.engine import write
+from hub.auth.audit import By
+from hub.auth.doors import DAY
+from hub.meeting.base import SECOND, Refused
+from office.kit.changes import change, history
+from office.kit.database import rows
+from office.kit.database.migrate import declared
+from office.kit.files.content import is_intact, key_of
+from office.kit.files.store import PARTS, open_store, store_errors
+from office.kit.files.tables import attachments, files, uploads
+from office.kit.files.uploads import part_key
+from office.kit.jobs import Job, JobKind, Outcome
+
+if TYPE_CHECKING:
+    from sqlalchemy import ColumnElement
+
+UPLOADS_KEPT = 3 * DAY  # over a weekend
+UNUSED_KEPT = 30 * DAY  # what was removed can be brought back for so long
+
+
+def is_used() -> ColumnElement[bool]:
+    """Return the condition that a row of any table points to the file."""
+    keys = (key for table in declared().tables.values() for key in table.foreign_keys)
+    return or_(*(exists().where(key.parent == key.column) for key in keys if key.references(files)))
+
+
+def clean_up(job: Job) -> Outcome:
+    with store_errors():
+        _remove_uploads(job)
+        _detach_from_deleted_records(job)
+        return Outcome("files.cleaned_up", {"count": _remove_unused(job)})
+
+
+def check(job: Job) -> Outcome:
+    store = open_store(job.settings)
+    with job.office.connect() as connection:
+        used = connection.execute(select(files).where(is_used()).order_by(files.c.digest)).all()
+    for number, file in enumerate(used[job.done :], job.done):
+        job.progress(number, len(used))
+        with store_errors():
+            damaged = not is_intact(store, file.digest)
+        if damaged != file.damaged:
+            with write(job.office) as connection:
+                connection.execute(files.update().filter_by(digest=file.digest), {"damaged": damaged})
+    with job.office.connect() as connection:
+        if count := connection.scalar(select(func.count()).where(files.c.damaged, is_used())):
+            raise Refused("files.some_damaged", count=count, total=len(used))
+    return Outcome("files.all_intact", {"count": len(used)})
+
+
+def _remove_uploads(job: Job) -> None:
+    store = open_store(job.settings)
+    with write(job.office) as connection:
+        connection.execute(uploads.delete().where(uploads.c.updated_at < job.now - UPLOADS_KEPT))
+        unfinished = connection.execute(select(uploads.c.id, uploads.c.parts)).all()
+    needed = {part_key(upload, part) for upload, parts in unfinished for part in parts}
+    left = set(store.older(PARTS, (job.now - DAY) / SECOND)) - needed
+    for number, key in enumerate(left):
+        job.progress(number, len(left))
+        store.delete(key)
+
+
+def _detach_from_deleted_records(job: Job) -> None:
+    with change(job.office, By("hub", ""), job.now) as c:
+        names = set(c.connection.scalars(select(attachments.c.table_name).distinct()))
+        for table in (declared().tables[name] for name in names & declared().tables.keys()):
+            gone = attachments.c.row_id.not_in(select(cast(rows.key_of(table), Text)))
+            orphans = select(attachments).filter_by(table_name=table.name).where(gone)
+            for orphan in c.connection.execute(orphans).all():
+                past = history(c.connection, table, orphan.row_id)
+                if all(revision.at < job.now - UNUSED_KEPT for revision in past):
+                    c.delete(attachments, orphan.id)
+
+
+def _remove_unused(job: Job) -> int:
+    store = open_store(job.settings)
+    unused = ~is_used() & (files.c.used_at < job.now - UNUSED_KEPT)
+    with write(job.office) as connection:
+        connection.execute(files.update().where(is_used()).values(used_at=job.now))
+        digests = connection.scalars(select(files.c.digest).where(unused)).all()
+    for number, digest in enumerate(digests):
+        job.progress(number, len(digests))
+        with write(job.office) as connection:  # so nobody saves the same content in between
+            if connection.execute(files.delete().where(unused, files.c.digest == digest)).rowcount:
+                store.delete(key_of(digest))
+    return len(digests)
+
+
+CLEAN_UP = JobKind("files.clean_up", clean_up, every=timedelta(days=1))
+CHECK = JobKind("files.check", check, every=timedelta(days=30))

@@ -1,0 +1,100 @@
+"""The worker: threads that run jobs, and a main thread that keeps their leases."""
+
+from __future__ import annotations
+
+import logging
+from contextlib import contextmanager
+from threading import Event, Thread
+from typing import TYPE_CHECKING
+
+from sqlalchemy.exc import SQLAlchemyError
+
+from office.kit.jobs import queue
+from office.kit.jobs.attempt import Attempt
+from office.kit.jobs.kinds import Outcome
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Iterator
+
+    from sqlalchemy import Engine
+
+    from hub.settings import Settings
+    from office.kit.jobs.kinds import JobKind
+
+log = logging.getLogger(__name__)
+
+THREADS = 2  # so that one long job does not hold up every short one
+LOOK_SECONDS = 0.5
+RENEW_SECONDS = 5.0
+
+
+class Worker:
+    """Runs jobs of these kinds; any number of workers may share a database."""
+
+    def __init__(self, office: Engine, settings: Settings, kinds: Iterable[JobKind]) -> None:
+        self._office, self._settings = office, settings
+        self._kinds = {kind.name: kind for kind in kinds}
+        self._running: set[Attempt] = set()
+        self.stopping = Event()
+
+    def run_due(self) -> int:
+        """Run jobs in this thread until none is due; return how many attempts were made."""
+        count = 0
+        while not self.stopping.is_set() and (attempt := self._claim()):
+            self._running.add(attempt)
+            try:
+                attempt.run()
+            finally:
+                self._running.discard(attempt)
+            count += 1
+        return count
+
+    def serve(self) -> bool:
+        """Work until `stopping` is set, or (False) a job is stuck. Then the process must end."""
+        threads = [Thread(target=self._work, daemon=True) for _ in range(THREADS)]
+        for thread in threads:
+            thread.start()
+        sound = True
+        while sound and not self.stopping.wait(RENEW_SECONDS):
+            sound = self.renew_leases() and all(thread.is_alive() for thread in threads)
+        self.stopping.set()
+        for attempt in self._running.copy():
+            with _despite_the_database():
+                attempt.release()
+        return sound
+
+    def renew_leases(self) -> bool:
+        """Keep the jobs that run here; False if one is stuck, for no thread can be ended."""
+        for attempt in self._running.copy():
+            with _despite_the_database():
+                if attempt.is_stuck():
+                    self.stopping.set()
+                    attempt.fail(Outcome("jobs.too_slow"))
+                    return False
+                attempt.renew()
+        return True
+
+    def _work(self) -> None:
+        pause = 0.0
+        while not self.stopping.wait(pause):
+            pause = RENEW_SECONDS
+            with _despite_the_database():
+                self.run_due()
+                pause = LOOK_SECONDS
+
+    def _claim(self) -> Attempt | None:
+        with self._office.connect() as connection:  # looking takes no write lock
+            if not queue.is_due(connection, self._kinds, queue.queue_time(connection)):
+                return None
+        with self._office.begin() as connection:
+            row = queue.claim(connection, self._kinds, queue.queue_time(connection))
+        return Attempt(self._office, self._settings, self._kinds[row.kind], row) if row else None
+
+
+@contextmanager
+def _despite_the_database() -> Iterator[None]:
+    """What could not be written is done again when its lease has run out."""
+    try:
+        yield
+    except (SQLAlchemyError, OSError) as failure:
+        log.warning("the job queue does not answer: %s", type(failure).__name__)
