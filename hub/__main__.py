@@ -22,6 +22,7 @@ if TYPE_CHECKING:
 COMMANDS = {  # and the module of each
     "demo": "demo",
     "serve": "serve",
+    "work": "work",
     "import": "import_session",
     "verify": "verify",
     "export": "export",

@@ -15,7 +15,7 @@ from urllib.parse import urlsplit
 import msgspec
 from msgspec import Meta, Struct
 
-from hub.settings_check import PREFIX, BadSettings, Place, Said, checked
+from hub.settings_check import PREFIX, BadSettings, Place, Said, Wrong, checked
 from hub.settings_file import read
 from hub.settings_variables import said_in
 
@@ -76,6 +76,15 @@ class Settings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, di
     # What stays free on that disk; with less nothing is recorded.
     recordings_spare_mb: Annotated[int, Meta(ge=0, le=10**12)] = 1024
 
+    files_at: str = ""  # the folder of the office's files; none: in the data folder
+    files_spare_mb: Annotated[int, Meta(ge=0, le=10**12)] = 512  # with less free, none is taken
+    file_limit_mb: Annotated[int, Meta(ge=1, le=8192)] = 500
+    s3_endpoint: Annotated[str, Meta(pattern=r"^$|^https?://[\w.:\[\]-]+/?$")] = ""
+    s3_bucket: str = ""  # with endpoint and keys: files are kept there, not in a folder
+    s3_access_key: str = ""
+    s3_secret_key: str = ""
+    s3_region: str = "us-east-1"
+
     totp_required: bool = True
     password_length: Annotated[int, Meta(ge=1, le=128)] = 12
     pin_length: Annotated[int, Meta(ge=4, le=12)] = 6
@@ -117,6 +126,11 @@ class Settings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, di
         many = self.media_processes if self.media_engine == "embedded" else 1
         others = (first.with_stem(f"{first.stem}{number}") for number in range(1, many))
         return first, *others
+
+    @property
+    def files_dir(self) -> Path:
+        """Where the office's files are kept, unless in an S3 store."""
+        return Path(self.files_at) if self.files_at else self.data_dir / "files"
 
     @property
     def recordings_dir(self) -> Path:
@@ -181,7 +195,16 @@ def load(data_dir: Path, environment: dict[str, str] | None = None, **given: obj
     typed = {name: Said(value, Place(f"--{name}")) for name, value in given.items()}
     found = read(data_dir / FILE, defaults) | said_in(variables, defaults) | typed
     settings = Settings(**checked(Settings, found, data_dir) | {"data_dir": data_dir})
+    _require_whole_s3(settings)
     return settle(settings)
+
+
+def _require_whole_s3(settings: Settings) -> None:
+    """An S3 client that lacks one of these would look for it in a cloud."""
+    names = ("s3_endpoint", "s3_bucket", "s3_access_key", "s3_secret_key")
+    missing = [name for name in names if not getattr(settings, name)]
+    if 0 < len(missing) < len(names):
+        raise BadSettings(Wrong("cli.setting_s3_missing", Place(", ".join(missing))))
 
 
 def settle(settings: Settings) -> Settings:

@@ -20,7 +20,6 @@ if TYPE_CHECKING:
     from starlette.responses import Response
     from starlette.routing import BaseRoute
 
-    from hub.web.asking import Endpoint
     from office.kit.slice import Page
 
 
@@ -45,7 +44,7 @@ def routes_of(some: Iterable[Page]) -> list[Route]:
 
 
 def _route(page: Page) -> Route:
-    endpoints: dict[str, Endpoint] = {}
+    endpoints = dict(page.raw)
     if page.get:
         endpoints["GET"] = endpoints["HEAD"] = shown(page.get)
     if page.post:
@@ -57,4 +56,4 @@ def _route(page: Page) -> Route:
             raise HTTPException(405, headers={"allow": ", ".join(endpoints)})
         return await endpoints[request.method](request)
 
-    return Route(page.path, answer, methods=["GET", "POST"])
+    return Route(page.path, answer, methods=["GET", "POST", *page.raw])

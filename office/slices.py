@@ -17,4 +17,6 @@ SLICES = (
     "office.session.paper",
     "office.session.recordings",
     "office.accounts",
+    "office.kit.jobs",
+    "office.kit.files",
 )

@@ -28,6 +28,7 @@ from hub.app.recordings import Recordings
 from hub.app.returning import take_over
 from hub.app.visitors import Visitors
 from hub.app.watching import Watch
+from hub.app.worker_process import WorkerProcess
 from hub.auth.doors import Doors
 from hub.auth.keys import load_key
 from hub.auth.tidying import tidy
@@ -153,6 +154,7 @@ class House:
             self.recordings.run,
             self._take_up_recordings,
             self.clocks.run,
+            WorkerProcess(self.settings).run,
             partial(self.hindrance.run, self._say_beats),
             *self._media_works(),
         )

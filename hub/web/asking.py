@@ -82,7 +82,7 @@ def shown(handler: Callable[[Ask], Response]) -> Endpoint:
     """Return the endpoint of a page that only shows something."""
 
     async def endpoint(request: Request) -> Response:
-        return await run_in_threadpool(_answer, handler, _ask(request))
+        return await run_in_threadpool(_answer, handler, ask_of(request))
 
     return endpoint
 
@@ -97,7 +97,7 @@ def posted(
         settings = site.doors.settings
         files, size = (FILES, settings.upload_limit) if file else (0, settings.body_limit)
         async with request.form(max_files=files, max_fields=fields, max_part_size=size) as sent:
-            ask = structs.replace(_ask(request), **await _filled_in(sent))
+            ask = structs.replace(ask_of(request), **await _filled_in(sent))
         return await run_in_threadpool(_answer_form, handler, ask)
 
     return endpoint
@@ -116,7 +116,7 @@ async def _filled_in(sent: FormData) -> dict[str, object]:
     return {"form": form, "ticked": ticked, "uploads": tuple(uploads)}
 
 
-def _ask(request: Request) -> Ask:
+def ask_of(request: Request) -> Ask:
     site = cast("Site", request.app.state.site)
     here = cast("Here", request.state.here)
     path = {name: str(value) for name, value in request.path_params.items()}

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 from office.slices import SLICES
 
 if TYPE_CHECKING:
+    from office.kit.jobs import JobKind
     from office.kit.slice import Page, Slice
 
 KIT = Path(__file__).parent
@@ -24,6 +25,11 @@ def slices() -> tuple[Slice, ...]:
 def pages() -> list[Page]:
     """Return the pages of all slices."""
     return [page for one in slices() for page in one.pages]
+
+
+def job_kinds() -> dict[str, JobKind]:
+    """Return the kinds of job of all slices, by name."""
+    return {kind.name: kind for one in slices() for kind in one.jobs}
 
 
 def folders(name: str) -> dict[str, Path]:

@@ -10,9 +10,10 @@ from msgspec import Struct
 from starlette.responses import Response
 
 from hub.auth.doors import Door
-from hub.web.asking import FIELDS, Ask
+from hub.web.asking import FIELDS, Ask, Endpoint
 from hub.web.pages import STAFF_DOOR, Allowed
 from hub.web.visit import Site
+from office.kit.jobs import JobKind
 from office.kit.search.sources import ListSearch, TableSearch
 from office.kit.today import Panel, Todo
 
@@ -49,6 +50,7 @@ class Page(Struct, frozen=True):
     fields: int = FIELDS  # how many the form may have
     file: bool = False  # the form may bring files, up to the upload limit
     doors: tuple[Door, ...] = STAFF_DOOR
+    raw: dict[str, Endpoint] = {}  # by method, for a protocol that is no form; past the guard too
 
 
 class Entry(Struct, frozen=True):
@@ -65,6 +67,7 @@ class Slice(Struct, frozen=True, kw_only=True):
 
     pages: Sequence[Page] = ()
     entries: Sequence[Entry] = ()
+    jobs: Sequence[JobKind] = ()
     search: Sequence[TableSearch | ListSearch] = ()
     today: Callable[[Ask], Iterable[Todo | Panel]] | None = None
     demo: Callable[[Site], None] | None = None  # adds made-up data to a new demonstration

@@ -42,6 +42,7 @@ attachments = Table(
     Column("file", ForeignKey(files.c.digest), nullable=False, index=True),
     Column("name", Text, nullable=False),
     Column("added_at", BigInteger, nullable=False),
+    Column("removed_at", BigInteger),
     Index(None, "table_name", "row_id"),
     sqlite_autoincrement=True,
 )

@@ -36,7 +36,7 @@ def is_used() -> ColumnElement[bool]:
 def clean_up(job: Job) -> Outcome:
     with store_errors():
         _remove_uploads(job)
-        _detach_from_deleted_records(job)
+        _remove_attachments(job)
         return Outcome("files.cleaned_up", {"count": _remove_unused(job)})
 
 
@@ -50,7 +50,9 @@ def check(job: Job) -> Outcome:
             damaged = not is_intact(store, file.digest)
         if damaged != file.damaged:
             with write(job.office) as connection:
-                connection.execute(files.update().filter_by(digest=file.digest), {"damaged": damaged})
+                connection.execute(
+                    files.update().filter_by(digest=file.digest), {"damaged": damaged}
+                )
     with job.office.connect() as connection:
         if count := connection.scalar(select(func.count()).where(files.c.damaged, is_used())):
             raise Refused("files.some_damaged", count=count, total=len(used))
@@ -69,8 +71,12 @@ def _remove_uploads(job: Job) -> None:
         store.delete(key)
 
 
-def _detach_from_deleted_records(job: Job) -> None:
+def _remove_attachments(job: Job) -> None:
+    """Delete those that were removed long ago, or whose record was."""
     with change(job.office, By("hub", ""), job.now) as c:
+        removed = select(attachments.c.id).where(attachments.c.removed_at < job.now - UNUSED_KEPT)
+        for id in c.connection.scalars(removed).all():
+            c.delete(attachments, id)
         names = set(c.connection.scalars(select(attachments.c.table_name).distinct()))
         for table in (declared().tables[name] for name in names & declared().tables.keys()):
             gone = attachments.c.row_id.not_in(select(cast(rows.key_of(table), Text)))

@@ -93,6 +93,7 @@ class Attempt:
             office=self._office,
             settings=self._settings,
             progress=self._report,
+            lease=self._row.lease,
         )
 
     def _report(self, done: int, total: int) -> None:

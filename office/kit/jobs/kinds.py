@@ -7,10 +7,11 @@ from datetime import timedelta
 from typing import Any
 
 from msgspec import Struct
-from sqlalchemy import Engine
+from sqlalchemy import Connection, Engine
 
 from hub.meeting.base import Refused
 from hub.settings import Settings
+from office.kit.jobs.tables import jobs
 
 
 class JobKind(Struct, frozen=True):
@@ -57,3 +58,10 @@ class Job(Struct, frozen=True, kw_only=True):
     office: Engine
     settings: Settings
     progress: Callable[[int, int], None]
+    lease: str = ""
+
+    def require_lease(self, connection: Connection) -> None:
+        """Let this transaction commit only if the job is neither cancelled nor another's by now."""
+        held = jobs.update().filter_by(id=self.id, lease=self.lease).values(lease=self.lease)
+        if not connection.execute(held).rowcount:
+            raise Interrupted

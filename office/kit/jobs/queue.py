@@ -87,16 +87,24 @@ def update_leased(connection: Connection, job: JobRow, now: int, **values: objec
     return connection.execute(held.values(changed)).rowcount == 1
 
 
-def cancel(connection: Connection, job: int, now: int) -> None:
+def ending(kind: JobKind, job: JobRow, state: State, now: int) -> dict[str, object]:
+    """Return the values that end a job; a periodic one is due again, from its beginning."""
+    values: dict[str, object] = {"state": state, "lease": None, "due_at": None, "updated_at": now}
+    if job.periodic and kind.every:
+        values |= {"due_at": now + microseconds(kind.every), "attempts": 0, "done": 0, "total": 0}
+    return values
+
+
+def cancel(connection: Connection, kind: JobKind, job: JobRow) -> None:
     """Stop a job; one that runs learns of it when it next reports progress."""
-    active = jobs.update().where(jobs.c.id == job, jobs.c.state.in_(ACTIVE))
-    stopped = active.values(state=State.CANCELLED, due_at=None, lease=None, updated_at=now)
-    connection.execute(stopped.where(jobs.c.periodic.is_(None)))
+    active = jobs.update().where(jobs.c.id == job.id, jobs.c.state.in_(ACTIVE))
+    connection.execute(active.values(ending(kind, job, State.CANCELLED, queue_time(connection))))
 
 
 def resume(connection: Connection, job: int) -> None:
-    """Let a job that was cancelled or given up go on from where it was."""
-    stopped = jobs.update().where(jobs.c.id == job, jobs.c.state.in_(STOPPED))
+    """Let a job that was cancelled or given up go on from where it was, or a periodic one run."""
+    resting = jobs.c.periodic.is_not(None) & (jobs.c.state != State.RUNNING)
+    stopped = jobs.update().where(jobs.c.id == job, jobs.c.state.in_(STOPPED) | resting)
     connection.execute(stopped.values(state=State.WAITING, due_at=0, attempts=0, outcome=None))
 
 

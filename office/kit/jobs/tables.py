@@ -11,7 +11,8 @@ class State(StrEnum):
     WAITING = "waiting"
     RUNNING = "running"
     DONE = "done"
-    GIVEN_UP = "given_up"
+    GIVEN_UP = "given_up"  # after its last attempt
+    REFUSED = "refused"  # at once: another attempt would end alike
     CANCELLED = "cancelled"
 
 

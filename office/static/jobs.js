@@ -1,0 +1,47 @@
+// Keeps each [data-live] part current while a job in it is busy, and sends its forms in place.
+
+const EVERY = 1500;
+const PATIENCE = 15_000;
+
+function replace(part, fresh) {
+  const focused = part.contains(document.activeElement) && document.activeElement;
+  if (part.querySelector("details[open]")) fresh.querySelector("details")?.setAttribute("open", "");
+  if (part.innerHTML === fresh.innerHTML) return;
+  part.replaceChildren(...fresh.childNodes);
+  if (focused) (document.getElementById(focused.id) ?? part).focus({ preventScroll: true });
+}
+
+/** The part as the server has it now; nothing if it answers with anything else, or not at all. */
+async function fetchPart(id, address, options) {
+  try {
+    const answer = await fetch(address, { ...options, signal: AbortSignal.timeout(PATIENCE) });
+    return new DOMParser().parseFromString(await answer.text(), "text/html").getElementById(id);
+  } catch {
+    return null;
+  }
+}
+
+function keepLive(part) {
+  let timer;
+  let latest = 0;
+  async function refresh(address = part.dataset.live, options = {}) {
+    clearTimeout(timer);
+    const mine = ++latest;
+    const fresh = await fetchPart(part.id, address, options);
+    if (mine !== latest) return;
+    if (fresh) replace(part, fresh);
+    document.getElementById(`${part.id}-lost`).hidden = Boolean(fresh);
+    if (!fresh || part.querySelector("[data-busy]")) timer = setTimeout(refresh, fresh ? EVERY : 4 * EVERY);
+  }
+  part.addEventListener("submit", (event) => {
+    event.preventDefault();
+    event.stopPropagation();
+    const body = new URLSearchParams(new FormData(event.target));
+    body.set(event.submitter.name, event.submitter.value);
+    void refresh(event.target.action, { method: "POST", body });
+  });
+  document.addEventListener("uploaded", () => void refresh());
+  if (part.querySelector("[data-busy]")) timer = setTimeout(refresh, EVERY);
+}
+
+for (const part of document.querySelectorAll("[data-live]")) keepLive(part);
