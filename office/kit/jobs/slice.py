@@ -1,4 +1,4 @@
-"""The page of long jobs: one's own, and for technicians those of the server itself."""
+"""The pages of long jobs: one's own, and for technicians those of the server itself."""
 
 from __future__ import annotations
 
@@ -6,13 +6,13 @@ import re
 from datetime import timedelta
 from typing import TYPE_CHECKING
 
-from sqlalchemy import select
+from sqlalchemy import ColumnElement, func, select
 
 from db.engine import write
 from hub.auth.doors import DAY
 from hub.auth.posts import POST_HOLDERS
 from hub.meeting.base import Refused
-from hub.web.pages import HUMANS, TECHNICAL
+from office.kit.roles import OFFICE, TECHNICAL
 from office.kit.jobs import Job, JobKind, queue
 from office.kit.jobs.tables import State, jobs
 from office.kit.jobs.telling import PATH, describe
@@ -29,16 +29,27 @@ SHOWN = 100
 KEPT = 30 * DAY
 
 
-def front(ask: Ask) -> Response:
-    """Show what runs first, then the newest."""
-    newest = select(jobs).order_by(jobs.c.due_at.is_(None), jobs.c.id.desc()).limit(SHOWN)
+def mine(ask: Ask) -> Response:
+    return _list(ask, "jobs.mine", jobs.c.owner == ask.session.person)
+
+
+def servers(ask: Ask) -> Response:
+    """Show the periodic jobs, and those of nobody that have not ended well."""
     of_note = jobs.c.periodic.is_not(None) | (jobs.c.state != State.DONE)
-    servers = newest.filter_by(owner=None).where(of_note)
+    return _list(ask, "jobs.server", jobs.c.owner.is_(None) & of_note)
+
+
+def count_failed(ask: Ask) -> int:
+    failed = jobs.c.owner.is_(None), jobs.c.state.in_((State.GIVEN_UP, State.REFUSED))
     with ask.site.office.connect() as connection:
-        own = connection.execute(newest.filter_by(owner=ask.session.person)).all()
-        other = connection.execute(servers).all() if ask.here.may(TECHNICAL) else ()
-    mine, server = ([describe(ask, job) for job in some] for some in (own, other))
-    return show(ask, "jobs/front.html", mine=mine, server=server)
+        return connection.execute(select(func.count()).where(*failed)).scalar_one()
+
+
+def _list(ask: Ask, whose: str, which: ColumnElement[bool]) -> Response:
+    newest = select(jobs).order_by(jobs.c.due_at.is_(None), jobs.c.id.desc()).limit(SHOWN)
+    with ask.site.office.connect() as connection:
+        found = [describe(ask, job) for job in connection.execute(newest.where(which))]
+    return show(ask, "jobs/front.html", whose=whose, jobs=found)
 
 
 def act(ask: Ask) -> Response:
@@ -68,9 +79,10 @@ def forget_ended(job: Job) -> None:
 
 SLICE = Slice(
     pages=[
-        Page(PATH, HUMANS | POST_HOLDERS, get=front),
-        Page(f"{PATH}/{{job}}", HUMANS | POST_HOLDERS, post=act),
+        Page(PATH, OFFICE | POST_HOLDERS, get=mine),
+        Page(f"{PATH}/server", TECHNICAL, get=servers),
+        Page(f"{PATH}/{{job}}", OFFICE | POST_HOLDERS, post=act),
     ],
-    entries=[Entry(Area.TODAY, "jobs.title", PATH)],
+    entries=[Entry(Area.SETTINGS, "jobs.title", f"{PATH}/server", count_failed)],
     jobs=[JobKind("jobs.forget_ended", forget_ended, every=timedelta(days=1))],
 )

@@ -1,0 +1,132 @@
+"""The queue on both databases, with workers in this process and a clock that the test moves."""
+
+from concurrent.futures import ThreadPoolExecutor
+from datetime import timedelta
+
+import pytest
+from sqlalchemy import select
+
+from db.engine import write
+from hub.meeting.base import SECOND, Refused
+from hub.settings import Settings
+from office.kit.jobs import JobKind, Outcome, Retry, attempt, enqueue, queue
+from office.kit.jobs.tables import jobs
+from office.kit.jobs.worker import Worker
+from office.kit.notices import unread
+
+
+class Queue:
+    def __init__(self, engine):
+        self.engine, self.now = engine, 1_796_000_000 * SECOND
+
+    def add(self, run, **options):
+        self.kind = JobKind("test", run, **options)
+        self.worker = Worker(self.engine, Settings(), [self.kind])
+        if self.kind.every:
+            self.do(queue.schedule, [self.kind], self.now)
+        else:
+            self.do(enqueue, self.kind, {"name": "Đơn"}, owner="C1")
+
+    def do(self, function, *args, **named):
+        with write(self.engine) as connection:
+            return function(connection, *args, **named)
+
+    def run(self, after=0):
+        self.now += after * SECOND
+        return self.worker.run_due()
+
+    @property
+    def row(self):
+        return self.do(lambda connection: connection.execute(select(jobs)).one())
+
+
+@pytest.fixture
+def q(office_db, monkeypatch):
+    made = Queue(office_db)
+    monkeypatch.setattr(queue, "queue_time", lambda _: made.now)
+    monkeypatch.setattr(attempt, "PROGRESS_SECONDS", 0)
+    return made
+
+
+def test_four_workers_run_each_committed_job_once(office_db, monkeypatch):
+    monkeypatch.setattr(queue, "MOST_WAITING", 30)
+    ran = []
+    kind = JobKind("test", lambda job: ran.append(job.args["n"]))
+    with office_db.connect() as rolled_back:
+        enqueue(rolled_back, kind, {"n": -1})
+    with write(office_db) as connection:
+        enqueue(connection, JobKind("of a newer version", print))
+        enqueue(connection, kind, {"n": -2}, at=queue.queue_time(connection) + 3600 * SECOND)
+        for n in range(29):
+            enqueue(connection, kind, {"n": n})
+        with pytest.raises(Refused, match="queue_full"):
+            enqueue(connection, kind)
+    with ThreadPoolExecutor(4) as pool:
+        list(pool.map(lambda _: Worker(office_db, Settings(), [kind]).run_due(), range(4)))
+    assert sorted(ran) == list(range(29))
+
+
+def test_a_failing_job_waits_longer_each_time_is_given_up_and_goes_on_from_there(q):
+    def one_more(job):
+        job.progress(job.done + 1, 4)
+        if job.done == 0:
+            raise ValueError("a secret")
+        if job.done < 3:
+            raise Retry("files.no_room")
+        return Outcome("files.attached")
+
+    q.add(one_more, attempts=3)
+    assert q.run() == 1
+    assert q.row.outcome["values"] == {"error": "ValueError"}
+    assert [q.run(after) for after in (4, 1, 19, 1, 9999)] == [0, 1, 0, 1, 0]
+    assert (q.row.state, q.row.outcome["key"]) == ("given_up", "files.no_room")
+    assert q.do(unread, "C1") == 1
+    q.do(queue.resume, q.row.id)
+    assert (q.run(), q.row.state, q.row.done) == (1, "done", 4)
+
+
+def test_a_job_whose_workers_vanish_is_taken_over_and_at_last_given_up(q):
+    q.add(lambda _: pytest.fail("it would end this worker too"), attempts=2)
+    first = q.do(queue.claim, ["test"], q.now)
+    assert q.run(after=29) == 0
+    assert q.do(queue.claim, ["test"], q.now + SECOND)
+    assert not q.do(queue.update_leased, first, q.now, state="done")
+    q.run(after=31)
+    assert (q.row.state, q.row.outcome["key"]) == ("given_up", "jobs.worker_died")
+
+
+def test_a_long_job_keeps_its_lease_until_it_is_cancelled(q):
+    seen = []
+
+    def long(job):
+        for _ in range(3):
+            q.now += 20 * SECOND
+            seen.append((q.do(queue.is_due, ["test"], q.now), q.worker.renew_leases()))
+        q.do(queue.cancel, q.kind, q.row)
+        job.progress(1, 2) if len(seen) == 3 else q.do(job.require_lease)
+        seen.append("went on")
+
+    q.add(long)
+    assert (q.run(), q.run(after=9999), q.row.state) == (1, 0, "cancelled")
+    q.do(queue.resume, q.row.id)
+    q.run()
+    assert seen == [(False, True)] * 6
+
+
+def test_a_stuck_job_fails_and_ends_its_worker(q):
+    sound = []
+    q.add(lambda _: sound.append(q.worker.renew_leases()), timeout=timedelta(0), attempts=1)
+    q.run()
+    assert (sound, q.row.state, q.row.outcome["key"]) == ([False], "given_up", "jobs.too_slow")
+
+
+def test_a_periodic_job_runs_once_a_period_despite_failures_and_a_clock_set_back(q):
+    def refuse(_):
+        raise Refused("files.empty")
+
+    for _hub in range(2):
+        q.add(refuse, every=timedelta(seconds=100))
+    assert [q.run(after) for after in (99, 1, 99, 9999, -99999, 99, 1)] == [0, 1, 0, 1, 1, 0, 1]
+    q.do(queue.resume, q.row.id)
+    q.do(queue.cancel, q.kind, q.row)
+    assert (q.run(), q.run(after=100)) == (0, 1)

@@ -1,0 +1,43 @@
+"""Files are made in a child process, and named so that any PC can save them."""
+
+import os
+import signal
+import unicodedata
+from pathlib import Path
+
+import pytest
+
+from hub.meeting.base import Refused
+from hub.web.download import safe_name
+from office.kit.download import make_file
+
+
+def maker() -> tuple[int, int]:
+    stat = make_file(Path.read_bytes, Path("/proc/self/stat")).split()
+    return int(stat[0]), int(stat[18])
+
+
+def test_the_child_is_kept_has_low_priority_and_is_replaced_when_killed(capfd):
+    pid, nice = maker()
+    assert pid != os.getpid()
+    assert maker() == (pid, nice) == (pid, min(19, os.nice(0) + 10))
+    os.kill(pid, signal.SIGKILL)
+    assert maker()[0] != pid
+    with pytest.raises(Refused, match="not_made"):
+        make_file(int, "PIN 055940")
+    logged = capfd.readouterr().err
+    assert "ValueError" in logged
+    assert "055940" not in logged
+
+
+@pytest.mark.parametrize(
+    ("name", "safe"),
+    [
+        ('../12/NQ "a"\r\nb\x00.pdf', "-12-NQ -a- b.pdf"),
+        (unicodedata.normalize("NFD", "Nghị quyết\u202e.doc"), "Nghị quyết.doc"),
+        ("ệ" * 200 + ".docx", "ệ" * 78 + ".docx"),
+        ("..", "_"),
+    ],
+)
+def test_names_are_made_safe(name, safe):
+    assert safe_name(name) == safe
