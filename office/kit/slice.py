@@ -3,7 +3,7 @@
 Its `templates/`, `words/` and `migrations/` are found in its folder.
 """
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from enum import StrEnum, auto
 
 from msgspec import Struct
@@ -50,7 +50,7 @@ class Page(Struct, frozen=True):
     fields: int = FIELDS  # how many the form may have
     file: bool = False  # the form may bring files, up to the upload limit
     doors: tuple[Door, ...] = STAFF_DOOR
-    raw: dict[str, Endpoint] = {}  # by method, for a protocol that is no form; past the guard too
+    raw: Mapping[str, Endpoint] = {}  # by method, for what is no form; behind the guard as well
 
 
 class Entry(Struct, frozen=True):

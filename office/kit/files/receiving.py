@@ -53,7 +53,8 @@ def _receive(keep: Keep, job: Job) -> Outcome | None:
     file = _join(job, upload)
     with change(job.office, By(upload.owner, upload.address), job.now) as c:
         job.require_lease(c.connection)
-        if not c.connection.execute(uploads.update().filter_by(id=upload.id), {"parts": []}).rowcount:
+        kept = uploads.update().filter_by(id=upload.id).values(parts=[])
+        if not c.connection.execute(kept).rowcount:
             raise Refused("files.upload_gone")
         outcome = keep(c, file)
     with suppress(OSError):  # else they go with a clean-up

@@ -11,14 +11,16 @@ from sqlalchemy import ColumnElement, func, select
 from db.engine import write
 from hub.auth.doors import DAY
 from hub.auth.posts import POST_HOLDERS
+from hub.catalogue import text
 from hub.meeting.base import Refused
-from office.kit.roles import OFFICE, TECHNICAL
 from office.kit.jobs import Job, JobKind, queue
-from office.kit.jobs.tables import State, jobs
+from office.kit.jobs.tables import ACTIVE, State, jobs
 from office.kit.jobs.telling import PATH, describe
 from office.kit.registry import job_kinds
 from office.kit.rendering import show
+from office.kit.roles import OFFICE, TECHNICAL
 from office.kit.slice import Area, Entry, Page, Slice
+from office.kit.today import Todo
 
 if TYPE_CHECKING:
     from starlette.responses import Response
@@ -43,6 +45,18 @@ def count_failed(ask: Ask) -> int:
     failed = jobs.c.owner.is_(None), jobs.c.state.in_((State.GIVEN_UP, State.REFUSED))
     with ask.site.office.connect() as connection:
         return connection.execute(select(func.count()).where(*failed)).scalar_one()
+
+
+def todos(ask: Ask) -> list[Todo]:
+    """Put on the first page what runs for the visitor, and what has stopped and could go on."""
+    own = select(jobs).filter_by(owner=ask.session.person).order_by(jobs.c.id.desc()).limit(5)
+    with ask.site.office.connect() as connection:
+        found = connection.execute(own.where(jobs.c.state.in_((*ACTIVE, State.GIVEN_UP)))).all()
+    look = text(ask.here.language, "jobs.look")
+    return [
+        Todo(title=job.title, detail=job.outcome, path=PATH, act=look, waiting=job.busy)
+        for job in (describe(ask, row) for row in found)
+    ]
 
 
 def _list(ask: Ask, whose: str, which: ColumnElement[bool]) -> Response:
@@ -84,5 +98,6 @@ SLICE = Slice(
         Page(f"{PATH}/{{job}}", OFFICE | POST_HOLDERS, post=act),
     ],
     entries=[Entry(Area.SETTINGS, "jobs.title", f"{PATH}/server", count_failed)],
+    today=todos,
     jobs=[JobKind("jobs.forget_ended", forget_ended, every=timedelta(days=1))],
 )
