@@ -7,7 +7,7 @@ import logging
 from contextlib import contextmanager
 from datetime import timedelta
 from functools import cache
-from typing import IO, TYPE_CHECKING
+from typing import IO, TYPE_CHECKING, Any
 
 from obstore.exceptions import BaseError
 from obstore.store import S3Store
@@ -26,8 +26,11 @@ def open_bucket(endpoint: str, bucket: str, region: str, key: str, secret: str) 
     if not (endpoint and key and secret):
         # The client would turn to Amazon, and to a cloud's metadata address for keys.
         raise ValueError("an S3 store needs its endpoint and both keys")
+    # A variable of this name, set for some other program, would win over `endpoint`.
+    pinned: Any = {"aws_endpoint_url_s3": endpoint.rstrip("/")}
     client = S3Store(
         bucket,
+        config=pinned,
         endpoint=endpoint.rstrip("/"),
         region=region,
         access_key_id=key,
