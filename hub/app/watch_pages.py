@@ -21,6 +21,7 @@ from hub.meeting.sitting.copies import copies_shape
 from hub.meeting.sitting.hours import clock_shape
 from hub.meeting.state.hour_state import ClockShape
 from hub.web.asking import Ask, shown
+from office.kit.rendering import show
 
 if TYPE_CHECKING:
     from starlette.requests import Request
@@ -64,8 +65,14 @@ class WatchPages:
         """Show the page; its figures come by themselves."""
         words = catalogue(ask.here.language).items()
         own = {key.partition(".")[2]: text for key, text in words if SHOWN.match(key)}
-        return ask.show(
-            "watch.html", words=own, states=STATES, plots=PLOTS, every=EVERY_MS, kept=KEPT
+        return show(
+            ask,
+            "accounts/watch.html",
+            words=own,
+            states=STATES,
+            plots=PLOTS,
+            every=EVERY_MS,
+            kept=KEPT,
         )
 
     async def now(self, request: Request) -> Response:

@@ -5,14 +5,16 @@ from starlette.responses import Response
 from hub.auth import desks, devices
 from hub.meeting.base import Refused
 from hub.web.asking import Ask
+from office.kit.rendering import show
 
 PAGE = "/office/desks"
 
 
 def every(ask: Ask, refusal: Refused | None = None) -> Response:
     """Show the desks' machines, and how another becomes one."""
-    return ask.show(
-        "desks.html",
+    return show(
+        ask,
+        "accounts/desks.html",
         400 if refusal else 200,
         refusal=refusal,
         desks={id: devices.mark(id) for id in desks.every(ask.site.doors)},

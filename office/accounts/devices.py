@@ -8,6 +8,7 @@ from hub.auth import accounts, devices
 from hub.meeting.base import Refused
 from hub.web.asking import Ask
 from office.accounts import finding
+from office.kit.rendering import show
 
 
 def every(ask: Ask, refusal: Refused | None = None) -> Response:
@@ -15,8 +16,9 @@ def every(ask: Ask, refusal: Refused | None = None) -> Response:
     doors = ask.site.doors
     known = finding.accounts_apart(ask.site.at_hand(), accounts.every(doors))
     names = {account.person: account for account in known}
-    return ask.show(
-        "devices.html",
+    return show(
+        ask,
+        "accounts/devices.html",
         400 if refusal else 200,
         refusal=refusal,
         form=ask.form,

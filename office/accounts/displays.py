@@ -5,6 +5,7 @@ from starlette.responses import Response
 from hub.auth import pairing, sessions
 from hub.meeting.base import HALL, Refused
 from hub.web.asking import Ask
+from office.kit.rendering import show
 
 NAME_LENGTH = 60
 
@@ -39,6 +40,12 @@ def _displays(ask: Ask, name: str = "", refusal: Refused | None = None) -> Respo
         display.id: sessions.of_person(ask.site.doors, display.id, ask.now) for display in known
     }
     status = 400 if refusal else 200
-    return ask.show(
-        "displays.html", status, refusal=refusal, displays=known, running=running, typed=name
+    return show(
+        ask,
+        "accounts/displays.html",
+        status,
+        refusal=refusal,
+        displays=known,
+        running=running,
+        typed=name,
     )

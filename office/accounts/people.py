@@ -14,6 +14,7 @@ from hub.web.asking import Ask
 from hub.web.links import picture
 from hub.web.visit import roles_held
 from office.accounts.finding import accounts_apart, seated_at
+from office.kit.rendering import show
 
 ROWS = 100
 NAME_LENGTH = 100
@@ -43,8 +44,9 @@ def add(ask: Ask) -> Response:
 def person(ask: Ask) -> Response:
     """Show one account with its sessions."""
     doors, who = ask.site.doors, ask.path["person"]
-    return ask.show(
-        "person.html",
+    return show(
+        ask,
+        "accounts/person.html",
         account=accounts_apart(ask.site.at_hand(), [accounts.find(doors, who)])[0],
         sessions=sessions.of_person(doors, who, ask.now),
         standing=STANDING,
@@ -63,7 +65,9 @@ def trail(ask: Ask) -> Response:
     """Show the audit table, the newest first."""
     before = ask.query.get("before", "")
     older = int(before) if before.isdecimal() and len(before) < 18 else None
-    return ask.show("audit.html", entries=audit.entries(ask.site.doors, older, ROWS), rows=ROWS)
+    return show(
+        ask, "accounts/audit.html", entries=audit.entries(ask.site.doors, older, ROWS), rows=ROWS
+    )
 
 
 def _people(ask: Ask, refusal: Refused | None = None) -> Response:
@@ -75,8 +79,9 @@ def _people(ask: Ask, refusal: Refused | None = None) -> Response:
         for each in everybody
         if each.person in seated or names.found(asked, f"{each.name} {each.login}")
     ]
-    return ask.show(
-        "people.html",
+    return show(
+        ask,
+        "accounts/people.html",
         400 if refusal else 200,
         refusal=refusal,
         accounts=sorted(found, key=lambda each: names.sort_key(each.name)),
@@ -149,8 +154,9 @@ def _end_session(ask: Ask, who: str) -> Response:
 
 def _issued(ask: Ask, who: str, *, pin: str = "", card: str = "", link: str = "") -> Response:
     """Show a secret the only time it can be read; the page is kept nowhere."""
-    return ask.show(
-        "issued.html",
+    return show(
+        ask,
+        "accounts/issued.html",
         account=accounts.find(ask.site.doors, who),
         pin=pin,
         card=card,

@@ -48,13 +48,6 @@ function followCards() {
   });
 }
 
-/** On a narrow screen the ways of a session run off the edge: where one is should be seen. */
-function showWhere() {
-  for (const here of document.querySelectorAll("nav [aria-current]")) {
-    here.parentElement.scrollLeft = here.offsetLeft - here.parentElement.offsetLeft - 48;
-  }
-}
-
 /** How far the cutting of a recording or a rehearsal is; when it is over the page shows what there is. */
 function watchMaking() {
   const place = document.querySelector("[data-making]");
@@ -114,7 +107,6 @@ showBusy();
 guardUnsent();
 watchMaking();
 playClips();
-showWhere();
 tickAll();
 sendOnce();
 followCards();

@@ -205,7 +205,7 @@ function filter() {
     shown += rows.filter((row) => !row.hidden).length;
     all += rows.length;
     byId(id).hidden = rows.length === 0;
-    byId(id).closest("section").querySelector(".none").hidden = rows.length > 0;
+    byId(id).closest("section").querySelector(".nothing").hidden = rows.length > 0;
   }
   tell("found", asked.length === 0 ? "" : say("found", { shown, all }));
 }
