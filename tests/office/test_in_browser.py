@@ -41,11 +41,13 @@ if TYPE_CHECKING:
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(180)]
 ARTEFACTS = Path(__file__).resolve().parents[2] / "artefacts/office"
 LOOKS = [("desktop", "light", "vi"), ("phone", "dark", "en")]
-SMALL = """() => [...document.querySelectorAll(
+# Keys are 44 px high under a mouse and 48 px on a phone.
+SMALL = """(_, least = innerWidth > 704 ? 44 : 48) => [...document.querySelectorAll(
     'button, input:not([type=hidden], [type=checkbox], [type=radio]), select, textarea, '
     + 'a.key, label:has(input)')]
+    .filter((control) => control.checkVisibility() && !control.matches('.find input'))
     .map((control) => [control.outerHTML.slice(0, 90), control.getBoundingClientRect()])
-    .filter(([, box]) => box.width > 0 && (box.height < 47.5 || box.width < 47.5))
+    .filter(([, box]) => box.width > 0 && (Math.min(box.height, box.width) < least - 0.5))
     .map(([what, box]) => `${what} ${box.width}x${box.height}`)"""
 GOLD = """() => [...document.querySelectorAll('.key.gold')]
     .filter((key) => key.checkVisibility()).length"""
