@@ -25,7 +25,6 @@ def every(ask: Ask, refusal: Refused | None = None) -> Response:
         people=ask.site.at_hand().people,
         devices=devices.every(doors),
         names=names,
-        now=ask.now,
     )
 
 

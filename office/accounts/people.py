@@ -162,7 +162,7 @@ def _issued(ask: Ask, who: str, *, pin: str = "", card: str = "", link: str = ""
         card=card,
         link=link,
         picture=picture(card or link) if card or link else "",
-        hours=ask.site.doors.settings.set_up_link_hours,
+        link_hours=ask.site.doors.settings.set_up_link_hours,
     )
 
 

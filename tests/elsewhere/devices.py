@@ -85,7 +85,7 @@ async def sent(page: Page, **fields: str) -> None:
     for name, value in fields.items():
         await page.fill(f"#{name}", value)
     async with page.expect_navigation() as going:
-        await page.locator("form .gold").click()
+        await page.locator("button.gold").click()
     assert (await going.value).ok, await page.inner_text("main")
 
 

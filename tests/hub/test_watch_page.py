@@ -17,6 +17,7 @@ from tests.browsing import ROOT, grave, looks, pictured
 from tests.hub.cli.test_damage import enlarge, overwrite
 from tests.hub.cli.typed import typed
 from tests.hub.meeting.sentences import CHAIR, TECHNICIAN
+from tests.hub.web.test_in_browser import SMALL
 from tests.pace import PATIENCE
 
 if TYPE_CHECKING:
@@ -41,10 +42,6 @@ ROWS = "[...document.querySelectorAll('table.devices tbody tr')]"
 NAMES = f"{ROWS}.filter((row) => !row.hidden).map((row) => row.querySelector('th').textContent)"
 STATES = f"{ROWS}.map((row) => row.dataset.state)"
 FINE = "#people tbody tr"
-SMALL = """() => [...document.querySelectorAll('button, input:not([type=hidden]), main a, nav a')]
-    .map((one) => [one.outerHTML.slice(0, 80), one.getBoundingClientRect()])
-    .filter(([, box]) => box.width > 0 && (box.height < 48 || box.width < 48))
-    .map(([what, box]) => `${what} ${box.width}x${box.height}`)"""
 SIDEWAYS = "() => document.documentElement.scrollWidth - document.documentElement.clientWidth"
 
 

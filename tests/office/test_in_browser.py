@@ -23,7 +23,7 @@ from office.session.reading.commands import plan_of
 from tests.browsing import faults, looks, pictured_now
 from tests.hub.meeting.askings import questioning_plan
 from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES, people, plan
-from tests.hub.web.test_in_browser import SIDEWAYS, SIZES
+from tests.hub.web.test_in_browser import SIDEWAYS, SIZES, SMALL
 from tests.office.secretariat import ONE
 from tests.office.session.importing.test_pages import session_file
 from tests.office.session.paper.test_sheet_counts import current, enters, rated
@@ -41,14 +41,6 @@ if TYPE_CHECKING:
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(180)]
 ARTEFACTS = Path(__file__).resolve().parents[2] / "artefacts/office"
 LOOKS = [("desktop", "light", "vi"), ("phone", "dark", "en")]
-# Keys are 44 px high under a mouse and 48 px on a phone.
-SMALL = """(_, least = innerWidth > 704 ? 44 : 48) => [...document.querySelectorAll(
-    'button, input:not([type=hidden], [type=checkbox], [type=radio]), select, textarea, '
-    + 'a.key, label:has(input)')]
-    .filter((control) => control.checkVisibility() && !control.matches('.find input'))
-    .map((control) => [control.outerHTML.slice(0, 90), control.getBoundingClientRect()])
-    .filter(([, box]) => box.width > 0 && (Math.min(box.height, box.width) < least - 0.5))
-    .map(([what, box]) => `${what} ${box.width}x${box.height}`)"""
 GOLD = """() => [...document.querySelectorAll('.key.gold')]
     .filter((key) => key.checkVisibility()).length"""
 PAGES = {

@@ -13,7 +13,8 @@ import httpx
 import uvicorn
 from starlette.applications import Starlette
 from starlette.responses import PlainTextResponse
-from starlette.routing import Route
+from starlette.routing import Mount, Route
+from starlette.staticfiles import StaticFiles
 
 from hub.meeting.people import Role
 from hub.web import doors
@@ -22,6 +23,7 @@ from hub.web.guard import protection
 from hub.web.rendering import dressed
 from hub.web.visit import Here, Site
 from office.accounts.slice import SLICE
+from office.kit.rendering import STATIC
 from office.pages import page_table, routes_of
 from tests.hub.auth.hall import ADMIN, CLERK, HA, SON, Hall
 from tests.pace import PATIENCE
@@ -39,6 +41,7 @@ SECONDS = PATIENCE
 TABLE = page_table()
 PAGES = TABLE.rules
 ACCOUNTS = routes_of(SLICE.pages)
+STYLES = Mount("/static/office", StaticFiles(directory=STATIC))
 ROUTES = [*doors.PAGES, *ACCOUNTS]
 OWN_PAGES = {route.path for route in ROUTES}
 # Pages that are not the doors' own: only who reaches them is looked at here.
@@ -89,7 +92,7 @@ class House(Hall):
         )
         rooms = [Route(path, _room) for path in PLAIN]
         self.app = Starlette(
-            routes=[*rooms, *doors_routes(), *ACCOUNTS],
+            routes=[*rooms, *doors_routes(), *ACCOUNTS, STYLES],
             middleware=protection(site),
         )
         self.app.state.site = site

@@ -32,13 +32,17 @@ LOOKS = looks(
     ("desktop", "light", "vi"),
     seldom=[("phone", "light", "vi"), ("tablet", "light", "en"), ("tablet", "dark", "vi")],
 )
-CONTROLS = (
-    "button, input:not([type=hidden], [type=checkbox]), label:has([type=checkbox]), a.key, a.way"
-)
-SMALL = """(controls) => [...document.querySelectorAll(controls)]
-    .map((control) => [control.outerHTML.slice(0, 80), control.getBoundingClientRect()])
-    .filter(([, box]) => box.width > 0 && (box.height < 48 || box.width < 48))
-    .map(([what, box]) => `${what} ${box.width}x${box.height}`)"""
+# Controls are 48 px, but 44 px in the office under a mouse. A search field is as large as its label.
+SMALL = """() => {
+    const least = document.querySelector('.shell') && innerWidth > 704 ? 44 : 48;
+    return [...document.querySelectorAll(
+        'button, input:not([type=hidden], [type=checkbox], [type=radio], label.find *), select, '
+        + 'textarea, a.key, a.way, label:has(input), .views a, .tabs-foot a')]
+    .filter((control) => control.checkVisibility())
+    .map((control) => [control.outerHTML.slice(0, 90), control.getBoundingClientRect()])
+    .filter(([, box]) => box.width > 0 && Math.min(box.height, box.width) < least - 0.01)
+    .map(([what, box]) => `${what} ${box.width}x${box.height}`);
+}"""
 SIDEWAYS = "() => document.documentElement.scrollWidth - document.documentElement.clientWidth"
 
 
@@ -110,7 +114,7 @@ def look_at(page: Page, name: str) -> None:
     pictured_now(page, ARTEFACTS / f"{name}.png", full_page=True)
     assert faults(page) == [], name
     assert page.evaluate(SIDEWAYS) <= 0, name
-    assert page.evaluate(SMALL, CONTROLS) == [], name
+    assert page.evaluate(SMALL) == [], name
 
 
 def come_in(page: Page, house: House, person: str, door: Door) -> None:

@@ -114,7 +114,7 @@ def test_two_count_alone_differences_are_shown_and_then_it_stands(office: Secret
     second.fill_in(path, **{**FIGURES, "confidence-1": "21", "low-1": "44"})
     second.open(path)
     assert "They differ in 2 places" in second.text()
-    assert 'value="21" class="differs"' in second.page
+    assert 'value="21" aria-invalid="true"' in second.page
     assert second.fill_in(f"{COUNTS}/{vote}/sheets", **FIGURES).status_code == 303
     second.open(path)
     assert second.fill_in(f"{path}/confirm").status_code == 303
