@@ -1,0 +1,43 @@
+"""Sessions and their agenda items as search finds them; no past session is opened for it."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+from urllib.parse import quote
+
+from office.kit.rendering import day
+from office.kit.roles import OFFICE
+from office.kit.search.sources import Hit, joined
+from office.session.details.pages import item_keepers
+from office.session.start.rules import day_and_hour
+from office.session.visiting import roles_in
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+    from hub.web.asking import Ask
+
+
+def sessions(ask: Ask) -> Iterator[Hit]:
+    """Yield the sessions whose overview the visitor may open."""
+    outlines = ask.site.sessions.outlines()
+    for number, roles in roles_in(ask, outlines).items():
+        if roles & OFFICE:
+            one = outlines[number].session
+            about = joined(one.council, one.term, day(one.starts), one.venue)
+            yield Hit(
+                one.name, f"/office/sessions/{number}", about, day=day_and_hour(one.starts)[0]
+            )
+
+
+def items(ask: Ask) -> Iterator[Hit]:
+    """Yield items to those who keep their session's agenda: no closed sitting shuts them out."""
+    outlines = ask.site.sessions.outlines()
+    for number, roles in roles_in(ask, outlines).items():
+        if roles & OFFICE and roles & item_keepers(begun=outlines[number].begun):
+            session = outlines[number].session
+            place, (first, _) = day(session.starts), day_and_hour(session.starts)
+            for item in ask.site.sessions.items(number):
+                path = f"/office/sessions/{number}?item={quote(item.id)}#sought"
+                about = joined(item.resolution, item.presenter)
+                yield Hit(item.title, path, about, place, first)
