@@ -117,7 +117,7 @@ function acceptDrops(widget, add) {
   for (const name of ["dragover", "dragleave", "drop"]) {
     area.addEventListener(name, (event) => {
       event.preventDefault();
-      widget.classList.toggle("over", name === "dragover");
+      area.classList.toggle("drop-here", name === "dragover");
       if (name === "drop") add(event.dataTransfer.files);
     });
   }
