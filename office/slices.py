@@ -19,4 +19,6 @@ SLICES = (
     "office.session.paper",
     "office.session.recordings",
     "office.accounts",
+    "office.kit.jobs",
+    "office.kit.files",
 )
