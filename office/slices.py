@@ -10,6 +10,7 @@ SLICES = (
     "office.session.details",
     "office.session.importing",
     "office.session.people",
+    "office.guests",
     "office.session.seats",
     "office.session.groups",
     "office.session.questioning",

@@ -6,14 +6,14 @@ from office.guests.form import GuestForm
 from office.guests.tables import guests
 from office.kit.register import Register, register_slice
 from office.kit.rights import HEADS, INSIDE, Policy
-from office.kit.roles import SET_UP, SETTLING
+from office.kit.roles import SET_UP
 from office.kit.slice import Area
 
 GUESTS = Register(
     name="guests",
     table=guests,
     form=GuestForm,
-    read=Policy(all=SETTLING, unit=INSIDE),
+    read=Policy(all=SET_UP, unit=INSIDE),
     write=Policy(all=SET_UP, unit=INSIDE & HEADS, mine=INSIDE),
     columns=("name", "post", "body", "phone", "day", "reply"),
     filters=("body", "day", "reply"),

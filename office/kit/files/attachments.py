@@ -23,7 +23,7 @@ from office.kit.rights import Policy, actor_of, may, permitted
 from office.kit.slice import Page
 
 if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement, Row
+    from sqlalchemy import ColumnElement, Row, RowMapping
     from starlette.responses import Response
 
     from hub.web.asking import Ask
@@ -64,9 +64,9 @@ class Attachments(Struct, frozen=True):
             Page(f"{path}/{{file}}", self.read.allowed, get=self._send, post=self._change),
         ]
 
-    def panel(self, ask: Ask, row: AnyRow) -> Panel:
+    def panel(self, ask: Ask, row: AnyRow | RowMapping) -> Panel:
         """Return what to show of a row that the visitor may read."""
-        id = getattr(row, key_of(self.table).name)
+        id = getattr(row, "_mapping", row)[key_of(self.table).name]
         page, may_change = f"{self.path}/{id}", may(actor_of(ask), self.write, row)
         mine = uploads.c.owner == ask.session.person, uploads.c.page == f"{page}/files"
         pending = select(jobs).where(*mine, jobs.c.id == uploads.c.job, jobs.c.state != State.DONE)

@@ -7,14 +7,18 @@ from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct
 
+from hub.auth.doors import MINUTE
 from hub.catalogue import catalogue
 from hub.clock import hall_time
 from office.kit.jobs.tables import ACTIVE, State
 
 if TYPE_CHECKING:
+    from collections.abc import Iterable
+
     from sqlalchemy import Connection
 
     from hub.web.asking import Ask
+    from office.kit.jobs.kinds import JobKind
     from office.kit.jobs.queue import JobRow
 
 PATH = "/office/jobs"
@@ -52,6 +56,14 @@ def describe(ask: Ask, job: JobRow) -> ShownJob:
         due=_time(job.due_at, ask.now),
         periodic=bool(job.periodic),
     )
+
+
+def recent_jobs(connection: Connection, ask: Ask, kinds: Iterable[JobKind]) -> list[ShownJob]:
+    """Return the visitor's jobs of some kinds that are under way or have just ended."""
+    own = jobs.select().filter_by(owner=ask.session.person).order_by(jobs.c.id.desc()).limit(3)
+    recent = jobs.c.state.in_(ACTIVE) | (jobs.c.updated_at > ask.now - 5 * MINUTE)
+    found = connection.execute(own.where(recent, jobs.c.kind.in_([it.name for it in kinds])))
+    return [describe(ask, job) for job in found]
 
 
 def tell_owner(connection: Connection, job: JobRow, state: State, language: str, now: int) -> None:

@@ -41,11 +41,11 @@ def change_views(ask: Ask, listing: Listing) -> Response:
     """Answer the forms that save a view and drop one. A shared one is the office's to drop."""
     query = listing.selection(ask.form.get("query", "")).query()
     with change(ask.site.office, ask.by, ask.now) as c:
-        views = {str(it.id): it for it in views_of(c.connection, ask, listing)}
+        views = {str(it["id"]): it for it in views_of(c.connection, ask, listing)}
         if "drop" not in ask.form:
             _save_view(c, ask, listing.path, query, list(views.values()))
         elif dropped := views.get(ask.form["drop"]):
-            c.delete(saved_views, dropped.id)
+            c.delete(saved_views, dropped["id"])
     return ask.go(f"{listing.path}?{query}")
 
 
@@ -54,8 +54,8 @@ def _save_view(c: Change, ask: Ask, path: str, query: str, views: list[RowMappin
     values = {"query": query, "shared": "shared" in ask.form and shares_views(ask)}
     if not name:
         raise Refused("parts.view_unnamed")
-    if same := [it for it in views if (it.name, it.owner) == (name, owner)]:
-        c.update(saved_views, same[0].id, **values)
+    if same := [it for it in views if (it["name"], it["owner"]) == (name, owner)]:
+        c.update(saved_views, same[0]["id"], **values)
     elif len(views) < MOST:
         c.insert(saved_views, path=path, owner=owner, name=name, **values)
     else:

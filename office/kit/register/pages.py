@@ -6,20 +6,19 @@ import csv
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
-from sqlalchemy import select
-
-from hub.catalogue import LANGUAGES, text
 from hub.auth.audit import By
+from hub.catalogue import LANGUAGES, text
 from hub.clock import hall_time
 from hub.meeting.base import Refused
 from office.kit.acts import act_key, act_once, changes_of, done_by
 from office.kit.changes import change
 from office.kit.form_marks import mark_of
+from office.kit.jobs.telling import recent_jobs
 from office.kit.lists import ListPage, change_views, chosen_ids
 from office.kit.lists.page import FIELDS, ids_in
 from office.kit.register.history import story_of
 from office.kit.rendering import show
-from office.kit.rights import Actor, actor_of, may, permitted
+from office.kit.rights import Actor, actor_of, permitted
 from office.kit.search.sources import Hit, TableSearch
 from office.kit.slice import Entry, Page, Slice
 
@@ -49,15 +48,16 @@ def register_slice(it: Register, area: Area, demo: Path | None = None) -> Slice:
     return Slice(
         pages=[
             Page(it.path, readers, partial(_list, it), partial(change_views, listing=it.listing)),
-            Page(f"{it.path}/{{row}}", readers, partial(_detail, it)),
+            Page(f"{it.path}/{{id}}", readers, partial(_detail, it)),
             Page(f"{it.path}/new", writers, *form),
-            Page(f"{it.path}/edit/{{row}}", writers, *form),
+            Page(f"{it.path}/{{id}}/edit", writers, *form),
             Page(f"{it.path}/acts", writers, post=partial(_act, it), fields=FIELDS),
             it.exporter.page,
             *it.importer.pages,
+            *it.attachments.pages(),
         ],
         entries=[Entry(area, title, it.path)],
-        jobs=[it.exporter.job, it.importer.job, it.bulk.job],
+        jobs=it.jobs,
         search=[TableSearch(title, it.table, partial(_hit, it), it.visible)],
         demo=partial(_add_demo_rows, it, demo) if demo else None,
     )
@@ -87,6 +87,8 @@ def _list(it: Register, ask: Ask) -> Response:
     refused = ids_in(ask.query.get("refused", "").split(",")[:NAMED])
     with ask.site.office.connect() as connection:
         values = {
+            # Jobs first: one that ends meanwhile must not be called done above the old rows.
+            "jobs": recent_jobs(connection, ask, it.jobs),
             "list": ListPage(connection, ask, it.listing, it.visible(ask)),
             "done": done_by(connection, ask, it.table),
             "drafts": it.importer.waiting(connection, ask),
@@ -96,7 +98,7 @@ def _list(it: Register, ask: Ask) -> Response:
 
 
 def _row(it: Register, connection: Connection, ask: Ask, action: Policy) -> RowMapping:
-    for row in it.rows(connection, actor_of(ask), action, ids_in([ask.path["row"]])):
+    for row in it.rows(connection, actor_of(ask), action, ids_in([ask.path["id"]])):
         return row
     raise Refused("doors.no_page")
 
@@ -105,12 +107,12 @@ def _detail(it: Register, ask: Ask) -> Response:
     with ask.site.office.connect() as connection:
         row, done = _row(it, connection, ask, it.read), done_by(connection, ask, it.table)
         story = story_of(connection, ask, it.table, row["id"], it.fields.values())
-    writable = may(actor_of(ask), it.write, row)
-    return _show(it, ask, "detail", row=row, story=story, done=done, writable=writable)
+    files = it.attachments.panel(ask, row)
+    return _show(it, ask, "detail", row=row, story=story, done=done, files=files)
 
 
 def _edited(it: Register, connection: Connection, ask: Ask) -> RowMapping | None:
-    return _row(it, connection, ask, it.write) if "row" in ask.path else None
+    return _row(it, connection, ask, it.write) if "id" in ask.path else None
 
 
 def _form(it: Register, ask: Ask) -> Response:

@@ -10,6 +10,7 @@ from sqlalchemy import select
 
 from hub.catalogue import LANGUAGES
 from office.kit.acts import Bulk
+from office.kit.files.attachments import Attachments
 from office.kit.imports import Importer
 from office.kit.lists import Exporter, ListColumn, Listing, keys_of
 from office.kit.rights import actor_of, permitted, require
@@ -22,6 +23,7 @@ if TYPE_CHECKING:
     from hub.web.asking import Ask
     from office.kit.changes import Change
     from office.kit.forms import Form
+    from office.kit.jobs import JobKind
     from office.kit.rights import Actor, Policy
 
 
@@ -89,6 +91,14 @@ class Register:
         steps = {label: partial(self._update_all, values) for label, values in self.acts.items()}
         own = {"delete": self._delete_all, "undo": self._undo_all}
         return Bulk(f"{self.name}.changing", self.path, {**steps, **own})
+
+    @property
+    def attachments(self) -> Attachments:
+        return Attachments(self.table, self.path, self.read, self.write)
+
+    @property
+    def jobs(self) -> list[JobKind]:
+        return [self.exporter.job, self.importer.job, self.bulk.job]
 
     def visible(self, ask: Ask) -> ColumnElement[bool]:
         return permitted(actor_of(ask), self.read, self.table)
