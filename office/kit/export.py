@@ -113,7 +113,7 @@ def _landscape(title: str) -> Document:
 
 def _headed(document: Document, export: Export) -> Table:
     """Add a table with headings that every page repeats, and one empty row."""
-    table = document.add_table(2, len(export.headings), "Table Grid")
+    table: Table = document.add_table(2, len(export.headings), "Table Grid")
     table.autofit = False
     widths = [width**0.7 for width in export.widths()]  # long texts can wrap, dates can't
     for column, heading, width in zip(table.columns, export.headings, widths, strict=True):

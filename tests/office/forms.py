@@ -13,7 +13,7 @@ class _Filled(HTMLParser):
         self.found: Fields = {}
         self._action = action
         self._inside = False
-        self._select = ""
+        self._select = self._textarea = ""
 
     def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
         named = {name: value or "" for name, value in attrs}
@@ -25,8 +25,12 @@ class _Filled(HTMLParser):
     def handle_endtag(self, tag: str) -> None:
         if tag == "form":
             self._inside = False
-        elif tag == "select":
-            self._select = ""
+        elif tag in ("select", "textarea"):
+            self._select = self._textarea = ""
+
+    def handle_data(self, data: str) -> None:
+        if self._textarea:
+            self.found[self._textarea] += data
 
     def _field(self, tag: str, named: dict[str, str]) -> None:
         name = named.get("name", "")
@@ -36,7 +40,7 @@ class _Filled(HTMLParser):
             if "selected" in named or self._select not in self.found:
                 self.found[self._select] = named.get("value", "")
         elif tag == "textarea":
-            self.found[name] = ""
+            self.found[name], self._textarea = "", name
         elif tag == "input" and name and named.get("type") != "file":
             self._input(name, named)
 

@@ -35,12 +35,12 @@ def done_by(connection: Connection, ask: Ask, table: Table) -> Done | None:
     if not (made := changes_of(connection, act, ask.session.person)):
         return None
     counted = changed_rows.c.row_id, changed_rows.c.before, changed_rows.c.after, changes.c.undoes
-    rows, before, after, undoes = connection.execute(
+    rows, *kinds = connection.execute(
         select(*map(func.count, counted))
         .select_from(changed_rows.join(changes))
         .where(changes.c.id.in_(made), changed_rows.c.table_name == table.name)
     ).one()
-    return Done(act, verb_of(before, after, undoes), rows) if rows else None
+    return Done(act, verb_of(*kinds), rows) if rows else None
 
 
 def verb_of(before: object, after: object, undoes: object) -> str:

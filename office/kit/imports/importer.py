@@ -201,7 +201,7 @@ class Importer:
         chosen = (it for it in fields.values() if isinstance(it, ChoiceField))
         return Labels(
             tables={ROWS: text(language, f"{self.name}.title")},
-            fields={ROWS: {name: it.label.text for name, it in fields.items()}},
+            fields={ROWS: {name: str(it.label.text) for name, it in fields.items()}},
             offered={f"{ROWS}-{it.name}": list(map(it.format, it.choices)) for it in chosen},
         )
 

@@ -59,9 +59,10 @@ class Reader(Struct, frozen=True):
         identity = self.identity(values)
         double = identity in self.known
         self.known.add(identity)
-        if double:
+        if double and not row.wanted:
             row.leave_out(TWICE)
-        return None if row.why else Record(msgspec.json.encode(values).decode(), double)
+            return None
+        return Record(msgspec.json.encode(values).decode(), double)
 
     def _values(self, row: Row) -> dict[str, Any] | None:
         blank = _fields(self.form, self.language)

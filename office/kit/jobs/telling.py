@@ -10,7 +10,7 @@ from msgspec import Struct
 from hub.auth.doors import MINUTE
 from hub.catalogue import catalogue
 from hub.clock import hall_time
-from office.kit.jobs.tables import ACTIVE, State
+from office.kit.jobs.tables import ACTIVE, State, jobs
 
 if TYPE_CHECKING:
     from collections.abc import Iterable

@@ -1,0 +1,61 @@
+"""The office's real pages behind the real guard, in this process and without a session."""
+
+from datetime import date
+from functools import cached_property
+from pathlib import Path
+
+from msgspec.structs import replace
+from sqlalchemy import Engine, Table, select
+from starlette.applications import Starlette
+
+from hub.auth.doors import Door
+from hub.web.doors import doors_routes
+from hub.web.guard import protection
+from office.kit.changes import change
+from office.kit.jobs.worker import Worker
+from office.kit.registry import job_kinds
+from office.kit.rights.actors import posts_of
+from office.kit.rights.tables import post, unit
+from office.pages import office_routes, upload_paths
+from tests.hub.auth.hall import CLERK, THE_HUB
+from tests.hub.web.guests import House
+from tests.office.secretariat import Visitor
+
+
+class BackOffice(House):
+    def __init__(self, folder: Path, office: Engine) -> None:
+        super().__init__(folder, files_spare_mb=0)
+        self.office.dispose()
+        self.office = office
+        self.site = replace(
+            self.app.state.site, office=office, posts_of=lambda who: posts_of(office, who, self.now)
+        )
+        routes = [*doors_routes(), *office_routes()]
+        self.app = Starlette(routes=routes, middleware=protection(self.site, upload_paths()))
+        self.app.state.site = self.site
+
+    def guest(self) -> Visitor:
+        self._guests.append(Visitor(self.origin))
+        return self._guests[-1]
+
+    @cached_property
+    def clerk(self) -> Visitor:
+        return self.signed_in(CLERK, Door.DESK)
+
+    def committee(self, *members: str) -> list[Visitor]:
+        """Found a committee and return its members, signed in."""
+        with change(self.office, THE_HUB, self.now) as c:
+            made = c.insert(unit, kind="committee", name="Ban", name_order="", words="")
+            held = {"unit": made, "rank": "member", "title": "", "first_day": date(2020, 1, 1)}
+            for person in members:
+                c.insert(post, person=person, **held)
+        return [self.signed_in(person, Door.DESK) for person in members]
+
+    def work(self) -> int:
+        """Run the jobs that are due, and return how many there were."""
+        return Worker(self.office, self.doors.settings, job_kinds().values()).run_due()
+
+    def rows(self, table: Table, *columns: str) -> list[tuple]:
+        with self.office.connect() as connection:
+            found = connection.execute(select(*table.c[columns]).order_by(table.c.id))
+            return [tuple(row) for row in found]

@@ -1,0 +1,1 @@
+"""The parts of a register, tried on the guests."""

@@ -1,0 +1,139 @@
+"""Rows come from a file and go into one."""
+
+import io
+import re
+from datetime import date, datetime
+from html import unescape
+
+import docx
+import openpyxl
+import pytest
+
+from hub.auth.doors import Door
+from office.guests.tables import guests
+from tests.hub.auth.hall import ADMIN
+from tests.hub.web.guests import where
+from tests.office.kit.register.stock import (
+    EXPORT,
+    IMPORT,
+    job_link,
+    listed,
+    numbered,
+    on_sqlite,
+    stock,
+    undo,
+)
+
+MESSY = """DANH SÁCH KHÁCH MỜI;;;;
+STT;HỌ VÀ TÊN;Đơn vị;Điện thoại;Ngày dự
+1;Lê Thị Hòa;Sở Y tế;912345678;8/12/2026
+2;Trần Văn Bình;nt;;31/11/2026
+3;LÊ THỊ HOÀ;Sở Y tế;;08.12.2026
+4;Võ Thị Cúc;Sở Nội vụ;;
+;Tổng số: 4;;;
+""".encode()
+
+
+def hand_in(visitor, content: bytes, name: str = "khach.csv") -> str:
+    visitor.open(IMPORT)
+    return visitor.follow(visitor.hand_in(IMPORT, name, content)).partition("?")[0]
+
+
+def press(visitor, draft: str, act: str) -> None:
+    key = unescape(re.search(f'name="do" value="({act}[^"]*)"', visitor.page)[1])
+    visitor.follow(visitor.fill_in(draft, do=key))
+
+
+def cells(content: bytes) -> list[tuple]:
+    return list(openpyxl.load_workbook(io.BytesIO(content), data_only=True).active.values)
+
+
+def test_good_rows_go_in_once_and_a_bad_one_waits_until_it_is_mended(backoffice):
+    clerk = backoffice.clerk
+    draft = hand_in(clerk, MESSY)
+    assert "Nhập 2 khách mời" in clerk.text()
+    assert backoffice.rows(guests, "name") == []
+    assert where(clerk.fill_in(draft)) == clerk.follow(clerk.fill_in(draft))
+    assert "Đã thêm 2 khách mời" in clerk.text()
+    assert f'href="{draft}"' in clerk.page
+    assert backoffice.signed_in(ADMIN, Door.DESK).open(draft).status_code == 400
+    clerk.open(draft)
+    press(clerk, draft, "use:")
+    clerk.follow(clerk.fill_in(draft))
+    assert f'href="{draft}"' not in clerk.page
+    assert backoffice.rows(guests, "name", "body", "phone", "day") == [
+        ("Lê Thị Hòa", "Sở Y tế", "0912345678", date(2026, 12, 8)),
+        ("Võ Thị Cúc", "Sở Nội vụ", "", None),
+        ("Trần Văn Bình", "Sở Y tế", "", date(2026, 11, 30)),
+    ]
+
+
+@on_sqlite
+def test_a_row_added_since_the_preview_is_not_doubled_unless_the_clerk_says_so(backoffice):
+    clerk = backoffice.clerk
+    draft = hand_in(clerk, MESSY)
+    press(clerk, draft, "tab:left")
+    press(clerk, draft, "keep:")
+    stock(backoffice, {"name": "Võ Thị Cúc", "body": "Sở Nội vụ"})
+    assert where(clerk.fill_in(draft, seen="older")).endswith("?again")
+    clerk.fill_in(draft)
+    assert backoffice.rows(guests, "name") == [("Võ Thị Cúc",), ("Lê Thị Hòa",), ("LÊ THỊ HOÀ",)]
+    (faulty,) = cells(clerk.fill_in(draft, do="faulty:").content)[3:]
+    assert faulty[0] == "Trần Văn Bình"
+    assert "Ngày dự: Tháng 11 có 30 ngày." in faulty[-1]
+
+
+@on_sqlite
+def test_a_file_that_is_no_table_says_so(backoffice):
+    backoffice.clerk.open(IMPORT)
+    assert backoffice.clerk.hand_in(IMPORT, "khach.xlsx", b"%PDF-1.7\n").status_code == 400
+    assert "PDF" in backoffice.clerk.refusal()
+
+
+@on_sqlite
+def test_unknown_headings_are_assigned_once_and_remembered(backoffice):
+    clerk, file = backoffice.clerk, "STT;Quý danh;Chức vụ\n1;{};Giám đốc\n2;Lê Văn Ba;Chủ tịch"
+    draft = hand_in(clerk, file.format("Lê Văn An").encode())
+    for at, answer in ((0, "rows"), (2, "name")):
+        clerk.open(f"{draft}?tab=columns")
+        name = re.findall('<select name="(is:[^"]+)"', clerk.page)[at]
+        clerk.follow(clerk.fill_in(draft, do="tab:", **{name: answer}))
+    clerk.fill_in(draft)
+    clerk.fill_in(hand_in(clerk, file.format("Lê Thị Chi").encode()))
+    assert listed(clerk) == ["Lê Văn An", "Lê Văn Ba", "Lê Thị Chi"]
+
+
+def exported(backoffice, query: str, kind: str) -> bytes:
+    listed(backoffice.clerk, query)
+    backoffice.clerk.fill_in(EXPORT, export=kind)
+    return backoffice.clerk.open(job_link(backoffice, backoffice.clerk)).content
+
+
+def test_the_filtered_list_is_exported_as_text_and_comes_back_without_doubles(backoffice):
+    an = {"name": "Lê An", "phone": "0912345678", "day": date(2026, 12, 8), "note": "=1+1"}
+    stock(backoffice, an, {"name": "Lê Ba", "note": "<a>\nb"}, {"name": "Lê Chi", "reply": "no"})
+    book = exported(backoffice, "reply=open&sort=-name", "xlsx")
+    assert "Trả lời: Chờ trả lời" in cells(book)[1][0]
+    assert cells(book)[4:] == [
+        (2, "Lê An", None, None, "0912345678", datetime(2026, 12, 8), "Chờ trả lời", "=1+1")
+    ]
+    assert backoffice.signed_in(ADMIN, Door.DESK).open(f"{EXPORT}?job=1").status_code == 400
+    (table,) = docx.Document(io.BytesIO(exported(backoffice, "reply=open", "docx"))).tables
+    assert [it.text for it in table.columns[-1].cells] == ["Ghi chú", "=1+1", "<a>\nb"]
+    hand_in(backoffice.clerk, book, "khach.xlsx")
+    assert "2 dòng trùng" in backoffice.clerk.text()
+    assert "0 khách mời sẵn sàng" in backoffice.clerk.text()
+
+
+@pytest.mark.soak
+@pytest.mark.timeout(900)
+def test_five_thousand_rows_come_in_go_out_and_are_undone(backoffice):
+    clerk, lines = backoffice.clerk, (f"{it};Sở Y tế;8/12/2026" for it in numbered(5000))
+    clerk.fill_in(hand_in(clerk, "\n".join(["Họ tên;Đơn vị;Ngày dự", *lines]).encode()))
+    done = job_link(backoffice, clerk)
+    assert len(cells(exported(backoffice, "", "xlsx"))) == 5003
+    assert len(docx.Document(io.BytesIO(exported(backoffice, "", "docx"))).tables[0].rows) == 5001
+    assert "Đã thêm 5.000 khách mời" in clerk.open(done).text
+    undo(clerk)
+    assert backoffice.work() == 1
+    assert listed(clerk) == []
