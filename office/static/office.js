@@ -103,6 +103,27 @@ function guardUnsent() {
   form?.addEventListener("submit", () => removeEventListener("beforeunload", ask));
 }
 
+/** The gold key is in sight from every form of a page but sends only one: the browser asks before the text of another is lost. */
+function guardOtherForms() {
+  const edited = new Set();
+  const ask = (event) => event.preventDefault();
+  document.addEventListener("input", ({ target }) => {
+    if (target.form?.matches("main [method=post]")) edited.add(target.form);
+  });
+  document.addEventListener("submit", ({ target, submitter }) => {
+    removeEventListener("beforeunload", ask);
+    if (submitter?.closest(".next") && [...edited].some((form) => form !== target)) addEventListener("beforeunload", ask);
+  });
+}
+
+/** A long form ends with the reason for its changes: once something is changed, sending leads there first. */
+function requireReason() {
+  const reason = document.querySelector("[data-reason]");
+  reason?.form.addEventListener("input", () => { reason.required = true; });
+}
+
+guardOtherForms();
+requireReason();
 showBusy();
 guardUnsent();
 watchMaking();

@@ -32,7 +32,7 @@ LOOKS = looks(
     ("desktop", "light", "vi"),
     seldom=[("phone", "light", "vi"), ("tablet", "light", "en"), ("tablet", "dark", "vi")],
 )
-# Controls are 48 px, but 44 px in the office under a mouse. A search field is as large as its label.
+# Controls are 48 px, but 44 px in the office under a mouse. A search box is its label.
 SMALL = """() => {
     const least = document.querySelector('.shell') && innerWidth > 704 ? 44 : 48;
     return [...document.querySelectorAll(

@@ -30,6 +30,8 @@ def test_every_tab_is_fit_to_be_seen(
         page = signed_in(context, office, "C1", *look)
         tries_sample(page)
         for key in ("tab:look", "tab:left", "tab:columns", "tab:ready", "edit:session"):
+            if page.locator(f".folded[value='{key}']:not(:visible)").count():
+                page.locator(".head .other-acts").click()
             press(page, f"[value='{key}']")
             look_at(page, "-".join(("preview", *key.split(":"), *look)))
 

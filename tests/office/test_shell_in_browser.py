@@ -1,0 +1,63 @@
+"""What the shell does in a browser: shortcuts, folding and print."""
+
+import re
+
+import pytest
+from playwright.sync_api import BrowserContext, expect
+
+from tests.hub.meeting.sentences import CLERK
+from tests.office.secretariat import ONE, Secretariat, read_pdf
+from tests.office.test_in_browser import context, counting, signed_in
+
+__all__ = ["context"]
+pytestmark = [pytest.mark.browser, pytest.mark.timeout(180)]
+
+
+def test_the_shell_is_worked_by_keyboard_and_loses_nothing_typed(
+    context: BrowserContext, office: Secretariat
+) -> None:
+    counting(office)
+    page = signed_in(context, office, CLERK)
+    page.goto(f"{ONE}/details")
+    page.keyboard.press("Tab")
+    page.keyboard.press("Enter")
+    expect(page.locator("main")).to_be_focused()
+    page.keyboard.type("/12/NQ")
+    expect(page.locator("#everywhere")).to_have_value("12/NQ")
+    page.locator("main").press("Escape")
+    page.wait_for_url(f"**{ONE}")
+    page.goto(f"{ONE}/settings")
+    page.locator("#settings [type=checkbox]:enabled").first.click()
+    page.locator("main").press("Escape")
+    page.keyboard.press("Enter")
+    expect(page.locator("#reason")).to_be_focused()
+    page.fill("#reason", "Theo quy chế mới")
+    page.locator("#citations summary").last.click()
+    page.fill("#cite-text", "Điều 5")
+    page.on("dialog", lambda question: question.dismiss())
+    with page.expect_event("dialog"):
+        page.locator(".gold").click(no_wait_after=True)
+    expect(page.locator("#cite-text")).to_have_value("Điều 5")
+    page.locator(".me summary").click()
+    page.uncheck("#shortcuts")
+    page.keyboard.press("Escape")
+    page.keyboard.press("/")
+    expect(page.locator(".me:not([open]) summary")).to_be_focused()
+
+
+def test_the_shell_folds_at_double_size_and_is_not_printed(
+    context: BrowserContext, office: Secretariat
+) -> None:
+    office.opens()
+    page = signed_in(context, office, CLERK, "desktop", "dark", "vi")
+    page.set_viewport_size({"width": 1366 // 2, "height": 768 // 2})
+    page.goto(f"{ONE}/paper/ballots?item=3&copies=4")
+    expect(page.locator(".next .key:visible")).to_have_text(["Việc khác", "In"])
+    page.get_by_role("button", name="Việc khác").click()
+    expect(page.get_by_role("link", name="PDF")).to_be_in_viewport()
+    printed = read_pdf(page.pdf(prefer_css_page_size=True))
+    assert printed.count("\f") == 1  # four ballots fill one sheet exactly
+    assert not re.search("Việc|Nghị Trường|Bản giấy", printed)
+    page.get_by_role("link", name="Mọi việc").click()
+    page.get_by_role("link", name="Xem lại kỳ họp").click()
+    page.wait_for_url(f"**{ONE}/recordings**")
