@@ -3,6 +3,7 @@
 from office.kit.forms.fields import (
     ChoiceField,
     DateField,
+    EmailField,
     Field,
     Invalid,
     LongTextField,
@@ -14,6 +15,7 @@ from office.kit.forms.form import Form
 __all__ = (
     "ChoiceField",
     "DateField",
+    "EmailField",
     "Field",
     "Form",
     "Invalid",

@@ -143,6 +143,18 @@ def _phone(typed: str) -> str:
     return figures if re.fullmatch(r"\+(?!84)[0-9]{7,15}|0(?:80|69)[0-9]{5,7}", figures) else ""
 
 
+class EmailField(Field):
+    control = "email"
+    _ADDRESS = re.compile(r"[a-z0-9_.+'-]+@[a-z0-9-]+(\.[a-z0-9-]+)+")
+
+    def parse(self, typed: str) -> str:
+        address = typed.lower()
+        if self._ADDRESS.fullmatch(address):
+            return address
+        likely = self._ADDRESS.fullmatch(address.replace(" ", "").replace(",", ".").strip(".;<>"))
+        raise Invalid(self, "parts.email_unreadable", likely[0] if likely else "")
+
+
 class ChoiceField(Field):
     """`choices` gives each value's key in the catalogue; a file may hold the words instead."""
 
