@@ -1,5 +1,4 @@
-"""Rows from a file into an office table: the good ones go in, the others wait in the preview."""
+"""Rows from a file into an office table: the good ones go in, the others wait in the preview.
 
-from office.kit.imports.importer import Importer
-
-__all__ = ("Importer",)
+Nothing is imported here, because the child process that reads a file would have to load it.
+"""

@@ -1,39 +1,34 @@
-"""An import that is being looked over. It stays its clerk's until it is stored or given up."""
+"""An import that is being looked over."""
 
 from __future__ import annotations
 
-import zlib
 from collections import defaultdict
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
-import msgspec
 from msgspec import Struct
 from msgspec.structs import replace
-from sqlalchemy import select
 
-from hub.meeting.base import Refused
 from office.kit.form_marks import mark_of
-from office.kit.imports.tables import drafts
-from office.kit.lists.page import ids_in
 from office.kit.tables.problems import Problem, Severity
 from office.kit.tables.review import Decisions, Review, SeenRow
 from office.kit.tables.tell import sentence_of
+from office.kit.tables.words import spoken
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
+    from collections.abc import Mapping, Sequence
 
-    from sqlalchemy import Connection, RowMapping
-
-    from hub.web.asking import Ask
 
 ROWS = "rows"  # the one table of such an import
 TWICE = "twice"
-MOST = 10  # of one person for one list
-LARGEST = 8 * 2**20
+
+
+def identity_of(sources: tuple[str, ...], row: Mapping[Any, Any]) -> str:
+    """Capitals, punctuation and where a tone stands (Hòa, Hoà) make no other row."""
+    return mark_of([" ".join(map(spoken, str(row[it] or "").split())).split() for it in sources])
 
 
 class Record(Struct, frozen=True, array_like=True):
-    """A row that can go in, as `database.rows.encode` writes it; `forced` although it is there."""
+    """A row that can go in, as JSON; `forced` although it is there."""
 
     values: str
     forced: bool
@@ -87,46 +82,3 @@ class Draft(Struct, frozen=True, kw_only=True):
         problems = tuple(it for it in self.problems if it.at not in stored)
         records = {id: it for id, it in self.records.items() if id not in stored}
         return replace(self, stored=stored, review=review, problems=problems, records=records)
-
-
-class Drafts:
-    """The visitor's drafts of one kind; the address names one as `{draft}`."""
-
-    def __init__(self, connection: Connection, ask: Ask, kind: str) -> None:
-        self._connection, self._whose = connection, {"kind": kind, "owner": ask.session.person}
-        self._own = (drafts.c.kind == kind) & (drafts.c.owner == ask.by.actor)
-        self._named = self._own & drafts.c.id.in_(ids_in([ask.path.get("draft", "")]))
-
-    def waiting(self) -> Sequence[RowMapping]:
-        listed = select(drafts.c.id, drafts.c.name).where(self._own).order_by(drafts.c.id)
-        return self._connection.execute(listed).mappings().all()
-
-    def add(self, draft: Draft) -> int:
-        """Keep a draft, unless the very same waits already; return its id."""
-        packed = _pack(draft)
-        same = select(drafts.c.id).where(self._own, drafts.c.packed == packed)
-        if found := self._connection.scalar(same):
-            return int(found)
-        if len(self.waiting()) >= MOST:
-            raise Refused("parts.drafts_full", limit=MOST)
-        added = drafts.insert().values(**self._whose, name=draft.name, packed=packed)
-        return int(self._connection.execute(added.returning(drafts.c.id)).scalar_one())
-
-    def load(self) -> Draft:
-        packed = self._connection.scalar(select(drafts.c.packed).where(self._named))
-        if packed is None:
-            raise Refused("parts.draft_gone")
-        return msgspec.msgpack.decode(zlib.decompress(packed), type=Draft)
-
-    def save(self, draft: Draft) -> None:
-        self._connection.execute(drafts.update().where(self._named).values(packed=_pack(draft)))
-
-    def delete(self) -> None:
-        self._connection.execute(drafts.delete().where(self._named))
-
-
-def _pack(draft: Draft) -> bytes:
-    packed = zlib.compress(msgspec.msgpack.encode(draft), 1)
-    if len(packed) > LARGEST:
-        raise Refused("office.upload_too_large")
-    return packed

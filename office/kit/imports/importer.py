@@ -17,9 +17,10 @@ from office.kit.changes import change
 from office.kit.database.rows import decode
 from office.kit.download import download
 from office.kit.forms import ChoiceField
-from office.kit.imports.draft import ROWS, Draft, Drafts
+from office.kit.imports.draft import ROWS, Draft
 from office.kit.imports.reading import Reader, workbook
 from office.kit.imports.tables import layouts
+from office.kit.imports.waiting import Drafts
 from office.kit.makers import make_file
 from office.kit.preview.memory import Memory
 from office.kit.preview.rules import Labels, decided, learnt, pressed, remembered

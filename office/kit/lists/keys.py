@@ -13,8 +13,8 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import Column, Text
 
 from hub.meeting.sitting.names import given, sort_key
-from office.kit.form_marks import mark_of
-from office.kit.tables.words import plain, spoken
+from office.kit.imports.draft import identity_of
+from office.kit.tables.words import plain
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -52,13 +52,8 @@ def words_column(*sources: str) -> Column[str]:
 
 def identity_column(*sources: str) -> Column[str]:
     """Return the column `identity`, by which an import knows a row that it has brought before."""
-    info = {"derive": partial(_identity, sources)}  # no lambda: it is sent to a child process
+    info = {"derive": partial(identity_of, sources)}  # no lambda: it is sent to a child process
     return Column("identity", Text, nullable=False, index=True, info=info)
-
-
-def _identity(sources: tuple[str, ...], row: Mapping[Any, Any]) -> str:
-    """Capitals, punctuation and where a tone stands (Hòa, Hoà) make no other row."""
-    return mark_of([" ".join(map(spoken, str(row[it] or "").split())).split() for it in sources])
 
 
 def keys_of(table: Table, row: Mapping[Any, Any]) -> dict[str, str]:

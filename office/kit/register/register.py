@@ -11,7 +11,7 @@ from sqlalchemy import select
 from hub.catalogue import LANGUAGES
 from office.kit.acts import Bulk
 from office.kit.files.attachments import Attachments
-from office.kit.imports import Importer
+from office.kit.imports.importer import Importer
 from office.kit.lists import Exporter, ListColumn, Listing, keys_of
 from office.kit.rights import actor_of, permitted, require
 
