@@ -54,12 +54,11 @@ def _gather(ask: Ask) -> Gathered:
     found = Gathered()
     for today in (one.today for one in slices() if one.today):
         try:
-            for part in today(ask):
-                if isinstance(part, Panel):
-                    found.panels.append(part)
-                elif may_see(ask.site, ask.here, part.path):
-                    found.todos.append(part)
+            parts = list(today(ask))
         except SQLAlchemyError:
             log.warning("a slice could not say what is to be done", exc_info=True)
-            found.failed = True
+            found.failed, parts = True, []
+        todos = (part for part in parts if isinstance(part, Todo))
+        found.todos += [todo for todo in todos if may_see(ask.site, ask.here, todo.path)]
+        found.panels += [part for part in parts if isinstance(part, Panel)]
     return found

@@ -45,6 +45,8 @@ GOLD = """() => [...document.querySelectorAll('.key.gold')]
     .filter((key) => key.checkVisibility()).length"""
 PAGES = {
     "start": "/office/prepare",
+    "today": "/office",
+    "search": "/office/search?q=nguyen+van",
     "session": ONE,
     "import": "/office/import",
     "settings": f"{ONE}/settings",

@@ -1,7 +1,7 @@
 """Registers the import of a session."""
 
 from office.kit.roles import SET_UP
-from office.kit.slice import Page, Slice
+from office.kit.slice import Area, Entry, Page, Slice
 from office.session.importing import pages
 
 imports = pages.ImportPages()
@@ -20,4 +20,5 @@ SLICE = Slice(
         ),
         Page("/office/sessions", SET_UP, post=pages.write_down),
     ],
+    entries=[Entry(Area.PREPARE, "office.bring_in", "/office/import")],
 )

@@ -1,17 +1,29 @@
 """What a slice registers is what is served, guarded and linked."""
 
+import re
+from collections.abc import Iterator
+from contextlib import closing
 from pathlib import Path
+from typing import Any
 
 import pytest
 
 from hub.auth.doors import Door
+from hub.web.asking import Ask
 from hub.web.pages import ANYBODY, PageTable
 from office.kit.registry import KIT, slices
-from office.kit.slice import Page
-from office.pages import page_table, routes_of
+from office.kit.search.sources import ListSearch
+from office.kit.slice import Area, Entry, Page, Slice
+from office.pages import office_routes, page_table, routes_of
 from office.slices import SLICES
 from tests.hub.auth.hall import ADMIN
 from tests.hub.web.guests import House
+
+
+@pytest.fixture
+def house(tmp_path: Path) -> Iterator[House]:
+    with closing(House(tmp_path)) as made:
+        yield made
 
 
 def test_every_slice_in_the_folders_is_listed_once() -> None:
@@ -30,16 +42,31 @@ def test_no_page_can_be_registered_over_another() -> None:
         PageTable([("/desk", ANYBODY, ())])
 
 
-def test_a_method_that_a_page_lacks_does_not_reach_the_next_that_fits(tmp_path: Path) -> None:
+def test_a_method_that_a_page_lacks_does_not_reach_the_next_that_fits(house: House) -> None:
     pages = [
         Page("/office/import/{upload}", ANYBODY, get=lambda ask: ask.go("/")),
         Page("/office/import/template", ANYBODY, post=lambda ask: ask.go("/")),
     ]
-    house = House(tmp_path)
-    try:
-        house.app.router.routes[:0] = routes_of(pages)
-        guest = house.signed_in(ADMIN, Door.DESK)
-        assert guest.open("/office/import/1").status_code == 303
-        assert guest.open("/office/import/template").status_code == 405
-    finally:
-        house.close()
+    house.app.router.routes[:0] = routes_of(pages)
+    guest = house.signed_in(ADMIN, Door.DESK)
+    assert guest.open("/office/import/1").status_code == 303
+    assert guest.open("/office/import/template").status_code == 405
+
+
+def test_a_slice_that_cannot_read_its_tables_takes_no_other_with_it(
+    house: House, bundled: None, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def read(ask: Ask) -> Any:
+        with ask.site.office.connect() as connection:
+            return connection.exec_driver_sql("SELECT * FROM lost").all()
+
+    entry = Entry(Area.TASKS, "areas.tasks", "/account", count=read)
+    both = (Slice(entries=[entry], today=read, search=[ListSearch("", read)]), *slices())
+    for module in ("today.pages", "kit.search.pages", "kit.navigation"):
+        monkeypatch.setattr(f"office.{module}.slices", lambda: both)
+    house.app.router.routes[:0] = office_routes()
+    guest = house.signed_in(ADMIN, Door.DESK)
+    guest.open("/office")
+    assert re.search("Giao việc.*có thể thiếu việc.*Nhập kỳ họp đầu tiên", guest.text())
+    guest.open("/office/search?q=hom+nay")
+    assert re.search("1 kết quả.*kết quả có thể thiếu", guest.text())

@@ -58,3 +58,4 @@ def test_items_of_all_sessions_are_found_by_their_own_staff_only(office: Secreta
     assert found(clerk, "ke", order="newest") == [old, secret]  # the other has no day
     assert "<mark>kè</mark> &lt;em&gt;" in clerk.page
     assert clerk.open("/healthz").json()["open"] == 1
+    assert re.search(r'id="sought"[^/]*Xây kè', clerk.open(old).text)
