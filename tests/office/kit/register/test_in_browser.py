@@ -1,0 +1,117 @@
+"""A clerk goes through every screen of a register, with the scripts that only a browser runs."""
+
+import pytest
+from playwright.sync_api import expect
+
+from hub.auth.doors import Door
+from office.guests.slice import SLICE
+from office.guests.tables import guests
+from tests.hub.auth.hall import ADMIN, CLERK
+from tests.hub.web.test_in_browser import SIZES
+from tests.office.kit.register.stock import IMPORT, LIST, NEW, on_sqlite, stock
+from tests.office.kit.register.test_files import MESSY
+from tests.office.test_in_browser import LOOKS, look_at
+from tests.pace import PATIENCE_MS
+
+pytestmark = [pytest.mark.browser, pytest.mark.timeout(300), on_sqlite]
+
+
+def sign_in(page, backoffice, **more: str) -> None:
+    cookies = {**backoffice.signed_in(CLERK, Door.DESK).browser.cookies, **more}
+    url = backoffice.origin
+    page.context.add_cookies([{"name": it, "value": cookies[it], "url": url} for it in cookies])
+
+
+@pytest.fixture
+def page(chromium, backoffice):
+    with chromium.new_context(base_url=backoffice.origin) as context:
+        context.set_default_timeout(PATIENCE_MS)
+        faults = []
+        context.on("weberror", lambda fault: faults.append(str(fault.error)))
+        yield context.new_page()
+    assert faults == []
+
+
+def press(page, key: str) -> None:
+    with page.expect_navigation():
+        page.locator(f"{key}:visible").first.click()
+
+
+def types_in(page, backoffice):
+    page.goto(LIST)
+    yield "empty"
+    press(page, ".gold")
+    page.fill("[name=day]", "31/11/2026")
+    press(page, ".gold")
+    expect(page.locator("[name=name]")).to_be_focused()
+    yield "form"
+    page.click("[name=use]")
+    page.fill("[name=name]", "Công Tằng Tôn Nữ Nguyễn Thị Hoàng Bảo Châu")
+    press(page, ".gold")
+    press(page, "[href$=edit]")
+    colleague = backoffice.signed_in(ADMIN, Door.DESK)
+    colleague.open(f"{LIST}/1/edit")
+    colleague.fill_in(f"{LIST}/1/edit", post="Phó Chủ tịch Thường trực")
+    page.fill("[name=post]", "Chủ tịch")
+    press(page, ".gold")
+    yield "both"
+    press(page, ".gold")
+    yield "detail"
+    press(page, "[value=delete]")
+    yield "delete"
+
+
+def imports_and_chooses(page, backoffice):
+    page.goto(IMPORT)
+    page.fill("#pasted", MESSY.decode())
+    yield "import"
+    press(page, ".gold")
+    yield "preview"
+    press(page, ".gold")
+    SLICE.demo(backoffice.site)
+    stock(backoffice, *["Nguyễn Hải Yến"] * 11)
+    backoffice.clerk.open(LIST)
+    backoffice.clerk.fill_in(f"{LIST}/export")
+    page.goto(f"{LIST}?size=20&reply.0=open&reply.1=yes&reply.2=no")
+    page.check("[data-page]")
+    page.check("#chosen [name=all]")
+    expect(page.locator(".gold")).to_contain_text("21")
+    page.locator("[name=row]").first.uncheck()
+    page.evaluate("scrollTo(0, 0)")
+    yield "list"
+    press(page, ".gold")
+    assert backoffice.rows(guests, "reply").count(("open",)) == 1
+    page.locator("[data-filters]").dispatch_event("click")
+    page.locator(".filter summary").first.click()
+    yield "filter"
+
+
+@pytest.mark.parametrize("look", [LOOKS[0], pytest.param(LOOKS[1], marks=pytest.mark.soak)])
+def test_every_screen_is_fit_to_be_seen(page, backoffice, look):
+    size, theme, language = look
+    sign_in(page, backoffice, **{"nt-theme": theme, "nt-language": language})
+    page.set_viewport_size(dict(zip(("width", "height"), SIZES[size], strict=True)))
+    for walk in (types_in, imports_and_chooses):
+        for screen in walk(page, backoffice):
+            look_at(page, "-".join(("register", screen, *look)))
+
+
+def test_a_form_is_checked_on_the_way_and_outlasts_the_network_and_the_session(page, backoffice):
+    sign_in(page, backoffice)
+    page.clock.install()
+    page.goto(NEW)
+    page.fill("[name=phone]", "O912345678")
+    page.fill("[name=name]", "Lê Văn Ân")
+    page.click("text=Dùng 0912345678")
+    page.wait_for_selector("[aria-invalid]", state="detached")
+    page.context.clear_cookies()
+    page.keyboard.press("Enter")
+    page.wait_for_selector("[data-held=refused]")
+    sign_in(page, backoffice)
+    page.context.set_offline(True)
+    page.click(".gold")
+    page.wait_for_selector("[data-held=offline]")
+    page.context.set_offline(False)
+    page.clock.fast_forward(3000)
+    page.wait_for_selector("[data-done]")
+    assert backoffice.rows(guests, "name", "phone") == [("Lê Văn Ân", "0912345678")]
