@@ -76,6 +76,13 @@ class Settings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, di
     # What stays free on that disk; with less nothing is recorded.
     recordings_spare_mb: Annotated[int, Meta(ge=0, le=10**12)] = 1024
 
+    smtp_host: Host = ""  # none: notices are not mailed
+    smtp_port: Annotated[int, Meta(ge=0, le=65_535)] = 0  # none: the usual one for the security
+    smtp_security: Literal["starttls", "tls", "none"] = "starttls"
+    smtp_from: Annotated[str, Meta(pattern=r"(?a)^([\w.+'-]+@[\w.-]+)?\Z")] = ""
+    smtp_user: str = ""
+    smtp_password: Annotated[str, Meta(pattern=r"^[ -~]*$")] = ""  # smtplib sends only ASCII
+
     totp_required: bool = True
     password_length: Annotated[int, Meta(ge=1, le=128)] = 12
     pin_length: Annotated[int, Meta(ge=4, le=12)] = 6
@@ -104,6 +111,11 @@ class Settings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, di
     def hub(self) -> str:
         """The name by which people and other hubs know this one."""
         return self.hub_name or f"{socket.gethostname().lower()}:{self.port}"
+
+    @property
+    def sends_mail(self) -> bool:
+        """Whether notices also go out by e-mail."""
+        return bool(self.smtp_host and self.smtp_from)
 
     @property
     def keys_dir(self) -> Path:

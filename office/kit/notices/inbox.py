@@ -6,6 +6,7 @@ from typing import Any
 
 from sqlalchemy import Connection, Row, delete, func, insert, select, update
 
+from office.kit.notices.mail import schedule_mail
 from office.kit.notices.tables import notice
 
 KEPT = 200  # for each person; older ones go
@@ -28,7 +29,8 @@ def notify(
     `facts` fill their placeholders. `link` is the path that the notice opens.
     """
     row = {"person": person, "key": key, "facts": facts, "link": link, "due": due, "at": now}
-    connection.execute(insert(notice).values(row))
+    mail_at = schedule_mail(connection, person, now, due)
+    connection.execute(insert(notice).values(**row, mail_at=mail_at))
     theirs = notice.c.person == person
     kept = select(notice.c.id).where(theirs).order_by(notice.c.id.desc()).limit(KEPT)
     connection.execute(delete(notice).where(theirs, notice.c.id.not_in(kept)))
