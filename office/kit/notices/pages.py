@@ -6,6 +6,7 @@ from sqlalchemy import Row, select
 from starlette.responses import Response
 
 from db.engine import write
+from hub.catalogue import text
 from hub.clock import hall_time
 from hub.meeting.base import Refused
 from hub.web.asking import Ask
@@ -17,7 +18,6 @@ from office.kit.notices.mail import PATH, enqueue_trial, mailbox_of
 from office.kit.notices.tables import mailbox, notice
 from office.kit.notices.wording import lines_of, topics
 from office.kit.rendering import show
-from office.kit.written import weekday
 
 
 class ShownNotice(NamedTuple):
@@ -103,4 +103,5 @@ def _when(ask: Ask, at: int) -> str:
     days = (hall_time(ask.now).date() - then.date()).days
     if days == 0:
         return f"{then:%H:%M}"
-    return weekday(ask.here.language, then.date()) if 0 < days < 7 else f"{then:%d/%m/%y}"
+    weekday = text(ask.here.language, f"dates.weekday_{then.isoweekday()}")
+    return weekday if 0 < days < 7 else f"{then:%d/%m/%y}"
