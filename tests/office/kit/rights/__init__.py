@@ -1,0 +1,1 @@
+"""Rights outside a session."""
