@@ -9,6 +9,7 @@ SLICES = (
     "office.session.start",
     "office.session.details",
     "office.session.people",
+    "office.guests",
     "office.session.seats",
     "office.session.groups",
     "office.session.questioning",
