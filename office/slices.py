@@ -20,6 +20,8 @@ SLICES = (
     "office.session.paper",
     "office.session.recordings",
     "office.accounts",
+    "office.units",
+    "office.kit.notices",
     "office.kit.jobs",
     "office.kit.files",
 )

@@ -14,7 +14,7 @@ from starlette.routing import Route, WebSocketRoute
 from starlette.types import ASGIApp, Receive, Scope, Send
 
 from db.engine import write
-from hub.auth import desks
+from hub.auth import desks, rights
 from hub.auth.audit import Act, By, note
 from hub.auth.doors import Door
 from hub.auth.limits import network
@@ -101,9 +101,9 @@ class Guard:
         if here.session is None:
             return here, self._to_the_door(rule, here, asked)
         self._note(here)
-        return here, page(
-            self._site, here, "refused.html", 403, refusal=Refused("doors.not_allowed")
-        )
+        nobody = rights.opens_posts(here.session) and not (here.roles or here.posts())
+        refusal = Refused("doors.no_rights" if nobody else "doors.not_allowed")
+        return here, page(self._site, here, "refused.html", 403, refusal=refusal)
 
     def _to_the_door(self, rule: Rule, here: Here, asked: HTTPConnection) -> Response:
         headers = Headers(scope=asked.scope)

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 from urllib.parse import quote, urlencode
 
 from msgspec import Struct
+from sqlalchemy.exc import SQLAlchemyError
 
 from hub.auth import accounts
 from hub.catalogue import text
@@ -13,6 +14,7 @@ from hub.meeting.base import HALL
 from hub.meeting.kinds import Stage
 from hub.web.rendering import named
 from office.kit.navigation import AreaLink, navigation
+from office.kit.notices import unread
 
 if TYPE_CHECKING:
     from hub.meeting.state.meeting import Meeting
@@ -36,13 +38,27 @@ def shell_of(ask: Ask) -> Shell:
     here = ask.here
     return Shell(
         name=accounts.find(ask.site.doors, ask.session.person).name,
-        position=", ".join(named(here.language, "role", role) for role in sorted(here.roles)),
+        position=_position(ask),
         areas=navigation(ask),
-        sitting=sitting_line(ask.site.at_hand(), here.language),
-        unread=0,
+        sitting=sitting_line(ask.site.at_hand(), here.language) if here.roles else "",
+        unread=_unread(ask),
         sought=ask.query.get("q", "") if here.path == "/office/search" else "",
         address=f"{quote(here.path)}?{urlencode(ask.query)}".removesuffix("?"),
     )
+
+
+def _position(ask: Ask) -> str:
+    if posts := ask.here.posts():
+        return f"{posts[0].title}, {posts[0].unit_name}"
+    return ", ".join(named(ask.here.language, "role", role) for role in sorted(ask.here.roles))
+
+
+def _unread(ask: Ask) -> int:
+    try:
+        with ask.site.office.connect() as connection:
+            return unread(connection, ask.session.person)
+    except SQLAlchemyError:  # the pages that a sitting needs open without the office's database
+        return 0
 
 
 def sitting_line(meeting: Meeting, language: str) -> str:

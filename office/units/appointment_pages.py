@@ -37,7 +37,9 @@ def edit(kind: Kind, ask: Ask) -> Response:
     with ask.site.office.connect() as connection:
         opened = _open(connection, kind, ask)
         form, row = opened.form, opened.row
-        columns = [ListColumn(it.name, it.key, getattr(it, "choices", {})) for it in form.fields.values()]
+        columns = [
+            ListColumn(it.name, it.key, getattr(it, "choices", {})) for it in form.fields.values()
+        ]
         story = story_of(connection, ask, kind.table, row["id"], columns) if row else []
     if ask.form:
         form.accepted()
@@ -99,7 +101,9 @@ def _open(connection: Connection, kind: Kind, ask: Ask) -> Opened:
     if row:
         del form["person"]  # a successor gets an appointment of their own, with their own days
     else:
-        form.person.choices = _everybody(ask) if kind is POST else _colleagues(connection, ask, parent)
+        form.person.choices = (
+            _everybody(ask) if kind is POST else _colleagues(connection, ask, parent)
+        )
     if not row and not ask.form:
         form.fields["first_day"].data = hall_time(ask.now).date()
     return Opened(appointments.unit_of(connection, kind, parent), parent, row, form)

@@ -59,7 +59,9 @@ def remove(c: Change, kind: Kind, id: int) -> None:
 
 def tell_of_change(c: Change, person: str, its_unit: Values) -> None:
     """Tell somebody that what they were given is no longer as they were told."""
-    notify(c.connection, person, "units.changed", c.now, link="/office/units", unit=its_unit["name"])
+    notify(
+        c.connection, person, "units.changed", c.now, link="/office/units", unit=its_unit["name"]
+    )
 
 
 def unit_of(connection: Connection, kind: Kind, parent: Values) -> Values:

@@ -45,6 +45,10 @@ def _units(meeting: Meeting) -> Iterator[tuple[str, str, dict[str, str]]]:
     for group in meeting.groups.values():
         head, *others = (one.id for one in people if one.group == group.id)
         yield "group", group.name, {head: "Tổ trưởng"} | dict.fromkeys(others, "Đại biểu")
-    yield "department", "Sở Y tế", {OFFICIAL.person: "Phó Giám đốc", ASSISTANT.person: "Chuyên viên"}
+    yield (
+        "department",
+        "Sở Y tế",
+        {OFFICIAL.person: "Phó Giám đốc", ASSISTANT.person: "Chuyên viên"},
+    )
     yield from (("department", name, {}) for name in ("Sở Tài chính", "Sở Xây dựng"))
     yield from (("commune", name, {}) for name in ("UBND phường Phú Trầm", "UBND xã Ưu Lộc"))

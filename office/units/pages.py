@@ -42,7 +42,7 @@ def detail(ask: Ask) -> Response:
     deputies = select(deputy, (post_in_force(today) & deputy_in_force(today)).label("holds"))
     deputies = deputies.select_from(deputy.join(post).join(unit)).order_by(deputy.c.first_day)
     with ask.site.office.connect() as connection:
-        row = require(actor_of(ask), SEE_UNIT, row_of(connection, unit, ask.path["row"]))
+        row = require(actor_of(ask), SEE_UNIT, row_of(connection, unit, ask.path["id"]))
         values = {
             "posts": connection.execute(posts.where(unit.c.id == row["id"])).all(),
             "deputies": connection.execute(deputies.where(unit.c.id == row["id"])).all(),

@@ -17,12 +17,14 @@ def _form_page(path: str, kind: Kind) -> Page:
 
 
 _REGISTER = register_slice(UNITS, Area.SETTINGS)
-_DETAIL = Page("/office/units/{row}", UNITS.read.allowed, get=detail)
+_DETAIL = Page("/office/units/{id}", UNITS.read.allowed, get=detail)
+_LEFT_OUT = {page.path for page in (_DETAIL, *UNITS.attachments.pages())}
 
 SLICE = replace(
     _REGISTER,
     pages=[
-        *(_DETAIL if page.path == _DETAIL.path else page for page in _REGISTER.pages),
+        *(page for page in _REGISTER.pages if page.path not in _LEFT_OUT),
+        _DETAIL,
         _form_page("/office/units/{unit}/posts/new", POST),
         _form_page("/office/units/posts/{row}", POST),
         _form_page("/office/units/posts/{post}/deputies/new", DEPUTY),

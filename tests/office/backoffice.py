@@ -45,7 +45,9 @@ class BackOffice(House):
     def committee(self, *members: str) -> list[Visitor]:
         """Found a committee and return its members, signed in."""
         with change(self.office, THE_HUB, self.now) as c:
-            made = c.insert(unit, kind="committee", name="Ban", name_order="", words="")
+            made = c.insert(
+                unit, kind="committee", name="Ban", name_order="", words="", identity=""
+            )
             held = {"unit": made, "rank": "member", "title": "", "first_day": date(2020, 1, 1)}
             for person in members:
                 c.insert(post, person=person, **held)

@@ -39,7 +39,9 @@ def schedule_mail(connection: Connection, person: str, now: int, due: date | Non
     return at
 
 
-def enqueue_trial(connection: Connection, person: str, address: str, language: str, now: int) -> None:
+def enqueue_trial(
+    connection: Connection, person: str, address: str, language: str, now: int
+) -> None:
     """Have a test message sent; its sender is told if that fails."""
     recent = func.coalesce(jobs.c.updated_at, now) > now - 3600 * SECOND
     earlier = select(func.count()).where(jobs.c.kind == TRIAL.name, jobs.c.owner == person, recent)

@@ -7,8 +7,10 @@ from functools import cached_property, partial
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select
+from sqlalchemy.exc import IntegrityError
 
 from hub.catalogue import LANGUAGES
+from hub.meeting.base import Refused
 from office.kit.acts import Bulk
 from office.kit.files.attachments import Attachments
 from office.kit.imports import Importer
@@ -129,7 +131,10 @@ class Register:
 
     def _delete_all(self, c: Change, actor: Actor, ids: list[int]) -> None:
         for row in self.rows(c.connection, actor, self.write, ids):
-            c.delete(self.table, row["id"])
+            try:
+                c.delete(self.table, row["id"])
+            except IntegrityError as used:
+                raise Refused("parts.in_use", name=str(row[self.columns[0]])) from used
 
     def _undo_all(self, c: Change, actor: Actor, changes: list[int]) -> None:
         """A refusal rolls back: the act was another register's, or the right to it has ended."""

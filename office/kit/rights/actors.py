@@ -26,7 +26,9 @@ def actor(
 ) -> Actor:
     """Return a person with the posts in force at `now`, their own before those as a deputy."""
     day = hall_time(now).date()
-    deputised = exists().where(deputy.c.post == post.c.id, deputy.c.person == person, deputy_in_force(day))
+    deputised = exists().where(
+        deputy.c.post == post.c.id, deputy.c.person == person, deputy_in_force(day)
+    )
     rows = connection.execute(
         select(post, unit.c.kind, unit.c.name)
         .join(unit)

@@ -6,6 +6,7 @@ A person is the id of an account. Accounts are in the live record, so there is n
 from sqlalchemy import Column, Date, ForeignKey, Integer, Table, Text
 
 from db.tables import office
+from office.kit.derived_columns import identity_column, order_column, words_column
 
 KINDS = ("office", "committee", "group", "department", "commune")
 RANKS = ("member", "head")
@@ -18,8 +19,9 @@ unit = Table(
     Column("name", Text, nullable=False),
     Column("first_day", Date),
     Column("last_day", Date),
-    Column("name_order", Text, nullable=False),
-    Column("words", Text, nullable=False),
+    order_column("name"),
+    words_column("name"),
+    identity_column("name", "first_day"),
     sqlite_autoincrement=True,
 )
 

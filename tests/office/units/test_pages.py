@@ -12,7 +12,7 @@ from websockets.exceptions import ConnectionClosed
 
 from hub.auth.doors import Door
 from hub.meeting.base import SECOND
-from hub.meeting.sitting.sittings import OpenSitting
+from hub.meeting.sitting.session import OpenSitting
 from office.kit.notices.tables import notice
 from office.kit.rights import actor
 from office.kit.rights.tables import deputy, post, unit
@@ -153,6 +153,8 @@ async def test_a_post_shows_nothing_of_the_live_room(office: Secretariat) -> Non
     cookie = {"cookie": f"nt-desk={lam.browser.cookies['nt-desk']}"}
     for screen in ("desk", "tablet", "hall"):
         address = f"ws://127.0.0.1:{office.hub.port}/live?screen={screen}"
-        async with connect(address, origin=lam.origin, additional_headers=cookie, proxy=None) as line:
+        async with connect(
+            address, origin=lam.origin, additional_headers=cookie, proxy=None
+        ) as line:
             with pytest.raises(ConnectionClosed, match="4403"):
                 await asyncio.wait_for(line.recv(), PATIENCE)

@@ -52,7 +52,7 @@ class MailServer(ExitStack):
         controller.start()
         self.callback(controller.stop)
 
-    async def handle_DATA(self, server, session, envelope) -> str:  # noqa: N802
+    async def handle_DATA(self, server, session, envelope) -> str:
         assert envelope.rcpt_tos == [ADDRESS]
         if self.answer.startswith("250"):
             self.mails.append(message_from_bytes(envelope.content, policy=policy.default))
@@ -99,7 +99,12 @@ def test_one_digest_a_day_and_at_once_what_is_due_today(office_db, smtp, work) -
     assert len(work("02 06:59")) == 1
     assert work("02 07:00")[1:] == work("03 07:00")[1:] == ["2 thông báo chưa đọc"]
     lines = smtp.mails[1].get_content().splitlines()
-    assert lines[:4] == ["Đã xong: ngày mai", "https://hdnd.example.test/x", "", "Đã xong: sáng sớm"]
+    assert lines[:4] == [
+        "Đã xong: ngày mai",
+        "https://hdnd.example.test/x",
+        "",
+        "Đã xong: sáng sớm",
+    ]
     with office_db.connect() as connection:  # with a job a notice, two workers would both send
         assert len(connection.execute(select(jobs)).all()) == 2
 

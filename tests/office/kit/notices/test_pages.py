@@ -51,7 +51,9 @@ def test_address_and_topics_are_kept_and_test_mails_are_bounded(backoffice: Back
 def test_the_drawer_leaves_what_is_being_typed(backoffice: BackOffice, chromium: Browser) -> None:
     tell(backoffice, "100 tệp")
     page, cookies = chromium.new_page(), backoffice.clerk.browser.cookies.items()
-    page.context.add_cookies([{"name": n, "value": v, "url": backoffice.origin} for n, v in cookies])
+    page.context.add_cookies(
+        [{"name": n, "value": v, "url": backoffice.origin} for n, v in cookies]
+    )
     page.goto(backoffice.origin + SETTINGS)
     page.fill("#field-address", "thu@example.test")
     bell = page.locator(f'.top [href="{NOTICES}"]')
