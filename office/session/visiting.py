@@ -90,7 +90,7 @@ def _allowed(ask: Ask) -> frozenset[Role]:
     rule = ask.site.pages.rule_for(ask.here.path)
     if rule is None or isinstance(rule.allowed, Everyone):
         raise Refused("doors.no_page")
-    return rule.allowed
+    return frozenset(Role) & rule.allowed
 
 
 def do(ask: Ask, found: Held, *commands: Command, first: int = 0) -> None:

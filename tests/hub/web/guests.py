@@ -36,6 +36,7 @@ if TYPE_CHECKING:
     from starlette.types import Receive, Scope, Send
 
     from hub.auth.doors import Door
+    from hub.auth.posts import Post
 
 SECONDS = PATIENCE
 TABLE = page_table()
@@ -63,6 +64,7 @@ class House(Hall):
         self.origin = f"http://localhost:{self._socket.getsockname()[1]}"
         self._guests: list[Guest] = []
         self.roles = dict(ROLES)
+        self.posts: dict[str, tuple[Post, ...]] = {}
         self.rebuilt(**{"origins": (self.origin,), "tls": False, **settings})
         self._server = Server(uvicorn.Config(self, lifespan="off", log_config=None, ws="none"))
         self._thread = Thread(target=self._server.run, args=([self._socket],))
@@ -88,6 +90,7 @@ class House(Hall):
             roles_of=lambda person: self.roles.get(person, frozenset()),
             now=lambda: self.now,
             pages=TABLE,
+            posts_of=lambda person: self.posts.get(person, ()),
             council=lambda: "Hội đồng nhân dân tỉnh Nghệ An",
         )
         rooms = [Route(path, _room) for path in PLAIN]

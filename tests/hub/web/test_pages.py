@@ -5,7 +5,8 @@ from starlette.routing import Route
 
 from hub.auth import audit, pairing
 from hub.auth.audit import Act
-from hub.auth.doors import Door
+from hub.auth.doors import MINUTE, Door
+from hub.auth.posts import Post, PostRole
 from hub.auth.rights import ATTENDING, STAFF
 from hub.meeting.people import Role
 from hub.web import pages
@@ -39,9 +40,10 @@ REACHES = {
 }
 
 
-def let_in(house: House, role: Role, door: Door) -> set[str]:
+def let_in(house: House, role: Role | PostRole, door: Door) -> set[str]:
     """Return the pages a person with this one role sees through this door."""
-    house.roles[HA] = frozenset({role})
+    house.roles[HA] = frozenset({role} if isinstance(role, Role) else ())
+    house.posts[HA] = (Post(role, 1, HA),) if isinstance(role, PostRole) else ()
     guest = house.signed_in(HA, door)
     post = {path for path in closed() if not answers_get(path)}
     return {
@@ -83,6 +85,14 @@ def test_staffs_door_gives_each_role_its_pages(house: House, role: Role) -> None
 def test_seats_door_gives_no_staff_page_whatever_the_role(house: House, role: Role) -> None:
     wanted = OWN | OF_THE_HUB[role] if role in ATTENDING else set()
     assert let_in(house, role, Door.SEAT) == wanted
+
+
+def test_each_post_gives_its_pages_and_only_through_the_staffs_door(house: House) -> None:
+    for role in PostRole:
+        wanted = OWN | set(map(with_x, access.reached_by(role)))
+        assert let_in(house, role, Door.DESK) == wanted, role
+        house.now += MINUTE  # refusals use up the tries of the guests' one address
+    assert let_in(house, PostRole.OFFICE_HEAD, Door.SEAT) == set()
 
 
 def test_display_sees_the_display_only(house: House) -> None:
