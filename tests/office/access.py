@@ -7,6 +7,12 @@ from the slice, so that a wrong set of roles in either place fails the walk.
 import tomllib
 from pathlib import Path
 
+# Short for the heads and members of these kinds of unit.
+POSTS = {
+    "inside_posts": ("office", "committee", "group"),
+    "outside_posts": ("department", "commune"),
+}
+
 
 def expected() -> dict[str, list[str]]:
     """Return the roles of every page; a page that is named twice is an error of TOML."""
@@ -16,4 +22,8 @@ def expected() -> dict[str, list[str]]:
 
 def reached_by(*roles: str) -> set[str]:
     """Return the pages that somebody with these roles reaches through the staff's door."""
-    return {path for path, allowed in expected().items() if set(roles) & set(allowed)}
+    names = set(roles)
+    for short, kinds in POSTS.items():
+        if names & {f"{kind}_{rank}" for kind in kinds for rank in ("head", "member")}:
+            names.add(short)
+    return {path for path, allowed in expected().items() if names & set(allowed)}
