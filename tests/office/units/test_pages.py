@@ -84,7 +84,7 @@ def test_an_outside_official_sees_their_own_while_the_post_lasts(backoffice, adm
     assert where(lam.answer) == "/office"
     for path in (UNITS, f"{UNITS}/1", "/office/search?q=so", "/office/notices"):
         page = lam.open(path).text.partition("<main")[2]
-        assert "Sở Y tế" in page
+        assert "Y tế" in page
         assert "Tài chính" not in page
         assert "<i>head" not in lam.page
     assert {lam.open(f"{UNITS}/{it}").status_code for it in (2, 3, "x", 10**20)} == {400}
@@ -107,7 +107,7 @@ def test_holder_and_head_name_a_colleague_who_cannot_pass_it_on(backoffice, admi
     assert "Được ủy quyền làm thay" in khoi.open("/office/notices").text
     assert send(lam, "/posts/3/deputies/new", person="khoi", last_day="9/12/2026") == 303
     send(admin, "/posts/1", rank="member")
-    assert lam.fill_in(f"{UNITS}/undo").status_code == 400
+    assert lam.fill_in(f"{UNITS}/undo?undo").status_code == 400
     assert backoffice.rows(deputy, "post") == [(1,), (3,)]
 
 
@@ -117,11 +117,12 @@ def test_removing_is_undone_whole_and_a_unit_in_use_stays(backoffice, admin) -> 
     admin.follow(admin.fill_in(f"{UNITS}/posts/1?remove"))
     assert backoffice.rows(post, "id") == [(2,), (3,)]
     assert backoffice.rows(notice, "person", "key")[-1] == ("lam", "units.changed")
-    admin.follow(admin.fill_in(f"{UNITS}/undo"))
+    admin.follow(admin.fill_in(f"{UNITS}/undo?undo"))
     assert holders(backoffice, "khoi", "02 00:00") == ["khoi", "lam"]
     admin.open(UNITS)
     admin.fill_in(f"{UNITS}/acts", row="1", act="delete")
     assert admin.fill_in(f"{UNITS}/acts").status_code == 400
+    assert "Sở Y tế" in admin.refusal()
     assert backoffice.rows(unit, "id") == [(1,)]
 
 

@@ -39,7 +39,9 @@ def test_address_and_topics_are_kept_and_test_mails_are_bounded(backoffice: Back
     clerk = backoffice.clerk
     assert "smtp_host" in clerk.open(SETTINGS).text
     assert clerk.fill_in(SETTINGS, address="thu@example,test", topic=["jobs"]).status_code == 400
-    clerk.follow(clerk.fill_in(SETTINGS, address="Thu@example.test"))
+    assert 'value="jobs" checked' in clerk.page
+    assert 'value="units" checked' not in clerk.page
+    clerk.follow(clerk.fill_in(SETTINGS, address="Thu@example.test", topic=["jobs"]))
     [(address, muted)] = backoffice.rows(mailbox, "address", "muted")
     assert (address, "units" in muted, "jobs" in muted) == ("thu@example.test", True, False)
     for status in [303] * 5 + [400]:
