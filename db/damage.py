@@ -6,7 +6,7 @@ import sqlite3
 from contextlib import closing
 from typing import TYPE_CHECKING
 
-from db.engine import reading_engine
+from db.engine import LIVE_FILE, reading_engine
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -27,10 +27,12 @@ def is_damage(failure: BaseException) -> bool:
     return code in (sqlite3.SQLITE_CORRUPT, sqlite3.SQLITE_NOTADB)
 
 
-def damage_in(data: Path, given_up: Callable[[], bool] = lambda: False) -> str:
+def damage_in(
+    data: Path, given_up: Callable[[], bool] = lambda: False, name: str = LIVE_FILE
+) -> str:
     """Look at every page of a folder's record; return the first damage, or nothing."""
     try:
-        with closing(reading_engine(data).raw_connection()) as connection:
+        with closing(reading_engine(data, name=name).raw_connection()) as connection:
             connection.set_progress_handler(given_up, STEPS)
             ((told,),) = connection.execute("PRAGMA quick_check(1)")
     except sqlite3.Error as failure:

@@ -57,14 +57,14 @@ def _connector(data_dir: Path, database: str) -> Callable[[], "postgres.Line"]:
     return Succession(database, postgres.line_to, data_dir / FILE).connect
 
 
-def reading_engine(data_dir: Path, database: str = "") -> Engine:
-    """Open the live tables for reading only; nothing is made where there is none."""
+def reading_engine(data_dir: Path, database: str = "", name: str = LIVE_FILE) -> Engine:
+    """Open a database or a file for reading only; nothing is made where there is none."""
     if database:
         from db.succession import Succession
 
         succession = Succession(database, postgres.reading_line_to)
         return postgres.reading_engine_of(succession.connect)
-    file = (data_dir / LIVE_FILE).absolute()
+    file = (data_dir / name).absolute()
     log = file.with_name(file.name + "-wal")
     # A copy on a medium that can't be written to: without a log nothing of it can change either.
     still = not os.access(data_dir, os.W_OK) and not log.exists()

@@ -29,7 +29,7 @@ CONNECT_SECONDS = 2
 KEPT, MOST = 8, 28  # connections of one hub: three hubs leave some of PostgreSQL's hundred
 OFFICE_KEPT, OFFICE_MOST = 2, 6
 POOL_SECONDS = 10
-OFFICE = -2  # the lock of all office tables
+OFFICE, FILES = -2, -3  # the locks of all office tables, and of the files kept in the database
 HUBS = -1  # the lock that every serving hub holds, shared
 LOCKS = 0x4E54  # the space of this programme's advisory locks in a database it may share
 DURABLE = ("fsync", "full_page_writes", "synchronous_commit")
@@ -131,12 +131,11 @@ def _connected(address: str, given: dict[str, Any]) -> Line:
         return psycopg.connect(address, **given)
 
 
-def lock(connection: Connection, number: int) -> None:
+def lock(connection: Connection, number: int, holder: str = HOLDER) -> None:
     """Wait for one of this programme's locks; it is held until the transaction ends."""
     if connection.get_execution_options().get("office"):
-        connection.exec_driver_sql(_LOCK, (OFFICE_HOLDER, LOCKS, OFFICE))
-    else:
-        connection.exec_driver_sql(_LOCK, (HOLDER, LOCKS, number))
+        number, holder = OFFICE, OFFICE_HOLDER
+    connection.exec_driver_sql(_LOCK, (holder, LOCKS, number))
 
 
 def copy_in(connection: Connection, table: Table, rows: Iterable[Sequence[object]]) -> None:

@@ -6,7 +6,6 @@ import sqlite3
 import sys
 from argparse import ArgumentTypeError
 from contextlib import suppress
-from functools import partial
 from threading import Timer
 from typing import TYPE_CHECKING
 
@@ -22,13 +21,15 @@ from hub.cli import Stopped, command_parser, path, settings_in, spoken_language
 from hub.cli.backup_age import newest, told_age
 from hub.cli.rights import for_their_owner
 from hub.cli.trouble import not_done, unreadable
-from hub.cli.verify import place_of, said, tell, told_misfit
+from hub.cli.verify import office_line, place_of, said, tell, told_misfit
 from hub.clock import Clock
 from hub.record import backups
 from hub.record.dump import NoTool, ToolFailed
 from hub.record.replay import Misfit
 from hub.record.taking import NotTheSame, NotWritten, copy_database, copy_file, take
 from hub.record.wholeness import NotReadable
+from office.kit.database.backup import add_to_backup, prune_files
+from office.kit.database.verify import Verified
 
 if TYPE_CHECKING:
     from argparse import Namespace
@@ -39,6 +40,33 @@ if TYPE_CHECKING:
 
 OLD = 1
 NOTED_SECONDS = 5.0
+
+
+class Copy:
+    """One backup of record and office. The sittings are copied whatever state the office is in."""
+
+    def __init__(self, data: Path, folder: Path) -> None:
+        self._settings = settings_in(data)
+        end = backups.DUMP if self._settings.database_url else ""
+        self.path = folder / (backups.new_name(folder, backups.hour_now()) + end)
+        self.office = Verified()
+        self.office_misfit: Misfit | None = None
+
+    def write(self, part: Path) -> None:
+        """Write all of it under the name it has until it is proven."""
+        if self._settings.database_url:
+            copy_database(self._settings.database_url, part)
+        else:
+            copy_file(self._settings.data_dir, part)
+        try:
+            listing = backups.beside(self.path, backups.FILES)
+            self.office, self.office_misfit = add_to_backup(self._settings, part, listing), None
+        except Misfit as misfit:
+            self.office, self.office_misfit = Verified(), misfit
+
+    def heads(self, proven: dict[int, Proven]) -> str:
+        """Return the digests that are kept beside it."""
+        return said(proven) + office_line(self.office)
 
 
 def add_parser(subparsers: Subparsers) -> None:
@@ -102,31 +130,32 @@ def back_up(arguments: Namespace) -> int:
     """Take a copy, remove those that are too many, and tell."""
     folder: Path = arguments.to
     proven, copy = taken(arguments.data, folder)
+    if copy.office_misfit is not None:
+        status = told_misfit(0, copy.office_misfit, as_json=arguments.json)
+        if not arguments.json:
+            print(text(spoken_language(), "cli.backup_office", copy=copy.path), file=sys.stderr)
+        return status
     if arguments.keep:
-        backups.keep(folder, arguments.keep, copy)
+        backups.keep(folder, arguments.keep, copy.path)
+        prune_files(folder)
     kept = len(backups.known(folder))
     same_disk = on_same_disk(arguments.data, folder)
-    tell(proven, as_json=arguments.json, copy=str(copy), kept=kept, same_disk=same_disk)
+    more = {"copy": str(copy.path), "kept": kept, "same_disk": same_disk}
+    tell(proven, copy.office, as_json=arguments.json, **more)
     if not arguments.json:
-        print(text(spoken_language(), "cli.backup_taken", copy=copy, count=kept))
+        print(text(spoken_language(), "cli.backup_taken", copy=copy.path, count=kept))
         if same_disk:
             print(text(spoken_language(), "cli.backup_same_disk", to=folder))
     return 0
 
 
-def taken(data: Path, folder: Path) -> tuple[dict[int, Proven], Path]:
+def taken(data: Path, folder: Path) -> tuple[dict[int, Proven], Copy]:
     """Take a copy of a record that can be read; Stopped when nothing came of it."""
-    record, database = place_of(data), settings_in(data).database_url
+    record = place_of(data)
     backups.clear_abandoned(folder)
-    wanted = folder / backups.new_name(folder, backups.hour_now())
-    write = partial(copy_file, data)
-    if database:
-        wanted, write = (
-            wanted.with_name(wanted.name + backups.DUMP),
-            partial(copy_database, database),
-        )
+    copy = Copy(data, folder)
     try:
-        proven = take(record, wanted, write, said)
+        proven = take(record, copy.path, copy.write, copy.heads)
     except (DBAPIError, psycopg.Error, NotReadable) as failure:
         raise unreadable(data, failure) from failure
     except (Misfit, NotTheSame, NotWritten, NoTool, ToolFailed) as failure:
@@ -134,8 +163,8 @@ def taken(data: Path, folder: Path) -> tuple[dict[int, Proven], Path]:
         if isinstance(failure, Misfit):
             raise
         raise not_done(failure) from failure
-    write_down(data, folder, proven=True)
-    return proven, wanted
+    write_down(data, folder, proven=copy.office_misfit is None)
+    return proven, copy
 
 
 def write_down(data: Path, folder: Path, *, proven: bool) -> None:

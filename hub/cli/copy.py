@@ -17,16 +17,23 @@ from hub.catalogue import text
 from hub.cli import Stopped, command_parser, filled, settings_in, spoken_language
 from hub.cli.rights import for_their_owner
 from hub.cli.trouble import unusable
-from hub.record.folder import Place
+from hub.cli.verify import office_facts, office_line, told_misfit
+from hub.record.folder import Place, sessions
 from hub.record.moving import NotMoved, move
 from hub.record.replay import Misfit
 from hub.record.wholeness import NotReadable
+from office.kit.database.backup import copying_office, has_changes, verify_office
+from office.kit.database.verify import Verified
+from office.kit.files.store import open_store
 
 if TYPE_CHECKING:
     from argparse import Namespace
     from collections.abc import Iterator
 
     from hub.cli import Subparsers
+    from hub.settings import Settings
+
+    Opened = tuple[Place, Settings]
 
 SCHEMES = ("postgresql://", "postgres://")
 
@@ -45,15 +52,35 @@ def run(arguments: Namespace) -> int:
         raise Stopped("cli.no_record", data=arguments.source)
     try:
         with place_at(arguments.source) as source, place_at(arguments.target) as target:
-            heads = move(source, target, arguments.session)
+            heads, office = carry(source, target, arguments.session)
     except NotMoved as refused:
         raise Stopped(refused.why, **refused.values) from refused
     except Misfit as misfit:
+        if misfit.what.startswith("office"):
+            return told_misfit(0, misfit, as_json=arguments.json)
         raise Stopped("cli.copy_unsound", event=misfit.number) from misfit
     except (DBAPIError, NotReadable) as broken:
         raise unusable_of(arguments, broken) from broken
-    tell(heads, as_json=arguments.json)
+    tell(heads, office, as_json=arguments.json)
     return 0
+
+
+def carry(source: Opened, target: Opened, only: int | None) -> tuple[dict[int, str], Verified]:
+    """Copy one session, or all with the office and its files, and prove them at the target."""
+    (old, here), (new, there) = source, target
+    if only is not None:
+        return move(old, new, only), Verified()
+    if not is_empty(new, there):
+        raise NotMoved("cli.copy_not_empty")
+    verify_office(open_store(here), here.data_dir, here.database_url)
+    with copying_office(open_store(here), there, here.data_dir, here.database_url):
+        heads = move(old, new)
+    return heads, verify_office(open_store(there), there.data_dir, there.database_url)
+
+
+def is_empty(place: Place, chosen: Settings) -> bool:
+    """Say whether a place holds neither a session nor office work."""
+    return not sessions(place) and not has_changes(chosen.data_dir, chosen.database_url)
 
 
 def unusable_of(arguments: Namespace, broken: Exception) -> Stopped:
@@ -79,25 +106,24 @@ def without_secret(named: str) -> str:
 
 
 @contextmanager
-def place_at(named: str) -> Iterator[Place]:
+def place_at(named: str) -> Iterator[Opened]:
     """Open a place that nobody else serves meanwhile."""
     with TemporaryDirectory() as nowhere:
         data = Path(named if is_folder(named) else nowhere)
         database = "" if is_folder(named) else named
-        with (
-            for_their_owner(data),
-            closing(record_of(settings_in(data, database_url=database))) as record,
-        ):
+        chosen = settings_in(data, database_url=database)
+        with for_their_owner(data), closing(record_of(chosen)) as record:
             if not record.enter():
                 raise Stopped("cli.already_served", data=without_secret(named))
-            yield Place(record.engine, data / "keys")
+            yield Place(record.engine, data / "keys"), chosen
 
 
-def tell(heads: dict[int, str], *, as_json: bool) -> None:
+def tell(heads: dict[int, str], office: Verified, *, as_json: bool) -> None:
     """Print each session's digest, which is the same in both places."""
     if as_json:
         lines = [{"session": number, "head": head} for number, head in heads.items()]
-        print(json.dumps({"sessions": lines}))
+        print(json.dumps({"sessions": lines, **office_facts(office)}))
         return
     for number, head in heads.items():
         print(text(spoken_language(), "cli.copied", session=number, head=head))
+    print(office_line(office), end="")

@@ -18,6 +18,7 @@ from hub.auth.keys import BadKey
 from hub.batch import BrokenJournal, NewerJournal
 from hub.cli import Passing, Stopped
 from hub.cli.places import obstacle
+from office.kit.database.migrate import NewerOffice
 
 if TYPE_CHECKING:
     from pathlib import Path
@@ -38,7 +39,7 @@ def explained(failure: BaseException, data: Path) -> Stopped | None:
             return Stopped("cli.unfit_database", setting=failure)
         case SecondCopyAway():
             return Passing("cli.second_copy_away")
-        case NewerTables():
+        case NewerTables() | NewerOffice():
             return Stopped("cli.newer_record", data=data)
         case NewerJournal(meeting=session, number=event):
             return Stopped("cli.newer_event", session=session, event=event)

@@ -5,18 +5,20 @@ from __future__ import annotations
 import os
 import sys
 from contextlib import contextmanager
+from functools import partial
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import TYPE_CHECKING
 
+from msgspec import structs
 from sqlalchemy.exc import DBAPIError
 
-from db.engine import reading_engine
+from db.engine import OFFICE_FILE, reading_engine
 from hub.app.record import AlreadyServed, lock
 from hub.auth import keys
 from hub.catalogue import text
 from hub.cli import Stopped, command_parser, settings_in, spoken_language
-from hub.cli.copy import place_at
+from hub.cli.copy import is_empty, place_at
 from hub.cli.trouble import not_done, unreadable
 from hub.cli.verify import add_witness, tell, told_misfit, witness_of
 from hub.record import backups
@@ -28,14 +30,19 @@ from hub.record.replay import Misfit
 from hub.record.restoring import copy_at, is_taken, put, stage
 from hub.record.taking import NotWritten
 from hub.record.wholeness import NotReadable
+from office.kit.database import backup as office_backup
+from office.kit.database.verify import Verified
 
 if TYPE_CHECKING:
     from argparse import Namespace
-    from collections.abc import Iterator
+    from collections.abc import Callable, Iterator
 
     from hub.cli import Subparsers
     from hub.record.taking import Heads
     from hub.settings import Settings
+
+    Proof = tuple[Heads, Verified]
+    Prepare = Callable[[Path], Proof]
 
 
 def add_parser(subparsers: Subparsers) -> None:
@@ -46,6 +53,8 @@ def add_parser(subparsers: Subparsers) -> None:
     )
     about = text(language, "cli.restore_replace")
     parser.add_argument("--replace", action="store_true", help=about)
+    about = text(language, "cli.restore_damaged_office")
+    parser.add_argument("--damaged-office", action="store_true", help=about)
     add_witness(parser)
 
 
@@ -57,18 +66,19 @@ def run(arguments: Namespace) -> int:
         raise Stopped("cli.restore_none", source=arguments.source)
     if copy.parent == arguments.source and not arguments.json:
         tell_choice(copy)
+    prepare = partial(stage_all, copy, witness, damaged_office=arguments.damaged_office)
     try:
         if chosen.database_url:
-            proven, aside = into_database(chosen, copy, witness), None
+            proof, aside = into_database(chosen, copy, prepare), None
         else:
-            proven, aside = into_folder(chosen, copy, witness, replace=arguments.replace)
+            proof, aside = into_folder(chosen, copy, prepare, replace=arguments.replace)
     except Misfit as misfit:
         return told_misfit(misfit.session, misfit, as_json=arguments.json)
     except (NotWritten, NoTool) as failure:
         raise not_done(failure) from failure
     except (DBAPIError, NotReadable) as failure:
         raise unreadable(arguments.data, failure) from failure
-    tell(proven, as_json=arguments.json, copy=str(copy), aside=aside and str(aside))
+    tell(*proof, as_json=arguments.json, copy=str(copy), aside=aside and str(aside))
     if not arguments.json:
         tell_rest(chosen, copy, aside)
     return 0
@@ -86,19 +96,39 @@ def tell_choice(copy: Path) -> None:
         print(told, file=sys.stderr)
 
 
+def stage_all(copy: Path, witness: list[str], folder: Path, *, damaged_office: bool) -> Proof:
+    """Write sessions and office into an empty folder and prove them there."""
+    proven, office = stage(copy, folder), Verified()
+    try:
+        office_backup.extract(copy, folder)
+        office = office_backup.verify_office(office_backup.store_of(copy), folder)
+    except Misfit as misfit:
+        what = text(spoken_language(), f"cli.misfit.{misfit.what}", **misfit.values)
+        if not damaged_office:
+            raise Misfit(0, "office_copy", told=what) from misfit
+        print(what, file=sys.stderr)
+        if misfit.what == "office":  # it can't be read, so the office begins empty
+            for file in folder.glob(f"{OFFICE_FILE}*"):
+                file.unlink()
+    check_witness(proven, set(witness) - set(office.digests))
+    return proven, office
+
+
 def into_folder(
-    chosen: Settings, copy: Path, witness: list[str], *, replace: bool
-) -> tuple[Heads, Path | None]:
+    chosen: Settings, copy: Path, prepare: Prepare, *, replace: bool
+) -> tuple[Proof, Path | None]:
     """Put a backup into a data folder that nobody serves."""
     data = chosen.data_dir
     data.mkdir(mode=0o700, parents=True, exist_ok=True)
     with left_alone(data):
-        if is_taken(data) and not replace:
+        if not replace and (is_taken(data) or office_backup.has_changes(data)):
             raise Stopped("cli.restore_taken", data=data)
         with TemporaryDirectory(dir=data, prefix=".restoring-") as staged:
-            proven = stage(copy, Path(staged))
-            check_witness(proven, witness)
-            return proven, put(Path(staged), copy, data)
+            proof = prepare(Path(staged))
+            aside = put(Path(staged), copy, data)
+        # Only now: the settings that name the store may have come with the copy.
+        office_backup.copy_files(office_backup.store_of(copy), settings_in(data), data)
+    return proof, aside
 
 
 @contextmanager
@@ -114,18 +144,21 @@ def left_alone(data: Path) -> Iterator[None]:
         os.close(handle)
 
 
-def into_database(chosen: Settings, copy: Path, witness: list[str]) -> Heads:
-    """Put a backup into a database that holds no session yet."""
-    with TemporaryDirectory(prefix="nghitruong-") as staged:
-        proven = stage(copy, Path(staged))
-        check_witness(proven, witness)
-        source = Place(reading_engine(Path(staged)), Path(staged) / "keys")
-        with place_at(chosen.database_url) as target:
+def into_database(chosen: Settings, copy: Path, prepare: Prepare) -> Proof:
+    """Put a backup into a database that holds no session and no office work yet."""
+    with TemporaryDirectory(prefix="nghitruong-") as folder:
+        staged = Path(folder)
+        proof = prepare(staged)
+        with place_at(chosen.database_url) as (target, opened):
+            if not is_empty(target, opened):
+                raise Stopped("cli.restore_database_taken")
+            there = structs.replace(chosen, data_dir=opened.data_dir)
             try:
-                move(source, target, sealed=True)
+                with office_backup.copying_office(office_backup.store_of(copy), there, staged):
+                    move(Place(reading_engine(staged), staged / "keys"), target, sealed=True)
             except NotMoved as refused:
                 raise Stopped("cli.restore_database_taken") from refused
-    return proven
+    return proof
 
 
 def tell_rest(chosen: Settings, copy: Path, aside: Path | None) -> None:

@@ -19,6 +19,8 @@ from hub.record.proof import check_witness, witnessed
 from hub.record.replay import Misfit
 from hub.record.taking import NotWritten, proven_copy
 from hub.record.wholeness import NotReadable
+from office.kit.database.backup import verify_backup, verify_office
+from office.kit.files.store import open_store
 
 if TYPE_CHECKING:
     from argparse import ArgumentParser, Namespace
@@ -26,6 +28,7 @@ if TYPE_CHECKING:
 
     from hub.cli import Subparsers
     from hub.record.proof import Proven
+    from office.kit.database.verify import Verified
 
 
 def add_parser(subparsers: Subparsers) -> None:
@@ -43,18 +46,24 @@ def run(arguments: Namespace) -> int:
     """Prove all of the record; 2 and the first event that does not fit, if there is one."""
     witness = witness_of(arguments)
     try:
-        # A backup is asked for itself, also where the environment names a database.
-        copied = is_backup(arguments.data)
-        proven = proven_copy(arguments.data) if copied else prove_all(place_of(arguments.data))
-        check_witness(proven, witness)
+        proven, office = verified(arguments.data)
+        check_witness(proven, set(witness) - set(office.digests))
     except Misfit as misfit:
         return told_misfit(misfit.session, misfit, as_json=arguments.json)
     except (DBAPIError, NotReadable) as failure:
         raise unreadable(arguments.data, failure) from failure
     except (NotWritten, NoTool) as failure:
         raise not_done(failure) from failure
-    tell(proven, as_json=arguments.json)
+    tell(proven, office, as_json=arguments.json)
     return 0
+
+
+def verified(data: Path) -> tuple[dict[int, Proven], Verified]:
+    """Prove the sessions, then the office."""
+    if is_backup(data):  # it is asked for itself, also where the environment names a database
+        return proven_copy(data), verify_backup(data)
+    chosen = settings_in(data)
+    return prove_all(place_of(data)), verify_office(open_store(chosen), data, chosen.database_url)
 
 
 def place_of(data: Path) -> Place:
@@ -87,12 +96,30 @@ def wanted(kept: str) -> list[str]:
     return digests
 
 
-def tell(proven: dict[int, Proven], *, as_json: bool, **more: object) -> None:
+def tell(proven: dict[int, Proven], office: Verified, *, as_json: bool, **more: object) -> None:
     """Print one line for each session; for a script all in one, with what else it should know."""
     if as_json:
-        print(json.dumps({"sessions": lines(proven), **more}, ensure_ascii=False))
+        print(
+            json.dumps(
+                {"sessions": lines(proven), **office_facts(office), **more}, ensure_ascii=False
+            )
+        )
     else:
-        print(said(proven), end="")
+        print(said(proven) + office_line(office), end="")
+
+
+def office_facts(office: Verified) -> dict[str, dict[str, object]]:
+    """Return what a script is told of the office; nothing where nobody has worked in it."""
+    if not office.digests:
+        return {}
+    counts = {"changes": len(office.digests), "files": len(office.needed)}
+    return {"office": {**counts, "head": office.digests[-1]}}
+
+
+def office_line(office: Verified) -> str:
+    """Return the same as a line for people."""
+    facts = office_facts(office).get("office")
+    return f"{text(spoken_language(), 'cli.office_proven', **facts)}\n" if facts else ""
 
 
 def said(proven: dict[int, Proven]) -> str:

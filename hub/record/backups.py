@@ -24,6 +24,7 @@ if TYPE_CHECKING:
     from pathlib import Path
 
 DUMP, HEADS, PART, UNPROVEN = ".dump", ".heads", ".part", ".unproven"
+FILES = ".files"  # lists the office's files that a copy needs
 DUMP_BEGINS = b"PGDMP"
 STAMP = "%Y%m%dT%H%M%S"
 _NAME = re.compile(r"nghitruong-(\d{8}T\d{6})(?:-(\d+))?(?:\.dump)?")
@@ -129,6 +130,7 @@ def keep(folder: Path, count: int, taken: Path) -> None:
     for old in sorted(known(folder), key=lambda one: one.path.name == taken.name)[:-count]:
         remove(old.path)
         remove(beside(old.path, HEADS))
+        remove(beside(old.path, FILES))
 
 
 def forget_unproven(folder: Path) -> None:

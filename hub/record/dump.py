@@ -33,10 +33,10 @@ MISSING = b"\\N"
 VERSION = "live_version"
 PORTION = 1 << 20
 HANGS_SECONDS = 60  # a table that somebody locks for so long is not waited for
-_COPY = re.compile(rb"COPY (?:\w+\.)?(\w+) \(([^)]*)\) FROM stdin;\n?")
+_COPY = re.compile(rb"COPY (?:\w+\.)?\"?(\w+)\"? \(([^)]*)\) FROM stdin;\n?")
 _ESCAPED = re.compile(rb"\\(.)", re.DOTALL)
 _LETTERS = {b"t": b"\t", b"n": b"\n", b"r": b"\r", b"b": b"\b", b"f": b"\f", b"v": b"\v"}
-_READERS: dict[type, Callable[[bytes], object]] = {
+READERS: dict[type, Callable[[bytes], object]] = {
     int: int,
     bool: lambda told: told == b"t",
     bytes: lambda told: bytes.fromhex(told[2:].decode()),
@@ -56,6 +56,7 @@ def dump(address: str, file: Path) -> None:
     """Write the record as it is at one moment; the wrapped keys of secret votes stay out of it."""
     place, secret = _place(address)
     asked = ["pg_dump", "--format=custom", "--exclude-table-data=box_key", "--no-password"]
+    asked += ["--exclude-table-data=file_chunk"]  # the office's files lie beside the dump
     asked += [f"--lock-wait-timeout={HANGS_SECONDS}s", f"--dbname={place}"]
     with file.open("xb") as written, _told_by(asked, peer_of(place), **secret) as told:
         shutil.copyfileobj(told, written, PORTION)
@@ -78,18 +79,15 @@ def read_back(file: Path, folder: Path) -> None:
 
 
 def _load(file: Path, into: Path) -> None:
-    with closing(sqlite3.connect(into)) as record, record, _contents(file) as told:
-        for name, columns, rows in _tables(told):
+    with closing(sqlite3.connect(into)) as record, record, contents(file) as told:
+        for name, columns, rows in tables_in(told):
             if name in live.tables:
                 _fill(record, live.tables[name], columns, rows)
 
 
 def _version(file: Path) -> str:
     """Return the last step that the record in a dump has gone through; raise NotReadable."""
-    with _contents(file, f"--table={VERSION}") as told:
-        found = [
-            row[0].decode() for name, _, rows in _tables(told) if name == VERSION for row in rows
-        ]
+    found = first_column(file, VERSION)
     if not found:
         raise NotReadable("foreign")
     if found[0] > newest():
@@ -97,7 +95,14 @@ def _version(file: Path) -> str:
     return found[0]
 
 
-def _contents(file: Path, *which: str) -> AbstractContextManager[IO[bytes]]:
+def first_column(file: Path, table: str) -> list[str]:
+    """Return the first value of each row of a table; none where the dump has no such table."""
+    with contents(file, f"--table={table}") as told:
+        return [row[0].decode() for _, _, rows in tables_in(told) for row in rows]
+
+
+def contents(file: Path, *which: str) -> AbstractContextManager[IO[bytes]]:
+    """Give the rows of a dump as the text of COPY."""
     return _told_by(["pg_restore", "--data-only", *which, "--file=-", str(file.absolute())])
 
 
@@ -137,7 +142,7 @@ def _told_by(
             raise ToolFailed(" ".join(complaints.read().decode(errors="replace").split()))
 
 
-def _tables(told: IO[bytes]) -> Iterator[tuple[str, list[str], Iterator[list[bytes]]]]:
+def tables_in(told: IO[bytes]) -> Iterator[tuple[str, list[str], Iterator[list[bytes]]]]:
     """Yield each table's name, its columns and its rows, which must be read before the next."""
     for line in told:
         if begun := _COPY.fullmatch(line):
@@ -158,14 +163,15 @@ def _fill(
     places = ", ".join("?" * len(columns))
     statement = f"INSERT INTO {table.name} ({', '.join(columns)}) VALUES ({places})"
     try:
-        read = [_READERS[table.c[name].type.python_type] for name in columns]
-        values = ([_value(*pair) for pair in zip(read, row, strict=True)] for row in rows)
+        read = [READERS[table.c[name].type.python_type] for name in columns]
+        values = ([value_of(*pair) for pair in zip(read, row, strict=True)] for row in rows)
         record.executemany(statement, values)
     except (KeyError, ValueError, sqlite3.IntegrityError) as damaged:
         raise Misfit(0, "table", table=table.name) from damaged
 
 
-def _value(read: Callable[[bytes], object], told: bytes) -> object:
+def value_of(read: Callable[[bytes], object], told: bytes) -> object:
+    """Return one field of a row of COPY."""
     if told == MISSING:
         return None
     plain = _ESCAPED.sub(lambda found: _LETTERS.get(found[1], found[1]), told)

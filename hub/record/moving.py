@@ -60,7 +60,7 @@ def move(
             elif only is None and (table not in NEVER or (sealed and table is sealed_ballot)):
                 _carry(read, written, table, _as_kept(read, table))
         _count_on(written)
-        _give_to_owner(written)
+        give_to_owner(written)
     for number, head in before.items():
         if prove_session(target, number).head != head:
             raise NotMoved("cli.copy_differs", session=number)
@@ -139,7 +139,7 @@ _GIVE = """
 """
 
 
-def _give_to_owner(connection: Connection) -> None:
+def give_to_owner(connection: Connection) -> None:
     """Let tables that a superuser has made belong to whose the database is: the hubs' role."""
     if connection.dialect.name == "postgresql":
         connection.exec_driver_sql(_GIVE)

@@ -9,7 +9,7 @@ from sqlalchemy.exc import DBAPIError
 
 from db.box import sealed_ballot
 from db.box_keys import BoxName, KeyFolder
-from db.engine import LIVE_FILE, live_engine, reading_engine
+from db.engine import LIVE_FILE, OFFICE_FILE, live_engine, reading_engine
 from db.migrate import upgrade
 from hub.record import backups
 from hub.record.dump import read_back
@@ -72,11 +72,11 @@ def is_taken(data: Path) -> bool:
 def put(staged: Path, copy: Path, data: Path) -> Path | None:
     """Put a staged record into its folder; return where the one before it is kept, if any."""
     aside = place_aside(data, backups.hour_now())
-    for end in ENDS:
-        _move(data / f"{LIVE_FILE}{end}", aside)
-    for end in ENDS:
-        if (staged / f"{LIVE_FILE}{end}").exists():
-            (staged / f"{LIVE_FILE}{end}").rename(data / f"{LIVE_FILE}{end}")
+    files = [file + end for file in (OFFICE_FILE, LIVE_FILE) for end in ENDS]
+    for file in files:
+        _move(data / file, aside)
+    for file in files:
+        _move(staged / file, data)
     given = copy / SETTINGS
     if given.is_file() and not (data / SETTINGS).exists():
         (data / SETTINGS).write_bytes(given.read_bytes())

@@ -110,12 +110,12 @@ def copy_file(data: Path, part: Path) -> None:
 
 
 def copy_record(data: Path, file: Path) -> None:
-    """Write the record of a folder, which is only read, to a new file; Misfit if it is damaged."""
+    """Write a new file from its namesake in a folder, which is only read; Misfit if damaged."""
     try:
         _write_anew(data, file)
     except (sqlite3.DatabaseError, MemoryError) as failure:
         # Led astray by a damaged page, SQLite says "disk is full" of a disk that has room.
-        if told := damage_in(data):
+        if told := damage_in(data, name=file.name):
             raise Misfit(0, "file", told=told) from failure
         if isinstance(failure, sqlite3.OperationalError | MemoryError):
             raise
@@ -123,7 +123,7 @@ def copy_record(data: Path, file: Path) -> None:
 
 
 def _write_anew(data: Path, file: Path) -> None:
-    engine = reading_engine(data)
+    engine = reading_engine(data, name=file.name)
     with closing(engine.raw_connection()) as connection:
         asked = connection.cursor()
         asked.execute("PRAGMA query_only = OFF")  # or it would not even write elsewhere

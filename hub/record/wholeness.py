@@ -63,14 +63,14 @@ def check_whole(connection: Connection, data: Path) -> None:
                 raise
             raise Misfit(0, "table", table=table.name) from failure
     if connection.dialect.name == "sqlite":
-        _check_file(connection)
+        check_file(connection, "file")
 
 
-def _check_file(connection: Connection) -> None:
+def check_file(connection: Connection, what: str) -> None:
     """Let SQLite look at every page and every index of its file."""
     told = str(connection.exec_driver_sql("PRAGMA integrity_check(1)").scalar())
     if told != SOUND:
-        raise Misfit(0, "file", told=" ".join(told.split()))
+        raise Misfit(0, what, told=" ".join(told.split()))
 
 
 def _older(connection: Connection, table: Table) -> list[Column[Any]]:

@@ -63,15 +63,17 @@ class Change:
 
     def insert(self, table: Table, /, **values: object) -> Any:
         """Add a row and return its id."""
-        row = self.connection.execute(table.insert().returning(table), values).mappings().one()
+        statement = table.insert().returning(table)
+        row = self.connection.execute(statement, _storable(values)).mappings().one()
         self._note(table, row[key_of(table)], None, encode(row))
         return row[key_of(table)]
 
     def update(self, table: Table, id: Id, /, **values: object) -> None:
         """Set some columns of a row; Stale if it is gone."""
         before = self._read(table, id)
-        statement = table.update().where(key_of(table) == id).values(values).returning(table)
-        self._note(table, id, before, encode(self.connection.execute(statement).mappings().one()))
+        statement = table.update().where(key_of(table) == id).values(_storable(values))
+        row = self.connection.execute(statement.returning(table)).mappings().one()
+        self._note(table, id, before, encode(row))
 
     def delete(self, table: Table, id: Id, /) -> None:
         """Remove a row; Stale if it is gone."""
@@ -161,6 +163,11 @@ def history(connection: Connection, table: Table, id: Id) -> list[Revision]:
 def revisions(connection: Connection, change_id: int) -> list[Revision]:
     """Return all that one change did, in its order."""
     return _revisions(connection, changes.c.id == change_id)
+
+
+def _storable(values: Values) -> Values:
+    """Drop NUL, which comes with text pasted from a PDF and which PostgreSQL refuses."""
+    return {k: v.replace("\0", "") if isinstance(v, str) else v for k, v in values.items()}
 
 
 def _row(table: Table, id: Id) -> ColumnElement[bool]:

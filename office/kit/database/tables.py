@@ -1,6 +1,6 @@
-"""The log of changes to office tables."""
+"""The log of changes to office tables, and the content of files where hubs share a database."""
 
-from sqlalchemy import BigInteger, Column, ForeignKey, Index, Integer, Table, Text
+from sqlalchemy import BigInteger, Column, ForeignKey, Index, Integer, LargeBinary, Table, Text
 
 from db.tables import office
 
@@ -25,4 +25,14 @@ changed_rows = Table(
     Column("before", Text),  # the whole row as JSON; NULL where it was inserted
     Column("after", Text),  # NULL where it was deleted
     Index(None, "table_name", "row_id", "change"),
+)
+
+# Backups and `copy` carry files from store to store, never as these rows.
+file_chunks = Table(
+    "file_chunk",
+    office,
+    Column("key", Text, primary_key=True),
+    Column("position", Integer, primary_key=True),
+    Column("written_at", BigInteger, nullable=False),  # Unix time
+    Column("content", LargeBinary, nullable=False),
 )
