@@ -63,6 +63,8 @@ class Copy:
             self.office, self.office_misfit = add_to_backup(self._settings, part, listing), None
         except Misfit as misfit:
             self.office, self.office_misfit = Verified(), misfit
+        except NotReadable:
+            self.office, self.office_misfit = Verified(), Misfit(0, "office_newer")
 
     def heads(self, proven: dict[int, Proven]) -> str:
         """Return the digests that are kept beside it."""

@@ -1,0 +1,178 @@
+"""The office and its files go wherever the record goes, and `verify` sees what was done to them."""
+
+import io
+import json
+import shutil
+import sqlite3
+from contextlib import closing, contextmanager
+from datetime import date
+from random import Random
+
+import pytest
+from sqlalchemy import select
+
+from db.engine import OFFICE_FILE, office_engine
+from hub import settings
+from hub.auth.audit import By
+from hub.record.backups import known as copies
+from office.kit.changes import change
+from office.kit.database.engine import open_office
+from office.kit.database.migrate import declared, known, upgrade
+from office.kit.database.tables import file_chunks
+from office.kit.files.content import key_of, save_file
+from office.kit.files.store import open_store
+from office.kit.files.tables import attachments
+from office.kit.jobs.tables import jobs
+from office.kit.rights.tables import unit
+from office.kit.search.tables import search_terms
+from tests.hub.cli.typed import asked, done, stopped
+
+HOA = By("hoa", "127.0.0.1")
+SCAN = Random(1).randbytes(600_000)
+UNIT = {"kind": "commune", "name_order": "", "words": "", "first_day": date(2026, 7, 1)}
+
+
+@contextmanager
+def opened(data, database=""):
+    engine = open_office(data, database)
+    yield engine
+    engine.dispose()
+
+
+def work(data, database=""):
+    """Make three changes, the last of which deletes the newest row; return a file's digest."""
+    with opened(data, database) as office:
+        chosen = settings.load(data, database_url=database)
+        digest = save_file(office, chosen, io.BytesIO(SCAN), 1)
+        with change(office, HOA, 1) as c:
+            first = c.insert(unit, name="Xã\tTrầm\\N\n\0", **UNIT)
+            second = c.insert(unit, name="b", **UNIT)
+            c.insert(attachments, table_name="unit", row_id="1", file=digest, name="a", added_at=1)
+            c.connection.execute(jobs.insert().values(kind="a", args={"ê": [None]}, state="done"))
+            c.connection.execute(search_terms.insert().values((1, "unit", 1, "xa tram")))
+        with change(office, HOA, 2) as c:
+            c.update(unit, first, kind="office")
+        with change(office, HOA, 3) as c:
+            c.delete(unit, second)
+    return digest
+
+
+def everything(data, database=""):
+    tables = [table for table in declared().sorted_tables if table is not file_chunks]
+    with opened(data, database) as office, office.connect() as connection:
+        return [connection.execute(select(t).order_by(*t.primary_key)).all() for t in tables]
+
+
+def tamper(data, script):
+    with closing(sqlite3.connect(data / OFFICE_FILE)) as connection:
+        connection.executescript(script)
+
+
+@pytest.fixture
+def data(hub):
+    hub.prepare()
+    hub.engine.dispose()
+    return hub.data
+
+
+@pytest.mark.postgres
+def test_all_of_it_arrives_by_every_way_between_both_databases(data, stick, postgres, tmp_path):
+    digest, before = work(data), everything(data)
+    said = done(asked("verify", "--data", data))
+    assert "Office: 3 changes, 1 files" in said
+    first, second = postgres.new_database("first"), postgres.new_database("second")
+    bare, restored, last = tmp_path / "bare", tmp_path / "restored", tmp_path / "last"
+    done(asked("copy", data, first))
+    assert said in done(asked("backup", "--data", bare, stick, DATABASE_URL=first))
+    assert copies(stick)[0].path.stat().st_size < len(SCAN)
+    done(asked("restore", "--data", restored, stick))
+    done(asked("backup", "--data", restored, stick))
+    done(asked("restore", "--data", bare, stick, DATABASE_URL=second))
+    done(asked("copy", second, last))
+    assert [done(asked("verify", "--data", one.path)) for one in copies(stick)] == [said] * 2
+    for folder, database in ((bare, first), (restored, ""), (bare, second), (last, "")):
+        assert everything(folder, database) == before
+        store = open_store(settings.load(folder, database_url=database))
+        assert b"".join(store.read(key_of(digest))) == SCAN
+        with opened(folder, database) as office, change(office, HOA, 4) as c:
+            assert c.insert(unit, name="c", **UNIT) == 3
+            c.undo(3)
+            if not database:
+                assert c.connection.exec_driver_sql("SELECT 1 FROM search_fts('tram')").all()
+        assert "4 changes" in done(asked("verify", "--data", folder, DATABASE_URL=database))
+
+
+def test_verify_names_what_was_done_behind_the_log(data):
+    work(data)
+    sound = (data / OFFICE_FILE).read_bytes()
+    for script, said in {
+        "UPDATE office_change SET actor = 'nam' WHERE id = 2": "change 2 ",
+        "DELETE FROM office_change WHERE id = 2": "change 3 ",
+        "DELETE FROM office_change_row WHERE change = 3": "change 3 ",
+        "UPDATE unit SET first_day = 'never'": "office's data is damaged",
+        "DROP TABLE deputy": "damaged: deputy",
+        "DELETE FROM attachment": "row 1 of the office's table attachment",
+        "UPDATE unit SET id = 9": "row 9 of",
+        "UPDATE unit SET name = 'x'": "row 1 of the office's table unit",
+    }.items():
+        (data / OFFICE_FILE).write_bytes(sound)
+        tamper(data, script)
+        assert said in stopped(asked("verify", "--data", data)), script
+    with opened(data) as office, change(office, HOA, 4) as c:
+        c.update(unit, 1, kind="group")  # honest work afterwards does not cover it up
+    assert "row 1 of" in stopped(asked("verify", "--data", data))
+    tamper(data, "INSERT INTO office_migration VALUES ('later/0001')")
+    assert asked("verify", "--data", data).returncode == 6
+
+
+def test_a_head_that_was_kept_tells_an_office_that_is_gone(data):
+    work(data)
+    head = json.loads(done(asked("verify", "--data", data, "--json")))["office"]["head"]
+    done(asked("verify", "--data", data, "--head", head))
+    (data / OFFICE_FILE).unlink()
+    assert "its end was cut" in stopped(asked("verify", "--data", data, "--head", head))
+
+
+def test_copies_share_a_file_until_the_last_that_needs_it_goes(data, stick):
+    kept = stick / "nghitruong.files" / key_of(work(data))
+    done(asked("backup", "--data", data, stick))
+    written = kept.stat().st_mtime_ns
+    done(asked("backup", "--data", data, stick))
+    (data / OFFICE_FILE).unlink()
+    done(asked("backup", "--data", data, stick, "--keep", "2"))
+    assert kept.stat().st_mtime_ns == written
+    done(asked("backup", "--data", data, stick, "--keep", "2"))
+    assert not kept.exists()
+
+
+@pytest.mark.parametrize("damaged", ["tables", "file"])
+def test_a_damaged_office_costs_no_sitting_its_backup(data, stick, tmp_path, damaged):
+    done(asked("backup", "--data", data, stick))
+    file = data / "files" / key_of(work(data))
+    (file if damaged == "file" else data / OFFICE_FILE).write_bytes(bytes(len(SCAN)))
+    stopped(asked("verify", "--data", data))
+    said = stopped(asked("backup", "--data", data, stick, "--keep", "1"))
+    assert "sessions are copied and proven" in said
+    assert len(copies(stick)) == 2
+    new = tmp_path / "new"
+    assert "--damaged-office" in stopped(asked("restore", "--data", new, stick))
+    assert not list(new.glob("*.sqlite3"))
+    told = asked("restore", "--data", new, stick, "--damaged-office")
+    assert (told.returncode, "Session 1" in told.stdout) == (0, True)
+    assert any(everything(new)) == (damaged == "file")
+
+
+def test_office_work_is_never_overwritten_and_an_older_office_restores(data, stick, tmp_path):
+    older = office_engine(data)
+    with older.connect() as connection:
+        upgrade(connection, dict([next(iter(known().items()))]))
+    older.dispose()
+    done(asked("backup", "--data", data, stick))
+    busy = tmp_path / "busy"
+    work(busy)
+    before = everything(busy)
+    assert "office work" in stopped(asked("copy", data, busy))
+    assert "--replace" in stopped(asked("restore", "--data", busy, stick))
+    done(asked("restore", "--data", busy, stick, "--replace"))
+    assert everything(next(busy.glob("before-*"))) == before
+    assert not any(everything(busy))
