@@ -14,7 +14,6 @@ FROM python
 COPY --from=build /opt/nghitruong /opt/nghitruong
 RUN useradd --system --create-home --home-dir /var/lib/nghitruong nghitruong
 USER nghitruong
-RUN mkdir -p /var/lib/nghitruong/files
 VOLUME /var/lib/nghitruong
 EXPOSE 8000
 ENTRYPOINT ["/opt/nghitruong/bin/nghitruong"]

@@ -4,7 +4,6 @@ x-hub: &hub
   build: { context: .., dockerfile: deploy/Dockerfile }
   restart: always
   depends_on: { postgres: { condition: service_healthy }, redis: { condition: service_started } }
-  volumes: ["files:/var/lib/nghitruong/files"] # both hubs keep the office's files in one place
   environment: &environment
     DATABASE_URL: postgresql://nghitruong:${POSTGRES_PASSWORD:?is missing in .env}@postgres/nghitruong
     REDIS_URL: redis://redis
@@ -31,5 +30,4 @@ services:
     <<: *hub
     ports: ["127.0.0.1:8102:8000"]
 volumes:
-  files:
   record:

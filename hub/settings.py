@@ -76,7 +76,7 @@ class Settings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, di
     # What stays free on that disk; with less nothing is recorded.
     recordings_spare_mb: Annotated[int, Meta(ge=0, le=10**12)] = 1024
 
-    files_at: str = ""  # the folder of the office's files; none: in the data folder
+    files_at: str = ""  # the folder of the office's files; none: where the record is
     files_spare_mb: Annotated[int, Meta(ge=0, le=10**12)] = 512  # with less free, none is taken
     file_limit_mb: Annotated[int, Meta(ge=1, le=8192)] = 500
     s3_endpoint: Annotated[str, Meta(pattern=r"^$|^https?://[\w.:\[\]-]+/?$")] = ""

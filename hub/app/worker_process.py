@@ -5,13 +5,10 @@ from __future__ import annotations
 import asyncio
 import logging
 import pickle
-import sqlite3
 import sys
-from contextlib import suppress
 from time import monotonic
 from typing import TYPE_CHECKING
 
-from sqlalchemy.exc import SQLAlchemyError
 from sqlalchemy import inspect
 
 from db.engine import OFFICE_FILE, office_engine

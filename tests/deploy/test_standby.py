@@ -19,7 +19,10 @@ from hub.demo.screen import Refusal, Unanswered
 from hub.meeting.kinds import Choice
 from hub.meeting.sitting.copies import GoOnWithOneCopy
 from hub.meeting.votes.ballots import CastBallot
+from office.kit.database.backup import verify_office
+from office.kit.files.store import open_store
 from tests.cluster import a_cluster
+from tests.hub.cli.test_office_backup import work
 from tests.hub.crowd import open_vote, prepare_vote
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR, TECHNICIAN
@@ -127,8 +130,24 @@ async def test_one_after_the_other_is_lost_and_comes_back(
         assert "primary answers" in await refused(second)
         await the_standby_is_lost(hall)
         await it_comes_back(hall)
+        head = await asyncio.to_thread(office_work, hub)
         await the_primary_is_lost(hall)
+        assert await asyncio.to_thread(office_head, hub) == head
         await the_old_one_comes_back(hall)
+
+
+def office_work(hub: Hub) -> str:
+    """Change some rows and attach a file, which is on no hub's own disk."""
+    work(hub.data, hub.doors.settings.database_url)
+    assert not list(hub.data.glob("files/*"))
+    return office_head(hub)
+
+
+def office_head(hub: Hub) -> str:
+    chosen = hub.doors.settings
+    verified = verify_office(open_store(chosen), hub.data, chosen.database_url)
+    assert verified.needed
+    return verified.digests[-1]
 
 
 async def the_standby_is_lost(hall: Hall) -> None:

@@ -5,14 +5,21 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from sqlalchemy import event
+from sqlalchemy.exc import SQLAlchemyError
 
+from db.damage import is_damage
 from db.engine import office_engine
+from hub.meeting.base import Refused
 from office.kit.database.migrate import known, upgrade
 
 if TYPE_CHECKING:
     from pathlib import Path
 
-    from sqlalchemy import Connection, Engine
+    from sqlalchemy import Connection, Engine, ExceptionContext
+
+
+class DamagedOffice(Refused, SQLAlchemyError):
+    """The office's file is damaged: a page says so, not that the sitting's record is away."""
 
 
 def open_office(data_dir: Path, database_url: str = "") -> Engine:
@@ -40,4 +47,10 @@ def migrate_on_first_use(engine: Engine) -> Engine:
         connection.execution_options(begin="BEGIN")  # whoever gets it may only want to read
         current = True
 
+    event.listen(engine, "handle_error", _name_damage)
     return engine
+
+
+def _name_damage(context: ExceptionContext) -> None:
+    if is_damage(context.original_exception):
+        raise DamagedOffice("data.damaged")

@@ -13,7 +13,7 @@ from typing import IO, TYPE_CHECKING
 from sqlalchemy import select
 from sqlalchemy.exc import SQLAlchemyError
 
-from db import postgres
+from db import copies, postgres
 from db.succession import Succession
 from db.trouble import Trouble, trouble_of
 from office.kit.database.tables import file_chunks as chunks
@@ -72,7 +72,8 @@ class DatabaseStore:
     @contextmanager
     def _transaction(self) -> Iterator[Connection]:
         try:
-            with self._engine.begin() as connection:
+            # A commit would wait for ever for a standby that is gone.
+            with self._engine.connect() as connection, copies.soon(connection), connection.begin():
                 yield connection
         except SQLAlchemyError as failure:
             number = errno.ENOSPC if trouble_of(failure) is Trouble.FULL else errno.EHOSTDOWN

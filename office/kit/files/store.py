@@ -1,4 +1,4 @@
-"""Where bytes are kept: a folder, or an S3 bucket (`s3.py`). Every failure is an `OSError`."""
+"""Where bytes are kept: a folder, PostgreSQL or an S3 bucket. Every failure is an `OSError`."""
 
 from __future__ import annotations
 
@@ -37,6 +37,10 @@ class Store(Protocol):
 
 def open_store(settings: Settings) -> Store:
     """Return the store that the settings name."""
+    if settings.database_url and not (settings.s3_bucket or settings.files_at):
+        from office.kit.files.postgres import DatabaseStore
+
+        return DatabaseStore(settings.database_url)
     if not settings.s3_bucket:
         return FolderStore(settings.files_dir)
     from office.kit.files.s3 import open_bucket  # a hub with a folder need not load it

@@ -2,7 +2,6 @@
 
 import io
 import json
-import shutil
 import sqlite3
 from contextlib import closing, contextmanager
 from datetime import date
