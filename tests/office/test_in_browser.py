@@ -45,6 +45,8 @@ GOLD = """() => [...document.querySelectorAll('.key.gold')]
     .filter((key) => key.checkVisibility()).length"""
 PAGES = {
     "start": "/office/prepare",
+    "today": "/office",
+    "search": "/office/search?q=nguyen+van",
     "session": ONE,
     "import": "/office/import",
     "settings": f"{ONE}/settings",
@@ -208,7 +210,7 @@ def test_a_clerk_brings_a_session_in_with_mouse_and_keyboard(
     office.opens()
     page = signed_in(context, office, CLERK)
     page.goto("/office/prepare")
-    page.get_by_role("link", name="Nhập kỳ họp", exact=True).click()
+    page.locator("main").get_by_role("link", name="Nhập kỳ họp", exact=True).click()
     page.set_input_files("#file", {"name": "k.json", "mimeType": "", "buffer": session_file()})
     page.locator(".gold").focus()
     page.keyboard.press("Enter")
