@@ -171,7 +171,6 @@ class Cluster:
             "NGHITRUONG_BEHIND_PROXY": "true",
             "NGHITRUONG_TOTP_REQUIRED": "false",
             "NGHITRUONG_TLS": "false",
-            "NGHITRUONG_FILES_AT": str(self.folder / "files"),
             "NGHITRUONG_MEDIA_AT": str(self.folder / "media.sock"),
             "NGHITRUONG_MEDIA_HOSTS": "127.0.0.1",
         }

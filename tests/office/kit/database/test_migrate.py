@@ -94,5 +94,5 @@ def test_a_sitting_has_its_pages_whatever_state_the_office_is_in(office, state):
     clerk = office.opens().visitor(CLERK)
     for path in ("/readyz", "/desk", "/office", ONE, f"{ONE}/people", f"{ONE}/paper"):
         assert clerk.open(path).status_code == 200, path
-    assert clerk.open("/office/notices").is_error
+    assert clerk.open("/office/jobs").is_error
     assert {"damaged": "office.sqlite3", "newer": "later/0001"}[state] in clerk.page

@@ -22,10 +22,14 @@ def s3(port):
     return {"s3_endpoint": f"http://127.0.0.1:{port}", "s3_bucket": "council", **keys}
 
 
-@pytest.fixture(params=["folder", "s3"])
+@pytest.fixture(params=["folder", "s3", pytest.param("database", marks=pytest.mark.postgres)])
 def store(request, tmp_path, monkeypatch):
     if request.param == "folder":
         yield open_store(Settings(data_dir=tmp_path))
+        return
+    if request.param == "database":
+        url = request.getfixturevalue("office_postgres").new_database("store", "TEMPLATE migrated")
+        yield open_store(Settings(database_url=url))
         return
     server = ThreadedMotoServer("127.0.0.1", 0, verbose=False)
     server.start()
