@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import atexit
 import errno
 import secrets
 import time
@@ -83,4 +84,6 @@ class DatabaseStore:
 @cache
 def _engine(database_url: str) -> Engine:
     """A pool of its own: the store is also used by who holds one of the office's connections."""
-    return postgres.engine_of(Succession(database_url, postgres.line_to).connect, kept=1, most=2)
+    engine = postgres.engine_of(Succession(database_url, postgres.line_to).connect, kept=1, most=2)
+    atexit.register(engine.dispose)
+    return engine
