@@ -3,7 +3,7 @@
 import logging
 from datetime import date
 
-from sqlalchemy import ColumnElement, Connection, Engine, Table, and_, or_, select
+from sqlalchemy import ColumnElement, Connection, Engine, FromClause, and_, exists, or_, select
 from sqlalchemy.exc import SQLAlchemyError
 
 from hub.auth.posts import Post, PostRole
@@ -26,12 +26,14 @@ def actor(
 ) -> Actor:
     """Return a person with the posts in force at `now`, their own before those as a deputy."""
     day = hall_time(now).date()
-    deputised = select(deputy.c.post).where(deputy.c.person == person, in_force(deputy, day))
+    deputised = exists().where(
+        deputy.c.post == post.c.id, deputy.c.person == person, deputy_in_force(day)
+    )
     rows = connection.execute(
         select(post, unit.c.kind, unit.c.name)
         .join(unit)
-        .where(in_force(post, day), in_force(unit, day))
-        .where(or_(post.c.person == person, post.c.id.in_(deputised)))
+        .where(post_in_force(day))
+        .where(or_(post.c.person == person, deputised))
         .order_by(post.c.person != person, post.c.id)
     )
     posts = (
@@ -51,7 +53,18 @@ def posts_of(office: Engine, person: str, now: int) -> tuple[Post, ...]:
         return ()
 
 
-def in_force(table: Table, day: date) -> ColumnElement[bool]:
-    """Return the WHERE clause for the units, posts or deputies of a day."""
+def post_in_force(day: date) -> ColumnElement[bool]:
+    """Say of `post` joined with `unit` that it gives rights on a day."""
+    return _covers(post, day) & _covers(unit, day)
+
+
+def deputy_in_force(day: date) -> ColumnElement[bool]:
+    """Say of `deputy` joined with `post` that it counts: not once they have left the unit."""
+    own = post.alias()
+    belongs = own.c.person == deputy.c.person, own.c.unit == post.c.unit, _covers(own, day)
+    return _covers(deputy, day) & exists().where(*belongs).correlate_except(own)
+
+
+def _covers(table: FromClause, day: date) -> ColumnElement[bool]:
     first, last = table.c.first_day, table.c.last_day
     return and_(or_(first.is_(None), first <= day), or_(last.is_(None), last >= day))

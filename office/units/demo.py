@@ -1,0 +1,54 @@
+"""The units of the made-up province, with its delegates, its staff and two outside officials."""
+
+from collections.abc import Iterator
+from datetime import timedelta
+
+from hub.auth import accounts
+from hub.auth.audit import By
+from hub.clock import hall_time
+from hub.meeting.state.meeting import Meeting
+from hub.web.visit import Site
+from office.kit.changes import change
+from office.kit.rights import Actor
+from office.units.appointments import DEPUTY, POST, appoint
+from office.units.pages import UNITS
+
+ADMINISTRATOR = By("QT01", "")
+OFFICIAL = accounts.NewAccount(person="syt.lam", name="Đặng Thị Thùy Lâm")
+ASSISTANT = accounts.NewAccount(person="syt.khoi", name="Hồ Nguyên Khôi")
+COMMITTEES = ("Ban Pháp chế", "Ban Kinh tế - Ngân sách", "Ban Văn hóa - Xã hội", "Ban Dân tộc")
+
+
+def add_demo_units(site: Site) -> None:
+    now = site.now()
+    today, posts = hall_time(now).date(), {}
+    days = {"first_day": today - timedelta(days=240), "last_day": None}
+    accounts.enrol(site.doors, (OFFICIAL, ASSISTANT), ADMINISTRATOR, now)
+    with change(site.office, ADMINISTRATOR, now) as c:
+        for kind, name, titles in _units(site.at_hand()):
+            unit = UNITS.add(c, Actor(ADMINISTRATOR.actor), {"kind": kind, "name": name, **days})
+            for place, (person, title) in enumerate(titles.items()):
+                values = {"person": person, "title": title, "rank": "member" if place else "head"}
+                posts[person] = appoint(c, POST, {"unit": unit, **values, **days})
+        week = {"first_day": today, "last_day": today + timedelta(days=6)}
+        for holder, person in (("VP02", "VP01"), (OFFICIAL.person, ASSISTANT.person)):
+            appoint(c, DEPUTY, {"post": posts[holder], "person": person, **week})
+
+
+def _units(meeting: Meeting) -> Iterator[tuple[str, str, dict[str, str]]]:
+    """Yield kind, name and each person's title, the head first."""
+    people = meeting.people.values()
+    yield "office", "Phòng Công tác HĐND", {"VP02": "Chuyên viên chính", "VP01": "Chuyên viên"}
+    for name in COMMITTEES:
+        heads = (one.id for one in people if one.title.startswith(f"Trưởng {name}"))
+        yield "committee", name, dict.fromkeys(heads, "Trưởng ban")
+    for group in meeting.groups.values():
+        head, *others = (one.id for one in people if one.group == group.id)
+        yield "group", group.name, {head: "Tổ trưởng"} | dict.fromkeys(others, "Đại biểu")
+    yield (
+        "department",
+        "Sở Y tế",
+        {OFFICIAL.person: "Phó Giám đốc", ASSISTANT.person: "Chuyên viên"},
+    )
+    yield from (("department", name, {}) for name in ("Sở Tài chính", "Sở Xây dựng"))
+    yield from (("commune", name, {}) for name in ("UBND phường Phú Trầm", "UBND xã Ưu Lộc"))
