@@ -187,7 +187,7 @@ class Importer:
             return apart(reader.read, draft, content)
         except Unreadable as unreadable:
             said = sentence_of(unreadable.problem, ask.here.language)
-            raise Refused("parts.cell_invalid", value=said) from None
+            raise Refused("parts.unread", value=said) from None
 
     def _workbook(self, ask: Ask, draft: Draft | None) -> Response:
         """Hand out the headings to fill in, with the rows of a draft that have to be mended."""

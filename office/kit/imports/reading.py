@@ -71,7 +71,8 @@ class Reader(Struct, frozen=True):
         row.report_formulas()
         for name, field in form.fields.items():
             for error in field.errors:
-                row.report("parts.cell_invalid", name, value=error, suggestion=field.suggestion)
+                said = {"value": error.removesuffix("."), "suggestion": field.suggestion}
+                row.report("office.import.cell_invalid", name, **said)
         return None if any(it.severity is Severity.ERROR for it in row.told) else form.data
 
 

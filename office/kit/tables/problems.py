@@ -16,7 +16,7 @@ class Severity(StrEnum):
 
 
 _ERRORS = (
-    "parts.cell_invalid",
+    "office.import.cell_invalid",
     "office.import.file_too_big",
     "office.import.file_odt",
     "office.import.file_apple",
