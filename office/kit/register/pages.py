@@ -12,6 +12,8 @@ from hub.clock import hall_time
 from hub.meeting.base import Refused
 from office.kit.acts import act_key, act_once, changes_of, done_by
 from office.kit.changes import change
+from office.kit.files.attachments import attach
+from office.kit.files.content import save_file
 from office.kit.form_marks import mark_of
 from office.kit.jobs.telling import recent_jobs
 from office.kit.lists import ListPage, change_views, chosen_ids
@@ -42,6 +44,7 @@ def register_slice(it: Register, area: Area, demo: Path | None = None) -> Slice:
     """Return all pages of a register, its entry, its jobs and its share of the search.
 
     `demo` is a CSV file of made-up rows under the names of the fields; it may say `{today}`.
+    What lies in a folder of the same name is attached to the first row.
     """
     readers, writers, title = it.read.allowed, it.write.allowed, f"{it.name}.title"
     form = partial(_form, it), partial(_save, it), 2 * len(it.fields) + 10
@@ -67,8 +70,13 @@ def _add_demo_rows(it: Register, file: Path, site: Site) -> None:
     lines = file.read_text("utf-8").format(today=hall_time(site.now()).date()).splitlines()
     clerk = next((id for id in site.at_hand().people if site.roles_of(id) & it.write.all), "")
     with change(site.office, By(clerk, ""), site.now()) as c:
-        for typed in csv.DictReader(lines):
-            it.add(c, Actor(clerk), it.form(LANGUAGES[0], typed).data)
+        forms = (it.form(LANGUAGES[0], typed) for typed in csv.DictReader(lines))
+        ids = [it.add(c, Actor(clerk), form.data) for form in forms]
+    for path in sorted(file.with_suffix("").glob("*")):
+        with path.open("rb") as content:
+            digest = save_file(site.office, site.doors.settings, content, site.now())
+        with change(site.office, By(clerk, ""), site.now()) as c:
+            attach(c, it.table.name, ids[0], digest, path.name)
 
 
 def _hit(it: Register, row: Any) -> Hit:
