@@ -1,0 +1,179 @@
+"""Notices through the job queue to a real SMTP server on this machine."""
+
+import ssl
+from collections.abc import Iterator
+from contextlib import ExitStack
+from datetime import UTC, date, datetime
+from email import message_from_bytes, policy
+from pathlib import Path
+
+import pytest
+from aiosmtpd.controller import Controller
+from aiosmtpd.smtp import AuthResult
+from msgspec.structs import replace
+from sqlalchemy import Engine, select
+
+from db.engine import write
+from hub.auth import certificates
+from hub.meeting.base import SECOND, Refused
+from hub.settings import Settings
+from office.kit.jobs import Retry, queue
+from office.kit.jobs.tables import jobs
+from office.kit.jobs.worker import Worker
+from office.kit.notices import notify, unread
+from office.kit.notices.inbox import KEPT, mark_read, notices_of
+from office.kit.notices.mail import MAIL, TRIAL, enqueue_trial
+from office.kit.notices.smtp import send_mail
+from office.kit.notices.tables import mailbox
+from tests.hub.served import free_port
+
+ADDRESS = "lam@example.test"
+
+
+def at(time: str) -> int:
+    return int(datetime.fromisoformat(f"2026-12-{time}+07:00").timestamp()) * SECOND
+
+
+class MailServer(ExitStack):
+    def __init__(self) -> None:
+        super().__init__()
+        self.mails, self.answer = [], "250 OK"
+        self.settings = Settings(
+            origins=("https://hdnd.example.test",),
+            smtp_host="127.0.0.1",
+            smtp_port=free_port(),
+            smtp_security="none",
+            smtp_from="vp@example.test",
+        )
+
+    def start(self, **options: object) -> None:
+        where = "127.0.0.1", self.settings.smtp_port
+        controller = Controller(self, *where, server_hostname="mail", ready_timeout=30, **options)
+        controller.start()
+        self.callback(controller.stop)
+
+    async def handle_DATA(self, server, session, envelope) -> str:
+        assert envelope.rcpt_tos == [ADDRESS]
+        if self.answer.startswith("250"):
+            self.mails.append(message_from_bytes(envelope.content, policy=policy.default))
+        return self.answer
+
+
+@pytest.fixture
+def smtp() -> Iterator[MailServer]:
+    with MailServer() as server:
+        yield server
+
+
+@pytest.fixture
+def work(office_db: Engine, smtp: MailServer, monkeypatch: pytest.MonkeyPatch):
+    """Run the jobs that are due at a time, and return the subjects of all mails so far."""
+    smtp.start()
+    with write(office_db) as connection:
+        box = {"person": "lam", "address": ADDRESS, "language": "vi", "muted": "units"}
+        connection.execute(mailbox.insert(), box)
+
+    def run(time: str) -> list[str]:
+        monkeypatch.setattr(queue, "queue_time", lambda _: at(time))
+        Worker(office_db, smtp.settings, [MAIL, TRIAL]).run_due()
+        return [mail["Subject"] for mail in smtp.mails]
+
+    return run
+
+
+def tell(office: Engine, time: str, title: str, person: str = "lam", due: date | None = None):
+    with write(office) as connection:
+        notify(connection, person, "jobs.notice_done", at(time), link="/x", due=due, title=title)
+
+
+def test_one_digest_a_day_and_at_once_what_is_due_today(office_db, smtp, work) -> None:
+    tell(office_db, "01 07:00", "đã đọc")
+    tell(office_db, "01 09:00", "ngày mai", due=date(2026, 12, 2))
+    tell(office_db, "01 09:00", "người khác", "khoi")
+    with write(office_db) as connection:
+        mark_read(connection, "lam", 1, 1, 1)
+        notify(connection, "lam", "units.changed", at("01 10:00"), link="/", unit="muted")
+    tell(office_db, "02 00:10", "hôm nay", due=date(2026, 12, 2))  # still the 1st in UTC
+    assert work("02 00:10") == ["Đã xong: hôm nay"]
+    tell(office_db, "02 06:59", "sáng sớm")
+    assert len(work("02 06:59")) == 1
+    assert work("02 07:00")[1:] == work("03 07:00")[1:] == ["2 thông báo chưa đọc"]
+    lines = smtp.mails[1].get_content().splitlines()
+    assert lines[:4] == [
+        "Đã xong: ngày mai",
+        "https://hdnd.example.test/x",
+        "",
+        "Đã xong: sáng sớm",
+    ]
+    with office_db.connect() as connection:  # with a job a notice, two workers would both send
+        assert len(connection.execute(select(jobs)).all()) == 2
+
+
+def test_a_busy_server_is_tried_again_and_without_one_nothing_fails(office_db, smtp, work) -> None:
+    tell(office_db, "01 06:00", "một")
+    smtp.answer = "451 later"
+    assert work("01 07:00") == []
+    smtp.answer = "250 OK"
+    assert work("01 07:01") == ["Đã xong: một"]
+    tell(office_db, "01 08:00", "hai")
+    smtp.settings = Settings()
+    assert len(work("02 07:00")) == 1
+    with office_db.connect() as connection:
+        assert list(connection.scalars(select(jobs.c.state))) == ["done", "done"]
+
+
+def test_a_test_mail_that_is_given_up_becomes_a_notice(office_db, smtp, work) -> None:
+    for smtp.answer in ("250 OK", "550 no such user"):
+        with write(office_db) as connection:
+            enqueue_trial(connection, "lam", ADDRESS, "en", at("01 09:00"))
+        assert work("01 09:00") == ["A test mail from Nghị Trường"]
+    with office_db.connect() as connection:
+        assert notices_of(connection, "lam")[0].key == "jobs.notice_given_up"
+        assert "550 no such user" in str(connection.scalars(select(jobs.c.outcome)).all())
+
+
+def test_only_the_newest_notices_of_each_person_are_kept(office_db: Engine) -> None:
+    tell(office_db, "01 09:00", "ở lại", "khoi")
+    with write(office_db) as connection:
+        for number in range(KEPT + 1):
+            notify(connection, "lam", "jobs.notice_done", number, link="/", title="")
+        assert (unread(connection, "lam"), unread(connection, "khoi")) == (KEPT, 1)
+        assert notices_of(connection, "lam")[-1].at == 1
+
+
+@pytest.mark.parametrize("typed", ["a\r\nCc: x@example.test", "=?utf-8?q?a=0ACc:_x@example.test?="])
+def test_typed_text_makes_no_header(smtp: MailServer, typed: str) -> None:
+    smtp.start()
+    send_mail(smtp.settings, ADDRESS, typed, typed)
+    assert "Cc" not in smtp.mails[0]
+    assert "Cc:" in smtp.mails[0]["Subject"]
+
+
+def test_a_server_that_is_down_or_cannot_encrypt_gets_nothing(smtp: MailServer) -> None:
+    with pytest.raises(Retry, match="unreachable"):
+        send_mail(smtp.settings, ADDRESS, "a", "b")
+    smtp.start()
+    with pytest.raises(Refused, match="insecure"):
+        send_mail(replace(smtp.settings, smtp_security="starttls"), ADDRESS, "a", "b")
+    assert not smtp.mails
+
+
+@pytest.mark.filterwarnings("ignore:Session.login_data")  # aiosmtpd warns about its own use
+@pytest.mark.parametrize(("security", "option"), [("starttls", "tls"), ("tls", "ssl")])
+def test_the_password_goes_to_a_trusted_server_only(
+    smtp: MailServer, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, security: str, option: str
+) -> None:
+    pair = certificates.server(tmp_path, "HĐND", ["127.0.0.1"], datetime.now(UTC))
+    context, logins = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH), []
+    context.load_cert_chain(pair.certificate, pair.key)
+    smtp.start(
+        authenticator=lambda *given: logins.append(given[-1]) or AuthResult(success=True),
+        auth_require_tls=False,
+        **{f"{option}_context": context},
+    )
+    settings = replace(smtp.settings, smtp_security=security, smtp_user="vp", smtp_password="pw")
+    with pytest.raises(Refused, match="insecure"):
+        send_mail(settings, ADDRESS, "a", "b")
+    monkeypatch.setenv("SSL_CERT_FILE", str(certificates.authority_file(tmp_path)))
+    send_mail(settings, ADDRESS, "a", "b")
+    assert (logins, len(smtp.mails)) == ([(b"vp", b"pw")], 1)
