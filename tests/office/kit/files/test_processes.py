@@ -39,7 +39,6 @@ def workers(hub):
 @pytest.mark.postgres
 def test_another_hub_goes_on_with_an_upload_and_keeps_its_worker(tmp_path, postgres, bundled):
     shared = {"DATABASE_URL": postgres.new_database("files"), "NGHITRUONG_DOORS_KEY": "ab" * 32}
-    shared["NGHITRUONG_FILES_AT"] = str(tmp_path / "files")
     with ExitStack() as stack:
         first, second = (
             stack.enter_context(a_hub(tmp_path / n, ForkedHub, **shared)) for n in "ab"
