@@ -159,6 +159,16 @@ def test_every_page_is_fit_to_be_seen(
         look_at(page, f"{name}-{look}")
 
 
+def test_a_phone_searches_from_its_tab(context: BrowserContext, office: Secretariat) -> None:
+    page = signed_in(context, office.opens(), CLERK, *LOOKS[1])
+    page.goto("/office")
+    page.click('.tabs-foot [href="/office/search"]')
+    page.fill("#everywhere", "be mac")
+    page.keyboard.press("Enter")
+    page.click(".hits a")
+    page.locator("#sought", has_text="Bế mạc").wait_for()
+
+
 def entered(office: Secretariat, person: str, low: int) -> None:
     """Let somebody enter a count of a rating of three at the page."""
     path = f"{ONE}/counts/{current(office.meeting())}/sheets"

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+from functools import partial
 from typing import TYPE_CHECKING
 from urllib.parse import quote
 
+from hub.catalogue import text
 from office.kit.rendering import day
 from office.kit.roles import OFFICE
 from office.kit.search.sources import Hit, joined
@@ -32,12 +34,12 @@ def sessions(ask: Ask) -> Iterator[Hit]:
 
 def items(ask: Ask) -> Iterator[Hit]:
     """Yield items to those who keep their session's agenda: no closed sitting shuts them out."""
-    outlines = ask.site.sessions.outlines()
+    outlines, say = ask.site.sessions.outlines(), partial(text, ask.here.language)
     for number, roles in roles_in(ask, outlines).items():
         if roles & OFFICE and roles & item_keepers(begun=outlines[number].begun):
-            session = outlines[number].session
-            place, (first, _) = day(session.starts), day_and_hour(session.starts)
+            first, _ = day_and_hour(outlines[number].session.starts)
+            place = say("start.session_of", month=f"{first:%m/%Y}") if first else ""
             for item in ask.site.sessions.items(number):
                 path = f"/office/sessions/{number}?item={quote(item.id)}#sought"
-                about = joined(item.resolution, item.presenter)
-                yield Hit(item.title, path, about, place, first)
+                draft = item.resolution and say("start.resolution", number=item.resolution)
+                yield Hit(item.title, path, joined(draft, item.presenter), place, first)
