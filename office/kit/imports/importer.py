@@ -17,9 +17,10 @@ from office.kit.changes import change
 from office.kit.database.rows import decode
 from office.kit.download import download
 from office.kit.forms import ChoiceField
-from office.kit.imports.draft import ROWS, Draft, Drafts
+from office.kit.imports.draft import ROWS, Draft
 from office.kit.imports.reading import Reader, workbook
 from office.kit.imports.tables import layouts
+from office.kit.imports.waiting import Drafts
 from office.kit.makers import make_file
 from office.kit.preview.memory import Memory
 from office.kit.preview.rules import Labels, decided, learnt, pressed, remembered
@@ -186,7 +187,7 @@ class Importer:
             return apart(reader.read, draft, content)
         except Unreadable as unreadable:
             said = sentence_of(unreadable.problem, ask.here.language)
-            raise Refused("parts.cell_invalid", value=said) from None
+            raise Refused("parts.unread", value=said) from None
 
     def _workbook(self, ask: Ask, draft: Draft | None) -> Response:
         """Hand out the headings to fill in, with the rows of a draft that have to be mended."""
