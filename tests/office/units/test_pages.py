@@ -6,10 +6,12 @@ from datetime import datetime
 from functools import partial
 
 import pytest
+from msgspec.structs import replace
 from sqlalchemy import event, text
 from websockets.asyncio.client import connect
 from websockets.exceptions import ConnectionClosed
 
+from hub.auth import rights, sessions
 from hub.auth.doors import Door
 from hub.meeting.base import SECOND
 from hub.meeting.sitting.session import OpenSitting
@@ -90,6 +92,9 @@ def test_an_outside_official_sees_their_own_while_the_post_lasts(backoffice, adm
     assert {lam.open(f"{UNITS}/{it}").status_code for it in (2, 3, "x", 10**20)} == {400}
     assert backoffice.signed_in("lam", Door.SEAT).open("/account").status_code == 403
     assert lam.open("/account").status_code == 200
+    session = sessions.find(backoffice.doors, lam.browser.cookies["nt-desk"], backoffice.now)
+    for weaker in ("by_pin", "room_only"):
+        assert not rights.opens_posts(replace(session, **{weaker: True}))
     send(admin, "/posts/1", first_day="1/1/2026", last_day="29/11/2026")
     assert lam.open("/office").status_code == 403
     assert "chức vụ" in lam.refusal()
@@ -139,6 +144,14 @@ def test_a_sitting_needs_no_posts_and_unreadable_ones_open_nothing(backoffice) -
             connection.execute(text(f"DROP TABLE {table}"))
     assert member.open(UNITS).status_code == 403
     assert backoffice.clerk.open("/office/devices").status_code == 200
+
+
+@on_sqlite
+def test_units_come_from_a_list_without_doubling(backoffice, admin) -> None:
+    path, file = f"{UNITS}/import", "Đơn vị;Loại\nSở Y tế;Sở, ngành\nXã Ưu Lộc;Xã, phường"
+    admin.open(path)
+    admin.fill_in(admin.follow(admin.hand_in(path, "don-vi.csv", file.encode())))
+    assert backoffice.rows(unit, "kind") == [("department",), ("commune",)]
 
 
 async def test_a_post_shows_nothing_of_the_live_room(office: Secretariat) -> None:

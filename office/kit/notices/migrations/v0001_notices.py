@@ -5,6 +5,11 @@ from alembic import op
 
 
 def upgrade() -> None:
+    _create_mailbox()
+    _create_notice()
+
+
+def _create_mailbox() -> None:
     op.create_table(
         "mailbox",
         sa.Column("id", sa.Integer(), nullable=False),
@@ -16,6 +21,9 @@ def upgrade() -> None:
         sa.UniqueConstraint("person", name=op.f("uq_mailbox_person")),
         sqlite_autoincrement=True,
     )
+
+
+def _create_notice() -> None:
     op.create_table(
         "notice",
         sa.Column("id", sa.Integer(), nullable=False),

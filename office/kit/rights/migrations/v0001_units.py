@@ -5,6 +5,12 @@ from alembic import op
 
 
 def upgrade() -> None:
+    _create_unit()
+    _create_post()
+    _create_deputy()
+
+
+def _create_unit() -> None:
     op.create_table(
         "unit",
         sa.Column("id", sa.Integer(), nullable=False),
@@ -19,6 +25,9 @@ def upgrade() -> None:
         sqlite_autoincrement=True,
     )
     op.create_index(op.f("ix_unit_identity"), "unit", ["identity"], unique=False)
+
+
+def _create_post() -> None:
     op.create_table(
         "post",
         sa.Column("id", sa.Integer(), nullable=False),
@@ -34,6 +43,9 @@ def upgrade() -> None:
     )
     op.create_index(op.f("ix_post_person"), "post", ["person"], unique=False)
     op.create_index(op.f("ix_post_unit"), "post", ["unit"], unique=False)
+
+
+def _create_deputy() -> None:
     op.create_table(
         "deputy",
         sa.Column("id", sa.Integer(), nullable=False),
