@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import secrets
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
 from typing import TYPE_CHECKING
 
@@ -14,7 +15,10 @@ from office.session.seats.rules import plan_file
 from tests.cluster import a_cluster
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CLERK
+from tests.hub.web.guests import where
 from tests.office.forms import filled
+from tests.office.kit.register.stock import listed
+from tests.office.kit.register.test_files import MESSY, hand_in
 from tests.office.secretariat import ONE, Visitor
 from tests.office.session.importing.test_pages import handed_in, session_file
 
@@ -65,6 +69,16 @@ def test_a_session_handed_in_at_one_hub_is_stored_at_the_next(
     assert clerk(1).follow(stored) == "/office/sessions/2"
     assert "Kỳ họp thứ 32" in clerk(1).text()
     assert clerk(1).open(preview).status_code == 400
+
+
+def test_an_import_of_guests_sent_to_both_hubs_is_stored_once(
+    clerk: Callable[[int], Visitor],
+) -> None:
+    draft = hand_in(clerk(0), MESSY)
+    clerk(1).page = clerk(0).page
+    with ThreadPoolExecutor(2) as pool:
+        assert len({*pool.map(lambda hub: where(clerk(hub).fill_in(draft)), (0, 1))}) == 1
+    assert listed(clerk(1)) == ["Võ Thị Cúc", "Lê Thị Hòa"]
 
 
 def test_a_plan_of_seats_handed_in_at_one_hub_is_stored_at_the_next(
