@@ -28,7 +28,13 @@ from tests.hub.cli.typed import asked, done, stopped
 
 HOA = By("hoa", "127.0.0.1")
 SCAN = Random(1).randbytes(600_000)
-UNIT = {"kind": "commune", "name_order": "", "words": "", "first_day": date(2026, 7, 1)}
+UNIT = {
+    "kind": "commune",
+    "name_order": "",
+    "words": "",
+    "identity": "",
+    "first_day": date(2026, 7, 1),
+}
 
 
 @contextmanager

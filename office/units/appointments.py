@@ -1,0 +1,69 @@
+"""Giving, changing and removing an appointment: a post in a unit, or a deputyship for a post."""
+
+from collections.abc import Mapping
+from typing import Any, NamedTuple
+
+from sqlalchemy import Connection, Table, select
+
+from hub.clock import hall_time
+from office.kit.changes import Change
+from office.kit.notices import notify
+from office.kit.rights import Policy
+from office.kit.rights.tables import deputy, post, unit
+from office.units.forms import AppointmentForm, DeputyForm, PostForm
+from office.units.policies import KEEP, NAME_DEPUTY
+from office.units.queries import row_of
+
+Values = Mapping[Any, Any]
+
+
+class Kind(NamedTuple):
+    """`table` has a column named after `parent`; the policy is asked about the parent's row."""
+
+    table: Table
+    parent: Table
+    form: type[AppointmentForm]
+    policy: Policy
+
+
+POST = Kind(post, unit, PostForm, KEEP)
+DEPUTY = Kind(deputy, post, DeputyForm, NAME_DEPUTY)
+
+
+def appoint(c: Change, kind: Kind, values: Values) -> int:
+    """Add an appointment and tell the person; at once by mail if it holds from today."""
+    its_post = values if kind is POST else row_of(c.connection, post, values["post"])
+    first, last = values["first_day"], values.get("last_day")
+    begun = first <= hall_time(c.now).date()
+    notify(
+        c.connection,
+        values["person"],
+        f"units.{kind.table.name}_given",
+        c.now,
+        link=f"/office/units/{its_post['unit']}" if begun else "/office/units",
+        due=first,
+        title=its_post["title"],
+        unit=row_of(c.connection, unit, its_post["unit"])["name"],
+        days=" – ".join(f"{day:%d/%m/%Y}" for day in (first, last) if day),
+    )
+    return int(c.insert(kind.table, **values))
+
+
+def remove(c: Change, kind: Kind, id: int) -> None:
+    """Delete an appointment; a post takes its deputies along."""
+    if kind is POST:
+        for one in c.connection.scalars(select(deputy.c.id).where(deputy.c.post == id)).all():
+            c.delete(deputy, one)
+    c.delete(kind.table, id)
+
+
+def tell_of_change(c: Change, person: str, its_unit: Values) -> None:
+    """Tell somebody that what they were given is no longer as they were told."""
+    notify(
+        c.connection, person, "units.changed", c.now, link="/office/units", unit=its_unit["name"]
+    )
+
+
+def unit_of(connection: Connection, kind: Kind, parent: Values) -> Values:
+    """Return the unit in which an appointment under this parent is held."""
+    return parent if kind is POST else row_of(connection, unit, parent["unit"])
