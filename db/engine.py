@@ -47,6 +47,8 @@ def office_engine(data_dir: Path, database: str = "") -> Engine:
     if not database:
         engine = _sqlite_engine(data_dir / OFFICE_FILE)
         event.listen(engine, "do_connect", lambda *_: _log_ahead(data_dir / OFFICE_FILE))
+        patience = f"PRAGMA busy_timeout = {postgres.OFFICE_WAIT_MS}"
+        event.listen(engine, "connect", lambda connection, _: connection.execute(patience))
         return engine
     return postgres.office_engine_of(_connector(data_dir, database))
 

@@ -45,6 +45,7 @@ ENDED = "01000"  # a warning at COMMIT: it is on this disk, perhaps on no other
 _ended: weakref.WeakSet[Line] = weakref.WeakSet()
 HOLDER = "1s"  # a hub that stopped while it holds a lock holds nobody up for longer
 OFFICE_HOLDER = "10s"  # only clerks wait for this one
+OFFICE_WAIT_MS = 20_000  # for the office's lock: the worker, which goes last, may be holding it
 _DRIVER: dict[str, Any] = {
     "application_name": "nghitruong",
     "client_encoding": "UTF8",
@@ -135,6 +136,8 @@ def lock(connection: Connection, number: int, holder: str = HOLDER) -> None:
     """Wait for one of this programme's locks; it is held until the transaction ends."""
     if connection.get_execution_options().get("office"):
         number, holder = OFFICE, OFFICE_HOLDER
+        for limit in ("lock_timeout", "statement_timeout"):
+            connection.exec_driver_sql(f"SET LOCAL {limit} = {OFFICE_WAIT_MS}")
     connection.exec_driver_sql(_LOCK, (holder, LOCKS, number))
 
 

@@ -56,9 +56,10 @@ class Change:
 
     def __init__(self, connection: Connection, by: By, now: int) -> None:
         latest = select(changes.c.id, changes.c.digest).order_by(changes.c.id.desc()).limit(1)
-        number, self._previous = connection.execute(latest).first() or (0, "")
+        last = connection.execute(latest).first()
+        self._previous: str = last.digest if last else ""
         self.connection, self.by, self.now = connection, by, now
-        self.id: int = number + 1
+        self.id: int = last.id + 1 if last else 1
         self._undoes: int | None = None
         self._rows: list[tuple[int, int, str, str, str | None, str | None]] = []
 

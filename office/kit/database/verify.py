@@ -90,7 +90,9 @@ def file_sizes(connection: Connection) -> dict[str, int]:
     """Return the size of every stored file by its digest."""
     if not inspect(connection).has_table(files.name):
         return {}
-    return {row.digest: row.size for row in connection.execute(select(files.c["digest", "size"]))}
+    return {
+        row.digest: row.size for row in connection.execute(select(files.c.digest, files.c.size))
+    }
 
 
 def _chain(connection: Connection) -> Iterator[str]:
