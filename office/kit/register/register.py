@@ -13,7 +13,7 @@ from hub.catalogue import LANGUAGES
 from hub.meeting.base import Refused
 from office.kit.acts import Bulk
 from office.kit.files.attachments import Attachments
-from office.kit.imports import Importer
+from office.kit.imports.importer import Importer
 from office.kit.lists import Exporter, ListColumn, Listing, keys_of
 from office.kit.rights import actor_of, permitted, require
 
