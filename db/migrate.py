@@ -19,14 +19,14 @@ from db import (  # noqa: F401 - they declare their tables
 )
 from db.engine import write
 from db.postgres import take_time
-from db.tables import live, office
+from db.tables import live
 
 if TYPE_CHECKING:
     from alembic.config import Config
     from sqlalchemy import Connection, Engine, MetaData
 
 _FOLDER = Path(__file__).parent / "migrations"
-_TABLES = {"live": live, "office": office}
+_TABLES = {"live": live}
 
 
 class NewerTables(Exception):

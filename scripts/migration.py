@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING
 
 from alembic.autogenerate import produce_migrations, render_python_code
 from alembic.migration import MigrationContext
+from alembic.operations.ops import UpgradeOps
 from sqlalchemy import NullPool, create_engine
 
 from office.kit.database.migrate import declared, known, migrations, upgrade
@@ -42,6 +43,19 @@ def missing_operations(connection: Connection) -> str:
     operations = produce_migrations(context, declared()).upgrade_ops
     if operations is None or operations.is_empty():
         return ""
+    by_table: dict[str, UpgradeOps] = {}
+    for one in operations.ops:
+        by_table.setdefault(getattr(one, "table_name", "rest"), UpgradeOps()).ops.append(one)
+    if len(by_table) == 1:
+        return _code(operations)
+    # A function a table, so that none is longer than `make check` allows.
+    calls = "".join(f"    _migrate_{name}()\n" for name in by_table)
+    return calls + "".join(
+        f"def _migrate_{name}() -> None:\n{_code(ops)}" for name, ops in by_table.items()
+    )
+
+
+def _code(operations: UpgradeOps) -> str:
     return re.sub(r" *# ###.*\n?", "", render_python_code(operations))
 
 

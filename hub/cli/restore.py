@@ -149,16 +149,21 @@ def into_database(chosen: Settings, copy: Path, prepare: Prepare) -> Proof:
     with TemporaryDirectory(prefix="nghitruong-") as folder:
         staged = Path(folder)
         proof = prepare(staged)
-        with place_at(chosen.database_url) as (target, opened):
-            if not is_empty(target, opened):
-                raise Stopped("cli.restore_database_taken")
-            there = structs.replace(chosen, data_dir=opened.data_dir)
-            try:
-                with office_backup.copying_office(office_backup.store_of(copy), there, staged):
-                    move(Place(reading_engine(staged), staged / "keys"), target, sealed=True)
-            except NotMoved as refused:
-                raise Stopped("cli.restore_database_taken") from refused
+        try:
+            fill_database(chosen, copy, staged)
+        except NotMoved as refused:
+            raise Stopped("cli.restore_database_taken") from refused
     return proof
+
+
+def fill_database(chosen: Settings, copy: Path, staged: Path) -> None:
+    """Carry what was staged, and the backup's files; NotMoved where something is there."""
+    with place_at(chosen.database_url) as (target, opened):
+        if not is_empty(target, opened):
+            raise NotMoved("cli.copy_not_empty")
+        there = structs.replace(chosen, data_dir=opened.data_dir)  # a data folder may not exist
+        with office_backup.copying_office(office_backup.store_of(copy), there, staged):
+            move(Place(reading_engine(staged), staged / "keys"), target, sealed=True)
 
 
 def tell_rest(chosen: Settings, copy: Path, aside: Path | None) -> None:

@@ -60,7 +60,8 @@ def test_a_copy_of_a_served_record_is_all_of_it(hub: Hub, stick: Path) -> None:
     (copy,) = copies(stick)
     assert everything_of(copy) == everything_of(hub.data)
     assert (copy / "settings.toml").read_text() == "port = 8123\n"
-    assert {path.name for path in copy.iterdir()} == {"live.sqlite3", "settings.toml"}
+    names = {path.name for path in copy.iterdir()}
+    assert names - {"office.sqlite3"} == {"live.sqlite3", "settings.toml"}  # made at its first use
     assert stick.joinpath(f"{copy.name}.heads").read_text() in said
     assert HEAD.findall(said) == HEAD.findall(done(asked("verify", "--data", copy)))
 

@@ -5,6 +5,11 @@ from alembic import op
 
 
 def upgrade() -> None:
+    _migrate_office_change()
+    _migrate_office_change_row()
+
+
+def _migrate_office_change() -> None:
     op.create_table(
         "office_change",
         sa.Column("id", sa.BigInteger(), autoincrement=False, nullable=False),
@@ -16,6 +21,9 @@ def upgrade() -> None:
         sa.PrimaryKeyConstraint("id", name=op.f("pk_office_change")),
     )
     op.create_index(op.f("ix_office_change_undoes"), "office_change", ["undoes"], unique=False)
+
+
+def _migrate_office_change_row() -> None:
     op.create_table(
         "office_change_row",
         sa.Column("change", sa.BigInteger(), nullable=False),

@@ -7,7 +7,7 @@ import pytest
 from sqlalchemy import inspect, text
 from sqlalchemy.exc import DBAPIError
 
-from db.engine import OFFICE_FILE, live_engine, write
+from db.engine import OFFICE_FILE, live_engine, office_engine, write
 from db.tables import live
 from office.kit.database.engine import open_office
 from office.kit.database.migrate import (
@@ -19,7 +19,7 @@ from office.kit.database.migrate import (
     migrations,
     upgrade,
 )
-from scripts.migration import missing_operations
+from scripts.migration import TEMPLATE, missing_operations
 from tests.hub.meeting.sentences import CLERK
 from tests.office.secretariat import ONE
 
@@ -34,6 +34,17 @@ def test_the_migrations_of_all_packages_make_the_declared_tables(office_db):
             for table in declared().tables.values():
                 assert table.autoincrement_column is None or "AUTOINCREMENT" in made[table.name]
     assert not declared().tables.keys() & live.tables.keys()  # they share one PostgreSQL schema
+
+
+def test_a_generated_migration_makes_what_was_missing(tmp_path):
+    engine, file = office_engine(tmp_path), tmp_path / "v0001_all.py"
+    with engine.connect() as connection:
+        file.write_text(TEMPLATE.format(message="All", operations=missing_operations(connection)))
+        connection.rollback()
+        upgrade(connection, {"all/0001_all": file})
+        assert missing_operations(connection) == ""
+        assert inspect(connection).has_table("guest")
+    engine.dispose()
 
 
 def add_migration(root, name, statement, depends_on=()):
