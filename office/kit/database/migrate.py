@@ -45,7 +45,12 @@ def known(root: Path = ROOT) -> Mapping[str, Path]:
         f"{'.'.join(file.relative_to(root).parts[:-2])}/{file.stem.removeprefix('v')}": file
         for file in root.rglob("migrations/v*.py")
     }
-    return dict(sorted(found.items(), key=lambda one: (not one[0].startswith("kit."), one[0])))
+    return {name: found[name] for name in sorted(found, key=_rank)}
+
+
+def _rank(migration: str) -> tuple[bool, bool, str]:
+    """The log of changes comes first, then the rest of the kit."""
+    return package_of(migration) != "kit.database", not migration.startswith("kit."), migration
 
 
 @cache

@@ -23,7 +23,6 @@ from office.kit.files.store import open_store
 from office.kit.files.tables import attachments
 from office.kit.jobs.tables import jobs
 from office.kit.rights.tables import unit
-from office.kit.search.tables import search_terms
 from tests.hub.cli.typed import asked, done, stopped
 
 HOA = By("hoa", "127.0.0.1")
@@ -31,7 +30,7 @@ SCAN = Random(1).randbytes(600_000)
 UNIT = {
     "kind": "commune",
     "name_order": "",
-    "words": "",
+    "words": "xa tram",
     "identity": "",
     "first_day": date(2026, 7, 1),
 }
@@ -54,7 +53,6 @@ def work(data, database=""):
             second = c.insert(unit, name="b", **UNIT)
             c.insert(attachments, table_name="unit", row_id="1", file=digest, name="a", added_at=1)
             c.connection.execute(jobs.insert().values(kind="a", args={"ê": [None]}, state="done"))
-            c.connection.execute(search_terms.insert().values((1, "unit", 1, "xa tram")))
         with change(office, HOA, 2) as c:
             c.update(unit, first, kind="office")
         with change(office, HOA, 3) as c:
