@@ -4,9 +4,7 @@ const PATH = "/office/notices";
 const bell = document.querySelector(`.top [href="${PATH}"]`);
 
 async function load(address, options = {}) {
-  const patience = new AbortController();
-  setTimeout(() => patience.abort(), 10_000);
-  const answer = await fetch(address, { ...options, signal: patience.signal });
+  const answer = await fetch(address, { ...options, signal: AbortSignal.timeout(10_000) });
   if (!answer.ok) throw new Error(answer.statusText);
   return new DOMParser().parseFromString(await answer.text(), "text/html");
 }
