@@ -8,11 +8,11 @@ const warn = (event) => event.preventDefault();
 let cleared = false;
 let retry;
 
-/** Returns the answer's status, and this form in it if it is there. */
+/** Returns the answer's status, where it leads, and this form in it if it is there. */
 async function load(body) {
   const answer = await fetch(address, { method: body ? "POST" : "GET", body, signal: AbortSignal.timeout(8000) });
   const page = new DOMParser().parseFromString(await answer.text(), "text/html");
-  return { status: answer.status, fresh: page.querySelector("form[data-checked]") };
+  return { status: answer.status, next: answer.redirected && answer.url, fresh: page.querySelector("form[data-checked]") };
 }
 
 function check() {
@@ -44,8 +44,23 @@ async function obstacle() {
   return "";
 }
 
+/** Leaves the page only once the server has answered; sending again after a lost answer acts once. */
+async function deliver(key) {
+  const why = await obstacle();
+  if (why) return why;
+  const pressed = key?.name ? [[key.name, key.value]] : [];
+  const { status, next } = await load(new URLSearchParams([...new FormData(form), ...pressed]));
+  if (status >= 500) return "offline";
+  removeEventListener("beforeunload", warn);
+  cleared = true;
+  if (next) location.assign(next);
+  else (key?.isConnected ? key : form.querySelector("button")).click(); // to be shown its errors
+  cleared = false;
+  return "";
+}
+
 async function send(key) {
-  const why = await obstacle().catch(() => "offline");
+  const why = await deliver(key).catch(() => "offline");
   clearTimeout(retry);
   for (const note of form.querySelectorAll("[data-held]")) {
     const appears = note.hidden && note.dataset.held === why;
@@ -53,11 +68,6 @@ async function send(key) {
     if (appears) note.scrollIntoView({ block: "center" });
   }
   if (why === "offline") retry = setTimeout(() => send(key), RETRY_MS);
-  if (why) return;
-  removeEventListener("beforeunload", warn);
-  cleared = true;
-  (key?.isConnected ? key : form.querySelector("button")).click();
-  cleared = false;
 }
 
 form.addEventListener("input", () => addEventListener("beforeunload", warn));

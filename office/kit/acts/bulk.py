@@ -6,6 +6,7 @@ after a crash it goes on with the first portion that was not committed.
 
 from __future__ import annotations
 
+import time
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
@@ -25,6 +26,8 @@ if TYPE_CHECKING:
     from hub.web.asking import Ask
 
 PORTION = 100
+# SQLite keeps no queue for its lock: whoever waits looks every 100 ms, and must find it free.
+PAUSE_SECONDS = 0.15
 Step = Callable[[Change, Actor, list[Any]], None]
 
 
@@ -67,6 +70,7 @@ class Bulk:
         by, said = By(job.owner or "", job.args["address"]), "parts.bulk_done"
         for number in range(job.args["portions"]):
             job.progress(number, job.args["portions"])
+            time.sleep(PAUSE_SECONDS if number else 0)
             try:
                 with change(job.office, by, job.now) as c:
                     self._do_portion(c, job.args, number)

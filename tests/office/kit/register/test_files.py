@@ -2,6 +2,7 @@
 
 import io
 import re
+from concurrent.futures import ThreadPoolExecutor
 from datetime import date, datetime
 from html import unescape
 
@@ -16,6 +17,7 @@ from tests.hub.web.guests import where
 from tests.office.kit.register.stock import (
     EXPORT,
     IMPORT,
+    NEW,
     job_link,
     listed,
     numbered,
@@ -130,7 +132,14 @@ def test_the_filtered_list_is_exported_as_text_and_comes_back_without_doubles(ba
 def test_five_thousand_rows_come_in_go_out_and_are_undone(backoffice):
     clerk, lines = backoffice.clerk, (f"{it};Sở Y tế;8/12/2026" for it in numbered(5000))
     clerk.fill_in(hand_in(clerk, "\n".join(["Họ tên;Đơn vị;Ngày dự", *lines]).encode()))
-    done = job_link(backoffice, clerk)
+    colleague = backoffice.signed_in(ADMIN, Door.DESK)
+    with ThreadPoolExecutor(1) as pool:
+        importing = pool.submit(job_link, backoffice, clerk)
+        while not importing.done():  # the job leaves the write lock to others in between
+            colleague.open(NEW)
+            colleague.follow(colleague.fill_in(NEW, name="An"))
+            undo(colleague)
+    done = importing.result()
     assert len(cells(exported(backoffice, "", "xlsx"))) == 5003
     assert len(docx.Document(io.BytesIO(exported(backoffice, "", "docx"))).tables[0].rows) == 5001
     assert "Đã thêm 5.000 khách mời" in clerk.open(done).text
