@@ -1,15 +1,20 @@
 """Files are made in a child process, and named so that any PC can save them."""
 
 import os
+import re
 import signal
 import unicodedata
 from pathlib import Path
 
+import httpx
 import pytest
 
+from hub.auth.doors import Door
 from hub.meeting.base import Refused
 from hub.web.download import safe_name
 from office.kit.download import make_file
+from tests.hub.served import a_hub
+from tests.pace import PATIENCE
 
 
 def maker() -> tuple[int, int]:
@@ -41,3 +46,14 @@ def test_the_child_is_kept_has_low_priority_and_is_replaced_when_killed(capfd):
 )
 def test_names_are_made_safe(name, safe):
     assert safe_name(name) == safe
+
+
+@pytest.mark.heavy
+def test_a_hub_that_hands_out_paper_never_loads_what_makes_it(tmp_path, bundled):
+    with a_hub(tmp_path) as hub:  # not forked: it has only what it loads itself
+        hub.prepare()
+        cookies = hub.start().cookies("C1", Door.DESK)
+        with httpx.Client(base_url=hub.url, cookies=cookies, timeout=PATIENCE) as clerk:
+            for kind, begins in (("pdf", b"%PDF"), ("docx", b"PK")):
+                assert clerk.get(f"/office/sessions/1/paper/roll/{kind}").content.startswith(begins)
+        assert not re.search("harfbuzz|lxml", Path(f"/proc/{hub.process.pid}/maps").read_text())
