@@ -11,7 +11,7 @@ from db.engine import write
 from hub.auth.audit import By
 from hub.auth.doors import DAY
 from hub.meeting.base import SECOND, Refused
-from office.kit.changes import change, history
+from office.kit.changes import Change, change, history
 from office.kit.database import rows
 from office.kit.database.migrate import declared
 from office.kit.files.content import is_intact, key_of
@@ -21,7 +21,7 @@ from office.kit.files.uploads import part_key
 from office.kit.jobs import Job, JobKind, Outcome
 
 if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement
+    from sqlalchemy import ColumnElement, Table
 
 UPLOADS_KEPT = 3 * DAY  # over a weekend
 UNUSED_KEPT = 30 * DAY  # what was removed can be brought back for so long
@@ -79,12 +79,16 @@ def _remove_attachments(job: Job) -> None:
             c.delete(attachments, id)
         names = set(c.connection.scalars(select(attachments.c.table_name).distinct()))
         for table in (declared().tables[name] for name in names & declared().tables.keys()):
-            gone = attachments.c.row_id.not_in(select(cast(rows.key_of(table), Text)))
-            orphans = select(attachments).filter_by(table_name=table.name).where(gone)
-            for orphan in c.connection.execute(orphans).all():
-                past = history(c.connection, table, orphan.row_id)
-                if all(revision.at < job.now - UNUSED_KEPT for revision in past):
-                    c.delete(attachments, orphan.id)
+            _remove_orphans(c, table)
+
+
+def _remove_orphans(c: Change, table: Table) -> None:
+    gone = attachments.c.row_id.not_in(select(cast(rows.key_of(table), Text)))
+    orphans = select(attachments).filter_by(table_name=table.name).where(gone)
+    for orphan in c.connection.execute(orphans).all():
+        past = history(c.connection, table, orphan.row_id)
+        if all(revision.at < c.now - UNUSED_KEPT for revision in past):
+            c.delete(attachments, orphan.id)
 
 
 def _remove_unused(job: Job) -> int:

@@ -11,40 +11,51 @@ from tests.pace import PATIENCE_MS
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(180)]
 
 
-@pytest.mark.parametrize("office_url", ["sqlite"], indirect=True)
-def test_an_upload_outlives_a_lost_network(backoffice, chromium):
-    clerk, content, offsets = backoffice.clerk, PDF + os.urandom(2 << 20), []
-    add_guest(clerk)
+@pytest.fixture
+def page(backoffice, chromium):
+    with chromium.new_context(base_url=backoffice.origin) as context:
+        context.set_default_timeout(PATIENCE_MS)
+        cookies = backoffice.clerk.browser.cookies.items()
+        context.add_cookies([{"name": n, "value": v, "url": backoffice.origin} for n, v in cookies])
+        yield context.new_page()
+
+
+def go_offline_at_second_chunk(page):
+    """Return the offsets that are sent, as they come."""
+    offsets = []
 
     def network(route):
         offsets.extend(filter(None, [route.request.headers.get("upload-offset")]))
         if len(offsets) == 2 and route.request.method == "PATCH":
-            context.set_offline(True)
+            page.context.set_offline(True)
             route.abort()
         else:
             route.continue_()
 
-    with chromium.new_context(base_url=backoffice.origin) as context:
-        context.set_default_timeout(PATIENCE_MS)
-        cookies = clerk.browser.cookies.items()
-        context.add_cookies([{"name": n, "value": v, "url": backoffice.origin} for n, v in cookies])
-        page = context.new_page()
-        page.goto(GUEST)
-        page.route("**/office/uploads/*", network)
-        chosen = {"rỗng.pdf": b"", "Giấy mời.pdf": content}
-        files = [{"name": n, "mimeType": "application/pdf", "buffer": b} for n, b in chosen.items()]
-        page.set_input_files("input[type=file]", files)
-        for words in ("Tệp rỗng", "Mất kết nối. Phần đã gửi", "49 %"):
-            page.get_by_text(words).wait_for()
-        assert not faults(page)
-        context.set_offline(False)
-        page.get_by_text("Lưu tệp Giấy mời.pdf").wait_for()
-        backoffice.work()
-        page.get_by_role("button", name="Gỡ").click()
-        page.get_by_text("1 tệp đã gỡ").click()
-        page.get_by_role("button", name="Lấy lại").click()
-        link = page.get_by_role("link", name="Giấy mời.pdf").get_attribute("href")
-        assert clerk.browser.get(link).content == content
-        assert [int(offset) >> 20 for offset in offsets] == [0, 1, 1, 2]
-        page.goto("/office/jobs")
-        assert not faults(page)
+    page.route("**/office/uploads/*", network)
+    return offsets
+
+
+@pytest.mark.parametrize("office_url", ["sqlite"], indirect=True)
+def test_an_upload_outlives_a_lost_network(backoffice, page):
+    clerk, content = backoffice.clerk, PDF + os.urandom(2 << 20)
+    add_guest(clerk)
+    page.goto(GUEST)
+    offsets = go_offline_at_second_chunk(page)
+    chosen = {"rỗng.pdf": b"", "Giấy mời.pdf": content}
+    files = [{"name": n, "mimeType": "application/pdf", "buffer": b} for n, b in chosen.items()]
+    page.set_input_files("input[type=file]", files)
+    for words in ("Tệp rỗng", "Mất kết nối. Phần đã gửi", "49 %"):
+        page.get_by_text(words).wait_for()
+    assert not faults(page)
+    page.context.set_offline(False)
+    page.get_by_text("Lưu tệp Giấy mời.pdf").wait_for()
+    backoffice.work()
+    page.get_by_role("button", name="Gỡ").click()
+    page.get_by_text("1 tệp đã gỡ").click()
+    page.get_by_role("button", name="Lấy lại").click()
+    link = page.get_by_role("link", name="Giấy mời.pdf").get_attribute("href")
+    assert clerk.browser.get(link).content == content
+    assert [int(offset) >> 20 for offset in offsets] == [0, 1, 1, 2]
+    page.goto("/office/jobs")
+    assert not faults(page)

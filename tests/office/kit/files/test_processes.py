@@ -36,8 +36,8 @@ def workers(hub):
     return [int(pid) for pid in children.split() if is_worker(pid)]
 
 
-@pytest.mark.postgres
-def test_another_hub_goes_on_with_an_upload_and_keeps_its_worker(tmp_path, postgres, bundled):
+@pytest.fixture
+def two_hubs(tmp_path, postgres, bundled):
     shared = {"DATABASE_URL": postgres.new_database("files"), "NGHITRUONG_DOORS_KEY": "ab" * 32}
     with ExitStack() as stack:
         first, second = (
@@ -48,20 +48,26 @@ def test_another_hub_goes_on_with_an_upload_and_keeps_its_worker(tmp_path, postg
         cookies = first.cookies("C1", Door.DESK)
         for visitor in (here, there):
             stack.enter_context(closing(visitor.browser)).cookies.update(cookies)
-        add_guest(here)
-        address = announce(here, len(PDF)).headers["location"]
-        patch(here, address, 0, PDF[:100])
-        first.kill()
-        assert not workers(second)
-        patch(there, address, 100, PDF[100:])
-        until(lambda: "Done at" in there.open("/office/jobs").text)
-        assert there.open(f"{GUEST}/files/1").content == PDF
+        yield first, second, here, there
 
-        (worker,) = workers(second)
-        assert os.getpriority(os.PRIO_PROCESS, worker) == min(19, os.nice(0) + 10)
-        os.kill(worker, signal.SIGKILL)
-        upload(there, name="lần hai.pdf")
-        until(lambda: there.open(f"{GUEST}/files/2").content == PDF)
-        (worker,) = workers(second)
-        second.kill()
-        until(lambda: not is_worker(worker))
+
+@pytest.mark.postgres
+def test_another_hub_goes_on_with_an_upload_and_keeps_its_worker(two_hubs):
+    first, second, here, there = two_hubs
+    add_guest(here)
+    address = announce(here, len(PDF)).headers["location"]
+    patch(here, address, 0, PDF[:100])
+    first.kill()
+    assert not workers(second)
+    patch(there, address, 100, PDF[100:])
+    until(lambda: "Done at" in there.open("/office/jobs").text)
+    assert there.open(f"{GUEST}/files/1").content == PDF
+
+    (worker,) = workers(second)
+    assert os.getpriority(os.PRIO_PROCESS, worker) == min(19, os.nice(0) + 10)
+    os.kill(worker, signal.SIGKILL)
+    upload(there, name="lần hai.pdf")
+    until(lambda: there.open(f"{GUEST}/files/2").content == PDF)
+    (worker,) = workers(second)
+    second.kill()
+    until(lambda: not is_worker(worker))
