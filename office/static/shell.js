@@ -69,7 +69,9 @@ function runShortcut(event) {
     if (field) field.focus();
     else visible('.tabs-foot [href="/office/search"]')?.click();
   } else if (key === "Enter" && target.matches("body, main")) {
-    visible(".next .gold")?.click();
+    event.preventDefault();
+    visible(".next .gold[data-final]")?.focus();
+    visible(".next .gold:not([data-final])")?.click();
   } else if (key === "Escape" && !unsaved && !target.closest("details, video")) {
     document.querySelector(".crumb a:last-of-type")?.click();
   }

@@ -13,9 +13,7 @@ __all__ = ["context"]
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(180)]
 
 
-def test_the_shell_is_worked_by_keyboard_and_loses_nothing_typed(
-    context: BrowserContext, office: Secretariat
-) -> None:
+def test_the_shell_is_worked_by_keyboard(context: BrowserContext, office: Secretariat) -> None:
     counting(office)
     page = signed_in(context, office, CLERK)
     page.goto(f"{ONE}/details")
@@ -26,6 +24,17 @@ def test_the_shell_is_worked_by_keyboard_and_loses_nothing_typed(
     expect(page.locator("#everywhere")).to_have_value("12/NQ")
     page.locator("main").press("Escape")
     page.wait_for_url(f"**{ONE}")
+    page.goto(f"{ONE}/cards")
+    page.keyboard.press("Enter")
+    expect(page.locator(".gold")).to_be_focused()
+    expect(page.locator("[data-sent]")).to_be_hidden()
+
+
+def test_shortcuts_and_the_gold_key_lose_nothing_typed(
+    context: BrowserContext, office: Secretariat
+) -> None:
+    counting(office)
+    page = signed_in(context, office, CLERK)
     page.goto(f"{ONE}/settings")
     page.locator("#settings [type=checkbox]:enabled").first.click()
     page.locator("main").press("Escape")
