@@ -5,6 +5,12 @@ from alembic import op
 
 
 def upgrade() -> None:
+    _create_file()
+    _create_file_upload()
+    _create_attachment()
+
+
+def _create_file() -> None:
     op.create_table(
         "file",
         sa.Column("digest", sa.Text(), nullable=False),
@@ -14,6 +20,9 @@ def upgrade() -> None:
         sa.Column("damaged", sa.Boolean(), nullable=False),
         sa.PrimaryKeyConstraint("digest", name=op.f("pk_file")),
     )
+
+
+def _create_file_upload() -> None:
     op.create_table(
         "file_upload",
         sa.Column("id", sa.Text(), nullable=False),
@@ -32,6 +41,9 @@ def upgrade() -> None:
         sa.PrimaryKeyConstraint("id", name=op.f("pk_file_upload")),
     )
     op.create_index(op.f("ix_file_upload_owner"), "file_upload", ["owner"], unique=False)
+
+
+def _create_attachment() -> None:
     op.create_table(
         "attachment",
         sa.Column("id", sa.Integer(), nullable=False),
