@@ -10,7 +10,9 @@ let retry;
 
 /** Returns the answer's status, where it leads, and this form in it if it is there. */
 async function load(body) {
-  const answer = await fetch(address, { method: body ? "POST" : "GET", body, signal: AbortSignal.timeout(8000) });
+  const patience = new AbortController();
+  setTimeout(() => patience.abort(), 8000);
+  const answer = await fetch(address, { method: body ? "POST" : "GET", body, signal: patience.signal });
   const page = new DOMParser().parseFromString(await answer.text(), "text/html");
   return { status: answer.status, next: answer.redirected && answer.url, fresh: page.querySelector("form[data-checked]") };
 }
