@@ -10,7 +10,7 @@ password hash inside `write`.
 import fcntl
 import os
 import sqlite3
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import closing, contextmanager
 from pathlib import Path
 from typing import TypeVar
@@ -37,26 +37,36 @@ _PRAGMAS = (
 def live_engine(data_dir: Path, database: str = "") -> Engine:
     """Open all the live meeting needs: the folder's file, or the database of this address."""
     if not database:
+        _log_ahead(data_dir / LIVE_FILE)
         return _sqlite_engine(data_dir / LIVE_FILE)
+    return postgres.engine_of(_connector(data_dir, database))
+
+
+def office_engine(data_dir: Path, database: str = "") -> Engine:
+    """Open the office's file, or its own pool and lock in a database; neither is touched yet."""
+    if not database:
+        engine = _sqlite_engine(data_dir / OFFICE_FILE)
+        event.listen(engine, "do_connect", lambda *_: _log_ahead(data_dir / OFFICE_FILE))
+        patience = f"PRAGMA busy_timeout = {postgres.OFFICE_WAIT_MS}"
+        event.listen(engine, "connect", lambda connection, _: connection.execute(patience))
+        return engine
+    return postgres.office_engine_of(_connector(data_dir, database))
+
+
+def _connector(data_dir: Path, database: str) -> Callable[[], "postgres.Line"]:
     from db.succession import FILE, Succession  # a hub with a file of its own need not load it
 
-    succession = Succession(database, postgres.line_to, data_dir / FILE)
-    return postgres.engine_of(succession.connect)
+    return Succession(database, postgres.line_to, data_dir / FILE).connect
 
 
-def office_engine(data_dir: Path) -> Engine:
-    """Open the file of the back office and of search."""
-    return _sqlite_engine(data_dir / OFFICE_FILE)
-
-
-def reading_engine(data_dir: Path, database: str = "") -> Engine:
-    """Open the live tables for reading only; nothing is made where there is none."""
+def reading_engine(data_dir: Path, database: str = "", name: str = LIVE_FILE) -> Engine:
+    """Open a database or a file for reading only; nothing is made where there is none."""
     if database:
         from db.succession import Succession
 
         succession = Succession(database, postgres.reading_line_to)
         return postgres.reading_engine_of(succession.connect)
-    file = (data_dir / LIVE_FILE).absolute()
+    file = (data_dir / name).absolute()
     log = file.with_name(file.name + "-wal")
     # A copy on a medium that can't be written to: without a log nothing of it can change either.
     still = not os.access(data_dir, os.W_OK) and not log.exists()
@@ -83,7 +93,7 @@ def locked(connection: Connection, lock: int = DOORS) -> Iterator[None]:
     """Hold a write lock for one transaction of a connection that is kept.
 
     SQLite has one lock for its whole file; PostgreSQL has one for each meeting and one for the
-    rest, so that nobody signing in holds up a vote.
+    rest, so that nobody signing in holds up a vote. The office's engine only ever takes its own.
     """
     connection.execution_options(begin="BEGIN IMMEDIATE")
     with connection.begin():
@@ -100,8 +110,6 @@ def portions(asked: Iterable[Sort]) -> Iterator[list[Sort]]:
 
 
 def _sqlite_engine(file: Path) -> Engine:
-    file.parent.mkdir(parents=True, exist_ok=True)
-    _log_ahead(file)
     engine = create_engine(
         URL.create("sqlite+pysqlite", database=str(file)),
         pool_size=4,
@@ -119,6 +127,7 @@ def _log_ahead(file: Path) -> None:
     SQLite does not wait for another connection that is just doing the same: of two hubs started at
     once on a new folder one in five was refused.
     """
+    file.parent.mkdir(parents=True, exist_ok=True)
     folder = os.open(file.parent, os.O_RDONLY)
     try:
         fcntl.flock(folder, fcntl.LOCK_EX)

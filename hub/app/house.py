@@ -28,6 +28,7 @@ from hub.app.recordings import Recordings
 from hub.app.returning import take_over
 from hub.app.visitors import Visitors
 from hub.app.watching import Watch
+from hub.app.worker_process import WorkerProcess
 from hub.auth.doors import Doors
 from hub.auth.keys import load_key
 from hub.auth.tidying import tidy
@@ -40,6 +41,7 @@ from hub.meeting.base import Refused
 from hub.meeting.conditions import begun
 from hub.meeting.sitting.discussion import roles_anywhere
 from hub.web.visit import Site
+from office.kit.rights.actors import posts_of
 
 if TYPE_CHECKING:
     from collections.abc import Awaitable, Callable, Sequence
@@ -90,7 +92,9 @@ class House:
         """Return what pages know of the house."""
         return Site(
             doors=self.doors,
+            office=self.record.office,
             roles_of=self.roles_of,
+            posts_of=lambda person: posts_of(self.record.office, person, self.clock.now()),
             now=self.clock.now,
             council=self.council,
             sessions=self.pages,
@@ -150,6 +154,7 @@ class House:
             self.recordings.run,
             self._take_up_recordings,
             self.clocks.run,
+            WorkerProcess(self.settings).run,
             partial(self.hindrance.run, self._say_beats),
             *self._media_works(),
         )

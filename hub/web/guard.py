@@ -14,13 +14,13 @@ from starlette.routing import Route, WebSocketRoute
 from starlette.types import ASGIApp, Receive, Scope, Send
 
 from db.engine import write
-from hub.auth import desks
+from hub.auth import desks, rights
 from hub.auth.audit import Act, By, note
 from hub.auth.doors import Door
 from hub.auth.limits import network
 from hub.meeting.base import Refused
 from hub.web.away import RecordAway
-from hub.web.pages import ANYBODY, BY_TOKEN, FILES, Rule, may, rule_for
+from hub.web.pages import ANYBODY, BY_TOKEN, FILES, Rule
 from hub.web.rendering import dressed, page
 from hub.web.security import BodyLimit, KnownOrigins, StrictHeaders
 from hub.web.visit import Here, Site, look
@@ -70,7 +70,7 @@ class Guard:
         self._site = site
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        rule = rule_for(scope["path"]) if scope["type"] == "http" else None
+        rule = self._site.pages.rule_for(scope["path"]) if scope["type"] == "http" else None
         if scope["type"] != "http" or (rule and rule.allowed is FILES):
             await self._app(scope, receive, send)
             return
@@ -96,14 +96,14 @@ class Guard:
         named = [door for door in rule.doors if door == asked.query_params.get("door")]
         doors = dict.fromkeys((*named, *rule.doors))
         here = look(self._site, asked, doors, rule.allowed)
-        if may(here.roles, rule.allowed):
+        if here.may(rule.allowed):
             return here, None
         if here.session is None:
             return here, self._to_the_door(rule, here, asked)
         self._note(here)
-        return here, page(
-            self._site, here, "refused.html", 403, refusal=Refused("doors.not_allowed")
-        )
+        nobody = rights.opens_posts(here.session) and not (here.roles or here.posts())
+        refusal = Refused("doors.no_rights" if nobody else "doors.not_allowed")
+        return here, page(self._site, here, "refused.html", 403, refusal=refusal)
 
     def _to_the_door(self, rule: Rule, here: Here, asked: HTTPConnection) -> Response:
         headers = Headers(scope=asked.scope)

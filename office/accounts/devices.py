@@ -3,12 +3,12 @@
 from contextlib import suppress
 
 from starlette.responses import Response
-from starlette.routing import Route
 
 from hub.auth import accounts, devices
 from hub.meeting.base import Refused
-from hub.web.asking import Ask, posted, shown
+from hub.web.asking import Ask
 from office.accounts import finding
+from office.kit.rendering import show
 
 
 def every(ask: Ask, refusal: Refused | None = None) -> Response:
@@ -16,15 +16,15 @@ def every(ask: Ask, refusal: Refused | None = None) -> Response:
     doors = ask.site.doors
     known = finding.accounts_apart(ask.site.at_hand(), accounts.every(doors))
     names = {account.person: account for account in known}
-    return ask.show(
-        "devices.html",
+    return show(
+        ask,
+        "accounts/devices.html",
         400 if refusal else 200,
         refusal=refusal,
         form=ask.form,
         people=ask.site.at_hand().people,
         devices=devices.every(doors),
         names=names,
-        now=ask.now,
     )
 
 
@@ -54,10 +54,3 @@ def _whose(ask: Ask, typed: str) -> str:
     if len(found) != 1:
         raise Refused("doors.seat_several" if found else "doors.seat_nobody", typed=typed)
     return found[0]
-
-
-ROUTES = [
-    Route("/office/devices", shown(every), methods=["GET"]),
-    Route("/office/devices/unlock", posted(unlock), methods=["POST"]),
-    Route("/office/devices/bind", posted(bind), methods=["POST"]),
-]

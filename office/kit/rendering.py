@@ -1,4 +1,4 @@
-"""The office's pages as they are sent: the doors' paper, with the session's own ways on top."""
+"""The office's pages as they are sent: a slice's template inside the shell."""
 
 from __future__ import annotations
 
@@ -8,13 +8,15 @@ from hashlib import sha256
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from jinja2 import ChoiceLoader, Environment, PackageLoader, PrefixLoader
+from jinja2 import ChoiceLoader, Environment, FileSystemLoader, PackageLoader, PrefixLoader
 from starlette.responses import HTMLResponse
 
 from hub.catalogue import text
 from hub.web.rendering import drawn, dressed, environment
-from office.kit.written import calendar, length
-from office.session.visiting import mark_of, new_ask
+from office.kit.form_marks import mark_of, new_ask
+from office.kit.registry import folders
+from office.kit.shell import shell_of
+from office.kit.written import calendar, length, number
 
 if TYPE_CHECKING:
     from starlette.responses import Response
@@ -23,20 +25,6 @@ if TYPE_CHECKING:
     from hub.web.asking import Ask
 
 STATIC = Path(__file__).parents[1] / "static"
-SLICES = (
-    "start",
-    "details",
-    "rehearsing",
-    "importing",
-    "settings",
-    "people",
-    "seats",
-    "paper",
-    "what_if",
-    "questioning",
-    "groups",
-    "recordings",
-)
 
 
 def show(ask: Ask, template: str, status: int = 200, **values: object) -> Response:
@@ -53,9 +41,11 @@ def show(ask: Ask, template: str, status: int = 200, **values: object) -> Respon
         hours=hours,
         calendar=calendar,
         length=partial(length, ask.here.language),
+        figure=partial(number, ask.here.language),
         percent=percent,
         office_file=versioned,
         now=ask.now,
+        shell=shell_of(ask),
     )
     return dressed(ask.site, ask.here, HTMLResponse(html, status))
 
@@ -94,12 +84,6 @@ def _mark(name: str) -> str:
 @cache
 def templates() -> Environment:
     """Return the templates of the office, of its slices, and of the doors."""
-    slices = {name: PackageLoader("office", f"session/{name}/templates") for name in SLICES}
-    own = PrefixLoader(
-        {
-            "office": PackageLoader("office"),
-            "preview": PackageLoader("office", "kit/preview/templates"),
-            **slices,
-        }
-    )
+    slices = {name: FileSystemLoader(folder) for name, folder in folders("templates").items()}
+    own = PrefixLoader({"office": PackageLoader("office"), **slices})
     return environment(ChoiceLoader([own, PackageLoader("hub.web")]))

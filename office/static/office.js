@@ -48,13 +48,6 @@ function followCards() {
   });
 }
 
-/** On a narrow screen the ways of a session run off the edge: where one is should be seen. */
-function showWhere() {
-  for (const here of document.querySelectorAll("nav [aria-current]")) {
-    here.parentElement.scrollLeft = here.offsetLeft - here.parentElement.offsetLeft - 48;
-  }
-}
-
 /** How far the cutting of a recording or a rehearsal is; when it is over the page shows what there is. */
 function watchMaking() {
   const place = document.querySelector("[data-making]");
@@ -110,11 +103,31 @@ function guardUnsent() {
   form?.addEventListener("submit", () => removeEventListener("beforeunload", ask));
 }
 
+/** The gold key is in sight from every form of a page but sends only one: the browser asks before the text of another is lost. */
+function guardOtherForms() {
+  const edited = new Set();
+  const ask = (event) => event.preventDefault();
+  document.addEventListener("input", ({ target }) => {
+    if (target.form?.matches("main [method=post]")) edited.add(target.form);
+  });
+  document.addEventListener("submit", ({ target, submitter }) => {
+    removeEventListener("beforeunload", ask);
+    if (submitter?.closest(".next") && [...edited].some((form) => form !== target)) addEventListener("beforeunload", ask);
+  });
+}
+
+/** A long form ends with the reason for its changes: once something is changed, sending leads there first. */
+function requireReason() {
+  const reason = document.querySelector("[data-reason]");
+  reason?.form.addEventListener("input", () => { reason.required = true; });
+}
+
+guardOtherForms();
+requireReason();
 showBusy();
 guardUnsent();
 watchMaking();
 playClips();
-showWhere();
 tickAll();
 sendOnce();
 followCards();

@@ -23,7 +23,7 @@ from office.session.reading.commands import plan_of
 from tests.browsing import faults, looks, pictured_now
 from tests.hub.meeting.askings import questioning_plan
 from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES, people, plan
-from tests.hub.web.test_in_browser import SIDEWAYS, SIZES
+from tests.hub.web.test_in_browser import SIDEWAYS, SIZES, SMALL
 from tests.office.secretariat import ONE
 from tests.office.session.importing.test_pages import session_file
 from tests.office.session.paper.test_sheet_counts import current, enters, rated
@@ -41,16 +41,12 @@ if TYPE_CHECKING:
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(180)]
 ARTEFACTS = Path(__file__).resolve().parents[2] / "artefacts/office"
 LOOKS = [("desktop", "light", "vi"), ("phone", "dark", "en")]
-SMALL = """() => [...document.querySelectorAll(
-    'button, input:not([type=hidden], [type=checkbox], [type=radio]), select, textarea, '
-    + 'a.key, label:has(input)')]
-    .map((control) => [control.outerHTML.slice(0, 90), control.getBoundingClientRect()])
-    .filter(([, box]) => box.width > 0 && (box.height < 47.5 || box.width < 47.5))
-    .map(([what, box]) => `${what} ${box.width}x${box.height}`)"""
 GOLD = """() => [...document.querySelectorAll('.key.gold')]
     .filter((key) => key.checkVisibility()).length"""
 PAGES = {
-    "start": "/office",
+    "start": "/office/prepare",
+    "today": "/office",
+    "search": "/office/search?q=nguyen+van",
     "session": ONE,
     "import": "/office/import",
     "settings": f"{ONE}/settings",
@@ -163,6 +159,16 @@ def test_every_page_is_fit_to_be_seen(
         look_at(page, f"{name}-{look}")
 
 
+def test_a_phone_searches_from_its_tab(context: BrowserContext, office: Secretariat) -> None:
+    page = signed_in(context, office.opens(), CLERK, *LOOKS[1])
+    page.goto("/office")
+    page.click('.tabs-foot [href="/office/search"]')
+    page.fill("#everywhere", "be mac")
+    page.keyboard.press("Enter")
+    page.click(".hits a")
+    page.locator("#sought", has_text="Bế mạc").wait_for()
+
+
 def entered(office: Secretariat, person: str, low: int) -> None:
     """Let somebody enter a count of a rating of three at the page."""
     path = f"{ONE}/counts/{current(office.meeting())}/sheets"
@@ -213,8 +219,8 @@ def test_a_clerk_brings_a_session_in_with_mouse_and_keyboard(
 ) -> None:
     office.opens()
     page = signed_in(context, office, CLERK)
-    page.goto("/office")
-    page.get_by_role("link", name="Nhập kỳ họp", exact=True).click()
+    page.goto("/office/prepare")
+    page.locator("main").get_by_role("link", name="Nhập kỳ họp", exact=True).click()
     page.set_input_files("#file", {"name": "k.json", "mimeType": "", "buffer": session_file()})
     page.locator(".gold").focus()
     page.keyboard.press("Enter")

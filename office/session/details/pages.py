@@ -4,15 +4,12 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from starlette.routing import Route
-
 from hub.meeting.agenda.agenda_tree import known_item
 from hub.meeting.agenda.programme import LONGEST, PREPARING, ChangeItem
 from hub.meeting.base import Refused
 from hub.meeting.conditions import begun, known_sitting
 from hub.meeting.kinds import ItemKind
 from hub.meeting.sitting.convening import OF_SESSION, CorrectSession, CorrectSitting
-from hub.web.asking import Ask, posted, shown
 from office.kit.rendering import day, show
 from office.kit.written import iso_day, iso_time
 from office.session.details.rules import moved_along
@@ -23,13 +20,20 @@ if TYPE_CHECKING:
     from starlette.responses import Response
 
     from hub.meeting.base import Command
+    from hub.meeting.people import Role
+    from hub.web.asking import Ask
 
 Fields = dict[str, str]
 
 
+def item_keepers(*, begun: bool) -> frozenset[Role]:
+    """Return whose business the programme is: an administrator's only until it opens."""
+    return PREPARING if begun else ChangeItem.allowed
+
+
 def may_correct_items(found: Held) -> bool:
-    """Say whether the programme is the visitor's business: an administrator's until it opens."""
-    return bool(found.roles & (PREPARING if begun(found.meeting) else ChangeItem.allowed))
+    """Say whether the programme is the visitor's business."""
+    return bool(found.roles & item_keepers(begun=begun(found.meeting)))
 
 
 def front(ask: Ask, refusal: Refused | None = None) -> Response:
@@ -119,10 +123,3 @@ def _item(id: str, changed: Fields, reason: str) -> ChangeItem:
     return ChangeItem(
         item=id, title=title, kind=kind, presenter=presenter, minutes=minutes, reason=reason
     )
-
-
-PATH = "/office/sessions/{session}/details"
-ROUTES = [
-    Route(PATH, shown(front), methods=["GET"]),
-    Route(PATH, posted(correct), methods=["POST"]),
-]

@@ -2,12 +2,10 @@
 
 from __future__ import annotations
 
-from functools import partial
 from typing import TYPE_CHECKING, Any, NamedTuple
 from urllib.parse import quote
 
-from starlette.responses import FileResponse, JSONResponse, Response
-from starlette.routing import Route
+from starlette.responses import JSONResponse, Response
 
 from db.engine import write
 from hub.auth.audit import Act, note
@@ -16,10 +14,10 @@ from hub.clock import hall_time
 from hub.meeting.base import Refused
 from hub.meeting.kinds import Stage
 from hub.meeting.media.clips import FLOOR, HALF_HEIGHT, Made, Subject, Wanted, waveform
-from hub.web.asking import Ask, posted, shown
-from hub.web.pages import RECORDING
 from hub.web.rendering import dressed
+from office.kit.download import download
 from office.kit.rendering import show
+from office.kit.roles import RECORDING
 from office.session.recordings.rules import by_item, clock, file_name, film_of
 from office.session.recordings.shelf import Shelf
 from office.session.visiting import Held, held
@@ -27,6 +25,7 @@ from office.session.visiting import Held, held
 if TYPE_CHECKING:
     from hub.meeting.media.clips import Film, Plan, Progress
     from hub.meeting.state.meeting import Sitting
+    from hub.web.asking import Ask
 
 TYPES = {
     "mp3": "audio/mpeg",
@@ -174,8 +173,8 @@ def file(ask: Ask) -> Response:
         with write(ask.site.doors.engine) as connection:
             subject = f"session-{found.held.number}"
             note(connection, Act.EXPORTED, ask.by, subject, ask.now, recording=kept)
-    answer = FileResponse(lies, media_type=TYPES[name.rpartition(".")[2]], filename=kept)
-    return dressed(ask.site, ask.here, answer)
+    media_type = TYPES[name.rpartition(".")[2]]
+    return download(ask, lies, kept or name, inline=kept is None, media_type=media_type)
 
 
 def _kept_as(plan: Plan, name: str) -> str:
@@ -194,14 +193,3 @@ def _found(ask: Ask) -> Found:
 
 def _shelf(ask: Ask, found: Held, sitting: str) -> Shelf:
     return Shelf.of(ask.site.doors.settings, found.number, sitting)
-
-
-PATH = "/office/sessions/{session}/recordings"
-get = partial(Route, methods=["GET"])
-ROUTES = [
-    get(PATH, shown(front)),
-    get(f"{PATH}/{{sitting}}", shown(one)),
-    get(f"{PATH}/{{sitting}}/progress", shown(how_far)),
-    Route(f"{PATH}/{{sitting}}/make", posted(make), methods=["POST"]),
-    get(f"{PATH}/{{sitting}}/{{file}}", shown(file)),
-]

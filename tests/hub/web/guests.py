@@ -13,16 +13,18 @@ import httpx
 import uvicorn
 from starlette.applications import Starlette
 from starlette.responses import PlainTextResponse
-from starlette.routing import Route
+from starlette.routing import Mount, Route
+from starlette.staticfiles import StaticFiles
 
 from hub.meeting.people import Role
 from hub.web import doors
 from hub.web.doors import doors_routes
 from hub.web.guard import protection
-from hub.web.pages import PAGES
 from hub.web.rendering import dressed
 from hub.web.visit import Here, Site
-from office.accounts import devices, displays, people
+from office.accounts.slice import SLICE
+from office.kit.rendering import STATIC
+from office.pages import page_table, routes_of
 from tests.hub.auth.hall import ADMIN, CLERK, HA, SON, Hall
 from tests.pace import PATIENCE
 
@@ -34,9 +36,13 @@ if TYPE_CHECKING:
     from starlette.types import Receive, Scope, Send
 
     from hub.auth.doors import Door
+    from hub.auth.posts import Post
 
 SECONDS = PATIENCE
-ACCOUNTS = [*people.ROUTES, *devices.ROUTES, *displays.ROUTES]
+TABLE = page_table()
+PAGES = TABLE.rules
+ACCOUNTS = routes_of(SLICE.pages)
+STYLES = Mount("/static/office", StaticFiles(directory=STATIC))
 ROUTES = [*doors.PAGES, *ACCOUNTS]
 OWN_PAGES = {route.path for route in ROUTES}
 # Pages that are not the doors' own: only who reaches them is looked at here.
@@ -58,6 +64,7 @@ class House(Hall):
         self.origin = f"http://localhost:{self._socket.getsockname()[1]}"
         self._guests: list[Guest] = []
         self.roles = dict(ROLES)
+        self.posts: dict[str, tuple[Post, ...]] = {}
         self.rebuilt(**{"origins": (self.origin,), "tls": False, **settings})
         self._server = Server(uvicorn.Config(self, lifespan="off", log_config=None, ws="none"))
         self._thread = Thread(target=self._server.run, args=([self._socket],))
@@ -79,13 +86,16 @@ class House(Hall):
         self.set(**settings)
         site = Site(
             doors=self.doors,
+            office=self.office,
             roles_of=lambda person: self.roles.get(person, frozenset()),
             now=lambda: self.now,
+            pages=TABLE,
+            posts_of=lambda person: self.posts.get(person, ()),
             council=lambda: "Hội đồng nhân dân tỉnh Nghệ An",
         )
         rooms = [Route(path, _room) for path in PLAIN]
         self.app = Starlette(
-            routes=[*rooms, *doors_routes(), *ACCOUNTS],
+            routes=[*rooms, *doors_routes(), *ACCOUNTS, STYLES],
             middleware=protection(site),
         )
         self.app.state.site = site
@@ -179,7 +189,11 @@ def where(answer: httpx.Response) -> str:
 
 def every_path() -> list[str]:
     """Return every path of the table, with something in the placeholders."""
-    return [re.sub(r"\{[^}]+\}", "x", path) for path in PAGES]
+    return [with_x(path) for path in PAGES]
+
+
+def with_x(path: str) -> str:
+    return re.sub(r"\{[^}]+\}", "x", path)
 
 
 def _room(request: Request) -> Response:

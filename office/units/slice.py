@@ -1,0 +1,35 @@
+"""Registers units as a register with a detail page of its own, and the forms below it."""
+
+from functools import partial
+
+from msgspec.structs import replace
+
+from office.kit.register import register_slice
+from office.kit.slice import Area, Page
+from office.units.appointment_pages import edit, save, undo
+from office.units.appointments import DEPUTY, POST, Kind
+from office.units.demo import add_demo_units
+from office.units.pages import UNITS, detail
+
+
+def _form_page(path: str, kind: Kind) -> Page:
+    return Page(path, kind.policy.allowed, get=partial(edit, kind), post=partial(save, kind))
+
+
+_REGISTER = register_slice(UNITS, Area.SETTINGS)
+_DETAIL = Page("/office/units/{id}", UNITS.read.allowed, get=detail)
+_LEFT_OUT = {page.path for page in (_DETAIL, *UNITS.attachments.pages())}
+
+SLICE = replace(
+    _REGISTER,
+    pages=[
+        *(page for page in _REGISTER.pages if page.path not in _LEFT_OUT),
+        _DETAIL,
+        _form_page("/office/units/{unit}/posts/new", POST),
+        _form_page("/office/units/posts/{row}", POST),
+        _form_page("/office/units/posts/{post}/deputies/new", DEPUTY),
+        _form_page("/office/units/deputies/{row}", DEPUTY),
+        Page("/office/units/undo", DEPUTY.policy.allowed, post=undo),
+    ],
+    demo=add_demo_units,
+)
