@@ -14,23 +14,27 @@ export function LobbyFact({ desk, f }: { desk: Desk; f: Facts }): JSX.Element {
   const waiting = f.fresh ? inLine(afarOf(f, link.value), lobby.value).reverse() : [];
   const count = waiting.length;
   const names = waiting.map(({ key, name }, place) => [place > 0 && ", ", <bdi key={key} data-waits={key}>{name}</bdi>]);
-  const note = hasLobby(f) && noteOf(waiting.some(({ key }) => lobby.value[key]?.referred));
+  const referred = hasLobby(f) && waiting.some(({ key }) => lobby.value[key]?.referred);
+  const [first, second] = count > 0 ? [say(referred ? "desk.door_referred" : "desk.door_waiting", { count }), names] : idleLines(f);
   return (
-    <div class="doorway">
-      <button type="button" class={`fact r door${count > 0 ? " on" : ""}`} onClick={() => desk.show(count > 0 && hasLobby(f) ? "door" : "afar")}>
-        {count === 0 && <Icon name="door" />}
-        <span aria-live="polite">
-          <b>{count > 0 && <Icon name="door" />}{say(count > 0 ? "desk.door_waiting" : "desk.door", { count })}</b>
-          <span>{count > 0 ? names : say(f.fresh ? "desk.door_empty" : "desk.door_unknown")}</span>
-        </span>
-      </button>
-      {note && <small>{say(note)}</small>}
-    </div>
+    <button type="button" class={`fact r door${count > 0 ? " on" : ""}`} onClick={() => desk.show(count > 0 && hasLobby(f) ? "door" : "afar")}>
+      {count === 0 && <Icon name="door" />}
+      <span aria-live="polite">
+        <b>{count > 0 && <Icon name="door" />}{first}</b>
+        <span>{second}</span>
+      </span>
+    </button>
   );
 }
 
-function noteOf(referred: boolean): Key | undefined {
-  if (referred) return "desk.door_referred";
+/** A bell that would stay silent is named while nobody waits: afterwards the door itself is lit. */
+function idleLines(f: Facts): [string, string] {
+  if (!f.fresh) return [say("desk.door"), say("desk.door_unknown")];
+  const silent = hasLobby(f) && whySilent();
+  return silent ? [say("desk.door_free"), say(silent)] : [say("desk.door"), say("desk.door_empty")];
+}
+
+function whySilent(): Key | undefined {
   if (sound.value === "off") return "desk.door_bell_off";
   return canRing.value ? undefined : "desk.door_bell_touch";
 }

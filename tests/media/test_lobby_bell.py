@@ -26,7 +26,7 @@ if TYPE_CHECKING:
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(240), pytest.mark.usefixtures("bundled")]
 ARTEFACTS = Path(__file__).resolve().parents[2] / "artefacts/door"
 AT_HOME = DELEGATES[10:50]
-NO_BELL = "Chuông chưa reo được"
+NO_BELL = "bấm để bật chuông"
 
 
 async def sitting(hall: Hall, *at_home: str) -> None:
@@ -50,10 +50,9 @@ async def test_it_rings_once_touched_and_again_when_the_chair_asks(tmp_path: Pat
         await sitting(hall, *AT_HOME[:2])
         desk = await machine.open(hall, "/desk", SECRETARY, Door.DESK)
         await reads_untouched(desk, NO_BELL)
-        assert await seen_by(await knocks(hall, AT_HOME[0])) == "Trần Thị Thư"
         await pictured(desk, ARTEFACTS / "untouched.png")
+        assert await seen_by(await knocks(hall, AT_HOME[0])) == "Trần Thị Thư"
         await desk.locator(".top .who").click()
-        await desk.get_by_text(NO_BELL).wait_for(state="detached")
         assert not await machine.card.sounds(seconds=2)
         rung, _ = await asyncio.gather(machine.card.sounds(), knocks(hall, AT_HOME[1]))
         assert rung
@@ -63,7 +62,12 @@ async def test_it_rings_once_touched_and_again_when_the_chair_asks(tmp_path: Pat
         assert not await machine.card.sounds(seconds=2)
         refer = chair.get_by_role("button", name="Thư ký xem").click()
         assert (await asyncio.gather(machine.card.sounds(), refer))[0]
-        await desk.get_by_text("Chủ tọa nhờ thư ký xem").wait_for()
+        await desk.get_by_text("2 chờ thư ký xem").wait_for()
+        await pictured(desk, ARTEFACTS / "referred.png")
+        await desk.get_by_text("2 chờ thư ký xem").click()
+        await desk.get_by_role("button", name="Cho cả 2 vào").click()
+        await desk.get_by_text("Cửa trực tuyến").wait_for()
+        assert await desk.get_by_text(NO_BELL).count() == 0
 
 
 async def test_of_forty_in_a_vote_only_names_in_sight_are_seen(tmp_path: Path) -> None:
