@@ -68,11 +68,9 @@ class _Maker:
     def _stop(self) -> None:
         if self._child:
             (process, pipe), self._child = self._child, None
-            pipe.close()
-            with suppress(subprocess.TimeoutExpired):
-                process.wait(2)
-            process.kill()
+            process.terminate()  # it handles no signal and has nothing to save
             process.wait()
+            pipe.close()
 
 
 def _start_child() -> tuple[subprocess.Popen[bytes], Connection]:
