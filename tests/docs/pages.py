@@ -21,7 +21,7 @@ MAKEFILE = "Makefile"
 PAGES = ("README.md", MAKEFILE, *sorted(f"docs/{one.name}" for one in (ROOT / "docs").glob("*.md")))
 FENCE = re.compile(r"^ *```(?P<kind>\S*)\n(?P<text>.*?)^ *```$", re.MULTILINE | re.DOTALL)
 TYPED, SESSION = ("", "sh"), "console"
-NOT_TYPED = ("ini", "json", "nginx", "python", "text", "toml", "yaml")
+NOT_TYPED = ("ini", "jinja", "json", "nginx", "python", "text", "toml", "yaml")
 # One command: lines that end with a backslash go on, and a text is read up to its last word.
 COMMAND = re.compile(r"(?:.*<<-?'?(\w+)'?\n(?:.*\n)*?\1\n|(?:.*\\\n)*.*\n)")
 COMMENT = re.compile(r"(?:^|\s+)# .*$", re.MULTILINE)

@@ -168,7 +168,7 @@ def test_every_variable_of_our_own_scripts_is_known(tmp_path: Path) -> None:
     """Whatever the guides and scripts set may be set."""
     root = Path(__file__).parents[2]
     files = [file for place in ("deploy", "docs", "scripts") for file in (root / place).rglob("*")]
-    files = [file for file in files if file.is_file() and file.suffix != ".png"]
+    files = [file for file in files if file.is_file() and file.suffix not in (".png", ".pyc")]
     texts = (file.read_text(encoding="utf-8") for file in files)
     named = {name for text in texts for name in re.findall(r"NGHITRUONG_[A-Z_]*[A-Z]", text)}
     assert len(named) > 10

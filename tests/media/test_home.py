@@ -172,4 +172,4 @@ async def test_a_turn_from_the_call_to_its_end(hall: Hall) -> None:
         await ends_the_speech(page, chair)
         await is_cut(page, chair)
         await from_menu(page, "Rời phòng họp")
-        await key(page, "Tham gia từ xa").wait_for()
+        await page.locator(".gold", has_text="Tham gia từ xa").wait_for()
