@@ -22,7 +22,7 @@ check: ## form, types, imports, words, sizes, locks
 soak: ## the tests that run for hours
 	@scripts/debian-packages soak
 	@scripts/install dev
-	@EXPLORE=1 .venv/bin/python -m pytest -m soak --timeout 14400 $(ARGS)
+	@EXPLORE=1 .venv/bin/python -m pytest -m "soak or long" --timeout 14400 $(ARGS)
 
 lock: ## resolve all dependencies anew
 	@scripts/install dev

@@ -84,6 +84,7 @@ async def dropped(hall: Electing, tablet: Tablet, sheets: Sequence[str], *mine: 
     await hall.press("Công bố kết quả")
 
 
+@pytest.mark.long
 async def test_posts_names_the_list_and_the_counting_board_are_decided_from_the_desk(
     hall: Electing,
 ) -> None:
@@ -96,6 +97,7 @@ async def test_posts_names_the_list_and_the_counting_board_are_decided_from_the_
     await on_the_wall(hall, "hall-listed", TITLE[:20])
 
 
+@pytest.mark.long
 async def test_a_council_elects_on_tablets_in_two_rounds_and_the_approval_follows(
     hall: Electing,
 ) -> None:
@@ -164,6 +166,7 @@ async def look_over(page: Page, name: str) -> None:
     assert await faults_on(page) == []
 
 
+@pytest.mark.long
 async def test_the_same_on_paper_is_counted_by_two_and_recorded_ready_to_sign(
     hall: Electing,
 ) -> None:

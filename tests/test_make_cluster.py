@@ -78,6 +78,7 @@ def signed_in(cluster: Started, link: str) -> dict[str, str]:
         return {cookie.name: cookie.value or "" for cookie in browser.cookies.jar}
 
 
+@pytest.mark.long
 async def test_a_hub_that_is_killed_is_not_missed(cluster: Started) -> None:
     links = re.findall(rf"{cluster.url}/in/\S+", cluster.told())
     cookies = signed_in(cluster, links[1])

@@ -23,7 +23,7 @@ from hub.meeting.questioning.questioning import RegisterQuestion
 from hub.meeting.questioning.questions import AskInWriting, SortQuestion
 from hub.meeting.speaking.floor import EndSpeech, GiveFloor
 from hub.meeting.speaking.registration import OpenRegistration
-from tests.browsing import ROOT, grave, pictured
+from tests.browsing import ROOT, grave, looks, pictured
 from tests.chair_console.chamber import OPENED, Chamber, present
 from tests.chair_console.page import press_gold, sound
 from tests.days import day_ahead
@@ -259,7 +259,7 @@ SPOKEN = (
 
 @pytest.mark.parametrize(
     ("theme", "language", "size"),
-    [("dark", "vi", PORTRAIT), ("light", "en", PHONE), ("dark", "en", LANDSCAPE)],
+    looks(("light", "en", PHONE), seldom=[("dark", "vi", PORTRAIT), ("dark", "en", LANDSCAPE)]),
 )
 async def test_questioning_fits_every_screen(
     hall: Round, theme: str, language: str, size: tuple[int, int]

@@ -88,6 +88,7 @@ def test_screens_come_back_by_themselves(tmp_path: Path) -> None:
     assert figures["attempts_a_screen"] >= 2  # at least one probe and one socket each
 
 
+@pytest.mark.long
 def test_an_edge_is_measured_in_all_that_a_plan_needs(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -99,6 +100,7 @@ def test_an_edge_is_measured_in_all_that_a_plan_needs(
     assert all(figures[name] > 0 for name in ("screen_us", "join_us", "join_bytes", "redis_us"))
 
 
+@pytest.mark.long
 def test_growth_measures_every_kind_of_act_at_both_ends(tmp_path: Path) -> None:
     figures: Figures = growth.measure(tmp_path, quick=True, sizes={"items": (10, 11)})
     assert list(figures["costs"]["items"]) == [10, 11]

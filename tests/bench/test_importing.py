@@ -15,6 +15,7 @@ if TYPE_CHECKING:
 pytestmark = [pytest.mark.heavy, pytest.mark.timeout(180)]
 
 
+@pytest.mark.long
 def test_it_tells_the_wait_of_a_socket(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(importing, "CALM_MS", math.inf)
     figures = importing.measure(tmp_path, quick=True, rounds=1)

@@ -34,6 +34,7 @@ def shorten(monkeypatch: pytest.MonkeyPatch, bench: ModuleType) -> None:
         monkeypatch.setattr(bench, name, value)
 
 
+@pytest.mark.long
 def test_it_tells_every_ratio_that_has_a_bar(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, pace: Pace
 ) -> None:

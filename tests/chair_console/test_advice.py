@@ -52,6 +52,7 @@ async def opened_vote(chamber: Chamber, page: Page) -> str:
     return str(screen.parts["vote"]["id"])
 
 
+@pytest.mark.long
 async def test_no_draft_is_passed_over_by_another_matter_or_an_annulment(chamber: Chamber) -> None:
     page = await at_the_draft(chamber)
     await other(page, "Chuẩn bị biểu quyết")

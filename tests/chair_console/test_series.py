@@ -61,6 +61,7 @@ async def first_issue(chamber: Chamber) -> None:
     await declared(chamber, Subject(kind=SubjectKind.ISSUE, of=series, part="1"), 50)
 
 
+@pytest.mark.long
 async def test_issues_and_amendments_are_entered_and_voted_on_before_the_whole(
     chamber: Chamber,
 ) -> None:

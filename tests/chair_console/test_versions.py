@@ -39,6 +39,7 @@ async def decided(chamber: Chamber) -> None:
     await chamber.ask(CHAIR, DeclareResult(vote=vote))
 
 
+@pytest.mark.long
 async def test_what_the_council_adopted_is_changed_by_another_vote(chamber: Chamber) -> None:
     adopt = PrepareVote(title="Thông qua", about=Subject(kind=SubjectKind.AGENDA))
     await chamber.open(present(*PRESENT), OPENED, BEGUN, (CHAIR, adopt))

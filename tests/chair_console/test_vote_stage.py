@@ -116,6 +116,7 @@ def list_by_hands(meeting: Meeting) -> PrepareVote:
     return PrepareVote(title=LIST.title, form=Form.HANDS, about=about)
 
 
+@pytest.mark.long
 async def test_a_visitor_in_the_chair_takes_a_list_by_hands_and_a_rating(chamber: Chamber) -> None:
     script = (present(*PRESENT), OPENED, BEGUN, (CHAIR, LIST), (CHAIR, list_by_hands))
     await chamber.open(*script, demonstration=True, committee_needed=False)

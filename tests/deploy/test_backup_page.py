@@ -59,6 +59,7 @@ def roots(pc: PC) -> str:
     return pc.done(f"find {DATA} -user root")
 
 
+@pytest.mark.long
 def test_there_and_back_by_root_and_the_service_goes_on(pcs: tuple[PC, PC]) -> None:
     old, new = pcs
     old.done(f"{COMMAND} import --data {DATA} hub/demo/council.json")  # makes folder and keys
@@ -86,6 +87,7 @@ def test_there_and_back_by_root_and_the_service_goes_on(pcs: tuple[PC, PC]) -> N
         assert proven.strip() in said
 
 
+@pytest.mark.long
 def test_root_backs_up_a_database_that_asks_who_he_is(pcs: tuple[PC, PC]) -> None:
     one, _ = pcs
     one.done(SHARED)

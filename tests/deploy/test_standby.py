@@ -199,6 +199,7 @@ async def the_old_one_comes_back(hall: Hall) -> None:
     assert rows(hall.first) == rows(hall.second)
 
 
+@pytest.mark.long
 def test_a_standby_of_one_that_went_on_alone_is_not_promoted_lightly(
     machines: tuple[Machine, Machine], tmp_path: Path
 ) -> None:

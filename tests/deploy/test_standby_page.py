@@ -51,6 +51,7 @@ def pcs() -> Iterator[dict[str, PC]]:
         yield {"At A": first, "At B": second}
 
 
+@pytest.mark.long
 def test_two_pcs_follow_each_other_and_take_over(pcs: dict[str, PC]) -> None:
     type_the_page(pcs)
 

@@ -41,9 +41,13 @@ def tell(act: Act) -> None:
 
 @pytest.mark.heavy
 @pytest.mark.timeout(240)
-async def test_what_fails_most_often(tmp_path: Path, pace: Pace) -> None:
-    played = await play(tmp_path, SHORT, SEED, tell)
-    assert len(played.acts) == played.tally.votes == len(SHORT)
+@pytest.mark.parametrize(
+    "faults",
+    [pytest.param(SHORT[:4], id="first"), pytest.param(SHORT, id="ten", marks=pytest.mark.long)],
+)
+async def test_what_fails_most_often(tmp_path: Path, pace: Pace, faults: tuple[str, ...]) -> None:
+    played = await play(tmp_path, faults, SEED, tell)
+    assert len(played.acts) == played.tally.votes == len(faults)
     assert median(act.agreed for act in played.acts) <= pace.bar(HEALED_SECONDS)
 
 

@@ -197,6 +197,7 @@ def test_the_terminal_says_what_is_wrong_and_that_it_is_no_more(tmp_path: Path) 
         comes(lambda: "Đồng hồ máy chủ đã đúng." in terminal.read_text())
 
 
+@pytest.mark.long
 def test_the_demonstration_says_so_too(tmp_path: Path) -> None:
     clock = Clock(tmp_path / "clock")
     words = ("demo", "--data", str(tmp_path / "data"), "--port", str(free_port()))

@@ -119,6 +119,7 @@ async def test_a_little_room_is_not_enough_to_go_on(
         assert {await turn(hub, desk) for _ in range(ASKED)} == {("disk_full", "disk_full", 503)}
 
 
+@pytest.mark.long
 async def test_a_database_on_a_full_disk_is_no_database_that_is_away(
     tmp_path: Path, pace: Pace
 ) -> None:

@@ -31,7 +31,6 @@ if TYPE_CHECKING:
 
 pytestmark = [pytest.mark.heavy, pytest.mark.timeout(600)]
 
-KILLS = 30
 LONGEST_LIFE = 0.8  # seconds of voting before a kill
 BACK_SECONDS = 3.0  # until every screen is there again once the hub answers
 KNOCK_AGAIN_SECONDS = 0.1
@@ -149,8 +148,9 @@ async def a_hall(hub: Hub, chance: random.Random) -> AsyncIterator[Hall]:
             delegate.stopping = True
 
 
-async def test_no_acknowledged_ballot_is_lost_or_doubled_by_thirty_kills(
-    tmp_path: Path, pace: Pace
+@pytest.mark.parametrize("kills", [8, pytest.param(30, marks=pytest.mark.long)])
+async def test_no_acknowledged_ballot_is_lost_or_doubled_by_kills(
+    tmp_path: Path, pace: Pace, kills: int
 ) -> None:
     chance = random.Random(8)
     with a_hub(tmp_path, ForkedHub) as hub:
@@ -160,7 +160,7 @@ async def test_no_acknowledged_ballot_is_lost_or_doubled_by_thirty_kills(
         async with hub.screen_with(chair, "desk") as desk:
             vote = await open_vote(desk)
         async with a_hall(hub, chance) as hall:
-            for _ in range(KILLS):
+            for _ in range(kills):
                 await hall.survive(chair, vote, chance.random() * LONGEST_LIFE)
             async with hub.screen_with(chair, "desk") as desk:
                 await desk.ask(ContinueVote(vote=vote))
@@ -168,11 +168,11 @@ async def test_no_acknowledged_ballot_is_lost_or_doubled_by_thirty_kills(
             closed = await desk.ask(CloseVote(vote=vote))
             await all_see([desk], "vote", closed["number"])
             tally = desk.parts["vote"]["tally"]
-        compare(hub, hall.delegates, tally)
+        compare(hub, hall.delegates, tally, kills)
         assert hall.slowest < pace.bar(BACK_SECONDS)
 
 
-def compare(hub: Hub, delegates: list[Delegate], tally: dict[str, Any]) -> None:
+def compare(hub: Hub, delegates: list[Delegate], tally: dict[str, Any], kills: int) -> None:
     """Compare what delegates were told with what the journal holds, and the count with both."""
     cast = ballots_of(hub)
     kept = {(number, event.person, event.choice) for number, event in cast.items()}
@@ -182,7 +182,7 @@ def compare(hub: Hub, delegates: list[Delegate], tally: dict[str, Any]) -> None:
         for number, choice in one.acknowledged.items()
     }
     assert kept == told
-    assert len(told) > KILLS * len(delegates) / 2
+    assert len(told) > kills * len(delegates) / 2
     last = Counter(one.acknowledged[max(one.acknowledged)].value for one in delegates)
     assert tally["in_favour"] == last["for"]
     assert tally["against"] == last["against"]

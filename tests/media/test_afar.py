@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+from itertools import product
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -147,6 +148,7 @@ async def sees_and_hears(wall: Page, hertz: int) -> None:
     await hears(wall, hertz)
 
 
+@pytest.mark.long
 async def test_from_the_lobby_to_the_wall_of_the_hall_and_silent_again(screens: Screens) -> None:
     chair = await screens.hall.screen(CHAIR, "desk")
     tablet = await screens.open("/tablet", REMOTE, Door.SEAT, SIZES["tablet"])
@@ -215,8 +217,8 @@ def recordings(hall: Hall, person: str) -> set[int]:
 @pytest.mark.parametrize(
     ("size", "light"),
     looks(
-        *(("tablet", "light"), ("portrait", "dark"), ("phone", "light")),
-        seldom=[("tablet", "dark"), ("portrait", "light"), ("phone", "dark")],
+        ("phone", "light"),
+        seldom=[("phone", "dark"), *product(("tablet", "portrait"), ("light", "dark"))],
     ),
 )
 async def test_the_lobby_fits_every_screen(screens: Screens, size: str, light: str) -> None:

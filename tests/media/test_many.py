@@ -107,6 +107,7 @@ async def hears_only(wall: BrowserDevice, pace: Pace, *who: str) -> None:
         assert len(set(seen) - set(late) - {wanted}) <= pace.bar(0)
 
 
+@pytest.mark.long
 async def test_exactly_those_are_heard_and_seen_whom_the_chair_lets(hall: Hall, pace: Pace) -> None:
     desk = await hall.screen(CHAIR, "desk")
     await reached(desk)

@@ -136,6 +136,7 @@ async def speaks(hall: Hall, tablet: Page) -> None:
     await desk.leave()
 
 
+@pytest.mark.long
 async def test_another_network_is_heard_within_three_seconds(afar: Afar, pace: Pace) -> None:
     before = await afar.floor()
     for way in (2, 1):
@@ -144,6 +145,7 @@ async def test_another_network_is_heard_within_three_seconds(afar: Afar, pace: P
     assert await afar.keeps(before) < pace.bar(2 * BACK)
 
 
+@pytest.mark.long
 async def test_a_device_that_slept_and_woke_elsewhere_is_heard_again(
     afar: Afar, pace: Pace
 ) -> None:
@@ -171,6 +173,7 @@ async def test_a_hub_that_falls_and_starts_again_is_hardly_heard(afar: Afar, pac
     assert await afar.keeps(before) < pace.bar(2 * BACK)
 
 
+@pytest.mark.long
 async def test_sound_that_falls_is_back_within_three_seconds(afar: Afar, pace: Pace) -> None:
     before = await afar.floor()
     fell = time.time()

@@ -196,6 +196,7 @@ async def falls_silent(tablet: Page, desk: Page, chair: HybridScreen) -> None:
     await picture(desk, "desk-frozen")
 
 
+@pytest.mark.long
 async def test_the_hall_and_a_remote_room_meet(screens: Screens) -> None:
     chair = await screens.hall.screen(CHAIR, "desk")
     technician = await screens.open("/desk", TECHNICIAN, Door.DESK, (1366, 768))

@@ -29,6 +29,7 @@ def when_over(office: Secretariat, clerk: Visitor) -> str:
 
 
 @pytest.mark.heavy
+@pytest.mark.long
 def test_it_runs_to_its_report(office: Secretariat) -> None:
     few = tuple(one for one in people() if one.id not in (*DELEGATES[6:], "B1"))
     before = office.opens(plan(people=few)).meeting()

@@ -155,7 +155,7 @@ async def all_tell(all_of: Screens, n: Counter[str], total: int) -> None:
 
 
 @pytest.mark.parametrize(
-    "seed", [1, 2, *(pytest.param(seed, marks=pytest.mark.soak) for seed in range(3, 30))]
+    "seed", [1, *(pytest.param(seed, marks=pytest.mark.soak) for seed in range(2, 30))]
 )
 async def test_all_screens_tell_the_same_figures(chamber: Chamber, seed: int) -> None:
     dice = random.Random(seed)

@@ -97,6 +97,7 @@ def test_a_whole_sitting_is_rehearsed_with_every_fault_and_proven(
     assert "REHEARSAL" in read_pdf((tmp_path / answer["report"]).read_bytes())
 
 
+@pytest.mark.long
 def test_stopped_half_way_it_still_writes_what_it_saw(tmp_path: Path, pace: Pace) -> None:
     data, file = tmp_path / "rehearsal", tmp_path / "bericht.pdf"
     with running(*rehearse(data, "--delegates", "8", "--report", str(file))) as served:
@@ -163,6 +164,7 @@ def test_an_address_that_the_machine_lacks_is_not_waited_for(tmp_path: Path) -> 
     assert "this machine has no address 192.0.2.77" in stopped(answer)
 
 
+@pytest.mark.long
 def test_it_ends_when_its_minutes_are_over_wherever_it_is(tmp_path: Path, pace: Pace) -> None:
     words = rehearse(tmp_path / "rehearsal", "--delegates", "8", "--minutes", "0.12")
     with running(*words) as served:

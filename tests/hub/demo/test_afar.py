@@ -157,6 +157,7 @@ async def test_a_visitor_far_away_sees_and_hears_the_speaker_and_then_the_hall(
         await picture(page, f"demo-{role}-hall")
 
 
+@pytest.mark.long
 async def test_made_up_cameras_give_way_to_a_real_one_and_to_the_switch(links: Links) -> None:
     reels = reels_of("home")
     async with desk_of(links["technician"]) as desk:

@@ -90,6 +90,7 @@ def looked_at(chromium: Browser, links: list[str]) -> None:
 
 
 @pytest.mark.usefixtures("bundled")
+@pytest.mark.long
 def test_a_tablet_takes_part_by_itself_and_every_screen_says_what_it_is(
     chromium: Browser, tmp_path: Path, pace: Pace
 ) -> None:

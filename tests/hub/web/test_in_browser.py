@@ -29,8 +29,12 @@ ARTEFACTS = ROOT / "artefacts/doors"
 SIZES = {"phone": (390, 844), "tablet": (1280, 800), "desktop": (1366, 768)}
 LOOKS = looks(
     ("phone", "dark", "en"),
-    ("desktop", "light", "vi"),
-    seldom=[("phone", "light", "vi"), ("tablet", "light", "en"), ("tablet", "dark", "vi")],
+    seldom=[
+        ("desktop", "light", "vi"),
+        ("phone", "light", "vi"),
+        ("tablet", "light", "en"),
+        ("tablet", "dark", "vi"),
+    ],
 )
 # Controls are 48 px, but 44 px in the office under a mouse. A search box is its label.
 SMALL = """() => {
