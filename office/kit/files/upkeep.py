@@ -34,6 +34,8 @@ def is_used() -> ColumnElement[bool]:
 
 
 def clean_up(job: Job) -> Outcome:
+    with write(job.office) as connection:  # first: a file outlasts its last attachment
+        connection.execute(files.update().where(is_used()).values(used_at=job.now))
     with store_errors():
         _remove_uploads(job)
         _remove_attachments(job)
@@ -94,8 +96,7 @@ def _remove_orphans(c: Change, table: Table) -> None:
 def _remove_unused(job: Job) -> int:
     store = open_store(job.settings)
     unused = ~is_used() & (files.c.used_at < job.now - UNUSED_KEPT)
-    with write(job.office) as connection:
-        connection.execute(files.update().where(is_used()).values(used_at=job.now))
+    with job.office.connect() as connection:
         digests = connection.scalars(select(files.c.digest).where(unused)).all()
     for number, digest in enumerate(digests):
         job.progress(number, len(digests))
@@ -105,5 +106,5 @@ def _remove_unused(job: Job) -> int:
     return len(digests)
 
 
-CLEAN_UP = JobKind("files.clean_up", clean_up, every=timedelta(days=1))
+CLEAN_UP = JobKind("files.clean_up", clean_up, every=timedelta(days=1), deletes=True)
 CHECK = JobKind("files.check", check, every=timedelta(days=30))

@@ -116,6 +116,8 @@ class Attempt:
             ours = queue.update_leased(connection, row, now, outcome=to_builtins(outcome), **values)
             if ours and row.owner and (unseen or monotonic() - self._began > WATCHED_SECONDS):
                 tell_owner(connection, row, state, self._settings.language, now)
+        if ours and outcome and state != State.DONE:
+            log.warning("job %d (%s) is given up: %s", row.id, row.kind, outcome.key)
 
 
 def _reason(fault: Exception) -> Outcome:

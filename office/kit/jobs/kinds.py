@@ -24,6 +24,7 @@ class JobKind(Struct, frozen=True):
     name: str
     run: Callable[[Job], Outcome | None]
     every: timedelta | None = None
+    deletes: bool = False  # by age, periodically: so it waits when the clock may have leapt
     attempts: int = 5
     timeout: timedelta = timedelta(minutes=10)  # without a call of `progress`
 

@@ -25,6 +25,7 @@ if TYPE_CHECKING:
     JobRow = Row[*tuple[Any, ...]]
 
 LEASE = 30 * SECOND
+LEAP = timedelta(days=30)  # a job so overdue may be due only by a wrong clock
 MOST_WAITING = 10_000  # of one kind
 _SCHEDULE = text(
     "INSERT INTO job (kind, periodic, args, state, due_at, updated_at, attempts, done, total) "
@@ -59,6 +60,17 @@ def schedule(connection: Connection, kinds: Iterable[JobKind], now: int) -> None
         if kind.every:
             due_at = now + microseconds(kind.every)
             connection.execute(_SCHEDULE, {"kind": kind.name, "due_at": due_at, "now": now})
+
+
+def postpone_after_leap(connection: Connection, kinds: Iterable[JobKind], now: int) -> None:
+    """Give people one period to put the clock right before anything is deleted by it."""
+    leapt = jobs.c.due_at.between(1, now - microseconds(LEAP)), jobs.c.state != State.RUNNING
+    for kind in kinds:
+        if kind.every and kind.deletes:
+            overdue = jobs.update().where(jobs.c.periodic == kind.name, *leapt)
+            connection.execute(
+                overdue, {"due_at": now + microseconds(kind.every), "updated_at": now}
+            )
 
 
 def is_due(connection: Connection, kinds: Iterable[str], now: int) -> bool:

@@ -99,5 +99,5 @@ SLICE = Slice(
     ],
     entries=[Entry(Area.SETTINGS, "jobs.title", f"{PATH}/server", count_failed)],
     today=todos,
-    jobs=[JobKind("jobs.forget_ended", forget_ended, every=timedelta(days=1))],
+    jobs=[JobKind("jobs.forget_ended", forget_ended, every=timedelta(days=1), deletes=True)],
 )

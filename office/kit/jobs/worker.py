@@ -87,7 +87,9 @@ class Worker:
             if not queue.is_due(connection, self._kinds, queue.queue_time(connection)):
                 return None
         with self._office.begin() as connection:
-            row = queue.claim(connection, self._kinds, queue.queue_time(connection))
+            now = queue.queue_time(connection)
+            queue.postpone_after_leap(connection, self._kinds.values(), now)
+            row = queue.claim(connection, self._kinds, now)
         return Attempt(self._office, self._settings, self._kinds[row.kind], row) if row else None
 
 

@@ -129,7 +129,7 @@ def test_the_clean_up_takes_only_what_nothing_has_needed_for_long(backoffice, cl
     backoffice.work()
     for number in (1, 2):
         post(clerk, f"{GUEST}/files/{number}", act="remove")
-    assert [left_on(day) for day in (2, 29, 31, 60)] == [(3, 3), (3, 2), (1, 2), (1, 1)]
+    assert [left_on(day) for day in (2, 29, 31, 60, 62)] == [(3, 3), (3, 2), (1, 2), (1, 2), (1, 1)]
     with change(backoffice.office, THE_HUB, backoffice.now + 60 * DAY) as c:
         c.delete(guests, 1)
-    assert [left_on(day) for day in (89, 91, 120)] == [(1, 1), (0, 1), (0, 0)]
+    assert [left_on(day) for day in (89, 91, 120, 122)] == [(1, 1), (0, 1), (0, 1), (0, 0)]

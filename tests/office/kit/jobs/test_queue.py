@@ -130,3 +130,19 @@ def test_a_periodic_job_runs_once_a_period_despite_failures_and_a_clock_set_back
     q.do(queue.resume, q.row.id)
     q.do(queue.cancel, q.kind, q.row)
     assert (q.run(), q.run(after=100)) == (0, 1)
+
+
+def test_what_deletes_by_age_waits_a_period_after_the_clock_has_leapt(q):
+    day = 86_400
+    q.add(lambda _: None, every=timedelta(days=1), deletes=True)
+    assert [q.run(days * day) for days in (20, 400, 1)] == [1, 0, 1]
+    assert [q.run(days * day) for days in (400, -400)] == [0, 1]  # the clock is put right
+
+
+def test_the_log_tells_of_a_job_that_is_given_up(q, caplog):
+    def refuse(_job):
+        raise Refused("files.some_damaged", count=1, total=2)
+
+    q.add(refuse)
+    q.run()
+    assert caplog.messages == ["job 1 (test) is given up: files.some_damaged"]
