@@ -19,8 +19,8 @@ from hub.auth.backups import note_backup
 from hub.catalogue import text
 from hub.cli import Stopped, command_parser, path, settings_in, spoken_language
 from hub.cli.backup_age import newest, told_age
-from hub.cli.rights import for_their_owner
-from hub.cli.trouble import not_done, unreadable
+from hub.cli.rights import FULL, for_their_owner
+from hub.cli.trouble import NEWER, not_done, unreadable
 from hub.cli.verify import office_line, place_of, said, tell, told_misfit
 from hub.clock import Clock
 from hub.record import backups
@@ -28,7 +28,7 @@ from hub.record.dump import NoTool, ToolFailed
 from hub.record.replay import Misfit
 from hub.record.taking import NotTheSame, NotWritten, copy_database, copy_file, take
 from hub.record.wholeness import NotReadable
-from office.kit.database.backup import add_to_backup, prune_files
+from office.kit.database.backup import add_to_backup, holds_more, prune_files
 from office.kit.database.verify import Verified
 
 if TYPE_CHECKING:
@@ -40,6 +40,7 @@ if TYPE_CHECKING:
 
 OLD = 1
 NOTED_SECONDS = 5.0
+OFFICE_STATUS = {"office_no_room": FULL, "office_newer": NEWER}
 
 
 class Copy:
@@ -59,8 +60,7 @@ class Copy:
         else:
             copy_file(self._settings.data_dir, part)
         try:
-            listing = backups.beside(self.path, backups.FILES)
-            self.office, self.office_misfit = add_to_backup(self._settings, part, listing), None
+            self.office, self.office_misfit = add_to_backup(self._settings, part, self.path), None
         except Misfit as misfit:
             self.office, self.office_misfit = Verified(), misfit
         except NotReadable:
@@ -136,19 +136,32 @@ def back_up(arguments: Namespace) -> int:
         status = told_misfit(0, copy.office_misfit, as_json=arguments.json)
         if not arguments.json:
             print(text(spoken_language(), "cli.backup_office", copy=copy.path), file=sys.stderr)
-        return status
+        return OFFICE_STATUS.get(copy.office_misfit.what, status)
+    spared = [one.path for one in backups.known(folder) if holds_more(one.path, copy.office)]
     if arguments.keep:
-        backups.keep(folder, arguments.keep, copy.path)
+        backups.keep(folder, arguments.keep, copy.path, spared)
         prune_files(folder)
-    kept = len(backups.known(folder))
-    same_disk = on_same_disk(arguments.data, folder)
-    more = {"copy": str(copy.path), "kept": kept, "same_disk": same_disk}
-    tell(proven, copy.office, as_json=arguments.json, **more)
-    if not arguments.json:
-        print(text(spoken_language(), "cli.backup_taken", copy=copy.path, count=kept))
-        if same_disk:
-            print(text(spoken_language(), "cli.backup_same_disk", to=folder))
+    tell_taken(arguments, proven, copy, spared)
     return 0
+
+
+def tell_taken(
+    arguments: Namespace, proven: dict[int, Proven], copy: Copy, spared: list[Path]
+) -> None:
+    """Say what was copied, and what the technician should know of the folder."""
+    folder, language = arguments.to, spoken_language()
+    kept, same_disk = len(backups.known(folder)), on_same_disk(arguments.data, folder)
+    more: dict[str, object] = {"copy": str(copy.path), "kept": kept, "same_disk": same_disk}
+    if spared:
+        more["spared"] = [str(one) for one in spared]
+    tell(proven, copy.office, as_json=arguments.json, **more)
+    if arguments.json:
+        return
+    print(text(language, "cli.backup_taken", copy=copy.path, count=kept))
+    if spared:
+        print(text(language, "cli.backup_spared", copy=spared[-1], count=len(spared)))
+    if same_disk:
+        print(text(language, "cli.backup_same_disk", to=folder))
 
 
 def taken(data: Path, folder: Path) -> tuple[dict[int, Proven], Copy]:

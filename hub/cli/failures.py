@@ -18,7 +18,9 @@ from hub.auth.keys import BadKey
 from hub.batch import BrokenJournal, NewerJournal
 from hub.cli import Passing, Stopped
 from hub.cli.places import obstacle
+from hub.cli.trouble import AWAY
 from office.kit.database.migrate import NewerOffice
+from office.kit.files.store import BucketAway
 
 if TYPE_CHECKING:
     from pathlib import Path
@@ -55,6 +57,8 @@ def explained(failure: BaseException, data: Path) -> Stopped | None:
 
 
 def _by_system(failure: OSError) -> Stopped:
+    if isinstance(failure, BucketAway):
+        return Stopped("cli.store_away", reason=failure.strerror).ending(AWAY)
     kind = Passing if trouble_of(failure) is Trouble.FULL else Stopped
     if failure.filename is None:
         return kind("cli.refused", reason=failure)

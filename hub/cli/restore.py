@@ -8,7 +8,7 @@ from contextlib import contextmanager
 from functools import partial
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
 from msgspec import structs
 from sqlalchemy.exc import DBAPIError
@@ -28,7 +28,7 @@ from hub.record.moving import NotMoved, move
 from hub.record.proof import check_witness
 from hub.record.replay import Misfit
 from hub.record.restoring import copy_at, is_taken, put, stage
-from hub.record.taking import NotWritten
+from hub.record.taking import SETTINGS, NotWritten
 from hub.record.wholeness import NotReadable
 from office.kit.database import backup as office_backup
 from office.kit.database.verify import Verified
@@ -41,8 +41,14 @@ if TYPE_CHECKING:
     from hub.record.taking import Heads
     from hub.settings import Settings
 
-    Proof = tuple[Heads, Verified]
-    Prepare = Callable[[Path], Proof]
+    Prepare = Callable[[Path], "Proof"]
+
+
+class Proof(NamedTuple):
+    """What a backup was found to hold; no office where that is damaged."""
+
+    sessions: Heads
+    office: Verified | None
 
 
 def add_parser(subparsers: Subparsers) -> None:
@@ -78,9 +84,10 @@ def run(arguments: Namespace) -> int:
         raise not_done(failure) from failure
     except (DBAPIError, NotReadable) as failure:
         raise unreadable(arguments.data, failure) from failure
-    tell(*proof, as_json=arguments.json, copy=str(copy), aside=aside and str(aside))
+    more = {"copy": str(copy), "aside": aside and str(aside)}
+    tell(proof.sessions, proof.office or Verified(), as_json=arguments.json, **more)
     if not arguments.json:
-        tell_rest(chosen, copy, aside)
+        tell_rest(chosen, copy, aside, whole=proof.office is not None)
     return 0
 
 
@@ -98,10 +105,10 @@ def tell_choice(copy: Path) -> None:
 
 def stage_all(copy: Path, witness: list[str], folder: Path, *, damaged_office: bool) -> Proof:
     """Write sessions and office into an empty folder and prove them there."""
-    proven, office = stage(copy, folder), Verified()
+    proven, office = stage(copy, folder), None
     try:
         office_backup.extract(copy, folder)
-        office = office_backup.verify_office(office_backup.store_of(copy), folder)
+        office = office_backup.verify_extracted(copy, folder)
     except Misfit as misfit:
         what = text(spoken_language(), f"cli.misfit.{misfit.what}", **misfit.values)
         if not damaged_office:
@@ -110,8 +117,8 @@ def stage_all(copy: Path, witness: list[str], folder: Path, *, damaged_office: b
         if misfit.what == "office":  # it can't be read, so the office begins empty
             for file in folder.glob(f"{OFFICE_FILE}*"):
                 file.unlink()
-    check_witness(proven, set(witness) - set(office.digests))
-    return proven, office
+    check_witness(proven, set(witness) - set(office.digests if office else ()))
+    return Proof(proven, office)
 
 
 def into_folder(
@@ -125,10 +132,17 @@ def into_folder(
             raise Stopped("cli.restore_taken", data=data)
         with TemporaryDirectory(dir=data, prefix=".restoring-") as staged:
             proof = prepare(Path(staged))
-            aside = put(Path(staged), copy, data)
-        # Only now: the settings that name the store may have come with the copy.
-        office_backup.copy_files(office_backup.store_of(copy), settings_in(data), data)
+            there = settings_after(chosen, copy)
+            office_backup.copy_files(office_backup.store_of(copy), there, Path(staged))
+            aside = put(Path(staged), copy, data)  # last: a record without its files would serve
     return proof, aside
+
+
+def settings_after(chosen: Settings, copy: Path) -> Settings:
+    """Return the settings that will name the store: a folder without any gets the copy's."""
+    if (chosen.data_dir / SETTINGS).exists() or not (copy / SETTINGS).is_file():
+        return chosen
+    return structs.replace(settings_in(copy), data_dir=chosen.data_dir)
 
 
 @contextmanager
@@ -166,10 +180,10 @@ def fill_database(chosen: Settings, copy: Path, staged: Path) -> None:
             move(Place(reading_engine(staged), staged / "keys"), target, sealed=True)
 
 
-def tell_rest(chosen: Settings, copy: Path, aside: Path | None) -> None:
+def tell_rest(chosen: Settings, copy: Path, aside: Path | None, *, whole: bool) -> None:
     """Say what was restored, where the record before it is, and what no backup holds."""
     language = spoken_language()
-    print(text(language, "cli.restored", copy=copy))
+    print(text(language, "cli.restored" if whole else "cli.restored_sessions", copy=copy))
     if aside is not None:
         print(text(language, "cli.restored_aside", aside=aside))
     if keys.VARIABLE not in os.environ and not (chosen.keys_dir / keys.FILE).exists():

@@ -20,11 +20,12 @@ from db.engine import LIVE_FILE
 from hub.clock import Clock, hall_time
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
+    from collections.abc import Container, Iterable
     from pathlib import Path
 
 DUMP, HEADS, PART, UNPROVEN = ".dump", ".heads", ".part", ".unproven"
 FILES = ".files"  # lists the office's files that a copy needs
+OFFICE = ".office"  # holds the head of the office's log in a copy
 DUMP_BEGINS = b"PGDMP"
 STAMP = "%Y%m%dT%H%M%S"
 _NAME = re.compile(r"nghitruong-(\d{8}T\d{6})(?:-(\d+))?(?:\.dump)?")
@@ -125,12 +126,13 @@ def beside(path: Path, end: str) -> Path:
     return path.with_name(path.name.removesuffix(DUMP) + end)
 
 
-def keep(folder: Path, count: int, taken: Path) -> None:
+def keep(folder: Path, count: int, taken: Path, spared: Container[Path] = ()) -> None:
     """Remove all but the newest; the one just taken is among them, whatever the clock says."""
     for old in sorted(known(folder), key=lambda one: one.path.name == taken.name)[:-count]:
-        remove(old.path)
-        remove(beside(old.path, HEADS))
-        remove(beside(old.path, FILES))
+        if old.path not in spared:
+            remove(old.path)
+            for end in (HEADS, FILES, OFFICE):
+                remove(beside(old.path, end))
 
 
 def forget_unproven(folder: Path) -> None:

@@ -7,6 +7,7 @@ holds each scan once, also on a stick that knows no hard links.
 from __future__ import annotations
 
 import hashlib
+import shutil
 import sqlite3
 from contextlib import contextmanager, suppress
 from functools import partial
@@ -32,7 +33,7 @@ from office.kit.files.content import is_intact, key_of
 from office.kit.files.store import FolderStore, open_store
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
+    from collections.abc import Iterator, Mapping
 
     from sqlalchemy import Engine
 
@@ -40,6 +41,8 @@ if TYPE_CHECKING:
     from office.kit.files.store import Store
 
 SHARED_FILES = "nghitruong.files"
+MEGABYTE = 1 << 20
+LEFT_FREE = MEGABYTE  # for what is written beside a copy when it is proven
 
 
 def verify_office(store: Store, data: Path, database_url: str = "") -> Verified:
@@ -52,7 +55,21 @@ def verify_office(store: Store, data: Path, database_url: str = "") -> Verified:
 def verify_backup(copy: Path) -> Verified:
     """Check the office of a backup from nothing but the backup's folder."""
     with _readable(copy) as folder:
-        return verify_office(store_of(copy), folder)
+        return verify_extracted(copy, folder)
+
+
+def verify_extracted(copy: Path, folder: Path) -> Verified:
+    """Check a backup's office as a folder has it: no office at all would pass by itself."""
+    verified = verify_office(store_of(copy), folder)
+    if holds_more(copy, verified):
+        raise Misfit(0, "office_lost")
+    return verified
+
+
+def holds_more(copy: Path, office: Verified) -> bool:
+    """Say whether a backup was made with work in it that this office lacks."""
+    head = backups.beside(copy.resolve(), backups.OFFICE)
+    return head.is_file() and head.read_text("ascii", "replace").strip() not in office.digests
 
 
 def store_of(copy: Path) -> FolderStore:
@@ -61,23 +78,21 @@ def store_of(copy: Path) -> FolderStore:
     return FolderStore(own if own.is_dir() else copy.resolve().parent / SHARED_FILES)
 
 
-def add_to_backup(settings: Settings, part: Path, listing: Path) -> Verified:
+def add_to_backup(settings: Settings, part: Path, copy: Path) -> Verified:
     """Complete a copy of the record and check it; after Misfit it has all that could be read."""
     if not settings.database_url:
         extract(settings.data_dir, part)
     with _readable(part) as folder:
-        sizes, source, target = _file_sizes(folder), open_store(settings), store_of(part)
-        lost = {one for one, size in sizes.items() if not _back_up_file(source, target, one, size)}
-        if sizes:
-            with _writing_to(part.parent):
-                listing.write_text("\n".join(sizes), encoding="ascii")
-                backups.settle([listing])
+        sizes = _file_sizes(folder)
+        _write_beside(copy, backups.FILES, "\n".join(sizes))
+        lost = _back_up_files(open_store(settings), store_of(part), sizes)
         try:
             verified = _verify_tables(folder)
         except Misfit as misfit:
             _verify_tables(settings.data_dir, settings.database_url)  # is the original at fault?
             raise NotTheSame(part.parent) from misfit
     verify_files(verified, lambda digest: digest in sizes and digest not in lost)
+    _write_beside(copy, backups.OFFICE, "".join(verified.digests[-1:]))
     return verified
 
 
@@ -148,11 +163,31 @@ def copying_office(
         new.dispose()
 
 
-def _back_up_file(source: Store, target: FolderStore, digest: str, size: int) -> bool:
-    """Read a file back when it is first copied; every hour after that only its size is asked."""
+def _write_beside(copy: Path, end: str, content: str) -> None:
+    if content:
+        with _writing_to(copy.parent):
+            backups.beside(copy, end).write_text(content, encoding="ascii")
+            backups.settle([backups.beside(copy, end)])
+
+
+def _back_up_files(source: Store, target: FolderStore, sizes: Mapping[str, int]) -> set[str]:
+    """Return the files that the source has lost. None is copied unless all have room."""
+    new = {one: size for one, size in sizes.items() if not _has_size(target, one, size)}
+    if new:
+        needed = sum(new.values()) + max(new.values()) + LEFT_FREE  # each passes a scratch file
+        if (short := needed - shutil.disk_usage(target.root.parent).free) > 0:
+            raise Misfit(0, "office_no_room", megabytes=str(short // MEGABYTE + 1))
+    return {digest for digest in new if not _back_up_file(source, target, digest)}
+
+
+def _has_size(store: FolderStore, digest: str, size: int) -> bool:
+    """A file was read back when it was first copied; every hour after that its size must do."""
+    file = store.root / key_of(digest)
+    return file.is_file() and file.stat().st_size == size
+
+
+def _back_up_file(source: Store, target: FolderStore, digest: str) -> bool:
     file = target.root / key_of(digest)
-    if file.is_file() and file.stat().st_size == size:
-        return True
     with _writing_to(target.root.parent):
         if not _copy_file(source, target, digest, target.root.parent):
             return False

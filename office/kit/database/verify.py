@@ -14,7 +14,7 @@ from hub.record.wholeness import NotReadable, check_file
 from office.kit.database.migrate import applied, declared, known
 from office.kit.database.rows import decode, digest_of, encode, key_of
 from office.kit.database.tables import changed_rows, changes
-from office.kit.files.tables import files
+from office.kit.files.tables import attachments, files
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Mapping
@@ -31,6 +31,7 @@ class Verified(NamedTuple):
     digests: tuple[str, ...] = ()
     files: Mapping[str, int] = {}
     needed: frozenset[str] = frozenset()  # the other files are just coming or going
+    names: Mapping[str, str] = {}  # of attached files, with the record that each is attached to
 
 
 def verify_tables(engine: Engine, data: Path) -> Verified:
@@ -49,7 +50,9 @@ def verify_files(verified: Verified, is_sound: Callable[[str], bool]) -> None:
     """Ask about every file; raise Misfit if one that a row points to is missing or changed."""
     lost = [one for one in verified.files if not is_sound(one) and one in verified.needed]
     if lost:
-        raise Misfit(0, "office_files", count=str(len(lost)), first=lost[0])
+        name = verified.names.get(lost[0])
+        first = f"{lost[0]} ({name})" if name else lost[0]
+        raise Misfit(0, "office_files", count=str(len(lost)), first=first)
 
 
 def reflect(connection: Connection, name: str) -> Table:
@@ -83,7 +86,13 @@ def _verify(connection: Connection) -> Verified:
     for table in tables:
         _compare_with_log(connection, table)
     needed = frozenset(one for table in tables for one in _files_of(connection, table))
-    return Verified(digests, dict.fromkeys(needed, 0) | file_sizes(connection), needed)
+    sizes = dict.fromkeys(needed, 0) | file_sizes(connection)
+    return Verified(digests, sizes, needed, _names(connection) if attachments.name in names else {})
+
+
+def _names(connection: Connection) -> dict[str, str]:
+    attached = select(*attachments.c["file", "name", "table_name", "row_id"])
+    return {file: f"{name}, {table} {id}" for file, name, table, id in connection.execute(attached)}
 
 
 def file_sizes(connection: Connection) -> dict[str, int]:

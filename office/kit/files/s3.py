@@ -12,7 +12,7 @@ from typing import IO, TYPE_CHECKING, Any
 from obstore.exceptions import BaseError
 from obstore.store import S3Store
 
-from office.kit.files.store import CHUNK
+from office.kit.files.store import CHUNK, BucketAway
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -47,7 +47,7 @@ class BucketStore:
         self._client = client
 
     def put(self, key: str, content: IO[bytes]) -> None:
-        with _os_errors():
+        with _os_errors(FileNotFoundError):  # what is not found here is the bucket
             self._client.put(key, content, max_concurrency=2)
 
     def read(self, key: str) -> Iterator[bytes]:
@@ -62,15 +62,16 @@ class BucketStore:
             self._client.delete(key)
 
     def older(self, folder: str, than: float) -> Iterator[str]:
-        with _os_errors():
+        with _os_errors(FileNotFoundError):
             for batch in self._client.list(folder):
                 yield from (one["path"] for one in batch if one["last_modified"].timestamp() < than)
 
 
 @contextmanager
-def _os_errors() -> Iterator[None]:
+def _os_errors(*also: type[Exception]) -> Iterator[None]:
+    failures: tuple[type[Exception], ...] = (BaseError, *also)
     try:
         yield
-    except BaseError as failure:
+    except failures as failure:
         log.warning("the S3 store failed: %s", type(failure).__name__)
-        raise OSError(errno.EIO, f"S3: {type(failure).__name__}") from failure
+        raise BucketAway(errno.EIO, type(failure).__name__) from failure

@@ -21,6 +21,10 @@ CHUNK = 1 << 20
 PARTS = "parts"  # of uploads, and whatever a killed process left half written
 
 
+class BucketAway(OSError):
+    """An S3 store does not answer, refuses, or lacks the bucket."""
+
+
 class Store(Protocol):
     def put(self, key: str, content: IO[bytes]) -> None:
         """Keep all of it durably, or nothing."""

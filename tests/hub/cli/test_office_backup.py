@@ -1,5 +1,6 @@
 """The office and its files go wherever the record goes, and `verify` sees what was done to them."""
 
+import errno
 import io
 import json
 import sqlite3
@@ -19,11 +20,12 @@ from office.kit.database.engine import open_office
 from office.kit.database.migrate import declared, known, upgrade
 from office.kit.database.tables import file_chunks
 from office.kit.files.content import key_of, save_file
-from office.kit.files.store import open_store
-from office.kit.files.tables import attachments
+from office.kit.files.store import FolderStore, open_store
+from office.kit.files.tables import attachments, files
 from office.kit.jobs.tables import jobs
 from office.kit.rights.tables import unit
 from tests.hub.cli.typed import asked, done, stopped
+from tests.hub.served import closed_port
 
 HOA = By("hoa", "127.0.0.1")
 SCAN = Random(1).randbytes(600_000)
@@ -133,7 +135,9 @@ def test_a_head_that_was_kept_tells_an_office_that_is_gone(data):
     head = json.loads(done(asked("verify", "--data", data, "--json")))["office"]["head"]
     done(asked("verify", "--data", data, "--head", head))
     (data / OFFICE_FILE).unlink()
-    assert "its end was cut" in stopped(asked("verify", "--data", data, "--head", head))
+    said = stopped(asked("verify", "--data", data, "--head", head))
+    assert "its end was cut" in said
+    assert "the office's head" in said
 
 
 def test_copies_share_a_file_until_the_last_that_needs_it_goes(data, stick):
@@ -141,7 +145,9 @@ def test_copies_share_a_file_until_the_last_that_needs_it_goes(data, stick):
     done(asked("backup", "--data", data, stick))
     written = kept.stat().st_mtime_ns
     done(asked("backup", "--data", data, stick))
-    (data / OFFICE_FILE).unlink()
+    with opened(data) as office, change(office, HOA, 4) as c:
+        c.delete(attachments, 1)
+        c.connection.execute(files.delete())
     done(asked("backup", "--data", data, stick, "--keep", "2"))
     assert kept.stat().st_mtime_ns == written
     done(asked("backup", "--data", data, stick, "--keep", "2"))
@@ -162,6 +168,7 @@ def test_a_damaged_office_costs_no_sitting_its_backup(data, stick, tmp_path, dam
     assert not list(new.glob("*.sqlite3"))
     told = asked("restore", "--data", new, stick, "--damaged-office")
     assert (told.returncode, "Session 1" in told.stdout) == (0, True)
+    assert "The office is not proven" in told.stdout
     assert any(everything(new)) == (damaged == "file")
 
 
@@ -179,3 +186,71 @@ def test_office_work_is_never_overwritten_and_an_older_office_restores(data, sti
     done(asked("restore", "--data", busy, stick, "--replace"))
     assert everything(next(busy.glob("before-*"))) == before
     assert not any(everything(busy))
+
+
+def test_keep_spares_copies_with_office_work_that_the_record_has_lost(data, stick, tmp_path):
+    work(data)
+    before = everything(data)
+    whole = json.loads(done(asked("backup", "--data", data, stick, "--json")))["copy"]
+    (data / OFFICE_FILE).unlink()
+    assert whole in done(asked("backup", "--data", data, stick, "--keep", "1"))
+    with opened(data) as office, change(office, HOA, 9) as c:  # a hub begins a new one
+        c.insert(unit, name="c", **UNIT)
+    told = json.loads(done(asked("backup", "--data", data, stick, "--keep", "1", "--json")))
+    assert (told["kept"], told["spared"]) == (2, [whole])
+    done(asked("restore", "--data", tmp_path / "new", whole))
+    assert everything(tmp_path / "new") == before
+
+
+def test_a_copy_that_has_lost_its_office_is_not_proven(data, stick, tmp_path):
+    work(data)
+    done(asked("backup", "--data", data, stick))
+    copy, new = copies(stick)[0].path, tmp_path / "new"
+    (copy / OFFICE_FILE).unlink()
+    assert "lacks office work" in stopped(asked("verify", "--data", copy))
+    assert "--damaged-office" in stopped(asked("restore", "--data", new, stick))
+    assert asked("restore", "--data", new, stick, "--damaged-office").returncode == 0
+
+
+def test_a_stick_too_small_for_the_files_still_gets_the_sessions(data, stick):
+    work(data)
+    tamper(data, f"UPDATE file SET size = {1 << 60}")
+    told = asked("backup", "--data", data, stick)
+    assert (told.returncode, len(copies(stick))) == (4, 1)
+    assert "sessions are copied and proven" in told.stderr
+    assert not list(stick.glob("nghitruong.files/*/*"))
+    tamper(data, "INSERT INTO office_migration VALUES ('later/0001')")
+    tamper(data, f"UPDATE file SET size = {len(SCAN)}")
+    assert asked("backup", "--data", data, stick).returncode == 6
+
+
+def test_no_record_is_put_in_place_before_its_files(data, stick, tmp_path, monkeypatch):
+    def full(*_):
+        raise OSError(errno.ENOSPC, "")
+
+    shelf, new = tmp_path / "shelf", tmp_path / "new"
+    digest = work(data)
+    done(asked("backup", "--data", data, stick))
+    (copies(stick)[0].path / "settings.toml").write_text(f'files_at = "{shelf}"')
+    with monkeypatch.context() as patch:
+        patch.setattr(FolderStore, "put", full)
+        assert asked("restore", "--data", new, stick).returncode == 4
+    assert not list(new.glob("*.sqlite3"))
+    done(asked("restore", "--data", new, stick))
+    assert (shelf / key_of(digest)).read_bytes() == SCAN
+
+
+def test_a_lost_file_is_named_as_people_know_it(data):
+    digest = work(data)
+    (data / "files" / key_of(digest)).unlink()
+    assert f"{digest} (a, unit 1)" in stopped(asked("verify", "--data", data))
+
+
+def test_a_store_that_is_away_is_told_with_its_settings(data):
+    work(data)
+    with closed_port() as port:
+        given = {"ENDPOINT": f"http://127.0.0.1:{port}", "BUCKET": "b"}
+        given |= {"ACCESS_KEY": "dummy", "SECRET_KEY": "dummy"}
+        store = {f"NGHITRUONG_S3_{name}": value for name, value in given.items()}
+        told = asked("verify", "--data", data, **store)
+    assert (told.returncode, "s3_bucket" in told.stderr) == (3, True)

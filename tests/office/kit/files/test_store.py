@@ -34,6 +34,8 @@ def store(request, tmp_path, monkeypatch):
     server = ThreadedMotoServer("127.0.0.1", 0, verbose=False)
     server.start()
     settings = Settings(**s3(server.get_host_and_port()[1]))
+    with pytest.raises(Retry, match="store_away"), store_errors():  # no bucket yet
+        open_store(settings).put("a/b", io.BytesIO(b"1"))
     httpx.put(f"{settings.s3_endpoint}/council", trust_env=False).raise_for_status()
     with closed_port() as port:  # what other programs were told must not lead ours elsewhere
         for name in ("AWS_ENDPOINT_URL", "AWS_ENDPOINT_URL_S3"):
