@@ -3,6 +3,11 @@
 from office.kit.forms import ChoiceField, DateField, Form, LongTextField, PhoneField, TextField
 
 REPLIES = {"open": "guests.open", "yes": "guests.yes", "no": "guests.no"}
+IN_FILES = {
+    "open": ("chưa", "chưa trả lời", "chưa xác nhận", "chưa rõ"),
+    "yes": ("x", "có", "dự", "có dự", "tham dự", "có tham dự", "có mặt", "đã xác nhận"),
+    "no": ("không", "không dự", "không tham dự", "vắng", "vắng mặt", "xin vắng"),
+}
 
 
 class GuestForm(Form):
@@ -11,5 +16,5 @@ class GuestForm(Form):
     body = TextField("guests.body")
     phone = PhoneField("guests.phone")
     day = DateField("guests.day")
-    reply = ChoiceField("guests.reply", REPLIES, default="open")
+    reply = ChoiceField("guests.reply", REPLIES, IN_FILES, default="open")
     note = LongTextField("guests.note")

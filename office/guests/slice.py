@@ -20,6 +20,13 @@ GUESTS = Register(
     views={"guests.open": "reply=open", "guests.yes": "reply=yes"},
     states={"open": "wait", "yes": "done", "no": "stop"},
     acts={"guests.decline": {"reply": "no"}, "guests.confirm": {"reply": "yes"}},
-    headings={"name": ["Họ tên"], "body": ["Cơ quan", "Đơn vị"], "phone": ["SĐT", "Điện thoại"]},
+    headings={
+        "name": ["Họ tên", "Tên khách"],
+        "post": ["Chức danh"],
+        "body": ["Cơ quan", "Đơn vị", "Nơi công tác"],
+        "phone": ["SĐT", "Điện thoại", "Số ĐT", "Di động"],
+        "day": ["Ngày họp", "Ngày tham dự"],
+        "reply": ["Xác nhận", "Phản hồi"],
+    },
 )
 SLICE = register_slice(GUESTS, Area.PREPARE, demo=Path(__file__).with_name("demo.csv"))

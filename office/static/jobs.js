@@ -21,7 +21,16 @@ async function fetchPart(id, address, options) {
   }
 }
 
+/** Whether the part says that the act which led to this page has ended. */
+function hasOwnResult(part) {
+  const act = (address) => new URL(address).searchParams.get("done");
+  return Boolean(act(location.href)) && [...part.querySelectorAll("a[href]")].some((link) => act(link.href) === act(location.href));
+}
+
 function keepLive(part) {
+  // The page shows the rows as they were before its act; nobody's typing or ticks are thrown away for that.
+  let outdated = !hasOwnResult(part);
+  document.addEventListener("input", () => { outdated = false; });
   let timer;
   let latest = 0;
   async function refresh(address = part.dataset.live, options = {}) {
@@ -30,6 +39,7 @@ function keepLive(part) {
     const fresh = await fetchPart(part.id, address, options);
     if (mine !== latest) return;
     if (fresh) replace(part, fresh);
+    if (outdated && hasOwnResult(part)) return location.reload();
     document.getElementById(`${part.id}-lost`).hidden = Boolean(fresh);
     if (!fresh || part.querySelector("[data-busy]")) timer = setTimeout(refresh, fresh ? EVERY : 4 * EVERY);
   }

@@ -42,6 +42,7 @@ function setUpChoosing(form) {
 }
 
 function setUpMenu(menu) {
+  menu.addEventListener("toggle", () => { if (menu.open) menu.querySelector("input.box")?.focus(); });
   for (const type of ["click", "keyup"]) {
     document.addEventListener(type, ({ target }) => { if (!menu.contains(target)) menu.open = false; });
   }

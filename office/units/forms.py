@@ -5,6 +5,13 @@ from typing import Any
 from office.kit.forms import ChoiceField, DateField, Field, Form, Invalid, TextField
 from office.kit.rights.tables import KINDS, RANKS
 
+KINDS_IN_FILES = {
+    "committee": ("Ban", "Ban HĐND"),
+    "group": ("Tổ",),
+    "department": ("Sở", "Ngành", "Sở, ban, ngành"),
+    "commune": ("Xã", "Phường", "Đặc khu", "Cấp xã"),
+}
+
 
 class PersonField(Field):
     """One of the people whom the page offers."""
@@ -28,7 +35,9 @@ class DatedForm(Form):
 
 class UnitForm(DatedForm):
     name = TextField("units.name", required=True)
-    kind = ChoiceField("units.kind", {it: f"units.kind_{it}" for it in KINDS}, required=True)
+    kind = ChoiceField(
+        "units.kind", {it: f"units.kind_{it}" for it in KINDS}, KINDS_IN_FILES, required=True
+    )
     first_day = DateField("units.first_day")
     last_day = DateField("units.last_day")
 

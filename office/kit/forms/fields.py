@@ -12,15 +12,23 @@ import wtforms
 from wtforms.validators import StopValidation, ValidationError
 
 from hub.catalogue import LANGUAGES, text
+from hub.clock import hall_time, machine_time
 from office.kit.tables.cells import as_date, tidy, written
+from office.kit.tables.times import when_in
 from office.kit.tables.words import plain
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
+    from collections.abc import Mapping, Sequence
 
     from wtforms.form import BaseForm
 
 YEARS = range(1900, 2101)
+DASHES = frozenset({"-", "--", "–", "—", "…", "..."})
+NONE = DASHES | {"không", "không có", "ko", "chưa có", "chưa rõ", "n/a", "none"}
+_WEEKDAY_OR_HOUR = re.compile(
+    r"th[ứu]\s*\d|(?<!\d)\d\d?\s?(?::|giờ|h|g)(?:\d\d?|\s\d\d?(?![\d/.-]))?(?::\d\d)?", re.I
+)
+_SPAN = re.compile(r"\D*\d\d?\s*-\s*\d\d?\s*/", re.ASCII)  # `8-9/12` is not 8 September 2012
 
 
 class Invalid(ValidationError):
@@ -37,6 +45,7 @@ class Field(wtforms.Field):
     control = "text"  # the `inputmode` of its <input>, or "select" or "textarea"
     empty: object = ""
     longest = 200
+    nothing: frozenset[str] = frozenset()  # what an office writes for "there is none"
     width = 3
     placeholder = ""
     suggestion = ""
@@ -74,7 +83,7 @@ class Field(wtforms.Field):
         self.process_data(self.default() if callable(self.default) else self.default)
         if len(typed) > self.longest:
             raise Invalid(self, "parts.too_long", count=len(typed), limit=self.longest)
-        if typed:
+        if typed and typed.lower() not in self.nothing:
             self.data = self.parse(typed)
 
     def pre_validate(self, form: BaseForm) -> None:
@@ -99,23 +108,30 @@ class LongTextField(Field):
 class DateField(Field):
     """Day first. A browser's own date control puts the month first where it speaks English."""
 
-    empty, placeholder = None, "dd/mm/yyyy"
+    empty, placeholder, nothing = None, "dd/mm/yyyy", NONE
 
     def parse(self, typed: str) -> date:
         parted = re.sub(r"^(\d\d)(\d\d)(\d{4})$", r"\1/\2/\3", typed)
         parted = re.sub(r"^(\d\d?)[ ,](\d\d?)[ ,](\d+)$", r"\1/\2/\3", parted)
+        bare = _WEEKDAY_OR_HOUR.sub(" ", parted)
+        numbers = [int(it) for it in re.findall(r"[0-9]+", bare)]
+        if len(numbers) > 3 or _SPAN.match(bare):
+            raise Invalid(self, "parts.one_day", _first_day(parted, numbers))
         day = as_date(parted)[0]
         if day and day.year in YEARS:
             return day
-        raise self._mistake([int(it) for it in re.findall(r"[0-9]+", parted)])
+        if len(numbers) == 2 and (likely := _first_day(parted, numbers)):
+            raise Invalid(self, "parts.year_missing", likely)
+        raise self._mistake(numbers)
 
     def _mistake(self, numbers: list[int]) -> Invalid:
-        if len(numbers) == 3 and numbers[2] in YEARS:
+        if len(numbers) == 3 and (numbers[2] in YEARS or numbers[2] < 100):
             day, month, year = numbers
+            year += 2000 if year < 100 else 0
             if 0 < month <= 12 and day > (last := monthrange(year, month)[1]):
                 likely = written(date(year, month, last))
                 return Invalid(self, "parts.month_shorter", likely, month=month, days=last)
-            if turned := as_date(f"{month}/{day}/{year}")[0]:
+            if month > 12 and (turned := as_date(f"{month}/{day}/{year}")[0]):
                 return Invalid(self, "parts.day_first", written(turned))
         return Invalid(self, "parts.date_unreadable")
 
@@ -123,19 +139,30 @@ class DateField(Field):
         return written(value)
 
 
+def _first_day(typed: str, numbers: list[int]) -> str:
+    """Return the first day that a text names; without a year, the one nearest to today."""
+    _, month, year = when_in(typed).day or (0, numbers[1], 0)
+    today = hall_time(machine_time()).date()
+    named = year or next((it for it in numbers if it in YEARS), 0)
+    years = [named] if named else range(today.year - 1, today.year + 2)
+    days = filter(None, (as_date(f"{numbers[0]}/{month}/{it}")[0] for it in years))
+    return written(min(days, key=lambda day: abs(day - today), default=None))
+
+
 class PhoneField(Field):
     """Kept as figures: `0912345678`, and `+33123456789` for a number abroad."""
 
-    control = "tel"
+    control, nothing = "tel", NONE
 
     def parse(self, typed: str) -> str:
-        if number := _phone(typed):
+        if number := phone_number(typed):
             return number
         first = re.split(r"[/;,]| - ", typed.upper().replace("O", "0"))[0]
-        raise Invalid(self, "parts.phone_unreadable", _phone(first))
+        raise Invalid(self, "parts.phone_unreadable", phone_number(first))
 
 
-def _phone(typed: str) -> str:
+def phone_number(typed: str) -> str:
+    """Return a phone number as it is kept, or nothing if this is none."""
     figures = re.sub(r"^00", "+", re.sub(r"[\s.()'–-]", "", typed))
     # A spreadsheet drops the leading zero.
     if home := re.fullmatch(r"(?:\+?84)?0?([35789][0-9]{8}|2[0-9]{9})", figures):
@@ -144,7 +171,7 @@ def _phone(typed: str) -> str:
 
 
 class EmailField(Field):
-    control = "email"
+    control, nothing = "email", NONE
     _ADDRESS = re.compile(r"[a-z0-9_.+'-]+@[a-z0-9-]+(\.[a-z0-9-]+)+")
 
     def parse(self, typed: str) -> str:
@@ -156,20 +183,30 @@ class EmailField(Field):
 
 
 class ChoiceField(Field):
-    """`choices` gives each value's key in the catalogue; a file may hold the words instead."""
+    """`choices` gives each value's key in the catalogue; a file may hold the words instead.
 
-    control = "select"
+    `also` gives a value's other words in files, such as `x` for yes.
+    """
 
-    def __init__(self, label: str, choices: Mapping[str, str], **more: Any) -> None:
+    control, nothing = "select", DASHES
+
+    def __init__(
+        self,
+        label: str,
+        choices: Mapping[str, str],
+        also: Mapping[str, Sequence[str]] | None = None,
+        **more: Any,
+    ) -> None:
         super().__init__(label, **more)
-        self.choices = choices
+        self.choices, self.also = choices, also or {}
 
     def parse(self, typed: str) -> str:
         if typed in self.choices:
             return typed
         known = {plain(text(its, key)): it for it, key in self.choices.items() for its in LANGUAGES}
-        if plain(typed) in known:
-            return known[plain(typed)]
+        others = {plain(word): it for it, words in self.also.items() for word in words}
+        if found := (others | known).get(plain(typed)):
+            return found
         close = get_close_matches(plain(typed), known, 1)
         likely = self.format(known[close[0]]) if close else ""
         offered = "; ".join(map(self.format, self.choices))

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, field
-from functools import cached_property
+from functools import cached_property, partial
 from typing import TYPE_CHECKING, Any
 
 from msgspec.structs import replace
@@ -34,9 +34,11 @@ from office.kit.tables.cells import tidy
 from office.kit.tables.problems import Unreadable
 from office.kit.tables.review import Decisions
 from office.kit.tables.tell import sentence_of
+from office.kit.tables.words import spoken
+from office.kit.today import Todo
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Mapping, Sequence
+    from collections.abc import Callable, Iterator, Mapping, Sequence
 
     from sqlalchemy import Connection, RowMapping, Select, Table
     from starlette.responses import Response
@@ -53,10 +55,10 @@ FIELDS = 4 * MOST_ROWS  # for each row a question and a cell, as shown and as se
 
 @dataclass(frozen=True, kw_only=True)
 class Importer:
-    """A slice registers its `pages` and its `job`; `path` is the list that they lead back to.
+    """A slice registers its `pages`, `job` and `today`; `path` is the list that they lead back to.
 
     The words are `<name>.title`, `.noun` and `.importing`. The table has an `identity_column`.
-    A column is known by its field's label in either language, or by one of its `headings`.
+    A column's heading begins with its field's label in either language, or one of its `headings`.
     """
 
     name: str
@@ -83,6 +85,19 @@ class Importer:
     def waiting(self, connection: Connection, ask: Ask) -> Sequence[RowMapping]:
         """Return the visitor's unfinished imports, for `waiting()` of `imports/parts.html`."""
         return Drafts(connection, ask, self.name).waiting()
+
+    def today(self, ask: Ask) -> Iterator[Todo]:
+        """Yield one line for the visitor's unfinished imports, which leads to the newest."""
+        with ask.site.office.connect() as connection:
+            drafts = self.waiting(connection, ask)
+        if drafts:
+            say = partial(text, ask.here.language)
+            yield Todo(
+                title=say("parts.finish_import", noun=say(f"{self.name}.noun")),
+                path=f"{self.path}/import/{drafts[-1]['id']}",
+                act=say("parts.draft_open"),
+                detail=" · ".join(it["name"] for it in reversed(drafts)),
+            )
 
     def _front(self, ask: Ask, refusal: Refused | None = None) -> Response:
         if "template" in ask.query:
@@ -180,8 +195,10 @@ class Importer:
         return draft
 
     def _read(self, ask: Ask, draft: Draft, content: bytes | None = None) -> Draft:
+        fields = self.table.c[tuple(self.form(ask.here.language).fields)]
         with ask.site.office.connect() as connection:
-            known = set(connection.scalars(self._known(actor_of(ask))))
+            rows = connection.execute(self._known(actor_of(ask)).add_columns(*fields)).mappings()
+            known = {row["identity"]: dict(row) for row in rows}
         reader = Reader(self._schema, self.form, ask.here.language, self._identity, known)
         try:
             return apart(reader.read, draft, content)
@@ -215,6 +232,7 @@ class Importer:
             names=_said(f"{self.name}.title"),
             columns={"order": (*_said("parts.order"), "TT", "Số TT"), **columns},
             needed=needed,
+            hints={it: f"^({'|'.join(map(spoken, said))})" for it, said in columns.items()},
             shared=tuple(it for it in fields if it != needed[0]),
             joined={needed[0]: " "},  # family name and given name in two cells
             unnamed=True,

@@ -5,37 +5,43 @@ All of this runs in a child process.
 
 from __future__ import annotations
 
+import re
 import zlib
 from collections.abc import Callable, Mapping, Sequence
-from functools import cache
+from functools import cache, cached_property
 from typing import TYPE_CHECKING, Any
 
 import msgspec
 from msgspec import Struct
 from msgspec.structs import replace
 
-from office.kit.forms import DateField, Field, Form
+from office.kit.forms import DateField, Field, Form, LongTextField
 from office.kit.imports.draft import ROWS, TWICE, Draft, Record
-from office.kit.tables.cells import as_date, as_text, written
+from office.kit.tables.cells import as_date, as_text, shown, written
 from office.kit.tables.findings import Findings
 from office.kit.tables.formats import open_file
 from office.kit.tables.grid import Grid
+from office.kit.tables.names import is_person
 from office.kit.tables.problems import Severity
 from office.kit.tables.reader import read_tables
+from office.kit.tables.review import KEEP, SKIP
 from office.kit.tables.schema import Schema
+from office.kit.tables.words import plain, split_marker
 
 if TYPE_CHECKING:
     from office.kit.tables.rows import Row
 
+_SECTION = re.compile(r"([IVX]{1,5}|[A-E])\s?[.)/-]?")
 
-class Reader(Struct, frozen=True):
-    """`known` are the identities of the rows that the table has."""
+
+class Reader(Struct, frozen=True, dict=True):
+    """`known` are the rows that the table has, by their identities."""
 
     schema: Schema
     form: type[Form]
     language: str
     identity: Callable[[Mapping[str, Any]], str]
-    known: set[str]
+    known: dict[str, dict[str, Any]]
 
     def read(self, draft: Draft, content: bytes | None = None) -> Draft:
         """Return the draft as its decisions make it; a new one comes with its file."""
@@ -44,7 +50,10 @@ class Reader(Struct, frozen=True):
             draft = replace(draft, grids=zlib.compress(opened))
         grids = msgspec.msgpack.decode(zlib.decompress(draft.grids), type=list[Grid])
         findings = Findings(self.schema, draft.decisions)
-        rows = [row for block in read_tables(grids, findings) for row in block.rows if not row.why]
+        blocks = read_tables(grids, findings)
+        for block in blocks:
+            _set_headings_aside([row for row in block.rows if not row.why])
+        rows = [row for block in blocks for row in block.rows if not row.why]
         self.schema.tables[ROWS].check_length(len(rows))
         records = {row.id: record for row in rows if (record := self._record(row))}
         problems = tuple(findings.problems)
@@ -52,17 +61,43 @@ class Reader(Struct, frozen=True):
         return read.without(draft.stored)
 
     def _record(self, row: Row) -> Record | None:
-        if row.across and not row.corrected:
-            row.leave_out("heading")
-        if row.why or (values := self._values(row)) is None:
+        if (values := self._values(row)) is None:
             return None
         identity = self.identity(values)
         double = identity in self.known
-        self.known.add(identity)
-        if double and not row.wanted:
+        if not double:
+            self._ask_if_alike(row, values)
+        elif not row.wanted:
             row.leave_out(TWICE)
+            self._report_differences(row, values, self.known[identity])
+        if row.why:
             return None
+        self.known.setdefault(identity, values)
         return Record(msgspec.json.encode(values).decode(), double)
+
+    @cached_property
+    def _unmarked(self) -> dict[str, dict[str, Any]]:
+        return {self._bare(values): values for values in self.known.values()}
+
+    def _bare(self, values: Mapping[str, Any]) -> str:
+        return self.identity({name: plain(written(it)) for name, it in values.items()})
+
+    def _ask_if_alike(self, row: Row, values: dict[str, Any]) -> None:
+        """`Ánh` is not `Anh`, but a name without any diacritic may be either."""
+        other, key = self._unmarked.setdefault(self._bare(values), values), row.key_fields[0]
+        if other is not values and any(str(it[key]).isascii() for it in (values, other)):
+            row.doubt("alike", SKIP, KEEP, other=str(other[key]))
+
+    def _report_differences(
+        self, row: Row, values: Mapping[str, Any], stored: Mapping[str, Any]
+    ) -> None:
+        """An import changes no row, so say what news of one it leaves in the file."""
+        for name, field in _fields(self.form, self.language).items():
+            new, old = field.format(values[name]), field.format(stored[name])
+            if row.has(name) and plain(new) != plain(old):
+                row.report(
+                    "office.import.cell_differs", name, value=shown(new), other=shown(old) or "–"
+                )
 
     def _values(self, row: Row) -> dict[str, Any] | None:
         blank = _fields(self.form, self.language)
@@ -73,7 +108,26 @@ class Reader(Struct, frozen=True):
             for error in field.errors:
                 said = {"value": error.removesuffix("."), "suggestion": field.suggestion}
                 row.report("office.import.cell_invalid", name, **said)
+            if row.has(name) and not field.errors and not isinstance(field, LongTextField):
+                row.put(name, field.typed)  # the preview shows what will be stored
         return None if any(it.severity is Severity.ERROR for it in row.told) else form.data
+
+
+def _set_headings_aside(rows: list[Row]) -> None:
+    """Leave out the lines that part a list: `II. Các sở`, or asked about, `ĐẠI BIỂU MỜI`."""
+    alone = [row for row in rows if len(row.texts) == 1 and not row.numbered]
+    for row in rows:
+        if row.across and not row.corrected:
+            row.leave_out("heading")
+    if len(alone) == len(rows):
+        return  # a list of bare names
+    for row in alone:
+        if row.why or row.corrected or not row.key or is_person(row.key):
+            continue
+        if _SECTION.fullmatch(row.written("order") or split_marker(row.key)[0]):
+            row.leave_out("heading")
+        elif row.key.isupper() or row.key.endswith(":"):
+            row.doubt("subheading", SKIP, KEEP)
 
 
 @cache
@@ -83,7 +137,7 @@ def _fields(form: type[Form], language: str) -> dict[str, Field]:
 
 def _typed(row: Row, field: Field) -> str:
     value = row.value(field.name)
-    if isinstance(field, DateField) and (day := as_date(value)[0]):
+    if isinstance(field, DateField) and not isinstance(value, str) and (day := as_date(value)[0]):
         return written(day)  # also from a day's serial number, or one with an hour
     if (said := as_text(value)[1]) == "office.import.cell_error":
         row.report(said, field.name, value=written(value))

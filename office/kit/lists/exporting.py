@@ -67,6 +67,8 @@ class Exporter:
         return ask.go(f"{self.listing.path}?{selection.query(page=selection.page)}")
 
     def _notes(self, ask: Ask, selection: Selection) -> Iterator[str]:
+        if council := ask.site.council():
+            yield council
         yield text(ask.here.language, "parts.as_of", time=f"{hall_time(ask.now):%H:%M %d/%m/%Y}")
         if selection.words:
             yield f"“{selection.words}”"

@@ -61,6 +61,7 @@ def register_slice(it: Register, area: Area, demo: Path | None = None) -> Slice:
         ],
         entries=[Entry(area, title, it.path)],
         jobs=it.jobs,
+        today=it.importer.today,
         search=[TableSearch(title, it.table, partial(_hit, it), it.visible)],
         demo=partial(_add_demo_rows, it, demo) if demo else None,
     )
@@ -128,12 +129,12 @@ def _form(it: Register, ask: Ask) -> Response:
     with ask.site.office.connect() as connection:
         row = _edited(it, connection, ask)
         form = it.form(ask.here.language, ask.form or None, row)
-        if ask.form:
-            form.accepted()
+        good = ask.form and form.accepted()
+        double = it.double_of(connection, ask, form.data, row) if good else None
         crossed = any(field.theirs is not None for field in form.fields.values())
         story = story_of(connection, ask, it.table, row["id"], ()) if row and crossed else []
-    status = 400 if form.errors and "check" not in ask.form else 200
-    return _show(it, ask, "form", status, form=form, row=row, story=story)
+    status = 400 if (form.errors or double) and "check" not in ask.form else 200
+    return _show(it, ask, "form", status, form=form, row=row, story=story, double=double)
 
 
 def _save(it: Register, ask: Ask) -> Response:
@@ -143,6 +144,9 @@ def _save(it: Register, ask: Ask) -> Response:
         row = _edited(it, c.connection, ask)
         form = it.form(ask.here.language, ask.form, row)
         if not form.accepted():
+            return None
+        double = it.double_of(c.connection, ask, form.data, row)
+        if double and ask.form.get("beside") != str(double["id"]):
             return None
         return it.update(c, row, form.data) if row else it.add(c, actor, form.data)
 

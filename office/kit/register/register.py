@@ -112,6 +112,16 @@ class Register:
         which = self.table.c.id.in_(ids), permitted(actor, action, self.table)
         return connection.execute(select(self.table).where(*which)).mappings().all()
 
+    def double_of(
+        self, connection: Connection, ask: Ask, values: Mapping[str, Any], row: RowMapping | None
+    ) -> RowMapping | None:
+        """Return a visible row that a new or edited one would come to repeat."""
+        identity = self.table.c.identity.info["derive"](values)
+        if row and row["identity"] == identity:
+            return None
+        same = select(self.table).where(self.table.c.identity == identity, self.visible(ask))
+        return connection.execute(same.order_by(self.table.c.id).limit(1)).mappings().first()
+
     def add(self, c: Change, actor: Actor, values: Mapping[str, Any]) -> int:
         """Add a row that belongs to the actor, and to the unit of their first post that may."""
         units = (post.unit for post in actor.posts if post.role in self.write.allowed)

@@ -89,6 +89,7 @@ _ERRORS = (
 )
 
 _WARNINGS = (
+    "office.import.cell_differs",
     "office.import.sheet_hidden",
     "office.import.column_hidden",
     "office.import.column_twice",

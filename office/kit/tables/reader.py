@@ -69,7 +69,8 @@ def _remarks(grid: Grid) -> list[Problem]:
 
 
 def _seen(block: Block, *, tabular: bool) -> SeenTable:
-    fullest = sorted(block.body[:SAMPLE], key=lambda row: -len(block.sheet.texts(row)))
+    aside = {row.number for row in block.rows if row.why == "headings"}  # (1) (2) (3)
+    fullest = sorted(block.body[:SAMPLE], key=lambda it: (it in aside, -len(block.sheet.texts(it))))
 
     def column(at: int) -> SeenColumn:
         cells = filter(None, (block.sheet.texts(row).get(at) for row in fullest))

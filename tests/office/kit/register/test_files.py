@@ -85,6 +85,53 @@ def test_a_row_added_since_the_preview_is_not_doubled_unless_the_clerk_says_so(b
     assert "Ngày dự: Tháng 11 có 30 ngày." in faulty[-1]
 
 
+SECTIONS = """STT;Họ tên;Đơn vị công tác;Điện thoại liên hệ;Ngày dự;Xác nhận;Biển số xe
+(1);(2);(3);(4);(5);(6);(7)
+I;Các sở, ban, ngành;;;;;
+1;Lê Thị Hòa;Sở Y tế;912345678;8.12.26;x;75A-123.45
+2;Trần Văn Bình;Sở Y tế;091;8-9/12/2026;;
+;ĐẠI BIỂU MỜI;;;;;
+3;Vo Thi Cuc;;;;;
+4;Võ Văn Dũng;;0912000111;;;
+;LÊ VĂN EM;;;;;
+""".encode()
+
+
+@on_sqlite
+def test_the_preview_says_what_will_be_stored_and_what_will_not(backoffice):
+    stock(backoffice, "Võ Thị Cúc", {"name": "Võ Văn Dũng", "phone": "0912000999"})
+    clerk = backoffice.clerk
+    draft = hand_in(clerk, SECTIONS)
+    for said in (
+        "Cột “Biển số xe” sẽ không được nhập.",
+        "Ngày dự: Ô này chỉ nhận một ngày. Dùng 08/12/2026",
+        "“ĐẠI BIỂU MỜI” có vẻ là đề mục.",
+        "“Vo Thi Cuc” chỉ khác “Võ Thị Cúc”",
+        "ghi “0912000999”. “0912000111” trong tệp không được nhập",
+    ):
+        assert said in clerk.text()
+    clerk.open(f"{draft}?tab=columns")
+    assert "75A-123.45" in clerk.text()
+    clerk.open(f"{draft}?tab=ready")
+    assert "Lê Thị Hòa Sở Y tế 0912345678 08/12/2026 Sẽ dự" in clerk.text()
+    clerk.fill_in(draft)
+    assert backoffice.rows(guests, "name")[2:] == [("Lê Thị Hòa",), ("LÊ VĂN EM",)]
+
+
+@on_sqlite
+def test_waiting_files_and_earlier_jobs_are_folded_above_the_list(backoffice):
+    stock(backoffice, "An")
+    for kind in ("xlsx", "docx"):
+        hand_in(backoffice.clerk, MESSY, f"{kind}.csv")
+        exported(backoffice, "", kind)
+    listed(backoffice.clerk)
+    in_sight = re.sub("</summary>.*?</details>", "", backoffice.clerk.page, flags=re.S)
+    assert "2 tệp còn dòng chưa nhập" in in_sight
+    assert (in_sight.count('class="job"'), in_sight.count(f"{IMPORT}/")) == (1, 0)
+    backoffice.clerk.open("/office")
+    assert "Nhập nốt khách mời từ tệp docx.csv · xlsx.csv" in backoffice.clerk.text()
+
+
 @on_sqlite
 def test_a_file_that_is_no_table_says_so(backoffice):
     backoffice.clerk.open(IMPORT)
@@ -116,6 +163,7 @@ def test_the_filtered_list_is_exported_as_text_and_comes_back_without_doubles(ba
     stock(backoffice, an, {"name": "Lê Ba", "note": "<a>\nb"}, {"name": "Lê Chi", "reply": "no"})
     book = exported(backoffice, "reply=open&sort=-name", "xlsx")
     assert "Trả lời: Chờ trả lời" in cells(book)[1][0]
+    assert cells(book)[1][0].startswith(f"{backoffice.site.council()} · ")
     assert cells(book)[4:] == [
         (2, "Lê An", None, None, "0912345678", datetime(2026, 12, 8), "Chờ trả lời", "=1+1")
     ]

@@ -7,6 +7,7 @@ from datetime import date
 import pytest
 
 from hub.auth.doors import Door
+from hub.clock import hall_time, machine_time
 from office.guests.form import GuestForm
 from office.guests.tables import guests
 from tests.hub.auth.hall import ADMIN
@@ -23,6 +24,14 @@ PHONES = ("0912.345.678", "(+84) 912 345 678", "0084 0912345678", "912345678", "
     ("field", "typed", "value"),
     [
         *(("day", it, date(2026, 12, 8)) for it in (*DAYS, "2026-12-08")),
+        *(
+            ("day", it, date(2026, 12, 8))
+            for it in ("Thứ 3 - 8/12/2026", "7h30 ngày 8/12/2026", "8h 8/12/2026")
+        ),
+        ("day", "-", None),
+        ("phone", "Không có", ""),
+        ("reply", "x", "yes"),
+        ("reply", "Không dự", "no"),
         *(("phone", it, "0912345678") for it in PHONES),
         ("phone", "842345678", "0842345678"),
         ("phone", "(0238) 3844-522", "02383844522"),
@@ -45,11 +54,14 @@ def test_messy_typing_is_understood(field, typed, value):
         ("day", "31/11/2026", "30/11/2026"),
         ("day", "12/25/2026", "25/12/2026"),
         ("day", "8/12/0026", ""),
-        ("day", "8/12", ""),
+        ("day", "31/11/26", "30/11/2026"),
+        ("day", "28-29/12/2026", "28/12/2026"),
+        ("day", "30/11 - 02/12/2026", "30/11/2026"),
+        ("day", "8 và 9 tháng 12 năm 2026", "08/12/2026"),
         ("day", "0/0/2026", ""),
         ("phone", "O912345678", "0912345678"),
         ("phone", "091234567", ""),
-        ("reply", "vắng", "Báo vắng"),
+        ("reply", "báo văn", "Báo vắng"),
         ("name", " \u200b", ""),
         ("name", "a" * 201, ""),
     ],
@@ -59,6 +71,29 @@ def test_what_is_not_understood_stays_as_typed(field, typed, suggestion):
     assert not form.accepted()
     assert list(form.errors) == [field]
     assert (form[field].typed, form[field].suggestion) == (typed, suggestion)
+
+
+@pytest.mark.parametrize("typed", ["8/12", "Sáng 8/12", "8.12", "8-9/12"])
+def test_a_day_without_a_year_is_offered_with_the_nearest(typed):
+    form = GuestForm("vi", {"name": "An", "day": typed})
+    assert not form.accepted()
+    offered = GuestForm("vi", {"day": form.day.suggestion}).day.data
+    assert (offered.day, offered.month) == (8, 12)
+    assert abs(offered - hall_time(machine_time()).date()).days <= 184
+
+
+@on_sqlite
+def test_a_double_is_saved_only_after_it_was_shown(backoffice):
+    stock(backoffice, "Lê Thị Hòa", "Bình")
+    clerk = backoffice.clerk
+    for form in (NEW, f"{LIST}/2/edit"):
+        clerk.open(form)
+        assert clerk.fill_in(form, name="LÊ THỊ HOÀ").status_code == 400
+        assert f'href="{LIST}/1"' in clerk.page
+        clerk.follow(clerk.fill_in(form))
+    clerk.open(EDIT)
+    clerk.follow(clerk.fill_in(EDIT, post="Giám đốc"))
+    assert backoffice.rows(guests, "name") == [("Lê Thị Hòa",), ("LÊ THỊ HOÀ",), ("LÊ THỊ HOÀ",)]
 
 
 @on_sqlite

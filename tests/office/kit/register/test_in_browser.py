@@ -1,5 +1,7 @@
 """A clerk goes through every screen of a register, with the scripts that only a browser runs."""
 
+from datetime import date
+
 import pytest
 from playwright.sync_api import expect
 
@@ -8,7 +10,7 @@ from office.guests.slice import SLICE
 from office.guests.tables import guests
 from tests.hub.auth.hall import ADMIN, CLERK
 from tests.hub.web.test_in_browser import SIZES
-from tests.office.kit.register.stock import IMPORT, LIST, NEW, on_sqlite, stock
+from tests.office.kit.register.stock import IMPORT, LIST, NEW, numbered, on_sqlite, stock
 from tests.office.kit.register.test_files import MESSY
 from tests.office.test_in_browser import LOOKS, look_at
 from tests.pace import PATIENCE_MS
@@ -115,3 +117,19 @@ def test_a_form_is_checked_on_the_way_and_outlasts_the_network_and_the_session(p
     page.clock.fast_forward(3000)
     page.wait_for_selector("[data-done]")
     assert backoffice.rows(guests, "name", "phone") == [("Lê Văn Ân", "0912345678")]
+
+
+def test_a_tablet_shows_every_column_and_the_end_of_a_long_act(page, backoffice):
+    whole = {"post": "Phó Giám đốc", "body": "Sở Tài chính", "phone": "0912345678"}
+    stock(backoffice, *({"name": it, "day": date(2026, 12, 8), **whole} for it in numbered(101)))
+    sign_in(page, backoffice)
+    page.set_viewport_size({"width": 800, "height": 1280})
+    page.goto(f"{LIST}?q=khach")
+    assert page.locator(".scroll").evaluate("it => it.scrollWidth <= it.clientWidth")
+    page.click(".view-line summary")
+    expect(page.locator("[name=name]")).to_be_focused(timeout=PATIENCE_MS)
+    page.check("[data-page]")
+    page.check(".every input")
+    press(page, ".gold")
+    assert backoffice.work() == 1
+    expect(page.get_by_text("Đã cập nhật 101 khách mời")).to_be_visible(timeout=PATIENCE_MS)
