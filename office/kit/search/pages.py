@@ -13,6 +13,7 @@ from sqlalchemy.exc import SQLAlchemyError
 
 from hub.catalogue import text
 from hub.web.rendering import may_see
+from office.kit.forms.fields import phone_number
 from office.kit.navigation import open_entries
 from office.kit.registry import slices
 from office.kit.rendering import show
@@ -51,7 +52,7 @@ class Results(Struct):
 def results(ask: Ask) -> Response:
     """Show twenty results, and how many there are of each kind."""
     typed = " ".join(ask.query.get("q", "")[:LONGEST].split())
-    query, newest = parse(typed), ask.query.get("order") == "newest"
+    query, newest = parse(phone_number(typed) or typed), ask.query.get("order") == "newest"
     found = search(ask, query) if query.words else Results()
     kinds = Counter(row.kind for row in found.rows)
     kind = next((one for one in kinds if one == ask.query.get("kind")), "")

@@ -12,7 +12,7 @@ from office.kit.roles import OFFICE
 from office.kit.search.sources import Hit, joined
 from office.session.details.pages import item_keepers
 from office.session.start.rules import day_and_hour
-from office.session.visiting import roles_in
+from office.session.visiting import current, roles_in
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -39,7 +39,22 @@ def items(ask: Ask) -> Iterator[Hit]:
         if roles & OFFICE and roles & item_keepers(begun=outlines[number].begun):
             first, _ = day_and_hour(outlines[number].session.starts)
             place = say("start.session_of", month=f"{first:%m/%Y}") if first else ""
+            numbers = _numbers(ask, number)
             for item in ask.site.sessions.items(number):
                 path = f"/office/sessions/{number}?item={quote(item.id)}#sought"
                 draft = item.resolution and say("start.resolution", number=item.resolution)
-                yield Hit(item.title, path, joined(draft, item.presenter), place, first)
+                yield Hit(
+                    item.title,
+                    path,
+                    joined(numbers.get(item.id), draft, item.presenter),
+                    place,
+                    first,
+                )
+
+
+def _numbers(ask: Ask, session: int) -> dict[str, str]:
+    """Return what the chair calls each item; the order is known of the current session only."""
+    held = current(ask)
+    agenda = held.meeting.agenda if held and held.number == session else ()
+    say = partial(text, ask.here.language, "start.item_number")
+    return {item: say(number=at) for at, item in enumerate(agenda, 1)}

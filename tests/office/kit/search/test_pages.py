@@ -10,6 +10,7 @@ from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.state.meeting import Session
 from tests.hub.meeting.sentences import CHAIR, CLERK, people, plan
 from tests.hub.past import HELD
+from tests.office.kit.register.stock import LIST, NEW, on_sqlite
 from tests.office.secretariat import ONE, Secretariat, Visitor
 
 
@@ -26,6 +27,8 @@ def test_people_sessions_and_pages_are_found_narrowed_and_paged(office: Secretar
     assert found(admin, "Trần Thư", kind="accounts.account") == ["/office/people/S1"]
     assert found(technician, "tran thi thu") == found(technician, "seats") == []
     assert (found(technician, "ky hop 31"), found(clerk, "seats")) == ([ONE], [f"{ONE}/seats"])
+    assert found(clerk, "s1") == [f"{ONE}/people/S1"]
+    assert found(clerk, "item 2")[0] == f"{ONE}?item=2#sought"
     pages = [found(clerk, "nguyen", **{"from": str(n)}) for n in range(0, 100, 20)]
     assert len({path for page in pages for path in page}) == 85
     assert "81-85 of 85" in clerk.text()
@@ -59,3 +62,11 @@ def test_items_of_all_sessions_are_found_by_their_own_staff_only(office: Secreta
     assert "<mark>kè</mark> &lt;em&gt;" in clerk.page
     assert clerk.open("/healthz").json()["open"] == 1
     assert re.search(r'id="sought"[^/]*Xây kè', clerk.open(old).text)
+
+
+@on_sqlite
+def test_a_phone_number_is_found_however_it_is_written(backoffice) -> None:
+    clerk = backoffice.clerk
+    clerk.open(NEW)
+    clerk.fill_in(NEW, name="An", phone="0912345678")
+    assert found(clerk, "0912 345 678") == found(clerk, "+84912345678") == [f"{LIST}/1"]
