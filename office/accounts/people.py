@@ -15,6 +15,7 @@ from hub.web.links import picture
 from hub.web.visit import roles_held
 from office.accounts.finding import accounts_apart, seated_at
 from office.kit.rendering import show
+from office.kit.rights.actors import titles_of
 
 ROWS = 100
 NAME_LENGTH = 100
@@ -50,6 +51,7 @@ def person(ask: Ask) -> Response:
         account=accounts_apart(ask.site.at_hand(), [accounts.find(doors, who)])[0],
         sessions=sessions.of_person(doors, who, ask.now),
         standing=STANDING,
+        posts=titles_of(ask.site.office, who, ask.now),
     )
 
 
@@ -65,9 +67,9 @@ def trail(ask: Ask) -> Response:
     """Show the audit table, the newest first."""
     before = ask.query.get("before", "")
     older = int(before) if before.isdecimal() and len(before) < 18 else None
-    return show(
-        ask, "accounts/audit.html", entries=audit.entries(ask.site.doors, older, ROWS), rows=ROWS
-    )
+    called = {one.person: f"{one.name} ({one.login})" for one in accounts.every(ask.site.doors)}
+    entries = audit.entries(ask.site.doors, older, ROWS)
+    return show(ask, "accounts/audit.html", entries=entries, rows=ROWS, called=called)
 
 
 def _people(ask: Ask, refusal: Refused | None = None) -> Response:

@@ -8,6 +8,21 @@ function tickAll() {
     box.addEventListener("change", () => {
       for (const one of others()) one.checked = box.checked;
     });
+    const follow = () => {
+      const ticked = [...others()].filter((one) => one.checked).length;
+      box.checked = ticked > 0 && ticked === others().length;
+      box.indeterminate = ticked > 0 && !box.checked;
+    };
+    box.form.addEventListener("change", follow);
+    follow();
+  }
+}
+
+/** A hall wider than the screen opens at the chosen seat or at its middle, not in an empty corner. */
+function centreHall() {
+  for (const hall of document.querySelectorAll(".hall.scroll")) {
+    const [frame, wanted] = [hall, hall.querySelector(".chosen") ?? hall.firstElementChild].map((one) => one.getBoundingClientRect());
+    hall.scrollLeft += (wanted.left + wanted.right - frame.left - frame.right) / 2;
   }
 }
 
@@ -129,6 +144,7 @@ guardUnsent();
 watchMaking();
 playClips();
 tickAll();
+centreHall();
 sendOnce();
 followCards();
 printNow();

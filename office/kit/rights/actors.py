@@ -53,6 +53,18 @@ def posts_of(office: Engine, person: str, now: int) -> tuple[Post, ...]:
         return ()
 
 
+def titles_of(office: Engine, person: str, now: int) -> list[tuple[str, int, str]]:
+    """Return title, unit and its name for a person's own posts; none if they can't be read."""
+    held = select(post.c.title, unit.c.id, unit.c.name).join_from(post, unit).order_by(post.c.id)
+    own = held.where(post.c.person == person, post_in_force(hall_time(now).date()))
+    try:
+        with office.connect() as connection:
+            return [(title, id, name) for title, id, name in connection.execute(own)]
+    except SQLAlchemyError:
+        log.warning("posts could not be read")
+        return []
+
+
 def post_in_force(day: date) -> ColumnElement[bool]:
     """Say of `post` joined with `unit` that it gives rights on a day."""
     return _covers(post, day) & _covers(unit, day)

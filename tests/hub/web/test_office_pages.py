@@ -192,6 +192,7 @@ def test_audit_is_read_page_by_page_in_words(house: House) -> None:
     guest = house.signed_in(ADMIN, Door.DESK)
     guest.open("/office/audit")
     assert text("vi", "doors.wrong_pin") in guest.text()
+    assert "Trần Quản Trị (" in guest.page.partition("<tbody>")[2]
     older = re.search(r'href="(/office/audit\?before=\d+)"', guest.page)
     assert older is not None
     assert guest.open(older[1]).status_code == 200

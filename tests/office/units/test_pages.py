@@ -172,3 +172,22 @@ async def test_a_post_shows_nothing_of_the_live_room(office: Secretariat) -> Non
         ) as line:
             with pytest.raises(ConnectionClosed, match="4403"):
                 await asyncio.wait_for(line.recv(), PATIENCE)
+
+
+@on_sqlite
+def test_an_account_names_its_posts_and_leads_to_the_first_password(admin) -> None:
+    admin.open("/office/people/lam")
+    assert "head, Sở Y tế" in admin.text()
+    assert "Chưa có mật khẩu" in admin.text()
+    assert 'form="set-up"' in admin.page
+
+
+@on_sqlite
+def test_units_are_read_with_an_office_s_own_headings_and_words(backoffice) -> None:
+    admin, table = (
+        backoffice.signed_in(ADMIN, Door.DESK),
+        "Tên cơ quan;Loại\nCơ quan Thuế;Sở\nKhe Sến;Xã",
+    )
+    admin.open(f"{UNITS}/import")
+    admin.fill_in(admin.follow(admin.hand_in(f"{UNITS}/import", "a.csv", table.encode())))
+    assert backoffice.rows(unit, "kind") == [("department",), ("commune",)]
