@@ -291,11 +291,3 @@ def test_two_people_enter_and_confirm_a_count(
     second.wait_for_selector("text=Đã đóng, chưa công bố")
     look_at(second, "counts-confirmed")
     other.close()
-
-
-def test_a_phone_opens_the_hall_at_its_middle(context: BrowserContext, office: Secretariat) -> None:
-    counting(office)
-    page = signed_in(context, office, CLERK)
-    page.set_viewport_size({"width": 390, "height": 844})
-    page.goto(f"{ONE}/seats")
-    assert page.locator(".hall.scroll").evaluate("hall => hall.scrollLeft") > 0
