@@ -238,7 +238,7 @@ def test_cards_are_downloaded_once_and_everybody_is_ticked_by_one_box(
     everybody = page.get_by_label("Chọn tất cả")
     boxes = page.locator("input[name=person]")
     assert boxes.count() == page.locator("input[name=person]:checked").count()
-    everybody.check()
+    assert everybody.is_checked()
     everybody.uncheck()
     assert page.locator("input[name=person]:checked").count() == 0
     boxes.first.check()
