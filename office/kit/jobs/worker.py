@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import logging
 from contextlib import contextmanager
-from threading import Event, Thread
+from threading import Event, Lock, Thread
 from typing import TYPE_CHECKING
 
 from sqlalchemy.exc import SQLAlchemyError
@@ -35,13 +35,13 @@ class Worker:
         self._office, self._settings = office, settings
         self._kinds = {kind.name: kind for kind in kinds}
         self._running: set[Attempt] = set()
+        self._claiming = Lock()  # a worker that stops hands back a job claimed at that moment too
         self.stopping = Event()
 
     def run_due(self) -> int:
         """Run jobs in this thread until none is due; return how many attempts were made."""
         count = 0
-        while not self.stopping.is_set() and (attempt := self._claim()):
-            self._running.add(attempt)
+        while attempt := self._begin():
             try:
                 attempt.run()
             finally:
@@ -58,7 +58,9 @@ class Worker:
         while sound and not self.stopping.wait(RENEW_SECONDS):
             sound = self.renew_leases() and all(thread.is_alive() for thread in threads)
         self.stopping.set()
-        for attempt in self._running.copy():
+        with self._claiming:
+            unfinished = self._running.copy()
+        for attempt in unfinished:
             with _despite_the_database():
                 attempt.release()
         return sound
@@ -81,6 +83,12 @@ class Worker:
             with _despite_the_database():
                 self.run_due()
                 pause = LOOK_SECONDS
+
+    def _begin(self) -> Attempt | None:
+        with self._claiming:
+            if attempt := None if self.stopping.is_set() else self._claim():
+                self._running.add(attempt)
+            return attempt
 
     def _claim(self) -> Attempt | None:
         with self._office.connect() as connection:  # looking takes no write lock

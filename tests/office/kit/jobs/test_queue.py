@@ -2,6 +2,7 @@
 
 from concurrent.futures import ThreadPoolExecutor
 from datetime import timedelta
+from threading import Event
 
 import pytest
 from sqlalchemy import select
@@ -13,6 +14,7 @@ from office.kit.jobs import JobKind, Outcome, Retry, attempt, enqueue, queue
 from office.kit.jobs.tables import jobs
 from office.kit.jobs.worker import Worker
 from office.kit.notices import unread
+from tests.pace import PATIENCE
 
 
 class Queue:
@@ -46,6 +48,24 @@ def q(office_db, monkeypatch):
     monkeypatch.setattr(queue, "queue_time", lambda _: made.now)
     monkeypatch.setattr(attempt, "PROGRESS_SECONDS", 0)
     return made
+
+
+def test_a_job_claimed_while_its_worker_stops_is_handed_back(q, monkeypatch):
+    over, claimed, claim = Event(), Event(), queue.claim
+
+    def stopped_meanwhile(*args):
+        q.worker.stopping.set()
+        row = claim(*args)
+        claimed.set()
+        return row
+
+    q.add(lambda _: over.wait(PATIENCE) and None)
+    monkeypatch.setattr(queue, "claim", stopped_meanwhile)
+    q.worker.serve()
+    assert claimed.wait(PATIENCE)
+    state = q.row.state  # behind the write lock, so the claim has been committed
+    over.set()
+    assert state == "waiting"
 
 
 def test_four_workers_run_each_committed_job_once(office_db, monkeypatch):
