@@ -17,6 +17,7 @@ from hub.meeting.speaking.floor import GiveFloorTo
 from hub.meeting.speaking.microphones import CutMicrophone
 from tests.browsing import grave
 from tests.delegate_ui.sitting import CHAIR, REMOTE, SITTING, TECHNICIAN, council
+from tests.faults.play import until
 from tests.media.devices import Grey, Tone
 from tests.media.from_afar import discussing
 from tests.media.machines import a_machine
@@ -101,8 +102,9 @@ async def test_before_a_sitting_one_touch_rings_the_loudspeaker(hall: Hall) -> N
         await wall.page.get_by_text("trình duyệt đã cho phát").wait_for()
         await chair.ask(OpenSitting(sitting=SITTING))
         await wall.shows("[data-scene=welcome]")
+        wall.states.clear()
         hall.kill_media()
-        await wall.says(state="unconnected")
+        await until(lambda: "unconnected" in wall.states, PATIENCE)
         await wall.says(state="plays")
 
 

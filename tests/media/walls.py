@@ -32,11 +32,13 @@ class Wall:
     def __init__(self, page: Page) -> None:
         self.page = page
         self.said: dict[str, Any] = {}
+        self.states: list[str] = []  # some pass before anybody has looked
         page.on("websocket", lambda socket: socket.on("framesent", self._sent))
 
     def _sent(self, text: str | bytes) -> None:
         if (frame := json.loads(text))["say"] == "playback":
             self.said = frame
+            self.states.append(frame["state"])
 
     async def says(self, **wanted: object) -> None:
         await until(lambda: wanted.items() <= self.said.items(), PATIENCE)
