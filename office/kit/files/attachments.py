@@ -10,7 +10,7 @@ from msgspec import Struct
 from sqlalchemy import Table, select
 
 from hub.meeting.base import Refused
-from office.kit.changes import change
+from office.kit.changes import change, history
 from office.kit.database.rows import key_of
 from office.kit.files.content import send_file
 from office.kit.files.receiving import Received, upload_job
@@ -23,11 +23,11 @@ from office.kit.rights import Policy, actor_of, may, permitted
 from office.kit.slice import Page
 
 if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement, Row, RowMapping
+    from sqlalchemy import ColumnElement, Connection, Row, RowMapping
     from starlette.responses import Response
 
     from hub.web.asking import Ask
-    from office.kit.changes import Change
+    from office.kit.changes import Change, Revision
 
     AnyRow = Row[*tuple[Any, ...]]
 
@@ -121,6 +121,12 @@ def attach(c: Change, table: str, id: object, digest: str, name: str) -> None:
     if len(there) >= MOST:
         raise Refused("files.too_many_attached", limit=MOST)
     c.insert(attachments, table_name=table, row_id=str(id), file=digest, name=name, added_at=c.now)
+
+
+def attachment_history(connection: Connection, table: Table, id: object) -> list[Revision]:
+    """Return when the files that a row still has, or can get back, were attached and removed."""
+    ids = connection.scalars(select(attachments.c.id).where(_of(table.name, id))).all()
+    return [revision for one in ids for revision in history(connection, attachments, one)]
 
 
 def _keep(c: Change, file: Received) -> Outcome:

@@ -7,6 +7,7 @@ from office.kit.forms.fields import (
     Field,
     Invalid,
     LongTextField,
+    NumberField,
     PhoneField,
     TextField,
 )
@@ -20,6 +21,7 @@ __all__ = (
     "Form",
     "Invalid",
     "LongTextField",
+    "NumberField",
     "PhoneField",
     "TextField",
 )

@@ -16,6 +16,7 @@ from hub.clock import hall_time, machine_time
 from office.kit.tables.cells import as_date, tidy, written
 from office.kit.tables.times import when_in
 from office.kit.tables.words import plain
+from office.kit.written import number
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
@@ -149,14 +150,31 @@ def _first_day(typed: str, numbers: list[int]) -> str:
     return written(min(days, key=lambda day: abs(day - today), default=None))
 
 
+class NumberField(Field):
+    """A count or a sum in đồng, with its thousands marked in any usual way. `1,5` is refused."""
+
+    control, empty, nothing = "numeric", None, NONE
+    _WHOLE = re.compile(
+        r"([0-9]{1,3}([., ])[0-9]{3}(?:\2[0-9]{3}){,3}|[0-9]{1,15}) ?(?:đồng|vn[đd]|[đ₫])?"
+    )
+
+    def parse(self, typed: str) -> int:
+        if whole := self._WHOLE.fullmatch(typed.lower()):
+            return int(re.sub(r"\D", "", whole[1]))
+        raise Invalid(self, "parts.number_unreadable")
+
+    def format(self, value: Any) -> str:
+        return "" if value is None else number(self.language, value)
+
+
 class PhoneField(Field):
     """Kept as figures: `0912345678`, and `+33123456789` for a number abroad."""
 
     control, nothing = "tel", NONE
 
     def parse(self, typed: str) -> str:
-        if number := phone_number(typed):
-            return number
+        if figures := phone_number(typed):
+            return figures
         first = re.split(r"[/;,]| - ", typed.upper().replace("O", "0"))[0]
         raise Invalid(self, "parts.phone_unreadable", phone_number(first))
 

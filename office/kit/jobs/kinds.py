@@ -35,6 +35,7 @@ class Outcome(Struct, frozen=True):
     key: str
     values: dict[str, str | int] = {}
     link: str = ""
+    is_file: bool = False  # the link hands out a file instead
 
 
 class Retry(Refused):

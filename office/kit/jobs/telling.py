@@ -35,6 +35,7 @@ class ShownJob(Struct, frozen=True, kw_only=True):
     seconds_left: int | None
     outcome: str
     link: str
+    is_file: bool
     at: str
     due: str
     periodic: bool
@@ -52,6 +53,7 @@ def describe(ask: Ask, job: JobRow) -> ShownJob:
         seconds_left=job.seconds_left,
         outcome=_words(language, outcome["key"], outcome["values"]) if outcome else "",
         link=outcome["link"] if outcome else "",
+        is_file=bool(outcome and outcome.get("is_file")),
         at=_time(job.updated_at, ask.now),
         due=_time(job.due_at, ask.now),
         periodic=bool(job.periodic),

@@ -87,7 +87,7 @@ class Exporter:
         digest = save_file(job.office, job.settings, io.BytesIO(content), job.now)
         name = f"{export.title} {hall_time(job.now):%d-%m-%Y}.{kind.lower()}"
         link = f"{self.page.path}?job={job.id}"
-        return Outcome("parts.exported", {"name": name, "digest": digest}, link)
+        return Outcome("parts.exported", {"name": name, "digest": digest}, link, is_file=True)
 
     def _rows(self, job: Job) -> Iterator[list[Value]]:
         table, ids, language = self.listing.table, job.args["ids"], job.args["language"]

@@ -12,6 +12,7 @@ from sqlalchemy import Date, and_, func, select, true
 from hub.catalogue import text
 from office.kit.tables.cells import as_date, tidy, written
 from office.kit.tables.words import plain
+from office.kit.written import number
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
@@ -35,6 +36,8 @@ class ListColumn:
     def show(self, value: Any, language: str) -> str:
         if value in self.choices:
             return text(language, self.choices[value])
+        if type(value) is int:
+            return number(language, value)
         return value if isinstance(value, str) else written(value)
 
 

@@ -8,6 +8,7 @@ from hub.auth import accounts
 from hub.clock import hall_time
 from office.kit.acts.undo import verb_of
 from office.kit.changes import history
+from office.kit.files.attachments import attachment_history
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator
@@ -29,17 +30,23 @@ class Event(NamedTuple):
 def story_of(
     connection: Connection, ask: Ask, table: Table, id: int, columns: Collection[ListColumn]
 ) -> list[Event]:
-    """Return what happened to a row, the latest first; only these columns are told of."""
-    names = accounts.names(ask.site.doors)
-    return [
-        Event(
-            f"{hall_time(it.at):%H:%M %d/%m/%Y}",
-            names.get(it.actor, it.actor),
-            verb_of(it.before, it.after, it.undoes),
-            list(_differences(it, columns, ask.here.language)),
-        )
-        for it in reversed(history(connection, table, id))
+    """Return what happened to a row and its files, the latest first; other columns stay untold."""
+    names, language = accounts.names(ask.site.doors), ask.here.language
+    own = [
+        (it, verb_of(it.before, it.after, it.undoes), list(_differences(it, columns, language)))
+        for it in history(connection, table, id)
     ]
+    of_files = [_of_attachment(it) for it in attachment_history(connection, table, id)]
+    return [
+        Event(f"{hall_time(it.at):%H:%M %d/%m/%Y}", names.get(it.actor, it.actor), verb, told)
+        for it, verb, told in reversed(sorted(own + of_files, key=lambda one: one[0].change))
+    ]
+
+
+def _of_attachment(revision: Revision) -> tuple[Revision, str, list[tuple[str, str, str]]]:
+    file = revision.after or revision.before or {}
+    verb = "attached" if revision.after and not file["removed_at"] else "detached"
+    return revision, verb, [("parts.story_file", "", str(file["name"]))]
 
 
 def _differences(

@@ -1,6 +1,7 @@
 """Uploads, attachments and their jobs through the real pages, on both databases."""
 
 import os
+import re
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
@@ -60,6 +61,15 @@ def test_an_upload_goes_on_where_it_stopped_and_is_attached_once(backoffice, cle
     assert clerk.open(GUEST).text.count(">a&amp;b.docx.pdf</a>") == 1
     answer = clerk.browser.get(FILE)
     assert (answer.content, answer.headers["content-type"]) == (content, "application/pdf")
+
+
+def test_the_history_tells_who_attached_and_removed_a_file(backoffice, clerk):
+    upload(clerk)
+    backoffice.work()
+    clerk.open(GUEST)
+    clerk.follow(clerk.send(FILE, act="remove"))
+    story = re.sub(r"<[^>]+>|\s+", " ", clerk.page.partition('class="in story"')[2])
+    assert re.search(r" gỡ +Tệp: +Giấy mời.* đính kèm +Tệp: +Giấy mời.* ghi vào sổ", story)
 
 
 def test_what_cannot_be_taken_is_refused_with_its_reason(backoffice, clerk):

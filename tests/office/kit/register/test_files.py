@@ -155,7 +155,9 @@ def test_unknown_headings_are_assigned_once_and_remembered(backoffice):
 def exported(backoffice, query: str, kind: str) -> bytes:
     listed(backoffice.clerk, query)
     backoffice.clerk.fill_in(EXPORT, export=kind)
-    return backoffice.clerk.open(job_link(backoffice, backoffice.clerk)).content
+    link = job_link(backoffice, backoffice.clerk)
+    assert "Tải tệp về" in backoffice.clerk.page
+    return backoffice.clerk.open(link).content
 
 
 def test_the_filtered_list_is_exported_as_text_and_comes_back_without_doubles(backoffice):

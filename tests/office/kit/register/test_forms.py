@@ -10,6 +10,7 @@ from hub.auth.doors import Door
 from hub.clock import hall_time, machine_time
 from office.guests.form import GuestForm
 from office.guests.tables import guests
+from office.kit.forms import Form, NumberField
 from tests.hub.auth.hall import ADMIN
 from tests.hub.web.guests import where
 from tests.office.forms import filled
@@ -46,6 +47,23 @@ def test_messy_typing_is_understood(field, typed, value):
     form = GuestForm("vi", {"name": "An", field: typed})
     assert form.accepted()
     assert form.data[field] == value
+
+
+class GiftForm(Form):
+    worth = NumberField("guests.note")
+
+
+def test_a_sum_is_read_with_its_thousands_and_never_with_a_fraction():
+    for typed in ("1500000", "1.500.000 đ", "1,500,000 VND", "1\u00a0500\u00a0000 đồng"):
+        form = GiftForm("vi", {"worth": typed})
+        assert (form.accepted(), form.data["worth"], form.worth.typed) == (
+            True,
+            1_500_000,
+            "1.500.000",
+        )
+    for typed in ("1,5", "1,5 triệu", "1.500,000", "1500.000", "-3", "9" * 16):
+        assert not GiftForm("vi", {"worth": typed}).accepted()
+    assert GiftForm("vi", {"worth": "-"}).data == {"worth": None}
 
 
 @pytest.mark.parametrize(
