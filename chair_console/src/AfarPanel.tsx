@@ -1,7 +1,7 @@
 /** Who takes part from afar: who waits before the door, who is inside and how they look, and whether sound is obeyed. */
 
 import type { JSX } from "preact";
-import { useEffect, useMemo, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { Film } from "../../hub/client/media/Film.tsx";
 import { partyName } from "../../hub/client/media/party.ts";
 import { createReceiver } from "../../hub/client/media/receiver.ts";
@@ -89,15 +89,26 @@ function factsOf(one: Afar): string[] {
 /** Why somebody is sent out goes on record. */
 function SendOut({ desk, one, done }: { desk: Desk; one: Afar; done: () => void }): JSX.Element {
   const [reason, write] = useState("");
+  const field = useRef<HTMLInputElement>(null);
+  // Browsers obey `autofocus` once a page; without the focus, letters and Enter are the desk's shortcuts.
+  useLayoutEffect(() => field.current?.focus(), []);
   const named = one.kind === "person" ? { people: [one.id] } : { places: [one.id] };
+  const off = reason.trim() === "" ? say("desk.send_out_unreasoned") : undefined;
+  const send = (): void => {
+    desk.run({ command: { do: "SendOut", reason, ...named } });
+    done();
+  };
   return (
     <li class="ps sending">
       <label class="inp"><span>{say("desk.send_out_reason", { name: one.name })}</span>
-        <input value={reason} autofocus onInput={(event) => write(event.currentTarget.value)} />
+        <input
+          ref={field} value={reason} onInput={(event) => write(event.currentTarget.value)}
+          onKeyDown={(event) => event.key === "Enter" && !event.isComposing && off === undefined && send()}
+        />
       </label>
       <span class="tl">
         <Key look="plain" onPress={done}>{say("desk.leave")}</Key>
-        <DangerKey icon="refuse" off={reason.trim() === "" ? say("desk.reason") : undefined} onPress={() => { desk.run({ command: { do: "SendOut", reason, ...named } }); done(); }}>{say("desk.send_out_now")}</DangerKey>
+        <DangerKey icon="refuse" off={off} onPress={send}>{say("desk.send_out_now")}</DangerKey>
       </span>
     </li>
   );

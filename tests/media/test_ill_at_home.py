@@ -179,9 +179,22 @@ async def test_whoever_is_called_before_joining_is_led_in(tmp_path: Path) -> Non
         await chair.ask(Admit(people=(HA,)))
         await home.get_by_role("button", name="Mở micro, phát biểu").wait_for()
         await desk.locator(".fact.door:not(.on)").click()
-        await press(desk, f"Mời {NAMED[HA]} ra ngoài")
-        await looks_right(desk, "unjoined-send-out")
-        assert await desk.get_by_label("Lý do mời").evaluate("(one) => one.offsetWidth") > 200
+        await sends_out_at_the_second_try(desk, home, chair)
+
+
+async def sends_out_at_the_second_try(desk: Page, home: Page, chair: HybridScreen) -> None:
+    """Each letter of the reason would be a shortcut, and its Enter the gold key."""
+    await press(desk, f"Mời {NAMED[HA]} ra ngoài")
+    await looks_right(desk, "unjoined-send-out")
+    assert await desk.get_by_label("Lý do mời").evaluate("(one) => one.offsetWidth") > 200
+    await desk.get_by_role("button", name="Hủy", exact=True).click()
+    await press(desk, f"Mời {NAMED[HA]} ra ngoài")
+    await desk.get_by_label("Lý do mời").wait_for()
+    await desk.keyboard.type("mu")
+    assert await desk.get_by_label("Lý do mời").input_value() == "mu"
+    await desk.keyboard.press("Enter")
+    await home.locator(".af[data-state='waiting']").wait_for()
+    await chair.until(lambda parts: parts["link"].get("waiting"), PATIENCE)
 
 
 async def test_hands_told_by_telephone_are_entered_at_the_chairs_desk(tmp_path: Path) -> None:
