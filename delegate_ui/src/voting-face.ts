@@ -2,7 +2,7 @@
 
 import type { MyBallot } from "../../hub/client/my-ballot.ts";
 import type { Ballot } from "../../hub/client/parts/ballot.ts";
-import type { OwnPart, PastVoteShape, VotePart } from "../../hub/client/protocol.ts";
+import type { OwnPart, PastVoteShape, SpeechShape, VotePart } from "../../hub/client/protocol.ts";
 import { ballotShown } from "../../hub/client/told.ts";
 import { asksMe } from "./page.ts";
 import type { Phrase, TabletKey } from "./words.ts";
@@ -56,6 +56,12 @@ export function showsResult(vote: VotePart | undefined, underWay: string | undef
   if (vote === undefined || vote.stage === "prepared" || vote.id === putAway) return false;
   if (vote.stage === "open") return true;
   return vote.item === undefined || underWay === undefined || vote.item === underWay;
+}
+
+/** Somebody has begun to speak since the vote was declared or annulled. */
+export function isOvertaken(vote: VotePart, speech: SpeechShape | undefined): boolean {
+  const settled = vote.annulled_at ?? vote.declared_at;
+  return settled !== undefined && speech !== undefined && speech.started_at > settled;
 }
 
 const AFTERWARDS: ReadonlySet<VotePart["stage"]> = new Set(["counting", "closed", "declared"]);

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { covers, momentOf, pageOf, sittingAtHand } from "../../delegate_ui/src/page.ts";
-import { ballotFace, concernsMe, hurry, pastOutcome, showsResult, troubleOf, whyNot } from "../../delegate_ui/src/voting-face.ts";
+import { ballotFace, concernsMe, hurry, isOvertaken, pastOutcome, showsResult, troubleOf, whyNot } from "../../delegate_ui/src/voting-face.ts";
 import { countsSeen } from "../../hub/client/figures.ts";
 import type { Link } from "../../hub/client/link.ts";
 import type { MyBallot } from "../../hub/client/my-ballot.ts";
@@ -127,4 +127,11 @@ test("between two sittings the next one is at hand, after the last one the last"
   assert.equal(momentOf(session({}), sitting("B1", "suspended")), "break");
   assert.equal(momentOf(session({ stage: "closed" }), sitting("B1", "closed")), "session_closed");
   assert.equal(momentOf(session({}), undefined), "none");
+});
+
+test("the next speaker overtakes an annulled vote as well as a declared one", () => {
+  const speech = { id: "7", person: "A1", kind: "discussion", started_at: OPENED + 60 * SECOND, allowed: 420 * SECOND, attempt: 1, turns: 0 } as const;
+  const ends = [{}, { declared_at: OPENED }, { annulled_at: OPENED }, { declared_at: OPENED, annulled_at: OPENED + 90 * SECOND }];
+  assert.deepEqual(ends.map((end) => isOvertaken({ ...VOTE, ...end }, speech)), [false, true, true, false]);
+  assert.equal(isOvertaken({ ...VOTE, annulled_at: OPENED }, undefined), false);
 });

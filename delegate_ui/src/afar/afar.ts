@@ -10,6 +10,7 @@ import { momentOf } from "../page.ts";
 import { queueOf } from "../people.ts";
 import { type Standing, standing } from "../standing.ts";
 import type { Tablet } from "../tablet.ts";
+import { isOvertaken } from "../voting-face.ts";
 import type { TabletKey } from "../words.ts";
 import { watchDisplay } from "./display.ts";
 import { ownParty, whereabouts } from "./places.ts";
@@ -64,7 +65,7 @@ export function createAfar(tablet: Tablet): Afar {
 function giveWayToSpeaker({ tablet, shown }: Afar): void {
   const vote = tablet.live.parts.vote.value;
   const speech = tablet.live.parts.floor.value?.speech;
-  if (shown.value && vote?.declared_at !== undefined && speech && speech.started_at > vote.declared_at) tablet.putAway.value = vote.id;
+  if (shown.value && vote && isOvertaken(vote, speech)) tablet.putAway.value = vote.id;
 }
 
 function meetingFacts(tablet: Tablet) {
