@@ -1,5 +1,6 @@
 /** What changes for one person during a sitting: where they attend, and that their mandate ends. */
 
+import { HOME } from "../../hub/client/media/party.ts";
 import type { PersonShape } from "../../hub/client/protocol.ts";
 import type { Asking } from "./asking.ts";
 import { type Facts, inGroup, personOf } from "./facts.ts";
@@ -10,7 +11,7 @@ export function changePlace(f: Facts, id: string): RowAct[] {
   const person = personOf(f, id);
   if (person === undefined || inGroup(f) || !f.may("AttendFromHome")) return [];
   const kind = f.attendance?.people[id]?.kind;
-  const home = person.room !== "home" || kind === "present" || kind === "late";
+  const home = person.room !== HOME || kind === "present" || kind === "late";
   return [{ id: "place", label: [home ? "desk.to_home" : "desk.to_hall"], icon: "home", does: { command: { do: "AttendFromHome", person: id, home } } }];
 }
 

@@ -1,6 +1,7 @@
 /** The head of the screen: whose it is, how it stands with the hub, the hub's time, and what else can be done. */
 
 import type { JSX } from "preact";
+import { HOME } from "../../hub/client/media/party.ts";
 import { RecordingMark } from "../../hub/client/media/RecordingMark.tsx";
 import { hour, moment } from "../../hub/client/format.ts";
 import { Logo } from "../../hub/client/parts/Icon.tsx";
@@ -22,7 +23,7 @@ export function Header({ tablet }: { tablet: Tablet }): JSX.Element {
   const me = own.value;
   const link = linkShown(tablet.live.link.value, tablet.quarter.value);
   const site = me && siteOf(session.value, me.room);
-  const facts = [me && belongsTo(people.value, me.person), site && (me?.room === "home" ? site : say("tablet.at_site", { name: site }))];
+  const facts = [me && belongsTo(people.value, me.person), site && (me?.room === HOME ? site : say("tablet.at_site", { name: site }))];
   return (
     <header class="top">
       <Logo />

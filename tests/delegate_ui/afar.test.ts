@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { signal } from "@preact/signals";
 import { galleryPage } from "../../delegate_ui/src/afar/gallery.ts";
-import { type Facts, afarState } from "../../delegate_ui/src/afar/state.ts";
+import { type Facts, afarState, unjoined } from "../../delegate_ui/src/afar/state.ts";
 import { witnessCut, witnessSparing } from "../../delegate_ui/src/afar/witness.ts";
 import type { Level } from "../../hub/client/media/thrift.ts";
 import type { VoiceShape } from "../../hub/client/protocol.ts";
@@ -101,4 +101,21 @@ test("each step of sparing keeps its time, and one's own choice is no weak line"
   assert.deepEqual(steps.value, [5, 8]);
   byHand.value = true;
   assert.deepEqual(steps.value, []);
+});
+
+test("at home the gold key leads into an open sitting, and asking to speak stays beside it", () => {
+  const outside = { ...LISTENS, inside: false };
+  const home = { atHome: true, asked: false };
+  const told = unjoined(outside, home);
+  assert.deepEqual([told?.bold, told?.gold, told?.keys], [["tablet.afar.is_outside"], undefined, ["discussion", "debate", "write"]]);
+  assert.equal(unjoined({ ...outside, moment: "planned" }, home), undefined);
+  assert.equal(unjoined({ ...outside, standing: { ...LISTENS.standing, gold: "check_in" } }, home), undefined);
+});
+
+test("in a room, which may have its own sound, only who is to speak is led in", () => {
+  const outside = { ...LISTENS, inside: false };
+  const queued = { small: [], bold: LISTENS.standing.bold, keys: ["withdraw"] } as const;
+  assert.equal(unjoined(outside, { atHome: false, asked: false }), undefined);
+  assert.equal(unjoined({ ...outside, standing: queued }, { atHome: false, asked: true }), queued);
+  assert.deepEqual(unjoined({ ...outside, speech: SPEECH }, { atHome: false, asked: false })?.bold, ["tablet.afar.is_outside"]);
 });

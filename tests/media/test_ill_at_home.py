@@ -68,6 +68,7 @@ async def signs_in(hall: Hall, machine: Machine) -> Page:
 
 
 async def enters(home: Page, desk: Page) -> None:
+    await home.locator(".gold", has_text="Tham gia từ xa").wait_for()
     await press(home, "Tham gia từ xa")
     await home.get_by_text("Có hình, micro vẫn đóng").wait_for()
     await press(home, "Xin vào phòng họp")

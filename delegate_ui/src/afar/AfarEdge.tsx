@@ -1,6 +1,7 @@
 /** The edge of somebody afar: the tools on every page, my state, at most one key and the gold one. */
 
 import type { JSX } from "preact";
+import { HOME } from "../../../hub/client/media/party.ts";
 import { say as hybrid } from "../../../hub/client/media/words.ts";
 import { GoldKey } from "../../../hub/client/parts/GoldKey.tsx";
 import type { IconName } from "../../../hub/client/parts/Icon.tsx";
@@ -10,11 +11,13 @@ import { Edge } from "../Edge.tsx";
 import { covers } from "../page.ts";
 import { back } from "../Panel.tsx";
 import { nameOf } from "../people.ts";
+import type { Standing } from "../standing.ts";
 import { say } from "../words.ts";
 import { postpone, pressGold } from "./acts.ts";
 import { mayJoin } from "../joining.ts";
 import { type Afar, type AfarProps, toggleMicrophone } from "./afar.ts";
-import { type AfarGold, hasTurn, isUnheard } from "./state.ts";
+import { whereabouts } from "./places.ts";
+import { type AfarGold, hasTurn, isUnheard, unjoined } from "./state.ts";
 
 /** A form keeps its own edge, unless the hall waits for me or can't hear me. */
 export function AfarEdge({ afar, form }: AfarProps & { form: JSX.Element | undefined }): JSX.Element {
@@ -25,18 +28,17 @@ export function AfarEdge({ afar, form }: AfarProps & { form: JSX.Element | undef
   return <div class="af-edge lacq"><Tools afar={afar} />{form && !urgent ? form : <Edge tablet={afar.tablet} instead={instead} />}</div>;
 }
 
-/** Whoever is to speak from afar and has not joined is led there by the gold key. */
-export function leadsIn({ tablet: { live, joining }, facts }: Afar): boolean {
+/** What the edge says while its gold key leads into the meeting. */
+export function leadsIn({ tablet: { live, joining }, facts }: Afar): Standing | undefined {
   const own = live.parts.own.value;
-  const waits = own?.request !== undefined && facts.value.standing.gold === undefined;
-  return mayJoin(live) && !joining.inside.value && (own?.speaking === true || waits);
+  if (own === undefined || !mayJoin(live) || joining.inside.value) return undefined;
+  return unjoined(facts.value, { atHome: whereabouts(live, own.person) === HOME, asked: own.request !== undefined });
 }
 
 export function UnjoinedEdge({ afar }: AfarProps): JSX.Element {
   const { tablet } = afar;
-  if (!leadsIn(afar)) return <Edge tablet={tablet} />;
-  const { standing } = afar.facts.value;
-  const told = tablet.live.parts.own.value?.speaking ? afar.state.value.told : standing;
+  const told = leadsIn(afar);
+  if (told === undefined) return <Edge tablet={tablet} />;
   return <Edge tablet={tablet} instead={{ told, gold: <Gold afar={afar} name="join" />, key: <></>, pressing: false }} />;
 }
 

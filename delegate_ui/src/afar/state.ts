@@ -108,6 +108,16 @@ function quietOf(facts: Facts): Quiet {
   return facts.weak ? "weak" : "listening";
 }
 
+/** What a tablet says before it has joined, if its gold key leads in. At home it has no other way to hear the hall. */
+export function unjoined(facts: Facts, { atHome, asked }: { atHome: boolean; asked: boolean }): Standing | undefined {
+  const { standing, moment } = facts;
+  if (facts.speech !== undefined) return afarState(facts).told;
+  if (asked && standing.gold === undefined) return standing;
+  const { gold, keys } = standing;
+  if (!atHome || moment !== "open" || owed(standing).gold !== undefined) return undefined;
+  return { bold: ["tablet.afar.is_outside"], small: [["tablet.afar.join_to_hear"]], keys: gold ? [gold, ...keys] : keys };
+}
+
 /** Checking in and getting ready to vote are due wherever one stands. */
 function owed({ gold }: Standing): { gold?: KeyName } {
   return gold === "check_in" || gold === "ready" ? { gold } : {};

@@ -3,6 +3,9 @@
 import { siteName } from "../scenes/plan.ts";
 import type { FloorPart, PeoplePart, SessionPart } from "../protocol.ts";
 
+/** The room of everybody who attends from home. */
+export const HOME = "home";
+
 export interface Named {
   readonly kind: "person" | "room";
   readonly id: string;
