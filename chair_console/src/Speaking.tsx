@@ -1,7 +1,7 @@
 /** Who has the floor, on which clock, and the keys for it. */
 
 import type { JSX } from "preact";
-import { speechLeft } from "../../hub/client/figures.ts";
+import { isUnbegun, speechLeft, stillWord } from "../../hub/client/figures.ts";
 import { moment } from "../../hub/client/format.ts";
 import { DrumClock } from "../../hub/client/parts/DrumClock.tsx";
 import { Icon } from "../../hub/client/parts/Icon.tsx";
@@ -72,8 +72,8 @@ function Clock({ desk, speech }: { desk: Desk; speech: SpeechShape }): JSX.Eleme
   const minutes = say("words.clock_within_minutes", { minutes: Math.round(speech.allowed / MINUTE) });
   const note = !fresh
     ? say("words.clock_as_of", { time: moment(heardAt / 1000) })
-    : speech.auto_paused ? say("desk.voice.auto_paused")
-    : <>{say(!running ? "words.clock_paused" : speechLeft(speech, at()) > 0 ? "words.clock_left" : "words.clock_over")}<br />{minutes}</>;
+    : speech.auto_paused && !isUnbegun(speech) ? say("desk.voice.auto_paused")
+    : <>{say(!running ? stillWord(speech) : speechLeft(speech, at()) > 0 ? "words.clock_left" : "words.clock_over")}<br />{minutes}</>;
   return (
     <DrumClock
       times="speech" size={11.25} figure={3.25} note={note} total={speech.allowed / 1000}
@@ -102,7 +102,7 @@ function Controls({ desk, speech }: { desk: Desk; speech: SpeechShape }): JSX.El
     <div class="ctl">
       {f.may("PauseClock") && (
         <Key {...off} icon={running ? "pause" : "play"} class="clock-key" shortcut="Space" onPress={() => desk.run({ command: { do: running ? "PauseClock" : "ResumeClock", speech: speech.id } })}>
-          {say(running ? "words.pause_clock" : "words.resume_clock")}
+          {say(running ? "words.pause_clock" : isUnbegun(speech) ? "words.start_clock" : "words.resume_clock")}
         </Key>
       )}
       {f.may("ExtendSpeech") && (

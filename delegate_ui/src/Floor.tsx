@@ -2,7 +2,7 @@
 
 import type { ComponentChildren, JSX } from "preact";
 import { text } from "../../hub/client/catalogue.ts";
-import { speechLeft } from "../../hub/client/figures.ts";
+import { speechLeft, stillWord } from "../../hub/client/figures.ts";
 import { moment } from "../../hub/client/format.ts";
 import { DrumClock } from "../../hub/client/parts/DrumClock.tsx";
 import { Icon } from "../../hub/client/parts/Icon.tsx";
@@ -93,7 +93,7 @@ export function SpeechClock({ tablet, speech, size, note }: SpeechClockProps): J
       size={size}
       state={stands ? "paused" : fresh.value ? "running" : "estimated"}
       remaining={() => speechLeft(speech, live.now.value)}
-      note={note ?? (stands && size > 6 ? text("words.clock_paused") : undefined)}
+      note={note ?? (stands && size > 6 ? text(stillWord(speech)) : undefined)}
     />
   );
 }

@@ -43,6 +43,16 @@ export function speechLeft(speech: SpeechShape, now: number): number {
   return (speech.ends_at === undefined ? (speech.left ?? 0) : speech.ends_at - now) / MS;
 }
 
+/** None of the time is used and the clock stands, as while a speaker at home opens the microphone. */
+export function isUnbegun(speech: SpeechShape): boolean {
+  return speech.ends_at === undefined && (speech.left ?? 0) >= speech.allowed;
+}
+
+/** The word under a speaker's clock that stands. */
+export function stillWord(speech: SpeechShape): "words.clock_not_begun" | "words.clock_paused" {
+  return isUnbegun(speech) ? "words.clock_not_begun" : "words.clock_paused";
+}
+
 /** In milliseconds; `now` is the hub's time (µs). */
 export interface VoteClock {
   readonly state: DrumState;

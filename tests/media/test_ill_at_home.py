@@ -172,6 +172,8 @@ async def test_whoever_is_called_before_joining_is_led_in(tmp_path: Path) -> Non
         await chair.ask(GiveFloorTo(person=HA))
         await home.get_by_text("Máy này chưa vào phòng họp").wait_for()
         await chair.until(lambda parts: "ends_at" not in parts["floor"]["speech"], PATIENCE)
+        for page in (home, desk):
+            await page.get_by_text("chưa chạy").first.wait_for()
         await looks_right(home, "unjoined-home")
         await looks_right(desk, "unjoined-desk")
         await press(home, "Thử tiếng và hình trước")

@@ -1,7 +1,8 @@
 /** The picture, what has to be said under it, and the band with name and clock. */
 
 import type { ComponentChildren, JSX } from "preact";
-import { speechLeft } from "../../../hub/client/figures.ts";
+import { text } from "../../../hub/client/catalogue.ts";
+import { speechLeft, stillWord } from "../../../hub/client/figures.ts";
 import { moment } from "../../../hub/client/format.ts";
 import { say as hybrid } from "../../../hub/client/media/words.ts";
 import { DrumClock } from "../../../hub/client/parts/DrumClock.tsx";
@@ -79,7 +80,6 @@ function SpeakerBand({ afar }: AfarProps): JSX.Element | null {
 
 export function Clock({ afar, speech }: AfarProps & { speech: SpeechShape }): JSX.Element {
   const left = speechLeft(speech, afar.tablet.live.now.value);
-  const standing = left * 1000 >= speech.allowed ? "not_begun" : "stopped";
-  const note = speech.ends_at === undefined ? standing : left > 0 ? "left" : "over";
-  return <SpeechClock tablet={afar.tablet} speech={speech} size={12} note={say(`tablet.afar.${note}`)} />;
+  const note = speech.ends_at === undefined ? text(stillWord(speech)) : say(left > 0 ? "tablet.afar.left" : "tablet.afar.over");
+  return <SpeechClock tablet={afar.tablet} speech={speech} size={12} note={note} />;
 }

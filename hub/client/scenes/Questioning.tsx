@@ -2,7 +2,7 @@
 
 import type { JSX } from "preact";
 import { text } from "../catalogue.ts";
-import { speechLeft } from "../figures.ts";
+import { speechLeft, stillWord } from "../figures.ts";
 import { DrumClock } from "../parts/DrumClock.tsx";
 import { Icon } from "../parts/Icon.tsx";
 import type { QuestionShape } from "../protocol.ts";
@@ -116,7 +116,7 @@ function Clock({ picture, now, small = false }: SceneProps & { small?: boolean }
       state={speech.ends_at === undefined ? "paused" : "running"}
       total={speech.allowed / 1000}
       remaining={() => Math.min(speech.allowed / 1000, speechLeft(speech, now.value))}
-      {...(speech.ends_at === undefined && !small ? { note: text("words.clock_paused") } : {})}
+      {...(speech.ends_at === undefined && !small ? { note: text(stillWord(speech)) } : {})}
     />
   );
 }

@@ -2,7 +2,7 @@
 
 import type { ComponentChildren, JSX } from "preact";
 import { text } from "../catalogue.ts";
-import { speechLeft } from "../figures.ts";
+import { speechLeft, stillWord } from "../figures.ts";
 import { DrumClock } from "../parts/DrumClock.tsx";
 import type { ItemKind, SpeechShape } from "../protocol.ts";
 import { belonging, entryOf, nameOf } from "./facts.ts";
@@ -25,7 +25,7 @@ function kindOf({ agenda, floor }: Picture): string {
 }
 
 function within(speech: SpeechShape): string {
-  if (speech.ends_at === undefined) return text("words.clock_paused");
+  if (speech.ends_at === undefined) return text(stillWord(speech));
   if (speech.allowed % MINUTE === 0) return text("words.clock_within_minutes", { minutes: speech.allowed / MINUTE });
   return text("words.clock_within_seconds", { seconds: Math.round(speech.allowed / 1_000_000) });
 }
