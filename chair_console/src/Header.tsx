@@ -68,12 +68,13 @@ function Who({ desk, f, heardAt }: { desk: Desk; f: Facts; heardAt: number }): J
         {f.session?.mark && <em class="tag">{say(`desk.mark_${f.session.mark}`)}</em>}
         <b title={f.session?.name}>{fitting(f)}</b>
       </span>
-      <span>
+      <span class="when">
         {oneCopy(f) && <em class="tag one" title={oneCopy(f)}><Icon name="lost" />{say("desk.one_copy_short")}</em>}
         {sitting?.closed && <em class="tag"><Icon name="lock" />{say("desk.private_short")}</em>}
         {inGroup(f) && <em class="tag">{f.session?.rooms[f.room ?? ""]?.name}</em>}
         <Recorded desk={desk} />
-        {f.fresh ? `${sitting ? dayAndPart(sitting) : ""} · ${told(stage)}` : say("desk.figures_stopped", { time: moment(heardAt / 1000) })}
+        <span class="yields">{f.fresh ? sitting && dayAndPart(sitting) : say("desk.figures_stopped", { time: moment(heardAt / 1000) })}</span>
+        {f.fresh && <span class="stands">{` · ${told(stage)}`}</span>}
       </span>
     </div>
   );
