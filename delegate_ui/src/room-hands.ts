@@ -21,6 +21,11 @@ export function handsOf(own: OwnPart | undefined, vote: VotePart): Figures | und
   return own?.hands?.vote === vote.id ? own.hands : undefined;
 }
 
+/** The desk still waits for this room's figures. */
+export function owesHands(own: OwnPart | undefined, vote: VotePart | undefined): boolean {
+  return vote !== undefined && asksHands(own, vote) && (own?.hands_due ?? 0) > 0 && handsOf(own, vote) === undefined;
+}
+
 export function totalOf({ in_favour, against, abstain }: Figures): number {
   return in_favour + against + abstain;
 }

@@ -11,7 +11,7 @@ const SPEECH = { id: "7", person: "A1", kind: "discussion", started_at: 0, allow
 const LISTENS: Facts = {
   role: "person", inside: true, admitted: true, moment: "open", speech: undefined, mayBeHeard: false, microphone: "closed",
   standing: { small: [], bold: ["tablet.not_asked"], gold: "discussion", keys: ["debate", "write"] },
-  voice: undefined, spare: undefined, receiving: true, blocked: false, weak: false, next: undefined, ready: false,
+  voice: undefined, spare: undefined, receiving: true, blocked: false, weak: false, next: undefined, ready: false, handsDue: false,
 };
 const verdict = (state: VoiceShape["state"]): Partial<Facts> => ({ voice: { state, since: 0 } });
 const SPEAKS: Facts = { ...LISTENS, speech: { ...SPEECH, ends_at: 420e6 }, mayBeHeard: true, microphone: "open", ...verdict("heard") };
@@ -44,6 +44,7 @@ const CASES: readonly (readonly [Facts, string])[] = [
   [{ ...SPEAKS, mayBeHeard: false }, "cut closed"],
   [NEXT, "next closed room_ready"],
   [{ ...NEXT, ready: true }, "ready closed not_ready"],
+  [{ ...NEXT, handsDue: true }, "hands closed"],
   [{ ...NEXT, inside: false }, "outside closed join"],
 ];
 
@@ -107,7 +108,7 @@ test("at home the gold key leads into an open sitting, and asking to speak stays
   const outside = { ...LISTENS, inside: false };
   const home = { atHome: true, asked: false };
   const told = unjoined(outside, home);
-  assert.deepEqual([told?.bold, told?.gold, told?.keys], [["tablet.afar.is_outside"], undefined, ["discussion", "debate", "write"]]);
+  assert.deepEqual([told?.bold, told?.gold, told?.keys], [["tablet.afar.is_outside"], undefined, ["discussion", "debate"]]);
   assert.equal(unjoined({ ...outside, moment: "planned" }, home), undefined);
   assert.equal(unjoined({ ...outside, standing: { ...LISTENS.standing, gold: "check_in" } }, home), undefined);
 });

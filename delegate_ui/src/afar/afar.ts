@@ -8,6 +8,7 @@ import { seenBy } from "../Edge.tsx";
 import { operates } from "../joining.ts";
 import { momentOf } from "../page.ts";
 import { queueOf } from "../people.ts";
+import { owesHands } from "../room-hands.ts";
 import { type Standing, standing } from "../standing.ts";
 import type { Tablet } from "../tablet.ts";
 import { isOvertaken } from "../voting-face.ts";
@@ -70,7 +71,7 @@ function giveWayToSpeaker({ tablet, shown }: Afar): void {
 
 function meetingFacts(tablet: Tablet) {
   const { live } = tablet;
-  const { own, floor, session } = live.parts;
+  const { own, floor, session, vote } = live.parts;
   const seen = seenBy(tablet);
   const role = operates(live) ? "operator" : own.value?.watches ? "watcher" : "person";
   const carries = (person: string): boolean => (role === "operator" ? whereabouts(live, person) === own.value?.room : person === own.value?.person);
@@ -84,6 +85,7 @@ function meetingFacts(tablet: Tablet) {
     speech: speech && carries(speech.person) ? speech : undefined,
     mayBeHeard: floor.value?.microphones.open.some(carries) === true,
     next: role === "operator" && first !== undefined && carries(first) ? first : undefined,
+    handsDue: owesHands(own.value, vote.value),
   } as const;
 }
 

@@ -30,10 +30,12 @@ export interface Facts {
   /** Who of an operator's room is next to speak, and whether the desk was told that they may be called. */
   readonly next: string | undefined;
   readonly ready: boolean;
+  /** The desk waits for the hands of an operator's room. */
+  readonly handsDue: boolean;
 }
 
 type Turn = "called" | "starting" | "heard" | "muted" | "silent" | "line" | "loudspeaker";
-type Quiet = "outside" | "waiting" | "paused" | "cut" | "blocked" | "connecting" | "next" | "ready" | "weak" | "listening";
+type Quiet = "outside" | "waiting" | "paused" | "cut" | "blocked" | "hands" | "connecting" | "next" | "ready" | "weak" | "listening";
 export type AfarGold = "join" | "play" | "speak" | "unmute" | "finish" | "spare" | "devices" | "room_ready";
 export type AfarKey = "postpone" | "not_ready";
 
@@ -103,6 +105,7 @@ function quietOf(facts: Facts): Quiet {
   if (facts.blocked) return "blocked";
   if (facts.moment !== "open") return "paused";
   if (facts.speech !== undefined && !facts.mayBeHeard) return "cut";
+  if (facts.handsDue) return "hands";
   if (!facts.receiving) return "connecting";
   if (facts.next !== undefined && facts.microphone !== "missing") return facts.ready ? "ready" : "next";
   return facts.weak ? "weak" : "listening";
@@ -115,7 +118,7 @@ export function unjoined(facts: Facts, { atHome, asked }: { atHome: boolean; ask
   if (asked && standing.gold === undefined) return standing;
   const { gold, keys } = standing;
   if (!atHome || moment !== "open" || owed(standing).gold !== undefined) return undefined;
-  return { bold: ["tablet.afar.is_outside"], small: [["tablet.afar.join_to_hear"]], keys: gold ? [gold, ...keys] : keys };
+  return { bold: ["tablet.afar.is_outside"], small: [["tablet.afar.join_to_hear"]], keys: (gold ? [gold, ...keys] : keys).slice(0, 2) };
 }
 
 /** Checking in and getting ready to vote are due wherever one stands. */
