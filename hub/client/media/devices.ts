@@ -23,6 +23,8 @@ const SOUNDS = {
 export type Sound = keyof typeof SOUNDS;
 
 const KEPT_SOUND = "nghitruong.device.sound";
+/** How long it is said that a device was found. A loss stays until it is read. */
+export const GOOD_NEWS_MS = 15_000;
 
 export class Devices {
   /** Where the sound comes from. */
@@ -105,6 +107,7 @@ export class Devices {
     this.dismiss(notice.kind);
     const others = this.notices.peek();
     this.notices.value = notice.kind === "microphone" ? [notice, ...others] : [...others, notice];
+    if (notice.lost === undefined) setTimeout(() => this.notices.peek().includes(notice) && this.dismiss(notice.kind), GOOD_NEWS_MS);
   }
 
   private follow(track: MediaStreamTrack | undefined): (() => void) | undefined {

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { listDevices, remember, remembered } from "../../../hub/client/media/device-list.ts";
-import { Devices } from "../../../hub/client/media/devices.ts";
+import { Devices, GOOD_NEWS_MS } from "../../../hub/client/media/devices.ts";
 import { ANSWER_MS, RETRY_MS } from "../../../hub/client/media/input.ts";
 import { Loudspeaker } from "../../../hub/client/media/loudspeaker.ts";
 import { Machine } from "./machine.ts";
@@ -192,4 +192,17 @@ test("a wall follows the loudspeaker that another page of its machine chooses", 
   machine.dispatchEvent(new Event("storage"));
   await machine.pass();
   assert.deepEqual(sinks, ["mixer"]);
+});
+
+test("that a device was found goes by itself, that one was lost stays", async (t) => {
+  const machine = new Machine(t);
+  const devices = await opened(machine);
+  const headset = machine.plug("audioinput", "headset");
+  await machine.pass(RETRY_MS + 1_000);
+  assert.deepEqual(told(devices), [undefined, undefined, "headset"]);
+  await machine.pass(GOOD_NEWS_MS);
+  assert.equal(devices.notice.value, undefined);
+  machine.unplug(headset);
+  await machine.pass(2 * GOOD_NEWS_MS);
+  assert.deepEqual(told(devices), ["headset", "unplugged", undefined]);
 });
