@@ -181,6 +181,7 @@ async def test_whoever_is_called_before_joining_is_led_in(tmp_path: Path) -> Non
         await chair.until(lambda parts: parts["link"].get("waiting"), PATIENCE)
         await chair.ask(Admit(people=(HA,)))
         await home.get_by_role("button", name="Mở micro, phát biểu").wait_for()
+        await home.get_by_role("button", name="Thiếu hình").wait_for()
         await desk.locator(".fact.door:not(.on)").click()
         await sends_out_at_the_second_try(desk, home, chair)
 

@@ -87,13 +87,14 @@ function Tools({ afar }: AfarProps): JSX.Element {
   const sends = afar.facts.value.inside && afar.facts.value.role !== "watcher";
   const films = joining.picture.value && joining.devices.camera.trouble.value === undefined;
   // A camera that is wanted and fails is explained, and tried again, among the devices.
-  const camera = (): void => { if (joining.picture.value && !films) view.value = { is: "devices" }; else joining.show(!films); };
+  const fails = joining.picture.value && !films;
+  const camera = (): void => { if (fails) view.value = { is: "devices" }; else joining.show(!films); };
   const agenda = tab.value === "agenda" && view.value.is === "now";
   const devices = view.value.is === "devices";
   return (
     <div class="af-tools" role="group" aria-label={say("tablet.afar.tools")}>
       {sends && <MicrophoneKey afar={afar} look="square" />}
-      {sends && <Key look="square" icon={films ? "camera" : "camera_off"} onPress={camera}>{hybrid(films ? "hybrid.camera_off" : "hybrid.camera_on")}</Key>}
+      {sends && <Key look="square" icon={films ? "camera" : "camera_off"} onPress={camera}>{fails ? say("tablet.afar.tool_no_picture") : hybrid(films ? "hybrid.camera_off" : "hybrid.camera_on")}</Key>}
       <Key look="square" icon="agenda" pressed={agenda} onPress={() => { back(tablet); tab.value = agenda ? "now" : "agenda"; }}>{say("tablet.tab_agenda")}</Key>
       {sends && <Key look="square" icon="sliders" pressed={devices} onPress={() => { tab.value = "now"; view.value = { is: devices ? "now" : "devices" }; }}>{say("tablet.afar.devices")}</Key>}
     </div>
