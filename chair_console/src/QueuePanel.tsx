@@ -11,6 +11,7 @@ import { type Facts, nameOf, queueOf, sittingOf, waitingOf } from "./facts.ts";
 import { type RowAct, queueFacts, rowActs, skippedActs, spokenWords } from "./queue.ts";
 import { shortGroup } from "./lists.ts";
 import { changePlace } from "./person-acts.ts";
+import { roomOf } from "./hearing.ts";
 import { Side } from "./Side.tsx";
 import { offBecause, offWhileStale } from "./why-not.ts";
 import { say, told } from "./words.ts";
@@ -29,7 +30,7 @@ export function QueuePanel({ desk }: { desk: Desk }): JSX.Element {
           {queue.map((request, index) => (
             <QueueRow
               key={request.id} place={index + 1} name={nameOf(f, request.person)} facts={queueFacts(f, request).map(told)}
-              remote={request.remote} debate={request.kind === "debate"} first={index === 0}
+              afar={request.remote ? roomOf(f, request.person) : undefined} debate={request.kind === "debate"} first={index === 0}
               {...(f.fresh && acts(request).length > 0 ? { acts: menu(desk, acts(request)) } : {})}
             />
           ))}

@@ -6,9 +6,10 @@ import { speechLeft, stillWord } from "../../hub/client/figures.ts";
 import { moment } from "../../hub/client/format.ts";
 import { DrumClock } from "../../hub/client/parts/DrumClock.tsx";
 import { Icon } from "../../hub/client/parts/Icon.tsx";
-import { PersonLine } from "../../hub/client/parts/Rows.tsx";
+import { AfarMark, PersonLine } from "../../hub/client/parts/Rows.tsx";
 import type { QueueShape, SpeechShape } from "../../hub/client/protocol.ts";
 import { heard } from "../../hub/client/questioning.ts";
+import { whereabouts } from "./afar/places.ts";
 import { belongsTo, nameOf, queueOf, shortGroup, speaksAs } from "./people.ts";
 import type { Tablet } from "./tablet.ts";
 import { said, say } from "./words.ts";
@@ -108,7 +109,7 @@ function Waiting({ tablet, request, place }: WaitingProps): JSX.Element {
   const trail = (
     <>
       {request.kind !== "discussion" && <b class="kind">{say(`tablet.kind_${request.kind}`)}</b>}
-      {request.remote && <><Icon name="screen" /><span class="vh">{text("words.remote_site")}</span></>}
+      {request.remote && <AfarMark room={whereabouts(tablet.live, request.person)} />}
       <span>{me ? asked : typeof group === "string" ? group : said(group)}</span>
     </>
   );

@@ -93,6 +93,7 @@ async def test_from_the_queue_home_and_from_the_seat_plan_back(tmp_path: Path) -
         await attends(chair, "online")
         await enters(home := await signs_in(hall, pc), desk)
         await desk.locator(".queue > .first", has_text=NAMED[HA]).wait_for()
+        await desk.locator(".queue > .first .vh", has_text="Tại nhà").wait_for(state="attached")
         await (await pc.open(hall, "/display", "W1", Door.WALL)).mouse.click(9, 9)
         await chair.ask(GiveFloor(request=str(request["number"])))
         await press(home, "Mở micro, phát biểu")

@@ -4,6 +4,7 @@ import type { ComponentChildren, JSX } from "preact";
 import { text } from "../catalogue.ts";
 import { planned } from "../format.ts";
 import type { ItemState } from "../item-state.ts";
+import { HOME } from "../media/party.ts";
 import { parted } from "../names.ts";
 import { Icon } from "./Icon.tsx";
 import { Menu } from "./Menu.tsx";
@@ -35,11 +36,17 @@ export function PersonLine({ lead, name, facts, trail, look }: PersonLineProps):
   );
 }
 
+/** Marks somebody who attends from this room afar. */
+export function AfarMark({ room }: { room: string }): JSX.Element {
+  return <><Icon name={room === HOME ? "home" : "screen"} /><span class="vh">{text(room === HOME ? "words.at_home" : "words.remote_site")}</span></>;
+}
+
 export interface QueueRowProps {
   place: number;
   name: string;
   facts: readonly string[];
-  remote?: boolean;
+  /** The room of somebody afar. */
+  afar?: string | undefined;
   debate?: boolean;
   /** The one who is called next. */
   first?: boolean;
@@ -51,7 +58,7 @@ export function QueueRow(props: QueueRowProps): JSX.Element {
   const trail = (
     <>
       {props.debate && <><Icon name="debate" /><span class="vh">{text("words.debate")}</span></>}
-      {props.remote && <><Icon name="screen" /><span class="vh">{text("words.remote_site")}</span></>}
+      {props.afar !== undefined && <AfarMark room={props.afar} />}
       {props.acts && (
         <Menu acts={props.acts} look="bare" label={text("words.other_acts_with", { name: props.name })} />
       )}
