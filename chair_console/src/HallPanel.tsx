@@ -1,13 +1,23 @@
 /** What the hall sees just now, and the way to change it. */
 
 import type { JSX } from "preact";
+import { Icon } from "../../hub/client/parts/Icon.tsx";
 import { Key } from "../../hub/client/parts/Key.tsx";
+import { type Films, NO_FILMS } from "../../hub/client/scenes/films.ts";
 import { pictureOf } from "../../hub/client/scenes/picture.ts";
 import { Preview } from "../../hub/client/scenes/Preview.tsx";
 import { WallTrouble } from "./Audibility.tsx";
 import type { Desk } from "./desk.ts";
+import type { Facts } from "./facts.ts";
+import { isOnCamera } from "./hearing.ts";
 import { asOnWall } from "./privacy.ts";
 import { say } from "./words.ts";
+
+/** The preview receives no video: a sign stands where the wall has the speaker's picture. */
+function standIns(f: Facts): Films {
+  const sign = <div class="stand-in"><Icon name="camera" />{say("desk.picture_afar")}</div>;
+  return { ...NO_FILMS, of: (person) => (isOnCamera(f, person) ? sign : undefined) };
+}
 
 export function HallPanel({ desk }: { desk: Desk }): JSX.Element {
   const f = desk.facts.value;
@@ -20,7 +30,7 @@ export function HallPanel({ desk }: { desk: Desk }): JSX.Element {
       </div>
       <WallTrouble f={f} />
       <div class="hp">
-        {scene && <Preview picture={asOnWall(pictureOf(desk.live.parts, desk.live.link), f.wall)} now={desk.live.now} label={say(`desk.scene.${scene.kind}`)} />}
+        {scene && <Preview picture={asOnWall(pictureOf(desk.live.parts, desk.live.link), f.wall)} now={desk.live.now} films={standIns(f)} label={say(`desk.scene.${scene.kind}`)} />}
         <div class="row">
           {f.may("ShowScene") && <Key icon="screen" onPress={() => desk.run({ open: { is: "scene" } })}>{say("desk.change_scene")}</Key>}
           <Key onPress={() => desk.show("notices")}>{say("desk.notices")}</Key>

@@ -34,6 +34,14 @@ export function speakerAfar(f: Facts): Speaker | undefined {
   return { ...voice, party, room, seconds: Math.max(0, Math.ceil((f.now - voice.since) / SECOND)) };
 }
 
+/** Whether a camera afar shows this person, so that the wall has a picture beside their name. */
+export function isOnCamera(f: Facts, person: string): boolean {
+  const room = roomOf(f, person);
+  if (f.session?.rooms[room]?.kind !== "remote") return false;
+  const { connected = [], sound_only = [], frozen = [] } = f.link ?? {};
+  return [`person/${person}`, `room/${room}`].some((key) => connected.includes(key) && !sound_only.includes(key) && !frozen.includes(key));
+}
+
 export function isFault(speaker: Speaker | undefined): boolean {
   return speaker?.state === "microphone" || speaker?.state === "line" || speaker?.state === "loudspeaker";
 }

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Facts } from "../../chair_console/src/facts.ts";
-import { chain, speakerAfar, wallTrouble } from "../../chair_console/src/hearing.ts";
+import { chain, isOnCamera, speakerAfar, wallTrouble } from "../../chair_console/src/hearing.ts";
 import { nextAct } from "../../chair_console/src/next-act.ts";
 import { queueFacts } from "../../chair_console/src/queue.ts";
 import type { Audibility, VoiceShape } from "../../hub/client/protocol.ts";
@@ -53,4 +53,14 @@ test("the queue says first that a room is ready", () => {
   const attendance = { ...f.attendance!, people: { A4: { kind: "online", at: NINE, room: "site", how: "card" } } } as const;
   assert.deepEqual(queueFacts({ ...f, attendance }, request("r1", "A4"))[0], ["desk.voice.ready"]);
   assert.notDeepEqual(queueFacts(f, request("r1", "A4"))[0], ["desk.voice.ready"]);
+});
+
+test("the preview has a place for a picture only while one comes from afar", () => {
+  const seen = (room: string, link: object): boolean => isOnCamera({
+    session: { rooms: { hall: { kind: "hall" }, home: { kind: "remote" }, ks: { kind: "remote" } } }, attendance: { people: { A1: { room } } }, link,
+  } as unknown as Facts, "A1");
+  const connected = ["person/A1"];
+  assert.deepEqual([seen("home", { connected }), seen("ks", { connected: ["room/ks"] })], [true, true]);
+  assert.equal(seen("hall", { connected: ["room/hall"] }), false);
+  for (const link of [{}, { connected, sound_only: connected }, { connected, frozen: connected }]) assert.equal(seen("home", link), false);
 });
