@@ -5,7 +5,6 @@ import { text } from "../../hub/client/catalogue.ts";
 import { speechLeft, stillWord } from "../../hub/client/figures.ts";
 import { moment } from "../../hub/client/format.ts";
 import { DrumClock } from "../../hub/client/parts/DrumClock.tsx";
-import { Icon } from "../../hub/client/parts/Icon.tsx";
 import { AfarMark, PersonLine } from "../../hub/client/parts/Rows.tsx";
 import type { QueueShape, SpeechShape } from "../../hub/client/protocol.ts";
 import { heard } from "../../hub/client/questioning.ts";

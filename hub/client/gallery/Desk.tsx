@@ -208,7 +208,7 @@ function Lists(): JSX.Element {
         <ol class="listbox">
           <QueueRow place={1} first name="Trương Kim Ngọc Yến" facts={["Tổ 4", "chờ 14′", "chưa phát biểu"]} acts={ACTS} />
           <QueueRow place={2} name="Đinh Công Văn Khánh" facts={["Tổ 1", "chờ 12′", "đã 1 lần, 5′40″"]} acts={ACTS} />
-          <QueueRow place={7} name="Nguyễn Đỗ Trương Quốc Thế Phương" remote facts={["Tổ 14", "chờ 5′", "Điểm cầu Kỳ Sơn"]} acts={ACTS} />
+          <QueueRow place={7} name="Nguyễn Đỗ Trương Quốc Thế Phương" afar="ks" facts={["Tổ 14", "chờ 5′", "Điểm cầu Kỳ Sơn"]} acts={ACTS} />
           <QueueRow place={9} name="Lương Anh Viết Tuấn" debate facts={["Tổ 5", "chờ 1′", "Tranh luận"]} acts={ACTS} />
           <PersonLine lead={<span class="loss"><Icon name="lost" /></span>} name="Đỗ Hữu Tiến" facts={["Ghế E13", "mất kết nối 58 giây"]} trail={<Key icon="bell" look="bare" label="Nhắc Đỗ Hữu Tiến" onPress={nothing} />} />
           <PersonLine lead={<SeatMark state={{ kind: "unpressed" }} />} name="Chu Thu Kim Hạnh" facts={["Ghế C11", "phiếu đang mở"]} />

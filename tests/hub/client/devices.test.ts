@@ -197,12 +197,12 @@ test("a wall follows the loudspeaker that another page of its machine chooses", 
 test("that a device was found goes by itself, that one was lost stays", async (t) => {
   const machine = new Machine(t);
   const devices = await opened(machine);
-  const headset = machine.plug("audioinput", "headset");
+  machine.plug("audioinput", "headset");
   await machine.pass(RETRY_MS + 1_000);
   assert.deepEqual(told(devices), [undefined, undefined, "headset"]);
   await machine.pass(GOOD_NEWS_MS);
   assert.equal(devices.notice.value, undefined);
-  machine.unplug(headset);
+  machine.unplug("headset");
   await machine.pass(2 * GOOD_NEWS_MS);
   assert.deepEqual(told(devices), ["headset", "unplugged", undefined]);
 });
