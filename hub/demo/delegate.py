@@ -13,6 +13,7 @@ from hub.meeting.questioning.questioning import RegisterQuestion
 from hub.meeting.sitting.attendance import CheckIn
 from hub.meeting.speaking.speakers import AskToSpeak
 from hub.meeting.votes.ballots import CastBallot
+from hub.meeting.votes.room_hands import ReportHands
 from hub.meeting.votes.secret_ballots import DropSecretBallot
 from hub.meeting.votes.vote_opening import ReadyToVote
 
@@ -67,15 +68,12 @@ class SimulatedDelegate:
         """Yield what this delegate wants to do now, each thing once."""
         if not parts.get("session", {}).get("simulation"):
             return
-        candidates = (
-            self._arrive(parts),
-            self._ready(parts),
-            self._vote(parts),
-            self._speak(parts),
-        )
-        for wish in candidates:
+        for wish in self._candidates(parts):
             if wish is not None and wish[0] not in self._done:
                 yield wish
+
+    def _candidates(self, parts: Parts) -> tuple[Wish | None, ...]:
+        return self._arrive(parts), self._ready(parts), self._vote(parts), self._speak(parts)
 
     def _arrive(self, parts: Parts) -> Wish | None:
         sitting = parts.get("attendance", {}).get("sitting")
@@ -138,3 +136,17 @@ class SimulatedDelegate:
         questioned = "respondent" in parts.get("questioning", {})
         command = RegisterQuestion() if questioned else AskToSpeak()
         return about, self._chance.uniform(4, 6 if self.person in FIGURES else 60), command
+
+
+class SimulatedOperator(SimulatedDelegate):
+    """Looks after a remote room, and has no seat: only counts the hands raised there."""
+
+    def _candidates(self, parts: Parts) -> tuple[Wish | None, ...]:
+        vote, own = parts.get("vote", {}), parts["own"]
+        asked = vote.get("form") == "hands" and vote.get("stage") == "open"
+        if not asked or "hands_due" not in own or "hands" in own:
+            return ()
+        raised = self._chance.choices(range(len(WEIGHTS)), WEIGHTS, k=own["hands_due"])
+        in_favour, against, abstain = map(raised.count, range(len(WEIGHTS)))
+        report = ReportHands(vote=vote["id"], in_favour=in_favour, against=against, abstain=abstain)
+        return ((f"hands:{vote['id']}", self._chance.uniform(3, 6), report),)

@@ -26,10 +26,15 @@ class Actor(Struct, frozen=True, kw_only=True):
 
 
 class Orders(Struct, frozen=True, kw_only=True):
-    """Everybody who is simulated; `clerk` lets them in, and sends home who is `going_home`."""
+    """Everybody who is simulated; `clerk` lets them in, and sends home who is `going_home`.
+
+    The `chair` ends the recording after a while, and gives `why_unrecorded` as the reason.
+    """
 
     url: str
     origin: str
     actors: list[Actor]
     clerk: Cookies
+    chair: Cookies
+    why_unrecorded: str
     going_home: tuple[str, ...] = ()

@@ -14,10 +14,11 @@ from websockets.exceptions import WebSocketException
 from hub.demo.afar.camera import Camera
 from hub.demo.afar.reels import reels_of
 from hub.demo.afar.screen import MediaScreen
-from hub.demo.delegate import SEEN_AGAIN_SECONDS, SimulatedDelegate
-from hub.demo.orders import Actor, Feed, Orders
+from hub.demo.delegate import SEEN_AGAIN_SECONDS, SimulatedDelegate, SimulatedOperator
+from hub.demo.orders import Actor, Cookies, Feed, Orders
 from hub.demo.screen import Refusal, SocketScreen, Unanswered
 from hub.meeting.media.admission import Admit
+from hub.meeting.rules.setting_table import ChangeSettings
 from hub.meeting.sitting.home import AttendFromHome
 from hub.settings import raise_descriptor_limit
 
@@ -26,6 +27,7 @@ if TYPE_CHECKING:
     from hub.meeting.people import Party
 
 AGAIN_SECONDS = (0.5, 3.0)
+RECORDED_SECONDS = 30 * 60
 AWAY = (OSError, WebSocketException, Unanswered)
 
 
@@ -37,17 +39,39 @@ async def simulate(orders: Orders) -> None:
     async with asyncio.TaskGroup() as tasks:
         for actor in orders.actors:
             tasks.create_task(_attend(orders, actor), name=actor.person)
+        if any(actor.feed for actor in orders.actors):
+            tasks.create_task(_spare_the_disk(orders))
+
+
+async def _spare_the_disk(orders: Orders) -> None:
+    """Drawn cameras never tire: left running, their recording would fill the disk."""
+    await asyncio.sleep(RECORDED_SECONDS)
+    while True:
+        with suppress(*AWAY):
+            async with _desk(orders, orders.chair) as desk:
+                if await stop_recording(desk, orders.why_unrecorded):
+                    return
+        await asyncio.sleep(SEEN_AGAIN_SECONDS)
+
+
+async def stop_recording(desk: SocketScreen, reason: str) -> bool:
+    """Switch the recording off at the chair's desk; False if that has to wait for a vote."""
+    try:
+        await desk.ask(ChangeSettings(changes={"record_sittings": False}, reason=reason))
+    except Refusal as refusal:
+        return refusal.reason != "vote_open"
+    return True
 
 
 async def _attend(orders: Orders, actor: Actor) -> None:
     chance = random.Random(actor.person)  # everybody has habits of their own
-    delegate = SimulatedDelegate(actor.person, chance)
+    habits = (SimulatedDelegate if actor.delegate else SimulatedOperator)(actor.person, chance)
     while True:
         screen = MediaScreen(f"{orders.url}?screen={actor.screen}", actor.cookies, orders.origin)
         try:
             async with screen, asyncio.TaskGroup() as tasks:
-                if actor.delegate:
-                    tasks.create_task(delegate.live(screen))
+                if actor.screen == "tablet":
+                    tasks.create_task(habits.live(screen))
                 if actor.feed:
                     tasks.create_task(_film(screen, actor.feed))
                 if actor.feed and actor.feed.scene != "hall":
@@ -78,8 +102,12 @@ def admitting(party: Party) -> Admit:
     return Admit(places=(party.room,)) if party.room else Admit(people=(party.person,))
 
 
+def _desk(orders: Orders, cookies: Cookies) -> SocketScreen:
+    return SocketScreen(f"{orders.url}?screen=desk", cookies, orders.origin)
+
+
 async def _ask_clerk(orders: Orders, command: Command) -> None:
-    async with SocketScreen(f"{orders.url}?screen=desk", orders.clerk, orders.origin) as desk:
+    async with _desk(orders, orders.clerk) as desk:
         with suppress(Refusal):  # it is so already
             await desk.ask(command)
 

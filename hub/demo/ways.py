@@ -60,14 +60,13 @@ class Ways(Struct, frozen=True, kw_only=True):
 def shown_people(meeting: Meeting) -> list[tuple[str, Purpose, Person]]:
     """Return who gets a link: the office, the chair, delegates near and far, and who looks on."""
     people = list(meeting.people.values())
-    chair = meeting.people[meeting.rooms[HALL].presiding or ""]
     plain = [one for one in people if one.roles == (Role.DELEGATE,)]
     here = [one for one in plain if one.room == HALL][:SHOWN_DELEGATES]
     away = [one for one in plain if one.room not in (HALL, HOME)][:1]
     observers = [one for one in people if Role.OBSERVER in one.roles]
     return [
         ("administrator", Purpose.DESK, _first(people, Role.ADMINISTRATOR)),
-        ("chair", Purpose.DESK, chair),
+        ("chair", Purpose.DESK, _chair(meeting)),
         ("secretary", Purpose.DESK, _first(people, Role.SECRETARY)),
         ("clerk", Purpose.DESK, _first(people, Role.CLERK)),
         ("technician", Purpose.DESK, _first(people, Role.TECHNICIAN)),
@@ -116,6 +115,8 @@ def orders(house: House, meeting: Meeting) -> Orders:
             origin=house.settings.public_origins[0],
             actors=list(_actors(meeting, feeds, sign_in)),
             clerk=sign_in(clerk.id, Door.DESK),
+            chair=sign_in(_chair(meeting).id, Door.DESK),
+            why_unrecorded=text(house.settings.language, "demo.why_unrecorded"),
             going_home=() if HOME in meeting.rooms else cast.AT_HOME,  # an earlier version's folder
         )
 
@@ -134,6 +135,10 @@ def _actors(
                 delegate=one.mandate,
                 feed=feed,
             )
+
+
+def _chair(meeting: Meeting) -> Person:
+    return meeting.people[meeting.rooms[HALL].presiding or ""]
 
 
 def _feeds(meeting: Meeting) -> dict[str, Feed]:

@@ -13,11 +13,15 @@ from hub.demo import cast
 from hub.demo.afar.camera import Camera
 from hub.demo.afar.reels import reels_of
 from hub.demo.afar.screen import MediaScreen
+from hub.demo.simulation import stop_recording
+from hub.meeting.kinds import Form
 from hub.meeting.people import Party
 from hub.meeting.sitting.demonstration import SwitchSimulation
 from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.sitting.sittings import AddSitting, CloseSitting, ResumeSitting, SuspendSitting
-from hub.meeting.speaking.floor import GiveFloor, GiveFloorTo
+from hub.meeting.speaking.floor import EndSpeech, GiveFloor, GiveFloorTo
+from hub.meeting.votes.vote_opening import OpenVote, PrepareVote
+from hub.meeting.votes.vote_results import AnnulVote
 from tests.delegate_ui.conftest import RESTED
 from tests.hub.cli.running import running
 from tests.hub.cli.test_demo import demo
@@ -172,3 +176,18 @@ async def test_made_up_cameras_give_way_to_a_real_one_and_to_the_switch(links: L
         sends.cancel()
         await sending(desk, {HOME, ROOM})
         await sending(desk, ALL)
+    async with desk_of(links["chair"]) as chair:
+        await counts_hands_and_stops_recording(chair)
+
+
+async def counts_hands_and_stops_recording(chair: MediaScreen) -> None:
+    """The made-up room reports, and the recording ends only once the vote is over."""
+    await until(lambda: chair.told.get("recording", {}).get("on"))
+    await chair.ask(EndSpeech(speech=chair.parts["floor"]["speech"]["id"]))
+    vote = str((await chair.ask(PrepareVote(title="Giơ tay", form=Form.HANDS)))["number"])
+    await chair.ask(OpenVote(vote=vote))
+    await chair.until(lambda parts: cast.FIGURES_ROOM in parts["vote"].get("hands", {}), PATIENCE)
+    assert not await stop_recording(chair, "Dùng thử")
+    await chair.ask(AnnulVote(vote=vote, reason="Chỉ là thử"))
+    assert await stop_recording(chair, "Dùng thử")
+    await until(lambda: not chair.told["recording"].get("on"))
