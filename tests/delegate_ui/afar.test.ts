@@ -108,7 +108,7 @@ test("at home the gold key leads into an open sitting, and asking to speak stays
   const outside = { ...LISTENS, inside: false };
   const home = { atHome: true, asked: false };
   const told = unjoined(outside, home);
-  assert.deepEqual([told?.bold, told?.gold, told?.keys], [["tablet.afar.is_outside"], undefined, ["discussion", "debate"]]);
+  assert.deepEqual([told?.bold, told?.gold, told?.keys], [["tablet.afar.is_outside"], undefined, ["discussion"]]);
   assert.equal(unjoined({ ...outside, moment: "planned" }, home), undefined);
   assert.equal(unjoined({ ...outside, standing: { ...LISTENS.standing, gold: "check_in" } }, home), undefined);
 });

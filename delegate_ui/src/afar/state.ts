@@ -118,7 +118,7 @@ export function unjoined(facts: Facts, { atHome, asked }: { atHome: boolean; ask
   if (asked && standing.gold === undefined) return standing;
   const { gold, keys } = standing;
   if (!atHome || moment !== "open" || owed(standing).gold !== undefined) return undefined;
-  return { bold: ["tablet.afar.is_outside"], small: [["tablet.afar.join_to_hear"]], keys: (gold ? [gold, ...keys] : keys).slice(0, 2) };
+  return { bold: ["tablet.afar.is_outside"], small: [["tablet.afar.join_to_hear"]], keys: gold ? [gold] : keys.slice(0, 1) };
 }
 
 /** Checking in and getting ready to vote are due wherever one stands. */
