@@ -47,11 +47,16 @@ async def _spare_the_disk(orders: Orders) -> None:
     """Drawn cameras never tire: left running, their recording would fill the disk."""
     await asyncio.sleep(RECORDED_SECONDS)
     while True:
-        with suppress(*AWAY):
-            async with _desk(orders, orders.chair) as desk:
-                if await stop_recording(desk, orders.why_unrecorded):
-                    return
+        if await _ask_chair_to_stop(orders):
+            return
         await asyncio.sleep(SEEN_AGAIN_SECONDS)
+
+
+async def _ask_chair_to_stop(orders: Orders) -> bool:
+    with suppress(*AWAY):
+        async with _desk(orders, orders.chair) as desk:
+            return await stop_recording(desk, orders.why_unrecorded)
+    return False
 
 
 async def stop_recording(desk: SocketScreen, reason: str) -> bool:

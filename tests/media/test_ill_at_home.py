@@ -92,8 +92,7 @@ async def test_from_the_queue_home_and_from_the_seat_plan_back(tmp_path: Path) -
         await desk.get_by_role("menuitem", name="Chuyển sang dự tại nhà").click()
         await attends(chair, "online")
         await enters(home := await signs_in(hall, pc), desk)
-        await desk.locator(".queue > .first", has_text=NAMED[HA]).wait_for()
-        await desk.locator(".queue > .first .vh", has_text="Tại nhà").wait_for(state="attached")
+        await is_first_and_at_home(desk)
         await (await pc.open(hall, "/display", "W1", Door.WALL)).mouse.click(9, 9)
         await chair.ask(GiveFloor(request=str(request["number"])))
         await press(home, "Mở micro, phát biểu")
@@ -106,6 +105,12 @@ async def test_from_the_queue_home_and_from_the_seat_plan_back(tmp_path: Path) -
         await press(desk, "Trở lại dự tại hội trường")
         await attends(chair, "present")
         await chair.until(lambda parts: parts["link"]["connected"] == [], PATIENCE)
+
+
+async def is_first_and_at_home(desk: Page) -> None:
+    first = desk.locator(".queue > .first", has_text=NAMED[HA])
+    await first.wait_for()
+    await first.locator(".vh", has_text="Tại nhà").wait_for(state="attached")
 
 
 async def votes(home: Page, chair: HybridScreen) -> None:
