@@ -2,13 +2,13 @@
 
 import type { ComponentChildren, JSX } from "preact";
 import { text } from "../../hub/client/catalogue.ts";
-import { speechLeft } from "../../hub/client/figures.ts";
+import { speechLeft, stillWord } from "../../hub/client/figures.ts";
 import { moment } from "../../hub/client/format.ts";
 import { DrumClock } from "../../hub/client/parts/DrumClock.tsx";
-import { Icon } from "../../hub/client/parts/Icon.tsx";
-import { PersonLine } from "../../hub/client/parts/Rows.tsx";
+import { AfarMark, PersonLine } from "../../hub/client/parts/Rows.tsx";
 import type { QueueShape, SpeechShape } from "../../hub/client/protocol.ts";
 import { heard } from "../../hub/client/questioning.ts";
+import { whereabouts } from "./afar/places.ts";
 import { belongsTo, nameOf, queueOf, shortGroup, speaksAs } from "./people.ts";
 import type { Tablet } from "./tablet.ts";
 import { said, say } from "./words.ts";
@@ -93,7 +93,7 @@ export function SpeechClock({ tablet, speech, size, note }: SpeechClockProps): J
       size={size}
       state={stands ? "paused" : fresh.value ? "running" : "estimated"}
       remaining={() => speechLeft(speech, live.now.value)}
-      note={note ?? (stands && size > 6 ? text("words.clock_paused") : undefined)}
+      note={note ?? (stands && size > 6 ? text(stillWord(speech)) : undefined)}
     />
   );
 }
@@ -108,7 +108,7 @@ function Waiting({ tablet, request, place }: WaitingProps): JSX.Element {
   const trail = (
     <>
       {request.kind !== "discussion" && <b class="kind">{say(`tablet.kind_${request.kind}`)}</b>}
-      {request.remote && <><Icon name="screen" /><span class="vh">{text("words.remote_site")}</span></>}
+      {request.remote && <AfarMark room={whereabouts(tablet.live, request.person)} />}
       <span>{me ? asked : typeof group === "string" ? group : said(group)}</span>
     </>
   );

@@ -68,6 +68,7 @@ async def signs_in(hall: Hall, machine: Machine) -> Page:
 
 
 async def enters(home: Page, desk: Page) -> None:
+    await home.locator(".gold", has_text="Tham gia từ xa").wait_for()
     await press(home, "Tham gia từ xa")
     await home.get_by_text("Có hình, micro vẫn đóng").wait_for()
     await press(home, "Xin vào phòng họp")
@@ -91,7 +92,7 @@ async def test_from_the_queue_home_and_from_the_seat_plan_back(tmp_path: Path) -
         await desk.get_by_role("menuitem", name="Chuyển sang dự tại nhà").click()
         await attends(chair, "online")
         await enters(home := await signs_in(hall, pc), desk)
-        await desk.locator(".queue > .first", has_text=NAMED[HA]).wait_for()
+        await is_first_and_at_home(desk)
         await (await pc.open(hall, "/display", "W1", Door.WALL)).mouse.click(9, 9)
         await chair.ask(GiveFloor(request=str(request["number"])))
         await press(home, "Mở micro, phát biểu")
@@ -104,6 +105,12 @@ async def test_from_the_queue_home_and_from_the_seat_plan_back(tmp_path: Path) -
         await press(desk, "Trở lại dự tại hội trường")
         await attends(chair, "present")
         await chair.until(lambda parts: parts["link"]["connected"] == [], PATIENCE)
+
+
+async def is_first_and_at_home(desk: Page) -> None:
+    first = desk.locator(".queue > .first", has_text=NAMED[HA])
+    await first.wait_for()
+    await first.locator(".vh", has_text="Tại nhà").wait_for(state="attached")
 
 
 async def votes(home: Page, chair: HybridScreen) -> None:
@@ -171,6 +178,8 @@ async def test_whoever_is_called_before_joining_is_led_in(tmp_path: Path) -> Non
         await chair.ask(GiveFloorTo(person=HA))
         await home.get_by_text("Máy này chưa vào phòng họp").wait_for()
         await chair.until(lambda parts: "ends_at" not in parts["floor"]["speech"], PATIENCE)
+        for page in (home, desk):
+            await page.get_by_text("chưa chạy").first.wait_for()
         await looks_right(home, "unjoined-home")
         await looks_right(desk, "unjoined-desk")
         await press(home, "Thử tiếng và hình trước")
@@ -178,10 +187,24 @@ async def test_whoever_is_called_before_joining_is_led_in(tmp_path: Path) -> Non
         await chair.until(lambda parts: parts["link"].get("waiting"), PATIENCE)
         await chair.ask(Admit(people=(HA,)))
         await home.get_by_role("button", name="Mở micro, phát biểu").wait_for()
+        await home.get_by_role("button", name="Thiếu hình").wait_for()
         await desk.locator(".fact.door:not(.on)").click()
-        await press(desk, f"Mời {NAMED[HA]} ra ngoài")
-        await looks_right(desk, "unjoined-send-out")
-        assert await desk.get_by_label("Lý do mời").evaluate("(one) => one.offsetWidth") > 200
+        await sends_out_at_the_second_try(desk, home, chair)
+
+
+async def sends_out_at_the_second_try(desk: Page, home: Page, chair: HybridScreen) -> None:
+    """Each letter of the reason would be a shortcut, and its Enter the gold key."""
+    await press(desk, f"Mời {NAMED[HA]} ra ngoài")
+    await looks_right(desk, "unjoined-send-out")
+    assert await desk.get_by_label("Lý do mời").evaluate("(one) => one.offsetWidth") > 200
+    await desk.get_by_role("button", name="Hủy", exact=True).click()
+    await press(desk, f"Mời {NAMED[HA]} ra ngoài")
+    await desk.get_by_label("Lý do mời").wait_for()
+    await desk.keyboard.type("mu")
+    assert await desk.get_by_label("Lý do mời").input_value() == "mu"
+    await desk.keyboard.press("Enter")
+    await home.locator(".af[data-state='waiting']").wait_for()
+    await chair.until(lambda parts: parts["link"].get("waiting"), PATIENCE)
 
 
 async def test_hands_told_by_telephone_are_entered_at_the_chairs_desk(tmp_path: Path) -> None:

@@ -1,6 +1,7 @@
 /** The edge of somebody afar: the tools on every page, my state, at most one key and the gold one. */
 
 import type { JSX } from "preact";
+import { HOME } from "../../../hub/client/media/party.ts";
 import { say as hybrid } from "../../../hub/client/media/words.ts";
 import { GoldKey } from "../../../hub/client/parts/GoldKey.tsx";
 import type { IconName } from "../../../hub/client/parts/Icon.tsx";
@@ -10,11 +11,13 @@ import { Edge } from "../Edge.tsx";
 import { covers } from "../page.ts";
 import { back } from "../Panel.tsx";
 import { nameOf } from "../people.ts";
+import type { Standing } from "../standing.ts";
 import { say } from "../words.ts";
 import { postpone, pressGold } from "./acts.ts";
 import { mayJoin } from "../joining.ts";
 import { type Afar, type AfarProps, toggleMicrophone } from "./afar.ts";
-import { type AfarGold, hasTurn, isUnheard } from "./state.ts";
+import { whereabouts } from "./places.ts";
+import { type AfarGold, hasTurn, isUnheard, unjoined } from "./state.ts";
 
 /** A form keeps its own edge, unless the hall waits for me or can't hear me. */
 export function AfarEdge({ afar, form }: AfarProps & { form: JSX.Element | undefined }): JSX.Element {
@@ -25,18 +28,17 @@ export function AfarEdge({ afar, form }: AfarProps & { form: JSX.Element | undef
   return <div class="af-edge lacq"><Tools afar={afar} />{form && !urgent ? form : <Edge tablet={afar.tablet} instead={instead} />}</div>;
 }
 
-/** Whoever is to speak from afar and has not joined is led there by the gold key. */
-export function leadsIn({ tablet: { live, joining }, facts }: Afar): boolean {
+/** What the edge says while its gold key leads into the meeting. */
+export function leadsIn({ tablet: { live, joining }, facts }: Afar): Standing | undefined {
   const own = live.parts.own.value;
-  const waits = own?.request !== undefined && facts.value.standing.gold === undefined;
-  return mayJoin(live) && !joining.inside.value && (own?.speaking === true || waits);
+  if (own === undefined || !mayJoin(live) || joining.inside.value) return undefined;
+  return unjoined(facts.value, { atHome: whereabouts(live, own.person) === HOME, asked: own.request !== undefined });
 }
 
 export function UnjoinedEdge({ afar }: AfarProps): JSX.Element {
   const { tablet } = afar;
-  if (!leadsIn(afar)) return <Edge tablet={tablet} />;
-  const { standing } = afar.facts.value;
-  const told = tablet.live.parts.own.value?.speaking ? afar.state.value.told : standing;
+  const told = leadsIn(afar);
+  if (told === undefined) return <Edge tablet={tablet} />;
   return <Edge tablet={tablet} instead={{ told, gold: <Gold afar={afar} name="join" />, key: <></>, pressing: false }} />;
 }
 
@@ -85,13 +87,14 @@ function Tools({ afar }: AfarProps): JSX.Element {
   const sends = afar.facts.value.inside && afar.facts.value.role !== "watcher";
   const films = joining.picture.value && joining.devices.camera.trouble.value === undefined;
   // A camera that is wanted and fails is explained, and tried again, among the devices.
-  const camera = (): void => { if (joining.picture.value && !films) view.value = { is: "devices" }; else joining.show(!films); };
+  const fails = joining.picture.value && !films;
+  const camera = (): void => { if (fails) view.value = { is: "devices" }; else joining.show(!films); };
   const agenda = tab.value === "agenda" && view.value.is === "now";
   const devices = view.value.is === "devices";
   return (
     <div class="af-tools" role="group" aria-label={say("tablet.afar.tools")}>
       {sends && <MicrophoneKey afar={afar} look="square" />}
-      {sends && <Key look="square" icon={films ? "camera" : "camera_off"} onPress={camera}>{hybrid(films ? "hybrid.camera_off" : "hybrid.camera_on")}</Key>}
+      {sends && <Key look="square" icon={films ? "camera" : "camera_off"} onPress={camera}>{fails ? say("tablet.afar.tool_no_picture") : hybrid(films ? "hybrid.camera_off" : "hybrid.camera_on")}</Key>}
       <Key look="square" icon="agenda" pressed={agenda} onPress={() => { back(tablet); tab.value = agenda ? "now" : "agenda"; }}>{say("tablet.tab_agenda")}</Key>
       {sends && <Key look="square" icon="sliders" pressed={devices} onPress={() => { tab.value = "now"; view.value = { is: devices ? "now" : "devices" }; }}>{say("tablet.afar.devices")}</Key>}
     </div>

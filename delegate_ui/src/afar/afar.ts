@@ -8,8 +8,10 @@ import { seenBy } from "../Edge.tsx";
 import { operates } from "../joining.ts";
 import { momentOf } from "../page.ts";
 import { queueOf } from "../people.ts";
+import { owesHands } from "../room-hands.ts";
 import { type Standing, standing } from "../standing.ts";
 import type { Tablet } from "../tablet.ts";
+import { isOvertaken } from "../voting-face.ts";
 import type { TabletKey } from "../words.ts";
 import { watchDisplay } from "./display.ts";
 import { ownParty, whereabouts } from "./places.ts";
@@ -64,12 +66,12 @@ export function createAfar(tablet: Tablet): Afar {
 function giveWayToSpeaker({ tablet, shown }: Afar): void {
   const vote = tablet.live.parts.vote.value;
   const speech = tablet.live.parts.floor.value?.speech;
-  if (shown.value && vote?.declared_at !== undefined && speech && speech.started_at > vote.declared_at) tablet.putAway.value = vote.id;
+  if (shown.value && vote && isOvertaken(vote, speech)) tablet.putAway.value = vote.id;
 }
 
 function meetingFacts(tablet: Tablet) {
   const { live } = tablet;
-  const { own, floor, session } = live.parts;
+  const { own, floor, session, vote } = live.parts;
   const seen = seenBy(tablet);
   const role = operates(live) ? "operator" : own.value?.watches ? "watcher" : "person";
   const carries = (person: string): boolean => (role === "operator" ? whereabouts(live, person) === own.value?.room : person === own.value?.person);
@@ -83,6 +85,7 @@ function meetingFacts(tablet: Tablet) {
     speech: speech && carries(speech.person) ? speech : undefined,
     mayBeHeard: floor.value?.microphones.open.some(carries) === true,
     next: role === "operator" && first !== undefined && carries(first) ? first : undefined,
+    handsDue: owesHands(own.value, vote.value),
   } as const;
 }
 
