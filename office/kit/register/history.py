@@ -39,7 +39,7 @@ def story_of(
     of_files = [_of_attachment(it) for it in attachment_history(connection, table, id)]
     return [
         Event(f"{hall_time(it.at):%H:%M %d/%m/%Y}", names.get(it.actor, it.actor), verb, told)
-        for it, verb, told in reversed(sorted(own + of_files, key=lambda one: one[0].change))
+        for it, verb, told in sorted(own + of_files, key=lambda one: one[0].change)[::-1]
     ]
 
 
