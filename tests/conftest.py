@@ -13,10 +13,12 @@ from hypothesis import HealthCheck, settings
 from playwright.sync_api import sync_playwright
 
 import hatch_build
+from db.engine import OFFICE_FILE
 from office.kit.database.engine import open_office
 from tests.browsing import QUICK, ROOT, started
 from tests.hub.forked import ForkedHub
 from tests.hub.served import Hub, a_hub
+from tests.migrated import lay_out
 from tests.pace import Pace
 from tests.servers import Postgres, RedisServer, running
 
@@ -144,6 +146,8 @@ def office_url(request: pytest.FixtureRequest) -> Iterator[str]:
 @pytest.fixture
 def office_db(tmp_path: Path, office_url: str) -> Iterator[Engine]:
     """An empty office database with all tables; the test runs on SQLite and on PostgreSQL."""
+    if not office_url:
+        lay_out(tmp_path / OFFICE_FILE)
     engine = open_office(tmp_path, office_url)
     yield engine
     engine.dispose()

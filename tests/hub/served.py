@@ -18,7 +18,7 @@ from urllib.error import URLError
 
 from sqlalchemy.exc import InternalError, OperationalError
 
-from db.engine import live_engine, write
+from db.engine import LIVE_FILE, live_engine, write
 from db.migrate import upgrade
 from hub import settings
 from hub.app.making import Ask, enrol, new_session
@@ -32,6 +32,7 @@ from hub.meeting.base import HUB_ACTOR, Asked, Command
 from hub.meeting.sitting.session import PlanSession
 from hub.meeting.state.meeting import Meeting
 from tests.hub.meeting.sentences import ADMIN, plan
+from tests.migrated import lay_out
 from tests.pace import PATIENCE
 
 if TYPE_CHECKING:
@@ -126,7 +127,9 @@ class Hub:
         scheme = "http" if self.environment["NGHITRUONG_TLS"] == "false" else "https"
         self.url = f"{scheme}://127.0.0.1:{self.port}"
         self.clock = Clock()
-        self.engine = live_engine(data, environment.get("DATABASE_URL", ""))
+        if not (database := environment.get("DATABASE_URL", "")):
+            lay_out(data / LIVE_FILE)
+        self.engine = live_engine(data, database)
         upgrade(self.engine)
         chosen = settings.load(data, self.environment, host="127.0.0.1", port=self.port)
         self.doors = Doors(self.engine, load_key(chosen.keys_dir, environment), chosen)

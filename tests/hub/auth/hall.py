@@ -8,7 +8,7 @@ import msgspec
 import pyotp
 import pytest
 
-from db.engine import live_engine
+from db.engine import LIVE_FILE, live_engine
 from db.migrate import upgrade
 from hub.auth import accounts, audit, devices, keys, links, sign_in
 from hub.auth.accounts import NewAccount
@@ -20,6 +20,7 @@ from hub.meeting.base import HUB_ACTOR, SECOND, Refused
 from hub.meeting.people import Role
 from hub.settings import Settings
 from office.kit.database.engine import open_office
+from tests.migrated import lay_out
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -45,6 +46,7 @@ class Hall:
 
     def __init__(self, folder: Path) -> None:
         self.now = START
+        lay_out(folder / LIVE_FILE)
         self.engine = live_engine(folder)
         upgrade(self.engine)
         self.office = open_office(folder)

@@ -53,6 +53,7 @@ ROLES = {
     CLERK: frozenset({Role.CLERK}),
     ADMIN: frozenset({Role.ADMINISTRATOR}),
 }
+_AUTHORITIES = httpx.create_ssl_context()  # reading them takes longer than most pages
 
 
 class House(Hall):
@@ -130,7 +131,7 @@ class Guest:
 
     def __init__(self, origin: str) -> None:
         self.origin = origin
-        self.browser = httpx.Client(base_url=origin, timeout=SECONDS)
+        self.browser = httpx.Client(base_url=origin, timeout=SECONDS, verify=_AUTHORITIES)
         self.page = ""
         self.answer: httpx.Response | None = None
 
