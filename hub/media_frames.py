@@ -176,7 +176,7 @@ class Link(FromHub, frozen=True, tag="link"):
 
 
 class Saw(FromScreen, frozen=True, tag="saw"):
-    """Say, as somebody who may let people in, whose names at the door stand on a visible desk.
+    """Say, as somebody who may let people in, whose names in the lobby stand on a visible desk.
 
     With `refer` they are left to the secretariat instead, whose desks ring again.
     """
@@ -194,7 +194,7 @@ class SeenShape(Struct, frozen=True, kw_only=True):
 
 
 class WaitShape(Struct, frozen=True, kw_only=True, omit_defaults=True):
-    """Since when somebody waits at the door; whoever `listens` has no microphone.
+    """Since when somebody waits in the lobby; whoever `listens` has no microphone.
 
     `referred` is when they were last left to the secretariat.
     """
@@ -212,7 +212,7 @@ class Lobby(FromHub, frozen=True, tag="lobby"):
 
 
 class InLobby(FromHub, frozen=True, tag="in_lobby"):
-    """For somebody at the door: their `wait`, and how many `others` wait; empty when it is over."""
+    """For somebody in the lobby: their `wait` and how many `others` wait; empty once it is over."""
 
     wait: WaitShape | None = None
     others: int = 0

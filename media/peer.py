@@ -103,7 +103,7 @@ class Peer:
         """Say whether the other end has not knocked for too long."""
         return self.seals is not None and now - self.heard > CONSENT
 
-    # What the door asks and says.
+    # What the UDP socket asks and says.
 
     def password(self, name: str) -> str:
         return self._passwords[name]

@@ -1,4 +1,4 @@
-/** Who takes part from afar: who waits before the door, who is inside and how they look, and whether sound is obeyed. */
+/** Who takes part from afar: who waits in the lobby, who is inside and how they look, and whether sound is obeyed. */
 
 import type { JSX } from "preact";
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";

@@ -1,4 +1,4 @@
-/** Facts to glance at: session, quorum, delay, the door, calls, the hub's time and link, who presides; each opens its panel. */
+/** Facts to glance at: session, quorum, delay, the lobby, calls, the hub's time and link, who presides; each opens its panel. */
 
 import type { JSX } from "preact";
 import { RecordingMark } from "../../hub/client/media/RecordingMark.tsx";

@@ -1,4 +1,4 @@
-/** The door in the header: how many wait, their names from the newest on, and whether this desk can ring. */
+/** The lobby in the header: how many wait, their names from the newest on, and whether this desk can ring. */
 
 import type { JSX } from "preact";
 import { canRing, sound } from "../../hub/client/alarm.ts";
@@ -17,7 +17,7 @@ export function LobbyFact({ desk, f }: { desk: Desk; f: Facts }): JSX.Element {
   const referred = hasLobby(f) && waiting.some(({ key }) => lobby.value[key]?.referred);
   const [first, second] = count > 0 ? [say(referred ? "desk.door_referred" : "desk.door_waiting", { count }), names] : idleLines(f);
   return (
-    <button type="button" class={`fact r door${count > 0 ? " on" : ""}`} onClick={() => desk.show(count > 0 && hasLobby(f) ? "door" : "afar")}>
+    <button type="button" class={`fact r lobby-key${count > 0 ? " on" : ""}`} onClick={() => desk.show(count > 0 && hasLobby(f) ? "lobby" : "afar")}>
       {count === 0 && <Icon name="door" />}
       <span aria-live="polite">
         <b>{count > 0 && <Icon name="door" />}{first}</b>
@@ -27,7 +27,7 @@ export function LobbyFact({ desk, f }: { desk: Desk; f: Facts }): JSX.Element {
   );
 }
 
-/** A bell that would stay silent is named while nobody waits: afterwards the door itself is lit. */
+/** A bell that would stay silent is named while nobody waits: afterwards the key itself is lit. */
 function idleLines(f: Facts): [string, string] {
   if (!f.fresh) return [say("desk.door"), say("desk.door_unknown")];
   const silent = hasLobby(f) && whySilent();

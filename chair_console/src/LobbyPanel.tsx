@@ -1,4 +1,4 @@
-/** Those who wait at the door, each with face, name and a key that lets them in. */
+/** Those who wait in the lobby, each with face, name and a key that lets them in. */
 
 import type { JSX } from "preact";
 import { useEffect, useMemo, useRef } from "preact/hooks";
@@ -23,7 +23,7 @@ export function LobbyPanel({ desk }: { desk: Desk }): JSX.Element {
   const count = waiting.length;
   useEffect(() => { if (count === 0) desk.show("afar"); }, [count]);
   return (
-    <Side desk={desk} class="at-door" title={say("desk.door_waiting", { count })} foot={desk.facts.value.fresh && <Keys desk={desk} waiting={waiting.slice(0, MOST_AT_ONCE)} />}>
+    <Side desk={desk} class="in-lobby" title={say("desk.door_waiting", { count })} foot={desk.facts.value.fresh && <Keys desk={desk} waiting={waiting.slice(0, MOST_AT_ONCE)} />}>
       <ol class="rows" tabIndex={0}>
         {waiting.map((one) => <Waiting key={one.key} desk={desk} one={one} film={films.get(one.key)} />)}
       </ol>

@@ -35,7 +35,7 @@ import { useWholeRows } from "./whole-rows.ts";
 const PANELS: Readonly<Record<Exclude<Panel, "phase">, (props: { desk: Desk }) => JSX.Element>> = {
   queue: QueuePanel, people: PeoplePanel, person: PersonPanel, speaking: SpeakingPanel, microphones: MicrophonePanel,
   devices: DevicesPanel, afar: AfarPanel, feed: FeedPanel, notices: NoticesPanel, presiding: PresidingPanel, votes: VotesPanel, series: SeriesPanel, versions: VersionsPanel, groups: GroupsPanel, promises: PromisesPanel, elections: ElectionsPanel, screen: ScreenPanel,
-  door: LobbyPanel, print: PrintPanel, why: WhyPanel,
+  lobby: LobbyPanel, print: PrintPanel, why: WhyPanel,
 };
 
 export function RightColumn({ desk }: { desk: Desk }): JSX.Element {

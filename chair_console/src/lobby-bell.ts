@@ -1,4 +1,4 @@
-/** The door on this desk: its bell, and the word to those who wait that their name really stands on the screen. */
+/** The lobby on this desk: its bell, and the word to those who wait that their name really stands on the screen. */
 
 import { computed, effect } from "@preact/signals";
 import { ring, wakeSound } from "../../hub/client/alarm.ts";
@@ -17,7 +17,7 @@ export function keepLobby({ live, facts }: Desk): void {
   const bell = (): void => {
     if (!keeps.peek() || performance.now() - rung < REST_MS) return;
     rung = performance.now();
-    ring("door");
+    ring("lobby");
   };
   const referred = computed(() => ({
     waiting: Object.values(live.media.lobby.value).flatMap((wait) => (wait.referred ? [String(wait.referred)] : [])),

@@ -1,4 +1,4 @@
-/** The door of those who take part from afar: who waits before it, and one bell for whoever comes. */
+/** The lobby of those who take part from afar: who waits in it, and one bell for whoever comes. */
 
 import { type ReadonlySignal, effect } from "@preact/signals";
 import type { Admit, Lobby, Link } from "../../hub/client/protocol.ts";
@@ -8,7 +8,7 @@ import type { Facts } from "./facts.ts";
 export function watchLobby(link: ReadonlySignal<Pick<Link, "waiting"> | undefined>, ring: () => void): () => void {
   let known: readonly string[] = [];
   return effect(() => {
-    // A desk that is cut off knows nothing of the door; the same people are no news afterwards.
+    // A desk that is cut off knows nothing of the lobby; the same people are no news afterwards.
     if (link.value === undefined) return;
     const { waiting = [] } = link.value;
     if (waiting.some((key) => !known.includes(key))) ring();
@@ -19,14 +19,14 @@ export function watchLobby(link: ReadonlySignal<Pick<Link, "waiting"> | undefine
 /** As many as one command or frame may name. */
 export const MOST_AT_ONCE = 200;
 
-/** Whether anybody can come to the door, and this desk may let them in. */
+/** Whether anybody can come to the lobby, and this desk may let them in. */
 export function hasLobby(f: Pick<Facts, "may" | "session">): boolean {
   return f.may("Admit") && Object.values(f.session?.rooms ?? {}).some(({ kind }) => kind === "remote");
 }
 
 /** Those who wait, in the order of their coming: a newcomer moves no key under a finger. */
-export function inLine(all: readonly Afar[], door: Lobby["waiting"]): Afar[] {
-  const since = ({ key }: Afar): number => door[key]?.since ?? Number.MAX_SAFE_INTEGER;
+export function inLine(all: readonly Afar[], waiting: Lobby["waiting"]): Afar[] {
+  const since = ({ key }: Afar): number => waiting[key]?.since ?? Number.MAX_SAFE_INTEGER;
   return all.filter(({ waits }) => waits).sort((one, other) => since(one) - since(other));
 }
 

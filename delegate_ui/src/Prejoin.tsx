@@ -1,4 +1,4 @@
-/** Before the door: my picture, what works and what does not, and the ways in. */
+/** Before joining: my picture, what works and what does not, and the ways in. */
 
 import type { JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";

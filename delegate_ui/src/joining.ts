@@ -1,4 +1,4 @@
-/** Taking part from afar: before the door, and inside; a page that is loaded anew goes where it was. */
+/** Taking part from afar: before joining, and inside; a page that is loaded anew goes where it was. */
 
 import { batch, computed, effect, signal, untracked } from "@preact/signals";
 import type { Live } from "../../hub/client/live.ts";
@@ -57,7 +57,7 @@ export class Joining {
   });
   /** Once another device of mine has taken over, it alone speaks for me. */
   private readonly mine = computed(() => this.place.value === "in" && this.sender.reason.value !== "replaced");
-  /** An observer afar waits at the door like anybody without a microphone. */
+  /** An observer afar waits in the lobby like anybody without a microphone. */
   private readonly knocks = computed(() => this.place.value === "watching" && this.live.parts.own.value?.admitted !== undefined);
   private readonly sends = computed(() => this.mine.value && !this.resting.value);
   readonly microphone = computed((): Capture["microphone"] => {

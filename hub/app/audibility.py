@@ -130,7 +130,7 @@ def _next(meeting: Meeting, evidence: Evidence, person: str, last: Voice) -> Voi
     if left is not None:
         state, since = "left", left
     elif not inside and ours:
-        state = "line"  # called while still before the door
+        state = "line"  # called while still in the lobby
     since = last.since if state == last.state else since
     faulty = state == "left" or state in PAUSES_AFTER
     return replace(

@@ -5,7 +5,7 @@ import type { MyBallot } from "./my-ballot.ts";
 import type { PartSignals } from "./store.ts";
 import { setting } from "./storage.ts";
 
-export type Alarm = "vote_opened" | "not_voted" | "called" | "recorded" | "time_up" | "notice" | "door";
+export type Alarm = "vote_opened" | "not_voted" | "called" | "recorded" | "time_up" | "notice" | "lobby";
 
 interface Signs {
   /** Notes in hertz, one after another; none is silence. */
@@ -22,7 +22,7 @@ export const SIGNS: Readonly<Record<Alarm, Signs>> = {
   called: { notes: [330], loud: 0.2, shake: [150, 100, 150] },
   recorded: { notes: [], loud: 0, shake: [40] },
   time_up: { notes: [], loud: 0, shake: [150] },
-  door: { notes: [659, 523], loud: 0.3, shake: [] },
+  lobby: { notes: [659, 523], loud: 0.3, shake: [] },
   notice: { notes: [880], loud: 0.05, shake: [] },
 };
 

@@ -1558,7 +1558,7 @@ export interface AddSitting {
   readonly room?: string;
 }
 
-/** Let people and remote rooms in who wait before the door. */
+/** Let people and remote rooms in who wait in the lobby. */
 export interface Admit {
   readonly do: "Admit";
   readonly people?: readonly string[];
@@ -3110,7 +3110,7 @@ export interface SendMessage {
   readonly room?: string;
 }
 
-/** Send somebody back before the door, with the reason: they are neither seen nor heard. */
+/** Send somebody back to the lobby, with the reason: they are neither seen nor heard. */
 export interface SendOut {
   readonly do: "SendOut";
   readonly reason: string;
@@ -3430,7 +3430,7 @@ export interface HangUp {
 }
 
 /**
- * Say, as somebody who may let people in, whose names at the door stand on a visible desk.
+ * Say, as somebody who may let people in, whose names in the lobby stand on a visible desk.
  *
  * With `refer` they are left to the secretariat instead, whose desks ring again.
  */
@@ -3686,7 +3686,7 @@ export interface SeenShape {
 }
 
 /**
- * Since when somebody waits at the door; whoever `listens` has no microphone.
+ * Since when somebody waits in the lobby; whoever `listens` has no microphone.
  *
  * `referred` is when they were last left to the secretariat.
  */
@@ -3703,7 +3703,7 @@ export interface Lobby {
   readonly waiting: Readonly<Record<string, WaitShape>>;
 }
 
-/** For somebody at the door: their `wait`, and how many `others` wait; empty when it is over. */
+/** For somebody in the lobby: their `wait` and how many `others` wait; empty once it is over. */
 export interface InLobby {
   readonly say: "in_lobby";
   readonly wait?: WaitShape;

@@ -91,7 +91,7 @@ async def _film(screen: MediaScreen, feed: Feed) -> None:
 
 
 async def _enter(orders: Orders, screen: SocketScreen, party: Party) -> None:
-    """Be let in once in each sitting: whom a visitor sends out stays before the door."""
+    """Be let in once in each sitting: whom a visitor sends out stays in the lobby."""
     entered = None
     while not screen.closed.is_set():
         parts = screen.parts

@@ -225,7 +225,7 @@ class Story:
         self._do(self._chair, GiveFloor(request=queue[1]), 3)
 
     def _connect_those_afar(self) -> None:
-        """Let everybody far away in, so that a visitor waits at no door."""
+        """Let everybody far away in, so that a visitor waits in no lobby."""
         secretary = self._somebody(Role.SECRETARY)
         for person in cast.AT_HOME:
             self._do(secretary, AttendFromHome(person=person))

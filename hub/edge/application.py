@@ -62,10 +62,10 @@ def _routes(house: EdgeHouse) -> list[BaseRoute]:
         ready = house.is_ready()
         return JSONResponse({"ready": ready}, status_code=200 if ready else 503)
 
-    door = EdgeEndpoint(house, bundle_of("room_display").build)
+    endpoint = EdgeEndpoint(house, bundle_of("room_display").build)
     return [
         Route("/healthz", healthz),
         Route("/readyz", readyz),
-        WebSocketRoute("/live", door.serve),
+        WebSocketRoute("/live", endpoint.serve),
         *EdgeMetrics(house).routes(),
     ]

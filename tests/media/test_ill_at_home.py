@@ -74,7 +74,7 @@ async def enters(home: Page, desk: Page) -> None:
     await press(home, "Xin vào phòng họp")
     await home.get_by_text("Trần Thị Thư").wait_for()
     await press(desk, "1 người chờ vào")
-    await desk.locator(".at-door .film:not(.dark)").wait_for()
+    await desk.locator(".in-lobby .film:not(.dark)").wait_for()
     await looks_right(desk, "face")
     await press(desk, "Cho vào")
     await desk.locator(".side.afar .hd").get_by_role("button").click()
@@ -188,7 +188,7 @@ async def test_whoever_is_called_before_joining_is_led_in(tmp_path: Path) -> Non
         await chair.ask(Admit(people=(HA,)))
         await home.get_by_role("button", name="Mở micro, phát biểu").wait_for()
         await home.get_by_role("button", name="Thiếu hình").wait_for()
-        await desk.locator(".fact.door:not(.on)").click()
+        await desk.locator(".fact.lobby-key:not(.on)").click()
         await sends_out_at_the_second_try(desk, home, chair)
 
 

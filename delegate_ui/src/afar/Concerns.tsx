@@ -1,4 +1,4 @@
-/** The boxes that tell what concerns me just now: the door, whether I am heard, a cut, a weak line, my own picture. */
+/** The boxes that tell what concerns me just now: the lobby, whether I am heard, a cut, a weak line, my own picture. */
 
 import type { ComponentChildren, JSX } from "preact";
 import { moment, span } from "../../../hub/client/format.ts";

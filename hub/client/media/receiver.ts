@@ -14,7 +14,7 @@ export interface Places {
   readonly faces: number;
   /** A screen that somebody shares. */
   readonly screen?: 0 | 1;
-  /** The faces are of those who wait at the door. */
+  /** The faces are of those who wait in the lobby. */
   readonly lobby?: true;
 }
 

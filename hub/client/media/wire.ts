@@ -29,9 +29,9 @@ export interface MediaWire {
   readonly reminded: ReadonlySignal<number>;
   /** How often it has asked for the spare microphone. */
   readonly switched: ReadonlySignal<number>;
-  /** Who waits at the door since when, for whoever may let them in. */
+  /** Who waits in the lobby since when, for whoever may let them in. */
   readonly lobby: ReadonlySignal<Lobby["waiting"]>;
-  /** Since when I wait at the door, and with how many others. */
+  /** Since when I wait in the lobby, and with how many others. */
   readonly inLobby: ReadonlySignal<InLobby | undefined>;
   /** On whose desk my name has really stood while I wait, and when. */
   readonly seen: ReadonlySignal<SeenShape | undefined>;

@@ -72,7 +72,7 @@ class Connection:
         return "\r\n".join([*lines, ""])
 
     async def connect(self, said: str) -> Self:
-        """Come in at the door that the other end has described, and agree on keys."""
+        """Connect to the address that the other end has described, and agree on keys."""
         await self.move(said)
         self._seals = await self._handshake.agree(*read(said).fingerprint, self.patience)
         return self

@@ -1,4 +1,4 @@
-"""Who takes part from afar: whoever joins waits before the door until the secretary lets them in.
+"""Who takes part from afar: whoever joins waits in the lobby until the secretary lets them in.
 
 Whether it is them is seen by somebody who knows them. Whom the secretary has let in stays so for
 the sitting, whatever becomes of their connection.
@@ -53,7 +53,7 @@ def own_admission(meeting: Meeting, person: str) -> bool | None:
 
 
 class Admit(Command, frozen=True):
-    """Let people and remote rooms in who wait before the door."""
+    """Let people and remote rooms in who wait in the lobby."""
 
     allowed: ClassVar = ADMITTING
     people: tuple[str, ...] = ()
@@ -68,7 +68,7 @@ class Admit(Command, frozen=True):
 
 
 class SendOut(Command, frozen=True):
-    """Send somebody back before the door, with the reason: they are neither seen nor heard."""
+    """Send somebody back to the lobby, with the reason: they are neither seen nor heard."""
 
     allowed: ClassVar = ADMITTING
     reason: str
@@ -85,7 +85,7 @@ class SendOut(Command, frozen=True):
 
 
 class _Admission(Event, frozen=True, kw_only=True):
-    """Something that concerns people and remote rooms at the door of a sitting."""
+    """Something that concerns people and remote rooms in the lobby of a sitting."""
 
     sitting: str
     people: tuple[str, ...] = ()
@@ -105,7 +105,7 @@ class Admitted(_Admission, frozen=True, kw_only=True):
 
 
 class SentOut(_Admission, frozen=True, kw_only=True):
-    """They wait before the door again."""
+    """They wait in the lobby again."""
 
     reason: str
 
