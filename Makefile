@@ -10,7 +10,7 @@ cluster: ## three hubs, PostgreSQL, Redis and nginx on this machine; ARGS="--por
 	@scripts/install
 	@.venv/bin/python scripts/cluster.py $(ARGS)
 
-test: ## all tests, with real servers and a real browser; ARGS=office/guests for one part
+test: ## the tests, with real servers and a real browser; ARGS=office/guests for one part, long plays included
 	@scripts/debian-packages
 	@scripts/install dev
 	@scripts/test $(ARGS)
@@ -19,7 +19,7 @@ check: ## form, types, imports, words, sizes, locks
 	@scripts/install dev
 	@scripts/check
 
-soak: ## the tests that run for hours
+soak: ## the long plays, and the tests that run for hours
 	@scripts/debian-packages soak
 	@scripts/install dev
 	@EXPLORE=1 .venv/bin/python -m pytest -m "soak or long" --timeout 14400 $(ARGS)

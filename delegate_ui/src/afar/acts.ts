@@ -71,5 +71,6 @@ export function menuActs(afar: Afar): readonly MenuAct[] {
     { id: "hang_up", danger: true, label: role === "watcher" ? say("tablet.afar.watch_end") : hybrid("hybrid.leave"), onAct: () => { back(tablet); tablet.joining.leave(); } },
   ];
   const calls = tablet.live.allowed("CallSecretary") ? [secretaryAct(tablet)] : [];
-  return [...viewActs(afar), ...standingActs(tablet, rest), ...calls, ...otherActs(tablet), ...(inside ? within : [])];
+  // The way out stands above the tablet's pages, which a low screen scrolls away.
+  return [...viewActs(afar), ...standingActs(tablet, rest), ...calls, ...(inside ? within : []), ...otherActs(tablet)];
 }
