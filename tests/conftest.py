@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import os
 import secrets
-import sys
 from typing import TYPE_CHECKING
 
 import pytest
@@ -21,6 +20,7 @@ from tests.hub.served import Hub, a_hub
 from tests.migrated import lay_out
 from tests.pace import Pace
 from tests.servers import Postgres, RedisServer, running
+from tests.tracing import without_coverage
 
 if TYPE_CHECKING:
     from collections.abc import AsyncIterator, Iterator
@@ -97,10 +97,8 @@ def chromium() -> Iterator[SyncBrowser]:
 @pytest.fixture
 def untraced() -> Iterator[None]:
     """Measure no coverage: it would take four times as long, and the rules have their own tests."""
-    tracing = sys.gettrace()
-    sys.settrace(None)
-    yield
-    sys.settrace(tracing)
+    with without_coverage():
+        yield
 
 
 @pytest.fixture(scope="session")

@@ -42,6 +42,7 @@ with sync_playwright() as playwright:
 
 
 @pytest.mark.parametrize("day", ["2025-11-02 06:30", "2033-12-31 23:59"])
+@pytest.mark.long
 def test_every_clock_shows_the_day_asked_for(tmp_path: Path, day: str) -> None:
     today = os.environ | {"LD_PRELOAD": "", "ON_DAY_AHEAD": ""}
     command = ["scripts/on-day", day, sys.executable, "-c", CLOCKS, str(tmp_path)]

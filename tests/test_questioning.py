@@ -171,6 +171,7 @@ async def shown(wall: Page, *words: str) -> None:
         await scene.get_by_text(word, exact=False).first.wait_for()
 
 
+@pytest.mark.long
 async def test_a_round_from_registering_to_asking_again(hall: Round) -> None:
     await hall.open(*PREPARED, *REGISTERED[:2], plan=plan())
     tablet, wall = await hall.tablet(), await hall.wall()

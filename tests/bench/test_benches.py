@@ -54,6 +54,7 @@ def unhurried(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(growth, "QUICK_TURNS", 1)
 
 
+@pytest.mark.long
 def test_fanout_tells_every_ratio_that_has_a_bar(tmp_path: Path) -> None:
     figures = fanout.measure(tmp_path, quick=True, screens=5, many=10)
     assert set(fanout.BARS) <= set(figures)
@@ -82,6 +83,7 @@ def test_a_cold_start_takes_longer_than_python_alone(tmp_path: Path, pace: Pace)
     assert figures["product"]["processor_ms"] > 0
 
 
+@pytest.mark.long
 def test_screens_come_back_by_themselves(tmp_path: Path) -> None:
     figures: Figures = reconnect.measure(tmp_path, quick=True, screens=5)
     assert 0 < figures["first_s"] <= figures["reconnect_s"]

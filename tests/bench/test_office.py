@@ -18,6 +18,7 @@ def until_a_form_is_saved(staff):
         wait_until(lambda: staff[0].done["form"], 300)
 
 
+@pytest.mark.long
 def test_every_kind_of_work_is_done_and_leaves_an_office_that_verifies(tmp_path, monkeypatch):
     small = {"CLERKS": 1, "SCREENS": 90, "GUESTS": 5, "QUICK_TURNS": 1, "ROUNDS": 3, "WARM": 0}
     for name, value in (small | {"LEAST_PACE": 0, "at_work": until_a_form_is_saved}).items():

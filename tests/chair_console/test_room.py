@@ -104,7 +104,7 @@ def begun() -> tuple[tuple[str, Command], ...]:
 
 @pytest.mark.parametrize(
     ("size", "language"),
-    looks((SMALL, "en"), (LARGE, "vi"), seldom=[(SMALL, "vi"), (LARGE, "en")]),
+    looks((SMALL, "en"), seldom=[(LARGE, "vi"), (SMALL, "vi"), (LARGE, "en")]),
 )
 async def test_the_longest_of_everything_has_room_in_both_languages(
     chamber: Chamber, size: tuple[int, int], language: str

@@ -160,10 +160,13 @@ async def test_an_onlooker_reads_them_and_proposes_nothing(hall: Hall) -> None:
 
 
 LOOKS = looks(
-    ("landscape", "light", "vi"),
-    ("portrait", "dark", "vi"),
     ("phone", "light", "en"),
-    seldom=[("landscape", "dark", "vi"), ("portrait", "light", "vi")],
+    seldom=[
+        ("portrait", "dark", "vi"),
+        ("landscape", "light", "vi"),
+        ("landscape", "dark", "vi"),
+        ("portrait", "light", "vi"),
+    ],
 )
 
 

@@ -66,9 +66,13 @@ async def dressed(hall: Hall, size: str, theme: str, language: str) -> Tablet:
 
 LOOKS = looks(
     ("landscape", "light", "vi"),
-    ("portrait", "dark", "vi"),
     ("phone", "dark", "en"),
-    seldom=[("landscape", "dark", "en"), ("portrait", "light", "en"), ("phone", "light", "vi")],
+    seldom=[
+        ("portrait", "dark", "vi"),
+        ("landscape", "dark", "en"),
+        ("portrait", "light", "en"),
+        ("phone", "light", "vi"),
+    ],
 )
 
 

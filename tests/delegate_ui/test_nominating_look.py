@@ -17,10 +17,13 @@ if TYPE_CHECKING:
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(60)]
 
 LOOKS = looks(
-    ("landscape", "dark", "vi"),
-    ("portrait", "light", "vi"),
     ("phone", "dark", "en"),
-    seldom=[("landscape", "light", "vi"), ("portrait", "dark", "vi")],
+    seldom=[
+        ("portrait", "light", "vi"),
+        ("landscape", "dark", "vi"),
+        ("landscape", "light", "vi"),
+        ("portrait", "dark", "vi"),
+    ],
 )
 
 

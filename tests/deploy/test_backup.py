@@ -100,6 +100,7 @@ async def press_on(tablet: SocketScreen, vote: str) -> None:
         await tablet.change(0.1)
 
 
+@pytest.mark.long
 async def test_a_copy_is_of_one_moment_while_the_vote_goes_on(
     postgres: Postgres, tmp_path: Path
 ) -> None:
@@ -134,6 +135,7 @@ def test_what_is_cut_short_changes_nothing_and_is_called_damaged(
         ).fetchone() == (0,)
 
 
+@pytest.mark.long
 def test_a_dump_goes_into_a_folder_and_a_folder_into_a_database(
     postgres: Postgres, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

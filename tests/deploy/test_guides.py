@@ -52,6 +52,8 @@ mount --bind "$1/ssl" /etc/ssl
 for own in /run /var/log/nginx /var/lib/nginx; do mount -t tmpfs none $own; done
 exec nginx -g 'daemon off;'"""
 
+pytestmark = pytest.mark.heavy
+
 
 def needs(*tools: str) -> pytest.MarkDecorator:
     lacking = [tool for tool in tools if shutil.which(tool) is None]

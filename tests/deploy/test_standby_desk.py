@@ -48,6 +48,7 @@ async def shown(page: Page, name: str) -> None:
     assert await grave(page) == []
 
 
+@pytest.mark.long
 async def test_the_desk_says_what_is_missing_and_goes_on(
     browser: Browser, bundled: None, machines: tuple[Machine, Machine], tmp_path: Path
 ) -> None:

@@ -8,9 +8,13 @@ import subprocess
 import zipfile
 from pathlib import Path
 
+import pytest
+
 ROOT = Path(__file__).resolve().parents[2]
 ABOUT = "Metadata-Version: 2.1\nName: {name}\nVersion: {version}\n{more}"
 TAGS = "Wheel-Version: 1.0\nGenerator: tests\nRoot-Is-Purelib: true\nTag: py3-none-any\n"
+
+pytestmark = pytest.mark.heavy
 
 
 def released(index: Path, name: str, version: str, more: str = "") -> str:

@@ -58,6 +58,8 @@ def _run(arguments: Sequence[str], environment: Mapping[str, str]) -> None:
     os.environ.update(environment)
     os.dup2(os.open(os.devnull, os.O_WRONLY), 1)
     measured = coverage.process_startup(force=True)  # None where nothing is measured
+    # Its children load the product anew, which takes twice as long when it is traced.
+    os.environ.pop("COVERAGE_PROCESS_CONFIG", None)
     try:
         sys.exit(main(arguments))
     finally:

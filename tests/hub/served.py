@@ -34,6 +34,7 @@ from hub.meeting.state.meeting import Meeting
 from tests.hub.meeting.sentences import ADMIN, plan
 from tests.migrated import lay_out
 from tests.pace import PATIENCE
+from tests.tracing import without_coverage
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator
@@ -148,7 +149,8 @@ class Hub:
                 meeting = ask(Asked(who, self.clock.now()), command)
 
         made = in_peace(lambda: new_session(self.engine, tell))
-        in_peace(lambda: enrol(self.doors, made.meeting, self.clock.now()))
+        with without_coverage():
+            in_peace(lambda: enrol(self.doors, made.meeting, self.clock.now()))
         return made.number
 
     def start(self) -> Hub:

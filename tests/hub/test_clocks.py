@@ -114,6 +114,7 @@ async def vote_and_speech(desk: SocketScreen, turn: Clock, *sets: int) -> None:
         (50 * HOUR, {"amiss": "behind", "count": 2, "unit": "days"}),
     ],
 )
+@pytest.mark.long
 async def test_a_machine_behind_its_record(
     tmp_path: Path, behind: int, told: dict[str, object]
 ) -> None:
@@ -211,6 +212,7 @@ def test_the_demonstration_says_so_too(tmp_path: Path) -> None:
         assert any("chậm 5 ngày" in line for line in said)
 
 
+@pytest.mark.long
 async def test_who_came_in_by_a_slow_clock_stays_over_a_start_with_the_right_one(
     tmp_path: Path,
 ) -> None:

@@ -26,6 +26,8 @@ if TYPE_CHECKING:
 FIRST, SECOND, MODERN = "10.77.0.2", "10.78.0.2", "fd77::2"
 TABLETS = "10.77.0.9", "10.78.0.9", "fd77::9"
 
+pytestmark = pytest.mark.heavy
+
 
 class Tablet:
     """A device at the other end of the cable, which trusts the hub's authority and nobody else."""

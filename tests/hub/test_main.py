@@ -12,6 +12,8 @@ from tests.pace import PATIENCE
 
 COMMANDS = ("demo", "serve", "import", "verify", "export", "backup", "restore")
 
+pytestmark = pytest.mark.heavy
+
 
 def nghitruong(*arguments: str, language: str = "vi_VN.UTF-8") -> subprocess.CompletedProcess[str]:
     environment = {**os.environ, "NGHITRUONG_LANGUAGE": language, "PYTHONUTF8": "1"}

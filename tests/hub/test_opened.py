@@ -27,6 +27,7 @@ from hub.meeting.sitting.session import OpenSitting, PlanSession
 from hub.meeting.sitting.sittings import CloseSession, CloseSitting
 from hub.meeting.votes.vote_opening import OpenVote, PrepareVote
 from hub.web.sessions import StillOpening
+from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES, plan
 from tests.hub.past import hold
 from tests.hub.served import Hub, a_hub
@@ -46,7 +47,7 @@ NOW = HELD + 1  # the number of the session that is under way
 @pytest.fixture
 def hub(tmp_path: Path) -> Iterator[Hub]:
     """A record with sessions that are over and one under way."""
-    with a_hub(tmp_path) as made:
+    with a_hub(tmp_path, ForkedHub) as made:
         hold(made, HELD)
         made.prepare(None, (CHAIR, OpenSitting(sitting="B1")))
         yield made

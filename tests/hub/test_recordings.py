@@ -25,7 +25,7 @@ if TYPE_CHECKING:
 
     from hub.meeting.state.meeting import Meeting
 
-pytestmark = pytest.mark.timeout(120)
+pytestmark = [pytest.mark.timeout(120), pytest.mark.heavy]
 
 
 @pytest.fixture

@@ -186,7 +186,7 @@ async def test_the_technician_sees_when_the_record_was_backed_up(
 
 
 @pytest.mark.parametrize(
-    ("name", "size", "theme", "language"), looks(*LOOKS[1:3], seldom=LOOKS[::3])
+    ("name", "size", "theme", "language"), looks(LOOKS[2], seldom=(*LOOKS[:2], LOOKS[3]))
 )
 async def test_at_every_size_for_every_eye(
     browser: Browser, hub: Hub, name: str, size: tuple[int, int], theme: str, language: str

@@ -87,6 +87,7 @@ def lost_tablets(now: dict[str, Any]) -> list[tuple[str, int]]:
     return sorted((row["person"], row["since"]) for row in rows)
 
 
+@pytest.mark.long
 async def test_a_tablet_that_wanders_between_hubs_is_lost_once_for_all(hubs: list[Hub]) -> None:
     for hub in hubs:
         async with hub.screen("A7"):
@@ -94,6 +95,7 @@ async def test_a_tablet_that_wanders_between_hubs_is_lost_once_for_all(hubs: lis
         await all_miss(hubs, "A7")
 
 
+@pytest.mark.long
 async def test_the_tablets_of_a_killed_hub_are_lost_until_they_come_back(hubs: list[Hub]) -> None:
     north, south = hubs
     async with south.screen("A7"), south.screen("A8"):

@@ -69,6 +69,7 @@ async def changed(stage: World, to: BrowserDevice, who: str) -> None:
     await stage.show(to, 1, who, THUMBNAIL)
 
 
+@pytest.mark.long
 async def test_a_stage_changes_from_speaker_to_speaker_and_a_cut_is_a_cut(
     stage: World, talking: Browser, pace: Pace
 ) -> None:
@@ -124,6 +125,7 @@ async def test_cameras_and_microphones_come_through(stage: World, talking: Brows
     await chair.until("film.videoWidth > 0 && film.currentTime > 0.5")
 
 
+@pytest.mark.long
 async def test_a_new_way_to_a_device_keeps_its_connection(stage: World, talking: Browser) -> None:
     speaker, chair = await a_device(talking, "A82"), await a_device(talking, "A1")
     await speaker.publish(stage.engine, "published(440)", VOICE)

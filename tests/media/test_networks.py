@@ -163,6 +163,7 @@ async def test_a_device_that_slept_and_woke_elsewhere_is_heard_again(
     assert SLEEP - 1 < await afar.keeps(before) < SLEEP + pace.bar(2 * BACK)
 
 
+@pytest.mark.long
 async def test_a_hub_that_falls_and_starts_again_is_hardly_heard(afar: Afar, pace: Pace) -> None:
     before = await afar.floor()
     fell = time.time()

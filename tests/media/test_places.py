@@ -51,7 +51,6 @@ if TYPE_CHECKING:
     from tests.media.through_hub import HybridScreen
 
 pytestmark = [
-    pytest.mark.paired,  # five screens with moving pictures
     pytest.mark.browser,
     pytest.mark.timeout(120),
     pytest.mark.usefixtures("bundled"),
@@ -197,6 +196,7 @@ async def falls_silent(tablet: Page, desk: Page, chair: HybridScreen) -> None:
 
 
 @pytest.mark.long
+@pytest.mark.paired  # five screens with moving pictures
 async def test_the_hall_and_a_remote_room_meet(screens: Screens) -> None:
     chair = await screens.hall.screen(CHAIR, "desk")
     technician = await screens.open("/desk", TECHNICIAN, Door.DESK, (1366, 768))

@@ -8,12 +8,14 @@ import subprocess
 from contextlib import contextmanager
 from typing import TYPE_CHECKING
 
+from db.engine import OFFICE_FILE
 from hub.auth import accounts, audit
 from hub.auth.doors import Door
 from hub.keeper import Keeper
 from tests.hub.forked import ForkedHub
 from tests.hub.served import Hub
 from tests.hub.web.guests import Guest, forms_of, where
+from tests.migrated import lay_out
 from tests.office.forms import filled
 
 if TYPE_CHECKING:
@@ -65,6 +67,7 @@ class Secretariat:
     """A hub in a process of its own, and everybody who works with it."""
 
     def __init__(self, folder: Path) -> None:
+        lay_out(folder / OFFICE_FILE)
         self.hub = Hub(folder, ForkedHub)
         self._visitors: list[Visitor] = []
 

@@ -206,6 +206,7 @@ async def candidates(chamber: Chamber) -> tuple[Subject, str]:
     return about, "Phó Chủ tịch UBND (bầu 1 người): Lê Văn An, Hồ Thị Bé"
 
 
+@pytest.mark.long
 async def test_ballot_and_result_name_what_is_voted_on(chamber: Chamber) -> None:
     await chamber.open(lambda past: past.opened(), council(17, sites=0))
     all_of = await screens(chamber)

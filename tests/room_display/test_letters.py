@@ -19,6 +19,7 @@ from hub.meeting.speaking.floor import GiveFloor
 from hub.meeting.speaking.registration import OpenRegistration
 from hub.meeting.speaking.speakers import AskFor
 from hub.meeting.votes.vote_opening import OpenVote
+from tests.browsing import looks
 from tests.room_display.conftest import shows
 from tests.room_display.council import (
     CHAIR,
@@ -53,7 +54,9 @@ def test_the_longest_of_the_data_is_what_is_measured() -> None:
     assert len(LONGEST_NAME) == 20
 
 
-@pytest.mark.parametrize(("size", "query"), [(HD, ""), (HD, "?theme=light"), (SMALL, "")])
+@pytest.mark.parametrize(
+    ("size", "query"), looks((SMALL, ""), seldom=[(HD, ""), (HD, "?theme=light")])
+)
 async def test_scenes_in_which_nothing_happens(
     chamber: Chamber, size: tuple[int, int], query: str
 ) -> None:
@@ -75,7 +78,8 @@ async def test_scenes_in_which_nothing_happens(
 
 
 @pytest.mark.parametrize(
-    ("item", "size"), [(SHORT, HD), (REPORT, HD), (LONGEST, HD), (LONGEST, SMALL), (LONGEST, LARGE)]
+    ("item", "size"),
+    looks((SHORT, HD), (REPORT, HD), (LONGEST, HD), seldom=[(LONGEST, SMALL), (LONGEST, LARGE)]),
 )
 async def test_an_item_stands_there_whole(
     chamber: Chamber, item: str, size: tuple[int, int]
@@ -88,7 +92,7 @@ async def test_an_item_stands_there_whole(
     assert title.split() == meeting.items[item].title.split()
 
 
-@pytest.mark.parametrize("size", [HD, LARGE])
+@pytest.mark.parametrize("size", [HD, pytest.param(LARGE, marks=pytest.mark.soak)])
 async def test_who_speaks_and_who_waits(chamber: Chamber, size: tuple[int, int]) -> None:
     await chamber.open(lambda past: past.opened(DISCUSSION))
     await chamber.ask(OpenRegistration())
@@ -125,7 +129,7 @@ def questioned(past: Past) -> None:
     past.did(CHAIR, GiveFloor(request=queue[0]))
 
 
-@pytest.mark.parametrize("size", [HD, LARGE, SMALL])
+@pytest.mark.parametrize("size", [SMALL, *looks(seldom=[(HD,), (LARGE,)])])
 async def test_who_asks_whom_about_what(chamber: Chamber, size: tuple[int, int]) -> None:
     await chamber.open(questioned, council(demonstration=True))
     wall = await chamber.wall(size)

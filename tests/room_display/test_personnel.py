@@ -111,7 +111,7 @@ async def looked_at(wall: Page, name: str) -> None:
 
 @pytest.mark.parametrize(
     ("query", "look"),
-    looks(("", "hall"), ("?theme=light&lang=en", "en"), seldom=[("?theme=light", "light")]),
+    looks(("", "hall"), seldom=[("?theme=light&lang=en", "en"), ("?theme=light", "light")]),
 )
 async def test_ratings_and_elections_are_read_from_the_last_row(
     chamber: Chamber, query: str, look: str

@@ -8,6 +8,7 @@ import pytest
 
 from db import journal
 from db.engine import write
+from tests.hub.forked import ForkedHub
 from tests.hub.record.records import everything
 from tests.hub.served import Hub, a_hub
 
@@ -18,7 +19,7 @@ if TYPE_CHECKING:
 
 @pytest.fixture
 def hub(tmp_path: Path) -> Iterator[Hub]:
-    with a_hub(tmp_path / "data") as made:
+    with a_hub(tmp_path / "data", ForkedHub) as made:
         yield made
 
 

@@ -7,10 +7,14 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
+
 from tests.hub.cli.typed import ENVIRONMENT, done, stopped
 from tests.pace import PATIENCE
 
 SCRIPT = Path(__file__).parents[3] / "deploy" / "backup"
+
+pytestmark = pytest.mark.heavy
 
 
 def script(data: Path, *arguments: str | Path) -> subprocess.CompletedProcess[str]:

@@ -64,6 +64,7 @@ def test_a_killed_demonstration_leaves_no_simulation_behind(tmp_path: Path) -> N
         assert gone(simulation)
 
 
+@pytest.mark.long
 def test_a_second_start_goes_on_where_the_first_was(tmp_path: Path) -> None:
     data = tmp_path / "data"
     with running(*demo(data, "--json")) as served:
@@ -104,6 +105,7 @@ def test_only_this_machine_is_answered_unless_asked_otherwise(tmp_path: Path) ->
         ]
 
 
+@pytest.mark.long
 def test_a_folder_that_is_served_is_refused_to_another(tmp_path: Path) -> None:
     data = tmp_path / "data"
     with running(*demo(data, "--json")) as served:

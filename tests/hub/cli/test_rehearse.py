@@ -70,6 +70,7 @@ def deserved(answer: dict[str, Any], pace: Pace) -> tuple[int, str]:
     return 0, "notes"
 
 
+@pytest.mark.long
 def test_a_whole_sitting_is_rehearsed_with_every_fault_and_proven(
     tmp_path: Path, nowhere: str, pace: Pace
 ) -> None:

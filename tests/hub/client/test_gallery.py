@@ -20,11 +20,11 @@ pytestmark = pytest.mark.browser
 ARTEFACTS = ROOT / "artefacts/gallery"
 PLACES = looks(
     ("desk/dark", 1366, 768),
-    ("desk/light/en", 1366, 768),
     ("tablet/light", 1280, 800),
-    ("tablet/dark", 800, 1280),
     ("hall/hall", 1920, 1080),
     seldom=[
+        ("tablet/dark", 800, 1280),
+        ("desk/light/en", 1366, 768),
         ("desk/light", 1366, 768),
         ("desk/light", 1920, 1080),
         ("tablet/light/en", 800, 1280),

@@ -11,6 +11,7 @@ from hub.auth.doors import Door
 from hub.meeting.sitting.attendance import CheckIn
 from hub.meeting.sitting.session import OpenSitting
 from tests.hub.client.looking import until, value
+from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR, DELEGATES
 from tests.hub.served import Hub, a_hub
 from tests.pace import PATIENCE_MS
@@ -26,7 +27,7 @@ pytestmark = [pytest.mark.browser, pytest.mark.timeout(60)]
 
 @pytest.fixture
 def hub(tmp_path: Path) -> Iterator[Hub]:
-    with a_hub(tmp_path) as made:
+    with a_hub(tmp_path, ForkedHub) as made:
         here = [(who, CheckIn(sitting="B1")) for who in DELEGATES[:60]]
         made.prepare(None, (CHAIR, OpenSitting(sitting="B1")), *here)
         yield made.start()

@@ -76,6 +76,7 @@ async def says(on: bool, *screens: HybridScreen) -> None:
         await screen.until(lambda parts: parts.get("recording", OFF)["on"] == on, PATIENCE)
 
 
+@pytest.mark.long
 async def test_the_mark_comes_and_goes_at_an_edge_as_it_does_in_the_hall(
     halls: Halls, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -10,6 +10,7 @@ from hub.meeting.own_views import own_part
 from hub.meeting.sight import eyes_for
 from tests.hub.golden.journals import lines_of, steps
 from tests.hub.golden.test_golden import JOURNALS
+from tests.tracing import without_coverage
 
 if TYPE_CHECKING:
     from pathlib import Path
@@ -31,12 +32,13 @@ def owns(meeting: Meeting) -> dict[tuple[str, Eyes], Shape]:
     }
 
 
-@pytest.mark.usefixtures("untraced")
 @pytest.mark.parametrize("path", JOURNALS, ids=lambda path: path.stem)
 def test_what_is_ones_own_changes_by_no_event_that_leaves_one_out(path: Path) -> None:
     seen: dict[tuple[str, Eyes], Shape] = {}
     for event, meeting in steps(lines_of(path)):
-        told, now = set(event.touches(meeting)), owns(meeting)
+        told = set(event.touches(meeting))
+        with without_coverage():
+            now = owns(meeting)
         wrong = [who for who, part in now.items() if seen.get(who, part) != part]
         assert {who for who, _ in wrong} <= told, (meeting.number, event)
         seen = now

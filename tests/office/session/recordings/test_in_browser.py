@@ -117,6 +117,7 @@ def plays(page: Page, clip: str) -> None:
     page.evaluate(f"{playing}.pause()")
 
 
+@pytest.mark.long
 def test_the_page_tells_how_far_the_cutting_is_and_shows_what_there_is(
     chromium: Browser, office: Secretariat
 ) -> None:
