@@ -59,6 +59,7 @@ async def test_it_rings_once_touched_and_again_when_the_chair_asks(tmp_path: Pat
         chair = await machine.open(hall, "/desk", CHAIR, Door.DESK)
         await chair.get_by_role("button", name="2 người chờ vào").click()
         await looks_right(chair, "two")
+        await machine.card.falls_silent()
         assert not await machine.card.sounds(seconds=2)
         refer = chair.get_by_role("button", name="Thư ký xem").click()
         assert (await asyncio.gather(machine.card.sounds(), refer))[0]

@@ -44,6 +44,7 @@ async def test_the_hall_is_heard_and_seen_on_a_press(tmp_path: Path, who: str) -
         await chair.ask(DecidePrivacy(sitting=SITTING, closed=True, reason="Nhân sự"))
         await page.locator("main.single").wait_for()
         await looks_right(page, f"shut-out-{who}")
+        await machine.card.falls_silent()  # the browser's buffer plays out first
         assert not await machine.card.sounds(seconds=2)
 
 
@@ -68,4 +69,5 @@ async def test_an_observer_afar_waits_at_the_door_and_can_be_sent_out(tmp_path: 
         await desk.ask(SendOut(people=(OBSERVER,), reason="Hết phần công khai"))
         await page.get_by_text("đã mời ra khỏi phòng họp").wait_for()
         await looks_right(page, "observer-sent-out")
+        await machine.card.falls_silent()  # the browser's buffer plays out first
         assert not await machine.card.sounds(seconds=2)
