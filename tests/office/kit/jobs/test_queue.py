@@ -2,7 +2,7 @@
 
 from concurrent.futures import ThreadPoolExecutor
 from datetime import timedelta
-from threading import Event
+from threading import Event, current_thread
 
 import pytest
 from sqlalchemy import select
@@ -51,9 +51,10 @@ def q(office_db, monkeypatch):
 
 
 def test_a_job_claimed_while_its_worker_stops_is_handed_back(q, monkeypatch):
-    over, claimed, claim = Event(), Event(), queue.claim
+    over, claimed, claim, threads = Event(), Event(), queue.claim, []
 
     def stopped_meanwhile(*args):
+        threads.append(current_thread())
         q.worker.stopping.set()
         row = claim(*args)
         claimed.set()
@@ -65,6 +66,8 @@ def test_a_job_claimed_while_its_worker_stops_is_handed_back(q, monkeypatch):
     assert claimed.wait(PATIENCE)
     state = q.row.state  # behind the write lock, so the claim has been committed
     over.set()
+    for thread in threads:  # it still writes, and must not outlive the database's engine
+        thread.join(PATIENCE)
     assert state == "waiting"
 
 
