@@ -20,6 +20,10 @@ from hub.meeting.people import Role
 _STANDING = select(account.c.person, account.c.standing).where(
     account.c.person.in_(bindparam("people", expanding=True)), ~account.c.closed
 )
+# Made once: to build a statement takes longer than to run it, and a session brings hundreds.
+_RENAME = update(account).where(account.c.person == bindparam("who"))
+_WITH_LOGIN = select(account.c.person).where(account.c.login == bindparam("login"))
+_WITH_NUMBER = select(account.c.person).where(account.c.number == bindparam("number"))
 CARD_DIGITS = 26  # digits alone: a Vietnamese keyboard turns letters typed by a scanner into others
 
 
@@ -196,11 +200,10 @@ def by_name(connection: Connection, typed: str) -> RowMapping | None:
 
 
 def _enrol(connection: Connection, new: NewAccount, by: By, now: int) -> bool:
-    known = account.c.person == new.person
-    if connection.execute(update(account).where(known).values(name=new.name)).rowcount:
+    if connection.execute(_RENAME, {"who": new.person, "name": new.name}).rowcount:
         return False
     login = (new.login or new.person).casefold()
-    if connection.execute(select(account.c.person).where(account.c.login == login)).first():
+    if connection.execute(_WITH_LOGIN, {"login": login}).first():
         raise Refused("doors.login_taken", login=login)
     row = {
         "person": new.person,
@@ -210,7 +213,7 @@ def _enrol(connection: Connection, new: NewAccount, by: By, now: int) -> bool:
         "standing": " ".join(sorted(new.standing)),
         "created_at": now,
     }
-    connection.execute(insert(account).values(row))
+    connection.execute(insert(account), row)
     note(connection, Act.ACCOUNT_MADE, by, new.person, now)
     return True
 
@@ -221,7 +224,7 @@ def _free_number(connection: Connection, person: str) -> int | None:
     if digits is None:
         return None
     number = int(digits.group())
-    taken = connection.execute(select(account.c.person).where(account.c.number == number)).first()
+    taken = connection.execute(_WITH_NUMBER, {"number": number}).first()
     return None if taken else number
 
 

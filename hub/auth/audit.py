@@ -78,7 +78,7 @@ def note(
         "address": by.address,
         "detail": msgspec.json.encode(detail).decode(),
     }
-    connection.execute(insert(audit).values(row))
+    connection.execute(insert(audit), row)
 
 
 def stands(doors: Doors, act: Act, subject: str) -> bool:

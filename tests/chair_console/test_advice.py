@@ -120,6 +120,7 @@ async def test_a_wrong_item_and_an_early_end_both_lead_back(chamber: Chamber) ->
     await page.locator(".stage").get_by_text("Phiên họp bổ sung").wait_for()
 
 
+@pytest.mark.long
 async def test_what_follows_from_a_rating_names_its_persons(chamber: Chamber) -> None:
     page = await at_the_draft(chamber)
     persons = tuple(SheetLine(name=f"Lê Văn {one}", posts="Giám đốc Sở") for one in ("An", "Cư"))

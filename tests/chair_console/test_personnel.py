@@ -38,6 +38,7 @@ async def prepared(page: Page) -> None:
     await form.wait_for(state="detached")
 
 
+@pytest.mark.long
 async def test_thirty_are_rated_and_every_person_s_figures_are_declared(chamber: Chamber) -> None:
     await chamber.open(present(*PRESENT), OPENED, BEGUN, secret_electronic=True)
     page = await chamber.desk()

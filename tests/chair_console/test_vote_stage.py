@@ -92,6 +92,7 @@ async def test_a_lost_quorum_waits_for_the_chair_and_gold_leads_on(chamber: Cham
     await page.get_by_text("Lý do: Không còn đủ túc số khi đang biểu quyết").wait_for()
 
 
+@pytest.mark.long
 async def test_two_enter_paper_figures_at_the_chairs_desk_also_in_a_break(chamber: Chamber) -> None:
     await chamber.open(present(*PRESENT), OPENED, BEGUN, prepared(form=Form.PAPER))
     page = await chamber.desk()

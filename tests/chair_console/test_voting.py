@@ -127,6 +127,7 @@ async def test_below_the_quorum_a_vote_stays_locked_and_says_what_is_missing(
     assert await gold(page).evaluate("key => key === document.activeElement")
 
 
+@pytest.mark.long
 async def test_when_everybody_has_pressed_the_key_is_due(chamber: Chamber) -> None:
     few = PRESENT[:60]
     await chamber.open(

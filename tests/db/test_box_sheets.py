@@ -32,6 +32,8 @@ if TYPE_CHECKING:
     from collections.abc import Callable
     from pathlib import Path
 
+pytestmark = pytest.mark.no_cover  # slow when traced, and other tests pass the same lines
+
 LETTER = {"high": "h", "confidence": "c", "low": "l"}
 TRUTH = set(MARKED.values())
 # 85 people, three levels: guessing one person's marks hits 28, give or take four or five.

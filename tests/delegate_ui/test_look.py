@@ -138,10 +138,13 @@ async def equal_choices(tablet: Tablet, size: str) -> None:
     assert edge["y"] + edge["height"] == pytest.approx(SIZES[size][1], abs=1)
 
 
+@pytest.mark.parametrize("sizes", [("phone",), pytest.param(tuple(SIZES), marks=pytest.mark.soak)])
 @pytest.mark.parametrize("view", ["Sơ đồ chỗ ngồi", "Cài đặt máy này", "Báo về sớm", "write"])
-async def test_what_stands_behind_the_list_is_accessible(hall: Hall, view: str) -> None:
+async def test_what_stands_behind_the_list_is_accessible(
+    hall: Hall, view: str, sizes: tuple[str, ...]
+) -> None:
     await hall.open(*TALKING)
-    for size in SIZES:
+    for size in sizes:
         tablet = await dressed(hall, size, "light", "vi")
         if view == "write":
             await tablet.key("Gửi ý kiến bằng văn bản").click()

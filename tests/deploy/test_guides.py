@@ -124,6 +124,7 @@ def handed_in(way: Through, cookies: dict[str, str], size: int) -> str:
 
 @needs("nginx")
 @pytest.mark.parametrize(("text", "port"), [(ALONE, 8000), (SEVERAL, 8101)], ids=["one", "several"])
+@pytest.mark.long
 async def test_through_nginx_large_files_and_live_screens_come_in(
     tmp_path: Path, text: str, port: int
 ) -> None:

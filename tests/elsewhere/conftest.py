@@ -35,7 +35,7 @@ def installed(request: pytest.FixtureRequest, wheel: Path) -> Path:
     digest = hashlib.sha256(LOCK.read_bytes() + request.param.encode()).hexdigest()[:12]
     folder = Path(sys.prefix, "elsewhere", f"{version_of(request.param)}-{digest}")
     install = [str(ROOT / "scripts/venv"), str(folder), str(LOCK), "--force-reinstall", str(wheel)]
-    # A PC in a hall has no compiler.
-    given = {"PYTHON": request.param, "PIP_ONLY_BINARY": ":all:"}
+    # A PC in a hall has no compiler. Python itself compiles the few modules that a sitting loads.
+    given = {"PYTHON": request.param, "PIP_ONLY_BINARY": ":all:", "PIP_COMPILE": "false"}
     subprocess.run(install, env=os.environ | given, check=True)
     return folder / "bin/nghitruong"

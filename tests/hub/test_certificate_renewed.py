@@ -62,6 +62,7 @@ def test_a_hub_serves_for_longer_than_its_certificate_lives(tmp_path: Path) -> N
 
 
 @pytest.mark.parametrize("ahead", [-20_000 * DAY, -500 * DAY, 2_000 * DAY])
+@pytest.mark.long
 def test_a_clock_that_was_wrong_at_the_first_start_is_put_right(tmp_path: Path, ahead: int) -> None:
     clock = Clock(tmp_path / "clock")
     clock.set(ahead)

@@ -157,6 +157,7 @@ async def test_a_browser_whose_first_knock_holds_its_handshake_is_heard(tmp_path
         await chair.hears(600)
 
 
+@pytest.mark.long
 async def test_a_page_loaded_again_takes_its_place_again(stage: World, talking: Browser) -> None:
     speaker, chair = await a_device(talking, "A82"), await a_device(talking, "A1")
     await speaker.publish(stage.engine, "published(440)", VOICE)

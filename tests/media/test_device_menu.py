@@ -57,6 +57,7 @@ async def test_choices_are_remembered_and_one_that_is_gone_is_replaced(hall: Hal
         await page.get_by_text(f"Không thấy micro đã chọn “{HEADSET}”. Đang dùng").wait_for()
 
 
+@pytest.mark.long
 async def test_whoever_has_no_device_listens_on_the_loudspeaker_they_choose(hall: Hall) -> None:
     async with a_machine() as in_hall, a_machine() as machine:
         desk = await in_hall.open(hall, "/desk", TECHNICIAN, Door.DESK)
@@ -91,6 +92,7 @@ async def test_a_refusal_is_named_with_its_cure_and_the_cure_works(hall: Hall) -
         await page.get_by_text("Máy dùng được").wait_for()
 
 
+@pytest.mark.long
 async def test_whoever_is_refused_every_device_still_votes(hall: Hall) -> None:
     async with a_machine() as machine:
         home = await in_the_lobby(hall, machine, allowed=False)
@@ -102,6 +104,7 @@ async def test_whoever_is_refused_every_device_still_votes(hall: Hall) -> None:
         await home.chair.until(lambda parts: parts["vote"]["pressed"] == 1)
 
 
+@pytest.mark.long
 async def test_the_halls_microphone_is_replaced_and_rests_in_a_break(hall: Hall) -> None:
     async with a_machine() as machine:
         card, chair = machine.card, await hall.screen(CHAIR, "desk")

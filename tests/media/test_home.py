@@ -152,6 +152,7 @@ async def is_cut(page: Page, chair: HybridScreen) -> None:
     await key(page, "Rút đăng ký").wait_for()
 
 
+@pytest.mark.long
 async def test_a_turn_from_the_call_to_its_end(hall: Hall) -> None:
     chair = await hall.screen(CHAIR, "desk")
     async with a_machine() as home, a_machine() as pc:

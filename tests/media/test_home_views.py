@@ -145,6 +145,7 @@ async def test_from_the_door_to_the_end_of_the_sitting(hall: Hall) -> None:
         await page.get_by_text("Camera và micro không phát đi").wait_for()
 
 
+@pytest.mark.long
 async def test_a_listener_whose_browser_holds_the_sound_back_touches_once(hall: Hall) -> None:
     chair = await the_hall_sends(hall)
     await chair.ask(Admit(people=(REMOTE,)))
@@ -164,6 +165,7 @@ async def test_a_listener_whose_browser_holds_the_sound_back_touches_once(hall: 
 
 
 @pytest.mark.parametrize("who", [INVITEE, OBSERVER])
+@pytest.mark.long
 async def test_whoever_watches_is_asked_for_no_device(hall: Hall, who: str) -> None:
     await the_hall_sends(hall)
     async with a_machine() as machine:

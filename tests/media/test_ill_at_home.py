@@ -168,6 +168,7 @@ async def test_a_show_of_hands_in_three_places(tmp_path: Path) -> None:
         await chair.until(lambda parts: parts["vote"].get("tally") == tally)
 
 
+@pytest.mark.long
 async def test_whoever_is_called_before_joining_is_led_in(tmp_path: Path) -> None:
     async with a_hall(tmp_path, NGHITRUONG_LANGUAGE="vi") as hall, a_machine() as pc:
         await sitting(hall, HA)
@@ -207,6 +208,7 @@ async def sends_out_at_the_second_try(desk: Page, home: Page, chair: HybridScree
     await chair.until(lambda parts: parts["link"].get("waiting"), PATIENCE)
 
 
+@pytest.mark.long
 async def test_hands_told_by_telephone_are_entered_at_the_chairs_desk(tmp_path: Path) -> None:
     async with a_hall(tmp_path, NGHITRUONG_LANGUAGE="vi") as hall, a_machine() as pc:
         await sitting(hall, HA)

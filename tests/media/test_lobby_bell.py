@@ -71,6 +71,7 @@ async def test_it_rings_once_touched_and_again_when_the_chair_asks(tmp_path: Pat
         assert await desk.get_by_text(NO_BELL).count() == 0
 
 
+@pytest.mark.long
 async def test_of_forty_in_a_vote_only_names_in_sight_are_seen(tmp_path: Path) -> None:
     async with a_hall(tmp_path, NGHITRUONG_LANGUAGE="vi") as hall, a_machine() as machine:
         await sitting(hall, *AT_HOME)

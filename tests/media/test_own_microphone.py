@@ -57,6 +57,7 @@ async def test_the_hall_hears_only_after_the_press_and_through_any_microphone(ha
         await home.says("closed")
 
 
+@pytest.mark.long
 async def test_a_pause_or_a_reload_is_no_fault_but_a_switch_is(hall: Hall, pace: Pace) -> None:
     async with a_machine() as machine:
         home = await in_the_lobby(hall, machine)
@@ -81,6 +82,7 @@ async def test_a_pause_or_a_reload_is_no_fault_but_a_switch_is(hall: Hall, pace:
         await home.says("open")
 
 
+@pytest.mark.long
 async def test_devices_go_off_by_themselves_and_come_back_without_the_door(hall: Hall) -> None:
     async with a_machine(camera=True) as machine:
         home = await in_the_lobby(hall, machine)

@@ -65,6 +65,7 @@ async def all_send(hall: Hall) -> HybridScreen:
     return chair
 
 
+@pytest.mark.long
 async def test_the_gallery_turns_and_whoever_speaks_stays(hall: Hall) -> None:
     chair = await all_send(hall)
     names = {who: one["name"] for who, one in chair.parts["people"]["people"].items()}

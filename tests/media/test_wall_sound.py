@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+from contextlib import suppress
 from typing import TYPE_CHECKING
 
 import pytest
@@ -60,6 +61,7 @@ async def speaking(hall: Hall, *, camera: bool = False) -> HybridScreen:
     return chair
 
 
+@pytest.mark.long
 async def test_in_a_sitting_the_wall_keeps_its_scene_and_a_key_brings_the_voice(hall: Hall) -> None:
     chair = await speaking(hall, camera=True)
     async with a_machine() as machine:
@@ -84,6 +86,13 @@ async def test_in_a_sitting_the_wall_keeps_its_scene_and_a_key_brings_the_voice(
         await wall.shows(MARK)
 
 
+def said_while_killed(hall: Hall, wall: Wall) -> bool:
+    """Kill the media process anew: one that is back at once falls between two reports of a wall."""
+    with suppress(ValueError, ProcessLookupError):  # none is there just now
+        hall.kill_media()
+    return "unconnected" in wall.states
+
+
 async def test_before_a_sitting_one_touch_rings_the_loudspeaker(hall: Hall) -> None:
     chair = await (await hall.opens(council())).screen(CHAIR, "desk")
     async with a_machine() as machine:
@@ -103,11 +112,11 @@ async def test_before_a_sitting_one_touch_rings_the_loudspeaker(hall: Hall) -> N
         await chair.ask(OpenSitting(sitting=SITTING))
         await wall.shows("[data-scene=welcome]")
         wall.states.clear()
-        hall.kill_media()
-        await until(lambda: "unconnected" in wall.states, PATIENCE)
+        await until(lambda: said_while_killed(hall, wall), PATIENCE)
         await wall.says(state="plays")
 
 
+@pytest.mark.long
 async def test_a_wall_without_a_loudspeaker_says_so(hall: Hall) -> None:
     await hall.opens(council())
     async with a_machine() as machine:
@@ -122,6 +131,7 @@ async def test_a_wall_without_a_loudspeaker_says_so(hall: Hall) -> None:
         await wall.says(state="plays")
 
 
+@pytest.mark.long
 async def test_a_session_with_nobody_afar_is_not_nagged(hall: Hall) -> None:
     planned = council()
     here = tuple(one for one in planned.people if one.room == "hall" and not one.represents)
@@ -133,6 +143,7 @@ async def test_a_session_with_nobody_afar_is_not_nagged(hall: Hall) -> None:
         assert await wall.page.locator(f"{MARK}, {PAGE}").count() == 0
 
 
+@pytest.mark.long
 async def test_the_display_of_a_commune_plays_the_hall_after_a_touch(hall: Hall) -> None:
     await hall.opens(
         council(), (CHAIR, OpenSitting(sitting=SITTING)), (CHAIR, Admit(places=("ks",)))
@@ -162,6 +173,7 @@ async def test_with_the_policy_an_untouched_reloaded_wall_sounds(
         assert not await wall.is_touched()
 
 
+@pytest.mark.long
 async def test_the_policy_for_another_port_allows_nothing(hall: Hall, tmp_path: Path) -> None:
     await hall.opens(council())
     async with a_machine(browser=browser_with_policy(tmp_path, "http://127.0.0.1")) as machine:

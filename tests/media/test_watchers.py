@@ -48,6 +48,7 @@ async def test_the_hall_is_heard_and_seen_on_a_press(tmp_path: Path, who: str) -
         assert not await machine.card.sounds(seconds=2)
 
 
+@pytest.mark.long
 async def test_an_observer_afar_waits_at_the_door_and_can_be_sent_out(tmp_path: Path) -> None:
     async with a_hall(tmp_path, NGHITRUONG_LANGUAGE="vi") as hall, a_machine() as machine:
         await sitting(hall)

@@ -50,6 +50,7 @@ def make(hub: Hub, most: int = resource.RLIM_INFINITY) -> subprocess.CompletedPr
     )
 
 
+@pytest.mark.long
 def test_a_disk_that_takes_no_more_is_named_and_no_clip_is_given_up_for_it(
     hub: Hub, recording: Recording
 ) -> None:

@@ -117,6 +117,7 @@ async def next_sitting(desk: MediaScreen) -> None:
 
 
 @pytest.mark.browser
+@pytest.mark.long
 async def test_the_wall_shows_and_plays_them_at_once_after_a_break_and_in_the_next_sitting(
     links: Links,
 ) -> None:
@@ -139,7 +140,12 @@ async def test_the_wall_shows_and_plays_them_at_once_after_a_break_and_in_the_ne
 
 @pytest.mark.browser
 @pytest.mark.parametrize(
-    "role", ["home", "operator", pytest.param("observer", marks=pytest.mark.soak)]
+    "role",
+    [
+        "home",
+        pytest.param("operator", marks=pytest.mark.long),
+        pytest.param("observer", marks=pytest.mark.soak),
+    ],
 )
 async def test_a_visitor_far_away_sees_and_hears_the_speaker_and_then_the_hall(
     links: Links, role: str

@@ -87,6 +87,7 @@ async def first_parts(socket: ClientConnection) -> Any:
 
 
 @pytest.mark.parametrize("door", terms.DOORS, ids=lambda door: door.screen)
+@pytest.mark.no_cover
 async def test_each_door_gives_its_cookie_for_as_long_as_said(
     programme: Programme, door: terms.Door
 ) -> None:

@@ -12,6 +12,8 @@ from hub.rehearsal.report import MOST_TABLETS, report
 from tests.hub.rehearsal.told import lost, sitting, tablet, whole
 from tests.office.secretariat import read_pdf
 
+pytestmark = pytest.mark.no_cover  # slow when traced, and other tests pass the same lines
+
 MANY = [note for number in range(1, 31) for note in (*tablet(number), *lost(number, at=10))]
 PHASES = [Told(at=1, step=1, phase=phase, waits=(3.0, 40.0, 1400.0)) for phase in Phase]
 BAD = whole(

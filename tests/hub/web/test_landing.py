@@ -18,6 +18,8 @@ from tests.hub.web.guests import where
 if TYPE_CHECKING:
     from tests.hub.web.guests import Guest, House
 
+pytestmark = pytest.mark.no_cover  # slow when traced, and other tests pass the same lines
+
 PASSWORD = "ba con cò bay qua sông Hương"
 WORKPLACES = {
     "/office": (Role.ADMINISTRATOR, Role.TECHNICIAN),

@@ -16,6 +16,8 @@ from tests.hub.auth.hall import HA
 from tests.hub.web.guests import PAGES, ROUTES, TABLE, House, every_path, with_x
 from tests.office import access
 
+pytestmark = pytest.mark.no_cover  # slow when traced, and other tests pass the same lines
+
 SOMEBODY = tuple(role for role in Role if role is not Role.HUB)
 # What each role reaches beyond the pages of everybody; written out by hand, against the table.
 OWN = {"/account", "/account/session", "/account/others", "/sign-out"}

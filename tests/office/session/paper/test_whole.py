@@ -18,6 +18,8 @@ from office.session.paper.blocks import Ballots, Block, Facts, Grid, Named, Shee
 from tests.office.secretariat import read_pdf
 from tests.office.session.paper.test_dates import papers
 
+pytestmark = pytest.mark.no_cover  # slow when traced, and other tests pass the same lines
+
 EDE = "ɃƀČčĔĕÊ̆ê̆ĬĭÑñŎŏÔ̆ô̆Ơ̆ơ̆ŬŭƯ̆ư̆"
 SAID = f"{EDE} H’Bơ̆ Niê ≥ 50 ≤ ☐ ☑ ✓ → m² ‰ {{nb}}"
 GRID = Grid(("Tên",), (100,), ((SAID,),))

@@ -102,6 +102,7 @@ def test_whoever_has_none_is_ticked_and_nobody_chosen_is_told(office: Secretaria
     assert clerk.fill_in(ISSUE, person="T1").status_code == 400
 
 
+@pytest.mark.no_cover
 def test_the_whole_council_is_printed_at_once_five_on_a_sheet(office: Secretariat) -> None:
     names = [one for one in people() if one.mandate]
     clerk = office.opens(plan(demonstration=True)).visitor("C1")

@@ -290,6 +290,7 @@ def test_what_does_not_matter_does_not_disturb() -> None:
 
 
 @pytest.mark.parametrize("rows", [0, 1000, 1001])
+@pytest.mark.no_cover
 def test_tables_of_any_length(rows: int) -> None:
     delegates = [(no, f"X{no}", f"Lê Văn {'Ba' * no}"[:40], "Nam") for no in range(1, rows + 1)]
     reading = read_session(workbook(delegates=delegates))

@@ -148,6 +148,7 @@ def test_a_sitting_nobody_recorded_says_so(office: Secretariat) -> None:
     assert "was not recorded" in clerk.page
 
 
+@pytest.mark.long
 def test_a_cutting_that_was_killed_goes_on_where_it_stopped(office: Secretariat) -> None:
     recording = recorded(office.hub, held(office.hub))
     command = [sys.executable, "-m", "hub", "recordings", "make", "--data", str(office.hub.data)]

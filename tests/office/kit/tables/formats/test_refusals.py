@@ -92,6 +92,7 @@ def spoilt(data: bytes, chance: random.Random) -> bytes:
 @pytest.mark.parametrize(
     "name", ["workbook.xlsx", "workbook.xls", "workbook.ods", "workbook.xml", "document.docx"]
 )
+@pytest.mark.no_cover
 def test_a_spoilt_file_is_read_or_refused(name: str) -> None:
     chance = random.Random(name)
     for _ in range(40):
