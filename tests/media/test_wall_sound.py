@@ -26,7 +26,7 @@ from tests.media.pages import touch
 from tests.media.sound_card import LOUDSPEAKER
 from tests.media.test_afar import picture
 from tests.media.through_hub import Hall, HybridScreen, a_hall, reached
-from tests.media.walls import a_wall, browser_with_policy
+from tests.media.walls import Wall, a_wall, browser_with_policy
 from tests.pace import PATIENCE
 from tests.room_display.measuring import cut, lines, overlapping
 
