@@ -101,6 +101,15 @@ def untraced() -> Iterator[None]:
         yield
 
 
+@pytest.fixture(autouse=True)
+def untraced_children(request: pytest.FixtureRequest) -> Iterator[None]:
+    """The mark `no_cover` holds for the processes that a test starts, too."""
+    with pytest.MonkeyPatch.context() as patch:
+        if request.node.get_closest_marker("no_cover"):
+            patch.delenv("COVERAGE_PROCESS_CONFIG", raising=False)
+        yield
+
+
 @pytest.fixture(scope="session")
 def bundled() -> None:
     """The screens' scripts are those of the sources."""

@@ -61,6 +61,7 @@ def test_it_tells_every_ratio_that_has_a_bar(
     assert 0 < forwarding["core"] < pace.bar(1)
 
 
+@pytest.mark.long
 def test_it_tells_what_a_packet_costs_beside_janus(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, pace: Pace
 ) -> None:
@@ -73,6 +74,7 @@ def test_it_tells_what_a_packet_costs_beside_janus(
         assert passed["packets"] > (20 if pace.judged else 0)
 
 
+@pytest.mark.long
 def test_it_tells_how_two_processes_share_beside_one(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, pace: Pace
 ) -> None:

@@ -77,6 +77,7 @@ async def test_no_draft_is_passed_over_by_another_matter_or_an_annulment(chamber
     await sound(page, "advice-unvoted")
 
 
+@pytest.mark.long
 async def test_the_closing_question_lists_what_is_open_and_leads_there(chamber: Chamber) -> None:
     page = await at_the_draft(chamber, "dark")
     await chamber.ask(CHAIR, StartItem(item="i2"))

@@ -56,6 +56,7 @@ async def break_and_go_on(page: Page) -> None:
     await page.keyboard.up("Enter")
 
 
+@pytest.mark.long
 async def test_no_key_moves_from_phase_to_phase_and_a_dashed_one_says_why(chamber: Chamber) -> None:
     await chamber.open(*TALKING)
     page = await chamber.desk()

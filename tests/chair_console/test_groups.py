@@ -71,6 +71,7 @@ async def desk_of(chamber: Chamber, person: str, room: str) -> Page:
     return page
 
 
+@pytest.mark.long
 async def test_a_group_is_led_at_its_own_desk_from_the_first_word_to_the_summary(
     chamber: Chamber,
 ) -> None:

@@ -36,6 +36,7 @@ async def test_a_microphone_is_asked_for_approved_and_the_mode_is_changed(chambe
     await sound(page, "microphones")
 
 
+@pytest.mark.long
 async def test_speaking_times_and_devices_are_told(chamber: Chamber) -> None:
     registered = (CHAIR, OpenRegistration())
     await chamber.open(present(*PRESENT), OPENED, DISCUSSED, registered, (PHONG, AskToSpeak()))

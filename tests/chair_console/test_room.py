@@ -141,6 +141,7 @@ async def test_with_text_at_twice_its_size_columns_fold_and_the_edge_stays(
     assert await grave(page) == []
 
 
+@pytest.mark.long
 async def test_one_rem_is_sixteen_pixels_at_1366_and_nineteen_at_1920(chamber: Chamber) -> None:
     await chamber.open(OPENED)
     for size, rem in ((SMALL, 16), (LARGE, 19)):

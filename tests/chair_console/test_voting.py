@@ -145,6 +145,7 @@ async def test_when_everybody_has_pressed_the_key_is_due(chamber: Chamber) -> No
     assert await page.locator(".gold:not(.wait):not(.lock)").count() == 1
 
 
+@pytest.mark.long
 async def test_a_hub_that_was_away_leaves_three_equal_keys_and_no_gold(chamber: Chamber) -> None:
     await chamber.open(present(*PRESENT), OPENED, BEGUN, prepared(seconds=600))
     vote = await vote_of(chamber, "prepared")

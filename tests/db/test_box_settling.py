@@ -85,6 +85,7 @@ def test_a_closed_vote_is_counted_and_its_key_destroyed(tmp_path: Path) -> None:
         "key destroyed, nothing told",
     ],
 )
+@pytest.mark.no_cover
 def test_a_hub_killed_in_between_is_followed_by_one_that_tells_the_same(
     tmp_path: Path, point: str
 ) -> None:

@@ -178,6 +178,7 @@ async def refused(hall: Hall, size: tuple[int, int]) -> Tablet:
 
 
 @pytest.mark.parametrize("size", [LANDSCAPE, PORTRAIT])
+@pytest.mark.long
 async def test_why_a_ballot_is_not_taken_is_told_inside_the_vote(
     hall: Hall, size: tuple[int, int]
 ) -> None:

@@ -63,7 +63,7 @@ def asked(name: str, argument: Path, database: str, *more: str) -> subprocess.Co
     )
 
 
-@pytest.mark.parametrize("form", [Form.NAMED, Form.SECRET])
+@pytest.mark.parametrize("form", [pytest.param(Form.NAMED, marks=pytest.mark.long), Form.SECRET])
 async def test_a_copy_in_mid_vote_and_the_way_back(
     postgres: Postgres, tmp_path: Path, form: Form
 ) -> None:

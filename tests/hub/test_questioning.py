@@ -79,6 +79,7 @@ class Desk:
         )
 
 
+@pytest.mark.no_cover
 async def test_a_round_with_all_the_council_registered(tmp_path: Path) -> None:
     hub = Hub(tmp_path / "data")
     hub.prepare(questioning_plan(), *SCRIPT)

@@ -172,6 +172,7 @@ class Course:
         self.pressed[vote] = ballots | changed
 
 
+@pytest.mark.long
 async def test_the_whole_real_session(hub: Hub, tmp_path: Path) -> None:
     async with People(hub) as people:
         course = Course(people)

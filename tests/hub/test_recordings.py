@@ -67,6 +67,7 @@ async def working(hub: Hub, until: Callable[[], bool]) -> None:
     await asyncio.gather(task, return_exceptions=True)
 
 
+@pytest.mark.long
 async def test_what_can_not_be_cut_is_given_up_until_it_is_asked_for(
     hub: Hub, recording: Recording, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -90,6 +90,7 @@ async def slower(room: Desks, other: Desks) -> float:
     return median(one for one, _ in pairs) / median(two for _, two in pairs)
 
 
+@pytest.mark.long
 async def test_ten_that_never_read_delay_nobody_and_are_dropped(
     hubs: tuple[Hub, Hub], pace: Pace
 ) -> None:

@@ -6,11 +6,14 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
+
 ROOT = Path(__file__).parents[2]
 LOADED = "import sys; from hub.__main__ import parser; parser('serve'); print(*sys.modules)"
 SLOW = {"alembic", "openpyxl", "fpdf", "fontTools", "PIL", "aiortc", "psycopg"}
 
 
+@pytest.mark.no_cover
 def test_a_start_does_not_load_what_only_some_pages_need() -> None:
     loaded = subprocess.run(
         (sys.executable, "-c", LOADED), cwd=ROOT, capture_output=True, text=True, check=True

@@ -63,6 +63,7 @@ async def test_every_hub_shows_all_hubs_and_all_tablets(hubs: list[Hub]) -> None
         assert [row["hub"] for row in now["devices"] if row["person"] == "A7"] == ["north"]
 
 
+@pytest.mark.long
 async def test_a_killed_hub_is_seen_to_be_silent(hubs: list[Hub]) -> None:
     north, south = hubs
     await until(north, lambda now: len(now["looks"].get("south", ())) > 1)

@@ -32,6 +32,7 @@ pytestmark = [
 ]
 
 
+@pytest.mark.long
 async def test_choices_are_remembered_and_one_that_is_gone_is_replaced(hall: Hall) -> None:
     async with a_machine() as machine:
         machine.card.plug_microphone(HEADSET)

@@ -130,6 +130,7 @@ def shared(postgres: Postgres, redis: RedisServer) -> dict[str, str]:
     }
 
 
+@pytest.mark.long
 async def test_two_hubs_agree_and_act_once(tmp_path: Path, shared: dict[str, str]) -> None:
     apart = {"NGHITRUONG_MEDIA": "apart", "NGHITRUONG_MEDIA_AT": f"{tmp_path}/a/media.sock"}
     async with (

@@ -145,6 +145,7 @@ async def counts_the_hall(desk: Page) -> None:
     await press(desk, "Ghi nhận")
 
 
+@pytest.mark.long
 async def test_a_show_of_hands_in_three_places(tmp_path: Path) -> None:
     async with a_hall(tmp_path, NGHITRUONG_LANGUAGE="vi") as hall, a_machine() as pc:
         await sitting(hall, HA)

@@ -77,6 +77,7 @@ async def test_a_face_shows_at_the_door_once_its_page_has_knocked(tmp_path: Path
         await looking.sees(200)
 
 
+@pytest.mark.no_cover
 async def test_hubs_agree_on_who_has_seen_a_name(
     tmp_path: Path, postgres: Postgres, redis: RedisServer
 ) -> None:

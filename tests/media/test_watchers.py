@@ -26,7 +26,7 @@ if TYPE_CHECKING:
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(240), pytest.mark.usefixtures("bundled")]
 
 
-@pytest.mark.parametrize("who", [INVITEE, OBSERVER])
+@pytest.mark.parametrize("who", [pytest.param(INVITEE, marks=pytest.mark.long), OBSERVER])
 async def test_the_hall_is_heard_and_seen_on_a_press(tmp_path: Path, who: str) -> None:
     async with a_hall(tmp_path, NGHITRUONG_LANGUAGE="vi") as hall, a_machine() as machine:
         await sitting(hall)

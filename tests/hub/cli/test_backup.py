@@ -51,6 +51,7 @@ def everything_of(data: Path) -> dict[str, list[tuple[object, ...]]]:
     return rows | {"audit": [row for row in rows["audit"] if "backed_up" not in row]}
 
 
+@pytest.mark.no_cover
 def test_a_copy_of_a_served_record_is_all_of_it(hub: Hub, stick: Path) -> None:
     hub.prepare()
     hub.start()

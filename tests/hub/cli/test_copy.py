@@ -57,6 +57,7 @@ def test_there_and_back(folder: Path, postgres: Postgres, tmp_path: Path) -> Non
     assert here == there == proven == back == again
 
 
+@pytest.mark.long
 def test_one_session_alone(folder: Path, postgres: Postgres) -> None:
     database = postgres.new_database("alone")
     assert set(heads(nghitruong("copy", folder, database, "--session", 2, "--json"))) == {2}

@@ -76,6 +76,7 @@ def test_no_hub_starts_on_it_and_the_cure_works(folder: Path, stick: Path, cut: 
 
 
 @pytest.mark.parametrize("place", [TIDIED, "never_read"])
+@pytest.mark.no_cover
 def test_a_large_one_is_found_out_while_it_is_served(folder: Path, place: str) -> None:
     enlarge(folder)
     overwrite(folder, place)

@@ -99,6 +99,7 @@ def test_every_part_a_view_shows_has_its_shape_in_the_protocol() -> None:
     assert views.VIEWS.keys() <= terms.PARTS.keys()
 
 
+@pytest.mark.no_cover
 def test_every_command_part_and_reason_is_in_all_three_files() -> None:
     texts = {path: make() for path, make in protocol.FILES.items()}
     for name in (one.__name__ for one in (*registry.COMMANDS, *terms.PARTS.values())):

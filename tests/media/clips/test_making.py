@@ -211,6 +211,7 @@ def test_broken_files_are_named_and_stop_nothing_else(recording: Recording) -> N
 
 
 @pytest.mark.parametrize("seed", range(6))
+@pytest.mark.no_cover
 def test_bytes_turned_over_anywhere_stop_nothing(recording: Recording, seed: int) -> None:
     recording.voice("p-A5", 0.0, tone(A, 4))
     spoilt = (recording.voice("p-A7", 4.0, tone(B, 4)), recording.film(0.0, [40, 90, 140]))

@@ -67,6 +67,7 @@ def far_west():
     time.tzset()
 
 
+@pytest.mark.no_cover
 def test_rights_begin_and_end_at_midnight_in_viet_nam(backoffice, admin, far_west) -> None:
     khoi = partial(holders, backoffice, "khoi")
     send(admin, "/posts/1/deputies/new", person="khoi", first_day="2/12/2026", last_day="9/12/2026")

@@ -94,6 +94,7 @@ def test_the_office_holds_no_lock_of_the_live_record(office_db, office_url, tmp_
 
 
 @pytest.mark.parametrize("state", ["damaged", "newer"])
+@pytest.mark.no_cover
 def test_a_sitting_has_its_pages_whatever_state_the_office_is_in(office, state):
     if state == "damaged":
         (office.hub.data / OFFICE_FILE).write_bytes(b"no database" * 999)

@@ -3,6 +3,8 @@
 from datetime import date
 from pathlib import Path
 
+import pytest
+
 from hub.auth.doors import Door
 from office.guests.slice import SLICE
 from office.guests.tables import guests
@@ -44,6 +46,7 @@ def test_order_search_and_filters_are_vietnamese_on_both_databases(backoffice):
     assert "Không có kết quả cho 2 điều kiện" in backoffice.clerk.text()
 
 
+@pytest.mark.no_cover
 def test_none_one_a_hundred_and_five_thousand_rows(backoffice):
     clerk, names = backoffice.clerk, numbered(5000)
     assert "Chưa có khách mời nào" in clerk.open(LIST).text

@@ -74,6 +74,7 @@ def test_where_names_are_struck_out_there_is_no_box() -> None:
 @pytest.mark.parametrize(
     ("persons", "copies", "sheets"), [(3, 4, 2), (12, 2, 2), (30, 3, 3), (60, 2, 4)]
 )
+@pytest.mark.no_cover
 def test_persons_take_the_room_they_need(persons: int, copies: int, sheets: int) -> None:
     made, paper = ballot(rated(persons), copies)
     found = pages(made)

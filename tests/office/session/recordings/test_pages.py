@@ -108,6 +108,7 @@ def test_any_part_of_a_file_is_served_and_only_what_is_kept_is_noted(
         assert clerk.browser.get(f"{B1}/{other}").status_code in (400, 404), other
 
 
+@pytest.mark.no_cover
 def test_who_only_listens_can_not_have_it_cut_again(office: Secretariat) -> None:
     recorded(office.hub, held(office.hub))
     assert make(office).returncode == 0
@@ -124,6 +125,7 @@ def test_who_only_listens_can_not_have_it_cut_again(office: Secretariat) -> None
 
 
 @pytest.mark.parametrize(("until_then", "said"), [(12, "not over"), (-5, "not been opened")])
+@pytest.mark.no_cover
 def test_a_sitting_that_is_not_over_is_told_as_such(
     office: Secretariat, until_then: float, said: str
 ) -> None:
