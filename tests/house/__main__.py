@@ -6,7 +6,7 @@ import sys
 from itertools import chain
 from pathlib import Path
 
-from tests.house import flags, folders, generated, locks, sizes, words
+from tests.house import flags, folders, generated, links, locks, manual, sizes, words
 from tests.house.sources import tracked
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -27,6 +27,8 @@ def main(arguments: list[str]) -> int:
             folders.problems(ROOT, sources),
             flags.problems(ROOT, sources),
             generated.problems(ROOT),
+            links.problems(ROOT, sources),
+            manual.problems(ROOT, sources),
         )
     )
     print("\n".join(problems) or f"house: {len(sources)} files in order")
