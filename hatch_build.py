@@ -28,6 +28,8 @@ class ScreensHook(BuildHookInterface[Any]):
 
     def initialize(self, version: str, build_data: dict[str, Any]) -> None:
         bundle_when_stale(Path(self.root))
+        if version != "editable":  # the hub serves the manual itself
+            build_data["force_include"]["docs"] = "hub/docs"
 
 
 def bundle_when_stale(root: Path) -> bool:

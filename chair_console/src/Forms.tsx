@@ -9,6 +9,7 @@ import { CorrectForm, CountForm } from "./CountForms.tsx";
 import type { Desk } from "./desk.ts";
 import { ElectionForms } from "./ElectionForms.tsx";
 import { ItemForm, MoveForm } from "./ItemForms.tsx";
+import { ManualDialog } from "./ManualDialog.tsx";
 import { PersonnelForm } from "./PersonnelForm.tsx";
 import { PersonsForm, ReliefForm } from "./PersonsForms.tsx";
 import { PrepareForm } from "./PrepareForm.tsx";
@@ -45,6 +46,7 @@ export function Forms({ desk }: { desk: Desk }): JSX.Element | null {
     case "consent": return <ConsentForm desk={desk} />;
     case "takeOut": return <TakeOutForm desk={desk} series={opened.series} part={opened.part} />;
     case "summary": return <SummaryForm desk={desk} item={opened.item} />;
+    case "manual": return <ManualDialog desk={desk} />;
     case "scene": return <SceneForm desk={desk} />;
     case "suspend": return <SuspendForm desk={desk} />;
   }

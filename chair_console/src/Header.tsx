@@ -1,6 +1,7 @@
 /** Facts to glance at: session, quorum, delay, the lobby, calls, the hub's time and link, who presides; each opens its panel. */
 
 import type { JSX } from "preact";
+import { text } from "../../hub/client/catalogue.ts";
 import { RecordingMark } from "../../hub/client/media/RecordingMark.tsx";
 import { hour, moment, of } from "../../hub/client/format.ts";
 import { linkShown } from "../../hub/client/told.ts";
@@ -37,6 +38,7 @@ export function Header({ desk }: { desk: Desk }): JSX.Element {
           <b>{nameOf(f, presidingOf(f, room))}</b>
           <span>{say("desk.presides")}</span>
         </button>
+        <button type="button" class="fact r help" aria-label={text("words.manual")} onClick={() => { desk.opened.value = { is: "manual" }; }}><Icon name="help" /></button>
       </div>
     </header>
   );

@@ -11,6 +11,7 @@ import { Menu } from "../../hub/client/parts/Menu.tsx";
 import type { SessionPart } from "../../hub/client/protocol.ts";
 import { linkShown } from "../../hub/client/told.ts";
 import { otherActs, secretaryAct } from "./acts.ts";
+import { HelpKey } from "./Help.tsx";
 import { MicrophoneTab } from "./Microphone.tsx";
 import { callOf } from "./notices.ts";
 import { inPrivate } from "./page.ts";
@@ -36,6 +37,7 @@ export function Header({ tablet }: { tablet: Tablet }): JSX.Element {
       {/* A lost link has a line of its own under this head: the name keeps its room. */}
       {link.kind !== "lost" && <LinkState link={link} />}
       <Time tablet={tablet} />
+      <HelpKey tablet={tablet} />
       <Menu acts={otherActs(tablet)} label={say("tablet.other_acts")} look="bare" />
     </header>
   );

@@ -19,6 +19,7 @@ import { AmendEdge, AmendView } from "./Amendments.tsx";
 import { Away } from "./Away.tsx";
 import { ElectionsView } from "./Elections.tsx";
 import { Header } from "./Header.tsx";
+import { ManualView } from "./Help.tsx";
 import { JoinEdge, JoinView } from "./Prejoin.tsx";
 import { Leaving, LeavingEdge } from "./Leaving.tsx";
 import { messagesOf } from "./notices.ts";
@@ -144,6 +145,7 @@ function Right({ tablet }: { tablet: Tablet }): JSX.Element {
     case "amend": return <AmendView tablet={tablet} />;
     case "stand_down": case "take_back": return <TakingBack tablet={tablet} />;
     case "settings": return <SettingsView tablet={tablet} />;
+    case "manual": return <ManualView tablet={tablet} />;
     case "why": return <WhyView tablet={tablet} />;
   }
 }

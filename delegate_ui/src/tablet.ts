@@ -18,7 +18,7 @@ import { type Explained, explain } from "../../hub/client/why.ts";
 
 /** What stands in the right panel; `now` follows the meeting. */
 export type View =
-  | { readonly is: "now" | "write" | "leave" | "join" | "seats" | "votes" | "versions" | "notices" | "settings" | "site" | "devices" | "why" | "questions" | "question" | "elections" | "nominate" | "nominate_sure" | "amend" }
+  | { readonly is: "now" | "write" | "leave" | "join" | "seats" | "votes" | "versions" | "notices" | "settings" | "site" | "devices" | "why" | "manual" | "questions" | "question" | "elections" | "nominate" | "nominate_sure" | "amend" }
   | { readonly is: "item" | "vote" | "take_back"; readonly id: string }
   | { readonly is: "stand_down"; readonly election: string; readonly id: string };
 

@@ -3,7 +3,7 @@
 from starlette.routing import BaseRoute, Mount, Route
 from starlette.staticfiles import StaticFiles
 
-from hub.web import account, card, certificate, desks, links, pairing, sign_in
+from hub.web import account, card, certificate, desks, links, manual, pairing, sign_in
 from hub.web.rendering import STATIC, STYLE
 
 PAGES: list[Route] = [
@@ -14,12 +14,13 @@ PAGES: list[Route] = [
     *desks.ROUTES,
     *certificate.ROUTES,
     *card.ROUTES,
+    *manual.ROUTES,
 ]
 
 
 def doors_routes() -> list[BaseRoute]:
     """Return the routes; they need `app.state.site`, and `guard.protection` before them."""
-    return [Mount("/static/doors", DoorFiles()), *PAGES]
+    return [Mount("/static/doors", DoorFiles()), manual.picture_route(), *PAGES]
 
 
 class DoorFiles(StaticFiles):

@@ -63,6 +63,9 @@ PAGES: dict[str, tuple[Allowed, tuple[Door, ...]]] = {
     "/preferences": (ANYBODY, OWN_DOOR),
     "/certificate": (ANYBODY, OWN_DOOR),
     "/certificate/authority.crt": (ANYBODY, ()),
+    # the manual, which says nothing of any council
+    "/help": (ANYBODY, ()),
+    "/help/{page}": (ANYBODY, ()),
     # the live screens
     "/desk": (DESK | {R.GROUP_SECRETARY}, STAFF_DOOR),
     "/card": (CARD_READERS, STAFF_DOOR),

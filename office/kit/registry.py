@@ -27,6 +27,12 @@ def pages() -> list[Page]:
     return [page for one in slices() for page in one.pages]
 
 
+@cache
+def manuals() -> dict[str, str]:
+    """Return the page of the manual for each page, by the path under which it is registered."""
+    return {page.path: one.manual for one in slices() for page in one.pages}
+
+
 def job_kinds() -> dict[str, JobKind]:
     """Return the kinds of job of all slices, by name."""
     return {kind.name: kind for one in slices() for kind in one.jobs}

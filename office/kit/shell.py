@@ -12,9 +12,11 @@ from hub.auth import accounts
 from hub.catalogue import text
 from hub.meeting.base import HALL
 from hub.meeting.kinds import Stage
+from hub.web.manual import INDEX
 from hub.web.rendering import named
 from office.kit.navigation import AreaLink, navigation
 from office.kit.notices import unread
+from office.kit.registry import manuals
 
 if TYPE_CHECKING:
     from hub.meeting.state.meeting import Meeting
@@ -29,6 +31,7 @@ class Shell(Struct, frozen=True, kw_only=True):
     areas: list[AreaLink]
     sitting: str
     unread: int
+    manual: str
     sought: str  # stays in the search field above its results
     address: str  # of this page, to return to after a change of language or theme
 
@@ -42,6 +45,7 @@ def shell_of(ask: Ask) -> Shell:
         areas=navigation(ask),
         sitting=sitting_line(ask.site.at_hand(), here.language) if here.roles else "",
         unread=_unread(ask),
+        manual=_manual(ask),
         sought=ask.query.get("q", "") if here.path == "/office/search" else "",
         address=f"{quote(here.path)}?{urlencode(ask.query)}".removesuffix("?"),
     )
@@ -51,6 +55,11 @@ def _position(ask: Ask) -> str:
     if posts := ask.here.posts():
         return f"{posts[0].title}, {posts[0].unit_name}"
     return ", ".join(named(ask.here.language, "role", role) for role in sorted(ask.here.roles))
+
+
+def _manual(ask: Ask) -> str:
+    rule = ask.site.pages.rule_for(ask.here.path)
+    return manuals().get(rule.path if rule else "", INDEX)
 
 
 def _unread(ask: Ask) -> int:

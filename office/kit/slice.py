@@ -70,4 +70,5 @@ class Slice(Struct, frozen=True, kw_only=True):
     jobs: Sequence[JobKind] = ()
     search: Sequence[TableSearch | ListSearch] = ()
     today: Callable[[Ask], Iterable[Todo | Panel]] | None = None
+    manual: str = "office"  # the page of docs/manual that the "?" on its pages opens
     demo: Callable[[Site], None] | None = None  # adds made-up data to a new demonstration

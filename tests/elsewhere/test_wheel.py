@@ -22,3 +22,9 @@ def test_it_has_no_source_maps_and_names_none(wheel: Path) -> None:
     assert {name.split("/")[0] for name in names if name.endswith(".js")} >= set(SCREENS)
     assert [name for name in names if name.endswith((".map", ".ts", ".tsx", "/meta.json"))] == []
     assert naming == []
+
+
+def test_it_brings_the_manual_with_its_pictures(wheel: Path) -> None:
+    with zipfile.ZipFile(wheel) as packed:
+        names = set(packed.namelist())
+    assert {"hub/docs/manual/chair.vi.md", "hub/docs/manual/pictures/vi/desk-break.webp"} <= names

@@ -4,12 +4,11 @@ from __future__ import annotations
 
 import os
 import re
-from collections import Counter
-from itertools import pairwise
+from pathlib import PurePath
 from typing import TYPE_CHECKING
 from urllib.parse import unquote, urlsplit
 
-from markdown_it import MarkdownIt
+from hub.web.markdown import MARKDOWN, headings, links
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
@@ -17,18 +16,18 @@ if TYPE_CHECKING:
 
     from markdown_it.token import Token
 
-MARKDOWN = MarkdownIt("commonmark").enable("table")
 # A page among the sources is the mould of a generated one.
 PAGE = re.compile(r"(docs/.*|[^/]*)\.md")
 # Comments of scripts and units name pages too.
 NAMED = re.compile(r"(?<![\w/.])docs/[\w./-]+\.md")
+SOURCE = re.compile(r"`([a-z_]+/[a-z_./-]*[a-z])/?`")  # capitals mark a placeholder
 NAMING = ("deploy/", "scripts/", "bench/", "hub/", "office/", "media/", "db/")
 TEXTS = ("", ".py", ".ts", ".tsx", ".json", ".service", ".conf", ".yaml", ".timer")
 
 
 def problems(root: Path, sources: Sequence[str]) -> Iterator[str]:
     pages = {path: _parsed(root / path) for path in sources if PAGE.fullmatch(path)}
-    known = {*sources, *(os.path.dirname(path) for path in sources)}
+    known = {*sources, *(str(up) for path in sources for up in PurePath(path).parents)}
     linked: set[str] = set()
     for page, tokens in pages.items():
         for link in _links(tokens):
@@ -37,7 +36,7 @@ def problems(root: Path, sources: Sequence[str]) -> Iterator[str]:
             linked |= {target} - {page}
             if target not in known:
                 yield f"{page}: {link} leads to no file"
-            elif anchor and anchor not in set(_anchors(pages.get(target, []))):
+            elif anchor and anchor not in {one for *_, one in headings(pages.get(target, []))}:
                 yield f"{page}: {unquote(link)} leads to no heading"
     for path in sources:
         if path.startswith("docs/") and not linked & {path, os.path.dirname(path)}:
@@ -49,25 +48,14 @@ def _parsed(file: Path) -> list[Token]:
     return MARKDOWN.parse(file.read_text(encoding="utf-8"))
 
 
-def _links(tokens: list[Token]) -> Iterator[str]:
-    for child in (child for token in tokens for child in token.children or ()):
-        link = str(child.attrs.get("href", child.attrs.get("src", "")))
-        if link and not urlsplit(link).scheme:
-            yield link
-
-
-def _anchors(tokens: list[Token]) -> Iterator[str]:
-    """Yield the headings' anchors as the usual hosts of repositories make them."""
-    seen: Counter[str] = Counter()
-    for opening, inline in pairwise(tokens):
-        if opening.type == "heading_open":
-            words = "".join(child.content for child in inline.children or ())
-            anchor = re.sub(r"[^\w\- ]", "", words.lower()).replace(" ", "-")
-            yield f"{anchor}-{seen[anchor]}" if seen[anchor] else anchor
-            seen[anchor] += 1
+def _links(tokens: list[Token]) -> list[str]:
+    found = (str(token.attrs[name]) for token, name in links(tokens))
+    return [link for link in found if not urlsplit(link).scheme]
 
 
 def _named(root: Path, path: str) -> list[str]:
+    if path == "ARCHITECTURE.md":
+        return SOURCE.findall((root / path).read_text(encoding="utf-8"))
     if not path.startswith(NAMING) or (root / path).suffix not in TEXTS:
         return []
     return NAMED.findall((root / path).read_text(encoding="utf-8", errors="replace"))

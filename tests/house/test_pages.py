@@ -23,11 +23,13 @@ def test_a_link_needs_its_file_and_its_heading_and_a_page_its_link(tmp_path: Pat
         "docs/a.md": "# Mở phiên họp?\n# Mở `phiên` họp\n[up](../README.md) [why](why)",
         "docs/alone.md": "# Alone\n[itself](#alone)",
         "docs/why/1.md": "",
+        "ARCHITECTURE.md": "`docs/why/`, `docs/a.md`, `docs/NAME.md`, `hub/gone.py`",
         "deploy/backup": "# See docs/a.md and docs/b.md.",
     }
     assert list(links.problems(tmp_path, laid_out(tmp_path, files))) == [
         "README.md: docs/a.md#gone leads to no heading",
         "README.md: c.png leads to no file",
+        "ARCHITECTURE.md: names hub/gone.py",
         "deploy/backup: names docs/b.md",
         "docs/alone.md: no page links to it",
     ]

@@ -5,6 +5,7 @@ from office.kit.slice import SESSION, Page, Slice
 from office.session.details import pages
 
 SLICE = Slice(
+    manual="preparing",
     pages=[
         Page(f"{SESSION}/details", SET_UP, get=pages.front, post=pages.correct),
     ],

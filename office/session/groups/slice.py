@@ -5,6 +5,7 @@ from office.kit.slice import SESSION, Area, Entry, Page, Slice
 from office.session.groups import pages
 
 SLICE = Slice(
+    manual="groups",
     pages=[
         Page(f"{SESSION}/groups", SET_UP, get=pages.front, post=pages.make),
         Page(f"{SESSION}/groups/share", SET_UP, post=pages.share, fields=pages.FIELDS),

@@ -7,6 +7,7 @@ from office.session.importing import pages
 imports = pages.ImportPages()
 
 SLICE = Slice(
+    manual="importing",
     pages=[
         Page("/office/import", SET_UP, get=pages.front, post=imports.hand_in, file=True),
         Page("/office/import/template", SET_UP, get=pages.template),

@@ -5,6 +5,7 @@ from office.kit.slice import SESSION, Area, Entry, Page, Slice
 from office.session.paper import counts, desk_counts, pages, sheet_counts, today
 
 SLICE = Slice(
+    manual="preparing",
     pages=[
         Page(f"{SESSION}/paper", SET_UP, get=pages.front),
         Page(f"{SESSION}/paper/{{sheet}}", SET_UP, get=pages.one),

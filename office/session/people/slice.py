@@ -6,6 +6,7 @@ from office.kit.slice import SESSION, Area, Entry, Page, Slice
 from office.session.people import card_pages, pages, search
 
 SLICE = Slice(
+    manual="preparing",
     pages=[
         Page(f"{SESSION}/people", SET_UP, get=pages.people, post=pages.add),
         Page(f"{SESSION}/people/{{person}}", SET_UP, get=pages.one, post=pages.change),

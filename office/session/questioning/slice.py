@@ -5,6 +5,7 @@ from office.kit.slice import SESSION, Area, Entry, Page, Slice
 from office.session.questioning import pages, today
 
 SLICE = Slice(
+    manual="questioning",
     pages=[
         Page(f"{SESSION}/questioning", QUESTIONING, get=pages.front),
         Page(f"{SESSION}/questioning/report", QUESTIONING, get=pages.one),

@@ -7,6 +7,7 @@ from office.session.rehearsing import pages
 rehearsal = pages.RehearsalPages()
 
 SLICE = Slice(
+    manual="technician",
     pages=[
         Page("/office/rehearsal", HANDS_ON, get=rehearsal.front, post=rehearsal.start),
         Page("/office/rehearsal/stop", HANDS_ON, post=rehearsal.stop),

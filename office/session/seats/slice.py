@@ -7,6 +7,7 @@ from office.session.seats import pages
 plans = pages.SeatPages()
 
 SLICE = Slice(
+    manual="preparing",
     pages=[
         Page(f"{SESSION}/seats", SET_UP, get=pages.seats),
         Page(f"{SESSION}/seats/print", SET_UP, get=pages.printed),

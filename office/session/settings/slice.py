@@ -5,6 +5,7 @@ from office.kit.slice import SESSION, Area, Entry, Page, Slice
 from office.session.settings import pages
 
 SLICE = Slice(
+    manual="preparing",
     pages=[
         Page(f"{SESSION}/settings", LOOKING, get=pages.front),
         Page(f"{SESSION}/settings/change", SETTLING, post=pages.change, fields=pages.FIELDS),

@@ -6,6 +6,7 @@ from office.kit.slice import SESSION, Area, Entry, Page, Slice
 from office.session.start import pages, search, today
 
 SLICE = Slice(
+    manual="preparing",
     pages=[
         Page("/office/prepare", OFFICE, get=pages.front),
         Page(SESSION, OFFICE, get=pages.session),

@@ -1,0 +1,23 @@
+"""The "?" of a tablet opens the manual within the sitting."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from tests.chair_console.test_manual import reads
+from tests.delegate_ui.test_look import VOTING, dressed, looked_over
+
+if TYPE_CHECKING:
+    from tests.delegate_ui.conftest import Hall
+
+
+async def test_it_outlasts_a_failed_request_and_a_vote_comes_over_it(hall: Hall) -> None:
+    await hall.open(*VOTING)
+    tablet = await dressed(hall, "phone", "dark", "vi")
+    await tablet.page.route("**/help/*", lambda route: route.abort(), times=1)
+    await tablet.key("Hướng dẫn").click()
+    await tablet.key("Thử lại").click()
+    await reads(tablet.page, "delegate")
+    await looked_over(tablet, "manual")
+    await hall.vote()
+    await tablet.choice("for").wait_for()
