@@ -67,14 +67,15 @@ def test_there_and_back_by_root_and_the_service_goes_on(pcs: tuple[PC, PC]) -> N
     old.done("systemctl start nghitruong")
     wait_until(lambda: serves(old), READY_SECONDS)
 
-    (copy, _), (others, _), (timer, _) = typed_in("backup.md", "Copy")
+    (copy, _), (others, _) = typed_in("backup.md", "Back up the record")
+    ((timer, _),) = typed_in("backup.md", "Back up every hour")
     said = old.done(copy)
     old.done(others)
     old.done(timer)
     old.done("systemctl start nghitruong-backup")
     assert "1" in old.done("ls -d /var/backups/nghitruong/nghitruong-*[0-9] | wc -l")
     assert roots(old) == ""
-    ((back, _),) = typed_in("backup.md", "The way back")
+    ((back, _),) = typed_in("backup.md", "Restore")
     for pc, answer in ((old, "holds a record"), (new, "")):
         told = pc.run(back)
         assert (told.returncode == 0) == (not answer)

@@ -19,7 +19,7 @@ pytestmark = [pytest.mark.heavy, pytest.mark.timeout(600)]
 
 PLACE = re.compile(r"\*\*(On both PCs|At A|At B)\b")
 READY_SECONDS = 60.0
-# What stands on both PCs before the page begins: docs/deploy.md and Debian's packages.
+# What stands on both PCs before the page begins: docs/install.md and Debian's packages.
 BEFORE = """
     id nghitruong 2>/dev/null || useradd --system --home-dir /var/lib/nghitruong nghitruong
     for old in $(pg_lsclusters --no-header | awk '{ print $1 "/" $2 }'); do
@@ -68,7 +68,7 @@ def type_the_page(pcs: dict[str, PC]) -> None:
 def set_up(pcs: dict[str, PC]) -> None:
     a, b = pcs.values()
     said = ""
-    for where, typed in blocks("Setting it up"):
+    for where, typed in blocks("Set up the PCs"):
         for pc in pcs.values() if where == "On both PCs" else [pcs[where]]:
             said = pc.done(typed, 400)
     assert "here: standby, streaming\nthere: primary, reign 1, two copies" in said
@@ -79,8 +79,8 @@ def set_up(pcs: dict[str, PC]) -> None:
 
 
 def lose_the_standby(a: PC, b: PC) -> None:
-    ((alone, _),) = typed_in("standby.md", "Going on with one copy")
-    (_, back), _, _ = blocks("When something is lost")
+    ((alone, _),) = typed_in("standby.md", "Continue with one copy")
+    ((back, _),) = typed_in("standby.md", "Return to two copies")
     server = "postgresql@$(pg_lsclusters --no-header | awk '{ print $1 }')-main"
     b.done(f"systemctl stop {server}")
     a.done(alone)
@@ -97,7 +97,8 @@ def know_of_one_copy(pc: PC) -> int:
 
 
 def lose_the_primary(a: PC, b: PC) -> None:
-    _, (_, lost), (_, repaired) = blocks("When something is lost")
+    ((lost, _),) = typed_in("standby.md", "Fail over to the standby")
+    ((repaired, _),) = typed_in("standby.md", "Bring the old primary back")
     assert "primary answers" in b.run(lost).stderr
     a.cut()
     b.done(lost)

@@ -36,7 +36,7 @@ TOKEN = "0123456789abcdef0123456789abcdef"
 
 
 def let_edges_read(redis: RedisServer, prefix: str) -> str:
-    """Make the Redis user of docs/cluster.md; return the address by which edges come."""
+    """Make the Redis user of docs/edges.md; return the address by which edges come."""
     with Redis.from_url(redis.address) as admin:
         rules = (
             f"on >{PASSWORD} %R~{prefix}:feed:* &{prefix}:feed:* -@all +psubscribe +punsubscribe"
