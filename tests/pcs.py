@@ -35,7 +35,7 @@ FOUND = (
     "PYTHONDONTWRITEBYTECODE=1 PYTHONPATH=/opt/source:/opt/packages LD_LIBRARY_PATH=/opt/python/lib"
 )
 COMMANDS = {"nghitruong": "-m hub ", "python": ""}
-SOURCES = "/usr/local/src/nghitruong"  # where docs/deploy.md puts them
+SOURCES = "/usr/local/src/nghitruong"  # where docs/install.md puts them
 
 
 class Booted:

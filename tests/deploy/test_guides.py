@@ -24,6 +24,7 @@ from hub.auth.doors import Door
 from hub.demo.screen import SocketScreen
 from hub.settings import Settings
 from office.kit.tables.limits import FILE_LIMIT
+from office.session.rehearsing import pages as rehearsing
 from tests.deploy.guides import shown
 from tests.deploy.test_units import complaints
 from tests.hub.meeting.sentences import CLERK
@@ -41,9 +42,9 @@ if TYPE_CHECKING:
 
 DEPLOY = Path(__file__).parents[2] / "deploy"
 ORIGIN, NAME = "https://hoidong.example", "hoidong.example"
-GUIDES, UNITS = ("deploy.md", "media.md"), "/etc/systemd/system/"
+GUIDES, UNITS = ("install.md", "https.md", "media.md"), "/etc/systemd/system/"
 SOON = 15.0
-ALONE = shown("deploy.md")["/etc/nginx/conf.d/nghitruong.conf"]
+ALONE = shown("https.md")["/etc/nginx/conf.d/nghitruong.conf"]
 SEVERAL = (DEPLOY / "nginx/nghitruong.conf").read_text("utf-8")
 # Debian's own nginx.conf reads what lies in conf.d; what it writes goes where nobody else looks.
 NGINX = """set -e
@@ -100,7 +101,7 @@ def nginx(folder: Path, place: Place, text: str) -> Iterator[Path]:
 def behind(folder: Path, place: Place, port: int) -> Iterator[PlacedHub]:
     """Run a hub with the settings that the guide has for one behind a proxy."""
     folder.mkdir()
-    text = shown("deploy.md")["settings.toml"]
+    text = shown("https.md")["settings.toml"]
     (folder / "settings.toml").write_text(text, encoding="utf-8")
     hub = PlacedHub(folder, place, "127.0.0.1")
     hub.port, hub.url = port, f"http://127.0.0.1:{port}"
@@ -149,7 +150,7 @@ async def test_through_nginx_large_files_and_live_screens_come_in(
 @needs("nft")
 def test_the_firewall_lets_in_the_halls_network_and_nobody_else(tmp_path: Path) -> None:
     rules = tmp_path / "nftables.conf"
-    rules.write_text(shown("deploy.md")["/etc/nftables.conf"], encoding="utf-8")
+    rules.write_text(shown("install.md")["/etc/nftables.conf"], encoding="utf-8")
     with places(2) as (machine, hall):
         machine.connect(hall)
         machine.take("192.168.10.2/24")
@@ -157,14 +158,16 @@ def test_the_firewall_lets_in_the_halls_network_and_nobody_else(tmp_path: Path) 
         hall.take("192.168.10.7/24")
         hall.take("10.0.0.7/24")
         with machine.inside(), ExitStack() as stack:
-            for port in (8000, 5432):
+            for port in (8000, rehearsing.PORT, 5432):
                 stack.enter_context(socket.create_server(("0.0.0.0", port)))
             assert reaches(hall, "10.0.0.2", 8000)
             at(machine.name, "nft", "--check", "--file", str(rules))
             for _ in range(2):  # as at each start of the machine
                 at(machine.name, "nft", "--file", str(rules))
             assert reaches(hall, "192.168.10.2", 8000)
+            assert reaches(hall, "192.168.10.2", rehearsing.PORT)
             assert not reaches(hall, "10.0.0.2", 8000)
+            assert not reaches(hall, "10.0.0.2", rehearsing.PORT)
             assert not reaches(hall, "192.168.10.2", 5432)
 
 
@@ -243,14 +246,11 @@ def answers(place: Place, address: str, port: int) -> bool:
 def test_systemd_understands_the_units_of_the_guides(tmp_path: Path) -> None:
     files = {name: text for guide in GUIDES for name, text in shown(guide).items()}
     units = {name: text for name, text in files.items() if name.startswith(UNITS)}
-    assert len(units) == 2
+    assert len(units) == 1
     for name, text in units.items():
         written = tmp_path / name.removeprefix(UNITS)
         written.parent.mkdir(exist_ok=True)
         written.write_text(text, encoding="utf-8")
     service = "[Service]\nExecStart=/bin/true\n"
     (tmp_path / "coturn.service").write_text(service, encoding="utf-8")
-    for unit in ("nghitruong.service", "coturn.service"):
-        assert complaints(tmp_path / unit) == []
-    own = (DEPLOY / "systemd/nghitruong.service").read_text("utf-8")
-    assert own.partition("\n")[2] == units[f"{UNITS}nghitruong.service"]
+    assert complaints(tmp_path / "coturn.service") == []

@@ -18,7 +18,8 @@ if TYPE_CHECKING:
     from collections.abc import Iterator
 
 MAKEFILE = "Makefile"
-PAGES = ("README.md", MAKEFILE, *sorted(f"docs/{one.name}" for one in (ROOT / "docs").glob("*.md")))
+DOCS = sorted(one.relative_to(ROOT).as_posix() for one in (ROOT / "docs").rglob("*.md"))
+PAGES = ("README.md", MAKEFILE, *DOCS)
 FENCE = re.compile(r"^ *```(?P<kind>\S*)\n(?P<text>.*?)^ *```$", re.MULTILINE | re.DOTALL)
 TYPED, SESSION = ("", "sh"), "console"
 NOT_TYPED = ("ini", "jinja", "json", "nginx", "python", "text", "toml", "yaml")

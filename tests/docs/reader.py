@@ -48,6 +48,8 @@ class Reader:
         with self._machine(f"{page} {section}", below) as machine:
             if page in table.ADDRESSES:
                 machine.plug_in(table.ADDRESSES[page])
+            if begins.after == table.SERVICE:  # a reader comes to a hub that has long started
+                wait_until(lambda: not machine.type(table.ONE_READY, "root").status, READY_SECONDS)
             desk = Desk(machine, begins.user, page)
             faults = [f"{page}:{one.line}: {fault}" for one in todo if (fault := desk.do(one))]
         if not faults:

@@ -15,13 +15,13 @@ class Begins(NamedTuple):
     """Who types a page, on a machine on which what has been typed before."""
 
     user: str
-    after: tuple[str, str] | None = None  # a page, and the section of it that is meant
+    after: tuple[str, str] | None = None  # a page, and a section of it or "" for all
 
 
 DATA = "/var/lib/nghitruong"
-INSTALL = "docs/deploy.md", "Install"
-FIRST_SESSION = "docs/deploy.md", "The first session"
-SERVICE = "docs/deploy.md", "As a service"
+INSTALL = "docs/install.md", "Install"
+FIRST_SESSION = "docs/install.md", "Start the first session"
+SERVICE = "docs/install.md", "Run it as a service"
 TRY = "README.md", "Try it"
 INSTALLED, SERVING = Begins("root", FIRST_SESSION), Begins("root", SERVICE)
 CLONED = Begins(PERSON, TRY)
@@ -38,14 +38,18 @@ BEGINS = {
     MAKEFILE: CLONED,
     "docs/backup.md": SERVING,
     "docs/cluster.md": INSTALLED,
-    "docs/deploy.md": SERVING,
+    "docs/edges.md": Begins("root", ("docs/cluster.md", "")),
+    "docs/install.md": SERVING,
+    "docs/https.md": SERVING,
+    "docs/upgrading.md": SERVING,
+    "docs/trouble.md": SERVING,
+    "docs/watching.md": SERVING,
     "docs/media.md": CLONED,
     "docs/export.md": INSTALLED,
-    "docs/importing.md": INSTALLED,
-    "docs/importing.vi.md": INSTALLED,
+    "docs/session-file.md": INSTALLED,
     "docs/performance.md": CLONED,
     "docs/recordings.md": INSTALLED,
-    "docs/rehearsal.md": INSTALLED,
+    "docs/rehearsal.md": SERVING,
     "docs/reliability.md": CLONED,
     "docs/rules.md": INSTALLED,
 }
@@ -59,11 +63,23 @@ FILLED_IN = {
     "--data DIR": f"--data {DATA}",
     "session.xlsx": "hub/demo/council.json",
     "programme.docx delegates.xlsx": "hub/demo/council.json",
-    "chuong-trinh.docx dai-bieu.xlsx": "hub/demo/council.json",
 }
+
+UPGRADE = "git pull --ff-only && deploy/install"
+ROLL_BACK = (
+    "test -d /opt/nghitruong.previous && rm -r /opt/nghitruong"
+    " && mv /opt/nghitruong.previous /opt/nghitruong"
+)
+NEWER = "99.0.0"
 
 # Typed before a command: what its page says that the reader has, or what has happened to them.
 BEFORE = {
+    UPGRADE: f"""(
+        git clone --quiet {SOURCES} /tmp/newer && cd /tmp/newer &&
+        sed -i 's/^version = .*/version = "{NEWER}"/' pyproject.toml &&
+        git -c user.name=Release -c user.email=release@hoidong.example commit -qam Release &&
+        git push --quiet
+    )""",
     "systemctl reload nginx": """
         [ -e /etc/ssl/hoidong.pem ] || openssl req -x509 -newkey rsa:2048 -nodes \\
             -subj /CN=hoidong.example -keyout /etc/ssl/hoidong.key -out /etc/ssl/hoidong.pem
@@ -91,7 +107,12 @@ ALL_READY = answer("http://127.0.0.1:810{1,2,3}/readyz")
 THEN = {
     "systemctl enable --now nghitruong": ONE_READY,
     "systemctl start nghitruong": ONE_READY,
-    "systemctl restart nghitruong": answer("http://127.0.0.1:8000/readyz"),
+    "systemctl restart nghitruong": (
+        f"if grep -q behind_proxy {DATA}/settings.toml; "
+        f"then {answer('http://127.0.0.1:8000/readyz')}; else {ONE_READY}; fi"
+    ),
+    UPGRADE: f"nghitruong --version | grep -F {NEWER}",
+    ROLL_BACK: f"nghitruong --version | grep -vF {NEWER}",
     "systemctl reload nginx": "nginx -t && " + answer("https://localhost/readyz"),
     "systemctl enable --now nftables": "nft list table inet nghitruong",
     "systemctl enable --now nghitruong-backup.timer": "systemctl start nghitruong-backup",
@@ -106,8 +127,12 @@ THEN = {
 }
 
 # These bring packages and do nothing else, so they see the registries; whatever is served does not.
-BRING = r"^((deploy|scripts)/install|scripts/debian-packages|make (check|fix))\b"
-BROUGHT = {"make demo": "scripts/install", "make cluster": "scripts/install"}
+BRING = r"^((deploy|scripts)/install|scripts/debian-packages|make (check|fix)|git pull)\b"
+BROUGHT = {
+    "make demo": "scripts/install",
+    "make cluster": "scripts/install",
+    "make pictures": "scripts/debian-packages && scripts/install dev",
+}
 
 # These serve until Ctrl-C.
 SERVE = r"^make (demo|cluster)\b|\bserve\b"

@@ -53,6 +53,12 @@ def test_every_page_with_commands_has_its_reader() -> None:
     assert {page for page in PAGES if commands(page)} == {*BEGINS, ON_TWO_PCS}
 
 
+def test_the_manual_and_the_decisions_have_nothing_to_type() -> None:
+    pages = [page for page in PAGES if page.startswith(("docs/manual/", "docs/decisions/"))]
+    assert pages
+    assert [page for page in pages if steps(page)] == []
+
+
 def test_a_page_that_is_read_in_sections_loses_nothing_before_or_between_them() -> None:
     for page in {page for page, _ in SECTIONS}:
         first = [step for one in SECTIONS if one[0] == page for step in steps(*one)]

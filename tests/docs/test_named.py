@@ -12,7 +12,9 @@ from hub.__main__ import parser
 from tests.browsing import ROOT
 from tests.docs.pages import FENCE, MAKEFILE, PAGES, commands
 
-PAGES_OF_WORDS = [page for page in (*PAGES, "CONTRIBUTING.md") if page != MAKEFILE]
+PAGES_OF_WORDS = [
+    page for page in (*PAGES, "CONTRIBUTING.md", "ARCHITECTURE.md") if page != MAKEFILE
+]
 NAMED = re.compile(r"`(nghitruong|make|python -m) ([\w.]+)([^`]*)`")
 OPTION = re.compile(r"--[\w-]+")
 
