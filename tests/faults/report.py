@@ -17,7 +17,7 @@ def table(lines: list[dict[str, Any]]) -> str:
         if "fault" in line:
             by_kind[line["fault"]].append(line["agreed"])
     rows = [
-        "| fault in mid-vote | times | all agree, median (s) | worst (s) |",
+        "| Fault during a vote | Times | Recovery, median (s) | Recovery, worst (s) |",
         "|---|---|---|---|",
     ]
     for kind, agreed in sorted(by_kind.items()):
