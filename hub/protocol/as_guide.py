@@ -27,7 +27,7 @@ BOUNDS = (
     ("commands of one screen", "20 a second", "`refusal` with `busy`, nothing recorded"),
     ("commands waiting in the hub", "10,000", "`refusal` with `busy`, nothing recorded"),
     ("bytes waiting for one screen", "64 KB", "patches stop; one snapshot when it reads again"),
-    ("signals of one screen", "1 in 10 s", "let fall"),
+    ("signals of one screen", "1 in 10 s", "the signal is dropped"),
     ("a screen that does not read", "10 s", "the socket is closed"),
 )
 
@@ -75,7 +75,7 @@ def _struct(struct: type[Struct]) -> str:
 
 def _command(command: type[Command]) -> str:
     roles = ", ".join(f"`{role}`" for role in sorted(command.allowed))
-    asked = f"Asked by: {roles or 'nobody'}."
+    asked = f"Allowed roles: {roles or 'nobody'}."
     if command.only_latest_device:
         asked += " Latest device only."
     fields = _fields(terms.struct_of(command).fields)
@@ -97,7 +97,7 @@ def _fields(fields: Iterable[types.Field]) -> str:
     rows = [
         f"| `{field.encode_name}` | {word(field.type)} | {_default(field)} |\n" for field in fields
     ]
-    return "| field | type | if left out |\n|---|---|---|\n" + "".join(rows) if rows else ""
+    return "| Field | Type | Default |\n|---|---|---|\n" + "".join(rows) if rows else ""
 
 
 def _default(field: types.Field) -> str:
@@ -164,4 +164,4 @@ def _enum(enum: type[Enum]) -> str:
 
 def _reasons() -> str:
     rows = [f"| `{reason}` | {text} |\n" for reason, text in terms.reasons().items()]
-    return "| reason | in English |\n|---|---|\n" + "".join(rows)
+    return "| Reason | English text |\n|---|---|\n" + "".join(rows)

@@ -46,7 +46,7 @@ def _struct(struct: type[Struct]) -> str:
         f"| `{field.encode_name}` | {word(field.type)} |"
         for field in terms.struct_of(struct).fields
     ]
-    table = "\n".join(("| field | type |", "|---|---|", *rows))
+    table = "\n".join(("| Field | Type |", "|---|---|", *rows))
     return f"### {struct.__name__}\n{terms.said(struct)}\n\n{table}\n"
 
 

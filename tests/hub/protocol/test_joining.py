@@ -172,7 +172,7 @@ WAYS_TO_GO = {one.__name__: one for one in (revoked, rights_changed, busy, bad_f
 
 
 def test_the_guide_knows_these_goodbyes() -> None:
-    table = protocol.guide().partition("| `gone` | means")[2].partition("\n\n")[0]
+    table = protocol.guide().partition("| `gone` | Meaning")[2].partition("\n\n")[0]
     assert re.findall(r"^\| `(\w+)`", table, re.MULTILINE) == list(WAYS_TO_GO)
 
 
