@@ -1,0 +1,73 @@
+"""The reference pages say what the code does, and refuse to be made with a gap in them."""
+
+from __future__ import annotations
+
+import re
+from argparse import ArgumentParser
+
+import msgspec
+import pytest
+
+from hub.__main__ import COMMANDS
+from hub.settings import Settings, load
+from scripts.reference import commands, glossary, settings
+from scripts.reference.glossary import Term
+from scripts.reference.pages import Undocumented, written
+
+ROW = re.compile(r"^\| `(\w+)` \| `(NGHITRUONG_\w+)`[^|]*\| `([^`]+)` \|", re.MULTILINE)
+MEANINGS, PATTERNS = written("settings")["meanings"], written("settings")["patterns"]
+
+
+def test_the_defaults_on_the_page_are_the_defaults_when_written_into_a_file() -> None:
+    rows = ROW.findall(settings.page())
+    assert {name for name, _, _ in rows} == set(Settings.__struct_fields__) - {"data_dir"}
+    file = "\n".join(f"{name} = {default}" for name, _, default in rows)
+    assert msgspec.toml.decode(file, type=Settings) == Settings()
+
+
+def test_the_variables_on_the_page_are_known(tmp_path) -> None:
+    empty = {variable: "" for _, variable, _ in ROW.findall(settings.page())}
+    assert load(tmp_path, empty) == Settings(data_dir=tmp_path)
+
+
+@pytest.mark.parametrize(
+    ("meanings", "patterns", "said"),
+    [
+        ({name: MEANINGS[name] for name in MEANINGS.keys() - {"tls"}}, PATTERNS, "tls has no"),
+        (MEANINGS | {"tls": ""}, PATTERNS, "tls has no meaning"),
+        (MEANINGS | {"colour": "Gone."}, PATTERNS, "colour is not in the code"),
+        (MEANINGS, PATTERNS | {"origins": ""}, "no words for"),
+    ],
+)
+def test_settings_and_meanings_must_match(meanings, patterns, said: str) -> None:
+    with pytest.raises(Undocumented, match=said):
+        list(settings.server_rows(meanings, patterns))
+
+
+def test_every_command_is_listed_in_english_on_any_terminal(monkeypatch) -> None:
+    monkeypatch.setenv("NGHITRUONG_LANGUAGE", "vi")
+    page = commands.page()
+    assert re.findall(r"^\| `(\w+)` \| \| \|", page, re.MULTILINE) == list(COMMANDS)
+    assert "| `--keep N` | keep all | Keep the newest" in page
+    assert "--watched" not in page
+
+
+def test_an_option_or_a_target_without_words_is_refused() -> None:
+    with pytest.raises(Undocumented, match="--mute"):
+        commands.option(ArgumentParser().add_argument("--mute"))
+    with pytest.raises(Undocumented, match="mute"):
+        list(commands.targets("demo: ## serve\nmute: demo\n"))
+
+
+@pytest.mark.parametrize(
+    "term",
+    [
+        Term(code="hub.gone", means="-", key="watch.hub"),
+        Term(code="hub.meeting.kinds.Form.GONE", means="-", key="watch.hub"),
+        Term(code="hub", means="-", key="watch.gone"),
+        Term(code="hub", means="-", key="watch.hub", en="server"),
+    ],
+)
+def test_a_term_that_code_or_catalogue_lack_is_refused(term: Term) -> None:
+    with pytest.raises(Undocumented):
+        glossary.row(term)
