@@ -17,6 +17,7 @@ PAGES_OF_WORDS = [
 ]
 NAMED = re.compile(r"`(nghitruong|make|python -m) ([\w.]+)([^`]*)`")
 OPTION = re.compile(r"--[\w-]+")
+ANY = "COMMAND"  # stands for each of ours
 
 
 def ours() -> dict[str, ArgumentParser]:
@@ -32,6 +33,8 @@ def wrong(programme: str, name: str, more: str) -> bool:
         ]
     if programme == "python -m":
         return find_spec(name) is None
+    if name == ANY:
+        return any(wrong(programme, one, more) for one in ours())
     known = ours().get(name)
     return known is None or not set(OPTION.findall(more)) <= known._option_string_actions.keys()
 
