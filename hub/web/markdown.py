@@ -1,4 +1,4 @@
-"""Turns a page of the manual into HTML, with the anchors that repository hosts give its headings."""
+"""Turns a page of the manual into HTML, with the anchors that repository hosts give headings."""
 
 from __future__ import annotations
 

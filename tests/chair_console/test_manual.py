@@ -20,7 +20,7 @@ async def reads(page: Page, name: str, language: str = "vi") -> None:
     await page.locator("article.manual h1").get_by_text(title, exact=True).wait_for()
 
 
-async def test_each_reads_their_own_page_and_follows_its_links_at_the_desk(
+async def test_each_reads_their_own_page_and_follows_its_links(
     chamber: Chamber,
 ) -> None:
     await chamber.open(present(*PRESENT), OPENED, DISCUSSED)
