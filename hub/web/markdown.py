@@ -15,7 +15,8 @@ if TYPE_CHECKING:
     from markdown_it.token import Token
 
 MARKDOWN = MarkdownIt("commonmark", {"html": False}).enable("table")
-LANGUAGE_LINE = re.compile(r"^\[(Tiếng Việt|English)\]\([\w.-]+\)$", re.MULTILINE)
+# Screens have their own switch of language, and a comment is for whoever edits the file.
+NOT_SHOWN = re.compile(r"^(\[(Tiếng Việt|English)\]\([\w.-]+\)|<!--.*-->)$", re.MULTILINE)
 SCROLLING = ("table_open", "fence")  # a narrow screen scrolls them, so the keyboard must reach them
 
 
@@ -38,7 +39,7 @@ def links(tokens: list[Token]) -> Iterator[tuple[Token, str]]:
 
 def as_html(text: str, address_of: Callable[[str], str | None]) -> tuple[str, str]:
     """Return title and HTML. A link without an address stays as plain words."""
-    tokens = MARKDOWN.parse(LANGUAGE_LINE.sub("", text))  # screens have their own switch
+    tokens = MARKDOWN.parse(NOT_SHOWN.sub("", text))
     found = list(headings(tokens))
     for opening, _, anchor in found:
         opening.attrs["id"] = anchor

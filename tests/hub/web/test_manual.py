@@ -55,11 +55,12 @@ def test_nothing_but_pages_is_served(house: House) -> None:
 
 
 def test_markup_stays_text_and_a_link_without_an_address_stays_words() -> None:
-    text = "# Hỏi & đáp\n<script>1</script>\n\n[here](a.md) [gone](b.md)"
+    text = "# Hỏi & đáp\n<script>1</script>\n\n[here](a.md) [gone](b.md)\n\n<!-- made -->"
     title, html = as_html(text, {"a.md": "/help/a"}.get)
     assert title == "Hỏi & đáp"
     assert '<h1 id="hỏi--đáp">' in html
     assert "<script>" not in html
+    assert "made" not in html
     assert '<a href="/help/a">here</a> <a>gone</a>' in html
 
 
