@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 
 from hub.__main__ import parser
+from tests.deploy.guides import DOCS
 
 DEPLOY = Path(__file__).parents[2] / "deploy"
 UNITS = sorted((DEPLOY / "systemd").iterdir())
@@ -64,3 +65,11 @@ def test_nginx_understands_the_balancers(tmp_path: Path) -> None:
         capture_output=True, text=True, timeout=20, check=False,
     )  # fmt: skip
     assert told.returncode == 0, told.stderr
+
+
+@pytest.mark.parametrize("guide", ["cluster.md", "standby.md"])
+def test_hubs_and_media_processes_may_all_write_the_one_folder_of_recordings(guide: str) -> None:
+    [folder] = re.findall(r"RECORDINGS_AT=/var/lib/(\S+)", (DOCS / guide).read_text("utf-8"))
+    for unit in ("nghitruong@", "nghitruong-media", "nghitruong-media@"):
+        text = (DOCS.parent / f"deploy/systemd/{unit}.service").read_text("utf-8")
+        assert folder in re.findall(r"^StateDirectory=(.*)", text, re.MULTILINE)[0].split()
