@@ -43,7 +43,7 @@ def guide() -> str:
 
 def _struct(struct: type[Struct]) -> str:
     rows = [
-        f"| `{field.encode_name}` | {word(field.type)} |"
+        f"| `{field.encode_name}` | {word(field.type)}{_or_null(field.type)} |"
         for field in terms.struct_of(struct).fields
     ]
     table = "\n".join(("| Field | Type |", "|---|---|", *rows))
