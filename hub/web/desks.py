@@ -32,6 +32,9 @@ def own_page(ask: Ask) -> str:
     if not ask.here.roles and ask.here.posts():
         return "/office"
     usual = rights.landing(ask.here.roles)
+    standing_only = not ask.site.roles_of(ask.session.person)
+    if usual == "/desk" and standing_only and ask.site.sessions.current() is None:
+        return "/office"  # a desk without a session shows nothing
     if usual == "/tablet" and Role.GROUP_SECRETARY in ask.here.roles:
         for room in ask.site.at_hand().rooms.values():
             if not room.aside and ask.session.person in (room.presiding, room.secretary):

@@ -46,5 +46,9 @@ def _apart(one: str, other: str) -> Iterator[str]:
 def _shown(language: str) -> re.Pattern[str]:
     """Return what fits every text of the screens, with anything in its placeholders."""
     texts = (PLACEHOLDER.split(" ".join(text.split())) for text in catalogue(language).values())
-    worded = (parts for parts in texts if sum(map(str.isalpha, "".join(parts))) >= LEAST_LETTERS)
+    worded = filter(_is_worded, texts)
     return re.compile("|".join(".+".join(map(re.escape, parts)) for parts in worded))
+
+
+def _is_worded(parts: list[str]) -> bool:
+    return len(parts) == 1 or sum(map(str.isalpha, "".join(parts))) >= LEAST_LETTERS

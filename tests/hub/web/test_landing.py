@@ -58,6 +58,12 @@ def test_a_password_leads_to_work(house: House, role: Role) -> None:
     assert later.open(WORKS_AT[role]).status_code == 200
 
 
+def test_before_the_first_session_a_clerk_comes_to_the_office(house: House) -> None:
+    house.roles[SON] = frozenset()
+    accounts.set_standing(house.doors, SON, frozenset({Role.CLERK}), By(ADMIN, ""), house.now)
+    assert where(house.signed_in(SON, Door.DESK).open("/")) == "/office"
+
+
 def test_an_operator_with_other_duties_gets_none_of_them_by_link(house: House) -> None:
     house.roles[SON], guest = frozenset({Role.ROOM_OPERATOR}), house.guest()
     accounts.set_standing(house.doors, SON, frozenset({Role.CLERK}), By(ADMIN, ""), house.now)
