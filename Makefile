@@ -1,37 +1,42 @@
 # `make demo` needs Python 3.11 or newer with pip and venv, git and make; everything else it brings.
-.PHONY: demo cluster test check soak lock fix clean
+.PHONY: demo cluster test check soak pictures lock fix clean
 SHELL = /bin/sh
 
-demo: ## a demonstration council on this machine; ARGS="--host 0.0.0.0 --port 8000" to change it
+demo: ## serve a demonstration council on this machine; ARGS="--host 0.0.0.0 --port 8000" changes the address
 	@scripts/install
 	@env -u DATABASE_URL -u REDIS_URL .venv/bin/nghitruong demo $(ARGS)
 
-cluster: ## three hubs, PostgreSQL, Redis and nginx on this machine; ARGS="--port 8000"
+cluster: ## run three hubs, PostgreSQL, Redis and nginx on this machine; ARGS="--port 8000" sets the port
 	@scripts/install
 	@.venv/bin/python scripts/cluster.py $(ARGS)
 
-test: ## the tests, with real servers and a real browser; ARGS=office/guests for one part, long plays included
+test: ## run the tests with real servers and a real browser; ARGS=office/guests runs one part, with its long tests
 	@scripts/debian-packages
 	@scripts/install dev
 	@scripts/test $(ARGS)
 
-check: ## form, types, imports, words, sizes, locks
+check: ## check formatting, types, imports, browser support, translations, sizes, lock files and docs
 	@scripts/install dev
 	@scripts/check
 
-soak: ## the long plays, and the tests that run for hours
+soak: ## run the long tests, including those that take hours
 	@scripts/debian-packages soak
 	@scripts/install dev
 	@EXPLORE=1 .venv/bin/python -m pytest -m "soak or long" --timeout 14400 $(ARGS)
 
-lock: ## resolve all dependencies anew
+pictures: ## the manual's pictures, taken anew of the real screens; ARGS="desk-break watch" for some
+	@scripts/debian-packages
+	@scripts/install dev
+	@.venv/bin/python -m tests.pictures $(ARGS)
+
+lock: ## resolve all dependencies again and rewrite the lock files
 	@scripts/install dev
 	@scripts/lock
 
-fix: ## put form and generated files right
+fix: ## format the code and rewrite the generated files
 	@scripts/install dev
 	@.venv/bin/ruff check --fix --quiet . ; .venv/bin/ruff format --quiet .
 	@.venv/bin/python -m tests.house --write
 
-clean: ## everything that was made from the sources
+clean: ## delete everything that was built or installed in this folder
 	@rm -rf .venv node_modules dist build artefacts */static/bundle .*_cache .hypothesis .coverage*

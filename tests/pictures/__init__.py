@@ -1,0 +1,1 @@
+"""The manual's pictures, taken of the real product by `make pictures`."""

@@ -1,0 +1,60 @@
+"""The afternoon before the session: the office prepares, and the hall's devices are set up."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from playwright.async_api import FilePayload
+
+from hub.auth.doors import Door
+from hub.meeting.sitting.discussion import group_rooms
+from hub.meeting.sitting.group_rooms import members_of
+from hub.meeting.sitting.rooms import AppointPresiding
+from hub.meeting.sitting.summaries import AppointGroupSecretary
+from office.session.importing import sample
+from tests.pictures.council import CLERK, SECRETARY, prepared
+
+if TYPE_CHECKING:
+    from hub.app.making import Ask
+    from tests.pictures.studio import Screen, Studio
+
+OFFICE = {
+    "office-today": "/office",
+    "office-prepare": "{session}",
+    "office-cards": "{session}/cards",
+    "office-groups": "{session}/groups",
+    "office-list": "/office/guests",
+}
+
+
+def tell(ask: Ask, now: int) -> None:
+    """The session is imported, and each group has somebody who leads and somebody who writes."""
+    do, meeting = prepared(ask, now)
+    for room in group_rooms(meeting):
+        leader, writer = members_of(meeting, room)[1:3]
+        do(SECRETARY, AppointPresiding(room=room, to=leader))
+        do(SECRETARY, AppointGroupSecretary(room=room, to=writer))
+
+
+async def play(studio: Studio) -> None:
+    """Go through the office's pages, then to a new tablet and a new display."""
+    office = await studio.screens(CLERK, Door.DESK, "/office")
+    for name, path in OFFICE.items():
+        await office.go(path.format(session=studio.council.path))
+        await studio.take(name, office)
+    await office.go("/office/import")
+    await office.each(_hand_in)
+    await studio.take("office-import", office)
+    tablets = await studio.screens("", Door.SEAT, "/sign-in")
+    await tablets.each(lambda one: one.page.fill("#number", "12"))
+    await studio.take("tablet-sign-in", tablets)
+    walls = await studio.screens("", Door.WALL, "/pair")
+    await walls.show(".six")
+    await studio.take("wall-pairing", walls)
+
+
+async def _hand_in(office: Screen) -> None:
+    workbook = FilePayload(name=sample.NAME, mimeType="", buffer=sample.sample_xlsx())
+    await office.page.set_input_files("#file", workbook)
+    await office.page.locator("button.gold[form=hand-in]").click()
+    await office.page.wait_for_url("**/office/import/*")

@@ -1,0 +1,64 @@
+"""Which pictures there are, and in which scene each is taken."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import NamedTuple
+
+ROOT = Path(__file__).resolve().parents[2]
+MANUAL = ROOT / "docs/manual/pictures"
+OVERVIEW = ROOT / "docs/pictures/sitting.png"
+FAILED = ROOT / "artefacts/pictures"
+LANGUAGES = ("vi", "en")
+
+
+class Scene(NamedTuple):
+    """One run of the hub: the hall's time at which it begins, and the pictures it gives."""
+
+    begins: str
+    pictures: tuple[str, ...]
+
+
+# The days are those of hub/demo/council.json, whenever the pictures are taken.
+SCENES = {
+    "eve": Scene(
+        "2026-12-07 15:00",
+        (
+            "office-prepare",
+            "office-cards",
+            "office-groups",
+            "office-list",
+            "office-import",
+            "office-today",
+            "tablet-sign-in",
+            "wall-pairing",
+        ),
+    ),
+    "arrival": Scene(
+        "2026-12-08 07:30",
+        ("tablet-check-in", "home-door", "desk-attendance", "desk-lobby", "desk-before"),
+    ),
+    "sitting": Scene(
+        "2026-12-10 09:25",
+        (
+            "desk-speaking",
+            "tablet-floor",
+            "wall-speaker",
+            "desk-menu",
+            "desk-vote-prepare",
+            "desk-vote-open",
+            "tablet-vote",
+            "wall-vote",
+            "sitting",
+            "desk-vote-declare",
+            "tablet-result",
+            "wall-result",
+            "desk-hands",
+            "desk-break",
+            "desk-close",
+            "office-paper",
+            "office-questioning",
+            "watch",
+        ),
+    ),
+}
