@@ -74,6 +74,7 @@ async def play(studio: Studio) -> None:
 
 async def _at_home(studio: Studio) -> None:
     homes = await studio.screens(AT_HOME, Door.SEAT, "/tablet")
+    await homes.each(lambda one: one.page.context.grant_permissions(["camera", "microphone"]))
     await homes.each(lambda one: one.button("hybrid.join").click())
     await homes.show(".lobby-picture video")
     await homes.say("devices.verdict_good")

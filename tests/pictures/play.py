@@ -8,7 +8,7 @@ from contextlib import AsyncExitStack
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from tests.browsing import QUICK, started
+from tests.browsing import QUICK, WHOLE, started
 from tests.pictures import arrival, eve, sitting
 from tests.pictures.council import served
 from tests.pictures.developing import develop
@@ -23,7 +23,8 @@ SWITCHES = ("--disable-lcd-text", "--hide-scrollbars", "--mute-audio")
 async def play(scene: str, wanted: set[str], folder: Path) -> dict[str, list[bytes]]:
     """Return the screenshots; when a step fails, keep what every screen showed."""
     script = PLAYS[scene]
-    options = QUICK | {"args": [*QUICK["args"], *SWITCHES, *switches(folder)]}
+    chromium = WHOLE if script is arrival else QUICK  # only the whole one grants a camera
+    options = chromium | {"args": [*chromium["args"], *SWITCHES, *switches(folder)]}
     async with AsyncExitStack() as closing:
         council = closing.enter_context(served(folder / "data", script.tell))
         browser = await closing.enter_async_context(started(options))

@@ -30,8 +30,6 @@ def switches(folder: Path) -> tuple[str, ...]:
         file.writeframes(voice.greeting(PITCHES["home"]).tobytes())
     return (
         "--use-fake-device-for-media-stream",
-        "--use-fake-ui-for-media-stream",
-        "--allow-loopback-in-peer-connection",
         f"--use-file-for-fake-video-capture={picture}",
         f"--use-file-for-fake-audio-capture={sound}",
     )
