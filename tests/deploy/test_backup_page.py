@@ -70,9 +70,8 @@ def test_there_and_back_by_root_and_the_service_goes_on(pcs: tuple[PC, PC]) -> N
     (copy, _), (others, _) = typed_in("backup.md", "Back up the record")
     ((timer, _),) = typed_in("backup.md", "Back up every hour")
     said = old.done(copy)
-    old.done(others)
-    old.done(timer)
-    old.done("systemctl start nghitruong-backup")
+    for command in (others, timer, "systemctl start nghitruong-backup"):
+        old.done(command)
     assert "1" in old.done("ls -d /var/backups/nghitruong/nghitruong-*[0-9] | wc -l")
     assert roots(old) == ""
     ((back, _),) = typed_in("backup.md", "Restore")
