@@ -1,4 +1,4 @@
-"""Hall displays: six digits on the wall, typed at the desk, good for five minutes and one use."""
+"""Hall displays: six digits on the wall, typed in the office, good once for five minutes."""
 
 import secrets
 
@@ -61,7 +61,7 @@ def issue_code(doors: Doors, visit: Visit, now: int) -> Code:
 
 
 def type_in(doors: Doors, digits: str, name: str, room: str, by: By, now: int) -> Display:
-    """Pair the display that shows these digits; typed by somebody at the desk."""
+    """Pair the display that shows these digits; typed by somebody in the office."""
     if not doors.codes.take(by.actor, now):
         raise Refused("doors.too_many")
     typed = "".join(digits.split())

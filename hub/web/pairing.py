@@ -1,4 +1,4 @@
-"""A new hall display: it shows six digits until somebody types them at the desk."""
+"""A new hall display: it shows six digits until somebody types them in the office."""
 
 from starlette.responses import Response
 from starlette.routing import Route

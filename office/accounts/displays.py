@@ -22,9 +22,11 @@ def type_in(ask: Ask) -> Response:
     try:
         if not name:
             raise Refused("doors.name_needed")
+        if room != HALL and room not in _rooms(ask):
+            raise Refused("unknown_room")
         pairing.type_in(ask.site.doors, digits, name, room, ask.by, ask.now)
     except Refused as refusal:
-        return _displays(ask, name, refusal)
+        return _displays(ask, name, room, refusal)
     return ask.go("/office/displays")
 
 
@@ -34,7 +36,14 @@ def sign_out(ask: Ask) -> Response:
     return ask.go("/office/displays")
 
 
-def _displays(ask: Ask, name: str = "", refusal: Refused | None = None) -> Response:
+def _rooms(ask: Ask) -> dict[str, str]:
+    """Return the names of the current session's rooms by id, the hall first."""
+    return {room.id: room.name for room in ask.site.at_hand().rooms.values() if not room.aside}
+
+
+def _displays(
+    ask: Ask, name: str = "", room: str = HALL, refusal: Refused | None = None
+) -> Response:
     known = pairing.displays(ask.site.doors)
     running = {
         display.id: sessions.of_person(ask.site.doors, display.id, ask.now) for display in known
@@ -48,4 +57,6 @@ def _displays(ask: Ask, name: str = "", refusal: Refused | None = None) -> Respo
         displays=known,
         running=running,
         typed=name,
+        rooms=_rooms(ask),
+        chosen=room,
     )
