@@ -70,3 +70,7 @@ def test_every_question_mark_of_a_page_names_a_page_of_the_manual() -> None:
     named = {name for text in texts for name in re.findall(r"block manual %}([\w-]+)", text)}
     assert len(named) > 3
     assert {name for name in (*named, *manuals().values()) if (name, "vi") not in files()} == set()
+
+
+def test_the_sign_in_page_leads_to_the_delegates_page(house: House) -> None:
+    assert 'href="/help/delegate"' in house.guest().open("/sign-in").text
