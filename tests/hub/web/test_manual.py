@@ -16,7 +16,7 @@ def test_every_page_and_picture_is_reached_from_the_contents(house: House) -> No
     browser = house.guest().browser
     for language in LANGUAGES:
         browser.cookies.set("nt-language", language)
-        left, seen = {"/help"}, set[str]()
+        left, seen = {"/help", "/help/README"}, set[str]()
         while left:
             seen.add(path := left.pop())
             answer = browser.get(path)
