@@ -40,63 +40,64 @@ class Measure(NamedTuple):
 MEASURES = {
     measure.name: measure
     for measure in (
-        Measure("hub_info", "gauge", "This hub, by its name; always 1.", ("hub",)),
+        Measure("hub_info", "gauge", "The hub's name. Always 1.", ("hub",)),
         Measure(
             "screens",
             "gauge",
-            "Connected screens; slow: it does not read as fast as the room goes on.",
+            "Connected screens. The link slow marks those that fall behind.",
             ("kind", "link"),
         ),
         Measure(
             "commands_total",
             "counter",
-            "Answered commands, repeated asks included; unreadable stands for what was no command.",
+            "Answered commands, retries included. The command unreadable counts malformed ones.",
             ("command", "outcome"),
         ),
         Measure(
             "commit_seconds",
             "histogram",
-            "One transaction of the journal: waiting for its lock, deciding, writing, commit.",
+            "One journal transaction: lock wait, decision, write and commit.",
         ),
-        Measure("batch_commands", "histogram", "Commands that shared one such transaction."),
+        Measure("batch_commands", "histogram", "Commands per journal transaction."),
         Measure(
             "fanout_seconds",
             "histogram",
-            "From the commit until the loop has handed an event's last frame to the system; the "
-            "network and the screen come on top. picture: gathered up to 50 ms on purpose.",
+            "From commit until an event's last frame is handed to the kernel; network and "
+            "rendering are extra. Updates by the way picture are batched for up to 50 ms on "
+            "purpose.",
             ("way",),
         ),
         Measure(
             "loop_lag_seconds",
             "histogram",
-            "How much later than wanted the loop came round, felt four times a second.",
+            "Event loop lag, sampled four times a second.",
         ),
         Measure(
             "hub_lag_seconds",
             "histogram",
-            "From the moment another hub was asked until this one showed what came of it; the "
-            "other's commit and a difference of their clocks are in it.",
+            "From a command at another hub until this hub shows its result. Includes that hub's "
+            "commit and any clock skew.",
         ),
+        Measure("outbox_bytes", "gauge", "Bytes queued for all screens, without kernel buffers."),
+        Measure("outbox_largest_bytes", "gauge", "The longest queue of a single screen."),
         Measure(
-            "outbox_bytes", "gauge", "Bytes the hub still holds for its screens, kernel excluded."
+            "screens_dropped_total", "counter", "Connections that the hub closed.", ("reason",)
         ),
-        Measure("outbox_largest_bytes", "gauge", "The same for the one screen with the most."),
-        Measure("screens_dropped_total", "counter", "Screens the hub closed.", ("reason",)),
         Measure(
             "sockets_refused_total",
             "counter",
-            "Connections turned away: not_signed_in, not_allowed, record_unreachable (who they are "
-            "could not be asked), too_many from one address.",
+            "Refused connections: not_signed_in, not_allowed, record_unreachable (the sign-in "
+            "could not be checked), too_many (from one address).",
             ("reason",),
         ),
-        Measure("commits_unknown_total", "counter", "Commits whose answer was lost."),
+        Measure("commits_unknown_total", "counter", "Commits whose acknowledgement was lost."),
         Measure("sessions", "gauge", "Sessions in the record."),
         Measure(
             "sessions_open",
             "gauge",
-            "Those in this hub's memory: under way, or looked at within ten minutes.",
+            "Sessions in this hub's memory: in progress, or viewed in the last ten minutes.",
         ),
-        Measure("journal_head", "gauge", "Number of a session's last event.", ("session",)),
+        Measure("journal_head", "gauge", "The number of a session's last event.", ("session",)),
     )
 }
 

@@ -253,10 +253,12 @@ async def fill(hub: Hub, desk: Any) -> None:
 
 
 def test_the_guide_names_every_figure_as_it_is() -> None:
-    row = re.compile(r"^\| `nghitruong_(\w+)` \| (\w+) \| (.*?) \| .+ \|$", re.MULTILINE)
-    told = {name: (kind, labels) for name, kind, labels in row.findall(GUIDE.read_text())}
+    row = re.compile(r"^\| `nghitruong_(\w+)` \| (\w+) \| (.*?) \| (.+) \|$", re.MULTILINE)
+    told = {
+        name: (kind, labels, said) for name, kind, labels, said in row.findall(GUIDE.read_text())
+    }
     assert told == {
-        measure.name: (measure.kind, " ".join(f"`{one}`" for one in measure.labels))
+        measure.name: (measure.kind, " ".join(f"`{one}`" for one in measure.labels), measure.help)
         for measure in MEASURES.values()
     }
 
