@@ -5,7 +5,7 @@ from __future__ import annotations
 import os
 import time
 
-STOPPED = 2  # somebody has to do something first: the units say not to start it again
+STOPPED = 2  # somebody has to do something first
 AGAIN_SECONDS = 10.0
 
 

@@ -166,11 +166,11 @@ def test_variables_of_others_and_empty_ones_set_nothing(tmp_path: Path) -> None:
 
 def test_every_variable_of_our_own_scripts_is_known(tmp_path: Path) -> None:
     """Whatever the guides and scripts set may be set."""
-    root = Path(__file__).parents[2]
+    root, binary = Path(__file__).parents[2], (".png", ".webp", ".pyc")
     files = [file for place in ("deploy", "docs", "scripts") for file in (root / place).rglob("*")]
-    files = [file for file in files if file.is_file() and file.suffix not in (".png", ".pyc")]
+    files = [file for file in files if file.is_file() and file.suffix not in binary]
     texts = (file.read_text(encoding="utf-8") for file in files)
-    named = {name for text in texts for name in re.findall(r"NGHITRUONG_[A-Z_]*[A-Z]", text)}
+    named = {name for text in texts for name in re.findall(r"NGHITRUONG_[A-Z0-9_]*[A-Z]", text)}
     assert len(named) > 10
     for name in named:
         load(tmp_path, {name: ""})
