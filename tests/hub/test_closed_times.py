@@ -124,14 +124,8 @@ def walk(seed: int, done: Counter[str]) -> Overheard:
     return house
 
 
-async def test_nothing_of_a_closed_time_is_told_at_any_later_moment() -> None:
-    done: Counter[str] = Counter()
-    assert "VoteOpened" in set().union(*(walk(seed, done).in_private for seed in range(RUNS)))
-
-
-@pytest.mark.long
 @pytest.mark.timeout(300)
-async def test_it_holds_for_every_kind_of_secret() -> None:
+async def test_nothing_of_a_closed_time_is_told_at_any_later_moment() -> None:
     done: Counter[str] = Counter()
     unseen = {"VoteOpened", "ResultDeclared", "ItemInserted", "CandidateNominated"}
     unseen |= {"FloorGiven", "MessageSent", "SceneShown", "AgendaChangeProposed"}

@@ -246,14 +246,9 @@ def test_what_is_not_for_these_eyes_is_found_out() -> None:
     )
 
 
+@pytest.mark.timeout(200)
 @pytest.mark.usefixtures("untraced")
 async def test_whatever_is_done_screens_journal_and_secrets_hold() -> None:
-    assert len(missing(try_everything(range(RUNS)))) < len(KINDS) / 10
-
-
-@pytest.mark.long
-@pytest.mark.timeout(200)
-async def test_every_kind_of_command_is_done_at_least_once() -> None:
     assert missing(try_everything(range(RUNS), range(RUNS, 3 * RUNS))) == set()
 
 
