@@ -20,7 +20,6 @@ from tests.hub.served import Hub, a_hub
 from tests.migrated import lay_out
 from tests.pace import Pace
 from tests.servers import Postgres, RedisServer, running
-from tests.tracing import without_coverage
 
 if TYPE_CHECKING:
     from collections.abc import AsyncIterator, Iterator
@@ -92,13 +91,6 @@ def chromium() -> Iterator[SyncBrowser]:
         browser = playwright.chromium.launch(**QUICK)
         yield browser
         browser.close()
-
-
-@pytest.fixture
-def untraced() -> Iterator[None]:
-    """Measure no coverage: it would take four times as long, and the rules have their own tests."""
-    with without_coverage():
-        yield
 
 
 @pytest.fixture(autouse=True)

@@ -33,7 +33,7 @@ if TYPE_CHECKING:
 RUNS, ASKS, LOOK_EVERY = 8, 400, 25
 TURNS = 0.04  # how likely the chair closes or opens the doors at each step
 
-pytestmark = pytest.mark.usefixtures("untraced")
+pytestmark = pytest.mark.no_cover
 
 
 class Overheard(House):

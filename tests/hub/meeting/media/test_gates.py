@@ -229,7 +229,7 @@ def opened_by_a_crowd(seed: int) -> set[Gate]:
     return open_at_times
 
 
-@pytest.mark.usefixtures("untraced")
+@pytest.mark.no_cover
 def test_whatever_people_do_nobody_is_heard_whom_the_rules_do_not_let_speak() -> None:
     open_at_times = set[Gate]().union(*(opened_by_a_crowd(seed) for seed in range(CROWDS)))
     assert {gate.track for gate in open_at_times} == set(Track)
