@@ -172,9 +172,8 @@ def test_every_command_ends_with_a_sentence_where_the_record_is_none(
     tmp_path: Path, words: str
 ) -> None:
     (tmp_path / "live.sqlite3").write_text("x" * 5000)
-    # Cutting lowers the priority of its process for good, so it does not run in ours.
-    run = typed if words == "recordings make" else asked
-    sentence(run(*words.split(), "--data", tmp_path))
+    # A command may lower the priority of its process for good, so none runs in ours.
+    sentence(typed(*words.split(), "--data", tmp_path))
 
 
 @pytest.mark.parametrize("words", [("verify", "--data", ""), ("import", ""), ("copy", "", "x")])
