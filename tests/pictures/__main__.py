@@ -17,9 +17,6 @@ def main(named: list[str]) -> int:
         print(f"No such picture: {' '.join(unknown)}", file=sys.stderr)
         print(f"There are: {' '.join(sorted(known))}", file=sys.stderr)
         return 2
-    if shutil.which("cc") is None:
-        print("scripts/on-day needs a C compiler: apt-get install gcc libc6-dev", file=sys.stderr)
-        return 2
     began = time.monotonic()
     shutil.rmtree(FAILED, ignore_errors=True)
     for key, scene in SCENES.items():
