@@ -13,8 +13,8 @@ from hub.catalogue import LANGUAGES
 from hub.meeting.base import Refused
 from hub.web.asking import Ask, shown
 
-PACKED = Path(__file__).parents[1] / "docs"  # where a wheel has them
-DOCS = PACKED if PACKED.is_dir() else Path(__file__).parents[2] / "docs"
+PACKED = Path(__file__).resolve().parents[1] / "docs"  # where a wheel has them
+DOCS = PACKED if PACKED.is_dir() else PACKED.parents[1] / "docs"
 INDEX = "README"
 TOO_LONG = frozenset({"protocol"})  # rendering it would hold up a vote
 PICTURES = "/static/manual"
@@ -49,7 +49,7 @@ def _address(page: Path, link: str) -> str | None:
     if parts.scheme or not parts.path:
         return link
     target = (page.parent / parts.path).resolve()
-    if target in {file.resolve() for file in files().values()}:
+    if target in files().values():
         return f"/help/{_name(target)}#{parts.fragment}".removesuffix("#")
     _, among_pictures, name = parts.path.partition("pictures/")
     return f"{PICTURES}/{name}" if among_pictures else None
