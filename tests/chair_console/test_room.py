@@ -122,7 +122,7 @@ async def test_the_longest_of_everything_has_room_in_both_languages(
     await chamber.ask(EVERYBODY[0], PrepareVote(title=LONGEST_TITLE, item="59"))
     desk = await chamber.screen(EVERYBODY[0], "desk")
     await chamber.ask(EVERYBODY[0], EndSpeech(speech=desk.parts["floor"]["speech"]["id"]))
-    await page.locator(".roll").wait_for()
+    await page.locator(".now.roll").wait_for()
     await sound(page, f"crowded-vote-{language}-{size[0]}")
 
 
