@@ -51,13 +51,12 @@ def stale(root: Path) -> bool:
 def _sources(root: Path) -> list[Path]:
     folders = [
         root / "hub/client",
-        root / "hub/catalogue",
+        # Not the package above them: compiling its Python would change that folder's date.
+        *root.glob("hub/catalogue/[a-z][a-z]"),
         *(root / screen / "src" for screen in SCREENS),
     ]
     # Folders count as well: their date changes when a file is taken away.
     found = [path for folder in folders for path in (folder, *folder.rglob("*"))]
-    # Python's own files are in no bundle, and are compiled while hubs serve it.
-    found = [path for path in found if path.suffix != ".py" and "__pycache__" not in path.parts]
     return [*found, *(root / name for name in SINGLE_SOURCES)]
 
 

@@ -87,6 +87,19 @@ def test_only_what_changed_is_bundled_anew(tmp_path: Path) -> None:
     assert hatch_build.stale(tmp_path)
 
 
+def test_compiling_python_bundles_nothing_but_changed_words_do(tmp_path: Path) -> None:
+    words = tmp_path / "hub/catalogue/vi/desk.json"
+    words.parent.mkdir(parents=True)
+    words.touch()
+    a_house(tmp_path)
+    for path in (words, words.parent):
+        os.utime(path, (1_000, 1_000))
+    (tmp_path / "hub/catalogue/__pycache__").mkdir()
+    assert not hatch_build.stale(tmp_path)
+    words.touch()
+    assert hatch_build.stale(tmp_path)
+
+
 def test_a_missing_bundle_and_a_removed_source_are_noticed(tmp_path: Path) -> None:
     a_house(tmp_path)
     (tmp_path / "room_display/src/main.tsx").unlink()
