@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-import os
+from contextlib import suppress
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -39,7 +39,10 @@ def costs(hub: Hub) -> tuple[int, int]:
     """Return how many threads a hub has, and how often it has opened the record."""
     assert hub.process is not None
     process = Path(f"/proc/{hub.process.pid}")
-    opened = [os.path.realpath(handle) for handle in (process / "fd").iterdir()]
+    opened = []
+    for handle in (process / "fd").iterdir():
+        with suppress(FileNotFoundError):  # closed since the listing
+            opened.append(str(handle.readlink()))
     return len(list((process / "task").iterdir())), opened.count(str(hub.data / LIVE_FILE))
 
 
