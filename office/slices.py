@@ -17,6 +17,8 @@ SLICES = (
     "office.session.what_if",
     "office.session.rehearsing",
     "office.session.importing",
+    "office.documents",
+    "office.documents.shelf",
     "office.session.paper",
     "office.session.recordings",
     "office.accounts",

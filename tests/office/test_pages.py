@@ -12,6 +12,7 @@ from tests.office import access
 from tests.office.secretariat import Secretariat
 
 PATHS = sorted(page.path for page in pages())
+AT_SEATS = {path for path in PATHS if not path.startswith("/office")}
 FILLED = {"session": "1", "person": "A5", "vote": "9", "sheet": "roll", "upload": "none"}
 FILLED |= {"act": "group", "room": "to9", "sitting": "B1", "file": "floor.opus"}
 ROLES = {
@@ -48,6 +49,7 @@ def test_each_of_a_session_reaches_their_pages_and_no_other(office: Secretariat)
         for method, path in asks:
             answer = visitor.browser.request(method, filled(path))
             let_in = (200, 303, 400) if method == "GET" else (400,)  # the form has no token
+            let_in += (404,) if path in AT_SEATS else ()  # scripts are told by the status
             assert answer.status_code in (let_in if path in wanted else (403,)), (person, path)
             if answer.status_code == 303:
                 assert where(answer).partition("?")[0] in map(filled, wanted), (person, path)
@@ -56,7 +58,7 @@ def test_each_of_a_session_reaches_their_pages_and_no_other(office: Secretariat)
 def test_a_seats_door_and_nobody_reach_no_page_of_the_office(office: Secretariat) -> None:
     office.opens()
     delegate = office.visitor("A1", Door.SEAT)
-    for path in PATHS:
+    for path in sorted({*PATHS} - AT_SEATS):
         assert delegate.browser.get(filled(path)).status_code == 303, path
 
 

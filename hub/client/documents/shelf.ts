@@ -1,0 +1,93 @@
+// The documents that this person may read, as /shelf gives them.
+
+/** Places on a page are counted in this many parts of its width and of its height. */
+export const GRID = 4096;
+
+export type Word = readonly [text: string, x: number, y: number, width: number, height: number];
+export type Paragraph = readonly Word[];
+
+export interface DocumentFacts {
+  readonly id: number;
+  /** The agenda item; empty for the session as a whole. */
+  readonly item: string;
+  readonly kind: string;
+  readonly number: string;
+  readonly day: string | null;
+  readonly title: string;
+  readonly body: string;
+  readonly offline: "always" | "session" | "never";
+}
+
+export interface ShelvedVersion {
+  readonly id: number;
+  readonly number: number;
+  readonly pages: number;
+  readonly reason: string;
+  readonly opened: boolean;
+}
+
+export interface ShelvedDocument extends DocumentFacts {
+  /** The issued versions, the newest last. */
+  readonly versions: readonly ShelvedVersion[];
+}
+
+export interface Shelf {
+  readonly session: number;
+  readonly person: string;
+  /** Items of which nothing may be shown: their papers are secret, or the sitting is closed. */
+  readonly onPaper: readonly string[];
+  readonly documents: readonly ShelvedDocument[];
+  /** What every POST must carry as its field `token`. */
+  readonly token: string;
+}
+
+export interface Version {
+  readonly id: number;
+  readonly number: number;
+  readonly document: DocumentFacts;
+  readonly pages: readonly { number: number; width: number; height: number }[];
+  readonly outline: readonly { title: string; page: number; y: number; level: number }[];
+}
+
+/** Where a screen reads from: the hub, or what the device has kept. */
+export interface Source {
+  shelf(): Promise<Shelf>;
+  version(id: number): Promise<Version>;
+  picture(version: number, page: number): Promise<Blob>;
+  thumbnail(version: number, page: number): Promise<Blob>;
+  words(version: number, page: number): Promise<readonly Paragraph[]>;
+  opened(version: number, token: string): Promise<void>;
+}
+
+/** The hub says that this is not there, or no longer this person's. Other failures may pass. */
+export class Gone extends Error {}
+
+const PATIENCE_MS = 20_000;
+
+/** Asks the hub; a screen whose sign-in has ended is redirected, which counts as `Gone`. */
+export async function fetched(path: string, init: RequestInit = {}): Promise<Response> {
+  const waiting = new AbortController();
+  // Not cleared on an answer: its body may stall as well.
+  setTimeout(() => waiting.abort(), PATIENCE_MS);
+  const answer = await fetch(path, { redirect: "manual", signal: waiting.signal, ...init });
+  if (answer.type === "opaqueredirect" || [403, 404].includes(answer.status)) throw new Gone(path);
+  if (!answer.ok) throw new Error(`${path}: ${answer.status}`);
+  return answer;
+}
+
+/** Reads from the hub. One browser may be signed in at both doors, so the screen names its own. */
+export function hubSource(door: "seat" | "desk" | "wall"): Source {
+  const get = (path: string, init?: RequestInit) => fetched(`/shelf${path}?door=${door}`, init);
+  const pageOf = (version: number, page: number) => `/versions/${version}/pages/${page}`;
+  return {
+    shelf: async () => (await get("")).json(),
+    version: async (id) => (await get(`/versions/${id}`)).json(),
+    picture: async (version, page) => (await get(pageOf(version, page))).blob(),
+    thumbnail: async (version, page) => (await get(`${pageOf(version, page)}/thumbnail`)).blob(),
+    words: async (version, page) => (await get(`${pageOf(version, page)}/words`)).json(),
+    opened: async (version, token) => {
+      const body = new URLSearchParams({ token });
+      await get(`/versions/${version}/opened`, { method: "POST", body });
+    },
+  };
+}

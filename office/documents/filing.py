@@ -1,0 +1,90 @@
+"""The changes that make a document, add a version to it, and move a version on."""
+
+from __future__ import annotations
+
+from datetime import date
+from typing import TYPE_CHECKING
+
+from msgspec import Struct, structs
+from sqlalchemy import func, select
+
+from hub.meeting.base import Refused
+from office.documents.rules import Kind, State, check_step
+from office.documents.tables import documents, paper_items, recipients, renditions, versions
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable
+
+    from office.kit.changes import Change
+
+
+class Facts(Struct, frozen=True, kw_only=True):
+    """What a document is, and where in a session it belongs."""
+
+    session: int
+    title: str
+    item: str = ""
+    kind: Kind = Kind.OTHER
+    number: str = ""
+    day: date | None = None
+    body: str = ""
+
+
+def add_document(c: Change, facts: Facts, rendition: int) -> tuple[int, int]:
+    """File a rendition as a new document; return its id and that of its first version."""
+    refuse_paper_item(c, facts.session, facts.item)
+    document: int = c.insert(documents, **structs.asdict(facts))
+    return document, add_version(c, document, rendition)
+
+
+def add_version(c: Change, document: int, rendition: int, reason: str = "") -> int:
+    """Add a draft. Readers keep the earlier version until this one is issued."""
+    last = c.connection.scalar(select(func.max(versions.c.number)).filter_by(document=document))
+    made = {"author": c.by.actor, "added_at": c.now, "reason": reason, "state": State.DRAFT}
+    number = (last or 0) + 1
+    version: int = c.insert(versions, document=document, number=number, rendition=rendition, **made)
+    return version
+
+
+def move(c: Change, version: int, state: State, reason: str = "") -> None:
+    """Take one step in a version's life. Whether this person may is for the page to say."""
+    made = select(versions.c.state, renditions.c.state).join_from(versions, renditions)
+    old, rendered = c.connection.execute(made.where(versions.c.id == version)).one()
+    check_step(State(old), state, reason)
+    if state is State.ISSUED and rendered != "ready":
+        raise Refused("documents.not_ready")
+    c.update(versions, version, state=state, **_noted(state, c.now, reason))
+
+
+def _noted(state: State, now: int, reason: str) -> dict[str, object]:
+    if state is State.ISSUED:
+        return {"issued_at": now}
+    return {"withdrawn_because": reason} if state is State.WITHDRAWN else {}
+
+
+def issue(c: Change, version: int) -> None:
+    """Take the steps that remain up to the issue; the log shows each."""
+    steps = [State.DRAFT, State.SUBMITTED, State.APPROVED, State.ISSUED]
+    state = c.connection.scalar(select(versions.c.state).filter_by(id=version))
+    if state not in steps:
+        raise Refused("documents.wrong_step")
+    for step in steps[steps.index(state) + 1 :]:
+        move(c, version, step)
+
+
+def address(c: Change, document: int, people: Iterable[str] | None) -> None:
+    """Say whom a document is for: these people, or with None everybody."""
+    wanted = set(people or ())
+    listed = select(recipients.c.person, recipients.c.id).filter_by(document=document)
+    known = dict(c.connection.execute(listed).all())
+    for person in sorted(known.keys() - wanted):
+        c.delete(recipients, known[person])
+    for person in sorted(wanted - known.keys()):
+        c.insert(recipients, document=document, person=person)
+    c.update(documents, document, to_all=people is None)
+
+
+def refuse_paper_item(c: Change, session: int, item: str) -> None:
+    """Refuse to file anything under an item whose papers are state secrets."""
+    if c.connection.scalar(select(paper_items.c.id).filter_by(session=session, item=item)):
+        raise Refused("documents.paper_only")

@@ -1,0 +1,67 @@
+"""The kinds of document, the life of a version, and what a closed sitting holds back."""
+
+from enum import StrEnum, auto
+
+from hub.meeting.base import HALL, Refused
+from hub.meeting.sitting.closed import UNDER_WAY
+from hub.meeting.state.meeting import Meeting
+
+
+class Kind(StrEnum):
+    """What a document is to its item, in the order of a dossier."""
+
+    DRAFT_RESOLUTION = auto()
+    SUBMISSION = auto()
+    REPORT = auto()
+    APPRAISAL = auto()
+    VERIFICATION = auto()
+    RESPONSE = auto()
+    ANNEX = auto()
+    PROGRAMME = auto()
+    RESOLUTION = auto()
+    DECISION = auto()
+    LETTER = auto()
+    OTHER = auto()
+
+
+class State(StrEnum):
+    """The life of a version. Only an issued one leaves the office."""
+
+    DRAFT = auto()
+    SUBMITTED = auto()
+    APPROVED = auto()
+    ISSUED = auto()
+    WITHDRAWN = auto()
+
+
+class Offline(StrEnum):
+    """How long a tablet may keep a document: the issuer's rule."""
+
+    ALWAYS = auto()
+    SESSION = auto()
+    NEVER = auto()
+
+
+NEXT = {
+    State.DRAFT: {State.SUBMITTED},
+    State.SUBMITTED: {State.APPROVED, State.DRAFT},
+    State.APPROVED: {State.ISSUED, State.DRAFT},
+    State.ISSUED: {State.WITHDRAWN},
+    State.WITHDRAWN: set(),
+}
+
+
+def check_step(old: State, new: State, reason: str = "") -> None:
+    """Refuse a step that a version can't take, and a withdrawal without a reason."""
+    if new not in NEXT[old]:
+        raise Refused("documents.wrong_step")
+    if new is State.WITHDRAWN and not reason.strip():
+        raise Refused("documents.reason_needed")
+
+
+def item_behind_closed_doors(meeting: Meeting) -> str | None:
+    """Return the item that the hall deals with in a closed sitting just now."""
+    sitting = meeting.sittings.get(meeting.sitting or "")
+    if sitting is None or not sitting.closed or sitting.stage not in UNDER_WAY:
+        return None
+    return meeting.rooms[HALL].item

@@ -1,0 +1,48 @@
+"""A session's documents as a screen lists them; `hub/client/documents/shelf.ts` is its twin."""
+
+from __future__ import annotations
+
+from itertools import groupby
+from typing import TYPE_CHECKING, Any
+
+from sqlalchemy import select
+
+from office.documents.access import readable, shelved
+from office.documents.rules import Kind
+from office.documents.tables import documents, openings, paper_items, versions
+
+if TYPE_CHECKING:
+    from sqlalchemy import Connection, Row
+
+    from office.documents.access import Reader
+
+FACTS = ("item", "kind", "day", "title", "body", "offline")
+
+
+def shelf_of(connection: Connection, reader: Reader, session: int) -> dict[str, object]:
+    """Return what is issued to a reader in a session, each dossier in its order."""
+    issued = shelved(readable(reader) & (documents.c.session == session))
+    rows = connection.execute(issued.order_by(versions.c.document, versions.c.number))
+    opened = set(connection.scalars(select(openings.c.version).filter_by(person=reader.person)))
+    listed = [_document([*own], opened) for _, own in groupby(rows, lambda row: row.document)]
+    listed.sort(key=lambda document: list(Kind).index(document["kind"]))
+    on_paper = set(connection.scalars(select(paper_items.c.item).filter_by(session=session)))
+    if reader.closed_item and session == reader.session:
+        on_paper.add(reader.closed_item)
+    mine = {"session": session, "person": reader.person}
+    return {**mine, "onPaper": sorted(on_paper), "documents": listed}
+
+
+def described(version: Row[Any]) -> dict[str, Any]:
+    """Return the facts of a version's document."""
+    facts = {name: getattr(version, name) for name in FACTS}
+    return {"id": version.document, "number": version.document_number, **facts}
+
+
+def _document(rows: list[Row[Any]], opened: set[int]) -> dict[str, Any]:
+    own = [
+        {name: getattr(row, name) for name in ("id", "number", "pages", "reason")}
+        | {"opened": row.id in opened}
+        for row in rows
+    ]
+    return {**described(rows[0]), "versions": own}

@@ -1,0 +1,118 @@
+"""A document has versions; a version shows a rendition, the pages made of one file.
+
+What people decide is logged. Content is not, so that a state secret can be erased.
+A session is its number, an item and a person are their ids in the live record.
+"""
+
+from sqlalchemy import (
+    JSON,
+    BigInteger,
+    Boolean,
+    Column,
+    Date,
+    ForeignKey,
+    Integer,
+    Table,
+    Text,
+    UniqueConstraint,
+)
+
+from db.tables import office
+from office.kit.files.tables import files
+
+renditions = Table(
+    "rendition",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("name", Text, nullable=False),  # of the file as it came
+    Column("source", ForeignKey(files.c.digest), index=True),
+    Column("pdf", ForeignKey(files.c.digest), index=True),
+    Column("state", Text, nullable=False, default="working"),  # working, ready, failed, erased
+    Column("pages", Integer, nullable=False, default=0),  # in all, made or not
+    Column("outline", JSON, nullable=False, default=[]),  # of `Heading`
+    Column("remarks", JSON, nullable=False, default=[]),  # of `Remark`
+    sqlite_autoincrement=True,
+)
+
+pages = Table(
+    "rendition_page",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("rendition", ForeignKey(renditions.c.id), nullable=False),
+    Column("number", Integer, nullable=False),  # from 1
+    Column("width", Integer, nullable=False),  # of the picture
+    Column("height", Integer, nullable=False),
+    Column("picture", ForeignKey(files.c.digest), nullable=False, index=True),
+    Column("thumbnail", ForeignKey(files.c.digest), nullable=False, index=True),
+    Column("scanned", Boolean, nullable=False),
+    Column("text", Text),  # a paragraph a line; NULL while a scan waits for OCR
+    Column("paragraphs", JSON, nullable=False),  # of lists of `Word`
+    UniqueConstraint("rendition", "number"),
+    sqlite_autoincrement=True,
+)
+
+documents = Table(
+    "document",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("session", Integer, nullable=False, index=True),
+    Column("item", Text, nullable=False),  # "" for the session as a whole
+    Column("kind", Text, nullable=False),
+    Column("number", Text, nullable=False),
+    Column("day", Date),
+    Column("title", Text, nullable=False),
+    Column("body", Text, nullable=False),  # that wrote it
+    Column("to_all", Boolean, nullable=False, default=True),  # else to its recipients only
+    Column("offline", Text, nullable=False, default="always"),
+    sqlite_autoincrement=True,
+)
+
+versions = Table(
+    "document_version",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("document", ForeignKey(documents.c.id), nullable=False),
+    Column("number", Integer, nullable=False),  # from 1
+    Column("rendition", ForeignKey(renditions.c.id), nullable=False, index=True),
+    Column("state", Text, nullable=False),
+    Column("author", Text, nullable=False),
+    Column("added_at", BigInteger, nullable=False),
+    Column("reason", Text, nullable=False),  # why there is a new version
+    Column("issued_at", BigInteger),
+    Column("withdrawn_because", Text, nullable=False, default=""),
+    UniqueConstraint("document", "number"),
+    sqlite_autoincrement=True,
+)
+
+# A group is stored as its members: its id may mean other people in another session.
+recipients = Table(
+    "document_recipient",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("document", ForeignKey(documents.c.id), nullable=False),
+    Column("person", Text, nullable=False),
+    UniqueConstraint("document", "person"),
+    sqlite_autoincrement=True,
+)
+
+# Items whose papers are state secrets: they exist on paper only.
+paper_items = Table(
+    "document_paper_item",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("session", Integer, nullable=False),
+    Column("item", Text, nullable=False),
+    UniqueConstraint("session", "item"),
+    sqlite_autoincrement=True,
+)
+
+# Whether, but never when, how long or which page.
+openings = Table(
+    "document_opening",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("version", ForeignKey(versions.c.id), nullable=False),
+    Column("person", Text, nullable=False),
+    UniqueConstraint("version", "person"),
+    sqlite_autoincrement=True,
+)

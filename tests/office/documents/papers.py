@@ -1,0 +1,126 @@
+"""Documents for tests, drawn at once instead of converted."""
+
+import io
+import textwrap
+import time
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from pathlib import Path
+from typing import Any
+
+from PIL import Image, ImageDraw, ImageFont
+from sqlalchemy import Engine
+
+from db.engine import write
+from hub.auth.audit import By
+from hub.settings import Settings
+from office.documents.content import GRID, Word
+from office.documents.filing import Facts, add_document, add_version, address, issue, move
+from office.documents.rules import State
+from office.documents.tables import pages, renditions
+from office.kit.changes import Change, change
+from office.kit.database.engine import open_office
+from office.kit.files.content import save_file
+
+WIDTH, HEIGHT, MARGIN, LINE = 640, 905, 60, 26
+FONT = "/usr/share/fonts/truetype/noto/NotoSerif-Regular.ttf"
+TEXT = (
+    "Điều 1. Phạm vi điều chỉnh\nNghị quyết này quy định mức hỗ trợ khôi phục sản xuất.",
+    "Điều 2. Mức hỗ trợ\n1. Diện tích lúa thiệt hại trên 70 %: hỗ trợ 10.000.000 đồng/ha.",
+    "Điều 3. Tổ chức thực hiện\nCác đại biểu Hội đồng nhân dân giám sát việc thực hiện.",
+)
+
+
+def drawn(text: str) -> tuple[bytes, list[list[Word]]]:
+    """Return the picture of a page with a paragraph a line, and where its words are."""
+    picture, font = Image.new("L", (WIDTH, HEIGHT), 255), ImageFont.truetype(FONT, 17)
+    pen, y, paragraphs = ImageDraw.Draw(picture), MARGIN, []
+    for paragraph in text.splitlines():
+        paragraphs.append([])
+        for line in textwrap.wrap(paragraph, 56):
+            x = MARGIN
+            for word in line.split():
+                pen.text((x, y), word, 0, font)
+                width = round(font.getlength(word))
+                box = x / WIDTH, y / HEIGHT, width / WIDTH, LINE / HEIGHT
+                paragraphs[-1].append(Word(word, *(round(part * GRID) for part in box)))
+                x += width + 5
+            y += LINE
+    picture.save(content := io.BytesIO(), "WEBP", method=0)
+    return content.getvalue(), paragraphs
+
+
+class Papers:
+    """The clerk's side of an office, beside a hub that may be running."""
+
+    def __init__(self, office: Engine, settings: Settings) -> None:
+        self.office, self.settings = office, settings
+        self.documents: dict[int, int] = {}  # by version
+
+    def change(self) -> Any:
+        return change(self.office, By("C1", ""), time.time_ns() // 1000)
+
+    def rendition(self, texts: Sequence[str] = TEXT) -> int:
+        source = self._keep(b"%PDF-1.4 " + "\f".join(texts).encode())
+        rows = [self._page(number, text) for number, text in enumerate(texts, 1)]
+        outline = [
+            {"title": text.splitlines()[0], "page": number, "y": 0, "level": 1}
+            for number, text in enumerate(texts, 1)
+        ]
+        made = {"source": source, "pdf": source, "pages": len(rows), "outline": outline}
+        with write(self.office) as connection:
+            new = renditions.insert().values(name="tai-lieu.pdf", state="ready", **made)
+            id = connection.scalar(new.returning(renditions.c.id))
+            connection.execute(pages.insert().values(rendition=id), rows)
+        return id
+
+    def add(
+        self,
+        texts: Sequence[str] = TEXT,
+        *,
+        to: Sequence[str] | None = None,
+        issued: bool = True,
+        **facts: Any,
+    ) -> int:
+        """File a document and return its first version."""
+        rendition = self.rendition(texts)
+        with self.change() as c:
+            known = Facts(**{"session": 1, "title": "Mức hỗ trợ sau bão"} | facts)
+            document, version = add_document(c, known, rendition)
+            address(c, document, to)
+            return self._filed(c, document, version, issued)
+
+    def revise(self, earlier: int, texts: Sequence[str], *, issued: bool = True) -> int:
+        rendition, document = self.rendition(texts), self.documents[earlier]
+        with self.change() as c:
+            version = add_version(c, document, rendition, "Tiếp thu ý kiến thảo luận")
+            return self._filed(c, document, version, issued)
+
+    def withdraw(self, version: int) -> None:
+        with self.change() as c:
+            move(c, version, State.WITHDRAWN, "Trang 2 mờ")
+
+    def _filed(self, c: Change, document: int, version: int, issued: bool) -> int:
+        if issued:
+            issue(c, version)
+        self.documents[version] = document
+        return version
+
+    def _page(self, number: int, text: str) -> dict[str, object]:
+        content, paragraphs = drawn(text)
+        digest = self._keep(content)
+        own = {"number": number, "width": WIDTH, "height": HEIGHT, "scanned": False, "text": text}
+        return {**own, "picture": digest, "thumbnail": digest, "paragraphs": paragraphs}
+
+    def _keep(self, content: bytes) -> str:
+        return save_file(self.office, self.settings, io.BytesIO(content), time.time_ns() // 1000)
+
+
+@contextmanager
+def papers_in(data: Path) -> Iterator[Papers]:
+    """Open the office in a hub's data folder."""
+    office = open_office(data)
+    try:
+        yield Papers(office, Settings(data_dir=data))
+    finally:
+        office.dispose()

@@ -1,0 +1,54 @@
+"""What a tablet gets from a real hub, and what it does not."""
+
+from hub.auth.doors import Door
+from office.documents.rules import Kind
+from tests.office.documents.papers import TEXT, Papers
+from tests.office.secretariat import Secretariat, Visitor
+
+
+def listed(visitor: Visitor, query: str = "") -> list[int]:
+    shelf = visitor.browser.get(f"/shelf{query}").json()
+    return [one["id"] for document in shelf["documents"] for one in document["versions"]]
+
+
+def statuses(visitor: Visitor, version: object) -> set[int]:
+    parts = ("", "/pdf", "/pages/1", "/pages/1/words", "/pages/1/thumbnail")
+    return {visitor.browser.get(f"/shelf/versions/{version}{part}").status_code for part in parts}
+
+
+def test_a_delegate_reads_what_is_issued_and_it_counts_as_opened_once_they_say_so(
+    office: Secretariat, papers: Papers
+) -> None:
+    annex = papers.add(kind=Kind.ANNEX)
+    draft = papers.add(kind=Kind.DRAFT_RESOLUTION)
+    delegate = office.opens().visitor("A5", Door.SEAT)
+    assert listed(delegate) == [draft, annex]
+    at = f"/shelf/versions/{draft}"
+    assert [page["number"] for page in delegate.browser.get(at).json()["pages"]] == [1, 2, 3]
+    assert delegate.browser.get(f"{at}/pages/2").content[8:12] == b"WEBP"
+    words = delegate.browser.get(f"{at}/pages/2/words").json()
+    assert "\n".join(" ".join(word[0] for word in one) for one in words) == TEXT[1]
+    assert delegate.browser.get(f"{at}/pages/4").status_code == 404
+    token = delegate.browser.get("/shelf").json()["token"]
+    for _ in range(2):
+        assert delegate.browser.post(f"{at}/opened", data={"token": token}).status_code == 204
+    shelf = delegate.browser.get("/shelf").json()
+    assert [document["versions"][0]["opened"] for document in shelf["documents"]] == [True, False]
+
+
+def test_a_draft_another_groups_a_withdrawn_version_and_a_guess_all_look_like_nothing(
+    office: Secretariat, papers: Papers
+) -> None:
+    draft, theirs, first = papers.add(issued=False), papers.add(to=["A2"]), papers.add()
+    second, earlier = papers.revise(first, TEXT[:2]), papers.add(session=7)
+    papers.withdraw(first)
+    delegate = office.opens().visitor("A5", Door.SEAT)
+    assert listed(delegate) == [second]
+    for version in (draft, theirs, first, 999, "1 OR 1", "9" * 30):
+        assert statuses(delegate, version) == {404}, version
+    assert listed(office.visitor("A2", Door.SEAT)) == [theirs, second]
+    assert statuses(office.visitor("C1"), draft) == {200}
+    guest = office.visitor("I1", Door.SEAT)
+    assert (listed(delegate, "?session=7"), listed(guest, "?session=7")) == ([earlier], [])
+    assert statuses(office.visitor("O1", Door.SEAT), second) == {403}
+    assert statuses(office.stranger(), second) == {303}
