@@ -17,8 +17,9 @@ import { AfarStrips, SmallStage, Voices } from "./afar/Strips.tsx";
 import { AgendaPanel } from "./AgendaPanel.tsx";
 import { AmendEdge, AmendView } from "./Amendments.tsx";
 import { Away } from "./Away.tsx";
+import { ReaderView } from "./documents/ReaderView.tsx";
 import { ElectionsView } from "./Elections.tsx";
-import { Header } from "./Header.tsx";
+import { Header, Time } from "./Header.tsx";
 import { ManualView } from "./Help.tsx";
 import { JoinEdge, JoinView } from "./Prejoin.tsx";
 import { Leaving, LeavingEdge } from "./Leaving.tsx";
@@ -78,6 +79,7 @@ function Sitting({ afar }: AfarProps): JSX.Element {
   const { tablet } = afar;
   const remote = afar.shown.value;
   const form = formEdge(tablet);
+  if (tablet.reader.place.value && !form) return <><ReaderView reader={tablet.reader} corner={<Time tablet={tablet} />} /><UnjoinedEdge afar={afar} /></>;
   return (
     <>
       {remote ? <AfarHeader afar={afar} /> : <Header tablet={tablet} />}

@@ -10,6 +10,7 @@ import { dress } from "../../hub/client/theme.ts";
 import { keepAwake } from "../../hub/client/wake.ts";
 import { createAfar } from "./afar/afar.ts";
 import { keepOnBack } from "./back-key.ts";
+import { readInSitting } from "./documents/sitting.ts";
 import { rehearse } from "./rehearsing.ts";
 import { goesTo } from "./rooming.ts";
 import { Screen } from "./Screen.tsx";
@@ -23,6 +24,7 @@ import "./sheet.css";
 import "./proposing.css";
 import "./afar/layout.css";
 import "./afar/narrow.css";
+import "./documents/reader.css";
 import { createTablet, ownerOf } from "./tablet.ts";
 import { guest } from "./words.ts";
 
@@ -62,6 +64,7 @@ effect(() => {
   tablet.reading.belongTo(owner);
 });
 effect(() => { guest.value = live.parts.own.value?.roles.includes("delegate") === false; });
+readInSitting(tablet);
 keepOnBack(tablet);
 watchAlarms(live.parts, live.ballot, live.now, () => tablet.fresh.value);
 unlockSound();

@@ -4,6 +4,8 @@ import { type ReadonlySignal, type Signal, batch, computed, signal } from "@prea
 import type { Live } from "../../hub/client/live.ts";
 import type { Command } from "../../hub/client/protocol.ts";
 import { type AmendmentDraft, NO_AMENDMENT, amendsSomething } from "./amending.ts";
+import { type Reader, createReader } from "./documents/reader.ts";
+import { createSource } from "./documents/source.ts";
 import { type Drafts, createDrafts } from "./draft.ts";
 import { type Joining, createJoining } from "./joining.ts";
 import { type Kept, createKept } from "./kept.ts";
@@ -36,6 +38,8 @@ export interface Tablet {
   readonly nominating: Kept<NominationDraft>;
   readonly amending: Kept<AmendmentDraft>;
   readonly reading: Reading;
+  /** The session's documents, and the one that is open. */
+  readonly reader: Reader;
   /** The personnel ballot that is being marked. */
   readonly marking: Marking;
   /** The reason for leaving early, as far as it is written. */
@@ -100,6 +104,7 @@ export function createTablet(live: Live): Tablet {
     nominating: createKept("nomination", NOBODY, namesSomebody),
     amending: createKept("amendment", NO_AMENDMENT, amendsSomething),
     reading: createReading(),
+    reader: createReader(createSource()),
     marking: createMarking(live),
     leaving: signal(""),
     reason: signal(""),

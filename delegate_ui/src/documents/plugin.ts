@@ -1,0 +1,33 @@
+/** What can be added to the reader from outside: `tablet.reader.plug({…})` in main.tsx. Each function may read signals. */
+
+import type { ComponentChildren } from "preact";
+import type { ShelvedDocument, Version } from "../../../hub/client/documents/shelf.ts";
+
+/** A page, and how far down on it the top of the screen stands (in `GRID` parts). */
+export interface Spot {
+  readonly page: number;
+  readonly y: number;
+}
+
+export interface Plugin {
+  /** A key in the bar, after "Tìm". Its panel's name goes into `reader.panel`. */
+  tool?(): ComponentChildren;
+  /** A line between the bar and the page. */
+  strip?(): ComponentChildren;
+  /** Lies on each page shown; see `PageView` for its coordinates. */
+  overlay?(version: Version, page: number): ComponentChildren;
+  /** Stands beside or below the page while `reader.panel` has its name. */
+  readonly panel?: { readonly name: string; label(): string; draw(): ComponentChildren };
+  /** Follows "trang 2 trong 5" under the title. */
+  subtitle?(): string | undefined;
+  /** Said of a document in the lists. */
+  remark?(document: ShelvedDocument): string | undefined;
+  /** Where a version opens when no page is asked for. */
+  resume?(version: number): Spot | undefined;
+  /** The page that gets a gold frame among the small pictures. */
+  led?(version: number): number | undefined;
+  /** True while one finger draws: it then neither turns nor moves the page. */
+  takesTouch?(): boolean;
+  /** The desk edge's gold key, in the reader and outside it. A vote, the floor and a call go first. */
+  edge?(): { readonly gold?: ComponentChildren; readonly small?: string; readonly bold?: string } | undefined;
+}

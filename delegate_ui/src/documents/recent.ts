@@ -1,0 +1,46 @@
+/** Keeps the pages last asked for in memory, so that turning back costs nothing and a short outage is not felt. */
+
+import type { Source } from "../../../hub/client/documents/shelf.ts";
+
+/** At about 150, 5 and 50 kB each, some 25 MB in all, whatever the shelf holds. */
+export const KEPT = { picture: 64, thumbnail: 200, words: 300 } as const;
+
+export interface RecentSource extends Source {
+  /** Drops all that is held of versions for which `kept` is false. */
+  keepOnly(kept: (version: number) => boolean): void;
+}
+
+function recent<T>(limit: number, load: (version: number, page: number) => Promise<T>) {
+  const held = new Map<string, { version: number; value: Promise<T> }>();
+  const get = (version: number, page: number): Promise<T> => {
+    const key = `${version}/${page}`;
+    const entry = held.get(key) ?? { version, value: load(version, page) };
+    held.delete(key);
+    held.set(key, entry);
+    entry.value.catch(() => held.get(key) === entry && held.delete(key));
+    const [oldest = ""] = held.keys();
+    if (held.size > limit) held.delete(oldest);
+    return entry.value;
+  };
+  return { held, get };
+}
+
+export function keepingRecent(source: Source): RecentSource {
+  const versions = recent(KEPT.picture, (id) => source.version(id));
+  const pictures = recent(KEPT.picture, (version, page) => source.picture(version, page));
+  const thumbnails = recent(KEPT.thumbnail, (version, page) => source.thumbnail(version, page));
+  const words = recent(KEPT.words, (version, page) => source.words(version, page));
+  return {
+    shelf: () => source.shelf(),
+    opened: (version, token) => source.opened(version, token),
+    version: (id) => versions.get(id, 0),
+    picture: pictures.get,
+    thumbnail: thumbnails.get,
+    words: words.get,
+    keepOnly(kept) {
+      for (const { held } of [versions, pictures, thumbnails, words]) {
+        for (const [key, { version }] of held) if (!kept(version)) held.delete(key);
+      }
+    },
+  };
+}

@@ -1,0 +1,8 @@
+/** The words of the reader and of a page. */
+
+import en from "../../catalogue/en/reader.json" with { type: "json" };
+import vi from "../../catalogue/vi/reader.json" with { type: "json" };
+import { catalogue } from "../catalogue.ts";
+
+export const say = catalogue(vi, en);
+export type ReaderKey = keyof typeof vi;
