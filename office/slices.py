@@ -19,6 +19,7 @@ SLICES = (
     "office.session.importing",
     "office.documents",
     "office.documents.shelf",
+    "office.documents.pipeline",
     "office.session.paper",
     "office.session.recordings",
     "office.accounts",

@@ -109,12 +109,15 @@ class Attempt:
 
     def _end(self, state: State, outcome: Outcome | None) -> None:
         row = self._row
-        unseen = state != State.DONE or row.attempts > 1
+        unseen = row.attempts > 1 or monotonic() - self._began > WATCHED_SECONDS
+        told = state != State.DONE or (unseen and not self._kind.quiet)
         with write(self._office) as connection:
             now = queue.queue_time(connection)
             values = self._progress | queue.ending(self._kind, row, state, now)
             ours = queue.update_leased(connection, row, now, outcome=to_builtins(outcome), **values)
-            if ours and row.owner and (unseen or monotonic() - self._began > WATCHED_SECONDS):
+            if ours and state != State.DONE and self._kind.stopped:
+                self._kind.stopped(connection, row.args, outcome)
+            if ours and row.owner and told:
                 tell_owner(connection, row, state, self._settings.language, now)
         if ours and outcome and state != State.DONE:
             log.warning("job %d (%s) is given up: %s", row.id, row.kind, outcome.key)

@@ -27,6 +27,9 @@ class JobKind(Struct, frozen=True):
     deletes: bool = False  # by age, periodically: so it waits when the clock may have leapt
     attempts: int = 5
     timeout: timedelta = timedelta(minutes=10)  # without a call of `progress`
+    quiet: bool = False  # its owner gets no notice when it ends well
+    # Called with the job's arguments, in the transaction that cancels it or gives it up.
+    stopped: Callable[[Connection, dict[str, Any], Outcome | None], None] | None = None
 
 
 class Outcome(Struct, frozen=True):

@@ -11,8 +11,10 @@ from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import func, select, text
 
+from db.engine import write
 from hub.clock import machine_time
 from hub.meeting.base import SECOND, Refused
+from office.kit.jobs.kinds import Interrupted
 from office.kit.jobs.tables import ACTIVE, STOPPED, State, jobs
 
 if TYPE_CHECKING:
@@ -20,7 +22,7 @@ if TYPE_CHECKING:
 
     from sqlalchemy import Connection, Row, Select
 
-    from office.kit.jobs.kinds import JobKind
+    from office.kit.jobs.kinds import Job, JobKind
 
     JobRow = Row[*tuple[Any, ...]]
 
@@ -110,7 +112,20 @@ def ending(kind: JobKind, job: JobRow, state: State, now: int) -> dict[str, obje
 def cancel(connection: Connection, kind: JobKind, job: JobRow) -> None:
     """Stop a job; one that runs learns of it when it next reports progress."""
     active = jobs.update().where(jobs.c.id == job.id, jobs.c.state.in_(ACTIVE))
-    connection.execute(active.values(ending(kind, job, State.CANCELLED, queue_time(connection))))
+    cancelled = active.values(ending(kind, job, State.CANCELLED, queue_time(connection)))
+    if connection.execute(cancelled).rowcount and kind.stopped:
+        kind.stopped(connection, job.args, None)
+
+
+def give_way(job: Job, kinds: Iterable[str]) -> None:
+    """Put a running job behind those of these kinds that are due, if any; it goes on after them."""
+    with write(job.office) as connection:
+        now = queue_time(connection)
+        if not is_due(connection, kinds, now):
+            return
+        held = jobs.update().filter_by(id=job.id, lease=job.lease)
+        connection.execute(held.values(state=State.WAITING, lease=None, due_at=now, attempts=0))
+    raise Interrupted
 
 
 def resume(connection: Connection, job: int) -> None:

@@ -1,0 +1,7 @@
+"""Makes pages of a file, looks for secrecy stamps on them, and erases what must not be kept."""
+
+from office.documents.pipeline.erasing import erase
+from office.documents.pipeline.parts import Part, missing_parts
+from office.documents.pipeline.starting import PASSWORD_KEYS, render_again, start_rendition
+
+__all__ = ["PASSWORD_KEYS", "Part", "erase", "missing_parts", "render_again", "start_rendition"]

@@ -1,0 +1,111 @@
+"""Erases a state secret: its files, pages, search terms and name. Only the fact is recorded."""
+
+from __future__ import annotations
+
+import logging
+from typing import TYPE_CHECKING, Any
+
+from msgspec import to_builtins
+from sqlalchemy import select
+
+from db.engine import portions, write
+from hub.auth.audit import By
+from hub.auth.doors import MINUTE
+from hub.clock import machine_time
+from office.documents.content import Remark
+from office.documents.pipeline.tables import erasures, unfinished
+from office.documents.pipeline.traces import forget_name, overwrite_deleted
+from office.documents.tables import pages, renditions
+from office.kit.changes import Change, change
+from office.kit.files.content import key_of
+from office.kit.files.store import open_store, store_errors
+from office.kit.files.tables import files
+from office.kit.files.upkeep import is_used
+from office.kit.jobs import Job, JobKind, enqueue
+from office.kit.jobs.tables import jobs
+from office.kit.search.index import index
+
+if TYPE_CHECKING:
+    from collections.abc import Collection
+
+    from sqlalchemy import Connection, Engine, Row
+
+    from hub.settings import Settings
+
+log = logging.getLogger(__name__)
+
+HUB = By("hub", "")
+
+
+def erase(
+    office: Engine, settings: Settings, rendition: int, by: By = HUB, page: int | None = None
+) -> None:
+    """Erase a rendition and every other of the same file. Call it outside any transaction.
+
+    `page` is where a stamp was found. Nothing can be read once the first transaction is through;
+    if the rest fails (`Retry`) or the process dies, a job finishes it.
+    """
+    with change(office, by, machine_time()) as c:
+        same = select(renditions.c.source).filter_by(id=rendition).correlate(None)
+        rows = c.connection.execute(select(renditions).where(renditions.c.source.in_(same))).all()
+        if not rows:
+            return
+        whole = {digest for row in rows for digest in _whole_files(c.connection, row)}
+        pictures = {digest for row in rows for digest in _erase_rows(c, row, page)}
+        left = {"whole": sorted(whole), "pictures": sorted(pictures)}
+        job = enqueue(c.connection, FINISH_ERASING, left, at=c.now + MINUTE)
+    log.warning("rendition %d is erased as a state secret", rendition)
+    _finish(office, settings, job, left)
+
+
+def discard(office: Engine, settings: Settings, digests: Collection[str]) -> None:
+    """Delete at once those of some files that nothing refers to."""
+    store = open_store(settings)
+    for some in portions(digests):
+        unused = files.delete().where(files.c.digest.in_(some), ~is_used())
+        with write(office) as connection, store_errors():  # nobody saves the same in between
+            for digest in connection.scalars(unused.returning(files.c.digest)).all():
+                store.delete(key_of(digest))
+
+
+def _whole_files(connection: Connection, row: Row[Any]) -> set[str]:
+    converted = connection.scalar(select(unfinished.c.pdf).filter_by(rendition=row.id))
+    return {digest for digest in (row.source, row.pdf, converted) if digest}
+
+
+def _erase_rows(c: Change, row: Row[Any], page: int | None) -> set[str]:
+    """Empty a rendition and end its job; return the pictures that it had."""
+    own = pages.delete().filter_by(rendition=row.id)
+    gone = c.connection.execute(own.returning(*pages.c["id", "picture", "thumbnail"])).all()
+    for one in gone:
+        index(c.connection, pages, one.id)
+    work = unfinished.delete().filter_by(rendition=row.id).returning(unfinished.c.job)
+    c.connection.execute(jobs.delete().filter_by(id=c.connection.scalar(work)))
+    forget_name(c.connection, row.name, row.source)
+    why = Remark("pipeline.secret", {"page": page}) if page else Remark("pipeline.erased")
+    empty = {"name": "", "source": None, "pdf": None, "pages": 0, "outline": []}
+    erased = renditions.update().filter_by(id=row.id).values(state="erased", **empty)
+    c.connection.execute(erased.values(remarks=to_builtins([why])))
+    c.insert(erasures, rendition=row.id, page=page)
+    return {digest for one in gone for digest in (one.picture, one.thumbnail)}
+
+
+def _finish(office: Engine, settings: Settings, job: int, left: dict[str, Any]) -> None:
+    # A picture may also be another document's blank page. The file itself goes whoever uses it.
+    with store_errors():
+        for digest in left["whole"]:
+            open_store(settings).delete(key_of(digest))
+    discard(office, settings, [*left["whole"], *left["pictures"]])
+    with write(office) as connection:
+        still_used = files.update().where(files.c.digest.in_(left["whole"]))
+        connection.execute(still_used.values(damaged=True))
+    overwrite_deleted(office)
+    with write(office) as connection:
+        connection.execute(jobs.delete().filter_by(id=job))
+
+
+def _finish_later(job: Job) -> None:
+    _finish(job.office, job.settings, job.id, job.args)
+
+
+FINISH_ERASING = JobKind("pipeline.finish_erasing", _finish_later, attempts=30)

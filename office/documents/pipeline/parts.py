@@ -1,0 +1,73 @@
+"""The programs from Debian that the pipeline uses, and which of them this machine lacks."""
+
+from __future__ import annotations
+
+import shutil
+from functools import lru_cache
+from pathlib import Path
+from time import monotonic
+
+from msgspec import Struct
+
+from office.documents.pipeline.jail import jail_starts
+
+LIBRE_OFFICE = Path("/usr/lib/libreoffice")
+LOOK_SECONDS = 60  # a page that names missing parts starts no process more often
+
+
+class Part(Struct, frozen=True):
+    """`key` names the words for what does not work without it; root types `command` to get it."""
+
+    key: str
+    command: str
+
+
+def _package(key: str, name: str) -> Part:
+    return Part(key, f"sudo apt-get install --no-install-recommends {name}")
+
+
+WRITER = _package("pipeline.part_writer", "libreoffice-writer-nogui")
+CALC = _package("pipeline.part_calc", "libreoffice-calc-nogui")
+IMPRESS = _package("pipeline.part_impress", "libreoffice-impress-nogui")
+FONTS = _package("pipeline.part_fonts", "fonts-liberation2")
+OCR = _package("pipeline.part_ocr", "tesseract-ocr-vie")
+JAIL = _package("pipeline.part_jail", "bubblewrap")
+NAMESPACES = Part(
+    "pipeline.part_namespaces",
+    "sudo sysctl kernel.unprivileged_userns_clone=1 user.max_user_namespaces=15000",
+)
+_MODULES = {WRITER: "writer.xcd", CALC: "calc.xcd", IMPRESS: "impress.xcd"}
+
+
+def missing_parts() -> list[Part]:
+    """Return what is missing here. Pages may ask: the answer is a minute old at most."""
+    return list(_missing(monotonic() // LOOK_SECONDS))
+
+
+@lru_cache(maxsize=1)
+def _missing(_minute: float) -> list[Part]:
+    return lacking(WRITER, CALC, IMPRESS, FONTS, JAIL, NAMESPACES, OCR)
+
+
+def lacking(*parts: Part) -> list[Part]:
+    """Return those of some parts that are missing at this moment."""
+    return [part for part in parts if not _is_there(part)]
+
+
+def _is_there(part: Part) -> bool:
+    if part in _MODULES:
+        return (LIBRE_OFFICE / "share/.registry" / _MODULES[part]).exists()
+    if part == FONTS:
+        return _has_fonts()
+    if part == OCR:
+        vietnamese = Path("/usr/share/tesseract-ocr").glob("*/tessdata/vie.traineddata")
+        return bool(shutil.which("tesseract")) and any(vietnamese)
+    if part == JAIL:
+        return bool(shutil.which("bwrap"))
+    return not shutil.which("bwrap") or jail_starts()  # one cause is named, not two
+
+
+def _has_fonts() -> bool:
+    """Version 1 lacks Vietnamese letters. Debian 13 keeps version 2 in the folder of that."""
+    fonts = Path("/usr/share/fonts/truetype").glob("liberation*/LiberationSerif-Regular.ttf")
+    return any(font.stat().st_size > 300_000 for font in fonts)

@@ -1,0 +1,29 @@
+"""What a rendition needs until it is ready, and the record of those that were erased."""
+
+from sqlalchemy import JSON, Column, ForeignKey, Integer, Table, Text
+
+from db.tables import office
+from office.documents.tables import renditions
+from office.kit.files.tables import files
+
+# Nothing here is handed out: not all of its pages have been looked at yet.
+unfinished = Table(
+    "rendition_work",
+    office,
+    Column("rendition", ForeignKey(renditions.c.id), primary_key=True, autoincrement=False),
+    Column("job", Integer, nullable=False),
+    Column("password", Text),  # sealed by the installation's key, until it has been tried
+    Column("pdf", ForeignKey(files.c.digest), index=True),
+    Column("remarks", JSON, nullable=False, default=[]),  # on the conversion
+    Column("blurred", JSON, nullable=False, default=[]),  # numbers of pages
+)
+
+# Logged, so the change says who and when.
+erasures = Table(
+    "rendition_erasure",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("rendition", ForeignKey(renditions.c.id), nullable=False),
+    Column("page", Integer),  # with the stamp; NULL where a person decided
+    sqlite_autoincrement=True,
+)

@@ -1,0 +1,75 @@
+"""What is left of a file beside its rendition: its name in other rows, and deleted bytes."""
+
+from __future__ import annotations
+
+import re
+from contextlib import closing
+from typing import TYPE_CHECKING, Any
+
+from sqlalchemy import select, text
+
+from db.engine import write
+from hub.web.download import safe_name
+from office.kit.files.sniffing import name_for
+from office.kit.files.tables import files, uploads
+from office.kit.jobs import Retry
+from office.kit.jobs.tables import jobs
+from office.kit.notices.tables import notice
+
+if TYPE_CHECKING:
+    from sqlalchemy import Column, Connection, Engine
+
+NO_NAME = "…"
+_FULL_TEXT = text(
+    "SELECT name FROM sqlite_master WHERE sql LIKE 'CREATE VIRTUAL TABLE%USING fts5%'"
+)
+
+
+def forget_name(connection: Connection, name: str, digest: str) -> None:
+    """Take a file's name out of uploads, jobs and notices."""
+    file = connection.execute(select(files).filter_by(digest=digest)).one()
+    names = {name}
+    for upload in connection.execute(select(uploads).filter_by(size=file.size)).all():
+        if name in (upload.name, safe_name(name_for(upload.name, file.type))):
+            names.add(upload.name)
+            nameless = uploads.update().filter_by(id=upload.id)
+            connection.execute(nameless.values(name=NO_NAME, args=_without(names, upload.args)))
+    for column in (jobs.c.args, jobs.c.outcome, notice.c.facts):
+        _blank(connection, column, names)
+
+
+def _blank(connection: Connection, column: Column[Any], names: set[str]) -> None:
+    table = column.table
+    for id, value in connection.execute(select(table.c.id, column)).all():
+        if (blanked := _without(names, value)) != value:
+            connection.execute(table.update().filter_by(id=id).values({column: blanked}))
+
+
+def _without(names: set[str], value: Any) -> Any:
+    """Return a JSON value without the names. They count as whole words, so "1" spoils no id."""
+    if isinstance(value, dict):
+        return {key: _without(names, part) for key, part in value.items()}
+    if isinstance(value, list):
+        return [_without(names, part) for part in value]
+    if not isinstance(value, str):
+        return value
+    either = "|".join(map(re.escape, sorted(names, key=len, reverse=True)))
+    return re.sub(rf"(?<![\w.])({either})(?!\w)", NO_NAME, value)
+
+
+def overwrite_deleted(office: Engine) -> None:
+    """Leave no deleted text in SQLite's files. PostgreSQL has no way to promise that.
+
+    `secure_delete` zeroes free pages, but a full-text index keeps deleted words until it is merged,
+    and the log keeps old pages until it is emptied.
+    """
+    if office.dialect.name != "sqlite":
+        return
+    with write(office) as connection:
+        for table in connection.scalars(_FULL_TEXT).all():
+            connection.execute(text(f'INSERT INTO "{table}"("{table}") VALUES (\'optimize\')'))
+    with closing(office.raw_connection()) as outside_transaction:
+        cursor = outside_transaction.cursor()
+        cursor.execute("PRAGMA wal_checkpoint(TRUNCATE)")
+        if cursor.fetchall()[0][0]:  # a long reader still needs the log
+            raise Retry("pipeline.erasing_goes_on")
