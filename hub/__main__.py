@@ -35,6 +35,7 @@ COMMANDS = {  # and the module of each
     "outcome": "outcome",
     "rules": "rules",
     "recordings": "recordings",
+    "search": "search",
 }
 
 INTERRUPTED, CLOSED_PIPE = 128 + 2, 128 + 13  # as shells count the signals INT and PIPE

@@ -20,6 +20,7 @@ SLICES = (
     "office.documents",
     "office.documents.shelf",
     "office.documents.pipeline",
+    "office.documents.fulltext",
     "office.session.paper",
     "office.session.recordings",
     "office.accounts",

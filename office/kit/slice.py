@@ -14,7 +14,7 @@ from hub.web.asking import FIELDS, Ask, Endpoint
 from hub.web.pages import STAFF_DOOR, Allowed
 from hub.web.visit import Site
 from office.kit.jobs import JobKind
-from office.kit.search.sources import ListSearch, TableSearch
+from office.kit.search.sources import Source
 from office.kit.today import Panel, Todo
 
 SESSION = "/office/sessions/{session}"
@@ -68,7 +68,7 @@ class Slice(Struct, frozen=True, kw_only=True):
     pages: Sequence[Page] = ()
     entries: Sequence[Entry] = ()
     jobs: Sequence[JobKind] = ()
-    search: Sequence[TableSearch | ListSearch] = ()
+    search: Sequence[Source] = ()
     today: Callable[[Ask], Iterable[Todo | Panel]] | None = None
     manual: str = "office"  # the page of docs/manual that the "?" on its pages opens
     demo: Callable[[Site], None] | None = None  # adds made-up data to a new demonstration

@@ -18,8 +18,8 @@ from office.kit.navigation import open_entries
 from office.kit.registry import slices
 from office.kit.rendering import show
 from office.kit.search.index import MOST, matching
-from office.kit.search.rules import Query, marked, parse, snippet, terms_of
-from office.kit.search.sources import Hit, ListSearch, TableSearch
+from office.kit.search.rules import Query, marked, parse, snippet, terms_of, tidy_query
+from office.kit.search.sources import Hit, ListSearch, OwnSearch, Source
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -28,7 +28,7 @@ if TYPE_CHECKING:
 
     from hub.web.asking import Ask
 
-LONGEST, PAGE = 200, 20
+PAGE = 20
 _listed_terms = lru_cache(maxsize=8192)(terms_of)  # lists bring the same texts at every search
 log = logging.getLogger(__name__)
 
@@ -51,7 +51,7 @@ class Results(Struct):
 
 def results(ask: Ask) -> Response:
     """Show twenty results, and how many there are of each kind."""
-    typed = " ".join(ask.query.get("q", "")[:LONGEST].split())
+    typed = tidy_query(ask.query.get("q", ""))
     query, newest = parse(phone_number(typed) or typed), ask.query.get("order") == "newest"
     found = search(ask, query) if query.words else Results()
     kinds = Counter(row.kind for row in found.rows)
@@ -77,15 +77,16 @@ def search(ask: Ask, query: Query) -> Results:
     """Ask every source. Sessions and people are still found while the office's tables are not."""
     found = Results()
     for source in (source for one in slices() for source in one.search):
-        if found.failed and isinstance(source, TableSearch):
+        if found.failed and not isinstance(source, ListSearch):
             continue  # each would wait for the same database again
         try:
-            hits = [one for one in _hits(ask, source, query) if _may_open(ask, one[0])]
+            hits, capped = _hits(ask, source, query)
         except SQLAlchemyError:
             log.warning("a table of the office could not be searched", exc_info=True)
             found.failed = True
             continue
-        found.capped |= isinstance(source, TableSearch) and len(hits) == MOST
+        hits = [one for one in hits if _may_open(ask, one[0])]
+        found.capped |= capped and bool(hits)
         found.rows += [Result(source.label, hit, query.rank(terms)) for hit, terms in hits]
     return found
 
@@ -97,13 +98,18 @@ def page_hits(ask: Ask) -> Iterator[Hit]:
         yield Hit(say(entry.label), path, say(f"areas.{entry.area}"))
 
 
-def _hits(ask: Ask, source: TableSearch | ListSearch, query: Query) -> list[tuple[Hit, str]]:
+def _hits(ask: Ask, source: Source, query: Query) -> tuple[list[tuple[Hit, str]], bool]:
+    """Return a source's hits with their terms, and whether it may have more."""
     if isinstance(source, ListSearch):
         listed = ((hit, _listed_terms(hit.title, hit.text)) for hit in source.hits(ask))
-        return [(hit, terms) for hit, terms in listed if query.matches(terms)]
+        return [(hit, terms) for hit, terms in listed if query.matches(terms)], False
+    if isinstance(source, OwnSearch):
+        own, capped = source.find(ask, query)
+        return [(hit, terms_of(hit.title, hit.text)) for hit in own], capped
     visible = source.visible(ask)
     with ask.site.office.connect() as connection:
-        return matching(connection, source, query, visible)
+        hits = matching(connection, source, query, visible)
+    return hits, len(hits) == MOST
 
 
 def _may_open(ask: Ask, hit: Hit) -> bool:

@@ -14,6 +14,7 @@ from msgspec import Struct
 
 from hub.meeting.sitting.names import TONES, fold
 
+LONGEST_QUERY = 200
 LONGEST_WORD = 64  # PostgreSQL refuses to index a very long one
 SNIPPET, LEAD = 220, 60  # characters in all, and before the first word that was sought
 TITLE, GAP = "§", "|"
@@ -51,6 +52,11 @@ class Query(Struct, frozen=True):
         in_title = [TITLE + word for word in self.words]
         exact = [in_title + self.accented, self.words + self.accented] if self.accented else []
         return [*exact, in_title, self.words]
+
+
+def tidy_query(typed: str) -> str:
+    """Return a typed line as it is searched and shown."""
+    return " ".join(typed[:LONGEST_QUERY].split())
 
 
 def parse(typed: str) -> Query:

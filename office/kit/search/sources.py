@@ -1,13 +1,14 @@
 """What a slice lets people find."""
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Mapping
 from datetime import date
 from typing import Any
 
 from msgspec import Struct
-from sqlalchemy import ColumnElement, Table
+from sqlalchemy import ColumnElement, Connection, Table
 
 from hub.web.asking import Ask
+from office.kit.search.rules import Query
 
 
 class Hit(Struct, frozen=True):
@@ -34,6 +35,17 @@ class ListSearch(Struct, frozen=True):
 
     label: str
     hits: Callable[[Ask], Iterable[Hit]]  # all that the visitor may find
+
+
+class OwnSearch(Struct, frozen=True):
+    """A slice that searches by itself; `index` calls it for the rows of its tables."""
+
+    label: str
+    find: Callable[[Ask, Query], tuple[list[Hit], bool]]  # and whether there may be more
+    indexers: Mapping[Table, Callable[[Connection, object], None]]
+
+
+Source = TableSearch | ListSearch | OwnSearch
 
 
 def joined(*facts: str | None) -> str:

@@ -21,6 +21,7 @@ from office.documents.tables import pages, renditions
 from office.kit.changes import Change, change
 from office.kit.database.engine import open_office
 from office.kit.files.content import save_file
+from office.kit.search.index import index
 
 WIDTH, HEIGHT, MARGIN, LINE = 640, 905, 60, 26
 FONT = "/usr/share/fonts/truetype/noto/NotoSerif-Regular.ttf"
@@ -71,7 +72,9 @@ class Papers:
         with write(self.office) as connection:
             new = renditions.insert().values(name="tai-lieu.pdf", state="ready", **made)
             id = connection.scalar(new.returning(renditions.c.id))
-            connection.execute(pages.insert().values(rendition=id), rows)
+            for row in rows:
+                new = pages.insert().values(rendition=id, **row)
+                index(connection, pages, connection.scalar(new.returning(pages.c.id)))
         return id
 
     def add(

@@ -1,0 +1,89 @@
+"""Searches the documents of all sessions, drafts too."""
+
+from __future__ import annotations
+
+import json
+from typing import TYPE_CHECKING, Any
+
+from hub.catalogue import text
+from hub.cli import Stopped, command_parser, filled, settings_in, spoken_language
+
+if TYPE_CHECKING:
+    from argparse import Namespace
+
+    from hub.cli import Subparsers
+    from hub.settings import Settings
+
+NOTHING_FOUND = 1  # as grep ends
+
+
+def add_parser(subparsers: Subparsers) -> None:
+    from office.documents.rules import Kind
+
+    parser = command_parser(subparsers, "search", run)
+
+    def add(name: str, **more: Any) -> None:
+        about = text(spoken_language(), f"cli.search_{name.strip('-')}")
+        parser.add_argument(name, help=about, **more)
+
+    add("text", type=filled, nargs="+", metavar="TEXT")
+    add("--session", type=int, action="append", metavar="N")
+    add("--item", default="", metavar="ID")
+    add("--kind", default="", choices=[str(kind) for kind in Kind], metavar="KIND")
+    add("--body", default="", metavar="NAME")
+    add("--from", dest="first_day", default="", metavar="DAY")
+    add("--to", dest="last_day", default="", metavar="DAY")
+
+
+def run(arguments: Namespace) -> int:
+    """Print the closest places first. With --json, nothing found is an empty list, no error."""
+    from db.engine import LIVE_FILE
+
+    settings = settings_in(arguments.data)
+    if not (settings.database_url or (settings.data_dir / LIVE_FILE).exists()):
+        raise Stopped("cli.no_record", data=settings.data_dir)
+    hits = _hits(settings, arguments)
+    if arguments.json:
+        print(json.dumps(hits, ensure_ascii=False))
+        return 0
+    for hit in hits:
+        print(text(spoken_language(), "cli.search_hit", **hit))
+    if not hits:
+        raise Stopped("cli.search_nothing").ending(NOTHING_FOUND)
+    return 0
+
+
+def _hits(settings: Settings, arguments: Namespace) -> list[dict[str, object]]:
+    from office.documents.access import KEEPERS, Reader, findable
+    from office.documents.fulltext.finding import find
+    from office.documents.fulltext.pages import path_of
+    from office.kit.database.engine import open_office
+    from office.kit.search.rules import parse, snippet, tidy_query
+
+    typed, origin = tidy_query(" ".join(arguments.text)), settings.public_origins[0]
+    allowed = findable(Reader(person="", roles=KEEPERS)) & _filters(arguments).condition()
+    office, query = open_office(settings.data_dir, settings.database_url), parse(typed)
+    try:
+        with office.connect() as connection:
+            places = find(connection, query, allowed).places
+    finally:
+        office.dispose()
+    return [
+        {"document": one.document, "page": one.page, "title": one.title}
+        | {"snippet": snippet(query, one.text), "url": origin + path_of(typed, one)}
+        for one in places
+    ]
+
+
+def _filters(arguments: Namespace) -> Any:
+    from hub.meeting.base import Refused
+    from office.documents.fulltext.finding import Filters
+    from office.documents.fulltext.pages import day_in
+
+    try:
+        first, last = day_in(arguments.first_day), day_in(arguments.last_day)
+    except Refused as wrong:
+        raise Stopped("cli.search_bad_day") from wrong
+    named = {name: getattr(arguments, name) for name in ("item", "kind", "body")}
+    sessions = arguments.session and tuple(arguments.session)
+    return Filters(sessions=sessions, first_day=first, last_day=last, **named)

@@ -1,0 +1,1 @@
+"""Search through the titles and pages of all documents."""
