@@ -21,6 +21,7 @@ SLICES = (
     "office.documents.shelf",
     "office.documents.pipeline",
     "office.documents.fulltext",
+    "office.documents.compare",
     "office.session.paper",
     "office.session.recordings",
     "office.accounts",

@@ -9,8 +9,10 @@ from msgspec import Struct, structs
 from sqlalchemy import func, select
 
 from hub.meeting.base import Refused
+from office.documents.compare.counting import COUNT_CHANGES
 from office.documents.rules import Kind, State, check_step
 from office.documents.tables import documents, paper_items, recipients, renditions, versions
+from office.kit.jobs import enqueue
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -48,12 +50,16 @@ def add_version(c: Change, document: int, rendition: int, reason: str = "") -> i
 
 def move(c: Change, version: int, state: State, reason: str = "") -> None:
     """Take one step in a version's life. Whether this person may is for the page to say."""
-    made = select(versions.c.state, renditions.c.state).join_from(versions, renditions)
-    old, rendered = c.connection.execute(made.where(versions.c.id == version)).one()
+    made = select(*versions.c["state", "number"], renditions.c.state).join_from(
+        versions, renditions
+    )
+    old, number, rendered = c.connection.execute(made.where(versions.c.id == version)).one()
     check_step(State(old), state, reason)
     if state is State.ISSUED and rendered != "ready":
         raise Refused("documents.not_ready")
     c.update(versions, version, state=state, **_noted(state, c.now, reason))
+    if state is State.ISSUED and number > 1:
+        enqueue(c.connection, COUNT_CHANGES, {"version": version})
 
 
 def _noted(state: State, now: int, reason: str) -> dict[str, object]:

@@ -26,11 +26,21 @@ if TYPE_CHECKING:
     from collections.abc import Sequence
 
     from docx.document import Document
+    from docx.oxml.text.run import CT_R
     from docx.table import Table
     from openpyxl.cell import Cell
     from openpyxl.worksheet._write_only import WriteOnlyWorksheet
 
-Value = str | int | date | None
+
+@dataclass(frozen=True)
+class Marked:
+    """Text in pieces; a document strikes out or underlines those that are flagged."""
+
+    pieces: Sequence[tuple[str, bool]]
+    struck: bool
+
+
+Value = str | int | date | Marked | None
 PRINTED_MM = 262  # of A4 lying, between the margins
 _WRAPPED = Alignment(vertical="top", wrap_text=True)
 
@@ -69,6 +79,7 @@ def as_xlsx(export: Export) -> bytes:
 
 def _cell(sheet: WriteOnlyWorksheet, value: Value, *, heading: bool = False) -> Cell:
     cell = WriteOnlyCell(sheet)
+    value = _text(value) if isinstance(value, Marked) else value
     cell.value = tidied(value) if isinstance(value, str) else value
     if isinstance(value, str):  # also one that begins with `=`, and after it is edited
         cell.data_type, cell.number_format = "s", "@"
@@ -93,10 +104,22 @@ def as_docx(export: Export) -> bytes:
     for row in export.rows:
         pattern.addprevious(copy := deepcopy(pattern))
         for run, value in zip(list(copy.iter(qn("w:r"))), row, strict=True):
-            run.text = _text(value)
+            _fill(run, value)
     table._tbl.remove(pattern)
     document.save(made := io.BytesIO())
     return made.getvalue()
+
+
+def _fill(run: CT_R, value: Value) -> None:
+    if not isinstance(value, Marked):
+        run.text = _text(value)
+        return
+    for words, flagged in value.pieces:
+        run.addprevious(piece := deepcopy(run))
+        piece.text = "".join(filter(str.isprintable, words))
+        if flagged:
+            mark = ("w:strike", "true") if value.struck else ("w:u", "single")
+            piece.get_or_add_rPr().append(OxmlElement(mark[0], {qn("w:val"): mark[1]}))
 
 
 def _landscape(title: str) -> Document:
@@ -127,4 +150,6 @@ def _headed(document: Document, export: Export) -> Table:
 
 
 def _text(value: Value) -> str:
+    if isinstance(value, Marked):
+        value = "".join(words for words, _ in value.pieces)
     return tidied(value) if isinstance(value, str) else written(value)

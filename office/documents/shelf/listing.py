@@ -8,10 +8,13 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 
 from office.documents.access import readable, shelved
+from office.documents.compare.counting import changes_of
 from office.documents.rules import Kind
 from office.documents.tables import documents, openings, paper_items, versions
 
 if TYPE_CHECKING:
+    from collections.abc import Mapping
+
     from sqlalchemy import Connection, Row
 
     from office.documents.access import Reader
@@ -22,9 +25,11 @@ FACTS = ("item", "kind", "day", "title", "body", "offline")
 def shelf_of(connection: Connection, reader: Reader, session: int) -> dict[str, object]:
     """Return what is issued to a reader in a session, each dossier in its order."""
     issued = shelved(readable(reader) & (documents.c.session == session))
-    rows = connection.execute(issued.order_by(versions.c.document, versions.c.number))
+    rows = connection.execute(issued.order_by(versions.c.document, versions.c.number)).all()
+    changes = changes_of(connection, [row.id for row in rows if row.number > 1])
     opened = set(connection.scalars(select(openings.c.version).filter_by(person=reader.person)))
-    listed = [_document([*own], opened) for _, own in groupby(rows, lambda row: row.document)]
+    grouped = groupby(rows, lambda row: row.document)
+    listed = [_document([*own], opened, changes) for _, own in grouped]
     listed.sort(key=lambda document: list(Kind).index(document["kind"]))
     on_paper = set(connection.scalars(select(paper_items.c.item).filter_by(session=session)))
     if reader.closed_item and session == reader.session:
@@ -39,10 +44,12 @@ def described(version: Row[Any]) -> dict[str, Any]:
     return {"id": version.document, "number": version.document_number, **facts}
 
 
-def _document(rows: list[Row[Any]], opened: set[int]) -> dict[str, Any]:
+def _document(
+    rows: list[Row[Any]], opened: set[int], changes: Mapping[int, object]
+) -> dict[str, Any]:
     own = [
         {name: getattr(row, name) for name in ("id", "number", "pages", "reason")}
-        | {"opened": row.id in opened}
+        | {"opened": row.id in opened, "changes": changes.get(row.id)}
         for row in rows
     ]
     return {**described(rows[0]), "versions": own}

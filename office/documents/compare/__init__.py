@@ -1,0 +1,1 @@
+"""What changed between two versions, clause by clause, and the reasons given for it."""

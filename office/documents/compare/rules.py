@@ -1,0 +1,142 @@
+"""Pairs the clauses of two versions by their words, so that an insertion shifts nothing."""
+
+import re
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from difflib import SequenceMatcher
+from enum import StrEnum, auto
+from hashlib import sha256
+
+from msgspec import Struct
+
+from office.documents.compare.clauses import Clause
+
+ALIKE = 0.45  # of their words: less is another clause
+SAME_NUMBER = 0.25  # counts for so much more, so that a clause rewritten in place stays one
+REACH = 60  # how far from the diagonal a partner is looked for; it bounds the time
+_TOKEN = re.compile(r"\s*(?:\d+(?:[.,/]\d+)*|\w+|\S)")  # 10.000.000 changes as a whole
+
+Piece = tuple[str, bool]  # a stretch of text, and whether the other version lacks it
+Pair = tuple[Clause | None, Clause | None]
+
+
+class Fate(StrEnum):
+    SAME = auto()
+    RENUMBERED = auto()
+    CHANGED = auto()
+    ADDED = auto()
+    REMOVED = auto()
+    MOVED = auto()
+
+
+class Line(Struct, frozen=True):
+    """One clause in both versions. `key` stays the same whenever the two are compared."""
+
+    fate: Fate
+    old: Clause | None
+    new: Clause | None
+    before: list[Piece]
+    after: list[Piece]
+    key: str
+
+    @property
+    def counts(self) -> bool:
+        """Whether a reader must look: a new number alone changes nothing."""
+        return self.fate not in (Fate.SAME, Fate.RENUMBERED)
+
+
+def compare(old: Sequence[Clause], new: Sequence[Clause]) -> list[Line]:
+    """Return every clause of both versions once, in the order of the new one."""
+    pairs = list(_aligned(old, new))
+    gone = {was.text: was for was, now in pairs if was and not now}
+    moved = {
+        id(now): gone.pop(now.text) for was, now in pairs if now and not was and now.text in gone
+    }
+    left = {id(was) for was in moved.values()}
+    seen: Counter[str] = Counter()
+    return [
+        _line(moved.get(id(now), was), now, id(now) in moved, seen)
+        for was, now in pairs
+        if id(was) not in left
+    ]
+
+
+def first_page(lines: Sequence[Line]) -> int:
+    """Return the page of the new version on which the first change is, or was."""
+    page = 1
+    for line in lines:
+        page = line.new.page if line.new else page
+        if line.counts:
+            return page
+    return 1
+
+
+def _aligned(old: Sequence[Clause], new: Sequence[Clause]) -> Iterator[Pair]:
+    texts = ([(one.place.level, one.text) for one in side] for side in (old, new))
+    for tag, a, b, c, d in SequenceMatcher(None, *texts, autojunk=False).get_opcodes():
+        gap = old[a:b], new[c:d]
+        yield from zip(*gap, strict=True) if tag == "equal" else _paired(*gap)
+
+
+def _paired(old: Sequence[Clause], new: Sequence[Clause]) -> Iterator[Pair]:
+    a = c = 0
+    for b, d in _best_partners(old, new):
+        yield from ((was, None) for was in old[a:b])
+        yield from ((None, now) for now in new[c:d])
+        yield old[b], new[d]
+        a, c = b + 1, d + 1
+    yield from ((was, None) for was in old[a:])
+    yield from ((None, now) for now in new[c:])
+
+
+def _best_partners(old: Sequence[Clause], new: Sequence[Clause]) -> tuple[tuple[int, int], ...]:
+    """Return the pairs of indexes, rising on both sides, that are most alike in sum."""
+    words = [set(one.text.lower().split()) for one in new]
+    best: list[tuple[float, tuple[tuple[int, int], ...]]] = [(0.0, ())] * (len(new) + 1)
+    for a, was in enumerate(old):
+        own, above, middle = set(was.text.lower().split()), best[:], a * len(new) // len(old)
+        for c in range(max(0, middle - REACH), len(new)):
+            best[c + 1] = max(above[c + 1], best[c], key=lambda way: way[0])
+            near = c <= middle + REACH and was.place.level == new[c].place.level
+            worth = _likeness(own, words[c], was, new[c]) if near else 0
+            if worth >= ALIKE and above[c][0] + worth > best[c + 1][0]:
+                best[c + 1] = above[c][0] + worth, (*above[c][1], (a, c))
+    return best[-1][1]
+
+
+def _likeness(own: set[str], other: set[str], was: Clause, now: Clause) -> float:
+    shared = 2 * len(own & other) / (len(own) + len(other) or 1)
+    return shared + SAME_NUMBER * (bool(was.place.level) and was.place == now.place)
+
+
+def _line(old: Clause | None, new: Clause | None, moved: bool, seen: Counter[str]) -> Line:
+    texts = old.text if old else "", new.text if new else ""
+    digest = sha256("\n".join(texts).encode()).hexdigest()[:16]
+    seen[digest] += 1
+    fate = Fate.MOVED if moved else _fate(old, new)
+    return Line(fate, old, new, *_marked(*texts), f"{digest}-{seen[digest]}")
+
+
+def _fate(old: Clause | None, new: Clause | None) -> Fate:
+    if old is None or new is None:
+        return Fate.ADDED if new else Fate.REMOVED
+    if old.text != new.text:
+        return Fate.CHANGED
+    return Fate.SAME if old.place.own == new.place.own else Fate.RENUMBERED
+
+
+def _marked(old: str, new: str) -> tuple[list[Piece], list[Piece]]:
+    if old == new:
+        return [(old, False)], [(new, False)]
+    tokens = _TOKEN.findall(old), _TOKEN.findall(new)
+    bare = ([token.strip() for token in side] for side in tokens)
+    steps = SequenceMatcher(None, *bare, autojunk=len(tokens[1]) > 2000).get_opcodes()
+    before = [("".join(tokens[0][a:b]), tag != "equal") for tag, a, b, _, _ in steps]
+    after = [("".join(tokens[1][c:d]), tag != "equal") for tag, _, _, c, d in steps]
+    return _tidied(before), _tidied(after)
+
+
+def _tidied(pieces: list[Piece]) -> list[Piece]:
+    """Leave the space before a marked stretch unmarked, and drop what is empty."""
+    parts = (((text[: -len(text.lstrip())], False), (text.lstrip(), own)) for text, own in pieces)
+    return [piece for both in parts for piece in both if piece[0]]

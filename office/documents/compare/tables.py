@@ -1,0 +1,28 @@
+"""How much each issued version changed, and what the office answers to comments on a clause."""
+
+from sqlalchemy import Column, ForeignKey, Integer, Table, Text, UniqueConstraint
+
+from db.tables import office
+from office.documents.tables import versions
+
+# Numbers only: the words stay in the pages, from where a state secret can be erased.
+version_changes = Table(
+    "document_changes",
+    office,
+    Column("id", ForeignKey(versions.c.id), primary_key=True),
+    Column("against", Integer, nullable=False),  # the number of the version issued before
+    Column("count", Integer, nullable=False),
+    Column("page", Integer, nullable=False),
+)
+
+responses = Table(
+    "document_response",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("version", ForeignKey(versions.c.id), nullable=False),
+    Column("line", Text, nullable=False),  # `Line.key`
+    Column("verdict", Text, nullable=False),
+    Column("text", Text, nullable=False),
+    UniqueConstraint("version", "line"),
+    sqlite_autoincrement=True,
+)

@@ -1,0 +1,131 @@
+"""Two drafts of a resolution, as a clerk and a delegate come to see their differences."""
+
+import io
+import random
+import re
+
+import docx
+
+from hub.auth.doors import Door
+from office.documents.compare.counting import COUNT_CHANGES, lines_of
+from office.documents.compare.rules import first_page
+from office.documents.compare.table import fate_told, label
+from office.kit.form_marks import mark_of
+from office.kit.jobs.worker import Worker
+from tests.hub.web.guests import forms_of
+from tests.office.documents.papers import Papers
+from tests.office.secretariat import Secretariat
+
+FIRST = [
+    """NGHỊ QUYẾT
+Căn cứ Luật Tổ chức chính quyền địa phương;
+Điều 1. Phạm vi điều chỉnh
+Nghị quyết này quy định mức hỗ trợ sau bão.
+Điều 2. Mức hỗ trợ
+1. Diện tích lúa thiệt hại trên 70 %: hỗ trợ 10.000.000 đồng/ha.
+2. Hồ sơ gồm:
+a) Đơn đề nghị của hộ;
+b) Bản sao giấy chứng nhận quyền sử dụng đất;
+c) Biên bản kiểm tra thực địa của""",
+    """2
+Ủy ban nhân dân cấp xã.
+Điều 3. Tổ chức thực hiện
+1. Giao Ủy ban nhân dân tỉnh thực hiện.
+Nơi nhận:""",
+]
+SECOND = [
+    """NGHỊ QUYẾT
+Căn cứ Luật Tổ chức chính quyền""",
+    """địa phương;
+Điều 1. Phạm vi điều chỉnh
+Nghị quyết này quy định mức hỗ trợ sau bão.
+Điều 2. Đối tượng áp dụng
+Điều 3. Mức hỗ trợ
+1. Diện tích lúa thiệt hại trên 70 %: hỗ trợ 12.000.000 đồng/ha.
+2. Hồ sơ gồm:
+a) Đơn đề nghị của hộ;
+b) Biên bản kiểm tra thực địa của Ủy ban nhân dân cấp xã.
+Điều 4. Tổ chức thực hiện
+1. Giao Ủy ban nhân dân tỉnh thực hiện.
+Nơi nhận:
+- 2 -""",
+]
+
+
+def told(old: list[str], new: list[str]) -> list[tuple[str, str]]:
+    lines = [line for line in lines_of(old, new) if line.fate != "same"]
+    return [(label("vi", line.new or line.old), fate_told("vi", line)) for line in lines]
+
+
+def test_an_insertion_and_the_renumbering_after_it_are_told_apart() -> None:
+    assert told(FIRST, SECOND) == [
+        ("Điều 2", "Thêm mới"),
+        ("Điều 3", "Đổi số; trước là Điều 2"),
+        ("Khoản 1 Điều 3", "Sửa; trước là Khoản 1 Điều 2"),
+        ("Điểm b khoản 2 Điều 2", "Bỏ"),
+        ("Điểm b khoản 2 Điều 3", "Đổi số; trước là Điểm c khoản 2 Điều 2"),
+        ("Điều 4", "Đổi số; trước là Điều 3"),
+    ]
+    lines = lines_of(FIRST, SECOND)
+    [changed] = [line for line in lines if line.fate == "changed"]
+    assert [text for text, own in changed.before + changed.after if own] == [
+        "10.000.000",
+        "12.000.000",
+    ]
+    assert (first_page(lines), first_page(lines_of(FIRST, FIRST))) == (2, 1)
+
+
+def test_a_clause_that_moves_is_one_line_and_a_report_is_compared_by_paragraphs() -> None:
+    old = ["Thu ngân sách tăng 8 %.\nGiải ngân còn chậm.\nNông nghiệp ổn định.\nDu lịch phục hồi."]
+    new = ["Du lịch phục hồi.\nThu ngân sách tăng 9 %.\nGiải ngân còn chậm.\nNông nghiệp ổn định."]
+    assert told(old, new) == [("Trang 1", "Chuyển chỗ"), ("Trang 1", "Sửa")]
+
+
+def test_whatever_is_edited_both_versions_can_be_read_whole_from_the_table() -> None:
+    chance, words = random.Random(17), " ".join(FIRST).replace("Nơi nhận:", "").split()
+
+    def draft(texts: list[str]) -> list[str]:
+        return ["\n".join(f"Điều {number}. {text}" for number, text in enumerate(texts, 1))]
+
+    for size in (1, 3, 10, 150):
+        old = [" ".join(chance.choices(words, k=12)) for _ in range(size)]
+        new = [f"{text} mới" if chance.random() < 0.9 else text for text in old]
+        new.insert(chance.randrange(size), "Hiệu lực thi hành")
+        lines = lines_of(draft(old), draft(new))
+        assert ["".join(text for text, _ in one.before) for one in lines if one.old] == old
+        assert ["".join(text for text, _ in one.after) for one in lines if one.new] == new
+        assert [one.new.text for one in lines if one.fate == "added"] == ["Hiệu lực thi hành"]
+
+
+def test_the_clerk_answers_a_clause_and_hands_out_the_table_and_the_tablet_counts(
+    office: Secretariat, papers: Papers
+) -> None:
+    first = papers.add(FIRST)
+    second = papers.revise(first, SECOND)
+    Worker(papers.office, papers.settings, [COUNT_CHANGES]).run_due()
+    [document] = office.opens().visitor("A5", Door.SEAT).browser.get("/shelf").json()["documents"]
+    counted = [one["changes"] for one in document["versions"]]
+    assert counted == [None, {"against": 1, "count": 3, "page": 2}]
+    clerk, at = office.visitor("C1"), f"/office/documents/compare/{second}"
+    clerk.browser.cookies.set("nt-language", "vi")
+    clerk.open(at)
+    assert "Lần 2 khác lần 1 ở 3 chỗ" in clerk.page
+    assert "<ins>12.000.000</ins>" in clerk.page
+    key = re.findall(r'id="line-([^"]+)" data-differs', clerk.page)[1]
+    action = f"{at}?with=1#line-{key}"
+    form = forms_of(clerk.page)[action] | {"verdict": "partly", "text": "Tổ 3 đề nghị <15> triệu"}
+    assert [clerk.browser.post(at, data=form).status_code for _ in range(2)] == [303, 303]
+    late = clerk.browser.post(at, data=form | {"text": "Ý kiến khác"})
+    assert (late.status_code, "&lt;15&gt;" in late.text, "Ý kiến khác" in late.text) == (
+        400,
+        True,
+        True,
+    )
+    [table] = docx.Document(io.BytesIO(clerk.browser.get(f"{at}/table").content)).tables
+    cells = table.rows[3].cells
+    assert cells[3].text == "Tiếp thu một phần: Tổ 3 đề nghị <15> triệu"
+    assert [run.text for run in cells[1].paragraphs[0].runs if run.font.strike] == ["10.000.000"]
+    assert cells[2].text == "Diện tích lúa thiệt hại trên 70 %: hỗ trợ 12.000.000 đồng/ha."
+    clerk.browser.post(at, data=form | {"text": "", "seen": mark_of(("partly", form["text"]))})
+    assert "&lt;15&gt;" not in clerk.open(at).text
+    assert clerk.open(f"/office/documents/compare/{first}").status_code == 400
