@@ -86,6 +86,7 @@ class Settings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, di
     files_at: str = ""  # the folder of the office's files; none: where the record is
     files_spare_mb: Annotated[int, Meta(ge=0, le=10**12)] = 512  # with less free, none is taken
     file_limit_mb: Annotated[int, Meta(ge=1, le=8192)] = 500
+    clamd_socket: str = ""  # of ClamAV's daemon; none: Debian's, if it is there
     s3_endpoint: Annotated[str, Meta(pattern=r"^$|^https?://[\w.:\[\]-]+/?$")] = ""
     s3_bucket: str = ""  # with endpoint and keys: files are kept there, not in a folder
     s3_access_key: str = ""

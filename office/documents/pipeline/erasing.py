@@ -47,7 +47,9 @@ def erase(
     """
     with change(office, by, machine_time()) as c:
         same = select(renditions.c.source).filter_by(id=rendition).correlate(None)
-        rows = c.connection.execute(select(renditions).where(renditions.c.source.in_(same))).all()
+        alike = (renditions.c.id == rendition) | renditions.c.source.in_(same)
+        kept = select(renditions).where(alike, renditions.c.state != "erased")
+        rows = c.connection.execute(kept).all()
         if not rows:
             return
         whole = {digest for row in rows for digest in _whole_files(c.connection, row)}

@@ -14,14 +14,14 @@ _SEEN = (
 )
 
 
-def jailed(*command: str) -> list[str]:
-    """Return the command line that runs a program in a jail of its own."""
+def jailed(*command: str, given: tuple[str, ...] = ()) -> list[str]:
+    """Return the command line that runs a program in a jail; `given` are further mounts."""
     return [
         *("bwrap", "--unshare-all", "--unshare-user", "--die-with-parent", "--new-session"),
         *("--uid", "65534", "--gid", "65534", "--cap-drop", "ALL", "--clearenv"),
         *(part for path in _SEEN for part in ("--ro-bind-try", path, path)),
         *("--proc", "/proc", "--dev", "/dev", "--remount-ro", "/dev"),
-        *("--size", str(DISK), "--tmpfs", "/tmp", "--remount-ro", "/", "--chdir", "/tmp"),
+        *("--size", str(DISK), "--tmpfs", "/tmp", *given, "--remount-ro", "/", "--chdir", "/tmp"),
         *("--setenv", "HOME", "/tmp", "--setenv", "PATH", "/usr/bin:/bin"),
         *("--setenv", "LANG", "C.UTF-8", "--setenv", "MALLOC_ARENA_MAX", "2"),
         *("prlimit", f"--as={MEMORY}", "--core=0", *command),

@@ -54,6 +54,11 @@ def lacking(*parts: Part) -> list[Part]:
     return [part for part in parts if not _is_there(part)]
 
 
+def command_for(parts: list[Part]) -> str:
+    """Return one line that brings all of some parts."""
+    return " && ".join(part.command for part in parts)
+
+
 def _is_there(part: Part) -> bool:
     if part in _MODULES:
         return (LIBRE_OFFICE / "share/.registry" / _MODULES[part]).exists()

@@ -50,7 +50,7 @@ def render_again(
         raise Refused("pipeline.wrong_password")
     row = connection.execute(select(renditions).filter_by(id=rendition)).first()
     unread = connection.scalar(select(pages.c.id).filter_by(rendition=rendition, text=None))
-    if row is None or not (row.state == "failed" or (row.state == "ready" and unread)):
+    if not (row and row.source) or not (row.state == "failed" or (row.state == "ready" and unread)):
         return
     sealed = load_key(settings.keys_dir).seal(password.encode()).hex() if password else None
     earlier = unfinished.delete().filter_by(rendition=rendition).returning(unfinished)

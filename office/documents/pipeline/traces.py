@@ -25,12 +25,12 @@ _FULL_TEXT = text(
 )
 
 
-def forget_name(connection: Connection, name: str, digest: str) -> None:
+def forget_name(connection: Connection, name: str, digest: str | None) -> None:
     """Take a file's name out of uploads, jobs and notices."""
-    file = connection.execute(select(files).filter_by(digest=digest)).one()
-    names = {name}
-    for upload in connection.execute(select(uploads).filter_by(size=file.size)).all():
-        if name in (upload.name, safe_name(name_for(upload.name, file.type))):
+    as_large = select(uploads, files.c.type).join(files, files.c.size == uploads.c.size)
+    names = {name or NO_NAME}
+    for upload in connection.execute(as_large.where(files.c.digest == digest)).all():
+        if name in (upload.name, safe_name(name_for(upload.name, upload.type))):
             names.add(upload.name)
             nameless = uploads.update().filter_by(id=upload.id)
             connection.execute(nameless.values(name=NO_NAME, args=_without(names, upload.args)))

@@ -30,6 +30,7 @@ _SIGNATURES = {
 }
 _MEMBERS = {"docx": "word/document.xml", "xlsx": "xl/workbook.xml", "pptx": "ppt/presentation.xml"}
 _STREAMS = {"doc": "WordDocument", "xls": "Workbook", "ppt": "PowerPoint Document"}
+_STREAMS["ooxml"] = "EncryptedPackage"  # only its password tells which of the three it is
 _ALSO = {"jpeg": "jpg", "tiff": "tif", "csv": "txt", "mov": "mp4"}
 
 
@@ -51,6 +52,8 @@ def type_of(content: IO[bytes]) -> str:
 def name_for(name: str, type: str) -> str:
     """Return a name whose suffix tells the truth, since a PC opens a file by that."""
     suffix = PurePath(name).suffix[1:].lower()
+    if type == "ooxml":
+        return name if suffix in _MEMBERS else f"{name}.docx"
     return name if _ALSO.get(suffix, suffix) == type else f"{name}.{type or 'bin'}"
 
 

@@ -1,0 +1,52 @@
+"""A table of contents from the headings of Vietnamese legal and official writing."""
+
+from __future__ import annotations
+
+import re
+from typing import TYPE_CHECKING
+
+from office.documents.content import Heading
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Iterator
+
+    from office.documents.content import Word
+
+MOST, LONGEST = 1000, 120
+_NUMBER = r"(\d+[a-zđ]?|[IVXLC]+)"
+# From the highest rank down. A sentence may begin alike, but goes on in small letters.
+_RANKS = [
+    re.compile(rf"({heading})($|\s*[.:–-]|\s+(?P<name>\w))")
+    for heading in (
+        rf"(Phụ lục|PHỤ LỤC)( (số|SỐ))?( {_NUMBER})?|(Phần|PHẦN) ({_NUMBER}|(thứ|THỨ) \w+)",
+        rf"(Chương|CHƯƠNG) {_NUMBER}",
+        rf"(Mục|MỤC) {_NUMBER}",
+        r"[IVX]+(?=\. \w)",
+        rf"(Điều|ĐIỀU) {_NUMBER}(?=$|\s*[.:])",
+    )
+]
+
+
+def contents_of(pages: Iterable[tuple[int, list[list[Word]]]]) -> list[Heading]:
+    """Return the headings on numbered pages; the highest rank that occurs is level 1."""
+    found = [heading for number, paragraphs in pages for heading in _on(number, paragraphs)][:MOST]
+    ranks = sorted({heading.level for heading in found})
+    return [Heading(one.title, one.page, one.y, ranks.index(one.level) + 1) for one in found]
+
+
+def _on(page: int, paragraphs: list[list[Word]]) -> Iterator[Heading]:
+    texts = [" ".join(word.text for word in words) for words in paragraphs]
+    for words, text, following in zip(paragraphs, texts, [*texts[1:], ""], strict=False):
+        if (rank := _rank(text)) is None or "....." in text:  # dots lead to a printed page number
+            continue
+        is_bare = _RANKS[rank].fullmatch(text) and following.isupper() and _rank(following) is None
+        title = f"{text.rstrip('.:')}. {following}" if is_bare else text
+        short = title if len(title) <= LONGEST else title[:LONGEST].rsplit(" ", 1)[0] + "…"
+        yield Heading(short, page, words[0].y, rank)
+
+
+def _rank(text: str) -> int | None:
+    for rank, pattern in enumerate(_RANKS):
+        if (found := pattern.match(text)) and not (found["name"] or "").islower():
+            return rank
+    return None

@@ -1,0 +1,96 @@
+"""Makes a PDF of a file, by the type of its content."""
+
+from __future__ import annotations
+
+import re
+from typing import IO, TYPE_CHECKING, NamedTuple
+
+from hub.meeting.base import Refused
+from office.documents.content import Remark
+from office.documents.pipeline import libre_office, parts
+from office.documents.rendering.messages import Survey
+
+if TYPE_CHECKING:
+    from collections.abc import Callable
+
+    from office.documents.pipeline.children import Child
+
+PHOTOS = ("png", "jpg", "gif", "tif", "webp")
+# The part of LibreOffice that opens each type.
+OFFICE = {
+    **dict.fromkeys(("docx", "doc", "rtf", "odt", "txt", "ooxml"), parts.WRITER),
+    **dict.fromkeys(("xlsx", "xls", "ods"), parts.CALC),
+    **dict.fromkeys(("pptx", "ppt", "odp"), parts.IMPRESS),
+}
+
+
+class Bench(NamedTuple):
+    """Two files without a name, of which a killed worker leaves nothing, and who parses them."""
+
+    source: IO[bytes]
+    made: IO[bytes]
+    child: Child
+    still_wanted: Callable[[], None]  # ends the job if it was cancelled or erased
+
+
+class Converted(NamedTuple):
+    """A PDF that the child has open: the source itself, or what was made of it."""
+
+    is_source: bool
+    survey: Survey
+    remarks: list[Remark]
+
+
+def convert(bench: Bench, type: str, password: str) -> Converted:
+    if type in OFFICE:
+        return _from_office(bench, type, password)
+    if type in PHOTOS:
+        bench.child.ask(object, "bind_photos")
+        return Converted(False, bench.child.ask(Survey, "open", False), [])
+    if type != "pdf":
+        raise Refused(_why_not(bench.source))
+    unlocked = bench.child.ask(bool, "unlock", password)
+    survey = bench.child.ask(Survey, "open", not unlocked)
+    return Converted(not unlocked, survey, _remarks(unlocked, survey))
+
+
+def _from_office(bench: Bench, type: str, password: str) -> Converted:
+    if lacking := parts.lacking(parts.JAIL, parts.NAMESPACES, OFFICE[type], parts.FONTS):
+        raise Refused("pipeline.part_missing", command=parts.command_for(lacking))
+    locked = bench.child.ask(bool, "prepare", type)
+    suffix, password = "docx" if type == "ooxml" else type, password if locked else ""
+    if not libre_office.convert(bench.source, suffix, bench.made, "pdf", password):
+        wrong = "pipeline.wrong_password" if password else "pipeline.password"
+        raise Refused(wrong if locked else "pipeline.crashed")
+    survey = bench.child.ask(Survey, "open", False)
+    remarks = _remarks(bool(password), survey)
+    if survey.encodings:  # without the old fonts, the pictures show Western letters
+        _retype(bench, suffix, password)
+        survey = bench.child.ask(Survey, "open", False)
+    return Converted(False, survey, remarks)
+
+
+def _retype(bench: Bench, suffix: str, password: str) -> None:
+    bench.still_wanted()
+    if not libre_office.convert(bench.source, suffix, bench.made, "flat", password):
+        raise Refused("pipeline.crashed")
+    bench.child.ask(object, "retype")
+    bench.still_wanted()
+    if not libre_office.convert(bench.source, "xml", bench.made, "pdf"):
+        raise Refused("pipeline.crashed")
+
+
+def _remarks(unlocked: bool, survey: Survey) -> list[Remark]:
+    old = Remark("pipeline.old_font", {"encoding": ", ".join(survey.encodings)})
+    return [Remark("pipeline.unlocked")] * unlocked + [old] * bool(survey.encodings)
+
+
+def _why_not(source: IO[bytes]) -> str:
+    source.seek(0)
+    head = source.read(4096)
+    if not head.strip():
+        return "pipeline.empty"
+    if re.search(rb"(?i)<(!doctype html|html|body|table)[\s>]", head):
+        return "pipeline.web_page"
+    is_package = head.startswith(b"PK") and re.search(rb"Content_Types|_rels/|word/|xl/", head)
+    return "pipeline.damaged" if is_package else "pipeline.unknown_type"

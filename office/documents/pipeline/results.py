@@ -1,0 +1,89 @@
+"""Writes down what was made of a rendition: its PDF, each page, and at last that it is ready."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from msgspec import to_builtins
+from sqlalchemy import func, select
+
+from office.documents.content import Remark, Word
+from office.documents.pipeline.contents import contents_of
+from office.documents.pipeline.tables import unfinished
+from office.documents.tables import pages, renditions
+from office.kit.search.index import index
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+    from sqlalchemy import Connection
+
+    from office.documents.content import Heading
+    from office.documents.rendering.messages import Made
+
+NAMED_PAGES = 10
+
+
+def note_pdf(
+    connection: Connection, rendition: int, pdf: str, count: int, remarks: list[Remark]
+) -> None:
+    converted = {"pdf": pdf, "password": None, "remarks": to_builtins(remarks)}
+    connection.execute(unfinished.update().filter_by(rendition=rendition).values(converted))
+    connection.execute(renditions.update().filter_by(id=rendition).values(pages=count))
+
+
+def add_page(
+    connection: Connection,
+    rendition: int,
+    number: int,
+    page: Made,
+    pictures: tuple[str, str],
+    with_ocr: bool,
+) -> list[str]:
+    """Let a page be read; return the pictures it had before, if it was made without OCR."""
+    key = {"rendition": rendition, "number": number}
+    text = "\n".join(" ".join(word.text for word in words) for words in page.paragraphs)
+    row = {name: getattr(page, name) for name in ("width", "height", "scanned", "paragraphs")}
+    row |= {"picture": pictures[0], "thumbnail": pictures[1]}
+    row["text"] = text if with_ocr or not page.scanned else None
+    earlier = connection.execute(select(*pages.c["picture", "thumbnail"]).filter_by(**key)).first()
+    written = pages.update().filter_by(**key) if earlier else pages.insert().values(key)
+    index(connection, pages, connection.scalar(written.values(row).returning(pages.c.id)))
+    if page.blurred:
+        known = connection.scalar(select(unfinished.c.blurred).filter_by(rendition=rendition))
+        own = unfinished.update().filter_by(rendition=rendition)
+        connection.execute(own.values(blurred=[*(known or ()), number]))
+    return [*(earlier or ())]
+
+
+def finish(connection: Connection, rendition: int, bookmarks: list[Heading]) -> None:
+    """Hand out the PDF, now that all its pages have been looked at."""
+    work = connection.execute(select(unfinished).filter_by(rendition=rendition)).one()
+    scans = select(func.count(), func.count(pages.c.text)).where(pages.c.scanned)
+    scanned, read = connection.execute(scans.where(pages.c.rendition == rendition)).one()
+    remarks = [*work.remarks, *_on_scans(read, scanned - read, work.blurred)]
+    # A single bookmark is a title, not a table of contents.
+    outline = bookmarks if len(bookmarks) > 1 else contents_of(_paragraphs(connection, rendition))
+    ready = {"state": "ready", "pdf": work.pdf, "outline": outline, "remarks": remarks}
+    connection.execute(renditions.update().filter_by(id=rendition).values(to_builtins(ready)))
+    if scanned == read:  # else it is needed when OCR has been installed
+        connection.execute(unfinished.delete().filter_by(rendition=rendition))
+
+
+def _on_scans(read: int, unread: int, blurred: list[int]) -> Iterator[Remark]:
+    if unread:
+        yield Remark("pipeline.unread", {"count": unread})
+    if blurred:
+        named = ", ".join(map(str, blurred[:NAMED_PAGES])) + "…" * (len(blurred) > NAMED_PAGES)
+        yield Remark("pipeline.blurred", {"count": len(blurred), "pages": named})
+    if read:
+        yield Remark("pipeline.scan", {"count": read})
+
+
+def _paragraphs(connection: Connection, rendition: int) -> Iterator[tuple[int, list[list[Word]]]]:
+    """Yield one page at a time: the words of a thousand would fill the worker's memory."""
+    own = select(pages.c.number).filter_by(rendition=rendition).order_by(pages.c.number)
+    for number in connection.scalars(own).all():
+        one = select(pages.c.paragraphs).filter_by(rendition=rendition, number=number)
+        paragraphs = connection.execute(one).scalar_one()
+        yield number, [[Word(*word) for word in words] for words in paragraphs]

@@ -1,0 +1,157 @@
+"""Retypes a flat OpenDocument from TCVN3 and VNI into Unicode, and keeps its formatting."""
+
+from __future__ import annotations
+
+import re
+from typing import IO, TYPE_CHECKING, Any, NamedTuple
+
+from lxml import etree
+
+from office.kit.old_fonts import Passage, Run, to_unicode
+from office.kit.old_fonts.encodings import encoding_of
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+Element = Any  # lxml has no types
+_ODF = "{{urn:oasis:names:tc:opendocument:xmlns:{}:1.0}}".format
+TEXT, STYLE, TABLE, DRAW = map(_ODF, ("text", "style", "table", "drawing"))
+OFFICE, SHOW = _ODF("office"), _ODF("presentation")
+FAMILIES = (f"{_ODF('xsl-fo-compatible')}font-family", f"{_ODF('svg-compatible')}font-family")
+PARAGRAPHS = (f"{TEXT}p", f"{TEXT}h")
+SPACES = (f"{TEXT}s", f"{TEXT}tab", f"{TEXT}line-break")
+_NAMING = (f"{TEXT}style-name", f"{TABLE}style-name", f"{DRAW}style-name", f"{SHOW}style-name")
+_WORD = re.compile(r"\S+")
+_SYMBOLS = {0xF000 + code: code for code in range(0x20, 0x100)}  # old fonts may pose as symbols
+
+
+class Piece(NamedTuple):
+    """A stretch of text: an element's `text`, its `tail`, or an attribute. Spaces have no place."""
+
+    run: Run
+    element: Element = None
+    place: str = ""
+
+
+def retype(source: IO[bytes], target: IO[bytes]) -> None:
+    source.seek(0)
+    tree = etree.parse(source, etree.XMLParser(huge_tree=True, resolve_entities=False))
+    fonts = Fonts(tree)
+    texts = [[*_pieces(paragraph, fonts)] for paragraph in tree.iter(*PARAGRAPHS)]
+    texts += _labels(tree)
+    passages = [Passage(tuple(piece.run for piece in pieces)) for pieces in texts]
+    converted = to_unicode(passages)
+    for pieces, passage in zip(texts, passages, strict=True):
+        _write(pieces, converted[passage].text)
+    for cell in tree.iter(f"{TABLE}table-cell"):
+        if cell.attrib.pop(f"{OFFICE}string-value", None) is not None:
+            cell.attrib.pop(f"{TABLE}formula", None)  # it would bring the old text back
+    _replace_fonts(tree)
+    tree.write(target, encoding="UTF-8", xml_declaration=True)
+
+
+class Fonts:
+    """Finds the font of an element through its styles and those of what holds it."""
+
+    def __init__(self, tree: Element) -> None:
+        self._styles = {style.get(f"{STYLE}name"): style for style in tree.iter(f"{STYLE}style")}
+        defaults = tree.iter(f"{STYLE}default-style")
+        kinds = ("paragraph", "table-cell")
+        own = (_font_in(style) for style in defaults if style.get(f"{STYLE}family") in kinds)
+        self._default = next(filter(None, own), "")
+        self._columns: dict[Element, list[str]] = {}
+
+    def of(self, element: Element) -> str:
+        for holder in (element, *element.iterancestors()):
+            names = [name for key in _NAMING if (name := holder.get(key))]
+            if not names and holder.tag == f"{TABLE}table-cell":
+                names = self._column_style(holder)
+            if font := next(filter(None, map(self._of_style, names)), ""):
+                return font
+        return self._default
+
+    def _of_style(self, name: str) -> str:
+        for _ in range(50):  # styles may inherit in a circle
+            if (style := self._styles.get(name)) is None:
+                break
+            if font := _font_in(style):
+                return font
+            name = style.get(f"{STYLE}parent-style-name", "")
+        return ""
+
+    def _column_style(self, cell: Element) -> list[str]:
+        table = next(cell.iterancestors(f"{TABLE}table"))
+        if table not in self._columns:
+            self._columns[table] = [
+                column.get(f"{TABLE}default-cell-style-name", "")
+                for column in table.iter(f"{TABLE}table-column")
+                for _ in range(_repeats(column))
+            ]
+        number = sum(map(_repeats, cell.itersiblings(preceding=True)))
+        return self._columns[table][number : number + 1]
+
+
+def _repeats(element: Element) -> int:
+    return int(element.get(f"{TABLE}number-columns-repeated", 1))
+
+
+def _font_in(style: Element) -> str:
+    for own in style.iterchildren(f"{STYLE}text-properties"):
+        name: str = own.get(FAMILIES[0]) or own.get(f"{STYLE}font-name", "")
+        return re.sub(r"\d+$", "", name.strip("'"))  # a second face of one font is numbered
+    return ""
+
+
+def _pieces(element: Element, fonts: Fonts) -> Iterator[Piece]:
+    """Yield a paragraph's own text; that of its frames and notes has paragraphs of its own."""
+    font = fonts.of(element)
+    letters = _SYMBOLS if encoding_of(font) else {}
+    if element.text:
+        yield Piece(Run(element.text.translate(letters), font), element, "text")
+    for child in element:
+        if child.tag in SPACES:
+            yield Piece(Run(" ", font))
+        elif str(child.tag).startswith(TEXT) and child.tag != f"{TEXT}note":
+            yield from _pieces(child, fonts)
+        if child.tail:
+            yield Piece(Run(child.tail.translate(letters), font), child, "tail")
+
+
+def _labels(tree: Element) -> Iterator[list[Piece]]:
+    """Yield the words of automatic numbers, such as "Điều"."""
+    for level in tree.iter(f"{TEXT}list-level-style-number", f"{TEXT}outline-level-style"):
+        for key, value in level.items():
+            if key.endswith(("}num-prefix", "}num-suffix", "}num-list-format")):
+                yield [Piece(Run(value), level, key)]
+
+
+def _write(pieces: list[Piece], text: str) -> None:
+    """Put each changed word into the piece where it begins: a letter may lie in two."""
+    typed = "".join(piece.run.text for piece in pieces)
+    letters, old, new = list(typed), list(_WORD.finditer(typed)), _WORD.findall(text)
+    if len(old) != len(new):  # a soft hyphen that stood alone is gone
+        old = [word for word in old if word[0].strip("\xad")]
+    for word, read in zip(old, new, strict=False):
+        same_length = len(read) == len(word[0])
+        letters[slice(*word.span())] = read if same_length else [read, *[""] * (len(word[0]) - 1)]
+    start = 0
+    for run, element, place in pieces:
+        own, start = "".join(letters[start : start + len(run.text)]), start + len(run.text)
+        if place in ("text", "tail"):
+            setattr(element, place, own)
+        elif place:
+            element.set(place, own)
+
+
+def _replace_fonts(tree: Element) -> None:
+    for element in tree.iter(f"{STYLE}font-face", f"{STYLE}text-properties"):
+        for key in FAMILIES:
+            if encoding_of(name := element.get(key, "").strip("'")):
+                element.set(key, _successor(name.lower()))
+                element.attrib.pop(f"{STYLE}font-charset", None)
+
+
+def _successor(font: str) -> str:
+    if "cour" in font:
+        return "'Courier New'"
+    return "Arial" if re.search("arial|helve|avant|aptima|swiss", font) else "'Times New Roman'"

@@ -1,0 +1,111 @@
+"""Puts words into lines and lines into paragraphs, by where they stand on the upright page."""
+
+from __future__ import annotations
+
+import re
+from typing import TYPE_CHECKING, NamedTuple
+
+from office.documents.content import GRID, Word
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Iterator
+
+_NUMBER = r"(\d{1,2}(\.\d+)*\.|[a-zđ]\)|[IVX]+\.|[-–+•*])"
+_BEGINNING = re.compile(rf"({_NUMBER}|Điều \d+\w?[.:]) \S")
+
+
+class Box(NamedTuple):
+    """A word or a line, in any unit from the page's top left corner."""
+
+    text: str
+    left: float
+    top: float
+    right: float
+    bottom: float
+    font: str = ""
+
+    @property
+    def height(self) -> float:
+        return self.bottom - self.top
+
+    @property
+    def middle(self) -> float:
+        return (self.top + self.bottom) / 2
+
+    def is_level_with(self, other: Box) -> bool:
+        return abs(self.middle - other.middle) < max(self.height, other.height) / 2
+
+    def is_just_above(self, other: Box) -> bool:
+        size = max(self.height, other.height)
+        near = size / 2 < other.middle - self.middle < 2 * size
+        return near and self.left < other.right and other.left < self.right
+
+
+Line = list[Box]
+
+
+def joined(boxes: list[Box], between: str = " ") -> Box:
+    texts, lefts, tops, rights, bottoms, fonts = zip(*boxes, strict=True)
+    return Box(between.join(texts), min(lefts), min(tops), max(rights), max(bottoms), fonts[0])
+
+
+def lines_of(words: Iterable[Box]) -> list[Line]:
+    """Group words that follow each other; a wide gap, as between cells, ends a line."""
+    rows: list[Line] = []
+    for word in words:
+        if not (rows and rows[-1][-1].is_level_with(word)):
+            rows.append([])
+        rows[-1].append(word)
+    return [line for row in rows for line in _cut(_in_order(row))]
+
+
+def _in_order(row: Line) -> Line:
+    """Mend a row whose accented letters were written last, from a font that had them."""
+    ordered: Line = []
+    if (by_place := sorted(row, key=lambda word: word.left)) == row:
+        return row
+    for part in by_place:
+        touches = ordered and part.left - ordered[-1].right < part.height / 10
+        ordered.append(joined([ordered.pop(), part], "") if touches else part)
+    return ordered
+
+
+def _cut(row: Line) -> Iterator[Line]:
+    line = row[:1]
+    for word in row[1:]:
+        is_number = len(line) == 1 and re.fullmatch(_NUMBER, line[0].text)
+        if word.left - line[-1].right > word.height * (4 if is_number else 1.8):
+            yield line
+            line = []
+        line.append(word)
+    yield line
+
+
+def paragraphs_of(lines: list[Line], width: float, height: float) -> list[list[Word]]:
+    """Return the paragraphs of a page of this size, with places on the grid."""
+    page = joined([word for line in lines for word in line]) if lines else None
+    paragraphs: list[list[Line]] = []
+    for line in lines:
+        if not (page and paragraphs and _goes_on(paragraphs[-1], line, page)):
+            paragraphs.append([])
+        paragraphs[-1].append(line)
+    return [[_placed(word, width, height) for line in own for word in line] for own in paragraphs]
+
+
+def _goes_on(paragraph: list[Line], line: Line, page: Box) -> bool:
+    first, last, this = joined(paragraph[0]), joined(paragraph[-1]), joined(line)
+    if not last.is_just_above(this) or _BEGINNING.match(this.text):
+        return False
+    if this.text[0].islower():
+        return True
+    needed = line[0].right - line[0].left + this.height
+    is_wide = last.right - last.left > 0.6 * (page.right - page.left)
+    if not is_wide or last.right + needed < page.right:  # the word would have had room
+        return False
+    return last.text[-1] not in ".:;?!" or this.left < first.left - this.height / 2
+
+
+def _placed(word: Box, width: float, height: float) -> Word:
+    shares = word.left / width, word.top / height, word.right / width, word.bottom / height
+    left, top, right, bottom = (min(max(round(share * GRID), 0), GRID) for share in shares)
+    return Word(word.text, left, top, right - left, bottom - top)

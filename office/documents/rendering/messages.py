@@ -1,0 +1,51 @@
+"""What the worker and its child say to each other. The worker runs nothing that the child sends."""
+
+from signal import SIGHUP, SIGINT, SIGKILL, SIGTERM
+from typing import IO
+
+from msgspec import Raw, Struct, msgpack
+
+from office.documents.content import Heading, Remark, Word
+
+LARGEST = 32 << 20
+# A server that stops, or is short of memory, sends these: they say nothing about the file.
+ENDED_FROM_OUTSIDE = (SIGTERM, SIGINT, SIGHUP, SIGKILL)
+
+
+class Survey(Struct, frozen=True):
+    """A PDF as a whole; `encodings` are the old ones that its text is in."""
+
+    pages: int
+    bookmarks: list[Heading]
+    encodings: list[str]
+
+
+class Made(Struct, frozen=True, kw_only=True):
+    """A page that has been looked at. Of one with a secrecy stamp nothing else is told."""
+
+    stamped: bool = False
+    width: int = 0
+    height: int = 0
+    picture: bytes = b""
+    thumbnail: bytes = b""
+    paragraphs: list[list[Word]] = []
+    scanned: bool = False
+    blurred: bool = False
+
+
+class Answer(Struct, frozen=True):
+    value: Raw
+    refusal: Remark | None = None
+
+
+def send(stream: IO[bytes], message: object) -> None:
+    content = msgpack.encode(message)
+    stream.write(len(content).to_bytes(4) + content)
+    stream.flush()
+
+
+def receive(stream: IO[bytes]) -> bytes:
+    """Return the next message, or nothing if the other side has ended or makes no sense."""
+    size = int.from_bytes(stream.read(4))
+    content = stream.read(size) if size <= LARGEST else b""
+    return content if len(content) == size else b""

@@ -1,0 +1,105 @@
+"""A PDF, page by page: its picture, its words, and the look for a secrecy stamp."""
+
+from __future__ import annotations
+
+from contextlib import closing
+from itertools import islice
+from typing import IO, TYPE_CHECKING
+
+import pypdfium2 as pdfium
+from pypdfium2 import raw
+
+from hub.meeting.base import Refused
+from office.documents.content import GRID, Heading
+from office.documents.rendering.messages import Made, Survey
+from office.documents.rendering.page import made_of
+from office.documents.rendering.text_layer import lines_on, passage_of
+from office.kit.old_fonts import Passage, Run, to_unicode
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+MOST_PAGES = 3000
+MOST_BOOKMARKS = 1000
+SAMPLED_PAGES, SAMPLED_LINES = 12, 150
+
+
+def unlock(source: IO[bytes], target: IO[bytes], password: str) -> bool:
+    """Write a copy without password; False if the file opens without one."""
+    try:
+        _opened(source).close()
+    except Refused as refusal:
+        if refusal.reason != "pipeline.password" or not password:
+            raise
+        with _opened(source, password) as document:
+            document.save(target, flags=raw.FPDF_REMOVE_SECURITY)
+        return True
+    return False
+
+
+def _opened(file: IO[bytes], password: str = "") -> pdfium.PdfDocument:
+    try:
+        return pdfium.PdfDocument(file, password or None)
+    except pdfium.PdfiumError as failure:
+        if failure.err_code != raw.FPDF_ERR_PASSWORD:
+            raise Refused("pipeline.damaged") from failure
+        raise Refused("pipeline.wrong_password" if password else "pipeline.password") from failure
+
+
+class Pdf:
+    """An open file, and a sample of its text by which each page's encoding is decided."""
+
+    def __init__(self, file: IO[bytes]) -> None:
+        self._file, self._sample = file, list[Passage]()
+
+    def survey(self) -> Survey:
+        with _opened(self._file) as document:
+            if (count := len(document)) > MOST_PAGES:
+                raise Refused("pipeline.too_many_pages", count=count, limit=MOST_PAGES)
+            passages = [*_passages(document)]
+            self._sample = passages[:: len(passages) // SAMPLED_LINES + 1]
+            encodings = {old for one in to_unicode(passages).values() for old in one.encodings}
+            return Survey(count, self._bookmarks(document), sorted(encodings))
+
+    def page(self, number: int, with_ocr: bool) -> Made:
+        # Opened anew, for pdfium keeps every scan that it has read until the file is closed.
+        with _opened(self._file) as document:
+            with closing(document[number - 1]) as page:
+                if raw.FPDFPage_GetAnnotCount(page):  # stamps and signatures become text and ink
+                    raw.FPDFPage_Flatten(page, raw.FLAT_NORMALDISPLAY)
+            return made_of(document[number - 1], self._sample, with_ocr)
+
+    def _bookmarks(self, document: pdfium.PdfDocument) -> list[Heading]:
+        marks = [mark for mark in islice(document.get_toc(4), MOST_BOOKMARKS) if mark.get_dest()]
+        titles = [Passage((Run(_title(mark)),)) for mark in marks]
+        read = to_unicode([*self._sample, *titles])
+        return [
+            Heading(read[title].text, *place, mark.level + 1)
+            for mark, title in zip(marks, titles, strict=True)
+            if read[title].text and (place := _place(document, mark.get_dest()))
+        ]
+
+
+def _passages(document: pdfium.PdfDocument) -> Iterator[Passage]:
+    for index in range(0, len(document), len(document) // SAMPLED_PAGES + 1):
+        with closing(document[index]) as page:
+            lines = lines_on(page)
+        accented = (line for line in lines if not all(word.text.isascii() for word in line))
+        yield from map(passage_of, accented)
+
+
+def _title(mark: pdfium.PdfBookmark) -> str:
+    try:
+        return " ".join(mark.get_title().replace("\0", "").split())[:200]
+    except UnicodeError:
+        return ""
+
+
+def _place(document: pdfium.PdfDocument, destination: pdfium.PdfDest) -> tuple[int, int] | None:
+    index = destination.get_index()
+    if index is None or index >= len(document):
+        return None
+    mode, at = destination.get_view()
+    height = document.get_page_size(index)[1]
+    top = at[1] if mode == raw.PDFDEST_VIEW_XYZ and len(at) > 1 and at[1] else height
+    return index + 1, min(max(round((1 - top / height) * GRID), 0), GRID)

@@ -1,0 +1,39 @@
+"""Encodes a page for tablets: 16 greys without loss for plain print, lossy WebP for the rest."""
+
+from __future__ import annotations
+
+from io import BytesIO
+
+from PIL import Image, ImageChops
+
+SHORT_SIDE, LONG_SIDE = 1280, 2048  # enough to read; more only makes the first page slower
+THUMBNAIL = (200, 283)
+_GREYS = [round(grey / 17) * 17 for grey in range(256)]
+
+
+def scale_for(width: float, height: float) -> float:
+    return min(SHORT_SIDE / min(width, height), LONG_SIDE / max(width, height))
+
+
+def coloured(picture: Image.Image, least: int) -> Image.Image:
+    """Return a mask of the pixels whose channels differ by so much."""
+    red, green, blue = picture.split()
+    most = ImageChops.lighter(ImageChops.difference(red, green), ImageChops.difference(red, blue))
+    return most.point(lambda difference: 255 * (difference >= least))
+
+
+def encoded(picture: Image.Image, has_images: bool) -> bytes:
+    content = BytesIO()
+    if has_images or coloured(picture, 12).getbbox():
+        picture.save(content, "WEBP", quality=75, method=2)
+    else:
+        greys = picture.convert("L").point(_GREYS)
+        greys.save(content, "WEBP", lossless=True, quality=20, method=2)
+    return content.getvalue()
+
+
+def thumbnail(picture: Image.Image) -> bytes:
+    small = picture.copy()
+    small.thumbnail(THUMBNAIL)
+    small.save(content := BytesIO(), "WEBP", quality=60)
+    return content.getvalue()

@@ -1,0 +1,51 @@
+"""Tells a secrecy stamp from words about secrets: it is in capitals and stands by itself."""
+
+from __future__ import annotations
+
+import re
+import unicodedata
+from typing import TYPE_CHECKING
+
+from office.documents.rendering.layout import Box, joined
+
+if TYPE_CHECKING:
+    from office.documents.rendering.layout import Line
+
+_TYPED = re.compile("(TUYỆT|TỐI)?MẬT")
+# OCR confuses accents. "MẶT" and "MẤT" are everyday words, so they count only in a frame.
+_RECOGNISED = re.compile("(TUY[ỆÊEẸỀẾỂ]T|T[ỐÔOÓỒỔỎỚ][IL1l])M[ẬÂAẠẶẤÁẮ]T|M[ẬÂẠ]T")
+_FRAMED = re.compile(
+    "[I1l]?(TUYET|TO[IL1l])?MAT[I1l]?"
+)  # a rest of the frame may pass for a letter
+_DECLARED = re.compile(r"độ mật ?: ?(tuyệt |tối )?mật\.?", re.IGNORECASE)
+# Words of which "mật" is one half, where a heading or a cell breaks between the two.
+_BEFORE = re.compile(r"\b(BÍ|BẢO|ĐỘ|CƠ|THÂN|GIẢI|TÚI|SỎI|MÍA)$")
+_AFTER = re.compile(r"(ĐỘ|KHẨU|MÃ|ONG|THIẾT|MÍA)\b")
+LEVELS = 3
+
+
+def has_stamp(lines: list[Line], recognised: bool = False) -> bool:
+    """Say whether a line of a page, typed or `recognised` by OCR, marks it as secret."""
+    boxes = [joined(line) for line in lines]
+    if any(_DECLARED.fullmatch(box.text) for box in boxes):
+        return True
+    stamp = _RECOGNISED if recognised else _TYPED
+    found = [box for box in boxes if stamp.fullmatch(_bare(box.text))]
+    levels = {len(_bare(box.text)) for box in found if not _is_half_a_word(box, boxes)}
+    return 0 < len(levels) < LEVELS  # all levels on one page head the columns of a table
+
+
+def is_framed_stamp(text: str) -> bool:
+    """Say whether what OCR has read in a frame or in coloured ink is a stamp."""
+    letters = unicodedata.normalize("NFD", _bare(text)).encode("ascii", "ignore").decode()
+    return bool(_FRAMED.fullmatch(letters))
+
+
+def _bare(text: str) -> str:
+    """Leave out spaces and what frames a stamp, but not what ends a sentence."""
+    return re.sub(r"[^\w.,;?]|_", "", text)
+
+
+def _is_half_a_word(box: Box, boxes: list[Box]) -> bool:
+    before = any(other.is_just_above(box) and _BEFORE.search(other.text) for other in boxes)
+    return before or any(box.is_just_above(other) and _AFTER.match(other.text) for other in boxes)

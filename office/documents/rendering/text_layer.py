@@ -1,0 +1,108 @@
+"""The words that a PDF's page holds as text, in the order in which they were written."""
+
+from __future__ import annotations
+
+import ctypes
+import re
+import unicodedata
+from typing import TYPE_CHECKING
+
+import pypdfium2 as pdfium
+from pypdfium2 import raw
+
+from office.documents.rendering.layout import Box, Line, joined, lines_of
+from office.kit.old_fonts import Passage, Run, to_unicode
+from office.kit.old_fonts.encodings import encoding_of
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+MOST_LETTERS = 100_000  # of one page
+_HYPHEN = {2: "-", 0xFFFE: "-"}  # pdfium's marks for one at the end of a line
+_BULLETS = re.compile("^[\uf000-\uf0ff]$")  # of Symbol and Wingdings
+
+
+def lines_on(page: pdfium.PdfPage) -> list[Line]:
+    """Return the lines of a page as they are typed, in points."""
+    text = page.get_textpage()
+    width, height = page.get_size()
+    words = (word for word in _words(text.raw, _upright(page)) if word.right > 0 < word.bottom)
+    return lines_of(word for word in words if word.left < width and word.top < height)
+
+
+def passage_of(line: Line) -> Passage:
+    # Programs that made PDFs took TCVN3's "ư", a soft hyphen, for a minus.
+    texts = (re.sub(r"\u2212(?=[^\s\d])|(?<=[^\s\d])\u2212", "\xad", word.text) for word in line)
+    return Passage(
+        tuple(Run(f"{text} ", word.font) for text, word in zip(texts, line, strict=True))
+    )
+
+
+def in_unicode(lines: list[Line], sample: list[Passage]) -> list[Line]:
+    """Convert what is typed in old fonts; the `sample` of the document decides in doubt."""
+    passages = [passage_of(line) for line in lines]
+    converted = to_unicode([*sample, *passages])
+    read = (
+        [
+            word._replace(text=_BULLETS.sub("•", text))
+            for word, text in zip(line, converted[passage].text.split(" "), strict=False)
+            if text
+        ]
+        for line, passage in zip(lines, passages, strict=True)
+    )
+    return [line for line in read if line]
+
+
+def _upright(page: pdfium.PdfPage) -> pdfium.PdfMatrix:
+    """Return what takes a place in the file to its place from the top left of the shown page."""
+    left, bottom, right, top = page.get_bbox()
+    return {
+        0: pdfium.PdfMatrix(1, 0, 0, -1, -left, top),
+        90: pdfium.PdfMatrix(0, 1, 1, 0, -bottom, -left),
+        180: pdfium.PdfMatrix(-1, 0, 0, 1, right, -bottom),
+        270: pdfium.PdfMatrix(0, -1, -1, 0, top, right),
+    }[page.get_rotation()]
+
+
+def _words(text: object, upright: pdfium.PdfMatrix) -> Iterator[Box]:
+    letters: list[Box] = []
+    for letter in _letters(text, upright):
+        if letters and (letter is None or _is_apart(letters[-1], letter)):
+            yield joined(letters, "")
+            letters = []
+        if letter:
+            letters.append(letter)
+    if letters:
+        yield joined(letters, "")
+
+
+def _letters(text: object, upright: pdfium.PdfMatrix) -> Iterator[Box | None]:
+    """Yield each letter, and None for a space."""
+    box, font = raw.FS_RECTF(), None
+    for index in range(min(raw.FPDFText_CountChars(text), MOST_LETTERS)):
+        code = raw.FPDFText_GetUnicode(text, index)
+        letter = _HYPHEN.get(code) or chr(code if code < 0x110000 else 0)
+        if letter.isspace() or not raw.FPDFText_GetLooseCharBox(text, index, box):
+            yield (font := None)
+            continue
+        font = _font(text, index) if font is None else font
+        place = upright.on_rect(box.left, box.bottom, box.right, box.top)
+        yield Box(_storable(letter, font), *place, font)
+
+
+def _storable(letter: str, font: str) -> str:
+    if "\uf020" < letter <= "\uf0ff" and encoding_of(font):  # old fonts may pose as symbols
+        return chr(ord(letter) & 0xFF)
+    return "\ufffd" if unicodedata.category(letter) in ("Cc", "Cs") else letter
+
+
+def _font(text: object, index: int) -> str:
+    name = ctypes.create_string_buffer(128)
+    raw.FPDFText_GetFontInfo(text, index, name, len(name), None)
+    return re.sub("[-,]", " ", name.value.decode("latin-1").rpartition("+")[2])
+
+
+def _is_apart(one: Box, other: Box) -> bool:
+    across = max(other.left - one.right, one.left - other.right)
+    down = max(other.top - one.bottom, one.top - other.bottom)
+    return max(across, down) > max(one.height, other.height) / 2
