@@ -18,6 +18,7 @@ SLICES = (
     "office.session.rehearsing",
     "office.session.importing",
     "office.documents",
+    "office.documents.dossiers",
     "office.documents.shelf",
     "office.documents.pipeline",
     "office.documents.fulltext",

@@ -1,0 +1,67 @@
+"""A version as the office reads it: a page at a time, with the sought words boxed."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from sqlalchemy import select
+
+from hub.meeting.base import Refused
+from office.documents.access import findable, id_in, reader_of, version_for
+from office.documents.content import GRID, Word
+from office.documents.dossiers.showing import show_page
+from office.documents.fulltext.tables import page_terms
+from office.documents.tables import pages
+from office.kit.files.content import send_file
+from office.kit.search.rules import Query, marked, parse, tidy_query
+
+if TYPE_CHECKING:
+    from sqlalchemy import Connection, Row
+    from starlette.responses import Response
+
+    from hub.web.asking import Ask
+
+
+def read(ask: Ask) -> Response:
+    """Show the page of `?page=`, or else the first that has the words of `?q=`."""
+    typed = tidy_query(ask.query.get("q", ""))
+    query = parse(typed)
+    with ask.site.office.connect() as connection:
+        found = _asked(connection, ask)
+        hits = _pages_with(connection, found.rendition, query)
+        wanted = id_in(ask.query.get("page", "").strip()) or next(iter(hits), 1)
+        number = max(1, min(wanted, found.pages))
+        own = select(pages).filter_by(rendition=found.rendition, number=number)
+        page = connection.execute(own).first()
+    shown = {"number": number, "page": page, "boxes": _boxes(query, page), "grid": GRID}
+    sought = {"typed": typed, "hits": hits, "pieces": marked(query, (page and page.text) or "")}
+    return show_page(ask, "read", version=found, **shown, **sought)
+
+
+def original(ask: Ask) -> Response:
+    """Hand out the file as it came, once it has been looked through for stamps and viruses."""
+    with ask.site.office.connect() as connection:
+        found = _asked(connection, ask)
+    if found.rendition_state != "ready":
+        raise Refused("documents.not_ready")
+    return send_file(ask, found.source, found.name)
+
+
+def _asked(connection: Connection, ask: Ask) -> Row[Any]:
+    return version_for(connection, ask.path["version"], findable(reader_of(ask)))
+
+
+def _pages_with(connection: Connection, rendition: int, query: Query) -> list[int]:
+    if not query.phrases:
+        return []
+    indexed = select(pages.c.number).join(page_terms, page_terms.c.id == pages.c.id)
+    having = (page_terms.c.terms.contains(f" {phrase} ") for phrase in query.phrases)
+    own = indexed.where(pages.c.rendition == rendition, *having)
+    return list(connection.scalars(own.order_by(pages.c.number)))
+
+
+def _boxes(query: Query, page: Row[Any] | None) -> list[Word]:
+    if page is None or not query.words:
+        return []
+    words = (Word(*word) for paragraph in page.paragraphs for word in paragraph)
+    return [word for word in words if any(sought for _, sought in marked(query, word.text))]

@@ -1,0 +1,19 @@
+"""Reading a version in the office."""
+
+from tests.office.documents.papers import Papers
+from tests.office.secretariat import Secretariat
+
+
+def test_a_version_opens_where_the_sought_words_are(office: Secretariat, papers: Papers) -> None:
+    at = f"/office/documents/versions/{papers.add(issued=False)}"
+    clerk = office.opens().visitor("C1")
+    clerk.open(f"{at}?q=dai+bieu")
+    assert "Page 3 of 3" in clerk.page
+    assert clerk.page.count("<rect x=") == 2
+    assert "<mark>đại biểu</mark>" in clerk.page
+    for typed, shown in (("2", 2), ("99", 3), ("-1", 1), ("x", 1)):
+        clerk.open(f"{at}?page={typed}&q=%25%00%22")
+        assert f"Page {shown} of 3" in clerk.page
+    assert "No page has" in clerk.open(f"{at}?q=lua+dai+bieu").text
+    assert clerk.browser.get(f"{at}/original").content.startswith(b"%PDF")
+    assert clerk.open("/office/documents/versions/77").status_code == 400
