@@ -12,6 +12,8 @@ import { restsFor } from "../../hub/client/link.ts";
 import type { Command, VotePart } from "../../hub/client/protocol.ts";
 import { explain } from "../../hub/client/why.ts";
 import { beginWriting } from "./acts.ts";
+import { withDocuments } from "./documents/edge.tsx";
+import { hidesSitting, isReading } from "./documents/showing.ts";
 import { MyTime } from "./Microphone.tsx";
 import { mineNow } from "./my-questions.ts";
 import { sittingAtHand } from "./page.ts";
@@ -101,7 +103,7 @@ export function Edge({ tablet, instead }: { tablet: Tablet; instead?: Instead })
   const seen = seenBy(tablet);
   if (seen === undefined) return null;
   const { vote, own, agenda } = tablet.live.parts;
-  const shown = tablet.view.value.is === "now" && showsResult(vote.value, agenda.value?.under_way, tablet.putAway.value);
+  const shown = (tablet.view.value.is === "now" || isReading(tablet)) && showsResult(vote.value, agenda.value?.under_way, tablet.putAway.value);
   const result = shown ? vote.value : undefined;
   if (result && own.value && !own.value.speaking && !instead?.pressing && concernsMe(result, own.value)) return <BallotEdge tablet={tablet} vote={result} />;
   return <StandingEdge tablet={tablet} seen={seen} told={instead?.told ?? standing(seen)} result={result} instead={instead} />;
@@ -112,7 +114,7 @@ const SETTLED: ReadonlySet<VotePart["stage"]> = new Set(["declared", "annulled"]
 /** A result that is read gives the page back. */
 function PutAway({ tablet, vote }: { tablet: Tablet; vote: VotePart | undefined }): JSX.Element | null {
   if (vote === undefined || !SETTLED.has(vote.stage)) return null;
-  return <Key look="tall" onPress={() => { tablet.putAway.value = vote.id; }}>{say(tablet.joining.inside.value ? "tablet.afar.put_away" : "tablet.put_away")}</Key>;
+  return <Key look="tall" onPress={() => { tablet.putAway.value = vote.id; }}>{say(isReading(tablet) ? "tablet.notice_mark" : tablet.joining.inside.value ? "tablet.afar.put_away" : "tablet.put_away")}</Key>;
 }
 
 /** After the close: what became of my ballot, until the meeting goes on. */
@@ -123,7 +125,8 @@ function BallotEdge({ tablet, vote }: { tablet: Tablet; vote: VotePart }): JSX.E
 
 interface StandingProps { tablet: Tablet; seen: Seen; told: Standing; result: VotePart | undefined; instead: Instead | undefined }
 
-function StandingEdge({ tablet, seen, told, result, instead }: StandingProps): JSX.Element {
+function StandingEdge({ tablet, seen, told: mine, result, instead }: StandingProps): JSX.Element {
+  const { told, ...documents } = withDocuments(tablet, mine, instead?.pressing === true || instead?.gold !== undefined);
   const off = tablet.fresh.value ? undefined : say("tablet.needs_link_short");
   const answer = tablet.answer.value;
   const why = tablet.answerWhy.value;
@@ -138,17 +141,18 @@ function StandingEdge({ tablet, seen, told, result, instead }: StandingProps): J
     <DeskEdge
       stateFirst
       lead={lead || <MyTime tablet={tablet} />}
-      small={answer ?? joined(told.small)}
-      bold={said(told.bold)}
+      small={answer ?? documents.small ?? joined(told.small)}
+      bold={documents.bold ?? said(told.bold)}
       acts={
         <>
           <PutAway tablet={tablet} vote={result} />
+          {documents.keys}
           {keys}
-          {instead ? instead.key : seen.own.speaking && tablet.view.value.is !== "now" && <Key look="tall" class="half" onPress={() => back(tablet)}>{say("tablet.to_floor")}</Key>}
+          {instead ? instead.key : seen.own.speaking && tablet.view.value.is !== "now" && !hidesSitting(tablet) && <Key look="tall" class="half" onPress={() => back(tablet)}>{say("tablet.to_floor")}</Key>}
           {why && <Key look="tall" onPress={() => tablet.tellWhy(why)}>{text("words.why")}</Key>}
         </>
       }
-      gold={told.gold ? <Gold tablet={tablet} name={told.gold} seen={seen} off={off} /> : instead?.gold}
+      gold={documents.gold ?? (told.gold ? <Gold tablet={tablet} name={told.gold} seen={seen} off={off} /> : instead?.gold)}
     />
   );
 }

@@ -11,6 +11,7 @@ import { Menu } from "../../hub/client/parts/Menu.tsx";
 import type { SessionPart } from "../../hub/client/protocol.ts";
 import { linkShown } from "../../hub/client/told.ts";
 import { otherActs, secretaryAct } from "./acts.ts";
+import { DocumentKeys } from "./documents/InSitting.tsx";
 import { HelpKey } from "./Help.tsx";
 import { MicrophoneTab } from "./Microphone.tsx";
 import { callOf } from "./notices.ts";
@@ -33,6 +34,7 @@ export function Header({ tablet }: { tablet: Tablet }): JSX.Element {
         <span><Marks tablet={tablet} />{facts.filter(Boolean).join(" · ")}</span>
       </div>
       <MicrophoneTab tablet={tablet} />
+      <DocumentKeys tablet={tablet} />
       {tablet.live.allowed("CallSecretary") && <CallSecretary tablet={tablet} />}
       {/* A lost link has a line of its own under this head: the name keeps its room. */}
       {link.kind !== "lost" && <LinkState link={link} />}

@@ -8,7 +8,7 @@ import { HalfDrum } from "../../hub/client/parts/HalfDrum.tsx";
 import { Icon } from "../../hub/client/parts/Icon.tsx";
 import type { GroupRoomShape, SessionPart, SittingShape } from "../../hub/client/protocol.ts";
 import { Listed, Private, matterOn } from "./Asked.tsx";
-import { ShelfList } from "./documents/ShelfList.tsx";
+import { ItemDocuments } from "./documents/InSitting.tsx";
 import { OpenElections } from "./Elections.tsx";
 import { Floor } from "./Floor.tsx";
 import { momentOf, sittingAtHand } from "./page.ts";
@@ -62,11 +62,11 @@ function UnderWay({ tablet, id }: { tablet: Tablet; id: string | undefined }): J
       <NextVote tablet={tablet} title={item?.title} />
       <Floor tablet={tablet}>
         <div class="lists">
-          {id !== undefined && <ShelfList reader={tablet.reader} item={id} />}
           <OpenLists tablet={tablet} />
           <OpenElections tablet={tablet} />
           <Proceedings tablet={tablet} item={id} />
           <Summaries tablet={tablet} item={id} />
+          <ItemDocuments tablet={tablet} item={item ? id : next && agenda?.next} />
         </div>
       </Floor>
     </section>

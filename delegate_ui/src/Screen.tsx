@@ -17,9 +17,12 @@ import { AfarStrips, SmallStage, Voices } from "./afar/Strips.tsx";
 import { AgendaPanel } from "./AgendaPanel.tsx";
 import { AmendEdge, AmendView } from "./Amendments.tsx";
 import { Away } from "./Away.tsx";
-import { ReaderView } from "./documents/ReaderView.tsx";
+import { DocumentsView } from "./documents/InSitting.tsx";
+import { GoneNotice } from "./documents/Notices.tsx";
+import { OverSitting } from "./documents/OverSitting.tsx";
+import { hidesSitting } from "./documents/showing.ts";
 import { ElectionsView } from "./Elections.tsx";
-import { Header, Time } from "./Header.tsx";
+import { Header } from "./Header.tsx";
 import { ManualView } from "./Help.tsx";
 import { JoinEdge, JoinView } from "./Prejoin.tsx";
 import { Leaving, LeavingEdge } from "./Leaving.tsx";
@@ -79,21 +82,40 @@ function Sitting({ afar }: AfarProps): JSX.Element {
   const { tablet } = afar;
   const remote = afar.shown.value;
   const form = formEdge(tablet);
-  if (tablet.reader.place.value && !form) return <><ReaderView reader={tablet.reader} corner={<Time tablet={tablet} />} /><UnjoinedEdge afar={afar} /></>;
   return (
     <>
-      {remote ? <AfarHeader afar={afar} /> : <Header tablet={tablet} />}
-      <div class="strips">
-        <Away tablet={tablet} hint />
-        <AfarStrips afar={afar} />
-        <Missed tablet={tablet} />
-        <Message tablet={tablet} />
-        {tablet.live.ballot.value.superseded && <div class="strip"><Icon name="danger" /><div><b>{say("tablet.superseded")}.</b> <span>{say("tablet.superseded_hint")}</span></div></div>}
-      </div>
-      {remote ? <AfarSitting afar={afar}><Right tablet={tablet} /></AfarSitting> : <Panels tablet={tablet} />}
+      {hidesSitting(tablet) ? <OverSitting tablet={tablet}><Strips afar={afar} /></OverSitting> : <Meeting afar={afar} />}
       {remote ? <AfarEdge afar={afar} form={form} /> : form ?? <UnjoinedEdge afar={afar} />}
       <Voices tablet={tablet} />
     </>
+  );
+}
+
+function Meeting({ afar }: AfarProps): JSX.Element {
+  const { tablet } = afar;
+  const remote = afar.shown.value;
+  return (
+    <>
+      {remote ? <AfarHeader afar={afar} /> : <Header tablet={tablet} />}
+      <Strips afar={afar} />
+      {remote ? <AfarSitting afar={afar}><Right tablet={tablet} /></AfarSitting> : <Panels tablet={tablet} />}
+    </>
+  );
+}
+
+function Strips({ afar }: AfarProps): JSX.Element {
+  const { tablet } = afar;
+  // Under a document the desk edge tells of a lost link, so that the page does not move.
+  const told = hidesSitting(tablet) && !tablet.fresh.value;
+  return (
+    <div class="strips">
+      {!told && <Away tablet={tablet} hint />}
+      <AfarStrips afar={afar} />
+      <Missed tablet={tablet} />
+      <GoneNotice reader={tablet.reader} />
+      <Message tablet={tablet} />
+      {tablet.live.ballot.value.superseded && <div class="strip"><Icon name="danger" /><div><b>{say("tablet.superseded")}.</b> <span>{say("tablet.superseded_hint")}</span></div></div>}
+    </div>
   );
 }
 
@@ -148,6 +170,7 @@ function Right({ tablet }: { tablet: Tablet }): JSX.Element {
     case "stand_down": case "take_back": return <TakingBack tablet={tablet} />;
     case "settings": return <SettingsView tablet={tablet} />;
     case "manual": return <ManualView tablet={tablet} />;
+    case "documents": case "speech": return <DocumentsView tablet={tablet} />;
     case "why": return <WhyView tablet={tablet} />;
   }
 }

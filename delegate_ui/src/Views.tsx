@@ -13,6 +13,7 @@ import { WhyText } from "../../hub/client/parts/Why.tsx";
 import { ruleText } from "../../hub/client/why.ts";
 import { LanguageSwitch, ThemeSwitch } from "../../hub/client/parts/Switches.tsx";
 import { planOf } from "../../hub/client/scenes/plan.ts";
+import { ItemDocuments } from "./documents/InSitting.tsx";
 import { messagesOf } from "./notices.ts";
 import { Panel } from "./Panel.tsx";
 import { nameOf } from "./people.ts";
@@ -34,6 +35,7 @@ export function ItemView({ tablet, id }: { tablet: Tablet; id: string }): JSX.El
         {item?.presenter && <p class="k">{say("tablet.presents", { name: item.presenter })}</p>}
         {item !== undefined && item.minutes > 0 && <p class="k">{say("tablet.planned", { minutes: planned(item.minutes) })}</p>}
       </div>
+      <ItemDocuments tablet={tablet} item={id} />
       <Proceedings tablet={tablet} item={id} />
       <Summaries tablet={tablet} item={id} />
     </Panel>

@@ -16,6 +16,7 @@ import type { VotePart } from "../../hub/client/protocol.ts";
 import { type Explained, explain, ruleText } from "../../hub/client/why.ts";
 import { Asked } from "./Asked.tsx";
 import { Away } from "./Away.tsx";
+import { PageKept } from "./documents/InSitting.tsx";
 import { Marked } from "./Header.tsx";
 import { MicrophoneTag } from "./Microphone.tsx";
 import type { Tablet } from "./tablet.ts";
@@ -82,7 +83,7 @@ export function MyEdge({ tablet, vote, mine, face, trouble }: MyEdgeProps): JSX.
   const alarm = trouble === undefined ? ballotAlarm(face) : trouble === "interrupted" ? undefined : asked && why ? ruleOf(why) : troubleText(trouble, mine).join(". ");
   return (
     <div class={late ? "mine hurry" : "mine"}>
-      <DeskEdge stateFirst state={state} alarm={alarm} acts={<>{stop}{whyKey}</>} />
+      <DeskEdge stateFirst state={state} alarm={alarm} acts={<>{stop}{whyKey}{!stop && !trouble && <PageKept tablet={tablet} />}</>} />
       {/* A region of its own, there from the start: what appears in it is said at once. */}
       <div class="vh" role="alert">{late ? say("tablet.hurry") : ""}</div>
     </div>

@@ -1,13 +1,14 @@
 /** What a person may do beside the one thing that is due: the list behind ⋯, shorter or longer by who they are. */
 
 import type { MenuAct } from "../../hub/client/parts/Menu.tsx";
+import { documentActs } from "./documents/acts.ts";
 import { callOf, messagesOf } from "./notices.ts";
 import { attends, microphoneOf } from "./standing.ts";
 import type { Tablet } from "./tablet.ts";
 import { say } from "./words.ts";
 
 export function otherActs(tablet: Tablet): readonly MenuAct[] {
-  return [...speaking(tablet), ...looking(tablet), ...calling(tablet), ...leaving(tablet)];
+  return [...speaking(tablet), ...documentActs(tablet), ...looking(tablet), ...calling(tablet), ...leaving(tablet)];
 }
 
 function speaking(tablet: Tablet): readonly MenuAct[] {

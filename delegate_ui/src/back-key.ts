@@ -1,6 +1,8 @@
 /** The device's back key closes what was opened, like "Trở lại". It never takes a ballot, or the sitting, from who takes part. */
 
 import { computed, effect } from "@preact/signals";
+import { isReading } from "./documents/showing.ts";
+import { leave } from "./documents/tools.ts";
 import { covers } from "./page.ts";
 import { attends } from "./standing.ts";
 import type { Tablet } from "./tablet.ts";
@@ -8,15 +10,18 @@ import type { Tablet } from "./tablet.ts";
 /** Marks one more entry in the browser's history, which the key uses up in place of the page. */
 const SPARE = "nghitruong.spare";
 
-function holds({ live, view, tab, joining }: Tablet): boolean {
+function holds({ live, view, tab, joining, reader }: Tablet): boolean {
   const own = live.parts.own.value;
   if (own === undefined || live.link.value.ended !== undefined) return false;
-  return own.entitled || attends(own) || joining.inside.value || view.value.is !== "now" || tab.value !== "now";
+  return own.entitled || attends(own) || joining.inside.value || reader.busy.value || view.value.is !== "now" || tab.value !== "now";
 }
 
-function stepBack({ live, wayBack, tab }: Tablet): void {
+function stepBack(tablet: Tablet): void {
+  const { live, wayBack, tab, view } = tablet;
   if (covers(live.parts.vote.value, live.parts.own.value)) return;
-  if (wayBack.value) wayBack.value();
+  if (isReading(tablet)) leave(tablet.reader);
+  else if (view.value.is === "speech") view.value = { is: "now" };
+  else if (wayBack.value) wayBack.value();
   else tab.value = "now";
 }
 

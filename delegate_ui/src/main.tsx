@@ -35,7 +35,7 @@ const room = new URLSearchParams(location.search).get("room");
 const live = startLive({
   ...pageOptions(),
   ...(room === null ? {} : { room }),
-  mayReload: () => tablet.view.value.is === "now" && !tablet.drafts.draft.value?.text,
+  mayReload: () => tablet.view.value.is === "now" && !tablet.reader.busy.value && !tablet.drafts.draft.value?.text,
 });
 const tablet = createTablet(live);
 
@@ -62,6 +62,7 @@ effect(() => {
   tablet.nominating.belongTo(owner);
   tablet.amending.belongTo(owner);
   tablet.reading.belongTo(owner);
+  tablet.speech.belongTo(owner);
 });
 effect(() => { guest.value = live.parts.own.value?.roles.includes("delegate") === false; });
 readInSitting(tablet);

@@ -20,7 +20,7 @@ import { type Explained, explain } from "../../hub/client/why.ts";
 
 /** What stands in the right panel; `now` follows the meeting. */
 export type View =
-  | { readonly is: "now" | "write" | "leave" | "join" | "seats" | "votes" | "versions" | "notices" | "settings" | "site" | "devices" | "why" | "manual" | "questions" | "question" | "elections" | "nominate" | "nominate_sure" | "amend" }
+  | { readonly is: "now" | "write" | "leave" | "join" | "seats" | "votes" | "versions" | "notices" | "settings" | "site" | "devices" | "why" | "manual" | "questions" | "question" | "elections" | "nominate" | "nominate_sure" | "amend" | "documents" | "speech" }
   | { readonly is: "item" | "vote" | "take_back"; readonly id: string }
   | { readonly is: "stand_down"; readonly election: string; readonly id: string };
 
@@ -40,6 +40,7 @@ export interface Tablet {
   readonly reading: Reading;
   /** The session's documents, and the one that is open. */
   readonly reader: Reader;
+  readonly speech: Kept<{ text: string }>;
   /** The personnel ballot that is being marked. */
   readonly marking: Marking;
   /** The reason for leaving early, as far as it is written. */
@@ -105,6 +106,7 @@ export function createTablet(live: Live): Tablet {
     amending: createKept("amendment", NO_AMENDMENT, amendsSomething),
     reading: createReading(),
     reader: createReader(createSource()),
+    speech: createKept("speech", { text: "" }, ({ text }) => text !== ""),
     marking: createMarking(live),
     leaving: signal(""),
     reason: signal(""),

@@ -50,6 +50,11 @@ def readable(reader: Reader) -> ColumnElement[bool]:
     return and_(versions.c.state == State.ISSUED, _addressed(reader), _in_the_open(reader))
 
 
+def withdrawn_from(reader: Reader) -> ColumnElement[bool]:
+    """Return the condition on `SHELF` that the reader may know why a version was withdrawn."""
+    return and_(versions.c.state == State.WITHDRAWN, _addressed(reader), _in_the_open(reader))
+
+
 def findable(reader: Reader) -> ColumnElement[bool]:
     """Return the condition on `SHELF` for the office's pages: its keepers see every state."""
     return _in_the_open(reader) if reader.roles & KEEPERS else readable(reader)

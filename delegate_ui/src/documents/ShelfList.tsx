@@ -1,23 +1,56 @@
-/** Documents as rows: those of one item, or all of the session. Needs no live socket. */
+/** Documents as rows: those of one item, or all of the session by item. Needs no live socket. */
 
 import type { JSX } from "preact";
+import type { ShelvedDocument } from "../../../hub/client/documents/shelf.ts";
 import { say } from "../../../hub/client/documents/words.ts";
 import { Icon } from "../../../hub/client/parts/Icon.tsx";
+import { dotted, itemName, nameOf, newest, openNewest } from "./naming.ts";
 import type { Reader } from "./reader.ts";
 
-export function ShelfList({ reader, item }: { reader: Reader; item?: string }): JSX.Element {
-  const documents = reader.shelf.value?.documents.filter((document) => item === undefined || document.item === item) ?? [];
+export function ShelfList({ reader, item }: { reader: Reader; item?: string }): JSX.Element | null {
+  const shelf = reader.shelf.value;
+  if (shelf === undefined) return null;
+  if (item === undefined) return <Session reader={reader} />;
+  if (shelf.onPaper.includes(item)) return <p class="rd-paper"><Icon name="lock" />{say("reader.on_paper")}</p>;
+  const documents = shelf.documents.filter((document) => document.item === item);
+  return documents.length > 0 ? <Rows reader={reader} documents={documents} /> : null;
+}
+
+/** What belongs to no item of the agenda comes first. */
+function Session({ reader }: { reader: Reader }): JSX.Element {
+  const { documents = [], onPaper = [] } = reader.shelf.value ?? {};
+  const items = reader.items.value;
+  const general = documents.filter(({ item }) => !items.some(({ id }) => id === item));
   return (
-    <ul class="rd-rows">
-      {documents.map((document) => (
-        <li key={document.id}>
-          <button type="button" onClick={() => reader.open(document.versions.at(-1)?.id ?? 0)}>
-            <Icon name="page" />
-            <span>{document.title}<small>{reader.plugins.value.map((plugin) => plugin.remark?.(document)).filter(Boolean).join(" · ")}</small></span>
-            <span>{say("reader.pages", { count: document.versions.at(-1)?.pages ?? 0 })}</span>
-          </button>
-        </li>
+    <>
+      {general.length > 0 && <section><h3 class="rd-item">{say("reader.general")}</h3><Rows reader={reader} documents={general} /></section>}
+      {items.filter(({ id }) => onPaper.includes(id) || documents.some(({ item }) => item === id)).map(({ id, title }) => (
+        <section key={id} data-item={id}><h3 class="rd-item">{dotted(itemName(reader, id), title)}</h3><ShelfList reader={reader} item={id} /></section>
       ))}
-    </ul>
+    </>
+  );
+}
+
+function Rows({ reader, documents }: { reader: Reader; documents: readonly ShelvedDocument[] }): JSX.Element {
+  return <ul class="rd-rows">{documents.map((document) => <li key={document.id}><Row reader={reader} document={document} /></li>)}</ul>;
+}
+
+function Row({ reader, document }: { reader: Reader; document: ShelvedDocument }): JSX.Element {
+  const { number, pages, opened, changes } = newest(document);
+  const name = nameOf(document, number);
+  const remarks = dotted(...reader.plugins.value.map((plugin) => plugin.remark?.(document)));
+  return (
+    <button type="button" onClick={() => openNewest(reader, document)}>
+      <Icon name="page" />
+      <span class="rd-what">
+        <b>{name}</b>
+        {!name.startsWith(document.title) && <span>{document.title}</span>}
+        <small>
+          {dotted(!opened && say("reader.unopened"), remarks || document.body)}{" "}
+          {changes && changes.count > 0 && <b class="tag">{say("reader.changes", { count: changes.count, number: changes.against })}</b>}
+        </small>
+      </span>
+      <small>{say("reader.pages", { count: pages })}</small>
+    </button>
   );
 }

@@ -22,6 +22,8 @@ export interface Plugin {
   subtitle?(): string | undefined;
   /** Said of a document in the lists. */
   remark?(document: ShelvedDocument): string | undefined;
+  /** The person's own texts, which the search looks through too; `label` is as "Ghi chú của tôi". */
+  searchable?(): readonly { readonly version: number; readonly page: number; readonly label: string; readonly text: string }[];
   /** Where a version opens when no page is asked for. */
   resume?(version: number): Spot | undefined;
   /** The page that gets a gold frame among the small pictures. */

@@ -3,13 +3,14 @@
  *
  * Drive it with `show`; observe `place` and `version`. `onHand` hears what the person does, never what `show` does.
  * `plug` adds to the screen (plugin.ts). Without a live socket: `createReader(source)`, set `items`, call `refresh`,
- * and draw `ShelfList` or, while `place` is set, `ReaderView`.
+ * and draw `GoneNotice` and `ShelfList` or, while `busy`, `ReaderView`.
  */
 
-import { type ReadonlySignal, type Signal, batch, computed, signal } from "@preact/signals";
+import { type ReadonlySignal, type Signal, batch, computed, effect, signal, untracked } from "@preact/signals";
 import { Gone, type Shelf, type ShelvedDocument, type Source, type Version } from "../../../hub/client/documents/shelf.ts";
 import type { Plugin, Spot } from "./plugin.ts";
 import { type RecentSource, keepingRecent } from "./recent.ts";
+import { type Shelving, createShelving, documentOf } from "./shelving.ts";
 
 export interface Place extends Spot {
   readonly version: number;
@@ -23,75 +24,148 @@ export interface Item {
   readonly title: string;
 }
 
-export interface Reader {
-  readonly source: RecentSource;
-  /** What may be read just now; undefined until the first answer. */
-  readonly shelf: ReadonlySignal<Shelf | undefined>;
-  /** The agenda, in its order. */
-  readonly items: Signal<readonly Item[]>;
+/** Why the reader closed by itself. */
+export type Loss = { readonly is: "on_paper" | "missing" } | { readonly is: "withdrawn"; readonly title: string; readonly reason: string };
+
+interface Position {
   /** Undefined while the reader is closed. It follows the scrolling. */
   readonly place: ReadonlySignal<Place | undefined>;
-  /** The open version once it has come, and its document on the shelf. */
-  readonly version: ReadonlySignal<Version | undefined>;
-  readonly document: ReadonlySignal<ShelvedDocument | undefined>;
+  /** The page of `place`, for those whom scrolling does not concern. */
+  readonly page: ReadonlySignal<number>;
+  /** Counts the moves that the screen must follow. */
+  readonly jumps: ReadonlySignal<number>;
   /** 1 is the width of the screen. */
   readonly zoom: Signal<number>;
-  /** The side panel: "contents", a plugin's, or none. */
-  readonly panel: Signal<string | undefined>;
-  /** A vote lies over the reader: a stroke in progress must end. */
-  readonly covered: Signal<boolean>;
-  readonly plugins: ReadonlySignal<readonly Plugin[]>;
-  plug(plugin: Plugin): void;
-  /** Asks for the shelf again. */
-  refresh(): Promise<void>;
   /** Goes somewhere on another's behalf; opens the reader if need be. */
   show(version: number, page: number, y?: number): void;
   /** The person opens a version: at a page, else where a plugin resumes it. */
   open(version: number, page?: number, y?: number): void;
   /** The person goes to a page of the open version. */
   turn(page: number, y?: number): void;
+  scrolled(y: number): void;
   zoomTo(zoom: number): void;
   close(): void;
   /** Returns what ends the listening. */
   onHand(listener: (did: Hand) => void): () => void;
 }
 
+export interface Reader extends Position, Shelving {
+  readonly source: RecentSource;
+  /** The agenda, in its order. */
+  readonly items: Signal<readonly Item[]>;
+  /** The open version once it has come, and its document on the shelf. */
+  readonly version: ReadonlySignal<Version | undefined>;
+  readonly document: ReadonlySignal<ShelvedDocument | undefined>;
+  /** The open version has not come, and is asked for again with each shelf. */
+  readonly failed: Signal<boolean>;
+  readonly loss: Signal<Loss | undefined>;
+  /** The side panel: "contents", "pages", a plugin's, or none. */
+  readonly panel: Signal<string | undefined>;
+  readonly searching: Signal<boolean>;
+  /** A document or the search is open. */
+  readonly busy: ReadonlySignal<boolean>;
+  /** A vote lies over the reader: a stroke in progress must end. */
+  readonly covered: Signal<boolean>;
+  /** Whether the hub can be asked. */
+  readonly online: Signal<boolean>;
+  readonly plugins: ReadonlySignal<readonly Plugin[]>;
+  plug(plugin: Plugin): void;
+}
+
+export const ZOOM = { least: 0.5, most: 4 } as const;
+
 export function createReader(from: Source): Reader {
   const source = keepingRecent(from);
-  const shelf = signal<Shelf | undefined>(undefined);
-  const place = signal<Place | undefined>(undefined);
-  const loaded = signal<Version | undefined>(undefined);
+  const shelving = createShelving(source);
   const plugins = signal<readonly Plugin[]>([]);
-  const zoom = signal(1);
-  const listeners = new Set<(did: Hand) => void>();
-  const id = computed(() => place.value?.version);
-  const byHand = (did: Hand, act: () => void): void => batch(() => {
-    for (const listener of listeners) listener(did);
-    act();
-  });
-  const show = (version: number, page: number, y = 0): void => {
-    if (version !== id.peek()) source.version(version).then((found) => { loaded.value = found; }, (error) => { if (error instanceof Gone) place.value = undefined; });
-    place.value = { version, page, y };
-  };
-  return {
-    source, shelf, place, plugins, zoom, show,
-    items: signal([]),
-    panel: signal(undefined),
-    covered: signal(false),
+  const loaded = signal<Version | undefined>(undefined);
+  const position = createPosition(plugins, loaded);
+  const id = computed(() => position.place.value?.version);
+  const searching = signal(false);
+  const reader: Reader = {
+    ...shelving, ...position, source, plugins, searching,
+    items: signal([]), panel: signal(undefined), loss: signal(undefined),
+    failed: signal(false), covered: signal(false), online: signal(false),
     version: computed(() => (loaded.value?.id === id.value ? loaded.value : undefined)),
-    document: computed(() => shelf.value?.documents.find(({ versions }) => versions.some((version) => version.id === id.value))),
+    document: computed(() => documentOf(shelving.shelf.value, id.value)),
+    busy: computed(() => searching.value || id.value !== undefined),
     plug: (plugin) => { plugins.value = [...plugins.peek(), plugin]; },
-    refresh: () => source.shelf().then((found) => { shelf.value = found; }, () => undefined),
-    open: (version, page, y) => byHand("open", () => {
-      const spot = page === undefined ? plugins.peek().map((plugin) => plugin.resume?.(version)).find(Boolean) : { page, y };
-      show(version, spot?.page ?? 1, spot?.y);
-    }),
-    turn: (page, y) => byHand("turn", () => show(id.peek() ?? 0, page, y)),
-    zoomTo: (to) => byHand("zoom", () => { zoom.value = to; }),
-    close: () => byHand("close", () => { place.value = undefined; }),
+  };
+  dropWhatIsGone(reader, id);
+  effect(() => load(reader, id.value, loaded));
+  effect(() => { if (reader.version.value && reader.document.value) reader.markOpened(reader.version.value.id); });
+  return reader;
+}
+
+function createPosition(plugins: ReadonlySignal<readonly Plugin[]>, loaded: ReadonlySignal<Version | undefined>): Position {
+  const asked = signal<Place | undefined>(undefined);
+  const place = computed(() => asked.value && within(asked.value, loaded.value));
+  const [jumps, zoom] = [signal(0), signal(1)];
+  const listeners = new Set<(did: Hand) => void>();
+  const byHand = (did: Hand, act: (at: Place | undefined) => void): void => batch(() => untracked(() => {
+    for (const listener of listeners) listener(did);
+    act(place.value);
+  }));
+  const show = (version: number, page: number, y = 0): void => batch(() => {
+    asked.value = { version, page, y };
+    jumps.value = jumps.peek() + 1;
+  });
+  const resumed = (version: number): Spot => plugins.value.map((plugin) => plugin.resume?.(version)).find(Boolean) ?? { page: 1, y: 0 };
+  return {
+    place, jumps, zoom, show, page: computed(() => place.value?.page ?? 1),
+    open: (version, page, y) => byHand("open", () => show(version, page ?? resumed(version).page, page === undefined ? resumed(version).y : y)),
+    turn: (page, y) => byHand("turn", (at) => at && show(at.version, page, y)),
+    scrolled: (y) => byHand("scroll", (at) => { asked.value = at && { ...at, y }; }),
+    zoomTo: (to) => byHand("zoom", () => { zoom.value = Math.min(ZOOM.most, Math.max(ZOOM.least, to)); }),
+    close: () => byHand("close", () => { asked.value = undefined; zoom.value = 1; }),
     onHand(listener) {
       listeners.add(listener);
       return () => void listeners.delete(listener);
     },
   };
+}
+
+/** An address may name any page. */
+function within(place: Place, version: Version | undefined): Place {
+  const last = version?.id === place.version ? version.pages.length : Infinity;
+  return { ...place, page: Math.max(1, Math.min(last, Math.trunc(place.page) || 1)) };
+}
+
+function lose(reader: Reader, loss: Loss): void {
+  batch(() => {
+    reader.close();
+    reader.loss.value = loss;
+  });
+}
+
+/** Runs again with every shelf: that retries a failure, and asks anew for a version of another session. */
+function load(reader: Reader, id: number | undefined, loaded: Signal<Version | undefined>): (() => void) | undefined {
+  void reader.shelf.value;
+  reader.failed.value = false;
+  if (id === undefined) return undefined;
+  reader.loss.value = undefined;
+  let wanted = true;
+  reader.source.version(id).then(
+    (version) => { if (wanted) loaded.value = version; },
+    (error) => {
+      if (wanted && error instanceof Gone) lose(reader, { is: "missing" });
+      else if (wanted) reader.failed.value = true;
+    },
+  );
+  return () => { wanted = false; };
+}
+
+function dropWhatIsGone(reader: Reader, id: ReadonlySignal<number | undefined>): void {
+  let before: Shelf | undefined;
+  effect(() => {
+    const [shelf, open] = [reader.shelf.value, id.value];
+    const was = documentOf(before, open);
+    before = shelf;
+    if (shelf === undefined) return;
+    reader.source.keepOnly((version) => documentOf(shelf, version) !== undefined);
+    if (open === undefined || was === undefined || documentOf(shelf, open)) return;
+    const reason = shelf.withdrawn?.[open];
+    if (shelf.onPaper.includes(was.item)) lose(reader, { is: "on_paper" });
+    else lose(reader, reason === undefined ? { is: "missing" } : { is: "withdrawn", title: was.title, reason });
+  });
 }

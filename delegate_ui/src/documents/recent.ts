@@ -6,20 +6,24 @@ import type { Source } from "../../../hub/client/documents/shelf.ts";
 export const KEPT = { picture: 64, thumbnail: 200, words: 300 } as const;
 
 export interface RecentSource extends Source {
+  holdsWords(version: number, page: number): boolean;
   /** Drops all that is held of versions for which `kept` is false. */
   keepOnly(kept: (version: number) => boolean): void;
 }
 
 function recent<T>(limit: number, load: (version: number, page: number) => Promise<T>) {
-  const held = new Map<string, { version: number; value: Promise<T> }>();
+  const held = new Map<string, { version: number; value: Promise<T>; there: boolean }>();
+  // Only what has come makes room for itself: failures must not push out what can still be read.
+  const makeRoom = (): void => {
+    const there = [...held].filter(([, entry]) => entry.there);
+    for (const [key] of there.slice(0, -limit)) held.delete(key);
+  };
   const get = (version: number, page: number): Promise<T> => {
     const key = `${version}/${page}`;
-    const entry = held.get(key) ?? { version, value: load(version, page) };
+    const entry = held.get(key) ?? { version, value: load(version, page), there: false };
     held.delete(key);
     held.set(key, entry);
-    entry.value.catch(() => held.get(key) === entry && held.delete(key));
-    const [oldest = ""] = held.keys();
-    if (held.size > limit) held.delete(oldest);
+    if (!entry.there) entry.value.then(() => { entry.there = true; makeRoom(); }, () => held.get(key) === entry && held.delete(key));
     return entry.value;
   };
   return { held, get };
@@ -37,6 +41,7 @@ export function keepingRecent(source: Source): RecentSource {
     picture: pictures.get,
     thumbnail: thumbnails.get,
     words: words.get,
+    holdsWords: (version, page) => words.held.get(`${version}/${page}`)?.there === true,
     keepOnly(kept) {
       for (const { held } of [versions, pictures, thumbnails, words]) {
         for (const [key, { version }] of held) if (!kept(version)) held.delete(key);

@@ -1,21 +1,91 @@
 /** Tells the reader what the meeting does. */
 
 import { computed, effect } from "@preact/signals";
-import { covers } from "../page.ts";
+import { covers, inPrivate, sittingAtHand } from "../page.ts";
 import type { Tablet } from "../tablet.ts";
+import { readAhead } from "./ahead.ts";
+import { wide } from "./layout.ts";
+import type { Reader } from "./reader.ts";
+import { hidesSitting, isReading, toReader } from "./showing.ts";
+import { toolsOf } from "./tools.ts";
+import { guardVotes } from "./vote-guard.ts";
 
-export function readInSitting({ live, reader, fresh }: Tablet): void {
+const POLL_MS = 15_000;
+/** All tablets hear of a new item at the same moment. */
+const SPREAD_MS = 1000;
+const WITHOUT_SHELF: ReadonlySet<string> = new Set(["observer", "room_operator", "technician"]);
+
+export function readInSitting(tablet: Tablet): void {
+  const { live, reader, fresh } = tablet;
   const { agenda, vote, own } = live.parts;
-  const underWay = computed(() => agenda.value?.under_way);
   effect(() => { reader.covered.value = covers(vote.value, own.value); });
+  effect(() => { reader.online.value = fresh.value; });
   effect(() => {
     const { order = [], items = {} } = agenda.value ?? {};
     reader.items.value = order.map((id, index) => ({ id, number: index + 1, title: items[id]?.title ?? "" }));
   });
+  if (wide.peek()) reader.panel.value = "contents";
+  reader.busy.subscribe((busy) => busy && toReader(tablet));
+  withhold(tablet);
+  poll(tablet);
+  hush(tablet);
+  readAhead(reader, computed(() => agenda.value?.under_way));
+  guardVotes(reader.covered, () => hidesSitting(tablet));
+  keepInAddress(reader);
+}
+
+/** Whoever is shut out of a closed sitting no longer sees its item, so the last one known counts. */
+function withhold({ live, reader }: Tablet): void {
+  const { session, agenda } = live.parts;
+  let last: string | undefined;
   effect(() => {
-    void underWay.value;
-    if (fresh.value) void reader.refresh();
+    const hidden = session.value?.hidden === true;
+    const inGroup = session.value?.rooms[live.welcome.value?.room ?? "hall"]?.kind === "group";
+    if (!hidden) last = inGroup ? undefined : agenda.value?.under_way;
+    reader.closedItem.value = hidden || inPrivate(session.value) ? last : undefined;
   });
+}
+
+/** Not during a vote: the hub has better things to do. */
+function poll({ live, reader }: Tablet): void {
+  const { agenda, own } = live.parts;
+  const reads = computed(() => own.value?.roles.some((role) => !WITHOUT_SHELF.has(role)) === true);
+  const underWay = computed(() => agenda.value?.under_way);
+  effect(() => {
+    void [underWay.value, reader.closedItem.value];
+    if (!reads.value || !reader.online.value || reader.covered.value) return undefined;
+    const ask = (): void => {
+      void reader.refresh();
+      timer = setTimeout(ask, POLL_MS * (0.75 + Math.random() / 2));
+    };
+    let timer = setTimeout(ask, reader.shelf.peek() ? Math.random() * SPREAD_MS : 0);
+    return () => clearTimeout(timer);
+  });
+}
+
+/** The voice ends when I am called or leave the page, and when a sitting opens that it was not asked about. */
+function hush(tablet: Tablet): void {
+  const { session, own } = tablet.live.parts;
+  const { aloud } = toolsOf(tablet.reader);
+  effect(() => { aloud.asksFirst.value = session.value === undefined || sittingAtHand(session.value, undefined)?.stage === "open"; });
+  aloud.asksFirst.subscribe((runs) => runs && aloud.stop());
+  const quiet = computed(() => own.value?.speaking === true || !isReading(tablet) || session.value?.hidden === true || tablet.live.link.value.ended !== undefined);
+  quiet.subscribe((is) => is && aloud.stop());
+}
+
+/** `?version=ID&page=N` opens the reader, and follows it, so that a reload or a change of room keeps the page. */
+function keepInAddress(reader: Reader): void {
   const asked = new URLSearchParams(location.search);
-  if (Number(asked.get("version")) > 0) reader.open(Number(asked.get("version")), Number(asked.get("page")) || undefined);
+  if (/^\d{1,9}$/u.test(asked.get("version") ?? "")) reader.open(Number(asked.get("version")), Number(asked.get("page")) || undefined);
+  const version = computed(() => reader.place.value?.version);
+  effect(() => {
+    const address = new URL(location.href);
+    for (const [name, value] of Object.entries({ version: version.value, page: reader.page.value })) {
+      if (version.value === undefined) address.searchParams.delete(name);
+      else address.searchParams.set(name, String(value));
+    }
+    // Safari refuses more than three a second.
+    const timer = setTimeout(() => address.href === location.href || history.replaceState(history.state, "", address), 400);
+    return () => clearTimeout(timer);
+  });
 }

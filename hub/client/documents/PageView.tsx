@@ -7,8 +7,11 @@
  */
 
 import type { ComponentChildren, JSX } from "preact";
+import { useState } from "preact/hooks";
+import type { Box } from "./lines.ts";
 import { useAddress, useLoaded } from "./loading.ts";
-import type { Paragraph, Source, Version } from "./shelf.ts";
+import { photographsOn } from "./photographs.ts";
+import { GRID, type Paragraph, type Source, type Version } from "./shelf.ts";
 import { TextLayer } from "./TextLayer.tsx";
 import { say } from "./words.ts";
 
@@ -18,6 +21,8 @@ export interface PageViewProps {
   page: Version["pages"][number];
   /** No text layer, as on the wall. */
   pictureOnly?: boolean;
+  /** Light letters on a dark page. */
+  night?: boolean;
   children?: ComponentChildren;
 }
 
@@ -26,7 +31,7 @@ export function useWords(source: Source, version: number, page: number): readonl
   return useLoaded(`${version}/${page}`, () => source.words(version, page)).value;
 }
 
-export function PageView({ source, version, page, pictureOnly, children }: PageViewProps): JSX.Element {
+export function PageView({ source, version, page, pictureOnly, night, children }: PageViewProps): JSX.Element {
   const picture = useLoaded(`${version}/${page.number}`, () => source.picture(version, page.number));
   const address = useAddress(picture.value);
   return (
@@ -34,10 +39,22 @@ export function PageView({ source, version, page, pictureOnly, children }: PageV
       class="leaf" role="group" aria-label={say("reader.page", { page: page.number })} aria-busy={address === undefined && !picture.failed}
       data-page={page.number} style={{ aspectRatio: `${page.width} / ${page.height}` }}
     >
-      {address ? <img src={address} alt="" draggable={false} /> : <p class="leaf-wait">{say(picture.failed ? "reader.page_failed" : "reader.loading")}</p>}
+      {address ? <Picture key={address} address={address} night={night === true} /> : <p class="leaf-wait">{say(picture.failed ? "reader.page_failed" : "reader.loading")}</p>}
       {!pictureOnly && <Words source={source} version={version} page={page} />}
       <div class="leaf-over">{children}</div>
     </div>
+  );
+}
+
+function Picture({ address, night }: { address: string; night: boolean }): JSX.Element {
+  const [photographs, found] = useState<readonly Box[]>([]);
+  if (!night) return <img key="day" src={address} alt="" />;
+  const cut = ([x, y, width, height]: Box): string => [y, GRID - x - width, GRID - y - height, x].map((part) => `${(part / GRID) * 100}%`).join(" ");
+  return (
+    <>
+      <img key="night" class="night" src={address} alt="" onLoad={({ currentTarget }) => found(photographsOn(currentTarget))} />
+      {photographs.map((box) => <img src={address} alt="" style={{ clipPath: `inset(${cut(box)})` }} />)}
+    </>
   );
 }
 

@@ -24,6 +24,8 @@ export interface ShelvedVersion {
   readonly pages: number;
   readonly reason: string;
   readonly opened: boolean;
+  /** How much differs from the version numbered `against`, and where it begins; null until it is counted. */
+  readonly changes?: { readonly against: number; readonly count: number; readonly page: number } | null;
 }
 
 export interface ShelvedDocument extends DocumentFacts {
@@ -37,6 +39,8 @@ export interface Shelf {
   /** Items of which nothing may be shown: their papers are secret, or the sitting is closed. */
   readonly onPaper: readonly string[];
   readonly documents: readonly ShelvedDocument[];
+  /** Why a version that was this person's is gone, by its id. */
+  readonly withdrawn?: Readonly<Record<number, string>>;
   /** What every POST must carry as its field `token`. */
   readonly token: string;
 }

@@ -5,4 +5,4 @@ import vi from "../../catalogue/vi/reader.json" with { type: "json" };
 import { catalogue } from "../catalogue.ts";
 
 export const say = catalogue(vi, en);
-export type ReaderKey = keyof typeof vi;
+export const isWord = (key: string): key is keyof typeof vi => key in vi;

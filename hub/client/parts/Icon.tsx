@@ -6,6 +6,7 @@ import type { ChoiceName } from "./choices.ts";
 /** Drawn on a grid of 24; one path each, so that a hall full of screens stays light. */
 const ICONS = {
   agenda: "M5 6h14M5 12h14M5 18h9",
+  back: "M15 5l-7 7 7 7",
   bell: "M6 16V11a6 6 0 0 1 12 0v5l1.5 2h-15zM10 21h4",
   call: "M12 20V5M5.5 11 12 4.5 18.5 11",
   camera: "M3 6h12v12H3zM15 10.5 21 7v10l-6-3.5",
@@ -34,11 +35,13 @@ const ICONS = {
     + "M3 3l18 18",
   loudspeaker: "M3 9.5h4L12 5v14l-5-4.5H3zM15.5 9a4 4 0 0 1 0 6M18 6a8 8 0 0 1 0 12",
   microphone: "M9 6a3 3 0 0 1 6 0v5a3 3 0 0 1-6 0zM5 11a7 7 0 0 0 14 0M12 18v3M8.5 21h7",
+  minus: "M5 12h14",
   more: "M5 12h.01M12 12h.01M19 12h.01",
   move: "M8 20V5M4 9l4-4.5L12 9M16 4v15M12 15l4 4.5 4-4.5",
   mute:
     "M9 9V6a3 3 0 0 1 6 0v5M5 11a7 7 0 0 0 10.5 6M19 11a7 7 0 0 1-.6 2.8M12 18v3M8.5 21h7M3 3l18 18",
   next: "M9 5l7 7-7 7",
+  night: "M19.5 14.5A8.5 8.5 0 0 1 9.5 4.5a8.5 8.5 0 1 0 10 10z",
   page: "M6 3h8l4 4v14H6zM14 3v4h4M9 12h6M9 16h6",
   pause: "M8 5v14M16 5v14",
   people:

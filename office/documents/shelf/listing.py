@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select
 
-from office.documents.access import readable, shelved
+from office.documents.access import SHELF, readable, shelved, withdrawn_from
 from office.documents.compare.counting import changes_of
 from office.documents.rules import Kind
 from office.documents.tables import documents, openings, paper_items, versions
@@ -35,13 +35,20 @@ def shelf_of(connection: Connection, reader: Reader, session: int) -> dict[str, 
     if reader.closed_item and session == reader.session:
         on_paper.add(reader.closed_item)
     mine = {"session": session, "person": reader.person}
-    return {**mine, "onPaper": sorted(on_paper), "documents": listed}
+    gone = _withdrawn(connection, reader, session)
+    return {**mine, "onPaper": sorted(on_paper), "documents": listed, "withdrawn": gone}
 
 
 def described(version: Row[Any]) -> dict[str, Any]:
     """Return the facts of a version's document."""
     facts = {name: getattr(version, name) for name in FACTS}
     return {"id": version.document, "number": version.document_number, **facts}
+
+
+def _withdrawn(connection: Connection, reader: Reader, session: int) -> dict[int, str]:
+    reasons = select(versions.c.id, versions.c.withdrawn_because).select_from(SHELF)
+    own = reasons.where(withdrawn_from(reader), documents.c.session == session)
+    return {row.id: row.withdrawn_because for row in connection.execute(own)}
 
 
 def _document(

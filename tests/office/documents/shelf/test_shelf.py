@@ -44,7 +44,9 @@ def test_a_draft_another_groups_a_withdrawn_version_and_a_guess_all_look_like_no
     papers.withdraw(first)
     delegate = office.opens().visitor("A5", Door.SEAT)
     assert listed(delegate) == [second]
-    for version in (draft, theirs, first, 999, "1 OR 1", "9" * 30):
+    papers.withdraw(others := papers.add(to=["A2"]))
+    assert delegate.browser.get("/shelf").json()["withdrawn"] == {str(first): "Trang 2 mờ"}
+    for version in (draft, theirs, first, others, 999, "1 OR 1", "9" * 30):
         assert statuses(delegate, version) == {404}, version
     assert listed(office.visitor("A2", Door.SEAT)) == [theirs, second]
     assert statuses(office.visitor("C1"), draft) == {200}

@@ -1,0 +1,63 @@
+/** The documents' places on the tablet: under an item, in the head, and as a page of their own. */
+
+import type { JSX } from "preact";
+import { useLayoutEffect, useRef } from "preact/hooks";
+import { say } from "../../../hub/client/documents/words.ts";
+import { Icon } from "../../../hub/client/parts/Icon.tsx";
+import { Key } from "../../../hub/client/parts/Key.tsx";
+import { Panel } from "../Panel.tsx";
+import type { Tablet } from "../tablet.ts";
+import { ShelfList } from "./ShelfList.tsx";
+import { hasDocuments, isReading, toShelf } from "./showing.ts";
+import { beginSearch } from "./tools.ts";
+
+const count = ({ reader }: Tablet): number => reader.shelf.value?.documents.length ?? 0;
+
+function SearchKey({ tablet }: { tablet: Tablet }): JSX.Element {
+  const press = (): void => beginSearch(tablet.reader, tablet.live.parts.agenda.value?.under_way);
+  return <Key look="plain" icon="search" class="rd-seek" onPress={press}>{say("reader.search_documents")}</Key>;
+}
+
+/** Nothing in a session without documents. */
+export function ItemDocuments({ tablet, item }: { tablet: Tablet; item: string | undefined }): JSX.Element {
+  return (
+    <>
+      {item !== undefined && <ShelfList reader={tablet.reader} item={item} />}
+      {hasDocuments(tablet) && (
+        <div class="rd-all">
+          <span>{say("reader.session_count", { count: count(tablet) })}</span>
+          <Key look="plain" onPress={() => toShelf(tablet)}>{say("reader.see_all", { count: count(tablet) })}</Key>
+        </div>
+      )}
+    </>
+  );
+}
+
+export function DocumentKeys({ tablet }: { tablet: Tablet }): JSX.Element | null {
+  if (!hasDocuments(tablet)) return null;
+  return <><Key look="plain" icon="page" class="rd-shelf" onPress={() => toShelf(tablet)}>{say("reader.documents")}</Key><SearchKey tablet={tablet} /></>;
+}
+
+export function PageKept({ tablet }: { tablet: Tablet }): JSX.Element | null {
+  return isReading(tablet) ? <p class="rd-kept"><Icon name="page" />{say("reader.kept")}</p> : null;
+}
+
+let lastTouched: string | undefined;
+
+/** Opens at the item last read, else at the one under way. */
+export function DocumentsView({ tablet }: { tablet: Tablet }): JSX.Element {
+  const list = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    const item = lastTouched ?? tablet.live.parts.agenda.value?.under_way ?? "";
+    const section = list.current?.querySelector<HTMLElement>(`[data-item="${CSS.escape(item)}"]`);
+    if (list.current && section) list.current.scrollTop = section.offsetTop;
+    lastTouched = undefined;
+  }, []);
+  const remember = ({ target }: Event): void => { lastTouched = (target as Element).closest<HTMLElement>("section")?.dataset.item ?? ""; };
+  return (
+    <Panel tablet={tablet} title={say("reader.documents")} fixed>
+      <div class="rd-all"><span>{say("reader.session_count", { count: count(tablet) })}</span><SearchKey tablet={tablet} /></div>
+      <div ref={list} class="rows" tabIndex={0} aria-labelledby="view" onClick={remember}><ShelfList reader={tablet.reader} /></div>
+    </Panel>
+  );
+}

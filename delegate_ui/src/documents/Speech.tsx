@@ -1,0 +1,65 @@
+/** My speech in large letters, to be read out. It is typed or pasted here and stays on this device. */
+
+import type { ComponentChildren, JSX } from "preact";
+import { useLayoutEffect, useState } from "preact/hooks";
+import { say } from "../../../hub/client/documents/words.ts";
+import { Key } from "../../../hub/client/parts/Key.tsx";
+import { setting } from "../../../hub/client/storage.ts";
+import { back } from "../Panel.tsx";
+import type { Tablet } from "../tablet.ts";
+import { toReader, toShelf } from "./showing.ts";
+
+const SIZES = ["22", "28", "36", "44"] as const;
+const LONGEST = 30_000;
+const size = setting("nghitruong.speech_size", ["28", ...SIZES]);
+
+function SizeKey({ way, children }: { way: 1 | -1; children: ComponentChildren }): JSX.Element {
+  const next = SIZES[SIZES.indexOf(size.value) + way];
+  return <Key look="plain" off={next ? undefined : ""} onPress={() => { size.value = next ?? size.value; }}>{children}</Key>;
+}
+
+export function SpeechView({ tablet, corner, children }: { tablet: Tablet; corner: ComponentChildren; children: ComponentChildren }): JSX.Element {
+  const { text } = tablet.speech.draft.value;
+  const [editing, edit] = useState(text.trim() === "");
+  const speaking = tablet.live.parts.own.value?.speaking === true;
+  useLayoutEffect(() => { if (speaking && text.trim() !== "") edit(false); }, [speaking]);
+  return (
+    <>
+      <header class="top rd-bar">
+        <Key look="plain" icon="back" class="rd-back" onPress={() => back(tablet)}>{say("reader.back")}</Key>
+        <div class="who"><b>{say("reader.speech")}</b><span>{say("reader.speech_private")}</span></div>
+        <div class="rd-kit">
+          <Key look="plain" icon="page" onPress={() => (tablet.reader.busy.value ? toReader : toShelf)(tablet)}>{say("reader.documents")}</Key>
+          <SizeKey way={-1}>{say("reader.text_smaller")}</SizeKey>
+          <SizeKey way={1}>{say("reader.text_larger")}</SizeKey>
+          <Key look="plain" onPress={() => edit(!editing)}>{say(editing ? "reader.speech_done" : "reader.speech_edit")}</Key>
+        </div>
+        {corner}
+      </header>
+      {children}
+      {editing ? <Editor tablet={tablet} /> : <Script text={text} />}
+    </>
+  );
+}
+
+function Editor({ tablet: { speech } }: { tablet: Tablet }): JSX.Element {
+  return (
+    <main class="form">
+      <h1><label for="speech">{say("reader.speech_hint")}</label></h1>
+      <textarea id="speech" class="field" maxLength={LONGEST} value={speech.draft.value.text} onInput={(event) => speech.change({ text: event.currentTarget.value })} />
+    </main>
+  );
+}
+
+/** A touch marks the paragraph I have come to. */
+function Script({ text }: { text: string }): JSX.Element {
+  const [reached, reach] = useState(-1);
+  return (
+    <main class="rd-speech serif" tabIndex={0} style={{ fontSize: `${Number(size.value) / 18}rem` }}>
+      <h1 class="vh">{say("reader.speech")}</h1>
+      {text.split("\n").filter((line) => line.trim() !== "").map((line, index) => (
+        <p key={index} class={index < reached ? "said" : index === reached ? "reached" : undefined} onClick={() => reach(index)}>{line}</p>
+      ))}
+    </main>
+  );
+}

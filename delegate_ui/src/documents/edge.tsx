@@ -1,0 +1,89 @@
+/** What documents change on the desk edge. Its gold key goes to a vote, then the floor, a call, a presenter. */
+
+import { signal } from "@preact/signals";
+import type { ComponentChildren, JSX } from "preact";
+import { text } from "../../../hub/client/catalogue.ts";
+import { say } from "../../../hub/client/documents/words.ts";
+import { moment } from "../../../hub/client/format.ts";
+import { GoldKey } from "../../../hub/client/parts/GoldKey.tsx";
+import { Key } from "../../../hub/client/parts/Key.tsx";
+import { linkShown } from "../../../hub/client/told.ts";
+import { back } from "../Panel.tsx";
+import type { KeyName, Standing } from "../standing.ts";
+import type { Tablet } from "../tablet.ts";
+import { joined, say as tabletSay } from "../words.ts";
+import { dotted, itemName } from "./naming.ts";
+import { AloudKey } from "./Notices.tsx";
+import { hidesSitting, isReading } from "./showing.ts";
+import { toolsOf } from "./tools.ts";
+
+/** My standing, and what stands in place of its words and its gold key, or beside its keys. */
+export interface WithDocuments {
+  readonly told: Standing;
+  readonly small?: string | undefined;
+  readonly bold?: string | undefined;
+  readonly keys?: ComponentChildren;
+  readonly gold?: ComponentChildren;
+}
+
+const DUE: ReadonlySet<KeyName | undefined> = new Set(["check_in", "ready"]);
+/** The speech for which "Bắt đầu phát biểu" was pressed. */
+const begun = signal<string | undefined>(undefined);
+
+/** `taken`: a screen afar has a turn or a gold key of its own. */
+export function withDocuments(tablet: Tablet, told: Standing, taken: boolean): WithDocuments {
+  const hidden = hidesSitting(tablet);
+  const speaking = tablet.live.parts.own.value?.speaking === true;
+  if (speaking) return hidden && !taken ? myTurn(tablet, told) : { told };
+  const free = !taken && !DUE.has(told.gold) && (isReading(tablet) || !(hidden || tablet.reader.busy.value));
+  const offered = free ? tablet.reader.plugins.value.map((plugin) => plugin.edge?.()).find(Boolean) : undefined;
+  if (!hidden) return { ...offered, told: offered?.gold ? calm(told) : told };
+  const small = lostLine(tablet) ?? offered?.small ?? dotted(itemName(tablet.reader, tablet.live.parts.agenda.value?.under_way), joined(told.small));
+  const calmed = DUE.has(told.gold) ? told : calm(told);
+  return { ...offered, small, told: { ...calmed, keys: calmed.keys.filter((key) => key !== "write") }, keys: <ReadingKeys tablet={tablet} /> };
+}
+
+/** The gold key becomes an ordinary one. */
+function calm({ gold, ...told }: Standing): Standing {
+  return gold ? { ...told, keys: [...told.keys, gold] } : told;
+}
+
+function lostLine({ live, quarter }: Tablet): string | undefined {
+  const link = linkShown(live.link.value, quarter.value);
+  return link.kind === "lost" ? dotted(text("words.lost_since", { time: moment(link.since) }), say("reader.reads_on")) : undefined;
+}
+
+function ReadingKeys({ tablet }: { tablet: Tablet }): JSX.Element | null {
+  const { reader } = tablet;
+  const open = reader.version.value;
+  if (!isReading(tablet) || open === undefined || reader.searching.value) return null;
+  const underWay = tablet.live.parts.agenda.value?.under_way;
+  const number = reader.items.value.find(({ id }) => id === underWay)?.number;
+  const moved = number !== undefined && open.document.item !== underWay && reader.shelf.value?.documents.some(({ item }) => item === underWay);
+  const follow = (): void => { reader.close(); back(tablet); };
+  return (
+    <>
+      {moved && <Key look="tall" class="half" icon="page" onPress={follow}>{say("reader.item_documents", { number })}</Key>}
+      <AloudKey aloud={toolsOf(reader).aloud} />
+    </>
+  );
+}
+
+/** The clock runs from the chair's call; beginning only brings my speech up, if I have one. */
+function myTurn(tablet: Tablet, told: Standing): WithDocuments {
+  const speech = tablet.live.parts.floor.value?.speech?.id ?? "";
+  const written = tablet.speech.draft.value.text.trim() !== "";
+  const toSpeech = (): void => { if (written) tablet.view.value = { is: "speech" }; };
+  const small = lostLine(tablet);
+  if (begun.value !== speech) {
+    const begin = (): void => { begun.value = speech; toSpeech(); };
+    return { told, small, gold: <GoldKey mode="now" act={`begin:${speech}`} icon="microphone" label={say("reader.begin")} onAct={begin} /> };
+  }
+  const finish = (): void => void tablet.act(`YieldFloor:${speech}`, { do: "YieldFloor", speech });
+  const fresh = tablet.fresh.value;
+  return {
+    told, small, bold: tabletSay("tablet.speaking_now"),
+    keys: written && isReading(tablet) && <Key look="tall" class="half" onPress={toSpeech}>{say("reader.speech")}</Key>,
+    gold: <GoldKey mode={fresh ? "allowed" : "locked"} act={`finish:${speech}`} reason={tabletSay(fresh ? "tablet.afar.why_finish" : "tablet.needs_link_short")} label={tabletSay("tablet.afar.gold_finish")} onAct={finish} />,
+  };
+}

@@ -1,0 +1,31 @@
+/** What documents, versions and items are called in the lists and in the reader. */
+
+import { text } from "../../../hub/client/catalogue.ts";
+import type { DocumentFacts, ShelvedDocument, ShelvedVersion } from "../../../hub/client/documents/shelf.ts";
+import { isWord, say } from "../../../hub/client/documents/words.ts";
+import type { Reader } from "./reader.ts";
+
+export const dotted = (...parts: readonly (string | false | undefined)[]): string => parts.filter(Boolean).join(" · ");
+
+/** "Tờ trình 412/TTr-UBND, lần 2"; a document of no kind goes by its title. */
+export function nameOf({ kind, number, title }: DocumentFacts, version: number): string {
+  const key = `reader.kind_${kind}`;
+  const name = isWord(key) ? `${say(key)} ${number}`.trim() : title;
+  return version > 1 ? say("reader.name_version", { name, number: version }) : name;
+}
+
+export function itemName(reader: Reader, id: string | undefined): string | undefined {
+  const number = reader.items.value.find((item) => item.id === id)?.number;
+  return number === undefined ? undefined : text("words.item", { number });
+}
+
+export function newest(document: ShelvedDocument): ShelvedVersion {
+  return document.versions.at(-1) as ShelvedVersion;
+}
+
+/** Whoever has read an earlier version begins the new one at its first change. */
+export function openNewest(reader: Reader, document: ShelvedDocument): void {
+  const { id, opened, changes } = newest(document);
+  const compares = !opened && document.versions.some((one) => one.opened);
+  reader.open(id, compares && changes?.count ? changes.page : undefined);
+}

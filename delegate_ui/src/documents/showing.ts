@@ -1,0 +1,32 @@
+/** Whether the reader has the tablet's screen. */
+
+import type { Tablet } from "../tablet.ts";
+
+const UNDER_READER: ReadonlySet<string> = new Set(["now", "item", "documents"]);
+
+/** Any other page takes the screen for a while; afterwards the reader is back where it was. */
+export function isReading({ reader, view, tab }: Tablet): boolean {
+  return reader.busy.value && tab.value === "now" && UNDER_READER.has(view.value.is);
+}
+
+/** The reader or my speech stands where the sitting would. */
+export function hidesSitting(tablet: Tablet): boolean {
+  return isReading(tablet) || tablet.view.value.is === "speech";
+}
+
+export function toReader({ view, tab }: Tablet): void {
+  if (!UNDER_READER.has(view.peek().is)) view.value = { is: "now" };
+  tab.value = "now";
+}
+
+/** The documents of the whole session. */
+export function toShelf({ reader, view, tab }: Tablet): void {
+  reader.searching.value = false;
+  reader.close();
+  view.value = { is: "documents" };
+  tab.value = "now";
+}
+
+export function hasDocuments({ reader }: Tablet): boolean {
+  return (reader.shelf.value?.documents.length ?? 0) > 0;
+}
