@@ -35,7 +35,7 @@ export function Proceeding({ tablet }: { tablet: Tablet }): JSX.Element {
   if (session.value === undefined) return <section class="pn" />;
   const now = momentOf(session.value, sitting);
   if (now === "break") return <Break tablet={tablet} sitting={sitting} />;
-  if (now !== "open") return <Apart session={session.value} sitting={sitting} now={now} />;
+  if (now !== "open") return <Apart tablet={tablet} session={session.value} sitting={sitting} now={now} />;
   return <UnderWay tablet={tablet} id={agenda.value?.under_way} />;
 }
 
@@ -114,6 +114,7 @@ function Break({ tablet, sitting }: { tablet: Tablet; sitting: SittingShape | un
         remaining={() => (at === undefined ? null : (at - tablet.live.now.value) / 1000)}
         {...(at === undefined ? {} : { resumesAt: hour(at / 1000) })}
       />
+      <ItemDocuments tablet={tablet} />
     </section>
   );
 }
@@ -123,10 +124,10 @@ const TOLD: Readonly<Record<"none" | "planned" | "closed" | "session_closed", Ta
   closed: "tablet.sitting_closed", session_closed: "tablet.session_closed",
 };
 
-interface ApartProps { session: SessionPart; sitting: SittingShape | undefined; now: keyof typeof TOLD }
+interface ApartProps { tablet: Tablet; session: SessionPart; sitting: SittingShape | undefined; now: keyof typeof TOLD }
 
 /** Before the first and after the last word: which session this is, and when it goes on. */
-function Apart({ session, sitting, now }: ApartProps): JSX.Element {
+function Apart({ tablet, session, sitting, now }: ApartProps): JSX.Element {
   const day = sitting?.starts.slice(0, 10).split("-").reverse().join("/") ?? "";
   return (
     <section class="pn now apart" aria-labelledby="title">
@@ -140,6 +141,7 @@ function Apart({ session, sitting, now }: ApartProps): JSX.Element {
       {sitting?.closed_at !== undefined && now === "closed" && (
         <p class="k">{say("tablet.closed_at", { time: moment(sitting.closed_at / 1000) })}</p>
       )}
+      <ItemDocuments tablet={tablet} />
     </section>
   );
 }

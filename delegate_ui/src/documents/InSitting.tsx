@@ -19,7 +19,7 @@ function SearchKey({ tablet }: { tablet: Tablet }): JSX.Element {
 }
 
 /** Nothing in a session without documents. */
-export function ItemDocuments({ tablet, item }: { tablet: Tablet; item: string | undefined }): JSX.Element {
+export function ItemDocuments({ tablet, item }: { tablet: Tablet; item?: string | undefined }): JSX.Element {
   return (
     <>
       {item !== undefined && <ShelfList reader={tablet.reader} item={item} />}
