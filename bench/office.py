@@ -56,16 +56,17 @@ def measure(folder: Path, *, quick: bool) -> dict[str, object]:
         clerks, office = _start(hub, stack), open_office(hub.data)
         stack.callback(office.dispose)
         list(clerks[0].importing(GUESTS))
-        _finish_jobs(office)
-        ballot = _voting(hub, folder, stack)
+        finish_jobs(office)
+        ballot = voting(hub, folder, stack)
         for _ in range(QUICK_TURNS if quick else TURNS):
             alone += [ballot() for _ in range(WARM + ROUNDS)][WARM:]
             with at_work(clerks):
                 since = time.monotonic()
                 loaded += [ballot() for _ in range(WARM + ROUNDS)][WARM:]
                 seconds += time.monotonic() - since
-            _finish_jobs(office)
-        figures = _figures(alone, loaded) | {"office": _work_done(clerks, office, seconds)}
+            finish_jobs(office)
+        figures = fanout_figures(alone, loaded) | {"office": _work_done(clerks, office, seconds)}
+    figures |= {"bars": BARS, "clerks": CLERKS}
     check(alone, middle(loaded).busy, figures)
     if sum(clerk.clicks for clerk in clerks) < LEAST_PACE * CLERKS * seconds / PAUSE_SECONDS:
         raise Invalid("the clerks fell behind their pace", figures)
@@ -80,7 +81,7 @@ def _start(hub: Hub, stack: ExitStack) -> list[Clerk]:
     return [stack.enter_context(closing(Clerk(hub, one.id, n))) for n, one in enumerate(staff)]
 
 
-def _voting(hub: Hub, folder: Path, stack: ExitStack) -> Callable[[], Round]:
+def voting(hub: Hub, folder: Path, stack: ExitStack) -> Callable[[], Round]:
     """Open the vote and return one round: a delegate changes their choice."""
     tablets = doors(hub, "tablet", delegates(VOTERS))
     halls = doors(hub, "hall", (f"W{n}" for n in range(SCREENS - VOTERS)))
@@ -99,7 +100,7 @@ def _voting(hub: Hub, folder: Path, stack: ExitStack) -> Callable[[], Round]:
     return ballot
 
 
-def _finish_jobs(office: Engine) -> None:
+def finish_jobs(office: Engine) -> None:
     """Alone means that the worker is done too."""
     theirs = jobs.c.owner.is_not(None)
     wait_until(lambda: not _count(office, theirs & jobs.c.state.in_(ACTIVE)), JOBS_SECONDS)
@@ -112,20 +113,19 @@ def _count(office: Engine, which: ColumnElement[bool]) -> int:
         return connection.execute(select(func.count()).where(which)).scalar_one()
 
 
-def _figures(alone: list[Round], loaded: list[Round]) -> dict[str, object]:
+def fanout_figures(alone: list[Round], loaded: list[Round]) -> dict[str, object]:
     without, beside = (
-        _times("fanout", [one.last for one in side])
-        | _times("from_press", [one.from_press for one in side])
+        times_of("fanout", [one.last for one in side])
+        | times_of("from_press", [one.from_press for one in side])
         for side in (alone, loaded)
     )
     ratios = {
         name.replace("_ms", "_x"): round(beside[name] / ms, 3) for name, ms in without.items()
     }
-    sizes = {"screens": SCREENS, "clerks": CLERKS, "rounds": len(alone)}
-    return {**ratios, "bars": BARS, **sizes, "alone": without, "loaded": beside}
+    return {**ratios, "screens": SCREENS, "rounds": len(alone), "alone": without, "loaded": beside}
 
 
-def _times(name: str, times: list[float]) -> dict[str, float]:
+def times_of(name: str, times: list[float]) -> dict[str, float]:
     slow = sorted(times)[len(times) * 95 // 100]
     return {f"{name}_ms": round(median(times), 4), f"{name}_p95_ms": round(slow, 4)}
 
@@ -135,5 +135,5 @@ def _work_done(clerks: list[Clerk], office: Engine, seconds: float) -> dict[str,
         "done": sum((clerk.done for clerk in clerks), Counter[str]()),
         "guests": _count(office, guests.c.id > 0),
         "clicks_a_second": round(sum(clerk.clicks for clerk in clerks) / seconds, 1),
-        **_times("answer", [ms for clerk in clerks for ms in clerk.answer_ms]),
+        **times_of("answer", [ms for clerk in clerks for ms in clerk.answer_ms]),
     }

@@ -62,14 +62,15 @@ def tidy_query(typed: str) -> str:
 def parse(typed: str) -> Query:
     """Return the query that a typed line means; no sign in it is an operator but quotes."""
     phrases = [" ".join(_words(part)) for part in _PHRASE.findall(typed)]
-    return Query(_words(typed), [one for one in phrases if one], _accented(typed))
+    return Query(_words(typed), [one for one in phrases if one], _accented(_WORD.findall(typed)))
 
 
 def terms_of(title: str, text: str) -> str:
     """Return the terms by which something is found."""
-    named = _words(title)
-    extra = [*(TITLE + word for word in named), *_accented(f"{title} {text}")]
-    return " ".join(["", *named, GAP, *_words(text), GAP, *extra, ""])
+    in_title, in_text = _WORD.findall(title), _WORD.findall(text)
+    named = [*map(_folded, in_title)]
+    extra = [*(TITLE + word for word in named), *_accented(in_title + in_text)]
+    return " ".join(["", *named, GAP, *map(_folded, in_text), GAP, *extra, ""])
 
 
 def marked(query: Query, text: str) -> list[Piece]:
@@ -109,8 +110,8 @@ def _words(text: str) -> list[str]:
     return [_folded(word) for word in _WORD.findall(text)]
 
 
-def _accented(text: str) -> list[str]:
-    return sorted({_spelt(word) for word in _WORD.findall(text) if not word.isascii()})
+def _accented(words: list[str]) -> list[str]:
+    return sorted({_spelt(word) for word in set(words) if not word.isascii()})
 
 
 @lru_cache(maxsize=16_384)  # Vietnamese has some 7,000 syllables
