@@ -31,6 +31,7 @@ class Topic(StrEnum):
     SOUND = "sound"  # what screens say of their microphones and loudspeakers
     WATCH = "watch"  # how one of them fares
     LOBBY = "lobby"  # who waits to be let in, and who has seen them
+    FOLLOWING = "following"  # a presenter's pointer, and how many follow
     BEAT = "beat"  # that the bus carries
 
 

@@ -12,10 +12,13 @@ from typing import TYPE_CHECKING, Protocol
 from db.journal import Decided
 from hub import wire
 from hub.figures import UNREADABLE, outcome_of
+from hub.following_frames import Follow, Point
 from hub.media_frames import Answer, Publish, Subscribe, Turned
 from hub.meeting.base import SECOND, Asked, Refused
 
 if TYPE_CHECKING:
+    from collections.abc import Callable
+
     from starlette.websockets import WebSocket
 
     from hub.batch import Answer as Answered
@@ -97,6 +100,7 @@ class Conversation:
         self._audience = audience
         self._clock: Ticking = keeper.clock
         self.media: Taking | None = None
+        self.following: Callable[[Conversation, Follow | Point], None] = lambda *_: None
         self._heard = self._second = self._refreshed = self._signalled = 0
         self._slow: asyncio.TimerHandle | None = None
         self._again: asyncio.TimerHandle | None = None
@@ -172,6 +176,8 @@ class Conversation:
                 self._refresh(now)
             case wire.Ask():
                 self._ask(said, now)
+            case Follow() | Point():
+                self.following(self, said)
             case _ if self.media is not None:
                 self.media.hear(said)
             case Publish() | Subscribe() | Answer():

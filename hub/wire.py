@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Annotated, Any, Union
 import msgspec
 from msgspec import Meta, Raw, Struct
 
-from hub import media_frames, sound_frames
+from hub import following_frames, media_frames, sound_frames
 from hub.frames import CommandId, FromHub, FromScreen
 from hub.meeting.registry import AnyCommand
 from hub.meeting.shapes import ScreenShape
@@ -148,6 +148,7 @@ FRAMES_FROM_SCREEN = (
     Signal,
     *media_frames.FRAMES_FROM_SCREEN,
     *sound_frames.FRAMES_FROM_SCREEN,
+    *following_frames.FRAMES_FROM_SCREEN,
 )
 FRAMES_FROM_HUB = (
     Welcome,
@@ -162,6 +163,7 @@ FRAMES_FROM_HUB = (
     Superseded,
     *media_frames.FRAMES_FROM_HUB,
     *sound_frames.FRAMES_FROM_HUB,
+    *following_frames.FRAMES_FROM_HUB,
 )
 
 

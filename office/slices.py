@@ -20,6 +20,7 @@ SLICES = (
     "office.documents",
     "office.documents.dossiers",
     "office.documents.shelf",
+    "office.documents.presenting",
     "office.documents.pipeline",
     "office.documents.fulltext",
     "office.documents.compare",

@@ -75,6 +75,7 @@ class LiveEndpoint:
     ) -> None:
         """Let a screen talk to the hub until its socket closes."""
         self._house.visitors.come(visitor, talk.told)
+        talk.following = meeting.following.hear
         if meeting.hybrid is not None:
             meeting.hybrid.join(talk)
         try:
@@ -82,6 +83,7 @@ class LiveEndpoint:
         finally:
             if meeting.hybrid is not None:
                 meeting.hybrid.leave(talk)
+            meeting.following.leave(talk.screen)
             self._house.visitors.go(visitor)
             self._house.watch.left(meeting.keeper.number, talk.screen)
 

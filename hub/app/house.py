@@ -17,12 +17,14 @@ from hub.app.clocks import ClockWatch
 from hub.app.copying import CopyWatch
 from hub.app.enrolling import Enrolling
 from hub.app.fittings import box_keys, bus_of, media_line
+from hub.app.following import news_of
 from hub.app.listing import Listing
 from hub.app.live import LiveMeeting
 from hub.app.media_process import MediaProcess
 from hub.app.opened import Opened
 from hub.app.pages import PagesSessions
 from hub.app.presence import said
+from hub.app.presented import watch_presented
 from hub.app.record import record_of
 from hub.app.recordings import Recordings
 from hub.app.returning import take_over
@@ -85,8 +87,12 @@ class House:
         self.copies = CopyWatch(self.record, self.meetings)
         self.recordings = Recordings(settings, self.pages.meetings)
         self.clocks = ClockWatch(self.record, self.doors, self.meetings)
+        self._listen()
+
+    def _listen(self) -> None:
         self.bus.listen(Topic.ROWS, self._on_rows_heard)
         self.bus.listen(Topic.PRESENCE, self._on_presence_heard)
+        self.bus.listen(Topic.FOLLOWING, self._on_following_heard)
 
     def _site(self) -> Site:
         """Return what pages know of the house."""
@@ -154,6 +160,7 @@ class House:
             self.recordings.run,
             self._take_up_recordings,
             self.clocks.run,
+            partial(watch_presented, self.record.office, self.meetings),
             WorkerProcess(self.settings).run,
             partial(self.hindrance.run, self._say_beats),
             *self._media_works(),
@@ -279,6 +286,11 @@ class House:
         number, screens = said(body)
         if number in self.meetings:
             self.meetings[number].presence.hear(hub, screens)
+
+    def _on_following_heard(self, hub: str, body: bytes) -> None:
+        news = news_of(body)
+        if news.meeting in self.meetings:
+            self.meetings[news.meeting].following.heard(hub, news)
 
     def _on_events(self, number: int, meeting: Meeting, events: Sequence[Event]) -> None:
         self.enrolling.look(number, meeting, events)

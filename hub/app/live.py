@@ -10,6 +10,7 @@ from db.trouble import TROUBLES
 from hub import wire
 from hub.app.copying import Copying
 from hub.app.counting import Counting
+from hub.app.following import Following
 from hub.app.presence import Presence
 from hub.audience import Audience
 from hub.meeting.base import HUB_ACTOR, SECOND, Asked, Refused
@@ -41,6 +42,7 @@ class LiveMeeting:
         self.keeper = keeper
         self.audience = Audience(keeper.meeting, keeper.figures)
         self.presence = Presence(keeper.number, self.audience, bus)
+        self.following = Following(keeper, bus)
         self.hybrid: Hybrid | None = None
         self.task: asyncio.Task[None] | None = None
         self.used = time.monotonic()  # when somebody last wanted something of it
@@ -76,6 +78,7 @@ class LiveMeeting:
             tasks.create_task(self.copying.run(), name="copies")
             tasks.create_task(self._beat(), name="beat")
             tasks.create_task(self.presence.tell(), name="presence")
+            tasks.create_task(self.following.run(), name="following")
             if self.hybrid is not None:
                 tasks.create_task(self.hybrid.hearing.run(), name="hearing")
 

@@ -10,6 +10,9 @@ export type AttendanceKind = "present" | "late" | "online" | "left_early" | "abs
 /** Of whom a rule takes its share: all delegates (N), those present, or those left in office. */
 export type Base = "total" | "present" | "remaining";
 
+/** As what somebody presents: for the secretariat, from the chair, or with the floor. */
+export type Capacity = "secretary" | "chair" | "speaker";
+
 /** The three choices of the law. */
 export type Choice = "for" | "against" | "abstain";
 
@@ -180,6 +183,7 @@ export type RefusalReason =
   | "entry_out_of_date"
   | "fault"
   | "figures_incomplete"
+  | "floor_needed_to_present"
   | "form_day_out_of_range"
   | "group_meets_elsewhere"
   | "group_not_finished"
@@ -253,6 +257,7 @@ export type RefusalReason =
   | "not_office_holder"
   | "not_on_behalf"
   | "not_present"
+  | "not_presented_in_private"
   | "not_questioning"
   | "not_respondent"
   | "not_taken_out_by_you"
@@ -287,6 +292,7 @@ export type RefusalReason =
   | "post_seats"
   | "post_twice"
   | "posts_wrong"
+  | "presentation_over"
   | "presides_now"
   | "promise_empty"
   | "promise_outside_answer"
@@ -357,6 +363,7 @@ export type RefusalReason =
   | "sitting_not_suspended"
   | "sitting_still_open"
   | "sitting_suspended"
+  | "somebody_presents"
   | "speech_interrupted"
   | "speech_over"
   | "speech_time_up"
@@ -387,6 +394,7 @@ export type RefusalReason =
   | "unknown_issue_group"
   | "unknown_item"
   | "unknown_notice"
+  | "unknown_page"
   | "unknown_part"
   | "unknown_person"
   | "unknown_post"
@@ -1281,6 +1289,24 @@ export interface ScenePart {
 }
 
 /**
+ * Part `presentation`: which page of a document's version is presented; empty while none is.
+ *
+ * `clause` is the paragraph of the page, from 0, that the wall shows large. `blanked` concerns the
+ * wall alone. `shown_at` is when the presenter last changed what is shown.
+ */
+export interface PresentationPart {
+  readonly id: string;
+  readonly version: number;
+  readonly page: number;
+  readonly pages: number;
+  readonly person: string;
+  readonly capacity: Capacity;
+  readonly blanked: boolean;
+  readonly shown_at: number;
+  readonly clause?: number;
+}
+
+/**
  * Part `wall`: other parts as hall displays have them; empty until there is a closed time.
  *
  * `hidden`: they are shut out just now. `vote` is the id of the vote that they know of.
@@ -1682,6 +1708,14 @@ export interface AwaitQuorum {
   readonly do: "AwaitQuorum";
   readonly vote: string;
   readonly remedy?: Remedy;
+  readonly room?: string;
+}
+
+/** Blank the wall, or show the page on it again; those who follow keep the page. */
+export interface BlankWall {
+  readonly do: "BlankWall";
+  readonly presentation: string;
+  readonly blanked: boolean;
   readonly room?: string;
 }
 
@@ -2844,6 +2878,17 @@ export interface PrepareVote {
   readonly room?: string;
 }
 
+/** Begin to present a version that is issued to all, in place of whatever was presented. */
+export interface Present {
+  readonly do: "Present";
+  readonly version: number;
+  readonly pages: number;
+  readonly person: string;
+  readonly capacity: Capacity;
+  readonly page?: number;
+  readonly room?: string;
+}
+
 /** Put a finished or dropped item back on the programme; it can then be started again. */
 export interface ReopenItem {
   readonly do: "ReopenItem";
@@ -3155,6 +3200,15 @@ export interface ShareDelegatesOut {
   readonly room?: string;
 }
 
+/** Turn to a page; `clause` is the paragraph of it, from 0, that the wall shows large. */
+export interface ShowPage {
+  readonly do: "ShowPage";
+  readonly presentation: string;
+  readonly page: number;
+  readonly clause?: number;
+  readonly room?: string;
+}
+
 /** Fix the displays of a room on one scene until they follow the meeting again. */
 export interface ShowScene {
   readonly do: "ShowScene";
@@ -3196,6 +3250,13 @@ export interface StartItem {
   readonly do: "StartItem";
   readonly item: string;
   readonly leave_waiting?: boolean;
+  readonly room?: string;
+}
+
+/** End a presentation; the wall goes back to what happens in the room. */
+export interface StopPresenting {
+  readonly do: "StopPresenting";
+  readonly presentation: string;
   readonly room?: string;
 }
 
@@ -3473,6 +3534,30 @@ export interface Remind {
   readonly switch?: boolean;
 }
 
+/**
+ * Ask for the presenter's pointer, or for no more of it; it holds until the socket closes.
+ *
+ * A delegate's tablet that asks for it counts as following.
+ */
+export interface Follow {
+  readonly say: "follow";
+  readonly on?: boolean;
+}
+
+/**
+ * Point at the presented page, in 1/4096 of its width and height; without `x`, stop pointing.
+ *
+ * Taken from those who may turn the pages, while no vote is open. The hub passes on the latest
+ * place at most 12 times a second.
+ */
+export interface Point {
+  readonly say: "point";
+  readonly presentation: string;
+  readonly page: number;
+  readonly x?: number;
+  readonly y?: number;
+}
+
 /** The first frame: which build serves, whose eyes these are, and the hub's time (µs). */
 export interface Welcome {
   readonly say: "welcome";
@@ -3748,6 +3833,25 @@ export interface Audibility {
   readonly needed?: boolean;
 }
 
+/**
+ * Where the presenter points, for screens that sent `follow`; without `x`, nowhere.
+ *
+ * It may be lost. A pointer that rests is repeated, so hide it after five seconds of silence.
+ */
+export interface Pointer {
+  readonly say: "pointer";
+  readonly presentation: string;
+  readonly page: number;
+  readonly x?: number;
+  readonly y?: number;
+}
+
+/** How many of the delegates present follow; told to desks and presenters who sent `follow`. */
+export interface Followers {
+  readonly say: "followers";
+  readonly count: number;
+}
+
 /** The parts a view consists of; a part with nothing to show is an empty object. */
 export interface Parts {
   readonly session: SessionPart;
@@ -3765,13 +3869,14 @@ export interface Parts {
   readonly versions: VersionsPart;
   readonly groups: GroupsPart;
   readonly scene: ScenePart;
+  readonly presentation: PresentationPart;
   readonly wall: WallPart;
   readonly notices: NoticesPart;
   readonly desk: DeskPart;
   readonly own: OwnPart;
 }
 export type PartName = keyof Parts;
-export const PART_NAMES: readonly PartName[] = ["session", "agenda", "people", "plan", "attendance", "floor", "vote", "questioning", "questions", "votes", "elections", "proceedings", "versions", "groups", "scene", "wall", "notices", "desk", "own"];
+export const PART_NAMES: readonly PartName[] = ["session", "agenda", "people", "plan", "attendance", "floor", "vote", "questioning", "questions", "votes", "elections", "proceedings", "versions", "groups", "scene", "presentation", "wall", "notices", "desk", "own"];
 
 /** Every command that can be asked. */
 export type Command =
@@ -3794,6 +3899,7 @@ export type Command =
   | AutoPauseClock
   | AutoResumeClock
   | AwaitQuorum
+  | BlankWall
   | CallRespondent
   | CallRound
   | CallSecretary
@@ -3880,6 +3986,7 @@ export type Command =
   | PrepareRating
   | PrepareSeries
   | PrepareVote
+  | Present
   | ProposeAgendaChange
   | ProposeAmendment
   | ProposeGroup
@@ -3911,10 +4018,12 @@ export type Command =
   | SendSummary
   | SetMicrophoneMode
   | ShareDelegatesOut
+  | ShowPage
   | ShowScene
   | SkipRequest
   | SortQuestion
   | StartItem
+  | StopPresenting
   | SuspendSitting
   | SwitchSimulation
   | TakeOut
@@ -3946,7 +4055,9 @@ export type FromScreen =
   | Saw
   | Capture
   | Playback
-  | Remind;
+  | Remind
+  | Follow
+  | Point;
 
 /** Every frame the hub sends. */
 export type FromHub =
@@ -3972,7 +4083,9 @@ export type FromHub =
   | Lobby
   | InLobby
   | Reminded
-  | Audibility;
+  | Audibility
+  | Pointer
+  | Followers;
 
 export type CommandName = Command["do"];
 
@@ -3997,6 +4110,7 @@ export const ALLOWED: { readonly [N in CommandName]: readonly Role[] } = {
   AutoPauseClock: ["hub"],
   AutoResumeClock: ["hub"],
   AwaitQuorum: ["presiding"],
+  BlankWall: ["behalf", "clerk", "delegate", "group_secretary", "invitee", "presiding", "secretary"],
   CallRespondent: ["presiding"],
   CallRound: ["presiding"],
   CallSecretary: ["behalf", "delegate", "invitee", "presidium", "room_operator"],
@@ -4083,6 +4197,7 @@ export const ALLOWED: { readonly [N in CommandName]: readonly Role[] } = {
   PrepareRating: ["clerk", "presiding", "secretary"],
   PrepareSeries: ["clerk", "presiding", "secretary"],
   PrepareVote: ["clerk", "presiding", "secretary"],
+  Present: ["hub"],
   ProposeAgendaChange: ["clerk", "presiding", "secretary"],
   ProposeAmendment: ["clerk", "delegate", "presiding", "secretary"],
   ProposeGroup: ["clerk", "presiding", "secretary"],
@@ -4114,10 +4229,12 @@ export const ALLOWED: { readonly [N in CommandName]: readonly Role[] } = {
   SendSummary: ["group_secretary", "presiding"],
   SetMicrophoneMode: ["presiding"],
   ShareDelegatesOut: ["administrator", "clerk", "secretary"],
+  ShowPage: ["behalf", "clerk", "delegate", "group_secretary", "invitee", "presiding", "secretary"],
   ShowScene: ["presiding", "secretary", "technician"],
   SkipRequest: ["group_secretary", "presiding", "secretary"],
   SortQuestion: ["clerk", "presiding", "secretary"],
   StartItem: ["presiding"],
+  StopPresenting: ["behalf", "clerk", "delegate", "group_secretary", "hub", "invitee", "presiding", "secretary"],
   SuspendSitting: ["presiding"],
   SwitchSimulation: ["administrator", "clerk", "presiding", "secretary", "technician"],
   TakeOut: ["clerk", "delegate", "presiding", "secretary"],

@@ -9,6 +9,7 @@ from msgspec.structs import replace
 from hub.meeting.agenda.step_back import with_step_back
 from hub.meeting.base import Refused, Stamp
 from hub.meeting.sitting.closed import hidden_from
+from hub.meeting.sitting.presenting import with_lasting_presentations
 from hub.meeting.sitting.roll import is_remote
 from hub.meeting.sitting.session import PlanSession
 from hub.meeting.sitting.veils import with_privacy
@@ -42,6 +43,7 @@ def roles_in_force(meeting: Meeting, asked: Asked, room: str) -> frozenset[Role]
 def happen(meeting: Meeting, event: Event, stamp: Stamp) -> Meeting:
     """Return the meeting after one event, numbered and dated."""
     after = replace(event.apply(meeting, stamp), number=stamp.number, at=stamp.at)
+    after = with_lasting_presentations(after)
     return with_privacy(meeting, event, with_step_back(meeting, event, stamp, after))
 
 

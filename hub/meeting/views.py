@@ -34,6 +34,7 @@ from hub.meeting.sitting.group_views import groups_part
 from hub.meeting.sitting.hall import scene_of, scene_part
 from hub.meeting.sitting.membership import people_part
 from hub.meeting.sitting.notices import notices_part
+from hub.meeting.sitting.presenting import PresentationPart, presentation_part
 from hub.meeting.sitting.roll import AttendancePart, attendance_part
 from hub.meeting.sitting.rooms import plan_part
 from hub.meeting.sitting.session import session_part
@@ -257,6 +258,10 @@ VIEWS: dict[str, View] = {
     ),
     "scene": View(
         shapes.ScenePart, SEATED, lambda look: (*all_of(look), look.meeting.votes), _place, _scene,
+    ),
+    "presentation": View(
+        PresentationPart, SEATED - {Eyes.OBSERVER}, lambda look: (look.meeting.presentations,),
+        _place, presentation_part,
     ),
     "wall": View(
         WallPart, OPERATED, _wall_reads, _wall_sees,

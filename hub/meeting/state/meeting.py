@@ -26,6 +26,7 @@ from hub.meeting.state.election_state import Election
 from hub.meeting.state.floor_state import Microphones, SpeakingTime
 from hub.meeting.state.hour_state import Hours
 from hub.meeting.state.notice_state import Notice
+from hub.meeting.state.presentation_state import Presentation
 from hub.meeting.state.procedure_state import Procedure
 from hub.meeting.state.question_state import Questioning
 from hub.meeting.state.veil_state import Privacy
@@ -252,6 +253,7 @@ class Meeting(Struct, frozen=True, kw_only=True):
     elections: dict[str, Election] = {}
     procedure: Procedure = Procedure()
     notices: dict[str, Notice] = {}
+    presentations: dict[str, Presentation] = {}  # by room
     copies: Copies = Copies()
     hours: Hours = Hours()
     privacy: Privacy = Privacy()

@@ -48,12 +48,12 @@ def version(ask: Ask) -> Response:
 
 @for_scripts
 def picture(ask: Ask) -> Response:
-    return _picture(ask, _page(ask, "picture"))
+    return picture_of(ask, _page(ask, "picture"))
 
 
 @for_scripts
 def thumbnail(ask: Ask) -> Response:
-    return _picture(ask, _page(ask, "thumbnail"))
+    return picture_of(ask, _page(ask, "thumbnail"))
 
 
 @for_scripts
@@ -99,7 +99,8 @@ def _page(ask: Ask, column: str) -> Any:
     return found
 
 
-def _picture(ask: Ask, digest: str) -> Response:
+def picture_of(ask: Ask, digest: str) -> Response:
+    """Answer with a page's picture, once the visitor's right to it is settled."""
     with store_errors():
         content = b"".join(open_store(ask.site.doors.settings).read(key_of(digest)))
     return Response(content, media_type="image/webp")

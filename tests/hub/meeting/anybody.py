@@ -95,6 +95,9 @@ class Crowd:
         fitting = [HUB_ACTOR] if command.allowed == {Role.HUB} else []
         fitting += anybody_questions.askers(meeting, command) * 500
         fitting += procedure_wishes.askers(meeting, command) * 500
+        fitting += (
+            [*roles.get(Role.SECRETARY, ())] * 100 if hasattr(command, "presentation") else []
+        )
         fitting += [who for role in sorted(command.allowed) for who in roles.get(role, ())]
         who = self.chance.choice(list(meeting.people) if heedless or not fitting else fitting)
         return Asked(who, now, private=True)
@@ -258,6 +261,8 @@ POOLS: dict[str, Callable[[Meeting], Iterable[Any]]] = {
     "speech": speeches,
     "election": lambda meeting: meeting.elections,
     "candidate": lambda meeting: [c for e in meeting.elections.values() for c in e.candidates],
+    "presentation": lambda meeting: [one.id for one in meeting.presentations.values()],
+    "page": lambda meeting: [1, 2, 3],
     "notice": lambda meeting: meeting.notices,
     "vote": lambda meeting: [*undecided(meeting) * 5, *list(meeting.votes)[-3:]],
     "repeats": lambda meeting: meeting.votes,

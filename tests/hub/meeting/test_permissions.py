@@ -65,7 +65,9 @@ GRANTED = {
     "presiding technician": "GoOnWithOneCopy",
     "hub": """
         CloseVoteByClock CompareClocks MarkInterrupted RecordCopies RecordCount RecordSheets
-        ReportBoxLost AutoPauseClock AutoResumeClock ReleaseFloor""",
+        ReportBoxLost AutoPauseClock AutoResumeClock ReleaseFloor Present""",
+    "presiding secretary clerk group_secretary delegate behalf invitee": "ShowPage BlankWall",
+    "presiding secretary clerk group_secretary delegate behalf invitee hub": "StopPresenting",
     "delegate behalf invitee presidium secretary": "YieldFloor",
     "delegate behalf invitee presidium secretary presiding": "PostponeSpeech",
 }

@@ -16,7 +16,7 @@ from tests.hub.meeting.voting import PRESENT_80, Voting
 
 ALL = {"session", "agenda", "vote", "votes", "proceedings", "versions"}
 SEATED = ALL | {"groups", "people", "plan", "attendance", "floor", "scene"}
-SEATED |= {"questioning", "elections"}
+SEATED |= {"questioning", "elections", "presentation"}
 SEEN = {
     Eyes.DESK: SEATED | {"notices", "wall", "desk", "questions"},
     Eyes.CLERK: SEATED | {"notices", "wall", "desk", "questions"},
@@ -24,7 +24,7 @@ SEEN = {
     Eyes.FLOOR: SEATED,
     Eyes.REMOTE: SEATED,
     Eyes.GUEST: SEATED,
-    Eyes.OBSERVER: SEATED,
+    Eyes.OBSERVER: SEATED - {"presentation"},
     Eyes.TECHNICIAN: SEATED | {"notices", "wall", "desk"},
     Eyes.PUBLIC: ALL,
 }

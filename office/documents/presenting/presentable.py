@@ -1,0 +1,25 @@
+"""Only what is issued to everybody in a session may go on its wall."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from hub.meeting.people import Role
+from office.documents.access import Reader, readable, shelved
+from office.documents.tables import versions
+
+if TYPE_CHECKING:
+    from sqlalchemy import Engine
+
+
+def anybody_in(session: int, closed_item: str | None = None) -> Reader:
+    """Return the reader with the fewest rights in a hall: a guest whom no document names."""
+    guest = frozenset({Role.INVITEE})
+    return Reader(person="", roles=guest, session=session, closed_item=closed_item)
+
+
+def is_presentable(office: Engine, session: int, version: int) -> bool:
+    """Say whether a version may be presented in a session just now."""
+    condition = readable(anybody_in(session)) & (versions.c.id == version)
+    with office.connect() as connection:
+        return connection.execute(shelved(condition)).first() is not None
