@@ -13,6 +13,7 @@ import { ManualDialog } from "./ManualDialog.tsx";
 import { PersonnelForm } from "./PersonnelForm.tsx";
 import { PersonsForm, ReliefForm } from "./PersonsForms.tsx";
 import { PrepareForm } from "./PrepareForm.tsx";
+import { Presenting } from "./Presenting.tsx";
 import { AnswererForm, DeferForm, PromiseForm, RoundForm } from "./QuestionForms.tsx";
 import { AmendmentForm, ConsentForm, IssuesForm, TakeOutForm } from "./SeriesForms.tsx";
 import { SceneForm } from "./SceneForm.tsx";
@@ -48,6 +49,7 @@ export function Forms({ desk }: { desk: Desk }): JSX.Element | null {
     case "summary": return <SummaryForm desk={desk} item={opened.item} />;
     case "manual": return <ManualDialog desk={desk} />;
     case "scene": return <SceneForm desk={desk} />;
+    case "present": return <Presenting desk={desk} />;
     case "suspend": return <SuspendForm desk={desk} />;
   }
 }

@@ -10,13 +10,24 @@ import { WallTrouble } from "./Audibility.tsx";
 import type { Desk } from "./desk.ts";
 import type { Facts } from "./facts.ts";
 import { isOnCamera } from "./hearing.ts";
+import { presenting } from "./other-acts.ts";
 import { asOnWall } from "./privacy.ts";
+import { mayPresent } from "./scenes.ts";
 import { say } from "./words.ts";
 
 /** The preview receives no video: a sign stands where the wall has the speaker's picture. */
 function standIns(f: Facts): Films {
   const sign = <div class="stand-in"><Icon name="camera" />{say("desk.picture_afar")}</div>;
   return { ...NO_FILMS, of: (person) => (isOnCamera(f, person) ? sign : undefined) };
+}
+
+export function WallPreview({ desk }: { desk: Desk }): JSX.Element | null {
+  const f = desk.facts.value;
+  if (f.scene === undefined) return null;
+  const presented = desk.lectern.onWall.value;
+  const picture = { ...asOnWall(pictureOf(desk.live.parts, desk.live.link), f.wall), presented };
+  const scene = presented?.blanked ? "blank" : presented?.shown ? "document" : f.scene.kind;
+  return <Preview picture={picture} now={desk.live.now} films={standIns(f)} label={say(`desk.scene.${scene}`)} />;
 }
 
 export function HallPanel({ desk }: { desk: Desk }): JSX.Element {
@@ -30,9 +41,10 @@ export function HallPanel({ desk }: { desk: Desk }): JSX.Element {
       </div>
       <WallTrouble f={f} />
       <div class="hp">
-        {scene && <Preview picture={asOnWall(pictureOf(desk.live.parts, desk.live.link), f.wall)} now={desk.live.now} films={standIns(f)} label={say(`desk.scene.${scene.kind}`)} />}
+        <WallPreview desk={desk} />
         <div class="row">
           {f.may("ShowScene") && <Key icon="screen" onPress={() => desk.run({ open: { is: "scene" } })}>{say("desk.change_scene")}</Key>}
+          {mayPresent(f) && "does" in presenting(f) && <Key onPress={() => desk.run({ open: { is: "present" } })}>{say("desk.present_short")}</Key>}
           <Key onPress={() => desk.show("notices")}>{say("desk.notices")}</Key>
         </div>
       </div>

@@ -44,7 +44,7 @@ export function Header({ desk }: { desk: Desk }): JSX.Element {
   );
 }
 
-function Time({ desk }: { desk: Desk }): JSX.Element {
+export function Time({ desk }: { desk: Desk }): JSX.Element {
   return <time role="timer" aria-label={say("desk.hub_time")}>{moment(desk.live.now.value / 1000)}</time>;
 }
 

@@ -33,7 +33,7 @@ export type Opened =
   | { readonly is: "committee"; readonly proposing?: { readonly item: string | undefined } }
   | ElectionForm
   | { readonly is: "round" }
-  | { readonly is: "scene" | "manual" | "suspend" | "count" | "persons" | "consent" | "explain" };
+  | { readonly is: "scene" | "present" | "manual" | "suspend" | "count" | "persons" | "consent" | "explain" };
 
 /** What a key does: asks the hub at once, or opens something first. */
 export type Doing = { readonly command: Command } | { readonly open: Opened } | { readonly remind: string; readonly switch?: true };

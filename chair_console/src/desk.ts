@@ -3,6 +3,8 @@
 import { type ReadonlySignal, type Signal, batch, computed, signal } from "@preact/signals";
 import { isFresh, restsFor } from "../../hub/client/link.ts";
 import type { Live } from "../../hub/client/live.ts";
+import { type Lectern, createLectern } from "../../hub/client/presenting/lectern.ts";
+import { createPresented } from "../../hub/client/presenting/presented.ts";
 import { type Command, type RefusalReason, PART_NAMES } from "../../hub/client/protocol.ts";
 import { setting } from "../../hub/client/storage.ts";
 import type { Doing, Opened } from "./asking.ts";
@@ -43,6 +45,8 @@ export interface Desk {
   readonly letters: Signal<"on" | "off">;
   /** The hall's own camera and sound. */
   readonly feed: Feed;
+  /** The document that is presented, and what a presenter can do. */
+  readonly lectern: Lectern;
   ask(command: Command): Promise<boolean>;
   /** Says what the hub would answer, without asking it. */
   refuse(reason: RefusalReason, values?: Readonly<Record<string, number>>): void;
@@ -136,6 +140,7 @@ export function createDesk(live: Live): Desk {
     live, facts, panel, person, opened, wide, answer, answerWhy, undone, explained, ask, refuse,
     phase: computed(() => phaseOf(facts.value)),
     feed: createFeed(live, panel),
+    lectern: createLectern(live, createPresented(live, "desk"), "desk", outcomeText),
     letters: setting("nghitruong.letters", ["on", "off"]),
     run(what) {
       if ("command" in what) void ask(what.command);

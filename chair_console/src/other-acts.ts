@@ -8,6 +8,7 @@ import type { Errand, Panel } from "./desk.ts";
 import { type Facts, inGroup, sittingOf } from "./facts.ts";
 import { type Phase, isVoting } from "./phase.ts";
 import { mayPrint } from "./printing.ts";
+import { mayPresent, voteRuns } from "./scenes.ts";
 import { type Offer, breakSlot, endSlot, notSitting } from "./slots.ts";
 import { type Key, type Phrase, say, told } from "./words.ts";
 
@@ -107,12 +108,21 @@ function ofDelegates(f: Facts): Listed {
   ];
 }
 
+export function presenting(f: Facts): Offer<Doing> {
+  const sitting = sittingOf(f);
+  if (sitting?.stage === "suspended") return { off: ["desk.off.in_break"] };
+  if (sitting?.stage !== "open") return { off: notSitting(f) };
+  if (sitting.closed) return { off: ["desk.off.private"] };
+  return voteRuns(f) ? { off: ["desk.off.voting"] } : { does: { open: { is: "present" } } };
+}
+
 function ofHall(f: Facts): Listed {
   const on = !f.session?.simulation;
   return [
     panel("microphones", "desk.microphones", "microphone"),
     panel("afar", "desk.afar", "door"),
     f.may("ShowScene") && act("scene", "desk.hall", "screen", { does: { open: { is: "scene" } } }),
+    mayPresent(f) && act("present", "desk.present_document", "page", presenting(f)),
     f.own?.roles.includes("technician") === true && panel("feed", "desk.feed", "microphone"),
     panel("devices", "desk.devices", "link"),
     panel("notices", "desk.notices", "bell"),

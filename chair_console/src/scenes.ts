@@ -10,7 +10,17 @@ export type Offer = SceneKind | typeof FOLLOW;
 
 const ALWAYS: readonly Offer[] = [FOLLOW, "item", "speaker", "queue"];
 const LAST: readonly Offer[] = ["attendance", "notice", "break", "welcome", "blank"];
+const PRESENTERS: ReadonlySet<string> = new Set(["presiding", "secretary", "clerk", "group_secretary"]);
 const RUNNING: ReadonlySet<string | undefined> = new Set(["open", "counting", "closed"]);
+
+export function voteRuns(f: Facts): boolean {
+  return RUNNING.has(f.vote?.stage);
+}
+
+/** Delegates may turn pages too, but only with the floor and from a tablet. */
+export function mayPresent(f: Facts): boolean {
+  return f.own?.roles.some((role) => PRESENTERS.has(role)) === true;
+}
 
 /** A vote is shown while it runs, a result once it is declared. */
 export function scenes(f: Facts): readonly Offer[] {

@@ -6,6 +6,7 @@ import type { Pressed } from "./ballot.ts";
 import { type Teller, watchBattery } from "./battery.ts";
 import { createClock } from "./clock.ts";
 import { Connection } from "./connection.ts";
+import { type FollowingWire, createFollowingWire } from "./following.ts";
 import { hours } from "./format.ts";
 import { isFresh, type Link, restsFor } from "./link.ts";
 import type { MyBallot } from "./my-ballot.ts";
@@ -46,6 +47,8 @@ export interface Live {
   allowed(name: CommandName): boolean;
   /** What is said with the hub about sound and picture. */
   readonly media: MediaWire;
+  /** A presenter's pointer, and how many follow. */
+  readonly following: FollowingWire;
   readonly ballot: ReadonlySignal<MyBallot>;
   press(choice: Pressed): void;
   dropPress(): void;
@@ -93,6 +96,7 @@ export function startLive(options: Options = pageOptions()): Live {
       stopPings();
       voting.lost();
       media.lost();
+      following.lost();
     },
   });
   const fresh = (): boolean => isFresh(connection.link.value);
@@ -100,6 +104,7 @@ export function startLive(options: Options = pageOptions()): Live {
   const voting = createVoting((frame) => connection.send(frame), store, `nghitruong.ballot.${options.session ?? ""}`);
 
   const media = createMediaWire((frame) => connection.send(frame), () => connection.prove());
+  const following = createFollowingWire((frame) => connection.send(frame));
 
   const ping = (): void => void connection.send({ say: "ping", sent: performance.now() });
   const battery = watchBattery(navigator as Teller);
@@ -139,6 +144,7 @@ export function startLive(options: Options = pageOptions()): Live {
           connection.opened();
           asks.reconnected();
           media.opened();
+          following.opened();
         }
         return;
       case "patch":
@@ -156,6 +162,9 @@ export function startLive(options: Options = pageOptions()): Live {
         return;
       case "superseded":
         return voting.superseded();
+      case "pointer":
+      case "followers":
+        return following.heard(frame);
       case "gone":
         return;
       default:
@@ -192,6 +201,7 @@ export function startLive(options: Options = pageOptions()): Live {
     pending: asks.pending,
     allowed: (name) => mayAsk(name, store.parts.own.value?.roles ?? []),
     media,
+    following,
     ballot: voting.ballot,
     press: voting.press,
     dropPress: voting.drop,

@@ -1,9 +1,10 @@
 /** A display of the hall: it shows what the meeting is at, plays those afar and looks after itself. */
 
-import { computed } from "@preact/signals";
+import { computed, effect } from "@preact/signals";
 import { render } from "preact";
 import "../../hub/client/fonts.css";
 import { pageOptions, startLive } from "../../hub/client/live.ts";
+import { createPresented } from "../../hub/client/presenting/presented.ts";
 import { pictureOf } from "../../hub/client/scenes/picture.ts";
 // The scenes' letters come after the parts', which they enlarge.
 import "../../hub/client/style/parts.css";
@@ -31,7 +32,10 @@ const live = startLive({
   ...(room === null ? {} : { room }),
   mayReload: (): boolean => mayReload(picture.peek(), needed.peek() && loudspeaker.state.peek() !== "blocked") && !stage.changing(),
 });
-const picture = computed(() => pictureOf(live.parts, live.link));
+const presented = createPresented(live, "wall");
+const picture = computed(() => ({ ...pictureOf(live.parts, live.link), presented: presented.onWall.value }));
+const presenting = computed(() => live.parts.presentation.value !== undefined);
+effect(() => (presenting.value ? live.following.follow() : undefined));
 const calm = matchMedia("(prefers-reduced-motion: reduce)");
 const stage = createStage(picture, () => (calm.matches ? 0 : SCENE_MS));
 const cameras = createCameras(live, picture);

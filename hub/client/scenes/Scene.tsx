@@ -3,6 +3,7 @@
 import type { JSX } from "preact";
 import { useErrorBoundary } from "preact/hooks";
 import { Attendance } from "./Attendance.tsx";
+import { Document } from "./Document.tsx";
 import { type Films, wantsGallery } from "./films.ts";
 import { Item } from "./Item.tsx";
 import { type Drawn, drawn } from "./picture.ts";
@@ -38,6 +39,7 @@ const SCENES: Readonly<Record<Drawn, (props: WholeSceneProps) => JSX.Element | n
   break: Break,
   gallery: Gallery,
   blank: Blank,
+  document: Document,
 };
 
 /** A personnel ballot has its own pictures of being taken and of its result. */

@@ -3,6 +3,7 @@
 import type { ReadonlySignal } from "@preact/signals";
 import type { Link } from "../link.ts";
 import type { Away } from "../parts/LinkState.tsx";
+import type { OnWall } from "../presenting/presented.ts";
 import type { Parts, SceneKind, ScenePart, VotePart } from "../protocol.ts";
 import type { PartSignals } from "../store.ts";
 import { linkShown } from "../told.ts";
@@ -12,6 +13,8 @@ const NAMES = ["session", "agenda", "people", "plan", "attendance", "floor", "qu
 export type Picture = { readonly [N in (typeof NAMES)[number]]: Parts[N] | undefined } & {
   /** Why, and since when, the open vote on the wall is not known to go on. */
   readonly stopped?: Away | undefined;
+  /** The document that is presented, while nothing covers it. */
+  readonly presented?: OnWall | undefined;
 };
 
 /** The wall keeps calm through any trouble, but a vote must not seem to run out while perhaps nobody can vote. */
@@ -46,14 +49,16 @@ export function pictureOf(parts: Pick<PartSignals, (typeof NAMES)[number]>, link
 }
 
 /** The scenes there are to draw: *product* before anything is known, *closed* for a sitting behind closed doors. */
-export type Drawn = SceneKind | "product" | "closed";
+export type Drawn = SceneKind | "product" | "closed" | "document";
 
 /** The scene that is drawn: the one asked for, or the nearest that has something to show. */
 export function drawn(picture: Picture): Drawn {
-  const { session, scene } = picture;
+  const { session, scene, presented } = picture;
   if (session === undefined) return "product";
   if (session.hidden) return "closed";
   if (scene === undefined) return "welcome";
+  if (presented?.blanked) return "blank";
+  if (presented?.shown) return "document";
   const { kind } = scene;
   return shows(kind, picture) ? kind : instead(picture);
 }

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any, Protocol
 
-from hub.meeting.agenda.programme import ChangeItem, DropItem
+from hub.meeting.agenda.programme import ChangeItem, DropItem, InsertItem
 from hub.meeting.base import HALL
-from hub.meeting.kinds import SubjectKind
+from hub.meeting.kinds import ItemKind, ItemStage, SubjectKind
 from hub.meeting.people import Role
 from hub.meeting.sitting.discussion import group_rooms, groups_places
 from hub.meeting.sitting.group_rooms import (
@@ -107,6 +107,14 @@ def in_a_group(crowd: Inventive, meeting: Meeting, chosen: dict[str, Any]) -> di
     return {"room": rooms[-1] if crowd.chance.random() < 0.7 else rooms[0]} if rooms else {}
 
 
+def for_groups(crowd: Inventive, meeting: Meeting, _chosen: dict[str, Any]) -> dict[str, Any]:
+    """Return now and then a discussion in groups that is due next: by chance one hardly ever is."""
+    planned = [key for key in meeting.agenda if meeting.items[key].stage is ItemStage.PLANNED]
+    if not planned or crowd.chance.random() < 0.9:
+        return {}
+    return {"kind": ItemKind.GROUP_DISCUSSION, "before": planned[0], "parent": None}
+
+
 def amended(crowd: Inventive, meeting: Meeting, _chosen: dict[str, Any]) -> dict[str, Any]:
     """Return an amendment in one's own name, or in that of a committee."""
     own = crowd.chance.random() < 0.6
@@ -140,6 +148,7 @@ FITTED: dict[type[Command], Callable[[Any, Meeting, dict[str, Any]], dict[str, A
     SendSummary: summed_up,
     ProposeAmendment: amended,
     PutBack: put_back,
+    InsertItem: for_groups,
     AddRoom: lambda _crowd, _meeting, _chosen: {"groups": ()},
     ShareDelegatesOut: shared_out,
     RenameGroupRoom: in_a_group,

@@ -168,7 +168,7 @@ def test_operations_use_only_messages_of_their_channel(document: Json) -> None:
         for ref in refs([*operation["messages"], *replies]):
             assert ref.removeprefix("#/channels/live/messages/") in messages
     receives = {name for name, one in document["operations"].items() if one["action"] == "receive"}
-    assert receives == {"ask", "ping", "refresh", "signal"} | MEDIA | HYBRID
+    assert receives == {"ask", "ping", "refresh", "signal", "follow", "point"} | MEDIA | HYBRID
     assert set(messages) == document["operations"].keys()
 
 

@@ -1,0 +1,47 @@
+/** Whether this tablet follows the presenter, and the turning of its pages while it does. */
+
+import { type ReadonlySignal, computed, effect, signal, untracked } from "@preact/signals";
+import type { FollowingWire } from "../../../../hub/client/following.ts";
+import { frameOf } from "../../../../hub/client/presenting/clauses.ts";
+import type { PresentationPart } from "../../../../hub/client/protocol.ts";
+import type { Reader } from "../reader.ts";
+
+export interface Following {
+  readonly on: ReadonlySignal<boolean>;
+  begin(): void;
+  end(): void;
+}
+
+/** What stays in sight above an enlarged clause, in `GRID` parts. */
+const ABOVE = 300;
+
+/** `offered` is the presentation while it can be followed; when it is gone, so is the following, and the page stays. */
+export function createFollowing(reader: Reader, wire: FollowingWire, offered: ReadonlySignal<PresentationPart | undefined>): Following {
+  const on = signal(false);
+  const end = (): void => { on.value = false; };
+  const writes = computed(() => reader.plugins.value.some((plugin) => plugin.takesTouch?.()));
+  const place = computed(() => (on.value && offered.value ? [offered.value.id, offered.value.page, offered.value.clause].join() : undefined));
+  reader.onHand((did) => did === "scroll" || end());
+  writes.subscribe((does) => does && end());
+  effect(() => { if (offered.value === undefined) end(); });
+  effect(() => (on.value ? wire.follow() : undefined));
+  effect(() => {
+    const now = place.value === undefined ? undefined : offered.peek();
+    return now && untracked(() => goTo(reader, now));
+  });
+  return { on, end, begin: () => { on.value = true; } };
+}
+
+/** Turns at once, and moves to the clause when its place is known; returns what gives that up. */
+function goTo(reader: Reader, { version, page, clause }: PresentationPart): () => void {
+  let wanted = true;
+  const here = reader.place.value;
+  if (here?.version !== version || here.page !== page) reader.show(version, page);
+  if (clause !== undefined) {
+    reader.source.words(version, page).then((paragraphs) => {
+      const words = paragraphs[clause];
+      if (wanted && words?.length) reader.show(version, page, Math.max(0, frameOf(words)[1] - ABOVE));
+    }, () => undefined);
+  }
+  return () => { wanted = false; };
+}

@@ -1,0 +1,48 @@
+/** Beside the presenter's page: what the wall shows, how many follow, and what comes next. */
+
+import type { ComponentChildren, JSX } from "preact";
+import { useLoaded } from "../documents/loading.ts";
+import { hubSource } from "../documents/shelf.ts";
+import { CombTally } from "../parts/CombTally.tsx";
+import type { PresentationPart } from "../protocol.ts";
+import type { Lectern } from "./lectern.ts";
+import { say } from "./words.ts";
+
+const MOST_NEXT = 3;
+
+export function Aside({ lectern, now, wall }: { lectern: Lectern; now: PresentationPart; wall: ComponentChildren }): JSX.Element {
+  return (
+    <aside class="pr-side">
+      {wall && <section class="pr-wall"><h2>{say("present.wall_shows")}</h2>{wall}</section>}
+      <Followers lectern={lectern} />
+      <Next lectern={lectern} now={now} />
+    </aside>
+  );
+}
+
+function Followers({ lectern: { live } }: { lectern: Lectern }): JSX.Element | null {
+  const { present = 0, absent = 0 } = live.parts.attendance.value ?? {};
+  const told = live.following.followers.value;
+  if (told === undefined) return null;
+  // Somebody with two tablets at two hubs is counted twice.
+  const count = Math.min(told, present);
+  return (
+    <section class="pr-followers">
+      <h2>{say("present.followers", { count, present })}</h2>
+      <div aria-hidden="true"><CombTally pressed={count} waiting={present - count} absent={absent} /></div>
+      <p>{say("present.others", { alone: present - count, absent })}</p>
+    </section>
+  );
+}
+
+function Next({ lectern, now }: { lectern: Lectern; now: PresentationPart }): JSX.Element | null {
+  const version = useLoaded(String(now.version), () => hubSource(lectern.door).version(now.version)).value;
+  const next = version?.outline.filter(({ page }) => page > now.page).slice(0, MOST_NEXT) ?? [];
+  if (next.length === 0) return null;
+  return (
+    <section class="pr-next">
+      <h2>{say("present.next")}</h2>
+      {next.map(({ title, page }, place) => <button key={place} type="button" onClick={() => void lectern.show(page)}>{say("present.heading_at", { title, page })}</button>)}
+    </section>
+  );
+}

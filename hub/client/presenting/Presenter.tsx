@@ -1,0 +1,160 @@
+/** The presenter's page, over the desk or a speaker's tablet. It is modal, so no stroke here cuts a microphone there. */
+
+import type { ComponentChildren, JSX } from "preact";
+import { useEffect, useRef, useState } from "preact/hooks";
+import { numberOf } from "../figures.ts";
+import { DeskEdge } from "../parts/DeskEdge.tsx";
+import { useModal } from "../parts/Dialog.tsx";
+import { GoldKey } from "../parts/GoldKey.tsx";
+import { Icon } from "../parts/Icon.tsx";
+import { Key } from "../parts/Key.tsx";
+import type { PresentationPart } from "../protocol.ts";
+import { Aside } from "./Aside.tsx";
+import { Chooser } from "./Chooser.tsx";
+import { headingOver, nameOf } from "./clauses.ts";
+import type { Lectern } from "./lectern.ts";
+import { Sheet } from "./Sheet.tsx";
+import { say, titleOf } from "./words.ts";
+
+export interface PresenterProps {
+  lectern: Lectern;
+  onBack: () => void;
+  /** At the end of the bar: the hour. */
+  corner: ComponentChildren;
+  /** The wall's picture, where the screen can draw it. */
+  wall?: ComponentChildren;
+  /** First on the desk edge: a speaker's clock. */
+  lead?: ComponentChildren;
+}
+
+interface Presenting extends PresenterProps { now: PresentationPart }
+
+/** Remote controls send Page Up and Page Down. */
+const PAGES: Readonly<Record<string, number>> = { ArrowRight: 1, PageDown: 1, ArrowLeft: -1, PageUp: -1 };
+const CLAUSES: Readonly<Record<string, number>> = { ArrowDown: 1, ArrowUp: -1 };
+
+function steer(lectern: Lectern, now: PresentationPart, event: KeyboardEvent): void {
+  const [pages, clauses] = [PAGES[event.key], CLAUSES[event.key]];
+  if (event.ctrlKey || event.altKey || event.metaKey || !(pages || clauses)) return;
+  event.preventDefault();
+  if (event.repeat) return;
+  const page = now.page + (pages ?? 0);
+  const clause = (now.clause ?? -1) + (clauses ?? 0);
+  if (pages && page >= 1 && page <= now.pages) void lectern.show(page);
+  if (clauses && clause >= -1 && clause < (lectern.shown.peek()?.leaf.paragraphs.length ?? 0)) void lectern.show(page, clause < 0 ? undefined : clause);
+}
+
+export function Presenter(props: PresenterProps): JSX.Element {
+  const { lectern, onBack } = props;
+  const dialog = useModal();
+  const [other, wantOther] = useState(false);
+  const running = lectern.live.parts.presentation.value;
+  const now = other ? undefined : running;
+  const back = running && other ? () => wantOther(false) : onBack;
+  useEffect(lectern.live.following.follow, []);
+  return (
+    <dialog ref={dialog} class="pr" aria-label={say("present.present")} onCancel={(event) => { event.preventDefault(); back(); }}>
+      <header class="pr-bar">
+        <Key look="plain" class="pr-back" icon="next" onPress={back}>{say("present.back")}</Key>
+        <Title lectern={lectern} choosing={now === undefined} />
+        {now && <Key look="plain" icon="page" onPress={() => wantOther(true)}>{say("present.other_document")}</Key>}
+        {props.corner}
+      </header>
+      <div role="alert">{lectern.trouble.value && <p class="pr-trouble"><Icon name="danger" />{lectern.trouble.value}</p>}</div>
+      {now ? <Turning {...props} now={now} /> : <Chooser lectern={lectern} onChosen={() => wantOther(false)} />}
+    </dialog>
+  );
+}
+
+function Title({ lectern, choosing }: { lectern: Lectern; choosing: boolean }): JSX.Element {
+  const agenda = lectern.live.parts.agenda.value;
+  const item = agenda?.items[agenda.under_way ?? ""];
+  const leaf = lectern.shown.value?.leaf;
+  const title = leaf ? say("present.presenting", { title: titleOf(leaf.document.title, leaf.number) }) : say("present.present");
+  return (
+    <div class="pr-title">
+      <h1 tabIndex={-1} data-safe>{choosing ? say("present.choose") : title}</h1>
+      {item && <span>{say("present.item", { number: numberOf(agenda, item.id) ?? "" })}. {item.title}</span>}
+    </div>
+  );
+}
+
+function Turning(props: Presenting): JSX.Element {
+  const { lectern, now } = props;
+  // A finger that points can't scroll the page.
+  const [points, setPoints] = useState(() => matchMedia("(pointer: fine)").matches);
+  const shown = lectern.shown.value;
+  useEffect(() => {
+    const listen = (event: KeyboardEvent): void => steer(lectern, lectern.live.parts.presentation.peek() ?? now, event);
+    document.addEventListener("keydown", listen);
+    return () => document.removeEventListener("keydown", listen);
+  }, []);
+  return (
+    <>
+      <div class="pr-body">
+        <Pages lectern={lectern} now={now} />
+        <div class="pr-middle">
+          <Hint lectern={lectern} now={now} />
+          <div class="pr-well" role="group" aria-label={say("present.page", { page: now.page })} tabIndex={0}>
+            {shown ? <Sheet lectern={lectern} shown={shown} points={points} /> : <p role="status">{say(lectern.failed.value ? "present.page_failed" : "present.loading")}</p>}
+          </div>
+        </div>
+        <Aside lectern={lectern} now={now} wall={props.wall} />
+      </div>
+      <Edge {...props} pointer={<Key look="tall" icon="pointer" pressed={points} onPress={() => setPoints(!points)}>{say("present.pointer")}</Key>} />
+    </>
+  );
+}
+
+function Pages({ lectern, now }: Pick<Presenting, "lectern" | "now">): JSX.Element {
+  const pages = useRef<HTMLElement>(null);
+  useEffect(() => void pages.current?.querySelector("[aria-current]")?.scrollIntoView({ block: "nearest" }), [now.page]);
+  return (
+    <nav class="pr-pages" ref={pages} aria-label={say("present.all_pages")}>
+      {Array.from({ length: now.pages }, (_, index) => index + 1).map((page) => (
+        <button key={`${now.version}/${page}`} type="button" aria-label={say("present.page", { page })} aria-current={page === now.page || undefined} onClick={() => void lectern.show(page)}>
+          {page}<img loading="lazy" src={`/shelf/versions/${now.version}/pages/${page}/thumbnail?door=${lectern.door}`} alt="" />
+        </button>
+      ))}
+    </nav>
+  );
+}
+
+/** How to go about it, or that the wall does not show the page. */
+function Hint({ lectern, now }: Pick<Presenting, "lectern" | "now">): JSX.Element {
+  const scene = lectern.live.parts.scene.value;
+  const covered = lectern.onWall.value === undefined;
+  const mayUncover = scene?.kind !== "vote" && (scene?.follow === true || lectern.live.allowed("FollowMeeting"));
+  const [bold, rest] = covered ? [say("present.covered"), say("present.tablets_go_on")]
+    : now.blanked ? [say("present.blanked"), say("present.tablets_go_on")] : [say("present.hint"), say("present.hint_pointer")];
+  return (
+    <div class="pr-hint">
+      <Icon name="screen" />
+      <span role="status"><b>{bold}</b> {rest}</span>
+      {covered && mayUncover && <Key onPress={() => void lectern.uncover()}>{say("present.uncover")}</Key>}
+    </div>
+  );
+}
+
+function Edge({ lectern, now, onBack, lead, pointer }: Presenting & { pointer: ComponentChildren }): JSX.Element {
+  const { page, pages, blanked } = now;
+  const shown = lectern.shown.value;
+  const clause = shown?.leaf.paragraphs[shown.clause ?? -1];
+  const stop = (): void => void lectern.stop().then((stopped) => stopped && onBack());
+  return (
+    <DeskEdge
+      stateFirst lead={lead} small={say("present.page_of", { page, pages })}
+      bold={shown && clause ? nameOf(clause, headingOver(clause, shown.page, shown.leaf.headings)) : say("present.whole_page")}
+      acts={
+        <>
+          {pointer}
+          <Key look="tall" icon="expand" off={now.clause === undefined ? "" : undefined} onPress={() => void lectern.show(page)}>{say("present.show_whole")}</Key>
+          <Key look="tall" pressed={blanked} onPress={() => void lectern.blank(!blanked)}>{say("present.blank")}</Key>
+          <Key look="tall" onPress={stop}>{say("present.stop")}</Key>
+          <Key look="tall" class="pr-back" icon="next" off={page === 1 ? "" : undefined} onPress={() => void lectern.show(page - 1)}>{say("present.page", { page: Math.max(1, page - 1) })}</Key>
+        </>
+      }
+      gold={<GoldKey mode={page < pages ? "now" : "locked"} act="turn" icon="next" label={page < pages ? say("present.to_page", { page: page + 1 }) : say("present.last_page")} onAct={() => void lectern.show(page + 1)} />}
+    />
+  );
+}

@@ -1,0 +1,65 @@
+/** What the wall makes of a clause and a pointer, what covers a document, and how often a hand is told. */
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { Paragraph } from "../../../../hub/client/documents/shelf.ts";
+import { createFollowingWire } from "../../../../hub/client/following.ts";
+import { headingOver, nameOf, spotOf, wordAt } from "../../../../hub/client/presenting/clauses.ts";
+import { isCovered } from "../../../../hub/client/presenting/presented.ts";
+import type { ScenePart } from "../../../../hub/client/protocol.ts";
+import { PICTURE, VOTE } from "../scenes/hall.ts";
+
+/** Four words a line. */
+const at = (y: number, text: string): Paragraph => text.split(" ").map((word, place) => [word, 400 + (place % 4) * 500, y + Math.floor(place / 4) * 100, 400, 80]);
+const HEADINGS = [{ title: "Điều 2. Đối tượng", page: 1, y: 3000, level: 1 }, { title: "Điều 3. Mức hỗ trợ", page: 2, y: 1000, level: 1 }];
+const CLAUSE = at(1200, "2. Hộ thuê đất được hỗ trợ như chủ đất.");
+
+test("a clause stands under the last heading before it, also one on the page before", () => {
+  assert.equal(headingOver(at(300, "4. Hộ nghèo."), 2, HEADINGS), "Điều 2. Đối tượng");
+  assert.equal(headingOver(at(1000, "Điều 3. Mức hỗ trợ"), 2, HEADINGS), undefined);
+  assert.equal(nameOf(CLAUSE, headingOver(CLAUSE, 2, HEADINGS)), "Khoản 2 Điều 3");
+  assert.equal(nameOf(CLAUSE, "Phụ lục"), "2. Hộ thuê đất được hỗ…");
+});
+
+test("the pointer is on the nearest word of its line, and on none outside the clause or on another page", () => {
+  assert.equal(wordAt(CLAUSE, { x: 1380, y: 1340 }), 6);
+  assert.equal(wordAt(CLAUSE, { x: 1380, y: 2000 }), undefined);
+  const pointer = { say: "pointer", presentation: "9", page: 2, x: 0, y: 5 } as const;
+  assert.deepEqual(spotOf(pointer, { id: "9", page: 2 }), { x: 0, y: 5 });
+  assert.equal(spotOf(pointer, { id: "9", page: 3 }), undefined);
+});
+
+test("a vote and a fixed scene cover the document; a result for half a minute, or until the presenter goes on", () => {
+  const scene = (more: Partial<ScenePart>): ScenePart => ({ ...PICTURE.scene!, follow: true, ...more });
+  const covered = (more: Partial<ScenePart>, shownAt = 0, seconds = 0): boolean => isCovered(scene(more), shownAt, () => 100 + seconds * 1e6);
+  assert.deepEqual([covered({ kind: "speaker" }), covered({ kind: "vote" }, 200, 99), covered({ kind: "queue", follow: false })], [false, true, true]);
+  const result = { kind: "result", vote: { ...VOTE, declared_at: 100 } } as const;
+  assert.deepEqual([covered(result, 0, 29), covered(result, 0, 30), covered(result, 101, 1)], [true, false, false]);
+});
+
+test("a moving hand is told ten times a second and last where it rests; a silent pointer fades", (context) => {
+  context.mock.timers.enable({ apis: ["setTimeout"] });
+  const sent: unknown[] = [];
+  const wire = createFollowingWire((frame) => sent.push(frame.say === "point" ? frame.x : frame));
+  for (const x of [1, 2, 3]) wire.point({ presentation: "9", page: 1, x, y: 0 });
+  context.mock.timers.tick(100);
+  assert.deepEqual(sent, [1, 3]);
+  context.mock.timers.tick(2000);
+  assert.deepEqual(sent, [1, 3, 3]);
+  wire.point({ presentation: "9", page: 1 });
+  wire.heard({ say: "pointer", presentation: "9", page: 1, x: 1, y: 1 });
+  context.mock.timers.tick(100);
+  assert.equal(wire.pointer.value?.x, 1);
+  context.mock.timers.tick(5000);
+  assert.deepEqual([sent, wire.pointer.value], [[1, 3, 3, undefined], undefined]);
+});
+
+test("following is asked for again on a new socket, until nobody on the screen wants it", () => {
+  const sent: unknown[] = [];
+  const wire = createFollowingWire((frame) => sent.push(frame));
+  const ends = [wire.follow(), wire.follow()];
+  wire.opened();
+  for (const end of ends) end();
+  wire.opened();
+  assert.deepEqual(sent, [{ say: "follow" }, { say: "follow" }, { say: "follow", on: false }]);
+});
