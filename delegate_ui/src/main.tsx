@@ -10,6 +10,7 @@ import { dress } from "../../hub/client/theme.ts";
 import { keepAwake } from "../../hub/client/wake.ts";
 import { createAfar } from "./afar/afar.ts";
 import { keepOnBack } from "./back-key.ts";
+import { followPresenters } from "./documents/following/plugin.tsx";
 import { readInSitting } from "./documents/sitting.ts";
 import { rehearse } from "./rehearsing.ts";
 import { goesTo } from "./rooming.ts";
@@ -25,6 +26,7 @@ import "./proposing.css";
 import "./afar/layout.css";
 import "./afar/narrow.css";
 import "./documents/reader.css";
+import "../../hub/client/presenting/presenter.css";
 import { createTablet, ownerOf } from "./tablet.ts";
 import { guest } from "./words.ts";
 
@@ -66,6 +68,7 @@ effect(() => {
 });
 effect(() => { guest.value = live.parts.own.value?.roles.includes("delegate") === false; });
 readInSitting(tablet);
+followPresenters(tablet);
 keepOnBack(tablet);
 watchAlarms(live.parts, live.ballot, live.now, () => tablet.fresh.value);
 unlockSound();

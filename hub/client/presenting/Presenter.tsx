@@ -55,7 +55,7 @@ export function Presenter(props: PresenterProps): JSX.Element {
   return (
     <dialog ref={dialog} class="pr" aria-label={say("present.present")} onCancel={(event) => { event.preventDefault(); back(); }}>
       <header class="pr-bar">
-        <Key look="plain" class="pr-back" icon="next" onPress={back}>{say("present.back")}</Key>
+        <Key look="plain" icon="back" onPress={back}>{say("present.back")}</Key>
         <Title lectern={lectern} choosing={now === undefined} />
         {now && <Key look="plain" icon="page" onPress={() => wantOther(true)}>{say("present.other_document")}</Key>}
         {props.corner}
@@ -151,7 +151,7 @@ function Edge({ lectern, now, onBack, lead, pointer }: Presenting & { pointer: C
           <Key look="tall" icon="expand" off={now.clause === undefined ? "" : undefined} onPress={() => void lectern.show(page)}>{say("present.show_whole")}</Key>
           <Key look="tall" pressed={blanked} onPress={() => void lectern.blank(!blanked)}>{say("present.blank")}</Key>
           <Key look="tall" onPress={stop}>{say("present.stop")}</Key>
-          <Key look="tall" class="pr-back" icon="next" off={page === 1 ? "" : undefined} onPress={() => void lectern.show(page - 1)}>{say("present.page", { page: Math.max(1, page - 1) })}</Key>
+          <Key look="tall" icon="back" off={page === 1 ? "" : undefined} onPress={() => void lectern.show(page - 1)}>{say("present.page", { page: Math.max(1, page - 1) })}</Key>
         </>
       }
       gold={<GoldKey mode={page < pages ? "now" : "locked"} act="turn" icon="next" label={page < pages ? say("present.to_page", { page: page + 1 }) : say("present.last_page")} onAct={() => void lectern.show(page + 1)} />}

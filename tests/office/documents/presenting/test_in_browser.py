@@ -17,6 +17,7 @@ from hub.meeting.votes.vote_opening import OpenVote, PrepareVote
 from hub.meeting.votes.vote_results import DeclareResult
 from office.documents.tables import pages
 from tests.browsing import ROOT, grave, pictured
+from tests.delegate_ui.conftest import RESTED
 from tests.hub.meeting.sentences import CHAIR, SECRETARY
 from tests.hub.served import DOORS
 from tests.office.documents.papers import TEXT
@@ -84,7 +85,7 @@ async def press_gold(page: Page, name: str) -> None:
     """A gold key rests for a moment after it has appeared, and then takes the press."""
     gold = page.locator(".gold", has_text=name)
     await gold.hover()
-    await page.evaluate("new Promise((done) => setTimeout(done, 400))")
+    await page.evaluate(RESTED)
     await gold.click()
 
 
