@@ -24,6 +24,7 @@ COMMANDS = {  # and the module of each
     "serve": "serve",
     "work": "work",
     "import": "import_session",
+    "documents": "documents",
     "verify": "verify",
     "export": "export",
     "questions": "questions",

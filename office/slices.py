@@ -21,6 +21,7 @@ SLICES = (
     "office.documents.dossiers",
     "office.documents.shelf",
     "office.documents.presenting",
+    "office.documents.intake",
     "office.documents.pipeline",
     "office.documents.fulltext",
     "office.documents.compare",

@@ -23,8 +23,8 @@ function discard(address) {
 }
 
 class Upload {
-  constructor(widget, file) {
-    Object.assign(this, { widget, file, words: widget.dataset, failures: 0 });
+  constructor(widget, file, fields) {
+    Object.assign(this, { widget, file, fields, words: widget.dataset, failures: 0 });
     this.row = widget.querySelector("template").content.firstElementChild.cloneNode(true);
     this.row.querySelector("b").textContent = file.name;
     this.row.querySelector("progress").ariaLabel = file.name;
@@ -60,7 +60,7 @@ class Upload {
 
   async create() {
     const { name, size, lastModified: modified } = this.file;
-    const body = new URLSearchParams({ token: this.words.token, name, size, modified });
+    const body = new URLSearchParams({ token: this.words.token, ...this.fields, name, size, modified });
     const answer = await this.ask(this.words.action, { method: "POST", body });
     const address = answer.headers.get("Location");
     this.chunk = (await answer.json()).chunk;
@@ -123,26 +123,32 @@ function acceptDrops(widget, add) {
   }
 }
 
-for (const widget of document.querySelectorAll(".upload")) {
+function offerChoice(widget, add) {
   const input = widget.querySelector("input[type=file]");
-  const choose = widget.querySelector("[data-choose]");
-  let queue = Promise.resolve(); // one file at a time leaves the network to the hall
-  const add = (files) => {
-    for (const upload of Array.from(files, (file) => new Upload(widget, file))) queue = queue.then(() => upload.run());
-  };
-  choose.addEventListener("click", () => input.click());
+  widget.querySelector("[data-choose]").addEventListener("click", () => input.click());
   input.addEventListener("change", () => {
     add(input.files);
     input.value = "";
   });
+  acceptDrops(widget, add);
+}
+
+for (const widget of document.querySelectorAll(".upload")) {
+  let queue = Promise.resolve(); // one file at a time leaves the network to the hall
+  const send = (file, fields) => {
+    const upload = new Upload(widget, file, fields);
+    queue = queue.then(() => upload.run());
+  };
+  // A page that chooses files in its own way hands each over, with further fields for its form.
+  widget.addEventListener("send", ({ detail }) => send(detail.file, detail.fields));
+  if (widget.querySelector("[data-choose]")) offerChoice(widget, (files) => Array.from(files, (file) => send(file)));
   widget.querySelector("[data-rows]").addEventListener("click", (event) => {
     const row = event.target.closest("button")?.closest(".job");
     if (!row) return;
     discard(row.dataset.address);
     row.remove();
-    choose.focus();
+    (widget.querySelector("[data-choose]") ?? document.querySelector("main")).focus();
   });
-  acceptDrops(widget, add);
 }
 
 addEventListener("beforeunload", (event) => {

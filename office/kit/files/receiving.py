@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from contextlib import suppress
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, suppress
 from functools import partial
 from tempfile import TemporaryFile
-from typing import TYPE_CHECKING, Any
+from typing import IO, TYPE_CHECKING, Any
 
 from msgspec import Struct
 from sqlalchemy import select
@@ -64,6 +64,16 @@ def _receive(keep: Keep, job: Job) -> Outcome | None:
 
 
 def _join(job: Job, upload: UploadRow) -> Received:
+    with joined(job, upload) as whole:
+        if not (type := type_of(whole)):
+            raise Refused("files.unknown_type")
+        digest = save_file(job.office, job.settings, whole, job.now)
+    return Received(digest, safe_name(name_for(upload.name, type)), type, upload.args)
+
+
+@contextmanager
+def joined(job: Job, upload: UploadRow) -> Iterator[IO[bytes]]:
+    """Give an upload's parts as one file, which has no name and is gone afterwards."""
     store, scratch = open_store(job.settings), job.settings.data_dir  # /tmp may be memory
     require_room(job.settings, scratch, 2 * upload.size)
     with store_errors(), TemporaryFile(dir=scratch) as whole:
@@ -72,7 +82,4 @@ def _join(job: Job, upload: UploadRow) -> Received:
             whole.writelines(store.read(part_key(upload.id, part)))
         if whole.tell() != upload.size:
             raise Refused("files.upload_gone")
-        if not (type := type_of(whole)):
-            raise Refused("files.unknown_type")
-        digest = save_file(job.office, job.settings, whole, job.now)
-    return Received(digest, safe_name(name_for(upload.name, type)), type, upload.args)
+        yield whole

@@ -1,0 +1,1 @@
+"""Takes files in: uploads, archives, guesses at what each is, and the clerk's last word."""

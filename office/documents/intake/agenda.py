@@ -1,0 +1,39 @@
+"""A session's agenda as the guesses need it, in the hub and in the worker."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from sqlalchemy import select
+
+from db.engine import write
+from hub.meeting.kinds import ItemStage
+from office.documents.intake.guessing.items import Point
+from office.documents.intake.tables import agendas
+
+if TYPE_CHECKING:
+    from sqlalchemy import Connection, Engine
+
+    from hub.meeting.state.meeting import Meeting
+
+
+def points_of(meeting: Meeting) -> list[Point]:
+    """Return the items that papers can be filed under."""
+    items = enumerate(map(meeting.items.__getitem__, meeting.agenda), 1)
+    kept = ((number, item) for number, item in items if item.stage is not ItemStage.DROPPED)
+    return [Point(item.id, number, item.title, item.kind) for number, item in kept]
+
+
+def leave_agenda(office: Engine, session: int, points: list[Point]) -> None:
+    """Store the agenda for the worker, if it has changed."""
+    with office.connect() as connection:
+        if left_agenda(connection, session) == points:
+            return
+    with write(office) as connection:
+        connection.execute(agendas.delete().filter_by(session=session))
+        connection.execute(agendas.insert().values(session=session, points=points))
+
+
+def left_agenda(connection: Connection, session: int) -> list[Point]:
+    stored = connection.scalar(select(agendas.c.points).filter_by(session=session))
+    return [Point(*point) for point in stored or ()]

@@ -1,0 +1,141 @@
+"""Unpacks a ZIP one file at a time, and never under the names that it gives."""
+
+from __future__ import annotations
+
+import re
+import shutil
+import zlib
+from contextlib import suppress
+from tempfile import TemporaryFile
+from typing import IO, TYPE_CHECKING, NamedTuple
+from zipfile import ZIP_DEFLATED, ZIP_STORED, BadZipFile, ZipFile, ZipInfo
+
+from hub.meeting.base import Refused
+from hub.web.download import safe_name
+from office.kit.files.sniffing import type_of
+from office.kit.files.store import CHUNK, require_room
+from office.kit.old_fonts import Passage, Run, readable_words, to_unicode
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+    from hub.settings import Settings
+
+# What Windows, macOS and word processors leave in folders. The page's script uses it too.
+JUNK = r"(^|/)(__MACOSX/|\.[^./]|~\$|~[^/]*\.tmp$|Thumbs\.db$|desktop\.ini$)"
+MOST_FILES, DEEPEST = 1000, 3
+LEAST_BUDGET, GROWTH = 64 << 20, 100  # office files shrink to a tenth at best
+_ENCRYPTED, _UTF8 = 0x1, 0x800
+_BROKEN = (BadZipFile, zlib.error, EOFError, ValueError, NotImplementedError)
+
+
+class Piece(NamedTuple):
+    """A file, or why there is none. `place` is the same whenever the archive is unpacked."""
+
+    place: str
+    path: str
+    size: int
+    content: IO[bytes] | Refused
+
+    @property
+    def name(self) -> str:
+        return safe_name(self.path.rpartition("/")[2])
+
+
+def is_junk(path: str) -> bool:
+    return bool(re.search(JUNK, path, re.IGNORECASE))
+
+
+def size_refusal(settings: Settings, size: int) -> Refused | None:
+    """Return why a file of this size is not taken, if it is not."""
+    if size > settings.file_limit_mb << 20:
+        return Refused("files.too_large", limit=settings.file_limit_mb)
+    return None if size else Refused("files.empty")
+
+
+class Unpacking:
+    """One file that was handed in. The limits hold for all archives in it together."""
+
+    def __init__(self, settings: Settings, size: int) -> None:
+        self._settings, self._files = settings, MOST_FILES
+        self._bytes = min(max(LEAST_BUDGET, GROWTH * size), 4 * settings.file_limit_mb << 20)
+
+    def pieces(self, whole: Piece, depth: int = 0) -> Iterator[Piece]:
+        """Yield the file itself, or what is packed in it; each is open until the next is asked."""
+        if isinstance(whole.content, Refused):
+            yield whole
+            return
+        type = type_of(whole.content)
+        if type in ("rar", "7z"):
+            yield whole._replace(content=Refused("intake.other_archive", type=type.upper()))
+        elif type == "zip":
+            yield from self._unpacked(whole, whole.content, depth)
+        else:
+            yield whole
+
+    def _unpacked(self, whole: Piece, content: IO[bytes], depth: int) -> Iterator[Piece]:
+        with ZipFile(content) as archive:
+            named = ((_name_of(member), member) for member in archive.infolist())
+            members = [it for it in named if not (it[0].endswith("/") or is_junk(it[0]))]
+            if refusal := self._archive_refusal(len(members), depth):
+                yield whole._replace(content=refusal)
+                return
+            self._files -= len(members)
+            folder = whole.path.rpartition(".")[0]
+            for number, (name, member) in enumerate(members):
+                with TemporaryFile(dir=self._settings.data_dir) as file:
+                    inner = self._extract(archive, member, file) or file
+                    where = f"{whole.place}/{number}", f"{folder}/{name}"
+                    yield from self.pieces(Piece(*where, member.file_size, inner), depth + 1)
+
+    def _archive_refusal(self, count: int, depth: int) -> Refused | None:
+        if depth >= DEEPEST:
+            return Refused("intake.too_deep", limit=DEEPEST)
+        if count > self._files:
+            return Refused("intake.too_many", limit=MOST_FILES)
+        return None if count else Refused("intake.empty_archive")
+
+    def _extract(self, archive: ZipFile, member: ZipInfo, file: IO[bytes]) -> Refused | None:
+        """`zipfile` stops at the size that is declared, but only these two methods go in steps."""
+        if member.flag_bits & _ENCRYPTED:
+            return Refused("intake.locked_archive")
+        if refusal := size_refusal(self._settings, member.file_size):
+            return refusal
+        if member.file_size > self._bytes:
+            return Refused("intake.inflated")
+        if member.compress_type not in (ZIP_STORED, ZIP_DEFLATED):
+            return Refused("intake.broken_archive")
+        self._bytes -= member.file_size
+        require_room(self._settings, self._settings.data_dir, 2 * member.file_size)
+        try:
+            with archive.open(member) as packed:
+                shutil.copyfileobj(packed, file, CHUNK)
+        except _BROKEN:
+            return Refused("intake.broken_archive")
+        return None
+
+
+def _name_of(member: ZipInfo) -> str:
+    name = member.orig_filename
+    if not member.flag_bits & _UTF8:
+        name = _unicode_path(member.extra) or decoded_name(name.encode("cp437"))
+    return name.replace("\\", "/")
+
+
+def _unicode_path(extra: bytes) -> str:
+    """Return the second name that WinRAR and 7-Zip store, field 0x7075."""
+    while len(extra) >= 4:
+        end = 4 + int.from_bytes(extra[2:4], "little")
+        if extra.startswith(b"up"):
+            return extra[9:end].decode(errors="replace")
+        extra = extra[end:]
+    return ""
+
+
+def decoded_name(raw: bytes) -> str:
+    """Return a name in UTF-8, in Windows' Vietnamese code page, or typed for an old font."""
+    with suppress(UnicodeDecodeError):
+        return raw.decode()
+    readings = (raw.decode(page, "replace") for page in ("cp1258", "cp1252", "cp437"))
+    passage = Passage((Run(max(readings, key=readable_words)),))
+    return to_unicode([passage])[passage].text

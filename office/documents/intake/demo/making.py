@@ -1,0 +1,98 @@
+"""Sends the made-up documents through the pipeline, one a job, and issues them when ready."""
+
+from __future__ import annotations
+
+import io
+import random
+from datetime import date
+from typing import TYPE_CHECKING, Any
+
+from sqlalchemy import select
+
+from db.engine import write
+from hub.auth.audit import By
+from hub.meeting.base import SECOND
+from office.documents.access import shelved
+from office.documents.filing import Facts, add_document, add_version, issue
+from office.documents.intake.admitting import Delivery, admit
+from office.documents.intake.agenda import leave_agenda, points_of
+from office.documents.intake.archives import Piece
+from office.documents.intake.demo.papers import Sample, samples
+from office.documents.pipeline import start_rendition
+from office.documents.rules import State
+from office.documents.tables import documents, openings, renditions, versions
+from office.kit.changes import Change, change
+from office.kit.files.content import save_file
+from office.kit.files.tables import files
+from office.kit.jobs import Job, JobKind, enqueue
+from office.kit.jobs.queue import queue_time
+
+if TYPE_CHECKING:
+    from hub.web.visit import Site
+
+CLERK = By("VP01", "")
+PAUSE = 4 * SECOND  # the hub, its screens and the simulated delegates start first
+
+
+def add_demo_documents(site: Site) -> None:
+    """Queue the first of them."""
+    meeting, session = site.at_hand(), site.sessions.current() or 1
+    delegates = [person.id for person in meeting.people.values() if person.mandate]
+    args = {"session": session, "opens": meeting.session.starts[:10], "delegates": delegates}
+    leave_agenda(site.office, session, points_of(meeting))
+    with write(site.office) as connection:
+        enqueue(connection, MAKE, args | {"next": 0}, at=queue_time(connection) + PAUSE)
+
+
+def _make(job: Job) -> None:
+    sample = next(iter(samples()[job.args["next"] :]), None)
+    digest = _typeset(job, sample) if sample else ""
+    with change(job.office, CLERK, job.now) as c:
+        job.require_lease(c.connection)
+        if sample and c.connection.scalar(select(renditions.c.id).filter_by(name=sample.name)):
+            return  # an earlier attempt got this far, and has queued the next
+        if sample:
+            _hand_in(c, job.args, sample, digest)
+        if _issue_ready(c, job.args) or sample:
+            at = queue_time(c.connection) + (0 if sample else SECOND)
+            enqueue(c.connection, MAKE, job.args | {"next": job.args["next"] + 1}, at=at)
+
+
+def _typeset(job: Job, sample: Sample) -> str:
+    from office.documents.intake.demo.layout import typeset
+
+    content = typeset(sample, date.fromisoformat(job.args["opens"]), job.now)
+    return save_file(job.office, job.settings, io.BytesIO(content), job.now)
+
+
+def _hand_in(c: Change, args: dict[str, Any], sample: Sample, digest: str) -> None:
+    if sample.waits:
+        size = c.connection.scalar(select(files.c.size).filter_by(digest=digest))
+        piece = Piece(f"demo/{args['next']}", sample.name, size or 0, io.BytesIO())
+        admit(c.connection, Delivery(session=args["session"], owner=CLERK.actor), piece, digest)
+        return
+    rendition = start_rendition(c.connection, digest, sample.name, None)
+    if sample.revises:
+        earlier = c.connection.execute(shelved(renditions.c.name == sample.revises)).one()
+        add_version(c, earlier.document, rendition, sample.reason)
+        return
+    said = {name: getattr(sample, name) for name in ("item", "kind", "number", "title", "body")}
+    day = sample.day(date.fromisoformat(args["opens"]))
+    add_document(c, Facts(session=args["session"], day=day, **said), rendition)
+
+
+def _issue_ready(c: Change, args: dict[str, Any]) -> bool:
+    """Issue what has its pages by now; say whether more is to come."""
+    wanted = {one.name: one for one in samples() if one.issued and not one.waits}
+    drafts = (versions.c.state == State.DRAFT) & (documents.c.session == args["session"])
+    found = c.connection.execute(shelved(drafts & renditions.c.name.in_(wanted))).all()
+    for version in (one for one in found if one.rendition_state == "ready"):
+        issue(c, version.id)
+        chance, share = random.Random(version.name), wanted[version.name].opened
+        readers = [one for one in args["delegates"] if chance.randrange(100) < share]
+        rows = [{"version": version.id, "person": one} for one in readers]
+        c.connection.execute(openings.insert(), rows)
+    return any(one.rendition_state == "working" for one in found)
+
+
+MAKE = JobKind("intake.demo", _make)

@@ -1,0 +1,226 @@
+"""Reads kind, number, date, title and author off the head of a first page."""
+
+from __future__ import annotations
+
+import re
+from contextlib import suppress
+from datetime import date
+from itertools import takewhile
+from pathlib import PurePath
+from typing import TYPE_CHECKING, Generic, NamedTuple, TypeVar
+
+from office.documents.content import GRID
+from office.documents.intake.guessing import vocabulary
+from office.documents.intake.guessing.lines import Box, Line, box_of
+from office.documents.intake.guessing.vocabulary import capitalised
+from office.documents.rules import Kind
+from office.kit.tables.words import plain
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+
+Value = TypeVar("Value")
+
+HEAD_LINES, TITLE_LINES, LONGEST_TITLE = 30, 6, 600
+OFF_CENTRE = 75  # the first line of a paragraph is indented by more than twice that
+_NUMBER = re.compile(
+    r"(?<![\w/])(\d{1,5}[a-z]?)\s*([/-]\s*(?:\d{4}\s*/\s*)?[^\W\d_][\w&.]*(?:\s?[-–/]\s?[\w&.]+)*)"
+)
+_DAY = re.compile(r"ngay\W*(\d\d?)\W*(?:thang|/)\W*(\d\d?)\W*(?:nam|/)\W*(\d{4})")
+_ATTACHED = r"\W*(?:ban hanh )?kem theo"
+_NO_TITLE = rf"{vocabulary.TEXT_BEGINS}|{_ATTACHED}|\W*(?:dvt|don vi tinh|du thao\W*$)|\W+$"
+_NO_MORE = r"thuc hien|xet|bo truong|(?:hoi dong|uy ban) nhan dan\b.*"
+
+
+class Guess(NamedTuple, Generic[Value]):
+    """A value, where it stands on the page if it does, and whether it needs no second look."""
+
+    value: Value
+    box: Box | None = None
+    sure: bool = False
+
+
+class Heading(NamedTuple):
+    """What a first page says of itself; `attached_to` is the paper that an annex names."""
+
+    kind: Guess[Kind]
+    number: Guess[str]
+    day: Guess[date | None]
+    title: Guess[str]
+    body: Guess[str]
+    attached_to: str
+
+
+def read_heading(lines: Sequence[Line], name: str) -> Heading:
+    """Return what the lines of a first page say, and where they are silent the file's name."""
+    head = list(takewhile(lambda line: not line.starts("can cu"), lines[:HEAD_LINES]))
+    anchor = next(filter(_is_anchor, head), None)
+    letterhead = _letterhead(head, anchor)
+    titled = _title_lines(head, anchor) if anchor else []
+    attached = _attached(head)
+    cited = [] if letterhead or attached else titled  # old papers name both under their kind
+    number, title = _number(letterhead, cited), _title(anchor, titled, head, name)
+    kind = _kind(anchor, title.value, number.value, name)
+    if kind.value is Kind.RESOLUTION and _is_draft(head, number.value, name):
+        kind = kind._replace(value=Kind.DRAFT_RESOLUTION)
+    if attached and not anchor:
+        kind = Guess(Kind.ANNEX)
+    return Heading(kind, number, _day(letterhead, cited), title, _body(head, anchor), attached)
+
+
+def number_in(words: str) -> str:
+    """Return the first number of a paper, such as `12/2026/NQ-HĐND`, that a text has."""
+    found = _NUMBER.search(words)
+    return re.sub(r"\s", "", found[0]).replace("–", "-").rstrip(".") if found else ""
+
+
+def _named_kind(line: Line) -> tuple[Kind, Line, Line] | None:
+    """Return the kind that a line begins with, the words that say so, and the others."""
+    for pattern, kind in vocabulary.HEADINGS.items():
+        if found := line.starts(pattern):
+            words = found[0].count(" ") + 1
+            return kind, Line(line.words[:words]), Line(line.words[words:])
+    return None
+
+
+def _is_anchor(line: Line) -> bool:
+    """Whether a line names the paper's kind, or is the subject of a letter."""
+    if line.starts("v/v"):
+        return True
+    if not (named := _named_kind(line)):
+        return False
+    kind, words, rest = named
+    if kind is Kind.ANNEX:
+        return len(rest.words) < 4 or words.text.isupper()
+    short = line.box.width < 0.62 * GRID and not line.text.endswith((".", ";"))
+    return line.is_centred and (words.text.isupper() or short)
+
+
+def _letterhead(head: Sequence[Line], anchor: Line | None) -> list[Line]:
+    if anchor is None:
+        return [line for line in head if line.box.y < GRID / 4 and line.box.width < 0.55 * GRID]
+    # The subject of a letter may stand a little higher than the date beside it.
+    end = anchor.box.y + (anchor.box.height if anchor.starts("v/v") else 0)
+    return [line for line in head if line.box.y < end and line is not anchor]
+
+
+def _title_lines(head: Sequence[Line], anchor: Line) -> list[Line]:
+    found: list[Line] = []
+    for line in head[head.index(anchor) + 1 :]:
+        last = found[-1] if found else anchor
+        if line.box.x > anchor.box.x + anchor.box.width or line.middle < anchor.middle - GRID / 4:
+            continue  # in another column
+        gap = (line.box.y - last.box.y) / max(line.box.height, last.box.height, 1)
+        apart = gap > (1.9 if found else 3.5) or abs(line.middle - anchor.middle) > OFF_CENTRE
+        if apart or len(found) == TITLE_LINES or _ends_title(line, found):
+            break
+        found.append(line)
+    return found
+
+
+def _ends_title(line: Line, found: Sequence[Line]) -> bool:
+    if line.starts(_NO_TITLE):
+        return True
+    if not found:
+        return False
+    shouts = line.text.isupper() and not found[-1].text.isupper()
+    after_short = found[-1].box.width < 0.5 * GRID or line.text.isupper()
+    return bool(line.starts(_NO_MORE) and after_short) or (shouts and len(line.words) > 3)
+
+
+def _title(anchor: Line | None, lines: list[Line], head: Sequence[Line], name: str) -> Guess[str]:
+    if anchor:
+        named = _named_kind(anchor)
+        whole = not named or named[0] is Kind.OTHER or (named[0] is Kind.ANNEX and named[2].words)
+        first = anchor if whole or not named else _after_report(named[2])
+        if lines or len(first.words) > 4:
+            return _joined([first, *lines], sure=True)
+    large = (line for line in head if line.text.isupper() and len(line.words) > 4)
+    free = (line for line in large if not line.starts(f"{vocabulary.BODIES}|cong hoa|[ivx]+"))
+    if top := next((line for line in free if line.box.y < GRID / 3), None):
+        return _joined([top, *_title_lines(head, top)], sure=False)
+    return Guess(capitalised(" ".join(re.split(r"[\s_-]+", PurePath(name).stem)).strip()) or name)
+
+
+def _after_report(rest: Line) -> Line:
+    """Leave out the "THẨM TRA" of "BÁO CÁO THẨM TRA": the kind says it."""
+    return Line([]) if rest.starts(r"tham (?:tra|dinh)$|du thao$") else rest
+
+
+def _joined(lines: Sequence[Line], *, sure: bool) -> Guess[str]:
+    said = [line.text for line in lines if line.words]
+    if len(said) > 1 and said[0].isupper() and not said[1].isupper():
+        said[0] = said[0].capitalize()
+    words = [word for line in lines for word in line.words]
+    title = capitalised(" ".join(said))[:LONGEST_TITLE]
+    return Guess(title, box_of(words), sure and len(words) > 2)
+
+
+def _kind(anchor: Line | None, title: str, number: str, name: str) -> Guess[Kind]:
+    if anchor is None:
+        return Guess(_coded(number) or _kind_in_name(name))
+    if not (named := _named_kind(anchor)):
+        return Guess(Kind.LETTER, box_of(anchor.words[:1]), sure=True)
+    kind, words, rest = named
+    sure, box = _coded(number) in (None, kind), words.box
+    if kind is Kind.REPORT:
+        said = plain(f"{rest.text} {title}")
+        kind = next((it for key, it in vocabulary.REPORTS.items() if re.match(key, said)), kind)
+    return Guess(kind, box if _after_report(rest).words else anchor.box, sure)
+
+
+def _coded(number: str) -> Kind | None:
+    return next(filter(None, map(vocabulary.CODES.get, plain(number).split())), None)
+
+
+def _kind_in_name(name: str) -> Kind:
+    words = plain(re.sub(r"(\d+)", r" \1 ", PurePath(name).stem.replace("_", " ")))
+    found = [(re.search(rf"\b(?:{key})\b", words), kind) for key, kind in vocabulary.NAMES.items()]
+    places = [(match.start(), kind) for match, kind in found if match]
+    return min(places, key=lambda place: place[0], default=(0, Kind.OTHER))[1]
+
+
+def _is_draft(head: Sequence[Line], number: str, name: str) -> bool:
+    marked = any(line.starts(r"\W*du thao") for line in head)
+    return marked or not number or _kind_in_name(name) is Kind.DRAFT_RESOLUTION
+
+
+def _number(letterhead: Sequence[Line], cited: Sequence[Line]) -> Guess[str]:
+    for line in letterhead:
+        if line.middle < 0.6 * GRID and line.starts(r"s[o6d0]\s*[:.]|so(?= ?[\d/])"):
+            blank = re.match(r"\w\w[\s:.…_]*(?:/|$)", line.folded)
+            number = "" if blank else number_in(line.text)
+            return Guess(number, line.box, bool(blank or number))
+    found = ((number_in(line.text), line) for line in cited if "so " in line.folded)
+    return next((Guess(number, line.box) for number, line in found if number), Guess("", sure=True))
+
+
+def _day(letterhead: Sequence[Line], cited: Sequence[Line]) -> Guess[date | None]:
+    for line in (*letterhead, *cited):
+        if found := _DAY.search(line.folded):
+            box = box_of(line.words[line.folded.count(" ", 0, found.start()) :])
+            with suppress(ValueError):
+                day = date(int(found[3]), int(found[2]), int(found[1]))
+                return Guess(day, box, line in letterhead and 1945 <= day.year <= 2100)
+            return Guess(None, box)
+    return Guess(None, sure=True)
+
+
+def _body(head: Sequence[Line], anchor: Line | None) -> Guess[str]:
+    """The superior body stands above the one that issues the paper."""
+    left = [line for line in _letterhead(head, anchor) if line.middle < 0.42 * GRID]
+    above = takewhile(lambda line: not line.starts(r"s[o6]\s*[:.]|so(?= ?[\d/])|du thao"), left)
+    lines = [line for line in above if re.search(r"[a-z]{2}", line.folded)]
+    starts = [at for at, line in enumerate(lines) if line.starts(vocabulary.BODIES)]
+    if not starts:
+        return Guess("", sure=True)
+    words = [word for line in lines[starts[-1] :][:3] for word in line.words]
+    return Guess(vocabulary.body_name(Line(words).text), box_of(words), sure=True)
+
+
+def _attached(head: Sequence[Line]) -> str:
+    """Return the words "kèm theo …", to the bracket that closes them."""
+    for at, line in enumerate(head):
+        if line.starts(_ATTACHED):
+            return " ".join(one.text for one in head[at : at + 3]).partition(")")[0]
+    return ""

@@ -1,0 +1,133 @@
+"""Finds the items of an agenda that a paper may belong to, by the rare words they share."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from itertools import pairwise
+from math import log, sqrt
+from pathlib import PurePosixPath
+from typing import TYPE_CHECKING, NamedTuple
+
+from hub.meeting.kinds import ItemKind
+from office.documents.intake.guessing.heading import number_in
+from office.documents.rules import Kind
+from office.kit.tables.words import plain
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping, Sequence
+
+    from office.documents.intake.guessing.heading import Heading
+
+OFFERED = 3
+LEAST, ENOUGH, LEAD = 0.12, 0.45, 1.3  # to be offered; to be sure; over the next best
+UNSUITED = 0.7
+_EMPTY = re.compile(
+    r"\b(?:thong qua|du thao|nghi quyet|to trinh|bao cao|quy dinh|ve viec|tren dia ban|tom tat"
+    r"|hoi dong nhan dan|uy ban nhan dan|hdnd|ubnd|ve|va|cua|cac|tinh(?! hinh))\b"
+)
+_DECIDING = {ItemKind.VOTE, ItemKind.DRAFT_RESOLUTION, ItemKind.SUBMISSION}
+_SUITED = {
+    Kind.DRAFT_RESOLUTION: _DECIDING,
+    Kind.RESOLUTION: _DECIDING,
+    Kind.SUBMISSION: _DECIDING,
+    Kind.APPRAISAL: _DECIDING,
+    Kind.VERIFICATION: _DECIDING | {ItemKind.APPRAISAL_REPORT},
+    Kind.REPORT: {ItemKind.REPORT},
+}
+
+
+class Point(NamedTuple):
+    """An item of the agenda, with the number that people call it by."""
+
+    id: str
+    number: int
+    title: str
+    kind: str
+
+
+class Offer(NamedTuple):
+    """An item, "" for the whole session, and the key and values of why it is offered."""
+
+    item: str
+    why: str
+    values: dict[str, object]
+    sure: bool = False
+
+
+def offers(
+    heading: Heading, name: str, agenda: Sequence[Point], numbers: Mapping[str, str], placed: str
+) -> list[Offer]:
+    """Return the likeliest items, the best first.
+
+    `numbers` gives the item of each filed paper's number, `placed` the item that the path names.
+    """
+    found = _by_words(heading, name, agenda)
+    cited = number_in(heading.attached_to)
+    if cited and cited in numbers:
+        found.insert(0, Offer(numbers[cited], "intake.why_attached", {"number": cited}, sure=True))
+    if heading.kind.value is Kind.PROGRAMME and "ky hop" in plain(heading.title.value):
+        found.insert(0, Offer("", "intake.why_programme", {}, sure=True))
+    if placed:
+        # The sender may count the items differently, so the words have to agree.
+        agreed = bool(found) and found[0].item == placed
+        found.insert(0, Offer(placed, "intake.why_path", {}, agreed))
+    firsts = {offer.item: offer for offer in reversed(found)}
+    return [offer for offer in found if firsts[offer.item] is offer][:OFFERED]
+
+
+def item_in_path(path: str, agenda: Sequence[Point]) -> str:
+    """Return the item that a file's path names: "Mục 12", or a folder called like it."""
+    named = re.findall(r"\bmuc ?(?:so )?(\d{1,3})\b", plain(path.replace("_", " ")))
+    if named:
+        return next((point.id for point in agenda if point.number == int(named[-1])), "")
+    folder = PurePosixPath(path).parent.name.replace("_", " ")
+    ranked = _ranked([folder.lstrip("0123456789")], agenda, None) if folder else []
+    return ranked[0][1].id if _is_clear(ranked) else ""
+
+
+def terms_of(words: str) -> set[str]:
+    """Return the syllables that tell something, and their pairs: most words are two."""
+    syllables = _EMPTY.sub(" ", plain(words)).split()
+    return {*syllables, *map(" ".join, pairwise(syllables))}
+
+
+def _by_words(heading: Heading, name: str, agenda: Sequence[Point]) -> list[Offer]:
+    kind, title = heading.kind.value, heading.title.value
+    said = [f"{title} {heading.attached_to}", title, re.sub(r"_|\.\w+$", " ", name)]
+    if kind is Kind.VERIFICATION:
+        said.append(f"thẩm tra {heading.body.value} {title}")
+    ranked = _ranked(said, agenda, _SUITED.get(kind))
+    likely = [point for share, point in ranked if share >= max(LEAST, ranked[0][0] / 3)]
+    return [_offer(point, title, _is_clear(ranked) and not at) for at, point in enumerate(likely)]
+
+
+def _ranked(
+    said: Sequence[str], agenda: Sequence[Point], suited: set[ItemKind] | None
+) -> list[tuple[float, Point]]:
+    asked, points = [terms_of(one) for one in said], {one: terms_of(one.title) for one in agenda}
+    spread = Counter(term for terms in points.values() for term in terms)
+
+    def score(point: Point) -> float:
+        best = max(_cosine(terms, points[point], spread, len(agenda)) for terms in asked)
+        return best * (1 if not suited or point.kind in {*suited, ItemKind.OTHER} else UNSUITED)
+
+    return sorted(((score(one), one) for one in agenda), key=lambda it: -it[0])[:OFFERED]
+
+
+def _is_clear(ranked: Sequence[tuple[float, Point]]) -> bool:
+    best, second = [*(share for share, _ in ranked), 0.0, 0.0][:2]
+    return best >= ENOUGH and best >= LEAD * second
+
+
+def _offer(point: Point, title: str, sure: bool) -> Offer:
+    count = len(set(plain(title).split()) & set(plain(point.title).split()))
+    why = "intake.why_words" if count else "intake.why_name"
+    return Offer(point.id, why, {"count": count}, sure)
+
+
+def _cosine(one: set[str], other: set[str], spread: Counter[str], items: int) -> float:
+    def weight(terms: set[str]) -> float:
+        return sum(log(1 + items / (spread[term] or 1)) for term in terms)
+
+    return weight(one & other) / (sqrt(weight(one) * weight(other)) or 1)

@@ -1,0 +1,50 @@
+"""Tells the same text in another format, and a revised one, from a text that merely looks alike."""
+
+from __future__ import annotations
+
+import re
+from enum import StrEnum, auto
+from itertools import pairwise
+
+from office.documents.intake.guessing.items import terms_of
+
+SAME, REVISED, SAME_TITLE = 0.9, 0.55, 0.75
+_WORD = re.compile(r"\w+(?:[.,]\d+)*%?")
+
+
+class Likeness(StrEnum):
+    SAME = auto()
+    REVISED = auto()
+
+
+def shared(one: set[str], other: set[str]) -> float:
+    """Return how much two sets have in common, from 0 to 1."""
+    return 2 * len(one & other) / (len(one) + len(other) or 1)
+
+
+def phrases(text: str) -> set[str]:
+    """Return the pairs of neighbouring words: they survive other breaks of lines and pages."""
+    return set(map(" ".join, pairwise(_WORD.findall(text.lower()))))
+
+
+def titles_agree(one: str, other: str) -> bool:
+    """Drafts on different matters share much of their text, but not their titles."""
+    return shared(terms_of(one), terms_of(other)) >= SAME_TITLE
+
+
+def compare(one: str, other: str, *, same_format: bool) -> tuple[Likeness | None, int]:
+    """Return what two texts are to each other, and how many of a hundred phrases they share.
+
+    A word processor's file and its PDF differ in page numbers and the order of cells, so some
+    difference counts for nothing between formats, unless it is in a figure.
+    """
+    share = shared(phrases(one), phrases(other))
+    if share >= (1 if same_format else SAME) and _figures(one) == _figures(other):
+        return Likeness.SAME, int(100 * share)
+    return (Likeness.REVISED if share >= REVISED else None), min(99, int(100 * share))
+
+
+def _figures(text: str) -> set[str]:
+    body = re.sub(r"(?im)^\W*(?:trang )?\d{1,4}(?:\s?/\s?\d{1,4})?\W*$", "", text)
+    words = _WORD.findall(re.sub(r"(?i)\btrang \d+", "", body))
+    return {word for word in words if word[0].isdigit() and (len(word) > 1 or not word.isdigit())}

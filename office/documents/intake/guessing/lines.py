@@ -1,0 +1,91 @@
+"""The lines of a page by where its words stand: the order in a PDF or of OCR says little."""
+
+from __future__ import annotations
+
+import re
+from functools import cached_property
+from typing import TYPE_CHECKING, NamedTuple
+
+from hub.meeting.sitting.names import fold
+from office.documents.content import GRID, Word
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Sequence
+
+MOST_WORDS = 600  # from the top; a sheet of tiny figures has thousands
+WIDEST_GAP = 170  # about 9 mm: wider, and it is another column
+
+
+class Box(NamedTuple):
+    x: int
+    y: int
+    width: int
+    height: int
+
+
+def box_of(words: Sequence[Word]) -> Box:
+    """Return the smallest box around some words."""
+    x, y = min(word.x for word in words), min(word.y for word in words)
+    right = max(word.x + word.width for word in words)
+    return Box(x, y, right - x, max(word.y + word.height for word in words) - y)
+
+
+class Line:
+    """Words side by side. Patterns are matched in lower case and without marks, which OCR loses."""
+
+    def __init__(self, words: Sequence[Word]) -> None:
+        self.words = words
+        self.text = " ".join(word.text for word in words)
+        self.folded = " ".join(fold(word.text).replace(" ", "") for word in words)
+
+    @cached_property
+    def box(self) -> Box:
+        return box_of(self.words)
+
+    @property
+    def middle(self) -> int:
+        return self.box.x + self.box.width // 2
+
+    @property
+    def is_centred(self) -> bool:
+        """Whether it stands about the middle of a page with a wider left margin."""
+        return 0.4 * GRID < self.middle < 0.64 * GRID
+
+    def starts(self, pattern: str) -> re.Match[str] | None:
+        return re.match(rf"(?:{pattern})(?![a-z])", self.folded)
+
+    def cut(self, offset: int) -> tuple[Line, Line]:
+        """Return the words before the one at an offset in `folded`, and the others."""
+        count = self.folded.count(" ", 0, offset + 1)
+        return Line(self.words[:count]), Line(self.words[count:])
+
+
+def lines_of(paragraphs: Iterable[Iterable[Sequence[object]]]) -> list[Line]:
+    """Return the lines at the top of a page, from above."""
+    words = [Word._make(word) for paragraph in paragraphs for word in paragraph]
+    rows: list[list[Word]] = []
+    for word in sorted(sorted(words, key=lambda it: it.y)[:MOST_WORDS], key=lambda it: it.x):
+        beside = [row for row in rows if _follows(row[-1], word)]
+        if beside:
+            min(beside, key=lambda row: _apart(row[-1], word)).append(word)
+        else:
+            rows.append([word])
+    lines = [part for row in rows for part in _columns(Line(row)) if part.words]
+    return sorted(lines, key=lambda line: line.box.y)
+
+
+def _follows(last: Word, word: Word) -> bool:
+    level = _apart(last, word) <= max(last.height, word.height) * 0.6
+    # Room for a number or a day is often left blank and filled in later.
+    blank = word.text.startswith("/") or fold(last.text) in ("so:", "ngay", "thang")
+    return level and word.x - last.x - last.width < WIDEST_GAP * (2 if blank else 1)
+
+
+def _apart(one: Word, other: Word) -> float:
+    return abs(one.y + one.height / 2 - other.y - other.height / 2)
+
+
+def _columns(line: Line) -> tuple[Line, ...]:
+    """Part the two halves of a letterhead where they nearly touch."""
+    right = re.search(r" (cong hoa xa hoi|doc lap\W+tu do)", line.folded)
+    return line.cut(right.start()) if right else (line,)

@@ -1,0 +1,54 @@
+"""The files that came in. Nothing here is logged, and nothing quotes a file that was read.
+
+Its name is the rendition's, which an erasure empties; what it says is guessed anew when shown.
+"""
+
+from enum import StrEnum, auto
+
+from sqlalchemy import JSON, BigInteger, Column, ForeignKey, Integer, Table, Text
+
+from db.tables import office
+from office.documents.tables import renditions
+
+
+class Stage(StrEnum):
+    """Where a file is. The last two are never stored: its rendition tells them."""
+
+    READING = auto()
+    REVIEW = auto()
+    FILED = auto()
+    ASIDE = auto()
+    COPY = auto()  # its rendition is that of the same file, which came earlier
+    REFUSED = auto()  # before it had a rendition
+    CLOSED = auto()
+    FAILED = auto()
+    ERASED = auto()
+
+
+arrivals = Table(
+    "intake_file",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("session", Integer, nullable=False, index=True),
+    Column("owner", Text, nullable=False),  # who declared that it holds no state secret
+    Column("arrived_at", BigInteger, nullable=False),
+    Column("origin", Text, nullable=False, unique=True),  # the upload, and the place in its ZIP
+    Column("size", BigInteger, nullable=False),
+    Column("stage", Text, nullable=False),
+    Column("rendition", ForeignKey(renditions.c.id, ondelete="CASCADE"), index=True),
+    Column("name", Text, nullable=False, default=""),  # of a refused file only
+    Column("why", JSON(none_as_null=True)),  # a `Remark`: the doubt, or the refusal
+    Column("item", Text, nullable=False),  # that the clerk chose beforehand
+    Column("document", Integer),  # likewise, for a new version
+    Column("placed", Text, nullable=False),  # the item that its path names
+    Column("twin", JSON(none_as_null=True)),  # a `Twin`
+    sqlite_autoincrement=True,
+)
+
+# A worker has no live session, so each upload leaves it the agenda.
+agendas = Table(
+    "intake_agenda",
+    office,
+    Column("session", Integer, primary_key=True, autoincrement=False),
+    Column("points", JSON, nullable=False),  # of `Point`
+)

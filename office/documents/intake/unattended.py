@@ -1,0 +1,174 @@
+"""Files from this machine's disk, with nobody to ask: the guesses stand unless they are risky."""
+
+from __future__ import annotations
+
+import os
+import secrets
+from typing import TYPE_CHECKING
+
+from msgspec import Struct
+from sqlalchemy import func, select
+
+from db.engine import write
+from hub.auth.audit import By
+from hub.catalogue import text
+from hub.catalogue.errors import reason
+from hub.clock import machine_time
+from hub.meeting.base import Refused
+from office.documents.filing import issue
+from office.documents.intake.admitting import Delivery, take
+from office.documents.intake.agenda import left_agenda
+from office.documents.intake.archives import Piece, decoded_name, is_junk, size_refusal
+from office.documents.intake.pile import in_stage, piled, standing_versions, why_of
+from office.documents.intake.proposals import (
+    FOR_PEOPLE,
+    Way,
+    file_as_document,
+    file_as_version,
+    move_on,
+    propose,
+)
+from office.documents.intake.sorting import keep_sorting
+from office.documents.intake.tables import Stage, arrivals
+from office.documents.rules import State
+from office.documents.tables import versions
+from office.kit.changes import change
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Iterator, Sequence
+    from pathlib import Path
+
+    from sqlalchemy import Connection, Engine
+
+    from hub.settings import Settings
+    from office.documents.intake.pile import Arrival
+
+
+class Result(Struct, frozen=True, kw_only=True):
+    """What became of a file. `outcome` is a `Stage`, or "issued"."""
+
+    file: str
+    outcome: str
+    message: str
+    document: int | None = None
+    version: int | None = None
+    item: str | None = None
+    title: str | None = None
+
+
+def files_under(paths: Iterable[Path]) -> list[tuple[Path, str]]:
+    """Return each file with its path from the folder that was named, PDFs first.
+
+    A source that comes after its PDF is left out as the same text, and makes no version.
+    """
+    found = []
+    for path in paths:
+        inside = sorted(path.rglob("*")) if path.is_dir() else [path]
+        told = ((one, _told(one.absolute().relative_to(path.absolute().parent))) for one in inside)
+        found += [it for it in told if it[0].is_file() and not is_junk(it[1].split("/", 1)[-1])]
+    return sorted(found, key=lambda it: it[0].suffix.lower() != ".pdf")
+
+
+def _told(path: Path) -> str:
+    return "/".join(decoded_name(os.fsencode(part)) for part in path.parts)
+
+
+class Unattended:
+    """One run of the command. Run again, it takes up the files that an earlier one left."""
+
+    def __init__(self, office: Engine, settings: Settings, delivery: Delivery) -> None:
+        self._office, self._settings, self._delivery = office, settings, delivery
+        self._run, self._by = secrets.token_hex(8), By(delivery.owner, "")
+        self._own = arrivals.c.origin.startswith(self._run)
+        renditions = select(arrivals.c.rendition).where(self._own).correlate(None)
+        self._followed = arrivals.c.rendition.in_(renditions)
+
+    def hand_in(self, number: int, path: Path, told: str) -> None:
+        where = f"{self._run}-{number}", told
+        try:
+            size, content = path.stat().st_size, path.open("rb")
+        except OSError as shut:
+            refusal = Refused("intake.unopened", reason=reason(self._settings.language, shut))
+            take(self._office, self._settings, self._delivery, Piece(*where, 0, refusal))
+            return
+        with content:
+            whole = Piece(*where, size, size_refusal(self._settings, size) or content)
+            take(self._office, self._settings, self._delivery, whole)
+
+    def progress(self) -> tuple[int, int]:
+        """Return how many files have been read, and how many there are."""
+        with write(self._office) as connection:
+            keep_sorting(connection)
+            total = connection.execute(select(func.count()).where(self._own)).scalar_one()
+            return total - len(self._in(connection, Stage.READING)), total
+
+    def accept(self) -> None:
+        """Do with each doubtful file what is proposed; one of no sure item is the session's."""
+        with self._office.connect() as connection:
+            waiting = self._in(connection, Stage.REVIEW)
+            agenda = left_agenda(connection, self._delivery.session)
+        for file in (one for one in waiting if why_of(one).key not in FOR_PEOPLE):
+            with change(self._office, self._by, machine_time()) as c:
+                proposal = propose(c.connection, file, agenda)
+                if proposal.way is Way.ASIDE:
+                    move_on(c.connection, file, Stage.ASIDE)
+                elif proposal.way is Way.VERSION:
+                    usual = text(self._settings.language, proposal.reason)
+                    file_as_version(c, file, proposal, usual)
+                else:
+                    file_as_document(c, file, proposal.facts(file.session, proposal.item or ""))
+
+    def issue(self) -> None:
+        """Issue what is filed: of several versions of a document, the newest."""
+        own = versions.c.rendition.in_(select(arrivals.c.rendition).where(self._own))
+        standing = standing_versions(self._delivery.session).order_by(versions.c.number)
+        with change(self._office, self._by, machine_time()) as c:
+            ours = {row.id for row in c.connection.execute(standing.where(own))}
+            newest = {row.document: row for row in c.connection.execute(standing)}
+            for version in newest.values():
+                if version.id in ours and version.state != State.ISSUED:
+                    issue(c, version.id)
+
+    def results(self, language: str) -> Iterator[Result]:
+        with self._office.connect() as connection:
+            standing = connection.execute(standing_versions(self._delivery.session))
+            filed = {version.rendition: version for version in standing}
+            numbers = {it.id: it.number for it in left_agenda(connection, self._delivery.session)}
+            originals = self._in(connection, Stage.REVIEW, Stage.FAILED, Stage.ERASED, Stage.ASIDE)
+            own = connection.execute(piled(self._own)).all()
+        unfiled = {file.rendition: file for file in originals}
+        for file in own:
+            version = filed.get(file.rendition)
+            if version is None:
+                yield _unfiled(unfiled.get(file.rendition, file), language)
+            else:
+                yield _filed(file, version, numbers.get(version.item), language)
+
+    def _in(self, connection: Connection, *stages: Stage) -> Sequence[Arrival]:
+        wanted = in_stage(self._delivery.session, *stages) & self._followed
+        return connection.execute(piled(wanted)).all()
+
+
+def _unfiled(file: Arrival, language: str) -> Result:
+    why = why_of(file)
+    message = text(language, why.key, **why.values)
+    if file.stage in (Stage.REVIEW, Stage.ASIDE):
+        message = text(language, f"intake.shell_{file.stage}", doubt=message)
+    outcome = Stage.FAILED if file.stage == Stage.REFUSED else file.stage
+    name = file.name or text(language, "intake.erased")
+    return Result(file=name, outcome=outcome, message=message)
+
+
+def _filed(file: Arrival, version: Arrival, number: int | None, language: str) -> Result:
+    doubt = text(language, why_of(file).key)
+    said = [
+        text(language, f"documents.kind_{version.kind}"),
+        text(language, "intake.shell_item", number=number) if number else "",
+        text(language, f"documents.state_{version.state}"),
+        text(language, "intake.shell_copy") if file.stage == Stage.COPY else "",
+        text(language, "intake.shell_check", doubt=doubt) if file.why else "",
+    ]
+    facts = {"document": version.document, "item": version.item, "title": version.title}
+    outcome = "issued" if version.state == State.ISSUED else Stage.FILED
+    message = " · ".join(filter(None, said))
+    return Result(file=file.name, outcome=outcome, message=message, version=version.id, **facts)
