@@ -1,0 +1,79 @@
+"""A sitting with documents, and what a reader does with its fingers."""
+
+from __future__ import annotations
+
+import asyncio
+from contextlib import asynccontextmanager
+from typing import TYPE_CHECKING, Any
+
+from hub.meeting.speaking.registration import OpenRegistration
+from office.documents.rules import Kind
+from tests.delegate_ui.conftest import DISCUSSED, OPENED, OTHERS, present
+from tests.delegate_ui.sitting import CHAIR, DISCUSSION, HA, RESOLUTION
+from tests.office.documents.papers import TEXT, papers_in
+
+if TYPE_CHECKING:
+    from collections.abc import AsyncIterator, Sequence
+
+    from playwright.async_api import Locator
+
+    from tests.delegate_ui.conftest import Hall, Tablet
+    from tests.office.documents.papers import Papers
+
+TALKING = (OPENED, present(*OTHERS, HA), DISCUSSED, (CHAIR, OpenRegistration()))
+DRAFT = (
+    *TEXT,
+    "Điều 4. Hộ thuê đất\nHộ thuê đất để sản xuất được hỗ trợ như hộ có quyền sử dụng đất.",
+    "Điều 5. Hiệu lực\nNghị quyết này có hiệu lực từ ngày ký.",
+)
+SUBMISSION = ("Tờ trình\nKính gửi Hội đồng nhân dân tỉnh.", "Sự cần thiết\nCó 1.126 hộ thuê đất.")
+FEES = ("Điều 1. Học phí\nHọc sinh của hộ thuê đất được miễn học phí.",)
+SCROLLED = "document.querySelector('.rd-pages').scrollTop"
+Point = tuple[float, float]
+
+
+def _file(papers: Papers) -> None:
+    """File versions 1 and 2 under the item under way, and 3 under a later one."""
+    papers.add(DRAFT, item=DISCUSSION, kind=Kind.DRAFT_RESOLUTION, body="UBND tỉnh")
+    papers.add(SUBMISSION, item=DISCUSSION, kind=Kind.SUBMISSION, number="412/TTr-UBND")
+    papers.add(FEES, item=RESOLUTION, kind=Kind.REPORT, title="Mức thu học phí")
+
+
+@asynccontextmanager
+async def paperless(hall: Hall, **settings: Any) -> AsyncIterator[Papers]:
+    """Open a sitting whose item under way has two documents."""
+    await hall.open(*TALKING, **settings)
+    with papers_in(hall.hub.data) as papers:
+        await asyncio.to_thread(_file, papers)
+        yield papers
+
+
+def row(tablet: Tablet, name: str) -> Locator:
+    return tablet.page.locator(".rd-rows button", has_text=name)
+
+
+async def at_page(tablet: Tablet, number: int) -> Locator:
+    """Wait until a page is there with its picture and its words."""
+    leaf = tablet.page.locator(f".leaf[data-page='{number}']")
+    await leaf.locator("img").first.wait_for()
+    await leaf.locator("[data-word]").first.wait_for(state="attached")
+    return leaf
+
+
+async def reads(tablet: Tablet, page: int = 1) -> None:
+    """Open the draft and turn to a page."""
+    await row(tablet, "Dự thảo nghị quyết").click()
+    await at_page(tablet, 1)
+    for number in range(2, page + 1):
+        await tablet.key("Trang sau").click()
+        await at_page(tablet, number)
+
+
+async def touch(tablet: Tablet, *moves: Sequence[Point]) -> None:
+    """Put fingers down at the first places, move them through the others, and lift them."""
+    device = await tablet.page.context.new_cdp_session(tablet.page)
+    kinds = ["touchStart", *["touchMove"] * (len(moves) - 1), "touchEnd"]
+    for kind, fingers in zip(kinds, [*moves, ()], strict=True):
+        points = [{"x": x, "y": y, "id": id} for id, (x, y) in enumerate(fingers)]
+        await device.send("Input.dispatchTouchEvent", {"type": kind, "touchPoints": points})
+    await device.detach()

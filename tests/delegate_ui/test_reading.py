@@ -1,0 +1,228 @@
+"""Reading documents on the tablet: the lists, the pages, fingers, search and the voice."""
+
+from __future__ import annotations
+
+import asyncio
+from typing import TYPE_CHECKING
+
+import pytest
+
+from db.engine import write
+from hub.meeting.votes.vote_closing import CloseVote
+from office.documents.tables import paper_items
+from tests.browsing import looks
+from tests.delegate_ui.conftest import PHONE, RESTED
+from tests.delegate_ui.reading import (
+    DRAFT,
+    SCROLLED,
+    TALKING,
+    at_page,
+    paperless,
+    reads,
+    row,
+    touch,
+)
+from tests.delegate_ui.sitting import HA
+from tests.delegate_ui.test_look import dressed, looked_over
+
+if TYPE_CHECKING:
+    from tests.delegate_ui.conftest import Hall
+
+pytestmark = [pytest.mark.browser, pytest.mark.timeout(120)]
+
+SELECTED = """(layer) => { getSelection().selectAllChildren(layer);
+  const text = getSelection().toString(); getSelection().removeAllRanges(); return text; }"""
+# A headless browser has no voice; this one ends a paragraph when the test says so.
+VOICES = """window.spoken = [];
+window.SpeechSynthesisUtterance = class { constructor(text) { this.text = text; } };
+Object.defineProperty(window, 'speechSynthesis', { value: {
+  getVoices: () => window.voices, speak: (words) => spoken.push(words),
+  cancel: () => { window.cancelled = true; } } });
+window.voices = [{ lang: 'vi-VN', localService: false }, { lang: 'en-US', localService: true }];"""
+
+
+async def test_the_item_brings_its_documents_and_a_vote_leaves_the_page_as_it_was(
+    hall: Hall,
+) -> None:
+    async with paperless(hall):
+        tablet = await hall.tablet()
+        page = tablet.page
+        assert "Chưa mở" in await row(tablet, "Dự thảo nghị quyết").inner_text()
+        assert await page.locator(".rd-rows button").count() == 2
+        async with page.expect_response("**/opened*"):
+            await reads(tablet)
+        await page.get_by_role("button", name="Điều 2. Mức hỗ trợ").click()
+        leaf = await at_page(tablet, 2)
+        assert (await leaf.locator(".leaf-text").evaluate(SELECTED)).split() == DRAFT[1].split()
+        await looked_over(tablet, "reader")
+        await tablet.key("Phóng to").click()
+        await page.evaluate(f"{SCROLLED} = 300")
+        vote = await hall.vote()
+        await page.get_by_text("Trang đang đọc đã được giữ").wait_for()
+        assert not await leaf.is_visible()
+        await page.evaluate(RESTED)
+        await tablet.choice("for").click()
+        await tablet.mine("Tán thành")
+        await page.keyboard.press("+")
+        await hall.ask(CloseVote(vote=vote))
+        await leaf.wait_for()
+        assert await page.evaluate(SCROLLED) == 300
+        assert "125 %" in await page.locator(".rd-keys").inner_text()
+
+
+@pytest.mark.long
+async def test_a_session_without_documents_shows_nothing_of_them(hall: Hall) -> None:
+    await hall.open(*TALKING)
+    tablet = await hall.tablet()
+    async with tablet.page.expect_response("**/shelf?*"):
+        await tablet.page.reload()
+    await tablet.page.locator(".top .menu > button").click()
+    await tablet.page.get_by_role("menuitem", name="Cài đặt").wait_for()
+    assert await tablet.page.locator("[class*='rd-']").count() == 0
+    assert await tablet.page.get_by_role("menuitem", name="Tài liệu").count() == 0
+
+
+@pytest.mark.long
+async def test_other_items_the_whole_session_and_an_address(hall: Hall) -> None:
+    async with paperless(hall) as papers:
+        with write(papers.office) as connection:
+            connection.execute(paper_items.insert().values(session=1, item="29"))
+        tablet = await hall.tablet()
+        page = tablet.page
+        await page.get_by_role("button", name="UBND tỉnh tiếp thu").click()
+        await page.get_by_text("Nội dung mật – tài liệu giấy").wait_for()
+        await tablet.key("Xem cả 3").click()
+        async with page.expect_response("**/opened*"):
+            await row(tablet, "Mức thu học phí").click()
+        await page.go_back()
+        await row(tablet, "Mức thu học phí").filter(has_not_text="Chưa mở").wait_for()
+        await page.goto(f"{hall.wire.url}/tablet?version=1&page=99")
+        await at_page(tablet, 5)
+        await page.keyboard.press("ArrowLeft")
+        await page.wait_for_url("**page=4")
+        await page.reload()
+        await at_page(tablet, 4)
+        await page.goto(f"{hall.wire.url}/tablet?version=77")
+        await page.get_by_text("Tài liệu này không có").wait_for()
+
+
+@pytest.mark.long
+async def test_fingers_turn_and_zoom_and_the_words_stay_on_their_picture(hall: Hall) -> None:
+    async with paperless(hall):
+        tablet = await hall.tablet(has_touch=True)
+        await reads(tablet)
+        await touch(tablet, [(800, 500)], [(700, 500)], [(500, 505)])
+        leaf = await at_page(tablet, 2)
+        word = leaf.locator("[data-word]", has_text="10.000.000")
+        before, page_before = await word.bounding_box(), await leaf.bounding_box()
+        assert before and page_before
+        x, y = before["x"], before["y"]
+        await touch(tablet, *([(x - far, y), (x + far, y)] for far in (50, 70, 90, 100)))
+        await tablet.page.get_by_role("button", name="200 %").wait_for()
+        await tablet.page.evaluate("new Promise(requestAnimationFrame)")
+        after = await word.bounding_box()
+        assert after and (after["x"], after["y"]) == pytest.approx((x, y), abs=4)
+        assert after["width"] == pytest.approx(2 * before["width"], rel=0.02)
+        await tablet.page.get_by_role("button", name="200 %").click()
+        await tablet.key("Hai trang").click()
+        await tablet.key("Trang sau").click()
+        left, right = [await (await at_page(tablet, number)).bounding_box() for number in (3, 4)]
+        assert left and right and left["y"] == right["y"] and left["x"] < right["x"]
+        await looked_over(tablet, "reader-two-pages")
+        await tablet.page.set_viewport_size({"width": 800, "height": 1280})
+        await tablet.page.get_by_role("button", name="trang 3 trong 5").click()
+        await tablet.key("Trang 5").click()
+        await at_page(tablet, 5)
+
+
+@pytest.mark.long
+async def test_search_in_the_document_the_item_and_the_session(hall: Hall) -> None:
+    async with paperless(hall):
+        tablet = await hall.tablet()
+        page = tablet.page
+        await reads(tablet, 2)
+        await tablet.key("Tìm").click()
+        await page.get_by_role("searchbox").fill("ho thue dat")
+        await page.get_by_text("Kết quả 1 trong 2").wait_for()
+        await page.locator("[data-page='4'] .rd-hit.current").wait_for()
+        assert await page.locator(".rd-hit").count() == 2
+        await tablet.key("Cả kỳ họp").click()
+        await page.get_by_text("Kết quả 1 trong 3").wait_for()
+        await tablet.key("Mục 28").click()
+        await page.get_by_text("Kết quả 1 trong 2").wait_for()
+        await tablet.key("Trang 2").click()
+        await at_page(tablet, 2)
+        await tablet.key("Tìm").click()
+        await tablet.key("Cả kỳ họp").click()
+        await page.get_by_role("searchbox").fill("miễn học phí")
+        await tablet.key("Đọc trang này").click()
+        await page.get_by_role("button", name="Trở lại Mục 46").wait_for()
+        await page.locator(".rd-hit").wait_for()
+
+
+@pytest.mark.long
+async def test_only_a_vietnamese_voice_on_the_device_reads_and_only_into_earphones(
+    hall: Hall,
+) -> None:
+    async with paperless(hall):
+        context = await hall.context(HA)
+        await context.add_init_script(VOICES)
+        tablet = await hall.page(context)
+        page = tablet.page
+        await reads(tablet)
+        await tablet.key("Đọc to").click()
+        await page.get_by_text("Máy này chưa có giọng đọc tiếng Việt").wait_for()
+        await page.evaluate("voices.push({ lang: 'vi_VN', localService: true })")
+        await tablet.key("Đọc to").click()
+        await page.get_by_text("Đã đeo tai nghe chưa?").wait_for()
+        assert await page.evaluate("spoken") == []
+        await tablet.key("Đã đeo, đọc to").click()
+        for count in (1, 2):
+            await page.wait_for_function(f"() => spoken.length === {count}")
+            await page.evaluate("spoken.at(-1).onend()")
+        await at_page(tablet, 2)
+        said = await page.evaluate("spoken.map((one) => one.voice.localService && one.text)")
+        assert said == "\n".join(DRAFT).splitlines()[:3]
+        await hall.vote()
+        await page.wait_for_function("() => window.cancelled")
+
+
+@pytest.mark.long
+async def test_of_a_long_document_only_what_is_in_view_is_drawn(hall: Hall) -> None:
+    async with paperless(hall) as papers:
+        long = await asyncio.to_thread(papers.add, [f"Trang {n}" for n in range(1, 301)])
+        tablet = await hall.tablet()
+        await tablet.page.goto(f"{hall.wire.url}/tablet?version={long}&page=250")
+        await at_page(tablet, 250)
+        await tablet.page.locator(".rd-thumbs [aria-current=true] img").wait_for()
+        assert await tablet.page.locator("img").count() < 16
+
+
+LOOKS = looks(
+    seldom=[("landscape", "light", "vi"), ("portrait", "dark", "vi"), ("phone", "light", "en")]
+)
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(("size", "theme", "language"), LOOKS)
+async def test_every_page_of_the_reader_fits(
+    hall: Hall, size: str, theme: str, language: str
+) -> None:
+    async with paperless(hall) as papers:
+        await asyncio.to_thread(papers.revise, 1, DRAFT)
+        tablet = await dressed(hall, size, theme, language)
+        page, name = tablet.page, f"{size}-{theme}-{language}"
+        await page.locator(".rd-rows").wait_for()
+        await looked_over(tablet, f"documents-{name}")
+        await page.locator(".rd-all .key").click()
+        await looked_over(tablet, f"shelf-{name}")
+        await page.goto(f"{hall.wire.url}/tablet?version=1&page=4")
+        await at_page(tablet, 4)
+        await page.locator(".rd-strip").first.wait_for()
+        await looked_over(tablet, f"reader-{name}")
+        await page.locator(".rd-kit .key").nth(1).click()
+        await page.get_by_role("searchbox").fill("ho thue dat")
+        await page.locator(".rd-hits mark").nth(1).wait_for()
+        if page.viewport_size != {"width": PHONE[0], "height": PHONE[1]}:
+            await page.locator(".rd-hit.current").wait_for()
+        await looked_over(tablet, f"search-{name}")

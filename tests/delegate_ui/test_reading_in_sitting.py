@@ -1,0 +1,167 @@
+"""What the reader does when something happens in the sitting."""
+
+from __future__ import annotations
+
+import asyncio
+from typing import TYPE_CHECKING
+
+import pytest
+
+from hub.meeting.agenda.agenda import StartItem
+from hub.meeting.kinds import RequestKind
+from hub.meeting.sitting.closed import DecidePrivacy
+from hub.meeting.speaking.floor import GiveFloorTo
+from office.documents.compare.counting import COUNT_CHANGES
+from office.kit.jobs.worker import Worker
+from tests.delegate_ui.conftest import RESTED
+from tests.delegate_ui.reading import DRAFT, at_page, paperless, reads, row
+from tests.delegate_ui.sitting import HA, INVITEE, RESOLUTION, SITTING
+from tests.delegate_ui.test_look import looked_over
+
+if TYPE_CHECKING:
+    from tests.delegate_ui.conftest import Hall
+
+pytestmark = [pytest.mark.browser, pytest.mark.long, pytest.mark.timeout(120)]
+
+# In the moment in which the vote appears: one whole press, and one finger that stays down.
+HASTY = """() => new MutationObserver((_, watcher) => {
+  const choice = document.querySelector('.ch.against');
+  if (!choice) return;
+  watcher.disconnect();
+  choice.click();
+  choice.dispatchEvent(new PointerEvent('pointerdown', { bubbles: true }));
+}).observe(document.body, { childList: true, subtree: true })"""
+LIFTED = """(choice) => {
+  choice.dispatchEvent(new PointerEvent('pointerup', { bubbles: true }));
+  choice.dispatchEvent(new MouseEvent('click', { bubbles: true, detail: 1 }));
+}"""
+FEELS = "window.shaken = []; navigator.vibrate = (pattern) => shaken.push(pattern);"
+SPEECH = "Kính thưa Chủ tọa kỳ họp,\nTôi xin nói về kè sông Trầm.\nXin cảm ơn."
+
+
+async def test_when_the_item_changes_my_page_stays_and_the_edge_offers_the_new_one(
+    hall: Hall,
+) -> None:
+    async with paperless(hall):
+        tablet = await hall.tablet()
+        await reads(tablet, 2)
+        async with tablet.page.expect_response("**/versions/3/pages/1?*"):
+            await hall.ask(StartItem(item=RESOLUTION))
+        await tablet.says("Mục 46")
+        await at_page(tablet, 2)
+        await tablet.key("Tài liệu mục 46").click()
+        hall.wire.cut()
+        await row(tablet, "Mức thu học phí").click()
+        await tablet.page.locator(".leaf img").wait_for()
+
+
+async def test_touches_that_began_before_a_vote_has_settled_cast_nothing(hall: Hall) -> None:
+    async with paperless(hall):
+        tablet = await hall.tablet()
+        await reads(tablet)
+        await tablet.page.evaluate(HASTY)
+        await hall.vote()
+        await tablet.choice("against").wait_for()
+        await tablet.page.evaluate(RESTED)
+        await tablet.choice("against").evaluate(LIFTED)
+        assert await tablet.choice("against").get_attribute("class") == "ch against"
+        await tablet.choice("for").click()
+        await tablet.mine("Tán thành")
+
+
+async def test_called_i_keep_my_page_then_read_my_speech_and_end_it_by_a_hold(hall: Hall) -> None:
+    async with paperless(hall):
+        context = await hall.context(HA)
+        await context.add_init_script(FEELS)
+        tablet = await hall.page(context)
+        page = tablet.page
+        await reads(tablet, 2)
+        await tablet.other("Bài phát biểu của tôi")
+        await page.get_by_label("Gõ hoặc dán").fill(SPEECH)
+        await tablet.key("Trở lại").click()
+        await hall.ask(GiveFloorTo(person=HA, kind=RequestKind.DISCUSSION))
+        await tablet.says("Mời đại biểu phát biểu")
+        await at_page(tablet, 2)
+        assert await page.evaluate("shaken.length") == 1
+        await looked_over(tablet, "reader-called")
+        await tablet.due("Bắt đầu phát biểu")
+        line = page.get_by_text("Tôi xin nói về kè sông Trầm.")
+        await line.click()
+        assert await line.evaluate("(one) => getComputedStyle(one).fontSize") == "28px"
+        await page.locator(".edge .drum", has_text="06:").wait_for()
+        await looked_over(tablet, "reader-floor")
+        await tablet.key("Tài liệu").click()
+        await at_page(tablet, 2)
+        await tablet.due("Kết thúc phát biểu")
+        await page.evaluate(RESTED)
+        await tablet.says("Đại biểu đang phát biểu")
+        await page.mouse.down()
+        await tablet.says("Chưa đăng ký phát biểu")
+        await at_page(tablet, 2)
+
+
+async def test_a_new_version_opens_at_its_first_change_and_a_withdrawn_one_says_why(
+    hall: Hall,
+) -> None:
+    async with paperless(hall) as papers:
+        tablet = await hall.tablet()
+        page = tablet.page
+        await reads(tablet)
+        changed = [text.replace("ngày ký", "ngày 01/01/2027") for text in DRAFT]
+        second = await asyncio.to_thread(papers.revise, 1, changed)
+        await asyncio.to_thread(Worker(papers.office, papers.settings, [COUNT_CHANGES]).run_due)
+        await page.get_by_text("Có lần 2, 1 chỗ mới").wait_for()
+        await at_page(tablet, 1)
+        await tablet.key("Mở lần 2").click()
+        await (await at_page(tablet, 5)).get_by_text("01/01/2027").wait_for()
+        await tablet.other("Mở lần 1")
+        await tablet.key("Mở lần 2").click()
+        await asyncio.to_thread(papers.withdraw, second)
+        await page.get_by_role("alert").filter(has_text="Trang 2 mờ").wait_for()
+        assert await page.locator(".leaf").count() == 0
+        assert "lần 2" not in await row(tablet, "Dự thảo nghị quyết").inner_text()
+
+
+async def test_without_the_network_reading_and_search_go_on(hall: Hall) -> None:
+    async with paperless(hall) as papers:
+        tablet = await hall.tablet()
+        page = tablet.page
+        async with page.expect_request_finished(lambda one: "/1/pages/5/words" in one.url):
+            await reads(tablet)
+        hall.wire.cut()
+        await tablet.says("Mất kết nối từ")
+        await tablet.key("Trang 4").click()
+        await at_page(tablet, 4)
+        await tablet.key("Tìm").click()
+        await page.get_by_role("searchbox").fill("ho thue dat")
+        await page.get_by_text("Kết quả 1 trong 2").wait_for()
+        await tablet.key("Cả kỳ họp").click()
+        await page.get_by_text("trang không có trên máy này").wait_for()
+        await looked_over(tablet, "search-away")
+        await tablet.key("Trang 4").click()
+        await asyncio.to_thread(papers.revise, 1, DRAFT)
+        hall.wire.mend()
+        await tablet.key("Mở lần 2").wait_for()
+
+
+async def test_a_closed_sitting_takes_pages_and_hits_away_without_waiting_for_the_shelf(
+    hall: Hall,
+) -> None:
+    async with paperless(hall):
+        reader, seeker = await hall.tablet(), await hall.tablet(device="second")
+        guest = await hall.tablet(INVITEE)
+        await reads(reader)
+        await reads(guest)
+        await seeker.key("Tìm tài liệu").click()
+        await seeker.page.get_by_role("searchbox").fill("ho thue dat")
+        await seeker.page.get_by_text("Kết quả 1 trong 3").wait_for()
+        for tablet in (reader, seeker, guest):
+            await tablet.page.route("**/shelf?*", lambda route: route.abort())
+        await hall.ask(DecidePrivacy(sitting=SITTING, closed=True, reason="Nội dung mật"))
+        await reader.page.get_by_role("alert").filter(has_text="tài liệu giấy").wait_for()
+        await seeker.page.get_by_text("Kết quả 1 trong 1").wait_for()
+        await guest.page.get_by_role("heading", name="Phiên họp kín").wait_for()
+        for tablet in (reader, guest):
+            assert await tablet.page.locator(".leaf, .rd-rows").count() == 0
+        await hall.ask(DecidePrivacy(sitting=SITTING, closed=False, reason="Đã xong"))
+        await row(reader, "Dự thảo nghị quyết").wait_for()
