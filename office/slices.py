@@ -22,6 +22,7 @@ SLICES = (
     "office.documents.shelf",
     "office.documents.presenting",
     "office.documents.intake",
+    "office.documents.notes",
     "office.documents.pipeline",
     "office.documents.fulltext",
     "office.documents.compare",

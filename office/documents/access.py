@@ -47,17 +47,23 @@ def reader_of(ask: Ask) -> Reader:
 
 def readable(reader: Reader) -> ColumnElement[bool]:
     """Return the condition on `SHELF` that a version is issued to the reader."""
-    return and_(versions.c.state == State.ISSUED, _addressed(reader), _in_the_open(reader))
+    return and_(versions.c.state == State.ISSUED, _addressed(reader), in_the_open(reader))
 
 
 def withdrawn_from(reader: Reader) -> ColumnElement[bool]:
     """Return the condition on `SHELF` that the reader may know why a version was withdrawn."""
-    return and_(versions.c.state == State.WITHDRAWN, _addressed(reader), _in_the_open(reader))
+    return and_(versions.c.state == State.WITHDRAWN, _addressed(reader), in_the_open(reader))
 
 
 def findable(reader: Reader) -> ColumnElement[bool]:
     """Return the condition on `SHELF` for the office's pages: its keepers see every state."""
-    return _in_the_open(reader) if reader.roles & KEEPERS else readable(reader)
+    return in_the_open(reader) if reader.roles & KEEPERS else readable(reader)
+
+
+def once_issued(reader: Reader, or_if: ColumnElement[bool]) -> ColumnElement[bool]:
+    """Return the condition on `SHELF` that the reader may have read a version. It shows nothing."""
+    issued = versions.c.state.in_([State.ISSUED, State.WITHDRAWN])
+    return and_(issued, _addressed(reader) | or_if, renditions.c.state != "erased")
 
 
 def shelved(condition: ColumnElement[bool]) -> Select[Any]:
@@ -91,7 +97,8 @@ def _addressed(reader: Reader) -> ColumnElement[bool]:
     return or_(documents.c.to_all & own, named.where(recipients.c.person == reader.person))
 
 
-def _in_the_open(reader: Reader) -> ColumnElement[bool]:
+def in_the_open(reader: Reader) -> ColumnElement[bool]:
+    """Return the condition on `SHELF` that neither secrecy nor a closed sitting withholds it."""
     on_paper = exists().where(
         paper_items.c.session == documents.c.session, paper_items.c.item == documents.c.item
     )

@@ -13,9 +13,10 @@ from hub.auth.audit import By
 from hub.auth.doors import MINUTE
 from hub.clock import machine_time
 from office.documents.content import Remark
+from office.documents.notes.tables import notes
 from office.documents.pipeline.tables import erasures, unfinished
 from office.documents.pipeline.traces import forget_name, overwrite_deleted
-from office.documents.tables import pages, renditions
+from office.documents.tables import pages, renditions, versions
 from office.kit.changes import Change, change
 from office.kit.files.content import key_of
 from office.kit.files.store import open_store, store_errors
@@ -81,6 +82,8 @@ def _erase_rows(c: Change, row: Row[Any], page: int | None) -> set[str]:
     gone = c.connection.execute(own.returning(*pages.c["id", "picture", "thumbnail"])).all()
     for one in gone:
         index(c.connection, pages, one.id)
+    showing = select(versions.c.id).filter_by(rendition=row.id)
+    c.connection.execute(notes.delete().where(notes.c.version.in_(showing)))  # they quote it
     work = unfinished.delete().filter_by(rendition=row.id).returning(unfinished.c.job)
     c.connection.execute(jobs.delete().filter_by(id=c.connection.scalar(work)))
     forget_name(c.connection, row.name, row.source)

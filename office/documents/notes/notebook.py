@@ -1,0 +1,104 @@
+"""One person's rows, under a key that is derived for them from the installation's."""
+
+from __future__ import annotations
+
+import secrets
+from typing import TYPE_CHECKING, Any
+
+from msgspec import json
+from sqlalchemy import exists, func, or_, select
+
+from hub.auth.keys import Key
+from hub.meeting.base import Refused
+from office.documents.access import SHELF, in_the_open, once_issued
+from office.documents.notes.rules import outcome
+from office.documents.notes.shapes import Saved
+from office.documents.notes.tables import notes
+from office.documents.tables import documents, openings, versions
+
+if TYPE_CHECKING:
+    from sqlalchemy import ColumnElement, Connection, Select
+
+    from office.documents.access import Reader
+    from office.documents.notes.shapes import Edit
+
+# Of one person in one session; the speeches of all sessions count as one more.
+MOST_NOTES = 2000
+MOST_BYTES = 4 * 2**20
+# Revisions rise by chance, so that their sum shows a tablet any difference, even after a restore.
+LEAP = 2**20
+
+WITH_FACTS = notes.outerjoin(SHELF, notes.c.version == versions.c.id)
+
+
+class Notebook:
+    """The only way to the table of notes, but for erasing."""
+
+    def __init__(self, key: Key, reader: Reader) -> None:
+        self.reader = reader
+        self._key = Key(key.digest("notes", reader.person.encode()))
+        self._owner = self._key.digest("owner", b"").hex()
+
+    def shown(self, *columns: Any) -> Select[Any]:
+        """Select from the person's notes, without those that are withheld just now."""
+        allowed = notes.c.version.is_(None) | in_the_open(self.reader)
+        return select(*columns).select_from(WITH_FACTS).where(self._own, allowed)
+
+    def unseal(self, sealed: bytes) -> bytes | None:
+        """Return a row's JSON. A damaged row must not hide the others."""
+        try:
+            return self._key.unseal(sealed)
+        except ValueError:
+            return None
+
+    def next_revision(self, connection: Connection) -> int:
+        last = connection.scalar(select(func.max(notes.c.revision)).where(self._own))
+        return (last or 0) + 1 + secrets.randbelow(LEAP)
+
+    def save(self, connection: Connection, edit: Edit, revision: int) -> None:
+        """Apply an edit, under the write lock. One on an erased or foreign version is dropped."""
+        session = self._session_of(connection, edit.version) if edit.version else None
+        if edit.version and session is None:
+            return
+        own = select(notes.c.sealed).filter_by(id=self._row(edit.version, edit.id))
+        old = connection.scalar(own) or b""
+        plain = self.unseal(old) if old else None
+        written = outcome(json.decode(plain, type=Saved) if plain else None, edit)
+        rows = {id: saved and self._key.seal(json.encode(saved)) for id, saved in written.items()}
+        new = [sealed for sealed in rows.values() if sealed]
+        self._check_room(connection, session, len(new) - bool(old), sum(map(len, new)) - len(old))
+        for id, sealed in rows.items():
+            row = {"id": self._row(edit.version, id), "owner": self._owner}
+            connection.execute(notes.delete().filter_by(**row))
+            if sealed:
+                held = {"version": edit.version or None, "revision": revision, "sealed": sealed}
+                connection.execute(notes.insert().values(**row, **held))
+
+    @property
+    def _own(self) -> ColumnElement[bool]:
+        return notes.c.owner == self._owner
+
+    def _row(self, version: int, id: str) -> str:
+        return self._key.digest("note", f"{version}/{id}".encode()).hex()
+
+    def _session_of(self, connection: Connection, version: int) -> int | None:
+        """An edit may arrive long after the person has ceased to be a recipient."""
+        opened = exists().where(
+            openings.c.version == versions.c.id, openings.c.person == self.reader.person
+        )
+        noted = exists().where(notes.c.version == versions.c.id, self._own)
+        allowed = once_issued(self.reader, or_(opened, noted))
+        found = select(documents.c.session).select_from(SHELF).where(versions.c.id == version)
+        return connection.scalar(found.where(allowed))
+
+    def _check_room(
+        self, connection: Connection, session: int | None, more: int, larger: int
+    ) -> None:
+        if more <= 0 and larger <= 0:
+            return
+        used = select(func.count(), func.sum(func.length(notes.c.sealed))).select_from(WITH_FACTS)
+        count, size = connection.execute(
+            used.where(self._own, documents.c.session == session)
+        ).one()
+        if count + more > MOST_NOTES or (size or 0) + larger > MOST_BYTES:
+            raise Refused("notes.full")

@@ -1,0 +1,14 @@
+"""Registers the two addresses of a person's notes. Neither takes the name of a person to show."""
+
+from hub.web.pages import SEAT_DOOR
+from office.documents.access import READERS
+from office.documents.notes.exporting import export
+from office.documents.notes.syncing import sync
+from office.kit.slice import Page, Slice
+
+SLICE = Slice(
+    pages=[
+        Page("/shelf/notes", READERS, post=sync, doors=SEAT_DOOR),
+        Page("/shelf/notes/export", READERS, get=export, doors=SEAT_DOOR),
+    ]
+)

@@ -1,0 +1,95 @@
+"""Writes notes into a Word file, in a child process."""
+
+from __future__ import annotations
+
+import io
+from typing import TYPE_CHECKING
+
+from msgspec import Struct, json
+
+from office.documents.content import GRID
+from office.documents.notes.shapes import Note, Saved
+
+if TYPE_CHECKING:
+    from docx.document import Document
+
+PEN = "#1f4e8c"
+BLANK = 1000, 1414  # pixels of a page without a picture
+AROUND = 120  # parts of the page above and below the ink
+MM = {"width": 210, "height": 297, "margin": 20, "ink": 150}
+
+
+class Chapter(Struct, frozen=True):
+    """The notes on one version, each the JSON of a `Saved`, and pictures of pages by number."""
+
+    heading: str
+    saved: list[bytes]
+    pictures: dict[int, bytes]
+
+
+def notes_as_docx(words: dict[str, str], chapters: list[Chapter]) -> bytes:
+    from office.kit.letters import tidied
+
+    document = _upright(words["title"])
+    for chapter in chapters:
+        every = (json.decode(plain, type=Saved).note for plain in chapter.saved)
+        own = sorted((note for note in every if note.kind != "place"), key=lambda n: (n.page, n.y))
+        if own:
+            document.add_heading(tidied(chapter.heading), 1)
+        for note in own:
+            _add(document, note, words, chapter.pictures.get(note.page))
+    if len(document.paragraphs) == 1:
+        document.add_paragraph(words["none"])
+    document.save(made := io.BytesIO())
+    return made.getvalue()
+
+
+def _upright(title: str) -> Document:
+    import docx
+    from docx.shared import Mm, Pt
+
+    document = docx.Document()
+    about, page = document.core_properties, document.sections[0]
+    about.title, about.author, about.comments = title, "", ""
+    page.page_width, page.page_height = Mm(MM["width"]), Mm(MM["height"])
+    page.left_margin = page.right_margin = Mm(MM["margin"])
+    font = document.styles["Normal"].font
+    font.name, font.size = "Times New Roman", Pt(13)
+    document.add_heading(title, 0)
+    return document
+
+
+def _add(document: Document, note: Note, words: dict[str, str], picture: bytes | None) -> None:
+    from docx.shared import Mm
+
+    from office.kit.letters import tidied
+
+    if note.kind != "speech":
+        where = ", ".join(filter(None, [f"{words['page']} {note.page}", note.clause]))
+        document.add_heading(tidied(where), 2)
+    if note.quote:
+        document.add_paragraph(tidied(f"“{note.quote}”"), "Quote")
+    if note.strokes:
+        shape = document.add_picture(_inked(note, picture), width=Mm(MM["ink"]))
+        shape._inline.docPr.set("descr", words["ink"])
+    if note.text:
+        document.add_paragraph(tidied(note.text))
+
+
+def _inked(note: Note, picture: bytes | None) -> io.BytesIO:
+    """Return the strip of the page that has the ink on it."""
+    from PIL import Image, ImageDraw
+
+    page = Image.open(io.BytesIO(picture)) if picture else Image.new("L", BLANK, 255)
+    across, down = page.width / GRID, page.height / GRID
+    heights = [y for stroke in note.strokes for _, y in stroke]
+    top, bottom = max(0, min(heights) - AROUND), min(GRID, max(heights) + AROUND)
+    strip = page.crop((0, int(top * down), page.width, int(bottom * down) + 1)).convert("RGB")
+    pen, width = ImageDraw.Draw(strip), max(2, page.width // 300)
+    for stroke in note.strokes:
+        points = [(x * across, (y - top) * down) for x, y in stroke]
+        pen.line(points, PEN, width, joint="curve")
+        pen.circle(points[0], width / 2, PEN)
+    strip.thumbnail(BLANK)
+    strip.save(made := io.BytesIO(), "JPEG", quality=80)
+    return made

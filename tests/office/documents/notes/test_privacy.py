@@ -1,0 +1,67 @@
+"""Notes beside a real sitting: on its disk, behind closed doors, and with another key."""
+
+from pathlib import Path
+
+from hub.auth.doors import Door
+from hub.auth.keys import Key
+from hub.meeting.agenda.agenda import StartItem
+from hub.meeting.kinds import AttendanceKind
+from hub.meeting.sitting.attendance import RecordAttendance
+from hub.meeting.sitting.closed import DecidePrivacy
+from hub.meeting.sitting.session import OpenSitting
+from office.documents.access import Reader
+from office.documents.notes.notebook import Notebook
+from office.documents.notes.tables import notes
+from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES
+from tests.office.documents.notes.device import QUESTION, Device
+from tests.office.documents.papers import Papers
+from tests.office.secretariat import Secretariat
+
+ITEM = "1"
+CLOSED = (
+    (CLERK, RecordAttendance(sitting="B1", people=DELEGATES, kind=AttendanceKind.PRESENT)),
+    (CHAIR, OpenSitting(sitting="B1")),
+    (CHAIR, DecidePrivacy(sitting="B1", closed=True, reason="Mật")),
+    (CHAIR, StartItem(item=ITEM)),
+)
+
+
+def test_no_file_of_the_hub_holds_a_note_and_no_row_names_its_owner(
+    office: Secretariat, papers: Papers, tmp_path: Path
+) -> None:
+    version = papers.add()
+    mine = Device(office.opens().visitor("A5", Door.SEAT))
+    mine.save(mine.edit(version, "my-own-id", text="zzkhongaithay"))
+    assert mine.exported()[-1] == "zzkhongaithay"
+    clerk = office.visitor("C1")
+    assert clerk.browser.get("/shelf/search?q=zzkhongaithay").json()["hits"] == []
+    written = b"".join(file.read_bytes() for file in tmp_path.rglob("*") if file.is_file())
+    with papers.office.connect() as connection:
+        row = connection.execute(notes.select()).one()
+    assert row.sealed in written
+    assert (b"zzkhongaithay" in written, b"my-own-id" in written) == (False, False)
+    assert "A5" not in row.id + row.owner
+
+    def opens(key: Key, person: str) -> bool:
+        return (
+            Notebook(key, Reader(person=person, roles=frozenset())).unseal(row.sealed) is not None
+        )
+
+    ours = office.hub.doors.key
+    assert [opens(ours, "A5"), opens(ours, "A2"), opens(Key(bytes(32)), "A5")] == [
+        True,
+        False,
+        False,
+    ]
+
+
+def test_a_closed_sitting_withholds_its_items_notes_and_still_saves_them(
+    office: Secretariat, papers: Papers
+) -> None:
+    behind, beside = papers.add(item=ITEM), papers.add()
+    mine = Device(office.opens(None, *CLOSED).visitor("A5", Door.SEAT))
+    assert mine.save(mine.edit(behind), mine.edit(beside, text="Công khai")) == [None, None]
+    assert mine.texts(document=papers.documents[behind]) == ["Công khai"]
+    assert QUESTION not in mine.exported()
+    with papers.office.connect() as connection:
+        assert len(connection.execute(notes.select()).all()) == 2
