@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from itertools import islice
 from typing import TYPE_CHECKING
 
 from office.documents.content import Heading
@@ -28,10 +29,13 @@ _RANKS = [
 
 
 def contents_of(pages: Iterable[tuple[int, list[list[Word]]]]) -> list[Heading]:
-    """Return the headings on numbered pages; the highest rank that occurs is level 1."""
-    found = [heading for number, paragraphs in pages for heading in _on(number, paragraphs)][:MOST]
-    ranks = sorted({heading.level for heading in found})
-    return [Heading(one.title, one.page, one.y, ranks.index(one.level) + 1) for one in found]
+    """Return the headings on numbered pages; each is one level below the one it is under."""
+    found = (heading for number, paragraphs in pages for heading in _on(number, paragraphs))
+    headings, above = [], list[int]()
+    for one in islice(found, MOST):
+        above = [rank for rank in above if rank < one.level] + [one.level]
+        headings.append(Heading(one.title, one.page, one.y, len(above)))
+    return headings
 
 
 def _on(page: int, paragraphs: list[list[Word]]) -> Iterator[Heading]:

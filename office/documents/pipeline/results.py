@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from itertools import pairwise
 from typing import TYPE_CHECKING
 
 from msgspec import to_builtins
@@ -42,7 +43,7 @@ def add_page(
 ) -> list[str]:
     """Let a page be read; return the pictures it had before, if it was made without OCR."""
     key = {"rendition": rendition, "number": number}
-    text = "\n".join(" ".join(word.text for word in words) for words in page.paragraphs)
+    text = "\n".join(map(_text_of, page.paragraphs))
     row = {name: getattr(page, name) for name in ("width", "height", "scanned", "paragraphs")}
     row |= {"picture": pictures[0], "thumbnail": pictures[1]}
     row["text"] = text if with_ocr or not page.scanned else None
@@ -54,6 +55,15 @@ def add_page(
         own = unfinished.update().filter_by(rendition=rendition)
         connection.execute(own.values(blurred=[*(known or ()), number]))
     return [*(earlier or ())]
+
+
+def _text_of(words: list[Word]) -> str:
+    """Join a paragraph's words; a number such as "12/TTr-UBND" may break at its hyphen."""
+    text = words[0].text
+    for last, word in pairwise(words):
+        is_broken = len(last.text) > 1 and last.text.endswith("-") and word.x < last.x
+        text += word.text if is_broken else f" {word.text}"
+    return text
 
 
 def finish(connection: Connection, rendition: int, bookmarks: list[Heading]) -> None:

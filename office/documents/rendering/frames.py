@@ -9,7 +9,7 @@ from PIL import Image, ImageChops, ImageFilter, ImageOps
 
 from office.documents.rendering import ocr
 from office.documents.rendering.layout import joined
-from office.documents.rendering.pictures import coloured
+from office.documents.rendering.pictures import coloured, dark
 from office.documents.rendering.stamps import is_framed_stamp
 
 if TYPE_CHECKING:
@@ -27,11 +27,9 @@ _INK = re.compile(rb"[^\x00]+")
 def has_framed_stamp(picture: Image.Image) -> bool:
     """Say whether a page bears a secrecy stamp in a frame or in coloured ink, even askew."""
     grey = picture.convert("L")
-    shades = grey.histogram()
-    paper = max(range(128, 256), key=shades.__getitem__)
-    dark, colour = grey.point(lambda shade: 255 * (shade < paper * 0.7)), coloured(picture, 50)
+    black, colour = dark(grey), coloured(picture, 50)
     blots = [(colour, area) for area in _blots(colour, 7)]
-    blots += [(dark, area) for area in _blots(dark, 1) if _is_hollow(dark.crop(area))]
+    blots += [(black, area) for area in _blots(black, 1) if _is_hollow(black.crop(area))]
     ink = ImageOps.invert(grey)
     cuts = (_lettering(ink.crop(area), mask.crop(area)) for mask, area in blots[:MOST])
     return _reads_as_stamp([cut for cut in cuts if cut])

@@ -2,24 +2,26 @@
 
 from __future__ import annotations
 
+import cmath
+import math
 import re
 import subprocess
 import unicodedata
 from io import BytesIO
-from itertools import groupby
+from itertools import groupby, pairwise
 from statistics import median
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
+
+from PIL import Image
 
 from hub.meeting.base import Refused
 from office.documents.rendering.layout import Box, Line, lines_of
 from office.documents.rendering.messages import ENDED_FROM_OUTSIDE
-
-if TYPE_CHECKING:
-    from PIL import Image
+from office.documents.rendering.pictures import dark, paper_of
 
 SECONDS = 120
 SURE = 60  # of 100: tesseract's own confidence in a word
-PAGE, BLOCK, ORIENTATION = 3, 6, 0  # its modes
+COLUMN, BLOCK, ORIENTATION = 4, 6, 0  # its modes
 
 
 class Reading(NamedTuple):
@@ -34,7 +36,35 @@ class Reading(NamedTuple):
         return self.unsure > max(self.sure / 3, 5)
 
 
-def read(picture: Image.Image, dpi: int, mode: int = PAGE) -> Reading:
+def read_page(picture: Image.Image, dpi: int) -> Reading:
+    """Read a grey page as one column, levelled: tables and signatures are lost in a slant."""
+    degrees = _slant(picture)
+    level = picture.rotate(degrees, Image.Resampling.BICUBIC, fillcolor=paper_of(picture))
+    reading = read(level, dpi, COLUMN)
+    centre, back = complex(*picture.size) / 2, cmath.rect(1, math.radians(degrees))
+
+    def on_picture(word: Box) -> Box:
+        middle = complex((word.left + word.right) / 2, word.middle)
+        by = (middle - centre) * back + centre - middle
+        left, right = word.left + by.real, word.right + by.real
+        return Box(word.text, left, word.top + by.imag, right, word.bottom + by.imag)
+
+    return reading._replace(lines=[[*map(on_picture, line)] for line in reading.lines])
+
+
+def _slant(picture: Image.Image) -> float:
+    """Return the turn, against the clock, after which rows of ink and of paper differ most."""
+    ink = dark(picture.reduce(3))
+
+    def sharpness(degrees: float) -> int:
+        rows = ink.rotate(degrees).resize((1, ink.height), Image.Resampling.BOX).tobytes()
+        return sum((one - other) ** 2 for one, other in pairwise(rows))
+
+    rough = max(sorted(range(-4, 5), key=abs), key=sharpness)
+    return max((rough + step / 5 for step in sorted(range(-3, 4), key=abs)), key=sharpness)
+
+
+def read(picture: Image.Image, dpi: int, mode: int) -> Reading:
     table = _tesseract(picture, dpi, mode, "-l", "vie", "-c", "tessedit_create_tsv=1")
     if table is None:
         raise Refused("pipeline.too_big")  # pixels can't be damaged

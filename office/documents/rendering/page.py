@@ -77,7 +77,7 @@ def _needs_ocr(
 ) -> bool:
     words = [word.text for line in lines for word in line]
     if not words:
-        return picture.convert("L").reduce(4).histogram()[:160] != [0] * 160  # not a blank page
+        return bool(pictures.dark(picture.convert("L").reduce(2)).getbbox())  # not a blank page
     if sum(bool(_GARBLED.search(word)) for word in words) > len(words) / 4:
         return True
     if sum(map(_area, images)) < size[0] * size[1] / 2:
@@ -101,9 +101,9 @@ def _recognised(page: pdfium.PdfPage, images: list[pdfium.PdfImage]) -> tuple[oc
     side = min(max(native, OCR_SIDES[0]), OCR_SIDES[1])
     scale, dpi = side / max(page.get_size()), round(side / A4_INCHES)
     picture = _drawn(page, scale, grey=True)
-    reading, turn = ocr.read(picture, dpi), 0
+    reading, turn = ocr.read_page(picture, dpi), 0
     if reading.is_poor and (tried := ocr.upright_turn(picture, dpi)):
-        turned = ocr.read(picture.rotate(-tried, expand=True), dpi)
+        turned = ocr.read_page(picture.rotate(-tried, expand=True), dpi)
         reading, turn = (turned, tried) if turned.sure > reading.sure else (reading, 0)
     lines = [[_scaled(word, 1 / scale) for word in line] for line in reading.lines]
     return reading._replace(lines=lines), turn

@@ -15,6 +15,17 @@ def scale_for(width: float, height: float) -> float:
     return min(SHORT_SIDE / min(width, height), LONG_SIDE / max(width, height))
 
 
+def paper_of(grey: Image.Image) -> int:
+    """Return the shade of a page's paper."""
+    return max(range(255, 127, -1), key=grey.histogram().__getitem__)
+
+
+def dark(grey: Image.Image) -> Image.Image:
+    """Return a mask of the ink."""
+    limit = paper_of(grey) * 0.7
+    return grey.point(lambda shade: 255 * (shade < limit))
+
+
 def coloured(picture: Image.Image, least: int) -> Image.Image:
     """Return a mask of the pixels whose channels differ by so much."""
     red, green, blue = picture.split()

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import ctypes
+import math
 import re
 import unicodedata
 from typing import TYPE_CHECKING
@@ -18,6 +19,8 @@ if TYPE_CHECKING:
     from collections.abc import Iterator
 
 MOST_LETTERS = 100_000  # of one page
+# In heights of a letter. pdfium guesses spaces between the letters of a spaced heading too.
+TYPED_SPACE, GUESSED_SPACE, NO_SPACE = -math.inf, 0.16, 0.5
 _HYPHEN = {2: "-", 0xFFFE: "-"}  # pdfium's marks for one at the end of a line
 _BULLETS = re.compile("^[\uf000-\uf0ff]$")  # of Symbol and Wingdings
 
@@ -66,28 +69,29 @@ def _upright(page: pdfium.PdfPage) -> pdfium.PdfMatrix:
 
 def _words(text: object, upright: pdfium.PdfMatrix) -> Iterator[Box]:
     letters: list[Box] = []
-    for letter in _letters(text, upright):
-        if letters and (letter is None or _is_apart(letters[-1], letter)):
+    for letter, gap in _letters(text, upright):
+        if letters and _distance(letters[-1], letter) / (letter.height or 1) > gap:
             yield joined(letters, "")
             letters = []
-        if letter:
-            letters.append(letter)
+        letters.append(letter)
     if letters:
         yield joined(letters, "")
 
 
-def _letters(text: object, upright: pdfium.PdfMatrix) -> Iterator[Box | None]:
-    """Yield each letter, and None for a space."""
-    box, font = raw.FS_RECTF(), None
+def _letters(text: object, upright: pdfium.PdfMatrix) -> Iterator[tuple[Box, float]]:
+    """Yield each letter, and the gap before it that would begin a word."""
+    box, font, gap = raw.FS_RECTF(), "", TYPED_SPACE
     for index in range(min(raw.FPDFText_CountChars(text), MOST_LETTERS)):
         code = raw.FPDFText_GetUnicode(text, index)
         letter = _HYPHEN.get(code) or chr(code if code < 0x110000 else 0)
         if letter.isspace() or not raw.FPDFText_GetLooseCharBox(text, index, box):
-            yield (font := None)
+            is_guessed = letter == " " and raw.FPDFText_IsGenerated(text, index)
+            gap = min(gap, GUESSED_SPACE if is_guessed else TYPED_SPACE)
             continue
-        font = _font(text, index) if font is None else font
+        font = font if gap == NO_SPACE else _font(text, index)
         place = upright.on_rect(box.left, box.bottom, box.right, box.top)
-        yield Box(_storable(letter, font), *place, font)
+        yield Box(_storable(letter, font), *place, font), gap
+        gap = NO_SPACE
 
 
 def _storable(letter: str, font: str) -> str:
@@ -102,7 +106,6 @@ def _font(text: object, index: int) -> str:
     return re.sub("[-,]", " ", name.value.decode("latin-1").rpartition("+")[2])
 
 
-def _is_apart(one: Box, other: Box) -> bool:
+def _distance(one: Box, other: Box) -> float:
     across = max(other.left - one.right, one.left - other.right)
-    down = max(other.top - one.bottom, one.top - other.bottom)
-    return max(across, down) > max(one.height, other.height) / 2
+    return max(across, other.top - one.bottom, one.top - other.bottom)
