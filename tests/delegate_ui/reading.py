@@ -15,7 +15,7 @@ from tests.office.documents.papers import TEXT, papers_in
 if TYPE_CHECKING:
     from collections.abc import AsyncIterator, Sequence
 
-    from playwright.async_api import Locator
+    from playwright.async_api import FloatRect, Locator
 
     from tests.delegate_ui.conftest import Hall, Tablet
     from tests.office.documents.papers import Papers
@@ -67,6 +67,12 @@ async def reads(tablet: Tablet, page: int = 1) -> None:
     for number in range(2, page + 1):
         await tablet.key("Trang sau").click()
         await at_page(tablet, number)
+
+
+async def box_of(part: Locator) -> FloatRect:
+    box = await part.bounding_box()
+    assert box
+    return box
 
 
 async def touch(tablet: Tablet, *moves: Sequence[Point]) -> None:

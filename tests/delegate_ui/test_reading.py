@@ -9,6 +9,7 @@ import pytest
 
 from db.engine import write
 from hub.meeting.votes.vote_closing import CloseVote
+from office.documents.content import GRID
 from office.documents.tables import paper_items
 from tests.browsing import looks
 from tests.delegate_ui.conftest import PHONE, RESTED
@@ -17,13 +18,15 @@ from tests.delegate_ui.reading import (
     SCROLLED,
     TALKING,
     at_page,
+    box_of,
     paperless,
     reads,
     row,
     touch,
 )
-from tests.delegate_ui.sitting import HA
+from tests.delegate_ui.sitting import DISCUSSION, HA
 from tests.delegate_ui.test_look import dressed, looked_over
+from tests.office.documents.papers import drawn
 
 if TYPE_CHECKING:
     from tests.delegate_ui.conftest import Hall
@@ -87,11 +90,15 @@ async def test_other_items_the_whole_session_and_an_address(hall: Hall) -> None:
     async with paperless(hall) as papers:
         with write(papers.office) as connection:
             connection.execute(paper_items.insert().values(session=1, item="29"))
+        for _ in range(3):
+            await asyncio.to_thread(papers.add, DRAFT[:1], item=DISCUSSION)
         tablet = await hall.tablet()
         page = tablet.page
+        await tablet.key("Xem cả 5 tài liệu của mục này").click()
+        await page.locator(".rd-rows button").nth(4).wait_for()
         await page.get_by_role("button", name="UBND tỉnh tiếp thu").click()
         await page.get_by_text("Nội dung mật – tài liệu giấy").wait_for()
-        await tablet.key("Xem cả 3").click()
+        await tablet.key("Xem cả 6").click()
         async with page.expect_response("**/opened*"):
             await row(tablet, "Mức thu học phí").click()
         await page.go_back()
@@ -114,20 +121,24 @@ async def test_fingers_turn_and_zoom_and_the_words_stay_on_their_picture(hall: H
         await touch(tablet, [(800, 500)], [(700, 500)], [(500, 505)])
         leaf = await at_page(tablet, 2)
         word = leaf.locator("[data-word]", has_text="10.000.000")
-        before, page_before = await word.bounding_box(), await leaf.bounding_box()
-        assert before and page_before
+        before, sheet = await box_of(word), await box_of(leaf)
+        written = next(one for one in drawn(DRAFT[1])[1][1] if one.text == "10.000.000")
+        across, down = sheet["width"] / GRID, sheet["height"] / GRID
+        assert before["x"] - sheet["x"] == pytest.approx(written.x * across, abs=3)
+        assert before["y"] - sheet["y"] == pytest.approx(written.y * down, abs=4)
         x, y = before["x"], before["y"]
         await touch(tablet, *([(x - far, y), (x + far, y)] for far in (50, 70, 90, 100)))
         await tablet.page.get_by_role("button", name="200 %").wait_for()
         await tablet.page.evaluate("new Promise(requestAnimationFrame)")
-        after = await word.bounding_box()
-        assert after and (after["x"], after["y"]) == pytest.approx((x, y), abs=4)
+        after = await box_of(word)
+        assert (after["x"], after["y"]) == pytest.approx((x, y), abs=4)
         assert after["width"] == pytest.approx(2 * before["width"], rel=0.02)
         await tablet.page.get_by_role("button", name="200 %").click()
         await tablet.key("Hai trang").click()
         await tablet.key("Trang sau").click()
-        left, right = [await (await at_page(tablet, number)).bounding_box() for number in (3, 4)]
-        assert left and right and left["y"] == right["y"] and left["x"] < right["x"]
+        left, right = [await box_of(await at_page(tablet, number)) for number in (3, 4)]
+        assert left["y"] == right["y"]
+        assert left["x"] + left["width"] < right["x"]
         await looked_over(tablet, "reader-two-pages")
         await tablet.page.set_viewport_size({"width": 800, "height": 1280})
         await tablet.page.get_by_role("button", name="trang 3 trong 5").click()

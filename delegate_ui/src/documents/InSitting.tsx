@@ -18,11 +18,18 @@ function SearchKey({ tablet }: { tablet: Tablet }): JSX.Element {
   return <Key look="plain" icon="search" class="rd-seek" onPress={press}>{say("reader.search_documents")}</Key>;
 }
 
+/** Beside the meeting a long dossier must not push the speakers out of sight. */
+const BESIDE_MEETING = 4;
+
 /** Nothing in a session without documents. */
 export function ItemDocuments({ tablet, item }: { tablet: Tablet; item?: string | undefined }): JSX.Element {
+  const own = tablet.reader.shelf.value?.documents.filter((document) => document.item === item).length ?? 0;
+  const most = tablet.view.value.is === "now" && own > BESIDE_MEETING ? BESIDE_MEETING : undefined;
+  const all = (): void => { tablet.view.value = { is: "item", id: item ?? "" }; };
   return (
     <>
-      {item !== undefined && <ShelfList reader={tablet.reader} item={item} />}
+      {item !== undefined && <ShelfList reader={tablet.reader} item={item} most={most} />}
+      {most && <Key look="plain" icon="next" iconLast class="rd-more" onPress={all}>{say("reader.more_of_item", { count: own })}</Key>}
       {hasDocuments(tablet) && (
         <div class="rd-all">
           <span>{say("reader.session_count", { count: count(tablet) })}</span>

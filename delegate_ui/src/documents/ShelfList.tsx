@@ -7,12 +7,13 @@ import { Icon } from "../../../hub/client/parts/Icon.tsx";
 import { dotted, itemName, nameOf, newest, openNewest } from "./naming.ts";
 import type { Reader } from "./reader.ts";
 
-export function ShelfList({ reader, item }: { reader: Reader; item?: string }): JSX.Element | null {
+/** `most` cuts an item's list short. */
+export function ShelfList({ reader, item, most }: { reader: Reader; item?: string; most?: number | undefined }): JSX.Element | null {
   const shelf = reader.shelf.value;
   if (shelf === undefined) return null;
   if (item === undefined) return <Session reader={reader} />;
   if (shelf.onPaper.includes(item)) return <p class="rd-paper"><Icon name="lock" />{say("reader.on_paper")}</p>;
-  const documents = shelf.documents.filter((document) => document.item === item);
+  const documents = shelf.documents.filter((document) => document.item === item).slice(0, most);
   return documents.length > 0 ? <Rows reader={reader} documents={documents} /> : null;
 }
 
@@ -25,7 +26,7 @@ function Session({ reader }: { reader: Reader }): JSX.Element {
     <>
       {general.length > 0 && <section><h3 class="rd-item">{say("reader.general")}</h3><Rows reader={reader} documents={general} /></section>}
       {items.filter(({ id }) => onPaper.includes(id) || documents.some(({ item }) => item === id)).map(({ id, title }) => (
-        <section key={id} data-item={id}><h3 class="rd-item">{dotted(itemName(reader, id), title)}</h3><ShelfList reader={reader} item={id} /></section>
+        <section key={id} data-item={id}><h3 class="rd-item"><span>{dotted(itemName(reader, id), title)}</span></h3><ShelfList reader={reader} item={id} /></section>
       ))}
     </>
   );

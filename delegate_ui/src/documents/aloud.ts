@@ -7,15 +7,17 @@ import type { Place, Reader } from "./reader.ts";
 
 export type AloudState = "off" | "asking" | "speaking" | "no_voice" | "failed";
 
+interface Heard { readonly page: number; readonly words: Paragraph }
+
 export interface Aloud {
   readonly state: ReadonlySignal<AloudState>;
   /** The paragraph being read. */
-  readonly heard: ReadonlySignal<{ readonly page: number; readonly words: Paragraph } | undefined>;
+  readonly heard: ReadonlySignal<Heard | undefined>;
   /** While a sitting runs, it first asks about earphones. */
   readonly asksFirst: Signal<boolean>;
   begin(): Promise<void>;
   /** The earphones are in. */
-  confirm(): void;
+  confirm(): Promise<void>;
   stop(): void;
 }
 
@@ -54,11 +56,20 @@ async function* paragraphsFrom(reader: Reader, { version, page: first, y }: Plac
   }
 }
 
+/** Speaks for as long as it is `wanted`. */
+async function readOn(reader: Reader, voice: SpeechSynthesisVoice, heard: Signal<Heard | undefined>, wanted: () => boolean): Promise<void> {
+  const place = reader.place.peek();
+  if (place === undefined) return;
+  for await (const { page, words, top } of paragraphsFrom(reader, place)) {
+    if (!wanted()) return;
+    heard.value = { page, words };
+    reader.show(place.version, page, Math.max(0, top - MARGIN));
+    await speak(words, voice);
+  }
+}
+
 export function createAloud(reader: Reader): Aloud {
-  const state = signal<AloudState>("off");
-  const heard = signal<Aloud["heard"]["value"]>(undefined);
-  const asksFirst = signal(true);
-  let voice: SpeechSynthesisVoice | undefined;
+  const [state, heard, asksFirst] = [signal<AloudState>("off"), signal<Heard | undefined>(undefined), signal(true)];
   let run = 0;
   const end = (as: AloudState): void => {
     run += 1;
@@ -66,33 +77,19 @@ export function createAloud(reader: Reader): Aloud {
     heard.value = undefined;
     state.value = as;
   };
-  const read = async (place: Place, by: SpeechSynthesisVoice, mine: number): Promise<void> => {
-    state.value = "speaking";
-    for await (const { page, words, top } of paragraphsFrom(reader, place)) {
-      if (mine !== run) return;
-      heard.value = { page, words };
-      reader.show(place.version, page, Math.max(0, top - MARGIN));
-      await speak(words, by);
-    }
-  };
-  const confirm = (): void => {
-    const place = reader.place.peek();
-    if (place === undefined || voice === undefined) return;
-    // The voice turns the pages from here on, so nobody else may.
-    reader.turn(place.page, place.y);
+  const start = async (asks: boolean): Promise<void> => {
+    // The voice turns the pages from here on, so a presenter no longer does.
+    if (!asks) reader.turn(reader.page.peek(), reader.place.peek()?.y);
     const mine = ++run;
-    void read(place, voice, mine).then(() => "off" as const, () => "failed" as const).then((as) => mine === run && end(as));
-  };
-  const begin = async (): Promise<void> => {
-    const mine = ++run;
-    voice = await findVoice();
+    const voice = await findVoice();
     if (mine !== run) return;
-    if (voice === undefined || asksFirst.peek()) end(voice ? "asking" : "no_voice");
-    else confirm();
+    if (voice === undefined || asks) return end(voice ? "asking" : "no_voice");
+    state.value = "speaking";
+    const ending = await readOn(reader, voice, heard, () => mine === run).then(() => "off" as const, () => "failed" as const);
+    if (mine === run) end(ending);
   };
-  const stop = (): void => end("off");
-  stopWhenLeft(reader, stop);
-  return { state, heard, asksFirst, begin, confirm, stop };
+  stopWhenLeft(reader, () => end("off"));
+  return { state, heard, asksFirst, begin: () => start(asksFirst.peek()), confirm: () => start(false), stop: () => end("off") };
 }
 
 function stopWhenLeft(reader: Reader, stop: () => void): void {

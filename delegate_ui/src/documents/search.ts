@@ -45,18 +45,12 @@ export const MOST_HITS = 200;
 export function createSearch(reader: Reader): Search {
   const [query, scope, item, tries] = [signal(""), signal<Scope>("session"), signal<string | undefined>(undefined), signal(0)];
   const raw = signal<Found | undefined>(undefined);
+  effect(() => { if (reader.place.value === undefined && scope.peek() === "document") scope.value = "session"; });
   effect(() => {
     const asked = { query: query.value, scope: scope.value, item: item.value, online: reader.online.value, tries: tries.value };
     const asks = reader.searching.value && tokensOf(asked.query).length > 0;
     raw.value = asks ? { hits: [], is: "running" } : undefined;
-    if (!asks) return undefined;
-    let wanted = true;
-    const tell = (found: Found): boolean => {
-      if (wanted) raw.value = found;
-      return wanted;
-    };
-    const timer = setTimeout(() => void seek(reader, asked, tell), TYPING_MS);
-    return () => { wanted = false; clearTimeout(timer); };
+    return asks ? seekSoon(reader, asked, raw) : undefined;
   });
   // Checked against the shelf when shown: what is withdrawn leaves the results with it.
   const shown = (hits: readonly Hit[]): Hit[] => [...hits, ...ownHits(reader, query.value)].filter((hit) => inScope(reader, hit, scope.value, item.value));
@@ -73,6 +67,17 @@ function inScope(reader: Reader, { version }: Hit, scope: Scope, item: string | 
 interface Asked { readonly query: string; readonly scope: Scope; readonly item: string | undefined; readonly online: boolean }
 /** Returns whether the answer is still wanted. */
 type Tell = (found: Found) => boolean;
+
+/** Waits for a pause in the typing. Returns what calls it off. */
+function seekSoon(reader: Reader, asked: Asked, into: Signal<Found | undefined>): () => void {
+  let wanted = true;
+  const tell = (found: Found): boolean => {
+    if (wanted) into.value = found;
+    return wanted;
+  };
+  const timer = setTimeout(() => void seek(reader, asked, tell), TYPING_MS);
+  return () => { wanted = false; clearTimeout(timer); };
+}
 
 async function seek(reader: Reader, { query, scope, item, online }: Asked, tell: Tell): Promise<void> {
   if (scope === "document" || !online) return onDevice(reader.source, sizesIn(reader, scope, item), tokensOf(query), tell);
