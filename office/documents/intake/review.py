@@ -48,7 +48,7 @@ def review_of(connection: Connection, ask: Ask, found: Held, file: Arrival) -> d
     offered = offered or [Offer("", "intake.why_none", {})]
     first = select(*pages.c["width", "height"]).filter_by(rendition=file.rendition, number=1)
     return {
-        "file": file,
+        "arrival": file,
         "form": form,
         "proposal": proposal,
         "offers": offered,

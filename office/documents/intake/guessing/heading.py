@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from contextlib import suppress
 from datetime import date
-from itertools import takewhile
+from itertools import pairwise, takewhile
 from pathlib import PurePath
 from typing import TYPE_CHECKING, Generic, NamedTuple, TypeVar
 
@@ -28,7 +28,8 @@ _NUMBER = re.compile(
 )
 _DAY = re.compile(r"ngay\W*(\d\d?)\W*(?:thang|/)\W*(\d\d?)\W*(?:nam|/)\W*(\d{4})")
 _ATTACHED = r"\W*(?:ban hanh )?kem theo"
-_NO_TITLE = rf"{vocabulary.TEXT_BEGINS}|{_ATTACHED}|\W*(?:dvt|don vi tinh|du thao\W*$)|\W+$"
+_NO_TITLE = rf"{vocabulary.TEXT_BEGINS}|{_ATTACHED}|\W*(?:dvt|don vi tinh|du thao\W*$)|[\W_]+$"
+_NO_HEADLINE = rf"{vocabulary.BODIES}|cong hoa|thanh pho|tinh(?! hinh)|[ivx]+"
 _NO_MORE = r"thuc hien|xet|bo truong|(?:hoi dong|uy ban) nhan dan\b.*"
 
 
@@ -58,7 +59,8 @@ def read_heading(lines: Sequence[Line], name: str) -> Heading:
     letterhead = _letterhead(head, anchor)
     titled = _title_lines(head, anchor) if anchor else []
     attached = _attached(head)
-    cited = [] if letterhead or attached else titled  # old papers name both under their kind
+    # Reprints have no letterhead, and name number and date under their kind.
+    cited = [] if attached or any(line.starts("cong hoa") for line in head) else titled
     number, title = _number(letterhead, cited), _title(anchor, titled, head, name)
     kind = _kind(anchor, title.value, number.value, name)
     if kind.value is Kind.RESOLUTION and _is_draft(head, number.value, name):
@@ -131,15 +133,20 @@ def _ends_title(line: Line, found: Sequence[Line]) -> bool:
 def _title(anchor: Line | None, lines: list[Line], head: Sequence[Line], name: str) -> Guess[str]:
     if anchor:
         named = _named_kind(anchor)
-        whole = not named or named[0] is Kind.OTHER or (named[0] is Kind.ANNEX and named[2].words)
-        first = anchor if whole or not named else _after_report(named[2])
+        first = _after_report(named[2]) if named and _kind_says(named[0], named[2]) else anchor
         if lines or len(first.words) > 4:
             return _joined([first, *lines], sure=True)
     large = (line for line in head if line.text.isupper() and len(line.words) > 4)
-    free = (line for line in large if not line.starts(f"{vocabulary.BODIES}|cong hoa|[ivx]+"))
+    free = (line for line in large if not line.starts(_NO_HEADLINE))
     if top := next((line for line in free if line.box.y < GRID / 3), None):
         return _joined([top, *_title_lines(head, top)], sure=False)
     return Guess(capitalised(" ".join(re.split(r"[\s_-]+", PurePath(name).stem)).strip()) or name)
+
+
+def _kind_says(kind: Kind, rest: Line) -> bool:
+    """Whether the title can do without the heading: not "Thông báo", nor "Phụ lục 2"."""
+    numbered = kind is Kind.ANNEX and rest.words
+    return not (kind is Kind.OTHER or numbered or rest.starts("cua"))
 
 
 def _after_report(rest: Line) -> Line:
@@ -196,12 +203,14 @@ def _number(letterhead: Sequence[Line], cited: Sequence[Line]) -> Guess[str]:
 
 
 def _day(letterhead: Sequence[Line], cited: Sequence[Line]) -> Guess[date | None]:
-    for line in (*letterhead, *cited):
+    right = [line for line in letterhead if line.middle > GRID / 2]
+    wrapped = (Line([*one.words, *below.words]) for one, below in pairwise(right))
+    for line in (*letterhead, *wrapped, *cited):
         if found := _DAY.search(line.folded):
             box = box_of(line.words[line.folded.count(" ", 0, found.start()) :])
             with suppress(ValueError):
                 day = date(int(found[3]), int(found[2]), int(found[1]))
-                return Guess(day, box, line in letterhead and 1945 <= day.year <= 2100)
+                return Guess(day, box, line not in cited and 1945 <= day.year <= 2100)
             return Guess(None, box)
     return Guess(None, sure=True)
 

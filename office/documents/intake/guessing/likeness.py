@@ -10,6 +10,7 @@ from office.documents.intake.guessing.items import terms_of
 
 SAME, REVISED, SAME_TITLE = 0.9, 0.55, 0.75
 _WORD = re.compile(r"\w+(?:[.,]\d+)*%?")
+_PAGE_NUMBER = re.compile(r"(?im)^\W*\d{1,4}(?: ?/ ?\d{1,4})?\W*$|\btrang \d+(?: ?/ ?\d+)?")
 
 
 class Likeness(StrEnum):
@@ -39,12 +40,12 @@ def compare(one: str, other: str, *, same_format: bool) -> tuple[Likeness | None
     difference counts for nothing between formats, unless it is in a figure.
     """
     share = shared(phrases(one), phrases(other))
-    if share >= (1 if same_format else SAME) and _figures(one) == _figures(other):
+    if share >= (1 if same_format else SAME) and not (_lacks(one, other) or _lacks(other, one)):
         return Likeness.SAME, int(100 * share)
     return (Likeness.REVISED if share >= REVISED else None), min(99, int(100 * share))
 
 
-def _figures(text: str) -> set[str]:
-    body = re.sub(r"(?im)^\W*(?:trang )?\d{1,4}(?:\s?/\s?\d{1,4})?\W*$", "", text)
-    words = _WORD.findall(re.sub(r"(?i)\btrang \d+", "", body))
-    return {word for word in words if word[0].isdigit() and (len(word) > 1 or not word.isdigit())}
+def _lacks(one: str, other: str) -> bool:
+    """Say whether the other text has a figure that this one has not, page numbers aside."""
+    words = _WORD.findall(_PAGE_NUMBER.sub("", other))
+    return bool({word for word in words if word[0].isdigit()}.difference(_WORD.findall(one)))

@@ -12,8 +12,9 @@ from office.documents.content import GRID, Word
 if TYPE_CHECKING:
     from collections.abc import Iterable, Sequence
 
-MOST_WORDS = 600  # from the top; a sheet of tiny figures has thousands
+MOST_WORDS = 400  # from the top; a sheet of tiny figures has thousands
 WIDEST_GAP = 170  # about 9 mm: wider, and it is another column
+_RULE = re.compile(r"[-_–—]{3,}|\s*")  # typed in place of a drawn line
 
 
 class Box(NamedTuple):
@@ -63,9 +64,11 @@ class Line:
 def lines_of(paragraphs: Iterable[Iterable[Sequence[object]]]) -> list[Line]:
     """Return the lines at the top of a page, from above."""
     words = [Word._make(word) for paragraph in paragraphs for word in paragraph]
+    words = [word for word in words if not _RULE.fullmatch(word.text)]
     rows: list[list[Word]] = []
     for word in sorted(sorted(words, key=lambda it: it.y)[:MOST_WORDS], key=lambda it: it.x):
-        beside = [row for row in rows if _follows(row[-1], word)]
+        near = (row for row in rows if abs(row[-1].y - word.y) <= word.height + row[-1].height)
+        beside = [row for row in near if _follows(row[-1], word)]
         if beside:
             min(beside, key=lambda row: _apart(row[-1], word)).append(word)
         else:
@@ -75,10 +78,11 @@ def lines_of(paragraphs: Iterable[Iterable[Sequence[object]]]) -> list[Line]:
 
 
 def _follows(last: Word, word: Word) -> bool:
-    level = _apart(last, word) <= max(last.height, word.height) * 0.6
+    if _apart(last, word) > max(last.height, word.height) * 0.6:
+        return False
     # Room for a number or a day is often left blank and filled in later.
     blank = word.text.startswith("/") or fold(last.text) in ("so:", "ngay", "thang")
-    return level and word.x - last.x - last.width < WIDEST_GAP * (2 if blank else 1)
+    return word.x - last.x - last.width < WIDEST_GAP * (2 if blank else 1)
 
 
 def _apart(one: Word, other: Word) -> float:
