@@ -43,7 +43,7 @@ export function HallPanel({ desk }: { desk: Desk }): JSX.Element {
       <div class="hp">
         <WallPreview desk={desk} />
         <div class="row">
-          {f.may("ShowScene") && <Key icon="screen" onPress={() => desk.run({ open: { is: "scene" } })}>{say("desk.change_scene")}</Key>}
+          {f.may("ShowScene") && <Key onPress={() => desk.run({ open: { is: "scene" } })}>{say("desk.change_scene")}</Key>}
           {mayPresent(f) && "does" in presenting(f) && <Key onPress={() => desk.run({ open: { is: "present" } })}>{say("desk.present_short")}</Key>}
           <Key onPress={() => desk.show("notices")}>{say("desk.notices")}</Key>
         </div>

@@ -10,10 +10,13 @@ import { say } from "./words.ts";
 
 const MOST_NEXT = 3;
 
-export function Aside({ lectern, now, wall }: { lectern: Lectern; now: PresentationPart; wall: ComponentChildren }): JSX.Element {
+interface AsideProps { lectern: Lectern; now: PresentationPart; wall: ComponentChildren; clock: ComponentChildren }
+
+export function Aside({ lectern, now, wall, clock }: AsideProps): JSX.Element {
   return (
     <aside class="pr-side">
       {wall && <section class="pr-wall"><h2>{say("present.wall_shows")}</h2>{wall}</section>}
+      {clock && <div class="pr-clock">{clock}</div>}
       <Followers lectern={lectern} />
       <Next lectern={lectern} now={now} />
     </aside>

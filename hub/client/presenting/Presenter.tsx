@@ -23,8 +23,8 @@ export interface PresenterProps {
   corner: ComponentChildren;
   /** The wall's picture, where the screen can draw it. */
   wall?: ComponentChildren;
-  /** First on the desk edge: a speaker's clock. */
-  lead?: ComponentChildren;
+  /** A speaker's clock. */
+  clock?: ComponentChildren;
 }
 
 interface Presenting extends PresenterProps { now: PresentationPart }
@@ -51,6 +51,7 @@ export function Presenter(props: PresenterProps): JSX.Element {
   const running = lectern.live.parts.presentation.value;
   const now = other ? undefined : running;
   const back = running && other ? () => wantOther(false) : onBack;
+  const trouble = lectern.live.fresh() ? lectern.trouble.value : say("present.cut_off");
   useEffect(lectern.live.following.follow, []);
   return (
     <dialog ref={dialog} class="pr" aria-label={say("present.present")} onCancel={(event) => { event.preventDefault(); back(); }}>
@@ -60,7 +61,7 @@ export function Presenter(props: PresenterProps): JSX.Element {
         {now && <Key look="plain" icon="page" onPress={() => wantOther(true)}>{say("present.other_document")}</Key>}
         {props.corner}
       </header>
-      <div role="alert">{lectern.trouble.value && <p class="pr-trouble"><Icon name="danger" />{lectern.trouble.value}</p>}</div>
+      <div role="alert">{trouble && <p class="pr-trouble"><Icon name="danger" />{trouble}</p>}</div>
       {now ? <Turning {...props} now={now} /> : <Chooser lectern={lectern} onChosen={() => wantOther(false)} />}
     </dialog>
   );
@@ -99,7 +100,7 @@ function Turning(props: Presenting): JSX.Element {
             {shown ? <Sheet lectern={lectern} shown={shown} points={points} /> : <p role="status">{say(lectern.failed.value ? "present.page_failed" : "present.loading")}</p>}
           </div>
         </div>
-        <Aside lectern={lectern} now={now} wall={props.wall} />
+        <Aside lectern={lectern} now={now} wall={props.wall} clock={props.clock} />
       </div>
       <Edge {...props} pointer={<Key look="tall" icon="pointer" pressed={points} onPress={() => setPoints(!points)}>{say("present.pointer")}</Key>} />
     </>
@@ -136,14 +137,14 @@ function Hint({ lectern, now }: Pick<Presenting, "lectern" | "now">): JSX.Elemen
   );
 }
 
-function Edge({ lectern, now, onBack, lead, pointer }: Presenting & { pointer: ComponentChildren }): JSX.Element {
+function Edge({ lectern, now, onBack, pointer }: Presenting & { pointer: ComponentChildren }): JSX.Element {
   const { page, pages, blanked } = now;
   const shown = lectern.shown.value;
   const clause = shown?.leaf.paragraphs[shown.clause ?? -1];
   const stop = (): void => void lectern.stop().then((stopped) => stopped && onBack());
   return (
     <DeskEdge
-      stateFirst lead={lead} small={say("present.page_of", { page, pages })}
+      stateFirst small={say("present.page_of", { page, pages })}
       bold={shown && clause ? nameOf(clause, headingOver(clause, shown.page, shown.leaf.headings)) : say("present.whole_page")}
       acts={
         <>

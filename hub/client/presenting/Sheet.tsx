@@ -30,7 +30,7 @@ export function Sheet({ lectern, shown, points }: { lectern: Lectern; shown: Sho
   useEffect(() => sheet.current?.parentElement?.scrollTo(0, 0), [id, page]);
   useEffect(() => void sheet.current?.querySelector("[aria-pressed=true]")?.scrollIntoView({ block: "nearest" }), [page, clause]);
   return (
-    <div class={points ? "pr-sheet points" : "pr-sheet"} ref={sheet} data-page={page} onPointerDown={move} onPointerMove={move} onPointerLeave={() => point()}>
+    <div class={points ? "pr-sheet pr-points" : "pr-sheet"} ref={sheet} data-page={page} onPointerDown={move} onPointerMove={move} onPointerLeave={() => point()}>
       <img src={leaf.picture} width={leaf.width} height={leaf.height} alt={say("present.page", { page })} draggable={false} />
       {leaf.paragraphs.map((paragraph, place) => paragraph.length > 0 && (
         <button

@@ -48,7 +48,7 @@ export function FromFloor({ tablet, fromFloor: { lectern, mine, open } }: { tabl
         <span role="status">{lectern.trouble.value ?? say(mine.value ? "present.yours" : "present.may_present")}</span>
         <Key onPress={press}>{say(mine.value ? "present.go_on" : "present.present")}</Key>
       </div>
-      {open.value && !reader.covered.value && <Presenter lectern={lectern} onBack={() => { open.value = false; }} corner={<Time tablet={tablet} />} lead={<MyTime tablet={tablet} />} />}
+      {open.value && !reader.covered.value && <Presenter lectern={lectern} onBack={() => { open.value = false; }} corner={<Time tablet={tablet} />} clock={<MyTime tablet={tablet} />} />}
     </>
   );
 }

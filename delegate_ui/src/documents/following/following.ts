@@ -14,6 +14,8 @@ export interface Following {
 
 /** What stays in sight above an enlarged clause, in `GRID` parts. */
 const ABOVE = 300;
+/** All tablets hear of an end at the same moment. */
+const SPREAD_MS = 1000;
 
 /** `offered` is the presentation while it can be followed; when it is gone, so is the following, and the page stays. */
 export function createFollowing(reader: Reader, wire: FollowingWire, offered: ReadonlySignal<PresentationPart | undefined>): Following {
@@ -29,7 +31,17 @@ export function createFollowing(reader: Reader, wire: FollowingWire, offered: Re
     const now = place.value === undefined ? undefined : offered.peek();
     return now && untracked(() => goTo(reader, now));
   });
+  askAfterwards(reader, computed(() => offered.value?.version));
   return { on, end, begin: () => { on.value = true; } };
+}
+
+/** A presentation also ends because its version was withdrawn: whoever has that open asks at once whether it was. */
+function askAfterwards(reader: Reader, presented: ReadonlySignal<number | undefined>): void {
+  let before: number | undefined;
+  presented.subscribe((now) => {
+    if (before !== undefined && before === reader.place.peek()?.version) setTimeout(() => void reader.refresh(), Math.random() * SPREAD_MS);
+    before = now;
+  });
 }
 
 /** Turns at once, and moves to the clause when its place is known; returns what gives that up. */

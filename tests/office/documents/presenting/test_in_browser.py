@@ -162,6 +162,34 @@ async def test_a_vote_covers_it_the_clause_returns_and_a_withdrawal_clears_every
 
 
 @pytest.mark.long
+async def test_the_chair_finds_a_document_by_night_and_presents_with_the_keyboard_alone(
+    hall: Hall, papers: Papers
+) -> None:
+    papers.add((f"{TEXT[1]}\n{CLAUSE * 5}",), title="Báo cáo kinh tế - xã hội", number="12/BC-UBND")
+    desk, wall = await hall.screen(CHAIR, "desk"), await hall.screen("W1", "hall")
+    await key(desk, "Trình bày").wait_for()
+    await looked_at(desk_before=desk)
+    await desk.evaluate("document.documentElement.dataset.theme = 'dark'")
+    await key(desk, "Trình bày").press("Enter")
+    await key(desk, "Báo cáo kinh tế").wait_for()
+    await looked_at(chooser=desk)
+    await desk.get_by_role("searchbox").fill("bao cao")
+    await expect(desk.locator(".pr-choose li")).to_have_count(1, timeout=PATIENCE_MS)
+    await key(desk, "Báo cáo kinh tế").press("Enter")
+    await shows(desk, ".pr-clause")
+    for words in ("Điều 2", "1. Diện tích", "2. Hộ thuê đất"):
+        await desk.keyboard.press("ArrowDown")
+        await shows(desk, ".pr .w-words", words)
+    await shows(wall, ".w-words", "2. Hộ thuê đất")
+    cut = "(box) => box.scrollHeight > box.clientHeight + 1"
+    assert not await wall.locator(".w-clause").evaluate(cut)
+    await looked_at(desk_dark=desk, wall_long=wall)
+    await desk.keyboard.press("Escape")
+    await shows(desk, '.hall [aria-label="Tài liệu đang trình bày"]')
+    await expect(desk.locator("dialog.pr")).to_have_count(0, timeout=PATIENCE_MS)
+
+
+@pytest.mark.long
 async def test_a_speaker_presents_a_scan_from_the_tablet_until_the_speech_ends(
     hall: Hall, papers: Papers
 ) -> None:
