@@ -49,6 +49,7 @@ def test_the_desk_turns_enlarges_blanks_and_stops() -> None:
     id = begun(world)
     world.after(3).when(CLERK, ShowPage(presentation=id, page=5, clause=0))
     world.then(PageShown(page=5, clause=0))
+    assert not world.events[0].touches(world.meeting), "a turn makes nobody's own part anew"
     assert seen(world) == {
         "id": id,
         "version": 7,

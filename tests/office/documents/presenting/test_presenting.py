@@ -67,6 +67,9 @@ class Listener(PatientScreen):
             await self.send(json.dumps(frame))
         await self.until(lambda _: self.pongs > before)
 
+    async def sees(self, x: int) -> None:
+        await self.until(lambda _: self.places[-1:] == [x])
+
     def at(self, x: int, page: int = 1) -> dict[str, Any]:
         shown = {"presentation": self.parts["presentation"]["id"], "page": page}
         return {"say": "point", **shown, "x": x, "y": 9}
@@ -155,21 +158,36 @@ async def test_the_pointer_reaches_those_who_follow_and_the_desk_learns_only_how
         await desk.until(lambda _: desk.count == 2)
         await two.says({"say": "follow", "on": False})
         await desk.until(lambda _: desk.count == 1)
+        await desk.says(desk.at(5))
+        for screen in (wall, one, guest, absent):
+            await screen.sees(5)
+        for screen in (two, alone, observer):
+            await screen.says()
+        assert two.places == alone.places == observer.places == []
+        assert one.count is wall.count is None
+
+
+async def test_the_pointer_is_the_presenters_alone_bounded_not_journaled_and_rests_in_a_vote(
+    office: Secretariat, papers: Papers
+) -> None:
+    version = papers.add()
+    present(office.opens(None, *UNDER_WAY).visitor(SECRETARY), version)
+    async with AsyncExitStack() as stack:
+        desk = await listener(stack, office.hub, CHAIR, "desk")
+        one = await listener(stack, office.hub, "A5")
         await one.says(one.at(1000))
         began, number = time.monotonic(), office.meeting().number
         await desk.says(desk.at(2000, page=2), *(desk.at(x) for x in range(1, 16)))
-        for screen in (wall, one, guest, absent):
-            await screen.until(lambda _, screen=screen: screen.places[-1:] == [15])  # type: ignore[misc]
-        assert wall.places[0] == 1
-        assert len(wall.places) <= 2 + (time.monotonic() - began) / POINTER_SECONDS
+        await one.sees(15)
+        assert one.places[0] == 1
+        assert len(one.places) <= 2 + (time.monotonic() - began) / POINTER_SECONDS
         assert office.meeting().number == number
-        vote = str((await desk.ask(PrepareVote(title="Thông qua")))["number"])
-        await desk.ask(OpenVote(vote=vote))
+        async with office.hub.screen(CHAIR, "desk", device="second") as other:
+            vote = str((await other.ask(PrepareVote(title="Thông qua")))["number"])
+            await other.ask(OpenVote(vote=vote))
         await desk.says(desk.at(3000))
-        for screen in (wall, one, two, alone, observer):
-            await screen.says()
-        assert (wall.places[-1], two.places, alone.places, observer.places) == (15, [], [], [])
-        assert one.count is wall.count is None
+        await one.says()
+        assert one.places[-1] == 15
 
 
 @pytest.mark.long
@@ -194,6 +212,6 @@ async def test_page_pointer_and_count_cross_from_hub_to_hub(
             assert late.parts["presentation"]["page"] == 2
             await desk.until(lambda _: desk.count == 2)
             await desk.says(desk.at(77, page=2))
-            await late.until(lambda _: late.places == [77])
+            await late.sees(77)
             await asyncio.to_thread(there.kill)
             await desk.until(lambda _: desk.count == 1)
