@@ -61,11 +61,11 @@ def _hits(settings: Settings, arguments: Namespace) -> list[dict[str, object]]:
     from office.kit.search.rules import parse, snippet, tidy_query
 
     typed, origin = tidy_query(" ".join(arguments.text)), settings.public_origins[0]
-    allowed = findable(Reader(person="", roles=KEEPERS)) & _filters(arguments).condition()
+    allowed, filters = findable(Reader(person="", roles=KEEPERS)), _filters(arguments)
     office, query = open_office(settings.data_dir, settings.database_url), parse(typed)
     try:
         with office.connect() as connection:
-            places = find(connection, query, allowed).places
+            places = find(connection, query, allowed, filters).places
     finally:
         office.dispose()
     return [

@@ -6,24 +6,24 @@ from datetime import date
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct
-from sqlalchemy import and_, exists, select, true
+from sqlalchemy import and_, exists, func, select, true
 
 from office.documents.access import SHELF
-from office.documents.fulltext.rules import page_terms_of, page_tiers
+from office.documents.fulltext.rules import page_terms_of, page_tiers, passage
 from office.documents.fulltext.tables import PAGES_FULL_TEXT, page_terms
 from office.documents.rules import State
 from office.documents.tables import documents, pages, versions
-from office.kit.search.index import keep_terms, with_terms
+from office.kit.search.index import ROWS, Indexed, keep_terms, with_terms
 from office.kit.search.rules import terms_of
 from office.kit.search.sources import joined
-from office.kit.search.tables import FULL_TEXT, search_terms
+from office.kit.search.tables import search_terms
 
 if TYPE_CHECKING:
     from sqlalchemy import ColumnElement, Connection, Row, Select
 
     from office.kit.search.rules import Query
 
-MOST_TITLES, MOST_PAGES = 30, 100
+MOST_TITLES, MOST_PAGES = 20, 50
 _FACTS = (
     versions.c.id.label("version"),
     versions.c.document,
@@ -77,13 +77,16 @@ class Found(Struct, frozen=True):
     capped: bool
 
 
-def find(connection: Connection, query: Query, allowed: ColumnElement[bool]) -> Found:
+def find(
+    connection: Connection, query: Query, allowed: ColumnElement[bool], filters: Filters
+) -> Found:
     """Search the versions that meet a condition on `SHELF`: their facts, then their pages."""
     if not query.words:
         return Found([], capped=False)
-    current = allowed & ~_replaced()
+    current = allowed & filters.condition() & ~_replaced()
     named = _by_facts(connection, query, current)
-    inside = _by_text(connection, query, current)
+    span = None if filters.sessions is None else _span(connection, filters)
+    inside = _by_text(connection, query, current, Indexed(page_terms, PAGES_FULL_TEXT, span))
     firsts = {place.version for place in named}
     places = [*named, *(one for one in inside if one.page > 1 or one.version not in firsts)]
     return Found(places, len(named) == MOST_TITLES or len(inside) == MOST_PAGES)
@@ -110,28 +113,44 @@ def _replaced() -> ColumnElement[bool]:
     return exists().where(*newer, later.c.state == State.ISSUED).correlate_except(later)
 
 
+def _span(connection: Connection, filters: Filters) -> tuple[int, int]:
+    """Return between which ids the filtered pages lie, so that the index skips later years."""
+    own = page_terms.c.rendition == versions.c.rendition
+    first, last = (
+        edge(select(edge(page_terms.c.id)).where(own).scalar_subquery())
+        for edge in (func.min, func.max)
+    )
+    edges = select(first, last).join_from(documents, versions).where(filters.condition())
+    low, high = connection.execute(edges).one()
+    return low or 0, high or 0
+
+
 def _by_facts(connection: Connection, query: Query, current: ColumnElement[bool]) -> list[Place]:
     own = (search_terms.c.row_id == documents.c.id) & (search_terms.c.table_name == documents.name)
     rows = select(*_FACTS, search_terms.c.terms).select_from(SHELF.join(search_terms, own))
     found: dict[int, Row[Any]] = {}
     for wanted in query.tiers():
-        more = with_terms(connection, rows.where(current), query, wanted, search_terms, FULL_TEXT)
+        more = with_terms(connection, rows.where(current), query, wanted, ROWS)
         _add(connection, found, more, versions.c.id, MOST_TITLES)
     closest = sorted(found.values(), key=lambda row: query.rank(row.terms), reverse=True)
     return [_place(row, 1, _facts_text(row)) for row in closest]
 
 
-def _by_text(connection: Connection, query: Query, current: ColumnElement[bool]) -> list[Place]:
+def _by_text(
+    connection: Connection, query: Query, current: ColumnElement[bool], among: Indexed
+) -> list[Place]:
     indexed = SHELF.join(page_terms, page_terms.c.rendition == versions.c.rendition)
     rows = select(page_terms.c.id, *_FACTS).select_from(indexed).where(current)
     found: dict[int, Row[Any]] = {}
     for wanted in page_tiers(query):
-        more = with_terms(connection, rows, query, wanted, page_terms, PAGES_FULL_TEXT)
+        more = with_terms(connection, rows, query, wanted, among)
         _add(connection, found, more, page_terms.c.id, MOST_PAGES)
     texts = select(*pages.c["id", "number", "text"]).where(pages.c.id.in_(list(found)))
     read = {page.id: page for page in connection.execute(texts)}
     places = [
-        _place(row, read[id].number, read[id].text) for id, row in found.items() if id in read
+        _place(row, read[id].number, passage(query, read[id].text))
+        for id, row in found.items()
+        if id in read
     ]
     return _in_reading_order(places)
 

@@ -41,7 +41,7 @@ def front(ask: Ask) -> Response:
     with ask.site.office.connect() as connection:
         named = connection.scalars(bodies.distinct().limit(MOST_BODIES)).all()
         try:
-            found = find(connection, query, allowed & filters_of(ask).condition())
+            found = find(connection, query, allowed, filters_of(ask))
         except Refused as wrong:
             refusal = wrong
     form = {"asked": ask.query | {"q": typed}, "choices": _choices(ask, named), "refusal": refusal}
@@ -54,9 +54,9 @@ def front(ask: Ask) -> Response:
 def for_screens(ask: Ask) -> Response:
     """Answer a tablet: only what is issued, whoever asks."""
     query = parse(tidy_query(ask.query.get("q", "")))
-    allowed = readable(reader_of(ask)) & filters_of(ask).condition()
+    allowed = readable(reader_of(ask))
     with ask.site.office.connect() as connection:
-        found = find(connection, query, allowed)
+        found = find(connection, query, allowed, filters_of(ask))
     names = ("document", "version", "page", "title", "session", "item", "kind")
     hits = [
         {name: getattr(place, name) for name in names} | {"snippet": _shown(query, place.text)}
@@ -68,7 +68,7 @@ def for_screens(ask: Ask) -> Response:
 def everywhere(ask: Ask, query: Query) -> tuple[list[Hit], bool]:
     """Return the hits in all sessions, and whether there may be more."""
     with ask.site.office.connect() as connection:
-        found = find(connection, query, findable(reader_of(ask)))
+        found = find(connection, query, findable(reader_of(ask)), Filters())
     typed, page = (
         tidy_query(ask.query.get("q", "")),
         partial(text, ask.here.language, "fulltext.page"),

@@ -4,11 +4,14 @@ Vietnamese writes syllables apart, and most pages have most of the common ones. 
 neighbours is a term too: the index finds `học phí` without reading pages on `học` and `chi phí`.
 """
 
+import string
+import unicodedata
 from itertools import pairwise
 
 from office.kit.search.rules import GAP, Query, terms_of
 
 JOINT = "·"  # not ASCII, so that SQLite keeps a pair in one piece
+_SPACED = bytes.maketrans(string.punctuation.encode(), b" " * len(string.punctuation))
 
 
 def page_terms_of(text: str) -> str:
@@ -23,6 +26,15 @@ def page_tiers(query: Query) -> list[list[str]]:
     apart = [term for phrase in query.phrases for term in _pairs(phrase.split()) or [phrase]]
     tiers = (together + query.accented, together, apart + query.accented, apart)
     return [list(tier) for tier in dict.fromkeys(map(tuple, tiers))]
+
+
+def passage(query: Query, text: str) -> str:
+    """Return the paragraph that has most of what was sought. Marking a whole page is slow."""
+    paragraphs, wanted = text.split("\n"), [" ".join(query.words), *query.words]
+    bare = unicodedata.normalize("NFD", text.lower().replace("đ", "d")).encode("ascii", "ignore")
+    spaced = bare.translate(_SPACED).decode().split("\n")
+    worth = [sum(f" {one} " in f" {line} " for one in wanted) for line in spaced]
+    return paragraphs[worth.index(max(worth))] if any(worth) else text
 
 
 def _pairs(words: list[str]) -> list[str]:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 import sqlalchemy as sa
+from msgspec import Struct
 
 from office.kit.registry import slices
 from office.kit.search.rules import Query, terms_of
@@ -15,6 +16,17 @@ if TYPE_CHECKING:
     from sqlalchemy import ColumnElement, Connection, Select, Table
 
 MOST = 500  # of one kind: ranking all matches of a common word would take seconds
+
+
+class Indexed(Struct, frozen=True):
+    """A table of terms, the name of its full-text index, and between which ids to look."""
+
+    table: Table
+    full_text: str
+    ids: tuple[int, int] | None = None
+
+
+ROWS = Indexed(search_terms, FULL_TEXT)
 
 
 def index(connection: Connection, table: Table, id: object) -> None:
@@ -49,31 +61,24 @@ def matching(
     found: dict[int, tuple[Hit, str]] = {}
     for wanted in query.tiers():
         more = rows.where(table.c.id.not_in(list(found))).limit(MOST - len(found))
-        narrowed = with_terms(connection, more, query, wanted, search_terms, FULL_TEXT)
+        narrowed = with_terms(connection, more, query, wanted, ROWS)
         for row in connection.execute(narrowed):
             found[row.id] = source.hit(row), row.search_terms
     return list(found.values())
 
 
 def with_terms(
-    connection: Connection,
-    rows: Select[Any],
-    query: Query,
-    wanted: list[str],
-    indexed: Table,
-    full_text: str,
+    connection: Connection, rows: Select[Any], query: Query, wanted: list[str], among: Indexed
 ) -> Select[Any]:
-    """Narrow to the rows with the query's phrases and all `wanted` terms, the newest first.
-
-    `indexed` is a table of terms among those of `rows`, and `full_text` names its index.
-    """
-    terms = indexed.c.terms
+    """Narrow to the rows with the query's phrases and all `wanted` terms, the newest first."""
+    terms = among.table.c.terms
+    id: ColumnElement[Any] = among.table.c.id
     rows = rows.where(*(terms.contains(f" {one} ") for one in query.phrases if " " in one))
     if connection.dialect.name == "sqlite":
-        fts = sa.table(full_text, sa.column("rowid"), sa.column(full_text))
-        match = fts.c[full_text].match(" ".join(f'"{term}"' for term in wanted))
-        joined = rows.join_from(indexed, fts, fts.c.rowid == indexed.c.id)
-        return joined.where(match).order_by(fts.c.rowid.desc())
-    held = sa.func.string_to_array(terms, sa.literal_column("' '"))
-    has_all = held.bool_op("@>")(sa.cast(wanted, sa.ARRAY(sa.Text)))
-    return rows.where(has_all).order_by(indexed.c.id.desc())
+        fts = sa.table(among.full_text, sa.column("rowid"), sa.column(among.full_text))
+        match = fts.c[among.full_text].match(" ".join(f'"{term}"' for term in wanted))
+        rows, id = rows.join_from(among.table, fts, fts.c.rowid == id).where(match), fts.c.rowid
+    else:
+        held = sa.func.string_to_array(terms, sa.literal_column("' '"))
+        rows = rows.where(held.bool_op("@>")(sa.cast(wanted, sa.ARRAY(sa.Text))))
+    return (rows.where(id.between(*among.ids)) if among.ids else rows).order_by(id.desc())

@@ -15,6 +15,7 @@ from hub.meeting.people import Role
 from hub.settings import Settings
 from office.documents.access import Reader, readable
 from office.documents.fulltext.finding import MOST_PAGES, Filters, find
+from office.documents.fulltext.rules import passage
 from office.documents.rules import Kind
 from office.documents.tables import documents, pages
 from office.kit.search.index import index
@@ -32,8 +33,8 @@ def shelf(office_db: Engine, tmp_path: Path) -> Papers:
 
 def found(shelf: Papers, typed: str, reader: Reader = DELEGATE, **filters: object) -> list[tuple]:
     with shelf.office.connect() as connection:
-        allowed = readable(reader) & Filters(**filters).condition()
-        return [(one.version, one.page) for one in find(connection, parse(typed), allowed).places]
+        places = find(connection, parse(typed), readable(reader), Filters(**filters)).places
+        return [(one.version, one.page) for one in places]
 
 
 def test_the_words_as_typed_come_first_and_diacritics_are_optional(shelf: Papers) -> None:
@@ -56,6 +57,12 @@ def test_a_number_as_on_paper_finds_its_document_before_those_that_cite_it(shelf
     with shelf.change() as c:
         c.update(documents, shelf.documents[own], title="Giá đất")
     assert (found(shelf, "gia dat"), len(found(shelf, "sau bao"))) == ([(own, 1)], 2)
+
+
+def test_the_paragraph_with_the_words_together_is_shown() -> None:
+    page = "Chi phí đi học\nMiễn HỌC PHÍ, lệ phí\nKhác 1.284"
+    assert passage(parse("hoc phi"), page) == "Miễn HỌC PHÍ, lệ phí"
+    assert passage(parse("1284"), page) == page
 
 
 def test_each_filter_narrows(shelf: Papers) -> None:
@@ -86,7 +93,7 @@ def test_nothing_is_found_that_may_not_be_read_or_is_replaced_or_gone(shelf: Pap
 def test_a_search_says_when_there_may_be_more(papers: Papers) -> None:
     papers.add(["Đê"] * (MOST_PAGES + 1))
     with papers.office.connect() as connection:
-        many = find(connection, parse("de"), readable(DELEGATE))
+        many = find(connection, parse("de"), readable(DELEGATE), Filters())
     assert (len(many.places), many.capped) == (MOST_PAGES, True)
 
 
