@@ -50,7 +50,7 @@ def add_version(c: Change, document: int, rendition: int, reason: str = "") -> i
 
 def move(c: Change, version: int, state: State, reason: str = "") -> None:
     """Take one step in a version's life. Whether this person may is for the page to say."""
-    made = select(*versions.c["state", "number"], renditions.c.state).join_from(
+    made = select(versions.c.state, versions.c.number, renditions.c.state).join_from(
         versions, renditions
     )
     old, number, rendered = c.connection.execute(made.where(versions.c.id == version)).one()

@@ -72,8 +72,8 @@ def first_page(lines: Sequence[Line]) -> int:
 
 
 def _aligned(old: Sequence[Clause], new: Sequence[Clause]) -> Iterator[Pair]:
-    texts = ([(one.place.level, one.text) for one in side] for side in (old, new))
-    for tag, a, b, c, d in SequenceMatcher(None, *texts, autojunk=False).get_opcodes():
+    was, now = ([(one.place.level, one.text) for one in side] for side in (old, new))
+    for tag, a, b, c, d in SequenceMatcher(None, was, now, autojunk=False).get_opcodes():
         gap = old[a:b], new[c:d]
         yield from zip(*gap, strict=True) if tag == "equal" else _paired(*gap)
 
@@ -129,8 +129,8 @@ def _marked(old: str, new: str) -> tuple[list[Piece], list[Piece]]:
     if old == new:
         return [(old, False)], [(new, False)]
     tokens = _TOKEN.findall(old), _TOKEN.findall(new)
-    bare = ([token.strip() for token in side] for side in tokens)
-    steps = SequenceMatcher(None, *bare, autojunk=len(tokens[1]) > 2000).get_opcodes()
+    was, now = ([token.strip() for token in side] for side in tokens)
+    steps = SequenceMatcher(None, was, now, autojunk=len(now) > 2000).get_opcodes()
     before = [("".join(tokens[0][a:b]), tag != "equal") for tag, a, b, _, _ in steps]
     after = [("".join(tokens[1][c:d]), tag != "equal") for tag, _, _, c, d in steps]
     return _tidied(before), _tidied(after)

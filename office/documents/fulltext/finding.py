@@ -95,7 +95,7 @@ def find(
 def index_facts(connection: Connection, id: object) -> None:
     """Let a document be found by its facts as they are now."""
     row = connection.execute(select(documents).filter_by(id=id)).first()
-    keep_terms(connection, documents, id, row and terms_of(row.title, _facts_text(row)))
+    keep_terms(connection, documents, id, terms_of(row.title, _facts_text(row)) if row else None)
 
 
 def index_page(connection: Connection, id: object) -> None:
