@@ -4,7 +4,7 @@ import { computed, effect } from "@preact/signals";
 import { covers, inPrivate, sittingAtHand } from "../page.ts";
 import type { Tablet } from "../tablet.ts";
 import { readAhead } from "./ahead.ts";
-import { wide } from "./layout.ts";
+import { abreast, wide } from "./layout.ts";
 import type { Reader } from "./reader.ts";
 import { hidesSitting, isReading, toReader } from "./showing.ts";
 import { toolsOf } from "./tools.ts";
@@ -24,7 +24,7 @@ export function readInSitting(tablet: Tablet): void {
     const { order = [], items = {} } = agenda.value ?? {};
     reader.items.value = order.map((id, index) => ({ id, number: index + 1, title: items[id]?.title ?? "" }));
   });
-  if (wide.peek()) reader.panel.value = "contents";
+  wide.subscribe((is) => { if ([undefined, "contents"].includes(reader.panel.peek())) reader.panel.value = is && abreast.peek() === 1 ? "contents" : undefined; });
   reader.busy.subscribe((busy) => busy && toReader(tablet));
   withhold(tablet);
   poll(tablet);
