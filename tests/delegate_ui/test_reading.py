@@ -29,7 +29,9 @@ from tests.delegate_ui.test_look import dressed, looked_over
 from tests.office.documents.papers import drawn
 
 if TYPE_CHECKING:
-    from tests.delegate_ui.conftest import Hall
+    from playwright.async_api import Locator
+
+    from tests.delegate_ui.conftest import Hall, Tablet
 
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(120)]
 
@@ -58,19 +60,24 @@ async def test_the_item_brings_its_documents_and_a_vote_leaves_the_page_as_it_wa
         leaf = await at_page(tablet, 2)
         assert (await leaf.locator(".leaf-text").evaluate(SELECTED)).split() == DRAFT[1].split()
         await looked_over(tablet, "reader")
-        await tablet.key("Phóng to").click()
-        await page.evaluate(f"{SCROLLED} = 300")
-        vote = await hall.vote()
-        await page.get_by_text("Trang đang đọc đã được giữ").wait_for()
-        assert not await leaf.is_visible()
-        await page.evaluate(RESTED)
-        await tablet.choice("for").click()
-        await tablet.mine("Tán thành")
-        await page.keyboard.press("+")
-        await hall.ask(CloseVote(vote=vote))
-        await leaf.wait_for()
-        assert await page.evaluate(SCROLLED) == 300
-        assert "125 %" in await page.locator(".rd-keys").inner_text()
+        await _votes_over_the_page(hall, tablet, leaf)
+
+
+async def _votes_over_the_page(hall: Hall, tablet: Tablet, leaf: Locator) -> None:
+    page = tablet.page
+    await tablet.key("Phóng to").click()
+    await page.evaluate(f"{SCROLLED} = 300")
+    vote = await hall.vote()
+    await page.get_by_text("Trang đang đọc đã được giữ").wait_for()
+    assert not await leaf.is_visible()
+    await page.evaluate(RESTED)
+    await tablet.choice("for").click()
+    await tablet.mine("Tán thành")
+    await page.keyboard.press("+")
+    await hall.ask(CloseVote(vote=vote))
+    await leaf.wait_for()
+    assert await page.evaluate(SCROLLED) == 300
+    assert "125 %" in await page.locator(".rd-keys").inner_text()
 
 
 @pytest.mark.long
@@ -133,7 +140,13 @@ async def test_fingers_turn_and_zoom_and_the_words_stay_on_their_picture(hall: H
         after = await box_of(word)
         assert (after["x"], after["y"]) == pytest.approx((x, y), abs=4)
         assert after["width"] == pytest.approx(2 * before["width"], rel=0.02)
-        await tablet.page.get_by_role("button", name="200 %").click()
+
+
+@pytest.mark.long
+async def test_two_pages_stand_side_by_side_until_the_tablet_is_turned(hall: Hall) -> None:
+    async with paperless(hall):
+        tablet = await hall.tablet()
+        await reads(tablet, 2)
         await tablet.key("Hai trang").click()
         await tablet.key("Trang sau").click()
         left, right = [await box_of(await at_page(tablet, number)) for number in (3, 4)]

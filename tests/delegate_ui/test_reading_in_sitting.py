@@ -19,7 +19,7 @@ from tests.delegate_ui.sitting import HA, INVITEE, RESOLUTION, SITTING
 from tests.delegate_ui.test_look import looked_over
 
 if TYPE_CHECKING:
-    from tests.delegate_ui.conftest import Hall
+    from tests.delegate_ui.conftest import Hall, Tablet
 
 pytestmark = [pytest.mark.browser, pytest.mark.long, pytest.mark.timeout(120)]
 
@@ -45,7 +45,7 @@ async def test_when_the_item_changes_my_page_stays_and_the_edge_offers_the_new_o
     async with paperless(hall):
         tablet = await hall.tablet()
         await reads(tablet, 2)
-        async with tablet.page.expect_response("**/versions/3/pages/1?*"):
+        async with tablet.page.expect_request_finished(lambda one: "/3/pages/1?" in one.url):
             await hall.ask(StartItem(item=RESOLUTION))
         await tablet.says("Mục 46")
         await at_page(tablet, 2)
@@ -92,12 +92,17 @@ async def test_called_i_keep_my_page_then_read_my_speech_and_end_it_by_a_hold(ha
         await looked_over(tablet, "reader-floor")
         await tablet.key("Tài liệu").click()
         await at_page(tablet, 2)
-        await tablet.due("Kết thúc phát biểu")
-        await page.evaluate(RESTED)
-        await tablet.says("Đại biểu đang phát biểu")
-        await page.mouse.down()
-        await tablet.says("Chưa đăng ký phát biểu")
-        await at_page(tablet, 2)
+        await _ends_by_a_hold(tablet)
+
+
+async def _ends_by_a_hold(tablet: Tablet) -> None:
+    page = tablet.page
+    await tablet.due("Kết thúc phát biểu")
+    await page.evaluate(RESTED)
+    await tablet.says("Đại biểu đang phát biểu")
+    await page.mouse.down()
+    await tablet.says("Chưa đăng ký phát biểu")
+    await at_page(tablet, 2)
 
 
 async def test_a_new_version_opens_at_its_first_change_and_a_withdrawn_one_says_why(

@@ -10,13 +10,13 @@ export interface Spot {
 }
 
 export interface Plugin {
-  /** A key in the bar, after "Tìm". Its panel's name goes into `reader.panel`. */
+  /** A key in the bar, after "Tìm". Its panel's name goes into the reader's `panel`. */
   tool?(): ComponentChildren;
   /** A line between the bar and the page. */
   strip?(): ComponentChildren;
   /** Lies on each page shown; see `PageView` for its coordinates. */
   overlay?(version: Version, page: number): ComponentChildren;
-  /** Stands beside or below the page while `reader.panel` has its name. */
+  /** Stands beside or below the page while the reader's `panel` has its name. */
   readonly panel?: { readonly name: string; label(): string; draw(): ComponentChildren };
   /** Follows "trang 2 trong 5" under the title. */
   subtitle?(): string | undefined;

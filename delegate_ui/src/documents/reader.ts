@@ -1,5 +1,5 @@
 /**
- * The reader's state, as `tablet.reader`. It knows no socket: sitting.ts tells it what the meeting does.
+ * The reader's state; the tablet holds it as `reader`. It knows no socket: sitting.ts tells it what the meeting does.
  *
  * Drive it with `show`; observe `place` and `version`. `onHand` hears what the person does, never what `show` does.
  * `plug` adds to the screen (plugin.ts). Without a live socket: `createReader(source)`, set `items`, call `refresh`,

@@ -31,7 +31,7 @@ export function plainStorage(open: () => Storage = () => localStorage): NoteStor
   };
 }
 
-/** Notes follow `reader.shelf`: its `person` says whose they are, and only its documents' notes are shown or copied. */
+/** Notes follow the reader's `shelf`: its `person` says whose they are, and only its documents' notes are shown or copied. */
 export function createStorage(): NoteStorage {
   return plainStorage();
 }
