@@ -19,6 +19,7 @@ if TYPE_CHECKING:
     from hub.web.asking import Ask
 
 KEEPERS = SET_UP  # they see drafts and withdrawn versions, but only in the office
+APPROVERS = frozenset({Role.SECRETARY, Role.PRESIDING})  # they see what is submitted to them
 MEMBERS = frozenset({Role.DELEGATE, Role.PRESIDIUM, Role.PRESIDING})  # all sessions
 GUESTS = frozenset({Role.INVITEE, Role.BEHALF})  # the session they are invited to
 READERS = KEEPERS | MEMBERS | GUESTS
@@ -57,7 +58,13 @@ def withdrawn_from(reader: Reader) -> ColumnElement[bool]:
 
 def findable(reader: Reader) -> ColumnElement[bool]:
     """Return the condition on `SHELF` for the office's pages: its keepers see every state."""
-    return in_the_open(reader) if reader.roles & KEEPERS else readable(reader)
+    if reader.roles & KEEPERS:
+        return in_the_open(reader)
+    if not reader.roles & APPROVERS:
+        return readable(reader)
+    submitted = versions.c.state.in_((State.SUBMITTED, State.APPROVED))
+    own = documents.c.session == reader.session
+    return or_(readable(reader), and_(submitted, own, in_the_open(reader)))
 
 
 def once_issued(reader: Reader, or_if: ColumnElement[bool]) -> ColumnElement[bool]:

@@ -6,4 +6,38 @@ function revealSought() {
   if (box && box.getBoundingClientRect().bottom > innerHeight * 0.8) box.scrollIntoView({ block: "center" });
 }
 
+/** Only a modal dialog keeps the keyboard off the page behind it. Esc is the safe key. */
+function askModally(dialog) {
+  dialog.removeAttribute("open");
+  dialog.showModal();
+  dialog.addEventListener("cancel", (event) => {
+    event.preventDefault();
+    dialog.querySelector("[autofocus]").click();
+  });
+}
+
+/** A group's box ticks its members, and follows them. */
+function linkGroup(whole) {
+  const group = whole.closest(".group");
+  const members = [...group.querySelectorAll('[name="person"]')];
+  const follow = ({ target }) => {
+    if (target === whole) for (const member of members) member.checked = whole.checked;
+    whole.checked = members.every((member) => member.checked);
+    whole.indeterminate = !whole.checked && members.some((member) => member.checked);
+  };
+  group.addEventListener("change", follow);
+  follow({ target: whole.checked ? whole : null });
+}
+
+/** Size and readiness of a ZIP depend on what is ticked. */
+function askAnew(boxes) {
+  boxes.addEventListener("change", ({ target }) => {
+    const ticked = [...boxes.querySelectorAll(":checked")].map((box) => [box.name, "on"]);
+    location.replace(`?${new URLSearchParams(ticked)}#${target.id}`);
+  });
+}
+
 revealSought();
+document.querySelectorAll("dialog.ask").forEach(askModally);
+document.querySelectorAll('.picking [name="group"]').forEach(linkGroup);
+document.querySelectorAll("[data-asks-anew]").forEach(askAnew);

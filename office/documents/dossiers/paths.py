@@ -1,6 +1,7 @@
 """The addresses of the dossiers."""
 
-from urllib.parse import quote
+from collections.abc import Iterable
+from urllib.parse import quote, urlencode
 
 from office.kit.slice import SESSION
 
@@ -25,3 +26,22 @@ def version_path(session: int, version: int) -> str:
 
 def read_path(version: int) -> str:
     return READ.format(version=version)
+
+
+def back_path(session: int, item: str | None) -> str:
+    """Return the dossier that a form came from, as an address names it; without one, the list."""
+    return item_path(session, item) if item else list_path(session)
+
+
+def issue_path(session: int, versions: Iterable[int], item: str | None = None) -> str:
+    query = urlencode({"versions": ",".join(map(str, versions)), "back": item or ""}, safe=",")
+    return f"{list_path(session)}/issue?{query}"
+
+
+def after(path: str, did: str, count: int = 1, left: int = 0) -> str:
+    """Return the address at which a page says what was done to how many, and how many were left."""
+    return f"{path}?{urlencode({'did': did, 'count': count, 'left': left})}"
+
+
+def item_in(typed: str) -> str:
+    return "" if typed == GENERAL else typed

@@ -6,19 +6,24 @@ from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select
 
+from hub.auth import accounts
 from hub.meeting.base import Refused
 from office.documents.access import findable, id_in, reader_of, version_for
+from office.documents.compare.counting import changes_of
 from office.documents.content import GRID, Word
-from office.documents.dossiers.showing import show_page
+from office.documents.dossiers.folders import papers_where
+from office.documents.dossiers.showing import pending, show_page
 from office.documents.fulltext.tables import page_terms
-from office.documents.tables import pages
+from office.documents.tables import pages, versions
 from office.kit.files.content import send_file
 from office.kit.search.rules import Query, marked, parse, tidy_query
+from office.session.visiting import roles_in
 
 if TYPE_CHECKING:
     from sqlalchemy import Connection, Row
     from starlette.responses import Response
 
+    from hub.meeting.people import Role
     from hub.web.asking import Ask
 
 
@@ -33,9 +38,15 @@ def read(ask: Ask) -> Response:
         number = max(1, min(wanted, found.pages))
         own = select(pages).filter_by(rendition=found.rendition, number=number)
         page = connection.execute(own).first()
+        its = findable(reader_of(ask)) & (versions.c.document == found.document)
+        paper = papers_where(connection, its)[0]
+        changes = changes_of(connection, [row.id for row in paper.versions])
+    about = {"paper": paper, "changes": changes, "names": accounts.names(ask.site.doors)}
     shown = {"number": number, "page": page, "boxes": _boxes(query, page), "grid": GRID}
     sought = {"typed": typed, "hits": hits, "pieces": marked(query, (page and page.text) or "")}
-    return show_page(ask, "read", version=found, **shown, **sought)
+    roles = _roles(ask, found.session)
+    step = pending(roles, [paper] if paper.latest.id == found.id else [])
+    return show_page(ask, "read", roles, version=found, **about, **shown, **sought, **step)
 
 
 def original(ask: Ask) -> Response:
@@ -45,6 +56,13 @@ def original(ask: Ask) -> Response:
     if found.rendition_state != "ready":
         raise Refused("documents.not_ready")
     return send_file(ask, found.source, found.name)
+
+
+def _roles(ask: Ask, session: int) -> frozenset[Role]:
+    """Search leads to any session; reading there should not wait until it is opened."""
+    if session == ask.site.sessions.current():
+        return ask.here.roles
+    return roles_in(ask, ask.site.sessions.outlines()).get(session, frozenset())
 
 
 def _asked(connection: Connection, ask: Ask) -> Row[Any]:

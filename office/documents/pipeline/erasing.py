@@ -13,6 +13,7 @@ from hub.auth.audit import By
 from hub.auth.doors import MINUTE
 from hub.clock import machine_time
 from office.documents.content import Remark
+from office.documents.dossiers.bundle.keeping import drop_bundles
 from office.documents.notes.tables import notes
 from office.documents.pipeline.tables import erasures, unfinished
 from office.documents.pipeline.traces import forget_name, overwrite_deleted
@@ -96,6 +97,7 @@ def _erase_rows(c: Change, row: Row[Any], page: int | None) -> set[str]:
 
 
 def _finish(office: Engine, settings: Settings, job: int, left: dict[str, Any]) -> None:
+    drop_bundles(settings)
     # A picture may also be another document's blank page. The file itself goes whoever uses it.
     with store_errors():
         for digest in left["whole"]:

@@ -1,0 +1,1 @@
+"""The whole session as one ZIP."""

@@ -1,0 +1,110 @@
+"""What goes into a session's ZIP, under which names.
+
+A name depends on its own document and item alone, so no other change renames or reorders it.
+"""
+
+from __future__ import annotations
+
+from hashlib import sha256
+from pathlib import PurePath
+from typing import TYPE_CHECKING
+
+import msgspec
+from msgspec import Struct
+from sqlalchemy import select
+
+from hub.catalogue import text
+from hub.web.download import safe_name
+from office.documents.access import KEEPERS, Reader, findable
+from office.documents.dossiers.bundle.keeping import FOLDER
+from office.documents.dossiers.folders import Version, papers_where
+from office.documents.rules import Kind, State
+from office.documents.tables import documents, renditions, versions
+from office.kit.files.sniffing import name_for
+from office.kit.files.tables import files
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+    from datetime import date
+
+    from sqlalchemy import Connection
+
+# Windows opens paths of 260 letters, with the folder that the ZIP is unpacked into.
+FOLDER_LETTERS, TITLE_LETTERS = 44, 56
+LAST = 999
+
+
+class Order(Struct, frozen=True, kw_only=True):
+    """What was asked for, with the agenda: a worker has no live session."""
+
+    session: int
+    name: str
+    language: str
+    agenda: dict[str, tuple[int, str]]  # number and title, by item
+    closed_item: str | None = None
+    restricted: bool = False
+    unissued: bool = False
+
+    @property
+    def prefix(self) -> str:
+        """The beginning of the names of all ZIPs that were ever made to such an order."""
+        return f"{FOLDER}{self.session}-{self.language}-{self.restricted:d}{self.unissued:d}-"
+
+
+class Member(Struct, frozen=True):
+    """A file in the ZIP, with the number of its item."""
+
+    path: str
+    digest: str
+    size: int
+    item: int
+    version: Version
+
+
+def members_of(connection: Connection, order: Order) -> list[Member]:
+    """Return the newest fitting version of each document, as its PDF and as it came."""
+    office = Reader(person="", roles=KEEPERS, session=order.session, closed_item=order.closed_item)
+    states = set(State) - {State.WITHDRAWN} if order.unissued else {State.ISSUED}
+    wanted = findable(office) & (documents.c.session == order.session)
+    wanted &= versions.c.state.in_(states) & (renditions.c.state == "ready")
+    papers = papers_where(connection, wanted if order.restricted else wanted & documents.c.to_all)
+    members = (one for paper in papers for one in _members(connection, order, paper.latest))
+    return sorted(members, key=lambda one: one.path)
+
+
+def name_of(order: Order, members: list[Member]) -> str:
+    """Return the name under which the store keeps a ZIP of exactly this."""
+    lines = [(one.path, one.digest, line_of(order, one)) for one in members]
+    return order.prefix + sha256(msgspec.json.encode([order.name, lines])).hexdigest()
+
+
+def line_of(order: Order, member: Member) -> list[str | int | date | None]:
+    """Return a member's line in the list of contents."""
+    row, language = member.version, order.language
+    kind = text(language, f"documents.kind_{row.kind}")
+    state = text(language, f"documents.state_{row.state}")
+    state += "" if row.to_all else f", {text(language, 'dossiers.restricted')}"
+    item = member.item if 0 < member.item < LAST else None
+    facts = [row.title, row.document_number, row.day, row.body, row.number, row.pages]
+    return [item, kind, *facts, state, member.path]
+
+
+def _members(connection: Connection, order: Order, row: Version) -> Iterator[Member]:
+    outside = (LAST, "dossiers.view_stray") if row.item else (0, "dossiers.general")
+    number, title = order.agenda.get(row.item) or (outside[0], text(order.language, outside[1]))
+    folder = f"{number:03} {_cut(title, FOLDER_LETTERS)}"
+    place, kind = list(Kind).index(row.kind) + 1, text(order.language, f"documents.kind_{row.kind}")
+    named = row.title if row.title.lower().startswith(kind.lower()) else f"{kind} - {row.title}"
+    stem = f"{folder}/{place:02}-{row.document:05} {_cut(named, TITLE_LETTERS)}"
+    for file in connection.execute(select(files).where(files.c.digest.in_((row.pdf, row.source)))):
+        suffix = PurePath(name_for(row.name, file.type)).suffix.lower()
+        if file.digest != row.pdf and suffix == ".pdf":
+            suffix = f" ({text(order.language, 'dossiers.original')}){suffix}"
+        yield Member(stem + suffix, file.digest, file.size, number, row)
+
+
+def _cut(words: str, letters: int) -> str:
+    """Return the beginning of a text as part of a name, cut between words where it can be."""
+    safe = safe_name(words[: letters * 2])
+    cut = safe if len(safe) <= letters else safe[: letters + 1].rpartition(" ")[0] or safe[:letters]
+    return cut.rstrip(" .,-") or "_"

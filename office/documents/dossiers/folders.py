@@ -1,0 +1,173 @@
+"""A session's documents as the office files them: one folder an agenda item."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from datetime import date
+from itertools import groupby
+from typing import TYPE_CHECKING, Any
+
+from msgspec import Struct
+from sqlalchemy import Row, select
+
+from hub.meeting.agenda.agenda_tree import headings
+from hub.meeting.agenda.progress import progress
+from hub.meeting.agenda.purposes import Purpose
+from hub.meeting.base import Refused
+from hub.meeting.kinds import ItemKind, ItemStage, Stage
+from hub.meeting.state.meeting import Item, Meeting
+from hub.meeting.votes.drafts import draft_decided
+from office.documents.access import KEEPERS, findable, reader_of, shelved
+from office.documents.dossiers.rules import Standing, missing_paper, standing_of
+from office.documents.dossiers.tables import returns
+from office.documents.rules import Kind, State
+from office.documents.tables import documents, paper_items, renditions, versions
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable
+
+    from sqlalchemy import ColumnElement, Connection
+
+    from hub.web.asking import Ask
+    from office.session.visiting import Held
+
+Version = Row[Any]
+
+
+class Paper(Struct, frozen=True):
+    """A document with the versions that the visitor may see, the newest last."""
+
+    versions: list[Version]
+
+    @property
+    def latest(self) -> Version:
+        return self.versions[-1]
+
+    @property
+    def issued(self) -> Version | None:
+        """The version that its readers have."""
+        return next((one for one in reversed(self.versions) if one.state == State.ISSUED), None)
+
+    @property
+    def standing(self) -> Standing:
+        return standing(self.latest)
+
+
+class Folder(Struct, frozen=True, kw_only=True):
+    """An item with its documents. The session as a whole has one too, whose `id` is empty."""
+
+    id: str
+    item: Item | None
+    number: int  # on the agenda, or 0
+    papers: list[Paper]
+    withheld: str  # "paper" for a state secret, "closed" during a closed sitting on it
+    missing: Kind | None
+
+    @property
+    def stray(self) -> bool:
+        """Whether its item has left the agenda."""
+        return bool(self.id) and not self.number
+
+
+def standing(version: Version) -> Standing:
+    return standing_of(version.state, version.rendition_state, returned=bool(version.returned))
+
+
+def versions_where(connection: Connection, condition: ColumnElement[bool]) -> list[Version]:
+    """Return versions as `shelved` does, with their remarks and without their long outlines."""
+    found = shelved(condition).order_by(versions.c.document, versions.c.number)
+    why = select(returns.c.reason).where(returns.c.version == versions.c.id)
+    last = why.order_by(returns.c.id.desc()).limit(1).scalar_subquery().label("returned")
+    kept = (column for column in found.selected_columns if column is not renditions.c.outline)
+    return list(connection.execute(found.with_only_columns(*kept, renditions.c.remarks, last)))
+
+
+def papers_where(connection: Connection, condition: ColumnElement[bool]) -> list[Paper]:
+    """Return documents in the order of a dossier."""
+    rows = groupby(versions_where(connection, condition), lambda row: row.document)
+    papers = [Paper([*own]) for _, own in rows]
+    return sorted(papers, key=lambda paper: list(Kind).index(paper.latest.kind))
+
+
+def in_session(ask: Ask, found: Held) -> ColumnElement[bool]:
+    """Return the condition that a version is of this session, and the visitor's to see."""
+    return findable(reader_of(ask)) & (documents.c.session == found.number)
+
+
+def folders_of(connection: Connection, ask: Ask, found: Held) -> list[Folder]:
+    """Return the general folder, the agenda's, and then those whose item has left it."""
+    meeting, reader, filed = found.meeting, reader_of(ask), defaultdict(list)
+    for paper in papers_where(connection, in_session(ask, found)):
+        filed[paper.latest.item].append(paper)
+    sits_closed = reader.closed_item and reader.session == found.number
+    withheld = {str(reader.closed_item): "closed"} if sits_closed else {}
+    secret = connection.scalars(select(paper_items.c.item).filter_by(session=found.number))
+    withheld |= dict.fromkeys(secret, "paper")
+    numbers = numbers_of(meeting)
+    # Whoever can't see drafts would be told that they are missing.
+    judged = numbers.keys() - withheld.keys() if reader.roles & KEEPERS else set()
+    return [
+        Folder(
+            id=id,
+            item=meeting.items.get(id),
+            number=numbers.get(id, 0),
+            papers=filed[id],
+            withheld=withheld.get(id, ""),
+            missing=_missing(meeting, id, filed[id]) if id in judged else None,
+        )
+        for id in dict.fromkeys(["", *numbers, *sorted({*filed, *withheld})])
+    ]
+
+
+def folder_of(connection: Connection, ask: Ask, found: Held, item: str) -> Folder:
+    for folder in folders_of(connection, ask, found):
+        if folder.id == item:
+            return folder
+    raise Refused("doors.no_page")
+
+
+def papers_in(folders: Iterable[Folder]) -> list[Paper]:
+    return [paper for folder in folders for paper in folder.papers]
+
+
+def numbers_of(meeting: Meeting) -> dict[str, int]:
+    """Return the items on the agenda; one that was dropped keeps its number to itself."""
+    numbered = enumerate(meeting.agenda, 1)
+    return {id: at for at, id in numbered if meeting.items[id].stage is not ItemStage.DROPPED}
+
+
+def day_of(meeting: Meeting, item: str) -> date | None:
+    """Return the day of the sitting in which an item is planned."""
+    sitting = meeting.sittings.get(meeting.items[item].sitting)
+    return date.fromisoformat(sitting.starts[:10]) if sitting and sitting.starts else None
+
+
+def voted_under(meeting: Meeting, item: str) -> str:
+    """Return the item in which the council votes on this one, as a rule itself."""
+    return progress(meeting).voted_under.get(item, item)
+
+
+def is_decided(meeting: Meeting, item: str) -> bool:
+    return item in progress(meeting).decided or draft_decided(meeting, item)
+
+
+def is_voted_on(meeting: Meeting, folder: Folder) -> bool:
+    """Say whether the programme, or a draft in the folder, calls for a vote."""
+    course = progress(meeting)
+    drafted = any(paper.latest.kind == Kind.DRAFT_RESOLUTION for paper in folder.papers)
+    planned = folder.id in course.purposes or folder.id in course.voted_under
+    return bool(folder.number) and (drafted or planned)
+
+
+def awaits_vote(meeting: Meeting, folder: Folder) -> bool:
+    sits = meeting.session.stage is not Stage.CLOSED
+    return sits and is_voted_on(meeting, folder) and not is_decided(meeting, folder.id)
+
+
+def _missing(meeting: Meeting, item: str, papers: list[Paper]) -> Kind | None:
+    if item in headings(meeting.items):
+        return None
+    kind = meeting.items[item].kind
+    drafted = progress(meeting).purposes.get(item) is Purpose.DRAFT
+    filed = [one.latest.kind for one in papers if one.issued or one.standing != State.WITHDRAWN]
+    return missing_paper(kind, filed, resolves=drafted or kind is ItemKind.DRAFT_RESOLUTION)

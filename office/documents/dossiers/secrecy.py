@@ -1,0 +1,110 @@
+"""State secrets that are noticed late: erasing a document, and marking an item as paper only."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from sqlalchemy import select
+
+from hub.meeting.base import Refused
+from office.documents.dossiers import paths
+from office.documents.dossiers.dossier import asked_version, show_dossier, unerased
+from office.documents.dossiers.folders import folder_of
+from office.documents.pipeline import erase
+from office.documents.tables import documents, paper_items, versions
+from office.kit.acts import act_once
+from office.kit.jobs import Retry
+from office.session.visiting import held
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable
+
+    from starlette.responses import Response
+
+    from hub.web.asking import Ask
+    from office.kit.changes import Change
+    from office.session.visiting import Held
+
+NAMELESS = {"title": "…", "number": "", "body": "", "day": None}
+
+
+def ask_about_document(ask: Ask) -> Response:
+    found = held(ask)
+    with ask.site.office.connect() as connection:
+        paper, row = asked_version(connection, ask, found)
+    return show_dossier(ask, found, row.item, "secret", about=paper, version=row)
+
+
+def erase_document(ask: Ask) -> Response:
+    """Erase every version. The mark comes first: it hides them even if the erasing is cut off."""
+    found = held(ask)
+
+    def hide(c: Change) -> tuple[str, list[int]]:
+        _, row = asked_version(c.connection, ask, found)
+        if row.item:
+            _mark(c, found, row.item)
+        return row.item, _unname(c, [row.document])
+
+    item, renditions = act_once(ask, hide) or ("", [])
+    return ask.go(paths.after(paths.item_path(found.number, item), _erase(ask, renditions)))
+
+
+def ask_about_item(ask: Ask) -> Response:
+    """Ask whether to mark an item, or, of a marked one, whether to erase what it hides."""
+    return show_dossier(ask, held(ask), _item(ask), "paper")
+
+
+def change_item(ask: Ask) -> Response:
+    """Mark an item, take the mark back, or erase the documents that it hides."""
+    found, item, act = held(ask), _item(ask), ask.form.get("act")
+
+    def work(c: Change) -> list[int]:
+        marked = folder_of(c.connection, ask, found, item).withheld == "paper"
+        if act == "mark":
+            _mark(c, found, item)
+        elif act == "unmark" and marked:
+            c.delete(paper_items, _mark(c, found, item))
+        elif act == "erase" and marked:
+            return _unname(c, c.connection.scalars(unerased(found.number, item)).all())
+        else:
+            raise Refused("changed_meanwhile")
+        return []
+
+    renditions = act_once(ask, work) or []
+    back = paths.back_path(found.number, item if item in found.meeting.agenda else None)
+    return ask.go(paths.after(back, _erase(ask, renditions) if act == "erase" else str(act)))
+
+
+def _item(ask: Ask) -> str:
+    if not (item := paths.item_in(ask.path["item"])):
+        raise Refused("doors.no_page")
+    return item
+
+
+def _mark(c: Change, found: Held, item: str) -> int:
+    """Return the id of an item's mark, made now if it has none."""
+    own = {"session": found.number, "item": item}
+    known = c.connection.scalar(select(paper_items.c.id).filter_by(**own))
+    return int(known or c.insert(paper_items, **own))
+
+
+def _unname(c: Change, ids: Iterable[int]) -> list[int]:
+    """Take the words of some documents out of tables and search; return their renditions."""
+    renditions = []
+    for document in ids:
+        c.update(documents, document, **NAMELESS)
+        for row in c.connection.execute(select(versions).filter_by(document=document)).all():
+            c.update(versions, row.id, reason="", withdrawn_because="")
+            renditions.append(row.rendition)
+    return renditions
+
+
+def _erase(ask: Ask, renditions: list[int]) -> str:
+    """Erase them all, and return the end of the key that says how far it came."""
+    did = "erase"
+    for rendition in renditions:
+        try:
+            erase(ask.site.office, ask.site.doors.settings, rendition, ask.by)
+        except Retry:  # a job finishes it
+            did = "erase_partly"
+    return did

@@ -1,0 +1,25 @@
+"""What the office says about a version beside its state. Both tables are logged."""
+
+from sqlalchemy import BigInteger, Column, ForeignKey, Integer, Table, Text
+
+from db.tables import office
+from office.documents.tables import versions
+
+returns = Table(
+    "document_return",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("version", ForeignKey(versions.c.id), nullable=False, index=True),
+    Column("reason", Text, nullable=False),
+    sqlite_autoincrement=True,
+)
+
+reminders = Table(
+    "document_reminder",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("version", ForeignKey(versions.c.id), nullable=False, index=True),
+    Column("at", BigInteger, nullable=False),
+    Column("people", Integer, nullable=False),
+    sqlite_autoincrement=True,
+)

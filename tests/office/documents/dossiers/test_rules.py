@@ -1,0 +1,32 @@
+"""Whose turn it is, and what an item lacks."""
+
+from hub.meeting.kinds import ItemKind
+from hub.meeting.people import Role
+from office.documents.dossiers.rules import Act, Standing, missing_paper, next_act, standing_of
+from office.documents.rules import Kind
+
+CLERK, SECRETARY, CHAIR = (frozenset({it}) for it in (Role.CLERK, Role.SECRETARY, Role.PRESIDING))
+
+
+def test_what_holds_a_version_up_is_said_instead_of_its_state() -> None:
+    assert standing_of("issued", "working", returned=True) is Standing.ISSUED
+    assert standing_of("approved", "failed", returned=False) is Standing.FAILED
+    assert standing_of("draft", "ready", returned=True) is Standing.RETURNED
+    assert standing_of("submitted", "ready", returned=True) is Standing.SUBMITTED
+
+
+def test_each_is_offered_their_own_next_step() -> None:
+    waiting = {1: Standing.DRAFT, 2: Standing.SUBMITTED, 3: Standing.RETURNED}
+    assert next_act(CLERK, waiting) == (Act.SUBMIT, [1])
+    assert next_act(SECRETARY, waiting) == next_act(CHAIR, waiting) == (Act.APPROVE, [2])
+    assert next_act(SECRETARY, {1: Standing.DRAFT}) == (Act.ISSUE, [1])
+    assert next_act(CLERK, waiting | {4: Standing.APPROVED}) == (Act.ISSUE, [4])
+    assert next_act(CHAIR, {4: Standing.APPROVED}) is None
+
+
+def test_a_resolution_needs_its_draft_and_a_report_any_paper() -> None:
+    assert missing_paper(ItemKind.VOTE, [Kind.ANNEX], resolves=True) is Kind.DRAFT_RESOLUTION
+    assert missing_paper(ItemKind.VOTE, [Kind.DRAFT_RESOLUTION], resolves=True) is None
+    assert missing_paper(ItemKind.REPORT, [], resolves=False) is Kind.REPORT
+    assert missing_paper(ItemKind.REPORT, [Kind.OTHER], resolves=False) is None
+    assert missing_paper(ItemKind.OPENING, [], resolves=False) is None

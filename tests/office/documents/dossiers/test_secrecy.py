@@ -1,0 +1,45 @@
+"""A secret that was noticed late."""
+
+from hub.auth.doors import Door
+from tests.office.documents.dossiers.sittings import LIST, PAGE, on_tablet, programme, rows, shelf
+from tests.office.documents.papers import Papers
+from tests.office.secretariat import Secretariat
+
+
+def stored(papers: Papers) -> bytes:
+    kept = papers.settings.files_dir.rglob("*")
+    return b"".join(file.read_bytes() for file in kept if file.is_file())
+
+
+def test_every_version_is_erased_the_item_goes_on_paper_and_a_wrong_mark_is_taken_back(
+    office: Secretariat, papers: Papers
+) -> None:
+    secret = papers.add(["KHO-DAN 1"], item="4", title="Vị trí kho")
+    papers.revise(secret, ["KHO-DAN 2"], issued=False)
+    papers.add(["BEN-CANH"], item="4")
+    harmless = papers.add(PAGE, item="2")
+    clerk, delegate = office.opens(programme()).visitor("C1"), office.visitor("A5", Door.SEAT)
+    clerk.open(at := f"{LIST}/versions/{secret}/secret")
+    assert stored(papers).count(b"KHO-DAN") == 2
+    clerk.follow(clerk.send(at))
+    assert b"KHO-DAN" not in stored(papers)
+    assert "hidden documents of this item: 1" in clerk.text()
+    assert (rows(clerk), shelf(delegate)["onPaper"]) == ([harmless], ["4"])
+    assert "phòng thủ" not in clerk.page
+
+    clerk.open(at := f"{LIST}/items/4/paper")
+    clerk.follow(clerk.send(at))
+    assert b"BEN-CANH" not in stored(papers)
+
+    for item in ("1", "2"):  # the first has no document at all
+        clerk.open(at := f"{LIST}/items/{item}/paper")
+        clerk.follow(clerk.send(at))
+    assert (on_tablet(delegate), shelf(delegate)["onPaper"]) == ([], ["1", "2", "4"])
+    clerk.follow(clerk.send(f"{at}?unmark"))
+    assert on_tablet(delegate) == [harmless]
+    clerk.open(at)
+    assert clerk.send(at, act="erase").status_code == 400  # only what a mark hides
+    clerk.open(f"{LIST}/items/4")
+    clerk.follow(clerk.send(f"{LIST}/items/4/paper?unmark"))
+    assert "Vị trí kho" not in clerk.page
+    assert clerk.open(f"{LIST}/items/-/paper").status_code == 400

@@ -1,0 +1,67 @@
+"""Who has not opened a draft before its vote, and the reminder through a real mail server."""
+
+from db.engine import write
+from office.documents.dossiers.audience import before_votes
+from office.documents.dossiers.folders import Folder, papers_where
+from office.documents.dossiers.life import life_of
+from office.documents.rules import Kind
+from office.documents.tables import documents, openings
+from office.kit.notices.mail import MAIL
+from office.kit.notices.tables import mailbox
+from tests.hub.meeting.sentences import DELEGATES
+from tests.hub.meeting.voting import PRESENT_80, Voting
+from tests.office.documents.dossiers.sittings import LIST, PAGE, programme, rows, work_off
+from tests.office.documents.papers import Papers
+from tests.office.kit.notices.test_mail import ADDRESS, MailServer
+from tests.office.secretariat import Secretariat
+
+
+def test_those_who_have_not_opened_the_draft_are_named_and_reminded_once(
+    office: Secretariat, papers: Papers
+) -> None:
+    first = papers.add(PAGE, item="3", kind=Kind.DRAFT_RESOLUTION, title="Học phí")
+    draft, _ = papers.revise(first, PAGE), papers.add(PAGE, item="2", kind=Kind.REPORT)
+    annex = papers.add(PAGE, item="3", kind=Kind.ANNEX, to=["A5", "I1"])
+    seen = [(first, "A84"), (annex, "A5"), (annex, "C1"), (draft, "I1")]
+    seen += [(draft, who) for who in DELEGATES[:83]]
+    with write(papers.office) as connection:
+        connection.execute(openings.insert(), [{"version": v, "person": p} for v, p in seen])
+        box = {"address": ADDRESS, "language": "vi", "muted": ""}
+        connection.execute(mailbox.insert(), [box | {"person": who} for who in ("A5", "A84")])
+    with MailServer() as server:
+        server.start()
+        office.hub.environment |= {
+            f"NGHITRUONG_SMTP_{name.upper()}": str(getattr(server.settings, f"smtp_{name}"))
+            for name in ("host", "port", "security", "from")
+        }
+        clerk = office.opens(programme()).visitor("C1")
+        assert "before its vote: 2" in clerk.open("/office").text
+        assert rows(clerk, "?view=unopened") == [draft]
+        assert "1/2 opened" in clerk.open(f"{LIST}/items/3").text
+        clerk.open(at := f"{LIST}/versions/{draft}/unopened")
+        assert "The draft resolution is still unopened by 2" in clerk.text()
+        assert "(1): Nguyễn Văn A85." in clerk.text()
+        clerk.follow(clerk.send(at))
+        assert clerk.send(at).status_code == 400
+        assert "just been sent" in clerk.refusal()
+        work_off(papers, MAIL, server.settings)
+    (mail,) = server.mails
+    assert f"/tablet?version={draft}" in mail.get_content()
+    assert "Học phí" not in mail.get_content() + mail["subject"]
+
+
+def test_a_draft_waits_for_its_readers_only_until_the_result_is_declared(papers: Papers) -> None:
+    papers.add(PAGE, item="3", kind=Kind.DRAFT_RESOLUTION)
+    with papers.office.connect() as connection:
+        filed = papers_where(connection, documents.c.item == "3")
+    hall = Voting().here(PRESENT_80)
+    item = hall.meeting.items["3"]
+    folder = Folder(id="3", item=item, number=3, papers=filed, withheld="", missing=None)
+
+    def seen() -> tuple[int, list[str]]:
+        open_steps = [step.name for step in life_of(hall.meeting, folder) if not step.done]
+        return len(before_votes(hall.meeting, [folder])), open_steps
+
+    assert seen() == (1, ["vote"])
+    hall.opened(item="3").pressed(PRESENT_80).closed().declared()
+    assert seen() == (0, [])
