@@ -54,7 +54,7 @@ def scan_pdf(count: int) -> bytes:
     for page in typed:
         picture = page.render(scale=300 / 72).to_pil().convert("RGB")
         grain = Image.effect_noise(picture.size, 12).convert("RGB")
-        Image.blend(picture, grain, 0.12).save(content := io.BytesIO(), "JPEG", quality=68)
+        Image.blend(picture, grain, 0.12).save(content := io.BytesIO(), "JPEG", quality=74)
         scan.add_page()
         scan.image(content, 0, 0, 210, 297)
     typed.close()
