@@ -97,16 +97,19 @@ def test_whatever_is_edited_both_versions_can_be_read_whole_from_the_table() -> 
         assert [one.new.text for one in lines if one.fate == "added"] == ["Hiệu lực thi hành"]
 
 
-def test_the_clerk_answers_a_clause_and_hands_out_the_table_and_the_tablet_counts(
-    office: Secretariat, papers: Papers
-) -> None:
-    first = papers.add(FIRST)
-    second = papers.revise(first, SECOND)
+def test_the_tablet_is_told_how_much_changed_and_where(office: Secretariat, papers: Papers) -> None:
+    papers.revise(papers.add(FIRST), SECOND)
     Worker(papers.office, papers.settings, [COUNT_CHANGES]).run_due()
     [document] = office.opens().visitor("A5", Door.SEAT).browser.get("/shelf").json()["documents"]
     counted = [one["changes"] for one in document["versions"]]
     assert counted == [None, {"against": 1, "count": 3, "page": 2}]
-    clerk, at = office.visitor("C1"), f"/office/documents/compare/{second}"
+
+
+def test_the_clerk_answers_a_clause_and_hands_out_the_table(
+    office: Secretariat, papers: Papers
+) -> None:
+    second = papers.revise(first := papers.add(FIRST), SECOND)
+    clerk, at = office.opens().visitor("C1"), f"/office/documents/compare/{second}"
     clerk.browser.cookies.set("nt-language", "vi")
     clerk.open(at)
     assert "Lần 2 khác lần 1 ở 3 chỗ" in clerk.page
@@ -116,11 +119,8 @@ def test_the_clerk_answers_a_clause_and_hands_out_the_table_and_the_tablet_count
     form = forms_of(clerk.page)[action] | {"verdict": "partly", "text": "Tổ 3 đề nghị <15> triệu"}
     assert [clerk.browser.post(at, data=form).status_code for _ in range(2)] == [303, 303]
     late = clerk.browser.post(at, data=form | {"text": "Ý kiến khác"})
-    assert (late.status_code, "&lt;15&gt;" in late.text, "Ý kiến khác" in late.text) == (
-        400,
-        True,
-        True,
-    )
+    assert late.status_code == 400
+    assert all(words in late.text for words in ("&lt;15&gt;", "Ý kiến khác"))
     [table] = docx.Document(io.BytesIO(clerk.browser.get(f"{at}/table").content)).tables
     cells = table.rows[3].cells
     assert cells[3].text == "Tiếp thu một phần: Tổ 3 đề nghị <15> triệu"
