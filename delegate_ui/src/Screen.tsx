@@ -21,6 +21,7 @@ import { DocumentsView } from "./documents/InSitting.tsx";
 import { GoneNotice } from "./documents/Notices.tsx";
 import { OverSitting } from "./documents/OverSitting.tsx";
 import { hidesSitting } from "./documents/showing.ts";
+import { ExportNotice } from "./documents/notes/Export.tsx";
 import { ElectionsView } from "./Elections.tsx";
 import { Header } from "./Header.tsx";
 import { ManualView } from "./Help.tsx";
@@ -113,6 +114,7 @@ function Strips({ afar }: AfarProps): JSX.Element {
       <AfarStrips afar={afar} />
       <Missed tablet={tablet} />
       <GoneNotice reader={tablet.reader} />
+      {!hidesSitting(tablet) && <ExportNotice notes={tablet.notes} />}
       <Message tablet={tablet} />
       {tablet.live.ballot.value.superseded && <div class="strip"><Icon name="danger" /><div><b>{say("tablet.superseded")}.</b> <span>{say("tablet.superseded_hint")}</span></div></div>}
     </div>

@@ -26,6 +26,7 @@ import "./proposing.css";
 import "./afar/layout.css";
 import "./afar/narrow.css";
 import "./documents/reader.css";
+import "./documents/notes/notes.css";
 import "../../hub/client/presenting/presenter.css";
 import { createTablet, ownerOf } from "./tablet.ts";
 import { guest } from "./words.ts";
@@ -64,7 +65,6 @@ effect(() => {
   tablet.nominating.belongTo(owner);
   tablet.amending.belongTo(owner);
   tablet.reading.belongTo(owner);
-  tablet.speech.belongTo(owner);
 });
 effect(() => { guest.value = live.parts.own.value?.roles.includes("delegate") === false; });
 readInSitting(tablet);

@@ -4,6 +4,8 @@ import { type ReadonlySignal, type Signal, batch, computed, signal } from "@prea
 import type { Live } from "../../hub/client/live.ts";
 import type { Command } from "../../hub/client/protocol.ts";
 import { type AmendmentDraft, NO_AMENDMENT, amendsSomething } from "./amending.ts";
+import type { Notes } from "./documents/notes/notes.ts";
+import { plugNotes } from "./documents/notes/plugin.tsx";
 import { type Reader, createReader } from "./documents/reader.ts";
 import { createSource } from "./documents/source.ts";
 import { type Drafts, createDrafts } from "./draft.ts";
@@ -40,7 +42,8 @@ export interface Tablet {
   readonly reading: Reading;
   /** The session's documents, and the one that is open. */
   readonly reader: Reader;
-  readonly speech: Kept<{ text: string }>;
+  /** My own marks on them, my place in them, and my speech. */
+  readonly notes: Notes;
   /** The personnel ballot that is being marked. */
   readonly marking: Marking;
   /** The reason for leaving early, as far as it is written. */
@@ -80,6 +83,7 @@ export function createTablet(live: Live): Tablet {
   const explained = signal<Explained | undefined>(undefined);
   const askedFrom = signal<View>({ is: "now" });
   const joining = createJoining(live);
+  const reader = createReader(createSource());
   let forget: ReturnType<typeof setTimeout> | undefined;
   const tell = (outcome: Outcome | undefined): void => {
     clearTimeout(forget);
@@ -105,8 +109,8 @@ export function createTablet(live: Live): Tablet {
     nominating: createKept("nomination", NOBODY, namesSomebody),
     amending: createKept("amendment", NO_AMENDMENT, amendsSomething),
     reading: createReading(),
-    reader: createReader(createSource()),
-    speech: createKept("speech", { text: "" }, ({ text }) => text !== ""),
+    reader,
+    notes: plugNotes(reader),
     marking: createMarking(live),
     leaving: signal(""),
     reason: signal(""),

@@ -1,4 +1,4 @@
-/** My speech in large letters, to be read out. It is typed or pasted here and stays on this device. */
+/** My speech in large letters, to be read out. It is typed or pasted here and kept with my notes. */
 
 import type { ComponentChildren, JSX } from "preact";
 import { useLayoutEffect, useState } from "preact/hooks";
@@ -7,10 +7,11 @@ import { Key } from "../../../hub/client/parts/Key.tsx";
 import { setting } from "../../../hub/client/storage.ts";
 import { back } from "../Panel.tsx";
 import type { Tablet } from "../tablet.ts";
+import { MOST } from "./notes/note.ts";
+import { SavingNotice } from "./notes/ToolStrip.tsx";
 import { toReader, toShelf } from "./showing.ts";
 
 const SIZES = ["22", "28", "36", "44"] as const;
-const LONGEST = 30_000;
 const size = setting("nghitruong.speech_size", ["28", ...SIZES]);
 
 function SizeKey({ way, children }: { way: 1 | -1; children: ComponentChildren }): JSX.Element {
@@ -19,7 +20,7 @@ function SizeKey({ way, children }: { way: 1 | -1; children: ComponentChildren }
 }
 
 export function SpeechView({ tablet, corner, children }: { tablet: Tablet; corner: ComponentChildren; children: ComponentChildren }): JSX.Element {
-  const { text } = tablet.speech.draft.value;
+  const text = tablet.notes.speech.text.value;
   const [editing, edit] = useState(text.trim() === "");
   const speaking = tablet.live.parts.own.value?.speaking === true;
   useLayoutEffect(() => { if (speaking && text.trim() !== "") edit(false); }, [speaking]);
@@ -37,16 +38,17 @@ export function SpeechView({ tablet, corner, children }: { tablet: Tablet; corne
         {corner}
       </header>
       {children}
+      {editing && <SavingNotice notes={tablet.notes} />}
       {editing ? <Editor tablet={tablet} /> : <Script text={text} />}
     </>
   );
 }
 
-function Editor({ tablet: { speech } }: { tablet: Tablet }): JSX.Element {
+function Editor({ tablet: { notes: { speech } } }: { tablet: Tablet }): JSX.Element {
   return (
     <main class="form">
       <h1><label for="speech">{say("reader.speech_hint")}</label></h1>
-      <textarea id="speech" class="field" maxLength={LONGEST} value={speech.draft.value.text} onInput={(event) => speech.change({ text: event.currentTarget.value })} />
+      <textarea id="speech" class="field" maxLength={MOST.speech} value={speech.text.value} onInput={(event) => speech.write(event.currentTarget.value)} />
     </main>
   );
 }

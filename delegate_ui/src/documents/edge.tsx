@@ -72,7 +72,7 @@ function ReadingKeys({ tablet }: { tablet: Tablet }): JSX.Element | null {
 /** The clock runs from the chair's call; beginning only brings my speech up, if I have one. */
 function myTurn(tablet: Tablet, told: Standing): WithDocuments {
   const speech = tablet.live.parts.floor.value?.speech?.id ?? "";
-  const written = tablet.speech.draft.value.text.trim() !== "";
+  const written = tablet.notes.speech.text.value.trim() !== "";
   const toSpeech = (): void => { if (written) tablet.view.value = { is: "speech" }; };
   const small = lostLine(tablet);
   if (begun.value !== speech) {

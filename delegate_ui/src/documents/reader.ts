@@ -16,7 +16,7 @@ export interface Place extends Spot {
   readonly version: number;
 }
 
-export type Hand = "open" | "turn" | "scroll" | "zoom" | "close";
+export type Hand = "open" | "turn" | "scroll" | "zoom" | "write" | "close";
 
 export interface Item {
   readonly id: string;
@@ -43,6 +43,8 @@ interface Position {
   /** The person goes to a page of the open version. */
   turn(page: number, y?: number): void;
   scrolled(y: number): void;
+  /** The person begins a note. */
+  wrote(): void;
   zoomTo(zoom: number): void;
   close(): void;
   /** Returns what ends the listening. */
@@ -115,6 +117,7 @@ function createPosition(plugins: ReadonlySignal<readonly Plugin[]>, loaded: Read
     place, jumps, zoom, show, page: computed(() => place.value?.page ?? 1),
     open: (version, page, y) => byHand("open", () => show(version, page ?? resumed(version).page, page === undefined ? resumed(version).y : y)),
     turn: (page, y) => byHand("turn", (at) => at && show(at.version, page, y)),
+    wrote: () => byHand("write", () => undefined),
     scrolled: (y) => byHand("scroll", (at) => { asked.value = at && { ...at, y }; }),
     zoomTo: (to) => byHand("zoom", () => { zoom.value = Math.min(ZOOM.most, Math.max(ZOOM.least, to)); }),
     close: () => byHand("close", () => { asked.value = undefined; zoom.value = 1; }),

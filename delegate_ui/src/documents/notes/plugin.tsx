@@ -1,0 +1,66 @@
+/** Adds a person's own notes and reading place to a reader. The screen imports notes.css. */
+
+import { computed, effect } from "@preact/signals";
+import type { ComponentChildren, JSX } from "preact";
+import type { ShelvedDocument } from "../../../../hub/client/documents/shelf.ts";
+import { Key } from "../../../../hub/client/parts/Key.tsx";
+import type { Plugin } from "../plugin.ts";
+import type { Reader } from "../reader.ts";
+import { ExportNotice } from "./Export.tsx";
+import { type Notes, PANEL, createNotes } from "./notes.ts";
+import { NotesPanel } from "./NotesPanel.tsx";
+import { Overlay } from "./Overlay.tsx";
+import { keepPlace, placeIn, resuming } from "./place.ts";
+import { createStorage } from "./storage.ts";
+import { type PadProps, ToolStrip } from "./ToolStrip.tsx";
+import { say } from "./words.ts";
+
+export function plugNotes(reader: Reader): Notes {
+  const notes = createNotes(reader, createStorage());
+  const open = computed(() => reader.panel.value === PANEL);
+  const withPad = (draw: (props: PadProps) => JSX.Element): ComponentChildren => {
+    const [pad, version] = [notes.pad.value, reader.version.value];
+    return pad && version && draw({ notes, pad, version });
+  };
+  keepPlace(reader, notes.book);
+  putToolsAway(notes);
+  reader.plug({
+    tool: () => <Key look="plain" icon="pen" pressed={open.value} onPress={() => { reader.panel.value = open.value ? undefined : PANEL; }}>{say("notebook.tool")}</Key>,
+    strip: () => <><ExportNotice notes={notes} />{open.value && withPad((props) => <ToolStrip {...props} />)}</>,
+    overlay: (_, page) => withPad((props) => <Overlay {...props} page={page} />),
+    panel: { name: PANEL, label: () => say("notebook.title"), draw: () => withPad((props) => <NotesPanel {...props} />) },
+    subtitle: () => (open.value ? say("notebook.private") : undefined),
+    remark: (document) => remarkOn(notes, document),
+    searchable: () => searchable(notes),
+    resume: resuming(reader, notes.book),
+    takesTouch: () => notes.pad.value?.tool.value !== undefined,
+  });
+  return notes;
+}
+
+/** With another panel or document a finger scrolls again. A vote changes neither, so the tool outlasts it. */
+function putToolsAway({ reader, pad }: Notes): void {
+  const version = computed(() => reader.place.value?.version);
+  effect(() => {
+    void [reader.panel.value, version.value];
+    const own = pad.peek();
+    if (own) [own.tool.value, own.typing.value] = [undefined, undefined];
+  });
+}
+
+function remarkOn({ book, marks }: Notes, { id, versions }: ShelvedDocument): string | undefined {
+  const newest = versions.at(-1);
+  const page = placeIn(book.value, newest?.id ?? 0)?.page ?? 1;
+  const count = marks.value.filter(({ document }) => document === id).length;
+  const reading = page > 1 && page < (newest?.pages ?? 0) && say("notebook.reading", { page });
+  return [reading, count > 0 && say("notebook.count", { count })].filter(Boolean).join(" · ") || undefined;
+}
+
+/** A note on a withdrawn version leads to the newest one. */
+function searchable({ reader, marks }: Notes): ReturnType<NonNullable<Plugin["searchable"]>> {
+  return marks.value.flatMap(({ version, document, note: { page, text } }) => {
+    const versions = reader.shelf.value?.documents.find(({ id }) => id === document)?.versions ?? [];
+    const to = versions.find(({ id }) => id === version) ?? versions.at(-1);
+    return text && to ? [{ version: to.id, page: Math.min(page, to.pages), text, label: say("notebook.title") }] : [];
+  });
+}

@@ -1,0 +1,279 @@
+"""A delegate's notes in a real browser: through votes, outages, reloads and other devices."""
+
+from __future__ import annotations
+
+import asyncio
+from typing import TYPE_CHECKING, Any
+
+import docx
+import pytest
+from playwright.async_api import expect
+
+from hub.auth import sessions
+from hub.auth.audit import By
+from hub.auth.doors import Door
+from hub.meeting.sitting.closed import DecidePrivacy
+from hub.meeting.votes.vote_closing import CloseVote
+from hub.meeting.votes.vote_results import DeclareResult
+from office.documents.notes.tables import notes
+from tests.delegate_ui.conftest import PHONE, PORTRAIT
+from tests.delegate_ui.reading import DRAFT, at_page, paperless, reads, row, touch
+from tests.delegate_ui.sitting import CHAIR, HA, SITTING, SON
+from tests.delegate_ui.test_look import looked_over
+from tests.pace import PATIENCE_MS
+
+if TYPE_CHECKING:
+    from playwright.async_api import Locator
+
+    from tests.delegate_ui.conftest import Hall, Tablet
+    from tests.delegate_ui.reading import Point
+
+pytestmark = [pytest.mark.browser, pytest.mark.timeout(120)]
+
+TITLE = "Dự thảo nghị quyết"
+QUESTION = "Hỏi: hộ thuê đất không có hợp đồng giấy thì xã xác nhận bằng gì?"
+SELECT = "(paragraph) => getSelection().selectAllChildren(paragraph)"
+OUTBOX = "Object.keys(localStorage).filter((key) => key.startsWith('nghitruong.notes.')).length"
+
+
+async def middle(of: Locator) -> Point:
+    box = await of.bounding_box()
+    assert box
+    return box["x"] + box["width"] / 2, box["y"] + box["height"] / 2
+
+
+async def word(tablet: Tablet, text: str) -> Point:
+    return await middle(tablet.page.locator("[data-word]", has_text=text).first)
+
+
+async def takes(tablet: Tablet, tool: str) -> None:
+    await tablet.key(tool).click()
+    await tablet.page.locator(".nt-surface[data-ready=true]").wait_for()
+
+
+async def noting(hall: Hall, page: int = 2, **more: Any) -> Tablet:
+    tablet = await hall.tablet(has_touch=True, **more)
+    await reads(tablet, page)
+    await tablet.key("Ghi chú").click()
+    return tablet
+
+
+async def types(tablet: Tablet, text: str, key: str = "Ghi chú chữ") -> None:
+    await tablet.key(key).click()
+    await tablet.page.locator("#note").fill(text)
+    await tablet.key("Xong").click()
+
+
+async def marks(tablet: Tablet, first: str, last: str) -> None:
+    await takes(tablet, "Tô chữ")
+    await touch(tablet, [await word(tablet, first)], [await word(tablet, last)])
+    await tablet.key("Tô chữ").click()
+
+
+async def sent(tablet: Tablet) -> None:
+    await tablet.page.wait_for_function(f"() => {OUTBOX} === 0")
+
+
+async def counts(tablet: Tablet, selector: str, count: int) -> None:
+    await expect(tablet.page.locator(selector)).to_have_count(count, timeout=PATIENCE_MS)
+
+
+def listed(tablet: Tablet, text: str) -> Locator:
+    return tablet.page.locator(".nt-list > li > button", has_text=text)
+
+
+async def test_a_vote_in_the_middle_of_a_stroke_and_of_a_sentence_loses_neither(hall: Hall) -> None:
+    async with paperless(hall):
+        tablet = await noting(hall)
+        page = tablet.page
+        await marks(tablet, "Diện", "70")
+        await tablet.key("Viết thêm").click()
+        await page.keyboard.insert_text(QUESTION[:20])
+        vote = await hall.vote()
+        await tablet.choice("for").wait_for()
+        await hall.ask(CloseVote(vote=vote))
+        await tablet.closed()
+        await page.keyboard.insert_text(QUESTION[20:])
+        await takes(tablet, "Viết tay")
+        x, y = await word(tablet, "10.000.000")
+        await page.mouse.move(x - 60, y + 25)
+        await page.mouse.down()
+        await page.mouse.move(x + 60, y + 30, steps=3)
+        await hall.ask(DeclareResult(vote=vote))
+        vote = await hall.vote()
+        await tablet.choice("for").wait_for()
+        await page.mouse.move(x, y + 300)
+        await page.mouse.up()
+        await hall.ask(CloseVote(vote=vote))
+        await tablet.closed()
+        assert await tablet.key("Viết tay").get_attribute("aria-pressed") == "true"
+        await listed(tablet, "Nét bút").wait_for()
+        assert await page.locator(".nt-ink path").evaluate("(it) => it.getBBox().height") < 100
+        await looked_over(tablet, "notes")
+        await sent(tablet)
+        await page.reload()
+        await counts(tablet, ".nt-mark, .nt-ink path", 2)
+        await page.get_by_role("button", name=f"Ghi chú: {QUESTION}").click()
+        assert "Trang 2, khoản 1 Điều 2" in await listed(tablet, QUESTION).inner_text()
+        await page.locator(".rd-back").click()
+        await row(tablet, TITLE).get_by_text("Đang đọc dở trang 2 · 2 ghi chú của tôi").wait_for()
+
+
+@pytest.mark.long
+async def test_fingers_draw_rub_out_and_zoom_and_a_palm_beside_a_pen_does_nothing(
+    hall: Hall,
+) -> None:
+    async with paperless(hall):
+        tablet = await noting(hall, size=PORTRAIT)
+        await takes(tablet, "Viết tay")
+        for y in (500, 520):
+            await touch(tablet, [(600, y)], [(400, y + 5)], [(200, y)])  # no swipe either
+        await counts(tablet, ".leaf[data-page='2'] .nt-ink path", 2)
+        await counts(tablet, ".nt-where", 1)
+        await takes(tablet, "Tẩy")
+        await touch(tablet, [(400, 450)], [(400, 600)])
+        await counts(tablet, ".nt-ink path", 0)
+        await tablet.key("Hoàn tác").click()
+        await counts(tablet, ".nt-ink path", 2)
+        await takes(tablet, "Viết tay")
+        await touch(tablet, [(300, 600), (400, 600)], [(250, 600), (450, 600)])
+        await tablet.page.get_by_role("button", name="200 %").click()
+        device = await tablet.page.context.new_cdp_session(tablet.page)
+        pen = {"y": 400, "button": "left", "buttons": 1, "pointerType": "pen"}
+        await device.send("Input.dispatchMouseEvent", {"type": "mousePressed", "x": 200, **pen})
+        await touch(tablet, [(500, 650)], [(520, 660)])
+        for kind in ("mouseMoved", "mouseReleased"):
+            await device.send("Input.dispatchMouseEvent", {"type": kind, "x": 300, **pen})
+        await counts(tablet, ".nt-ink path", 3)
+        await types(tablet, QUESTION)
+        await looked_over(tablet, "notes-upright")
+
+
+@pytest.mark.long
+async def test_an_outbox_waits_through_outage_and_sign_out_for_its_owner_alone(hall: Hall) -> None:
+    async with paperless(hall) as papers:
+        tablet = await noting(hall, 1)
+        page = tablet.page
+
+        async def signs_in(person: str) -> None:
+            cookies = await asyncio.to_thread(hall.hub.cookies, person, Door.SEAT, f"{HA}-tablet")
+            at = {"url": hall.wire.url}
+            await page.context.add_cookies(
+                [{"name": k, "value": v, **at} for k, v in cookies.items()]
+            )
+            async with page.expect_response("**/shelf/notes?*"):
+                await page.goto(f"{hall.wire.url}/tablet?version=1")
+            await tablet.key("Ghi chú").click()
+
+        hall.wire.cut()
+        await types(tablet, QUESTION)
+        await page.get_by_text("Đã giữ trên máy này").wait_for()
+        await looked_over(tablet, "notes-away")
+        ended = hall.hub.doors, HA, By(CHAIR, ""), hall.hub.clock.now()
+        await asyncio.to_thread(sessions.revoke_person, *ended)
+        hall.wire.mend()
+        await signs_in(SON)
+        await types(tablet, "Của Sơn")
+        await page.wait_for_function(f"() => {OUTBOX} === 1")
+        assert await page.locator(".nt-text").all_inner_texts() == ["Của Sơn"]
+        with papers.office.connect() as connection:
+            assert len(connection.execute(notes.select()).all()) == 1
+        await signs_in(HA)
+        await sent(tablet)
+        await page.reload()
+        await tablet.key("Ghi chú").click()
+        await listed(tablet, QUESTION).wait_for()
+        await counts(tablet, ".nt-text", 1)
+
+
+@pytest.mark.long
+async def test_place_and_speech_follow_to_the_phone_and_edits_on_both_are_both_kept(
+    hall: Hall,
+) -> None:
+    async with paperless(hall):
+        tablet = await noting(hall, 4)
+        await types(tablet, "Hỏi")
+        await tablet.other("Bài phát biểu của tôi")
+        await tablet.page.get_by_label("Gõ hoặc dán").fill("Kính thưa Chủ tọa")
+        await tablet.key("Trở lại").click()
+        await sent(tablet)
+        phone = await hall.tablet(size=PHONE, device="phone")
+        await phone.page.goto(f"{hall.wire.url}/tablet?version=1")
+        await at_page(phone, 4)
+        await phone.other("Bài phát biểu của tôi")
+        await phone.key("Trở lại").wait_for()
+        await phone.page.get_by_text("Kính thưa").wait_for()
+        await phone.key("Trở lại").click()
+        await phone.key("Ghi chú").click()
+        hall.wire.cut()
+        for device, text in ((tablet, "Về kè"), (phone, "Về lúa")):
+            await listed(device, "Hỏi").click()
+            await types(device, text, "Sửa")
+        hall.wire.mend()
+        for device in (tablet, phone):
+            await sent(device)
+        for device in (tablet, phone):
+            await device.key("Ghi chú").dblclick()  # opening the panel asks the hub
+            await listed(device, "Về kè").wait_for()
+            await listed(device, "Về lúa").wait_for()
+        await listed(phone, "bản trên máy khác").click()
+        await looked_over(phone, "notes-phone")
+        await phone.key("Xóa").click()
+        await sent(phone)
+        await tablet.key("Ghi chú").dblclick()
+        await counts(tablet, ".nt-text", 1)
+
+
+@pytest.mark.long
+async def test_notes_move_along_to_a_new_version_and_are_exported_after_its_withdrawal(
+    hall: Hall,
+) -> None:
+    async with paperless(hall) as papers:
+        tablet = await noting(hall)
+        page = tablet.page
+        await marks(tablet, "Diện", "đồng/ha")
+        await types(tablet, QUESTION, "Viết thêm")
+        await tablet.key("Trang 4").click()
+        await (await at_page(tablet, 4)).locator(".leaf-text p").last.evaluate(SELECT)
+        await types(tablet, "Bỏ điều này")
+        await sent(tablet)
+        rates = DRAFT[1].replace("10.000", "12.000").replace("\n1.", "\n1. Nguyên tắc chung.\n2.")
+        second = await asyncio.to_thread(papers.revise, 1, [DRAFT[0], DRAFT[2], rates, DRAFT[4]])
+        await asyncio.to_thread(papers.withdraw, 1)
+        await page.goto(f"{hall.wire.url}/tablet?version={second}")
+        await tablet.key("Ghi chú").click()
+        await listed(tablet, "Trang 3, khoản 2 Điều 2 · chữ đã sửa").click()
+        await at_page(tablet, 3)
+        _, y = await middle(page.locator(".nt-mark").first)
+        assert abs(y - (await word(tablet, "Diện"))[1]) < 8
+        await page.get_by_text("Không tìm thấy chữ trong lần 2").wait_for()
+        assert "Hộ thuê đất để sản xuất" in await listed(tablet, "Bỏ điều này").inner_text()
+        await tablet.key("Nền đêm").click()
+        await looked_over(tablet, "notes-moved")
+        for version in (second, 2, 3):
+            await asyncio.to_thread(papers.withdraw, version)
+        async with page.expect_response("**/shelf/notes?*"):
+            await page.goto(f"{hall.wire.url}/tablet")
+        async with page.expect_download() as coming:
+            await tablet.other("Tải ghi chú của tôi")
+        file = docx.Document(str(await (await coming.value).path()))
+        assert {QUESTION, "Bỏ điều này"} < {paragraph.text for paragraph in file.paragraphs}
+
+
+@pytest.mark.long
+async def test_a_closed_sitting_takes_the_items_notes_from_the_search_and_gives_them_back(
+    hall: Hall,
+) -> None:
+    async with paperless(hall):
+        tablet = await noting(hall, 1)
+        page = tablet.page
+        await tablet.key("Ghi chú chữ").click()
+        await page.locator("#note").fill("Kè sông Trầm")
+        await hall.ask(DecidePrivacy(sitting=SITTING, closed=True, reason="Nhân sự"))
+        await counts(tablet, "#note, .leaf", 0)
+        await tablet.key("Tìm tài liệu").click()
+        await page.get_by_role("searchbox").fill("ke song tram")
+        await page.get_by_text("Không tìm thấy").wait_for()
+        await hall.ask(DecidePrivacy(sitting=SITTING, closed=False, reason="Đã xong"))
+        await page.get_by_role("searchbox").fill("song tram")
+        await page.locator(".rd-hits li", has_text="Ghi chú của tôi").wait_for()
