@@ -1,8 +1,8 @@
-"""The installation's own key: it seals TOTP secrets, peppers PINs and signs form tokens.
+"""The installation's own key: it seals TOTP secrets and notes, peppers PINs and signs form tokens.
 
 It stands in the keys folder (or in the environment, for several hubs), never in the database, so
 that a copy of the database alone lets nobody in. If it is lost, sessions end and everybody gets a
-new PIN or set-up link; nothing of the meeting is lost.
+new PIN or set-up link; private notes are lost, but nothing of the meeting.
 """
 
 import hmac

@@ -37,6 +37,8 @@ async function moved(quote: string, ...pages: string[]): Promise<string | undefi
 test("a note finds its words on another page, changed a little, or broken by a page", async () => {
   assert.equal(await moved(RENT, "Lời nói đầu", "Chương I", OLD), `3: ${RENT}`);
   assert.equal(await moved(RICE, OLD.replace("10.000", "12.000")), `1: ${RICE.replace("10.000", "12.000")} *`);
+  const last = FISH.replace("thể tích", "diện tích");
+  assert.equal(await moved(FISH, OLD.replace(FISH, `3. Một khoản mới được chen vào.\n${last}`)), `1: ${last} *`);
   assert.equal(await moved(RENT, ...OLD.split(" được ").map((half, index) => (index ? `được ${half}` : half))), `1: ${RENT}`);
   assert.equal(await moved(RENT, `Điều 9. Khác hẳn\n${RENT.toUpperCase()}`), `1: ${RENT.toUpperCase()}`);
 });

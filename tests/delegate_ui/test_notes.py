@@ -216,7 +216,7 @@ async def test_place_and_speech_follow_to_the_phone_and_edits_on_both_are_both_k
             await device.key("Ghi chú").dblclick()  # opening the panel asks the hub
             await listed(device, "Về kè").wait_for()
             await listed(device, "Về lúa").wait_for()
-        await listed(phone, "bản trên máy khác").click()
+        await listed(phone, "đã sửa trên hai máy").click()
         await looked_over(phone, "notes-phone")
         await phone.key("Xóa").click()
         await sent(phone)

@@ -31,7 +31,7 @@ export function NotesPanel(props: PadProps): JSX.Element {
           {rows(shown.filter(({ at }) => at !== "gone"))}
           {gone.length > 0 && <li class="nt-gone"><h3>{say("notebook.gone", { number: version.number })}</h3></li>}
           {rows(gone)}
-          <li class="nt-keys"><Key look="plain" icon="download" onPress={() => void exportNotes(notes, version.document.id)}>{say("notebook.export")}</Key></li>
+          <li><div class="nt-keys"><Key look="plain" icon="download" onPress={() => void exportNotes(notes, version.document.id)}>{say("notebook.export")}</Key></div></li>
         </ul>
       )}
     </>

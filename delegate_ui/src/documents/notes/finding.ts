@@ -22,6 +22,8 @@ const MOST_CHANGED = 1 / 3;
 /** Fewer words in a row than this stand anywhere in a resolution. */
 const TELLING = 6;
 const AROUND_CHANGED = 3;
+/** A clause that is inserted moves the old neighbours away by some words. */
+const NEAR = 60;
 /** After a match, so many further pages each way are looked through for a better one. */
 const BEYOND = 10;
 
@@ -45,6 +47,11 @@ function* alignments(quote: readonly string[], text: readonly string[]): Generat
   }
 }
 
+/** How many pairs of neighbours in `words` are neighbours in `text` too. */
+function pairsIn(words: readonly string[], text: readonly string[]): number {
+  return words.slice(1).filter((word, at) => text.some((one, index) => one === word && text[index - 1] === words[at])).length;
+}
+
 /** The best match that begins before word `within`. Changed words count only where their neighbours agree. */
 export function matchIn(anchor: Anchor, words: readonly string[], within = words.length): Match | undefined {
   const [quote, before, after, text] = [tokens(anchor.quote), tokens(anchor.before).reverse(), tokens(anchor.after), words.map(plain)];
@@ -53,9 +60,10 @@ export function matchIn(anchor: Anchor, words: readonly string[], within = words
   for (const { span, changed } of alignments(quote, text)) {
     if (changed > quote.length * MOST_CHANGED || span[0] >= within) continue;
     const around = before.filter((word, at) => word === text[span[0] - 1 - at]).length + after.filter((word, at) => word === text[span[1] + at]).length;
-    const needed = Math.min(known, changed === 0 ? TELLING - quote.length : AROUND_CHANGED);
+    const near = (): number => pairsIn(before, text.slice(Math.max(0, span[0] - NEAR), span[0]).reverse()) + pairsIn(after, text.slice(span[1], span[1] + NEAR));
+    const agrees = changed === 0 ? around >= Math.min(known, TELLING - quote.length) : Math.max(around, near()) >= Math.min(known, AROUND_CHANGED);
     const score = quote.length - 2 * changed + around;
-    if (around >= needed && score > (best?.score ?? 0)) best = { span, changed, score, sure: changed === 0 && around === known };
+    if (agrees && score > (best?.score ?? 0)) best = { span, changed, score, sure: changed === 0 && around === known };
   }
   return best;
 }

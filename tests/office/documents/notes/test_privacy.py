@@ -9,12 +9,14 @@ from hub.meeting.kinds import AttendanceKind
 from hub.meeting.sitting.attendance import RecordAttendance
 from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.sitting.session import OpenSitting
+from hub.record.taking import copy_file
 from office.documents.access import Reader
 from office.documents.notes.notebook import Notebook
 from office.documents.notes.tables import notes
 from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES
+from tests.hub.past import HELD
 from tests.office.documents.notes.device import QUESTION, Device
-from tests.office.documents.papers import Papers
+from tests.office.documents.papers import Papers, papers_in
 from tests.office.secretariat import Secretariat
 
 ITEM = "1"
@@ -38,7 +40,10 @@ def test_no_file_of_the_hub_holds_a_note_and_no_row_names_its_owner(
     written = b"".join(file.read_bytes() for file in tmp_path.rglob("*") if file.is_file())
     with papers.office.connect() as connection:
         row = connection.execute(notes.select()).one()
-    assert row.sealed in written
+    copy_file(office.hub.data, tmp_path / "backup")
+    with papers_in(tmp_path / "backup") as restored, restored.office.connect() as connection:
+        assert connection.execute(notes.select()).one() == row
+    assert row.sealed[:32] in written
     assert (b"zzkhongaithay" in written, b"my-own-id" in written) == (False, False)
     assert "A5" not in row.id + row.owner
 
@@ -53,6 +58,15 @@ def test_no_file_of_the_hub_holds_a_note_and_no_row_names_its_owner(
         False,
         False,
     ]
+
+
+def test_notes_are_saved_and_exported_after_the_session_has_ended(
+    office: Secretariat, papers: Papers
+) -> None:
+    version = papers.add()
+    mine = Device(office.opens(None, *HELD).visitor("A5", Door.SEAT))
+    assert mine.save(mine.edit(version)) == [None]
+    assert mine.exported()[-1] == QUESTION
 
 
 def test_a_closed_sitting_withholds_its_items_notes_and_still_saves_them(
