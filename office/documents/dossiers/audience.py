@@ -58,7 +58,7 @@ def reach_of(connection: Connection, meeting: Meeting, rows: Sequence[Version]) 
     for_all = [row.id for row in rows if row.to_all]
     counted = select(openings.c.version, func.count()).group_by(openings.c.version)
     own = counted.where(openings.c.version.in_(for_all), openings.c.person.in_(delegates))
-    opened = dict(connection.execute(own).all())
+    opened: dict[int, int] = dict(connection.execute(own).all())
     reach = {id: Reach(opened.get(id, 0), len(delegates)) for id in for_all}
     for row in rows:
         if not row.to_all:

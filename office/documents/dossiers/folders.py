@@ -169,5 +169,5 @@ def _missing(meeting: Meeting, item: str, papers: list[Paper]) -> Kind | None:
         return None
     kind = meeting.items[item].kind
     drafted = progress(meeting).purposes.get(item) is Purpose.DRAFT
-    filed = [one.latest.kind for one in papers if one.issued or one.standing != State.WITHDRAWN]
+    filed = [one.latest.kind for one in papers if one.issued or one.latest.state != State.WITHDRAWN]
     return missing_paper(kind, filed, resolves=drafted or kind is ItemKind.DRAFT_RESOLUTION)

@@ -117,7 +117,7 @@ def _empty_rendition(connection: Connection, row: Version) -> list[str]:
     gone = connection.execute(own.returning(*pages.c["id", "picture", "thumbnail"])).all()
     for page in gone:
         index(connection, pages, page.id)
-    empty = {"source": None, "pdf": None, "pages": 0, "outline": []}
+    empty: dict[str, object] = {"source": None, "pdf": None, "pages": 0, "outline": []}
     connection.execute(renditions.update().filter_by(id=row.rendition).values(empty))
     pictures = (digest for page in gone for digest in (page.picture, page.thumbnail))
     return sorted(filter(None, {row.source, row.pdf, *pictures}))

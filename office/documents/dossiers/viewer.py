@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from itertools import groupby
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select
@@ -79,7 +80,18 @@ def _pages_with(connection: Connection, rendition: int, query: Query) -> list[in
 
 
 def _boxes(query: Query, page: Row[Any] | None) -> list[Word]:
+    """Return one box for each run of sought words on a line."""
     if page is None or not query.words:
         return []
+
+    def run_of(word: Word) -> tuple[bool, int]:
+        return any(sought for _, sought in marked(query, word.text)), word.y
+
     words = (Word(*word) for paragraph in page.paragraphs for word in paragraph)
-    return [word for word in words if any(sought for _, sought in marked(query, word.text))]
+    runs = ([*run] for (sought, _), run in groupby(words, run_of) if sought)
+    return [_around(run) for run in runs]
+
+
+def _around(words: list[Word]) -> Word:
+    left, right = min(one.x for one in words), max(one.x + one.width for one in words)
+    return words[0]._replace(x=left, width=right - left)

@@ -60,7 +60,7 @@ def came_as(shelf: Papers, version: int, name: str, content: bytes) -> None:
         connection.execute(own.values(name=name, source=digest))
 
 
-def test_it_follows_the_agenda_leaves_out_what_it_must_and_keeps_its_names(shelf: Papers) -> None:
+def file_all_sorts(shelf: Papers) -> tuple[int, int]:
     annex = shelf.add(PAGE, item="b", kind=Kind.ANNEX, title="../..\\Bảng?")
     draft = shelf.add(PAGE, item="b", kind=Kind.DRAFT_RESOLUTION, title="Học phí")
     came_as(shelf, draft, "du thao.RTF", b"{\\rtf1 du thao}")
@@ -72,6 +72,11 @@ def test_it_follows_the_agenda_leaves_out_what_it_must_and_keeps_its_names(shelf
     shelf.add(PAGE, item="c")
     with shelf.change() as c:
         c.insert(paper_items, session=1, item="c")
+    return annex, draft
+
+
+def test_it_follows_the_agenda_leaves_out_what_it_must_and_keeps_its_names(shelf: Papers) -> None:
+    annex, draft = file_all_sorts(shelf)
     archive = packed(shelf)
     contents, *names = archive.namelist()
     assert [name[:3] for name in names] == ["002", "002", "010", "010", "010", "999"]

@@ -1,6 +1,10 @@
 """A secret that was noticed late."""
 
 from hub.auth.doors import Door
+from hub.meeting.agenda.agenda import StartItem
+from hub.meeting.sitting.closed import DecidePrivacy
+from hub.meeting.sitting.session import OpenSitting
+from tests.hub.meeting.sentences import CHAIR
 from tests.office.documents.dossiers.sittings import LIST, PAGE, on_tablet, programme, rows, shelf
 from tests.office.documents.papers import Papers
 from tests.office.secretariat import Secretariat
@@ -11,7 +15,7 @@ def stored(papers: Papers) -> bytes:
     return b"".join(file.read_bytes() for file in kept if file.is_file())
 
 
-def test_every_version_is_erased_the_item_goes_on_paper_and_a_wrong_mark_is_taken_back(
+def test_every_version_is_erased_and_the_item_goes_on_paper(
     office: Secretariat, papers: Papers
 ) -> None:
     secret = papers.add(["KHO-DAN 1"], item="4", title="Vị trí kho")
@@ -30,16 +34,36 @@ def test_every_version_is_erased_the_item_goes_on_paper_and_a_wrong_mark_is_take
     clerk.open(at := f"{LIST}/items/4/paper")
     clerk.follow(clerk.send(at))
     assert b"BEN-CANH" not in stored(papers)
+    clerk.follow(clerk.send(f"{at}?unmark"))
+    assert "Vị trí kho" not in clerk.page
 
+
+def test_a_wrong_mark_is_taken_back(office: Secretariat, papers: Papers) -> None:
+    harmless = papers.add(PAGE, item="2")
+    clerk, delegate = office.opens(programme()).visitor("C1"), office.visitor("A5", Door.SEAT)
     for item in ("1", "2"):  # the first has no document at all
         clerk.open(at := f"{LIST}/items/{item}/paper")
         clerk.follow(clerk.send(at))
-    assert (on_tablet(delegate), shelf(delegate)["onPaper"]) == ([], ["1", "2", "4"])
+    assert (on_tablet(delegate), shelf(delegate)["onPaper"]) == ([], ["1", "2"])
     clerk.follow(clerk.send(f"{at}?unmark"))
     assert on_tablet(delegate) == [harmless]
     clerk.open(at)
     assert clerk.send(at, act="erase").status_code == 400  # only what a mark hides
-    clerk.open(f"{LIST}/items/4")
-    clerk.follow(clerk.send(f"{LIST}/items/4/paper?unmark"))
-    assert "Vị trí kho" not in clerk.page
     assert clerk.open(f"{LIST}/items/-/paper").status_code == 400
+
+
+def test_a_closed_sitting_takes_its_item_from_list_and_zip(
+    office: Secretariat, papers: Papers
+) -> None:
+    held_back, other = papers.add(PAGE, item="3"), papers.add(PAGE, item="2")
+    script = (
+        OpenSitting(sitting="B1"),
+        StartItem(item="3"),
+        DecidePrivacy(sitting="B1", closed=True, reason="Nhân sự"),
+    )
+    clerk = office.opens(programme(), *((CHAIR, one) for one in script)).visitor("C1")
+    assert rows(clerk) == [other]
+    assert "No draft resolution" not in clerk.page
+    assert "sitting in private" in clerk.open(f"{LIST}/items/3").text
+    assert clerk.open(f"/office/documents/versions/{held_back}/original").status_code == 400
+    assert "Documents: 1," in clerk.open(f"{LIST}/zip").text

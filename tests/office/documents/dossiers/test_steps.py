@@ -2,10 +2,12 @@
 
 import re
 
+import pytest
 from sqlalchemy import select
 
 from hub.auth.doors import Door
-from office.documents.rules import Kind
+from office.documents.filing import Facts, add_document, move
+from office.documents.rules import Kind, State
 from office.documents.tables import documents, pages
 from office.kit.files.tables import files
 from tests.office.documents.dossiers.sittings import (
@@ -28,35 +30,50 @@ def test_a_clerk_submits_the_chair_approves_and_the_log_names_each(
     office: Secretariat, papers: Papers
 ) -> None:
     draft = papers.add(PAGE, issued=False, item="3", kind=Kind.DRAFT_RESOLUTION)
-    annex = papers.add(PAGE, issued=False, item="3", kind=Kind.ANNEX)
     clerk, chair = office.opens(programme()).visitor("C1"), office.visitor("A1")
-    assert (rows(chair), rows(clerk)) == ([], [draft, annex])
+    assert (rows(chair), rows(clerk)) == ([], [draft])
     assert clerk.fill_in(ACTS, act="approve", row=str(draft)).status_code == 400
     clerk.open(LIST)
     clerk.follow(clerk.send(f"{ACTS}?submit"))
-    assert "Submitted for approval: 2." in clerk.text()
-    assert "Documents awaiting approval: 2" in chair.open("/office/notices").text
-    assert "Documents awaiting approval: 2" in office.visitor("S1").open("/office").text
+    assert "Submitted for approval: 1." in clerk.text()
+    assert "Documents awaiting approval: 1" in chair.open("/office/notices").text
+    assert "Documents awaiting approval: 1" in office.visitor("S1").open("/office").text
     assert chair.browser.get(f"/shelf/versions/{draft}/pages/1").status_code == 200
     assert office.visitor("A1", Door.SEAT).open(f"/shelf/versions/{draft}").status_code == 404
-
-    chair.open(back := f"{LIST}/versions/{annex}/return")
-    assert chair.send(back, reason=" ").status_code == 400
-    chair.follow(chair.send(back, reason="Thiếu <b>bảng</b> 2"))
-    chair.follow(chair.send(f"{ACTS}?approve", versions=f"{draft},{annex}"))
-    assert "Approved: 1. Left alone because they are at another step: 1." in chair.text()
-    assert rows(clerk, "?view=trouble") == [annex]
-    assert "Returned: Thiếu &lt;b&gt;bảng" in clerk.page
-
+    chair.open(f"/office/documents/versions/{draft}")
+    chair.follow(chair.send(f"{ACTS}?approve"))
     clerk.open(f"{LIST}/items/3")
     clerk.open(gold(clerk))
     for _ in range(2):  # sent twice
         answer = clerk.fill_in(ISSUE)
     clerk.follow(answer)
     assert "Issued: 1." in clerk.text()
-    assert states(papers) == ["issued", "draft"]
-    for deed in ("Lê Văn Thư submitted:", "A1 approved:", "A1 returned:", "Lê Văn Thư issued:"):
+    for deed in ("Lê Văn Thư submitted:", "A1 approved:", "Lê Văn Thư issued:"):
         assert deed in clerk.text()
+
+
+def test_a_returned_draft_says_why_and_can_be_submitted_again_or_deleted(
+    office: Secretariat, papers: Papers
+) -> None:
+    good, poor = (papers.add(PAGE, issued=False, item="3") for _ in range(2))
+    with papers.change() as c:
+        move(c, good, State.SUBMITTED)
+        move(c, poor, State.SUBMITTED)
+    clerk, chair = office.opens(programme()).visitor("C1"), office.visitor("A1")
+    chair.open(back := f"{LIST}/versions/{poor}/return")
+    assert chair.send(back, reason=" ").status_code == 400
+    chair.follow(chair.send(back, reason="Thiếu <b>bảng</b> 2"))
+    chair.follow(chair.send(f"{ACTS}?approve", versions=f"{good},{poor}"))
+    assert "Approved: 1. Left alone because they are at another step: 1." in chair.text()
+    assert rows(clerk, "?view=trouble") == [poor]
+    assert "Returned: Thiếu &lt;b&gt;bảng" in clerk.page
+    clerk.open(f"{LIST}/items/3")
+    clerk.follow(clerk.send(f"{ACTS}?submit"))
+    assert (states(papers), "A1 returned:" in clerk.text()) == (["approved", "submitted"], True)
+    for at, typed in ((back, {"reason": "Nhầm"}), (f"{LIST}/versions/{poor}/delete", {})):
+        clerk.open(at)
+        clerk.follow(clerk.send(at, **typed))
+    assert states(papers) == ["approved"]
 
 
 def test_a_lone_clerk_issues_all_at_once_and_nothing_widens_by_a_slip(
@@ -75,6 +92,10 @@ def test_a_lone_clerk_issues_all_at_once_and_nothing_widens_by_a_slip(
     assert on_tablet(delegate) == [plain]
     assert shelf(delegate)["documents"][0]["offline"] == "never"
 
+
+def test_the_recipients_become_a_group_and_a_guest(office: Secretariat, papers: Papers) -> None:
+    plain = papers.add(PAGE)
+    clerk, delegate = office.opens(programme()).visitor("C1"), office.visitor("A5", Door.SEAT)
     clerk.open(f"{ISSUE}?versions={plain}")
     assert clerk.fill_in(ISSUE, to="named", person="T1").status_code == 400
     colleague = office.visitor("S1")
@@ -132,10 +153,30 @@ def test_the_list_loses_no_document_and_says_what_is_missing(
     clerk.follow(clerk.send(ACTS, item="4"))
     assert clerk.open(f"{LIST}/items/gone").status_code == 400
 
+
+def test_facts_and_item_are_corrected_and_the_history_shows_how(
+    office: Secretariat, papers: Papers
+) -> None:
+    stray = papers.add(PAGE, item="gone", title="Đề án cũ")
+    clerk = office.opens(programme()).visitor("C1")
     clerk.open(at := f"{LIST}/versions/{stray}/edit")
     for wrong in ({"day": "31/11/2026"}, {"item": "99"}, {"title": ""}):
         assert clerk.fill_in(at, **wrong).status_code == 400
         clerk.open(at)
     clerk.follow(clerk.fill_in(at, title="Đề án mới", day="12/11/2026", item="-"))
     assert "Đề án cũ → Đề án mới" in clerk.text()
-    assert rows(clerk) == [stray, report, annex]
+    assert "edited the facts, changed the item" in clerk.text()
+    assert (rows(clerk), rows(clerk, "?view=stray")) == ([stray], [])
+
+
+@pytest.mark.long
+def test_a_hundred_files_go_out_with_one_form(office: Secretariat, papers: Papers) -> None:
+    rendition = papers.rendition(PAGE)
+    with papers.change() as c:
+        for number in range(100):
+            add_document(c, Facts(session=1, title=f"Báo cáo {number}", item="2"), rendition)
+    secretary = office.opens(programme()).visitor("S1")
+    secretary.open(LIST)
+    secretary.open(gold(secretary))
+    secretary.follow(secretary.fill_in(ISSUE))
+    assert len(on_tablet(office.visitor("A5", Door.SEAT))) == 100

@@ -1,5 +1,9 @@
 """Who has not opened a draft before its vote, and the reminder through a real mail server."""
 
+from collections.abc import Iterator
+
+import pytest
+
 from db.engine import write
 from office.documents.dossiers.audience import before_votes
 from office.documents.dossiers.folders import Folder, papers_where
@@ -16,9 +20,20 @@ from tests.office.kit.notices.test_mail import ADDRESS, MailServer
 from tests.office.secretariat import Secretariat
 
 
-def test_those_who_have_not_opened_the_draft_are_named_and_reminded_once(
-    office: Secretariat, papers: Papers
-) -> None:
+@pytest.fixture
+def server(office: Secretariat) -> Iterator[MailServer]:
+    with MailServer() as server:
+        server.start()
+        office.hub.environment |= {
+            f"NGHITRUONG_SMTP_{name.upper()}": str(getattr(server.settings, f"smtp_{name}"))
+            for name in ("host", "port", "security", "from")
+        }
+        yield server
+
+
+@pytest.fixture
+def draft(papers: Papers) -> int:
+    """A second version that all but A84, who has an address, and A85 have opened."""
     first = papers.add(PAGE, item="3", kind=Kind.DRAFT_RESOLUTION, title="Học phí")
     draft, _ = papers.revise(first, PAGE), papers.add(PAGE, item="2", kind=Kind.REPORT)
     annex = papers.add(PAGE, item="3", kind=Kind.ANNEX, to=["A5", "I1"])
@@ -28,23 +43,23 @@ def test_those_who_have_not_opened_the_draft_are_named_and_reminded_once(
         connection.execute(openings.insert(), [{"version": v, "person": p} for v, p in seen])
         box = {"address": ADDRESS, "language": "vi", "muted": ""}
         connection.execute(mailbox.insert(), [box | {"person": who} for who in ("A5", "A84")])
-    with MailServer() as server:
-        server.start()
-        office.hub.environment |= {
-            f"NGHITRUONG_SMTP_{name.upper()}": str(getattr(server.settings, f"smtp_{name}"))
-            for name in ("host", "port", "security", "from")
-        }
-        clerk = office.opens(programme()).visitor("C1")
-        assert "before its vote: 2" in clerk.open("/office").text
-        assert rows(clerk, "?view=unopened") == [draft]
-        assert "1/2 opened" in clerk.open(f"{LIST}/items/3").text
-        clerk.open(at := f"{LIST}/versions/{draft}/unopened")
-        assert "The draft resolution is still unopened by 2" in clerk.text()
-        assert "(1): Nguyễn Văn A85." in clerk.text()
-        clerk.follow(clerk.send(at))
-        assert clerk.send(at).status_code == 400
-        assert "just been sent" in clerk.refusal()
-        work_off(papers, MAIL, server.settings)
+    return draft
+
+
+def test_those_who_have_not_opened_the_draft_are_named_and_reminded_once(
+    office: Secretariat, papers: Papers, server: MailServer, draft: int
+) -> None:
+    clerk = office.opens(programme()).visitor("C1")
+    assert "before its vote: 2" in clerk.open("/office").text
+    assert rows(clerk, "?view=unopened") == [draft]
+    assert "1/2 opened" in clerk.open(f"{LIST}/items/3").text
+    clerk.open(at := f"{LIST}/versions/{draft}/unopened")
+    assert "The draft resolution is still unopened by 2" in clerk.text()
+    assert "(1): Nguyễn Văn A85." in clerk.text()
+    clerk.follow(clerk.send(at))
+    assert clerk.send(at).status_code == 400
+    assert "just been sent" in clerk.refusal()
+    work_off(papers, MAIL, server.settings)
     (mail,) = server.mails
     assert f"/tablet?version={draft}" in mail.get_content()
     assert "Học phí" not in mail.get_content() + mail["subject"]

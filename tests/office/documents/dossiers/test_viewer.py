@@ -9,7 +9,7 @@ def test_a_version_opens_where_the_sought_words_are(office: Secretariat, papers:
     clerk = office.opens().visitor("C1")
     clerk.open(f"{at}?q=dai+bieu")
     assert "Page 3 of 3" in clerk.page
-    assert clerk.page.count("<rect x=") == 2
+    assert clerk.page.count("<rect x=") == 1
     assert "<mark>đại biểu</mark>" in clerk.page
     for typed, shown in (("2", 2), ("99", 3), ("-1", 1), ("x", 1)):
         clerk.open(f"{at}?page={typed}&q=%25%00%22")
