@@ -3,6 +3,8 @@
 import sqlalchemy as sa
 from alembic import op
 
+depends_on = ["documents/0001_keep_documents"]
+
 
 def upgrade() -> None:
     _migrate_document_reminder()
