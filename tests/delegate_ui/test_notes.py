@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import asyncio
+import re
+from contextlib import asynccontextmanager
 from typing import TYPE_CHECKING, Any
 
 import docx
@@ -23,6 +25,8 @@ from tests.delegate_ui.test_look import looked_over
 from tests.pace import PATIENCE_MS
 
 if TYPE_CHECKING:
+    from collections.abc import AsyncIterator
+
     from playwright.async_api import Locator
 
     from tests.delegate_ui.conftest import Hall, Tablet
@@ -32,6 +36,7 @@ pytestmark = [pytest.mark.browser, pytest.mark.timeout(120)]
 
 TITLE = "Dự thảo nghị quyết"
 QUESTION = "Hỏi: hộ thuê đất không có hợp đồng giấy thì xã xác nhận bằng gì?"
+SPEECH = "Kính thưa Chủ tọa kỳ họp, " * 750 + "xin hết."
 SELECT = "(paragraph) => getSelection().selectAllChildren(paragraph)"
 OUTBOX = "Object.keys(localStorage).filter((key) => key.startsWith('nghitruong.notes.')).length"
 
@@ -70,16 +75,40 @@ async def marks(tablet: Tablet, first: str, last: str) -> None:
     await tablet.key("Tô chữ").click()
 
 
-async def sent(tablet: Tablet) -> None:
-    await tablet.page.wait_for_function(f"() => {OUTBOX} === 0")
+async def sent(tablet: Tablet, left: int = 0) -> None:
+    await tablet.page.wait_for_function(f"() => {OUTBOX} === {left}")
 
 
 async def counts(tablet: Tablet, selector: str, count: int) -> None:
     await expect(tablet.page.locator(selector)).to_have_count(count, timeout=PATIENCE_MS)
 
 
-def listed(tablet: Tablet, text: str) -> Locator:
+def listed(tablet: Tablet, text: str | re.Pattern[str]) -> Locator:
     return tablet.page.locator(".nt-list > li > button", has_text=text)
+
+
+@asynccontextmanager
+async def vote_over(hall: Hall, tablet: Tablet) -> AsyncIterator[None]:
+    vote = await hall.vote()
+    await tablet.choice("for").wait_for()
+    yield
+    await hall.ask(CloseVote(vote=vote))
+    await tablet.closed()
+    await hall.ask(DeclareResult(vote=vote))
+
+
+async def underlines_into_a_vote(hall: Hall, tablet: Tablet) -> None:
+    mouse = tablet.page.mouse
+    await takes(tablet, "Viết tay")
+    x, y = await word(tablet, "10.000.000")
+    await mouse.move(x - 60, y + 25)
+    await mouse.down()
+    await mouse.move(x + 60, y + 30, steps=3)
+    async with vote_over(hall, tablet):
+        await mouse.move(x, y + 300)
+        await mouse.up()
+    assert await tablet.key("Viết tay").get_attribute("aria-pressed") == "true"
+    assert await tablet.page.locator(".nt-ink path").evaluate("(it) => it.getBBox().height") < 100
 
 
 async def test_a_vote_in_the_middle_of_a_stroke_and_of_a_sentence_loses_neither(hall: Hall) -> None:
@@ -89,26 +118,11 @@ async def test_a_vote_in_the_middle_of_a_stroke_and_of_a_sentence_loses_neither(
         await marks(tablet, "Diện", "70")
         await tablet.key("Viết thêm").click()
         await page.keyboard.insert_text(QUESTION[:20])
-        vote = await hall.vote()
-        await tablet.choice("for").wait_for()
-        await hall.ask(CloseVote(vote=vote))
-        await tablet.closed()
+        async with vote_over(hall, tablet):
+            assert not await page.locator("#note").is_visible()
         await page.keyboard.insert_text(QUESTION[20:])
-        await takes(tablet, "Viết tay")
-        x, y = await word(tablet, "10.000.000")
-        await page.mouse.move(x - 60, y + 25)
-        await page.mouse.down()
-        await page.mouse.move(x + 60, y + 30, steps=3)
-        await hall.ask(DeclareResult(vote=vote))
-        vote = await hall.vote()
-        await tablet.choice("for").wait_for()
-        await page.mouse.move(x, y + 300)
-        await page.mouse.up()
-        await hall.ask(CloseVote(vote=vote))
-        await tablet.closed()
-        assert await tablet.key("Viết tay").get_attribute("aria-pressed") == "true"
+        await underlines_into_a_vote(hall, tablet)
         await listed(tablet, "Nét bút").wait_for()
-        assert await page.locator(".nt-ink path").evaluate("(it) => it.getBBox().height") < 100
         await looked_over(tablet, "notes")
         await sent(tablet)
         await page.reload()
@@ -119,10 +133,17 @@ async def test_a_vote_in_the_middle_of_a_stroke_and_of_a_sentence_loses_neither(
         await row(tablet, TITLE).get_by_text("Đang đọc dở trang 2 · 2 ghi chú của tôi").wait_for()
 
 
+async def pen_with_palm(tablet: Tablet) -> None:
+    device = await tablet.page.context.new_cdp_session(tablet.page)
+    pen = {"y": 400, "button": "left", "buttons": 1, "pointerType": "pen"}
+    await device.send("Input.dispatchMouseEvent", {"type": "mousePressed", "x": 200, **pen})
+    await touch(tablet, [(500, 650)], [(520, 660)])
+    for kind in ("mouseMoved", "mouseReleased"):
+        await device.send("Input.dispatchMouseEvent", {"type": kind, "x": 300, **pen})
+
+
 @pytest.mark.long
-async def test_fingers_draw_rub_out_and_zoom_and_a_palm_beside_a_pen_does_nothing(
-    hall: Hall,
-) -> None:
+async def test_fingers_draw_rub_out_and_zoom_and_a_palm_does_nothing(hall: Hall) -> None:
     async with paperless(hall):
         tablet = await noting(hall, size=PORTRAIT)
         await takes(tablet, "Viết tay")
@@ -138,123 +159,134 @@ async def test_fingers_draw_rub_out_and_zoom_and_a_palm_beside_a_pen_does_nothin
         await takes(tablet, "Viết tay")
         await touch(tablet, [(300, 600), (400, 600)], [(250, 600), (450, 600)])
         await tablet.page.get_by_role("button", name="200 %").click()
-        device = await tablet.page.context.new_cdp_session(tablet.page)
-        pen = {"y": 400, "button": "left", "buttons": 1, "pointerType": "pen"}
-        await device.send("Input.dispatchMouseEvent", {"type": "mousePressed", "x": 200, **pen})
-        await touch(tablet, [(500, 650)], [(520, 660)])
-        for kind in ("mouseMoved", "mouseReleased"):
-            await device.send("Input.dispatchMouseEvent", {"type": kind, "x": 300, **pen})
+        await pen_with_palm(tablet)
         await counts(tablet, ".nt-ink path", 3)
         await types(tablet, QUESTION)
         await looked_over(tablet, "notes-upright")
+
+
+async def loads(hall: Hall, tablet: Tablet, query: str = "") -> None:
+    async with tablet.page.expect_response("**/shelf/notes?*"):
+        await tablet.page.goto(f"{hall.wire.url}/tablet{query}")
+
+
+async def signs_in(hall: Hall, tablet: Tablet, person: str) -> None:
+    cookies = await asyncio.to_thread(hall.hub.cookies, person, Door.SEAT, f"{HA}-tablet")
+    given = [{"name": name, "value": one, "url": hall.wire.url} for name, one in cookies.items()]
+    await tablet.page.context.add_cookies(given)
+    await loads(hall, tablet, "?version=1")
+    await tablet.key("Ghi chú").click()
 
 
 @pytest.mark.long
 async def test_an_outbox_waits_through_outage_and_sign_out_for_its_owner_alone(hall: Hall) -> None:
     async with paperless(hall) as papers:
         tablet = await noting(hall, 1)
-        page = tablet.page
-
-        async def signs_in(person: str) -> None:
-            cookies = await asyncio.to_thread(hall.hub.cookies, person, Door.SEAT, f"{HA}-tablet")
-            at = {"url": hall.wire.url}
-            await page.context.add_cookies(
-                [{"name": k, "value": v, **at} for k, v in cookies.items()]
-            )
-            async with page.expect_response("**/shelf/notes?*"):
-                await page.goto(f"{hall.wire.url}/tablet?version=1")
-            await tablet.key("Ghi chú").click()
-
         hall.wire.cut()
         await types(tablet, QUESTION)
-        await page.get_by_text("Đã giữ trên máy này").wait_for()
+        await tablet.page.get_by_text("Đã giữ trên máy này").wait_for()
         await looked_over(tablet, "notes-away")
         ended = hall.hub.doors, HA, By(CHAIR, ""), hall.hub.clock.now()
         await asyncio.to_thread(sessions.revoke_person, *ended)
         hall.wire.mend()
-        await signs_in(SON)
+        await signs_in(hall, tablet, SON)
         await types(tablet, "Của Sơn")
-        await page.wait_for_function(f"() => {OUTBOX} === 1")
-        assert await page.locator(".nt-text").all_inner_texts() == ["Của Sơn"]
+        await sent(tablet, left=1)
+        assert await tablet.page.locator(".nt-text").all_inner_texts() == ["Của Sơn"]
         with papers.office.connect() as connection:
             assert len(connection.execute(notes.select()).all()) == 1
-        await signs_in(HA)
+        await signs_in(hall, tablet, HA)
         await sent(tablet)
-        await page.reload()
-        await tablet.key("Ghi chú").click()
-        await listed(tablet, QUESTION).wait_for()
-        await counts(tablet, ".nt-text", 1)
+        other = await noting(hall, 1, device="second")
+        await listed(other, QUESTION).wait_for()
+        await counts(other, ".nt-text", 1)
 
 
 @pytest.mark.long
-async def test_place_and_speech_follow_to_the_phone_and_edits_on_both_are_both_kept(
-    hall: Hall,
-) -> None:
+async def test_my_place_and_my_speech_follow_me_to_the_phone(hall: Hall) -> None:
     async with paperless(hall):
         tablet = await noting(hall, 4)
-        await types(tablet, "Hỏi")
         await tablet.other("Bài phát biểu của tôi")
-        await tablet.page.get_by_label("Gõ hoặc dán").fill("Kính thưa Chủ tọa")
+        await tablet.page.get_by_label("Gõ hoặc dán").fill(SPEECH)
         await tablet.key("Trở lại").click()
         await sent(tablet)
         phone = await hall.tablet(size=PHONE, device="phone")
-        await phone.page.goto(f"{hall.wire.url}/tablet?version=1")
+        await loads(hall, phone, "?version=1")
         await at_page(phone, 4)
         await phone.other("Bài phát biểu của tôi")
-        await phone.key("Trở lại").wait_for()
-        await phone.page.get_by_text("Kính thưa").wait_for()
-        await phone.key("Trở lại").click()
-        await phone.key("Ghi chú").click()
+        assert await phone.page.locator(".rd-speech p").text_content() == SPEECH
+
+
+async def asks_again(tablet: Tablet) -> None:
+    """Close and open the panel, which spares the wait for the next round."""
+    await tablet.key("Ghi chú").dblclick()
+
+
+@pytest.mark.long
+async def test_a_note_edited_on_two_devices_keeps_both_texts(hall: Hall) -> None:
+    async with paperless(hall):
+        tablet, phone = await noting(hall, 1), await noting(hall, 1, size=PHONE, device="phone")
+        await types(tablet, "Hỏi")
+        await sent(tablet)
+        await asks_again(phone)
+        await listed(phone, "Hỏi").click()
         hall.wire.cut()
-        for device, text in ((tablet, "Về kè"), (phone, "Về lúa")):
-            await listed(device, "Hỏi").click()
-            await types(device, text, "Sửa")
+        await types(tablet, "Về kè", "Sửa")
+        await types(phone, "Về lúa", "Sửa")
         hall.wire.mend()
+        await asyncio.gather(sent(tablet), sent(phone))
         for device in (tablet, phone):
-            await sent(device)
-        for device in (tablet, phone):
-            await device.key("Ghi chú").dblclick()  # opening the panel asks the hub
-            await listed(device, "Về kè").wait_for()
-            await listed(device, "Về lúa").wait_for()
+            await asks_again(device)
+            await expect(listed(device, re.compile("Về (kè|lúa)"))).to_have_count(
+                2, timeout=PATIENCE_MS
+            )
         await listed(phone, "đã sửa trên hai máy").click()
         await looked_over(phone, "notes-phone")
         await phone.key("Xóa").click()
         await sent(phone)
-        await tablet.key("Ghi chú").dblclick()
+        await asks_again(tablet)
         await counts(tablet, ".nt-text", 1)
 
 
+async def two_notes(hall: Hall) -> Tablet:
+    """Write on words that are marked with a finger, and on words that are selected."""
+    tablet = await noting(hall)
+    await marks(tablet, "Diện", "đồng/ha")
+    await types(tablet, QUESTION, "Viết thêm")
+    await tablet.key("Trang 4").click()
+    await (await at_page(tablet, 4)).locator(".leaf-text p").last.evaluate(SELECT)
+    await types(tablet, "Bỏ điều này")
+    await sent(tablet)
+    return tablet
+
+
 @pytest.mark.long
-async def test_notes_move_along_to_a_new_version_and_are_exported_after_its_withdrawal(
-    hall: Hall,
-) -> None:
+async def test_notes_move_along_to_a_new_version_or_are_listed(hall: Hall) -> None:
     async with paperless(hall) as papers:
-        tablet = await noting(hall)
-        page = tablet.page
-        await marks(tablet, "Diện", "đồng/ha")
-        await types(tablet, QUESTION, "Viết thêm")
-        await tablet.key("Trang 4").click()
-        await (await at_page(tablet, 4)).locator(".leaf-text p").last.evaluate(SELECT)
-        await types(tablet, "Bỏ điều này")
-        await sent(tablet)
+        tablet = await two_notes(hall)
         rates = DRAFT[1].replace("10.000", "12.000").replace("\n1.", "\n1. Nguyên tắc chung.\n2.")
         second = await asyncio.to_thread(papers.revise, 1, [DRAFT[0], DRAFT[2], rates, DRAFT[4]])
         await asyncio.to_thread(papers.withdraw, 1)
-        await page.goto(f"{hall.wire.url}/tablet?version={second}")
+        await loads(hall, tablet, f"?version={second}")
         await tablet.key("Ghi chú").click()
         await listed(tablet, "Trang 3, khoản 2 Điều 2 · chữ đã sửa").click()
         await at_page(tablet, 3)
-        _, y = await middle(page.locator(".nt-mark").first)
+        _, y = await middle(tablet.page.locator(".nt-mark").first)
         assert abs(y - (await word(tablet, "Diện"))[1]) < 8
-        await page.get_by_text("Không tìm thấy chữ trong lần 2").wait_for()
+        await tablet.page.get_by_text("Không tìm thấy chữ trong lần 2").wait_for()
         assert "Hộ thuê đất để sản xuất" in await listed(tablet, "Bỏ điều này").inner_text()
         await tablet.key("Nền đêm").click()
         await looked_over(tablet, "notes-moved")
-        for version in (second, 2, 3):
+
+
+@pytest.mark.long
+async def test_notes_are_downloaded_when_every_document_is_withdrawn(hall: Hall) -> None:
+    async with paperless(hall) as papers:
+        tablet = await two_notes(hall)
+        for version in papers.documents:
             await asyncio.to_thread(papers.withdraw, version)
-        async with page.expect_response("**/shelf/notes?*"):
-            await page.goto(f"{hall.wire.url}/tablet")
-        async with page.expect_download() as coming:
+        await loads(hall, tablet)
+        async with tablet.page.expect_download() as coming:
             await tablet.other("Tải ghi chú của tôi")
         file = docx.Document(str(await (await coming.value).path()))
         assert {QUESTION, "Bỏ điều này"} < {paragraph.text for paragraph in file.paragraphs}

@@ -7,11 +7,20 @@ from typing import Any
 
 import docx
 import httpx
+from PIL import Image
 
 from tests.hub.web.guests import Guest
 
 QUESTION = "Hỏi: hộ thuê đất thì xã xác nhận bằng gì?"
 QUOTE = "hỗ trợ 10.000.000 đồng/ha"
+
+
+def dark_parts(document: Any) -> list[tuple[bool, ...]]:
+    """Say of each picture whether something stands in its left margin, and right of that."""
+    parts = document.part.package.image_parts
+    strips = [Image.open(io.BytesIO(part.blob)).convert("L") for part in parts]
+    halves = [(one.crop((0, 0, 30, one.height)), one.crop((60, 0, *one.size))) for one in strips]
+    return [tuple(half.getextrema()[0] < 128 for half in both) for both in halves]
 
 
 class Device:

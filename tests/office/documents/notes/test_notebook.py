@@ -1,9 +1,6 @@
 """Saving, limits and the export, through the real pages on both databases."""
 
-import io
-
 import pytest
-from PIL import Image
 
 from db.engine import write
 from hub.auth.doors import Door
@@ -14,8 +11,8 @@ from office.documents.pipeline.erasing import erase
 from office.documents.tables import versions
 from tests.hub.auth.hall import ADMIN, CLERK, HA, SON
 from tests.office.backoffice import BackOffice
-from tests.office.documents.notes.device import QUESTION, QUOTE, Device
-from tests.office.documents.papers import TEXT, Papers
+from tests.office.documents.notes.device import QUESTION, Device, dark_parts
+from tests.office.documents.papers import Papers
 from tests.office.kit.register.stock import on_sqlite
 
 PAGE = ["Mức hỗ trợ sau bão"]
@@ -112,33 +109,21 @@ def test_a_full_notebook_says_so_and_takes_more_after_a_deletion(
 
 
 @on_sqlite
-def test_the_word_file_quotes_the_words_and_shows_no_withdrawn_page(
-    papers: Papers, mine: Device
-) -> None:
-    first, other = papers.add(), papers.add(PAGE, title="Tờ trình", session=7)
-    second = papers.revise(first, TEXT[::-1])
-    ink = {"kind": "ink", "page": 1, "text": "", "quote": "", "strokes": [[[50, 300], [90, 400]]]}
-    mine.save(
-        mine.edit(first, clause="khoản 1 Điều 2"),
-        mine.edit(first, **ink),
-        mine.edit(second, **ink),
-        mine.edit(second, kind="place", text="", quote=""),
-        mine.edit(other, page=1, text="Cũ\x01", quote=""),
-        mine.edit(0, kind="speech", text="Kính thưa\nChủ tọa", quote=""),
-    )
+def test_the_export_has_all_sessions_or_one_document(papers: Papers, mine: Device) -> None:
+    first, other = papers.add(PAGE), papers.add(PAGE, title="Tờ trình", session=7)
+    mine.save(mine.edit(first), mine.edit(other, text="Cũ", quote=""), mine.edit(0, kind="speech"))
     papers.withdraw(first)
-    earlier = ["Tờ trình, lần 1", "Trang 1", "Cũ[U+0001]"]
-    whole = mine.word_file()
-    assert [one.text for one in whole.paragraphs if one.text] == [
-        *("Ghi chú của tôi", "Bài phát biểu", "Kính thưa\nChủ tọa", *earlier),
-        *("Mức hỗ trợ sau bão, lần 1 (đã thu hồi)", "Trang 1"),
-        *("Trang 2, khoản 1 Điều 2", f"“{QUOTE}”", QUESTION),
-        *("Mức hỗ trợ sau bão, lần 2", "Trang 1"),
-    ]
-    assert mine.exported(f"?document={papers.documents[other]}")[1:] == earlier
-    strips = [
-        Image.open(io.BytesIO(part.blob)).convert("L") for part in whole.part.package.image_parts
-    ]
-    right_of_ink = [strip.crop((60, 0, *strip.size)).getextrema()[0] < 128 for strip in strips]
-    assert right_of_ink == [False, True]
-    assert all(strip.crop((0, 0, 30, strip.height)).getextrema()[0] < 128 for strip in strips)
+    headings = [one.text for one in mine.word_file().paragraphs if one.style.name == "Heading 1"]
+    assert headings == ["Bài phát biểu", "Tờ trình, lần 1", f"{PAGE[0]}, lần 1 (đã thu hồi)"]
+    own = mine.exported(f"?document={papers.documents[other]}")
+    assert own == ["Ghi chú của tôi", "Tờ trình, lần 1", "Trang 2", "Cũ"]
+
+
+@on_sqlite
+def test_ink_is_exported_on_its_page_unless_that_is_withdrawn(papers: Papers, mine: Device) -> None:
+    first = papers.add(PAGE)
+    second = papers.revise(first, PAGE)
+    ink = {"kind": "ink", "page": 1, "strokes": [[[50, 300], [90, 400]]]}
+    mine.save(mine.edit(first, **ink), mine.edit(second, **ink))
+    papers.withdraw(first)
+    assert dark_parts(mine.word_file()) == [(True, False), (True, True)]

@@ -2,6 +2,8 @@
 
 from pathlib import Path
 
+import pytest
+
 from hub.auth.doors import Door
 from hub.auth.keys import Key
 from hub.meeting.agenda.agenda import StartItem
@@ -9,10 +11,10 @@ from hub.meeting.kinds import AttendanceKind
 from hub.meeting.sitting.attendance import RecordAttendance
 from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.sitting.session import OpenSitting
-from hub.record.taking import copy_file
 from office.documents.access import Reader
 from office.documents.notes.notebook import Notebook
 from office.documents.notes.tables import notes
+from tests.hub.cli.test_copy import nghitruong
 from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES
 from tests.hub.past import HELD
 from tests.office.documents.notes.device import QUESTION, Device
@@ -40,24 +42,29 @@ def test_no_file_of_the_hub_holds_a_note_and_no_row_names_its_owner(
     written = b"".join(file.read_bytes() for file in tmp_path.rglob("*") if file.is_file())
     with papers.office.connect() as connection:
         row = connection.execute(notes.select()).one()
-    copy_file(office.hub.data, tmp_path / "backup")
-    with papers_in(tmp_path / "backup") as restored, restored.office.connect() as connection:
-        assert connection.execute(notes.select()).one() == row
     assert row.sealed[:32] in written
     assert (b"zzkhongaithay" in written, b"my-own-id" in written) == (False, False)
     assert "A5" not in row.id + row.owner
-
-    def opens(key: Key, person: str) -> bool:
-        return (
-            Notebook(key, Reader(person=person, roles=frozenset())).unseal(row.sealed) is not None
-        )
-
     ours = office.hub.doors.key
-    assert [opens(ours, "A5"), opens(ours, "A2"), opens(Key(bytes(32)), "A5")] == [
-        True,
-        False,
-        False,
-    ]
+    keys = (ours, "A5"), (ours, "A2"), (Key(bytes(32)), "A5")
+    books = (Notebook(key, Reader(person=who, roles=frozenset())) for key, who in keys)
+    assert [book.unseal(row.sealed) is not None for book in books] == [True, False, False]
+
+
+@pytest.mark.long
+def test_a_restored_backup_opens_its_notes_with_the_old_key(
+    office: Secretariat, papers: Papers, tmp_path_factory: pytest.TempPathFactory
+) -> None:
+    version, stick, data = papers.add(), *map(tmp_path_factory.mktemp, ("stick", "data"))
+    mine = Device(office.opens().visitor("A5", Door.SEAT))
+    mine.save(mine.edit(version))
+    for command, folder in (("backup", office.hub.data), ("restore", data)):
+        told = nghitruong(command, stick, NGHITRUONG_DATA_DIR=str(folder))
+        assert told.returncode == 0, told.stderr
+    book = Notebook(office.hub.doors.key, Reader(person="A5", roles=frozenset()))
+    with papers_in(data) as restored, restored.office.connect() as connection:
+        sealed = connection.execute(book.shown(notes.c.sealed)).scalar_one()
+    assert QUESTION.encode() in (book.unseal(sealed) or b"")
 
 
 def test_notes_are_saved_and_exported_after_the_session_has_ended(
