@@ -84,7 +84,7 @@ def _inked(note: Note, picture: bytes | None) -> io.BytesIO:
     across, down = page.width / GRID, page.height / GRID
     heights = [y for stroke in note.strokes for _, y in stroke]
     top, bottom = max(0, min(heights) - AROUND), min(GRID, max(heights) + AROUND)
-    strip = page.crop((0, int(top * down), page.width, int(bottom * down) + 1)).convert("RGB")
+    strip = page.crop((0, int(top * down), page.width, int(bottom * down))).convert("RGB")
     pen, width = ImageDraw.Draw(strip), max(2, page.width // 300)
     for stroke in note.strokes:
         points = [(x * across, (y - top) * down) for x, y in stroke]

@@ -59,7 +59,7 @@ def test_a_restored_backup_opens_its_notes_with_the_old_key(
     mine = Device(office.opens().visitor("A5", Door.SEAT))
     mine.save(mine.edit(version))
     for command, folder in (("backup", office.hub.data), ("restore", data)):
-        told = nghitruong(command, stick, NGHITRUONG_DATA_DIR=str(folder))
+        told = nghitruong(command, stick, "--data", folder)
         assert told.returncode == 0, told.stderr
     book = Notebook(office.hub.doors.key, Reader(person="A5", roles=frozenset()))
     with papers_in(data) as restored, restored.office.connect() as connection:
