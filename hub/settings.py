@@ -99,6 +99,7 @@ class Settings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, di
     pin_on_bound_tablets: bool = True
     staff_session_hours: Hours = 12
     seat_session_hours: Hours = 14
+    offline_hours: Hours = 72
     display_session_days: Days = 90
     set_up_link_hours: Hours = 24
 

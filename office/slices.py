@@ -23,6 +23,7 @@ SLICES = (
     "office.documents.presenting",
     "office.documents.intake",
     "office.documents.notes",
+    "office.documents.offline",
     "office.documents.pipeline",
     "office.documents.fulltext",
     "office.documents.compare",

@@ -8,6 +8,9 @@ import project from "../package.json" with { type: "json" };
 import { olderStyles } from "./browsers/older-styles.ts";
 
 const SCREENS = ["chair_console", "delegate_ui", "room_display"];
+const FURTHER_PAGES: Record<string, Record<string, string>> = {
+  delegate_ui: { offline: "delegate_ui/src/documents/offline/main.tsx" },
+};
 const ROOT = dirname(import.meta.dirname);
 const NOTO = "@expo-google-fonts/noto";
 const PRINTED = {
@@ -32,7 +35,7 @@ async function bundle(name: string): Promise<Screen> {
   rmSync(folder, { recursive: true, force: true });
   const { metafile, outputFiles } = await build({
     absWorkingDir: ROOT,
-    entryPoints: { main: `${name}/src/main.tsx` },
+    entryPoints: { main: `${name}/src/main.tsx`, ...FURTHER_PAGES[name] },
     outdir: folder,
     entryNames: "[name]-[hash]",
     assetNames: "[name]-[hash]",

@@ -93,12 +93,13 @@ def screen_page(
     theme: str,
     room: str = "",
     served: str = "",
+    bundle: Bundle | None = None,
 ) -> HTMLResponse:
     """Return the page of a live screen; it holds no word of the sitting.
 
     `session` is the one it was asked for, `served` the one it shows then, for links to the office.
     """
-    bundle = bundle_of(screen)
+    bundle = bundle or bundle_of(screen)
     page = PAGE.format(
         language=language,
         theme=f' data-theme="{theme}"' if theme else "",

@@ -46,6 +46,10 @@ PAGES: dict[str, tuple[Allowed, tuple[Door, ...]]] = {
     "/healthz": (FILES, ()),
     "/readyz": (FILES, ()),
     "/static/{path:path}": (FILES, ()),
+    # the tablet as an installable app; none of it says anything of a person or a session
+    "/tablet-offline": (FILES, ()),
+    "/tablet-worker.js": (FILES, ()),
+    "/tablet.webmanifest": (FILES, ()),
     # the doors
     "/": (ANYBODY, ANY_DOOR),
     "/sign-in": (ANYBODY, OWN_DOOR),

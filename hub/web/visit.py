@@ -1,13 +1,13 @@
 """Who stands before a page: which device, which session, with which rights, in which language."""
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Collection
 from functools import cache
 
 from msgspec import Struct, field, structs
 from sqlalchemy import Engine
 from starlette.requests import HTTPConnection
 
-from hub.auth import accounts, forms, rights, sessions
+from hub.auth import accounts, copies, forms, rights, sessions
 from hub.auth.devices import new_cookie
 from hub.auth.doors import DAY, Door, Doors, Visit
 from hub.auth.keys import token_digest
@@ -71,6 +71,7 @@ class Here(Struct, kw_only=True):
     roles: frozenset[Role] = frozenset()
     posts: Callable[[], tuple[Post, ...]] = tuple
     name: str = ""
+    copies: str = ""  # the cookie of a tablet that keeps documents
     cookies: list[Cookie] = []
 
     def may(self, allowed: Allowed) -> bool:
@@ -102,10 +103,11 @@ def cookie_of(name: str, *, secure: bool) -> str:
     return f"__Host-nt-{name}" if secure else f"nt-{name}"
 
 
-def look(site: Site, connection: HTTPConnection, doors: Iterable[Door], allowed: Allowed) -> Here:
+def look(site: Site, connection: HTTPConnection, doors: Collection[Door], allowed: Allowed) -> Here:
     """Return who asks: by the first door whose living session is allowed, else by any door."""
     here = stranger(site, connection)
     found: list[Here] = []
+    ended = False
     for door in doors:
         name = cookie_name(site, door)
         token = connection.cookies.get(name, "")
@@ -115,6 +117,10 @@ def look(site: Site, connection: HTTPConnection, doors: Iterable[Door], allowed:
             found.append(structs.replace(here, session=session, roles=roles, posts=posts))
         elif token:  # ended: the browser forgets it, so that it stands before no other
             here.cookies.append(Cookie(name=name, value="", seconds=0))
+            ended = True
+    if here.copies and not found and Door.SEAT in doors:
+        # A sign-in that has only run out leaves no cookie. Its owner is back in the morning.
+        set_copies(site, here, "" if ended else copies.locked(here.copies))
     return next((one for one in found if one.may(allowed)), found[0] if found else here)
 
 
@@ -145,11 +151,23 @@ def entered(site: Site, here: Here, came: Entered) -> None:
     seconds = (came.session.expires_at - came.session.created_at) // SECOND
     name = cookie_name(site, came.session.door)
     here.cookies.append(Cookie(name=name, value=came.token, seconds=seconds))
+    if not copies.belongs_to(here.copies, came.session.person):
+        set_copies(site, here, "")
 
 
 def left(site: Site, here: Here, door: Door) -> None:
     """Let the browser forget a session."""
     here.cookies.append(Cookie(name=cookie_name(site, door), value="", seconds=0))
+    set_copies(site, here, "")
+
+
+def set_copies(site: Site, here: Here, value: str) -> None:
+    """Give, lock or take back the key to a tablet's copies. Locking twice extends nothing."""
+    if value == here.copies == copies.locked(value) or not (value or here.copies):
+        return
+    seconds = site.doors.settings.offline_hours * 3600 if value else 0
+    name = cookie_name(site, copies.COOKIE)
+    here.cookies.append(Cookie(name=name, value=value, seconds=seconds, hidden=False))
 
 
 def dress(here: Here, language: str | None, theme: str | None) -> None:
@@ -198,6 +216,7 @@ def stranger(site: Site, connection: HTTPConnection) -> Here:
         agent=connection.headers.get("user-agent", ""),
         language=language if language in LANGUAGES else site.doors.settings.language,
         theme=theme if theme in THEMES else "",
+        copies=cookies.get(cookie_name(site, copies.COOKIE), ""),
         cookies=[],
     )
     if not here.device:

@@ -69,6 +69,17 @@ function compareClocks() {
   if (Math.abs(Date.now() - Number(place.dataset.hour)) > 30_000) place.hidden = false;
 }
 
+/** The hub has taken back the key to a tablet's copies of documents: they go too (delegate_ui/src/documents/offline). */
+function clearCopies() {
+  try {
+    if (localStorage.getItem("nghitruong.copies") === null || document.cookie.includes("nt-copies=")) return;
+    indexedDB.deleteDatabase("nghitruong.copies").onsuccess = () => localStorage.removeItem("nghitruong.copies");
+  } catch {
+    // Storage is switched off, so nothing was kept.
+  }
+}
+
+clearCopies();
 keypads();
 compareClocks();
 tellScreens();

@@ -43,6 +43,7 @@ INSTALLATION = (
     "pin_on_bound_tablets",
     "staff_session_hours",
     "seat_session_hours",
+    "offline_hours",
     "display_session_days",
     "set_up_link_hours",
     "free_tries",

@@ -1,0 +1,82 @@
+/** The kept documents and nothing of the sitting. The desk edge says how old they are. */
+
+import type { ReadonlySignal } from "@preact/signals";
+import type { JSX } from "preact";
+import { text } from "../../../../hub/client/catalogue.ts";
+import { say as readerSay } from "../../../../hub/client/documents/words.ts";
+import { dial } from "../../../../hub/client/format.ts";
+import { DeskEdge } from "../../../../hub/client/parts/DeskEdge.tsx";
+import { GoldKey } from "../../../../hub/client/parts/GoldKey.tsx";
+import { Icon, Logo } from "../../../../hub/client/parts/Icon.tsx";
+import { Key } from "../../../../hub/client/parts/Key.tsx";
+import { dotted } from "../naming.ts";
+import { AloudKey, GoneNotice } from "../Notices.tsx";
+import type { Reader } from "../reader.ts";
+import { ReaderView } from "../ReaderView.tsx";
+import { ShelfList } from "../ShelfList.tsx";
+import { beginSearch, toolsOf } from "../tools.ts";
+import type { Ledger } from "./plan.ts";
+import { toLiveScreen } from "./returning.ts";
+import { ledger } from "./sources.ts";
+import { whatIsMissing } from "./Status.tsx";
+import { say } from "./words.ts";
+
+const when = (ms: number): string => `${dial(ms).time} ${dial(ms).day}`;
+
+export function OfflinePage({ reader, back }: { reader: Reader; back: ReadonlySignal<boolean> }): JSX.Element {
+  const known = ledger.value;
+  if (known === undefined || !reader.shelf.value?.documents.length) return <Nothing />;
+  const lost = text("words.lost_since", { time: when(known.heardAt) });
+  return (
+    <div class="page of-page">
+      {reader.busy.value ? <ReaderView reader={reader}><Gap reader={reader} /></ReaderView> : <Kept reader={reader} known={known} />}
+      <DeskEdge
+        stateFirst small={back.value ? lost : say("offline.may_have_changed")} bold={back.value ? say("offline.back") : lost}
+        acts={reader.version.value && !reader.searching.value && <AloudKey aloud={toolsOf(reader).aloud} />}
+        gold={back.value && <GoldKey mode="now" act="return" label={say("offline.return")} onAct={toLiveScreen} />}
+      />
+    </div>
+  );
+}
+
+function Gap({ reader }: { reader: Reader }): JSX.Element | null {
+  const document = reader.document.value;
+  const missing = document && !reader.searching.value && missingOf(document.id);
+  return missing ? <p class="rd-strip"><Icon name="lost" /><span>{missing}</span></p> : null;
+}
+
+/** Measured against the shelf as the hub last gave it. */
+export function missingOf(document: number): string | undefined {
+  const issued = ledger.value?.shelf.documents.find(({ id }) => id === document);
+  return issued && whatIsMissing(issued);
+}
+
+function Kept({ reader, known }: { reader: Reader; known: Ledger }): JSX.Element {
+  const count = reader.shelf.value?.documents.length ?? 0;
+  const others = known.shelf.documents.length - count;
+  return (
+    <>
+      <header class="top">
+        <Logo />
+        <div class="who"><b>{known.name}</b><span>{say("offline.no_sitting")}</span></div>
+        <Key look="plain" icon="search" onPress={() => beginSearch(reader)}>{readerSay("reader.search")}</Key>
+      </header>
+      <div class="strips"><GoneNotice reader={reader} /></div>
+      <main class="of-shelf">
+        <h1 id="kept" class="serif">{say("offline.title")}</h1>
+        <p>{dotted(say("offline.kept_until", { count, time: when(known.keptUntil) }), others > 0 && say("offline.others", { count: others }))}</p>
+        <div class="rows" tabIndex={0} role="group" aria-labelledby="kept"><ShelfList reader={reader} /></div>
+      </main>
+    </>
+  );
+}
+
+function Nothing(): JSX.Element {
+  return (
+    <main class="single">
+      <Icon name="lost" />
+      <h1 class="serif">{say("offline.unreachable")}</h1>
+      <p>{say("offline.nothing")}</p>
+    </main>
+  );
+}

@@ -1,0 +1,99 @@
+/** Holds the device's copies to what the live screen's shelf says. */
+
+import { type ReadonlySignal, computed, effect, signal, untracked } from "@preact/signals";
+import type { ShelvedVersion } from "../../../../hub/client/documents/shelf.ts";
+import { ownName } from "../../people.ts";
+import type { Tablet } from "../../tablet.ts";
+import { fetchMissing } from "./fetching.ts";
+import { install } from "./installing.ts";
+import { secretOf } from "./key.ts";
+import { canKeep, lease, renew, sessionUntil } from "./lease.ts";
+import { LEDGER, type Ledger, versionIn, wantedOf } from "./plan.ts";
+import { heardAt, listed } from "./sources.ts";
+import { type Vault, asJson, followKey, vault } from "./vault.ts";
+
+/** The time limits are looked at this often. */
+const LOOK_MS = 15_000;
+const RETURNING = "returning";
+const SPREAD_MS = 2000;
+
+const looked = signal(0);
+
+export const sessionOver = computed(() => {
+  void looked.value;
+  return lease.value !== undefined && Date.now() >= sessionUntil(lease.value);
+});
+
+export function keepOffline(tablet: Tablet): void {
+  const { live, reader } = tablet;
+  const address = new URL(location.href);
+  if (address.searchParams.has(RETURNING)) {
+    address.searchParams.delete(RETURNING);
+    history.replaceState(history.state, "", address);
+  }
+  if (!canKeep()) return;
+  void followKey();
+  // Only the shelf's own person has a say: another tab may have signed somebody else in.
+  const own = computed(() => (vault.value?.secret === secretOf(reader.shelf.value?.person ?? "") ? vault.value : undefined));
+  const wanted = computed(() => {
+    const [shelf, agenda] = [reader.shelf.value, live.parts.agenda.value];
+    return shelf ? wantedOf(shelf, sessionOver.value, agenda?.order, agenda?.under_way) : [];
+  });
+  const calm = computed(() => reader.online.value && live.parts.vote.value?.stage !== "open");
+  dropUnwanted(own, wanted);
+  writeLedger(tablet, own);
+  fetchWanted(own, wanted, calm);
+  hearOfEnds(tablet);
+  effect(() => { if (calm.value && reader.shelf.value?.documents.length) untracked(() => void install()); });
+}
+
+/** Runs again with each record, so a pack that was on its way goes too. */
+function dropUnwanted(own: ReadonlySignal<Vault | undefined>, wanted: ReadonlySignal<readonly ShelvedVersion[]>): void {
+  effect(() => {
+    const ids = new Set(wanted.value.map(({ id }) => id));
+    listed.value = ids;
+    void own.value?.names.value;
+    own.value?.drop((name) => versionIn(name) !== undefined && !ids.has(versionIn(name) ?? 0)).catch(() => undefined);
+  });
+}
+
+function writeLedger({ live, reader }: Tablet, own: ReadonlySignal<Vault | undefined>): void {
+  const name = computed(() => ownName(live.parts.people.value, live.parts.own.value));
+  let last: Promise<unknown> = Promise.resolve();
+  effect(() => {
+    const [into, shelf, terms] = [own.value, reader.shelf.value, lease.value];
+    if (into === undefined || shelf === undefined) return;
+    const ledger: Ledger | undefined = terms && {
+      shelf: { ...shelf, token: "" }, items: reader.items.value, name: name.value,
+      heardAt: terms.now + heardAt.peek() - terms.at, keptUntil: terms.now + terms.seconds * 1000, sessionUntil: sessionUntil(terms),
+    };
+    const write = async (): Promise<void> => {
+      if (shelf.documents.length === 0) await into.drop((one) => one === LEDGER);
+      else if (ledger) await into.write([[LEDGER, asJson(ledger)]]);
+    };
+    last = last.then(write).catch(() => undefined);
+  });
+}
+
+function fetchWanted(own: ReadonlySignal<Vault | undefined>, wanted: ReadonlySignal<readonly ShelvedVersion[]>, calm: ReadonlySignal<boolean>): void {
+  // A text, so that a shelf that says the same again interrupts nothing.
+  const which = computed(() => wanted.value.map(({ id }) => id).join());
+  effect(() => (own.value && calm.value && which.value ? fetchMissing(own.value, wanted.peek()) : undefined));
+}
+
+/** The end of the sign-in, of the session, and of the time allowed without contact. */
+function hearOfEnds({ live, reader }: Tablet): void {
+  const keeps = computed(() => vault.value !== undefined);
+  const ended = computed(() => live.link.value.ended);
+  const closed = computed(() => live.parts.session.value?.stage === "closed");
+  effect(() => { if (keeps.value && ended.value) untracked(() => void reader.refresh()); });
+  effect(() => {
+    if (!closed.value || !reader.online.value || !lease.value?.sessionSeconds) return undefined;
+    const timer = setTimeout(renew, Math.random() * SPREAD_MS);
+    return () => clearTimeout(timer);
+  });
+  effect(() => {
+    const timer = keeps.value ? setInterval(() => { looked.value += 1; void followKey(); }, LOOK_MS) : undefined;
+    return () => clearInterval(timer);
+  });
+}

@@ -1,0 +1,32 @@
+/** The hub's permission to keep copies. Asking for it also renews the key's cookie. */
+
+import { signal } from "@preact/signals";
+import { fetched } from "../../../../hub/client/documents/shelf.ts";
+
+export interface Lease {
+  readonly person: string;
+  readonly session: number;
+  /** The hub's time (ms) when it was given, and the device's. */
+  readonly now: number;
+  readonly at: number;
+  /** How long anything may be kept, and how long what is kept for the session only. */
+  readonly seconds: number;
+  readonly sessionSeconds: number;
+}
+
+export const lease = signal<Lease | undefined>(undefined);
+
+/** Browsers withhold encryption and service workers from plain HTTP. */
+export const canKeep = (): boolean => isSecureContext;
+
+export const sessionUntil = ({ at, sessionSeconds }: Lease): number => at + sessionSeconds * 1000;
+
+/** Never rejects: the next shelf tries again. */
+export async function renew(): Promise<void> {
+  try {
+    const terms = await (await fetched("/shelf/lease?door=seat")).json();
+    lease.value = { ...terms, at: Date.now() };
+  } catch {
+    // The lease that there is runs on.
+  }
+}

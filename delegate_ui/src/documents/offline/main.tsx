@@ -1,0 +1,33 @@
+/** The page that the service worker shows while the hub is away. It has no socket, and no code of a vote. */
+
+import { effect } from "@preact/signals";
+import { render } from "preact";
+import "../../../../hub/client/fonts.css";
+import "../../../../hub/client/style/parts.css";
+import { dress } from "../../../../hub/client/theme.ts";
+import "../../tablet.css";
+import "../reader.css";
+import "./offline.css";
+import { wide } from "../layout.ts";
+import { createReader } from "../reader.ts";
+import { keepInAddress } from "../sitting.ts";
+import { OfflinePage, missingOf } from "./OfflinePage.tsx";
+import { returnWithHub } from "./returning.ts";
+import { copiesAlone, ledger } from "./sources.ts";
+
+/** The time limits are looked at this often. */
+const LOOK_MS = 15_000;
+
+dress("tablet", document.documentElement.lang === "en" ? "en" : "vi");
+
+const reader = createReader(copiesAlone());
+const back = returnWithHub();
+effect(() => { reader.items.value = ledger.value?.items ?? []; });
+reader.plug({ remark: ({ id }) => missingOf(id) });
+if (wide.peek()) reader.panel.value = "contents";
+setInterval(reader.refresh, LOOK_MS);
+
+void reader.refresh().then(() => {
+  keepInAddress(reader);
+  render(<OfflinePage reader={reader} back={back} />, document.getElementById("screen") ?? document.body);
+});

@@ -1,0 +1,13 @@
+"""Registers the addresses that a tablet makes its copies from."""
+
+from hub.web.pages import SEAT_DOOR
+from office.documents.access import READERS
+from office.documents.offline.pages import lease, pack
+from office.kit.slice import Page, Slice
+
+SLICE = Slice(
+    pages=[
+        Page("/shelf/lease", READERS, get=lease, doors=SEAT_DOOR),
+        Page("/shelf/versions/{version}/packs/{page}", READERS, get=pack, doors=SEAT_DOOR),
+    ]
+)
