@@ -11,6 +11,8 @@ import { keepAwake } from "../../hub/client/wake.ts";
 import { createAfar } from "./afar/afar.ts";
 import { keepOnBack } from "./back-key.ts";
 import { followPresenters } from "./documents/following/plugin.tsx";
+import { keepOffline } from "./documents/offline/keeping.ts";
+import { plugRemarks } from "./documents/offline/Status.tsx";
 import { readInSitting } from "./documents/sitting.ts";
 import { rehearse } from "./rehearsing.ts";
 import { goesTo } from "./rooming.ts";
@@ -28,6 +30,7 @@ import "./afar/narrow.css";
 import "./documents/reader.css";
 import "./documents/notes/notes.css";
 import "../../hub/client/presenting/presenter.css";
+import "./documents/offline/offline.css";
 import { createTablet, ownerOf } from "./tablet.ts";
 import { guest } from "./words.ts";
 
@@ -67,6 +70,8 @@ effect(() => {
   tablet.reading.belongTo(owner);
 });
 effect(() => { guest.value = live.parts.own.value?.roles.includes("delegate") === false; });
+keepOffline(tablet);
+plugRemarks(tablet.reader);
 readInSitting(tablet);
 followPresenters(tablet);
 keepOnBack(tablet);

@@ -7,6 +7,7 @@ import { Icon } from "../../../hub/client/parts/Icon.tsx";
 import { Key } from "../../../hub/client/parts/Key.tsx";
 import { Panel } from "../Panel.tsx";
 import type { Tablet } from "../tablet.ts";
+import { SessionCount } from "./offline/Status.tsx";
 import { ShelfList } from "./ShelfList.tsx";
 import { hasDocuments, isReading, toShelf } from "./showing.ts";
 import { beginSearch } from "./tools.ts";
@@ -32,7 +33,7 @@ export function ItemDocuments({ tablet, item }: { tablet: Tablet; item?: string 
       {most && <Key look="plain" icon="next" iconLast class="rd-more" onPress={all}>{say("reader.more_of_item", { count: own })}</Key>}
       {hasDocuments(tablet) && (
         <div class="rd-all">
-          <span>{say("reader.session_count", { count: count(tablet) })}</span>
+          <SessionCount reader={tablet.reader} />
           <Key look="plain" onPress={() => toShelf(tablet)}>{say("reader.see_all", { count: count(tablet) })}</Key>
         </div>
       )}
@@ -63,7 +64,7 @@ export function DocumentsView({ tablet }: { tablet: Tablet }): JSX.Element {
   const remember = ({ target }: Event): void => { lastTouched = (target as Element).closest<HTMLElement>("section")?.dataset.item ?? ""; };
   return (
     <Panel tablet={tablet} title={say("reader.documents")} fixed>
-      <div class="rd-all"><span>{say("reader.session_count", { count: count(tablet) })}</span><SearchKey tablet={tablet} /></div>
+      <div class="rd-all"><SessionCount reader={tablet.reader} /><SearchKey tablet={tablet} /></div>
       <div ref={list} class="rows" tabIndex={0} aria-labelledby="view" onClick={remember}><ShelfList reader={tablet.reader} /></div>
     </Panel>
   );

@@ -74,7 +74,7 @@ function hush(tablet: Tablet): void {
 }
 
 /** `?version=ID&page=N` opens the reader, and follows it, so that a reload or a change of room keeps the page. */
-function keepInAddress(reader: Reader): void {
+export function keepInAddress(reader: Reader): void {
   const asked = new URLSearchParams(location.search);
   if (/^\d{1,9}$/u.test(asked.get("version") ?? "")) reader.open(Number(asked.get("version")), Number(asked.get("page")) || undefined);
   const version = computed(() => reader.place.value?.version);

@@ -1,7 +1,8 @@
-/** The one place that says where the tablet reads documents from. Whatever keeps copies wraps the source here. */
+/** The one place that says where the tablet reads documents from. */
 
 import { type Source, hubSource } from "../../../hub/client/documents/shelf.ts";
+import { withCopies } from "./offline/sources.ts";
 
 export function createSource(): Source {
-  return hubSource("seat");
+  return withCopies(hubSource("seat"));
 }

@@ -2,7 +2,6 @@
 
 from datetime import date, datetime, time, timedelta
 
-
 from hub.meeting.base import SECOND
 from hub.meeting.kinds import Stage, VoteStage
 from hub.meeting.rules.day_count import HALL_ZONE

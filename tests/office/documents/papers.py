@@ -17,7 +17,7 @@ from hub.settings import Settings
 from office.documents.content import GRID, Word
 from office.documents.filing import Facts, add_document, add_version, address, issue, move
 from office.documents.rules import State
-from office.documents.tables import pages, renditions
+from office.documents.tables import documents, pages, renditions
 from office.kit.changes import Change, change
 from office.kit.database.engine import open_office
 from office.kit.files.content import save_file
@@ -102,6 +102,11 @@ class Papers:
     def withdraw(self, version: int) -> None:
         with self.change() as c:
             move(c, version, State.WITHDRAWN, "Trang 2 mờ")
+
+    def keep(self, version: int, offline: str) -> None:
+        """Set the issuer's rule for copies on tablets."""
+        with self.change() as c:
+            c.update(documents, self.documents[version], offline=offline)
 
     def _filed(self, c: Change, document: int, version: int, issued: bool) -> int:
         if issued:

@@ -1,4 +1,6 @@
-/** Where a person's notes lie on this device. Whatever keeps them better takes the place of `plainStorage` in `createStorage`. */
+/** Where a person's notes lie on this device. */
+
+import { sealedStorage } from "../offline/note-storage.ts";
 
 /**
  * `outbox` holds what the hub has not confirmed. It must outlast a reload and the end of a sign-in, and open again when
@@ -33,5 +35,5 @@ export function plainStorage(open: () => Storage = () => localStorage): NoteStor
 
 /** Notes follow the reader's `shelf`: its `person` says whose they are, and only its documents' notes are shown or copied. */
 export function createStorage(): NoteStorage {
-  return plainStorage();
+  return sealedStorage(plainStorage());
 }

@@ -1,7 +1,7 @@
 /** What the live screen says of its copies: how far they are, or why there are none. */
 
 import type { JSX } from "preact";
-import type { Shelf, ShelvedDocument } from "../../../../hub/client/documents/shelf.ts";
+import type { ShelvedDocument } from "../../../../hub/client/documents/shelf.ts";
 import { say as readerSay } from "../../../../hub/client/documents/words.ts";
 import { newest } from "../naming.ts";
 import type { Reader } from "../reader.ts";
@@ -27,7 +27,9 @@ function settled({ kept, wanted, forbidden }: Progress, online: boolean): string
 }
 
 /** "Cả kỳ họp: 98 tài liệu, đọc được khi mất mạng". */
-export function SessionCount({ reader, shelf }: { reader: Reader; shelf: Shelf }): JSX.Element {
+export function SessionCount({ reader }: { reader: Reader }): JSX.Element | null {
+  const shelf = reader.shelf.value;
+  if (shelf === undefined) return null;
   const progress = progressOf(shelf, names(), sessionOver.value);
   const state = settled(progress, reader.online.value);
   const saving = say("offline.saving", { kept: progress.kept, wanted: progress.wanted });

@@ -63,8 +63,10 @@ function writeLedger({ live, reader }: Tablet, own: ReadonlySignal<Vault | undef
   effect(() => {
     const [into, shelf, terms] = [own.value, reader.shelf.value, lease.value];
     if (into === undefined || shelf === undefined) return;
+    // Not the whole agenda: it may name what a closed sitting deals with.
+    const items = reader.items.value.filter(({ id }) => shelf.documents.some(({ item }) => item === id));
     const ledger: Ledger | undefined = terms && {
-      shelf: { ...shelf, token: "" }, items: reader.items.value, name: name.value,
+      shelf: { ...shelf, token: "" }, items, name: name.value,
       heardAt: terms.now + heardAt.peek() - terms.at, keptUntil: terms.now + terms.seconds * 1000, sessionUntil: sessionUntil(terms),
     };
     const write = async (): Promise<void> => {

@@ -1,0 +1,74 @@
+"""A tablet whose browser can be closed and started again, and what it has stored."""
+
+from __future__ import annotations
+
+import asyncio
+import time
+from contextlib import asynccontextmanager
+from typing import TYPE_CHECKING, Any
+
+from tests.browsing import QUICK
+from tests.delegate_ui.conftest import LANDSCAPE, Tablet
+from tests.pace import PATIENCE, PATIENCE_MS
+
+if TYPE_CHECKING:
+    from collections.abc import AsyncIterator
+    from pathlib import Path
+
+    from tests.delegate_ui.conftest import Hall
+
+# Opening a database that is not there would make it.
+RECORDS = """async () => {
+  if (!(await indexedDB.databases()).length) return null;
+  const done = (request) => new Promise((resolve) => { request.onsuccess = resolve; })
+    .then(() => request.result);
+  const database = await done(indexedDB.open('nghitruong.copies'));
+  const names = await done(database.transaction('records').objectStore('records').getAllKeys());
+  database.close();
+  return names;
+}"""
+CACHED = """async () => Object.fromEntries(await Promise.all((await caches.keys()).map(
+  async (name) => [name, (await (await caches.open(name)).keys()).map(({ url }) => url)])))"""
+
+
+@asynccontextmanager
+async def switched_on(
+    hall: Hall, profile: Path, person: str = "", path: str = "/tablet", **more: Any
+) -> AsyncIterator[Tablet]:
+    """Start a browser on a profile, straight at the hub's own port; `person` signs in first."""
+    size = {"viewport": {"width": LANDSCAPE[0], "height": LANDSCAPE[1]}}
+    launch, url = hall.browser.browser_type.launch_persistent_context, hall.hub.url
+    context = await launch(profile, **QUICK | size | more, reduced_motion="reduce")
+    try:
+        secure, until = url.startswith("https"), time.time() + 14 * 3600
+        cookies = await asyncio.to_thread(hall.hub.cookies, person) if person else {}
+        for name, value in cookies.items():
+            cookie: Any = {"name": "__Host-" * secure + name, "value": value, "expires": until}
+            await context.add_cookies([cookie | {"url": url, "secure": secure}])
+        page = context.pages[0]
+        page.set_default_timeout(PATIENCE_MS)
+        page.on("pageerror", lambda error: hall.complaints.append(str(error)))
+        await page.goto(url + path)
+        yield Tablet(page)
+    finally:
+        await context.close()
+
+
+async def counts(tablet: Tablet, words: str) -> None:
+    """Wait until the line under the item's documents says this."""
+    await tablet.page.locator(".of-count", has_text=words).wait_for()
+
+
+async def keeps_all(tablet: Tablet, count: int = 3) -> None:
+    await counts(tablet, f"Cả kỳ họp: {count} tài liệu, đọc được khi mất mạng")
+
+
+async def stores(tablet: Tablet, versions: set[int] | None) -> None:
+    """Wait until there are records of exactly these versions; None means no database."""
+    async with asyncio.timeout(PATIENCE):
+        while True:
+            names = await tablet.page.evaluate(RECORDS)
+            found = names and {int(name.split("/")[0]) for name in names if name[0].isdigit()}
+            if found == versions:
+                return
+            await tablet.page.wait_for_timeout(100)
