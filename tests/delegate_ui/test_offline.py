@@ -6,13 +6,13 @@ import asyncio
 import os
 import shutil
 import subprocess
-import time
 from typing import TYPE_CHECKING
 
 import pytest
 
 from hub.auth import accounts, sessions
 from hub.auth.audit import By
+from hub.auth.certificates import authority_file
 from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.votes.vote_closing import CloseVote
 from tests.browsing import CHROMIUM, ROOT, WHOLE, looks
@@ -198,16 +198,15 @@ def on_day(folder: Path, day: str) -> Path:
 async def test_without_any_contact_copies_end_with_the_session_and_then_with_their_time(
     hall: Hall, tmp_path: Path
 ) -> None:
-    hall.hub.environment["NGHITRUONG_OFFLINE_HOURS"] = str(24 * 200)
+    hall.hub.environment["NGHITRUONG_OFFLINE_HOURS"] = str(24 * 6)
     profile = tmp_path / "profile"
     async with paperless(hall) as papers:
         papers.keep(1, "session")
         async with switched_on(hall, profile, HA, **WHOLE) as tablet:
             await keeps_all(tablet)
             await asyncio.to_thread(hall.hub.kill)
-    for days, left in ((190, {2, 3}), (202, None)):
-        day = time.strftime("%F", time.gmtime(time.time() + days * 86_400))
-        assert day > str(day_ahead())
+    for days, left in ((4, {2, 3}), (8, None)):
+        day = day_ahead(days)
         async with switched_on(hall, profile, executable_path=on_day(tmp_path, day)) as tablet:
             await tablet.page.get_by_text("1 tài liệu khác" if left else NOTHING).wait_for()
             await stores(tablet, left)
@@ -221,6 +220,7 @@ async def test_nothing_is_fetched_during_a_vote_and_the_offline_page_says_what_i
         tablet = await hall.tablet()
         await keeps_all(tablet)
         watcher = await hall.tablet("M01")  # an invitee's screen is not covered by a vote
+        await watcher.other("Tài liệu")
         await keeps_all(watcher)
         asked: list[str] = []
         watcher.page.on("request", lambda request: asked.append(request.url))
@@ -290,8 +290,9 @@ async def test_over_https_with_the_hubs_own_authority_the_app_can_be_installed(
     hall: Hall, tmp_path: Path
 ) -> None:
     hall.hub.environment["NGHITRUONG_TLS"] = "true"
+    hall.hub.url = hall.hub.url.replace("http:", "https:")
     async with paperless(hall):
-        device = WHOLE | {"env": trusting(tmp_path / "home", hall.hub.data / "keys/authority.pem")}
+        device = WHOLE | {"env": trusting(tmp_path / "home", authority_file(hall.hub.data / "keys"))}
         async with switched_on(hall, tmp_path / "profile", HA, **device) as tablet:
             await keeps_all(tablet)
             tools = await tablet.page.context.new_cdp_session(tablet.page)

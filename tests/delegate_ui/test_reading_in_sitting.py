@@ -129,6 +129,8 @@ async def test_a_new_version_opens_at_its_first_change_and_a_withdrawn_one_says_
 
 async def test_without_the_network_reading_and_search_go_on(hall: Hall) -> None:
     async with paperless(hall) as papers:
+        for version in (1, 3):  # so that only what is in memory is there
+            papers.keep(version, "never")
         tablet = await hall.tablet()
         page = tablet.page
         async with page.expect_request_finished(lambda one: "/1/pages/5/words" in one.url):

@@ -2,6 +2,7 @@
 
 import { signal } from "@preact/signals";
 import { fetched } from "../../../../hub/client/documents/shelf.ts";
+import { followKey } from "./vault.ts";
 
 export interface Lease {
   readonly person: string;
@@ -25,6 +26,7 @@ export const sessionUntil = ({ at, sessionSeconds }: Lease): number => at + sess
 export async function renew(): Promise<void> {
   try {
     const terms = await (await fetched("/shelf/lease?door=seat")).json();
+    await followKey();
     lease.value = { ...terms, at: Date.now() };
   } catch {
     // The lease that there is runs on.
