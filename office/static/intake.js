@@ -133,7 +133,7 @@ function arrive() {
 function pressKey(event) {
   const { key, target } = event;
   if (event.ctrlKey || event.metaKey || event.altKey || event.isComposing || document.querySelector("dialog[open]")) return;
-  if (key === "Enter" && target.matches("#facts :is(textarea, select[name=other])")) {
+  if (key === "Enter" && target.matches("#facts :is(textarea, select)")) {
     event.preventDefault();
     if (!event.repeat) target.form.requestSubmit();
   }

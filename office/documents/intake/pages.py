@@ -87,7 +87,8 @@ def _frame(
     if view not in VIEWS:
         view = next((view for view in VIEWS if counts[view]), "review")
     hints = urlencode({name: query[name] for name in ("item", "document") if query.get(name)})
-    latest = connection.scalar(select(func.max(arrivals.c.arrived_at)).where(of(found.number)))
+    newest = piled(of(found.number)).order_by(None).order_by(arrivals.c.id.desc()).limit(1)
+    latest = connection.execute(newest).first()
     revised = id_in(query.get("document", ""))
     return {
         "held": found,

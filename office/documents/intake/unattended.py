@@ -139,10 +139,10 @@ class Unattended:
         unfiled = {file.rendition: file for file in originals}
         for file in own:
             version = filed.get(file.rendition)
-            if version is None:
-                yield _unfiled(unfiled.get(file.rendition, file), language)
-            else:
+            if version:
                 yield _filed(file, version, numbers.get(version.item), language)
+            elif (told := unfiled.get(file.rendition, file)).stage != Stage.CLOSED:
+                yield _unfiled(told, language)
 
     def _in(self, connection: Connection, *stages: Stage) -> Sequence[Arrival]:
         wanted = in_stage(self._delivery.session, *stages) & self._followed

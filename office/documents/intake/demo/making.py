@@ -18,7 +18,7 @@ from office.documents.intake.admitting import Delivery, admit
 from office.documents.intake.agenda import leave_agenda, points_of
 from office.documents.intake.archives import Piece
 from office.documents.intake.demo.papers import Sample, samples
-from office.documents.pipeline import start_rendition
+from office.documents.intake.tables import Stage, arrivals
 from office.documents.rules import State
 from office.documents.tables import documents, openings, renditions, versions
 from office.kit.changes import Change, change
@@ -66,12 +66,13 @@ def _typeset(job: Job, sample: Sample) -> str:
 
 
 def _hand_in(c: Change, args: dict[str, Any], sample: Sample, digest: str) -> None:
+    size = c.connection.scalar(select(files.c.size).filter_by(digest=digest))
+    piece = Piece(f"demo/{args['next']}", sample.name, size or 0, io.BytesIO())
+    admit(c.connection, Delivery(session=args["session"]), piece, digest)
     if sample.waits:
-        size = c.connection.scalar(select(files.c.size).filter_by(digest=digest))
-        piece = Piece(f"demo/{args['next']}", sample.name, size or 0, io.BytesIO())
-        admit(c.connection, Delivery(session=args["session"], owner=CLERK.actor), piece, digest)
         return
-    rendition = start_rendition(c.connection, digest, sample.name, None)
+    filed = arrivals.update().filter_by(origin=piece.place).values(stage=Stage.FILED)
+    rendition = c.connection.execute(filed.returning(arrivals.c.rendition)).scalar_one()
     if sample.revises:
         earlier = c.connection.execute(shelved(renditions.c.name == sample.revises)).one()
         add_version(c, earlier.document, rendition, sample.reason)

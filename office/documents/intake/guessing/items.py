@@ -11,8 +11,9 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from hub.meeting.kinds import ItemKind
 from office.documents.intake.guessing.heading import number_in
+from office.documents.intake.guessing.vocabulary import capitalised
 from office.documents.rules import Kind
-from office.kit.tables.words import plain
+from office.kit.tables.words import plain, unbracketed
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
@@ -44,6 +45,11 @@ class Point(NamedTuple):
     number: int
     title: str
     kind: str
+
+    @property
+    def subject(self) -> str:
+        """The title without the words that half of an agenda begins with."""
+        return capitalised(re.sub(r"(?i)^(?:biểu quyết )?thông qua dự thảo ", "", self.title))
 
 
 class Offer(NamedTuple):
@@ -94,7 +100,7 @@ def terms_of(words: str) -> set[str]:
 
 def _by_words(heading: Heading, name: str, agenda: Sequence[Point]) -> list[Offer]:
     kind, title = heading.kind.value, heading.title.value
-    said = [f"{title} {heading.attached_to}", title, re.sub(r"_|\.\w+$", " ", name)]
+    said = [f"{title} {heading.attached_to}", title, re.sub(r"_|\.\w+$", " ", unbracketed(name))]
     if kind is Kind.VERIFICATION:
         said.append(f"thẩm tra {heading.body.value} {title}")
     ranked = _ranked(said, agenda, _SUITED.get(kind))

@@ -1,0 +1,78 @@
+"""A clerk before the real pages, with the worker in the test's hand."""
+
+import re
+from collections.abc import Iterator
+from contextlib import closing
+from pathlib import Path
+
+import httpx
+import pytest
+from msgspec.structs import replace
+from sqlalchemy import Engine
+from starlette.applications import Starlette
+
+from hub.app.house import House
+from hub.app.making import new_session
+from hub.clock import machine_time
+from hub.meeting.base import HUB_ACTOR, Asked
+from hub.meeting.people import Person, Role
+from hub.meeting.sitting.session import PlanSession
+from hub.settings import Settings
+from hub.web.doors import doors_routes
+from hub.web.guard import protection
+from office.pages import office_routes, upload_paths
+from tests.hub.auth.hall import CLERK
+from tests.hub.web.guests import forms_of
+from tests.office.backoffice import BackOffice
+from tests.office.documents.intake.files import INTAKE, agenda
+from tests.office.kit.files.sending import patch
+
+# Reading files is slow, so PostgreSQL's turn comes with the long tests.
+_POSTGRES = pytest.param("postgres", marks=[pytest.mark.postgres, pytest.mark.long])
+ON_BOTH = pytest.mark.parametrize("office_url", ["sqlite", _POSTGRES], indirect=True)
+ON_SQLITE = pytest.mark.parametrize("office_url", ["sqlite"], indirect=True)
+
+
+class Intake(BackOffice):
+    """An office with one session."""
+
+    def hold(self, house: House) -> None:
+        clerk = Person(id=CLERK, name="Thư ký", roles=(Role.CLERK,))
+        planned = PlanSession(plan=replace(agenda(), people=(*agenda().people, clerk)))
+        new_session(house.engine, lambda ask: ask(Asked(HUB_ACTOR, self.now), planned))
+        house.load()
+        self.now = machine_time()
+        self.site = replace(self.site, sessions=house.site.sessions)
+        routes = [*doors_routes(), *office_routes()]
+        self.app = Starlette(routes=routes, middleware=protection(self.site, upload_paths()))
+        self.app.state.site = self.site
+
+    def post(self, path: str, /, **fields: object) -> httpx.Response:
+        if "data-token" not in self.clerk.page:
+            self.clerk.open(INTAKE)
+        token = re.search(r'data-token="([^"]+)"', self.clerk.page)[1]
+        return self.clerk.browser.post(path, data={"token": token, **fields})
+
+    def announce(self, name: str, size: object, query: str = "", **more: str) -> httpx.Response:
+        fields = {"name": name, "size": size, "modified": "1", "declared": "yes"} | more
+        return self.post(f"{INTAKE}/uploads{query}", **fields)
+
+    def upload(self, name: str, content: bytes, query: str = "", **more: str) -> None:
+        address = self.announce(name, len(content), query, **more).headers["location"]
+        assert patch(self.clerk, address, 0, content).status_code == 204
+
+    def view(self, query: str = "") -> str:
+        assert self.clerk.open(INTAKE + query).status_code == 200
+        return " ".join(self.clerk.text().split())
+
+    def form(self) -> str:
+        """Return the address of the first file on the page."""
+        return next(action for action in forms_of(self.clerk.page) if "/files/" in action)
+
+
+@pytest.fixture
+def intake(tmp_path: Path, office_db: Engine, bundled: None) -> Iterator[Intake]:
+    house = House(Settings(data_dir=tmp_path / "record", tls=False))
+    with closing(house), closing(Intake(tmp_path, office_db)) as made:
+        made.hold(house)
+        yield made

@@ -1,0 +1,111 @@
+"""`nghitruong documents import`, as a script uses it."""
+
+import json
+import os
+import signal
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+from hub.__main__ import main
+from hub.auth.doors import Door
+from office.documents.rules import Kind
+from tests.office.conftest import ROOT
+from tests.office.documents.intake.files import FEES, VAGUE, agenda, draft, pdf, zipped
+from tests.office.secretariat import Secretariat
+from tests.pace import PATIENCE
+
+pytestmark = pytest.mark.timeout(900)
+
+
+def started(data: Path, *typed: object) -> subprocess.Popen[str]:
+    command = [sys.executable, "-m", "hub", "documents", "import", "--data", data, "--no-secrets"]
+    pipes = {"stdout": subprocess.PIPE, "stderr": subprocess.PIPE, "text": True}
+    english = os.environ | {"NGHITRUONG_LANGUAGE": "en"}
+    return subprocess.Popen([*command, "--json", *typed], env=english, **pipes)
+
+
+def imported(data: Path, *typed: object) -> tuple[int, dict[str, dict], str]:
+    with started(data, *typed) as process:
+        out, told = process.communicate(timeout=10 * PATIENCE)
+    assert out, told
+    return process.returncode, {one["file"]: one for one in json.loads(out)}, told
+
+
+@pytest.fixture
+def folder(tmp_path: Path) -> Path:
+    (made := tmp_path / "gửi").mkdir()
+    (made / "1.pdf").write_bytes(draft("50.000"))
+    (made / "2.zip").write_bytes(zipped({"2.pdf": draft("60.000")}))
+    (made / "~$x.docx").write_bytes(b"lock")
+    return made
+
+
+def test_without_a_hub_it_files_issues_and_tells_of_failures(
+    office: Secretariat, folder: Path
+) -> None:
+    office.hub.prepare(agenda())
+    (folder / os.fsdecode("Tê tr×nh häc phÝ.pdf".encode("cp1252"))).touch()
+    status, files, told = imported(office.hub.data, folder, "--issue")
+    assert (status, files.pop("Tờ trình học phí.pdf")["outcome"]) == (1, "failed")
+    assert sorted(one["outcome"] for one in files.values()) == ["filed", "issued"]
+    assert {(one["document"], one["item"], one["title"]) for one in files.values()} == {
+        (1, "i2", FEES)
+    }
+    assert "Read 3 of 3" in told
+
+
+def test_it_stops_before_taking_anything_and_says_why(
+    office: Secretariat, folder: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    def refusal(*typed: object) -> str:
+        assert main(["documents", "import", "--data", str(office.hub.data), *map(str, typed)]) == 2
+        return capsys.readouterr().err
+
+    assert "nghitruong import" in refusal(folder)
+    office.hub.prepare(agenda())
+    assert "--no-secrets" in refusal(folder)
+    assert "99" in refusal(folder, "--item", 99)
+    assert "nowhere" in refusal(folder, "nowhere")
+    (empty := folder / "rỗng").mkdir()
+    assert refusal(empty)
+    assert not list(office.hub.data.glob("files/*/*"))
+
+
+@pytest.mark.long
+def test_interrupted_beside_a_hub_and_asked_again_it_ends_with_each_file_once(
+    office: Secretariat, folder: Path
+) -> None:
+    (folder / "3.pdf").write_bytes(pdf(VAGUE, Kind.REPORT))
+    delegate = office.opens(agenda()).visitor("A5", Door.SEAT)
+    with started(office.hub.data, folder) as process:
+        assert "Taken in 1 of 3" in process.stderr.readline()
+        process.send_signal(signal.SIGINT)
+        process.communicate(timeout=PATIENCE)
+    _, files, _ = imported(office.hub.data, folder, "--review")
+    assert sorted(one["outcome"] for one in files.values()) == ["filed", "review", "review"]
+    status, files, _ = imported(office.hub.data, folder, "--issue")
+    assert (status, sorted(one["version"] for one in files.values())) == (0, [1, 2, 3])
+    shelf = delegate.browser.get("/shelf").json()["documents"]
+    assert [(one["item"], one["title"]) for one in shelf] == [("i2", FEES), ("", VAGUE)]
+
+
+@pytest.mark.long
+@pytest.mark.shared
+def test_real_files_find_their_kinds_and_items(tmp_path: Path) -> None:
+    shared = next((it for it in (at / "shared/data" for at in ROOT.parents) if it.is_dir()), None)
+    if shared is None:
+        pytest.skip("no real session lies beside the repository")
+    assert main(["import", str(shared / "session.json"), "--accept", "--data", str(tmp_path)]) == 0
+    every = [*shared.glob("documents/*"), *shared.glob("legacy/*")]
+    papers = sorted(one for one in every if one.suffix not in (".txt", ".md"))
+    status, files, _ = imported(tmp_path, *papers)
+    assert status == 0
+    filed = {name[:2]: one for name, one in files.items() if name.endswith(".pdf")}
+    items = ["i49", "i49", "i12", "i5", "i8", "i7", "", "i51"]
+    assert [filed[f"0{number}"]["item"] for number in range(1, 9)] == items
+    assert len({one["document"] for one in files.values()} - {None}) == 11
+    assert files["tcvn3-2003-02144qd.doc"]["message"].startswith("Decision")
+    assert files["vni-2006-Mau21_CKTC_NSH.xls"]["title"].startswith("CÂN ĐỐI QUYẾT TOÁN")

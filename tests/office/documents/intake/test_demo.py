@@ -1,0 +1,45 @@
+"""The demonstration's documents, made by the worker."""
+
+import pytest
+from sqlalchemy import func, select
+
+from db.engine import write
+from office.documents.intake.demo.making import MAKE, add_demo_documents
+from office.documents.intake.demo.papers import samples
+from office.documents.intake.tables import arrivals
+from office.documents.tables import openings, renditions, versions
+from office.kit.jobs.tables import jobs
+from tests.office.documents.intake.conftest import ON_SQLITE, Intake
+from tests.office.documents.intake.files import until
+
+
+@ON_SQLITE
+@pytest.mark.timeout(400)
+@pytest.mark.parametrize("first", [pytest.param(0, marks=pytest.mark.long), len(samples()) - 5])
+def test_the_worker_makes_each_once_and_issues_most(intake: Intake, first: int) -> None:
+    add_demo_documents(intake.site)
+    assert not intake.rows(renditions, "id"), "the start itself makes none"
+    for _ in range(2):  # the second time as after a kill
+        with write(intake.office) as connection:
+            args = connection.scalar(select(jobs.c.args).filter_by(id=1)) | {
+                "next": first,
+                "opens": "2026-12-08",
+            }
+            connection.execute(jobs.update().filter_by(id=1).values(args=args, due_at=0))
+        intake.work()
+    until(
+        lambda: (
+            not intake.work() and (MAKE.name, "waiting") not in intake.rows(jobs, "kind", "state")
+        )
+    )
+    made = samples()[first:]
+    assert intake.rows(renditions, "name", "state") == [(one.name, "ready") for one in made]
+    assert intake.rows(arrivals, "stage") == [("review" if one.waits else "filed",) for one in made]
+    states = [("issued" if one.issued else "draft",) for one in made if not one.waits]
+    assert intake.rows(versions, "state") == states
+    with intake.office.connect() as connection:
+        counts = connection.scalars(
+            select(func.count(openings.c.id)).group_by(openings.c.version)
+        ).all()
+    assert len(counts) == states.count(("issued",))
+    assert all(30 < count <= 85 for count in counts)
