@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from math import ceil
+from textwrap import shorten
 from typing import TYPE_CHECKING
 
 import msgspec
@@ -64,7 +65,7 @@ def file(ask: Ask) -> Response:
         name = name_of(order, members_of(connection, order))
     if not _is_kept(ask, name):
         return ask.go(address_of(order))
-    return send_file(ask, name, f"{order.name[:40] or order.session}.zip")
+    return send_file(ask, name, f"{shorten(order.name, 40, placeholder='') or order.session}.zip")
 
 
 def _is_kept(ask: Ask, name: str) -> bool:
