@@ -29,6 +29,15 @@ function linkGroup(whole) {
   follow({ target: whole.checked ? whole : null });
 }
 
+/** Names are offered only while the document is for some people. */
+function foldPicking(picking) {
+  const form = picking.closest("form");
+  const follow = () => { picking.hidden = form.elements.to.value !== "named"; };
+  form.addEventListener("change", follow);
+  addEventListener("pageshow", follow);
+  follow();
+}
+
 /** Size and readiness of a ZIP depend on what is ticked. */
 function askAnew(boxes) {
   boxes.addEventListener("change", ({ target }) => {
@@ -40,4 +49,5 @@ function askAnew(boxes) {
 revealSought();
 document.querySelectorAll("dialog.ask").forEach(askModally);
 document.querySelectorAll('.picking [name="group"]').forEach(linkGroup);
+document.querySelectorAll(".picking").forEach(foldPicking);
 document.querySelectorAll("[data-asks-anew]").forEach(askAnew);
