@@ -74,32 +74,34 @@ def shown(
     return show(ask, "intake/front.html", status, **values, rows=rows, refusal=refusal, asks=asks)
 
 
-def _frame(
-    connection: Connection, ask: Ask, found: Held, query: Mapping[str, str]
-) -> dict[str, Any]:
-    stages, path = counted(connection, found.number), intake_path(found.number)
-    stalled = uploading.stalled(connection, ask, found.number)
-    arriving = uploading.arriving(connection, found.number)
-    counts = {view: sum(stages[stage] for stage in own) for view, own in VIEWS.items()}
+def _pile(connection: Connection, ask: Ask, session: int, view: str) -> dict[str, Any]:
+    stages = counted(connection, session)
+    stalled = uploading.stalled(connection, ask, session)
+    arriving = uploading.arriving(connection, session)
+    counts = {name: sum(stages[stage] for stage in own) for name, own in VIEWS.items()}
     counts["failed"] += len(stalled)
     counts["reading"] += len(arriving)
-    view = query.get("view", "")
     if view not in VIEWS:
-        view = next((view for view in VIEWS if counts[view]), "review")
-    hints = urlencode({name: query[name] for name in ("item", "document") if query.get(name)})
-    newest = piled(of(found.number)).order_by(None).order_by(arrivals.c.id.desc()).limit(1)
-    latest = connection.execute(newest).first()
-    revised = id_in(query.get("document", ""))
+        view = next((name for name in VIEWS if counts[name]), "review")
+    newest = piled(of(session)).order_by(None).order_by(arrivals.c.id.desc()).limit(1)
     return {
-        "held": found,
-        "path": path,
-        "back": f"{path}?{urlencode(query)}",
-        "hints": hints,
         "view": view,
         "counts": counts,
         "stalled": stalled,
         "arriving": arriving,
-        "latest": latest,
+        "latest": connection.execute(newest).first(),
+    }
+
+
+def _frame(
+    connection: Connection, ask: Ask, found: Held, query: Mapping[str, str]
+) -> dict[str, Any]:
+    path, revised = intake_path(found.number), id_in(query.get("document", ""))
+    return _pile(connection, ask, found.number, query.get("view", "")) | {
+        "held": found,
+        "path": path,
+        "back": f"{path}?{urlencode(query)}",
+        "hints": urlencode({name: query[name] for name in ("item", "document") if query.get(name)}),
         "junk": JUNK,
         "missing": missing_parts(),
         "why_of": why_of,

@@ -77,7 +77,7 @@ def propose(connection: Connection, file: Arrival, agenda: Sequence[Point]) -> P
         others = [offer for offer in offered if offer.item != file.item]
         offered = [Offer(file.item, "intake.why_chosen", {}, sure=True), *others[:2]]
     twin = convert(file.twin, Twin | None)
-    document = file.document or (twin and _document_of(connection, file.session, twin.rendition))
+    document = file.document or _document_of(connection, file.session, twin)
     way = _likely_way(twin, chosen=bool(file.document), filed=bool(document))
     return Proposal(heading=heading, offers=offered, twin=twin, document=document, way=way)
 
@@ -134,13 +134,15 @@ def file_as_version(c: Change, file: Arrival, proposal: Proposal, reason: str) -
     refuse_paper_item(c, file.session, document.item)
     if move_on(c.connection, file, Stage.FILED):
         add_version(c, document.id, file.rendition, reason)
-        read = {"number": proposal.heading.number, "day": proposal.heading.day}
+        read = {name: getattr(proposal.heading, name) for name in ("number", "day")}
         sure = {name: guess.value for name, guess in read.items() if guess.sure}
         lacking = {name: value for name, value in sure.items() if not getattr(document, name)}
         if lacking:
             c.update(documents, document.id, **lacking)
 
 
-def _document_of(connection: Connection, session: int, rendition: int) -> int | None:
-    found = connection.execute(standing_versions(session).where(versions.c.rendition == rendition))
-    return next((version.document for version in found), None)
+def _document_of(connection: Connection, session: int, twin: Twin | None) -> int | None:
+    if twin is None:
+        return None
+    own = standing_versions(session).where(versions.c.rendition == twin.rendition)
+    return next((version.document for version in connection.execute(own).all()), None)

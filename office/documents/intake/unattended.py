@@ -88,7 +88,7 @@ class Unattended:
         try:
             size, content = path.stat().st_size, path.open("rb")
         except OSError as shut:
-            refusal = Refused("intake.unopened", reason=reason(self._settings.language, shut))
+            refusal = Refused("intake.unopened", why=reason(self._settings.language, shut))
             take(self._office, self._settings, self._delivery, Piece(*where, 0, refusal))
             return
         with content:

@@ -84,8 +84,8 @@ def _delivery(ask: Ask, found: Held) -> Delivery:
             raise Refused("documents.paper_only")
     leave_agenda(ask.site.office, found.number, points)
     placed = item_in_path(ask.form.get("path", "")[-1000:], points)
-    own = {"session": found.number, "owner": ask.session.person}
-    return Delivery(**own, item=item, document=document, placed=placed)
+    session, owner = found.number, ask.session.person
+    return Delivery(session=session, owner=owner, item=item, document=document, placed=placed)
 
 
 def _refuse_by_size(ask: Ask, delivery: Delivery) -> None:

@@ -9,6 +9,8 @@ depends_on = ["documents/0001_keep_documents"]
 def upgrade() -> None:
     _migrate_intake_agenda()
     _migrate_intake_file()
+    op.create_index(op.f("ix_intake_file_rendition"), "intake_file", ["rendition"], unique=False)
+    op.create_index(op.f("ix_intake_file_session"), "intake_file", ["session"], unique=False)
 
 
 def _migrate_intake_agenda() -> None:
@@ -38,14 +40,9 @@ def _migrate_intake_file() -> None:
         sa.Column("placed", sa.Text(), nullable=False),
         sa.Column("twin", sa.JSON(none_as_null=True), nullable=True),
         sa.ForeignKeyConstraint(
-            ["rendition"],
-            ["rendition.id"],
-            name=op.f("fk_intake_file_rendition"),
-            ondelete="CASCADE",
+            ["rendition"], ["rendition.id"], op.f("fk_intake_file_rendition"), ondelete="CASCADE"
         ),
         sa.PrimaryKeyConstraint("id", name=op.f("pk_intake_file")),
         sa.UniqueConstraint("origin", name=op.f("uq_intake_file_origin")),
         sqlite_autoincrement=True,
     )
-    op.create_index(op.f("ix_intake_file_rendition"), "intake_file", ["rendition"], unique=False)
-    op.create_index(op.f("ix_intake_file_session"), "intake_file", ["session"], unique=False)

@@ -11,9 +11,12 @@ import pytest
 
 from hub.__main__ import main
 from hub.auth.doors import Door
+from office.documents.intake.admitting import Delivery
+from office.documents.intake.unattended import Unattended
 from office.documents.rules import Kind
 from tests.office.conftest import ROOT
 from tests.office.documents.intake.files import FEES, VAGUE, agenda, draft, pdf, zipped
+from tests.office.documents.papers import papers_in
 from tests.office.secretariat import Secretariat
 from tests.pace import PATIENCE
 
@@ -72,6 +75,15 @@ def test_it_stops_before_taking_anything_and_says_why(
     (empty := folder / "rỗng").mkdir()
     assert refusal(empty)
     assert not list(office.hub.data.glob("files/*/*"))
+
+
+def test_a_file_that_cannot_be_opened_fails_alone(office: Secretariat, tmp_path: Path) -> None:
+    office.hub.prepare(agenda())
+    with papers_in(office.hub.data) as papers:
+        intake = Unattended(papers.office, papers.settings, Delivery(session=1))
+        intake.hand_in(1, tmp_path / "gone.pdf", "gone.pdf")
+        (result,) = intake.results("en")
+    assert (result.outcome, result.message[:24]) == ("failed", "The file can't be opened")
 
 
 @pytest.mark.long

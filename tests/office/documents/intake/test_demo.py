@@ -13,6 +13,16 @@ from tests.office.documents.intake.conftest import ON_SQLITE, Intake
 from tests.office.documents.intake.files import until
 
 
+def run_from(intake: Intake, first: int) -> None:
+    """Make the demonstration's first job due, for this document."""
+    with write(intake.office) as connection:
+        args = connection.scalar(select(jobs.c.args).filter_by(id=1))
+        args |= {"next": first, "opens": "2026-12-08"}
+        connection.execute(jobs.update().filter_by(id=1).values(args=args, due_at=0))
+    waiting = (MAKE.name, "waiting")
+    until(lambda: not intake.work() and waiting not in intake.rows(jobs, "kind", "state"))
+
+
 @ON_SQLITE
 @pytest.mark.timeout(400)
 @pytest.mark.parametrize("first", [pytest.param(0, marks=pytest.mark.long), len(samples()) - 5])
@@ -20,18 +30,7 @@ def test_the_worker_makes_each_once_and_issues_most(intake: Intake, first: int) 
     add_demo_documents(intake.site)
     assert not intake.rows(renditions, "id"), "the start itself makes none"
     for _ in range(2):  # the second time as after a kill
-        with write(intake.office) as connection:
-            args = connection.scalar(select(jobs.c.args).filter_by(id=1)) | {
-                "next": first,
-                "opens": "2026-12-08",
-            }
-            connection.execute(jobs.update().filter_by(id=1).values(args=args, due_at=0))
-        intake.work()
-    until(
-        lambda: (
-            not intake.work() and (MAKE.name, "waiting") not in intake.rows(jobs, "kind", "state")
-        )
-    )
+        run_from(intake, first)
     made = samples()[first:]
     assert intake.rows(renditions, "name", "state") == [(one.name, "ready") for one in made]
     assert intake.rows(arrivals, "stage") == [("review" if one.waits else "filed",) for one in made]

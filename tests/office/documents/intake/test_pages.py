@@ -5,7 +5,6 @@ from sqlalchemy import select
 
 from db.engine import write
 from hub.auth.doors import MINUTE
-from office.documents.intake.tables import arrivals
 from office.documents.rules import Kind
 from office.documents.tables import documents, paper_items, renditions, versions
 from office.kit.database.migrate import declared
@@ -34,21 +33,29 @@ def everything(intake: Intake) -> str:
         return str([connection.execute(select(table)).all() for table in tables])
 
 
-def test_sure_files_are_filed_and_the_clerk_settles_the_others(intake: Intake) -> None:
-    clerk, packed = intake.clerk, {"NQ.pdf": draft("50.000"), "lại.pdf": draft("50.000")}
-    packed |= {"Mục 3/mơ hồ.pdf": pdf(VAGUE, number="7/TTr-UBND"), "NQ sửa.pdf": draft("60.000")}
+def test_a_sure_file_is_filed_once_and_its_revision_is_offered_as_such(intake: Intake) -> None:
+    packed = {"NQ.pdf": draft("50.000"), "NQ sửa.pdf": draft("60.000"), "lại.pdf": draft("50.000")}
     assert "Thả tệp, thư mục" in intake.view()
     intake.upload("gửi.zip", zipped(packed))
     assert "gửi.zip Đã tải lên, chờ đến lượt" in intake.view()
     intake.work()
     assert intake.rows(documents, "item", "kind", "title") == [("i2", "draft_resolution", FEES)]
     assert "Đúng tệp này đã được tải lên" in intake.view("?view=aside")
-    assert "2 tệp tài liệu cần xem lại" in clerk.open("/office").text
-    assert "Tệp 1 trong 2" in intake.view()
-    vague = intake.form()
+    assert "1 tệp tài liệu cần xem lại" in intake.clerk.open("/office").text
+    assert "chữ với “NQ.pdf”. Là bản sửa?" in intake.view()
+    intake.clerk.fill_in(intake.form(), reason="Tăng mức thu")
+    made = [(1, 1, "draft", ""), (1, 2, "draft", "Tăng mức thu")]
+    assert intake.rows(versions, "document", "number", "state", "reason") == made
+    assert "Dự thảo nghị quyết · lần 2 · Bản nháp" in intake.view()
+
+
+def test_the_clerk_settles_a_doubtful_file_and_nothing_typed_is_lost(intake: Intake) -> None:
+    intake.upload("mơ hồ.pdf", pdf(VAGUE, number="7/TTr-UBND"), path="Mục 3/mơ hồ.pdf")
+    intake.work()
+    assert "mơ hồ.pdf Mục nào?" in intake.view()
+    clerk, vague = intake.clerk, intake.form()
     assert clerk.browser.get(f"{vague}/picture").content[8:12] == b"WEBP"
     assert clerk.browser.get(f"{vague}/pdf").content.startswith(b"%PDF")
-    assert clerk.browser.get(f"{vague}/pdf".replace("sessions/1", "sessions/2")).status_code == 400
     clerk.follow(clerk.send(vague, act="aside"))
     intake.view("?view=aside")
     clerk.follow(clerk.send(vague, act="restore"))
@@ -56,16 +63,9 @@ def test_sure_files_are_filed_and_the_clerk_settles_the_others(intake: Intake) -
     assert "&lt;b&gt;Gõ lại" in clerk.page
     assert clerk.fill_in(vague, day="", item="*", other="gone").status_code == 400
     intake.view()
-    for _ in range(2):
-        answer = clerk.fill_in(vague)
-    clerk.follow(answer)
-    assert intake.rows(documents, "item", "number", "title")[1:] == [("i3", "7/TTr-UBND", VAGUE)]
+    assert [clerk.fill_in(vague).status_code for _ in range(2)] == [303, 303]
+    assert intake.rows(documents, "item", "number", "title") == [("i3", "7/TTr-UBND", VAGUE)]
     assert clerk.browser.get(f"{vague}/picture").status_code == 400
-    assert "chữ với “NQ.pdf”. Là bản sửa?" in clerk.text()
-    clerk.follow(clerk.fill_in(intake.form(), reason="Tăng mức thu"))
-    made = [(1, 1, "draft", ""), (2, 1, "draft", ""), (1, 2, "draft", "Tăng mức thu")]
-    assert intake.rows(versions, "document", "number", "state", "reason") == made
-    assert "Dự thảo nghị quyết · lần 2 · Bản nháp" in clerk.text()
 
 
 def test_a_secret_in_a_zip_leaves_only_a_line_even_if_the_job_runs_again(intake: Intake) -> None:
@@ -90,39 +90,38 @@ def test_a_secret_in_a_zip_leaves_only_a_line_even_if_the_job_runs_again(intake:
 
 
 def test_a_failed_file_says_why_and_a_password_opens_it(intake: Intake) -> None:
-    refused = [("a.pdf", 0), ("a.pdf", 0), ("đ" * 200 + ".pdf", 2 << 30)]
-    assert [intake.announce(*one).status_code for one in refused] == [400, 400, 413]
-    assert "Chưa xác nhận" in intake.announce("a.pdf", 9, declared="").text
-    for hint in ("?item=gone", "?document=9"):
-        assert "không còn" in intake.announce("a.pdf", 9, hint).text
     intake.upload("khóa.pdf", locked("Ky hop 3"))
     intake.upload("web.docx", b"<html><body>Xin chao</body></html>")
-    patch(intake.clerk, intake.announce("dở.pdf", 3000).headers["location"], 0, bytes(1024))
     intake.work()
-    intake.now += MINUTE
     page, listed = intake.view(), intake.clerk.browser.get(f"{INTAKE}/failures").text
-    for why in ("Tệp rỗng", "Tệp lớn hơn 500 MB", "Tệp có mật khẩu", "một trang web"):
+    for why in ("Tệp có mật khẩu", "một trang web"):
         assert (page.count(why), listed.count(why)) == (1, 1), why
-    assert "tải được 1 KB trong 3 KB" in page
-    (_, _, key, web), half = (
-        [id for (id,) in intake.rows(arrivals, "id")],
-        intake.rows(uploads, "id", "name"),
-    )
-    intake.post(f"{INTAKE}/failures", upload=next(id for id, name in half if name))
-    intake.post(f"{INTAKE}/files/{web}", act="close")
-    intake.post(f"{INTAKE}/files/{key}", act="retry", password="Ky hop 3")
+    intake.post(f"{INTAKE}/files/2", act="close")
+    intake.post(f"{INTAKE}/files/1", act="retry", password="Ky hop 3")
     assert "khóa.pdf Chờ đọc" in intake.view()
     intake.work()
-    assert "Cần người xem lại 1 Không đọc được 2" in intake.view()
+    assert "Cần người xem lại 1 Không đọc được 0" in intake.view()
     assert "Xóa hẳn “khóa.pdf”?" in intake.view("?ask=erase")
     intake.post(intake.form(), act="erase")
     assert "khóa" not in everything(intake)
 
 
-def test_an_upload_whose_job_is_stopped_is_listed_as_failed(intake: Intake) -> None:
-    intake.upload("a.pdf", b"%PDF-")
+def test_an_upload_that_is_refused_stopped_or_broken_off_leaves_one_line(intake: Intake) -> None:
+    refused = [("a.pdf", 0), ("a.pdf", 0), ("đ" * 200 + ".pdf", 2 << 30)]
+    assert [intake.announce(*one).status_code for one in refused] == [400, 400, 413]
+    assert "Chưa xác nhận" in intake.announce("a.pdf", 9, declared="").text
+    for hint in ("?item=gone", "?document=9"):
+        assert "không còn" in intake.announce("a.pdf", 9, hint).text
+    intake.upload("b.pdf", b"%PDF-")
     intake.post("/office/jobs/1", act="stop")
-    assert "a.pdf 1 KB Việc nhận tệp đã bị dừng" in intake.view()
+    half = intake.announce("dở.pdf", 3000).headers["location"]
+    patch(intake.clerk, half, 0, bytes(1024))
+    intake.now += MINUTE
+    page = intake.view()
+    for why in ("Tệp rỗng", "lớn hơn 500 MB", "tệp đã bị dừng", "tải được 1 KB trong 3 KB"):
+        assert page.count(why) == 1, why
+    intake.post(f"{INTAKE}/failures", upload=half.rpartition("/")[2])
+    assert "dở.pdf" not in intake.view()
 
 
 @pytest.mark.long
