@@ -35,6 +35,9 @@ def limited(process: Popen[bytes], seconds: float) -> Iterator[None]:
     watch.start()
     try:
         yield
+    except BaseException:
+        end(process)
+        raise
     finally:
         watch.cancel()
     if late.is_set():

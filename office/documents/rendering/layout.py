@@ -83,10 +83,13 @@ def _cut(row: Line) -> Iterator[Line]:
 
 def paragraphs_of(lines: list[Line], width: float, height: float) -> list[list[Word]]:
     """Return the paragraphs of a page of this size, with places on the grid."""
-    page = joined([word for line in lines for word in line]) if lines else None
+    if not lines:
+        return []
+    page = joined([word for line in lines for word in line])
+    page = page._replace(right=max(page.right, width - page.left))  # all lines may be short
     paragraphs: list[list[Line]] = []
     for line in lines:
-        if not (page and paragraphs and _goes_on(paragraphs[-1], line, page)):
+        if not (paragraphs and _goes_on(paragraphs[-1], line, page)):
             paragraphs.append([])
         paragraphs[-1].append(line)
     return [[_placed(word, width, height) for line in own for word in line] for own in paragraphs]

@@ -51,7 +51,7 @@ def _is_encrypted_binary(file: IO[bytes], type: str) -> bool:
 
 
 def _recode(file: IO[bytes]) -> None:
-    from office.kit.tables.formats.charsets import decode
+    from office.kit.tables.formats.charsets import decode, unicode_text
     from office.kit.tables.problems import Unreadable
 
     content = file.read(LONGEST_TEXT + 1)
@@ -60,7 +60,7 @@ def _recode(file: IO[bytes]) -> None:
     try:
         text = decode(content)
     except Unreadable:  # lost letters spoil a table, but a reader can guess them
-        text = content.decode(errors="replace")
+        text = unicode_text(content)
     file.seek(0)
     file.truncate()
     file.write(text.encode("utf-8-sig"))

@@ -11,6 +11,7 @@ from office.documents.rendering import ocr, pictures
 from office.documents.rendering.frames import has_framed_stamp
 from office.documents.rendering.layout import Box, Line, joined, paragraphs_of
 from office.documents.rendering.messages import Made
+from office.documents.rendering.repainting import hide_old_fonts, repaint
 from office.documents.rendering.stamps import has_stamp
 from office.documents.rendering.text_layer import in_unicode, lines_on
 from office.kit.old_fonts import readable_words
@@ -35,7 +36,7 @@ def made_of(page: pdfium.PdfPage, sample: list[Passage], with_ocr: bool) -> Made
     if has_stamp(lines):
         return Made(stamped=True)
     images = list(page.get_objects([raw.FPDF_PAGEOBJ_IMAGE], max_depth=4))
-    picture = _drawn(page, pictures.scale_for(*size))
+    picture = _picture(page, lines)
     scanned, blurred = _needs_ocr(lines, images, size, picture), False
     if scanned and with_ocr:
         reading, turn = _recognised(page, images)
@@ -61,6 +62,14 @@ def _finished(
         scanned=scanned,
         blurred=blurred,
     )
+
+
+def _picture(page: pdfium.PdfPage, lines: list[Line]) -> Image.Image:
+    scale, hidden = pictures.scale_for(*page.get_size()), hide_old_fonts(page)
+    picture = _drawn(page, scale)
+    if hidden:
+        repaint(picture, lines, hidden, scale)
+    return picture
 
 
 def _drawn(page: pdfium.PdfPage, scale: float, *, grey: bool = False) -> Image.Image:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from contextlib import closing
 from itertools import islice
 from typing import IO, TYPE_CHECKING
@@ -22,6 +23,7 @@ if TYPE_CHECKING:
 MOST_PAGES = 3000
 MOST_BOOKMARKS = 1000
 SAMPLED_PAGES, SAMPLED_LINES = 12, 150
+_FOREIGN = re.compile("[¡-\xac®¶\xb8¹ÄÅÆÇËÎÏÑÖØÛÜÞßäåæçëîïñöøûüþ]")  # Vietnamese has none of these
 
 
 def unlock(source: IO[bytes], target: IO[bytes], password: str) -> bool:
@@ -52,12 +54,14 @@ class Pdf:
     def __init__(self, file: IO[bytes]) -> None:
         self._file, self._sample = file, list[Passage]()
 
-    def survey(self) -> Survey:
+    def survey(self, every_page: bool) -> Survey:
+        """Sample the text. To look for old fonts on `every_page` would keep a long scan waiting."""
         with _opened(self._file) as document:
             if (count := len(document)) > MOST_PAGES:
                 raise Refused("pipeline.too_many_pages", count=count, limit=MOST_PAGES)
             passages = [*_passages(document)]
             self._sample = passages[:: len(passages) // SAMPLED_LINES + 1]
+            passages += islice(_foreign_lines(document), SAMPLED_LINES) if every_page else ()
             encodings = {old for one in to_unicode(passages).values() for old in one.encodings}
             return Survey(count, self._bookmarks(document), sorted(encodings))
 
@@ -86,6 +90,13 @@ def _passages(document: pdfium.PdfDocument) -> Iterator[Passage]:
             lines = lines_on(page)
         accented = (line for line in lines if not all(word.text.isascii() for word in line))
         yield from map(passage_of, accented)
+
+
+def _foreign_lines(document: pdfium.PdfDocument) -> Iterator[Passage]:
+    for index in range(len(document)):
+        with closing(document[index]) as page:
+            lines = page.get_textpage().get_text_range().splitlines()
+        yield from (Passage((Run(line),)) for line in lines if _FOREIGN.search(line))
 
 
 def _title(mark: pdfium.PdfBookmark) -> str:

@@ -38,7 +38,7 @@ class Tasks:
 
     def open(self, is_source: bool) -> Survey:
         self._pdf = Pdf(self._source if is_source else self._made)
-        return self._pdf.survey()
+        return self._pdf.survey(every_page=not is_source)
 
     def page(self, number: int, with_ocr: bool) -> Made:
         return self._pdf.page(number, with_ocr)

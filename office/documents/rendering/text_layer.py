@@ -13,7 +13,7 @@ from pypdfium2 import raw
 
 from office.documents.rendering.layout import Box, Line, joined, lines_of
 from office.kit.old_fonts import Passage, Run, to_unicode
-from office.kit.old_fonts.encodings import encoding_of
+from office.kit.old_fonts.encodings import TCVN3, encoding_of
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -22,6 +22,10 @@ MOST_LETTERS = 100_000  # of one page
 # In heights of a letter. pdfium guesses spaces between the letters of a spaced heading too.
 TYPED_SPACE, GUESSED_SPACE, NO_SPACE = -math.inf, 0.16, 0.5
 _HYPHEN = {2: "-", 0xFFFE: "-"}  # pdfium's marks for one at the end of a line
+# TCVN3's "ư" is a soft hyphen, and comes out of a PDF as a dash where a syllable needs a vowel.
+_DASH_FOR_U = re.compile(
+    r"^(\W*[B-DGHK-NPR-TVX§b-dghk-npr-tvx®][ghir]?|(?=.\w))[-\u2212](?![A-Z\d])"
+)
 _BULLETS = re.compile("^[\uf000-\uf0ff]$")  # of Symbol and Wingdings
 
 
@@ -34,11 +38,11 @@ def lines_on(page: pdfium.PdfPage) -> list[Line]:
 
 
 def passage_of(line: Line) -> Passage:
-    # Programs that made PDFs took TCVN3's "ư", a soft hyphen, for a minus.
-    texts = (re.sub(r"\u2212(?=[^\s\d])|(?<=[^\s\d])\u2212", "\xad", word.text) for word in line)
-    return Passage(
-        tuple(Run(f"{text} ", word.font) for text, word in zip(texts, line, strict=True))
-    )
+    return Passage(tuple(Run(f"{_as_typed(word)} ", word.font) for word in line))
+
+
+def _as_typed(word: Box) -> str:
+    return _DASH_FOR_U.sub("\\1\xad", word.text) if encoding_of(word.font) == TCVN3 else word.text
 
 
 def in_unicode(lines: list[Line], sample: list[Passage]) -> list[Line]:
@@ -103,7 +107,12 @@ def _storable(letter: str, font: str) -> str:
 def _font(text: object, index: int) -> str:
     name = ctypes.create_string_buffer(128)
     raw.FPDFText_GetFontInfo(text, index, name, len(name), None)
-    return re.sub("[-,]", " ", name.value.decode("latin-1").rpartition("+")[2])
+    return font_name(name.value.decode(errors="replace"))
+
+
+def font_name(name: str) -> str:
+    """Make ".VnTimeH Bold" of "ABCDEF+.VnTimeH,Bold"."""
+    return re.sub("[-,]", " ", name.rpartition("+")[2])
 
 
 def _distance(one: Box, other: Box) -> float:
