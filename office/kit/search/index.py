@@ -13,7 +13,9 @@ from office.kit.search.sources import Hit, OwnSearch, TableSearch
 from office.kit.search.tables import FULL_TEXT, search_terms
 
 if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement, Connection, Select, Table
+    from sqlalchemy import ColumnElement, Connection, FromClause, Select, Table
+
+    _Matches = tuple[FromClause, ColumnElement[Any], ColumnElement[bool]]  # with their ids, if true
 
 MOST = 500  # of one kind: ranking all matches of a common word would take seconds
 
@@ -71,14 +73,27 @@ def with_terms(
     connection: Connection, rows: Select[Any], query: Query, wanted: list[str], among: Indexed
 ) -> Select[Any]:
     """Narrow to the rows with the query's phrases and all `wanted` terms, the newest first."""
-    terms = among.table.c.terms
-    id: ColumnElement[Any] = among.table.c.id
-    rows = rows.where(*(terms.contains(f" {one} ") for one in query.phrases if " " in one))
+    table = among.table
+    rows = rows.where(*(table.c.terms.contains(f" {one} ") for one in query.phrases if " " in one))
     if connection.dialect.name == "sqlite":
-        fts = sa.table(among.full_text, sa.column("rowid"), sa.column(among.full_text))
-        match = fts.c[among.full_text].match(" ".join(f'"{term}"' for term in wanted))
-        rows, id = rows.join_from(among.table, fts, fts.c.rowid == id).where(match), fts.c.rowid
+        found, id, condition = _in_fts(wanted, among.full_text)
     else:
-        held = sa.func.string_to_array(terms, sa.literal_column("' '"))
-        rows = rows.where(held.bool_op("@>")(sa.cast(wanted, sa.ARRAY(sa.Text))))
+        # The planner takes splitting a page's terms for cheap, and would read every row.
+        connection.exec_driver_sql("SET LOCAL enable_seqscan = off")
+        found, id, condition = _in_gin(wanted, table.alias())
+    rows = rows.join_from(table, found, id == table.c.id).where(condition)
     return (rows.where(id.between(*among.ids)) if among.ids else rows).order_by(id.desc())
+
+
+def _in_fts(wanted: list[str], name: str) -> _Matches:
+    fts = sa.table(name, sa.column("rowid"), sa.column(name))
+    return fts, fts.c.rowid, fts.c[name].match(" ".join(f'"{term}"' for term in wanted))
+
+
+def _in_gin(wanted: list[str], table: FromClause) -> _Matches:
+    """`+ 0` and `OFFSET 0` keep the planner from walking the primary key instead of the index."""
+    id = (table.c.id + sa.literal_column("0")).label("id")
+    held = sa.func.string_to_array(table.c.terms, sa.literal_column("' '"))
+    having = sa.select(id).where(held.bool_op("@>")(sa.cast(wanted, sa.ARRAY(sa.Text))))
+    found = having.order_by(id.desc()).offset(sa.literal_column("0")).subquery()
+    return found, found.c.id, sa.true()
