@@ -3,7 +3,7 @@
 import { type Language, percent } from "./format.ts";
 import type { Counts } from "./parts/bars.ts";
 import type { DrumState } from "./parts/drum.ts";
-import type { AgendaPart, SpeechShape, TallyShape, VotePart } from "./protocol.ts";
+import type { AgendaPart, AttendancePart, SpeechShape, TallyShape, VotePart } from "./protocol.ts";
 
 const MS = 1000;
 
@@ -26,6 +26,13 @@ export function countsOf({ absent, shut_out: shutOut, form = "named" }: Pick<Vot
 /** The hub counts whom a closed sitting shuts out among those who can't vote; they are not absent. */
 export function absentFrom(vote: VotePart): number {
   return vote.absent - (vote.shut_out ?? 0);
+}
+
+/** Who is present at a vote: its roll, but while it is halted whoever is there now. The public is told only how many are missing. */
+export function presenceAt(vote: VotePart, now: AttendancePart | undefined): { present: number; total: number; absent: number } {
+  const short = vote.halt?.missing ? vote.quorum - vote.halt.missing : vote.present;
+  const { present, total } = (vote.halt && now) ?? { present: short, total: vote.total };
+  return { present, total, absent: Math.max(0, total - present - (vote.shut_out ?? 0)) };
 }
 
 /** The counts of a vote, where these eyes may see them. */

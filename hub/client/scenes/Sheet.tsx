@@ -2,7 +2,7 @@
 
 import type { JSX } from "preact";
 import { text } from "../catalogue.ts";
-import { numberOf, share, voteClock } from "../figures.ts";
+import { numberOf, presenceAt, share, voteClock } from "../figures.ts";
 import { digest } from "../format.ts";
 import { matterOf } from "../matter.ts";
 import { DrumClock } from "../parts/DrumClock.tsx";
@@ -45,13 +45,17 @@ export function SheetVote({ picture, now }: SceneProps): JSX.Element | null {
           : <li key={entry.row}><i>{entry.row + 1}</i><span>{sheet.lines[entry.row]?.name}</span></li>))}
       </ul>
       <footer class="w-sheet-foot">
-        {vote.form === "secret"
-          ? <span><b>{vote.pressed}/{vote.present}</b> {say("hall.ballots_in")}</span>
-          : <span><b>{vote.present}/{vote.total}</b> {say("hall.present")}</span>}
+        <Figure picture={picture} vote={vote} />
         <PageOf page={page} />
       </footer>
     </Wall>
   );
+}
+
+function Figure({ picture, vote }: { picture: Picture; vote: VotePart }): JSX.Element {
+  if (vote.form === "secret") return <span><b>{vote.pressed}/{vote.present}</b> {say("hall.ballots_in")}</span>;
+  const { present, total } = presenceAt(vote, picture.attendance);
+  return <span><b>{present}/{total}</b> {say("hall.present")}</span>;
 }
 
 /** So many letters of a name stand beside a column of figures, or in one of two columns of names. */

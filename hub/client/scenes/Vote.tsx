@@ -2,7 +2,7 @@
 
 import type { JSX } from "preact";
 import { text } from "../catalogue.ts";
-import { absentFrom, countsSeen, numberOf, voteClock } from "../figures.ts";
+import { absentFrom, countsSeen, numberOf, presenceAt, voteClock } from "../figures.ts";
 import { matterOf } from "../matter.ts";
 import { CombTally } from "../parts/CombTally.tsx";
 import { DrumClock } from "../parts/DrumClock.tsx";
@@ -30,16 +30,17 @@ export function Vote({ picture, now }: SceneProps): JSX.Element | null {
         <div class="w-box" data-box><h1 class="w-title">{unbroken(vote.title)}</h1>{listed && <Matter lines={lines} since={vote.opened_at ?? 0} now={now} />}</div>
         <div class="w-clock"><Clock picture={picture} vote={vote} now={now} /></div>
       </div>
-      <Band vote={vote} />
+      <Band picture={picture} vote={vote} />
     </Wall>
   );
 }
 
-function Band({ vote }: { vote: VotePart }): JSX.Element {
+function Band({ picture, vote }: { picture: Picture; vote: VotePart }): JSX.Element {
   const counts = countsSeen(vote);
+  const { present, total } = presenceAt(vote, picture.attendance);
   return (
     <div class="w-band">
-      <div class="w-big">{TAKEN.has(vote.form) ? vote.pressed : vote.present}<i>/{TAKEN.has(vote.form) ? vote.present : vote.total}</i></div>
+      <div class="w-big">{TAKEN.has(vote.form) ? vote.pressed : present}<i>/{TAKEN.has(vote.form) ? vote.present : total}</i></div>
       <div class="w-label">
         {say(!TAKEN.has(vote.form) ? "hall.present" : vote.form === "secret" ? "hall.ballots_in" : "hall.voted")}
       </div>
@@ -47,7 +48,7 @@ function Band({ vote }: { vote: VotePart }): JSX.Element {
         {counts && <b class="w-gilt">{text("words.provisional")}</b>}
         {say(counts ? "hall.need" : "hall.passes_when", { needed: vote.needed, base: vote.base })}
       </div>
-      {counts ? <ChoiceBars counts={counts} needed={vote.needed} /> : <Comb vote={vote} />}
+      {counts ? <ChoiceBars counts={counts} needed={vote.needed} /> : <Comb picture={picture} vote={vote} />}
     </div>
   );
 }
@@ -88,7 +89,8 @@ function Stage({ vote }: { vote: VotePart }): JSX.Element {
   );
 }
 
-function Comb({ vote }: { vote: VotePart }): JSX.Element {
-  const pressed = TAKEN.has(vote.form) ? vote.pressed : vote.present;
-  return <CombTally pressed={pressed} waiting={Math.max(0, vote.present - pressed)} absent={absentFrom(vote)} />;
+function Comb({ picture, vote }: { picture: Picture; vote: VotePart }): JSX.Element {
+  if (TAKEN.has(vote.form)) return <CombTally pressed={vote.pressed} waiting={Math.max(0, vote.present - vote.pressed)} absent={absentFrom(vote)} />;
+  const { present, absent } = presenceAt(vote, picture.attendance);
+  return <CombTally pressed={present} waiting={0} absent={absent} />;
 }

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { countsSeen, share, speechLeft, voteClock } from "../../../../hub/client/figures.ts";
+import { countsSeen, presenceAt, share, speechLeft, voteClock } from "../../../../hub/client/figures.ts";
 import type { PersonShape, VotePart } from "../../../../hub/client/protocol.ts";
 import { afterBreak, belonging, dayOf, entryOf, shortCouncil, together } from "../../../../hub/client/scenes/facts.ts";
 import { PICTURE, VOTE } from "./hall.ts";
@@ -79,4 +79,12 @@ test("a long council's name has a short form, days are told apart", () => {
   assert.equal(shortCouncil("HĐND xã"), "HĐND xã");
   assert.deepEqual(dayOf("2026-12-08T08:00"), { year: 2026, month: 12, day: 8 });
   assert.equal(dayOf("soon"), undefined);
+});
+
+test("a vote halted for its quorum says who is there now, not who was at its opening", () => {
+  const now = { total: 85, present: 56, online: 0, absent: 29, needed: 57, quorate: false, people: {} };
+  const halted: VotePart = { ...VOTE, form: "hands", halt: { at: 0, seconds: 0, missing: 1 } };
+  assert.deepEqual(presenceAt(halted, now), { present: 56, total: 85, absent: 29 });
+  assert.deepEqual(presenceAt(halted, undefined), { present: 56, total: 85, absent: 29 });
+  assert.deepEqual(presenceAt(VOTE, now), { present: 80, total: 85, absent: 5 });
 });
