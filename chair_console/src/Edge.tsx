@@ -12,6 +12,7 @@ import type { Desk } from "./desk.ts";
 import { isStep } from "./guidance.ts";
 import { nextAct } from "./next-act.ts";
 import { OtherActs } from "./OtherActs.tsx";
+import { forChair } from "./room.ts";
 import { type Slot, breakSlot, endSlot, undoOffer } from "./slots.ts";
 import { undoWords } from "./undoing.ts";
 import { type Phrase, say, told } from "./words.ts";
@@ -68,7 +69,7 @@ function Gold({ desk, next }: { desk: Desk; next: NextAct }): JSX.Element {
   const label = told(next.label);
   const why = next.reason === undefined ? "" : told(next.reason);
   const explained = next.why && explain(next.why, desk.facts.value.session?.citations);
-  const reason = !next.others ? why : why === "" || label.length > SHORT.title ? say("desk.chair_does") : say("desk.chair_does_that", { what: why });
+  const reason = !next.others ? why : told(forChair(desk.facts.value, why === "" || label.length > SHORT.title ? undefined : why));
   return (
     <GoldKey
       mode={next.mode} act={next.act} label={label} enter long={label.length > SHORT.label}

@@ -16,6 +16,7 @@ import { LobbyFact } from "./LobbyFact.tsx";
 import { type Facts, inGroup, nameOf, presidingOf, shortName, sittingOf } from "./facts.ts";
 import { unanswered } from "./notices.ts";
 import { recordingTrouble } from "./recording.ts";
+import { chairWord, rollOf } from "./room.ts";
 import { type Phrase, say, told } from "./words.ts";
 
 export function Header({ desk }: { desk: Desk }): JSX.Element {
@@ -36,7 +37,7 @@ export function Header({ desk }: { desk: Desk }): JSX.Element {
         </button>
         <button type="button" class="fact chair" onClick={() => desk.show("presiding")}>
           <b>{nameOf(f, presidingOf(f, room))}</b>
-          <span>{say("desk.presides")}</span>
+          <span>{told(chairWord(f))}</span>
         </button>
         <button type="button" class="fact r help" aria-label={text("words.manual")} onClick={() => { desk.opened.value = { is: "manual" }; }}><Icon name="help" /></button>
       </div>
@@ -94,13 +95,11 @@ function Recorded({ desk }: { desk: Desk }): JSX.Element {
 }
 
 function Present({ desk, f }: { desk: Desk; f: Facts }): JSX.Element {
-  const { present = 0, total = 0, needed = 0, quorate = false } = f.attendance ?? {};
+  const { present, total, note, quorate } = rollOf(f);
   return (
     <button type="button" class="fact roll" onClick={() => desk.show("people")}>
       <b>{say("desk.present", { count: of(present, total) })}</b>
-      {quorate
-        ? <span class="ok">✓ {say("desk.quorum", { needed })}</span>
-        : <span class="loss">{say("desk.no_quorum_missing", { missing: needed - present })}</span>}
+      {quorate ? <span class="ok">✓ {told(note)}</span> : <span class={quorate === false ? "loss" : undefined}>{told(note)}</span>}
     </button>
   );
 }

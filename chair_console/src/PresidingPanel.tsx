@@ -7,6 +7,7 @@ import { handOver, takePresiding } from "./asking.ts";
 import type { Desk } from "./desk.ts";
 import { type Facts, isHere, nameOf, personOf, presidingOf } from "./facts.ts";
 import { attends } from "./lists.ts";
+import { chairWord } from "./room.ts";
 import { Side } from "./Side.tsx";
 import { say, told } from "./words.ts";
 
@@ -26,7 +27,7 @@ export function PresidingPanel({ desk }: { desk: Desk }): JSX.Element {
     <DangerKey onPress={() => desk.run(takePresiding())}>{say("desk.take")}</DangerKey>
   );
   return (
-    <Side desk={desk} title={say("desk.presides")} foot={take}>
+    <Side desk={desk} title={told(chairWord(f))} foot={take}>
       <div class="rows" tabIndex={0} role="group">
         <p class="about"><span class="name serif">{nameOf(f, chair)}</span><br />{personOf(f, chair)?.title}</p>
         {others.length > 0 && <div class="ph"><h3>{say("words.presidium")}</h3></div>}

@@ -8,8 +8,9 @@ import { budget } from "./delay.ts";
 import type { Desk } from "./desk.ts";
 import { type Facts, isAway, itemOf, nameOf, numberOf, plannedHour, shortName, sittingOf, waitingOf } from "./facts.ts";
 import { isQuestioning } from "./questioning.ts";
+import { rollOf } from "./room.ts";
 import { Head } from "./Stage.tsx";
-import { say } from "./words.ts";
+import { say, told } from "./words.ts";
 
 export function Quiet({ desk }: { desk: Desk }): JSX.Element {
   const f = desk.facts.value;
@@ -36,12 +37,12 @@ function Figure(props: { label: string; figure: string; rest?: string; note: str
 function Planned({ f }: { f: Facts }): JSX.Element {
   const sitting = sittingOf(f);
   const starts = sitting && plannedHour(sitting.starts);
-  const { present = 0, total = 0, needed = 0, quorate } = f.attendance ?? {};
+  const { present, total, note } = rollOf(f);
   return (
     <>
       <Head kind={["desk.not_opened"]} title={sitting?.title ?? ""} />
       <div class="quiet">
-        <Figure label={say("desk.checked_in")} figure={String(present)} rest={`/${total}`} note={quorate ? say("desk.quorum", { needed }) : say("desk.no_quorum_missing", { missing: needed - present })} />
+        <Figure label={say("desk.checked_in")} figure={String(present)} rest={`/${total}`} note={told(note)} />
         {starts !== undefined && <Figure label={say("desk.opens_at")} figure={starts} note={sitting?.starts.slice(0, 10).split("-").reverse().join("/") ?? ""} />}
       </div>
     </>
@@ -108,12 +109,13 @@ function Respondent({ f }: { f: Facts }): JSX.Element {
 function Idle({ f }: { f: Facts }): JSX.Element {
   if (f.agenda?.in_groups) return <Head kind={["desk.groups"]} title={say("words.in_groups")} />;
   const next = itemOf(f, f.agenda?.next);
+  const { present, total } = rollOf(f);
   const done = Object.values(f.agenda?.items ?? {}).filter((item) => stateOf(f.agenda, item) === "done").length;
   return (
     <>
       <Head kind={[next ? "desk.next_item" : "desk.no_item_under_way"]} title={next?.title ?? shortName(f.session?.name ?? "")} number={numberOf(f.agenda, next?.id)} whole />
       <div class="quiet">
-        <Figure label={say("desk.items_done")} figure={String(done)} rest={`/${Object.values(f.agenda?.items ?? {}).filter(({ handed_out, stage }) => !handed_out && stage !== "dropped").length}`} note={say("desk.present", { count: of(f.attendance?.present ?? 0, f.attendance?.total ?? 0) })} />
+        <Figure label={say("desk.items_done")} figure={String(done)} rest={`/${Object.values(f.agenda?.items ?? {}).filter(({ handed_out, stage }) => !handed_out && stage !== "dropped").length}`} note={say("desk.present", { count: of(present, total) })} />
       </div>
     </>
   );

@@ -4,7 +4,7 @@ import { date, hour, oclock } from "../../hub/client/format.ts";
 import type { SittingShape } from "../../hub/client/protocol.ts";
 import { type NextAct, DUE, NOT_DUE, STEP, onwards } from "./act.ts";
 import { type Doing, addSitting, closeSession, mayDo } from "./asking.ts";
-import { type Facts, MINUTE, itemOf, itemsLeft, nameOf, nextToSpeak, plannedAt, plannedHour, sittingOf, waitingOf } from "./facts.ts";
+import { type Facts, MINUTE, inGroup, itemOf, itemsLeft, nameOf, nextToSpeak, plannedAt, plannedHour, sittingOf, waitingOf } from "./facts.ts";
 import { guided, stepsOf } from "./guidance.ts";
 import { hearingAct } from "./hearing-acts.ts";
 import { type Phase, phaseOf } from "./phase.ts";
@@ -22,11 +22,20 @@ const ACTS: { readonly [P in Phase]?: (f: Facts) => NextAct | undefined } = {
   ready: (f) => checkingIn(f) ?? guided(f), declared: afterVote, annulled: afterVote,
 };
 
+/** The hall opens, resumes and closes the sitting: a group only waits for it. */
+const IN_GROUP: typeof ACTS = {
+  ...ACTS, planned: (f) => checkingIn(f) ?? awaiting(["desk.not_opened"]), suspended: () => awaiting(["desk.suspended"]), over: () => undefined,
+};
+
+function awaiting(bold: Phrase): NextAct {
+  return { mode: "locked", act: "await_hall", label: ["desk.group_waits"], small: NOT_DUE, bold };
+}
+
 /** Undefined: nothing on the desk needs anybody. */
 export function nextAct(f: Facts): NextAct | undefined {
   const phase = phaseOf(f);
   if (!f.fresh) return resting(f.rests ?? "stale");
-  const act = ACTS[phase]?.(f) ?? votingAct(f, phase);
+  const act = (inGroup(f) ? IN_GROUP : ACTS)[phase]?.(f) ?? votingAct(f, phase);
   return act && permitted(f, discreet(f, act));
 }
 

@@ -3,6 +3,7 @@
 import type { CommandName } from "../../hub/client/protocol.ts";
 import { type Doing, closeSession, closeSitting } from "./asking.ts";
 import { type Facts, MINUTE, inGroup, isLastSitting, sittingOf } from "./facts.ts";
+import { forChair } from "./room.ts";
 import type { Phrase } from "./words.ts";
 
 export type Offer<D = Doing> = { readonly does: D } | { readonly off: Phrase };
@@ -61,8 +62,8 @@ const OWN_TO_UNDO: ReadonlySet<string> = new Set(["ItemStarted", "ItemFinished",
 export function undoOffer(f: Facts): Offer {
   const undo = f.desk?.undo;
   if (!f.fresh) return { off: ["desk.nothing_is_sent"] };
-  if (!f.may("Undo")) return { off: ["desk.chair_does"] };
+  if (!f.may("Undo")) return { off: forChair(f) };
   if (undo === undefined || undo.until <= f.now) return { off: ["desk.off.undo"] };
-  if (OWN_TO_UNDO.has(undo.act) && undo.actor !== f.own?.person && !f.may("StartItem")) return { off: ["desk.chair_does"] };
+  if (OWN_TO_UNDO.has(undo.act) && undo.actor !== f.own?.person && !f.may("StartItem")) return { off: forChair(f) };
   return { does: { command: { do: "Undo", number: undo.number } } };
 }

@@ -8,7 +8,7 @@ from msgspec.structs import replace
 
 from hub.meeting.agenda.agenda_tree import belongs, headings, known_item, without_agenda_undo
 from hub.meeting.agenda.forecast import budget
-from hub.meeting.agenda.onwards import handed_out, next_item, turn_of_groups
+from hub.meeting.agenda.onwards import handed_out, items_as_shown, next_item, turn_of_groups
 from hub.meeting.agenda.progress import decided_ahead, left_unvoted, progress
 from hub.meeting.base import HALL, Asked, Command, Event, Refused, Stamp
 from hub.meeting.conditions import (
@@ -248,8 +248,9 @@ def _lying(meeting: Meeting) -> dict[str, Lying]:
     lying: dict[str, Lying] = {}
     unvoted, decided = left_unvoted(meeting), decided_ahead(meeting)
     papers = handed_out(meeting.items, progress(meeting))
+    items = items_as_shown(meeting)
     for key in meeting.agenda:
-        item = meeting.items[key]
+        item = items[key]
         depth = lying[item.parent][1] + 1 if item.parent else 0
         lying[key] = item, depth, key in unvoted, key in decided, key in papers
     return lying

@@ -141,10 +141,44 @@ def rooms_for(meeting: Meeting, item: Item) -> tuple[str, ...]:
     return (*by_number, *by_name) or tuple(names)
 
 
+def rooms_to_come(meeting: Meeting, item: Item) -> tuple[str, ...]:
+    """Return the groups that have still to begin a discussion."""
+    rooms = rooms_for(meeting, item)
+    if item.stage is ItemStage.PLANNED:
+        return rooms
+    idle = (room for room in rooms if meeting.rooms[room].item != item.id)
+    return tuple(room for room in idle if may_join(meeting, item, room))
+
+
+def half_held(meeting: Meeting) -> list[Item]:
+    """Return the discussions that some groups have ended before the others have begun.
+
+    A group may discuss without a desk, so none is waited for once the hall has gone on.
+    """
+    if not meeting.procedure.discussed:
+        return []
+    held = {key for key, one in meeting.sittings.items() if one.stage is not Stage.CLOSED}
+    found: list[Item] = []
+    for item in (meeting.items[key] for key in meeting.agenda):
+        if item.sitting not in held or item.stage in (ItemStage.PLANNED, ItemStage.DROPPED):
+            continue
+        if belongs(meeting, item, HALL):
+            found.clear()
+        elif item.stage is ItemStage.FINISHED and rooms_to_come(meeting, item):
+            found.append(item)
+    return found
+
+
+def items_as_shown(meeting: Meeting) -> Mapping[str, Item]:
+    """Return the items, a discussion that only some groups have held being still under way."""
+    going = {one.id: replace(one, stage=ItemStage.UNDER_WAY) for one in half_held(meeting)}
+    return {**meeting.items, **going}
+
+
 def turn_of_groups(meeting: Meeting) -> list[Item]:
     """Return the discussions in groups that run, and those that come before the hall goes on."""
     running = dict.fromkeys(meeting.rooms[key].item for key in group_rooms(meeting))
-    items = [meeting.items[key] for key in running if key]
+    items = [meeting.items[key] for key in running if key] + half_held(meeting)
     for item in waiting(meeting):
         if belongs(meeting, item, HALL):
             break

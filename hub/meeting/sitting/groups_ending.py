@@ -5,10 +5,9 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, ClassVar
 
 from hub.meeting.agenda.agenda import CHAIR, ItemFinished, ItemStarted, end_business
-from hub.meeting.agenda.onwards import rooms_for, turn_of_groups
+from hub.meeting.agenda.onwards import rooms_to_come, turn_of_groups
 from hub.meeting.base import Asked, Command, Event, Refused
 from hub.meeting.conditions import open_sitting, refuse_agenda_vote, refuse_outside_hall
-from hub.meeting.kinds import ItemStage
 from hub.meeting.sitting.discussion import group_rooms
 
 if TYPE_CHECKING:
@@ -28,8 +27,8 @@ class EndGroupDiscussions(Command, frozen=True):
         if not items:
             raise Refused("item_not_under_way")
         events = [end for room in group_rooms(meeting) for end in end_business(meeting, room)]
-        for item in (one for one in items if one.stage is ItemStage.PLANNED):
-            rooms = rooms_for(meeting, item)
+        for item in items:
+            rooms = rooms_to_come(meeting, item)
             events += [ItemStarted(item=item.id, room=room) for room in rooms]
             events += [ItemFinished(item=item.id, room=room) for room in rooms]
         return events

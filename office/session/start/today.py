@@ -10,6 +10,7 @@ from msgspec.structs import asdict
 
 from hub.catalogue import text
 from hub.clock import hall_time
+from hub.meeting.agenda.onwards import items_as_shown
 from hub.meeting.kinds import Stage
 from office.kit.roles import OFFICE, SET_UP
 from office.kit.today import Panel, Todo
@@ -74,7 +75,7 @@ def _panel(ask: Ask, found: Held, steps: tuple[Step, ...]) -> Panel:
         "held": found,
         "opens": weekday(ask.here.language, opens, day.year) if opens else "",
         "days": (opens - day).days if opens else 0,
-        "stages": Counter(item.stage for item in found.meeting.items.values()),
+        "stages": Counter(item.stage for item in items_as_shown(found.meeting).values()),
         "steps": [(step, _how(ask, step), _address(found, step)) for step in steps],
         "next": next_step(steps),
     }

@@ -8,7 +8,7 @@ import pytest
 from msgspec.structs import replace
 
 from hub.meeting import views
-from hub.meeting.agenda.agenda import FinishItem, StartItem
+from hub.meeting.agenda.agenda import FinishItem, StartItem, agenda_part
 from hub.meeting.agenda.onwards import next_item
 from hub.meeting.base import HALL, Refused
 from hub.meeting.eyes import Eyes
@@ -17,6 +17,7 @@ from hub.meeting.people import Role
 from hub.meeting.rules.setting_table import ChangeSettings
 from hub.meeting.sitting.attendance import RecordAttendance
 from hub.meeting.sitting.discussion import roles_anywhere
+from hub.meeting.sitting.groups_ending import EndGroupDiscussions
 from hub.meeting.sitting.hall import ShowScene
 from hub.meeting.sitting.rooms import AddRoom
 from hub.meeting.sitting.session import OpenSitting
@@ -109,6 +110,29 @@ def test_a_group_that_comes_late_still_has_its_discussion() -> None:
     world.given(("A5", StartItem(room="to2", item="g"))).after(60).given(finished("to2"))
     assert world.meeting.items["g"].used == 120 * 1_000_000
     world.refused("A5", StartItem(room="to2", item="g"), "item_finished")
+
+
+@pytest.mark.parametrize(
+    "ending",
+    [
+        (("A5", StartItem(room="to2", item="g")), finished("to2")),
+        ((CHAIR, EndGroupDiscussions()),),
+        ((CHAIR, StartItem(item="p")),),
+        ((CHAIR, CloseSitting(sitting="B1")),),
+    ],
+)
+def test_one_group_alone_does_not_end_what_all_discuss(ending: tuple[Any, ...]) -> None:
+    world = Groups().given((CHAIR, StartItem(item="1")), (CHAIR, FinishItem(item="1")))
+    world.given(("A4", StartItem(room="to1", item="g")), finished())
+    part = agenda_part(world.meeting, HALL)
+    assert (part.items["g"].stage, part.in_groups) == (ItemStage.UNDER_WAY, True)
+    part = agenda_part(world.given(*ending).meeting, HALL)
+    assert (part.items["g"].stage, part.in_groups) == (ItemStage.FINISHED, None)
+
+
+def test_the_hall_ends_the_discussion_also_for_a_group_without_a_desk() -> None:
+    world = Groups().given(("A4", StartItem(room="to1", item="g")), (CHAIR, EndGroupDiscussions()))
+    assert world.meeting.procedure.discussed == {"g": ("to1", "to2")}
 
 
 def test_what_is_said_in_a_group_counts_for_whom_said_it() -> None:
@@ -269,3 +293,9 @@ def test_the_hall_shows_a_summary_once_it_is_there() -> None:
 def test_without_rooms_for_groups_nothing_is_shown_of_any() -> None:
     look = views.Look(Sitting85().meeting, HALL, Eyes.DESK)
     assert views.show("groups", look) == {}
+
+
+def test_the_hall_records_a_discussion_that_no_desk_has_begun() -> None:
+    world = Groups().given((CHAIR, StartItem(item="1")), (CHAIR, FinishItem(item="1")))
+    world.given((CHAIR, EndGroupDiscussions()))
+    assert world.meeting.procedure.discussed == {"g": ("to1", "to2")}

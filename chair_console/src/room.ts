@@ -1,0 +1,31 @@
+/** What a desk says of its own room: a group has its members and its chair, and no quorum. */
+
+import { type Facts, delegatesOf, inGroup, isHere } from "./facts.ts";
+import type { Phrase } from "./words.ts";
+
+export interface Roll {
+  readonly present: number;
+  readonly total: number;
+  readonly note: Phrase;
+  /** Undefined where no quorum is asked for. */
+  readonly quorate?: boolean;
+}
+
+export function rollOf(f: Facts): Roll {
+  if (inGroup(f)) {
+    const members = delegatesOf(f).filter(({ id }) => f.groups?.places?.[id] === f.room);
+    return { present: members.filter(({ id }) => isHere(f, id)).length, total: members.length, note: ["desk.group_members"] };
+  }
+  const { present = 0, total = 0, needed = 0, quorate = false } = f.attendance ?? {};
+  return { present, total, quorate, note: quorate ? ["desk.quorum", { needed }] : ["desk.no_quorum_missing", { missing: needed - present }] };
+}
+
+export function chairWord(f: Facts): Phrase {
+  return [inGroup(f) ? "desk.group_chair" : "desk.presides"];
+}
+
+/** That an act, named or not, is for whoever leads this room. */
+export function forChair(f: Facts, what?: string): Phrase {
+  if (what === undefined) return [inGroup(f) ? "desk.group_chair_does" : "desk.chair_does"];
+  return [inGroup(f) ? "desk.group_chair_does_that" : "desk.chair_does_that", { what }];
+}
