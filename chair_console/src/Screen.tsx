@@ -2,6 +2,7 @@
 
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
+import { Icon } from "../../hub/client/parts/Icon.tsx";
 import { LinkBanner } from "../../hub/client/parts/LinkState.tsx";
 import { linkShown } from "../../hub/client/told.ts";
 import { AgendaPanel } from "./AgendaPanel.tsx";
@@ -15,12 +16,13 @@ import { Forms } from "./Forms.tsx";
 import { HallPanel } from "./HallPanel.tsx";
 import { Header } from "./Header.tsx";
 import { countsInBreak, fillsMiddle } from "./middle.ts";
+import { remedyFor } from "./only-looks.ts";
 import { ReadAloud } from "./ReadAloud.tsx";
 import { RightColumn } from "./RightColumn.tsx";
 import { SeatPanel } from "./SeatPanel.tsx";
 import { Stage, showsFault } from "./Stage.tsx";
 import { Voting } from "./Voting.tsx";
-import { type Key, say } from "./words.ts";
+import { type Key, type Phrase, say } from "./words.ts";
 
 export function Screen({ desk }: { desk: Desk }): JSX.Element {
   const phase = desk.phase.value;
@@ -51,12 +53,14 @@ function Desktop({ desk }: { desk: Desk }): JSX.Element {
   const [aside, putAside] = useState(false);
   const clock = clockTrouble(desk.facts.value, Date.now());
   const told = clock !== undefined && (clock.asks || !aside);
+  const remedy = fresh && !told ? remedyFor(desk.facts.value, desk.live.welcome.value?.person ?? "") : undefined;
   return (
     <div class={`desk${fresh ? "" : " stale"}`}>
       <Header desk={desk} />
-      <main class={fresh && !told ? "" : "away-too"}>
+      <main class={fresh && !told && !remedy ? "" : "away-too"}>
         {!fresh && <Away desk={desk} />}
         {told && <ClockBanner desk={desk} trouble={clock} onClose={() => putAside(true)} />}
+        {remedy && <OnlyLooks remedy={remedy} />}
         <div class="col left">
           <AgendaPanel desk={desk} />
           {fresh && <HallPanel desk={desk} />}
@@ -67,6 +71,15 @@ function Desktop({ desk }: { desk: Desk }): JSX.Element {
       </main>
       <Edge desk={desk} />
       <Forms desk={desk} />
+    </div>
+  );
+}
+
+function OnlyLooks({ remedy }: { remedy: Phrase }): JSX.Element {
+  return (
+    <div class="away" role="status">
+      <Icon name="lock" />
+      <div><b>{say("desk.only_looks")}</b> <span>{say(...remedy)}</span></div>
     </div>
   );
 }
