@@ -9,7 +9,7 @@ import type { Desk } from "./desk.ts";
 import { type Facts, itemOf } from "./facts.ts";
 import { FormFrame } from "./FormFrame.tsx";
 import { Namesakes } from "./Namesakes.tsx";
-import { excludedIn, personsIn, twice } from "./persons.ts";
+import { excludedIn, personsIn, twice, usualTitle } from "./persons.ts";
 import { say } from "./words.ts";
 
 const KINDS = ["confidence_rating", "confidence_vote"] as const;
@@ -36,28 +36,35 @@ function commandOf(f: Facts, draft: Draft, item = f.agenda?.under_way): PrepareR
 
 export function PersonnelForm({ desk, kind = "confidence_rating", persons = "", item }: { desk: Desk; kind?: Kind; persons?: string; item?: string | undefined }): JSX.Element {
   const f = desk.facts.value;
+  const titleOf = (chosen: Kind): string => usualTitle(chosen, persons === "" ? itemOf(f, item ?? f.agenda?.under_way) : undefined);
   const [draft, write] = useState<Draft>(() => ({
-    kind, title: persons === "" ? itemOf(f, f.agenda?.under_way)?.title ?? "" : sayBallot(`ballots.kind.${kind}`), how: "paper",
+    kind, title: titleOf(kind), how: "paper",
     minutes: Math.round((f.desk?.preparing.sheet_s ?? 900) / 60), persons, excluded: "",
   }));
   const change = (changes: Partial<Draft>): void => write({ ...draft, ...changes });
   return (
     <FormFrame desk={desk} title={say("desk.prepare_personnel")} submit={say("desk.prepare")} onSubmit={() => desk.ask(commandOf(f, draft, item))} wide>
-      <fieldset class="picks">
-        <legend>{sayBallot("ballots.form.kind")}</legend>
-        {KINDS.map((kind) => (
-          <label class="pick" key={kind}>
-            <input type="radio" name="kind" checked={draft.kind === kind} onChange={() => change({ kind })} /><span>{sayBallot(`ballots.kind.${kind}`)}</span>
-          </label>
-        ))}
-        <Key look="plain" onPress={() => desk.run({ open: { is: "relief" } })}>{say("desk.relief")}</Key>
-      </fieldset>
+      <Kinds desk={desk} chosen={draft.kind} choose={(kind) => change({ kind, title: draft.title === titleOf(draft.kind) ? titleOf(kind) : draft.title })} />
       <label class="inp"><span>{sayBallot("ballots.form.title")}</span>
         <textarea rows={2} required maxLength={1000} value={draft.title} onInput={(event) => change({ title: event.currentTarget.value })} />
       </label>
       <How f={f} draft={draft} change={change} />
       <Lists f={f} draft={draft} change={change} />
     </FormFrame>
+  );
+}
+
+function Kinds({ desk, chosen, choose }: { desk: Desk; chosen: Kind; choose: (kind: Kind) => void }): JSX.Element {
+  return (
+    <fieldset class="picks">
+      <legend>{sayBallot("ballots.form.kind")}</legend>
+      {KINDS.map((kind) => (
+        <label class="pick" key={kind}>
+          <input type="radio" name="kind" checked={chosen === kind} onChange={() => choose(kind)} /><span>{sayBallot(`ballots.kind.${kind}`)}</span>
+        </label>
+      ))}
+      <Key look="plain" onPress={() => desk.run({ open: { is: "relief" } })}>{say("desk.relief")}</Key>
+    </fieldset>
   );
 }
 

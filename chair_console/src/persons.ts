@@ -1,7 +1,8 @@
 /** A list of persons as it is typed or pasted: one a line, name, posts and reason parted by semicolons. */
 
 import { fold, parted } from "../../hub/client/names.ts";
-import type { Excluded, PeoplePart, SheetLine } from "../../hub/client/protocol.ts";
+import type { Excluded, ItemShape, PeoplePart, SheetLine } from "../../hub/client/protocol.ts";
+import { sayBallot } from "../../hub/client/sheet-words.ts";
 
 function lines(text: string): readonly (readonly string[])[] {
   return text.split("\n").map((line) => line.split(/[;\t|]/u).map((part) => part.trim())).filter(([name]) => name !== undefined && name !== "");
@@ -43,4 +44,11 @@ export function twice(persons: readonly { readonly name: string; readonly posts?
     const key = `${name}\n${posts}`.toLocaleLowerCase("vi").replaceAll(/[^\S\n]+/gu, " ");
     return seen.has(key) || !seen.add(key);
   })?.name;
+}
+
+/** What a ballot of confidence is called at first: as the item, only where the item is this very ballot. */
+export function usualTitle(kind: "confidence_rating" | "confidence_vote", item: ItemShape | undefined): string {
+  const title = item?.kind === "personnel" || item?.kind === "vote" ? item.title : "";
+  const words = kind === "confidence_rating" ? "lay phieu tin nhiem" : "bo phieu tin nhiem";
+  return fold(title).includes(words) ? title : sayBallot(`ballots.kind.${kind}`);
 }
