@@ -6,14 +6,7 @@ import { useModal } from "../../hub/client/parts/Dialog.tsx";
 import { Key } from "../../hub/client/parts/Key.tsx";
 import { Manual } from "../../hub/client/parts/Manual.tsx";
 import type { Desk } from "./desk.ts";
-import { inGroup } from "./facts.ts";
-
-function pageFor(desk: Desk): string {
-  const roles = desk.live.parts.own.value?.roles ?? [];
-  if (inGroup(desk.facts.value)) return "groups";
-  if (roles.includes("presiding") || roles.includes("presidium")) return "chair";
-  return roles.includes("secretary") || roles.includes("clerk") ? "clerk" : "technician";
-}
+import { pageFor } from "./manual-page.ts";
 
 export function ManualDialog({ desk }: { desk: Desk }): JSX.Element {
   const dialog = useModal();
@@ -24,7 +17,7 @@ export function ManualDialog({ desk }: { desk: Desk }): JSX.Element {
         <h2 id="manual">{text("words.manual")}</h2>
         <Key icon="close" onPress={close}>{text("words.manual_close")}</Key>
       </div>
-      <div class="text" role="region" aria-labelledby="manual" tabIndex={0} data-safe><Manual first={pageFor(desk)} /></div>
+      <div class="text" role="region" aria-labelledby="manual" tabIndex={0} data-safe><Manual first={pageFor(desk.facts.value)} /></div>
     </dialog>
   );
 }
