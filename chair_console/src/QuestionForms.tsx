@@ -6,7 +6,7 @@ import { text } from "../../hub/client/catalogue.ts";
 import { moment } from "../../hub/client/format.ts";
 import { find } from "../../hub/client/names.ts";
 import type { Command, PromiseShape } from "../../hub/client/protocol.ts";
-import { roundOf, topicOf } from "../../hub/client/questioning.ts";
+import { postOf, roundOf, topicOf } from "../../hub/client/questioning.ts";
 import type { Desk } from "./desk.ts";
 import { type Facts, groupOf, nameOf } from "./facts.ts";
 import { FormFrame } from "./FormFrame.tsx";
@@ -76,7 +76,7 @@ export function AnswererForm({ desk, question }: { desk: Desk; question: string 
 
 function officeOf(f: Facts, person: string): string {
   const holder = f.questioning?.holders[person];
-  return holder ? `${holder.office} · ${holder.body}` : groupOf(f, person);
+  return holder ? postOf(holder).join(" · ") : groupOf(f, person);
 }
 
 const WHY = ["verification", "out_of_time", "other_topic", "absent"] as const;

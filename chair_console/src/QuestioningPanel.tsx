@@ -6,7 +6,7 @@ import { Key } from "../../hub/client/parts/Key.tsx";
 import { Menu, type MenuAct } from "../../hub/client/parts/Menu.tsx";
 import { PersonLine } from "../../hub/client/parts/Rows.tsx";
 import type { QuestionShape } from "../../hub/client/protocol.ts";
-import { roundOf, topicOf } from "../../hub/client/questioning.ts";
+import { postOf, roundOf, topicOf } from "../../hub/client/questioning.ts";
 import type { Desk } from "./desk.ts";
 import { type Facts, nameOf, queueOf } from "./facts.ts";
 import { shortGroup } from "./lists.ts";
@@ -72,7 +72,7 @@ function Respondent({ desk, f }: { desk: Desk; f: Facts }): JSX.Element {
       <div class="who">
         <div class="mt">{say("desk.respondent")}</div>
         <div class="nm">{nameOf(f, part?.respondent)}</div>
-        <div class="mt">{holder ? `${holder.office} · ${holder.body}` : ""}</div>
+        <div class="mt">{holder ? postOf(holder).join(" · ") : ""}</div>
         <div class="mt group" title={group?.title}>{group?.title}</div>
       </div>
       {f.fresh && acts.length > 0 && f.may("CallRespondent") && <Menu acts={acts} look="bare" label={say("desk.other_respondent")} />}

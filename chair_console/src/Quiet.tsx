@@ -4,6 +4,7 @@ import type { JSX } from "preact";
 import { hour, of } from "../../hub/client/format.ts";
 import { stateOf } from "../../hub/client/item-state.ts";
 import { HalfDrum } from "../../hub/client/parts/HalfDrum.tsx";
+import { postOf } from "../../hub/client/questioning.ts";
 import { budget } from "./delay.ts";
 import type { Desk } from "./desk.ts";
 import { type Facts, isAway, itemOf, nameOf, numberOf, plannedHour, shortName, sittingOf, waitingOf } from "./facts.ts";
@@ -100,7 +101,7 @@ function Respondent({ f }: { f: Facts }): JSX.Element {
     <>
       <div class="lb">{say("desk.respondent")}</div>
       <div class="name serif">{nameOf(f, f.questioning?.respondent)}</div>
-      <div class="sub">{holder ? `${holder.office} · ${holder.body}` : ""}</div>
+      <div class="sub">{holder ? postOf(holder).join(" · ") : ""}</div>
       {holder && isAway(f, holder.person) && <div class="sub"><b>{say("words.absent")}</b></div>}
     </>
   );

@@ -7,7 +7,7 @@ import { moment } from "../../hub/client/format.ts";
 import { DrumClock } from "../../hub/client/parts/DrumClock.tsx";
 import { AfarMark, PersonLine } from "../../hub/client/parts/Rows.tsx";
 import type { QueueShape, SpeechShape } from "../../hub/client/protocol.ts";
-import { heard } from "../../hub/client/questioning.ts";
+import { heard, postOf } from "../../hub/client/questioning.ts";
 import { whereabouts } from "./afar/places.ts";
 import { belongsTo, nameOf, queueOf, shortGroup, speaksAs } from "./people.ts";
 import type { Tablet } from "./tablet.ts";
@@ -76,7 +76,7 @@ function Respondent({ tablet }: { tablet: Tablet }): JSX.Element | null {
   const holder = part?.holders[part.respondent ?? ""];
   if (part?.respondent === undefined || floor.value?.speech?.person === part.respondent) return null;
   return (
-    <p class="l k">{say("tablet.respondent")} <b>{nameOf(people.value, part.respondent)}</b>{holder ? `, ${holder.office} ${holder.body}` : ""}</p>
+    <p class="l k">{say("tablet.respondent")} <b>{nameOf(people.value, part.respondent)}</b>{holder ? `, ${postOf(holder).join(" ")}` : ""}</p>
   );
 }
 

@@ -6,7 +6,7 @@ import { DeskEdge } from "../../hub/client/parts/DeskEdge.tsx";
 import { GoldKey } from "../../hub/client/parts/GoldKey.tsx";
 import { Key } from "../../hub/client/parts/Key.tsx";
 import type { IssueGroupShape } from "../../hub/client/protocol.ts";
-import { day, topicOf } from "../../hub/client/questioning.ts";
+import { day, postOf, topicOf } from "../../hub/client/questioning.ts";
 import { text } from "../../hub/client/catalogue.ts";
 import { MyTime } from "./Microphone.tsx";
 import { type MyQuestion, mayAskAloud, mayQuestion, questionsOf } from "./my-questions.ts";
@@ -72,7 +72,7 @@ function Group({ tablet, group, topic }: { tablet: Tablet; group: IssueGroupShap
           const holder = questioning.value?.holders[person];
           return (
             <li key={person}>
-              <div><b>{nameOf(people.value, person)}</b><span class="k">{holder ? `${holder.office} · ${holder.body}` : ""}</span></div>
+              <div><b>{nameOf(people.value, person)}</b><span class="k">{holder ? postOf(holder).join(" · ") : ""}</span></div>
               <Key icon="hand" off={off} onPress={() => void tablet.act("register", { do: "RegisterQuestion", group: group.id, to: person, topic }).then((done) => done && back(tablet))}>{say("tablet.register")}</Key>
             </li>
           );
@@ -129,7 +129,7 @@ export function AskView({ tablet }: { tablet: Tablet }): JSX.Element {
         <label for="to">{say("tablet.question_to")}</label>
         <select id="to" class="field line" value={draft.value.to} onChange={(event) => change({ to: event.currentTarget.value })}>
           <option value="">{say("tablet.question_to_choose")}</option>
-          {holders.map((one) => <option key={one.person} value={one.person}>{`${nameOf(people.value, one.person)}, ${one.office}, ${one.body}`}</option>)}
+          {holders.map((one) => <option key={one.person} value={one.person}>{`${nameOf(people.value, one.person)}, ${postOf(one).join(", ")}`}</option>)}
         </select>
         <label for="topic">{say("tablet.question_topic")}</label>
         <input id="topic" class="field line" maxLength={LONGEST_TOPIC} value={draft.value.topic} onInput={(event) => change({ topic: event.currentTarget.value })} />

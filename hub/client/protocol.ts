@@ -941,11 +941,16 @@ export interface VotePart {
   readonly private?: boolean;
 }
 
-/** Somebody who can be questioned. */
+/**
+ * Somebody who can be questioned.
+ *
+ * `in_one` is shown instead of `office` and `body`, where the two would repeat each other.
+ */
 export interface OfficeHolderShape {
   readonly person: string;
   readonly office: string;
   readonly body: string;
+  readonly in_one?: string;
 }
 
 /** A group of issues, its item, and who answers for it, the one in charge first. */

@@ -1,6 +1,6 @@
 /** Questioning as every screen reads it: which question is heard, what it is about, who comes next in the round. */
 
-import type { QuestioningPart, QuestionShape, SpeechShape } from "./protocol.ts";
+import type { OfficeHolderShape, QuestioningPart, QuestionShape, SpeechShape } from "./protocol.ts";
 
 export type Stage = QuestionShape["stage"];
 
@@ -18,6 +18,11 @@ export function heard(part: QuestioningPart | undefined, speech: SpeechShape | u
 export function topicOf(part: QuestioningPart | undefined, question: QuestionShape | undefined): string {
   const group = part?.groups[question?.group ?? part.group ?? ""];
   return question?.topic || group?.title || "";
+}
+
+/** Office and body, neither said twice. */
+export function postOf({ office, body, in_one: inOne }: OfficeHolderShape): readonly string[] {
+  return inOne === undefined ? [office, body] : [inOne];
 }
 
 /** The questions of the round under way, in its order; none once it is finished. */

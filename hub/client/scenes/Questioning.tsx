@@ -6,7 +6,7 @@ import { speechLeft, stillWord } from "../figures.ts";
 import { DrumClock } from "../parts/DrumClock.tsx";
 import { Icon } from "../parts/Icon.tsx";
 import type { QuestionShape } from "../protocol.ts";
-import { heard, nextToAnswer, nextToAsk, roundOf, topicOf } from "../questioning.ts";
+import { heard, nextToAnswer, nextToAsk, postOf, roundOf, topicOf } from "../questioning.ts";
 import { belonging, nameOf } from "./facts.ts";
 import { type Films, NO_FILMS } from "./films.ts";
 import type { Picture } from "./picture.ts";
@@ -64,7 +64,7 @@ interface HalfProps { picture: Picture; person: string | undefined; label: strin
 function Half({ picture, person, label, speaks, word }: HalfProps): JSX.Element {
   const known = picture.people?.people[person ?? ""];
   const holder = picture.questioning?.holders[person ?? ""];
-  const lines = holder ? [holder.office, holder.body] : belonging(picture, known);
+  const lines = holder ? postOf(holder) : belonging(picture, known);
   return (
     <div class={`w-half${speaks ? " speaks" : ""}`} data-box>
       <div class="w-label">{label}</div>
@@ -97,7 +97,7 @@ function OnCameras({ picture, now, films, topic, halves }: CamerasProps): JSX.El
 function Third({ picture, person, label, speaks, word }: HalfProps): JSX.Element {
   const known = picture.people?.people[person ?? ""];
   const holder = picture.questioning?.holders[person ?? ""];
-  const lines = holder ? [holder.office, holder.body] : belonging(picture, known);
+  const lines = holder ? postOf(holder) : belonging(picture, known);
   return (
     <div class={`w-who${speaks ? " speaks" : ""}`} data-box>
       <div class="w-kind">{speaks && <Icon name="microphone" />}{speaks ? word : label}</div>

@@ -7,11 +7,15 @@ from hub.meeting.state.question_state import GroupStage, InWriting, QuestionStag
 
 
 class OfficeHolderShape(Shape, frozen=True):
-    """Somebody who can be questioned."""
+    """Somebody who can be questioned.
+
+    `in_one` is shown instead of `office` and `body`, where the two would repeat each other.
+    """
 
     person: str
     office: str
     body: str
+    in_one: str | None = None
 
 
 class IssueGroupShape(Shape, frozen=True):

@@ -27,7 +27,7 @@ from hub.meeting.state.question_state import GroupStage
 
 if TYPE_CHECKING:
     from hub.meeting.state.meeting import Meeting, Request
-    from hub.meeting.state.question_state import IssueGroup, Promise, Question
+    from hub.meeting.state.question_state import IssueGroup, OfficeHolder, Promise, Question
 
     _Turns = dict[str, list[Request]]
 
@@ -44,10 +44,7 @@ def questioning_part(meeting: Meeting, room: str) -> QuestioningPart:
     }
     groups = [one for one in now.groups.values() if one.stage is not GroupStage.DROPPED]
     return QuestioningPart(
-        holders={
-            one.person: OfficeHolderShape(person=one.person, office=one.office, body=one.body)
-            for one in now.office_holders.values()
-        },
+        holders={one.person: _holder(one) for one in now.office_holders.values()},
         groups={one.id: _group(one) for one in groups},
         groups_order=tuple(one.id for one in groups),
         questions=heard,
@@ -58,6 +55,10 @@ def questioning_part(meeting: Meeting, room: str) -> QuestioningPart:
         respondent=called.person if called else None,
         round=_round(meeting, room),
     )
+
+
+def _holder(one: OfficeHolder) -> OfficeHolderShape:
+    return OfficeHolderShape(person=one.person, office=one.office, body=one.body, in_one=one.in_one)
 
 
 def _group(group: IssueGroup) -> IssueGroupShape:

@@ -50,6 +50,18 @@ class OfficeHolder(Struct, frozen=True, kw_only=True):
     office: str
     body: str
 
+    @property
+    def in_one(self) -> str | None:
+        """Office and body as one phrase, where the office names the body or its beginning."""
+        office, body = self.office.split(), self.body.split()
+        said = [word.casefold().rstrip(",;.") for word in office]
+        named = [word.casefold().rstrip(",;.") for word in body]
+        for start in range(len(said)):
+            shared = said[start : start + len(named)]
+            if shared == named[: len(shared)]:
+                return " ".join((*office, *body[len(shared) :]))
+        return None
+
 
 class IssueGroup(Struct, frozen=True, kw_only=True):
     """A group of issues (nhóm vấn đề) and who answers for it, the one in charge first.

@@ -124,4 +124,7 @@ def who(asked: Asked, person: str) -> str:
     """Return an office-holder with office and body."""
     holder = asked.meeting.questioning.office_holders.get(person)
     name = name_of(asked, person)
-    return f"{name}, {holder.office} {holder.body}" if holder else name
+    if holder is None:
+        return name
+    post = holder.in_one or f"{holder.office} {holder.body}"
+    return f"{name}, {post}"
