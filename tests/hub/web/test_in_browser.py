@@ -197,11 +197,10 @@ def test_look_follows_the_device_until_one_is_chosen(chromium: Browser, house: H
     page.goto("/sign-in")
     theme = "() => document.documentElement.dataset.theme"
     assert page.evaluate(theme) == "dark"
-    page.locator("[name=theme]").click()
-    page.goto("/sign-in")
-    assert page.evaluate(theme) == "dark"
+    assert page.locator("[name=theme]:visible").all_inner_texts() == ["Nền sáng"]
     page.locator("[name=theme][value=light]").click()
     page.wait_for_selector("html[data-theme=light]")
+    page.get_by_role("button", name="Nền tối").wait_for()
     assert page.evaluate("() => localStorage.getItem('nghitruong.theme')") == "light"
     page.locator("[name=language]").click()
     page.wait_for_selector("html[lang=en]")
