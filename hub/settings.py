@@ -208,6 +208,9 @@ def load(data_dir: Path, environment: dict[str, str] | None = None, **given: obj
     found = read(data_dir / FILE, defaults) | said_in(variables, defaults) | typed
     settings = Settings(**checked(Settings, found, data_dir) | {"data_dir": data_dir})
     _require_whole_s3(settings)
+    first, last = settings.media_janus_ports
+    if first > last:
+        raise BadSettings(Wrong("cli.setting_ports_turned", found["media_janus_ports"].place))
     return settle(settings)
 
 

@@ -35,6 +35,7 @@ def test_environment_wins_over_the_file(tmp_path: Path) -> None:
     [
         ('port = "x"', "port"),
         ("unknown = 1", "unknown"),
+        ("media_janus_ports = [24999, 20000]", "line 1, media_janus_ports: the first port"),
         ("port =", "settings.toml"),
         ('origins = ["hop.gov.vn"]', "hop.gov.vn"),
         ('origins = ["https://hop.gov.vn/path"]', "path"),
