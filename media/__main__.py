@@ -35,6 +35,7 @@ if TYPE_CHECKING:
 log = logging.getLogger("media")
 LOOK_SECONDS = 1.0
 GIVES_WAY = 0.001  # seconds after which the thread that records gives way to who passes on
+MAY_PASS = (errno.EADDRNOTAVAIL, errno.ENOSPC)  # an address may come later than the service
 
 
 def main(argv: Sequence[str] | None = None) -> int:
@@ -69,7 +70,8 @@ def until_stopped(arguments: Namespace) -> int:
         return stopped(text(language, "cli.media_contract", reason=wrong))
     except OSError as wrong:
         if wrong.errno != errno.EADDRINUSE:
-            return stopped(text(language, "cli.refused", reason=reason(language, wrong)))
+            said = text(language, "cli.refused", reason=reason(language, wrong))
+            return stopped(said, passes=wrong.errno in MAY_PASS)
         port = settings.media_port + arguments.share
         return stopped(text(language, "cli.media_port", port=port), passes=True)
     return 0

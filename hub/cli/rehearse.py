@@ -72,7 +72,6 @@ def run(arguments: Namespace) -> int:
     most = FACTORS[-1] * bounds.delegates
     prepared = prepare(chosen, council, bounds.delegates, len(FACTORS), most, keys)
     name = f"rehearsal-{hall_time(prepared.now):{FILE}}"
-    tell_links(prepared.links)
     notebook = notes.Notebook(chosen.data_dir / f"{name}.jsonl", time.monotonic())
     try:
         notebook.write(began(prepared, council, bounds, chosen))
@@ -112,7 +111,8 @@ def bounds_of(arguments: Namespace, usual: int) -> Bounds:
 
 async def held(prepared: Prepared, bounds: Bounds, notebook: notes.Notebook, data: Path) -> None:
     """Hold the rehearsal, prove its record, and note both."""
-    over = await Rehearsal(prepared, bounds, notebook, tell).run()
+    rehearsal = Rehearsal(prepared, bounds, notebook, tell)
+    over = await rehearsal.run(lambda: tell_links(prepared.links))
     at = notebook.since(time.monotonic())
     ended = notes.Ended(at=at, ending=over.ending, messages=over.messages, said=over.said)
     notebook.write(ended)

@@ -62,14 +62,15 @@ class Rehearsal:
         self._staying: list[asyncio.Task[None]] = []
         self._messages = 0
 
-    async def run(self) -> Over:
-        """Hold it; raises NotServing when its hub can't even start."""
+    async def run(self, listening: Callable[[], None]) -> Over:
+        """Hold it, calling `listening` once its hub answers; NotServing when that can't start."""
         stop = asyncio.Event()
         loop = asyncio.get_running_loop()
         for number in (signal.SIGINT, signal.SIGTERM):
             loop.add_signal_handler(number, stop.set)
         try:
             await self._hub.start()
+            listening()
             async with asyncio.TaskGroup() as tasks:
                 over = await self._until_over(tasks, stop)
                 for task in self._staying:

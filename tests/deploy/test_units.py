@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 
 from hub.__main__ import parser
+from hub.service import STOPPED
 from tests.deploy.guides import DOCS
 
 DEPLOY = Path(__file__).parents[2] / "deploy"
@@ -34,6 +35,12 @@ def complaints(unit: Path) -> list[str]:
     )  # fmt: skip
     own = [line for line in told.stderr.splitlines() if unit.stem.partition("@")[0] in line]
     return [line for line in own if not NOT_INSTALLED.search(line)]
+
+
+@pytest.mark.parametrize("unit", UNITS, ids=lambda unit: unit.name)
+def test_no_unit_is_started_again_while_somebody_has_to_act(unit: Path) -> None:
+    text = unit.read_text(encoding="utf-8")
+    assert ("\nRestart=" in text) is (f"\nRestartPreventExitStatus={STOPPED}\n" in text)
 
 
 def test_an_edge_is_started_as_one_and_told_no_secret_of_the_hubs() -> None:

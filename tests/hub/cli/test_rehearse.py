@@ -174,3 +174,11 @@ def test_it_ends_when_its_minutes_are_over_wherever_it_is(tmp_path: Path, pace: 
     assert answer["figures"]["ended"]["ending"] == "time"
     assert answer["figures"]["ended"]["at"] < pace.bar(10)
     assert "No sitting with all delegates was completed." in answer["reasons"]
+
+
+def test_the_link_for_tablets_is_told_once_its_port_listens(tmp_path: Path) -> None:
+    asked_for = rehearse(tmp_path / "rehearsal", "--delegates", "6")
+    port = int(asked_for[asked_for.index("--port") + 1])
+    with running(*asked_for) as served:
+        wait_for("/in/", served)
+        socket.create_connection(("127.0.0.1", port)).close()
