@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-import os
 from typing import TYPE_CHECKING
 
 from db import journal
@@ -16,6 +15,7 @@ from hub.meeting.media.clips import MADE, folder_name
 from hub.meeting.state.meeting import Meeting
 from hub.record.folder import readable, sessions
 from hub.record.replay import Misfit, replay
+from office.kit.priority import lower_priority
 from office.session.recordings.rules import Heard, plan_of
 
 if TYPE_CHECKING:
@@ -27,8 +27,6 @@ if TYPE_CHECKING:
     from hub.cli import Subparsers
     from hub.meeting.media.clips import Plan, Progress
     from hub.record.folder import Place
-
-LOWER = 10  # whatever else this machine has to do comes first
 
 
 def add_parser(subparsers: Subparsers) -> None:
@@ -42,7 +40,7 @@ def add_parser(subparsers: Subparsers) -> None:
 
 def run(arguments: Namespace) -> int:
     """Make what is not made yet; interrupted, it goes on where it was when it is asked again."""
-    os.nice(LOWER)
+    lower_priority()
     place, settings = place_of(arguments.data), settings_in(arguments.data)
     number = 0
     try:

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING
 import pytest
 
 from media.clips.desk import Desk
+from office.kit.priority import NICE
 from tests.hub.served import Hub, a_hub
 from tests.office.session.recordings.recorded import held, recorded
 
@@ -68,3 +69,13 @@ def test_a_second_one_at_the_same_sitting_is_sent_away(hub: Hub, recording: Reco
     with Desk(recording.folder).locked():
         busy = make(hub)
     assert (busy.returncode, busy.stderr) == (2, "Another process is cutting sitting B1.\n")
+
+
+def test_cutting_gives_way_to_the_hub_like_all_work_of_the_office(tmp_path: Path) -> None:
+    script = (
+        "import os, sys; from hub.__main__ import main; main(sys.argv[1:]);"
+        "print(os.nice(0), open('/proc/self/oom_score_adj').read())"
+    )
+    typed = [sys.executable, "-c", script, "recordings", "make", "--data", str(tmp_path)]
+    told = subprocess.run(typed, capture_output=True, text=True, timeout=100, check=True)
+    assert told.stdout.split() == [str(min(19, os.nice(0) + NICE)), "1000"]

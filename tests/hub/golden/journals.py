@@ -1,4 +1,4 @@
-"""Golden journals: how they are written (once, `python -m tests.hub.golden.journals`) and read.
+"""Golden journals: how they are read, and kept by the scripts beside this file (docs/testing.md).
 
 A file holds a journal's rows, one JSON list a line, and beside it what every eye saw at the end.
 Written files stay as they are: they are what a hub of that time left in its folder.
@@ -7,53 +7,31 @@ Written files stay as they are: they are what a hub of that time left in its fol
 from __future__ import annotations
 
 import json
-import random
 import sys
-from collections import Counter
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from db.journal import GENESIS, Chain, Entry, Head
+from db.journal import GENESIS, Chain, Entry
 from hub.meeting import views
-from hub.meeting.base import HALL, HUB_ACTOR, SECOND, Asked, Event, Stamp
+from hub.meeting.base import HALL, HUB_ACTOR, Asked, Event, Stamp
 from hub.meeting.eyes import Eyes
 from hub.meeting.kinds import AttendanceKind, Mark
-from hub.meeting.registry import EVENTS, decode_event, encode_event
+from hub.meeting.registry import decode_event, encode_event
 from hub.meeting.rules.settings import Settings
 from hub.meeting.sitting.attendance import RecordAttendance
 from hub.meeting.sitting.session import OpenSitting, PlanSession
 from hub.meeting.state.meeting import Meeting
 from hub.meeting.step import decide, happen
-from tests.hub.meeting.anybody import Crowd, is_over
 from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES, START, plan
 
 if TYPE_CHECKING:
+    import random
     from collections.abc import Iterable, Iterator
 
     from db.journal import Row
 
 FOLDER = Path(__file__).parent
-VERSION = "v3"
 SEEN = (Eyes.CLERK, Eyes.HALL, Eyes.PUBLIC)
-
-
-def written(seed: int, asks: int = 300) -> list[Row]:
-    """Return the journal of a meeting in which anybody has done anything."""
-    return list(_lived(random.Random(seed), asks).rows)
-
-
-def _lived(chance: random.Random, asks: int) -> Chain:
-    chain, crowd, now = Chain(Head(0, GENESIS)), Crowd(chance, Counter()), START
-    meeting = _recorded(chain, Meeting(), HUB_ACTOR, START, _opening(chance))
-    for _ in range(asks):
-        now += chance.choice((1, 2, 5)) * SECOND
-        told = crowd.ask(meeting, now)
-        if told is not None:
-            asked, _, at, events = told
-            meeting = _recorded(chain, meeting, asked.actor, at, events)
-        if is_over(meeting):
-            break
-    return chain
 
 
 def _opening(chance: random.Random) -> list[Event]:
@@ -122,24 +100,3 @@ def keep(name: str, rows: Iterable[Row]) -> None:
     seen = pictures(replayed(lines)).items()
     text = "".join(json.dumps(pair, ensure_ascii=False) + "\n" for pair in seen)
     (FOLDER / f"{name}.seen.jsonl").write_text(text, encoding="utf-8")
-
-
-def main() -> None:
-    """Write journals until every kind of event is in one, those of earlier versions counted."""
-    if any(FOLDER.glob(f"{VERSION}-*")):
-        sys.exit(f"journals of {VERSION} are there: they stay as they are, name a new version")
-    earlier = {line[4] for path in FOLDER.glob("*.jsonl") if ".seen" not in path.name
-               for line in lines_of(path)}  # fmt: skip
-    lacking, seed = {event.__name__ for event in EVENTS} - earlier, 0
-    while lacking and seed < 1000:
-        rows = written(seed)
-        found = lacking & {row.name for row in rows}
-        if len(found) >= (3 if len(lacking) > 3 else 1):
-            keep(f"{VERSION}-{seed:03d}", rows)
-            lacking -= found
-        seed += 1
-    print("lacking:", lacking or "nothing")
-
-
-if __name__ == "__main__":
-    main()
