@@ -5,6 +5,7 @@ import { useState } from "preact/hooks";
 import type { Command, ElectionShape, Nomination, SheetStyle } from "../../hub/client/protocol.ts";
 import { sayBallot } from "../../hub/client/sheet-words.ts";
 import { openVotes } from "./committee.ts";
+import { DayField } from "./DayField.tsx";
 import type { Desk } from "./desk.ts";
 import { type ElectionForm, postsIn } from "./election-acts.ts";
 import { itemOf } from "./facts.ts";
@@ -29,13 +30,13 @@ export function useFields<T extends object>(begun: () => T): readonly [T, (chang
   return [fields, (changes) => write({ ...fields, ...changes })];
 }
 
-interface TextProps { word: string; value: string; required?: boolean; onText: (text: string) => void; type?: "text" | "date" | "number" }
+interface TextProps { word: string; value: string; required?: boolean; onText: (text: string) => void; type?: "text" | "number" }
 
 export function Text({ word, value, required, onText, type }: TextProps): JSX.Element {
   const shared = { value, required: required === true, onInput: (event: { currentTarget: HTMLInputElement }) => onText(event.currentTarget.value) };
   return (
     <label class="inp"><span>{word}</span>
-      {type === "date" ? <input type="date" {...shared} /> : type === "number" ? <input type="number" min={1} max={60} {...shared} /> : <input type="text" maxLength={300} {...shared} />}
+      {type === "number" ? <input type="number" min={1} max={60} {...shared} /> : <input type="text" maxLength={300} {...shared} />}
     </label>
   );
 }
@@ -84,7 +85,7 @@ function Nominating({ desk, election }: { desk: Desk; election: ElectionShape })
       <Text word={sayBallot("ballots.election.name")} value={at.name} required onText={(name) => change({ name })} />
       <Namesakes f={f} typed={at.name} onText={(name) => change({ name })} />
       <Text word={sayBallot("ballots.election.now")} value={at.posts} onText={(posts) => change({ posts })} />
-      <Text word={sayBallot("ballots.election.born")} type="date" value={at.born} onText={(born) => change({ born })} />
+      <DayField word={sayBallot("ballots.election.born")} value={at.born} onDay={(born) => change({ born })} />
       <fieldset class="picks"><legend>{sayBallot("ballots.election.how")}</legend>
         {HOW.map((how) => <label class="pick" key={how}><input type="radio" name="how" checked={at.how === how} onChange={() => change({ how })} /><span>{sayBallot(`ballots.election.how.${how}`)}</span></label>)}
       </fieldset>
@@ -137,7 +138,7 @@ function Approving({ desk, opened }: { desk: Desk; opened: Extract<ElectionForm,
   return (
     <FormFrame desk={desk} title={sayBallot("ballots.election.approve")} about={candidate.name} submit={say("desk.record")} onSubmit={() => desk.ask({ do: "RecordApproval", election: election.id, candidate: candidate.id, ...at })}>
       <Text word={sayBallot("ballots.election.document")} value={at.document} required onText={(document) => change({ document })} />
-      <Text word={sayBallot("ballots.election.date")} type="date" value={at.date} required onText={(date) => change({ date })} />
+      <DayField word={sayBallot("ballots.election.date")} value={at.date} required onDay={(date) => change({ date })} />
     </FormFrame>
   );
 }

@@ -7,6 +7,7 @@ import { moment } from "../../hub/client/format.ts";
 import { find } from "../../hub/client/names.ts";
 import type { Command, PromiseShape } from "../../hub/client/protocol.ts";
 import { postOf, roundOf, topicOf } from "../../hub/client/questioning.ts";
+import { DayField } from "./DayField.tsx";
 import type { Desk } from "./desk.ts";
 import { type Facts, groupOf, nameOf } from "./facts.ts";
 import { FormFrame } from "./FormFrame.tsx";
@@ -122,7 +123,7 @@ export function PromiseForm({ desk, answer, saidAt, before }: PromiseFormProps):
       </label>
       <div class="side-by-side">
         <label class="inp"><span>{say("desk.promise_body")}</span><input required maxLength={1000} value={draft.body} onInput={(event) => change({ body: event.currentTarget.value })} /></label>
-        <label class="inp"><span>{say("desk.promise_due")}</span><input type="date" value={draft.due} onInput={(event) => change({ due: event.currentTarget.value })} /></label>
+        <DayField word={say("desk.promise_due")} value={draft.due} onDay={(due) => change({ due })} />
       </div>
       {before && (
         <label class="inp"><span>{say("words.reason_required", { label: say("desk.reason") })}</span>
