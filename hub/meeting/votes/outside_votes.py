@@ -41,10 +41,11 @@ def known_decisions(sieve: Sieve, known: Meeting) -> Meeting:
 def _votes(sieve: Sieve) -> dict[str, Vote]:
     """Return the votes held in public; a prepared one waits to be opened if it would tell more."""
     known: dict[str, Vote] = {}
+    replaced = _replaced(sieve.meeting)
     for key, vote in sieve.sift("vote", lambda meeting: meeting.votes).items():
         if any(veil.held(key) for veil in sieve.veils):
             continue
-        if vote.opened_at is None and _would_tell(sieve, vote, known):
+        if vote.opened_at is None and _would_tell(sieve, vote, replaced.get(key), known):
             continue
         # A result that is declared in public is told as it was counted, wherever that was.
         known[key] = vote if vote.declared_at is None else sieve.meeting.votes[key]
@@ -56,8 +57,19 @@ def _votes(sieve: Sieve) -> dict[str, Vote]:
     }
 
 
-def _would_tell(sieve: Sieve, vote: Vote, known: dict[str, Vote]) -> bool:
-    if vote.repeats is not None and vote.repeats not in known:
+def _replaced(meeting: Meeting) -> dict[str, str]:
+    """Return for each edited vote the one it replaces: the desk discards it and prepares anew."""
+    last: dict[str, Vote] = {}
+    replaced: dict[str, str] = {}
+    for vote in meeting.votes.values():
+        old, last[vote.room] = last.get(vote.room), vote
+        if old and old.opened_at is None and (old.title == vote.title or old.item == vote.item):
+            replaced[vote.id] = old.id
+    return replaced
+
+
+def _would_tell(sieve: Sieve, vote: Vote, replaces: str | None, known: dict[str, Vote]) -> bool:
+    if any(earlier and earlier not in known for earlier in (vote.repeats, replaces)):
         return True
     return not sieve.withheld.isdisjoint(matters_of(sieve.meeting, vote))
 

@@ -76,6 +76,13 @@ def test_a_vote_prepared_in_public_and_held_in_private_is_gone() -> None:
     assert TITLE not in str(seen(world))
 
 
+def test_a_vote_prepared_in_private_stays_unknown_however_often_it_is_edited() -> None:
+    world = hall().given(SHUT).prepared().given(OPEN)
+    for _ in range(2):
+        assert TITLE not in str(seen(world.annulled().prepared(seconds=90)))
+    assert seen(world.given((CHAIR, OpenVote(vote=world.vote_id))))["vote"]["title"] == TITLE
+
+
 def test_a_question_put_again_in_public_is_shown_from_its_opening_on() -> None:
     world = hall().given(SHUT).opened().closed().annulled().given(OPEN)
     again = world.meeting.next_id
