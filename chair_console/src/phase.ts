@@ -26,8 +26,9 @@ function undecided(f: Shown): Phase | undefined {
 function standing(f: Shown, vote: VotePart): boolean {
   const over = vote.declared_at ?? vote.annulled_at;
   const item = itemOf(f, f.agenda?.under_way);
-  const heldUnderIt = item !== undefined && (item.started_at ?? 0) < (vote.opened_at ?? 0);
-  if (over === undefined || (vote.item !== item?.id && vote.about === undefined && !heldUnderIt)) return false;
+  // Not by the vote's opening: a break during the count sets the item's `started_at` anew.
+  const endedUnderIt = item !== undefined && (item.started_at ?? 0) < (over ?? 0);
+  if (over === undefined || (vote.item !== item?.id && vote.about === undefined && !endedUnderIt)) return false;
   const begun = [item?.started_at, f.floor?.speech?.started_at];
   return begun.every((at) => (at ?? 0) <= over);
 }

@@ -38,7 +38,7 @@ test("a vote the hub was away from asks for a decision", () => {
 test("a result stands until another item or a speech has begun", () => {
   const declared = vote("declared", { declared_at: NINE });
   assert.equal(phaseOf(moment({ vote: declared })), "declared");
-  assert.equal(phaseOf(moment({ vote: { ...declared, item: "1" } })), "item");
+  assert.equal(phaseOf(moment({ vote: { ...declared, item: "1", declared_at: NINE - 400 * SECOND } })), "item");
   const later = floor([], { speech: speech({ started_at: NINE + SECOND }) });
   assert.equal(phaseOf(moment({ vote: declared, floor: later })), "speech");
 });
@@ -54,4 +54,9 @@ test("only what was opened is shown as annulled, and only until it is repeated",
 test("the vote has the middle of the desk from the ready roll to the result", () => {
   assert.ok(isVoting("ready") && isVoting("interrupted") && isVoting("annulled"));
   assert.ok(!isVoting("speech") && !isVoting("suspended"));
+});
+
+test("another item's result stands though a break during the count restarted the current item's clock", () => {
+  const counted = vote("declared", { item: "1", opened_at: NINE - 900 * SECOND, declared_at: NINE });
+  assert.equal(phaseOf(moment({ vote: counted })), "declared");
 });

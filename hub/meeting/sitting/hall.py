@@ -159,8 +159,9 @@ def _is_latest(meeting: Meeting, room: Room, vote: Vote) -> bool:
     if vote.stage is not VoteStage.DECLARED:
         return False
     item = meeting.items.get(room.item or "")
-    held_under_it = item and (item.started_at or 0) < (vote.opened_at or 0)
-    if vote.item != room.item and vote.about is None and not held_under_it:
+    # Not by the vote's opening: a break during the count sets the item's `started_at` anew.
+    declared_under_it = item and (item.started_at or 0) < (vote.declared_at or 0)
+    if vote.item != room.item and vote.about is None and not declared_under_it:
         return False  # what belongs to others may be about a draft that is not under way itself
     begun = (item and item.started_at, room.speech and room.speech.started_at)
     return all((at or 0) <= (vote.declared_at or 0) for at in begun)
