@@ -21,12 +21,12 @@ from hub.meeting.agenda.step_back import (
 )
 from hub.meeting.base import HALL, SECOND, Asked, Command, Event, Refused, Stamp
 from hub.meeting.conditions import open_sitting
-from hub.meeting.kinds import RequestKind, RequestStage
+from hub.meeting.kinds import MicrophoneMode, RequestKind, RequestStage
 from hub.meeting.people import Role
 from hub.meeting.sitting.sittings import SittingResumed
 from hub.meeting.speaking.clocks import lengthened, running, standing_still
 from hub.meeting.speaking.floor import counted
-from hub.meeting.speaking.microphones import followed
+from hub.meeting.speaking.microphones import MicrophoneCut, followed
 from hub.meeting.speaking.queue import moved
 from hub.meeting.speaking.speakers import (
     QUEUE_DESK,
@@ -76,7 +76,8 @@ class Undo(Command, frozen=True):
             open_sitting(meeting)
             refuse_overtaken(meeting, room, kept)
         speaking = tuple(speech.person for speech in (room.speech, room.interrupted) if speech)
-        return [Undone(room=self.room, number=self.number, act=kept.act, people=speaking)]
+        cut = cuts_lifted(room, kept) if kept.act in FLOOR_ACTS else ()
+        return [Undone(room=self.room, number=self.number, act=kept.act, people=speaking, cut=cut)]
 
 
 def stepping_back(meeting: Meeting, asked: Asked, room: str, step: StepBack) -> list[Event]:
@@ -90,7 +91,20 @@ def stepping_back(meeting: Meeting, asked: Asked, room: str, step: StepBack) -> 
         return [VoteAnnulled(vote=str(step.number), reason=TAKEN_BACK), undone]
     if step.act == "SittingSuspended":
         return [SittingResumed(sitting=meeting.sitting or ""), undone]
-    return [undone]
+    floor = speech_ended_by(step, room)
+    return [replace(undone, cut=cuts_lifted(meeting.rooms[room], floor)) if floor else undone]
+
+
+def cuts_lifted(now: Room, kept: Undoable) -> tuple[str, ...]:
+    """Return whose cut ended only because an act gave them the floor or took it from them."""
+    then, since = (
+        {(speech.id, speech.person) for speech in (room.speech, room.interrupted) if speech}
+        for room in (kept.before, now)
+    )
+    changed = {person for _, person in then ^ since}
+    if now.microphones.mode is MicrophoneMode.CHAIR_APPROVED:
+        changed -= set(now.microphones.open)  # the chair has let them be heard since
+    return tuple(person for person in kept.before.microphones.cut if person in changed)
 
 
 def with_step_before(meeting: Meeting, room: str, step: StepBack, at: int) -> Meeting:
@@ -128,14 +142,21 @@ def refuse_overtaken(meeting: Meeting, room: Room, kept: Undoable) -> None:
 
 
 class Undone(Event, frozen=True, kw_only=True):
-    """The desk's last act was taken back; `people` had the floor until then."""
+    """The desk's last act was taken back; `people` had the floor until then.
+
+    `cut` are cut again, as before the act. The event names them so that older journals, whose
+    undo left them open, replay as they were.
+    """
 
     room: str = HALL
     number: int
     act: str
     people: tuple[str, ...] = ()
+    cut: tuple[str, ...] = ()
 
     def apply(self, meeting: Meeting, stamp: Stamp) -> Meeting:
+        for person in self.cut:
+            meeting = MicrophoneCut(room=self.room, person=person).apply(meeting, stamp)
         # After any undo nothing older comes up in its place: a second press does nothing.
         steps = dict(meeting.steps_back)
         step, meeting = steps.pop(self.room, None), replace(meeting, steps_back=steps)

@@ -12,12 +12,14 @@ from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.sitting.sittings import SuspendSitting
 from hub.meeting.speaking.floor import GiveFloor, GiveFloorTo
 from hub.meeting.speaking.floor_shapes import undo_shape
+from hub.meeting.speaking.microphones import CutMicrophone, heard
 from hub.meeting.speaking.registration import OpenRegistration
 from hub.meeting.speaking.speakers import AskToSpeak
 from hub.meeting.speaking.undo import Undo
 from hub.meeting.votes.vote_opening import OpenVote, PrepareVote, RepeatVote
 from hub.record.export import export
 from tests.hub.golden.questioning import Written
+from tests.hub.meeting.pieces import opened
 from tests.hub.meeting.sentences import CHAIR, SECRETARY, Sitting85, plan
 from tests.hub.meeting.voting import PRESENT_80, Voting
 from tests.hub.record.test_question_export import proven
@@ -100,3 +102,11 @@ def test_the_record_is_proven_and_tells_no_beginning_that_was_taken_back() -> No
         world.after(20).given((CHAIR, step)).after(2).when(CHAIR, undo(world))
     _, second, third, _ = export(*proven(world), public=False).agenda
     assert (second.finished_at, third.started_at, third.history) == (None, None, ())
+
+
+def test_going_back_to_an_item_leaves_its_speaker_cut() -> None:
+    world = opened().given((CHAIR, StartItem(item="1")), (CHAIR, GiveFloorTo(person=SECRETARY)))
+    world.given((CHAIR, CutMicrophone(person=SECRETARY)), (CHAIR, StartItem(item="2")))
+    world.given((CHAIR, Undo(number=world.meeting.number)))
+    assert world.meeting.rooms["hall"].speech is not None
+    assert heard(world.meeting, "hall") == ()

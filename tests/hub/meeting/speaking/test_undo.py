@@ -6,9 +6,16 @@ import pytest
 from msgspec.structs import replace
 
 from hub.meeting.base import HALL, SECOND, Event, Stamp
-from hub.meeting.kinds import Form, RequestStage, SceneKind, Stage
+from hub.meeting.kinds import Form, MicrophoneMode, RequestStage, SceneKind, Stage
 from hub.meeting.speaking.clocks import ExtendSpeech, PauseClock
 from hub.meeting.speaking.floor import EndSpeech, GiveFloor, GiveFloorTo
+from hub.meeting.speaking.microphones import (
+    ApproveMicrophone,
+    CutMicrophone,
+    OpenMicrophone,
+    SetMicrophoneMode,
+    heard,
+)
 from hub.meeting.speaking.queue import MoveRequest, RejectRequest, SkipRequest
 from hub.meeting.speaking.registration import CloseDebate
 from hub.meeting.speaking.speakers import WithdrawRequest
@@ -288,3 +295,39 @@ def test_an_undoing_without_anything_kept_changes_nothing() -> None:
     before = sitting.meeting.rooms
     sitting.given_event(Undone(number=1, act="FloorGiven"))
     assert sitting.meeting.rooms is before
+
+
+def test_a_cut_microphone_stays_cut_when_its_speaker_gets_the_floor_back() -> None:
+    sitting = discussion("A5", "A6")
+    sitting.given(call(sitting, "A5"), (CHAIR, CutMicrophone(person="A5")))
+    sitting.given(call(sitting, "A6")).given(undo(sitting))
+    assert (speech(sitting).person, heard(sitting.meeting, HALL)) == ("A5", ())
+
+
+def test_a_call_that_is_taken_back_lifts_no_cut() -> None:
+    sitting = discussion("A5")
+    sitting.given((CHAIR, ApproveMicrophone(person="A5")), (CHAIR, CutMicrophone(person="A5")))
+    sitting.given(call(sitting, "A5")).given(undo(sitting))
+    assert room(sitting).microphones.cut == ("A5",)
+
+
+def test_a_microphone_that_the_chair_has_approved_since_stays_open() -> None:
+    sitting = discussion("A5")
+    sitting.given(call(sitting, "A5"), (CHAIR, CutMicrophone(person="A5")))
+    sitting.given(end(sitting), (CHAIR, ApproveMicrophone(person="A5"))).given(undo(sitting))
+    assert heard(sitting.meeting, HALL) == ("A5",)
+
+
+def test_an_undo_from_an_older_journal_still_reopens_the_microphone() -> None:
+    sitting = discussion("A5")
+    sitting.given(call(sitting, "A5"), (CHAIR, CutMicrophone(person="A5"))).given(end(sitting))
+    stored = Undone(number=undo(sitting)[1].number, act="SpeechEnded")
+    stamp = Stamp(number=sitting.meeting.number + 1, at=sitting.now, actor=CHAIR)
+    assert heard(stored.apply(sitting.meeting, stamp), HALL) == ("A5",)
+
+
+def test_a_microphone_that_opened_by_itself_since_is_cut_again() -> None:
+    sitting = discussion("A5").given((CHAIR, SetMicrophoneMode(mode=MicrophoneMode.AUTOMATIC)))
+    sitting.given(call(sitting, "A5"), (CHAIR, CutMicrophone(person="A5")))
+    sitting.given(("A5", OpenMicrophone())).given(end(sitting)).given(undo(sitting))
+    assert heard(sitting.meeting, HALL) == ()
