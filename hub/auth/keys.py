@@ -78,9 +78,14 @@ def load_key(folder: Path, environment: Mapping[str, str] = os.environ) -> Key:
         raise BadKey("cli.key_variable", VARIABLE) from wrong
 
 
+def is_missing(folder: Path) -> bool:
+    """Say whether loading the key would make a new one."""
+    return VARIABLE not in os.environ and not (folder / FILE).exists()
+
+
 def is_lost(folder: Path) -> bool:
     """Say whether a hub has served with this folder, and its key is there no more."""
-    return VARIABLE not in os.environ and any(folder.glob("*.pem")) and not (folder / FILE).exists()
+    return is_missing(folder) and any(folder.glob("*.pem"))
 
 
 def shut(folder: Path) -> list[Path]:

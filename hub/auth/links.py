@@ -77,18 +77,39 @@ def issue(
 def first_administrator(doors: Doors, name: str, now: int) -> str | None:
     """Return the token of the first administrator's set-up link while nobody has used one yet.
 
-    Nor can anybody sign in whose phone was enrolled with a key that is lost.
+    Nor can anybody sign in whose phone was enrolled with a key that is lost. Once an
+    administrator can sign in again, the link that was printed meanwhile ends.
     """
     able = account.c.password.is_not(None) & account.c.standing.contains(Role.ADMINISTRATOR)
     with doors.engine.connect() as connection:
         phones = connection.scalars(select(account.c.totp).where(able)).all()
-    if any(phone is None or doors.key.opens(phone) for phone in phones):
-        return None
+        known = connection.scalar(
+            select(account.c.name).where(account.c.person == FIRST_ADMINISTRATOR)
+        )
     by = By(HUB_ACTOR, "")
+    if any(phone is None or doors.key.opens(phone) for phone in phones):
+        _end_printed(doors, by, now)
+        return None
     standing = (Role.ADMINISTRATOR,)
-    first = accounts.NewAccount(person=FIRST_ADMINISTRATOR, name=name, standing=standing)
+    first = accounts.NewAccount(person=FIRST_ADMINISTRATOR, name=known or name, standing=standing)
     accounts.enrol(doors, [first], by, now)
     return issue(doors, FIRST_ADMINISTRATOR, Purpose.SET_UP, by, now)
+
+
+def _end_printed(doors: Doors, by: By, now: int) -> None:
+    """End the set-up link that the hub itself has issued; an ordinary start writes nothing."""
+    printed = (
+        (link.c.person == FIRST_ADMINISTRATOR)
+        & (link.c.purpose == Purpose.SET_UP)
+        & (link.c.made_by == HUB_ACTOR)
+        & link.c.ended_at.is_(None)
+    )
+    with doors.engine.connect() as connection:
+        if connection.execute(select(link.c.id).where(printed)).first() is None:
+            return
+    with write(doors.engine) as connection:
+        count = connection.execute(update(link).where(printed).values(ended_at=now)).rowcount
+        note(connection, Act.LINK_ENDED, by, FIRST_ADMINISTRATOR, now, count=count)
 
 
 def opened(doors: Doors, token: str, now: int) -> Opened:

@@ -17,8 +17,8 @@ from hub import logs
 from hub.addresses import is_absent
 from hub.app.house import House
 from hub.app.serving import server, unheeded
-from hub.auth import links
-from hub.auth.keys import FILE, is_lost, shut
+from hub.auth import accounts, links
+from hub.auth.keys import FILE, is_lost, is_missing, shut
 from hub.catalogue import text
 from hub.cli import Stopped, command_parser, filled, settings_in, spoken_language
 from hub.cli.clock import tell_clock
@@ -75,7 +75,11 @@ def open_house(chosen: Settings) -> House:
     """Open the record of a data folder and read every session."""
     gc.disable()  # a long journal makes much that stays, and nothing that is to be looked for
     look_at(chosen)
+    # A restore brings no `keys` at all: then only the record's accounts show that there was a key.
+    untold = is_missing(chosen.keys_dir) and not is_lost(chosen.keys_dir)
     house = House(chosen)
+    if untold and accounts.every(house.doors):
+        tell_key_lost(chosen)
     house.load()
     gc.freeze()
     gc.enable()
@@ -92,10 +96,15 @@ def look_at(chosen: Settings) -> None:
         told = text(language, "cli.on_a_share", data=chosen.data_dir, kind=kind)
         print(told, file=sys.stderr)
     if is_lost(chosen.keys_dir):
-        print(text(language, "cli.key_lost", place=chosen.keys_dir / FILE), file=sys.stderr)
+        tell_key_lost(chosen)
     if opened := shut(chosen.keys_dir):
         files = ", ".join(map(str, opened))
         print(text(language, "cli.keys_were_open", files=files), file=sys.stderr)
+
+
+def tell_key_lost(chosen: Settings) -> None:
+    """Say that a new key takes the place of the installation's own."""
+    print(text(spoken_language(), "cli.key_lost", place=chosen.keys_dir / FILE), file=sys.stderr)
 
 
 def serve(house: House, ready: Told, moved: Told = unheeded) -> int:

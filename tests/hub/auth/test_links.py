@@ -1,7 +1,9 @@
 """Links let in by a button, once; the first administrator and recovery go the same way."""
 
 from hub.auth import accounts, links, pairing, sessions
-from hub.auth.doors import Door
+from hub.auth.audit import By
+from hub.auth.doors import Door, Doors
+from hub.auth.keys import Key
 from hub.auth.links import Purpose
 from hub.auth.totp import Enrolment
 from hub.meeting.people import Role
@@ -128,3 +130,22 @@ def test_phone_must_show_the_right_code_to_be_enrolled(hall: Hall) -> None:
     links.set_up(hall.doors, token, PASSWORD, enrolment, at("d"), hall.now)
     used = hall.code()
     assert refused(lambda: hall.log_in(CLERK, PASSWORD, used)) == "doors.wrong_password"
+
+
+def test_a_start_without_the_key_leaves_no_trace_once_the_key_is_back(hall: Hall) -> None:
+    first = links.first_administrator(hall.doors, "Lê Văn An", hall.now) or ""
+    links.set_up(hall.doors, first, PASSWORD, Enrolment(SECRET, 1), at("desk"), hall.now)
+    name = accounts.find(hall.doors, "admin").name
+    keyless = Doors(hall.doors.engine, Key(bytes(32)), hall.doors.settings)
+    rescue = links.first_administrator(keyless, "Administrator", hall.now) or ""
+    assert links.opened(keyless, rescue, hall.now).name == name != "Administrator"
+    assert links.first_administrator(hall.doors, "Administrator", hall.now) is None
+    assert refused(lambda: links.opened(hall.doors, rescue, hall.now)) == "doors.link_ended"
+
+
+def test_a_start_keeps_a_set_up_link_that_a_person_issued(hall: Hall) -> None:
+    first = links.first_administrator(hall.doors, "Lê Văn An", hall.now) or ""
+    links.set_up(hall.doors, first, PASSWORD, Enrolment(SECRET, 1), at("desk"), hall.now)
+    token = links.issue(hall.doors, "admin", Purpose.SET_UP, By(CLERK, ""), hall.now)
+    assert links.first_administrator(hall.doors, "Administrator", hall.now) is None
+    assert links.opened(hall.doors, token, hall.now).person == "admin"

@@ -1,5 +1,6 @@
 """A key that has gone is missed aloud, and a flat battery makes no certificate of long ago."""
 
+import shutil
 from datetime import UTC, datetime
 from pathlib import Path
 
@@ -8,7 +9,7 @@ import pytest
 from hub.auth import certificates
 from hub.auth.keys import FILE, BadKey, load_key
 from hub.cli import settings_in
-from hub.cli.serve import look_at
+from hub.cli.serve import first_link, look_at, open_house
 from tests.hub.auth.test_certificates import COUNCIL, HOSTS, NOW, server, trusted
 
 
@@ -42,3 +43,16 @@ def test_in_1970_the_first_certificate_goes_by_the_record(tmp_path: Path) -> Non
     issuer = certificates.authority(tmp_path, COUNCIL, NOW)
     pair = certificates.server_by(issuer, tmp_path, HOSTS, never, recorded=NOW)
     assert trusted(pair, issuer.certificate.read_text())
+
+
+def test_a_record_restored_without_its_keys_folder_is_told(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    chosen = settings_in(tmp_path)
+    house = open_house(chosen)
+    first_link(house)
+    house.close()
+    assert FILE not in capsys.readouterr().err
+    shutil.rmtree(chosen.keys_dir)
+    open_house(chosen).close()
+    assert capsys.readouterr().err.count(FILE) == 1
