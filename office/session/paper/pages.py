@@ -15,6 +15,7 @@ from office.kit.download import download, make_file
 from office.kit.rendering import show
 from office.kit.roles import COUNTING
 from office.session.paper.files import sheet_docx, sheet_pdf
+from office.session.paper.rounds import heading_of
 from office.session.paper.sheets import ANNEXES, KEYS, MOST_COPIES, Asked, sheet
 from office.session.visiting import Held, held
 
@@ -48,6 +49,7 @@ def front(ask: Ask) -> Response:
         vote=hall.vote if hall.vote and meeting.votes[hall.vote].form in BY_HAND else "",
         present=len(present_delegates(meeting)) or total_delegates(meeting),
         most=MOST_COPIES,
+        called=lambda vote: heading_of(meeting, vote, ask.here.language),
         **_sheets(meeting),
     )
 

@@ -39,6 +39,7 @@ from office.session.paper.blocks import (
 from office.session.paper.minutes import minutes_of
 from office.session.paper.procedure import Annex
 from office.session.paper.results import Results
+from office.session.paper.rounds import heading_of
 from office.session.paper.sheet_ballots import ballots_of, title_of
 from office.session.paper.sheet_minutes import Record
 
@@ -72,7 +73,7 @@ class Asked(Struct, frozen=True, kw_only=True):
     def question(self) -> str:
         """Return what the vote is about, or dots."""
         if self.vote:
-            return self.vote.title
+            return heading_of(self.meeting, self.vote, self.language)
         known = self.meeting.items.get(self.item or "")
         return known.title if known else DOTS * 3
 

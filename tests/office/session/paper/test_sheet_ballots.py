@@ -93,3 +93,14 @@ def test_how_a_wrong_line_counts_is_said_as_the_council_has_settled() -> None:
     assert paper.named[0].grid.heads[2:] == ("Tín nhiệm", "Không tín nhiệm")
     assert "thì không tính cho người hoặc chức vụ đó" in paper.hint
     assert "cả phiếu không hợp lệ" in ballot(rated(1))[1].hint
+
+
+@pytest.mark.parametrize(("title", "more"), [("Bầu cử", ""), ("Bầu lại", ". Bầu lại")])
+def test_a_second_round_names_its_round_and_the_seats_left(title: str, more: str) -> None:
+    hall = Electing().planned(DEPUTY).named("pct", "Bình", "Chi", "Dũng").listed()
+    hall.round("pct").result(yxx=80)
+    hall.asked(replace(hall.ballot("pct"), form=Form.PAPER, title=title))
+    asked = Asked(meeting=hall.meeting, language="vi", now=hall.now, digest="ab", vote=hall.vote)
+    heading = f"Vòng 2, bầu 1 người: Phó Chủ tịch UBND{more}"
+    assert sheet("minutes", asked).subtitle == heading
+    assert heading in pages(ballot(hall)[0])[0]
