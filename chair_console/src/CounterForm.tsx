@@ -5,9 +5,9 @@ import { useRef, useState } from "preact/hooks";
 import { Key } from "../../hub/client/parts/Key.tsx";
 import type { VotePart } from "../../hub/client/protocol.ts";
 import { stepUp } from "./counter.ts";
-import type { Typed } from "./counting.ts";
+import { type Typed, isOwnDesk, withoutCard } from "./counting.ts";
 import type { Desk } from "./desk.ts";
-import { type Facts, nameOf } from "./facts.ts";
+import { nameOf } from "./facts.ts";
 import { FormFrame } from "./FormFrame.tsx";
 import { say } from "./words.ts";
 
@@ -27,19 +27,12 @@ export function CounterForm({ desk, vote }: { desk: Desk; vote: VotePart }): JSX
       <CardAndPin shown={shown} show={show} />
       {withoutCard(f, vote).map((person) => (
         <Key key={person} icon="people" onPress={() => void prove({ person })}>
-          {say(f.session?.demonstration ? "desk.counter_sample" : "desk.counter_myself", { name: nameOf(f, person) })}
+          {say(isOwnDesk(f, person) ? "desk.counter_myself" : "desk.counter_sample", { name: nameOf(f, person) })}
         </Key>
       ))}
       {refused && <p class="bad" role="alert">{refused}</p>}
     </FormFrame>
   );
-}
-
-/** The office at its own desk has proven who it is; the people of a demonstration have no cards. */
-function withoutCard(f: Facts, { count }: VotePart): readonly string[] {
-  if (count === undefined) return [];
-  const due = count.differing.length > 0 ? count.by : count.counters.filter((one) => !count.by.includes(one));
-  return f.session?.demonstration ? due.slice(0, 2) : due.filter((one) => one === f.own?.person && f.may("EnterPaper"));
 }
 
 interface Shown { card: string; pin: string }

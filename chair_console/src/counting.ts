@@ -1,6 +1,7 @@
 /** What people count by hand, and what remote rooms have counted beside it. Pure. */
 
 import type { VotePart } from "../../hub/client/protocol.ts";
+import type { Facts } from "./facts.ts";
 
 export const HANDS = ["in_favour", "against", "abstain"] as const;
 export const PAPER = ["issued", "returned", "invalid", ...HANDS] as const;
@@ -48,4 +49,17 @@ export function wantsFigures({ count, entry }: VotePart): boolean {
 export function awaited({ afar, hands, stage }: VotePart): number {
   if (afar === undefined || afar.settled) return 0;
   return Object.entries(afar.rooms).reduce((all, [room, count]) => all + (hands?.[room] ? 0 : count), stage === "open" ? afar.missing.length : 0);
+}
+
+/** A secretary or clerk who is signed in here has proven who they are. */
+export function isOwnDesk(f: Facts, person: string): boolean {
+  return person === f.own?.person && f.may("EnterPaper");
+}
+
+/** Who may begin without a card: the office at its own desk, then two of a demonstration's people, who have none. */
+export function withoutCard(f: Facts, { count }: VotePart): readonly string[] {
+  if (count === undefined) return [];
+  const due = count.differing.length > 0 ? count.by : count.counters.filter((one) => !count.by.includes(one));
+  const samples = f.session?.demonstration ? due.filter((one) => !isOwnDesk(f, one)).slice(0, 2) : [];
+  return [...due.filter((one) => isOwnDesk(f, one)), ...samples];
 }
