@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from starlette.responses import Response
 from starlette.routing import Route
 
+from db.trouble import Trouble
 from hub.app.watching import outboxes
 
 if TYPE_CHECKING:
@@ -41,6 +42,15 @@ MEASURES = {
     measure.name: measure
     for measure in (
         Measure("hub_info", "gauge", "The hub's name. Always 1.", ("hub",)),
+        Measure(
+            "ready",
+            "gauge",
+            "1 while this hub can record commands, else 0. The same test as /readyz.",
+        ),
+        Measure("disk_full", "gauge", "1 while the record's disk is full, else 0."),
+        Measure(
+            "disk_unwritable", "gauge", "1 while the record's disk is read-only or failing, else 0."
+        ),
         Measure(
             "screens",
             "gauge",
@@ -133,6 +143,9 @@ class HouseFigures:
         now = {n: live.keeper.head.number for n, live in house.meetings.items()}
         return (
             ("hub_info", {(house.watch.hub,): 1}),
+            ("ready", {(): int(house.is_ready())}),
+            ("disk_full", {(): int(house.hindrance.disk is Trouble.FULL)}),
+            ("disk_unwritable", {(): int(house.hindrance.disk is Trouble.UNWRITABLE)}),
             ("screens", links),
             ("commands_total", figures.commands),
             ("outbox_bytes", {(): waiting["outbox"]}),
