@@ -64,7 +64,8 @@ function underWay(f: Facts): Matter | undefined {
 function ofItem(f: Facts, item: ItemShape, voting: boolean): Matter {
   const inGroups = f.desk?.ahead?.in_groups.includes(item.id) === true;
   const minutes = item.id === f.desk?.ahead?.minutes;
-  const state = minutes ? "minutes" : item.unvoted ? "unvoted" : inGroups ? "in_groups" : "not_begun";
+  const waits = item.used > 0 ? "interrupted" : "not_begun";
+  const state = minutes ? "minutes" : item.unvoted ? "unvoted" : inGroups ? "in_groups" : waits;
   const startable = !inGroups && !voting && f.session?.sittings[f.session.sitting ?? ""]?.stage === "open";
   return {
     number: numberOf(f.agenda, item.id), title: item.title, state: [`desk.left.${state}`],

@@ -8,7 +8,13 @@ from msgspec.structs import replace
 
 from hub.meeting.agenda.agenda_tree import belongs, headings, known_item, without_agenda_undo
 from hub.meeting.agenda.forecast import budget
-from hub.meeting.agenda.onwards import handed_out, items_as_shown, next_item, turn_of_groups
+from hub.meeting.agenda.onwards import (
+    handed_out,
+    items_as_shown,
+    next_item,
+    turn_of_groups,
+    waiting,
+)
 from hub.meeting.agenda.progress import decided_ahead, left_unvoted, progress
 from hub.meeting.base import HALL, Asked, Command, Event, Refused, Stamp
 from hub.meeting.conditions import (
@@ -215,7 +221,7 @@ def _with_item(meeting: Meeting, item: Item) -> Meeting:
 def agenda_part(meeting: Meeting, room: str) -> AgendaPart:
     """Return the programme with its time budget, as seen from a room."""
     room = business_room(meeting, room)
-    stands = budget(_without_decided(meeting), room)
+    stands = budget(_as_budgeted(meeting), room)
     return AgendaPart(
         items=_SHAPES.of(_lying(meeting)),
         order=meeting.agenda,
@@ -236,11 +242,20 @@ def _in_groups(meeting: Meeting, room: str) -> bool:
     return bool(idle and sitting and sitting.stage is Stage.OPEN and turn_of_groups(meeting))
 
 
-def _without_decided(meeting: Meeting) -> Meeting:
-    """Return the meeting in which what was decided ahead of its turn takes no more time."""
+def _as_budgeted(meeting: Meeting) -> Meeting:
+    """Return the meeting as its time is reckoned.
+
+    What was decided ahead of its turn takes no more time; what earlier sittings have left takes
+    its time in this one.
+    """
     items = meeting.items
     done = {key: replace(items[key], stage=ItemStage.FINISHED) for key in decided_ahead(meeting)}
-    return replace(meeting, items=items | done) if done else meeting
+    left = {
+        item.id: replace(item, sitting=meeting.sitting)
+        for item in waiting(meeting)
+        if item.stage is ItemStage.PLANNED and items[item.id].sitting != meeting.sitting
+    }
+    return replace(meeting, items=items | left | done) if done or left else meeting
 
 
 def _lying(meeting: Meeting) -> dict[str, Lying]:

@@ -23,6 +23,11 @@ CORRECTED = {
     ("v2-000", "scene.next_person: A7 has become None"),  # he was not there
     ("v1-155", "agenda.next: 3 has become new-152"),  # an added item was passed over
     ("v1-155", "scene.next_item: 3 has become new-152"),
+    # What earlier sittings had left took no time.
+    ("v1-002", "agenda.rest: 1560000000 has become 6660000000"),
+    ("v1-155", "agenda.rest: 0 has become 7260000000"),
+    ("v2-000", "agenda.rest: 0 has become 2141000000"),
+    ("v3-000", "agenda.rest: 0 has become 4500000000"),
 }
 
 

@@ -4,6 +4,7 @@ from hub.meeting.agenda.agenda import FinishItem, StartItem, agenda_part
 from hub.meeting.agenda.forecast import Budget, budget, delay_now, forecast_end
 from hub.meeting.agenda.programme import DropItem
 from hub.meeting.base import SECOND
+from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.sitting.sittings import CloseSitting, SuspendSitting
 from tests.hub.meeting.pieces import opened, with_groups
 from tests.hub.meeting.sentences import CHAIR, Sitting85
@@ -83,3 +84,10 @@ def test_screens_get_all_of_it_but_the_present_moment() -> None:
     part = agenda_part(world.meeting, "hall")
     assert (part.delay, part.rest, part.run_planned) == (0, 75 * MINUTE, 10 * MINUTE)
     assert (part.run_used, part.run_since) == (0, world.meeting.at)
+
+
+def test_what_an_earlier_sitting_left_takes_time_in_this_one() -> None:
+    world = opened().given((CHAIR, StartItem(item="1")), (CHAIR, CloseSitting(sitting="B1")))
+    world.given((CHAIR, OpenSitting(sitting="B2")))
+    own = budget(world.meeting).rest
+    assert agenda_part(world.meeting, "hall").rest == own + 75 * MINUTE
