@@ -45,6 +45,7 @@ export function seenBy(tablet: Tablet): Seen | undefined {
     questioning: questioning.value,
     draft: (tablet.drafts.draft.value?.text ?? "") !== "",
     underWay: agenda.value?.under_way !== undefined,
+    sessionClosed: session.value.stage === "closed",
     now: tablet.quarter.value,
   };
 }

@@ -35,6 +35,7 @@ export interface Seen {
   /** An opinion in writing has been begun on this screen. */
   readonly draft: boolean;
   readonly underWay: boolean;
+  readonly sessionClosed?: boolean;
   /** The hub's time (µs). */
   readonly now: number;
 }
@@ -118,7 +119,7 @@ function waiting(seen: Seen, request: MyRequestShape, place: number): Standing {
 
 function asking(seen: Seen): Standing | undefined {
   const { request } = seen.own;
-  if (request === undefined) return undefined;
+  if (request === undefined || seen.sessionClosed) return undefined;
   if (request.place !== undefined) return waiting(seen, request, request.place);
   switch (request.stage) {
     case "waiting":

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { signal } from "@preact/signals";
 import { galleryPage } from "../../delegate_ui/src/afar/gallery.ts";
-import { type Facts, afarState, unjoined } from "../../delegate_ui/src/afar/state.ts";
+import { type Facts, afarState, calledHint, offersJoining, unjoined } from "../../delegate_ui/src/afar/state.ts";
 import { witnessCut, witnessSparing } from "../../delegate_ui/src/afar/witness.ts";
 import type { Level } from "../../hub/client/media/thrift.ts";
 import type { VoiceShape } from "../../hub/client/protocol.ts";
@@ -119,4 +119,17 @@ test("in a room, which may have its own sound, only who is to speak is led in", 
   assert.equal(unjoined(outside, { atHome: false, asked: false }), undefined);
   assert.equal(unjoined({ ...outside, standing: queued }, { atHome: false, asked: true }), queued);
   assert.deepEqual(unjoined({ ...outside, speech: SPEECH }, { atHome: false, asked: false })?.bold, ["tablet.afar.is_outside"]);
+});
+
+test("only a clock that the hub has stopped is promised to start with the microphone", () => {
+  assert.equal(calledHint({ ...SPEECH, left: 60e6, auto_paused: true }), "tablet.afar.called_hint");
+  assert.equal(calledHint({ ...SPEECH, ends_at: 420e6 }), "tablet.afar.called_hint");
+  assert.equal(calledHint({ ...SPEECH, left: 60e6 }), "tablet.afar.called_hint_held");
+});
+
+test("nobody is invited into a session that has closed", () => {
+  assert.ok(offersJoining({ ...LISTENS, moment: "planned" }));
+  assert.ok(!offersJoining({ ...LISTENS, moment: "session_closed" }));
+  const over: Facts = { ...LISTENS, inside: false, moment: "session_closed", standing: { small: [], bold: ["tablet.sitting_closed"], keys: [] } };
+  assert.equal(unjoined(over, { atHome: true, asked: true }), undefined);
 });

@@ -144,3 +144,8 @@ test("an onlooker is asked nothing", () => {
   assert.deepEqual(told.keys, []);
   assert.deepEqual(told.small, []);
 });
+
+test("a request that the session's close left waiting offers nothing any more", () => {
+  const told = standing(seen({ sitting: { ...SITTING, stage: "closed" }, sessionClosed: true }, { request: request({}) }));
+  assert.deepEqual([first(told), told.keys], ["tablet.sitting_closed", []]);
+});

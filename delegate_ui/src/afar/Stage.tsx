@@ -13,6 +13,7 @@ import { nameOf, speaksAs } from "../people.ts";
 import { say } from "../words.ts";
 import type { AfarProps } from "./afar.ts";
 import { captionOf, dotted, origin, ownParty } from "./places.ts";
+import { calledHint } from "./state.ts";
 import { OwnTile, Tiles } from "./Tiles.tsx";
 
 /** After so long the desk offers to call the next. */
@@ -45,7 +46,7 @@ function Notice({ afar }: AfarProps): JSX.Element | null {
   if (is === "called" && speech) {
     const since = voice?.state === "called" ? voice.since : speech.started_at;
     return (
-      <Sheet title={say("tablet.afar.called")} hint={say("tablet.afar.called_hint")}>
+      <Sheet title={say("tablet.afar.called")} hint={say(calledHint(speech))}>
         <DrumClock times="vote" size={6} total={CALL_MS} label={say("tablet.afar.called_clock")} remaining={() => Math.max(0, CALL_MS - (live.now.value - since) / 1000)} />
       </Sheet>
     );

@@ -13,7 +13,7 @@ import type { AfarProps } from "./afar.ts";
 import { MicrophoneKey, leadsIn } from "./AfarEdge.tsx";
 import { captionOf } from "./places.ts";
 import { Clock } from "./Stage.tsx";
-import { hasTurn } from "./state.ts";
+import { hasTurn, offersJoining } from "./state.ts";
 import { Frame } from "./Tiles.tsx";
 
 function Strip({ icon, text, alert, children }: { icon: IconName; text: string; alert?: boolean; children?: ComponentChildren }): JSX.Element {
@@ -41,7 +41,7 @@ function WayIn({ afar }: AfarProps): JSX.Element | null {
   if (role === "watcher" && (moment === "open" || moment === "break")) {
     return <Strip icon="screen" text={say("tablet.afar.watch_hint")}><Key icon="play" onPress={() => joining.watch()}>{say("tablet.afar.watch")}</Key></Strip>;
   }
-  if (!mayJoin(live) || view.value.is === "join" || (view.value.is === "now" && leadsIn(afar))) return null;
+  if (!mayJoin(live) || !offersJoining(afar.facts.value) || view.value.is === "join" || (view.value.is === "now" && leadsIn(afar))) return null;
   return <Strip icon="screen" text={say("tablet.afar.self_off")}><Key icon="screen" onPress={() => { view.value = { is: "join" }; }}>{hybrid("hybrid.join")}</Key></Strip>;
 }
 

@@ -4,7 +4,7 @@ import { moment } from "../../../hub/client/format.ts";
 import type { Capture, SpeechShape, VoiceShape } from "../../../hub/client/protocol.ts";
 import type { Moment } from "../page.ts";
 import type { KeyName, Standing } from "../standing.ts";
-import type { Phrase } from "../words.ts";
+import type { Phrase, TabletKey } from "../words.ts";
 
 export interface Facts {
   readonly role: "person" | "operator" | "watcher";
@@ -111,9 +111,19 @@ function quietOf(facts: Facts): Quiet {
   return facts.weak ? "weak" : "listening";
 }
 
+/** The microphone starts only a clock that the hub has stopped; one held by a break or by the desk waits for the desk. */
+export function calledHint({ ends_at, auto_paused }: SpeechShape): TabletKey {
+  return ends_at === undefined && !auto_paused ? "tablet.afar.called_hint_held" : "tablet.afar.called_hint";
+}
+
+export function offersJoining({ moment }: Facts): boolean {
+  return moment !== "session_closed";
+}
+
 /** What a tablet says before it has joined, if its gold key leads in. At home it has no other way to hear the hall. */
 export function unjoined(facts: Facts, { atHome, asked }: { atHome: boolean; asked: boolean }): Standing | undefined {
   const { standing, moment } = facts;
+  if (!offersJoining(facts)) return undefined;
   if (facts.speech !== undefined) return afarState(facts).told;
   if (asked && standing.gold === undefined) return standing;
   const { gold, keys } = standing;
