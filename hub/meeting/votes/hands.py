@@ -111,8 +111,10 @@ def refuse_paper_sums(vote: Vote, counted: Counted) -> None:
         raise Refused("ballots_disagree", returned=returned, counted=valid)
     if valid + counted.invalid != returned:
         raise Refused("ballots_disagree", returned=returned, counted=valid + counted.invalid)
-    if not returned <= counted.issued <= present:
+    if counted.issued > present:
         raise Refused("more_than_issued", issued=counted.issued, present=present)
+    if returned > counted.issued:
+        raise Refused("returned_over_issued", returned=returned, issued=counted.issued)
 
 
 class CountEntered(Event, frozen=True):

@@ -10,6 +10,7 @@ from hub.meeting.sitting.namesakes import told_apart
 from hub.meeting.votes.count_figures import FIELDS
 from hub.meeting.votes.hands import OFFICE, SECOND_PERSON, ConfirmCount, EnterHands, EnterPaper
 from office.kit.rendering import show
+from office.session.paper.rounds import heading_of
 from office.session.visiting import Held, do, held
 
 if TYPE_CHECKING:
@@ -110,6 +111,7 @@ def _front(ask: Ask, found: Held, refusal: Refused | None = None, refused: str =
         form=ask.form,
         saved="saved" in ask.query,
         most=MOST,
+        called=lambda vote: heading_of(found.meeting, vote, ask.here.language),
     )
 
 

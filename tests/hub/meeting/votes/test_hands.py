@@ -128,7 +128,7 @@ class TestPaper:
             ({"returned": 77}, "ballots_disagree"),
             ({"in_favour": 61}, "ballots_disagree"),
             ({"invalid": -2, "in_favour": 64}, "ballots_disagree"),
-            ({"issued": 77}, "more_than_issued"),
+            ({"issued": 77}, "returned_over_issued"),
             ({"issued": 81}, "more_than_issued"),
         ],
     )

@@ -17,7 +17,7 @@ from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.votes.committee import ChooseCommittee
 from hub.meeting.votes.hands import ConfirmCount, EnterHands
 from hub.meeting.votes.vote_opening import OpenVote, PrepareVote
-from hub.meeting.votes.vote_results import DeclareResult
+from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
 from tests.hub.meeting.personnel.ratings import RATED, office_holders
 from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES, SECRETARY
 from tests.office.secretariat import ONE, read_pdf
@@ -190,3 +190,23 @@ def test_nothing_is_told_before_the_count_stands(office: Secretariat) -> None:
     said = read_pdf(office.visitor("S1").browser.get(f"{PAPER}/minutes/pdf?vote={vote}").content)
     assert "75 (88,24" not in said
     assert "Ballots issued: …" in " ".join(said.split())
+
+
+def test_the_open_count_stands_above_those_that_are_over(office: Secretariat) -> None:
+    later = PrepareVote(title="Đang chờ số liệu", form=Form.HANDS)
+    office.opens(
+        None,
+        *rated(),
+        (CHAIR, lambda meeting: AnnulVote(vote=current(meeting), reason="In sai")),
+        (CLERK, later),
+        (CHAIR, lambda meeting: OpenVote(vote=current(meeting))),
+    )
+    clerk = office.visitor("C1")
+    clerk.open(COUNTS)
+    assert clerk.text().index(later.title) < clerk.text().index(RATED)
+
+
+def test_the_page_opens_while_a_ballot_is_only_prepared(office: Secretariat) -> None:
+    clerk = office.opens(None, *rated()[:-1]).visitor("C1")
+    clerk.open(COUNTS)
+    assert "Prepared, not open yet" in clerk.text()
