@@ -23,10 +23,10 @@ Spares = Literal["nothing", "faces", "pictures"]
 
 
 class Publish(FromScreen, frozen=True, tag="publish"):
-    """Offer to send sound and picture: which section of the description is which track.
+    """Send an SDP offer to publish audio and video; `tracks` maps its media sections to tracks.
 
-    `tab` is made by the page: said again for the same one, another way to the device is taken (ICE
-    restart), or more is sent. `place` offers what the devices of a room send.
+    `tab` is a connection id that the client chooses. Repeat the frame with the same `tab` to
+    restart ICE or add tracks. Set `place` to publish a room's devices.
     """
 
     id: CommandId
@@ -37,13 +37,12 @@ class Publish(FromScreen, frozen=True, tag="publish"):
 
 
 class Subscribe(FromScreen, frozen=True, tag="subscribe"):
-    """Ask for sound and picture, answered with the hub's own description.
+    """Ask to receive audio and video. The hub replies with an SDP offer.
 
-    Its sections are, in this order, so many places on the stage (a picture and a voice each), so
-    many other voices, so many small pictures, and one for a screen that somebody shares. In the
-    hall no voices are offered: people there hear with their ears. Said again for the same `tab`,
-    another way to the device is taken. With `lobby`, whoever may let people in gets the small
-    pictures of those who wait, as named by `look`, and nothing else.
+    Its media sections come in this order: `stage` slots (video and audio each), `voices` further
+    audio slots, `faces` thumbnails, and `screen` for a shared screen. Screens in the hall are
+    offered no voices. Repeat the frame with the same `tab` to restart ICE. With `lobby`, a user who
+    may admit people receives only the thumbnails of those waiting, as chosen with `look`.
     """
 
     id: CommandId
@@ -56,7 +55,7 @@ class Subscribe(FromScreen, frozen=True, tag="subscribe"):
 
 
 class Answer(FromScreen, frozen=True, tag="answer"):
-    """Answer the hub's description with the device's own."""
+    """Send the SDP answer to the hub's offer."""
 
     id: CommandId
     tab: CommandId
@@ -64,9 +63,9 @@ class Answer(FromScreen, frozen=True, tag="answer"):
 
 
 class Look(FromScreen, frozen=True, tag="look"):
-    """Say whose small pictures are wanted, slot by slot; whom one may not see stays dark.
+    """Choose whose video fills each thumbnail slot. A party you may not see stays blank.
 
-    As long as nobody is named, the places show whoever sends from afar, as far as they go.
+    Until you name somebody, the hub fills the slots with remote senders.
     """
 
     tab: CommandId
@@ -74,37 +73,37 @@ class Look(FromScreen, frozen=True, tag="look"):
 
 
 class Spare(FromScreen, frozen=True, tag="spare"):
-    """Say what this screen does without on a narrow line: small pictures, or all pictures."""
+    """Save bandwidth: stop receiving thumbnails (`faces`), all video (`pictures`) or `nothing`."""
 
     tab: CommandId
     spares: Spares
 
 
 class HangUp(FromScreen, frozen=True, tag="hang_up"):
-    """Send nothing more, or receive nothing more."""
+    """Stop publishing or stop receiving, according to `direction`."""
 
     tab: CommandId
     direction: Direction
 
 
 class Described(FromHub, frozen=True, tag="described"):
-    """What was asked is done: the hub's description, or none after an answer."""
+    """The media request `id` succeeded. `sdp` is the hub's description, empty after `answer`."""
 
     id: str
     sdp: str = ""
 
 
 class Turned(FromHub, frozen=True, tag="turned"):
-    """It can't be done; `reason` is a key of the catalogue of sound and picture."""
+    """The media request `id` failed. `reason` is a key in the catalogue of media messages."""
 
     id: str
     reason: str
 
 
 class Slots(FromHub, frozen=True, tag="slots"):
-    """Whom each place of this screen shows from now on; an empty text is nobody.
+    """The party that each receiving slot carries from now on; an empty string is an empty slot.
 
-    `gallery` is everybody whose small picture it may ask for with `look`, the rooms first.
+    `gallery` lists the parties whose thumbnails you may request with `look`, rooms first.
     """
 
     tab: str
@@ -116,7 +115,11 @@ class Slots(FromHub, frozen=True, tag="slots"):
 
 
 class Staged(FromHub, frozen=True, tag="staged"):
-    """What of this sender is looked at: its large picture, and a screen it may share just now."""
+    """Tells a sender which video tracks the hub wants on the connection `tab`.
+
+    `large` is true while its high-resolution video is shown. `screen` is true while it may share
+    its screen. The hub sends the frame again when either changes.
+    """
 
     tab: str
     large: bool
@@ -124,10 +127,10 @@ class Staged(FromHub, frozen=True, tag="staged"):
 
 
 class Parted(FromHub, frozen=True, tag="parted"):
-    """The connection is over; why says one word.
+    """A media connection has ended, for the reason in `why`.
 
-    It is `left`, `lost`, `never_came`, `broken`, `replaced`, `kicked` or `stopped`, or `not_in`
-    when whoever it was may not take part any more.
+    The reason is `left`, `lost`, `never_came`, `broken`, `replaced`, `kicked` or `stopped`, or
+    `not_in` if the participant may no longer take part.
     """
 
     tab: str
@@ -176,9 +179,9 @@ class Link(FromHub, frozen=True, tag="link"):
 
 
 class Saw(FromScreen, frozen=True, tag="saw"):
-    """Say, as somebody who may let people in, whose names in the lobby stand on a visible desk.
+    """Report that the lobby requests of `parties` are visible on a desk that may admit them.
 
-    With `refer` they are left to the secretariat instead, whose desks ring again.
+    With `refer`, hand the requests to the secretariat instead; its desks ring again.
     """
 
     parties: Annotated[tuple[PartyKey, ...], Meta(max_length=MOST_AT_ONCE)]
@@ -186,7 +189,10 @@ class Saw(FromScreen, frozen=True, tag="saw"):
 
 
 class SeenShape(Struct, frozen=True, kw_only=True):
-    """On whose desk a name stood first, and when; who doesn't preside is of the secretariat."""
+    """Who first saw a lobby request at a desk (`name`), and when (`at`).
+
+    `presides` is true for the chair and false for the secretariat.
+    """
 
     name: str
     at: int
@@ -194,9 +200,10 @@ class SeenShape(Struct, frozen=True, kw_only=True):
 
 
 class WaitShape(Struct, frozen=True, kw_only=True, omit_defaults=True):
-    """Since when somebody waits in the lobby; whoever `listens` has no microphone.
+    """A participant's wait in the lobby, which began at `since`.
 
-    `referred` is when they were last left to the secretariat.
+    `listens` is true if they have no microphone. `referred` is when the request was last referred
+    to the secretariat.
     """
 
     since: int

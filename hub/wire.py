@@ -38,11 +38,11 @@ class Refresh(FromScreen, frozen=True, tag="refresh"):
 
 
 class Signal(FromScreen, frozen=True, tag="signal"):
-    """How the screen itself fares, for the technician: kept in no journal, may be lost.
+    """Report the device's health for the technician. It is not journaled and may be lost.
 
-    `trip` is the way to the hub and back (ms), `battery` in percent, `ahead` how far the device's
-    own clock is ahead of the hub's time (ms); what a screen can't know it leaves out. Taken at most
-    once in ten seconds, what comes sooner is let fall.
+    `trip` is the round-trip time (ms), `battery` the charge in per cent, and `ahead` the device's
+    clock minus the hub's (ms). Omit what you cannot measure. The hub accepts one report in ten
+    seconds and drops the rest.
     """
 
     trip: Annotated[int, Meta(ge=0, le=60_000)] | None = None
@@ -93,12 +93,12 @@ class Presence(FromHub, frozen=True, tag="presence"):
 
 
 class Beat(FromHub, frozen=True, tag="beat"):
-    """Every two seconds: the hub is alive, stands at `number`, and its time is `now` (µs).
+    """A heartbeat, every two seconds, with the last event `number` and the hub's time `now` (µs).
 
-    `unreachable`: the record can't be reached; what is shown may be old and nothing can be asked.
-    `copy_missing`: it waits for its second copy; the desk may go on with one.
-    `trouble` is the reason for which commands are refused meanwhile: `record_unreachable`,
-    `disk_full` or `disk_unwritable`. With the last two what is shown is the truth.
+    `unreachable` means that the hub cannot use its record: it refuses commands, and your data may
+    be stale. `copy_missing` means that it waits for the standby; the desk may continue with one
+    copy. `trouble` is the reason for refusing commands: `record_unreachable`, `disk_full` or
+    `disk_unwritable`. With the last two, your data is still current.
     """
 
     number: int

@@ -1,19 +1,19 @@
 // Generated from hub/wire.py, hub/meeting/ and the catalogues by `python -m hub.protocol write`.
 /** Everything screens and hub say to each other, as types: frames, commands, parts, reasons. */
 
-/** How a machine's clock goes wrong. */
+/** The kind of fault that the server's clock has. */
 export type Amiss = "behind" | "slow" | "fast";
 
 /** How somebody attends a sitting. */
 export type AttendanceKind = "present" | "late" | "online" | "left_early" | "absent_excused" | "absent_unexcused" | "behalf";
 
-/** Of whom a rule takes its share: all delegates (N), those present, or those left in office. */
+/** What a threshold is a share of: all delegates, those present, or those still in office. */
 export type Base = "total" | "present" | "remaining";
 
 /** The three choices of the law. */
 export type Choice = "for" | "against" | "abstain";
 
-/** The kinds of eyes there are; one person's `own` part comes on top. */
+/** The kind of viewer, which decides what a screen receives in addition to its `own` part. */
 export type Eyes = "hall" | "desk" | "clerk" | "floor" | "remote" | "guest" | "observer" | "technician" | "public";
 
 /** How a vote is taken. */
@@ -31,7 +31,7 @@ export type ItemKind = "opening" | "report" | "appraisal_report" | "submission" 
 /** Where an agenda item stands. */
 export type ItemStage = "planned" | "under_way" | "finished" | "dropped";
 
-/** Why a session is no real one; every screen and every paper of it says so. */
+/** Marks a session as a demonstration or a rehearsal, on every screen and printout. */
 export type Mark = "demonstration" | "rehearsal";
 
 /** Who may open a microphone. */
@@ -43,13 +43,13 @@ export type Nomination = "proposer" | "delegate" | "self";
 /** What has become of something that is to be voted on. */
 export type Outcome = "waiting" | "under_way" | "adopted" | "rejected" | "withdrawn";
 
-/** Of what the shares are told: all delegates (N), ballots issued, returned or valid. */
+/** The denominator of percentages: all delegates, or ballots issued, returned or valid. */
 export type PercentBase = "total" | "issued" | "returned" | "valid";
 
-/** Where a question stands; worked out of what has happened, never stored. */
+/** The status of a question. The hub derives it from events and does not store it. */
 export type QuestionStage = "submitted" | "registered" | "skipped" | "rejected" | "withdrawn" | "asking" | "asked" | "answering" | "answered" | "follow_up" | "in_writing" | "received";
 
-/** How a lost quorum is to come back: by waiting, or by calling the roll anew. */
+/** How the chair restores a lost quorum: by waiting, or by a new roll call. */
 export type Remedy = "wait" | "roll_call";
 
 /** Why somebody asks for the floor. */
@@ -67,10 +67,10 @@ export type SceneKind = "welcome" | "item" | "speaker" | "questioning" | "queue"
 /** Votes that belong together: issue by issue then the whole, or several drafts at once. */
 export type SeriesKind = "issues" | "consent";
 
-/** What a sheet decides: who is elected, how office-holders are rated, or one's fate. */
+/** The kind of personnel ballot: an election, a confidence rating or a confidence vote. */
 export type SheetKind = "election" | "confidence_rating" | "confidence_vote";
 
-/** What can be marked at a person. */
+/** A mark that a voter can give a person on a personnel ballot. */
 export type SheetMark = "high" | "confidence" | "low" | "no_confidence" | "chosen" | "not_chosen";
 
 /** How an election's sheet is marked: a tick chooses, or a name struck out is not chosen. */
@@ -79,7 +79,7 @@ export type SheetStyle = "tick" | "strike";
 /** Where a session or a sitting stands. */
 export type Stage = "planned" | "open" | "suspended" | "closed";
 
-/** What is usual next on an item. */
+/** The kind of action suggested to the chair. */
 export type StepKind = "adopt_agenda" | "next_item" | "discuss" | "explain" | "amendment" | "issue" | "consent" | "vote" | "counting_board" | "secret_vote" | "close_list" | "election_ballot" | "end_discussion" | "summary" | "plan_election" | "nominate" | "name_persons" | "relief" | "repeat" | "put_away" | "change_agenda" | "to_groups" | "end_groups";
 
 /** What a vote is about, where it is one of several that belong together. */
@@ -91,7 +91,7 @@ export type SubjectKind = "procedure" | "issue" | "whole" | "consent" | "amendme
  */
 export type Track = "voice" | "thumbnail" | "full" | "screen";
 
-/** What a difference is told in. */
+/** The unit of a clock difference. */
 export type Unit = "seconds" | "minutes" | "hours" | "days" | "years";
 
 /** When the hall and the tablets may see counts by choice of a named vote. */
@@ -464,10 +464,11 @@ export interface CitationShape {
 }
 
 /**
- * From a time of the hub's on, that time less `ahead` (µs) is what o'clock it is.
+ * A clock correction that applies to hub timestamps from `since` until the next entry.
  *
- * Less `machine` it is what the server's clock says, where that is something else. `witnessed`:
- * screens have confirmed the hour.
+ * Subtract `ahead` (µs) from a timestamp to get the wall-clock time. Subtract `machine` to get the
+ * server's system time; it is absent when it equals `ahead`. `witnessed` means that the clocks of
+ * connected screens confirmed the wall-clock time.
  */
 export interface HourShape {
   readonly since: number;
@@ -477,12 +478,12 @@ export interface HourShape {
 }
 
 /**
- * Part `session`: what session this is and how its sittings stand.
+ * Part `session`: the session's details, sittings and rooms.
  *
- * `sitting` is the one open or suspended, else the last one that was: its `stage` says which.
- * `hidden` is true when the sitting is closed to these eyes: every other part is then empty.
- * `mark` says why this is no real session; `demonstration` is the same of one of its values.
- * `hours` is there where the hub's time was once not the hour people read.
+ * `sitting` is the id of the open or suspended sitting, otherwise of the last one held; check its
+ * `stage`. `hidden` is true while a closed sitting excludes this viewer, and all other parts are
+ * then empty. `mark` is present for a demonstration or a rehearsal, and `demonstration` is true
+ * for the former. `hours` lists clock corrections; it is absent if there have been none.
  */
 export interface SessionPart {
   readonly name: string;
@@ -687,14 +688,19 @@ export interface RuleShape {
   readonly effective_from?: string;
 }
 
-/** What a vote is about: a series (or one `part` of it), an amendment, the agenda. */
+/** The subject of a vote: a series or one `part` of it, an amendment, or the agenda. */
 export interface SubjectShape {
   readonly kind: SubjectKind;
   readonly of?: string;
   readonly part?: string;
 }
 
-/** The quorum was lost `at`; once nobody is `missing` the vote may go on for `seconds`. */
+/**
+ * A vote halted at `at` for lack of a quorum.
+ *
+ * `missing` says how far the quorum is short. Once nobody is missing, the vote may continue for
+ * `seconds`.
+ */
 export interface HaltShape {
   readonly at: number;
   readonly seconds: number;
@@ -703,9 +709,11 @@ export interface HaltShape {
 }
 
 /**
- * A count under way: which `figures` it takes, from whom, and `by` whom they were entered.
+ * A manual count in progress.
  *
- * `at` has the time of each entry, `differing` the names of the figures in which two differ.
+ * `figures` names the figures to enter, `counters` the people who may enter them and `by` those
+ * who have. `at` holds the time of each entry. `differing` names the figures on which two entries
+ * disagree.
  */
 export interface CountShape {
   readonly figures: readonly string[];
@@ -833,7 +841,7 @@ export interface LineResultShape {
   readonly outcome?: string;
 }
 
-/** From how many of all delegates on something follows, by which rule. */
+/** A threshold: how many of all delegates trigger a consequence, and under which rule. */
 export interface LimitShape {
   readonly id: string;
   readonly needed: number;
@@ -1194,7 +1202,7 @@ export interface VersionShape {
   readonly unvoted?: readonly AgendaDifferenceShape[];
 }
 
-/** Changes put before the council; without `changes` they can't be made any more. */
+/** Proposed agenda changes. `changes` is absent if they can no longer be applied. */
 export interface ProposalShape {
   readonly id: string;
   readonly reason: string;
@@ -1267,10 +1275,10 @@ export interface GroupsPart {
 }
 
 /**
- * Part `scene`: what the hall displays show; what it needs else comes from the other parts.
+ * Part `scene`: which scene the hall displays show. Other parts supply most of its content.
  *
- * `next` is the next speaker or item; `resumes_at` belongs to a break. `annulled`: the last vote
- * under this item was.
+ * `next_person` is the next speaker and `next_item` the next agenda item. `resumes_at` is the
+ * planned end of a break. `annulled` is true if the last vote under the current item was annulled.
  */
 export interface ScenePart {
   readonly kind: SceneKind;
@@ -1286,9 +1294,10 @@ export interface ScenePart {
 }
 
 /**
- * Part `wall`: other parts as hall displays have them; empty until there is a closed time.
+ * Part `wall`: other parts as the hall displays receive them, for the desk's preview.
  *
- * `hidden`: they are shut out just now. `vote` is the id of the vote that they know of.
+ * It stays empty until the session first sits in private. `hidden` is true while a closed sitting
+ * excludes the displays. `vote` is the id of the room's vote as the displays know it.
  */
 export interface WallPart {
   readonly hidden: boolean;
@@ -1352,7 +1361,7 @@ export interface UndoShape {
   readonly actor: string;
 }
 
-/** Whether the record is on two disks, since when, and who went on with one and why. */
+/** Whether the record is on two disks and since when; if not, who chose to continue and why. */
 export interface CopiesShape {
   readonly two: boolean;
   readonly since: number;
@@ -1360,7 +1369,7 @@ export interface CopiesShape {
   readonly reason?: string;
 }
 
-/** What is wrong with the machine's clock, and by how much. */
+/** A fault of the server's clock: `amiss` is its kind, `count` its size in `unit`. */
 export interface ClockShape {
   readonly amiss: Amiss;
   readonly count: number;
@@ -1368,10 +1377,11 @@ export interface ClockShape {
 }
 
 /**
- * What is usual next on an item; without `command` the desk asks something first.
+ * A suggested next action for the chair on the agenda item `item`.
  *
- * `of` is the election, proposal, vote or other item that it concerns. With `vote` the council has
- * agreed already, and that is only to be put down.
+ * Send `command` to perform it. If `command` is absent, the desk must first ask the user for
+ * details. `of` is the id of the election, proposal, vote or other item concerned. `vote` is the
+ * id of a vote that has already approved the action, which then only needs recording.
  */
 export interface StepShape {
   readonly kind: StepKind;
@@ -1382,12 +1392,13 @@ export interface StepShape {
 }
 
 /**
- * What a room has before it in this sitting.
+ * The business that remains for a room in this sitting.
  *
- * `steps` follow where the desk's `step` is passed over, then `items`, in the order of advice.
- * `in_groups` are discussions not yet ended there. `owed`: the item under way lacks its vote.
- * `minutes` is the item that has yet to adopt them. `away` wait or can be questioned, and are
- * absent or shut out.
+ * `steps` are the suggestions that follow if the chair skips the desk's `step`. `items` are the
+ * ids of the remaining agenda items, in the suggested order. `in_groups` are the ids of group
+ * discussions that have not ended. `owed` is true while the current item still needs its vote.
+ * `minutes` is the id of the item that has yet to adopt the minutes. `away` lists queued speakers
+ * and office-holders who are absent or excluded from a closed sitting.
  */
 export interface AheadShape {
   readonly steps: readonly StepShape[];
@@ -1950,11 +1961,13 @@ export interface CloseVoteByClock {
 }
 
 /**
- * Record how far the journal's time is ahead of the hour and of the machine's clock (µs).
+ * Record the offsets between journal time, wall-clock time and the server's system clock.
  *
- * `since`: from which moment of the journal on; without it from now on. `sure`: other clocks say
- * the same as the machine's. `witnessed`: screens confirm the hour. `withdraws`: the last word on
- * the clock was a mistake, and the one before it holds until `since`.
+ * `ahead` is journal time minus wall-clock time, and `machine` is journal time minus system time,
+ * both in µs. They apply from the journal time `since`, by default from now. `sure` means that
+ * other clocks agree with the system clock, `witnessed` that screens confirm the wall-clock time.
+ * `withdraws` discards the latest correction as a mistake; the previous one then applies until
+ * `since`.
  */
 export interface CompareClocks {
   readonly do: "CompareClocks";
@@ -1987,7 +2000,7 @@ export interface ConfirmCount {
   readonly room?: string;
 }
 
-/** Say that the machine's clock is right: whoever stands before it has a watch. */
+/** Confirm, after checking it against another clock, that the server's system time is right. */
 export interface ConfirmHour {
   readonly do: "ConfirmHour";
   readonly room?: string;
@@ -3009,7 +3022,7 @@ export interface RejectRequest {
   readonly room?: string;
 }
 
-/** Take floor, clock and microphone from somebody who has been gone `since`. */
+/** End the speech and close the microphone of a remote participant who left at `since`. */
 export interface ReleaseFloor {
   readonly do: "ReleaseFloor";
   readonly person: string;
@@ -3031,7 +3044,7 @@ export interface RepeatVote {
   readonly room?: string;
 }
 
-/** Tell that the box can't be opened as it was filled; asked by the hub alone. */
+/** Report that a secret ballot box cannot be opened intact. Only the hub sends this. */
 export interface ReportBoxLost {
   readonly do: "ReportBoxLost";
   readonly vote: string;
@@ -3240,7 +3253,7 @@ export interface TakePresiding {
   readonly room?: string;
 }
 
-/** Tell that a message stands on this tablet; `trip` is its shortest way and back (ms). */
+/** Report that this tablet displays a message; `trip` is its shortest round-trip time (ms). */
 export interface TellShown {
   readonly do: "TellShown";
   readonly notice: string;
@@ -3352,11 +3365,11 @@ export interface Refresh {
 }
 
 /**
- * How the screen itself fares, for the technician: kept in no journal, may be lost.
+ * Report the device's health for the technician. It is not journaled and may be lost.
  *
- * `trip` is the way to the hub and back (ms), `battery` in percent, `ahead` how far the device's
- * own clock is ahead of the hub's time (ms); what a screen can't know it leaves out. Taken at most
- * once in ten seconds, what comes sooner is let fall.
+ * `trip` is the round-trip time (ms), `battery` the charge in per cent, and `ahead` the device's
+ * clock minus the hub's (ms). Omit what you cannot measure. The hub accepts one report in ten
+ * seconds and drops the rest.
  */
 export interface Signal {
   readonly say: "signal";
@@ -3367,10 +3380,10 @@ export interface Signal {
 }
 
 /**
- * Offer to send sound and picture: which section of the description is which track.
+ * Send an SDP offer to publish audio and video; `tracks` maps its media sections to tracks.
  *
- * `tab` is made by the page: said again for the same one, another way to the device is taken (ICE
- * restart), or more is sent. `place` offers what the devices of a room send.
+ * `tab` is a connection id that the client chooses. Repeat the frame with the same `tab` to
+ * restart ICE or add tracks. Set `place` to publish a room's devices.
  */
 export interface Publish {
   readonly say: "publish";
@@ -3382,13 +3395,12 @@ export interface Publish {
 }
 
 /**
- * Ask for sound and picture, answered with the hub's own description.
+ * Ask to receive audio and video. The hub replies with an SDP offer.
  *
- * Its sections are, in this order, so many places on the stage (a picture and a voice each), so
- * many other voices, so many small pictures, and one for a screen that somebody shares. In the
- * hall no voices are offered: people there hear with their ears. Said again for the same `tab`,
- * another way to the device is taken. With `lobby`, whoever may let people in gets the small
- * pictures of those who wait, as named by `look`, and nothing else.
+ * Its media sections come in this order: `stage` slots (video and audio each), `voices` further
+ * audio slots, `faces` thumbnails, and `screen` for a shared screen. Screens in the hall are
+ * offered no voices. Repeat the frame with the same `tab` to restart ICE. With `lobby`, a user who
+ * may admit people receives only the thumbnails of those waiting, as chosen with `look`.
  */
 export interface Subscribe {
   readonly say: "subscribe";
@@ -3401,7 +3413,7 @@ export interface Subscribe {
   readonly lobby?: boolean;
 }
 
-/** Answer the hub's description with the device's own. */
+/** Send the SDP answer to the hub's offer. */
 export interface Answer {
   readonly say: "answer";
   readonly id: string;
@@ -3410,9 +3422,9 @@ export interface Answer {
 }
 
 /**
- * Say whose small pictures are wanted, slot by slot; whom one may not see stays dark.
+ * Choose whose video fills each thumbnail slot. A party you may not see stays blank.
  *
- * As long as nobody is named, the places show whoever sends from afar, as far as they go.
+ * Until you name somebody, the hub fills the slots with remote senders.
  */
 export interface Look {
   readonly say: "look";
@@ -3420,14 +3432,14 @@ export interface Look {
   readonly faces: readonly string[];
 }
 
-/** Say what this screen does without on a narrow line: small pictures, or all pictures. */
+/** Save bandwidth: stop receiving thumbnails (`faces`), all video (`pictures`) or `nothing`. */
 export interface Spare {
   readonly say: "spare";
   readonly tab: string;
   readonly spares: "faces" | "nothing" | "pictures";
 }
 
-/** Send nothing more, or receive nothing more. */
+/** Stop publishing or stop receiving, according to `direction`. */
 export interface HangUp {
   readonly say: "hang_up";
   readonly tab: string;
@@ -3435,9 +3447,9 @@ export interface HangUp {
 }
 
 /**
- * Say, as somebody who may let people in, whose names in the lobby stand on a visible desk.
+ * Report that the lobby requests of `parties` are visible on a desk that may admit them.
  *
- * With `refer` they are left to the secretariat instead, whose desks ring again.
+ * With `refer`, hand the requests to the secretariat instead; its desks ring again.
  */
 export interface Saw {
   readonly say: "saw";
@@ -3530,12 +3542,12 @@ export interface Presence {
 }
 
 /**
- * Every two seconds: the hub is alive, stands at `number`, and its time is `now` (µs).
+ * A heartbeat, every two seconds, with the last event `number` and the hub's time `now` (µs).
  *
- * `unreachable`: the record can't be reached; what is shown may be old and nothing can be asked.
- * `copy_missing`: it waits for its second copy; the desk may go on with one.
- * `trouble` is the reason for which commands are refused meanwhile: `record_unreachable`,
- * `disk_full` or `disk_unwritable`. With the last two what is shown is the truth.
+ * `unreachable` means that the hub cannot use its record: it refuses commands, and your data may
+ * be stale. `copy_missing` means that it waits for the standby; the desk may continue with one
+ * copy. `trouble` is the reason for refusing commands: `record_unreachable`, `disk_full` or
+ * `disk_unwritable`. With the last two, your data is still current.
  */
 export interface Beat {
   readonly say: "beat";
@@ -3580,14 +3592,14 @@ export interface Superseded {
   readonly say: "superseded";
 }
 
-/** What was asked is done: the hub's description, or none after an answer. */
+/** The media request `id` succeeded. `sdp` is the hub's description, empty after `answer`. */
 export interface Described {
   readonly say: "described";
   readonly id: string;
   readonly sdp?: string;
 }
 
-/** It can't be done; `reason` is a key of the catalogue of sound and picture. */
+/** The media request `id` failed. `reason` is a key in the catalogue of media messages. */
 export interface Turned {
   readonly say: "turned";
   readonly id: string;
@@ -3595,9 +3607,9 @@ export interface Turned {
 }
 
 /**
- * Whom each place of this screen shows from now on; an empty text is nobody.
+ * The party that each receiving slot carries from now on; an empty string is an empty slot.
  *
- * `gallery` is everybody whose small picture it may ask for with `look`, the rooms first.
+ * `gallery` lists the parties whose thumbnails you may request with `look`, rooms first.
  */
 export interface Slots {
   readonly say: "slots";
@@ -3609,7 +3621,12 @@ export interface Slots {
   readonly gallery?: readonly string[];
 }
 
-/** What of this sender is looked at: its large picture, and a screen it may share just now. */
+/**
+ * Tells a sender which video tracks the hub wants on the connection `tab`.
+ *
+ * `large` is true while its high-resolution video is shown. `screen` is true while it may share
+ * its screen. The hub sends the frame again when either changes.
+ */
 export interface Staged {
   readonly say: "staged";
   readonly tab: string;
@@ -3618,10 +3635,10 @@ export interface Staged {
 }
 
 /**
- * The connection is over; why says one word.
+ * A media connection has ended, for the reason in `why`.
  *
- * It is `left`, `lost`, `never_came`, `broken`, `replaced`, `kicked` or `stopped`, or `not_in`
- * when whoever it was may not take part any more.
+ * The reason is `left`, `lost`, `never_came`, `broken`, `replaced`, `kicked` or `stopped`, or
+ * `not_in` if the participant may no longer take part.
  */
 export interface Parted {
   readonly say: "parted";
@@ -3683,7 +3700,11 @@ export interface Relays {
   readonly credential: string;
 }
 
-/** On whose desk a name stood first, and when; who doesn't preside is of the secretariat. */
+/**
+ * Who first saw a lobby request at a desk (`name`), and when (`at`).
+ *
+ * `presides` is true for the chair and false for the secretariat.
+ */
 export interface SeenShape {
   readonly name: string;
   readonly at: number;
@@ -3691,9 +3712,10 @@ export interface SeenShape {
 }
 
 /**
- * Since when somebody waits in the lobby; whoever `listens` has no microphone.
+ * A participant's wait in the lobby, which began at `since`.
  *
- * `referred` is when they were last left to the secretariat.
+ * `listens` is true if they have no microphone. `referred` is when the request was last referred
+ * to the secretariat.
  */
 export interface WaitShape {
   readonly since: number;

@@ -4,7 +4,7 @@ from enum import StrEnum
 
 
 class Eyes(StrEnum):
-    """The kinds of eyes there are; one person's `own` part comes on top."""
+    """The kind of viewer, which decides what a screen receives in addition to its `own` part."""
 
     HALL = "hall"  # hall displays
     DESK = "desk"  # the chair, the presidium, the secretaries

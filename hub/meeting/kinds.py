@@ -4,7 +4,7 @@ from enum import StrEnum
 
 
 class Mark(StrEnum):
-    """Why a session is no real one; every screen and every paper of it says so."""
+    """Marks a session as a demonstration or a rehearsal, on every screen and printout."""
 
     DEMONSTRATION = "demonstration"
     REHEARSAL = "rehearsal"
@@ -144,7 +144,7 @@ class Visibility(StrEnum):
 
 
 class Base(StrEnum):
-    """Of whom a rule takes its share: all delegates (N), those present, or those left in office."""
+    """What a threshold is a share of: all delegates, those present, or those still in office."""
 
     TOTAL = "total"
     PRESENT = "present"
@@ -180,7 +180,7 @@ class Outcome(StrEnum):
 
 
 class StepKind(StrEnum):
-    """What is usual next on an item."""
+    """The kind of action suggested to the chair."""
 
     ADOPT_AGENDA = "adopt_agenda"
     NEXT_ITEM = "next_item"

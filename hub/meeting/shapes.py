@@ -49,12 +49,12 @@ class RoomShape(Shape, frozen=True):
 
 
 class SessionPart(Shape, frozen=True):
-    """Part `session`: what session this is and how its sittings stand.
+    """Part `session`: the session's details, sittings and rooms.
 
-    `sitting` is the one open or suspended, else the last one that was: its `stage` says which.
-    `hidden` is true when the sitting is closed to these eyes: every other part is then empty.
-    `mark` says why this is no real session; `demonstration` is the same of one of its values.
-    `hours` is there where the hub's time was once not the hour people read.
+    `sitting` is the id of the open or suspended sitting, otherwise of the last one held; check its
+    `stage`. `hidden` is true while a closed sitting excludes this viewer, and all other parts are
+    then empty. `mark` is present for a demonstration or a rehearsal, and `demonstration` is true
+    for the former. `hours` lists clock corrections; it is absent if there have been none.
     """
 
     name: str
@@ -176,10 +176,10 @@ class AttendanceShape(Shape, frozen=True):
 
 
 class ScenePart(Shape, frozen=True):
-    """Part `scene`: what the hall displays show; what it needs else comes from the other parts.
+    """Part `scene`: which scene the hall displays show. Other parts supply most of its content.
 
-    `next` is the next speaker or item; `resumes_at` belongs to a break. `annulled`: the last vote
-    under this item was.
+    `next_person` is the next speaker and `next_item` the next agenda item. `resumes_at` is the
+    planned end of a break. `annulled` is true if the last vote under the current item was annulled.
     """
 
     kind: SceneKind
@@ -224,7 +224,7 @@ class ScreenShape(Shape, frozen=True):
 
 
 class CopiesShape(Shape, frozen=True):
-    """Whether the record is on two disks, since when, and who went on with one and why."""
+    """Whether the record is on two disks and since when; if not, who chose to continue and why."""
 
     two: bool
     since: int

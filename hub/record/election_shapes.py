@@ -26,7 +26,7 @@ class ApprovalRecord(Exported, frozen=True):
 
 
 class CandidateRecord(Exported, frozen=True):
-    """Who stood for a post; `withdrawn` is the reason of whoever did not stand any more."""
+    """A candidate for a post. `withdrawn` gives the reason if they withdrew."""
 
     id: str
     post: str
@@ -42,9 +42,9 @@ class CandidateRecord(Exported, frozen=True):
 
 
 class RoundRecord(Exported, frozen=True):
-    """A ballot of an election: the vote it was, its posts, and how it ended for each candidate.
+    """One round of an election: its vote, its posts and each candidate's outcome.
 
-    The counts stand with the vote. Without a declared result there are no outcomes.
+    The vote's record holds the counts. There are no outcomes until the result is declared.
     """
 
     vote: str
@@ -53,7 +53,11 @@ class RoundRecord(Exported, frozen=True):
 
 
 class ElectionRecord(Exported, frozen=True):
-    """An election; `closed_by` is the open vote that closed its list, `elected` the candidates."""
+    """An election.
+
+    `closed_by` is the open vote that closed the list of candidates. `elected` lists the candidates
+    who won.
+    """
 
     id: str
     title: str

@@ -19,11 +19,11 @@ class IssueGroupRecord(Exported, frozen=True):
 
 
 class QuestionRecord(Exported, frozen=True):
-    """A question; `form` was handed in in writing, `asked` are the speeches that put it.
+    """A question to an office-holder.
 
-    `handed_in_at` is when it was recorded, `handed_in_on` the day on a form's paper.
-
-    An answer owed in writing is counted from `questioned` and due on `due` (both days).
+    `form` is true if it was submitted in writing. `asked` lists the speeches in which it was asked.
+    `handed_in_at` is when it was recorded, and `handed_in_on` the date on a paper form. The period
+    for a written answer runs from the date `questioned` to the date `due`.
     """
 
     id: str
@@ -49,7 +49,7 @@ class QuestionRecord(Exported, frozen=True):
 
 
 class WordingRecord(Exported, frozen=True):
-    """A promise as it was put down at a time; the last wording holds."""
+    """One version of a promise's wording. The last version applies."""
 
     at: str
     by: str
@@ -60,10 +60,12 @@ class WordingRecord(Exported, frozen=True):
 
 
 class PromiseRecord(Exported, frozen=True):
-    """A promise: who owes what until when, and where in the record it was made.
+    """A commitment made in answer to a question: `body` must do `text` by the date `due`.
 
-    `number` is the event that put it down; `answer` is the event that began the answer and names
-    the speech; `said_at` is the moment in it. `withdrawn` says why it is none any more.
+    `number` is the journal event that recorded it. `answer` is the id of the speech in which it was
+    made, `answer_number` the event that began that speech, and `said_at` the time it was said.
+    `wordings` is its edit history, empty in a public export. `withdrawn` is the reason for its
+    withdrawal, or empty.
     """
 
     id: str

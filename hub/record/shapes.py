@@ -19,9 +19,9 @@ from hub.record.vote_shapes import VoteRecord
 
 
 class HeadRecord(Exported, frozen=True):
-    """The end of the record: the number, moment and digest of its last event.
+    """The number, time and digest of the journal's last event.
 
-    Whoever keeps the digest can have `nghitruong verify` look for it in the record later.
+    Keep the digest: `nghitruong verify` can later check that the record still contains it.
     """
 
     number: int
@@ -60,7 +60,7 @@ class GroupRecord(Exported, frozen=True):
 
 
 class PersonRecord(Exported, frozen=True):
-    """Somebody known to the session; `mandate` marks delegates in office (they make N)."""
+    """A participant. `mandate` is true for delegates in office, who make up the council's total."""
 
     id: str
     name: str
@@ -74,7 +74,7 @@ class PersonRecord(Exported, frozen=True):
 
 
 class ActRecord(Exported, frozen=True):
-    """One thing that was done: when, by whom, why; `detail` is what else its event says."""
+    """One action, with its time, actor and reason. `detail` has the event's other fields."""
 
     number: int
     at: str
@@ -85,7 +85,7 @@ class ActRecord(Exported, frozen=True):
 
 
 class StretchRecord(Exported, frozen=True):
-    """A stretch of a sitting in private."""
+    """A period during which a sitting was closed to the public."""
 
     since: str
     until: str | None
@@ -123,10 +123,11 @@ class SittingRecord(Exported, frozen=True):
 
 
 class ItemRecord(Exported, frozen=True):
-    """An agenda item, in the order of the programme; `used_ms` is how long it was under way.
+    """An agenda item, in agenda order. `used_ms` is the time spent on it.
 
-    `left_open`: it was left without its vote, or a sitting ended before it was taken up. `decided`:
-    it was never begun because it was decided before its turn, as in a list.
+    `left_open` is true if it ended without its vote, or its sitting ended before it began.
+    `decided` is true if it never began because an earlier vote, such as on a consent list, decided
+    it.
     """
 
     id: str
@@ -164,7 +165,7 @@ class RequestRecord(Exported, frozen=True):
 
 
 class SpeechRecord(Exported, frozen=True):
-    """Somebody had the floor; `spoken_ms` leaves out the time in which the clock stood."""
+    """One speech. `spoken_ms` excludes the time during which its clock was stopped."""
 
     id: str
     person: str
@@ -180,7 +181,7 @@ class SpeechRecord(Exported, frozen=True):
 
 
 class SpeakingRecord(Exported, frozen=True):
-    """What one person, or one delegate group, has spoken in the session."""
+    """The total speaking time and turns of one person or delegate group in the session."""
 
     id: str
     spoken_ms: int
@@ -188,7 +189,10 @@ class SpeakingRecord(Exported, frozen=True):
 
 
 class NoticeRecord(Exported, frozen=True):
-    """A call from a tablet or a message from the desk; one to nobody and no group was to all."""
+    """A call from a tablet or a message from the desk.
+
+    A message that names no recipient and no group went to everybody.
+    """
 
     id: str
     kind: str
@@ -201,7 +205,11 @@ class NoticeRecord(Exported, frozen=True):
 
 
 class Export(Exported, frozen=True):
-    """The whole file. `mark` is empty unless nothing in it has really happened."""
+    """The top-level object of the file.
+
+    `mark` is empty for a real session; for a demonstration or a rehearsal it says so in words.
+    `public` is true for an export made with `--public`.
+    """
 
     schema: Literal["nghitruong-export/1"]
     mark: str

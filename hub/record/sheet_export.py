@@ -25,7 +25,7 @@ PAPERS = ("issued", "returned", "valid", "invalid")
 
 
 class SheetLineRecord(Exported, frozen=True):
-    """A person on the sheet: counts by mark, shares in hundredths of a per cent, what followed."""
+    """One person on a ballot paper: counts by mark, shares (0.01 % units) and the outcome."""
 
     name: str
     posts: str
@@ -54,7 +54,7 @@ class ExcludedRecord(Exported, frozen=True):
 
 
 class SheetRecord(Exported, frozen=True):
-    """The sheet of a personnel ballot and, where they may be told, its counts and what followed."""
+    """A personnel ballot paper, with its counts and outcomes if the export may disclose them."""
 
     kind: SheetKind
     style: SheetStyle

@@ -9,7 +9,7 @@ from hub.record.sheet_export import SheetRecord
 
 
 class RuleRecord(Exported, frozen=True):
-    """When the vote passes: `numerator`/`denominator` of `base`, reached or exceeded."""
+    """The threshold to pass: reach, or exceed, `numerator`/`denominator` of `base`."""
 
     id: str
     name: str
@@ -21,7 +21,7 @@ class RuleRecord(Exported, frozen=True):
 
 
 class FrozenRecord(Exported, frozen=True):
-    """What was fixed when the vote was opened; `needed` of `base` in favour make it pass."""
+    """The figures fixed when the vote opened. It passes with `needed` of `base` in favour."""
 
     total: int
     present: int
@@ -33,7 +33,7 @@ class FrozenRecord(Exported, frozen=True):
 
 
 class TallyRecord(Exported, frozen=True):
-    """Counts; all five together are those present. Who was present and did nothing: `not_voted`."""
+    """The vote's totals, which add up to those present. `not_voted` were present but cast none."""
 
     in_favour: int
     against: int
@@ -43,7 +43,7 @@ class TallyRecord(Exported, frozen=True):
 
 
 class ResultRecord(Exported, frozen=True):
-    """A declared result; `digest` is the record's head before it, as shown with it in the hall."""
+    """A declared result. `digest` is the journal's digest just before it, as shown in the hall."""
 
     passed: bool
     needed: int
@@ -62,7 +62,7 @@ class ChoiceRecord(Exported, frozen=True):
 
 
 class CorrectionRecord(Exported, frozen=True):
-    """A spoken choice entered for a failed device; `counts` when it is the one that was counted."""
+    """A spoken vote entered for a delegate whose device failed; `counts` if it was counted."""
 
     person: str
     reason: str
@@ -85,7 +85,7 @@ class EntryRecord(Exported, frozen=True):
 
 
 class HaltRecord(Exported, frozen=True):
-    """The quorum was lost while the vote was open: what the chair chose, and when it went on."""
+    """A loss of quorum during a vote: the chair's remedy, and when the vote continued."""
 
     at: str
     present: int
@@ -95,9 +95,10 @@ class HaltRecord(Exported, frozen=True):
 
 
 class VoteRecord(Exported, frozen=True):
-    """One vote. `given` is how many ballots there were; `proof` is the digest of the opened box.
+    """One vote. `given` counts the ballots cast; `proof` is the digest of the opened ballot box.
 
-    The ballots of a show of hands are those pressed at home; its `tally` is of all places.
+    In a show of hands, the ballots are only those cast on devices at home, while `tally` covers all
+    locations.
     """
 
     id: str

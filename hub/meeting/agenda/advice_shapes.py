@@ -9,10 +9,11 @@ from hub.meeting.shape import Shape
 
 
 class StepShape(Shape, frozen=True):
-    """What is usual next on an item; without `command` the desk asks something first.
+    """A suggested next action for the chair on the agenda item `item`.
 
-    `of` is the election, proposal, vote or other item that it concerns. With `vote` the council has
-    agreed already, and that is only to be put down.
+    Send `command` to perform it. If `command` is absent, the desk must first ask the user for
+    details. `of` is the id of the election, proposal, vote or other item concerned. `vote` is the
+    id of a vote that has already approved the action, which then only needs recording.
     """
 
     kind: StepKind
@@ -23,12 +24,13 @@ class StepShape(Shape, frozen=True):
 
 
 class AheadShape(Shape, frozen=True):
-    """What a room has before it in this sitting.
+    """The business that remains for a room in this sitting.
 
-    `steps` follow where the desk's `step` is passed over, then `items`, in the order of advice.
-    `in_groups` are discussions not yet ended there. `owed`: the item under way lacks its vote.
-    `minutes` is the item that has yet to adopt them. `away` wait or can be questioned, and are
-    absent or shut out.
+    `steps` are the suggestions that follow if the chair skips the desk's `step`. `items` are the
+    ids of the remaining agenda items, in the suggested order. `in_groups` are the ids of group
+    discussions that have not ended. `owed` is true while the current item still needs its vote.
+    `minutes` is the id of the item that has yet to adopt the minutes. `away` lists queued speakers
+    and office-holders who are absent or excluded from a closed sitting.
     """
 
     steps: tuple[StepShape, ...]

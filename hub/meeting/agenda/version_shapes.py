@@ -35,7 +35,7 @@ class VersionShape(Shape, frozen=True):
 
 
 class ProposalShape(Shape, frozen=True):
-    """Changes put before the council; without `changes` they can't be made any more."""
+    """Proposed agenda changes. `changes` is absent if they can no longer be applied."""
 
     id: str
     reason: str

@@ -49,7 +49,7 @@ class AutoResumeClock(Command, frozen=True):
 
 
 class ReleaseFloor(Command, frozen=True):
-    """Take floor, clock and microphone from somebody who has been gone `since`."""
+    """End the speech and close the microphone of a remote participant who left at `since`."""
 
     allowed: ClassVar = HUB
     person: str

@@ -59,7 +59,7 @@ class CommitteeShape(Shape, frozen=True):
 
 
 class LimitShape(Shape, frozen=True):
-    """From how many of all delegates on something follows, by which rule."""
+    """A threshold: how many of all delegates trigger a consequence, and under which rule."""
 
     id: str
     needed: int

@@ -10,7 +10,7 @@ MOST_LINES = 100
 
 
 class SheetKind(StrEnum):
-    """What a sheet decides: who is elected, how office-holders are rated, or one's fate."""
+    """The kind of personnel ballot: an election, a confidence rating or a confidence vote."""
 
     ELECTION = "election"
     CONFIDENCE_RATING = "confidence_rating"
@@ -18,7 +18,7 @@ class SheetKind(StrEnum):
 
 
 class SheetMark(StrEnum):
-    """What can be marked at a person."""
+    """A mark that a voter can give a person on a personnel ballot."""
 
     HIGH = "high"
     CONFIDENCE = "confidence"
@@ -29,7 +29,7 @@ class SheetMark(StrEnum):
 
 
 class InvalidScope(StrEnum):
-    """What a wrongly marked line makes invalid: the whole ballot, or only what it is about."""
+    """What a wrongly marked line invalidates: the whole ballot, or only that person or post."""
 
     BALLOT = "ballot"
     LINE = "line"
@@ -43,7 +43,7 @@ class SheetStyle(StrEnum):
 
 
 class PercentBase(StrEnum):
-    """Of what the shares are told: all delegates (N), ballots issued, returned or valid."""
+    """The denominator of percentages: all delegates, or ballots issued, returned or valid."""
 
     TOTAL = "total"
     ISSUED = "issued"

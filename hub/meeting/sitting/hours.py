@@ -33,11 +33,13 @@ DESK = frozenset({Role.PRESIDING, Role.SECRETARY, Role.CLERK, Role.TECHNICIAN, R
 
 
 class CompareClocks(Command, frozen=True):
-    """Record how far the journal's time is ahead of the hour and of the machine's clock (µs).
+    """Record the offsets between journal time, wall-clock time and the server's system clock.
 
-    `since`: from which moment of the journal on; without it from now on. `sure`: other clocks say
-    the same as the machine's. `witnessed`: screens confirm the hour. `withdraws`: the last word on
-    the clock was a mistake, and the one before it holds until `since`.
+    `ahead` is journal time minus wall-clock time, and `machine` is journal time minus system time,
+    both in µs. They apply from the journal time `since`, by default from now. `sure` means that
+    other clocks agree with the system clock, `witnessed` that screens confirm the wall-clock time.
+    `withdraws` discards the latest correction as a mistake; the previous one then applies until
+    `since`.
     """
 
     allowed: ClassVar = frozenset({Role.HUB})
@@ -61,7 +63,7 @@ class CompareClocks(Command, frozen=True):
 
 
 class ConfirmHour(Command, frozen=True):
-    """Say that the machine's clock is right: whoever stands before it has a watch."""
+    """Confirm, after checking it against another clock, that the server's system time is right."""
 
     allowed: ClassVar = DESK
 

@@ -17,7 +17,7 @@ LONGEST_TRIP = 600_000  # milliseconds: whatever took longer was no way but a sl
 
 
 class TellShown(Command, frozen=True):
-    """Tell that a message stands on this tablet; `trip` is its shortest way and back (ms)."""
+    """Report that this tablet displays a message; `trip` is its shortest round-trip time (ms)."""
 
     allowed: ClassVar = frozenset({Role.DELEGATE, Role.INVITEE, Role.BEHALF})
     notice: str

@@ -24,9 +24,10 @@ if TYPE_CHECKING:
 
 
 class WallPart(Shape, frozen=True):
-    """Part `wall`: other parts as hall displays have them; empty until there is a closed time.
+    """Part `wall`: other parts as the hall displays receive them, for the desk's preview.
 
-    `hidden`: they are shut out just now. `vote` is the id of the vote that they know of.
+    It stays empty until the session first sits in private. `hidden` is true while a closed sitting
+    excludes the displays. `vote` is the id of the room's vote as the displays know it.
     """
 
     hidden: bool

@@ -62,10 +62,11 @@ class Hours(Struct, frozen=True):
 
 
 class HourShape(Shape, frozen=True):
-    """From a time of the hub's on, that time less `ahead` (µs) is what o'clock it is.
+    """A clock correction that applies to hub timestamps from `since` until the next entry.
 
-    Less `machine` it is what the server's clock says, where that is something else. `witnessed`:
-    screens have confirmed the hour.
+    Subtract `ahead` (µs) from a timestamp to get the wall-clock time. Subtract `machine` to get the
+    server's system time; it is absent when it equals `ahead`. `witnessed` means that the clocks of
+    connected screens confirmed the wall-clock time.
     """
 
     since: int
@@ -75,7 +76,7 @@ class HourShape(Shape, frozen=True):
 
 
 class Amiss(StrEnum):
-    """How a machine's clock goes wrong."""
+    """The kind of fault that the server's clock has."""
 
     BEHIND = "behind"  # the record's last event
     SLOW = "slow"  # beside the hour on the screens
@@ -83,7 +84,7 @@ class Amiss(StrEnum):
 
 
 class Unit(StrEnum):
-    """What a difference is told in."""
+    """The unit of a clock difference."""
 
     SECONDS = "seconds"
     MINUTES = "minutes"
@@ -93,7 +94,7 @@ class Unit(StrEnum):
 
 
 class ClockShape(Shape, frozen=True):
-    """What is wrong with the machine's clock, and by how much."""
+    """A fault of the server's clock: `amiss` is its kind, `count` its size in `unit`."""
 
     amiss: Amiss
     count: int

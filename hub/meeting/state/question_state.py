@@ -27,7 +27,7 @@ class InWriting(StrEnum):
 
 
 class QuestionStage(StrEnum):
-    """Where a question stands; worked out of what has happened, never stored."""
+    """The status of a question. The hub derives it from events and does not store it."""
 
     SUBMITTED = "submitted"  # handed in as a question form
     REGISTERED = "registered"

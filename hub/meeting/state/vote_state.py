@@ -136,7 +136,7 @@ class Subject(Struct, frozen=True, kw_only=True):
 
 
 class Remedy(StrEnum):
-    """How a lost quorum is to come back: by waiting, or by calling the roll anew."""
+    """How the chair restores a lost quorum: by waiting, or by a new roll call."""
 
     WAIT = "wait"
     ROLL_CALL = "roll_call"

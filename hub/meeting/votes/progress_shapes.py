@@ -7,7 +7,11 @@ from hub.meeting.state.vote_state import Remedy
 
 
 class HaltShape(Shape, frozen=True):
-    """The quorum was lost `at`; once nobody is `missing` the vote may go on for `seconds`."""
+    """A vote halted at `at` for lack of a quorum.
+
+    `missing` says how far the quorum is short. Once nobody is missing, the vote may continue for
+    `seconds`.
+    """
 
     at: int
     seconds: int
@@ -16,9 +20,11 @@ class HaltShape(Shape, frozen=True):
 
 
 class CountShape(Shape, frozen=True):
-    """A count under way: which `figures` it takes, from whom, and `by` whom they were entered.
+    """A manual count in progress.
 
-    `at` has the time of each entry, `differing` the names of the figures in which two differ.
+    `figures` names the figures to enter, `counters` the people who may enter them and `by` those
+    who have. `at` holds the time of each entry. `differing` names the figures on which two entries
+    disagree.
     """
 
     figures: tuple[str, ...]

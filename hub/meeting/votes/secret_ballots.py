@@ -126,7 +126,7 @@ class VoteCounted(Event, frozen=True):
 
 
 class ReportBoxLost(Command, frozen=True):
-    """Tell that the box can't be opened as it was filled; asked by the hub alone."""
+    """Report that a secret ballot box cannot be opened intact. Only the hub sends this."""
 
     allowed: ClassVar = HUB
     vote: str

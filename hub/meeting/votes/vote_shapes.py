@@ -74,7 +74,7 @@ class CorrectionShape(Shape, frozen=True):
 
 
 class SubjectShape(Shape, frozen=True):
-    """What a vote is about: a series (or one `part` of it), an amendment, the agenda."""
+    """The subject of a vote: a series or one `part` of it, an amendment, or the agenda."""
 
     kind: SubjectKind
     of: str | None = None
