@@ -6,7 +6,8 @@ import { text } from "../../hub/client/catalogue.ts";
 import { moment } from "../../hub/client/format.ts";
 import { find } from "../../hub/client/names.ts";
 import type { Command, PromiseShape } from "../../hub/client/protocol.ts";
-import { roundOf, topicOf } from "../../hub/client/questioning.ts";
+import { postOf, roundOf, topicOf } from "../../hub/client/questioning.ts";
+import { DayField } from "./DayField.tsx";
 import type { Desk } from "./desk.ts";
 import { type Facts, groupOf, nameOf } from "./facts.ts";
 import { FormFrame } from "./FormFrame.tsx";
@@ -76,7 +77,7 @@ export function AnswererForm({ desk, question }: { desk: Desk; question: string 
 
 function officeOf(f: Facts, person: string): string {
   const holder = f.questioning?.holders[person];
-  return holder ? `${holder.office} · ${holder.body}` : groupOf(f, person);
+  return holder ? postOf(holder).join(" · ") : groupOf(f, person);
 }
 
 const WHY = ["verification", "out_of_time", "other_topic", "absent"] as const;
@@ -122,7 +123,7 @@ export function PromiseForm({ desk, answer, saidAt, before }: PromiseFormProps):
       </label>
       <div class="side-by-side">
         <label class="inp"><span>{say("desk.promise_body")}</span><input required maxLength={1000} value={draft.body} onInput={(event) => change({ body: event.currentTarget.value })} /></label>
-        <label class="inp"><span>{say("desk.promise_due")}</span><input type="date" value={draft.due} onInput={(event) => change({ due: event.currentTarget.value })} /></label>
+        <DayField word={say("desk.promise_due")} value={draft.due} onDay={(due) => change({ due })} />
       </div>
       {before && (
         <label class="inp"><span>{say("words.reason_required", { label: say("desk.reason") })}</span>

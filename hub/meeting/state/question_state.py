@@ -27,7 +27,7 @@ class InWriting(StrEnum):
 
 
 class QuestionStage(StrEnum):
-    """Where a question stands; worked out of what has happened, never stored."""
+    """The status of a question. The hub derives it from events and does not store it."""
 
     SUBMITTED = "submitted"  # handed in as a question form
     REGISTERED = "registered"
@@ -49,6 +49,18 @@ class OfficeHolder(Struct, frozen=True, kw_only=True):
     person: str
     office: str
     body: str
+
+    @property
+    def in_one(self) -> str | None:
+        """Office and body as one phrase, where the office names the body or its beginning."""
+        office, body = self.office.split(), self.body.split()
+        said = [word.casefold().rstrip(",;.") for word in office]
+        named = [word.casefold().rstrip(",;.") for word in body]
+        for start in range(len(said)):
+            shared = said[start : start + len(named)]
+            if shared == named[: len(shared)]:
+                return " ".join((*office, *body[len(shared) :]))
+        return None
 
 
 class IssueGroup(Struct, frozen=True, kw_only=True):
