@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 import re
 from contextlib import asynccontextmanager
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 import docx
 import pytest
@@ -19,7 +19,8 @@ from hub.meeting.votes.vote_closing import CloseVote
 from hub.meeting.votes.vote_results import DeclareResult
 from office.documents.notes.tables import notes
 from tests.delegate_ui.conftest import PHONE, PORTRAIT
-from tests.delegate_ui.reading import DRAFT, at_page, paperless, reads, row, touch
+from tests.delegate_ui.noting import counts, listed, marks, middle, noting, sent, takes, types, word
+from tests.delegate_ui.reading import DRAFT, at_page, paperless, row, touch
 from tests.delegate_ui.sitting import CHAIR, HA, SITTING, SON
 from tests.delegate_ui.test_look import looked_over
 from tests.pace import PATIENCE_MS
@@ -27,10 +28,7 @@ from tests.pace import PATIENCE_MS
 if TYPE_CHECKING:
     from collections.abc import AsyncIterator
 
-    from playwright.async_api import Locator
-
     from tests.delegate_ui.conftest import Hall, Tablet
-    from tests.delegate_ui.reading import Point
 
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(120)]
 
@@ -38,53 +36,6 @@ TITLE = "Dự thảo nghị quyết"
 QUESTION = "Hỏi: hộ thuê đất không có hợp đồng giấy thì xã xác nhận bằng gì?"
 SPEECH = "Kính thưa Chủ tọa kỳ họp, " * 750 + "xin hết."
 SELECT = "(paragraph) => getSelection().selectAllChildren(paragraph)"
-OUTBOX = "Object.keys(localStorage).filter((key) => key.startsWith('nghitruong.notes.')).length"
-
-
-async def middle(of: Locator) -> Point:
-    box = await of.bounding_box()
-    assert box
-    return box["x"] + box["width"] / 2, box["y"] + box["height"] / 2
-
-
-async def word(tablet: Tablet, text: str) -> Point:
-    return await middle(tablet.page.locator("[data-word]", has_text=text).first)
-
-
-async def takes(tablet: Tablet, tool: str) -> None:
-    await tablet.key(tool).click()
-    await tablet.page.locator(".nt-surface[data-ready=true]").wait_for()
-
-
-async def noting(hall: Hall, page: int = 2, **more: Any) -> Tablet:
-    tablet = await hall.tablet(has_touch=True, **more)
-    await reads(tablet, page)
-    await tablet.key("Ghi chú").click()
-    return tablet
-
-
-async def types(tablet: Tablet, text: str, key: str = "Ghi chú chữ") -> None:
-    await tablet.key(key).click()
-    await tablet.page.locator("#note").fill(text)
-    await tablet.key("Xong").click()
-
-
-async def marks(tablet: Tablet, first: str, last: str) -> None:
-    await takes(tablet, "Tô chữ")
-    await touch(tablet, [await word(tablet, first)], [await word(tablet, last)])
-    await tablet.key("Tô chữ").click()
-
-
-async def sent(tablet: Tablet, left: int = 0) -> None:
-    await tablet.page.wait_for_function(f"() => {OUTBOX} === {left}")
-
-
-async def counts(tablet: Tablet, selector: str, count: int) -> None:
-    await expect(tablet.page.locator(selector)).to_have_count(count, timeout=PATIENCE_MS)
-
-
-def listed(tablet: Tablet, text: str | re.Pattern[str]) -> Locator:
-    return tablet.page.locator(".nt-list > li > button", has_text=text)
 
 
 @asynccontextmanager
