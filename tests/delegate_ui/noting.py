@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from typing import TYPE_CHECKING, Any
 
 from playwright.async_api import expect
@@ -11,6 +10,8 @@ from tests.delegate_ui.reading import reads, touch
 from tests.pace import PATIENCE_MS
 
 if TYPE_CHECKING:
+    import re
+
     from playwright.async_api import Locator
 
     from tests.delegate_ui.conftest import Hall, Tablet

@@ -19,7 +19,18 @@ from hub.meeting.votes.vote_closing import CloseVote
 from hub.meeting.votes.vote_results import DeclareResult
 from office.documents.notes.tables import notes
 from tests.delegate_ui.conftest import PHONE, PORTRAIT
-from tests.delegate_ui.noting import counts, listed, marks, middle, noting, sent, takes, types, word
+from tests.delegate_ui.noting import (
+    OUTBOX,
+    counts,
+    listed,
+    marks,
+    middle,
+    noting,
+    sent,
+    takes,
+    types,
+    word,
+)
 from tests.delegate_ui.reading import DRAFT, at_page, paperless, row, touch
 from tests.delegate_ui.sitting import CHAIR, HA, SITTING, SON
 from tests.delegate_ui.test_look import looked_over
@@ -137,6 +148,7 @@ async def test_an_outbox_waits_through_outage_and_sign_out_for_its_owner_alone(h
         await types(tablet, QUESTION)
         await tablet.page.get_by_text("Đã giữ trên máy này").wait_for()
         await looked_over(tablet, "notes-away")
+        assert await tablet.page.evaluate(OUTBOX) == 1
         ended = hall.hub.doors, HA, By(CHAIR, ""), hall.hub.clock.now()
         await asyncio.to_thread(sessions.revoke_person, *ended)
         hall.wire.mend()
