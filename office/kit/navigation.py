@@ -44,6 +44,8 @@ def navigation(ask: Ask) -> list[AreaLink]:
     """Return the areas in their order, without those in which the visitor may enter nothing."""
     entries = open_entries(ask)
     current = max((path for path in entries if _leads_here(ask, path)), key=len, default=None)
+    near = (path for path, one in entries.items() if one.also and _leads_here(ask, one.also))
+    current = current or next(near, None)
     links: dict[Area, list[Link]] = {area: [] for area in Area}
     for path, entry in entries.items():
         label, count = text(ask.here.language, entry.label), _count(ask, entry)

@@ -60,6 +60,7 @@ class Entry(Struct, frozen=True):
     label: str  # a key of the words
     path: str  # `{session}` becomes the session being looked at, or else the current one
     count: Callable[[Ask], int] | None = None  # what waits there for the visitor
+    also: str = ""  # the pages below this path belong to the entry too
 
 
 class Slice(Struct, frozen=True, kw_only=True):

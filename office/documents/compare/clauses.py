@@ -11,6 +11,7 @@ _CLAUSE = re.compile(r"(\d{1,2}[a-zđ]?)\.\s+")
 _POINT = re.compile(r"([a-zđ]\d?)\)\s*")
 # What follows these belongs to no article.
 _OUTSIDE = re.compile(r"Chương [IVXL\d]+\b|CHƯƠNG |Mục \d+\.|Phụ lục\b|PHỤ LỤC|Nơi nhận:|CHỦ TỊCH")
+_DRAFT_LABEL = re.compile(r"\(?dự thảo(?: lần(?: thứ)? \w+)?\)?", re.IGNORECASE)  # no change of law
 _PAGE_NUMBER = re.compile(r"(?:Trang\s*)?-?\s*\d{1,4}(?:\s*/\s*\d{1,4})?\s*-?")
 
 
@@ -57,6 +58,7 @@ def clauses_of(pages: Sequence[str]) -> list[Clause]:
 def _paragraphs(pages: Sequence[str]) -> Iterator[tuple[int, bool, str]]:
     for number, page in enumerate(pages, 1):
         lines = [" ".join(line.split()) for line in page.splitlines() if line.strip()]
+        lines = [line for line in lines if not _DRAFT_LABEL.fullmatch(line)]
         for edge in (0, -1):
             if lines and _PAGE_NUMBER.fullmatch(lines[edge]):
                 del lines[edge]

@@ -39,7 +39,9 @@ SLICE = Slice(
         Page(READ, LOOKING, get=viewer.read),
         Page(f"{READ}/original", LOOKING, get=viewer.original),
     ],
-    entries=[Entry(Area.DOCUMENTS, "dossiers.title", LIST, count=today.count)],
+    entries=[
+        Entry(Area.DOCUMENTS, "dossiers.title", LIST, count=today.count, also="/office/documents")
+    ],
     jobs=[PACK, DROP_OLD],
     today=today.today,
     manual="documents",

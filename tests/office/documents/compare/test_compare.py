@@ -34,7 +34,8 @@ c) Biên bản kiểm tra thực địa của""",
 Nơi nhận:""",
 ]
 SECOND = [
-    """NGHỊ QUYẾT
+    """DỰ THẢO LẦN 2
+NGHỊ QUYẾT
 Căn cứ Luật Tổ chức chính quyền""",
     """địa phương;
 Điều 1. Phạm vi điều chỉnh
@@ -54,7 +55,8 @@ Nơi nhận:
 
 def told(old: list[str], new: list[str]) -> list[tuple[str, str]]:
     lines = [line for line in lines_of(old, new) if line.fate != "same"]
-    return [(label("vi", line.new or line.old), fate_told("vi", line)) for line in lines]
+    said = ((label("vi", line.new or line.old), fate_told("vi", line)) for line in lines)
+    return [tuple(" ".join(one.split()) for one in both) for both in said]
 
 
 def test_an_insertion_and_the_renumbering_after_it_are_told_apart() -> None:
@@ -113,6 +115,7 @@ def test_the_clerk_answers_a_clause_and_hands_out_the_table(
     clerk.browser.cookies.set("nt-language", "vi")
     clerk.open(at)
     assert "Lần 2 khác lần 1 ở 3 chỗ" in clerk.page
+    assert re.search(r'href="/office/sessions/1/documents"[^>]* aria-current', clerk.page)
     assert "<ins>12.000.000</ins>" in clerk.page
     key = re.findall(r'id="line-([^"]+)" data-differs', clerk.page)[1]
     action = f"{at}?with=1#line-{key}"
