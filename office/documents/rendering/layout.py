@@ -88,11 +88,16 @@ def paragraphs_of(lines: list[Line], width: float, height: float) -> list[list[W
     page = joined([word for line in lines for word in line])
     page = page._replace(right=max(page.right, width - page.left))  # all lines may be short
     paragraphs: list[list[Line]] = []
-    for line in lines:
-        if not (paragraphs and _goes_on(paragraphs[-1], line, page)):
+    for line, following in zip(lines, [*lines[1:], []], strict=True):
+        is_cell = paragraphs and following and _heads_row(paragraphs[-1][-1], line, following)
+        if is_cell or not (paragraphs and _goes_on(paragraphs[-1], line, page)):
             paragraphs.append([])
         paragraphs[-1].append(line)
     return [[_placed(word, width, height) for line in own for word in line] for own in paragraphs]
+
+
+def _heads_row(caption: Line, first: Line, second: Line) -> bool:
+    return first[-1].is_level_with(second[0]) and joined(caption).is_just_above(joined(second))
 
 
 def _goes_on(paragraph: list[Line], line: Line, page: Box) -> bool:

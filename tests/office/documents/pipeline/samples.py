@@ -90,7 +90,8 @@ def docx_of(*paragraphs: Sequence[tuple[str, str]] | str, header: str = "") -> b
 
 def saved_as(content: bytes, old: str, new: str) -> bytes:
     """Return a file as LibreOffice saves it in another format."""
-    script = f"cat >a.{old} && soffice --headless --convert-to {new} a.{old} >&2 && cat a.{new}"
+    office = "soffice --headless -env:UserInstallation=file:///tmp/profile"
+    script = f"cat >a.{old} && {office} --convert-to {new} a.{old} >&2 && cat a.{new}"
     command = jailed("sh", "-c", script)
     return subprocess.run(command, input=content, capture_output=True, check=True).stdout
 

@@ -109,6 +109,23 @@ def test_a_picture_of_a_stamp_on_a_typed_page_is_found():
     assert _is_stamped(bytes(made.output()))
 
 
+def test_a_stamp_that_was_added_as_an_annotation_is_found():
+    ink = saved(stamped(scan(), "MẬT").crop((130, 200, 330, 300)), "JPEG")
+    drawing = b"100 0 0 50 0 0 cm /I Do"
+    objects = [
+        b"<</Type/Catalog/Pages 2 0 R>>",
+        b"<</Type/Pages/Kids[3 0 R]/Count 1>>",
+        b"<</Type/Page/Parent 2 0 R/MediaBox[0 0 595 842]/Annots[4 0 R]>>",
+        b"<</Type/Annot/Subtype/Stamp/F 4/Rect[60 700 160 750]/AP<</N 5 0 R>>>>",
+        b"<</Subtype/Form/BBox[0 0 100 50]/Resources<</XObject<</I 6 0 R>>>>/Length %d>>"
+        b"stream\n%b\nendstream" % (len(drawing), drawing),
+        b"<</Subtype/Image/Width 200/Height 100/ColorSpace/DeviceRGB/BitsPerComponent 8"
+        b"/Filter/DCTDecode/Length %d>>stream\n%b\nendstream" % (len(ink), ink),
+    ]
+    body = b"".join(b"%d 0 obj\n%b\nendobj\n" % one for one in enumerate(objects, 1))
+    assert _is_stamped(b"%PDF-1.4\n" + body + b"trailer<</Root 1 0 R>>\n%%EOF")
+
+
 def test_a_stamp_as_a_slanted_watermark_is_found():
     made = blank_pdf()
     made.add_page()
