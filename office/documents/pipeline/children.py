@@ -13,6 +13,7 @@ from typing import IO, TYPE_CHECKING, TypeVar, cast
 from msgspec import msgpack
 
 from hub.meeting.base import Refused
+from office.documents import rendering
 from office.documents.rendering.messages import ENDED_FROM_OUTSIDE, Answer, receive, send
 from office.kit.jobs import Retry
 
@@ -30,7 +31,7 @@ _PASSING = ("files.no_room", "pipeline.interrupted")
 def limited(process: Popen[bytes], seconds: float) -> Iterator[None]:
     """Wait for a process that leads a session, and tell a bad file from a server that stops."""
     late = Event()
-    watch = Timer(seconds, lambda: (late.set(), end(process)))
+    watch = Timer(seconds, _end_late, (process, late))
     watch.daemon = True
     watch.start()
     try:
@@ -45,6 +46,11 @@ def limited(process: Popen[bytes], seconds: float) -> Iterator[None]:
     code = process.poll() or 0
     if -code in ENDED_FROM_OUTSIDE or code - 128 in ENDED_FROM_OUTSIDE:
         raise Retry("pipeline.interrupted")
+
+
+def _end_late(process: Popen[bytes], late: Event) -> None:
+    late.set()
+    end(process)
 
 
 def end(process: Popen[bytes]) -> None:
@@ -80,7 +86,7 @@ class Child:
 def child_with(source: IO[bytes], made: IO[bytes]) -> Iterator[Child]:
     shared = source.fileno(), made.fileno()
     numbers = map(str, (MEMORY, SECONDS, *shared))
-    command = [sys.executable, "-P", "-m", "office.documents.rendering", *numbers]
+    command = [sys.executable, "-P", "-m", rendering.__name__, *numbers]
     # It finds modules where this process does, and is told none of the installation's secrets.
     environment = {name: value for name, value in os.environ.items() if _is_passed_on(name)}
     environment["PYTHONPATH"] = os.pathsep.join(sys.path)

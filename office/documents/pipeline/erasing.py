@@ -89,7 +89,7 @@ def _erase_rows(c: Change, row: Row[Any], page: int | None) -> set[str]:
     c.connection.execute(jobs.delete().filter_by(id=c.connection.scalar(work)))
     forget_name(c.connection, row.name, row.source)
     why = Remark("pipeline.secret", {"page": page}) if page else Remark("pipeline.erased")
-    empty = {"name": "", "source": None, "pdf": None, "pages": 0, "outline": []}
+    empty: dict[str, object] = {"name": "", "source": None, "pdf": None, "pages": 0, "outline": []}
     erased = renditions.update().filter_by(id=row.id).values(state="erased", **empty)
     c.connection.execute(erased.values(remarks=to_builtins([why])))
     c.insert(erasures, rendition=row.id, page=page)

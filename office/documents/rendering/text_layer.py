@@ -93,8 +93,8 @@ def _letters(text: object, upright: pdfium.PdfMatrix) -> Iterator[tuple[Box, flo
             gap = min(gap, GUESSED_SPACE if is_guessed else TYPED_SPACE)
             continue
         font = font if gap == NO_SPACE else _font(text, index)
-        place = upright.on_rect(box.left, box.bottom, box.right, box.top)
-        yield Box(_storable(letter, font), *place, font), gap
+        left, top, right, bottom = upright.on_rect(box.left, box.bottom, box.right, box.top)
+        yield Box(_storable(letter, font), left, top, right, bottom, font), gap
         gap = NO_SPACE
 
 

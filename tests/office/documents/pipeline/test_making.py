@@ -10,7 +10,7 @@ from tempfile import TemporaryFile
 
 import pypdfium2 as pdfium
 import pytest
-from PIL import Image
+from PIL import Image, ImageFilter
 
 from db.engine import LIVE_FILE, write
 from hub.meeting.base import Refused
@@ -99,6 +99,17 @@ def test_a_stamp_that_is_found_once_ocr_is_there_erases_the_scan(mill: Mill, mon
         bare.setenv("PATH", "")
         made = mill.made(saved(stamped(scan(), "MẬT"), "JPEG"))
     assert (made.state, mill.again(made.id).state) == ("ready", "erased")
+
+
+@pytest.mark.long
+def test_the_clerk_is_told_which_sheets_of_a_scan_are_blurred(mill: Mill):
+    blurred = scan(PROSE * 4).filter(ImageFilter.GaussianBlur(5))
+    made = mill.made(saved(scan(), "TIFF", save_all=True, append_images=[blurred]))
+    assert said(made) == ["blurred", "scan"]
+    assert [remark["values"] for remark in made.remarks] == [
+        {"count": 1, "pages": "2"},
+        {"count": 2},
+    ]
 
 
 def test_a_long_file_lets_others_go_first(mill: Mill, monkeypatch):

@@ -11,7 +11,7 @@ from hub.meeting.base import Refused
 from office.documents.content import GRID
 from office.documents.rendering import ocr, pdf, photos
 from office.documents.rendering.__main__ import answer
-from office.documents.rendering.layout import joined
+from office.documents.rendering.layout import Box, joined, lines_of
 from office.documents.rendering.messages import Made
 from office.documents.rendering.tasks import Tasks
 from tests.office.documents.pipeline.samples import (
@@ -60,8 +60,8 @@ def test_lines_make_paragraphs_and_cells_stay_apart():
             (70, 60, "ỦY BAN NHÂN DÂN"),
             (300, 60, "CỘNG HÒA XÃ HỘI"),
             (100, 100, "1."),
-            (140, 100, "Mức hỗ trợ cho các hộ dân bị thiệt hại do bão lũ trình lên"),
-            (70, 118, "Hội đồng nhân dân tỉnh xem xét và quyết định trong kỳ họp cuối năm."),
+            (140, 100, "Mức hỗ trợ cho các hộ dân bị thiệt hại do bão, lũ được trình lên"),
+            (70, 118, "Hội đồng nhân dân tỉnh xem xét và quyết định trong kỳ họp cuối năm nay."),
             (70, 136, "Kinh phí do ngân sách"),
             (70, 154, "tỉnh bảo đảm."),
             (100, 172, "a) Lúa;"),
@@ -78,13 +78,15 @@ def test_lines_make_paragraphs_and_cells_stay_apart():
 
 
 def test_accented_letters_that_were_written_last_return_to_their_words():
-    made = blank_pdf()
-    made.add_page()
-    for wanted in (str.isascii, lambda letter: not letter.isascii()):
-        for at, letter in enumerate(text := "TỈNH NGHỆ AN"):
-            if wanted(letter) and letter != " ":
-                made.text(70 + made.get_string_width(text[:at]), 80, letter)
-    assert _texts(_page(bytes(made.output()))) == [text]
+    written = {"T": 0, "NH": 2, "NGH": 5, "AN": 10, "Ỉ": 1, "Ệ": 8}
+    (line,) = lines_of(Box(text, at, 0, at + len(text), 2) for text, at in written.items())
+    assert [word.text for word in line] == ["TỈNH", "NGHỆ", "AN"]
+
+
+def test_a_table_does_not_go_on_with_its_caption():
+    caption = "Bảng 1. Mức hỗ trợ cho các hộ dân bị thiệt hại do bão, lũ trong cả năm vừa qua"
+    page = _page(_typed((70, 100, caption), (70, 118, "STT"), (200, 118, "Nội dung")))
+    assert _texts(page) == [caption, "STT", "Nội dung"]
 
 
 @pytest.mark.parametrize("turn", [90, 180, 270])
