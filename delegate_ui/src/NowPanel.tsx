@@ -18,6 +18,7 @@ import { OpenLists, Proceedings, Summaries } from "./Series.tsx";
 import type { Tablet } from "./tablet.ts";
 import { VotePanel } from "./VotePanel.tsx";
 import { FORMS, showsResult } from "./voting-face.ts";
+import { Waiting } from "./Waiting.tsx";
 import { type TabletKey, say } from "./words.ts";
 
 export function NowPanel({ tablet }: { tablet: Tablet }): JSX.Element {
@@ -141,6 +142,7 @@ function Apart({ tablet, session, sitting, now }: ApartProps): JSX.Element {
       {sitting?.closed_at !== undefined && now === "closed" && (
         <p class="k">{say("tablet.closed_at", { time: moment(sitting.closed_at / 1000) })}</p>
       )}
+      <Waiting tablet={tablet} />
       <ItemDocuments tablet={tablet} />
     </section>
   );

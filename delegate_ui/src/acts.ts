@@ -3,12 +3,13 @@
 import type { MenuAct } from "../../hub/client/parts/Menu.tsx";
 import { documentActs } from "./documents/acts.ts";
 import { callOf, messagesOf } from "./notices.ts";
+import { ownPageActs } from "./own-pages.ts";
 import { attends, microphoneOf } from "./standing.ts";
 import type { Tablet } from "./tablet.ts";
 import { say } from "./words.ts";
 
 export function otherActs(tablet: Tablet): readonly MenuAct[] {
-  return [...speaking(tablet), ...documentActs(tablet), ...looking(tablet), ...calling(tablet), ...leaving(tablet)];
+  return [...speaking(tablet), ...documentActs(tablet), ...ownPageActs(tablet), ...looking(tablet), ...calling(tablet), ...leaving(tablet)];
 }
 
 function speaking(tablet: Tablet): readonly MenuAct[] {

@@ -18,6 +18,7 @@ MEDIA_TYPES = {
     "csv": "text/csv",
     "doc": "application/msword",
     "docx": f"{_OFFICE}.wordprocessingml.document",
+    "ics": "text/calendar",
     "jpg": "image/jpeg",
     "pdf": "application/pdf",
     "png": "image/png",

@@ -23,7 +23,7 @@ from hub.web.away import RecordAway
 from hub.web.pages import ANYBODY, BY_TOKEN, FILES, Rule
 from hub.web.rendering import dressed, page
 from hub.web.security import BodyLimit, KnownOrigins, StrictHeaders
-from hub.web.visit import Here, Site, look
+from hub.web.visit import Here, Site, look, remember_wanted
 
 
 def protection(
@@ -113,6 +113,8 @@ class Guard:
         door = next(door for door in _DOORS if door in rule.doors)
         if rule.path == "/desk" and here.visit.device in desks.every(self._site.doors):
             door = Door.SEAT  # the page for card and PIN
+        if asked.scope["method"] == "GET":
+            remember_wanted(self._site, here)
         return dressed(self._site, here, RedirectResponse(_DOORS[door], 303))
 
     def _note(self, here: Here) -> None:

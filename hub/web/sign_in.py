@@ -84,6 +84,8 @@ def welcome(ask: Ask, came: Entered, *, by_card: bool = False) -> Response:
     if not came.session.is_display:
         account = accounts.find(ask.site.doors, came.session.person)
         visit.dress(ask.here, account.language, account.theme)
+    if wanted := visit.take_wanted(ask.site, ask.here):
+        return ask.go(wanted)
     return ask.go(desks.WAY if by_card and desks.seeks_desk(ask) else desks.own_page(ask))
 
 

@@ -1,5 +1,6 @@
 """Who stands before a page: which device, which session, with which rights, in which language."""
 
+import re
 from collections.abc import Callable, Collection
 from functools import cache
 
@@ -23,6 +24,9 @@ from hub.web.sessions import NoSessions, Sessions
 
 THEMES = ("light", "dark")
 DEVICE_DAYS = 400  # the longest a browser keeps a cookie
+# The delegates' own pages, which e-mails link to: whoever signs in on the way is led on to them.
+MAILED = re.compile(r"/my(?:/[a-z0-9.]{1,20}){0,5}")
+WANTED_SECONDS = 15 * 60
 SEAT_FIRST = (Door.SEAT, Door.DESK)
 SCREEN_DOORS = {"desk": (Door.DESK,), "tablet": SEAT_FIRST, "hall": (Door.WALL, Door.DESK)}
 
@@ -72,6 +76,7 @@ class Here(Struct, kw_only=True):
     posts: Callable[[], tuple[Post, ...]] = tuple
     name: str = ""
     copies: str = ""  # the cookie of a tablet that keeps documents
+    wanted: str = ""  # the page that sent them to the door, as their browser says
     cookies: list[Cookie] = []
 
     def may(self, allowed: Allowed) -> bool:
@@ -170,6 +175,22 @@ def set_copies(site: Site, here: Here, value: str) -> None:
     here.cookies.append(Cookie(name=name, value=value, seconds=seconds, hidden=False))
 
 
+def remember_wanted(site: Site, here: Here) -> None:
+    """Let the browser keep the page that was asked for while its owner signs in."""
+    if MAILED.fullmatch(here.path):
+        name = cookie_name(site, "wanted")
+        here.cookies.append(Cookie(name=name, value=here.path, seconds=WANTED_SECONDS))
+
+
+def take_wanted(site: Site, here: Here) -> str:
+    """Return that page once, if it is for whoever came in."""
+    if not MAILED.fullmatch(here.wanted):
+        return ""
+    here.cookies.append(Cookie(name=cookie_name(site, "wanted"), value="", seconds=0))
+    rule = site.pages.rule_for(here.wanted)
+    return here.wanted if rule and here.may(rule.allowed) else ""
+
+
 def dress(here: Here, language: str | None, theme: str | None) -> None:
     """Keep language and look on this device; script may read them, they are no secret."""
     for name, value in (("language", language), ("theme", theme)):
@@ -217,6 +238,7 @@ def stranger(site: Site, connection: HTTPConnection) -> Here:
         language=language if language in LANGUAGES else site.doors.settings.language,
         theme=theme if theme in THEMES else "",
         copies=cookies.get(cookie_name(site, copies.COOKIE), ""),
+        wanted=cookies.get(cookie_name(site, "wanted"), ""),
         cookies=[],
     )
     if not here.device:

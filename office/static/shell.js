@@ -9,20 +9,20 @@ let unsaved = document.querySelector("main .told, main [aria-invalid]") !== null
 
 function showAreas(shown) {
   areas.classList.toggle("shown", shown);
-  areasTab.setAttribute("aria-expanded", String(shown));
+  areasTab?.setAttribute("aria-expanded", String(shown));
   if (shown) areas.querySelector("a")?.focus();
 }
 
 function setUpMenus() {
   showAreas(false);
-  areasTab.addEventListener("click", (event) => {
+  areasTab?.addEventListener("click", (event) => {
     event.preventDefault();
     showAreas(!areas.classList.contains("shown"));
   });
   for (const type of ["click", "focusin"]) {
     document.addEventListener(type, ({ target }) => {
       if (!account.contains(target)) account.open = false;
-      if (!areas.contains(target) && !areasTab.contains(target)) showAreas(false);
+      if (!areas.contains(target) && !areasTab?.contains(target)) showAreas(false);
     });
   }
 }

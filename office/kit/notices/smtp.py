@@ -1,11 +1,13 @@
-"""Hands one plain-text message to the council's mail server."""
+"""Hands one plain-text message, with its enclosures, to the council's mail server."""
 
 import smtplib
 import ssl
+from collections.abc import Sequence
 from contextlib import closing, suppress
 from email.message import EmailMessage
 from email.policy import SMTP
 from email.utils import formataddr, formatdate, make_msgid
+from typing import NamedTuple
 
 from hub.catalogue import text
 from hub.meeting.base import Refused
@@ -16,12 +18,25 @@ TIMEOUT = 20  # seconds, for each answer of the server
 PORTS = {"starttls": 587, "tls": 465, "none": 25}
 
 
-def send_mail(settings: Settings, address: str, subject: str, body: str) -> None:
+class Enclosure(NamedTuple):
+    name: str
+    media_type: str
+    content: bytes
+
+
+def send_mail(
+    settings: Settings, address: str, subject: str, body: str, files: Sequence[Enclosure] = ()
+) -> None:
     """Send, or raise `Retry` for what may pass and `Refused` for what will not."""
     if not settings.sends_mail:
         raise Refused("notices.mail_off")
+    message = _message(settings, address, subject, body)
+    for name, media_type, content in files:
+        kind, _, subtype = media_type.partition("/")
+        params = {"charset": "utf-8"} if kind == "text" else {}
+        message.add_attachment(content, kind, subtype, filename=name, params=params)
     try:
-        _deliver(settings, _message(settings, address, subject, body))
+        _deliver(settings, message)
     except smtplib.SMTPRecipientsRefused as error:
         raise _refusal(*next(iter(error.recipients.values()))) from error
     except smtplib.SMTPResponseException as error:

@@ -1,0 +1,1 @@
+"""Delegates' written comments on an item or a document, before it is taken up."""

@@ -1,0 +1,78 @@
+"""What can be commented on, in the agenda's order. A secret item is left out, comments and all."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+from urllib.parse import urlencode
+
+from msgspec import Struct
+from sqlalchemy import Row, select
+
+from hub.catalogue import text
+from hub.meeting.kinds import ItemStage, Stage
+from office.convening.comments.tables import comments
+from office.convening.records import agenda_of
+from office.documents.access import shelved
+from office.documents.tables import documents, versions
+
+if TYPE_CHECKING:
+    from sqlalchemy import ColumnElement, Connection
+
+    from office.session.visiting import Held
+
+
+class Subject(Struct, kw_only=True):
+    """An item, or one version of one of its documents."""
+
+    heading: str  # the item's
+    item: str = ""
+    version: int = 0
+    document: str = ""
+    is_open: bool
+    newest: bool = True
+    comments: list[Row[Any]] = []
+
+    @property
+    def query(self) -> str:
+        return urlencode({"version": self.version} if self.version else {"item": self.item})
+
+
+def subjects_of(
+    connection: Connection,
+    found: Held,
+    language: str,
+    visible: ColumnElement[bool],
+    person: str = "",
+) -> list[Subject]:
+    """Return the subjects among the `visible` versions, with one person's comments or with all."""
+    own = shelved(visible & (documents.c.session == found.number))
+    rows = connection.execute(own.order_by(versions.c.document, versions.c.number)).all()
+    newest = set({row.document: row.id for row in rows}.values())
+    subjects = {}
+    for item in _items(connection, found, language):
+        subjects[item.item, 0] = item
+        for row in (row for row in rows if row.item == item.item):
+            title = text(language, "comments.version", title=row.title, number=row.number)
+            about = {"heading": item.heading, "is_open": item.is_open, "newest": row.id in newest}
+            subjects["", row.id] = Subject(version=row.id, document=title, **about)
+    written = select(comments).filter_by(session=found.number).order_by(comments.c.id)
+    for row in connection.execute(written.filter_by(person=person) if person else written):
+        if subject := subjects.get((row.item, row.version)):
+            subject.comments.append(row)
+    return list(subjects.values())
+
+
+def _items(connection: Connection, found: Held, language: str) -> list[Subject]:
+    """Return the session as a whole and each item; one is open until it is taken up."""
+    meeting = found.meeting
+    running = meeting.session.stage is not Stage.CLOSED
+    items = [
+        Subject(
+            heading=text(language, "comments.item", number=line.number, title=line.title),
+            item=line.item,
+            is_open=running and meeting.items[line.item].stage is ItemStage.PLANNED,
+        )
+        for line in agenda_of(connection, found.number, meeting)
+        if not line.secret
+    ]
+    return [Subject(heading=text(language, "comments.whole"), is_open=running), *items]

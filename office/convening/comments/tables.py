@@ -1,0 +1,20 @@
+"""One comment a delegate and subject. Not logged, so that one taken back is gone."""
+
+from sqlalchemy import BigInteger, Boolean, Column, Integer, Table, Text, UniqueConstraint
+
+from db.tables import office
+
+comments = Table(
+    "convening_comment",
+    office,
+    Column("id", Integer, primary_key=True),  # a changed comment gets a new one
+    Column("session", Integer, nullable=False),
+    Column("item", Text, nullable=False),  # "" for the session as a whole, and for a document
+    Column("version", Integer, nullable=False),  # of a document; 0 for an item
+    Column("person", Text, nullable=False),
+    Column("text", Text, nullable=False),
+    Column("at", BigInteger, nullable=False),
+    Column("read", Boolean, nullable=False, default=False),  # by the office
+    UniqueConstraint("session", "item", "version", "person"),
+    sqlite_autoincrement=True,
+)

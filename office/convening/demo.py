@@ -1,0 +1,43 @@
+"""The made-up council's notice, sent twenty days before the opening, and most replies."""
+
+from datetime import timedelta
+
+from hub.auth.audit import By
+from hub.auth.doors import DAY
+from hub.clock import hall_time
+from hub.web.visit import Site
+from office.convening import records, sending
+from office.convening.tables import replies
+from office.delegates.rules import roster_of
+from office.kit.changes import change
+
+CLERK = By("VP01", "")
+DETAILS = {"number": "128/GTT-HĐND", "place": "Hương Giang", "signer_post": "Chủ tịch", "note": ""}
+ABSENT = {
+    17: "Điều trị ở bệnh viện, cả ba ngày",
+    45: "Công tác nước ngoài, ngày thứ nhất",
+    66: "Việc gia đình, chiều ngày thứ ba",
+    81: "Thi cuối khóa, ngày thứ hai",
+}
+SILENT = (6, 25, 31, 33, 53, 64, 65, 68, 69, 74)
+
+
+def add_demo_notice(site: Site) -> None:
+    session, meeting, sent = site.sessions.current() or 0, site.at_hand(), site.now() - 22 * DAY
+    roster, day = roster_of(meeting), hall_time(sent).date()
+    signer = meeting.people["HG001"].name
+    with change(site.office, CLERK, sent) as c:
+        days = {"day": day, "answer_by": day + timedelta(days=13)}
+        sending.keep_details(c, session, {**DETAILS, **days, "signer": signer})
+        summons = records.draft_of(
+            c.connection, session, meeting, day, site.doors.settings.language
+        )
+        if summons:
+            sending.publish(c, session, summons, roster)
+        rows = [
+            {"person": one.id, "recorded_by": one.id, "reason": ABSENT.get(place, "")}
+            | {"attends": place not in ABSENT}
+            for place, one in enumerate(roster)
+            if place not in SILENT
+        ]
+        c.connection.execute(replies.insert().values(session=session, at=sent + DAY), rows)

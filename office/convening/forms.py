@@ -1,0 +1,59 @@
+"""What the clerk types of a notice and of the council's settings, and what a delegate replies."""
+
+import re
+from collections.abc import Mapping
+from typing import Any
+
+from hub.meeting.base import Refused
+from office.kit.forms import DateField, Field, Form, Invalid, LongTextField, NumberField, TextField
+
+MOST_DAYS = 90
+REASON_LETTERS = 500
+
+
+class DaysField(NumberField):
+    def parse(self, typed: str) -> int:
+        if (days := super().parse(typed)) > MOST_DAYS:
+            raise Invalid(self, "convening.days_unreadable", most=MOST_DAYS)
+        return days
+
+
+class DayListField(Field):
+    empty, longest = (), 40
+
+    def parse(self, typed: str) -> tuple[int, ...]:
+        if not re.fullmatch(r"[0-9]{1,2}(?:[ ,;]+[0-9]{1,2})*", typed):
+            raise Invalid(self, "convening.day_list_unreadable")
+        return tuple(sorted(set(map(int, re.findall("[0-9]+", typed))), reverse=True))
+
+    def format(self, value: Any) -> str:
+        return ", ".join(map(str, value or ()))
+
+
+class CustomsForm(Form):
+    notice_days = DaysField("convening.notice_days", required=True)
+    answer_days = DaysField("convening.answer_days", required=True)
+    document_days = DaysField("convening.document_days", required=True)
+    reminder_days = DayListField("convening.reminder_days")
+
+
+class DetailsForm(Form):
+    number = TextField("convening.number")
+    day = DateField("convening.day")
+    place = TextField("convening.place")
+    answer_by = DateField("convening.answer_by")
+    signer_post = TextField("convening.signer_post")
+    signer = TextField("convening.signer")
+    note = LongTextField("convening.note", longest=2000)
+
+
+def reply_in(form: Mapping[str, str]) -> tuple[bool, str]:
+    """Return whether somebody attends, and their reason if not."""
+    if form.get("attends") == "yes":
+        return True, ""
+    reason = " ".join(form.get("reason", "").replace("\0", "").split())
+    if not reason:
+        raise Refused("convening.reason_needed")
+    if len(reason) > REASON_LETTERS:
+        raise Refused("parts.too_long", count=len(reason), limit=REASON_LETTERS)
+    return False, reason

@@ -1,0 +1,192 @@
+"""The clerk looks a notice over, tries it and sends it."""
+
+from __future__ import annotations
+
+from collections import Counter
+from datetime import date, timedelta
+from functools import partial
+from typing import TYPE_CHECKING, NamedTuple
+
+from msgspec import to_builtins
+
+from db.engine import write
+from hub.clock import hall_time
+from hub.meeting.base import Refused
+from office.convening import records, sending
+from office.convening.forms import DetailsForm
+from office.convening.paper import FILE_NAME, ingredients, notice_docx, usual_text
+from office.convening.placeholders import BRACKETS, event_heading, value_for, values_of
+from office.convening.rules import Line, Summons, readiness
+from office.delegates.letters import Mailing, addresses
+from office.delegates.rules import roster_of
+from office.documents.access import findable, reader_of, shelved
+from office.documents.rules import State
+from office.documents.tables import documents, versions
+from office.kit.changes import change
+from office.kit.download import download, make_file
+from office.kit.jobs import enqueue
+from office.kit.rendering import show
+from office.kit.written import weekday
+from office.session.visiting import Held, held, refuse_changed
+
+if TYPE_CHECKING:
+    from sqlalchemy import Connection
+    from starlette.responses import Response
+
+    from hub.web.asking import Ask
+
+
+class Standing(NamedTuple):
+    """An item with its documents."""
+
+    line: Line
+    day: date | None
+    issued: int
+    total: int
+    state: str
+    days_late: int
+
+
+def front(ask: Ask, refusal: Refused | None = None) -> Response:
+    found = held(ask)
+    roster = roster_of(found.meeting)
+    with ask.site.office.connect() as connection:
+        summons = draft(connection, ask, found)
+        if summons is None or not roster:
+            return show(ask, "convening/unready.html", held=found)
+        values = _before_sending(connection, ask, found, summons)
+        issue = records.issue_of(connection, found.number)
+        same = issue if issue and issue.summons == summons else None
+        letters = sending.mailing(same) if same else Mailing(sending.LETTERS, 0)
+        occasion = same.occasion if same else ""
+        delivery = letters.delivery(connection, ask.site.doors.settings, occasion, roster)
+    values |= {"summons": summons, "issue": issue, "roster": roster, "delivery": delivery}
+    values |= {"changed": issue and not same, "joined": issue and issue.roster != tuple(roster)}
+    status = 400 if refusal else 200
+    return show(ask, "convening/front.html", status, held=found, refusal=refusal, **values)
+
+
+def send(ask: Ask) -> Response:
+    """Send what the page showed. Pressed again, it reaches only those who have no letter."""
+    found, today = held(ask), today_of(ask)
+    roster = roster_of(found.meeting)
+    try:
+        with change(ask.site.office, ask.by, ask.now) as c:
+            summons = _required(c.connection, ask, found)
+            refuse_changed(ask, summons)
+            if summons.last_day < today:
+                raise Refused("convening.over")
+            issue = sending.publish(c, found.number, summons, roster)
+            settings = ask.site.doors.settings
+            sending.mailing(issue).send(c.connection, settings, issue.occasion, roster, today)
+    except Refused as refusal:
+        return front(ask, refusal)
+    return ask.go(f"{found.path}/convening")
+
+
+def trial(ask: Ask) -> Response:
+    found, person = held(ask), ask.session.person
+    with write(ask.site.office) as connection:
+        address = addresses(connection).get(person)
+        if address is None:
+            return ask.go("/office/notices/settings")
+        summons = to_builtins(_required(connection, ask, found))
+        args = {"session": found.number, "summons": summons, "address": address}
+        enqueue(connection, sending.TRIAL, args | {"language": ask.here.language}, owner=person)
+    return ask.go("/office/jobs")
+
+
+def details(ask: Ask) -> Response:
+    found = held(ask)
+    with ask.site.office.connect() as connection:
+        form = DetailsForm(ask.here.language, None, records.typed_details(connection, found.number))
+    return show(ask, "convening/details.html", held=found, form=form)
+
+
+def save_details(ask: Ask) -> Response:
+    found = held(ask)
+    with change(ask.site.office, ask.by, ask.now) as c:
+        stored = records.typed_details(c.connection, found.number)
+        form = DetailsForm(ask.here.language, ask.form, stored)
+        if form.accepted():
+            sending.keep_details(c, found.number, form.data)
+            return ask.go(f"{found.path}/convening")
+    return show(ask, "convening/details.html", 400 if form.errors else 200, held=found, form=form)
+
+
+def preview(ask: Ask) -> Response:
+    """Show what a delegate will read."""
+    found = held(ask)
+    with ask.site.office.connect() as connection:
+        summons = _required(connection, ask, found)
+        papers = records.papers_for(connection, records.as_delegate(""), found.number)
+    return show(ask, "convening/preview.html", held=found, **shown(ask, summons, papers))
+
+
+def as_file(ask: Ask) -> Response:
+    """Hand out the notice to sign, or with `?person` one delegate's to print."""
+    found, person = held(ask), ask.query.get("person", "")
+    to = next((one for one in roster_of(found.meeting) if one.id == person), None)
+    with ask.site.office.connect() as connection:
+        summons = _required(connection, ask, found)
+        papers = records.papers_for(connection, records.as_delegate(person), found.number)
+    made = make_file(notice_docx, *ingredients(ask.site.doors.settings, summons, to, papers))
+    return download(ask, made, FILE_NAME)
+
+
+def shown(ask: Ask, summons: Summons, papers: records.Papers) -> dict[str, object]:
+    """Return the values of the macro `notice`."""
+    language = ask.here.language
+    facts, heading = values_of(summons, language, None), partial(event_heading, language)
+    return {"summons": summons, "papers": papers, "said": facts, "heading_of": heading}
+
+
+def today_of(ask: Ask) -> date:
+    return hall_time(ask.now).date()
+
+
+def draft(connection: Connection, ask: Ask, found: Held) -> Summons | None:
+    language = ask.site.doors.settings.language
+    return records.draft_of(connection, found.number, found.meeting, today_of(ask), language)
+
+
+def _required(connection: Connection, ask: Ask, found: Held) -> Summons:
+    summons = draft(connection, ask, found)
+    if summons is None:
+        raise Refused("convening.unready")
+    return summons
+
+
+def _before_sending(
+    connection: Connection, ask: Ask, found: Held, summons: Summons
+) -> dict[str, object]:
+    customs, today = records.customs_of(connection), today_of(ask)
+    language, opening = ask.site.doors.settings.language, summons.events[0].day
+    filling = partial(value_for, values=values_of(summons, language, None))
+    late = (today - opening).days + customs.document_days
+    return {
+        "items": _standings(connection, ask, found, summons, late),
+        "view": ask.query.get("view", ""),
+        "excerpt": [
+            BRACKETS.sub(filling, one) for one in customs.excerpt or usual_text(language)[:2]
+        ],
+        "customs": customs,
+        "send_by": opening - timedelta(days=customs.notice_days),
+        "today": today,
+        "spoken": partial(weekday, ask.here.language, this_year=today.year),
+    }
+
+
+def _standings(
+    connection: Connection, ask: Ask, found: Held, summons: Summons, late: int
+) -> list[Standing]:
+    living = (documents.c.session == found.number) & (versions.c.state != State.WITHDRAWN)
+    rows = connection.execute(shelved(findable(reader_of(ask)) & living)).all()
+    total = Counter({row.document: row.item for row in rows}.values())
+    issued = Counter({it.document: it.item for it in rows if it.state == State.ISSUED}.values())
+    days, standings = {one.id: one.day for one in summons.events}, []
+    for line in summons.lines:
+        counts = issued[line.item], total[line.item]
+        state = readiness(line, found.meeting.items[line.item].kind, *counts, late)
+        standings.append(Standing(line, days.get(line.sitting), *counts, state, late))
+    return standings

@@ -1,0 +1,142 @@
+"""Reads the settings, a notice as it would go out now, and as it went out."""
+
+from __future__ import annotations
+
+from datetime import date, timedelta
+from typing import TYPE_CHECKING, Any
+
+from msgspec import Struct, convert
+from msgspec.structs import replace
+from sqlalchemy import select
+
+from hub.meeting.people import Role
+from office.convening.rules import Details, Event, Line, Summons, events_of, lines_of
+from office.convening.tables import issues, notices, replies, settings
+from office.delegates.rules import Delegate
+from office.documents.access import Reader, readable, shelved
+from office.documents.rules import Kind
+from office.documents.tables import documents, paper_items, versions
+from office.kit.rendering import paper_mark
+
+if TYPE_CHECKING:
+    from sqlalchemy import ColumnElement, Connection, Row
+
+    from hub.meeting.state.meeting import Meeting
+
+CARRIED_OVER = ("place", "signer_post", "signer")
+Papers = dict[str, list["Row[Any]"]]  # versions by item
+
+
+class Customs(Struct, frozen=True, kw_only=True):
+    """The council's settings, with their defaults."""
+
+    notice_days: int = 20
+    answer_days: int = 7
+    document_days: int = 5
+    reminder_days: tuple[int, ...] = (3, 1)
+    template: str | None = None
+    template_name: str = ""
+    excerpt: tuple[str, ...] = ()
+
+
+class Issue(Struct, frozen=True, kw_only=True):
+    """A row of `issues`."""
+
+    id: int = 0
+    session: int
+    uid: str
+    sequence: int
+    sent_at: int
+    summons: Summons
+    cancelled: tuple[Event, ...] = ()
+    roster: tuple[Delegate, ...] = ()
+
+    def delegate(self, person: str) -> Delegate | None:
+        return next((one for one in self.roster if one.id == person), None)
+
+    @property
+    def occasion(self) -> str:
+        return f"notice {self.sequence}"
+
+    @property
+    def path(self) -> str:
+        return f"/my/convening/{self.session}"
+
+
+def customs_of(connection: Connection) -> Customs:
+    row = connection.execute(select(settings)).first()
+    return convert(row, Customs, from_attributes=True) if row else Customs()
+
+
+def on_paper(connection: Connection, session: int) -> set[str]:
+    return set(connection.scalars(select(paper_items.c.item).filter_by(session=session)))
+
+
+def agenda_of(connection: Connection, session: int, meeting: Meeting) -> tuple[Line, ...]:
+    return lines_of(meeting, on_paper(connection, session))
+
+
+def typed_details(connection: Connection, session: int) -> dict[str, Any]:
+    """Return what the clerk has typed; a new notice begins with the last one's place and signer."""
+    if row := connection.execute(select(notices).filter_by(session=session)).first():
+        return {name: getattr(row, name) for name in Details.__struct_fields__}
+    last = connection.execute(select(notices).order_by(notices.c.id.desc()).limit(1)).first()
+    carried = {name: getattr(last, name, "") for name in CARRIED_OVER}
+    return {"number": "", "day": None, "answer_by": None, "note": "", **carried}
+
+
+def draft_of(
+    connection: Connection, session: int, meeting: Meeting, today: date, language: str
+) -> Summons | None:
+    """Return the notice as it would go out today; None while the session has no date."""
+    events, customs = events_of(meeting), customs_of(connection)
+    if not events:
+        return None
+    typed, opening = typed_details(connection, session), events[0].day
+    usual = opening - timedelta(days=customs.answer_days)
+    typed["day"] = typed["day"] or today
+    typed["answer_by"] = typed["answer_by"] or (usual if usual > today else opening)
+    return Summons(
+        council=meeting.session.council,
+        session=meeting.session.name,
+        venue=meeting.session.venue,
+        mark=paper_mark(meeting, language),
+        details=Details(**typed),
+        events=events,
+        lines=agenda_of(connection, session, meeting),
+        template=customs.template,
+    )
+
+
+def issues_where(connection: Connection, *conditions: ColumnElement[bool]) -> list[Issue]:
+    """Return notices that went out, the latest session first, less what is secret by now."""
+    rows = connection.execute(select(issues).where(*conditions).order_by(issues.c.session.desc()))
+    found = [convert(row, Issue, from_attributes=True) for row in rows]
+    return [
+        replace(one, summons=one.summons.masked(on_paper(connection, one.session))) for one in found
+    ]
+
+
+def issue_of(connection: Connection, session: int) -> Issue | None:
+    return next(iter(issues_where(connection, issues.c.session == session)), None)
+
+
+def replies_of(connection: Connection, session: int) -> dict[str, Row[Any]]:
+    found = connection.execute(select(replies).filter_by(session=session))
+    return {row.person: row for row in found}
+
+
+def as_delegate(person: str) -> Reader:
+    """Return a delegate as the documents know them; the empty person gets what all get."""
+    return Reader(person=person, roles=frozenset({Role.DELEGATE}))
+
+
+def papers_for(connection: Connection, reader: Reader, session: int) -> Papers:
+    """Return the newest version of each document issued to a reader, in its dossier's order."""
+    issued = shelved(readable(reader) & (documents.c.session == session))
+    rows = connection.execute(issued.order_by(versions.c.document, versions.c.number))
+    found: Papers = {}
+    newest = {row.document: row for row in rows}
+    for row in sorted(newest.values(), key=lambda row: list(Kind).index(row.kind)):
+        found.setdefault(row.item, []).append(row)
+    return found

@@ -1,0 +1,141 @@
+"""What a notice says of a session, what it must not say, and which items need a look."""
+
+from collections.abc import Iterable, Sequence
+from datetime import date
+
+from msgspec import Struct
+from msgspec.structs import replace
+
+from hub.meeting.kinds import ItemKind, ItemStage
+from hub.meeting.outside import UNNAMED, known_outside
+from hub.meeting.state.meeting import Meeting
+from office.documents.rules import item_behind_closed_doors
+
+WITH_PAPERS = frozenset(
+    {ItemKind.REPORT, ItemKind.APPRAISAL_REPORT, ItemKind.SUBMISSION, ItemKind.DRAFT_RESOLUTION}
+)
+
+
+class Line(Struct, frozen=True, kw_only=True):
+    """An agenda item under the number that the hall's screens give it."""
+
+    item: str
+    number: int
+    sitting: str = ""
+    title: str = ""
+    presenter: str = ""
+    parent: str | None = None
+    secret: bool = False
+
+
+class Event(Struct, frozen=True, kw_only=True):
+    """A sitting; times are ISO texts in the hall's zone, with or without an hour."""
+
+    id: str
+    title: str
+    starts: str
+    ends: str
+
+    @property
+    def day(self) -> date:
+        return date.fromisoformat(self.starts[:10])
+
+
+class Details(Struct, frozen=True, kw_only=True):
+    """What the clerk adds to the session's own facts."""
+
+    day: date
+    answer_by: date
+    number: str = ""
+    place: str = ""
+    signer_post: str = ""
+    signer: str = ""
+    note: str = ""
+
+
+class Summons(Struct, frozen=True, kw_only=True):
+    """All that a notice says to everybody alike. Another value is a changed notice."""
+
+    council: str
+    session: str
+    venue: str
+    mark: str  # of a rehearsal or demonstration
+    details: Details
+    events: tuple[Event, ...]
+    lines: tuple[Line, ...]
+    template: str | None = None
+
+    @property
+    def last_day(self) -> date:
+        return date.fromisoformat(max(max(one.starts, one.ends) for one in self.events)[:10])
+
+    def masked(self, secret: Iterable[str | None]) -> "Summons":
+        """Return it without items that have become secret since."""
+        return replace(self, lines=_masked(self.lines, secret))
+
+    def by_event(self) -> list[tuple[Event | None, list[Line]]]:
+        """Return each sitting with its items, and last those of no dated sitting."""
+        dated = {one.id for one in self.events}
+        rest = [line for line in self.lines if line.sitting not in dated]
+        own = [(one, [it for it in self.lines if it.sitting == one.id]) for one in self.events]
+        return [*own, (None, rest)] if rest else [*own]
+
+
+def lines_of(meeting: Meeting, on_paper: Iterable[str]) -> tuple[Line, ...]:
+    """Return the agenda as it may leave the building."""
+    known = known_outside(meeting, frozenset(range(len(meeting.privacy.veils)))).items
+    unnamed = (key for key, item in known.items() if item.title == UNNAMED)
+    lines = (
+        Line(
+            item=item.id,
+            number=number,
+            sitting=item.sitting,
+            title=item.title,
+            presenter=item.presenter,
+            parent=item.parent,
+        )
+        for number, item in enumerate((known[key] for key in meeting.agenda), 1)
+        if item.stage is not ItemStage.DROPPED
+    )
+    return _masked(lines, (*on_paper, *unnamed, item_behind_closed_doors(meeting)))
+
+
+def events_of(meeting: Meeting) -> tuple[Event, ...]:
+    """Return the sittings that have a date; without any, the session's own days."""
+    session = meeting.session
+    dated = [
+        Event(id=one.id, title=one.title, starts=one.starts, ends=one.ends)
+        for one in meeting.sittings.values()
+        if one.starts
+    ]
+    if not dated and session.starts:
+        return (Event(id="session", title="", starts=session.starts, ends=session.ends),)
+    return tuple(sorted(dated, key=lambda one: one.starts))
+
+
+def cancelled_by(now: Sequence[Event], earlier: Iterable[Event]) -> list[Event]:
+    """Return the events that calendars may still hold and must strike out."""
+    kept = {one.id for one in now}
+    return [one for one in earlier if one.id not in kept]
+
+
+def readiness(line: Line, kind: ItemKind, issued: int, total: int, days_late: int) -> str:
+    """Return how an item's documents stand; all but `ready` and `none` need a look."""
+    if line.secret:
+        return "secret"
+    if issued == total and (total or kind not in WITH_PAPERS):
+        return "ready" if total else "none"
+    if days_late > 0:
+        return "late"
+    return "unissued" if total else "missing"
+
+
+def _masked(lines: Iterable[Line], secret: Iterable[str | None]) -> tuple[Line, ...]:
+    """Leave only number and sitting of each secret item, and of its parts."""
+    hidden = set(secret) - {None}
+    return tuple(
+        Line(item=one.item, number=one.number, sitting=one.sitting, secret=True)
+        if hidden & {one.item, one.parent}
+        else one
+        for one in lines
+    )

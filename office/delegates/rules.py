@@ -1,0 +1,66 @@
+"""Who is written to, when they are reminded, and whose address a pasted line holds."""
+
+import re
+from collections.abc import Iterable, Sequence
+from datetime import date, datetime, timedelta
+
+from msgspec import Struct
+
+from hub.meeting.people import Role
+from hub.meeting.sitting.names import sort_key
+from hub.meeting.sitting.namesakes import group_of, told_apart
+from hub.meeting.state.meeting import Meeting
+from office.kit.notices.rules import DIGEST_HOUR
+from office.kit.tables.words import plain
+
+ADDRESS = re.compile(r"[^\s,;<>@]+@[^\s,;<>]+")
+
+
+class Delegate(Struct, frozen=True, kw_only=True):
+    """A delegate in office. Kept with what is sent, because a worker knows no session."""
+
+    id: str
+    name: str
+    listed: str  # the name, told apart from a namesake's
+    group: str = ""
+    leads: bool = False  # sits in the presidium
+
+    @property
+    def label(self) -> str:
+        return self.listed if self.group in self.listed else f"{self.listed}, {self.group}"
+
+
+def roster_of(meeting: Meeting) -> list[Delegate]:
+    """Return the delegates in office, group by group and then by given name."""
+    listed, places = told_apart(meeting), {key: at for at, key in enumerate(meeting.groups)}
+    serving = sorted(
+        (one for one in meeting.people.values() if one.mandate),
+        key=lambda one: (places.get(one.group or "", len(places)), sort_key(one.name)),
+    )
+    return [
+        Delegate(
+            id=one.id,
+            name=one.name,
+            listed=listed[one.id].name,
+            group=group_of(meeting, one),
+            leads=Role.PRESIDIUM in meeting.roles_of(one.id),
+        )
+        for one in serving
+    ]
+
+
+def reminder_due(deadline: date, days: Iterable[int], last: date, now: datetime) -> bool:
+    """Say whether a reminder's day has come since the `last` letter; a missed one is made up."""
+    if now.hour < DIGEST_HOUR or now.date() > deadline:
+        return False
+    return any(last < deadline - timedelta(days=before) <= now.date() for before in days)
+
+
+def owner_of(line: str, roster: Sequence[Delegate]) -> Delegate | None:
+    """Return the one delegate whose code or whole name is a cell of a pasted line."""
+    cells = {plain(cell) for cell in re.split(r"[\t,;:<>]| - ", ADDRESS.sub("\t", line))}
+    named = [one for one in roster if plain(one.name) in cells]
+    # A row's running number may look like somebody else's code.
+    coded = [one for one in named or roster if plain(one.id) in cells]
+    found = coded if named[1:] or not (named or any(one.id.isdecimal() for one in coded)) else named
+    return found[0] if len(found) == 1 else None

@@ -1,0 +1,107 @@
+"""The life of a form, what makes an answer, and how answers add up."""
+
+from collections import Counter
+from collections.abc import Iterable, Mapping
+from enum import StrEnum, auto
+from typing import NamedTuple
+
+from msgspec import Struct
+
+from hub.meeting.base import Refused
+from office.delegates.rules import Delegate
+
+REMARK_LETTERS = 4000
+
+
+class Stage(StrEnum):
+    DRAFT = auto()
+    OPEN = auto()
+    LOCKED = auto()
+    WITHDRAWN = auto()
+
+
+class Inquiry(Struct, frozen=True, kw_only=True):
+    """A row of `forms`."""
+
+    id: int
+    question: str
+    about: str = ""
+    options: tuple[str, ...] = ()
+    most: int = 1
+    proposed: int = 0
+    deadline: int
+    roster: tuple[Delegate, ...] = ()
+    sent_at: int | None = None
+    withdrawn_at: int | None = None
+    submitted_at: int | None = None
+    shared_at: int | None = None
+
+    def stage(self, now: int) -> Stage:
+        """Once a result has gone out, not even a clock that is put back opens the form again."""
+        if self.sent_at is None:
+            return Stage.DRAFT
+        if self.withdrawn_at:
+            return Stage.WITHDRAWN
+        told = self.submitted_at or self.shared_at
+        return Stage.LOCKED if told or now >= self.deadline else Stage.OPEN
+
+    def require(self, stage: Stage, now: int) -> None:
+        if self.stage(now) is not stage:
+            raise Refused(f"opinions.is_{self.stage(now)}")
+
+    def delegate(self, person: str) -> Delegate | None:
+        return next((one for one in self.roster if one.id == person), None)
+
+    @property
+    def own_path(self) -> str:
+        return f"/my/opinions/{self.id}"
+
+
+class Answer(Struct, frozen=True):
+    chosen: tuple[int, ...]
+    remark: str
+
+
+class Share(NamedTuple):
+    option: str
+    people: int
+    proposed: bool
+
+
+class Result(Struct, frozen=True, kw_only=True):
+    shares: list[Share]  # the most chosen first
+    tied: bool  # across the line, so the numbers alone don't say what is proposed
+    given: list[tuple[Delegate, Answer]]
+    silent: list[Delegate]
+
+    @property
+    def remarks(self) -> list[tuple[Delegate, str]]:
+        return [(who, answer.remark) for who, answer in self.given if answer.remark]
+
+
+def answer_to(inquiry: Inquiry, ticked: Iterable[str], remark: str) -> Answer:
+    """Return what a delegate sent, or refuse it with what to change."""
+    wanted, remark = set(ticked), "\n".join(remark.replace("\0", "").splitlines()).strip()
+    chosen = tuple(place for place in range(len(inquiry.options)) if str(place) in wanted)
+    if len(chosen) > inquiry.most:
+        raise Refused("opinions.too_many", most=inquiry.most, count=len(chosen))
+    if len(remark) > REMARK_LETTERS:
+        raise Refused("parts.too_long", count=len(remark), limit=REMARK_LETTERS)
+    if not chosen and not remark:
+        raise Refused("opinions.nothing_said")
+    return Answer(chosen, remark)
+
+
+def result_of(inquiry: Inquiry, answers: Mapping[str, Answer]) -> Result:
+    """Count. Options that tie across the line all stay above it; one that nobody chose never is."""
+    given = [(one, answers[one.id]) for one in inquiry.roster if one.id in answers]
+    counts = Counter(place for _, answer in given for place in answer.chosen)
+    ranked = sorted(enumerate(inquiry.options), key=lambda pair: -counts[pair[0]])
+    least = min((counts[place] for place, _ in ranked[: inquiry.proposed]), default=len(given) + 1)
+    shares = [Share(option, counts[at], counts[at] >= max(least, 1)) for at, option in ranked]
+    return Result(
+        shares=shares,
+        tied=sum(share.proposed for share in shares) > inquiry.proposed,
+        given=given,
+        silent=[one for one in inquiry.roster if one.id not in answers],
+    )

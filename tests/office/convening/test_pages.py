@@ -1,0 +1,119 @@
+"""From the clerk's page through a real hub, its worker and a mail server to the answer."""
+
+from urllib.parse import urlsplit
+
+import pytest
+
+from hub.auth.doors import Door
+from office.documents.tables import paper_items
+from tests.days import day_ahead
+from tests.hub.web.guests import where
+from tests.office.convening.notices import saved, template
+from tests.office.delegates.council import SECRET, council, enclosed, give_addresses, words_of
+from tests.office.documents.papers import papers_in
+from tests.office.secretariat import ONE
+
+NOTICE, OWN, ADDRESSES = f"{ONE}/convening", "/my/convening/1", f"{ONE}/addresses"
+TEMPLATE = "/office/convening/template"
+
+
+def opened(office, **settings):
+    told = {"language": "vi", **settings}
+    office.hub.environment |= {f"NGHITRUONG_{name.upper()}": str(it) for name, it in told.items()}
+    office.opens(council(day_ahead(25)))
+    with papers_in(office.hub.data) as papers, papers.change() as c:
+        c.insert(paper_items, session=1, item="6")
+    return office.visitor("C1")
+
+
+def page(visitor, path):
+    assert visitor.open(path).status_code == 200, visitor.text()
+    return visitor.text()
+
+
+@pytest.mark.timeout(60)
+def test_the_clerk_prepares_the_notice_with_the_councils_template(office):
+    clerk = opened(office)
+    assert "Gửi giấy triệu tập" in page(clerk, "/office")
+    text = page(clerk, NOTICE)
+    assert "cho 6 đại biểu?" in text
+    assert "Nội dung mật" in text
+    assert SECRET not in text + page(clerk, f"{NOTICE}/preview")
+    page(clerk, "/office/convening")
+    clerk.fill_in("/office/convening", notice_days="400", reminder_days="mai")
+    assert "Nhiều nhất 90 ngày" in clerk.text()
+    clerk.follow(clerk.fill_in("/office/convening", notice_days="7", reminder_days="1;2"))
+    assert 'value="2, 1"' in clerk.page
+    for content, told in ((b"", "tệp rỗng"), (saved(template("[ho ten]")), "[họ và tên]?")):
+        clerk.hand_in(TEMPLATE, "mau.docx", content)
+        assert told in clerk.refusal()
+    own = saved(template("Số [số văn bản] mời [họ |và tên]"))
+    clerk.follow(clerk.hand_in(TEMPLATE, "mau.docx", own))
+    assert clerk.browser.get(TEMPLATE).content == own
+    page(clerk, NOTICE)
+    shown_before = clerk.page
+    page(clerk, f"{NOTICE}/details")
+    clerk.follow(clerk.fill_in(f"{NOTICE}/details", number="12/GTT"))
+    assert "Số 12/GTT mời [họ và tên]" in clerk.text()
+    assert "7 ngày trước khai mạc" in clerk.text()
+    words = words_of(clerk.browser.get(f"{NOTICE}/file?person=A4").content)
+    assert words.startswith("Số 12/GTT mời Nguyễn Văn A4")
+    assert "Báo cáo ngân sách" in words
+    clerk.page = shown_before
+    assert clerk.send(NOTICE).status_code == 400, "only what was shown is sent"
+    assert where(clerk.open(f"{NOTICE}/answers")) == NOTICE
+
+
+@pytest.mark.timeout(60)
+def test_a_delegate_comes_from_the_mail_and_answers(office, postbox):
+    clerk = opened(office, **postbox.settings)
+    page(clerk, ADDRESSES)
+    typed = {"to:A1": "A1@example.test", "to:A2": "a2 example", "pasted": "A5\ta5@example.test\nAi"}
+    assert clerk.fill_in(ADDRESSES, **typed).status_code == 400
+    assert "Còn 2 chỗ cần sửa" in clerk.text()
+    delegate, pin = office.stranger(), office.pin_of("A5")
+    assert "4 đại biểu chưa có địa chỉ thư" in page(clerk, NOTICE)
+    clerk.follow(clerk.send(NOTICE))
+    link = postbox.take(2)["A5"].get_body().get_content().split()[-1]
+    delegate.follow(delegate.open(urlsplit(link).path))
+    delegate.send("/sign-in/number", number="A5")
+    assert delegate.follow(delegate.send("/sign-in/pin", pin=pin)) == OWN
+    assert SECRET not in delegate.page
+    assert [one["path"] for one in delegate.browser.get("/shelf/waiting").json()] == [OWN]
+    assert b"BEGIN:VEVENT" in delegate.browser.get(f"{OWN}/calendar").content
+    delegate.send(OWN, attends="no", reason=" ")
+    assert delegate.refusal() == "Xin vắng cần có lý do."
+    delegate.follow(delegate.send(OWN, attends="no", reason="Nằm <b>viện"))
+    assert "Không có việc nào" in page(delegate, "/my")
+    assert "viện" not in page(office.visitor("A4", Door.SEAT), OWN)
+    page(clerk, by_phone := f"{NOTICE}/answers/A2")
+    clerk.follow(clerk.send(by_phone, attends="yes"))
+    for words in ("4 đại biểu chưa trả lời", "Nằm <b>viện", "từ 4 trong 6 đại biểu. Đã chắc 1 "):
+        assert words in clerk.text()
+    clerk.follow(clerk.send(f"{NOTICE}/answers"))
+    assert [*postbox.take(1)] == ["A1"]
+    assert "Hôm nay đã nhắc 1" in clerk.text()
+    assert "4 đại biểu chưa trả lời giấy" in page(clerk, "/office")
+    page(clerk, f"{NOTICE}/details")
+    clerk.follow(clerk.fill_in(f"{NOTICE}/details", note="Mặc lễ phục"))
+    assert "Gửi bản sửa cho 6" in clerk.text()
+    assert "lễ phục" not in page(delegate, OWN)
+    assert where(clerk.send(f"{NOTICE}/trial")) == "/office/notices/settings"
+    with papers_in(office.hub.data) as papers:
+        give_addresses(papers.office, "C1")
+    clerk.send(f"{NOTICE}/trial")
+    assert "Mặc lễ phục" in words_of(enclosed(postbox.take(1)["C1"], ".docx"))
+
+
+@pytest.mark.long
+def test_only_a_delegates_own_page_is_remembered_at_the_door(office):
+    opened(office)
+    pin = office.pin_of("A5")
+    for wanted in ("//example.test/my", "/office", "/my/nothing"):
+        guest = office.stranger()
+        guest.browser.cookies.set("nt-wanted", wanted)
+        guest.open("/sign-in")
+        guest.send("/sign-in/number", number="A5")
+        assert where(guest.send("/sign-in/pin", pin=pin)) == "/tablet"
+    for unsent in (OWN, f"{OWN}/file", f"{OWN}/calendar"):
+        assert guest.open(unsent).status_code == 400

@@ -1,0 +1,74 @@
+"""A council's own template: filled as text, or refused with what to mend."""
+
+import io
+import unicodedata
+import zipfile
+
+import docx
+import pytest
+from docx.oxml import OxmlElement
+
+from hub.catalogue import LANGUAGES
+from hub.meeting.base import Refused
+from hub.web.rendering import reason
+from office.convening.paper import usual_template
+from office.convening.word_file import UNPACKED_LIMIT, checked, filled
+from tests.office.convening.notices import saved, template
+from tests.office.delegates.council import words_of
+
+ROWS = [["Mục", "Nội dung", "Ai"], ["Thứ Ba"], ["1", "Khai mạc", ""]]
+
+
+def test_placeholders_survive_split_runs_and_values_stay_text():
+    split = unicodedata.normalize("NFD", "Gửi [h|ọ và| tên|], [t|o] |[1] {{ 7*7 }} ${x}")
+    document = template(split, "[chương |trình]", "[lưu ý]")
+    document.paragraphs[0].runs[0].bold = True
+    document.sections[0].header.paragraphs[0].text = "[CƠ QUAN]"
+    document.add_table(1, 1).cell(0, 0).text = "[Signer]"
+    values = {"name": "<b>[tổ]&", "group": "Tổ 3", "council": "Hội đồng", "signer": "Ký\x01"}
+    content = saved(document)
+    assert len(checked(content, "vi")) == 2
+    made = filled(content, values | {"note": "Một\nHai"}, ROWS, "THỬ")
+    assert words_of(made).split("\n") == [
+        "Gửi <b>[tổ]&, Tổ 3 [1] {{ 7*7 }} ${x}",
+        *("Mục", "Nội dung", "Ai", "Thứ Ba", "1", "Khai mạc", "", ""),
+        *("Một", "Hai", "Ký[U+0001]", "THỬ"),
+    ]
+    again = docx.Document(io.BytesIO(made))
+    assert again.paragraphs[0].runs[0].bold
+    assert again.sections[0].header.paragraphs[0].text == "HỘI ĐỒNG"
+
+
+@pytest.mark.parametrize("language", LANGUAGES)
+def test_the_built_in_template_passes_the_check(language):
+    assert checked(usual_template(language), language)
+
+
+def tracked() -> bytes:
+    document = template("[tổ]")
+    document.paragraphs[0]._p.append(OxmlElement("w:del"))
+    return saved(document)
+
+
+def inflating() -> bytes:
+    with zipfile.ZipFile(made := io.BytesIO(), "w", zipfile.ZIP_DEFLATED, compresslevel=1) as file:
+        file.writestr("word/document.xml", bytes(UNPACKED_LIMIT + 1))
+    return made.getvalue()
+
+
+@pytest.mark.parametrize(
+    ("make", "told"),
+    [
+        (lambda: saved(template("Gửi [họ |tên]")), "vào [họ tên]. Có phải là [họ và tên]?"),
+        (lambda: saved(template("Gửi [họ và tên")), "ngoặc vuông: “Gửi [họ và tên”"),
+        (lambda: saved(template("Xem [chương trình]")), "đứng riêng một đoạn"),
+        (lambda: saved(template("Gửi […]")), "không có chỗ điền"),
+        (lambda: b"<html>[name]</html>", "Không đọc được"),
+        (tracked, "Track Changes"),
+        (inflating, "hơn 20 MB"),
+    ],
+)
+def test_a_wrong_template_is_told_in_the_clerks_words(make, told):
+    with pytest.raises(Refused) as refusal:
+        checked(make(), "vi")
+    assert told in reason("vi", refusal.value)

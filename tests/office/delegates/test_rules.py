@@ -1,0 +1,54 @@
+"""The roster, the days of reminders, and pasted addresses."""
+
+from datetime import date, datetime
+
+import pytest
+from msgspec.structs import replace
+
+from office.delegates.rules import Delegate, owner_of, reminder_due, roster_of
+from tests.hub.meeting.sentences import Sitting85
+from tests.office.delegates.council import council
+
+
+def test_the_roster_holds_delegates_only_and_tells_namesakes_apart():
+    meeting = Sitting85(council()).meeting
+    twin = replace(meeting.people["A5"], name="Nguyễn Văn A4")
+    roster = roster_of(replace(meeting, people={**meeting.people, "A5": twin}))
+    assert [one.leads for one in roster] == [True] * 3 + [False] * 3
+    labels = [one.label for one in roster[3:]]
+    assert labels == ["Nguyễn Văn A4 (Tổ 4)", "Nguyễn Văn A4 (Tổ 5)", "Nguyễn Văn A6, Tổ 6"]
+
+
+@pytest.mark.parametrize(
+    ("last", "now", "due"),
+    [
+        (1, "16T09", False),
+        (1, "17T06", False),  # not at night
+        (1, "17T07", True),
+        (17, "17T08", False),
+        (1, "18T09", True),  # the server was off on the 17th
+        (17, "18T09", False),
+        (18, "19T09", True),
+        (1, "21T09", False),
+    ],
+)
+def test_reminders_come_three_days_and_one_day_before_the_twentieth(last, now, due):
+    moment = datetime.fromisoformat(f"2026-11-{now}")
+    assert reminder_due(date(2026, 11, 20), (3, 1), date(2026, 11, last), moment) is due
+
+
+@pytest.mark.parametrize(
+    ("line", "owner"),
+    [
+        ("1\tLÊ THỊ HOÀ\tTổ 2\th@x.vn", "2"),  # the running number is not a code
+        ("le thi hoa <h@x.vn>", "2"),
+        ("hg7; h@x.vn", "HG7"),
+        ("Võ An\tHG8\th@x.vn", "HG8"),
+        ("Võ An, h@x.vn", None),
+        ("1\tNgười Lạ\th@x.vn", None),
+    ],
+)
+def test_a_pasted_line_belongs_to_one_delegate_or_to_none(line, owner):
+    names = {"1": "Trần Ba", "2": "Lê Thị Hòa", "HG7": "Võ An", "HG8": "Võ An"}
+    found = owner_of(line, [Delegate(id=id, name=name, listed=name) for id, name in names.items()])
+    assert (found and found.id) == owner
