@@ -27,6 +27,7 @@ if TYPE_CHECKING:
     from office.delegates.rules import Delegate
 
 FILE_NAME = "giay-trieu-tap.docx"
+LETTERHEAD_MM = (62, 103)  # the country's name fits on one line
 BODY = ("to", "calls", "lasts", "reply")
 
 
@@ -68,11 +69,13 @@ def verdict_on(template: bytes, language: str) -> bytes:
 def usual_template(language: str) -> bytes:
     """Return the built-in template, in the layout of Decree 30/2020."""
     import docx
-    from docx.shared import Pt
+    from docx.shared import Mm, Pt
 
     from office.session.paper.as_docx import as_docx
 
     document = docx.Document(io.BytesIO(as_docx(_usual_sheet(language))))
+    for column, width in zip(document.tables[0].columns, LETTERHEAD_MM, strict=True):
+        column.width = column.cells[0].width = Mm(width)
     heading, *recipients = text(language, "convening.paper_recipients").splitlines()
     corner = document.tables[-1].cell(0, 0).paragraphs[0]
     corner.alignment = None

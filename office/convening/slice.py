@@ -33,10 +33,7 @@ SLICE = Slice(
         Page(f"{OWN}/file", DELEGATES, get=own_pages.as_file, doors=SEAT_DOOR),
         Page(f"{OWN}/calendar", DELEGATES, get=own_pages.calendar, doors=SEAT_DOOR),
     ],
-    entries=[
-        Entry(Area.PREPARE, "convening.title", NOTICE),
-        Entry(Area.SETTINGS, "convening.customs", customs.PATH),
-    ],
+    entries=[Entry(Area.PREPARE, "convening.title", NOTICE)],
     jobs=[sending.LETTERS, sending.TRIAL, sending.REMIND],
     today=today,
     manual="convening",

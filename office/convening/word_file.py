@@ -32,7 +32,7 @@ if TYPE_CHECKING:
 
 UNPACKED_LIMIT = 20 << 20
 EXCERPT = 4  # paragraphs
-WIDTHS = (12, 98, 55)  # millimetres: number, item with its documents, presenter
+WIDTHS = (15, 100, 50)  # millimetres: number, item with its documents, presenter
 TRACKED = tuple(map(qn, ("w:ins", "w:del", "w:moveFrom", "w:moveTo", "w:commentReference")))
 SIDES = ("top", "left", "bottom", "right", "insideH", "insideV")
 
