@@ -27,7 +27,7 @@ SLICES = (
     "office.documents.pipeline",
     "office.documents.fulltext",
     "office.documents.compare",
-    "office.delegates",
+    "office.members",
     "office.convening",
     "office.convening.comments",
     "office.opinions",

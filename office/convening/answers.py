@@ -12,9 +12,9 @@ from office.convening import records, sending
 from office.convening.forms import reply_in
 from office.convening.pages import today_of
 from office.convening.tables import replies
-from office.delegates.letters import reminder_of
-from office.delegates.rules import roster_of
 from office.kit.rendering import show
+from office.members.letters import reminder_of
+from office.members.rules import roster_of
 from office.session.visiting import Held, held
 
 if TYPE_CHECKING:
@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 
     from hub.web.asking import Ask
     from office.convening.records import Issue
-    from office.delegates.rules import Delegate
+    from office.members.rules import Delegate
 
 
 def front(ask: Ask) -> Response:
@@ -34,24 +34,17 @@ def front(ask: Ask) -> Response:
         if issue is None:
             return ask.go(f"{found.path}/convening")
         given = records.replies_of(connection, found.number)
-        reminder = sending.mailing(issue).delivery(
-            connection,
-            ask.site.doors.settings,
-            reminder_of(today),
-            _silent(connection, issue, found),
-        )
+        to, settings = _silent(connection, issue, found), ask.site.doors.settings
+        reminder = sending.mailing(issue).delivery(connection, settings, reminder_of(today), to)
     said = {person: "yes" if reply.attends else "no" for person, reply in given.items()}
-    replied = {one.id: said.get(one.id, "open") for one in roster}
-    groups = [(name, [*own]) for name, own in groupby(roster, lambda one: one.group)]
     values: dict[str, object] = {
-        "roster": roster,
-        "groups": groups,
-        "replied": replied,
-        "given": given,
+        "replied": {one.id: said.get(one.id, "open") for one in roster},
+        "groups": [(name, [*own]) for name, own in groupby(roster, lambda one: one.group)],
+        "quorum": {"total": total, "needed": quorum_needed(total)},
+        "over": issue.summons.last_day < today,
     }
-    values |= {"issue": issue, "reminder": reminder, "over": issue.summons.last_day < today}
-    quorum = {"total": total, "needed": quorum_needed(total)}
-    return show(ask, "convening/answers.html", held=found, quorum=quorum, **values)
+    values |= {"roster": roster, "given": given, "issue": issue, "reminder": reminder}
+    return show(ask, "convening/answers.html", 200, held=found, **values)
 
 
 def remind(ask: Ask) -> Response:

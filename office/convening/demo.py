@@ -8,8 +8,8 @@ from hub.clock import hall_time
 from hub.web.visit import Site
 from office.convening import records, sending
 from office.convening.tables import replies
-from office.delegates.rules import roster_of
 from office.kit.changes import change
+from office.members.rules import roster_of
 
 CLERK = By("VP01", "")
 DETAILS = {"number": "128/GTT-HĐND", "place": "Hương Giang", "signer_post": "Chủ tịch", "note": ""}

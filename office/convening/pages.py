@@ -17,8 +17,6 @@ from office.convening.forms import DetailsForm
 from office.convening.paper import FILE_NAME, ingredients, notice_docx, usual_text
 from office.convening.placeholders import BRACKETS, event_heading, value_for, values_of
 from office.convening.rules import Line, Summons, readiness
-from office.delegates.letters import Mailing, addresses
-from office.delegates.rules import roster_of
 from office.documents.access import findable, reader_of, shelved
 from office.documents.rules import State
 from office.documents.tables import documents, versions
@@ -27,6 +25,8 @@ from office.kit.download import download, make_file
 from office.kit.jobs import enqueue
 from office.kit.rendering import show
 from office.kit.written import weekday
+from office.members.letters import Mailing, addresses
+from office.members.rules import roster_of
 from office.session.visiting import Held, held, refuse_changed
 
 if TYPE_CHECKING:
@@ -120,7 +120,7 @@ def preview(ask: Ask) -> Response:
     with ask.site.office.connect() as connection:
         summons = _required(connection, ask, found)
         papers = records.papers_for(connection, records.as_delegate(""), found.number)
-    return show(ask, "convening/preview.html", held=found, **shown(ask, summons, papers))
+    return show(ask, "convening/preview.html", 200, held=found, **shown(ask, summons, papers))
 
 
 def as_file(ask: Ask) -> Response:

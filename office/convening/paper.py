@@ -24,7 +24,7 @@ if TYPE_CHECKING:
     from hub.settings import Settings
     from office.convening.records import Papers
     from office.convening.rules import Summons
-    from office.delegates.rules import Delegate
+    from office.members.rules import Delegate
 
 FILE_NAME = "giay-trieu-tap.docx"
 LETTERHEAD_MM = (62, 103)  # the country's name fits on one line

@@ -7,10 +7,10 @@ from functools import cache
 
 from hub.catalogue import LANGUAGES, text
 from office.convening.rules import Event, Summons
-from office.delegates.rules import Delegate
 from office.kit.rendering import hours
 from office.kit.tables.words import plain
 from office.kit.written import weekday
+from office.members.rules import Delegate
 from office.session.paper.blocks import DOTS
 
 AGENDA = "agenda"

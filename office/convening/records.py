@@ -12,11 +12,11 @@ from sqlalchemy import select
 from hub.meeting.people import Role
 from office.convening.rules import Details, Event, Line, Summons, events_of, lines_of
 from office.convening.tables import issues, notices, replies, settings
-from office.delegates.rules import Delegate
 from office.documents.access import Reader, readable, shelved
 from office.documents.rules import Kind
 from office.documents.tables import documents, paper_items, versions
 from office.kit.rendering import paper_mark
+from office.members.rules import Delegate
 
 if TYPE_CHECKING:
     from sqlalchemy import ColumnElement, Connection, Row

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import secrets
 from datetime import timedelta
-from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from msgspec import convert, to_builtins
@@ -22,7 +21,8 @@ from office.convening.placeholders import values_of
 from office.convening.records import Issue
 from office.convening.rules import Summons, cancelled_by
 from office.convening.tables import issues, notices
-from office.delegates.letters import (
+from office.kit.jobs import Job, JobKind, Outcome
+from office.members.letters import (
     REMINDER,
     Letter,
     Mailing,
@@ -31,8 +31,7 @@ from office.delegates.letters import (
     reminder_of,
     way_in,
 )
-from office.delegates.rules import Delegate, reminder_due
-from office.kit.jobs import Job, JobKind, Outcome
+from office.members.rules import Delegate, reminder_due
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
@@ -142,10 +141,13 @@ def _worded(
     settings: Settings, issue: Issue, to: Delegate | None, language: str, kind: str
 ) -> Letter:
     values = values_of(issue.summons, language, to)
-    say = partial(text, language, **values)
+
+    def say(key: str) -> str:
+        return text(language, key, **values)
+
     subject = " · ".join(filter(None, (issue.summons.mark, say(f"convening.subject_{kind}"))))
     paragraphs = (
-        say("delegates.dear"),
+        say("members.dear"),
         say("convening.letter_facts"),
         values["note"],
         say(f"convening.letter_{kind}"),

@@ -4,9 +4,9 @@ from hub.web.pages import SEAT_DOOR
 from office.convening import answers, customs, own_pages, pages, sending
 from office.convening.demo import add_demo_notice
 from office.convening.today import today
-from office.delegates.pages import DELEGATES, MY
 from office.kit.roles import SET_UP
 from office.kit.slice import SESSION, Area, Entry, Page, Slice
+from office.members.pages import DELEGATES, MY
 
 NOTICE = f"{SESSION}/convening"
 OWN = f"{MY}/convening/{{session}}"

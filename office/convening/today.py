@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from datetime import date, timedelta
 from functools import partial
 
-from sqlalchemy import Connection
+from sqlalchemy import Connection, select
 
 from hub.catalogue import text
 from hub.meeting.kinds import Stage
@@ -14,9 +14,10 @@ from office.convening.own_pages import current_for
 from office.convening.pages import draft, today_of
 from office.convening.records import Issue
 from office.convening.rules import events_of
-from office.delegates.pages import DELEGATES
+from office.convening.tables import notices
 from office.kit.roles import SET_UP
 from office.kit.today import Todo
+from office.members.pages import DELEGATES
 from office.session.visiting import Held, current
 
 LOOK_AHEAD = timedelta(days=14)
@@ -54,7 +55,9 @@ def _unsent(connection: Connection, ask: Ask, found: Held) -> Iterator[Todo]:
     events = events_of(meeting)
     if events and meeting.agenda and any(one.mandate for one in meeting.people.values()):
         due = events[0].day - timedelta(days=records.customs_of(connection).notice_days)
-        if due - LOOK_AHEAD <= today < events[0].day:
+        # A council that has never written a notice here has sent this one another way.
+        in_use = today <= due or connection.scalar(select(notices.c.id).limit(1))
+        if in_use and due - LOOK_AHEAD <= today < events[0].day:
             yield _todo(ask, found, "convening.todo_send", due=due)
 
 

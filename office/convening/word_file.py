@@ -156,7 +156,7 @@ def _table(document: Document, rows: Sequence[Sequence[str]]) -> Element:
         borders.append(OxmlElement(f"w:{side}", {qn("w:val"): "single", qn("w:sz"): "4"}))
     table._tbl.tblPr.find(qn("w:tblLayout")).addprevious(borders)
     for number, cells in enumerate(rows):
-        _add_row(table.add_row(), cells, bold=number == 0 or len(cells) == 1)  # type: ignore[no-untyped-call]
+        _add_row(table.add_row(), cells, bold=number == 0 or len(cells) == 1)
     table.rows[0]._tr.get_or_add_trPr().append(OxmlElement("w:tblHeader"))
     return table._tbl
 

@@ -9,8 +9,8 @@ from hub.auth.doors import DAY
 from hub.clock import hall_time
 from hub.meeting.base import SECOND
 from hub.web.visit import Site
-from office.delegates.rules import roster_of
 from office.kit.changes import change
+from office.members.rules import roster_of
 from office.opinions.tables import answers, forms
 
 TOPICS = [

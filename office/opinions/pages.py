@@ -10,13 +10,13 @@ from sqlalchemy import func, select
 
 from hub.clock import hall_time
 from hub.meeting.base import Refused
-from office.delegates.letters import reminder_of
-from office.delegates.rules import roster_of
 from office.documents.access import id_in
 from office.kit.acts import act_once
 from office.kit.changes import change
 from office.kit.download import download, make_file
 from office.kit.rendering import show
+from office.members.letters import reminder_of
+from office.members.rules import roster_of
 from office.opinions import records, sending
 from office.opinions.form import InquiryForm, as_typed
 from office.opinions.paper import result_sheet
@@ -32,8 +32,8 @@ if TYPE_CHECKING:
     from starlette.responses import Response
 
     from hub.web.asking import Ask
-    from office.delegates.rules import Delegate
     from office.kit.changes import Change
+    from office.members.rules import Delegate
 
 PATH = "/office/opinions"
 

@@ -8,7 +8,7 @@ from typing import NamedTuple
 from msgspec import Struct
 
 from hub.meeting.base import Refused
-from office.delegates.rules import Delegate
+from office.members.rules import Delegate
 
 REMARK_LETTERS = 4000
 

@@ -11,9 +11,9 @@ from hub.catalogue import text
 from hub.clock import hall_time
 from hub.settings import Settings
 from office.convening.records import customs_of
-from office.delegates.letters import Letter, Mailing, letter_job, reminder_of, way_in
-from office.delegates.rules import reminder_due
 from office.kit.jobs import Job, JobKind
+from office.members.letters import Letter, Mailing, letter_job, reminder_of, way_in
+from office.members.rules import reminder_due
 from office.opinions import records
 from office.opinions.rules import Inquiry, Stage, result_of
 from office.opinions.tables import forms
@@ -53,7 +53,7 @@ def _compose(job: Job, row: Row[Any], language: str) -> Letter | None:
     deadline = records.deadline_told(language, inquiry.deadline)
     say = partial(text, language, name=to.name, question=inquiry.question, deadline=deadline)
     body = say("opinions.letter_asks" if asks else "opinions.letter_result")
-    paragraphs = say("delegates.dear"), body, way_in(job.settings, language, inquiry.own_path)
+    paragraphs = say("members.dear"), body, way_in(job.settings, language, inquiry.own_path)
     return Letter(say(f"opinions.subject_{kind}"), paragraphs)
 
 

@@ -1,9 +1,9 @@
 """Registers opinion forms for the office and for delegates, and the jobs that mail them."""
 
 from hub.web.pages import SEAT_DOOR
-from office.delegates.pages import DELEGATES, MY
 from office.kit.roles import SET_UP
 from office.kit.slice import Area, Entry, Page, Slice
+from office.members.pages import DELEGATES, MY
 from office.opinions import own_pages, pages, sending
 from office.opinions.demo import add_demo_forms
 from office.opinions.pages import PATH

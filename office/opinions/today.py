@@ -8,9 +8,9 @@ from sqlalchemy import Connection, select
 from hub.catalogue import text
 from hub.clock import hall_time
 from hub.web.asking import Ask
-from office.delegates.pages import DELEGATES
 from office.kit.roles import SET_UP
 from office.kit.today import Todo
+from office.members.pages import DELEGATES
 from office.opinions import records
 from office.opinions.pages import PATH
 from office.opinions.tables import forms

@@ -13,12 +13,12 @@ from hub.clock import hall_time
 from hub.web.asking import Ask
 from office.convening.comments.subjects import Subject, subjects_of
 from office.convening.comments.tables import comments
-from office.delegates.rules import roster_of
 from office.documents.access import findable, id_in, reader_of
 from office.kit.download import download, make_file
 from office.kit.rendering import show
 from office.kit.roles import SET_UP
 from office.kit.today import Todo
+from office.members.rules import roster_of
 from office.session.visiting import Held, current, held
 
 COLUMNS = ("item", "document", "who", "text", "day")
@@ -29,7 +29,7 @@ def front(ask: Ask) -> Response:
     subjects, names = _commented(ask, found), _names(found)
     written = [row for subject in subjects for row in subject.comments]
     values = {"subjects": subjects, "names": names, "written": written}
-    return show(ask, "comments/front.html", held=found, **values)
+    return show(ask, "comments/front.html", 200, held=found, **values)
 
 
 def mark_read(ask: Ask) -> Response:

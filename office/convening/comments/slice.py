@@ -3,9 +3,9 @@
 from hub.web.pages import SEAT_DOOR
 from office.convening.comments import own_pages, pages
 from office.convening.comments.demo import add_demo_comments
-from office.delegates.pages import DELEGATES, MY
 from office.kit.roles import SET_UP
 from office.kit.slice import SESSION, Area, Entry, Page, Slice
+from office.members.pages import DELEGATES, MY
 
 COLLECTED = f"{SESSION}/comments"
 OWN = f"{MY}/comments/{{session}}"

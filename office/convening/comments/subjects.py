@@ -53,8 +53,13 @@ def subjects_of(
         subjects[item.item, 0] = item
         for row in (row for row in rows if row.item == item.item):
             title = text(language, "comments.version", title=row.title, number=row.number)
-            about = {"heading": item.heading, "is_open": item.is_open, "newest": row.id in newest}
-            subjects["", row.id] = Subject(version=row.id, document=title, **about)
+            subjects["", row.id] = Subject(
+                heading=item.heading,
+                version=row.id,
+                document=title,
+                is_open=item.is_open,
+                newest=row.id in newest,
+            )
     written = select(comments).filter_by(session=found.number).order_by(comments.c.id)
     for row in connection.execute(written.filter_by(person=person) if person else written):
         if subject := subjects.get((row.item, row.version)):

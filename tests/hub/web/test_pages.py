@@ -85,7 +85,7 @@ def test_staffs_door_gives_each_role_its_pages(house: House, role: Role) -> None
 
 @pytest.mark.parametrize("role", REACHES)
 def test_seats_door_gives_no_staff_page_whatever_the_role(house: House, role: Role) -> None:
-    wanted = OWN | OF_THE_HUB[role] if role in ATTENDING else set()
+    wanted = {path for path in REACHES[role] if role in ATTENDING and path[:7] != "/office"}
     assert let_in(house, role, Door.SEAT) == wanted
 
 

@@ -7,7 +7,7 @@ import docx
 
 from office.convening.rules import Details, Summons, events_of, lines_of
 from tests.hub.meeting.sentences import Sitting85
-from tests.office.delegates.council import council
+from tests.office.members.council import council
 
 MEETING = Sitting85(council()).meeting
 SUMMONS = Summons(

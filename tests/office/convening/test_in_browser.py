@@ -11,13 +11,16 @@ from tests.pace import PATIENCE_MS
 pytestmark = pytest.mark.timeout(120)
 
 
-def test_a_notice_and_a_form_are_answered_on_a_phone(office, chromium):
-    clerk = opened(office)
+def send_both(clerk):
     clerk.open(NOTICE)
     clerk.send(NOTICE)
     clerk.open(new := "/office/opinions/new")
     typed = {"question": "Hỏi gì?", "options": "Đất\nThuốc\nRác", "most": "2", "day": day_ahead(3)}
     clerk.send(clerk.follow(clerk.fill_in(new, **typed)), act="send")
+
+
+def test_a_notice_and_a_form_are_answered_on_a_phone(office, chromium):
+    send_both(opened(office))
     url, cookies = office.hub.url, office.hub.cookies("A5", Door.SEAT)
     with chromium.new_context(base_url=url, viewport={"width": 390, "height": 844}) as context:
         context.set_default_timeout(PATIENCE_MS)

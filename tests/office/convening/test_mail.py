@@ -9,13 +9,13 @@ from db.engine import write
 from hub.clock import hall_time
 from office.convening import records, sending
 from office.convening.tables import replies
-from office.delegates.rules import roster_of
 from office.documents.tables import paper_items
 from office.kit.changes import change
+from office.members.rules import roster_of
 from tests.hub.served import closed_port
 from tests.office.convening.notices import MEETING, SUMMONS
-from tests.office.delegates.council import BY, SECRET, at, enclosed, give_addresses, words_of
 from tests.office.documents.papers import Papers
+from tests.office.members.council import BY, SECRET, at, enclosed, give_addresses, words_of
 
 ROSTER = roster_of(MEETING)
 on_sqlite = pytest.mark.parametrize("office_url", ["sqlite"], indirect=True)

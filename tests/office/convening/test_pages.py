@@ -9,8 +9,8 @@ from office.documents.tables import paper_items
 from tests.days import day_ahead
 from tests.hub.web.guests import where
 from tests.office.convening.notices import saved, template
-from tests.office.delegates.council import SECRET, council, enclosed, give_addresses, words_of
 from tests.office.documents.papers import papers_in
+from tests.office.members.council import SECRET, council, enclosed, give_addresses, words_of
 from tests.office.secretariat import ONE
 
 NOTICE, OWN, ADDRESSES = f"{ONE}/convening", "/my/convening/1", f"{ONE}/addresses"
@@ -31,14 +31,7 @@ def page(visitor, path):
     return visitor.text()
 
 
-@pytest.mark.timeout(60)
-def test_the_clerk_prepares_the_notice_with_the_councils_template(office):
-    clerk = opened(office)
-    assert "Gửi giấy triệu tập" in page(clerk, "/office")
-    text = page(clerk, NOTICE)
-    assert "cho 6 đại biểu?" in text
-    assert "Nội dung mật" in text
-    assert SECRET not in text + page(clerk, f"{NOTICE}/preview")
+def change_settings_and_template(clerk):
     page(clerk, "/office/convening")
     clerk.fill_in("/office/convening", notice_days="400", reminder_days="mai")
     assert "Nhiều nhất 90 ngày" in clerk.text()
@@ -50,6 +43,39 @@ def test_the_clerk_prepares_the_notice_with_the_councils_template(office):
     own = saved(template("Số [số văn bản] mời [họ |và tên]"))
     clerk.follow(clerk.hand_in(TEMPLATE, "mau.docx", own))
     assert clerk.browser.get(TEMPLATE).content == own
+
+
+def ask_to_be_absent(delegate):
+    assert SECRET not in delegate.page
+    assert [one["path"] for one in delegate.browser.get("/shelf/waiting").json()] == [OWN]
+    assert b"BEGIN:VEVENT" in delegate.browser.get(f"{OWN}/calendar").content
+    assert "Đại biểu Nguyễn Văn A5" in words_of(delegate.browser.get(f"{OWN}/file").content)
+    delegate.send(OWN, attends="no", reason=" ")
+    assert delegate.refusal() == "Xin vắng cần có lý do."
+    delegate.follow(delegate.send(OWN, attends="no", reason="Nằm <b>viện"))
+    assert "Không có việc nào" in page(delegate, "/my")
+
+
+def count_and_remind(clerk, postbox):
+    page(clerk, by_phone := f"{NOTICE}/answers/A2")
+    clerk.follow(clerk.send(by_phone, attends="yes"))
+    for words in ("4 đại biểu chưa trả lời", "Nằm <b>viện", "từ 4 trong 6 đại biểu. Đã chắc 1 "):
+        assert words in clerk.text()
+    clerk.follow(clerk.send(f"{NOTICE}/answers"))
+    assert [*postbox.take(1)] == ["A1"]
+    assert "Hôm nay đã nhắc 1" in clerk.text()
+    assert "4 đại biểu chưa trả lời giấy" in page(clerk, "/office")
+
+
+@pytest.mark.timeout(60)
+def test_the_clerk_prepares_the_notice_with_the_councils_template(office):
+    clerk = opened(office)
+    assert "Gửi giấy triệu tập" in page(clerk, "/office")
+    text = page(clerk, NOTICE)
+    assert "cho 6 đại biểu?" in text
+    assert "Nội dung mật" in text
+    assert SECRET not in text + page(clerk, f"{NOTICE}/preview")
+    change_settings_and_template(clerk)
     page(clerk, NOTICE)
     shown_before = clerk.page
     page(clerk, f"{NOTICE}/details")
@@ -78,22 +104,10 @@ def test_a_delegate_comes_from_the_mail_and_answers(office, postbox):
     delegate.follow(delegate.open(urlsplit(link).path))
     delegate.send("/sign-in/number", number="A5")
     assert delegate.follow(delegate.send("/sign-in/pin", pin=pin)) == OWN
-    assert SECRET not in delegate.page
-    assert [one["path"] for one in delegate.browser.get("/shelf/waiting").json()] == [OWN]
-    assert b"BEGIN:VEVENT" in delegate.browser.get(f"{OWN}/calendar").content
-    delegate.send(OWN, attends="no", reason=" ")
-    assert delegate.refusal() == "Xin vắng cần có lý do."
-    delegate.follow(delegate.send(OWN, attends="no", reason="Nằm <b>viện"))
-    assert "Không có việc nào" in page(delegate, "/my")
-    assert "viện" not in page(office.visitor("A4", Door.SEAT), OWN)
-    page(clerk, by_phone := f"{NOTICE}/answers/A2")
-    clerk.follow(clerk.send(by_phone, attends="yes"))
-    for words in ("4 đại biểu chưa trả lời", "Nằm <b>viện", "từ 4 trong 6 đại biểu. Đã chắc 1 "):
-        assert words in clerk.text()
-    clerk.follow(clerk.send(f"{NOTICE}/answers"))
-    assert [*postbox.take(1)] == ["A1"]
-    assert "Hôm nay đã nhắc 1" in clerk.text()
-    assert "4 đại biểu chưa trả lời giấy" in page(clerk, "/office")
+    ask_to_be_absent(delegate)
+    assert "viện" not in page(other := office.visitor("A4", Door.SEAT), OWN)
+    assert where(other.open("/my/convening")) == OWN
+    count_and_remind(clerk, postbox)
     page(clerk, f"{NOTICE}/details")
     clerk.follow(clerk.fill_in(f"{NOTICE}/details", note="Mặc lễ phục"))
     assert "Gửi bản sửa cho 6" in clerk.text()

@@ -16,7 +16,7 @@ from office.convening.records import Issue
 from office.convening.rules import Event, Line, events_of, lines_of, readiness
 from tests.hub.meeting.sentences import CHAIR, CLERK, Sitting85
 from tests.office.convening.notices import MEETING, SUMMONS
-from tests.office.delegates.council import SIX, at, council
+from tests.office.members.council import SIX, at, council
 
 
 def test_a_secret_item_and_its_parts_are_neutral_lines_and_a_dropped_one_is_none():

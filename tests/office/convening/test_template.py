@@ -14,7 +14,7 @@ from hub.web.rendering import reason
 from office.convening.paper import usual_template
 from office.convening.word_file import UNPACKED_LIMIT, checked, filled
 from tests.office.convening.notices import saved, template
-from tests.office.delegates.council import words_of
+from tests.office.members.council import words_of
 
 ROWS = [["Mục", "Nội dung", "Ai"], ["Thứ Ba"], ["1", "Khai mạc", ""]]
 

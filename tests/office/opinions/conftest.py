@@ -1,5 +1,5 @@
 """The mail server and the worker of the delegates' tests."""
 
-from tests.office.delegates.conftest import mailing, postbox, work
+from tests.office.members.conftest import mailing, postbox, work
 
 __all__ = ["mailing", "postbox", "work"]

@@ -6,17 +6,13 @@ from hub.auth.doors import Door
 from office.opinions.tables import forms
 from tests.days import day_ahead
 from tests.office.convening.test_pages import opened, page
-from tests.office.delegates.council import words_of
 from tests.office.documents.papers import papers_in
+from tests.office.members.council import words_of
 
 NEW, FORM, OWN = "/office/opinions/new", "/office/opinions/1", "/my/opinions/1"
 
 
-@pytest.mark.timeout(60)
-def test_a_form_is_answered_locked_and_passed_on_outside_the_journal(office):
-    clerk = opened(office)
-    journal = office.meeting().number
-    chair, four, five = (office.visitor(one, Door.SEAT) for one in ("A2", "A4", "A5"))
+def draft_and_send(clerk, five):
     page(clerk, NEW)
     typed = {"question": "Chất vấn gì?", "options": "- Đất\n\nThuốc\nRác", "day": day_ahead(-2)}
     clerk.fill_in(NEW, **typed, most="4", proposed="9", hour="chiều")
@@ -29,21 +25,18 @@ def test_a_form_is_answered_locked_and_passed_on_outside_the_journal(office):
     clerk.follow(clerk.fill_in(f"{FORM}/edit", day=day_ahead(3)))
     clerk.follow(clerk.send(FORM, act="send"))
     assert clerk.open(f"{FORM}/edit").status_code == 400
+
+
+def answer_twice(five):
     assert "Xin ý kiến: Chất vấn gì?" in page(five, "/my")
     assert "đọc được tên người trả lời" in page(five, OWN)
     five.fill_in(OWN, chosen=["0", "1", "2"], remark="Mời cả xã")
     assert "tối đa 2" in five.refusal()
     five.follow(five.fill_in(OWN, chosen=["0"]))
     five.follow(five.fill_in(OWN, chosen=["1"]))
-    page(clerk, FORM)
-    assert clerk.send(FORM, act="share").status_code == 400, "no result before the deadline"
-    with papers_in(office.hub.data) as papers, papers.change() as c:
-        c.update(forms, 1, deadline=c.now)
-    five.fill_in(OWN, chosen=["2"])
-    assert "Đã khóa phiếu" in five.refusal()
-    assert "Trình kết quả" in page(clerk, "/office")
-    for words in ("1 trong 6 đại biểu", "Thuốc 1 Dự kiến chọn 1", "Nguyễn Văn A6, Tổ 6", "cả xã"):
-        assert words in page(clerk, FORM)
+
+
+def pass_on(clerk, chair, four):
     assert "Thuốc" not in page(chair, OWN)
     clerk.follow(clerk.send(FORM, act="submit"))
     assert "Mời cả xã Nguyễn Văn A5" in page(chair, OWN)
@@ -54,6 +47,25 @@ def test_a_form_is_answered_locked_and_passed_on_outside_the_journal(office):
     assert "Thuốc\n1\nDự kiến chọn" in paper
     assert "Văn A5" not in four.text()
     assert "Văn A6" not in paper + chair.text() + four.text()
+
+
+@pytest.mark.timeout(60)
+def test_a_form_is_answered_locked_and_passed_on_outside_the_journal(office):
+    clerk = opened(office)
+    journal = office.meeting().number
+    chair, four, five = (office.visitor(one, Door.SEAT) for one in ("A2", "A4", "A5"))
+    draft_and_send(clerk, five)
+    answer_twice(five)
+    page(clerk, FORM)
+    assert clerk.send(FORM, act="share").status_code == 400, "no result before the deadline"
+    with papers_in(office.hub.data) as papers, papers.change() as c:
+        c.update(forms, 1, deadline=c.now)
+    five.fill_in(OWN, chosen=["2"])
+    assert "Đã khóa phiếu" in five.refusal()
+    assert "Trình kết quả" in page(clerk, "/office")
+    for words in ("1 trong 6 đại biểu", "Thuốc 1 Dự kiến chọn 1", "Nguyễn Văn A6, Tổ 6", "cả xã"):
+        assert words in page(clerk, FORM)
+    pass_on(clerk, chair, four)
     assert "Đã khóa" in page(four, "/my/opinions")
     assert "Đã khóa" in page(clerk, "/office/opinions")
     assert office.meeting().number == journal

@@ -6,12 +6,12 @@ from msgspec.structs import replace
 
 from db.engine import write
 from hub.meeting.base import Refused
-from office.delegates.rules import roster_of
 from office.kit.changes import change
+from office.members.rules import roster_of
 from office.opinions.rules import Answer, Inquiry, Stage, answer_to, result_of
 from office.opinions.tables import answers, forms
 from tests.office.convening.notices import MEETING
-from tests.office.delegates.council import BY, at, give_addresses
+from tests.office.members.council import BY, at, give_addresses
 
 ROSTER = tuple(roster_of(MEETING))
 FORM = Inquiry(id=1, question="?", options=("a", "b", "c"), most=2, deadline=10, roster=ROSTER)

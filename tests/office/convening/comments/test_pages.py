@@ -3,10 +3,14 @@
 import pytest
 
 from hub.auth.doors import Door
+from hub.meeting.agenda.agenda import StartItem
+from hub.meeting.kinds import AttendanceKind
+from hub.meeting.sitting.attendance import RecordAttendance
+from hub.meeting.sitting.session import OpenSitting
 from office.documents.tables import paper_items
 from tests.office.convening.test_pages import opened, page
-from tests.office.delegates.council import SECRET, words_of
 from tests.office.documents.papers import papers_in
+from tests.office.members.council import SECRET, SIX, council, words_of
 from tests.office.secretariat import ONE
 
 OWN, COLLECTED = "/my/comments/1", f"{ONE}/comments"
@@ -43,3 +47,18 @@ def test_comments_reach_the_office_and_nobody_else(office):
     words = words_of(clerk.browser.get(f"{COLLECTED}/file").content)
     assert "Dự toán, lần 1\nNguyễn Văn A5, Tổ 5\nTrang 2 <i>sai\nsố" in words
     assert not [gone for gone in ("Nói hớ", "thành mật", "họp sớm") if gone in words]
+
+
+@pytest.mark.long
+def test_an_item_that_is_taken_up_takes_no_more_comments(office):
+    here = RecordAttendance(sitting="B1", people=tuple(SIX), kind=AttendanceKind.PRESENT)
+    office.opens(
+        council(), ("C1", here), ("A1", OpenSitting(sitting="B1")), ("A1", StartItem(item="1"))
+    )
+    four = office.visitor("A4", Door.SEAT)
+    waiting = f"{OWN}/write?item=2"
+    assert "The council is sitting" in page(four, waiting)
+    four.page = four.page.replace(waiting, begun := f"{OWN}/write?item=1")
+    assert four.fill_in(begun, text="Muộn").status_code == 400
+    assert "Comments are closed: the matter has been taken up. Muộn" in four.text()
+    assert "Muộn" not in page(office.visitor("C1"), COLLECTED)

@@ -14,7 +14,7 @@ DELEGATES = frozenset({Role.DELEGATE})
 
 
 def front(ask: Ask) -> Response:
-    return show(ask, "delegates/front.html", todos=_todos(ask))
+    return show(ask, "members/front.html", todos=_todos(ask))
 
 
 def waiting(ask: Ask) -> Response:

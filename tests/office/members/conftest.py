@@ -10,7 +10,7 @@ from hub.settings import Settings
 from office.kit.jobs import queue
 from office.kit.jobs.worker import Worker
 from office.kit.registry import job_kinds
-from tests.office.delegates.council import Postbox, at
+from tests.office.members.council import Postbox, at
 
 
 @pytest.fixture

@@ -13,11 +13,11 @@ from sqlalchemy import func, select
 from db.engine import write
 from hub.catalogue import text
 from hub.meeting.base import Refused
-from office.delegates.rules import Delegate
-from office.delegates.tables import letters
 from office.kit.jobs import Job, JobKind, Outcome, Retry, enqueue
 from office.kit.notices.mail import mailbox_of
 from office.kit.notices.tables import mailbox
+from office.members.rules import Delegate
+from office.members.tables import letters
 
 if TYPE_CHECKING:
     from datetime import date
@@ -109,7 +109,8 @@ class Mailing(Struct, frozen=True):
     def last_day(self, connection: Connection) -> date | None:
         """Return when delegates were last reminded."""
         latest = select(func.max(letters.c.day)).where(self.own, _REMINDERS)
-        return connection.scalar(latest)
+        day: date | None = connection.scalar(latest)
+        return day
 
     def reminders(self, connection: Connection) -> int:
         """Return on how many days reminders went out."""
@@ -148,7 +149,7 @@ def mail(settings: Settings, address: str, letter: Letter) -> None:
 
 def way_in(settings: Settings, language: str, path: str) -> str:
     """Return the lines of a letter that lead to a delegate's page."""
-    return f"{text(language, 'delegates.way_in')}\n{settings.public_origins[0]}{path}"
+    return f"{text(language, 'members.way_in')}\n{settings.public_origins[0]}{path}"
 
 
 def _deliver(job: Job, compose: Compose) -> None:
@@ -175,7 +176,7 @@ def _send(job: Job, row: Row[Any], compose: Compose) -> State:
     with job.office.connect() as connection:
         box = mailbox_of(connection, row.person)
     if box is None or not box.address:
-        raise Refused("delegates.no_address")
+        raise Refused("members.no_address")
     letter = compose(job, row, box.language)
     if letter is None:
         return State.NEEDLESS

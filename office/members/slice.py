@@ -1,10 +1,10 @@
 """Registers the delegates' first page and the list of their addresses."""
 
 from hub.web.pages import SEAT_DOOR
-from office.delegates import addresses, pages
-from office.delegates.pages import DELEGATES, MY
 from office.kit.roles import SET_UP
 from office.kit.slice import SESSION, Page, Slice
+from office.members import addresses, pages
+from office.members.pages import DELEGATES, MY
 
 SLICE = Slice(
     pages=[

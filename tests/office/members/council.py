@@ -18,8 +18,8 @@ from hub.meeting.base import SECOND
 from hub.meeting.kinds import ItemKind
 from hub.meeting.sitting.session import Plan
 from hub.meeting.state.meeting import Item, Session, Sitting
-from office.delegates.addresses import keep_address
 from office.kit.changes import change
+from office.members.addresses import keep_address
 from tests.hub.meeting.sentences import items, people, plan
 from tests.hub.served import free_port
 from tests.pace import PATIENCE

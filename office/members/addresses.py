@@ -5,14 +5,14 @@ from collections.abc import Mapping, Sequence
 from starlette.responses import Response
 
 from hub.web.asking import Ask
-from office.delegates.letters import addresses
-from office.delegates.rules import ADDRESS, Delegate, owner_of, roster_of
 from office.kit.changes import Change, change
 from office.kit.form_marks import mark_of
 from office.kit.forms import EmailField, Form
 from office.kit.notices.mail import mailbox_of
 from office.kit.notices.tables import mailbox
 from office.kit.rendering import show
+from office.members.letters import addresses
+from office.members.rules import ADDRESS, Delegate, owner_of, roster_of
 from office.session.visiting import Held, held
 
 
@@ -71,4 +71,4 @@ def _page(ask: Ask, found: Held, wrong: dict[str, tuple[str, str]], strays: list
     values = {"roster": roster, "known": known, "wrong": wrong, "strays": strays}
     status = 400 if wrong or strays else 200
     saved = "saved" in ask.query
-    return show(ask, "delegates/addresses.html", status, held=found, saved=saved, **values)
+    return show(ask, "members/addresses.html", status, held=found, saved=saved, **values)

@@ -5,9 +5,9 @@ from datetime import date, datetime
 import pytest
 from msgspec.structs import replace
 
-from office.delegates.rules import Delegate, owner_of, reminder_due, roster_of
+from office.members.rules import Delegate, owner_of, reminder_due, roster_of
 from tests.hub.meeting.sentences import Sitting85
-from tests.office.delegates.council import council
+from tests.office.members.council import council
 
 
 def test_the_roster_holds_delegates_only_and_tells_namesakes_apart():
