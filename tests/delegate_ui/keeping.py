@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import json
 import time
 from contextlib import asynccontextmanager
 from typing import TYPE_CHECKING, Any
@@ -54,6 +55,11 @@ async def switched_on(
         await context.close()
 
 
+async def reloaded_without_hub(hall: Hall, tablet: Tablet) -> None:
+    await asyncio.to_thread(hall.hub.kill)
+    await tablet.page.reload()
+
+
 async def counts(tablet: Tablet, words: str) -> None:
     """Wait until the line under the item's documents says this."""
     await tablet.page.locator(".of-count", has_text=words).wait_for()
@@ -63,12 +69,16 @@ async def keeps_all(tablet: Tablet, count: int = 3) -> None:
     await counts(tablet, f"Cả kỳ họp: {count} tài liệu, đọc được khi mất mạng")
 
 
+async def until(tablet: Tablet, script: str) -> None:
+    """Wait until a script is true; Playwright's own waiting does not await promises."""
+    async with asyncio.timeout(PATIENCE):
+        while not await tablet.page.evaluate(script):
+            await tablet.page.wait_for_timeout(100)
+
+
 async def stores(tablet: Tablet, versions: set[int] | None) -> None:
     """Wait until there are records of exactly these versions; None means no database."""
-    async with asyncio.timeout(PATIENCE):
-        while True:
-            names = await tablet.page.evaluate(RECORDS)
-            found = names and {int(name.split("/")[0]) for name in names if name[0].isdigit()}
-            if found == versions:
-                return
-            await tablet.page.wait_for_timeout(100)
+    wanted = json.dumps(versions and sorted(versions), separators=(",", ":"))
+    ids = "[...new Set(names.map(Number.parseFloat).filter(Boolean))].sort((a, b) => a - b)"
+    found = f"({RECORDS})().then((names) => JSON.stringify(names && {ids}))"
+    await until(tablet, f"async () => await {found} === '{wanted}'")

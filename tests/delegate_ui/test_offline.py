@@ -1,8 +1,9 @@
-"""Documents on a tablet whose hub is really off, and how they leave the tablet again."""
+"""Documents on a tablet whose hub is really off."""
 
 from __future__ import annotations
 
 import asyncio
+import json
 import os
 import shutil
 import subprocess
@@ -10,33 +11,34 @@ from typing import TYPE_CHECKING
 
 import pytest
 
-from hub.auth import accounts, sessions
-from hub.auth.audit import By
+from hatch_build import SCREENS
 from hub.auth.certificates import authority_file
-from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.votes.vote_closing import CloseVote
-from tests.browsing import CHROMIUM, ROOT, WHOLE, looks
-from tests.days import day_ahead
-from tests.delegate_ui.keeping import CACHED, RECORDS, counts, keeps_all, stores, switched_on
+from tests.browsing import ROOT, WHOLE, looks
+from tests.delegate_ui.keeping import (
+    CACHED,
+    RECORDS,
+    counts,
+    keeps_all,
+    reloaded_without_hub,
+    stores,
+    switched_on,
+    until,
+)
 from tests.delegate_ui.reading import DRAFT, TALKING, at_page, paperless, reads, row
-from tests.delegate_ui.sitting import DISCUSSION, HA, SITTING, SON
+from tests.delegate_ui.sitting import DISCUSSION, HA, SON
 from tests.delegate_ui.test_look import dressed, looked_over
+from tests.delegate_ui.test_notes import OUTBOX, types
+from tests.hub.served import by_command
 
 if TYPE_CHECKING:
     from pathlib import Path
 
-    from tests.delegate_ui.conftest import Hall, Tablet
+    from tests.delegate_ui.conftest import Hall
 
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(180)]
 
-CLERKS = By("VP1", "")
-NOTHING = "Máy này không giữ tài liệu nào"
 WORKERS = "async () => (await navigator.serviceWorker.getRegistrations()).length"
-
-
-async def reloaded_without_hub(hall: Hall, tablet: Tablet) -> None:
-    await asyncio.to_thread(hall.hub.kill)
-    await tablet.page.reload()
 
 
 def readable_in(profile: Path, *texts: str) -> list[Path]:
@@ -84,6 +86,77 @@ async def test_after_a_restart_with_the_hub_off_one_reads_and_searches_until_it_
 
 
 @pytest.mark.long
+async def test_notes_are_read_and_written_with_the_hub_off_and_reach_it_later(
+    hall: Hall, tmp_path: Path
+) -> None:
+    profile, sent, unsent = tmp_path / "profile", "hoi lai so lieu", "viet khi mat mang"
+    async with paperless(hall):
+        async with switched_on(hall, profile, HA) as tablet:
+            await reads(tablet)
+            await tablet.key("Ghi chú").click()
+            await types(tablet, sent)
+            await until(tablet, f"async () => (await ({RECORDS})()).includes('notes/1')")
+            await until(tablet, f"{OUTBOX} === 0")
+            await tablet.page.locator(".rd-back").click()
+            await keeps_all(tablet)
+            await asyncio.to_thread(hall.hub.kill)
+        async with switched_on(hall, profile) as tablet:
+            await row(tablet, "1 ghi chú của tôi").click()
+            await tablet.key("Ghi chú").click()
+            await types(tablet, unsent)
+            await tablet.page.get_by_text("sẽ gửi khi có mạng").wait_for()
+            await looked_over(tablet, "offline-notes")
+        assert readable_in(profile, sent, unsent) == []
+        async with switched_on(hall, profile) as tablet:
+            await row(tablet, "2 ghi chú của tôi").wait_for()
+            await asyncio.to_thread(hall.hub.start)
+            await row(await hall.tablet(device="phone"), "2 ghi chú của tôi").wait_for()
+
+
+def upgraded(folder: Path) -> Path:
+    """Return a folder with the screens of another build."""
+    for screen in SCREENS:
+        bundle = shutil.copytree(ROOT / screen, folder / screen) / "static/bundle"
+        for script in (*bundle.glob("main-*.js"), *bundle.glob("offline-*.js")):
+            script.rename(script.with_stem(f"{script.stem}-new"))
+        named = json.loads((bundle / "manifest.json").read_text())
+        named |= {"build": "new", "script": named["script"].replace(".js", "-new.js")}
+        (bundle / "manifest.json").write_text(json.dumps(named))
+    return folder
+
+
+@pytest.mark.long
+async def test_after_an_upgrade_both_pages_are_of_the_new_build(hall: Hall, tmp_path: Path) -> None:
+    async with paperless(hall):
+        tablet = await hall.tablet()
+        await keeps_all(tablet)
+        await asyncio.to_thread(hall.hub.kill)
+        hall.hub.launch = by_command
+        first = {"PYTHONPATH": str(upgraded(tmp_path / "new")), "PYTHONSAFEPATH": "1"}
+        hall.hub.environment |= first
+        await asyncio.to_thread(hall.hub.start)
+        await tablet.page.locator("body[data-build=new] .top .tm").wait_for()
+        await until(tablet, "async () => `${await caches.keys()}` === 'nghitruong-offline-new'")
+        await keeps_all(tablet)
+        await reloaded_without_hub(hall, tablet)
+        await tablet.page.locator("script[src$='-new.js']").wait_for(state="attached")
+        await reads(tablet)
+
+
+@pytest.mark.long
+async def test_a_silent_network_opens_the_copies_too(hall: Hall) -> None:
+    async with paperless(hall):
+        tablet = await hall.tablet()
+        await keeps_all(tablet)
+        hall.wire.silence()
+        await tablet.page.reload()
+        await reads(tablet, 2)
+        hall.wire.mend()
+        await tablet.page.locator(".top .tm").wait_for()
+        await at_page(tablet, 2)
+
+
+@pytest.mark.long
 async def test_a_session_without_documents_costs_nothing(hall: Hall) -> None:
     await hall.open(*TALKING)
     context = await hall.context(HA)
@@ -94,122 +167,6 @@ async def test_a_session_without_documents_costs_nothing(hall: Hall) -> None:
     await page.wait_for_event("response", lambda answer: "/shelf?" in answer.url)
     assert [url for url in asked if "lease" in url or "/tablet-" in url or "manifest" in url] == []
     assert (await page.evaluate(RECORDS), await page.evaluate(WORKERS)) == (None, 0)
-
-
-@pytest.mark.long
-async def test_withdrawal_the_issuers_rule_and_a_closed_sitting_delete_copies(hall: Hall) -> None:
-    async with paperless(hall) as papers:
-        extra = await asyncio.to_thread(papers.add)
-        tablet = await hall.tablet()
-        await keeps_all(tablet, 4)
-        papers.withdraw(extra)
-        papers.keep(2, "never")
-        await counts(tablet, "3 tài liệu, 2 tài liệu đọc được khi mất mạng")
-        await stores(tablet, {1, 3})
-        await row(tablet, "Chỉ đọc khi có mạng").click()
-        await at_page(tablet, 1)
-        await hall.ask(DecidePrivacy(sitting=SITTING, closed=True, reason="Nội dung mật"))
-        await stores(tablet, {3})
-        await reloaded_without_hub(hall, tablet)
-        await row(tablet, "Mức thu học phí").wait_for()
-        assert await tablet.page.locator(".rd-rows button").count() == 1
-        await tablet.page.goto(f"{hall.wire.url}/tablet?version=1")
-        await tablet.page.get_by_text("Tài liệu này không có").wait_for()
-
-
-async def signs_in(hall: Hall, tablet: Tablet, person: str) -> None:
-    doors, page = hall.hub.doors, tablet.page
-    pin = accounts.new_pin(doors, person, CLERKS, hall.hub.clock.now())
-    await page.goto(f"{hall.wire.url}/sign-in")
-    for name, typed in (("number", accounts.find(doors, person).number), ("pin", pin)):
-        await page.locator(f"input[name={name}]").fill(str(typed))
-        await page.keyboard.press("Enter")
-    await page.wait_for_url("**/tablet")
-
-
-@pytest.mark.long
-async def test_signing_out_revoking_and_another_person_clear_the_tablet(hall: Hall) -> None:
-    async with paperless(hall) as papers:
-        private = await asyncio.to_thread(papers.add, to=[HA])
-        tablet = await hall.tablet()
-        page = tablet.page
-        await keeps_all(tablet, 4)
-        await stores(tablet, {1, 2, 3, private})
-        await signs_in(hall, tablet, SON)
-        await keeps_all(tablet)
-        await stores(tablet, {1, 2, 3})
-        await page.goto(f"{hall.wire.url}/account")
-        await tablet.key("Đăng xuất").last.click()
-        await page.wait_for_url("**/sign-in")
-        await stores(tablet, None)
-        await signs_in(hall, tablet, HA)
-        await keeps_all(tablet, 4)
-        sessions.revoke_person(hall.hub.doors, HA, CLERKS, hall.hub.clock.now())
-        await stores(tablet, None)
-        await reloaded_without_hub(hall, tablet)
-        await page.get_by_text(NOTHING).wait_for()
-
-
-@pytest.mark.long
-async def test_a_tablet_revoked_while_away_is_cleared_at_its_next_contact(hall: Hall) -> None:
-    async with paperless(hall):
-        tablet = await hall.tablet()
-        await keeps_all(tablet)
-        await reloaded_without_hub(hall, tablet)
-        await reads(tablet)
-        sessions.revoke_person(hall.hub.doors, HA, CLERKS, hall.hub.clock.now())
-        await asyncio.to_thread(hall.hub.start)
-        await tablet.page.wait_for_url("**/sign-in")
-        await stores(tablet, None)
-
-
-@pytest.mark.long
-async def test_a_sign_in_that_runs_out_locks_the_copies_and_the_next_needs_no_fetching(
-    hall: Hall,
-) -> None:
-    async with paperless(hall):
-        tablet = await hall.tablet()
-        await signs_in(hall, tablet, HA)
-        await keeps_all(tablet)
-        await tablet.page.context.clear_cookies(name="nt-seat")
-        await tablet.page.reload()
-        hall.wire.cut()
-        await tablet.page.goto(f"{hall.wire.url}/tablet")
-        await tablet.page.get_by_text(NOTHING).wait_for()
-        await tablet.page.goto("about:blank")
-        hall.wire.mend()
-        asked: list[str] = []
-        tablet.page.on("request", lambda request: asked.append(request.url))
-        await signs_in(hall, tablet, HA)
-        await keeps_all(tablet)
-        assert [url for url in asked if "/packs/" in url] == []
-
-
-def on_day(folder: Path, day: str) -> Path:
-    """Return a Chromium whose clock shows another day."""
-    script = folder / f"chromium-{day}"
-    command = f"{ROOT}/scripts/on-day '{day} 12:00' {CHROMIUM}"
-    script.write_text(f'#!/bin/sh\nunset ON_DAY_AHEAD LD_PRELOAD\nexec {command} "$@"\n')
-    script.chmod(0o700)
-    return script
-
-
-@pytest.mark.long
-async def test_without_any_contact_copies_end_with_the_session_and_then_with_their_time(
-    hall: Hall, tmp_path: Path
-) -> None:
-    hall.hub.environment["NGHITRUONG_OFFLINE_HOURS"] = str(24 * 6)
-    profile = tmp_path / "profile"
-    async with paperless(hall) as papers:
-        papers.keep(1, "session")
-        async with switched_on(hall, profile, HA, **WHOLE) as tablet:
-            await keeps_all(tablet)
-            await asyncio.to_thread(hall.hub.kill)
-    for days, left in ((4, {2, 3}), (8, None)):
-        day = day_ahead(days)
-        async with switched_on(hall, profile, executable_path=on_day(tmp_path, day)) as tablet:
-            await tablet.page.get_by_text("1 tài liệu khác" if left else NOTHING).wait_for()
-            await stores(tablet, left)
 
 
 @pytest.mark.long
@@ -292,7 +249,12 @@ async def test_over_https_with_the_hubs_own_authority_the_app_can_be_installed(
     hall.hub.environment["NGHITRUONG_TLS"] = "true"
     hall.hub.url = hall.hub.url.replace("http:", "https:")
     async with paperless(hall):
-        device = WHOLE | {"env": trusting(tmp_path / "home", authority_file(hall.hub.data / "keys"))}
+        warned = WHOLE | {"ignore_https_errors": True}  # as after "continue to this site"
+        async with switched_on(hall, tmp_path / "warned", SON, **warned) as tablet:
+            await counts(tablet, "máy chưa tin chứng chỉ")
+        device = WHOLE | {
+            "env": trusting(tmp_path / "home", authority_file(hall.hub.data / "keys"))
+        }
         async with switched_on(hall, tmp_path / "profile", HA, **device) as tablet:
             await keeps_all(tablet)
             tools = await tablet.page.context.new_cdp_session(tablet.page)

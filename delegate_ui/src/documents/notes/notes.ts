@@ -2,6 +2,8 @@
 
 import { type ReadonlySignal, type Signal, computed, signal, untracked } from "@preact/signals";
 import type { Shelf } from "../../../../hub/client/documents/shelf.ts";
+import { sessionOver } from "../offline/lease.ts";
+import { mayKeep } from "../offline/plan.ts";
 import type { Reader } from "../reader.ts";
 import { send } from "./exchange.ts";
 import { type Shown, showNotes } from "./moving.ts";
@@ -30,7 +32,7 @@ const POLL_MS = 25_000;
 const SPREAD_MS = 1000;
 
 function mayCopy(shelf: Shelf | undefined, document: number): boolean {
-  return document === 0 || shelf?.documents.some(({ id, offline }) => id === document && offline !== "never") === true;
+  return document === 0 || shelf?.documents.some((one) => one.id === document && mayKeep(one, sessionOver.value)) === true;
 }
 
 /** A new notebook for each person; the one before is closed with its outbox unsent. */

@@ -1,28 +1,19 @@
 /** Holds the device's copies to what the live screen's shelf says. */
 
-import { type ReadonlySignal, computed, effect, signal, untracked } from "@preact/signals";
+import { type ReadonlySignal, computed, effect, untracked } from "@preact/signals";
 import type { ShelvedVersion } from "../../../../hub/client/documents/shelf.ts";
 import { ownName } from "../../people.ts";
 import type { Tablet } from "../../tablet.ts";
 import { fetchMissing } from "./fetching.ts";
 import { install } from "./installing.ts";
 import { secretOf } from "./key.ts";
-import { canKeep, lease, renew, sessionUntil } from "./lease.ts";
+import { LOOK_MS, canKeep, lease, lookAtTime, renew, sessionOver, sessionUntil } from "./lease.ts";
 import { LEDGER, type Ledger, versionIn, wantedOf } from "./plan.ts";
 import { heardAt, listed } from "./sources.ts";
 import { type Vault, asJson, followKey, vault } from "./vault.ts";
 
-/** The time limits are looked at this often. */
-const LOOK_MS = 15_000;
 const RETURNING = "returning";
 const SPREAD_MS = 2000;
-
-const looked = signal(0);
-
-export const sessionOver = computed(() => {
-  void looked.value;
-  return lease.value !== undefined && Date.now() >= sessionUntil(lease.value);
-});
 
 export function keepOffline(tablet: Tablet): void {
   const { live, reader } = tablet;
@@ -95,7 +86,7 @@ function hearOfEnds({ live, reader }: Tablet): void {
     return () => clearTimeout(timer);
   });
   effect(() => {
-    const timer = keeps.value ? setInterval(() => { looked.value += 1; void followKey(); }, LOOK_MS) : undefined;
+    const timer = keeps.value ? setInterval(lookAtTime, LOOK_MS) : undefined;
     return () => clearInterval(timer);
   });
 }

@@ -1,6 +1,6 @@
 /** The hub's permission to keep copies. Asking for it also renews the key's cookie. */
 
-import { signal } from "@preact/signals";
+import { computed, signal } from "@preact/signals";
 import { fetched } from "../../../../hub/client/documents/shelf.ts";
 import { followKey } from "./vault.ts";
 
@@ -21,6 +21,20 @@ export const lease = signal<Lease | undefined>(undefined);
 export const canKeep = (): boolean => isSecureContext;
 
 export const sessionUntil = ({ at, sessionSeconds }: Lease): number => at + sessionSeconds * 1000;
+
+/** The time limits are looked at this often. */
+export const LOOK_MS = 15_000;
+const looks = signal(0);
+
+export const sessionOver = computed(() => {
+  void looks.value;
+  return lease.value !== undefined && Date.now() >= sessionUntil(lease.value);
+});
+
+export function lookAtTime(): void {
+  looks.value += 1;
+  void followKey();
+}
 
 /** Never rejects: the next shelf tries again. */
 export async function renew(): Promise<void> {

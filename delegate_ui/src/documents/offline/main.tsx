@@ -7,22 +7,23 @@ import "../../../../hub/client/style/parts.css";
 import { dress } from "../../../../hub/client/theme.ts";
 import "../../tablet.css";
 import "../reader.css";
+import "../notes/notes.css";
 import "./offline.css";
 import { wide } from "../layout.ts";
+import { plugNotes } from "../notes/plugin.tsx";
 import { createReader } from "../reader.ts";
 import { keepInAddress } from "../sitting.ts";
+import { LOOK_MS } from "./lease.ts";
 import { OfflinePage, missingOf } from "./OfflinePage.tsx";
 import { returnWithHub } from "./returning.ts";
 import { copiesAlone, ledger } from "./sources.ts";
-
-/** The time limits are looked at this often. */
-const LOOK_MS = 15_000;
 
 dress("tablet", document.documentElement.lang === "en" ? "en" : "vi");
 
 const reader = createReader(copiesAlone());
 const back = returnWithHub();
 effect(() => { reader.items.value = ledger.value?.items ?? []; });
+plugNotes(reader);
 reader.plug({ remark: ({ id }) => missingOf(id) });
 if (wide.peek()) reader.panel.value = "contents";
 setInterval(reader.refresh, LOOK_MS);
