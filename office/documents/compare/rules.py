@@ -15,6 +15,7 @@ ALIKE = 0.45  # of their words: less is another clause
 SAME_NUMBER = 0.25  # counts for so much more, so that a clause rewritten in place stays one
 REACH = 60  # how far from the diagonal a partner is looked for; it bounds the time
 _TOKEN = re.compile(r"\s*(?:\d+(?:[.,/]\d+)*|\w+|\S)")  # 10.000.000 changes as a whole
+_FIGURE = re.compile(r"[-+]?\d[\d.,]* ?%?")
 
 Piece = tuple[str, bool]  # a stretch of text, and whether the other version lacks it
 Pair = tuple[Clause | None, Clause | None]
@@ -105,6 +106,8 @@ def _best_partners(old: Sequence[Clause], new: Sequence[Clause]) -> tuple[tuple[
 
 
 def _likeness(own: set[str], other: set[str], was: Clause, now: Clause) -> float:
+    if _FIGURE.fullmatch(was.text) and _FIGURE.fullmatch(now.text):
+        return ALIKE  # a table's cell with another amount
     shared = 2 * len(own & other) / (len(own) + len(other) or 1)
     return shared + SAME_NUMBER * (bool(was.place.level) and was.place == now.place)
 

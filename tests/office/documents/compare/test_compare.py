@@ -83,6 +83,28 @@ def test_a_clause_that_moves_is_one_line_and_a_report_is_compared_by_paragraphs(
     assert told(old, new) == [("Trang 1", "Chuyển chỗ"), ("Trang 1", "Sửa")]
 
 
+def changed(old: list[str], new: list[str]) -> list[tuple[str | None, str | None]]:
+    lines = [line for line in lines_of(old, new) if line.counts]
+    return [(line.old and line.old.text, line.new and line.new.text) for line in lines]
+
+
+def test_the_same_words_in_another_layout_are_no_change() -> None:
+    foot = "Tài liệu phục vụ kỳ họp thứ ba"
+    head, one, two = "CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT", "Điều 1. Mức thu", "Điều 2. Hiệu lực"
+    word = [f"{head}\nNAM\n______\n{one}\n{foot}", f"2\n{two}\n{foot}"]
+    signed = [f"{foot}\n{head} NAM", f"2\n{foot}\n{one}", f"3\n{foot}\n{two}"]
+    assert changed(word, signed) == changed(signed, word) == []
+    other = [page.replace("thứ ba", "thứ tư") for page in signed]
+    assert changed(word, other) == [(foot, foot.replace("thứ ba", "thứ tư"))]
+
+
+def test_an_amount_in_a_table_is_one_change_even_where_a_page_number_could_stand() -> None:
+    old, new = (
+        ["Mầm non\n{}\nTiểu học\n{}".format(*row)] for row in (("1.200", 90), ("1.100", 80))
+    )
+    assert changed(old, new) == [("1.200", "1.100"), ("90", "80")]
+
+
 def test_whatever_is_edited_both_versions_can_be_read_whole_from_the_table() -> None:
     chance, words = random.Random(17), " ".join(FIRST).replace("Nơi nhận:", "").split()
 
