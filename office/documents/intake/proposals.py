@@ -5,7 +5,7 @@ from __future__ import annotations
 from enum import StrEnum, auto
 from typing import TYPE_CHECKING
 
-from msgspec import Struct, convert
+from msgspec import Struct
 from sqlalchemy import select
 
 from hub.meeting.base import Refused
@@ -13,10 +13,9 @@ from office.documents.filing import Facts, add_document, add_version, refuse_pap
 from office.documents.intake.guessing.heading import Heading
 from office.documents.intake.guessing.items import Offer, offers
 from office.documents.intake.guessing.likeness import Likeness
-from office.documents.intake.pile import standing_versions
 from office.documents.intake.tables import Stage, arrivals
-from office.documents.intake.twins import Twin, heading_of
-from office.documents.tables import documents, paper_items, renditions, versions
+from office.documents.intake.twins import Twin, document_of, heading_of, twin_now
+from office.documents.tables import documents, paper_items, renditions
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -76,8 +75,8 @@ def propose(connection: Connection, file: Arrival, agenda: Sequence[Point]) -> P
     if file.item:
         others = [offer for offer in offered if offer.item != file.item]
         offered = [Offer(file.item, "intake.why_chosen", {}, sure=True), *others[:2]]
-    twin = convert(file.twin, Twin | None)
-    document = file.document or _document_of(connection, file.session, twin)
+    twin = twin_now(connection, file)
+    document = file.document or document_of(connection, file.session, twin)
     way = _likely_way(twin, chosen=bool(file.document), filed=bool(document))
     return Proposal(heading=heading, offers=offered, twin=twin, document=document, way=way)
 
@@ -139,10 +138,3 @@ def file_as_version(c: Change, file: Arrival, proposal: Proposal, reason: str) -
         lacking = {name: value for name, value in sure.items() if not getattr(document, name)}
         if lacking:
             c.update(documents, document.id, **lacking)
-
-
-def _document_of(connection: Connection, session: int, twin: Twin | None) -> int | None:
-    if twin is None:
-        return None
-    own = standing_versions(session).where(versions.c.rendition == twin.rendition)
-    return next((version.document for version in connection.execute(own).all()), None)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import PurePath
 from typing import TYPE_CHECKING
 
-from msgspec import Struct
+from msgspec import Struct, convert, structs
 from sqlalchemy import select
 
 from office.documents.intake.guessing.heading import Heading, read_heading
@@ -18,9 +18,9 @@ from office.documents.intake.guessing.likeness import (
     titles_agree,
 )
 from office.documents.intake.guessing.lines import lines_of
-from office.documents.intake.pile import standing_versions
+from office.documents.intake.pile import in_stage, piled, standing_versions
 from office.documents.intake.tables import Stage, arrivals
-from office.documents.tables import pages, renditions
+from office.documents.tables import pages, renditions, versions
 from office.kit.tables.words import plain
 
 if TYPE_CHECKING:
@@ -62,6 +62,35 @@ def find_twin(connection: Connection, file: Arrival, heading: Heading) -> Twin |
             follows = terms_of(heading.title.value) == terms_of(theirs.title.value)
             found.append(Twin(rendition, likeness, share, follows))
     return max(found, key=lambda it: (it.likeness is Likeness.SAME, it.share), default=None)
+
+
+def twin_now(connection: Connection, file: Arrival) -> Twin | None:
+    """Return the twin that still counts, since the clerk decides on files in any order.
+
+    One that was left out hands on to its own twin. A later file that was filed first is one too.
+    """
+    kept = in_stage(file.session, Stage.REVIEW, Stage.FILED, Stage.ASIDE)
+    others = {one.rendition: one for one in connection.execute(piled(kept)) if one.id != file.id}
+    found = twin = convert(file.twin, Twin | None)
+    while found and twin:
+        other = others.pop(twin.rendition, None)
+        if (other and other.stage == Stage.REVIEW) or document_of(connection, file.session, twin):
+            return structs.replace(found, rendition=twin.rendition)
+        twin = convert(other and other.twin, Twin | None)
+        if twin and twin.likeness is not Likeness.SAME:
+            found = twin
+    for other in others.values():
+        if other.stage == Stage.FILED and other.twin and other.twin["rendition"] == file.rendition:
+            return convert(other.twin | {"rendition": other.rendition, "follows": False}, Twin)
+    return None
+
+
+def document_of(connection: Connection, session: int, twin: Twin | None) -> int | None:
+    """Return the document of which the twin is a standing version."""
+    if twin is None:
+        return None
+    own = standing_versions(session).where(versions.c.rendition == twin.rendition)
+    return next((version.document for version in connection.execute(own).all()), None)
 
 
 def _candidates(connection: Connection, file: Arrival) -> list[tuple[int, str]]:

@@ -16,6 +16,7 @@ from tests.office.documents.intake.files import (
     FEES,
     INTAKE,
     ROAD,
+    TEXT,
     VAGUE,
     draft,
     locked,
@@ -66,6 +67,22 @@ def test_the_clerk_settles_a_doubtful_file_and_nothing_typed_is_lost(intake: Int
     assert [clerk.fill_in(vague).status_code for _ in range(2)] == [303, 303]
     assert intake.rows(documents, "item", "number", "title") == [("i3", "7/TTr-UBND", VAGUE)]
     assert clerk.browser.get(f"{vague}/picture").status_code == 400
+
+
+@pytest.mark.parametrize(("first", "act"), [(1, "aside"), (2, "accept")])
+def test_of_two_files_with_one_text_enter_keeps_one_whatever_was_done_first(
+    intake: Intake, first: int, act: str
+) -> None:
+    for number in (1, 2):
+        intake.upload(f"{number}.pdf", pdf(VAGUE, text=TEXT) + b"\n" * number)
+    intake.work()
+    assert "Cùng văn bản với “1.pdf”" in intake.view("?file=2")
+    facts = {"way": "document", "kind": "submission", "title": VAGUE}
+    intake.post(f"{INTAKE}/files/{first}", act=act, **facts)
+    intake.view()
+    intake.clerk.fill_in(intake.form())
+    assert "Cần người xem lại 0" in intake.view()
+    assert intake.rows(documents, "title") == [(VAGUE,)]
 
 
 def test_a_secret_in_a_zip_leaves_only_a_line_even_if_the_job_runs_again(intake: Intake) -> None:
