@@ -136,9 +136,12 @@ def test_a_job_that_is_stopped_or_given_up_leaves_no_rendition_working(mill: Mil
     assert mill.again(rendition).state == "ready"
 
 
-def test_a_child_that_takes_too_long_is_ended(mill: Mill, monkeypatch):
+def test_a_child_that_hangs_is_ended(monkeypatch):
     monkeypatch.setattr(children, "SECONDS", 0)
-    assert said(mill.made(pdf_of("một"))) == ["too_slow"]
+    with TemporaryFile() as file, children.child_with(file, file) as child:
+        child._process.send_signal(signal.SIGSTOP)
+        with pytest.raises(Refused, match="too_slow"):
+            child.ask(bool, "unlock", "")
 
 
 @pytest.mark.parametrize(
