@@ -61,6 +61,7 @@ function setUpChoosing() {
   new MutationObserver(() => {
     count.textContent = count.dataset.words.replace("#", widget.querySelectorAll("progress").length);
     count.hidden = !isSending();
+    count.parentElement.classList.toggle("idle", !widget.querySelector("[data-rows] .job"));
   }).observe(widget.querySelector("[data-rows]"), { childList: true, subtree: true });
 }
 
@@ -74,6 +75,16 @@ async function load(address, options = {}) {
   }
 }
 
+/** Marks the chosen options, and shows only the fields that they need. */
+function showChoices() {
+  const form = document.getElementById("facts");
+  if (!form) return;
+  const way = form.elements.way?.value ?? "document";
+  const needed = { ".for-version": way === "version", ".for-document": way === "document", ".for-other": form.querySelector("[name=item]:checked")?.value === "*" };
+  for (const [selector, shown] of Object.entries(needed)) form.querySelector(selector)?.toggleAttribute("hidden", !shown);
+  for (const option of form.querySelectorAll(".opt")) option.classList.toggle("on", option.control.checked);
+}
+
 function swap(page, selectors) {
   const focused = document.activeElement.id;
   const scrolled = document.getElementById("intake-queue")?.scrollTop;
@@ -81,6 +92,7 @@ function swap(page, selectors) {
     const [old, fresh] = [document.querySelector(selector), page.querySelector(selector)];
     if (old && fresh && !old.isEqualNode(fresh)) old.replaceWith(fresh);
   }
+  showChoices();
   document.getElementById("intake-queue")?.scrollTo(0, scrolled);
   if (document.activeElement === document.body) document.getElementById(focused)?.focus({ preventScroll: true });
 }
@@ -143,12 +155,15 @@ function pressKey(event) {
   if (!option) return;
   event.preventDefault();
   option.checked = true;
+  showChoices();
   const items = option.value === "document" && option.form.querySelector("[name=item]:checked");
   (option.value === "*" ? option.form.elements.other : items || option).focus();
 }
 
 setUpChoosing();
+showChoices();
 arrive();
+document.addEventListener("change", showChoices);
 addEventListener("keydown", pressKey);
 document.addEventListener("uploaded", () => { if (!isSending()) lookSoon(0); });
 document.addEventListener("click", (event) => {
@@ -156,7 +171,10 @@ document.addEventListener("click", (event) => {
   if (link) void go(event, link.href);
 });
 addEventListener("submit", (event) => {
-  const form = event.target;
-  if (form.matches("main [method=post]")) void go(event, form.action, { method: "POST", body: new URLSearchParams(new FormData(form, event.submitter)) });
+  const { target: form, submitter } = event;
+  if (!form.matches("main [method=post]")) return;
+  const body = new URLSearchParams(new FormData(form));
+  if (submitter?.name) body.set(submitter.name, submitter.value);
+  void go(event, form.action, { method: "POST", body });
 }, true);
 if (document.querySelector("[data-working]")) lookSoon();

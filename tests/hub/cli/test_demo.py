@@ -3,16 +3,13 @@
 from __future__ import annotations
 
 import json
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 
 from tests.hub.cli.running import children_of, gone, running, status_of
 from tests.hub.cli.typed import asked, done, stopped, typed
 from tests.hub.served import Hub, free_port
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 pytestmark = [pytest.mark.timeout(120), pytest.mark.heavy]
 
@@ -50,10 +47,13 @@ def test_one_line_tells_a_script_every_way_in_and_each_is_open(tmp_path: Path) -
         for url in (ways["url"], *links, display["url"], ways["url"] + "/healthz"):
             assert url.startswith(ways["url"])
             assert status_of(url) == 200
-        simulation = children_of(served.process.pid)
-        assert len(simulation) == 1
+        children = children_of(served.process.pid)
+        commands = [Path(f"/proc/{child}/cmdline").read_bytes() for child in children]
+        # The worker may have started by now: it makes the demonstration's documents.
+        [simulation] = [one for one in commands if b"--watched" not in one]
+        assert b"hub.demo.simulation" in simulation
         assert served.stop()[0] == 0
-        assert gone(simulation)
+        assert gone(children)
 
 
 def test_a_killed_demonstration_leaves_no_simulation_behind(tmp_path: Path) -> None:

@@ -52,6 +52,7 @@ def test_a_dropped_folder_is_reviewed_by_keys_while_the_rest_of_it_goes_up(
     intake.work()
     page.get_by_text("Theo tên tệp hoặc thư mục").wait_for()
     assert not faults(page)
+    assert page.get_by_role("combobox", name="Mục khác…").is_hidden()
     page.keyboard.press("2")
     page.get_by_role("combobox", name="Mục khác…").select_option("i1")
     page.keyboard.press("Enter")
