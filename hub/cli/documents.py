@@ -59,7 +59,7 @@ def run(arguments: Namespace) -> int:
     settings, files = settings_in(arguments.data), _files(arguments.paths)
     session, points = _agenda(settings, arguments.session)
     delivery = Delivery(session=session, item=_item(points, arguments.item))
-    if not (arguments.no_secrets or _declared(len(files))):
+    if not (arguments.no_secrets or _declared(len(files), arguments.issue)):
         raise Stopped("cli.documents_undeclared")
     lower_priority()
     office = open_office(settings.data_dir, settings.database_url)
@@ -105,9 +105,12 @@ def _item(points: list[Point], number: int | None) -> str:
     return item
 
 
-def _declared(count: int) -> bool:
+def _declared(count: int, issuing: bool) -> bool:
     if not (sys.stdin and sys.stdin.isatty()):
-        return False
+        # A script can't be asked. It may file drafts, but nothing leaves the office unasked.
+        if not issuing:
+            _tell("cli.documents_implied")
+        return not issuing
     _tell("cli.documents_declare", count=count)
     return sys.stdin.readline().strip().lower() in YES
 

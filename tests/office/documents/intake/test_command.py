@@ -24,7 +24,7 @@ pytestmark = pytest.mark.timeout(900)
 
 
 def started(data: Path, *typed: object) -> subprocess.Popen[str]:
-    command = [sys.executable, "-m", "hub", "documents", "import", "--data", data, "--no-secrets"]
+    command = [sys.executable, "-m", "hub", "documents", "import", "--data", data]
     pipes = {"stdout": subprocess.PIPE, "stderr": subprocess.PIPE, "text": True}
     english = os.environ | {"NGHITRUONG_LANGUAGE": "en"}
     return subprocess.Popen([*command, "--json", *typed], env=english, **pipes)
@@ -51,7 +51,7 @@ def test_without_a_hub_it_files_issues_and_tells_of_failures(
 ) -> None:
     office.hub.prepare(agenda())
     (folder / os.fsdecode("Tê tr×nh häc phÝ.pdf".encode("cp1252"))).touch()
-    status, files, told = imported(office.hub.data, folder, "--issue")
+    status, files, told = imported(office.hub.data, folder, "--no-secrets", "--issue")
     assert (status, files.pop("Tờ trình học phí.pdf")["outcome"]) == (1, "failed")
     assert sorted(one["outcome"] for one in files.values()) == ["filed", "issued"]
     assert {(one["document"], one["item"], one["title"]) for one in files.values()} == {
@@ -69,7 +69,7 @@ def test_it_stops_before_taking_anything_and_says_why(
 
     assert "nghitruong import" in refusal(folder)
     office.hub.prepare(agenda())
-    assert "--no-secrets" in refusal(folder)
+    assert "--no-secrets" in refusal(folder, "--issue")
     assert "99" in refusal(folder, "--item", 99)
     assert "nowhere" in refusal(folder, "nowhere")
     (empty := folder / "rỗng").mkdir()
@@ -98,7 +98,7 @@ def test_interrupted_beside_a_hub_and_asked_again_it_ends_with_each_file_once(
         process.communicate(timeout=PATIENCE)
     _, files, _ = imported(office.hub.data, folder, "--review")
     assert sorted(one["outcome"] for one in files.values()) == ["filed", "review", "review"]
-    status, files, _ = imported(office.hub.data, folder, "--issue")
+    status, files, _ = imported(office.hub.data, folder, "--no-secrets", "--issue")
     assert (status, sorted(one["version"] for one in files.values())) == (0, [1, 2, 3])
     shelf = delegate.browser.get("/shelf").json()["documents"]
     assert [(one["item"], one["title"]) for one in shelf] == [("i2", FEES), ("", VAGUE)]
