@@ -66,7 +66,7 @@ PAGE = """<!doctype html>
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <title>{title}</title>
 <link rel="icon" href="{icon}">
-{style}<script type="module" src="/static/{screen}/{script}"></script>
+{style}<script type="module" src="{script}"></script>
 </head>
 <body data-session="{session}" data-screen="{kind}" data-build="{build}"{more}>
 <div id="screen"></div>
@@ -106,8 +106,7 @@ def screen_page(
         title=text(language, f"live.title_{kind}"),
         icon=versioned("icon.svg"),
         style=_style(screen, bundle.style),
-        screen=screen,
-        script=bundle.script,
+        script=f"/static/{screen}/{bundle.script}",
         session=session,
         kind=kind,
         build=bundle.build,

@@ -34,7 +34,7 @@ from tests.hub.served import by_command
 if TYPE_CHECKING:
     from pathlib import Path
 
-    from tests.delegate_ui.conftest import Hall
+    from tests.delegate_ui.conftest import Hall, Tablet
 
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(180)]
 
@@ -49,6 +49,24 @@ def readable_in(profile: Path, *texts: str) -> list[Path]:
     return [file for file in files if any(text in file.read_bytes() for text in sought)]
 
 
+async def reads_and_searches(tablet: Tablet) -> None:
+    """Go by the draft's contents, then find a page of another document."""
+    page = tablet.page
+    await reads(tablet)
+    await page.get_by_role("button", name="Điều 5. Hiệu lực").click()
+    assert (
+        await (await at_page(tablet, 5))
+        .locator("img")
+        .evaluate("(picture) => picture.decode().then(() => picture.naturalWidth)")
+    )
+    await tablet.key("Tìm").click()
+    await tablet.key("Cả kỳ họp").click()
+    await page.get_by_role("searchbox").fill("mien hoc phi")
+    await page.get_by_text("Kết quả 1 trong 1").wait_for()
+    await tablet.key("Đọc trang này").click()
+    await page.wait_for_url("**version=3*")
+
+
 async def test_after_a_restart_with_the_hub_off_one_reads_and_searches_until_it_is_back(
     hall: Hall, tmp_path: Path
 ) -> None:
@@ -61,19 +79,7 @@ async def test_after_a_restart_with_the_hub_off_one_reads_and_searches_until_it_
             page = tablet.page
             await tablet.says("Mất kết nối từ")
             await looked_over(tablet, "offline-list")
-            await reads(tablet)
-            await page.get_by_role("button", name="Điều 5. Hiệu lực").click()
-            assert (
-                await (await at_page(tablet, 5))
-                .locator("img")
-                .evaluate("(picture) => picture.decode().then(() => picture.naturalWidth)")
-            )
-            await tablet.key("Tìm").click()
-            await tablet.key("Cả kỳ họp").click()
-            await page.get_by_role("searchbox").fill("mien hoc phi")
-            await page.get_by_text("Kết quả 1 trong 1").wait_for()
-            await tablet.key("Đọc trang này").click()
-            await page.wait_for_url("**version=3*")
+            await reads_and_searches(tablet)
             (cached,) = (await page.evaluate(CACHED)).values()
             assert all("offline" in url or url.endswith(".woff2") for url in cached)
             async with page.expect_response("**/versions/1/opened*"):
@@ -169,6 +175,16 @@ async def test_a_session_without_documents_costs_nothing(hall: Hall) -> None:
     assert (await page.evaluate(RECORDS), await page.evaluate(WORKERS)) == (None, 0)
 
 
+async def invitee(hall: Hall) -> tuple[Tablet, list[str]]:
+    """Return a filled tablet that no vote covers, and what it asks for from now on."""
+    tablet = await hall.tablet("M01")
+    await tablet.other("Tài liệu")
+    await keeps_all(tablet)
+    asked: list[str] = []
+    tablet.page.on("request", lambda request: asked.append(request.url))
+    return tablet, asked
+
+
 @pytest.mark.long
 async def test_nothing_is_fetched_during_a_vote_and_the_offline_page_says_what_is_old(
     hall: Hall,
@@ -176,11 +192,7 @@ async def test_nothing_is_fetched_during_a_vote_and_the_offline_page_says_what_i
     async with paperless(hall) as papers:
         tablet = await hall.tablet()
         await keeps_all(tablet)
-        watcher = await hall.tablet("M01")  # an invitee's screen is not covered by a vote
-        await watcher.other("Tài liệu")
-        await keeps_all(watcher)
-        asked: list[str] = []
-        watcher.page.on("request", lambda request: asked.append(request.url))
+        watcher, asked = await invitee(hall)
         vote = await hall.vote(600)
         await asyncio.to_thread(papers.revise, 1, DRAFT[:2])
         await counts(watcher, "đang lưu vào máy, xong 2 trong 3")
@@ -188,8 +200,7 @@ async def test_nothing_is_fetched_during_a_vote_and_the_offline_page_says_what_i
         assert [url for url in asked if "/packs/" in url] == []
         await looked_over(watcher, "offline-saving")
         hall.wire.cut()
-        for one in (tablet, watcher):
-            await one.page.reload()
+        await asyncio.gather(tablet.page.reload(), watcher.page.reload())
         await row(watcher, "Đã có lần 2, máy này chỉ có lần 1").click()
         await at_page(watcher, 1)
         await looked_over(watcher, "offline-outdated")
