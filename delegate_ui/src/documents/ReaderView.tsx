@@ -2,12 +2,13 @@
 
 import type { ComponentChildren, JSX } from "preact";
 import { boxOf, placed } from "../../../hub/client/documents/lines.ts";
+import { nameOf } from "../../../hub/client/documents/names.ts";
 import { say } from "../../../hub/client/documents/words.ts";
 import { Key } from "../../../hub/client/parts/Key.tsx";
 import { Menu, type MenuAct } from "../../../hub/client/parts/Menu.tsx";
 import { chooseTheme, theme } from "../../../hub/client/theme.ts";
 import { abreast, pagesShown, wide } from "./layout.ts";
-import { dotted, itemName, nameOf } from "./naming.ts";
+import { dotted, itemName } from "./naming.ts";
 import { AloudNotice, NewerVersion } from "./Notices.tsx";
 import { PageKeys, Pages } from "./Pages.tsx";
 import { Contents, Thumbnails, type VersionProps } from "./Panels.tsx";

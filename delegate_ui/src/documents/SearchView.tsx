@@ -3,6 +3,7 @@
 import type { JSX } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { boxOf, linesOf, placed } from "../../../hub/client/documents/lines.ts";
+import { nameOf } from "../../../hub/client/documents/names.ts";
 import { useLoaded } from "../../../hub/client/documents/loading.ts";
 import { PageView, useWords } from "../../../hub/client/documents/PageView.tsx";
 import { say } from "../../../hub/client/documents/words.ts";
@@ -11,7 +12,7 @@ import { Key } from "../../../hub/client/parts/Key.tsx";
 import { theme } from "../../../hub/client/theme.ts";
 import { phone } from "./layout.ts";
 import { soughtOn } from "./matching.ts";
-import { dotted, itemName, nameOf } from "./naming.ts";
+import { dotted, itemName } from "./naming.ts";
 import type { Reader } from "./reader.ts";
 import type { ReaderViewProps } from "./ReaderView.tsx";
 import type { Found, Hit, Scope } from "./search.ts";

@@ -1,10 +1,11 @@
 /** Documents as rows: those of one item, or all of the session by item. Needs no live socket. */
 
 import type { JSX } from "preact";
+import { nameOf, subjectOf } from "../../../hub/client/documents/names.ts";
 import type { ShelvedDocument } from "../../../hub/client/documents/shelf.ts";
 import { say } from "../../../hub/client/documents/words.ts";
 import { Icon } from "../../../hub/client/parts/Icon.tsx";
-import { dotted, itemName, nameOf, newest, openNewest } from "./naming.ts";
+import { dotted, itemName, newest, openNewest } from "./naming.ts";
 import type { Reader } from "./reader.ts";
 
 /** `most` cuts an item's list short. */
@@ -38,14 +39,14 @@ function Rows({ reader, documents }: { reader: Reader; documents: readonly Shelv
 
 function Row({ reader, document }: { reader: Reader; document: ShelvedDocument }): JSX.Element {
   const { number, pages, opened, changes } = newest(document);
-  const name = nameOf(document, number);
+  const subject = subjectOf(document, reader.items.value.find(({ id }) => id === document.item)?.title);
   const remarks = dotted(...reader.plugins.value.map((plugin) => plugin.remark?.(document)));
   return (
     <button type="button" onClick={() => openNewest(reader, document)}>
       <Icon name="page" />
       <span class="rd-what">
-        <b>{name}</b>
-        {!name.startsWith(document.title) && <span>{document.title}</span>}
+        <b>{nameOf(document, number)}</b>
+        {subject && <span>{subject}</span>}
         <small>
           {dotted(!opened && say("reader.unopened"), remarks || document.body)}{" "}
           {changes && changes.count > 0 && <b class="tag">{say("reader.changes", { count: changes.count, number: changes.against })}</b>}

@@ -1,18 +1,10 @@
-/** What documents, versions and items are called in the lists and in the reader. */
+/** What items are called in the lists and in the reader, and which version a row opens. */
 
 import { text } from "../../../hub/client/catalogue.ts";
-import type { DocumentFacts, ShelvedDocument, ShelvedVersion } from "../../../hub/client/documents/shelf.ts";
-import { isWord, say } from "../../../hub/client/documents/words.ts";
+import type { ShelvedDocument, ShelvedVersion } from "../../../hub/client/documents/shelf.ts";
 import type { Reader } from "./reader.ts";
 
 export const dotted = (...parts: readonly (string | false | undefined)[]): string => parts.filter(Boolean).join(" · ");
-
-/** "Tờ trình 412/TTr-UBND, lần 2"; a document of no kind goes by its title. */
-export function nameOf({ kind, number, title }: DocumentFacts, version: number): string {
-  const key = `reader.kind_${kind}`;
-  const name = isWord(key) ? `${say(key)} ${number}`.trim() : title;
-  return version > 1 ? say("reader.name_version", { name, number: version }) : name;
-}
 
 export function itemName(reader: Reader, id: string | undefined): string | undefined {
   const number = reader.items.value.find((item) => item.id === id)?.number;

@@ -3,12 +3,13 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import { useLoaded } from "../documents/loading.ts";
+import { fullNameOf, nameOf, subjectOf } from "../documents/names.ts";
 import type { ShelvedDocument } from "../documents/shelf.ts";
 import { numberOf } from "../figures.ts";
 import { find } from "../names.ts";
 import { Icon } from "../parts/Icon.tsx";
 import type { Lectern } from "./lectern.ts";
-import { say, titleOf } from "./words.ts";
+import { say } from "./words.ts";
 
 interface ChooserProps { lectern: Lectern; onChosen: () => void }
 
@@ -17,7 +18,7 @@ export function Chooser({ lectern, onChosen }: ChooserProps): JSX.Element {
   const { value: shelf, failed } = useLoaded(item ?? "", lectern.shelf);
   const [typed, type] = useState("");
   if (shelf === undefined) return <div class="pr-choose"><p role="status">{say(failed ? "present.unreachable" : "present.loading")}</p></div>;
-  const found = typed.trim() === "" ? shelf.documents : find(shelf.documents, typed, ({ number, title }) => `${number} ${title}`);
+  const found = typed.trim() === "" ? shelf.documents : find(shelf.documents, typed, (document) => `${fullNameOf(document, 1)} ${document.number}`);
   return (
     <div class="pr-choose">
       <p>{say(shelf.documents.length === 0 ? "present.nothing_issued" : "present.choose_hint")}</p>
@@ -33,7 +34,7 @@ function Group({ lectern, onChosen, title, documents }: ChooserProps & { title: 
   if (documents.length === 0) return null;
   const about = (document: ShelvedDocument): string => {
     const number = numberOf(lectern.live.parts.agenda.value, document.item);
-    return [number && say("present.item", { number }), document.number, document.body].filter(Boolean).join(" · ");
+    return [number && say("present.item", { number }), !nameOf(document, 1).includes(document.number) && document.number, document.body].filter(Boolean).join(" · ");
   };
   return (
     <section class="pn">
@@ -43,7 +44,7 @@ function Group({ lectern, onChosen, title, documents }: ChooserProps & { title: 
           <li key={id}>
             <button type="button" onClick={() => void lectern.present(id).then((begun) => begun && onChosen())}>
               <Icon name="page" />
-              <span><b>{titleOf(document.title, number)}</b><small>{about(document)}</small></span>
+              <span><b>{nameOf(document, number)}</b>{subjectOf(document) && <span>{document.title}</span>}<small>{about(document)}</small></span>
               {say("present.pages", { count: pages })}
             </button>
           </li>

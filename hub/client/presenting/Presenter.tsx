@@ -2,6 +2,7 @@
 
 import type { ComponentChildren, JSX } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
+import { fullNameOf } from "../documents/names.ts";
 import { numberOf } from "../figures.ts";
 import { DeskEdge } from "../parts/DeskEdge.tsx";
 import { useModal } from "../parts/Dialog.tsx";
@@ -14,7 +15,7 @@ import { Chooser } from "./Chooser.tsx";
 import { headingOver, nameOf } from "./clauses.ts";
 import type { Lectern } from "./lectern.ts";
 import { Sheet } from "./Sheet.tsx";
-import { say, titleOf } from "./words.ts";
+import { say } from "./words.ts";
 
 export interface PresenterProps {
   lectern: Lectern;
@@ -71,7 +72,7 @@ function Title({ lectern, choosing }: { lectern: Lectern; choosing: boolean }): 
   const agenda = lectern.live.parts.agenda.value;
   const item = agenda?.items[agenda.under_way ?? ""];
   const leaf = lectern.shown.value?.leaf;
-  const title = leaf ? say("present.presenting", { title: titleOf(leaf.document.title, leaf.number) }) : say("present.present");
+  const title = leaf ? say("present.presenting", { title: fullNameOf(leaf.document, leaf.number) }) : say("present.present");
   return (
     <div class="pr-title">
       <h1 tabIndex={-1} data-safe>{choosing ? say("present.choose") : title}</h1>

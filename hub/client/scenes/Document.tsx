@@ -2,11 +2,12 @@
 
 import type { ReadonlySignal } from "@preact/signals";
 import type { JSX } from "preact";
+import { fullNameOf } from "../documents/names.ts";
 import { GRID, type Paragraph } from "../documents/shelf.ts";
 import { numberOf } from "../figures.ts";
 import { frameOf, headingOver, spotOf, textOf, wordAt } from "../presenting/clauses.ts";
 import type { Shown } from "../presenting/presented.ts";
-import { say, titleOf } from "../presenting/words.ts";
+import { say } from "../presenting/words.ts";
 import type { Pointer } from "../protocol.ts";
 import { type SceneProps, Wall } from "./Wall.tsx";
 
@@ -30,7 +31,7 @@ export function Document({ picture, now }: SceneProps): JSX.Element | null {
       {reset ? <Clause shown={shown} pointer={pointer} clause={clause} /> : <Printed shown={shown} pointer={pointer} clause={clause} />}
       <footer class="w-foot">
         {number ? <b>{say("present.item", { number })}</b> : null}
-        <span class="w-short-line">{titleOf(leaf.document.title, leaf.number)}</span>
+        <span class="w-short-line">{fullNameOf(leaf.document, leaf.number)}</span>
         <span class="w-aside">{say("present.page_of", { page, pages })}</span>
       </footer>
     </Wall>
