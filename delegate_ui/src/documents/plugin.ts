@@ -30,6 +30,8 @@ export interface Plugin {
   led?(version: number): number | undefined;
   /** True while one finger draws: it then neither turns nor moves the page. */
   takesTouch?(): boolean;
+  /** Others turn the pages from now on: nothing may stay in the hand. */
+  putAway?(): void;
   /** The desk edge's gold key, in the reader and outside it. A vote, the floor and a call go first. */
   edge?(): { readonly gold?: ComponentChildren; readonly small?: string; readonly bold?: string } | undefined;
 }

@@ -32,7 +32,13 @@ export function createFollowing(reader: Reader, wire: FollowingWire, offered: Re
     return now && untracked(() => goTo(reader, now));
   });
   askAfterwards(reader, computed(() => offered.value?.version));
-  return { on, end, begin: () => { on.value = true; } };
+  return { on, end, begin: () => { makeReady(reader); on.value = true; } };
+}
+
+/** Else a page would turn under the pen, and a zoom would cut both ends off the presenter's lines. */
+function makeReady(reader: Reader): void {
+  for (const plugin of reader.plugins.peek()) plugin.putAway?.();
+  reader.zoom.value = Math.min(1, reader.zoom.peek());
 }
 
 /** A presentation also ends because its version was withdrawn: whoever has that open asks at once whether it was. */

@@ -34,18 +34,24 @@ export function plugNotes(reader: Reader): Notes {
     searchable: () => searchable(notes),
     resume: resuming(reader, notes.book),
     takesTouch: () => notes.pad.value?.tool.value !== undefined,
+    putAway: () => putAway(notes),
   });
   return notes;
 }
 
 /** With another panel or document a finger scrolls again. A vote changes neither, so the tool outlasts it. */
-function putToolsAway({ reader, pad }: Notes): void {
+function putToolsAway(notes: Notes): void {
+  const { reader } = notes;
   const version = computed(() => reader.place.value?.version);
   effect(() => {
     void [reader.panel.value, version.value];
-    const own = pad.peek();
-    if (own) [own.tool.value, own.typing.value] = [undefined, undefined];
+    putAway(notes);
   });
+}
+
+function putAway({ pad }: Notes): void {
+  const own = pad.peek();
+  if (own) [own.tool.value, own.typing.value] = [undefined, undefined];
 }
 
 function remarkOn({ book, marks }: Notes, { id, versions }: ShelvedDocument): string | undefined {

@@ -15,6 +15,7 @@ from hub.meeting.speaking.floor import EndSpeech, GiveFloorTo
 from hub.meeting.votes.vote_closing import CloseVote
 from hub.meeting.votes.vote_opening import OpenVote, PrepareVote
 from hub.meeting.votes.vote_results import DeclareResult
+from office.documents.rules import Kind
 from office.documents.tables import pages
 from tests.browsing import ROOT, grave, pictured
 from tests.delegate_ui.conftest import RESTED
@@ -133,6 +134,38 @@ async def test_the_secretary_leads_wall_and_tablet_and_a_delegate_wanders_off_an
     await shows(tablet, ".rd-bar", "trang 3 trong 3")
     await key(desk, "Dừng trình bày").click()
     await shows(wall, '[data-scene="item"]')
+
+
+@pytest.mark.long
+async def test_papers_of_one_title_are_told_apart_by_their_kind_on_desk_and_wall(
+    hall: Hall, papers: Papers
+) -> None:
+    papers.add(item="2", kind=Kind.SUBMISSION, number="412/TTr-UBND")
+    papers.add(item="2", kind=Kind.VERIFICATION, number="87/BC-KTNS")
+    desk, wall = await hall.screen(SECRETARY, "desk"), await hall.screen("W1", "hall")
+    await key(desk, "Trình bày").click()
+    await desk.get_by_role("searchbox").fill("tham tra")
+    await expect(desk.locator(".pr-choose li")).to_have_count(1, timeout=PATIENCE_MS)
+    await key(desk, "Báo cáo thẩm tra 87/BC-KTNS").click()
+    name = "Báo cáo thẩm tra 87/BC-KTNS · Mức hỗ trợ sau bão"
+    await shows(desk, ".pr-title", name)
+    await shows(wall, ".w-short-line", name)
+
+
+@pytest.mark.long
+async def test_following_puts_pen_and_zoom_away_and_taking_the_pen_ends_it(hall: Hall) -> None:
+    await presenting_a_clause(hall)
+    tablet = await hall.screen("A5")
+    await press_gold(tablet, "Đọc cùng thư ký, trang 2")
+    await key(tablet, "Ghi chú").click()
+    await key(tablet, "Viết tay").click()
+    await key(tablet, "Phóng to").click()
+    await press_gold(tablet, "Trở lại trang 2 cùng thư ký")
+    await shows(tablet, ".pr-hint", "Đang đọc cùng thư ký")
+    await expect(tablet.locator(".nt-surface")).to_have_count(0, timeout=PATIENCE_MS)
+    await shows(tablet, ".rd-keys", "100 %")
+    await key(tablet, "Viết tay").click()
+    await shows(tablet, ".gold", "Trở lại trang 2 cùng thư ký")
 
 
 @pytest.mark.long
