@@ -12,7 +12,7 @@ import { restsFor } from "../../hub/client/link.ts";
 import type { Command, VotePart } from "../../hub/client/protocol.ts";
 import { explain } from "../../hub/client/why.ts";
 import { beginWriting } from "./acts.ts";
-import { withDocuments } from "./documents/edge.tsx";
+import { Outcome, withDocuments } from "./documents/edge.tsx";
 import { hidesSitting, isReading } from "./documents/showing.ts";
 import { MyTime } from "./Microphone.tsx";
 import { mineNow } from "./my-questions.ts";
@@ -121,7 +121,7 @@ function PutAway({ tablet, vote }: { tablet: Tablet; vote: VotePart | undefined 
 /** After the close: what became of my ballot, until the meeting goes on. */
 function BallotEdge({ tablet, vote }: { tablet: Tablet; vote: VotePart }): JSX.Element {
   const ballot = ballotFace(tablet.live.ballot.value, vote);
-  return <DeskEdge stateFirst state={<MyBallotLine ballot={ballot} />} alarm={ballotAlarm(ballot)} acts={<PutAway tablet={tablet} vote={vote} />} />;
+  return <DeskEdge stateFirst state={<MyBallotLine ballot={ballot} />} alarm={ballotAlarm(ballot)} acts={<><Outcome tablet={tablet} vote={vote} /><PutAway tablet={tablet} vote={vote} /></>} />;
 }
 
 interface StandingProps { tablet: Tablet; seen: Seen; told: Standing; result: VotePart | undefined; instead: Instead | undefined }

@@ -62,12 +62,12 @@ function UnderWay({ tablet, id }: { tablet: Tablet; id: string | undefined }): J
       </div>
       <NextVote tablet={tablet} title={item?.title} />
       <Floor tablet={tablet}>
+        <div class="papers"><ItemDocuments tablet={tablet} item={item ? id : next && agenda?.next} /></div>
         <div class="lists">
           <OpenLists tablet={tablet} />
           <OpenElections tablet={tablet} />
           <Proceedings tablet={tablet} item={id} />
           <Summaries tablet={tablet} item={id} />
-          <ItemDocuments tablet={tablet} item={item ? id : next && agenda?.next} />
         </div>
       </Floor>
     </section>

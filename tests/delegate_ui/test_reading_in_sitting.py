@@ -11,10 +11,12 @@ from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.kinds import RequestKind
 from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.speaking.floor import GiveFloorTo
+from hub.meeting.votes.vote_closing import CloseVote
+from hub.meeting.votes.vote_results import DeclareResult
 from office.documents.compare.counting import COUNT_CHANGES
 from office.kit.jobs.worker import Worker
 from tests.delegate_ui.conftest import RESTED
-from tests.delegate_ui.reading import DRAFT, at_page, paperless, reads, row
+from tests.delegate_ui.reading import DRAFT, at_page, box_of, paperless, reads, row
 from tests.delegate_ui.sitting import HA, INVITEE, RESOLUTION, SITTING
 from tests.delegate_ui.test_look import looked_over
 
@@ -55,6 +57,28 @@ async def test_when_the_item_changes_my_page_stays_and_the_edge_offers_the_new_o
         await tablet.page.locator(".leaf img").wait_for()
 
 
+async def test_opened_by_address_the_page_has_the_focus_but_no_frame_until_a_key_is_used(
+    hall: Hall,
+) -> None:
+    async with paperless(hall):
+        tablet = await hall.tablet()
+        await tablet.page.goto(f"{hall.hub.url}/tablet?version=1&page=2")
+        await at_page(tablet, 2)
+        pages = tablet.page.locator(".rd-pages:focus")
+        outline = "(pages) => getComputedStyle(pages).outlineStyle"
+        assert await pages.evaluate(outline) == "none"
+        await tablet.page.keyboard.press("ArrowDown")
+        assert await pages.evaluate(outline) == "solid"
+
+
+async def test_the_items_documents_stand_above_the_queue_even_on_a_phone(hall: Hall) -> None:
+    async with paperless(hall):
+        tablet = await hall.tablet()
+        await tablet.page.set_viewport_size({"width": 390, "height": 844})
+        draft = await box_of(row(tablet, "Dự thảo nghị quyết"))
+        assert draft["y"] < (await box_of(tablet.page.locator("#queue")))["y"]
+
+
 async def test_touches_that_began_before_a_vote_has_settled_cast_nothing(hall: Hall) -> None:
     async with paperless(hall):
         tablet = await hall.tablet()
@@ -67,6 +91,18 @@ async def test_touches_that_began_before_a_vote_has_settled_cast_nothing(hall: H
         assert await tablet.choice("against").get_attribute("class") == "ch against"
         await tablet.choice("for").click()
         await tablet.mine("Tán thành")
+
+
+async def test_a_declared_result_reaches_me_while_i_read(hall: Hall) -> None:
+    async with paperless(hall):
+        tablet = await hall.tablet()
+        await reads(tablet)
+        vote = await hall.vote()
+        await hall.ask(CloseVote(vote=vote))
+        await hall.ask(DeclareResult(vote=vote))
+        await tablet.page.locator(".edge", has_text="Kết quả KHÔNG THÔNG QUA").wait_for()
+        await at_page(tablet, 1)
+        await looked_over(tablet, "reader-result")
 
 
 async def test_called_i_keep_my_page_then_read_my_speech_and_end_it_by_a_hold(hall: Hall) -> None:

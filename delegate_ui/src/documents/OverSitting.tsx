@@ -9,9 +9,8 @@ import { ReaderView } from "./ReaderView.tsx";
 import { SpeechView } from "./Speech.tsx";
 
 export function OverSitting({ tablet, children }: { tablet: Tablet; children: ComponentChildren }): JSX.Element {
-  const corner = <><MicrophoneTab tablet={tablet} /><Time tablet={tablet} /></>;
-  const lines = <><div class="rd-marks"><Marks tablet={tablet} /></div>{children}</>;
-  if (tablet.view.value.is === "speech") return <SpeechView tablet={tablet} corner={corner}>{lines}</SpeechView>;
+  const corner = <><div class="rd-marks"><Marks tablet={tablet} /></div><MicrophoneTab tablet={tablet} /><Time tablet={tablet} /></>;
+  if (tablet.view.value.is === "speech") return <SpeechView tablet={tablet} corner={corner}>{children}</SpeechView>;
   const calls = tablet.live.allowed("CallSecretary") ? [secretaryAct(tablet)] : [];
-  return <ReaderView reader={tablet.reader} corner={corner} acts={[...calls, ...otherActs(tablet)]}>{lines}</ReaderView>;
+  return <ReaderView reader={tablet.reader} corner={corner} acts={[...calls, ...otherActs(tablet)]}>{children}</ReaderView>;
 }

@@ -13,11 +13,18 @@ import { keepInStep } from "./scrolling.ts";
 
 interface PagesProps { reader: Reader; version: Version; over: (page: number) => ComponentChildren }
 
+/** A browser frames what takes the focus before the first touch. The frame waits here until the keyboard is used. */
+function focusQuietly(frame: HTMLElement): void {
+  frame.toggleAttribute("data-unasked", true);
+  for (const type of ["keyup", "blur"]) frame.addEventListener(type, () => frame.removeAttribute("data-unasked"), { once: true });
+  frame.focus();
+}
+
 export function Pages({ reader, version, over }: PagesProps): JSX.Element {
   const frame = useRef<HTMLDivElement>(null);
   const sheets = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
-    if (!reader.covered.peek()) frame.current?.focus();
+    if (frame.current && !reader.covered.peek()) focusQuietly(frame.current);
     return frame.current && sheets.current ? keepInStep(reader, frame.current, sheets.current) : undefined;
   }, []);
   const plugins = reader.plugins.value;

@@ -7,6 +7,7 @@ import { say } from "../../../hub/client/documents/words.ts";
 import { moment } from "../../../hub/client/format.ts";
 import { GoldKey } from "../../../hub/client/parts/GoldKey.tsx";
 import { Key } from "../../../hub/client/parts/Key.tsx";
+import type { VotePart } from "../../../hub/client/protocol.ts";
 import { linkShown } from "../../../hub/client/told.ts";
 import { back } from "../Panel.tsx";
 import type { KeyName, Standing } from "../standing.ts";
@@ -51,6 +52,13 @@ function calm({ gold, ...told }: Standing): Standing {
 function lostLine({ live, quarter }: Tablet): string | undefined {
   const link = linkShown(live.link.value, quarter.value);
   return link.kind === "lost" ? dotted(text("words.lost_since", { time: moment(link.since) }), say("reader.reads_on")) : undefined;
+}
+
+/** The reader covers the page that tells how a vote ended. */
+export function Outcome({ tablet, vote }: { tablet: Tablet; vote: VotePart }): JSX.Element | null {
+  const declared = vote.stage === "declared" && vote.sheet === undefined ? vote.result : undefined;
+  const outcome = vote.stage === "annulled" ? "annulled" : declared && (declared.passed ? "adopted" : "rejected");
+  return isReading(tablet) && outcome ? <p class="rd-outcome" role="status">{say("reader.outcome")} <b>{text(`words.${outcome}`)}</b></p> : null;
 }
 
 function ReadingKeys({ tablet }: { tablet: Tablet }): JSX.Element | null {
