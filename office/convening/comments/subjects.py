@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, Any
 from urllib.parse import urlencode
 
 from msgspec import Struct
+from msgspec.structs import replace
 from sqlalchemy import Row, select
 
 from hub.catalogue import text
@@ -53,13 +54,10 @@ def subjects_of(
         subjects[item.item, 0] = item
         for row in (row for row in rows if row.item == item.item):
             title = text(language, "comments.version", title=row.title, number=row.number)
-            subjects["", row.id] = Subject(
-                heading=item.heading,
-                version=row.id,
-                document=title,
-                is_open=item.is_open,
-                newest=row.id in newest,
+            subjects["", row.id] = replace(
+                item, item="", comments=[], version=row.id, document=title
             )
+            subjects["", row.id].newest = row.id in newest
     written = select(comments).filter_by(session=found.number).order_by(comments.c.id)
     for row in connection.execute(written.filter_by(person=person) if person else written):
         if subject := subjects.get((row.item, row.version)):

@@ -67,6 +67,13 @@ def count_and_remind(clerk, postbox):
     assert "4 đại biểu chưa trả lời giấy" in page(clerk, "/office")
 
 
+def send_trial(office, clerk):
+    assert where(clerk.send(f"{NOTICE}/trial")) == "/office/notices/settings"
+    with papers_in(office.hub.data) as papers:
+        give_addresses(papers.office, "C1")
+    clerk.send(f"{NOTICE}/trial")
+
+
 @pytest.mark.timeout(60)
 def test_the_clerk_prepares_the_notice_with_the_councils_template(office):
     clerk = opened(office)
@@ -112,10 +119,7 @@ def test_a_delegate_comes_from_the_mail_and_answers(office, postbox):
     clerk.follow(clerk.fill_in(f"{NOTICE}/details", note="Mặc lễ phục"))
     assert "Gửi bản sửa cho 6" in clerk.text()
     assert "lễ phục" not in page(delegate, OWN)
-    assert where(clerk.send(f"{NOTICE}/trial")) == "/office/notices/settings"
-    with papers_in(office.hub.data) as papers:
-        give_addresses(papers.office, "C1")
-    clerk.send(f"{NOTICE}/trial")
+    send_trial(office, clerk)
     assert "Mặc lễ phục" in words_of(enclosed(postbox.take(1)["C1"], ".docx"))
 
 
