@@ -136,4 +136,6 @@ def _cosine(one: set[str], other: set[str], spread: Counter[str], items: int) ->
     def weight(terms: set[str]) -> float:
         return sum(log(1 + items / (spread[term] or 1)) for term in terms)
 
-    return weight(one & other) / (sqrt(weight(one) * weight(other)) or 1)
+    if len(one & other) < 2:  # without its diacritics, a lone syllable may mean anything
+        return 0.0
+    return weight(one & other) / sqrt(weight(one) * weight(other))

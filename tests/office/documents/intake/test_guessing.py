@@ -150,6 +150,11 @@ def best(heading: Heading, name: str = "a.pdf", placed: str = "") -> tuple[str, 
     return (found[0].item, found[0].sure) if found else None
 
 
+def test_one_shared_syllable_proposes_no_item() -> None:
+    assert best(read("", "phi.pdf"), "phi.pdf") is None
+    assert best(read("", "hoc phi.pdf"), "hoc phi.pdf")[0] == "i6"
+
+
 def test_the_kind_and_the_author_decide_between_items_with_the_same_words() -> None:
     petitions = "Kết quả giải quyết kiến nghị của cử tri"
     assert best(read(f"^BÁO CÁO\n^{petitions}")) == ("i2", True)
