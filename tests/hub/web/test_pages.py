@@ -97,13 +97,13 @@ def test_each_post_gives_its_pages_and_only_through_the_staffs_door(house: House
     assert let_in(house, PostRole.OFFICE_HEAD, Door.SEAT) == set()
 
 
-def test_display_sees_the_display_only(house: House) -> None:
+def test_display_sees_only_the_display_and_what_is_presented(house: House) -> None:
     wall = pairing.make_display(house.doors, "Màn 1", "hall", house.now)
     guest = house.guest()
     guest.open(f"/in/{house.link_for(wall.id, door=Door.WALL)}")
     guest.send("/in")
     seen = {path for path in closed() if guest.browser.get(path).status_code == 200}
-    assert seen == {"/display"}
+    assert seen == {"/display", "/shelf/presented/x/x", "/shelf/presented/x/x/words"}
 
 
 def test_nobody_sees_only_what_is_for_everybody(house: House) -> None:
