@@ -62,7 +62,7 @@ function UnderWay({ tablet, id }: { tablet: Tablet; id: string | undefined }): J
       </div>
       <NextVote tablet={tablet} title={item?.title} />
       <Floor tablet={tablet}>
-        <div class="papers"><ItemDocuments tablet={tablet} item={item ? id : next && agenda?.next} /></div>
+        <div class="rd-of-item"><ItemDocuments tablet={tablet} item={item ? id : next && agenda?.next} /></div>
         <div class="lists">
           <OpenLists tablet={tablet} />
           <OpenElections tablet={tablet} />

@@ -77,6 +77,8 @@ async def test_the_items_documents_stand_above_the_queue_even_on_a_phone(hall: H
         await tablet.page.set_viewport_size({"width": 390, "height": 844})
         draft = await box_of(row(tablet, "Dự thảo nghị quyết"))
         assert draft["y"] < (await box_of(tablet.page.locator("#queue")))["y"]
+        last = await box_of(tablet.key("Xem cả 3"))
+        assert last["x"] + last["width"] <= 390
 
 
 async def test_touches_that_began_before_a_vote_has_settled_cast_nothing(hall: Hall) -> None:
@@ -97,6 +99,7 @@ async def test_a_declared_result_reaches_me_while_i_read(hall: Hall) -> None:
     async with paperless(hall):
         tablet = await hall.tablet()
         await reads(tablet)
+        await hall.ask(StartItem(item=RESOLUTION))
         vote = await hall.vote()
         await hall.ask(CloseVote(vote=vote))
         await hall.ask(DeclareResult(vote=vote))
