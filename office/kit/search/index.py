@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, Any
 
 import sqlalchemy as sa
 from msgspec import Struct
+from sqlalchemy import Table
 
 from office.kit.registry import slices
 from office.kit.search.rules import Query, terms_of
@@ -13,7 +14,7 @@ from office.kit.search.sources import Hit, OwnSearch, TableSearch
 from office.kit.search.tables import FULL_TEXT, search_terms
 
 if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement, Connection, FromClause, Select, Table
+    from sqlalchemy import ColumnElement, Connection, FromClause, Select
 
     _Matches = tuple[FromClause, ColumnElement[Any], ColumnElement[bool]]  # with their ids, if true
 

@@ -34,17 +34,22 @@ def drop(page: Page, folder: Path) -> None:
         browser.send("Input.dispatchDragEvent", {"type": step, "x": 700, "y": 400, "data": data})
 
 
+def hold_slow_uploads(page: Page) -> list:
+    held = []
+    page.route(
+        "**/office/uploads/*",
+        lambda it: held.append(it) if it.request.post_data_buffer == b"slow" else it.continue_(),
+    )
+    return held
+
+
 def test_a_dropped_folder_is_reviewed_by_keys_while_the_rest_of_it_goes_up(
     intake: Intake, page: Page, tmp_path: Path
 ) -> None:
     (folder := tmp_path / "gửi/Mục 3").mkdir(parents=True)
     for name, content in {"1.pdf": pdf(VAGUE), "2.pdf": b"slow", "Thumbs.db": b"x"}.items():
         (folder / name).write_bytes(content)
-    held = []
-    page.route(
-        "**/office/uploads/*",
-        lambda it: held.append(it) if it.request.post_data_buffer == b"slow" else it.continue_(),
-    )
+    held = hold_slow_uploads(page)
     drop(page, folder.parent)
     page.get_by_text("2 tệp này không chứa bí mật nhà nước?").wait_for()
     page.get_by_role("button", name="Không chứa bí mật nhà nước").click()
