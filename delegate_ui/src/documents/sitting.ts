@@ -73,6 +73,13 @@ function hush(tablet: Tablet): void {
   quiet.subscribe((is) => is && aloud.stop());
 }
 
+let unwritten: URL | undefined;
+
+/** The page's address with the reader's place, which reaches the address bar a moment later. */
+export function currentAddress(): URL {
+  return new URL(unwritten ?? location.href);
+}
+
 /** `?version=ID&page=N` opens the reader, and follows it, so that a reload or a change of room keeps the page. */
 export function keepInAddress(reader: Reader): void {
   const asked = new URLSearchParams(location.search);
@@ -85,7 +92,11 @@ export function keepInAddress(reader: Reader): void {
       else address.searchParams.set(name, String(value));
     }
     // Safari refuses more than three a second.
-    const timer = setTimeout(() => address.href === location.href || history.replaceState(history.state, "", address), 400);
+    unwritten = address;
+    const timer = setTimeout(() => {
+      unwritten = undefined;
+      if (address.href !== location.href) history.replaceState(history.state, "", address);
+    }, 400);
     return () => clearTimeout(timer);
   });
 }

@@ -3,6 +3,7 @@
 import { type ReadonlySignal, signal } from "@preact/signals";
 import { isReady } from "../../../../hub/client/connection.ts";
 import { Gone, hubSource } from "../../../../hub/client/documents/shelf.ts";
+import { currentAddress } from "../sitting.ts";
 
 const ASK_MS = 2000;
 /** Longer than a note waits before it is saved. */
@@ -10,7 +11,7 @@ const STILL_MS = 3000;
 
 /** The worker waits longer for an address with `returning`; the live screen takes it out again. */
 export function toLiveScreen(): void {
-  const address = new URL(location.href);
+  const address = currentAddress();
   address.searchParams.set("returning", "");
   location.replace(address);
 }
