@@ -18,12 +18,18 @@ if TYPE_CHECKING:
 
     from tests.delegate_ui.conftest import Hall
 
-# Opening a database that is not there would make it.
+# Opening a database that is not there would make it, also one deleted a moment after the listing.
 RECORDS = """async () => {
   if (!(await indexedDB.databases()).length) return null;
   const done = (request) => new Promise((resolve) => { request.onsuccess = resolve; })
     .then(() => request.result);
-  const database = await done(indexedDB.open('nghitruong.copies'));
+  const opening = indexedDB.open('nghitruong.copies');
+  opening.onupgradeneeded = () => opening.transaction.abort();
+  const gone = new Promise((resolve) => {
+    opening.onerror = (event) => { event.preventDefault(); resolve(null); };
+  });
+  const database = await Promise.race([done(opening), gone]);
+  if (database === null) return null;
   const names = await done(database.transaction('records').objectStore('records').getAllKeys());
   database.close();
   return names;

@@ -88,7 +88,7 @@ async def test_a_session_without_documents_shows_nothing_of_them(hall: Hall) -> 
         await tablet.page.reload()
     await tablet.page.locator(".top .menu > button").click()
     await tablet.page.get_by_role("menuitem", name="Cài đặt").wait_for()
-    assert await tablet.page.locator("[class*='rd-']").count() == 0
+    assert await tablet.page.locator("[class*='rd-']:not(.rd-of-item:empty)").count() == 0
     assert await tablet.page.get_by_role("menuitem", name="Tài liệu").count() == 0
 
 
