@@ -74,6 +74,13 @@ def settings_in(data: Path, **given: Any) -> Settings:
         raise Stopped("cli.bad_settings", reason=wrong.told(spoken_language())) from wrong
 
 
+def has_record(chosen: Settings) -> bool:
+    """Say whether there is a record to open, without making one."""
+    from db.engine import LIVE_FILE  # slow to load, and not every command needs it
+
+    return bool(chosen.database_url) or (chosen.data_dir / LIVE_FILE).exists()
+
+
 def plain_parser(subparsers: Subparsers, name: str, run: Callable[..., int]) -> ArgumentParser:
     """The parser of one command that needs no folder."""
     about = text(spoken_language(), f"cli.{name}")

@@ -6,7 +6,7 @@ from functools import cached_property
 from typing import TYPE_CHECKING
 
 from db import journal
-from db.engine import LIVE_FILE, live_engine
+from db.engine import live_engine
 from db.glances import telling
 from db.migrate import upgrade
 from hub.app.listing import Listing, sketch_in
@@ -15,6 +15,7 @@ from hub.auth import accounts
 from hub.auth.doors import Doors
 from hub.auth.keys import load_key
 from hub.batch import BEGINNING, follow
+from hub.cli import has_record
 from hub.clock import Clock
 from hub.meeting.base import HUB_ACTOR, Asked
 from hub.meeting.people import Role
@@ -41,7 +42,7 @@ class ImportRecord:
 
     def __init__(self, settings: Settings, closing: ExitStack) -> None:
         self._settings, self._closing = settings, closing
-        self._exists = bool(settings.database_url) or (settings.data_dir / LIVE_FILE).exists()
+        self._exists = has_record(settings)
         self._seen: dict[int, Standing] = {}
 
     def outlines(self) -> dict[int, Outline]:

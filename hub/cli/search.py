@@ -6,7 +6,7 @@ import json
 from typing import TYPE_CHECKING, Any
 
 from hub.catalogue import text
-from hub.cli import Stopped, command_parser, filled, settings_in, spoken_language
+from hub.cli import Stopped, command_parser, filled, has_record, settings_in, spoken_language
 
 if TYPE_CHECKING:
     from argparse import Namespace
@@ -37,10 +37,8 @@ def add_parser(subparsers: Subparsers) -> None:
 
 def run(arguments: Namespace) -> int:
     """Print the closest places first. With --json, nothing found is an empty list, no error."""
-    from db.engine import LIVE_FILE
-
     settings = settings_in(arguments.data)
-    if not (settings.database_url or (settings.data_dir / LIVE_FILE).exists()):
+    if not has_record(settings):
         raise Stopped("cli.no_record", data=settings.data_dir)
     hits = _hits(settings, arguments)
     if arguments.json:

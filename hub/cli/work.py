@@ -11,7 +11,7 @@ from threading import Thread
 from typing import TYPE_CHECKING
 
 from hub import logs
-from hub.cli import Stopped, command_parser, settings_in
+from hub.cli import Stopped, command_parser, has_record, settings_in
 from office.kit.priority import lower_priority
 
 if TYPE_CHECKING:
@@ -30,10 +30,8 @@ def add_parser(subparsers: Subparsers) -> None:
 def run(arguments: Namespace) -> int:
     """Work until told to stop; 1 when a job was stuck."""
     lower_priority()
-    from db.engine import LIVE_FILE  # only now, so that loading has low priority too
-
     settings = pickle.load(sys.stdin.buffer) if arguments.watched else settings_in(arguments.data)
-    if not (settings.database_url or (settings.data_dir / LIVE_FILE).exists()):
+    if not has_record(settings):
         raise Stopped("cli.no_record", data=settings.data_dir)
     with logs.kept(settings.logs, settings.log_level):
         return _serve(settings, arguments.watched)
