@@ -12,9 +12,10 @@ from office.convening.answers import keep_reply
 from office.convening.pages import shown, today_of
 from office.convening.paper import FILE_NAME, ingredients, notice_docx
 from office.convening.tables import issues
-from office.documents.access import id_in, reader_of
+from office.documents.access import reader_of
 from office.kit.download import download, make_file
 from office.kit.rendering import show
+from office.kit.written import id_in
 
 if TYPE_CHECKING:
     from sqlalchemy import Connection

@@ -12,6 +12,7 @@ from hub.meeting.people import Role
 from office.documents.rules import State, item_behind_closed_doors
 from office.documents.tables import documents, paper_items, recipients, renditions, versions
 from office.kit.roles import SET_UP
+from office.kit.written import id_in
 
 if TYPE_CHECKING:
     from sqlalchemy import ColumnElement, Connection, Row, Select
@@ -87,11 +88,6 @@ def version_for(connection: Connection, typed: str, condition: ColumnElement[boo
     if found is None:
         raise Refused("doors.no_page")
     return found
-
-
-def id_in(typed: str) -> int:
-    """Return the number in an address; 0, which nothing has, for anything else."""
-    return int(typed) if typed.isascii() and typed.isdecimal() and len(typed) < 10 else 0
 
 
 def _addressed(reader: Reader) -> ColumnElement[bool]:

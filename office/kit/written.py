@@ -59,6 +59,11 @@ def number(language: str, count: int) -> str:
     return f"{count:,}".replace(",", "." if language == "vi" else ",")
 
 
+def id_in(typed: str) -> int:
+    """Return the number in an address; 0, which nothing has, for anything else."""
+    return int(typed) if typed.isascii() and typed.isdecimal() and len(typed) < 10 else 0
+
+
 def _turned(typed: str) -> str:
     found = _DAY.fullmatch(typed)
     return "-".join(part.zfill(2) for part in found.group(3, 2, 1) if part) if found else typed

@@ -6,7 +6,7 @@ from starlette.responses import Response
 from db.engine import write
 from hub.meeting.base import Refused
 from hub.web.asking import Ask
-from office.documents.access import id_in
+from office.kit.written import id_in
 from office.opinions import records
 from office.opinions.pages import page
 from office.opinions.rules import Inquiry, Stage, answer_to, result_of

@@ -10,11 +10,11 @@ from sqlalchemy import func, select
 
 from hub.clock import hall_time
 from hub.meeting.base import Refused
-from office.documents.access import id_in
 from office.kit.acts import act_once
 from office.kit.changes import change
 from office.kit.download import download, make_file
 from office.kit.rendering import show
+from office.kit.written import id_in
 from office.members.letters import reminder_of
 from office.members.rules import roster_of
 from office.opinions import records, sending

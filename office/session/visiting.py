@@ -14,6 +14,7 @@ from hub.meeting.people import Role
 from hub.meeting.state.meeting import Meeting
 from hub.web.pages import Everyone
 from office.kit.form_marks import mark_of
+from office.kit.written import id_in
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -50,9 +51,7 @@ def held(ask: Ask) -> Held:
 
     The guard has asked about the current session; an earlier or later one has its own people.
     """
-    typed = ask.path.get("session", "")
-    number = int(typed) if typed.isascii() and typed.isdecimal() and len(typed) < 9 else 0
-    return held_as(ask, number)
+    return held_as(ask, id_in(ask.path.get("session", "")))
 
 
 def held_as(ask: Ask, number: int) -> Held:

@@ -8,9 +8,10 @@ from hub.meeting.base import Refused
 from hub.web.asking import Ask
 from office.convening.comments.subjects import Subject, subjects_of
 from office.convening.comments.tables import comments
-from office.documents.access import id_in, readable, reader_of
+from office.documents.access import readable, reader_of
 from office.kit.forms import Form, LongTextField
 from office.kit.rendering import show
+from office.kit.written import id_in
 from office.session.visiting import Held, held
 
 

@@ -13,11 +13,12 @@ from hub.clock import hall_time
 from hub.web.asking import Ask
 from office.convening.comments.subjects import Subject, subjects_of
 from office.convening.comments.tables import comments
-from office.documents.access import findable, id_in, reader_of
+from office.documents.access import findable, reader_of
 from office.kit.download import download, make_file
 from office.kit.rendering import show
 from office.kit.roles import SET_UP
 from office.kit.today import Todo
+from office.kit.written import id_in
 from office.members.rules import roster_of
 from office.session.visiting import Held, current, held
 

@@ -11,7 +11,7 @@ from sqlalchemy import Row, select
 
 from hub.catalogue import text
 from hub.meeting.base import Refused
-from office.documents.access import findable, id_in, reader_of, shelved, version_for
+from office.documents.access import findable, reader_of, shelved, version_for
 from office.documents.compare.counting import encoded_lines, texts_of
 from office.documents.compare.rules import Line
 from office.documents.compare.table import as_table, fate_told, label, stretches
@@ -21,6 +21,7 @@ from office.kit.changes import change
 from office.kit.download import download, make_file
 from office.kit.form_marks import mark_of
 from office.kit.rendering import show
+from office.kit.written import id_in
 
 if TYPE_CHECKING:
     from starlette.responses import Response

@@ -5,7 +5,6 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from hub.meeting.base import Refused
-from office.documents.access import id_in
 from office.documents.dossiers import paths
 from office.documents.dossiers.folders import (
     folders_of,
@@ -20,6 +19,7 @@ from office.documents.rules import State
 from office.documents.tables import documents, versions
 from office.kit.acts import act_once
 from office.kit.notices import notify
+from office.kit.written import id_in
 from office.session.visiting import held
 
 if TYPE_CHECKING:

@@ -8,7 +8,7 @@ from sqlalchemy import func, select
 
 from hub.auth import accounts
 from hub.meeting.base import Refused
-from office.documents.access import SHELF, id_in
+from office.documents.access import SHELF
 from office.documents.compare.counting import changes_of
 from office.documents.dossiers.audience import reach_of
 from office.documents.dossiers.folders import folder_of, in_session, papers_where
@@ -17,6 +17,7 @@ from office.documents.dossiers.paths import item_in
 from office.documents.dossiers.showing import pending, show_page
 from office.documents.dossiers.story import story_of
 from office.documents.tables import documents, renditions, versions
+from office.kit.written import id_in
 from office.session.visiting import held
 
 if TYPE_CHECKING:

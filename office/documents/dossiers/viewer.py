@@ -9,7 +9,7 @@ from sqlalchemy import select
 
 from hub.auth import accounts
 from hub.meeting.base import Refused
-from office.documents.access import findable, id_in, reader_of, version_for
+from office.documents.access import findable, reader_of, version_for
 from office.documents.compare.counting import changes_of
 from office.documents.content import GRID, Word
 from office.documents.dossiers.folders import papers_where
@@ -18,6 +18,7 @@ from office.documents.fulltext.tables import page_terms
 from office.documents.tables import pages, versions
 from office.kit.files.content import send_file
 from office.kit.search.rules import Query, marked, parse, tidy_query
+from office.kit.written import id_in
 from office.session.visiting import roles_in
 
 if TYPE_CHECKING:

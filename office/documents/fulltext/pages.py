@@ -12,7 +12,7 @@ from sqlalchemy import select
 
 from hub.catalogue import text
 from hub.meeting.base import Refused
-from office.documents.access import SHELF, findable, id_in, readable, reader_of
+from office.documents.access import SHELF, findable, readable, reader_of
 from office.documents.fulltext.finding import Filters, Found, Place, find
 from office.documents.rules import Kind
 from office.documents.shelf.answers import as_json, for_scripts
@@ -20,7 +20,7 @@ from office.documents.tables import documents
 from office.kit.rendering import show
 from office.kit.search.rules import Query, marked, parse, snippet, tidy_query
 from office.kit.search.sources import Hit
-from office.kit.written import iso_day
+from office.kit.written import id_in, iso_day
 
 if TYPE_CHECKING:
     from collections.abc import Sequence

@@ -11,7 +11,7 @@ from starlette.responses import Response
 from db.engine import write
 from hub.catalogue import text
 from hub.meeting.base import Refused
-from office.documents.access import findable, id_in, reader_of, shelved
+from office.documents.access import findable, reader_of, shelved
 from office.documents.intake import uploading
 from office.documents.intake.agenda import points_of
 from office.documents.intake.archives import JUNK
@@ -27,6 +27,7 @@ from office.kit.files.content import key_of, send_file
 from office.kit.files.store import open_store, store_errors
 from office.kit.rendering import show
 from office.kit.today import Todo
+from office.kit.written import id_in
 from office.session.visiting import Held, held
 
 if TYPE_CHECKING:

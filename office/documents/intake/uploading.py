@@ -10,7 +10,7 @@ from sqlalchemy import select
 
 from db.engine import write
 from hub.meeting.base import SECOND, Refused
-from office.documents.access import findable, id_in, reader_of, shelved
+from office.documents.access import findable, reader_of, shelved
 from office.documents.intake.admitting import Delivery, admit
 from office.documents.intake.agenda import leave_agenda, points_of
 from office.documents.intake.archives import Piece, size_refusal
@@ -21,6 +21,7 @@ from office.documents.tables import documents, paper_items
 from office.kit.files.tables import uploads
 from office.kit.files.uploads import refuse, start_upload
 from office.kit.jobs.tables import ACTIVE, jobs
+from office.kit.written import id_in
 from office.session.visiting import Held, held
 
 if TYPE_CHECKING:

@@ -9,7 +9,7 @@ from msgspec import Struct, json
 from sqlalchemy import select
 
 from hub.catalogue import text
-from office.documents.access import SHELF, id_in, readable, reader_of
+from office.documents.access import SHELF, readable, reader_of
 from office.documents.notes.notebook import Notebook
 from office.documents.notes.tables import notes
 from office.documents.notes.word_file import Chapter, notes_as_docx
@@ -19,6 +19,7 @@ from office.documents.tables import documents, pages, versions
 from office.kit.download import download, make_file
 from office.kit.files.content import key_of
 from office.kit.files.store import open_store, store_errors
+from office.kit.written import id_in
 
 if TYPE_CHECKING:
     from sqlalchemy import Connection, Row

@@ -15,12 +15,13 @@ from hub.auth import copies
 from hub.meeting.base import Refused
 from hub.web.rendering import dressed
 from hub.web.visit import set_copies
-from office.documents.access import id_in, readable, reader_of, version_for
+from office.documents.access import readable, reader_of, version_for
 from office.documents.offline import rules
 from office.documents.shelf.answers import as_json, for_scripts
 from office.documents.tables import pages
 from office.kit.files.content import key_of
 from office.kit.files.store import open_store, store_errors
+from office.kit.written import id_in
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Sequence

@@ -12,12 +12,13 @@ from hub.meeting.base import HALL, HUB_ACTOR, Asked, Refused
 from hub.meeting.conditions import business_room
 from hub.meeting.sitting.presenting import Present, capacity_of
 from hub.web.visit import form_token
-from office.documents.access import id_in, readable, reader_of, version_for
+from office.documents.access import readable, reader_of, version_for
 from office.documents.presenting.presentable import anybody_in
 from office.documents.shelf.answers import as_json, for_scripts
 from office.documents.shelf.listing import described, shelf_of
 from office.documents.shelf.pages import picture_of
 from office.documents.tables import pages
+from office.kit.written import id_in
 from office.session.visiting import asked_by
 
 if TYPE_CHECKING:

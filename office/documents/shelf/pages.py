@@ -11,13 +11,14 @@ from starlette.responses import Response
 from db.engine import write
 from hub.meeting.base import Refused
 from hub.web.visit import form_token
-from office.documents.access import findable, id_in, reader_of, version_for
+from office.documents.access import findable, reader_of, version_for
 from office.documents.rules import State
 from office.documents.shelf.answers import as_json, for_scripts
 from office.documents.shelf.listing import described, shelf_of
 from office.documents.tables import openings, pages
 from office.kit.files.content import key_of, send_file
 from office.kit.files.store import open_store, store_errors
+from office.kit.written import id_in
 
 if TYPE_CHECKING:
     from sqlalchemy import Connection, Row
