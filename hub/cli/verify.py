@@ -113,13 +113,17 @@ def office_facts(office: Verified) -> dict[str, dict[str, object]]:
     if not office.digests:
         return {}
     counts = {"changes": len(office.digests), "files": len(office.needed)}
-    return {"office": {**counts, "head": office.digests[-1]}}
+    struck = {"struck": list(office.struck)} if office.struck else {}
+    return {"office": {**counts, "head": office.digests[-1], **struck}}
 
 
 def office_line(office: Verified) -> str:
     """Return the same as a line for people."""
     facts = office_facts(office).get("office")
-    return f"{text(spoken_language(), 'cli.office_proven', **facts)}\n" if facts else ""
+    told = [text(spoken_language(), "cli.office_proven", **facts)] if facts else []
+    if numbers := ", ".join(map(str, office.struck)):
+        told.append(text(spoken_language(), "cli.office_struck", numbers=numbers))
+    return "".join(f"{line}\n" for line in told)
 
 
 def said(proven: dict[int, Proven]) -> str:

@@ -1,6 +1,6 @@
 """A document has versions; a version shows a rendition, the pages made of one file.
 
-What people decide is logged. Content is not, so that a state secret can be erased.
+What people decide is logged. Content is not, so that a state secret is simply deleted.
 A session is its number, an item and a person are their ids in the live record.
 """
 

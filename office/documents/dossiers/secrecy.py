@@ -7,17 +7,20 @@ from typing import TYPE_CHECKING
 from sqlalchemy import select
 
 from hub.meeting.base import Refused
+from office.documents.compare.tables import responses
 from office.documents.dossiers import paths
 from office.documents.dossiers.dossier import asked_version, show_dossier, unerased
 from office.documents.dossiers.folders import folder_of
+from office.documents.dossiers.tables import returns
 from office.documents.pipeline import erase
 from office.documents.tables import documents, paper_items, versions
 from office.kit.acts import act_once
 from office.kit.jobs import Retry
+from office.kit.striking import strike
 from office.session.visiting import held
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
+    from collections.abc import Collection
 
     from starlette.responses import Response
 
@@ -88,15 +91,14 @@ def _mark(c: Change, found: Held, item: str) -> int:
     return int(known or c.insert(paper_items, **own))
 
 
-def _unname(c: Change, ids: Iterable[int]) -> list[int]:
-    """Take the words of some documents out of tables and search; return their renditions."""
-    renditions = []
-    for document in ids:
-        c.update(documents, document, **NAMELESS)
-        for row in c.connection.execute(select(versions).filter_by(document=document)).all():
-            c.update(versions, row.id, reason="", withdrawn_because="")
-            renditions.append(row.rendition)
-    return renditions
+def _unname(c: Change, ids: Collection[int]) -> list[int]:
+    """Take the words of some documents out of tables, log and search; return their renditions."""
+    strike(c, documents.c.id, ids, **NAMELESS)
+    ever = strike(c, versions.c.document, ids, reason="", withdrawn_because="")
+    strike(c, returns.c.version, ever, reason="")
+    strike(c, responses.c.version, ever, text="")
+    shown = select(versions.c.rendition).where(versions.c.document.in_(ids))
+    return list(c.connection.scalars(shown))
 
 
 def _erase(ask: Ask, renditions: list[int]) -> str:

@@ -27,6 +27,16 @@ changed_rows = Table(
     Index(None, "table_name", "row_id", "change"),
 )
 
+# Logged. A change from which words were struck, and the digest of what is left of it.
+strikes = Table(
+    "office_strike",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("change", BigInteger, nullable=False),
+    Column("digest", Text, nullable=False),
+    sqlite_autoincrement=True,
+)
+
 # Backups and `copy` carry files from store to store, never as these rows.
 file_chunks = Table(
     "file_chunk",

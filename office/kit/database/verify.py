@@ -13,7 +13,7 @@ from hub.record.trouble import Trouble, trouble_of
 from hub.record.wholeness import NotReadable, check_file
 from office.kit.database.migrate import applied, declared, known
 from office.kit.database.rows import decode, digest_of, encode, key_of
-from office.kit.database.tables import changed_rows, changes
+from office.kit.database.tables import changed_rows, changes, strikes
 from office.kit.files.tables import attachments, files
 
 if TYPE_CHECKING:
@@ -32,6 +32,7 @@ class Verified(NamedTuple):
     files: Mapping[str, int] = {}
     needed: frozenset[str] = frozenset()  # the other files are just coming or going
     names: Mapping[str, str] = {}  # of attached files, with the record that each is attached to
+    struck: tuple[int, ...] = ()  # changes that no longer say all that their digest was made of
 
 
 def verify_tables(engine: Engine, data: Path) -> Verified:
@@ -82,12 +83,20 @@ def _verify(connection: Connection) -> Verified:
         check_file(connection, "office")
     names = set(declared().tables) if done == set(known()) else there & set(declared().tables)
     tables = [reflect(connection, name) for name in sorted(names)]
-    digests = tuple(_chain(connection))
+    struck = _struck(connection) if strikes.name in names else {}
+    digests = tuple(_chain(connection, struck))
     for table in tables:
         _compare_with_log(connection, table)
     needed = frozenset(one for table in tables for one in _files_of(connection, table))
     sizes = dict.fromkeys(needed, 0) | file_sizes(connection)
-    return Verified(digests, sizes, needed, _names(connection) if attachments.name in names else {})
+    attached = _names(connection) if attachments.name in names else {}
+    return Verified(digests, sizes, needed, attached, tuple(sorted(struck)))
+
+
+def _struck(connection: Connection) -> dict[int, str]:
+    """Return the latest digest of each change that words were struck from."""
+    listed = select(strikes.c.change, strikes.c.digest).order_by(strikes.c.id)
+    return {row.change: row.digest for row in connection.execute(listed)}
 
 
 def _names(connection: Connection) -> dict[str, str]:
@@ -104,12 +113,13 @@ def file_sizes(connection: Connection) -> dict[str, int]:
     }
 
 
-def _chain(connection: Connection) -> Iterator[str]:
+def _chain(connection: Connection, struck: Mapping[int, str]) -> Iterator[str]:
     logged = select(changes.outerjoin(changed_rows)).order_by(changes.c.id, changed_rows.c.position)
     previous, width = "", len(changes.c)
     with stream(connection, logged) as found:
         for (*change, digest), rows in groupby(found, lambda row: row[:width]):
-            if digest != digest_of(previous, change, (row[width:] for row in rows)):
+            made = digest_of(previous, change, (row[width:] for row in rows))
+            if made != struck.get(change[0], digest):
                 raise Misfit(0, "office_change", change=str(change[0]))
             yield (previous := digest)
 
@@ -122,7 +132,7 @@ def _compare_with_log(connection: Connection, table: Table) -> None:
         for one in found:
             _require_same(table, one.row_id, latest.get(one.row_id), one.before)
             latest[one.row_id] = one.after
-    if not latest:
+    if not latest and table.name != strikes.name:  # an unlogged strike would hide a change
         return
     with stream(connection, select(table)) as found:
         for row in found.mappings():

@@ -1,9 +1,18 @@
 """A secret that was noticed late."""
 
+from sqlalchemy import select
+
+from hub.auth.audit import By
 from hub.auth.doors import Door
+from hub.cli.verify import office_line
 from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.sitting.session import OpenSitting
+from office.documents.compare.tables import responses
+from office.documents.dossiers.tables import returns
+from office.documents.tables import documents, versions
+from office.kit.changes import change
+from office.kit.database.verify import verify_tables
 from tests.hub.meeting.sentences import CHAIR
 from tests.office.documents.dossiers.sittings import LIST, PAGE, on_tablet, programme, rows, shelf
 from tests.office.documents.papers import Papers
@@ -36,6 +45,30 @@ def test_every_version_is_erased_and_the_item_goes_on_paper(
     assert b"BEN-CANH" not in stored(papers)
     clerk.follow(clerk.send(f"{at}?unmark"))
     assert "Vị trí kho" not in clerk.page
+
+
+def test_no_word_of_it_stays_in_the_database_and_the_log_still_verifies(
+    office: Secretariat, papers: Papers
+) -> None:
+    secret = papers.add(PAGE, item="4", title="KHODAN ban đầu", number="7/KHODAN")
+    with change(papers.office, By("C1", ""), 5) as c:
+        document = c.connection.scalar(select(versions.c.document).filter_by(id=secret))
+        c.update(documents, document, title="KHODAN sửa lại")
+        c.delete(returns, c.insert(returns, version=secret, reason="thiếu KHODAN"))
+        c.insert(responses, version=secret, line="a-1", verdict="taken", text="dời KHODAN")
+        c.update(versions, secret, reason="thêm KHODAN")
+    papers.add(PAGE, item="2", title="BENCANH")
+    data = papers.settings.data_dir
+    before = verify_tables(papers.office, data)
+    clerk = office.opens(programme()).visitor("C1")
+    clerk.open(at := f"{LIST}/versions/{secret}/secret")
+    clerk.follow(clerk.send(at))
+
+    bytes_kept = b"".join(file.read_bytes() for file in data.glob("office.sqlite3*")).upper()
+    assert (b"KHODAN" in bytes_kept, b"BENCANH" in bytes_kept) == (False, True)
+    after = verify_tables(papers.office, data)
+    assert after.digests[: len(before.digests)] == before.digests
+    assert ": 1, 2. " in office_line(after)  # the filing and the edit, not the other document
 
 
 def test_a_wrong_mark_is_taken_back(office: Secretariat, papers: Papers) -> None:
