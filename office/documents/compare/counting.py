@@ -8,6 +8,7 @@ import msgspec
 from sqlalchemy import select
 
 from db.engine import write
+from office.documents.compare.breaks import unbroken
 from office.documents.compare.clauses import clauses_of, cut_alike
 from office.documents.compare.rules import Line, compare, first_page
 from office.documents.compare.tables import version_changes
@@ -35,7 +36,7 @@ def texts_of(connection: Connection, rendition: int) -> list[str]:
 
 def lines_of(old: Sequence[str], new: Sequence[str]) -> list[Line]:
     """Compare two versions by the text of their pages."""
-    return compare(*cut_alike(clauses_of(old), clauses_of(new)))
+    return compare(*cut_alike(*map(clauses_of, unbroken(old, new))))
 
 
 def encoded_lines(old: Sequence[str], new: Sequence[str]) -> bytes:

@@ -98,6 +98,32 @@ def test_the_same_words_in_another_layout_are_no_change() -> None:
     assert changed(word, other) == [(foot, foot.replace("thứ ba", "thứ tư"))]
 
 
+def test_a_table_that_breaks_elsewhere_shows_only_what_was_changed_in_it() -> None:
+    head, narrow = "TT\nNội dung\nCơ quan\nPhút", "T\nT\nNội dung\nCơ quan\nPhú t"
+    cut = [
+        f"{head}\n1\nBáo cáo ý kiến của\nThường trực Hội\n10",
+        f"2\n{head}\ncử tri Nghệ An\nđồng nhân dân\n2\nThảo luận tổ\nCác tổ\n45",
+    ]
+    whole = [
+        f"{narrow}\n1\nBáo cáo ý kiến của cử tri Nghệ An\nThường trực Hội đồng nhân dân\n10\n"
+        "2\nThảo luận tổ\nCác tổ\n45"
+    ]
+    assert changed(cut, whole) == changed(whole, cut) == []
+    assert changed(cut, [whole[0].replace("10", "15")]) == [("10", "15")]
+    swapped = whole[0].replace("10", "?").replace("45", "10").replace("?", "45")
+    assert changed(cut, [swapped]) == [("10", "45"), ("45", "10")]
+    assert changed(["Mức thu\n7\n5"], ["Mức thu\n75"])
+
+
+def test_a_cell_that_wraps_at_another_word_is_no_change() -> None:
+    assert changed(["Tổ đại biểu số\n1, 2, 3, 4"], ["Tổ đại biểu số 1, 2,\n3, 4"]) == []
+
+
+def test_a_page_number_that_was_read_into_a_sentence_is_no_change() -> None:
+    glued = ["Mở đầu.", "2\nXác định rõ người", "3 chịu trách nhiệm."]
+    assert changed(glued, ["Mở đầu.\nXác định rõ người chịu trách nhiệm."]) == []
+
+
 def test_an_amount_in_a_table_is_one_change_even_where_a_page_number_could_stand() -> None:
     old, new = (
         ["Mầm non\n{}\nTiểu học\n{}".format(*row)] for row in (("1.200", 90), ("1.100", 80))
