@@ -47,14 +47,14 @@ def text_pdf(count: int) -> bytes:
 
 
 def scan_pdf(count: int) -> bytes:
-    """Return a PDF of so many colour scans of some 0.9 MB each, without any text."""
+    """Return a PDF of so many colour scans of some 0.95 MB each, without any text."""
     import pypdfium2
 
     scan, typed = FPDF(), pypdfium2.PdfDocument(text_pdf(count))
     for page in typed:
         picture = page.render(scale=300 / 72).to_pil().convert("RGB")
         grain = Image.effect_noise(picture.size, 12).convert("RGB")
-        Image.blend(picture, grain, 0.12).save(content := io.BytesIO(), "JPEG", quality=74)
+        Image.blend(picture, grain, 0.12).save(content := io.BytesIO(), "JPEG", quality=77)
         scan.add_page()
         scan.image(content, 0, 0, 210, 297)
     typed.close()
