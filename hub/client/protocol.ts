@@ -1304,8 +1304,9 @@ export interface ScenePart {
 /**
  * Part `presentation`: which page of a document's version is presented; empty while none is.
  *
- * `clause` is the paragraph of the page, from 0, that the wall shows large. `blanked` concerns the
- * wall alone. `shown_at` is when the presenter last changed what is shown.
+ * `clause` is the paragraph of the page, from 0, that the wall shows large; `y` and `whole`
+ * are as in `ShowPage`. `blanked` concerns the wall alone. `shown_at` is when the presenter last
+ * changed what is shown.
  */
 export interface PresentationPart {
   readonly id: string;
@@ -1316,7 +1317,9 @@ export interface PresentationPart {
   readonly capacity: Capacity;
   readonly blanked: boolean;
   readonly shown_at: number;
+  readonly whole: boolean;
   readonly clause?: number;
+  readonly y?: number;
 }
 
 /**
@@ -3218,12 +3221,19 @@ export interface ShareDelegatesOut {
   readonly room?: string;
 }
 
-/** Turn to a page; `clause` is the paragraph of it, from 0, that the wall shows large. */
+/**
+ * Turn to a page; `clause` is the paragraph of it, from 0, that the wall shows large.
+ *
+ * Without a clause the wall shows the `whole` page, or else the portion of it that holds the
+ * height `y`, from 0 at the top to 4096.
+ */
 export interface ShowPage {
   readonly do: "ShowPage";
   readonly presentation: string;
   readonly page: number;
   readonly clause?: number;
+  readonly y?: number;
+  readonly whole?: boolean;
   readonly room?: string;
 }
 

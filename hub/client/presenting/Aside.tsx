@@ -45,7 +45,7 @@ function Next({ lectern, now }: { lectern: Lectern; now: PresentationPart }): JS
   return (
     <section class="pr-next">
       <h2>{say("present.next")}</h2>
-      {next.map(({ title, page }, place) => <button key={place} type="button" onClick={() => void lectern.show(page)}>{say("present.heading_at", { title, page })}</button>)}
+      {next.map(({ title, page, y }, place) => <button key={place} type="button" onClick={() => void lectern.show(page, { y })}>{say("present.heading_at", { title, page })}</button>)}
     </section>
   );
 }

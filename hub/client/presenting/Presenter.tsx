@@ -14,6 +14,7 @@ import { Aside } from "./Aside.tsx";
 import { Chooser } from "./Chooser.tsx";
 import { headingOver, nameOf } from "./clauses.ts";
 import type { Lectern } from "./lectern.ts";
+import { type Sight, beside, portionIn } from "./portions.ts";
 import { Sheet } from "./Sheet.tsx";
 import { say } from "./words.ts";
 
@@ -30,19 +31,28 @@ export interface PresenterProps {
 
 interface Presenting extends PresenterProps { now: PresentationPart }
 
-/** Remote controls send Page Up and Page Down. */
-const PAGES: Readonly<Record<string, number>> = { ArrowRight: 1, PageDown: 1, ArrowLeft: -1, PageUp: -1 };
+/** Remote controls send Page Up and Page Down, or the arrows. */
+const STEPS: Readonly<Record<string, 1 | -1>> = { ArrowRight: 1, PageDown: 1, ArrowLeft: -1, PageUp: -1 };
 const CLAUSES: Readonly<Record<string, number>> = { ArrowDown: 1, ArrowUp: -1 };
 
+function stepOf(lectern: Lectern, now: PresentationPart, way: 1 | -1): Sight | undefined {
+  const shown = lectern.shown.value;
+  return beside(shown?.page === now.page ? shown.leaf : undefined, now, way);
+}
+
+const go = (lectern: Lectern, to: Sight | undefined): void => void (to && lectern.show(to.page, to));
+
 function steer(lectern: Lectern, now: PresentationPart, event: KeyboardEvent): void {
-  const [pages, clauses] = [PAGES[event.key], CLAUSES[event.key]];
-  if (event.ctrlKey || event.altKey || event.metaKey || !(pages || clauses)) return;
+  const [way, clauses] = [STEPS[event.key], CLAUSES[event.key]];
+  if (event.ctrlKey || event.altKey || event.metaKey || !(way || clauses)) return;
   event.preventDefault();
   if (event.repeat) return;
-  const page = now.page + (pages ?? 0);
-  const clause = (now.clause ?? -1) + (clauses ?? 0);
-  if (pages && page >= 1 && page <= now.pages) void lectern.show(page);
-  if (clauses && clause >= -1 && clause < (lectern.shown.peek()?.leaf.paragraphs.length ?? 0)) void lectern.show(page, clause < 0 ? undefined : clause);
+  if (way) return go(lectern, stepOf(lectern, now, way));
+  const paragraphs = lectern.shown.peek()?.leaf.paragraphs ?? [];
+  // The first clause is the first of the portion on the wall.
+  const before = now.clause ?? paragraphs.findIndex((words) => (words.at(-1)?.[2] ?? 0) >= (now.y ?? 0)) - 1;
+  const clause = before + (clauses ?? 0);
+  if (clause >= -1 && clause < paragraphs.length) void lectern.show(now.page, clause < 0 ? {} : { clause });
 }
 
 export function Presenter(props: PresenterProps): JSX.Element {
@@ -138,25 +148,35 @@ function Hint({ lectern, now }: Pick<Presenting, "lectern" | "now">): JSX.Elemen
   );
 }
 
+/** What the wall shows of the page. */
+function sightName({ shown: { value: shown } }: Lectern): string {
+  if (shown === undefined) return say("present.loading");
+  const clause = shown.leaf.paragraphs[shown.clause ?? -1];
+  if (clause) return nameOf(clause, headingOver(clause, shown.page, shown.leaf.headings));
+  const { all, at } = portionIn(shown.leaf, shown);
+  return all.length > 1 ? say("present.portion_of", { number: at + 1, count: all.length }) : say(shown.whole ? "present.whole_page" : "present.all_text");
+}
+
 function Edge({ lectern, now, onBack, pointer }: Presenting & { pointer: ComponentChildren }): JSX.Element {
   const { page, pages, blanked } = now;
-  const shown = lectern.shown.value;
-  const clause = shown?.leaf.paragraphs[shown.clause ?? -1];
+  const [back, on] = [stepOf(lectern, now, -1), stepOf(lectern, now, 1)];
+  const onwards = on === undefined ? say("present.last_page") : on.page === page ? say("present.next_portion") : say("present.to_page", { page: on.page });
+  const whole = now.whole && now.clause === undefined;
   const stop = (): void => void lectern.stop().then((stopped) => stopped && onBack());
   return (
     <DeskEdge
       stateFirst small={say("present.page_of", { page, pages })}
-      bold={shown && clause ? nameOf(clause, headingOver(clause, shown.page, shown.leaf.headings)) : say("present.whole_page")}
+      bold={sightName(lectern)}
       acts={
         <>
           {pointer}
-          <Key look="tall" icon="expand" off={now.clause === undefined ? "" : undefined} onPress={() => void lectern.show(page)}>{say("present.show_whole")}</Key>
+          <Key look="tall" icon="expand" pressed={whole} onPress={() => void lectern.show(page, { whole: !whole, y: now.y ?? 0 })}>{say("present.show_whole")}</Key>
           <Key look="tall" pressed={blanked} onPress={() => void lectern.blank(!blanked)}>{say("present.blank")}</Key>
           <Key look="tall" onPress={stop}>{say("present.stop")}</Key>
-          <Key look="tall" icon="back" off={page === 1 ? "" : undefined} onPress={() => void lectern.show(page - 1)}>{say("present.page", { page: Math.max(1, page - 1) })}</Key>
+          <Key look="tall" icon="back" off={back ? undefined : ""} onPress={() => go(lectern, back)}>{back?.page === page ? say("present.portion_before") : say("present.page", { page: back?.page ?? 1 })}</Key>
         </>
       }
-      gold={<GoldKey mode={page < pages ? "now" : "locked"} act="turn" icon="next" label={page < pages ? say("present.to_page", { page: page + 1 }) : say("present.last_page")} onAct={() => void lectern.show(page + 1)} />}
+      gold={<GoldKey mode={on ? "now" : "locked"} act="turn" icon="next" label={onwards} onAct={() => go(lectern, on)} />}
     />
   );
 }

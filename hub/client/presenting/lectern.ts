@@ -5,6 +5,7 @@ import type { Outcome } from "../asks.ts";
 import { type Shelf, fetched } from "../documents/shelf.ts";
 import type { Live } from "../live.ts";
 import type { Command, PresentationPart } from "../protocol.ts";
+import type { Sight } from "./portions.ts";
 import type { Door, Presented } from "./presented.ts";
 import { say } from "./words.ts";
 
@@ -17,7 +18,8 @@ export interface Lectern extends Presented {
   shelf(): Promise<Shelf>;
   /** Each says whether it was done. */
   present(version: number, page?: number): Promise<boolean>;
-  show(page: number, clause?: number): Promise<boolean>;
+  /** Unless told otherwise, whole pages stay whole. */
+  show(page: number, within?: Partial<Sight>): Promise<boolean>;
   blank(blanked: boolean): Promise<boolean>;
   stop(): Promise<boolean>;
   /** Takes the wall back from a result or a fixed scene. */
@@ -46,7 +48,9 @@ export function createLectern(live: Live, presented: Presented, door: Door, told
     trouble.value = told(await live.ask({ ...made(now), room: room() }));
     return trouble.value === undefined;
   };
-  const show: Lectern["show"] = (page, clause) => ask(({ id }) => ({ do: "ShowPage", presentation: id, page, ...(clause === undefined ? {} : { clause }) }));
+  const show: Lectern["show"] = (page, { clause, y, whole } = {}) => ask((now) => ({
+    do: "ShowPage", presentation: now.id, page, whole: whole ?? now.whole, ...(clause === undefined ? {} : { clause }), ...(y ? { y } : {}),
+  }));
   return {
     ...presented, live, door, trouble, shelf, show,
     async present(version, page = 1) {
@@ -61,7 +65,7 @@ export function createLectern(live: Live, presented: Presented, door: Door, told
     async uncover() {
       const [scene, now] = [live.parts.scene.peek(), live.parts.presentation.peek()];
       if (scene?.follow === false && !(await ask(() => ({ do: "FollowMeeting", style: scene.style })))) return false;
-      return now !== undefined && show(now.page, now.clause);
+      return now !== undefined && show(now.page, now);
     },
   };
 }

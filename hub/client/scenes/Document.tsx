@@ -1,4 +1,4 @@
-/** A document that is presented: its whole page, or one clause in letters for the last row. */
+/** A document that is presented: a portion of its page, the whole page, or one clause in letters for the last row. */
 
 import type { ReadonlySignal } from "@preact/signals";
 import type { JSX } from "preact";
@@ -6,6 +6,7 @@ import { fullNameOf } from "../documents/names.ts";
 import { GRID, type Paragraph } from "../documents/shelf.ts";
 import { numberOf } from "../figures.ts";
 import { frameOf, headingOver, spotOf, textOf, wordAt } from "../presenting/clauses.ts";
+import { HIGH, WIDE, portionIn } from "../presenting/portions.ts";
 import type { Shown } from "../presenting/presented.ts";
 import { say } from "../presenting/words.ts";
 import type { Pointer } from "../protocol.ts";
@@ -15,8 +16,6 @@ interface PageProps { shown: Shown; pointer: ReadonlySignal<Pointer | undefined>
 
 /** So many letters fit at the last step; a longer paragraph is shown as it is printed. */
 const MOST_LETTERS = 900;
-/** The room between head and foot, in rem. */
-const [WIDE, HIGH] = [112, 52];
 
 export function Document({ picture, now }: SceneProps): JSX.Element | null {
   const { shown, pointer } = picture.presented ?? {};
@@ -59,7 +58,7 @@ function Words({ shown, pointer, clause }: PageProps & { clause: Paragraph }): J
 function Printed({ shown, pointer, clause }: PageProps & { clause: Paragraph | undefined }): JSX.Element {
   const { picture, width, height } = shown.leaf;
   const [across, down] = [width / GRID, height / GRID];
-  const [x, y, wide, high] = clause?.length ? frameOf(clause) : [0, 0, GRID, GRID];
+  const [x, y, wide, high] = clause?.length ? frameOf(clause) : portionIn(shown.leaf, shown).box;
   const part = { x: x * across, y: y * down, width: wide * across, height: high * down };
   const box = Object.values(part).join(" ");
   const rem = Math.max(part.width / WIDE, part.height / HIGH);

@@ -26,6 +26,7 @@ SECRETARIAT = frozenset({Role.SECRETARY, Role.CLERK, Role.GROUP_SECRETARY})
 SPEAKERS = frozenset({Role.DELEGATE, Role.BEHALF, Role.INVITEE})
 PRESENTERS = SECRETARIAT | SPEAKERS | {Role.PRESIDING}
 MOST_CLAUSES = 10_000  # on one page
+PAGE_HEIGHT = 4096
 
 
 class Present(Command, frozen=True):
@@ -44,7 +45,7 @@ class Present(Command, frozen=True):
             raise Refused("not_presented_in_private")
         if self.capacity is Capacity.SPEAKER:
             self._check_speaker(meeting)
-        _check_place(self.pages, self.page, None)
+        _check_place(self.pages, self.page)
         said = {name: getattr(self, name) for name in self.__struct_fields__}
         return [PresentationStarted(**said)]
 
@@ -57,17 +58,24 @@ class Present(Command, frozen=True):
 
 
 class ShowPage(Command, frozen=True):
-    """Turn to a page; `clause` is the paragraph of it, from 0, that the wall shows large."""
+    """Turn to a page; `clause` is the paragraph of it, from 0, that the wall shows large.
+
+    Without a clause the wall shows the `whole` page, or else the portion of it that holds the
+    height `y`, from 0 at the top to 4096.
+    """
 
     allowed: ClassVar = PRESENTERS
     presentation: str
     page: int
     clause: int | None = None
+    y: int | None = None
+    whole: bool = False
 
     def decide(self, meeting: Meeting, asked: Asked) -> list[Event]:
         room, now = _led(meeting, asked, self.room, self.presentation)
-        _check_place(now.pages, self.page, self.clause)
-        return [PageShown(room=room, page=self.page, clause=self.clause)]
+        _check_place(now.pages, self.page, self.clause, self.y)
+        shown = PageShown(room=room, page=self.page, clause=self.clause, y=self.y, whole=self.whole)
+        return [shown]
 
 
 class BlankWall(Command, frozen=True):
@@ -121,8 +129,9 @@ def _led(meeting: Meeting, asked: Asked, room: str, named: str) -> tuple[str, Pr
     return room, now
 
 
-def _check_place(pages: int, page: int, clause: int | None) -> None:
-    if not (1 <= page <= pages and 0 <= (clause or 0) < MOST_CLAUSES):
+def _check_place(pages: int, page: int, clause: int | None = None, y: int | None = None) -> None:
+    on_page = 0 <= (clause or 0) < MOST_CLAUSES and 0 <= (y or 0) <= PAGE_HEIGHT
+    if not (1 <= page <= pages and on_page):
         raise Refused("unknown_page")
 
 
@@ -154,15 +163,17 @@ class PresentationStarted(_OfPresentation, frozen=True):
 
 
 class PageShown(_OfPresentation, frozen=True):
-    """From now on this page is shown, whole or one clause of it."""
+    """From now on this page is shown, whole, or one portion or clause of it."""
 
     page: int
     clause: int | None = None
+    y: int | None = None
+    whole: bool = False
 
     def apply(self, meeting: Meeting, stamp: Stamp) -> Meeting:
         now = meeting.presentations[self.room]
-        turned = replace(now, page=self.page, clause=self.clause, shown_at=stamp.at)
-        return self._with(meeting, turned)
+        turned = replace(now, page=self.page, clause=self.clause, y=self.y, whole=self.whole)
+        return self._with(meeting, replace(turned, shown_at=stamp.at))
 
 
 class WallBlanked(_OfPresentation, frozen=True):
@@ -204,8 +215,9 @@ def _lasts(meeting: Meeting, room: Room, presentation: Presentation) -> bool:
 class PresentationPart(Shape, frozen=True):
     """Part `presentation`: which page of a document's version is presented; empty while none is.
 
-    `clause` is the paragraph of the page, from 0, that the wall shows large. `blanked` concerns the
-    wall alone. `shown_at` is when the presenter last changed what is shown.
+    `clause` is the paragraph of the page, from 0, that the wall shows large; `y` and `whole`
+    are as in `ShowPage`. `blanked` concerns the wall alone. `shown_at` is when the presenter last
+    changed what is shown.
     """
 
     id: str
@@ -216,7 +228,9 @@ class PresentationPart(Shape, frozen=True):
     capacity: Capacity
     blanked: bool
     shown_at: int
+    whole: bool
     clause: int | None = None
+    y: int | None = None
 
 
 def presentation_part(meeting: Meeting, room: str) -> PresentationPart | None:

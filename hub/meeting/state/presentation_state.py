@@ -29,4 +29,6 @@ class Presentation(Struct, frozen=True, kw_only=True):
     page: int
     shown_at: int
     clause: int | None = None
+    y: int | None = None
+    whole: bool = False
     blanked: bool = False

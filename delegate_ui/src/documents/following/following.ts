@@ -3,6 +3,7 @@
 import { type ReadonlySignal, computed, effect, signal, untracked } from "@preact/signals";
 import type { FollowingWire } from "../../../../hub/client/following.ts";
 import { frameOf } from "../../../../hub/client/presenting/clauses.ts";
+import { portionIn } from "../../../../hub/client/presenting/portions.ts";
 import type { PresentationPart } from "../../../../hub/client/protocol.ts";
 import type { Reader } from "../reader.ts";
 
@@ -22,7 +23,7 @@ export function createFollowing(reader: Reader, wire: FollowingWire, offered: Re
   const on = signal(false);
   const end = (): void => { on.value = false; };
   const writes = computed(() => reader.plugins.value.some((plugin) => plugin.takesTouch?.()));
-  const place = computed(() => (on.value && offered.value ? [offered.value.id, offered.value.page, offered.value.clause].join() : undefined));
+  const place = computed(() => (on.value && offered.value ? [offered.value.id, offered.value.page, offered.value.clause, offered.value.y].join() : undefined));
   reader.onHand((did) => did === "scroll" || end());
   writes.subscribe((does) => does && end());
   effect(() => { if (offered.value === undefined) end(); });
@@ -50,16 +51,16 @@ function askAfterwards(reader: Reader, presented: ReadonlySignal<number | undefi
   });
 }
 
-/** Turns at once, and moves to the clause when its place is known; returns what gives that up. */
-function goTo(reader: Reader, { version, page, clause }: PresentationPart): () => void {
+/** Turns at once, and moves to the clause or the wall's portion when its place is known; returns what gives that up. */
+function goTo(reader: Reader, now: PresentationPart): () => void {
+  const { version, page } = now;
   let wanted = true;
   const here = reader.place.value;
   if (here?.version !== version || here.page !== page) reader.show(version, page);
-  if (clause !== undefined) {
-    reader.source.words(version, page).then((paragraphs) => {
-      const words = paragraphs[clause];
-      if (wanted && words?.length) reader.show(version, page, Math.max(0, frameOf(words)[1] - ABOVE));
-    }, () => undefined);
-  }
+  Promise.all([reader.source.version(version), reader.source.words(version, page)]).then(([{ pages }, paragraphs]) => {
+    const [size, words] = [pages[page - 1], paragraphs[now.clause ?? -1]];
+    if (!wanted || size === undefined) return;
+    reader.show(version, page, words?.length ? Math.max(0, frameOf(words)[1] - ABOVE) : portionIn({ ...size, paragraphs }, now).box[1]);
+  }, () => undefined);
   return () => { wanted = false; };
 }

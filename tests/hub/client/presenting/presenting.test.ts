@@ -5,6 +5,7 @@ import { test } from "node:test";
 import type { Paragraph } from "../../../../hub/client/documents/shelf.ts";
 import { createFollowingWire } from "../../../../hub/client/following.ts";
 import { headingOver, nameOf, spotOf, wordAt } from "../../../../hub/client/presenting/clauses.ts";
+import { WHOLE, beside, mostInSight, portionIn, portionsOf } from "../../../../hub/client/presenting/portions.ts";
 import { isCovered } from "../../../../hub/client/presenting/presented.ts";
 import type { ScenePart } from "../../../../hub/client/protocol.ts";
 import { PICTURE, VOTE } from "../scenes/hall.ts";
@@ -27,6 +28,28 @@ test("the pointer is on the nearest word of its line, and on none outside the cl
   const pointer = { say: "pointer", presentation: "9", page: 2, x: 0, y: 5 } as const;
   assert.deepEqual(spotOf(pointer, { id: "9", page: 2 }), { x: 0, y: 5 });
   assert.equal(spotOf(pointer, { id: "9", page: 3 }), undefined);
+});
+
+/** An A4 page full of lines of 14 points. */
+const FULL = { width: 1240, height: 1754, paragraphs: Array.from({ length: 18 }, (_, place) => at(300 + place * 200, "a b c d e f g h")) };
+
+test("every word of a page stands whole in a portion, in letters for the hall; a slide and a picture stay whole", () => {
+  const portions = portionsOf(FULL);
+  for (const [, x, y, width, height] of FULL.paragraphs.flat()) {
+    assert.ok(portions.some(([left, top, wide, high]) => left <= x && x + width <= left + wide && top <= y && y + height <= top + high));
+  }
+  assert.deepEqual(portions.map(([, , , high]) => (80 / high) * 52 >= 2.5), [true, true, true]);
+  const large = FULL.paragraphs.slice(0, 3).map((words): Paragraph => words.map(([text, x, y, width]) => [text, x, y, width, 220]));
+  assert.deepEqual([portionsOf({ width: 1600, height: 900, paragraphs: large }), portionsOf({ ...FULL, paragraphs: [CLAUSE] })], [[WHOLE], [WHOLE]]);
+});
+
+test("a step leads to the next portion, then over the page's edge, and back to the last portion", () => {
+  const [first, tops] = [{ page: 2, pages: 3, whole: false }, portionsOf(FULL).map(([, top]) => top)];
+  assert.deepEqual(beside(FULL, first, 1), { page: 2, y: tops[1], whole: false });
+  assert.deepEqual([beside(FULL, { ...first, clause: 17 }, 1)?.page, beside(FULL, { ...first, whole: true }, 1)], [3, { page: 3, y: 0, whole: true }]);
+  assert.equal(portionIn(FULL, beside(FULL, first, -1)!).at, 2);
+  assert.equal(beside(undefined, { ...first, page: 3 }, 1), undefined);
+  assert.deepEqual([mostInSight(portionsOf(FULL), 0, 2400, 4096), mostInSight(portionsOf(FULL), 1, 0, 4096)], [2, 1]);
 });
 
 test("a vote and a fixed scene cover the document; a result for half a minute, or until the presenter goes on", () => {

@@ -56,6 +56,7 @@ def test_the_desk_turns_enlarges_blanks_and_stops() -> None:
         "page": 5,
         "pages": 5,
         "clause": 0,
+        "whole": False,
         "blanked": False,
         "person": SECRETARY,
         "capacity": "secretary",
@@ -68,6 +69,16 @@ def test_the_desk_turns_enlarges_blanks_and_stops() -> None:
     world.when(SECRETARY, StopPresenting(presentation=id)).then(PresentationStopped())
     assert seen(world) == {}
     world.refused(SECRETARY, blank, "presentation_over")
+
+
+def test_the_portion_of_a_page_is_kept_until_the_next_turn() -> None:
+    world = sitting()
+    turn = ShowPage(presentation=begun(world), page=2)
+    assert seen(world.when(SECRETARY, replace(turn, y=4096)))["y"] == 4096
+    assert seen(world.when(SECRETARY, replace(turn, whole=True)))["whole"]
+    assert "y" not in seen(world)
+    for y in (-1, 4097):
+        world.refused(SECRETARY, replace(turn, y=y), "unknown_page")
 
 
 def test_a_press_meant_for_the_document_before_does_not_turn_the_next() -> None:

@@ -19,6 +19,7 @@ from office.documents.rules import Kind
 from office.documents.tables import pages
 from tests.browsing import ROOT, grave, pictured
 from tests.delegate_ui.conftest import RESTED
+from tests.delegate_ui.reading import SCROLLED
 from tests.hub.meeting.sentences import CHAIR, SECRETARY
 from tests.hub.served import DOORS
 from tests.office.documents.papers import TEXT
@@ -134,6 +135,29 @@ async def test_the_secretary_leads_wall_and_tablet_and_a_delegate_wanders_off_an
     await shows(tablet, ".rd-bar", "trang 3 trong 3")
     await key(desk, "Dừng trình bày").click()
     await shows(wall, '[data-scene="item"]')
+
+
+@pytest.mark.long
+async def test_a_full_page_fills_the_walls_width_and_the_presenter_moves_wall_and_tablet_on(
+    hall: Hall, papers: Papers
+) -> None:
+    papers.add(("\n".join([CLAUSE] * 10), TEXT[2]), title="Báo cáo dài")
+    desk, wall = await hall.screen(SECRETARY, "desk"), await hall.screen("W1", "hall")
+    tablet = await hall.screen("A5")
+    await key(desk, "Trình bày").click()
+    await key(desk, "Báo cáo dài").click()
+    await press_gold(tablet, "Đọc cùng thư ký, trang 1")
+    drawn = "document.querySelector('.w-printed image')?.getBoundingClientRect()"
+    await wall.wait_for_function(f"() => {drawn}?.width > 1200 && {drawn}.top > 0")
+    await press_gold(desk, "Phần tiếp theo")
+    await shows(desk, ".pr .edge", "Phần 2 trong 2")
+    await wall.wait_for_function(f"() => {drawn}?.top < -400")
+    await tablet.wait_for_function(f"() => {SCROLLED} > 300")
+    await shows(desk, ".gold", "Sang trang 2")
+    await desk.locator(".pr-well").evaluate("(well) => well.scrollTo(0, 0)")
+    await shows(desk, ".pr .edge", "Phần 1 trong 2")
+    await key(desk, "Hiện cả trang").click()
+    await wall.wait_for_function(f"() => {drawn}?.height < 1080")
 
 
 @pytest.mark.long
