@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from datetime import date
 from itertools import groupby
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct
-from sqlalchemy import Row, select
+from sqlalchemy import Row, func, select
 
 from hub.meeting.agenda.agenda_tree import headings
 from hub.meeting.agenda.progress import progress
@@ -17,7 +17,7 @@ from hub.meeting.base import Refused
 from hub.meeting.kinds import ItemKind, ItemStage, Stage
 from hub.meeting.state.meeting import Item, Meeting
 from hub.meeting.votes.drafts import draft_decided
-from office.documents.access import KEEPERS, findable, reader_of, shelved
+from office.documents.access import KEEPERS, SHELF, findable, reader_of, shelved
 from office.documents.dossiers.rules import Standing, missing_paper, standing_of
 from office.documents.dossiers.tables import returns
 from office.documents.rules import Kind, State
@@ -32,6 +32,8 @@ if TYPE_CHECKING:
     from office.session.visiting import Held
 
 Version = Row[Any]
+_RETURNS = select(returns.c.reason).where(returns.c.version == versions.c.id)
+RETURNED = _RETURNS.order_by(returns.c.id.desc()).limit(1).scalar_subquery().label("returned")
 
 
 class Paper(Struct, frozen=True):
@@ -76,10 +78,19 @@ def standing(version: Version) -> Standing:
 def versions_where(connection: Connection, condition: ColumnElement[bool]) -> list[Version]:
     """Return versions as `shelved` does, with their remarks and without their long outlines."""
     found = shelved(condition).order_by(versions.c.document, versions.c.number)
-    why = select(returns.c.reason).where(returns.c.version == versions.c.id)
-    last = why.order_by(returns.c.id.desc()).limit(1).scalar_subquery().label("returned")
     kept = (column for column in found.selected_columns if column is not renditions.c.outline)
-    return list(connection.execute(found.with_only_columns(*kept, renditions.c.remarks, last)))
+    return list(connection.execute(found.with_only_columns(*kept, renditions.c.remarks, RETURNED)))
+
+
+def standings_where(
+    connection: Connection, condition: ColumnElement[bool]
+) -> Counter[tuple[str, Standing]]:
+    """Count documents by item and standing without loading them, for every page shows the sum."""
+    newest = select(func.max(versions.c.id)).select_from(SHELF).where(condition)
+    ids = newest.group_by(versions.c.document).correlate(None)
+    facts = documents.c.item, versions.c.state, renditions.c.state.label("rendition_state")
+    rows = select(*facts, RETURNED).select_from(SHELF).where(versions.c.id.in_(ids))
+    return Counter((row.item, standing(row)) for row in connection.execute(rows))
 
 
 def papers_where(connection: Connection, condition: ColumnElement[bool]) -> list[Paper]:

@@ -11,7 +11,14 @@ from hub.meeting.kinds import Stage
 from office.documents.access import APPROVERS, KEEPERS
 from office.documents.dossiers import paths
 from office.documents.dossiers.audience import before_votes, reach_of
-from office.documents.dossiers.folders import day_of, folders_of, papers_in, voted_under
+from office.documents.dossiers.folders import (
+    day_of,
+    folders_of,
+    in_session,
+    numbers_of,
+    standings_where,
+    voted_under,
+)
 from office.documents.dossiers.listing import BY_STANDING
 from office.kit.today import Todo
 from office.session.visiting import current
@@ -33,7 +40,8 @@ def today(ask: Ask) -> Iterator[Todo]:
     with ask.site.office.connect() as connection:
         folders = folders_of(connection, ask, found)
         unopened = list(_unopened(connection, ask, found, folders))
-    for view, count in _counts(folders).items():
+        counts = _counts(connection, ask, found)
+    for view, count in counts.items():
         yield Todo(
             title=text(ask.here.language, f"dossiers.todo_{view}", count=count),
             path=f"{paths.list_path(found.number)}?view={view}",
@@ -48,7 +56,7 @@ def count(ask: Ask) -> int:
     if (found := _under_way(ask)) is None:
         return 0
     with ask.site.office.connect() as connection:
-        counts = _counts(folders_of(connection, ask, found))
+        counts = _counts(connection, ask, found)
     return sum(count for view, count in counts.items() if _is_theirs(found, view))
 
 
@@ -64,14 +72,15 @@ def _is_theirs(found: Held, view: str) -> bool:
     return bool(found.roles & (APPROVERS if view == "submitted" else KEEPERS))
 
 
-def _counts(folders: list[Folder]) -> dict[str, int]:
+def _counts(connection: Connection, ask: Ask, found: Held) -> dict[str, int]:
     """Count by the list's views. A withdrawn document needs no item any more."""
-    standings = Counter(paper.standing for paper in papers_in(it for it in folders if not it.stray))
-    waiting = ("trouble", "submitted", "unsent")
-    counts = {view: sum(standings[one] for one in BY_STANDING[view]) for view in waiting}
-    strays = papers_in(one for one in folders if one.stray)
-    counts["stray"] = sum(paper.standing not in BY_STANDING["withdrawn"] for paper in strays)
-    return {view: count for view, count in counts.items() if count}
+    filed = {"", *numbers_of(found.meeting)}
+    counts: Counter[str] = Counter()
+    for (item, standing), count in standings_where(connection, in_session(ask, found)).items():
+        view = next(view for view, its in BY_STANDING.items() if standing in its)
+        counts[view if item in filed or view == "withdrawn" else "stray"] += count
+    waiting = ("trouble", "submitted", "unsent", "stray")
+    return {view: counts[view] for view in waiting if counts[view]}
 
 
 def _unopened(

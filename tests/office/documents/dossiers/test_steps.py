@@ -6,6 +6,7 @@ import pytest
 from sqlalchemy import select
 
 from hub.auth.doors import Door
+from hub.catalogue import text
 from office.documents.filing import Facts, add_document, move
 from office.documents.rules import Kind, State
 from office.documents.tables import documents, pages
@@ -180,3 +181,14 @@ def test_a_hundred_files_go_out_with_one_form(office: Secretariat, papers: Paper
     secretary.open(gold(secretary))
     secretary.follow(secretary.fill_in(ISSUE))
     assert len(on_tablet(office.visitor("A5", Door.SEAT))) == 100
+
+
+def test_what_waits_is_counted_by_each_documents_newest_version(
+    office: Secretariat, papers: Papers
+) -> None:
+    papers.revise(papers.add(PAGE, item="3"), PAGE, issued=False)
+    papers.revise(papers.add(PAGE, item="3", issued=False), PAGE)
+    papers.add(PAGE, issued=False, session=7)
+    clerk = office.opens(programme()).visitor("C1")
+    clerk.open("/office")
+    assert text("en", "dossiers.todo_unsent", count=1) in clerk.text()
