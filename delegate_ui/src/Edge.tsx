@@ -12,7 +12,7 @@ import { restsFor } from "../../hub/client/link.ts";
 import type { Command, VotePart } from "../../hub/client/protocol.ts";
 import { explain } from "../../hub/client/why.ts";
 import { beginWriting } from "./acts.ts";
-import { Outcome, withDocuments } from "./documents/edge.tsx";
+import { Outcome, inDoubt, withDocuments } from "./documents/edge.tsx";
 import { hidesSitting, isReading } from "./documents/showing.ts";
 import { MyTime } from "./Microphone.tsx";
 import { mineNow } from "./my-questions.ts";
@@ -106,7 +106,9 @@ export function Edge({ tablet, instead }: { tablet: Tablet; instead?: Instead })
   const { vote, own, agenda } = tablet.live.parts;
   const shown = (tablet.view.value.is === "now" || isReading(tablet)) && showsResult(vote.value, agenda.value?.under_way, tablet.putAway.value);
   const result = shown ? vote.value : undefined;
-  if (result && own.value && !own.value.speaking && !instead?.pressing && concernsMe(result, own.value)) return <BallotEdge tablet={tablet} vote={result} />;
+  // A reader has its keys back at once, unless the ballot may not count.
+  const readsOn = result && isReading(tablet) && !inDoubt(ballotFace(tablet.live.ballot.value, result));
+  if (result && own.value && !readsOn && !own.value.speaking && !instead?.pressing && concernsMe(result, own.value)) return <BallotEdge tablet={tablet} vote={result} />;
   return <StandingEdge tablet={tablet} seen={seen} told={instead?.told ?? standing(seen)} result={result} instead={instead} />;
 }
 
@@ -127,7 +129,7 @@ function BallotEdge({ tablet, vote }: { tablet: Tablet; vote: VotePart }): JSX.E
 interface StandingProps { tablet: Tablet; seen: Seen; told: Standing; result: VotePart | undefined; instead: Instead | undefined }
 
 function StandingEdge({ tablet, seen, told: mine, result, instead }: StandingProps): JSX.Element {
-  const { told, ...documents } = withDocuments(tablet, mine, instead?.pressing === true || instead?.gold !== undefined);
+  const { told, ...documents } = withDocuments(tablet, mine, instead?.pressing === true || instead?.gold !== undefined, result);
   const off = tablet.fresh.value ? undefined : say("tablet.needs_link_short");
   const answer = tablet.answer.value;
   const why = tablet.answerWhy.value;
@@ -146,7 +148,7 @@ function StandingEdge({ tablet, seen, told: mine, result, instead }: StandingPro
       bold={documents.bold ?? said(told.bold)}
       acts={
         <>
-          <PutAway tablet={tablet} vote={result} />
+          {!isReading(tablet) && <PutAway tablet={tablet} vote={result} />}
           {documents.keys}
           {keys}
           {instead ? instead.key : seen.own.speaking && tablet.view.value.is !== "now" && !hidesSitting(tablet) && <Key look="tall" class="half" onPress={() => back(tablet)}>{say("tablet.to_floor")}</Key>}

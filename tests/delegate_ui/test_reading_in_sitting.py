@@ -44,10 +44,15 @@ SPEECH = "Kính thưa Chủ tọa kỳ họp,\nTôi xin nói về kè sông Tr�
 async def test_when_the_item_changes_my_page_stays_and_the_edge_offers_the_new_one(
     hall: Hall,
 ) -> None:
-    async with paperless(hall):
+    async with paperless(hall) as papers:
+        papers.keep(3, "never")  # or its copy may come first, and nothing is asked for any more
         tablet = await hall.tablet()
         await reads(tablet, 2)
-        async with tablet.page.expect_request_finished(lambda one: "/3/pages/1?" in one.url):
+        fetches = tablet.page.expect_request_finished
+        async with (
+            fetches(lambda one: "/versions/3?" in one.url),
+            fetches(lambda one: "/3/pages/1?" in one.url),
+        ):
             await hall.ask(StartItem(item=RESOLUTION))
         await tablet.says("Mục 46")
         await at_page(tablet, 2)
@@ -95,15 +100,23 @@ async def test_touches_that_began_before_a_vote_has_settled_cast_nothing(hall: H
         await tablet.mine("Tán thành")
 
 
-async def test_a_declared_result_reaches_me_while_i_read(hall: Hall) -> None:
+async def test_a_declared_result_reaches_me_while_i_read_and_takes_no_key(hall: Hall) -> None:
     async with paperless(hall):
         tablet = await hall.tablet()
         await reads(tablet)
         await hall.ask(StartItem(item=RESOLUTION))
         vote = await hall.vote()
+        await tablet.choice("for").wait_for()
+        await tablet.page.evaluate(RESTED)
+        await tablet.choice("for").click()
+        await tablet.mine("Đã ghi nhận")
         await hall.ask(CloseVote(vote=vote))
+        await tablet.closed()
+        await tablet.key("Đọc to").wait_for()
         await hall.ask(DeclareResult(vote=vote))
-        await tablet.page.locator(".edge", has_text="Kết quả KHÔNG THÔNG QUA").wait_for()
+        await tablet.says("Kết quả KHÔNG THÔNG QUA")
+        await tablet.says("Tán thành")
+        await tablet.key("Tài liệu mục 46").wait_for()
         await at_page(tablet, 1)
         await looked_over(tablet, "reader-result")
 
@@ -164,6 +177,30 @@ async def test_a_new_version_opens_at_its_first_change_and_a_withdrawn_one_says_
         await page.get_by_role("alert").filter(has_text="Trang 2 mờ").wait_for()
         assert await page.locator(".leaf").count() == 0
         assert "lần 2" not in await row(tablet, "Dự thảo nghị quyết").inner_text()
+
+
+async def test_a_link_to_a_withdrawn_version_says_why_and_leads_to_the_one_that_stands(
+    hall: Hall,
+) -> None:
+    async with paperless(hall) as papers:
+        await asyncio.to_thread(papers.revise, 1, DRAFT)
+        await asyncio.to_thread(papers.withdraw, 1)
+        tablet = await hall.tablet()
+        await tablet.page.goto(f"{hall.hub.url}/tablet?version=1")
+        await tablet.page.get_by_role("alert").filter(has_text="Trang 2 mờ").wait_for()
+        await looked_over(tablet, "reader-withdrawn")
+        await tablet.key("Mở lần 2").click()
+        await at_page(tablet, 1)
+
+
+async def test_a_search_that_finds_nothing_here_offers_the_whole_session(hall: Hall) -> None:
+    async with paperless(hall):
+        tablet = await hall.tablet()
+        await reads(tablet)
+        await tablet.key("Tìm").click()
+        await tablet.page.get_by_role("searchbox").fill("hoc sinh")
+        await tablet.key("Tìm trong cả kỳ họp").click()
+        await tablet.page.get_by_text("Kết quả 1 trong 1").wait_for()
 
 
 async def test_without_the_network_reading_and_search_go_on(hall: Hall) -> None:

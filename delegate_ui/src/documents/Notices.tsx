@@ -44,10 +44,12 @@ export function AloudKey({ aloud }: { aloud: Aloud }): JSX.Element {
 export function GoneNotice({ reader }: { reader: Reader }): JSX.Element | null {
   const loss = reader.loss.value;
   if (loss === undefined) return null;
+  const { title = "", reason = "", current = null } = loss.is === "withdrawn" ? loss : {};
   return (
     <div class="strip" role="alert">
       <Icon name={loss.is === "on_paper" ? "lock" : "page"} />
-      <div><b>{say(`reader.${loss.is}`, loss)}.</b> {loss.is === "withdrawn" && <span>{loss.reason}</span>}</div>
+      <div><b>{say(`reader.${loss.is}`, { title })}.</b> <span>{reason}</span></div>
+      {current && <Key onPress={() => reader.open(current.id)}>{say("reader.open_version", { number: current.number })}</Key>}
       <Key onPress={() => { reader.loss.value = undefined; }}>{say("reader.dismiss")}</Key>
     </div>
   );

@@ -75,10 +75,13 @@ function summaryOf({ is, hits, capped, missed }: Found, at: number): string {
 }
 
 function Summary({ reader, found, at }: { reader: Reader; found: Found | undefined; at: number }): JSX.Element {
+  const { scope, again } = toolsOf(reader).search;
+  const narrow = found?.is === "done" && found.hits.length === 0 && scope.value !== "session";
   return (
     <div class="rd-strip">
       <span role="status">{found ? summaryOf(found, at) : say("reader.search_hint")}</span>
-      {found?.is === "failed" && <Key onPress={toolsOf(reader).search.again}>{say("reader.again")}</Key>}
+      {found?.is === "failed" && <Key onPress={again}>{say("reader.again")}</Key>}
+      {narrow && <Key onPress={() => { scope.value = "session"; }}>{say("reader.widen")}</Key>}
     </div>
   );
 }

@@ -5,13 +5,16 @@ import type { ComponentChildren, JSX } from "preact";
 import { text } from "../../../hub/client/catalogue.ts";
 import { say } from "../../../hub/client/documents/words.ts";
 import { moment } from "../../../hub/client/format.ts";
+import { type Ballot, ballotKind } from "../../../hub/client/parts/ballot.ts";
 import { GoldKey } from "../../../hub/client/parts/GoldKey.tsx";
 import { Key } from "../../../hub/client/parts/Key.tsx";
+import { ballotAlarm, ballotSentence } from "../../../hub/client/parts/MyBallotLine.tsx";
 import type { VotePart } from "../../../hub/client/protocol.ts";
 import { linkShown } from "../../../hub/client/told.ts";
 import { back } from "../Panel.tsx";
 import type { KeyName, Standing } from "../standing.ts";
 import type { Tablet } from "../tablet.ts";
+import { ballotFace, concernsMe, isOvertaken } from "../voting-face.ts";
 import { joined, say as tabletSay } from "../words.ts";
 import { dotted, itemName } from "./naming.ts";
 import { AloudKey } from "./Notices.tsx";
@@ -31,17 +34,18 @@ const DUE: ReadonlySet<KeyName | undefined> = new Set(["check_in", "ready"]);
 /** The speech for which "Bắt đầu phát biểu" was pressed. */
 const begun = signal<string | undefined>(undefined);
 
-/** `taken`: a screen afar has a turn or a gold key of its own. */
-export function withDocuments(tablet: Tablet, told: Standing, taken: boolean): WithDocuments {
+/** `taken`: a screen afar has a turn or a gold key of its own. `ended`: the vote that has just closed. */
+export function withDocuments(tablet: Tablet, told: Standing, taken: boolean, ended?: VotePart): WithDocuments {
   const hidden = hidesSitting(tablet);
   const speaking = tablet.live.parts.own.value?.speaking === true;
   if (speaking) return hidden && !taken ? myTurn(tablet, told) : { told };
   const free = !taken && !DUE.has(told.gold) && (isReading(tablet) || !(hidden || tablet.reader.busy.value));
   const offered = free ? tablet.reader.plugins.value.map((plugin) => plugin.edge?.()).find(Boolean) : undefined;
   if (!hidden) return { ...offered, told: offered?.gold ? calm(told) : told };
-  const small = lostLine(tablet) ?? offered?.small ?? dotted(itemName(tablet.reader, tablet.live.parts.agenda.value?.under_way), joined(told.small));
+  const after = free && ended ? afterVote(tablet, ended) : undefined;
+  const small = lostLine(tablet) ?? after?.small ?? offered?.small ?? dotted(itemName(tablet.reader, tablet.live.parts.agenda.value?.under_way), joined(told.small));
   const calmed = DUE.has(told.gold) ? told : calm(told);
-  return { ...offered, small, told: { ...calmed, keys: calmed.keys.filter((key) => key !== "write") }, keys: <ReadingKeys tablet={tablet} /> };
+  return { ...offered, small, bold: after?.bold, told: { ...calmed, keys: calmed.keys.filter((key) => key !== "write") }, keys: <ReadingKeys tablet={tablet} /> };
 }
 
 /** The gold key becomes an ordinary one. */
@@ -54,11 +58,30 @@ function lostLine({ live, quarter }: Tablet): string | undefined {
   return link.kind === "lost" ? dotted(text("words.lost_since", { time: moment(link.since) }), say("reader.reads_on")) : undefined;
 }
 
-/** The reader covers the page that tells how a vote ended. */
-export function Outcome({ tablet, vote }: { tablet: Tablet; vote: VotePart }): JSX.Element | null {
+export const inDoubt = (ballot: Ballot): boolean => ballotAlarm(ballot) !== undefined || ballotKind(ballot) === "sending";
+
+function outcomeOf(vote: VotePart): string | undefined {
   const declared = vote.stage === "declared" && vote.sheet === undefined ? vote.result : undefined;
   const outcome = vote.stage === "annulled" ? "annulled" : declared && (declared.passed ? "adopted" : "rejected");
-  return isReading(tablet) && outcome ? <p class="rd-outcome" role="status">{say("reader.outcome")} <b>{text(`words.${outcome}`)}</b></p> : null;
+  return outcome && text(`words.${outcome}`);
+}
+
+/** My ballot and the result, until somebody speaks or turns a page for the hall. */
+function afterVote({ live }: Tablet, vote: VotePart): Pick<WithDocuments, "small" | "bold"> | undefined {
+  const { floor, own, presentation } = live.parts;
+  const settled = vote.annulled_at ?? vote.declared_at ?? Infinity;
+  if (isOvertaken(vote, floor.value?.speech) || (presentation.value?.shown_at ?? 0) > settled) return undefined;
+  const outcome = outcomeOf(vote);
+  return {
+    small: own.value && concernsMe(vote, own.value) ? ballotSentence(ballotFace(live.ballot.value, vote)) : undefined,
+    bold: outcome && `${say("reader.outcome")} ${outcome}`,
+  };
+}
+
+/** The reader covers the page that tells how a vote ended. */
+export function Outcome({ tablet, vote }: { tablet: Tablet; vote: VotePart }): JSX.Element | null {
+  const outcome = outcomeOf(vote);
+  return isReading(tablet) && outcome ? <p class="rd-outcome" role="status">{say("reader.outcome")} <b>{outcome}</b></p> : null;
 }
 
 function ReadingKeys({ tablet }: { tablet: Tablet }): JSX.Element | null {

@@ -7,7 +7,7 @@
  */
 
 import { type ReadonlySignal, type Signal, batch, computed, effect, signal, untracked } from "@preact/signals";
-import { Gone, type Shelf, type ShelvedDocument, type Source, type Version } from "../../../hub/client/documents/shelf.ts";
+import { Gone, type Shelf, type ShelvedDocument, type Source, type Version, type Withdrawal } from "../../../hub/client/documents/shelf.ts";
 import type { Plugin, Spot } from "./plugin.ts";
 import { type RecentSource, keepingRecent } from "./recent.ts";
 import { type Shelving, createShelving, documentOf } from "./shelving.ts";
@@ -25,7 +25,7 @@ export interface Item {
 }
 
 /** Why the reader closed by itself. */
-export type Loss = { readonly is: "on_paper" | "missing" } | { readonly is: "withdrawn"; readonly title: string; readonly reason: string };
+export type Loss = { readonly is: "on_paper" | "missing" } | ({ readonly is: "withdrawn" } & Withdrawal);
 
 interface Position {
   /** Undefined while the reader is closed. It follows the scrolling. */
@@ -151,7 +151,7 @@ function load(reader: Reader, id: number | undefined, loaded: Signal<Version | u
   reader.source.version(id).then(
     (version) => { if (wanted) loaded.value = version; },
     (error) => {
-      if (wanted && error instanceof Gone) lose(reader, { is: "missing" });
+      if (wanted && error instanceof Gone) lose(reader, error.withdrawal ? { is: "withdrawn", ...error.withdrawal } : { is: "missing" });
       else if (wanted) reader.failed.value = true;
     },
   );
@@ -168,7 +168,8 @@ function dropWhatIsGone(reader: Reader, id: ReadonlySignal<number | undefined>):
     reader.source.keepOnly((version) => documentOf(shelf, version) !== undefined);
     if (open === undefined || was === undefined || documentOf(shelf, open)) return;
     const reason = shelf.withdrawn?.[open];
+    const current = shelf.documents.find((one) => one.id === was.id)?.versions.at(-1) ?? null;
     if (shelf.onPaper.includes(was.item)) lose(reader, { is: "on_paper" });
-    else lose(reader, reason === undefined ? { is: "missing" } : { is: "withdrawn", title: was.title, reason });
+    else lose(reader, reason === undefined ? { is: "missing" } : { is: "withdrawn", title: was.title, reason, current });
   });
 }

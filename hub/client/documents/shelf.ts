@@ -63,8 +63,23 @@ export interface Source {
   opened(version: number, token: string): Promise<void>;
 }
 
+/** What is told of a withdrawn version to those who had it. */
+export interface Withdrawal {
+  readonly title: string;
+  readonly reason: string;
+  /** The newest version that they may read instead. */
+  readonly current: Pick<ShelvedVersion, "id" | "number"> | null;
+}
+
 /** The hub says that this is not there, or no longer this person's. Other failures may pass. */
-export class Gone extends Error {}
+export class Gone extends Error {
+  readonly withdrawal: Withdrawal | undefined;
+
+  constructor(path?: string, withdrawal?: Withdrawal) {
+    super(path);
+    this.withdrawal = withdrawal;
+  }
+}
 
 const PATIENCE_MS = 20_000;
 
@@ -74,7 +89,8 @@ export async function fetched(path: string, init: RequestInit = {}): Promise<Res
   // Not cleared on an answer: its body may stall as well.
   setTimeout(() => waiting.abort(), PATIENCE_MS);
   const answer = await fetch(path, { redirect: "manual", signal: waiting.signal, ...init });
-  if (answer.type === "opaqueredirect" || [403, 404].includes(answer.status)) throw new Gone(path);
+  if (answer.type === "opaqueredirect" || answer.status === 403) throw new Gone(path);
+  if (answer.status === 404) throw new Gone(path, await answer.json().then((told) => told.withdrawal, () => undefined));
   if (!answer.ok) throw new Error(`${path}: ${answer.status}`);
   return answer;
 }

@@ -8,6 +8,7 @@ from textwrap import shorten
 from typing import TYPE_CHECKING
 from urllib.parse import urlencode
 
+from msgspec.structs import replace
 from sqlalchemy import select
 
 from hub.catalogue import text
@@ -23,13 +24,15 @@ from office.kit.search.sources import Hit
 from office.kit.written import id_in, iso_day
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
+    from collections.abc import Iterator, Sequence
 
+    from sqlalchemy import ColumnElement, Connection
     from starlette.responses import Response
 
     from hub.web.asking import Ask
 
 SCOPES = ("session", "term", "archive")
+NARROWING = ("item", "kind", "body", "from", "to")
 MOST_BODIES = 200
 
 
@@ -44,10 +47,33 @@ def front(ask: Ask) -> Response:
             found = find(connection, query, allowed, filters_of(ask))
         except Refused as wrong:
             refusal = wrong
+        empty = typed and not (found.places or refusal)
+        wider = _wider(connection, ask, query, allowed) if empty else None
     form = {"asked": ask.query | {"q": typed}, "choices": _choices(ask, named), "refusal": refusal}
     results = {"found": found, "shown": partial(_shown, query), "path_of": partial(path_of, typed)}
     outlines = ask.site.sessions.outlines()
-    return show(ask, "fulltext/front.html", 200, outlines=outlines, **form, **results)
+    return show(ask, "fulltext/front.html", 200, outlines=outlines, wider=wider, **form, **results)
+
+
+def _wider(
+    connection: Connection, ask: Ask, query: Query, allowed: ColumnElement[bool]
+) -> dict[str, object] | None:
+    """Return the narrowest of the wider searches that finds something."""
+    for name, asked in _widenings(ask.query):
+        found = find(connection, query, allowed, filters_of(replace(ask, query=asked)))
+        if found.places:
+            count = f"{len(found.places)}{'+' if found.capped else ''}"
+            return {"name": name, "path": f"{ask.here.path}?{urlencode(asked)}", "count": count}
+    return None
+
+
+def _widenings(asked: dict[str, str]) -> Iterator[tuple[str, dict[str, str]]]:
+    """Yield the search without its filters, then in the term, then in all sessions."""
+    scope = asked["scope"] if asked.get("scope") in SCOPES else SCOPES[0]
+    if any(asked.get(name) for name in NARROWING):
+        yield "unfiltered", {name: said for name, said in asked.items() if name not in NARROWING}
+    for wider in SCOPES[SCOPES.index(scope) + 1 :]:
+        yield wider, {"q": asked["q"], "scope": wider}
 
 
 @for_scripts

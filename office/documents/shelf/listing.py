@@ -39,6 +39,17 @@ def shelf_of(connection: Connection, reader: Reader, session: int) -> dict[str, 
     return {**mine, "onPaper": sorted(on_paper), "documents": listed, "withdrawn": gone}
 
 
+def withdrawal_of(connection: Connection, reader: Reader, version: int) -> dict[str, object] | None:
+    """Tell somebody who had a version that it was withdrawn, and which one they have instead."""
+    gone = connection.execute(shelved(withdrawn_from(reader) & (versions.c.id == version))).first()
+    if gone is None:
+        return None
+    issued = shelved(readable(reader) & (versions.c.document == gone.document))
+    newest = connection.execute(issued.order_by(versions.c.number.desc()).limit(1)).first()
+    current = {"id": newest.id, "number": newest.number} if newest else None
+    return {"title": gone.title, "reason": gone.withdrawn_because, "current": current}
+
+
 def described(version: Row[Any]) -> dict[str, Any]:
     """Return the facts of a version's document."""
     facts = {name: getattr(version, name) for name in FACTS}

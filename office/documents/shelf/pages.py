@@ -10,11 +10,12 @@ from starlette.responses import Response
 
 from db.engine import write
 from hub.meeting.base import Refused
+from hub.web.rendering import reason
 from hub.web.visit import form_token
 from office.documents.access import findable, reader_of, version_for
 from office.documents.rules import State
 from office.documents.shelf.answers import as_json, for_scripts
-from office.documents.shelf.listing import described, shelf_of
+from office.documents.shelf.listing import described, shelf_of, withdrawal_of
 from office.documents.tables import openings, pages
 from office.kit.files.content import key_of, send_file
 from office.kit.files.store import open_store, store_errors
@@ -40,7 +41,13 @@ def shelf(ask: Ask) -> Response:
 def version(ask: Ask) -> Response:
     """Describe a version: the sizes of the pages that are made, and its contents."""
     with ask.site.office.connect() as connection:
-        found = asked_version(connection, ask)
+        try:
+            found = asked_version(connection, ask)
+        except Refused as refusal:
+            if told := withdrawal_of(connection, reader_of(ask), id_in(ask.path["version"])):
+                refused = reason(ask.here.language, refusal)
+                return as_json({"refused": refused, "withdrawal": told}, 404)
+            raise
         sizes = select(*pages.c["number", "width", "height"]).filter_by(rendition=found.rendition)
         made = [dict(row) for row in connection.execute(sizes.order_by("number")).mappings()]
     facts = {"id": found.id, "number": found.number, "document": described(found)}

@@ -119,3 +119,17 @@ def test_tablet_office_and_shell_find_the_same_page(
     assert (list(hit), hit["page"]) == (["document", "page", "title", "snippet", "url"], 2)
     assert hit["url"].endswith(link.replace("&amp;", "&"))
     assert [main([*shell, *more]) for more in (["thue"], ["vang"], ["a", "--to", "x"])] == [0, 1, 2]
+
+
+def test_an_empty_search_offers_the_nearest_wider_one_that_finds_something(
+    office: Secretariat, papers: Papers
+) -> None:
+    papers.add(["Hộ thuê đất"])
+    papers.add(["Học phí"], session=7)
+    clerk = office.opens().visitor("C1")
+    offers = {"thue&kind=annex": 'q=thue"', "phi&kind=annex": 'q=phi&amp;scope=archive"'}
+    for asked, offer in offers.items():
+        clerk.open(f"/office/documents/search?q={asked}")
+        assert f'href="/office/documents/search?{offer}' in clerk.page
+    clerk.open("/office/documents/search?q=vang")
+    assert "No other session has it" in clerk.text()

@@ -36,6 +36,23 @@ def test_a_delegate_reads_what_is_issued_and_it_counts_as_opened_once_they_say_s
     assert [document["versions"][0]["opened"] for document in shelf["documents"]] == [True, False]
 
 
+def test_only_whoever_had_a_withdrawn_version_learns_why_and_which_one_stands(
+    office: Secretariat, papers: Papers
+) -> None:
+    first, theirs, draft = papers.add(), papers.add(to=["A2"]), papers.add(issued=False)
+    second = papers.revise(first, TEXT[:2])
+    papers.revise(first, TEXT[:1], issued=False)
+    for version in (first, theirs):
+        papers.withdraw(version)
+    get = office.opens().visitor("A5", Door.SEAT).browser.get
+    told = {"title": "Mức hỗ trợ sau bão", "reason": "Trang 2 mờ"}
+    current = {"id": second, "number": 2}
+    assert get(f"/shelf/versions/{first}").json()["withdrawal"] == told | {"current": current}
+    assert len({get(f"/shelf/versions/{one}").text for one in (theirs, draft, 999, "x")}) == 1
+    papers.withdraw(second)
+    assert get(f"/shelf/versions/{first}").json()["withdrawal"] == told | {"current": None}
+
+
 def test_a_draft_another_groups_a_withdrawn_version_and_a_guess_all_look_like_nothing(
     office: Secretariat, papers: Papers
 ) -> None:
