@@ -13,7 +13,7 @@ RUN deploy/install
 FROM python
 # OCR, so that scans are checked for secrecy stamps. LibreOffice's jail does not start in a container.
 RUN apt-get update && \
-    apt-get install --yes --no-install-recommends tesseract-ocr-vie && \
+    apt-get install --yes --no-install-recommends tesseract-ocr tesseract-ocr-vie && \
     rm -rf /var/lib/apt/lists/*
 COPY --from=build /opt/nghitruong /opt/nghitruong
 RUN useradd --system --create-home --home-dir /var/lib/nghitruong nghitruong

@@ -103,8 +103,14 @@ for address in sys.argv[1:]:
 HUBS = "nghitruong@8101 nghitruong@8102 nghitruong@8103"
 ONE_READY = answer("https://localhost:8000/readyz", host="localhost:8000")
 ALL_READY = answer("http://127.0.0.1:810{1,2,3}/readyz")
+CONVERTERS = commands("docs/install.md", "Install the document converters")[0].command
+NO_PART_MISSING = """cd / && runuser -u nghitruong -- /opt/nghitruong/bin/python -c '
+import sys
+from office.documents.pipeline.parts import command_for, missing_parts
+sys.exit(command_for(missing_parts()) or 0)'"""
 # What must go well soon after a command.
 THEN = {
+    CONVERTERS: NO_PART_MISSING,
     "systemctl enable --now nghitruong": ONE_READY,
     "systemctl start nghitruong": ONE_READY,
     "systemctl restart nghitruong": (

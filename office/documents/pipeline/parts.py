@@ -30,7 +30,8 @@ WRITER = _package("pipeline.part_writer", "libreoffice-writer-nogui")
 CALC = _package("pipeline.part_calc", "libreoffice-calc-nogui")
 IMPRESS = _package("pipeline.part_impress", "libreoffice-impress-nogui")
 FONTS = _package("pipeline.part_fonts", "fonts-liberation2")
-OCR = _package("pipeline.part_ocr", "tesseract-ocr-vie")
+# The language only recommends the program that reads it.
+OCR = _package("pipeline.part_ocr", "tesseract-ocr tesseract-ocr-vie")
 JAIL = _package("pipeline.part_jail", "bubblewrap")
 NAMESPACES = Part(
     "pipeline.part_namespaces",
