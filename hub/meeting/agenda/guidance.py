@@ -16,6 +16,7 @@ from hub.meeting.agenda.progress import (
     THE_PROGRAMME,
     ballot_item,
     elections_for,
+    elects_first,
     progress,
 )
 from hub.meeting.agenda.purposes import CONCLUDING, EXPLAINING, RELIEF, Purpose, plain, says
@@ -125,8 +126,11 @@ def _in_list(at: Place) -> tuple[Series, Draft] | tuple[None, None]:
 
 def _vote(at: Place, kind: StepKind, title: str, about: Subject | None) -> Step:
     held = (one for one in reversed(at.meeting.votes.values()) if one.opened_at is not None)
-    last = next((one for one in held if (one.item, one.about) == (at.item.id, about)), None)
-    repeats = last.id if last and not last.repeated_by else None  # it was annulled
+    alike = (one for one in held if (one.item, one.about, one.sheet) == (at.item.id, about, None))
+    last = next(alike, None)
+    repeats = (
+        last.id if last and last.stage is VoteStage.ANNULLED and not last.repeated_by else None
+    )
     command = PrepareVote(
         room=at.room, title=title[:TITLE], item=at.item.id, about=about, repeats=repeats
     )
@@ -333,7 +337,9 @@ def _on_item(at: Place) -> Iterator[Step]:
     if at.item.id not in now.decided and not _voting_begun(at):
         for advice in USUAL[at.item.kind]:
             yield from advice(at)
-    if at.item.id in now.owed:
+    if elects_first(at.meeting, now, at.item.id):
+        yield from on_election(at)
+    elif at.item.id in now.owed:
         yield from DECIDING[now.purposes[at.item.id]](at)
     elif now.purposes.get(at.item.id) is Purpose.BOARD and board_agreed(at):
         yield from on_board(at)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from hub.meeting.agenda.agenda_tree import headings
-from hub.meeting.agenda.purposes import RELIEF, Purpose, purposes_of, says
+from hub.meeting.agenda.purposes import RELIEF, TEXTS, Purpose, has_a_text, purposes_of, says
 from hub.meeting.kinds import ItemKind, ItemStage, SeriesKind, SubjectKind, VoteStage
 from hub.meeting.memo import kept
 from hub.meeting.personnel.election_results import posts_left
@@ -50,7 +50,9 @@ def _progress(*pieces: Any) -> Progress:
     """Work it out of what `PIECES` names and the votes that are over: a ballot changes nothing."""
     votes = {one.id: one for one in pieces[len(PIECES) :] if one.stage is VoteStage.DECLARED}
     meeting = Meeting(votes=votes, **dict(zip(PIECES, pieces, strict=False)))
-    voted = frozenset(item for vote in votes.values() for item in drafts(meeting, vote))
+    lists = {(one.closed_by, one.item) for one in meeting.elections.values()}
+    deciding = (vote for vote in votes.values() if (vote.id, vote.item) not in lists)
+    voted = frozenset(item for vote in deciding for item in drafts(meeting, vote))
     so_far = Progress(frozenset(), voted, *_purposes(meeting))
     owed = frozenset(key for key in so_far.purposes if _owes(meeting, so_far, key))
     return so_far._replace(owed=owed, decided=frozenset(so_far.purposes) - owed)
@@ -68,8 +70,9 @@ def _purposes(meeting: Meeting) -> tuple[dict[str, Purpose], dict[str, str]]:
         if not series.dropped
     }
     known.update(worded.items())
+    texts = {item.id for item in items if item.id in worded and has_a_text(item)}
     for election in meeting.elections.values():
-        if known.get(election.item) is not Purpose.CANDIDATES:
+        if election.item not in texts and known.get(election.item) is not Purpose.CANDIDATES:
             known[election.item] = Purpose.ELECTION
     own = (item.id for item in items if item.id in known and item.id not in voted_under)
     return {key: known[key] for key in own}, voted_under
@@ -77,7 +80,9 @@ def _purposes(meeting: Meeting) -> tuple[dict[str, Purpose], dict[str, str]]:
 
 def _owes(meeting: Meeting, so_far: Progress, item: str) -> bool:
     purpose, votes = so_far.purposes[item], meeting.votes.values()
-    if elections := elections_for(meeting, so_far, item):
+    if elects_first(meeting, so_far, item):
+        return True
+    if purpose not in TEXTS and (elections := elections_for(meeting, so_far, item)):
         listing = purpose is Purpose.CANDIDATES
         return any(not one.closed_by if listing else goes_on(meeting, one) for one in elections)
     if purpose is Purpose.ELECTION:
@@ -102,6 +107,12 @@ def _owes_board(meeting: Meeting, so_far: Progress, item: str) -> bool:
     first = next(key for key, purpose in so_far.purposes.items() if purpose is Purpose.BOARD)
     own = any((vote.item, vote.about) == (item, THE_BOARD) for vote in meeting.votes.values())
     return meeting.committee is None or not (item == first or own)
+
+
+def elects_first(meeting: Meeting, now: Progress, item: str) -> bool:
+    """Say whether an election goes on under an item whose text is put to the vote after it."""
+    elections = elections_for(meeting, now, item) if now.purposes.get(item) in TEXTS else ()
+    return any(goes_on(meeting, one) for one in elections)
 
 
 def elections_for(meeting: Meeting, now: Progress, item: str) -> list[Election]:

@@ -32,6 +32,7 @@ class Purpose(Enum):
     PERSONS = auto()  # a rating, a vote of confidence, a relief from office, or not said which
 
 
+TEXTS = Purpose.PROGRAMME, Purpose.MINUTES, Purpose.DRAFT, Purpose.DRAFTS
 _ADOPT = r"\b(thong qua|bieu quyet)( ve)?( du (thao|kien))?"
 _OF_THE_SESSION = r"( lam viec| nghi su| chi tiet| (va )?noi dung)*( (cua )?(ky|phien) hop\b|$)"
 PROGRAMME = re.compile(rf"{_ADOPT}( noi dung( va)?)? chuong trinh{_OF_THE_SESSION}")
@@ -81,6 +82,12 @@ def is_on_a_text(item: Item) -> bool:
     """Say whether an item adopts a text that no ballot on persons can stand for."""
     text = any(says(one, item.title) for one in (RESOLUTION, MINUTES, PROGRAMME))
     return text and item.kind is not ItemKind.PERSONNEL and not _on_persons(item.title)
+
+
+def has_a_text(item: Item) -> bool:
+    """Say whether an item has a text to adopt, whoever is elected under it."""
+    worded = any(says(one, item.title) for one in (RESOLUTION, MINUTES, PROGRAMME))
+    return (worded or item.kind is ItemKind.DRAFT_RESOLUTION) and _worded(item) in TEXTS
 
 
 def purposes_of(items: Sequence[Item]) -> tuple[dict[str, Purpose], dict[str, str]]:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from hub.meeting.agenda.purposes import RELIEF, is_on_a_text, says
+from hub.meeting.agenda.purposes import RELIEF, has_a_text, is_on_a_text, says
 from hub.meeting.kinds import SeriesKind, SubjectKind, VoteStage
 from hub.meeting.state.vote_state import Subject
 
@@ -32,6 +32,8 @@ def draft_decided(meeting: Meeting, item: str | None) -> bool:
 def drafts(meeting: Meeting, vote: Vote) -> tuple[str, ...]:
     """Return the items whose drafts a vote decides as a whole."""
     about, item = vote.about, meeting.items.get(vote.item or "")
+    if item and vote.election and has_a_text(item):
+        return ()
     if item and not about and (vote.sheet or says(RELIEF, vote.title)) and is_on_a_text(item):
         return ()
     if about is None or about.kind is SubjectKind.WHOLE:

@@ -4,10 +4,13 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Self
 
+import pytest
 from msgspec.structs import replace
 
 from hub.meeting import views
 from hub.meeting.agenda.agenda import StartItem
+from hub.meeting.agenda.guidance import next_steps
+from hub.meeting.agenda.progress import progress
 from hub.meeting.base import HALL
 from hub.meeting.eyes import Eyes
 from hub.meeting.kinds import Form, ItemKind, StepKind, SubjectKind
@@ -31,9 +34,11 @@ BY_VOTE = Subject(kind=SubjectKind.PROCEDURE)
 class Led(Electing):
     """An election on an agenda item of its own."""
 
-    def planned_on(self, *posts: Post) -> Self:
+    def planned_on(
+        self, *posts: Post, title: str = "Nhân sự", kind: ItemKind = ItemKind.PERSONNEL
+    ) -> Self:
         self.here(PRESENT_80)
-        item = Item(id="9", title="Nhân sự", kind=ItemKind.PERSONNEL, sitting="B1")
+        item = Item(id="9", title=title, kind=kind, sitting="B1")
         agenda = (*self.meeting.agenda, "9")
         self.meeting = replace(self.meeting, items={**self.meeting.items, "9": item}, agenda=agenda)
         self.ask(CHAIR, StartItem(item="9"))
@@ -41,10 +46,10 @@ class Led(Electing):
         self.ask(CLERK, PlanElection(title="Bầu cử", posts=posts, item="9"))
         return self
 
-    def voted(self, title: str) -> Self:
+    def voted(self, title: str, about: Subject | None = BY_VOTE) -> Self:
         """Let the council agree to something in an open vote on the item."""
         self.vote_id = self.meeting.next_id
-        self.ask(CLERK, PrepareVote(title=title, item="9", about=BY_VOTE))
+        self.ask(CLERK, PrepareVote(title=title, item="9", about=about))
         self.ask(CHAIR, OpenVote(vote=self.vote_id))
         return self.pressed(PRESENT_80).closed().declared()
 
@@ -131,3 +136,24 @@ def test_a_ballot_put_by_on_paper_still_waits_for_no_committee() -> None:
     chosen = ChooseCommittee(members=MEMBERS, vote=hall.vote_id)
     hall.when(CLERK, chosen)
     assert hall.meeting.committee is not None
+
+
+@pytest.mark.parametrize(
+    ("title", "kind", "list_about"),
+    [
+        ("Nghị quyết về học phí", ItemKind.DRAFT_RESOLUTION, BY_VOTE),
+        ("Quy định mức học phí", ItemKind.DRAFT_RESOLUTION, None),
+        ("Nghị quyết xác nhận kết quả bầu Chủ tịch UBND", ItemKind.VOTE, BY_VOTE),
+    ],
+)
+def test_a_resolution_still_owes_its_vote_after_an_election_under_its_item(
+    title: str, kind: ItemKind, list_about: Subject | None
+) -> None:
+    hall = Led().planned_on(CHIEF, title=title, kind=kind)
+    assert next_steps(hall.meeting, HALL)[-1].kind is StepKind.NOMINATE
+    hall.named("ct", "An").voted("Danh sách", list_about)
+    hall.ask(CLERK, CloseCandidates(election=hall.election_id, vote=hall.vote_id))
+    hall.voted("Ban").counted_by().ballot_on("ct").result(y=60)
+    assert (hall.elected(), progress(hall.meeting).owed & {"9"}) == (["An"], {"9"})
+    assert next_steps(hall.meeting, HALL)[-1].command == PrepareVote(title=title, item="9")
+    assert "9" in progress(hall.voted(title, None).meeting).decided
