@@ -86,7 +86,7 @@ function factsOf(one: Afar): string[] {
   return [one.place, count, say(stands), one.soundOnly ? say("desk.afar_sound_only") : ""].filter((fact) => fact !== "");
 }
 
-/** Why somebody is sent out goes on record. */
+/** Why somebody is sent out goes on record, and onto their screen. */
 function SendOut({ desk, one, done }: { desk: Desk; one: Afar; done: () => void }): JSX.Element {
   const [reason, write] = useState("");
   const field = useRef<HTMLInputElement>(null);

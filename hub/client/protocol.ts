@@ -1528,6 +1528,7 @@ export interface PastBallotShape {
  * looks after a remote room has reported of it. `past` is their ballots in votes that are over.
  * Whoever `watches` may receive sound and picture and sends none; afar, they knock with `capture`.
  * In a show of hands, `hand_on_device` asks for a ballot, `hands_due` for so many of a room.
+ * `sent_out` is why they wait at the door again; empty if that was said in a closed sitting.
  */
 export interface OwnPart {
   readonly person: string;
@@ -1552,6 +1553,7 @@ export interface OwnPart {
   readonly watches?: boolean;
   readonly hand_on_device?: boolean;
   readonly hands_due?: number;
+  readonly sent_out?: string;
 }
 
 /**

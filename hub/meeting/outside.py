@@ -24,6 +24,7 @@ if TYPE_CHECKING:
 STANDING = (
     *("number", "at", "mark", "simulation", "session", "settings", "rules", "citations"),
     *("people", "groups", "plan", "sittings", "sitting", "attendance", "admitted", "hours"),
+    "sent_out",  # it keeps no reason that was given in a closed time
     "presentations",  # none outlasts the beginning of a closed time, and none begins in it
 )
 PROGRESS = ("stage", "started_at", "used", "minutes", "sitting", "parent")

@@ -20,6 +20,7 @@ class OwnPart(Shape, frozen=True):
     looks after a remote room has reported of it. `past` is their ballots in votes that are over.
     Whoever `watches` may receive sound and picture and sends none; afar, they knock with `capture`.
     In a show of hands, `hand_on_device` asks for a ballot, `hands_due` for so many of a room.
+    `sent_out` is why they wait at the door again; empty if that was said in a closed sitting.
     """
 
     person: str
@@ -44,3 +45,4 @@ class OwnPart(Shape, frozen=True):
     watches: bool | None = None
     hand_on_device: bool | None = None
     hands_due: int | None = None
+    sent_out: str | None = None

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
-from hub.meeting.media.admission import own_admission
+from hub.meeting.media.admission import own_admission, own_sent_out
 from hub.meeting.media.watchers import watches
 from hub.meeting.outside import known_outside
 from hub.meeting.own_shapes import OwnPart
@@ -71,6 +71,7 @@ def _doings(meeting: Meeting, person: str) -> dict[str, object]:
         "questions": own_questions(meeting, person),
         "group_room": discussing_in(meeting, person),
         "admitted": own_admission(meeting, person),
+        "sent_out": own_sent_out(meeting, person),
         "watches": watches(meeting, person) or None,
         "hand_on_device": on_device(vote_before(meeting, person), person) or None,
         "hands_due": own_hands_due(meeting, person),

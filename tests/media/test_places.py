@@ -10,7 +10,7 @@ import pytest_asyncio
 from hub.auth.doors import Door
 from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.kinds import Form
-from hub.meeting.media.admission import Admit
+from hub.meeting.media.admission import Admit, SendOut
 from hub.meeting.sitting.attendance import CheckIn
 from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.speaking.floor import EndSpeech, GiveFloorTo
@@ -241,3 +241,17 @@ async def test_an_operator_enters_a_raised_hand_and_tells_the_desk(screens: Scre
     await tablet.get_by_role("button", name="Rút đăng ký:").click()
     await chair.until(lambda parts: not parts["floor"]["order"])
     await chair.until(lambda parts: not parts["audibility"].get("ready"))
+
+
+@pytest.mark.long
+async def test_the_operator_of_a_room_that_is_sent_out_reads_why(screens: Screens) -> None:
+    chair = await screens.hall.screen(CHAIR, "desk")
+    tablet = await screens.open("/tablet", OPERATOR, Door.DESK, SIZES["tablet"])
+    await press_due(tablet, "Tham gia từ xa")
+    await press_due(tablet, "Xin vào phòng họp")
+    await chair.ask(Admit(places=("ks",)))
+    await chair.ask(SendOut(places=("ks",), reason="Tiếng vọng từ loa"))
+    await tablet.get_by_text("Lý do: Tiếng vọng từ loa").wait_for()
+    await tablet.reload()
+    await tablet.get_by_text("Lý do: Tiếng vọng từ loa").wait_for()
+    await fits(tablet, "room-sent-out")

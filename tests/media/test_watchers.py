@@ -69,6 +69,7 @@ async def test_an_observer_afar_waits_at_the_door_and_can_be_sent_out(tmp_path: 
         assert await machine.card.sounds()
         await desk.ask(SendOut(people=(OBSERVER,), reason="Hết phần công khai"))
         await page.get_by_text("đã mời ra khỏi phòng họp").wait_for()
+        await page.get_by_text("Lý do: Hết phần công khai").wait_for()
         await looks_right(page, "observer-sent-out")
         await machine.card.falls_silent()  # the browser's buffer plays out first
         assert not await machine.card.sounds(seconds=2)

@@ -11,7 +11,7 @@ import { SpeechClock } from "../Floor.tsx";
 import { Proceeding } from "../NowPanel.tsx";
 import { nameOf, speaksAs } from "../people.ts";
 import { say } from "../words.ts";
-import type { AfarProps } from "./afar.ts";
+import type { Afar, AfarProps } from "./afar.ts";
 import { captionOf, dotted, origin, ownParty } from "./places.ts";
 import { calledHint } from "./state.ts";
 import { OwnTile, Tiles } from "./Tiles.tsx";
@@ -22,11 +22,12 @@ const CALL_MS = 15_000;
 export function Stage({ afar, grid, paged }: AfarProps & { grid: boolean; paged: boolean }): JSX.Element | null {
   const { is } = afar.state.value;
   const pictured = afar.facts.value.moment === "open" && is !== "outside";
+  const sentOut = is === "waiting" && afar.tablet.live.parts.own.value?.sent_out !== undefined;
   if (!pictured && is !== "waiting") return paged ? null : <div class="pn af-stage"><Proceeding tablet={afar.tablet} /></div>;
   return (
     <div class="pn af-stage">
       {is === "waiting" ? <div class="af-tiles"><OwnTile afar={afar} bare /></div> : <Tiles afar={afar} grid={grid} />}
-      {!paged && <Notice afar={afar} />}
+      {(!paged || sentOut) && <Notice afar={afar} />}
       {is === "waiting" ? <LobbyBand afar={afar} /> : <SpeakerBand afar={afar} />}
     </div>
   );
@@ -36,13 +37,18 @@ function Sheet({ title, hint, children }: { title: string; hint?: string; childr
   return <div class="af-sheet">{children}<div><h2>{title}</h2>{hint && <p>{hint}</p>}</div></div>;
 }
 
+function doorHint({ tablet, facts }: Afar): string {
+  const reason = tablet.live.parts.own.value?.sent_out;
+  if (reason === undefined) return say(facts.value.role === "watcher" ? "tablet.afar.door_hint_watcher" : "tablet.afar.door_hint");
+  return [say("tablet.afar.sent_out"), reason && say("tablet.reason", { reason })].filter(Boolean).join(" ");
+}
+
 function Notice({ afar }: AfarProps): JSX.Element | null {
   const { live, joining } = afar.tablet;
   const { is } = afar.state.value;
   const { speech, voice } = afar.facts.value;
   const stopped = afar.spared.value[1];
-  const usual = afar.facts.value.role === "watcher" ? "tablet.afar.door_hint_watcher" : "tablet.afar.door_hint";
-  if (is === "waiting") return <Sheet title={say("tablet.afar.door")} hint={say(afar.sentOut.value ? "tablet.afar.sent_out" : usual)} />;
+  if (is === "waiting") return <Sheet title={say("tablet.afar.door")} hint={doorHint(afar)} />;
   if (is === "called" && speech) {
     const since = voice?.state === "called" ? voice.since : speech.started_at;
     return (

@@ -16,7 +16,7 @@ import type { TabletKey } from "../words.ts";
 import { watchDisplay } from "./display.ts";
 import { ownParty, whereabouts } from "./places.ts";
 import { type AfarState, type Facts, afarState } from "./state.ts";
-import { type Cut, witnessCut, witnessSendOut, witnessSparing } from "./witness.ts";
+import { type Cut, witnessCut, witnessSparing } from "./witness.ts";
 
 export interface Afar {
   readonly tablet: Tablet;
@@ -28,7 +28,6 @@ export interface Afar {
   /** The desk's reminder, or why a press did nothing; until it is read or the state is another. */
   readonly note: Signal<TabletKey | undefined>;
   readonly cut: ReadonlySignal<Cut | undefined>;
-  readonly sentOut: ReadonlySignal<boolean>;
   /** When each step of sparing a weak line was taken (µs). */
   readonly spared: ReadonlySignal<readonly number[]>;
 }
@@ -48,7 +47,6 @@ export function createAfar(tablet: Tablet): Afar {
     layout: signal("speaker"),
     note: signal(undefined),
     cut: witnessCut(facts, computed(() => live.parts.agenda.value?.under_way), live.now),
-    sentOut: witnessSendOut(facts),
     spared: witnessSparing(joining.sparing, live.now),
   };
   is.subscribe(() => { afar.note.value = undefined; });

@@ -1,6 +1,6 @@
 /** Moments that no part of the meeting tells. A page that was not there at the time names none. */
 
-import { type ReadonlySignal, computed, effect, signal } from "@preact/signals";
+import { type ReadonlySignal, effect, signal } from "@preact/signals";
 import { speechLeft } from "../../../hub/client/figures.ts";
 import type { Sparing } from "../../../hub/client/media/sparing.ts";
 import type { Facts } from "./state.ts";
@@ -28,14 +28,4 @@ export function witnessSparing({ level, byHand }: Pick<Sparing, "level" | "byHan
   const steps = signal<readonly number[]>([]);
   effect(() => { steps.value = Array.from({ length: byHand.value ? 0 : level.value }, (_, step) => steps.peek()[step] ?? now.peek()); });
   return steps;
-}
-
-/** Whether the desk has taken back an admission that this screen has seen. */
-export function witnessSendOut(facts: ReadonlySignal<Facts>): ReadonlySignal<boolean> {
-  const wasIn = signal(false);
-  effect(() => {
-    const { inside, admitted } = facts.value;
-    wasIn.value = inside && (admitted || wasIn.peek());
-  });
-  return computed(() => wasIn.value && !facts.value.admitted);
 }

@@ -14,6 +14,7 @@ from hub.meeting.base import Command, Event, Refused
 from hub.meeting.conditions import checked_text, refuse_closed_session
 from hub.meeting.people import Party, Role
 from hub.meeting.sitting.attendance import REMOTE, ROLL, sitting_at_hand
+from hub.meeting.sitting.closed import shut_out
 from hub.meeting.sitting.roll import is_remote, party_of, whereabouts
 
 if TYPE_CHECKING:
@@ -41,15 +42,24 @@ def is_afar(meeting: Meeting, party: Party) -> bool:
 
 
 def own_admission(meeting: Meeting, person: str) -> bool | None:
-    """Say whether somebody was let in; None for who sends nothing: in the hall, or in a room.
+    """Say whether somebody was let in; None for who sends nothing: in the hall, or in a room."""
+    party = _sending(meeting, person)
+    return None if party is None else is_admitted(meeting, party)
 
-    A remote room's operator is told of the room.
-    """
+
+def own_sent_out(meeting: Meeting, person: str) -> str | None:
+    """Return why somebody was sent out of this sitting, until they are let in again."""
+    party = _sending(meeting, person)
+    if party is None or is_admitted(meeting, party):
+        return None
+    return meeting.sent_out.get(sitting_at_hand(meeting) or "", {}).get(party.key)
+
+
+def _sending(meeting: Meeting, person: str) -> Party | None:
+    """Return for whom somebody's device sends from afar; an operator's does for the room."""
     operates = Role.ROOM_OPERATOR in meeting.people[person].roles
     party = Party(room=whereabouts(meeting, person)) if operates else party_of(meeting, person)
-    if not is_afar(meeting, party) or (party.room and not operates):
-        return None
-    return is_admitted(meeting, party)
+    return party if is_afar(meeting, party) and (operates or not party.room) else None
 
 
 class Admit(Command, frozen=True):
@@ -111,6 +121,9 @@ class SentOut(_Admission, frozen=True, kw_only=True):
 
     def apply(self, meeting: Meeting, stamp: Stamp) -> Meeting:
         parties = frozenset(_all(self.people, self.places))
+        told = "" if shut_out(meeting) else self.reason  # words of a closed time stay in it
+        reasons = meeting.sent_out.get(self.sitting, {}) | {party.key: told for party in parties}
+        meeting = replace(meeting, sent_out={**meeting.sent_out, self.sitting: reasons})
         return _with(meeting, self.sitting, _let_in(meeting, self.sitting) - parties)
 
 

@@ -244,6 +244,7 @@ class Meeting(Struct, frozen=True, kw_only=True):
     agenda: tuple[str, ...] = ()
     attendance: dict[str, dict[str, Attendance]] = {}
     admitted: dict[str, frozenset[Party]] = {}  # who was let in from afar, by sitting
+    sent_out: dict[str, dict[str, str]] = {}  # the last reason, by sitting and party
     rooms: dict[str, Room] = {}
     requests: dict[str, Request] = {}
     speaking: dict[str, SpeakingTime] = {}

@@ -6,11 +6,15 @@ import pytest
 from msgspec import convert
 from msgspec.structs import replace
 
+from hub.meeting import views
+from hub.meeting.base import HALL
+from hub.meeting.eyes import Eyes
 from hub.meeting.media.admission import Admit, Admitted, SendOut, own_admission
 from hub.meeting.media.gates import gates, listening
 from hub.meeting.people import Party
 from hub.meeting.rules.settings import Settings
 from hub.meeting.sitting.attendance import CheckIn
+from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.sitting.sittings import CloseSitting
 from hub.meeting.speaking.floor import GiveFloorTo
@@ -112,3 +116,27 @@ def test_without_a_sitting_there_is_no_door() -> None:
     sitting = Sitting85(without_operator())
     sitting.meeting = replace(sitting.meeting, sittings={}, sitting=None)
     sitting.refused(SECRETARY, Admit(people=("A82",)), "unknown_sitting")
+
+
+def why_out(sitting: Sitting85, person: str) -> object:
+    return views.own(sitting.meeting, person, HALL, Eyes.FLOOR).get("sent_out")
+
+
+def test_the_operator_of_a_room_that_is_sent_out_reads_why_until_it_is_let_in_again() -> None:
+    room = Admit(places=("remote1",))
+    sitting = Sitting85().given((CHAIR, OpenSitting(sitting="B1")))
+    assert why_out(sitting, "R1") is None
+    sitting.given((SECRETARY, room), (SECRETARY, SendOut(places=room.places, reason="Tiếng vọng")))
+    assert [why_out(sitting, who) for who in ("R1", "A82", "A5")] == ["Tiếng vọng", None, None]
+    assert why_out(sitting.given((SECRETARY, room)), "R1") is None
+
+
+def test_a_reason_given_in_a_closed_sitting_is_not_told_afterwards() -> None:
+    sitting = Sitting85().given(
+        (CHAIR, OpenSitting(sitting="B1")),
+        (SECRETARY, Admit(places=("remote1",))),
+        (CHAIR, DecidePrivacy(sitting="B1", closed=True, reason="Mật")),
+        (SECRETARY, SendOut(places=("remote1",), reason="Bàn về ông An")),
+        (CHAIR, DecidePrivacy(sitting="B1", closed=False, reason="Xong")),
+    )
+    assert why_out(sitting, "R1") == ""
