@@ -20,7 +20,8 @@ export function AgendaPanel({ tablet }: { tablet: Tablet }): JSX.Element {
     <section class="pn agenda" aria-labelledby="agenda">
       <div class="ph">
         <h2 id="agenda">{say("tablet.agenda")}</h2>
-        <small>{[sitting?.title, say("tablet.items", { count: list.length })].filter(Boolean).join(" · ")}</small>
+        <small>{say("tablet.items", { count: list.length })}</small>
+        {sitting && <small class="of" title={sitting.title}>{sitting.title}</small>}
       </div>
       <ol class="rows" ref={rows} tabIndex={0} aria-labelledby="agenda">
         {list.map(({ id, number, title, state }) => (

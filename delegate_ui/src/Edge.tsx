@@ -104,7 +104,7 @@ export function Edge({ tablet, instead }: { tablet: Tablet; instead?: Instead })
   const seen = seenBy(tablet);
   if (seen === undefined) return null;
   const { vote, own, agenda } = tablet.live.parts;
-  const shown = (tablet.view.value.is === "now" || isReading(tablet)) && showsResult(vote.value, agenda.value?.under_way, tablet.putAway.value);
+  const shown = (tablet.view.value.is === "now" || isReading(tablet)) && showsResult(vote.value, agenda.value, tablet.putAway.value);
   const result = shown ? vote.value : undefined;
   // A reader has its keys back at once, unless the ballot may not count.
   const readsOn = result && isReading(tablet) && !inDoubt(ballotFace(tablet.live.ballot.value, result));

@@ -23,9 +23,8 @@ import { type TabletKey, say } from "./words.ts";
 
 export function NowPanel({ tablet }: { tablet: Tablet }): JSX.Element {
   const { agenda, vote } = tablet.live.parts;
-  const underWay = agenda.value?.under_way;
   const shown = vote.value;
-  if (shown && showsResult(shown, underWay, tablet.putAway.value)) return <VotePanel tablet={tablet} vote={shown} />;
+  if (shown && showsResult(shown, agenda.value, tablet.putAway.value)) return <VotePanel tablet={tablet} vote={shown} />;
   return <Proceeding tablet={tablet} />;
 }
 

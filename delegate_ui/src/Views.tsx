@@ -53,7 +53,7 @@ export function SeatsView({ tablet }: { tablet: Tablet }): JSX.Element {
   const { plan, people, session, attendance, floor, vote, agenda } = tablet.live.parts;
   const counts = attendance.value;
   const note = counts && say("tablet.present_of", { present: counts.present, total: counts.total });
-  const current = showsResult(vote.value, agenda.value?.under_way, tablet.putAway.value) ? vote.value : undefined;
+  const current = showsResult(vote.value, agenda.value, tablet.putAway.value) ? vote.value : undefined;
   const shown = { attendance: attendance.value, floor: floor.value, vote: current };
   const state = stateOf(shown);
   return (

@@ -2,7 +2,7 @@
 
 import type { MyBallot } from "../../hub/client/my-ballot.ts";
 import type { Ballot } from "../../hub/client/parts/ballot.ts";
-import type { OwnPart, PastVoteShape, SpeechShape, VotePart } from "../../hub/client/protocol.ts";
+import type { AgendaPart, OwnPart, PastVoteShape, SpeechShape, VotePart } from "../../hub/client/protocol.ts";
 import { ballotShown } from "../../hub/client/told.ts";
 import { asksMe } from "./page.ts";
 import type { Phrase, TabletKey } from "./words.ts";
@@ -51,11 +51,15 @@ export const FORMS: Readonly<Record<VotePart["form"], TabletKey>> = {
   named: "tablet.form_named", secret: "tablet.form_secret", hands: "tablet.form_hands", paper: "tablet.form_paper",
 };
 
-/** A vote stays before everybody after its close, until another item is under way or it is put away here. */
-export function showsResult(vote: VotePart | undefined, underWay: string | undefined, putAway: string): boolean {
+/** A vote stays before everybody after its close, whichever item it is of, until another item begins or it is put away here. */
+export function showsResult(vote: VotePart | undefined, agenda: AgendaPart | undefined, putAway: string): boolean {
   if (vote === undefined || vote.stage === "prepared" || vote.id === putAway) return false;
-  if (vote.stage === "open") return true;
-  return vote.item === undefined || underWay === undefined || vote.item === underWay;
+  const underWay = agenda?.items[agenda.under_way ?? ""];
+  if (vote.item === undefined || underWay === undefined || vote.item === underWay.id) return true;
+  // One that was put away before it opened is no news under another item.
+  if (vote.stage === "annulled" && vote.opened_at === undefined) return false;
+  const settled = vote.annulled_at ?? vote.declared_at;
+  return settled === undefined || (underWay.started_at ?? Infinity) <= settled;
 }
 
 /** Somebody has begun to speak since the vote was declared or annulled. */

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 import pytest
+from msgspec.structs import replace
 
 from hub.addresses import lan_addresses
 from hub.meeting.agenda.agenda import StartItem
@@ -25,7 +26,7 @@ from tests.delegate_ui.conftest import (
     PORTRAIT,
     present,
 )
-from tests.delegate_ui.sitting import CHAIR, HA, RESOLUTION, SECRETARY, SITTING, SON, YEN
+from tests.delegate_ui.sitting import CHAIR, HA, RESOLUTION, SECRETARY, SITTING, SON, YEN, council
 
 if TYPE_CHECKING:
     from tests.delegate_ui.conftest import Hall, Tablet
@@ -190,3 +191,29 @@ async def test_a_vote_needs_no_secure_context(hall: Hall) -> None:
     assert await tablet.page.evaluate("isSecureContext") is False
     await tablet.choice("for").click()
     await tablet.mine("Đã ghi nhận lúc")
+
+
+@pytest.mark.long
+async def test_a_long_title_of_the_sitting_stands_below_the_agendas_heading(hall: Hall) -> None:
+    plan, title = council(), "Nhân sự, biểu quyết thông qua nghị quyết và bế mạc"
+    sittings = tuple(replace(one, title=title) for one in plan.sittings)
+    await hall.open(*TALKING, plan=replace(plan, sittings=sittings))
+    page = (await hall.tablet()).page
+    parts = page.locator("#agenda"), page.locator(".agenda .ph").get_by_text(title)
+    heading, below = [await one.bounding_box() for one in parts]
+    assert heading
+    assert below
+    assert below["y"] >= heading["y"] + heading["height"] - 1
+    await pictured(page, ARTEFACTS / "agenda-long-sitting.png")
+
+
+@pytest.mark.long
+async def test_the_result_of_another_items_vote_stands_until_the_next_item(hall: Hall) -> None:
+    await hall.open(*TALKING)
+    page, vote = (await hall.tablet()).page, await hall.vote()
+    await hall.ask(CloseVote(vote=vote))
+    await hall.ask(DeclareResult(vote=vote))
+    result = page.locator(".now.votes").get_by_text("Không thông qua").first
+    await result.wait_for()
+    await hall.ask(StartItem(item="29"))
+    await page.locator(".now.going").wait_for()

@@ -3,11 +3,12 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { covers, momentOf, pageOf, sittingAtHand } from "../../delegate_ui/src/page.ts";
 import { ballotFace, concernsMe, hurry, isOvertaken, pastOutcome, showsResult, troubleOf, whyNot } from "../../delegate_ui/src/voting-face.ts";
+import { agenda, item } from "../chair_console/moments.ts";
 import { countsSeen } from "../../hub/client/figures.ts";
 import type { Link } from "../../hub/client/link.ts";
 import type { MyBallot } from "../../hub/client/my-ballot.ts";
 import { ballotKind } from "../../hub/client/parts/ballot.ts";
-import type { OwnPart, PastVoteShape, SessionPart, SittingShape, VotePart } from "../../hub/client/protocol.ts";
+import type { AgendaPart, OwnPart, PastVoteShape, SessionPart, SittingShape, VotePart } from "../../hub/client/protocol.ts";
 
 const OPENED = 1_765_170_000_000_000;
 const SECOND = 1_000_000;
@@ -81,12 +82,24 @@ test("whoever is not asked is told why", () => {
   assert.equal(why({ entitled: false }, { stage: "prepared" }), "tablet.why_not_present_yet");
 });
 
+function underWay(id: string, started_at: number): AgendaPart {
+  return agenda([item(id, { stage: "under_way", started_at })], { under_way: id });
+}
+
+test("the result of a vote of another item is shown as on the wall: until the next item begins", () => {
+  const declared = { ...VOTE, stage: "declared" as const, opened_at: 20, declared_at: 30 };
+  assert.ok(showsResult({ ...VOTE, stage: "closed" }, underWay("28", 10), ""));
+  assert.ok(showsResult(declared, underWay("28", 10), ""));
+  assert.ok(showsResult({ ...declared, stage: "annulled", annulled_at: 50 }, underWay("28", 40), ""));
+  assert.ok(!showsResult(declared, underWay("29", 40), ""));
+});
+
 test("a result stays until another item is under way, or it is put away", () => {
-  const declared = { ...VOTE, stage: "declared" as const };
-  assert.ok(showsResult(declared, "46", ""));
-  assert.ok(!showsResult(declared, "47", ""));
-  assert.ok(!showsResult(declared, "46", "90"));
-  assert.ok(!showsResult({ ...VOTE, stage: "prepared" }, "46", ""));
+  const declared = { ...VOTE, stage: "declared" as const, declared_at: 30 };
+  assert.ok(showsResult(declared, underWay("46", 40), ""));
+  assert.ok(!showsResult(declared, underWay("47", 40), ""));
+  assert.ok(!showsResult(declared, underWay("46", 10), "90"));
+  assert.ok(!showsResult({ ...VOTE, stage: "prepared" }, underWay("46", 10), ""));
   assert.ok(concernsMe(declared, OWN));
   assert.ok(!concernsMe({ ...declared, stage: "annulled" }, OWN));
   assert.ok(!concernsMe(VOTE, OWN));

@@ -23,7 +23,7 @@ import { hasTurn, isUnheard } from "./state.ts";
 function isPaged({ tablet }: Afar): boolean {
   const { vote, agenda } = tablet.live.parts;
   if (tablet.view.value.is !== "now" || tablet.tab.value === "agenda") return true;
-  return showsResult(vote.value, agenda.value?.under_way, tablet.putAway.value);
+  return showsResult(vote.value, agenda.value, tablet.putAway.value);
 }
 
 /** `children` are the tablet's own page. */
