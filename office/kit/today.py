@@ -17,6 +17,7 @@ class Todo(Struct, frozen=True, kw_only=True):
     hour: time | None = None
     urgent: bool = False  # people are held up by it just now: it comes before all else
     waiting: bool = False  # it is somebody else's turn
+    running: bool = False  # the server is at it for the visitor
 
 
 class Panel(Struct, frozen=True):

@@ -47,7 +47,7 @@ def front(ask: Ask) -> Response:
 
 def count(ask: Ask) -> int:
     """Return how many things wait for the visitor."""
-    return sum(not todo.waiting for todo in _gather(ask).todos)
+    return sum(not (todo.waiting or todo.running) for todo in _gather(ask).todos)
 
 
 def _gather(ask: Ask) -> Gathered:

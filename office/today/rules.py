@@ -13,6 +13,7 @@ if TYPE_CHECKING:
 
     from office.kit.today import Todo
 
+HEADINGS = "today", "week", "later", "running", "waiting"
 SOON = 180  # minutes within which the time that is left is said
 
 
@@ -25,13 +26,13 @@ class When(NamedTuple):
 
 
 def by_heading(todos: Iterable[Todo], today: date) -> dict[str, list[Todo]]:
-    """Return what is for today, this week, later, and for others, the most urgent first."""
-    found: dict[str, list[Todo]] = {"today": [], "week": [], "later": [], "waiting": []}
+    """Return what is for today, this week, later, the server and others, the most urgent first."""
+    found: dict[str, list[Todo]] = {heading: [] for heading in HEADINGS}
     sunday = today + timedelta(days=6 - today.weekday())
     for todo in sorted(todos, key=_urgency):
         due = todo.due or today
         heading = "today" if due <= today else "week" if due <= sunday else "later"
-        found["waiting" if todo.waiting else heading].append(todo)
+        found["running" if todo.running else "waiting" if todo.waiting else heading].append(todo)
     return found
 
 

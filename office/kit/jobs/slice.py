@@ -54,7 +54,7 @@ def todos(ask: Ask) -> list[Todo]:
         found = connection.execute(own.where(jobs.c.state.in_((*ACTIVE, State.GIVEN_UP)))).all()
     look = text(ask.here.language, "jobs.look")
     return [
-        Todo(title=job.title, detail=job.outcome, path=PATH, act=look, waiting=job.busy)
+        Todo(title=job.title, detail=job.outcome, path=PATH, act=look, running=job.busy)
         for job in (describe(ask, row) for row in found)
     ]
 

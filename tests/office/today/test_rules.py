@@ -23,6 +23,7 @@ def test_things_stand_under_their_headings_the_most_urgent_first() -> None:
         ],
         "week": [todo(due=date(2026, 12, 1)), todo(due=date(2026, 12, 6))],
         "later": [todo(due=date(2026, 12, 7))],
+        "running": [todo(running=True)],
         "waiting": [todo(due=TODAY, waiting=True)],
     }
     assert by_heading([one for some in wanted.values() for one in some][::-1], TODAY) == wanted

@@ -97,7 +97,8 @@ def test_files_uploads_and_jobs_of_others_do_not_exist(backoffice, clerk):
     assert post(member, "/office/jobs/1", act="stop").status_code == 400
     assert "Giấy mời" not in member.open("/office/jobs").text
     assert "Giấy mời" in clerk.open("/office/jobs").text
-    assert "Giấy mời" in clerk.open("/office").text
+    assert "Giấy mời" in clerk.open("/office").text.split("Máy đang làm")[1]
+    assert "chờ người khác" not in clerk.page.casefold()
     backoffice.work()
     for path in (FILE, "/office/guests/2/files/1", f"{GUEST}/files/{10**30}"):
         assert member.open(path).status_code == post(member, path, act="remove").status_code == 400
