@@ -99,11 +99,12 @@ def _printed(
     kind = next((role for role in person.roles if role in ("delegate", "invitee", "behalf")), None)
     said = named(language, "role", kind or next(iter(person.roles), "observer"))
     group = found.meeting.groups.get(person.group or "")
+    title = "" if person.title.casefold() == said.casefold() else person.title  # not said twice
     return PrintedCard(
         name=with_apart(found.meeting, person.id, person.name),
         number=account.login.upper() if account.number is None else str(account.number),
         kind=said,
-        title=group.name if group and person.title in ("", said) else person.title,
+        title=title or (group.name if group else ""),
         card=new.card,
         pin=new.pin,
     )

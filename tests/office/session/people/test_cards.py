@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 
 import pytest
 import segno
+from msgspec.structs import replace
 from PIL import Image
 
 from hub.auth import cards, sign_in
@@ -188,3 +189,9 @@ def test_of_two_prints_at_once_the_later_is_refused(office: Secretariat) -> None
     cards.store(doors, first, by, 1)
     assert refused(lambda: cards.store(doors, second, by, 2)) == "doors.cards_meanwhile"
     assert comes_in(office, "A5", first[0].pin)
+
+
+def test_a_guest_whose_post_is_given_as_guest_is_called_so_once(office: Secretariat) -> None:
+    guests = (replace(one, title="Invitee") if one.id == "I1" else one for one in people())
+    clerk = office.opens(plan(people=tuple(guests))).visitor("C1")
+    assert read_pdf(issue(clerk, "I1", what="card")).casefold().count("invitee") == 1
