@@ -172,6 +172,11 @@ class Settings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, di
         return () if ":" in self.host or self.host in EVERYWHERE else (self.host,)
 
     @property
+    def own_certificate(self) -> bool:
+        """Whether browsers meet a certificate of the hub's making; a proxy brings its own."""
+        return self.tls and not self.behind_proxy
+
+    @property
     def secure(self) -> bool:
         """Whether browsers reach the hub over HTTPS, from us or from the proxy before us."""
         return any(origin.startswith("https:") for origin in self.public_origins)
@@ -185,7 +190,7 @@ class Settings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, di
     @cached_property
     def reached(self) -> Origins:
         """Under which origins browsers come; the server looks at the machine's own anew."""
-        scheme = "https" if self.tls and not self.behind_proxy else "http"
+        scheme = "https" if self.own_certificate else "http"
         return Origins(self.origins, self.host, scheme, self.port)
 
     @property

@@ -36,8 +36,7 @@ class Reachable:
         self._authority, self._recorded = authority, hall_time(recorded)
         self._certified: frozenset[str] = frozenset()
         self._trouble = ""
-        https = settings.tls and not settings.behind_proxy
-        self.pair = self._issue() if https else None  # none: the proxy before us has one
+        self.pair = self._issue() if settings.own_certificate else None
 
     async def keep(self, context: SSLContext | None, moved: Callable[[], None]) -> None:
         """Look at the machine until cancelled; new connections get what is new, others go on.

@@ -13,8 +13,10 @@ FILE = "nghi-truong.crt"
 
 def explained(ask: Ask) -> Response:
     """Show the fingerprint to compare, and how a tablet is made to trust the hub."""
-    file = certificates.authority_file(ask.site.doors.settings.keys_dir)
-    mark = certificates.fingerprint(file) if file.exists() else ""
+    settings = ask.site.doors.settings
+    file = certificates.authority_file(settings.keys_dir)
+    # Behind a proxy the file is left from earlier days: trusting it would do nothing for a tablet.
+    mark = certificates.fingerprint(file) if file.exists() and not settings.behind_proxy else ""
     return ask.show("certificate.html", mark=mark)
 
 

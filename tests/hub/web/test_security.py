@@ -182,3 +182,16 @@ def test_certificate_is_offered_with_its_fingerprint(house: House) -> None:
     assert answer.content == certificates.der(made.certificate)
     assert answer.headers["content-type"] == "application/x-x509-ca-cert"
     assert b"PRIVATE" not in answer.content
+
+
+@pytest.mark.parametrize("behind_proxy", [False, True])
+def test_the_hubs_own_certificate_is_offered_only_where_browsers_meet_it(
+    house: House, behind_proxy: bool
+) -> None:
+    now = datetime.fromtimestamp(START // 1_000_000, UTC)
+    certificates.authority(house.doors.settings.keys_dir, "HĐND tỉnh Nghệ An", now)
+    origins = (house.origin.replace("http:", "https:"),)
+    guest = house.rebuilt(origins=origins, tls=True, behind_proxy=behind_proxy).guest()
+    pages = (guest.open(path) for path in ("/sign-in", "/certificate"))
+    offered = [(page.status_code, 'href="/certificate' in page.text) for page in pages]
+    assert offered == [(200, not behind_proxy)] * 2
