@@ -1,6 +1,6 @@
 """The page people get while the record can't be reached, or its disk takes nothing.
 
-It says so and tries again by itself.
+It says so and tries again by itself, unless a form was sent: that address may have no page.
 """
 
 from __future__ import annotations
@@ -63,6 +63,7 @@ class RecordAway:
         here = stranger(self._site, connection)
         here.cookies.clear()
         why = {"title": TITLES[trouble], "refusal": Refused(trouble)}
-        told = page(self._site, here, "away.html", 503, **why)
+        again = connection.scope["method"] in ("GET", "HEAD")
+        told = page(self._site, here, "away.html", 503, again=again, **why)
         told.headers["Retry-After"] = str(AGAIN_SECONDS)
         return told

@@ -6,6 +6,7 @@ import asyncio
 import os
 import secrets
 import subprocess
+from contextlib import closing
 from typing import TYPE_CHECKING
 
 import httpx
@@ -20,6 +21,7 @@ from tests.cluster import a_cluster
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import ADMIN, CHAIR
 from tests.hub.served import a_hub
+from tests.hub.web.guests import Guest
 from tests.servers import AS_ROOT, Disk, Postgres, running, wait_until
 
 if TYPE_CHECKING:
@@ -141,6 +143,21 @@ def test_pages_are_read_on_a_full_disk_and_say_why_nothing_is_kept(
     wait_until(lambda: ready(hub) == 503, pace.within(NOTICED_SECONDS))
     assert httpx.get(f"{hub.url}/desk", cookies=chair).status_code == 200
     assert httpx.get(f"{hub.url}/watch/now", cookies=technician).json()["disk"] == "disk_full"
+
+
+def test_whoever_signs_in_on_a_full_disk_is_told_why_and_is_not_led_to_a_dead_end(
+    hub: Hub, disk: Disk, pace: Pace
+) -> None:
+    guest = Guest(hub.url)
+    with closing(guest.browser):
+        guest.open("/sign-in/staff")
+        disk.fill()
+        wait_until(lambda: ready(hub) == 503, pace.within(NOTICED_SECONDS))
+        assert guest.send("/sign-in/staff", login="vanthu", password="x").status_code == 503
+        assert "nobody can sign in or save anything. Ask the technician" in guest.text()
+        assert ("refresh" in guest.page, 'class="key" href="/"' in guest.page) == (False, True)
+        assert guest.open("/sign-in").status_code == 503
+        assert 'http-equiv="refresh"' in guest.page
 
 
 @pytest.fixture
