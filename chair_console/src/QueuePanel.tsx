@@ -14,6 +14,7 @@ import { changePlace } from "./person-acts.ts";
 import { roomOf } from "./hearing.ts";
 import { Side } from "./Side.tsx";
 import { offBecause, offWhileStale } from "./why-not.ts";
+import { notHeard } from "./room.ts";
 import { say, told } from "./words.ts";
 
 const menu = (desk: Desk, acts: readonly RowAct[]): MenuAct[] =>
@@ -95,7 +96,7 @@ function Skipped({ desk, f }: { desk: Desk; f: Facts }): JSX.Element | null {
 
 /** A hint, not a list: who has not been heard yet in this session. */
 function Quiet({ f }: { f: Facts }): JSX.Element | null {
-  const count = f.desk?.not_spoken.length ?? 0;
+  const count = notHeard(f);
   return count > 0 && f.floor?.registration ? <p class="empty">{say("desk.not_heard_yet", { count })}</p> : null;
 }
 

@@ -1,5 +1,6 @@
 /** What a desk says of its own room: a group has its members and its chair, and no quorum. */
 
+import type { PersonShape } from "../../hub/client/protocol.ts";
 import { type Facts, delegatesOf, inGroup, isHere } from "./facts.ts";
 import type { Phrase } from "./words.ts";
 
@@ -11,13 +12,24 @@ export interface Roll {
   readonly quorate?: boolean;
 }
 
+/** The delegates who belong in this desk's room: a group's members, else the whole council. */
+export function membersOf(f: Facts): readonly PersonShape[] {
+  return inGroup(f) ? delegatesOf(f).filter(({ id }) => f.groups?.places?.[id] === f.room) : delegatesOf(f);
+}
+
 export function rollOf(f: Facts): Roll {
   if (inGroup(f)) {
-    const members = delegatesOf(f).filter(({ id }) => f.groups?.places?.[id] === f.room);
+    const members = membersOf(f);
     return { present: members.filter(({ id }) => isHere(f, id)).length, total: members.length, note: ["desk.group_members"] };
   }
   const { present = 0, total = 0, needed = 0, quorate = false } = f.attendance ?? {};
   return { present, total, quorate, note: quorate ? ["desk.quorum", { needed }] : ["desk.no_quorum_missing", { missing: needed - present }] };
+}
+
+/** How many of this room's delegates have not spoken in the session. */
+export function notHeard(f: Facts): number {
+  const silent = f.desk?.not_spoken ?? [];
+  return (inGroup(f) ? silent.filter((id) => f.groups?.places?.[id] === f.room) : silent).length;
 }
 
 export function chairWord(f: Facts): Phrase {

@@ -2,8 +2,9 @@
 
 import { type Seat, type SeatFacts, type SeatKind, type SeatPhase, type SeatState, seatState } from "../../hub/client/parts/seats.ts";
 import { isShutOut } from "../../hub/client/shut-out.ts";
-import { type Shown, type Facts, delegatesOf, isHere, waitingOf } from "./facts.ts";
+import { type Shown, type Facts, inGroup, isHere, waitingOf } from "./facts.ts";
 import type { Phase } from "./phase.ts";
+import { membersOf, rollOf } from "./room.ts";
 
 /** What the seats tell in this phase; who has dropped a secret ballot is not told to everybody at the desk. */
 export function seatPhase(f: Shown, phase: Phase): SeatPhase {
@@ -39,7 +40,7 @@ function factsOf(f: Facts, person: string, places: ReadonlyMap<string, number>):
   };
 }
 
-function personStates(f: Facts, phase: Phase): (person: string) => SeatState {
+export function personStates(f: Facts, phase: Phase): (person: string) => SeatState {
   const shown = seatPhase(f, phase);
   const places = new Map(waitingOf(f).map(({ person }, index) => [person, index + 1]));
   return (person) => {
@@ -66,12 +67,12 @@ export interface Legend {
   readonly count?: number;
 }
 
-/** Counts delegates, with a seat or without, and no guests. Who speaks or asks is present all the same; whose device is lost too. */
+/** Counts the room's delegates, with a seat or without, and no guests. Who speaks or asks is present all the same; whose device is lost too. */
 export function legendOf(f: Facts, phase: Phase): readonly Legend[] {
   const shown = seatPhase(f, phase);
-  const states = delegatesOf(f).map(({ id }) => id).map(personStates(f, phase)).map(({ kind }) => kind);
+  const states = membersOf(f).map(({ id }) => id).map(personStates(f, phase)).map(({ kind }) => kind);
   const count = (kind: SeatKind): number => states.filter((one) => one === kind).length;
-  const { present = 0, absent = 0 } = f.attendance ?? {};
+  const { present = 0, absent = 0 } = inGroup(f) ? { present: rollOf(f).present, absent: count("absent") } : f.attendance ?? {};
   const known: Partial<Record<SeatKind, number>> = shown === "talk" ? { present, absent, asking: waitingOf(f).length } : {};
   const kinds: readonly SeatKind[] = count("shut_out") > 0 ? [...LEGENDS[shown], "shut_out"] : LEGENDS[shown];
   return kinds.map((kind): Legend => {

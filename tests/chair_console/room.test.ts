@@ -3,7 +3,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Facts } from "../../chair_console/src/facts.ts";
 import { nextAct } from "../../chair_console/src/next-act.ts";
-import { chairWord, rollOf } from "../../chair_console/src/room.ts";
+import { phaseOf } from "../../chair_console/src/phase.ts";
+import { chairWord, membersOf, rollOf } from "../../chair_console/src/room.ts";
+import { legendOf } from "../../chair_console/src/seats.ts";
 import type { SittingShape } from "../../hub/client/protocol.ts";
 import { moment, session } from "./moments.ts";
 
@@ -22,4 +24,11 @@ test("a group counts its own members, needs no quorum and has its own chair", ()
 test("a group's gold key neither opens, resumes nor closes the sitting", () => {
   const acts = (["planned", "suspended", "closed"] as const).map((stage) => nextAct(group(stage))?.act);
   assert.deepEqual(acts, ["await_hall", "await_hall", undefined]);
+});
+
+test("a group's desk shows and counts its own members, not the council's seats", () => {
+  const f = group("open");
+  assert.deepEqual(membersOf(f).map(({ id }) => id), ["A1", "A5"]);
+  const counts = Object.fromEntries(legendOf(f, phaseOf(f)).map(({ state, count }) => [state.kind, count]));
+  assert.deepEqual([counts["present"], counts["absent"]], [1, 1]);
 });

@@ -82,6 +82,10 @@ async def test_a_group_is_led_at_its_own_desk_from_the_first_word_to_the_summary
     await press_gold(page, "Mở đăng ký phát biểu")
     await chamber.ask(SPEAKS, AskToSpeak(room="to1"), "tablet")
     await press_gold(page, name_of(24))
+    members = page.locator(".hallplan")
+    await members.get_by_role("button", name=f"{name_of(24)}, Đang nói").wait_for()
+    assert await members.get_by_role("button").count() == 21  # one more leads the other group
+    await page.get_by_text("21 đại biểu chưa phát biểu").wait_for()
     await sound(page, "group-speaks")
     await press_gold(page, "Cảm ơn đại biểu")
     await press_gold(page, "Kết thúc thảo luận tổ")
