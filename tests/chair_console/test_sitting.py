@@ -10,6 +10,7 @@ import pytest
 from hub.meeting.kinds import AttendanceKind, RequestKind
 from hub.meeting.sitting.attendance import RecordAttendance
 from hub.meeting.sitting.notices import CallTechnician
+from hub.meeting.speaking.floor import GiveFloorTo
 from hub.meeting.speaking.registration import OpenRegistration
 from hub.meeting.speaking.speakers import AskToSpeak
 from tests.chair_console.chamber import DISCUSSED, OPENED, PRESENT, present
@@ -298,3 +299,13 @@ async def test_a_point_of_order_interrupts_and_gives_back(chamber: Chamber) -> N
     await page.get_by_text("Phát biểu về trình tự · lần 1").wait_for()
     await press_gold(page, "Phạm Hữu Hồng Phong")
     await page.get_by_text("Đang phát biểu · lần 1").wait_for()
+
+
+@pytest.mark.long
+async def test_the_keys_beside_the_clock_stand_in_one_row_in_english(chamber: Chamber) -> None:
+    await chamber.open(present(*PRESENT), OPENED, DISCUSSED, (CHAIR, GiveFloorTo(person=SON)))
+    page = await chamber.desk(language="en")
+    keys = page.locator(".stage .ctl .key")
+    await keys.nth(2).wait_for()
+    assert len(set(await keys.evaluate_all("all => all.map((key) => key.offsetTop)"))) == 1
+    await sound(page, "speech-en")
