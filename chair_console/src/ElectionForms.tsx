@@ -2,7 +2,7 @@
 
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { Command, ElectionShape, Nomination, SheetStyle } from "../../hub/client/protocol.ts";
+import type { Command, ElectionShape, Nomination, PeoplePart, SheetStyle } from "../../hub/client/protocol.ts";
 import { sayBallot } from "../../hub/client/sheet-words.ts";
 import { openVotes } from "./committee.ts";
 import { DayField } from "./DayField.tsx";
@@ -10,8 +10,8 @@ import type { Desk } from "./desk.ts";
 import { type ElectionForm, postsIn } from "./election-acts.ts";
 import { itemOf } from "./facts.ts";
 import { FormFrame } from "./FormFrame.tsx";
-import { Namesakes } from "./Namesakes.tsx";
-import { personsIn } from "./persons.ts";
+import { Namesakes, unchosen } from "./Namesakes.tsx";
+import { meant, personsIn } from "./persons.ts";
 import { say } from "./words.ts";
 
 export function ElectionForms({ desk, opened }: { desk: Desk; opened: ElectionForm }): JSX.Element {
@@ -66,31 +66,37 @@ function Plan({ desk, item }: { desk: Desk; item: string | undefined }): JSX.Ele
 
 const HOW: readonly Nomination[] = ["proposer", "delegate", "self"];
 
+interface Named { post: string; name: string; posts: string; born: string; how: Nomination; by: string }
+
+function nomination(election: ElectionShape, at: Named, people: PeoplePart | undefined): Command {
+  const known = personsIn(at.name, people)[0]?.person;
+  const by = personsIn(at.by, people)[0]?.person ?? at.by;
+  return {
+    do: "Nominate", election: election.id, post: at.post, name: at.name, posts: at.posts, born: at.born, how: at.how,
+    by: at.how === "self" ? known ?? at.name : by, ...(known === undefined ? {} : { person: known }),
+  };
+}
+
 function Nominating({ desk, election }: { desk: Desk; election: ElectionShape }): JSX.Element {
   const f = desk.facts.value;
   const named = Object.values(election.candidates).filter(({ withdrawn }) => withdrawn === undefined);
   const first = election.posts.find(({ id, seats }) => named.filter(({ post }) => post === id).length < seats) ?? election.posts[0];
-  const [at, change] = useFields(() => ({ post: first?.id ?? "", name: "", posts: "", born: "", how: "proposer" as Nomination, by: first?.proposer ?? "" }));
-  const known = personsIn(at.name, f.people)[0]?.person;
-  const by = personsIn(at.by, f.people)[0]?.person ?? at.by;
-  const command = (): Command => ({
-    do: "Nominate", election: election.id, post: at.post, name: at.name, posts: at.posts, born: at.born, how: at.how,
-    by: at.how === "self" ? known ?? at.name : by, ...(known === undefined ? {} : { person: known }),
-  });
+  const [at, change] = useFields(() => ({ post: first?.id ?? "", name: "", other: "", posts: "", born: "", how: "proposer" as Nomination, by: first?.proposer ?? "" }));
+  const [candidates, nominators] = [meant(at.name, f.people, [at.other]), at.how === "delegate" ? meant(at.by, f.people) : []];
   return (
-    <FormFrame desk={desk} title={sayBallot("ballots.election.nominate")} about={election.title} submit={say("desk.record")} onSubmit={() => desk.ask(command())}>
+    <FormFrame desk={desk} title={sayBallot("ballots.election.nominate")} about={election.title} submit={say("desk.record")} lacks={unchosen([...candidates, ...nominators])} onSubmit={() => desk.ask(nomination(election, at, f.people))}>
       <label class="inp"><span>{sayBallot("ballots.election.post")}</span>
         <select value={at.post} onChange={(event) => change({ post: event.currentTarget.value, ...(at.how === "proposer" ? { by: election.posts.find(({ id }) => id === event.currentTarget.value)?.proposer ?? "" } : {}) })}>{election.posts.map((post) => <option key={post.id} value={post.id}>{post.name}</option>)}</select>
       </label>
       <Text word={sayBallot("ballots.election.name")} value={at.name} required onText={(name) => change({ name })} />
-      <Namesakes f={f} typed={at.name} onText={(name) => change({ name })} />
+      <Namesakes some={candidates} onText={(name) => change({ name })} onOther={(other) => change({ other })} />
       <Text word={sayBallot("ballots.election.now")} value={at.posts} onText={(posts) => change({ posts })} />
       <DayField word={sayBallot("ballots.election.born")} value={at.born} onDay={(born) => change({ born })} />
       <fieldset class="picks"><legend>{sayBallot("ballots.election.how")}</legend>
         {HOW.map((how) => <label class="pick" key={how}><input type="radio" name="how" checked={at.how === how} onChange={() => change({ how })} /><span>{sayBallot(`ballots.election.how.${how}`)}</span></label>)}
       </fieldset>
       {at.how !== "self" && <Text word={sayBallot("ballots.election.by")} value={at.by} required onText={(text) => change({ by: text })} />}
-      {at.how === "delegate" && <Namesakes f={f} typed={at.by} onText={(text) => change({ by: text })} />}
+      <Namesakes some={nominators} onText={(by) => change({ by })} />
     </FormFrame>
   );
 }

@@ -14,21 +14,26 @@ export interface FormFrameProps {
   submit: string;
   /** Asks; the form stays open until the hub has recorded it. */
   onSubmit: () => Promise<boolean>;
+  /** What has to be settled first; it is said once somebody tries to send the form. */
+  lacks?: string | undefined;
   wide?: boolean;
   children: ComponentChildren;
 }
 
 /** A second press while the first is on its way does nothing. */
-function useSubmit(ask: () => Promise<boolean>, close: () => void): (event: Event) => Promise<void> {
+function useSubmit({ onSubmit, lacks }: FormFrameProps, close: () => void): readonly [(event: Event) => Promise<void>, string | undefined] {
   const [busy, hold] = useState(false);
-  return async (event) => {
+  const [stopped, stop] = useState(false);
+  const submit = async (event: Event): Promise<void> => {
     event.preventDefault();
-    if (busy) return;
+    stop(lacks !== undefined);
+    if (busy || lacks !== undefined) return;
     hold(true);
-    const done = await ask();
+    const done = await onSubmit();
     hold(false);
     if (done) close();
   };
+  return [submit, stopped ? lacks : undefined];
 }
 
 export function FormFrame(props: FormFrameProps): JSX.Element {
@@ -36,7 +41,7 @@ export function FormFrame(props: FormFrameProps): JSX.Element {
   const dialog = useModal();
   const id = useId();
   const close = (): void => { desk.opened.value = undefined; };
-  const submit = useSubmit(props.onSubmit, close);
+  const [submit, lacking] = useSubmit(props, close);
   return (
     <dialog
       ref={dialog} class={`dlg form${props.wide ? " wideform" : ""}`} aria-labelledby={`${id}t`}
@@ -46,7 +51,7 @@ export function FormFrame(props: FormFrameProps): JSX.Element {
         <h2 id={`${id}t`}>{title}</h2>
         {about && <p>{about}</p>}
         <div class="fields">{props.children}</div>
-        <p class="refused" role="alert">{desk.answer.value}</p>
+        <p class="refused" role="alert">{lacking ?? desk.answer.value}</p>
         <WhyFold why={desk.answerWhy.value} />
         <div class="acts">
           <button type="button" class="key" onClick={close}>{say("desk.leave")}</button>

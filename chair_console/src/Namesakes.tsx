@@ -2,15 +2,27 @@
 
 import type { JSX } from "preact";
 import { Key } from "../../hub/client/parts/Key.tsx";
-import type { Facts } from "./facts.ts";
-import { meant } from "./persons.ts";
+import type { Meant } from "./persons.ts";
 import { say } from "./words.ts";
 
-export function Namesakes({ f, typed, onText }: { f: Facts; typed: string; onText: (text: string) => void }): JSX.Element | null {
-  const some = meant(typed, f.people);
-  return some.length === 0 ? null : (
+interface NamesakesProps {
+  some: readonly Meant[];
+  onText: (text: string) => void;
+  /** Given where the name may also be that of somebody outside the session. */
+  onOther?: (typed: string) => void;
+}
+
+export function Namesakes({ some, onText, onOther }: NamesakesProps): JSX.Element | null {
+  const typed = some[0]?.typed;
+  return typed === undefined ? null : (
     <fieldset class="picks"><legend>{say("desk.which_namesake")}</legend>
       {some.map(({ name, text }) => <Key key={name} onPress={() => onText(text)}>{name}</Key>)}
+      {onOther && <Key look="plain" onPress={() => onOther(typed)}>{say("desk.which_namesake_other")}</Key>}
     </fieldset>
   );
+}
+
+/** Why a form can't be sent yet: a name without its person would escape the rules on who may stand and who may count. */
+export function unchosen([first]: readonly Meant[]): string | undefined {
+  return first && say("desk.which_namesake_needed", { name: first.typed });
 }

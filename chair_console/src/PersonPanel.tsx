@@ -78,7 +78,7 @@ function About({ f, id }: { f: Facts; id: string }): JSX.Element {
   const room = f.session?.rooms[attendance?.room ?? person?.room ?? ""];
   return (
     <dl class="about">
-      <dt>{say("desk.belongs_to")}</dt><dd>{groupOf(f, id)}</dd>
+      {person?.group !== undefined && <><dt>{say("desk.belongs_to")}</dt><dd>{groupOf(f, id)}</dd></>}
       {person?.title && <><dt>{say("desk.office_of")}</dt><dd>{person.title}</dd></>}
       <dt>{say("words.where")}</dt><dd>{[seat && say("desk.seat", { seat }), room?.name].filter(Boolean).join(" · ")}</dd>
       <dt>{say("desk.attendance")}</dt>

@@ -8,8 +8,8 @@ import { sayBallot } from "../../hub/client/sheet-words.ts";
 import type { Desk } from "./desk.ts";
 import { type Facts, itemOf } from "./facts.ts";
 import { FormFrame } from "./FormFrame.tsx";
-import { Namesakes } from "./Namesakes.tsx";
-import { excludedIn, personsIn, twice, usualTitle } from "./persons.ts";
+import { Namesakes, unchosen } from "./Namesakes.tsx";
+import { excludedIn, meant, personsIn, twice, usualTitle } from "./persons.ts";
 import { say } from "./words.ts";
 
 const KINDS = ["confidence_rating", "confidence_vote"] as const;
@@ -23,6 +23,8 @@ interface Draft {
   readonly minutes: number;
   readonly persons: string;
   readonly excluded: string;
+  /** Names that several of the session have, and that mean none of them. */
+  readonly others: readonly string[];
 }
 
 function commandOf(f: Facts, draft: Draft, item = f.agenda?.under_way): PrepareRating | PrepareConfidenceVote {
@@ -39,11 +41,11 @@ export function PersonnelForm({ desk, kind = "confidence_rating", persons = "", 
   const titleOf = (chosen: Kind): string => usualTitle(chosen, persons === "" ? itemOf(f, item ?? f.agenda?.under_way) : undefined);
   const [draft, write] = useState<Draft>(() => ({
     kind, title: titleOf(kind), how: "paper",
-    minutes: Math.round((f.desk?.preparing.sheet_s ?? 900) / 60), persons, excluded: "",
+    minutes: Math.round((f.desk?.preparing.sheet_s ?? 900) / 60), persons, excluded: "", others: [],
   }));
   const change = (changes: Partial<Draft>): void => write({ ...draft, ...changes });
   return (
-    <FormFrame desk={desk} title={say("desk.prepare_personnel")} submit={say("desk.prepare")} onSubmit={() => desk.ask(commandOf(f, draft, item))} wide>
+    <FormFrame desk={desk} title={say("desk.prepare_personnel")} submit={say("desk.prepare")} lacks={unchosen(meant(draft.persons, f.people, draft.others))} onSubmit={() => desk.ask(commandOf(f, draft, item))} wide>
       <Kinds desk={desk} chosen={draft.kind} choose={(kind) => change({ kind, title: draft.title === titleOf(draft.kind) ? titleOf(kind) : draft.title })} />
       <label class="inp"><span>{sayBallot("ballots.form.title")}</span>
         <textarea rows={2} required maxLength={1000} value={draft.title} onInput={(event) => change({ title: event.currentTarget.value })} />
@@ -103,7 +105,7 @@ function Lists({ f, draft, change }: PartProps): JSX.Element {
         <textarea rows={5} required value={draft.persons} placeholder={sayBallot("ballots.form.persons_hint")} onInput={(event) => change({ persons: event.currentTarget.value })} />
         <small aria-live="polite">{doubled === undefined ? sayBallot("ballots.form.persons_hint") : <b class="bad">{sayBallot("ballots.form.twice", { name: doubled })}</b>}</small>
       </label>
-      <Namesakes f={f} typed={draft.persons} onText={(text) => change({ persons: text })} />
+      <Namesakes some={meant(draft.persons, f.people, draft.others)} onText={(text) => change({ persons: text })} onOther={(typed) => change({ others: [...draft.others, typed] })} />
       {draft.kind === "confidence_rating" && (
         <label class="inp"><span>{sayBallot("ballots.form.excluded")}</span>
           <textarea rows={2} value={draft.excluded} onInput={(event) => change({ excluded: event.currentTarget.value })} />

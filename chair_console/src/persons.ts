@@ -14,14 +14,20 @@ function known(people: PeoplePart | undefined, name: string): string | undefined
   return found.length === 1 ? found[0]?.id : undefined;
 }
 
-/** Where a typed name is that of several people: each of them, with the text in which the first such name means them. */
-export function meant(text: string, people: PeoplePart | undefined): readonly { readonly name: string; readonly text: string }[] {
+export interface Meant { readonly typed: string; readonly name: string; readonly text: string }
+
+/**
+ * Where a typed name is that of several people: each of them, with the text in which the first such name means them.
+ * `others` are the names of which it was said that they mean nobody of the session.
+ */
+export function meant(text: string, people: PeoplePart | undefined, others: readonly string[] = []): readonly Meant[] {
   const namesakes = Object.keys(people?.apart ?? {}).map((id) => people?.people[id]?.name ?? "");
   const rows = text.split("\n");
   return rows.map((row, at) => {
     const typed = lines(row)[0]?.[0] ?? "";
+    if (others.includes(typed)) return [];
     const chosen = (name: string): string => rows.map((one, place) => (place === at ? one.replace(typed, () => name) : one)).join("\n");
-    return namesakes.filter((name) => fold(parted(name)[0]) === fold(typed)).map((name) => ({ name, text: chosen(name) }));
+    return namesakes.filter((name) => fold(parted(name)[0]) === fold(typed)).map((name) => ({ typed, name, text: chosen(name) }));
   }).find((some) => some.length > 0) ?? [];
 }
 

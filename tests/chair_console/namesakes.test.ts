@@ -24,3 +24,8 @@ test("a typed name that both have is nobody until one is chosen", () => {
   assert.deepEqual(personsIn(chosen, people)[1], { name: `${name} (Tổ 2)`, posts: "Giám đốc", person: "B" });
   assert.deepEqual(meant(chosen, people), []);
 });
+
+test("a name that is said to be somebody else's is settled, and the next one is asked for", () => {
+  assert.deepEqual(meant(name, people, [name]), []);
+  assert.equal(meant(`${name}\nNguyễn Văn Hưng`, people, [name])[0]?.typed, "Nguyễn Văn Hưng");
+});

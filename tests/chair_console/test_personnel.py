@@ -5,12 +5,15 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 import pytest
+from msgspec.structs import replace
 
 from hub.meeting.agenda.agenda import StartItem
+from hub.meeting.personnel.elections import PlanElection
 from hub.meeting.personnel.sheet_ballots import DropSheet
 from tests.chair_console.chamber import LARGE, OPENED, PRESENT, present
 from tests.chair_console.page import gold, other, press_gold, settled, sound
-from tests.delegate_ui.sitting import CHAIR, RESOLUTION, name_of
+from tests.delegate_ui.sitting import CHAIR, HA, RESOLUTION, SON, council, name_of
+from tests.hub.meeting.electing import CHIEF
 
 if TYPE_CHECKING:
     from playwright.async_api import Page
@@ -97,3 +100,27 @@ async def in_the_dark(chamber: Chamber) -> None:
     await other(dark, "Elections")
     await dark.get_by_text("Withdrawn: Xin rút").wait_for()
     await sound(dark, "election-names-dark-en")
+
+
+@pytest.mark.long
+async def test_a_name_that_two_have_is_not_nominated_until_one_is_chosen(chamber: Chamber) -> None:
+    plan, name = council(demonstration=False), "Nguyễn Văn Hùng"
+    people = (replace(one, name=name) if one.id in (HA, SON) else one for one in plan.people)
+    planned = CHAIR, PlanElection(title="Bầu cử", posts=(CHIEF,), item=RESOLUTION)
+    await chamber.open(
+        present(*PRESENT), OPENED, BEGUN, planned, plan=replace(plan, people=tuple(people))
+    )
+    page = await chamber.desk()
+    await other(page, "Bầu cử")
+    form = page.get_by_role("dialog")
+    for choice in (f"{name} (Tổ đại biểu số 7)", "Người khác, không có trong danh sách"):
+        await page.get_by_role("button", name="Ghi người được giới thiệu", exact=True).click()
+        await form.get_by_label("Họ và tên").fill(name)
+        await form.get_by_role("button", name="Ghi nhận").click()
+        await form.get_by_role("alert").get_by_text(f"Có nhiều người tên {name}").wait_for()
+        await sound(page, "election-namesakes")
+        await form.get_by_role("button", name=choice).click()
+        await form.get_by_role("button", name="Ghi nhận").click()
+        await form.wait_for(state="detached")
+    [election] = (await chamber.screen(CHAIR, "desk")).parts["elections"]["elections"].values()
+    assert [one.get("person") for one in election["candidates"].values()] == [HA, None]
