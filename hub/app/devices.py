@@ -179,6 +179,10 @@ class Missing:
             if place not in back and now - one.since < FORGOTTEN
         }
 
+    def gone(self) -> Iterable[Device]:
+        """Return all that are gone, however briefly."""
+        return self._gone.values()
+
     def devices(self, now: int, roll: Roll) -> Iterator[Device]:
         """Return those that are gone for more than a moment."""
         for one in self._gone.values():

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
+from itertools import chain
 from typing import TYPE_CHECKING
 
 from hub.app.devices import NOBODY, Missing, agreed
@@ -37,6 +38,12 @@ class Losses:
         for report in self._reports.values():
             if report.session == session and now - report.look.at < SILENT:
                 yield from report.devices
+
+    def displays(self) -> set[str]:
+        """Return the displays that are not at this hub: lost, or at another."""
+        lost = (one for missing in self.missing.values() for one in missing.gone())
+        afar = (one for report in self._reports.values() for one in report.devices)
+        return {one.person for one in chain(lost, afar) if one.kind == "hall"}
 
     def look(self, meetings: Mapping[int, LiveMeeting], now: int, *, hearing: bool) -> None:
         """Tell each meeting's desks; unless we are `hearing`, a silent hub is not a dead one."""

@@ -244,6 +244,7 @@ class Watch:
         """Ask what displays are called, as long as there is one whose name is not known."""
         while True:
             halls = {one.person for one in self.screens() if one.kind == "hall"}
+            halls |= self._losses.displays()
             if not halls <= self._displays.keys():
                 with suppress(SQLAlchemyError, OSError):  # they are shown without, until it works
                     known = await asyncio.to_thread(pairing.displays, self._house.doors)

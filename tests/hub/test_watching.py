@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import asyncio
+from contextlib import suppress
 from typing import TYPE_CHECKING
 
 import msgspec
@@ -9,14 +11,16 @@ import pytest
 from msgspec.structs import replace
 
 from hub import settings
-from hub.app.devices import Device
+from hub.app.devices import Device, Place
 from hub.app.house import House
 from hub.app.making import enrol, new_session
 from hub.app.watching import KEPT, Look, Report
+from hub.auth import pairing
 from hub.figures import SECONDS, Buckets, outcome_of
 from hub.meeting.base import HUB_ACTOR, SECOND, Asked, Refused
 from hub.meeting.sitting.session import PlanSession
 from tests.hub.meeting.sentences import plan
+from tests.pace import PATIENCE
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -86,6 +90,28 @@ async def test_another_hubs_screens_stand_beside_ones_own(house: House) -> None:
 async def test_a_screen_lost_by_one_hub_and_living_on_another_is_not_lost(house: House) -> None:
     house.watch.hear(report(house, tablet("A7", "lost"), tablet("A7")))
     assert [one.state for one in house.watch.devices()] == ["fine"]
+
+
+@pytest.mark.parametrize("where", ["not back after a restart", "at another hub"])
+async def test_a_display_that_never_came_here_has_its_name(house: House, where: str) -> None:
+    def names() -> list[str]:
+        return [one.name for one in house.watch.devices()]
+
+    wall = pairing.make_display(house.doors, "Bên trái", "hall", house.clock.now()).id
+    if where == "at another hub":
+        live_long = house.clock.now() + int(PATIENCE * SECOND)
+        house.watch.hear(report(house, replace(tablet(wall), kind="hall"), at=live_long))
+    else:
+        house.watch.expect(1, {Place("hall", wall): "192.168.10.9"})
+    looking = asyncio.create_task(house.watch.run())
+    try:
+        async with asyncio.timeout(PATIENCE):
+            while names() != ["Bên trái"]:  # noqa: ASYNC110 - nothing tells of a name learnt
+                await asyncio.sleep(0.05)
+    finally:
+        looking.cancel()
+        with suppress(asyncio.CancelledError):
+            await looking
 
 
 async def test_a_silent_hubs_screens_and_those_of_other_sessions_are_not_shown(
