@@ -3,7 +3,7 @@
 import type { JSX } from "preact";
 import { Key } from "../parts/Key.tsx";
 import type { Notice } from "./device-list.ts";
-import { noticeText, say, troubleWords } from "./device-words.ts";
+import { cureAfter, noticeText, say } from "./device-words.ts";
 import type { Devices } from "./devices.ts";
 
 export function DeviceNotice({ devices }: { devices: Devices }): JSX.Element | null {
@@ -17,8 +17,8 @@ export function DeviceNotice({ devices }: { devices: Devices }): JSX.Element | n
   );
 }
 
-function cure(devices: Devices, { kind }: Notice): string | undefined {
+function cure(devices: Devices, { kind, lost }: Notice): string | undefined {
   if (kind === "loudspeaker") return undefined;
   const trouble = devices[kind].trouble.value;
-  return trouble && troubleWords(kind, trouble).cure;
+  return trouble && cureAfter(kind, lost, trouble);
 }

@@ -3,7 +3,7 @@
 import enDevices from "../../catalogue/en/devices.json" with { type: "json" };
 import viDevices from "../../catalogue/vi/devices.json" with { type: "json" };
 import { catalogue } from "../catalogue.ts";
-import { type Choice, type DeviceKind, type InputKind, type Notice, SYSTEM, type Trouble } from "./device-list.ts";
+import { type Choice, type DeviceKind, type InputKind, type Loss, type Notice, SYSTEM, type Trouble } from "./device-list.ts";
 
 export const say = catalogue(viDevices, enDevices);
 
@@ -22,4 +22,10 @@ export function noticeText({ kind, lost, now }: Notice): string {
   const device = say(`devices.kind.${kind}`).toLowerCase();
   const loss = lost && say(`devices.lost.${lost.why}`, { device, name: deviceName(kind, lost.device) });
   return [loss, now && say(lost ? "devices.now" : "devices.found", { device, name: deviceName(kind, now) })].filter(Boolean).join(" ");
+}
+
+/** What to do after a loss. "Close that program" follows only where a program has been named. */
+export function cureAfter(kind: InputKind, lost: Loss | undefined, trouble: Trouble): string {
+  const { what, cure } = troubleWords(kind, trouble);
+  return trouble === "missing" || trouble === lost?.why ? cure : `${what}. ${cure}`;
 }
