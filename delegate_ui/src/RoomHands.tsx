@@ -20,6 +20,7 @@ export function RoomHands({ tablet, vote }: { tablet: Tablet; vote: VotePart }):
   if (!asksHands(own, vote)) return null;
   const present = own?.hands_due ?? 0;
   if (present === 0) return <p class="room-hands">{say("tablet.hands_nobody")}</p>;
+  if (own?.hands_settled) return <p class="room-hands" role="status">{say("tablet.hands_settled")}. {say("tablet.hands_settled_hint")}</p>;
   const count = totalOf(figures);
   const same = told !== undefined && CHOICES.every(([name]) => told[name] === figures[name]);
   const off = same ? say("tablet.hands_same") : count === present ? undefined : say("tablet.hands_check");

@@ -31,8 +31,8 @@ export function VoteCover({ tablet, vote, above }: { tablet: Tablet; vote: VoteP
   const { live } = tablet;
   const mine = live.ballot.value;
   const face = ballotFace(mine, vote, tablet.fresh.value);
-  const trouble = troubleOf(mine, vote);
-  const closed = trouble === "superseded" || trouble === "interrupted";
+  const trouble = troubleOf(mine, vote, live.parts.own.value);
+  const closed = trouble !== undefined && trouble !== "refused";
   return (
     <main class="cover">
       {above}
@@ -97,6 +97,7 @@ function Hurry(): JSX.Element {
 function troubleText(trouble: Trouble, mine: MyBallot): readonly [string, string] {
   switch (trouble) {
     case "superseded": return [say("tablet.superseded"), recordedText(mine) ?? say("tablet.superseded_hint")];
+    case "settled": return [say("tablet.hands_settled"), say("tablet.hands_settled_hint")];
     case "refused": return [say("tablet.ballot_refused"), reasonText(mine.refused ?? "")];
     case "interrupted": return [recordedText(mine) ?? say("tablet.not_recorded_yet"), say("tablet.interrupted_wait")];
   }
@@ -120,7 +121,8 @@ function ruleOf({ rule, citation }: Explained): string {
 function TroubleLine({ trouble, mine, why }: TroubleProps): JSX.Element {
   const [bold, hint] = troubleText(trouble, mine);
   const told = why === undefined ? {} : { told: ruleOf(why) };
-  return <Sentence icon={trouble === "interrupted" ? "pause" : "danger"} bold={bold} hint={hint} bad={trouble !== "interrupted"} {...told} />;
+  const bad = trouble === "superseded" || trouble === "refused";
+  return <Sentence icon={bad ? "danger" : "pause"} bold={bold} hint={hint} bad={bad} {...told} />;
 }
 
 interface SentenceProps { icon: "clock" | "pause" | "danger"; bold: string; hint: string; bad?: boolean; told?: string }

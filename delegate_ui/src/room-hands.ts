@@ -23,7 +23,7 @@ export function handsOf(own: OwnPart | undefined, vote: VotePart): Figures | und
 
 /** The desk still waits for this room's figures. */
 export function owesHands(own: OwnPart | undefined, vote: VotePart | undefined): boolean {
-  return vote !== undefined && asksHands(own, vote) && (own?.hands_due ?? 0) > 0 && handsOf(own, vote) === undefined;
+  return vote !== undefined && asksHands(own, vote) && (own?.hands_due ?? 0) > 0 && !own?.hands_settled && handsOf(own, vote) === undefined;
 }
 
 export function totalOf({ in_favour, against, abstain }: Figures): number {

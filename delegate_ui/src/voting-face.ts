@@ -19,10 +19,11 @@ export function ballotFace(mine: MyBallot, vote: VotePart, connected = false): B
 }
 
 /** What must be said in place of the ballot's own sentence, most important first. */
-export type Trouble = "superseded" | "refused" | "interrupted";
+export type Trouble = "superseded" | "settled" | "refused" | "interrupted";
 
-export function troubleOf(mine: MyBallot, vote: VotePart): Trouble | undefined {
+export function troubleOf(mine: MyBallot, vote: VotePart, own?: OwnPart): Trouble | undefined {
   if (mine.superseded) return "superseded";
+  if (own?.hands_settled) return "settled";
   if (vote.interrupted_at !== undefined && mine.phase !== "not_recorded") return "interrupted";
   return mine.refused !== undefined && mine.vote === vote.id ? "refused" : undefined;
 }

@@ -1529,6 +1529,7 @@ export interface PastBallotShape {
  * Whoever `watches` may receive sound and picture and sends none; afar, they knock with `capture`.
  * In a show of hands, `hand_on_device` asks for a ballot, `hands_due` for so many of a room.
  * `sent_out` is why they wait at the door again; empty if that was said in a closed sitting.
+ * Neither is added while `hands_settled`: the desk has entered the sums of all places itself.
  */
 export interface OwnPart {
   readonly person: string;
@@ -1554,6 +1555,7 @@ export interface OwnPart {
   readonly hand_on_device?: boolean;
   readonly hands_due?: number;
   readonly sent_out?: string;
+  readonly hands_settled?: boolean;
 }
 
 /**

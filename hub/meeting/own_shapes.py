@@ -21,6 +21,7 @@ class OwnPart(Shape, frozen=True):
     Whoever `watches` may receive sound and picture and sends none; afar, they knock with `capture`.
     In a show of hands, `hand_on_device` asks for a ballot, `hands_due` for so many of a room.
     `sent_out` is why they wait at the door again; empty if that was said in a closed sitting.
+    Neither is added while `hands_settled`: the desk has entered the sums of all places itself.
     """
 
     person: str
@@ -46,3 +47,4 @@ class OwnPart(Shape, frozen=True):
     hand_on_device: bool | None = None
     hands_due: int | None = None
     sent_out: str | None = None
+    hands_settled: bool | None = None

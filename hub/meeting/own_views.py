@@ -19,7 +19,7 @@ from hub.meeting.sitting.roll import own_attendance, whereabouts
 from hub.meeting.speaking.floor_shapes import can_write, own_request
 from hub.meeting.votes.hands_afar import on_device
 from hub.meeting.votes.past_ballots import own_past
-from hub.meeting.votes.room_hands import own_hands, own_hands_due
+from hub.meeting.votes.room_hands import own_hands, own_hands_due, own_hands_settled
 from hub.meeting.votes.vote_views import own_ballot, own_entitled, own_ready, vote_before
 
 if TYPE_CHECKING:
@@ -75,5 +75,6 @@ def _doings(meeting: Meeting, person: str) -> dict[str, object]:
         "watches": watches(meeting, person) or None,
         "hand_on_device": on_device(vote_before(meeting, person), person) or None,
         "hands_due": own_hands_due(meeting, person),
+        "hands_settled": own_hands_settled(meeting, person),
         "hands": own_hands(meeting, person),
     }

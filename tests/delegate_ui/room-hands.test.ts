@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { asksHands, handsOf, totalOf } from "../../delegate_ui/src/room-hands.ts";
+import { asksHands, handsOf, owesHands, totalOf } from "../../delegate_ui/src/room-hands.ts";
 import type { OwnPart, VotePart } from "../../hub/client/protocol.ts";
 
 const own = (more: Partial<OwnPart> = {}): OwnPart => ({ roles: ["room_operator"], ...more }) as OwnPart;
@@ -24,4 +24,9 @@ test("what was reported in another vote says nothing of this one", () => {
   assert.equal(handsOf(own({ hands }), vote({ id: "12" })), undefined);
   assert.equal(handsOf(own(), vote()), undefined);
   assert.equal(totalOf(hands), 3);
+});
+
+test("a room owes nothing once the desk has entered the sums of all places", () => {
+  assert.equal(owesHands(own({ hands_due: 3 }), vote()), true);
+  assert.equal(owesHands(own({ hands_due: 3, hands_settled: true }), vote()), false);
 });

@@ -71,6 +71,12 @@ test("another device, a refusal and an interruption are told in the ballot's pla
   assert.equal(troubleOf({ ...MINE, phase: "not_recorded", choice: "for" }, { ...VOTE, interrupted_at: OPENED }), undefined);
 });
 
+test("at home, sums that the desk has entered whole are told in place of a ballot that cannot change", () => {
+  const hands: VotePart = { ...VOTE, form: "hands" };
+  assert.equal(troubleOf({ ...MINE, phase: "too_late", choice: "for" }, hands, { ...OWN, hands_settled: true }), "settled");
+  assert.equal(troubleOf(MINE, hands, OWN), undefined);
+});
+
 test("whoever is not asked is told why", () => {
   const why = (own: Partial<OwnPart>, vote: Partial<VotePart> = {}): string | undefined => whyNot({ ...OWN, ...own }, { ...VOTE, ...vote })?.[0];
   assert.equal(why({}), undefined);

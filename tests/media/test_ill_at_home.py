@@ -6,6 +6,7 @@ import asyncio
 from typing import TYPE_CHECKING
 
 import pytest
+from msgspec.structs import replace
 
 from hub.auth import accounts
 from hub.auth.audit import By
@@ -17,7 +18,7 @@ from hub.meeting.sitting.attendance import CheckIn
 from hub.meeting.speaking.floor import EndSpeech, GiveFloor, GiveFloorTo
 from hub.meeting.speaking.registration import OpenRegistration
 from hub.meeting.speaking.speakers import AskFor
-from hub.meeting.votes.hands import ConfirmCount
+from hub.meeting.votes.hands import ConfirmCount, EnterHands
 from hub.meeting.votes.vote_opening import OpenVote, PrepareVote
 from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
 from tests.delegate_ui.conftest import RESTED
@@ -230,3 +231,27 @@ async def test_hands_told_by_telephone_are_entered_at_the_chairs_desk(tmp_path: 
         await press(desk, "Xong, ghi số liệu")
         await chair.until(lambda parts: parts["vote"]["afar"]["settled"], PATIENCE)
         assert chair.parts["vote"]["entry"]["in_favour"] == 80
+
+
+@pytest.mark.long
+async def test_home_and_room_are_told_that_the_sums_were_entered_whole(tmp_path: Path) -> None:
+    async with a_hall(tmp_path, NGHITRUONG_LANGUAGE="vi") as hall, a_machine() as pc:
+        await sitting(hall, HA)
+        await (await hall.screen(REMOTE)).ask(CheckIn(sitting=SITTING))
+        home = await pc.open(hall, "/tablet", HA, Door.SEAT, (390, 844))
+        room = await pc.open(hall, "/tablet", OPERATOR, Door.DESK, (1280, 800))
+        chair, secretary = await hall.screen(CHAIR, "desk"), await hall.screen(SECRETARY, "desk")
+        asked = await chair.ask(PrepareVote(title=RESOLUTION_TITLE, form=Form.HANDS))
+        await chair.ask(OpenVote(vote=(vote := str(asked["number"]))))
+        whole = EnterHands(vote=vote, in_favour=70, against=0, abstain=0)
+        await secretary.ask(whole)
+        for page in (home, room):
+            await page.get_by_text("Thư ký đã nhập tổng số của mọi nơi").first.wait_for()
+        report = room.get_by_role("button", name="Báo số giơ tay")
+        assert await report.count() == 0
+        assert await home.get_by_role("button", name="Không tán thành").is_disabled()
+        await looks_right(home, "hands-settled")
+        await secretary.ask(replace(whole, hall_only=True))
+        await report.wait_for()
+        await home.get_by_role("button", name="Không tán thành").click()
+        await chair.until(lambda parts: parts["vote"]["entry"]["against"] == 1, PATIENCE)

@@ -8,7 +8,7 @@ from hub.meeting.base import Asked, Command, Event, Refused, Stamp
 from hub.meeting.kinds import Choice, Form, VoteStage
 from hub.meeting.people import Role
 from hub.meeting.state.vote_state import Press
-from hub.meeting.votes.hands_afar import added_anew, on_device
+from hub.meeting.votes.hands_afar import added_anew, is_settled, on_device
 from hub.meeting.votes.votes import frozen_of, is_entitled, with_vote
 
 if TYPE_CHECKING:
@@ -66,8 +66,8 @@ class CastBallot(Command, frozen=True):
     def decide(self, meeting: Meeting, asked: Asked) -> list[Event]:
         form = form_pressed(meeting.votes.get(self.vote), asked.actor)
         vote = receiving_vote(meeting, asked, self.vote, form)
-        if vote.entry and vote.entry.hall is None:
-            raise Refused("vote_too_late")  # the sums of all places are entered already
+        if is_settled(vote):
+            raise Refused("vote_too_late")
         recorded = vote.ballots.get(asked.actor)
         number, choice = (recorded.number, recorded.choice.value) if recorded else (0, "")
         if self.replaces != number:

@@ -136,7 +136,7 @@ class CountEntered(Event, frozen=True):
         return with_vote(meeting, self.vote, entry=entry)
 
     def touches(self, meeting: Meeting) -> Iterable[str]:
-        return ()
+        return meeting.people if frozen_of(meeting.votes[self.vote]).afar else ()
 
 
 class ConfirmCount(Command, frozen=True):

@@ -42,6 +42,11 @@ def on_device(vote: Vote | None, person: str) -> bool:
     return bool(vote and vote.frozen and vote.frozen.afar.get(person) == OWN_DEVICE)
 
 
+def is_settled(vote: Vote) -> bool:
+    """Say whether the desk has entered the sums of all places, so that nothing is added."""
+    return vote.entry is not None and vote.entry.hall is None
+
+
 def in_hall(vote: Vote) -> int:
     """Return how many hands there are to count in the hall."""
     frozen = frozen_of(vote)
@@ -90,7 +95,7 @@ def afar_shape(vote: Vote) -> HandsAfarShape | None:
         return None
     alone = counted_at(vote, OWN_DEVICE)
     return HandsAfarShape(
-        settled=bool(vote.entry and vote.entry.hall is None),
+        settled=is_settled(vote),
         in_hall=in_hall(vote),
         rooms=dict(Counter(room for room in vote.frozen.afar.values() if room != OWN_DEVICE)),
         missing=tuple(who for who in alone if who not in vote.ballots),

@@ -11,7 +11,7 @@ from hub.meeting.people import Role
 from hub.meeting.sitting.attendance import REMOTE
 from hub.meeting.state.vote_state import Counted
 from hub.meeting.votes.hands import vote_to_count
-from hub.meeting.votes.hands_afar import added_anew, counted_at, hands_shape
+from hub.meeting.votes.hands_afar import added_anew, counted_at, hands_shape, is_settled, on_device
 from hub.meeting.votes.vote_views import vote_before
 from hub.meeting.votes.votes import with_vote
 
@@ -67,6 +67,14 @@ def own_hands_due(meeting: Meeting, person: str) -> int | None:
     known = meeting.people[person]
     vote = vote_before(meeting, person) if Role.ROOM_OPERATOR in known.roles else None
     return (len(counted_at(vote, known.room)) or None) if vote else None
+
+
+def own_hands_settled(meeting: Meeting, person: str) -> bool | None:
+    """Say whether somebody would press or report hands, but the desk has entered them already."""
+    vote = vote_before(meeting, person)
+    if vote is None or vote.tally is not None or not is_settled(vote):
+        return None
+    return on_device(vote, person) or own_hands_due(meeting, person) is not None or None
 
 
 def own_hands(meeting: Meeting, person: str) -> RoomHandsShape | None:

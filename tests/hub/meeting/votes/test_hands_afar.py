@@ -11,10 +11,10 @@ from hub.meeting.own_views import own_part
 from hub.meeting.sitting.attendance import CheckIn, CheckInCard, RecordAttendance
 from hub.meeting.sitting.home import AttendFromHome
 from hub.meeting.sitting.roll import whereabouts
-from hub.meeting.state.vote_state import Tally
+from hub.meeting.state.vote_state import Counted, Tally
 from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.desk_counts import EnterFigures
-from hub.meeting.votes.hands import ConfirmCount, EnterHands
+from hub.meeting.votes.hands import ConfirmCount, CountEntered, EnterHands
 from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_sight import sight
 from hub.meeting.votes.vote_views import vote_part
@@ -102,6 +102,20 @@ def test_sums_entered_whole_hold_those_at_home_and_get_nothing_added() -> None:
     world.when_entered(62, 1).refused("A6", hand(world), "vote_too_late")
     world.given(("R1", report(world.vote_id)), (SECRETARY, confirmation(world)))
     assert world.vote.tally == Tally(in_favour=62, against=1, abstain=0, not_voted=0)
+
+
+def test_whoever_would_press_or_report_is_told_while_the_sums_are_entered_whole() -> None:
+    def told() -> set[str]:
+        return {who for who in world.meeting.people if own(world, who).hands_settled}
+
+    world = voting().when_entered(62, 1)
+    assert told() == {"A5", "A6", "R1"}
+    entered = CountEntered(vote=world.vote_id, counted=Counted(in_favour=62, against=1, abstain=0))
+    assert told() <= set(entered.touches(world.meeting))
+    world.given((CLERK, hall(world)))
+    assert told() == set()
+    world.when_entered(62, 1).given((SECRETARY, confirmation(world)))
+    assert told() == set()
 
 
 @pytest.mark.parametrize("eyes", Eyes)
