@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from db.engine import write
 from hub.meeting.base import Refused
+from hub.meeting.conditions import begun
 from hub.meeting.sitting.attendance import quorum_needed, total_delegates
 from office.convening import records, sending
 from office.convening.forms import reply_in
@@ -42,6 +43,7 @@ def front(ask: Ask) -> Response:
         "groups": [(name, [*own]) for name, own in groupby(roster, lambda one: one.group)],
         "quorum": {"total": total, "needed": quorum_needed(total)},
         "over": issue.summons.last_day < today,
+        "begun": begun(found.meeting),
     }
     values |= {"roster": roster, "given": given, "issue": issue, "reminder": reminder}
     return show(ask, "convening/answers.html", 200, held=found, **values)
@@ -49,6 +51,8 @@ def front(ask: Ask) -> Response:
 
 def remind(ask: Ask) -> Response:
     found, today = held(ask), today_of(ask)
+    if begun(found.meeting):
+        raise Refused("convening.begun")
     with write(ask.site.office) as connection:
         issue = open_issue(connection, ask, found.number)
         to, settings = _silent(connection, issue, found), ask.site.doors.settings

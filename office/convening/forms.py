@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Mapping
+from datetime import date
 from typing import Any
 
 from hub.meeting.base import Refused
@@ -45,6 +46,11 @@ class DetailsForm(Form):
     signer_post = TextField("convening.signer_post")
     signer = TextField("convening.signer")
     note = LongTextField("convening.note", longest=2000)
+    opening: date | None = None
+
+    def validate_answer_by(self, field: Field) -> None:
+        if field.data and self.opening and field.data > self.opening:
+            raise Invalid(field, "convening.answer_too_late", day=f"{self.opening:%d/%m/%Y}")
 
 
 def reply_in(form: Mapping[str, str]) -> tuple[bool, str]:

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from msgspec.structs import replace
 
 from hub.meeting.base import Refused
+from hub.meeting.kinds import Stage
 from office.convening import records, sending
 from office.convening.answers import keep_reply
 from office.convening.pages import shown, today_of
@@ -41,7 +42,7 @@ def notice(ask: Ask, refusal: Refused | None = None) -> Response:
         reply = records.replies_of(connection, issue.session).get(ask.session.person)
     values = shown(ask, issue.summons, papers) | {"issue": issue, "reply": reply}
     values |= {"over": issue.summons.last_day < today_of(ask), "typed": ask.form.get("reason")}
-    values |= {"excusing": refusal or "absent" in ask.query}
+    values |= {"excusing": refusal or "absent" in ask.query, "begun": has_begun(ask, issue)}
     return show(ask, "convening/own.html", 400 if refusal else 200, refusal=refusal, **values)
 
 
@@ -73,6 +74,12 @@ def calendar(ask: Ask) -> Response:
 def current_for(connection: Connection, ask: Ask) -> list[Issue]:
     found = records.issues_where(connection, issues.c.last_day >= today_of(ask))
     return [one for one in found if one.delegate(ask.session.person)]
+
+
+def has_begun(ask: Ask, issue: Issue) -> bool:
+    """Say whether its session has opened: from then on the hall's check-in says who has come."""
+    outline = ask.site.sessions.outlines().get(issue.session)
+    return outline is not None and outline.session.stage is not Stage.PLANNED
 
 
 def _own(connection: Connection, ask: Ask) -> Issue:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections import Counter
 from datetime import date, timedelta
 from functools import partial
 from typing import TYPE_CHECKING, NamedTuple
@@ -12,21 +11,22 @@ from msgspec import to_builtins
 from db.engine import write
 from hub.clock import hall_time
 from hub.meeting.base import Refused
+from hub.meeting.conditions import begun
 from office.convening import records, sending
 from office.convening.forms import DetailsForm
 from office.convening.paper import FILE_NAME, ingredients, notice_docx, usual_text
 from office.convening.placeholders import BRACKETS, event_heading, value_for, values_of
-from office.convening.rules import Line, Summons, readiness
-from office.documents.access import findable, reader_of, shelved
+from office.convening.rules import Line, Summons, events_of, readiness
+from office.documents.dossiers.folders import folders_of
 from office.documents.rules import State
-from office.documents.tables import documents, versions
 from office.kit.changes import change
 from office.kit.download import download, make_file
 from office.kit.jobs import enqueue
 from office.kit.rendering import show
 from office.kit.written import weekday
 from office.members.letters import Mailing, addresses
-from office.members.rules import roster_of
+from office.members.rules import Delegate, roster_of
+from office.session.paper.blocks import DOTS
 from office.session.visiting import Held, held, refuse_changed
 
 if TYPE_CHECKING:
@@ -34,6 +34,9 @@ if TYPE_CHECKING:
     from starlette.responses import Response
 
     from hub.web.asking import Ask
+
+# The copy that is signed has room for a pen where the others have a name.
+ANYBODY = Delegate(id="", name=DOTS, listed=DOTS, group=DOTS)
 
 
 class Standing(NamedTuple):
@@ -44,7 +47,7 @@ class Standing(NamedTuple):
     issued: int
     total: int
     state: str
-    days_late: int
+    days_late: int | None
 
 
 def front(ask: Ask, refusal: Refused | None = None) -> Response:
@@ -86,10 +89,11 @@ def send(ask: Ask) -> Response:
 
 def trial(ask: Ask) -> Response:
     found, person = held(ask), ask.session.person
-    with write(ask.site.office) as connection:
+    with ask.site.office.connect() as connection:
         address = addresses(connection).get(person)
-        if address is None:
-            return ask.go("/office/notices/settings")
+    if address is None:
+        return front(ask, Refused("convening.own_address"))
+    with write(ask.site.office) as connection:
         summons = to_builtins(_required(connection, ask, found))
         args = {"session": found.number, "summons": summons, "address": address}
         enqueue(connection, sending.TRIAL, args | {"language": ask.here.language}, owner=person)
@@ -108,6 +112,7 @@ def save_details(ask: Ask) -> Response:
     with change(ask.site.office, ask.by, ask.now) as c:
         stored = records.typed_details(c.connection, found.number)
         form = DetailsForm(ask.here.language, ask.form, stored)
+        form.opening = next((one.day for one in events_of(found.meeting)), None)
         if form.accepted():
             sending.keep_details(c, found.number, form.data)
             return ask.go(f"{found.path}/convening")
@@ -126,7 +131,7 @@ def preview(ask: Ask) -> Response:
 def as_file(ask: Ask) -> Response:
     """Hand out the notice to sign, or with `?person` one delegate's to print."""
     found, person = held(ask), ask.query.get("person", "")
-    to = next((one for one in roster_of(found.meeting) if one.id == person), None)
+    to = next((one for one in roster_of(found.meeting) if one.id == person), ANYBODY)
     with ask.site.office.connect() as connection:
         summons = _required(connection, ask, found)
         papers = records.papers_for(connection, records.as_delegate(person), found.number)
@@ -161,9 +166,9 @@ def _before_sending(
     connection: Connection, ask: Ask, found: Held, summons: Summons
 ) -> dict[str, object]:
     customs, today = records.customs_of(connection), today_of(ask)
-    language, opening = ask.site.doors.settings.language, summons.events[0].day
+    language, opening = ask.site.doors.settings.language, summons.first_day
     filling = partial(value_for, values=values_of(summons, language, None))
-    late = (today - opening).days + customs.document_days
+    late = None if begun(found.meeting) else (today - opening).days + customs.document_days
     return {
         "items": _standings(connection, ask, found, summons, late),
         "view": ask.query.get("view", ""),
@@ -171,6 +176,7 @@ def _before_sending(
             BRACKETS.sub(filling, one) for one in customs.excerpt or usual_text(language)[:2]
         ],
         "customs": customs,
+        "begun": begun(found.meeting),
         "send_by": opening - timedelta(days=customs.notice_days),
         "today": today,
         "spoken": partial(weekday, ask.here.language, this_year=today.year),
@@ -178,15 +184,14 @@ def _before_sending(
 
 
 def _standings(
-    connection: Connection, ask: Ask, found: Held, summons: Summons, late: int
+    connection: Connection, ask: Ask, found: Held, summons: Summons, late: int | None
 ) -> list[Standing]:
-    living = (documents.c.session == found.number) & (versions.c.state != State.WITHDRAWN)
-    rows = connection.execute(shelved(findable(reader_of(ask)) & living)).all()
-    total = Counter({row.document: row.item for row in rows}.values())
-    issued = Counter({it.document: it.item for it in rows if it.state == State.ISSUED}.values())
+    folders = {one.id: one for one in folders_of(connection, ask, found)}
     days, standings = {one.id: one.day for one in summons.events}, []
     for line in summons.lines:
-        counts = issued[line.item], total[line.item]
-        state = readiness(line, found.meeting.items[line.item].kind, *counts, late)
+        folder = folders[line.item]
+        living = [it for it in folder.papers if it.issued or it.latest.state != State.WITHDRAWN]
+        counts = sum(one.issued is not None for one in living), len(living)
+        state = readiness(line, *counts, late, lacks=folder.missing is not None)
         standings.append(Standing(line, days.get(line.sitting), *counts, state, late))
     return standings

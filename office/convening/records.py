@@ -95,7 +95,8 @@ def draft_of(
     typed, opening = typed_details(connection, session), events[0].day
     usual = opening - timedelta(days=customs.answer_days)
     typed["day"] = typed["day"] or today
-    typed["answer_by"] = typed["answer_by"] or (usual if usual > today else opening)
+    # The session may have been brought forward since the deadline was set.
+    typed["answer_by"] = min(typed["answer_by"] or (usual if usual > today else opening), opening)
     return Summons(
         council=meeting.session.council,
         session=meeting.session.name,

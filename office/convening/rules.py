@@ -6,14 +6,10 @@ from datetime import date
 from msgspec import Struct
 from msgspec.structs import replace
 
-from hub.meeting.kinds import ItemKind, ItemStage
+from hub.meeting.kinds import ItemStage
 from hub.meeting.outside import UNNAMED, known_outside
 from hub.meeting.state.meeting import Meeting
 from office.documents.rules import item_behind_closed_doors
-
-WITH_PAPERS = frozenset(
-    {ItemKind.REPORT, ItemKind.APPRAISAL_REPORT, ItemKind.SUBMISSION, ItemKind.DRAFT_RESOLUTION}
-)
 
 
 class Line(Struct, frozen=True, kw_only=True):
@@ -64,6 +60,10 @@ class Summons(Struct, frozen=True, kw_only=True):
     events: tuple[Event, ...]
     lines: tuple[Line, ...]
     template: str | None = None
+
+    @property
+    def first_day(self) -> date:
+        return self.events[0].day
 
     @property
     def last_day(self) -> date:
@@ -119,15 +119,18 @@ def cancelled_by(now: Sequence[Event], earlier: Iterable[Event]) -> list[Event]:
     return [one for one in earlier if one.id not in kept]
 
 
-def readiness(line: Line, kind: ItemKind, issued: int, total: int, days_late: int) -> str:
-    """Return how an item's documents stand; all but `ready` and `none` need a look."""
+def readiness(line: Line, issued: int, total: int, days_late: int | None, *, lacks: bool) -> str:
+    """Return how an item's documents stand; all but `ready` and `none` need a look.
+
+    `days_late` is None once the session has begun: what is missing then is the dossiers' matter.
+    """
     if line.secret:
         return "secret"
-    if issued == total and (total or kind not in WITH_PAPERS):
+    if issued == total and (days_late is None or not lacks):
         return "ready" if total else "none"
-    if days_late > 0:
+    if days_late is not None and days_late > 0:
         return "late"
-    return "unissued" if total else "missing"
+    return "unissued" if issued < total else "missing"
 
 
 def _masked(lines: Iterable[Line], secret: Iterable[str | None]) -> tuple[Line, ...]:

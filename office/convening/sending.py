@@ -92,7 +92,8 @@ def remind_when_due(job: Job) -> None:
         for issue in records.issues_where(connection, issues.c.last_day >= today):
             sent, letters = hall_time(issue.sent_at).date(), mailing(issue)
             last = max(sent, letters.last_day(connection) or sent)
-            if reminder_due(issue.summons.details.answer_by, days, last, now):
+            due = reminder_due(issue.summons.details.answer_by, days, last, now)
+            if due and today < issue.summons.first_day:
                 to = silent(connection, issue)
                 letters.send(connection, job.settings, reminder_of(today), to, today)
 

@@ -10,7 +10,7 @@ from hub.catalogue import text
 from hub.meeting.kinds import Stage
 from hub.web.asking import Ask
 from office.convening import records, sending
-from office.convening.own_pages import current_for
+from office.convening.own_pages import current_for, has_begun
 from office.convening.pages import draft, today_of
 from office.convening.records import Issue
 from office.convening.rules import events_of
@@ -39,7 +39,8 @@ def today(ask: Ask) -> list[Todo]:
 def _to_answer(connection: Connection, ask: Ask) -> Iterator[Todo]:
     say = partial(text, ask.here.language)
     for issue in current_for(connection, ask):
-        if ask.session.person not in records.replies_of(connection, issue.session):
+        answered = ask.session.person in records.replies_of(connection, issue.session)
+        if not answered and not has_begun(ask, issue):
             yield Todo(
                 title=say("convening.todo_answer"),
                 detail=issue.summons.session,

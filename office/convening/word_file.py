@@ -34,6 +34,7 @@ UNPACKED_LIMIT = 20 << 20
 EXCERPT = 4  # paragraphs
 WIDTHS = (15, 100, 50)  # millimetres: number, item with its documents, presenter
 TRACKED = tuple(map(qn, ("w:ins", "w:del", "w:moveFrom", "w:moveTo", "w:commentReference")))
+GAPS = {qn("w:br"): "\n", qn("w:tab"): " "}
 SIDES = ("top", "left", "bottom", "right", "insideH", "insideV")
 
 
@@ -45,7 +46,7 @@ def checked(template: bytes, language: str) -> list[str]:
     used = [_check_paragraph(paragraph, language) for paragraph in _paragraphs(document)]
     if not any(used):
         raise Refused("convening.template_bare", example=spelled(language, "name"))
-    texts = (_text_of(paragraph._p) for paragraph in document.paragraphs)
+    texts = (_shown(paragraph._p) for paragraph in document.paragraphs)
     return [one for one in texts if one.strip() and not _is_agenda(one)][:EXCERPT]
 
 
@@ -93,14 +94,19 @@ def _paragraphs(document: Document) -> Iterator[Element]:
     return (paragraph for part in _parts(document) for paragraph in part.iter(qn("w:p")))
 
 
-def _pieces(paragraph: Element) -> list[Element]:
+def _pieces(paragraph: Element, *more: str) -> list[Element]:
     """Return a paragraph's own bits of text; a text box within it has paragraphs of its own."""
-    inside = paragraph.iter(qn("w:t"))
+    inside = paragraph.iter(qn("w:t"), *more)
     return [one for one in inside if next(one.iterancestors(qn("w:p"))) is paragraph]
 
 
 def _text_of(paragraph: Element) -> str:
     return "".join(piece.text or "" for piece in _pieces(paragraph))
+
+
+def _shown(paragraph: Element) -> str:
+    """Return the text with its line breaks and tabs."""
+    return "".join(GAPS.get(one.tag, one.text or "") for one in _pieces(paragraph, *GAPS)).strip()
 
 
 def _is_agenda(text: str) -> bool:

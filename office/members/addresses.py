@@ -12,7 +12,7 @@ from office.kit.notices.mail import mailbox_of
 from office.kit.notices.tables import mailbox
 from office.kit.rendering import show
 from office.members.letters import addresses
-from office.members.rules import ADDRESS, Delegate, owner_of, roster_of
+from office.members.rules import ADDRESS, Delegate, is_heading, owner_of, roster_of
 from office.session.visiting import Held, held
 
 
@@ -56,10 +56,10 @@ def _changed(form: Mapping[str, str], roster: Sequence[Delegate]) -> dict[str, s
 def _pasted(lines: str, roster: Sequence[Delegate]) -> tuple[dict[str, str], list[str]]:
     found, strays = {}, []
     for line in filter(str.strip, lines.splitlines()):
-        address, owner = ADDRESS.search(line), owner_of(line, roster)
-        if address and owner:
-            found[owner.id] = address[0]
-        else:
+        given, owner = dict.fromkeys(ADDRESS.findall(line)), owner_of(line, roster)
+        if given and owner:
+            found[owner.id] = "; ".join(given)  # of several, the clerk has to choose one
+        elif owner or not is_heading(line):
             strays.append(line)
     return found, strays
 

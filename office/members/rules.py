@@ -10,10 +10,13 @@ from hub.meeting.people import Role
 from hub.meeting.sitting.names import sort_key
 from hub.meeting.sitting.namesakes import group_of, told_apart
 from hub.meeting.state.meeting import Meeting
+from office.kit.letters import tidied
 from office.kit.notices.rules import DIGEST_HOUR
+from office.kit.tables.names import split_honorific
 from office.kit.tables.words import plain
 
 ADDRESS = re.compile(r"[^\s,;<>@]+@[^\s,;<>]+")
+MAIL_COLUMN = re.compile(r"^(dia chi )?(e ?mail|thu dien tu|hop thu)\b")
 
 
 class Delegate(Struct, frozen=True, kw_only=True):
@@ -58,9 +61,20 @@ def reminder_due(deadline: date, days: Iterable[int], last: date, now: datetime)
 
 def owner_of(line: str, roster: Sequence[Delegate]) -> Delegate | None:
     """Return the one delegate whose code or whole name is a cell of a pasted line."""
-    cells = {plain(cell) for cell in re.split(r"[\t,;:<>]| - ", ADDRESS.sub("\t", line))}
+    typed = _cells(line)
+    # Both readings count: Ông is also a family name.
+    cells = {plain(one) for cell in typed for one in (cell, split_honorific(cell)[1])}
     named = [one for one in roster if plain(one.name) in cells]
     # A row's running number may look like somebody else's code.
     coded = [one for one in named or roster if plain(one.id) in cells]
     found = coded if named[1:] or not (named or any(one.id.isdecimal() for one in coded)) else named
     return found[0] if len(found) == 1 else None
+
+
+def is_heading(line: str) -> bool:
+    """Say whether a pasted line only names the sheet's columns."""
+    return "@" not in line and any(MAIL_COLUMN.search(plain(cell)) for cell in _cells(line))
+
+
+def _cells(line: str) -> list[str]:
+    return [tidied(one).strip() for one in re.split(r"[\t,;:<>]| - ", ADDRESS.sub("\t", line))]

@@ -88,7 +88,7 @@ def one(ask: Ask, refusal: Refused | None = None) -> Response:
         }
     template = "preview" if inquiry.sent_at is None or "form" in ask.query else "result"
     values |= {"inquiry": inquiry, "result": result, "roster": roster, "refusal": refusal}
-    return page(ask, template, status, **values)
+    return page(ask, template, status, passed=inquiry.deadline <= ask.now, **values)
 
 
 def act(ask: Ask) -> Response:

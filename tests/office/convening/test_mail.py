@@ -1,6 +1,7 @@
 """Notices and reminders through the job queue to a real SMTP server."""
 
 import re
+from datetime import date
 
 import pytest
 from msgspec.structs import replace
@@ -119,3 +120,20 @@ def test_reminders_go_on_the_councils_days_to_the_silent(office_db, postbox, sen
         work(f"11-{time}:00")
         reminded += [(time, who, mail["Subject"][:4]) for who, mail in postbox.take().items()]
     assert reminded == [("24T09", "A2", "Nhắc"), ("26T09", "A2", "Nhắc")]
+
+
+@on_sqlite
+def test_no_reminder_is_made_up_on_the_opening_day(postbox, send, work):
+    send(replace(SUMMONS, details=replace(SUMMONS.details, answer_by=SUMMONS.first_day)))
+    work("11-18T09:01")
+    postbox.take()
+    work("12-08T09:00")
+    assert not postbox.take()
+
+
+@on_sqlite
+def test_a_session_brought_forward_takes_its_deadline_along(office_db, send):
+    send(replace(SUMMONS, details=replace(SUMMONS.details, answer_by=date(2026, 12, 20))))
+    with office_db.connect() as connection:
+        summons = records.draft_of(connection, 1, MEETING, date(2026, 11, 20), "vi")
+    assert summons.details.answer_by == date(2026, 12, 8)

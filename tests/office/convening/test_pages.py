@@ -3,24 +3,31 @@
 from urllib.parse import urlsplit
 
 import pytest
+from msgspec.structs import replace
 
 from hub.auth.doors import Door
+from hub.meeting.kinds import AttendanceKind, ItemKind
+from hub.meeting.sitting.attendance import RecordAttendance
+from hub.meeting.sitting.session import OpenSitting
+from hub.meeting.state.meeting import Item
 from office.documents.tables import paper_items
 from tests.days import day_ahead
+from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.hub.web.guests import where
 from tests.office.convening.notices import saved, template
 from tests.office.documents.papers import papers_in
-from tests.office.members.council import SECRET, council, enclosed, give_addresses, words_of
+from tests.office.members.council import SECRET, SIX, council, enclosed, give_addresses, words_of
 from tests.office.secretariat import ONE
 
 NOTICE, OWN, ADDRESSES = f"{ONE}/convening", "/my/convening/1", f"{ONE}/addresses"
 TEMPLATE = "/office/convening/template"
+PASTED = "Họ và tên\tEmail\nA5\ta5@example.test\nAi\nA6\ta@example.test; b@example.test"
 
 
-def opened(office, **settings):
+def opened(office, *script, days=25, **settings):
     told = {"language": "vi", **settings}
     office.hub.environment |= {f"NGHITRUONG_{name.upper()}": str(it) for name, it in told.items()}
-    office.opens(council(day_ahead(25)))
+    office.opens(council(day_ahead(days)), *script)
     with papers_in(office.hub.data) as papers, papers.change() as c:
         c.insert(paper_items, session=1, item="6")
     return office.visitor("C1")
@@ -68,7 +75,8 @@ def count_and_remind(clerk, postbox):
 
 
 def send_trial(office, clerk):
-    assert where(clerk.send(f"{NOTICE}/trial")) == "/office/notices/settings"
+    clerk.send(f"{NOTICE}/trial")
+    assert "ghi địa chỉ thư điện tử của mình" in clerk.refusal()
     with papers_in(office.hub.data) as papers:
         give_addresses(papers.office, "C1")
     clerk.send(f"{NOTICE}/trial")
@@ -86,7 +94,10 @@ def test_the_clerk_prepares_the_notice_with_the_councils_template(office):
     page(clerk, NOTICE)
     shown_before = clerk.page
     page(clerk, f"{NOTICE}/details")
-    clerk.follow(clerk.fill_in(f"{NOTICE}/details", number="12/GTT"))
+    clerk.fill_in(f"{NOTICE}/details", answer_by=day_ahead(26))
+    assert "không được sau ngày khai mạc" in clerk.text()
+    clerk.follow(clerk.fill_in(f"{NOTICE}/details", number="12/GTT", answer_by=day_ahead(25)))
+    assert words_of(clerk.browser.get(f"{NOTICE}/file").content).startswith("Số 12/GTT mời ……")
     assert "Số 12/GTT mời [họ và tên]" in clerk.text()
     assert "7 ngày trước khai mạc" in clerk.text()
     words = words_of(clerk.browser.get(f"{NOTICE}/file?person=A4").content)
@@ -101,9 +112,9 @@ def test_the_clerk_prepares_the_notice_with_the_councils_template(office):
 def test_a_delegate_comes_from_the_mail_and_answers(office, postbox):
     clerk = opened(office, **postbox.settings)
     page(clerk, ADDRESSES)
-    typed = {"to:A1": "A1@example.test", "to:A2": "a2 example", "pasted": "A5\ta5@example.test\nAi"}
+    typed = {"to:A1": "A1@example.test", "to:A2": "a2 example", "pasted": PASTED}
     assert clerk.fill_in(ADDRESSES, **typed).status_code == 400
-    assert "Còn 2 chỗ cần sửa" in clerk.text()
+    assert "Còn 3 chỗ cần sửa" in clerk.text()
     delegate, pin = office.stranger(), office.pin_of("A5")
     assert "4 đại biểu chưa có địa chỉ thư" in page(clerk, NOTICE)
     clerk.follow(clerk.send(NOTICE))
@@ -121,6 +132,31 @@ def test_a_delegate_comes_from_the_mail_and_answers(office, postbox):
     assert "lễ phục" not in page(delegate, OWN)
     send_trial(office, clerk)
     assert "Mặc lễ phục" in words_of(enclosed(postbox.take(1)["C1"], ".docx"))
+
+
+@pytest.mark.timeout(60)
+def test_once_the_session_has_begun_nobody_is_urged_and_nothing_is_overdue(office):
+    present = RecordAttendance(sitting="B1", people=tuple(SIX), kind=AttendanceKind.PRESENT)
+    clerk = opened(office, (CLERK, present), (CHAIR, OpenSitting(sitting="B1")), days=0)
+    delegate = office.visitor("A5", Door.SEAT)
+    page(clerk, NOTICE)
+    clerk.follow(clerk.send(NOTICE))
+    assert "Chậm" not in page(clerk, f"{NOTICE}?view=all")
+    assert "Kỳ họp đã khai mạc" in page(clerk, f"{NOTICE}/answers")
+    assert clerk.send(f"{NOTICE}/answers").status_code == 400
+    assert delegate.browser.get("/shelf/waiting").json() == []
+    assert "Kỳ họp đã khai mạc" in page(delegate, OWN)
+    assert "key gold" not in delegate.page
+    delegate.follow(delegate.send(OWN, attends="no", reason="Ốm buổi chiều"))
+    assert "Đã trả lời: xin vắng" in delegate.text()
+
+
+@pytest.mark.long
+def test_a_vote_without_its_draft_needs_a_look(office):
+    planned, title = council(day_ahead(25)), "Thông qua dự thảo Nghị quyết về giá đất"
+    vote = Item(id="7", title=title, kind=ItemKind.VOTE, sitting="B2")
+    office.opens(replace(planned, items=(*planned.items, vote)))
+    assert title in page(office.visitor("C1"), NOTICE)
 
 
 @pytest.mark.long

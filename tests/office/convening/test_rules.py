@@ -7,7 +7,7 @@ from msgspec.structs import replace
 
 from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.agenda.programme import InsertItem
-from hub.meeting.kinds import AttendanceKind, ItemKind, ItemStage
+from hub.meeting.kinds import AttendanceKind, ItemStage
 from hub.meeting.sitting.attendance import RecordAttendance
 from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.sitting.session import OpenSitting
@@ -58,18 +58,21 @@ def test_without_dated_sittings_the_sessions_own_days_count():
 
 
 @pytest.mark.parametrize(
-    ("kind", "issued", "total", "late", "state"),
+    ("lacks", "issued", "total", "late", "state"),
     [
-        ("opening", 0, 0, 3, "none"),
-        ("report", 2, 2, 3, "ready"),
-        ("report", 0, 0, 0, "missing"),
-        ("opening", 1, 2, 0, "unissued"),
-        ("report", 0, 0, 1, "late"),
+        (False, 0, 0, 3, "none"),
+        (False, 2, 2, 3, "ready"),
+        (True, 0, 0, 0, "missing"),
+        (True, 1, 1, 0, "missing"),  # a submission without its draft
+        (False, 1, 2, 0, "unissued"),
+        (True, 0, 0, 1, "late"),
+        (True, 0, 0, None, "none"),
+        (False, 0, 1, None, "unissued"),
     ],
 )
-def test_an_item_needs_a_look_while_documents_are_to_come(kind, issued, total, late, state):
-    assert readiness(SUMMONS.lines[0], ItemKind(kind), issued, total, late) == state
-    assert readiness(SUMMONS.lines[5], ItemKind(kind), issued, total, late) == "secret"
+def test_an_item_needs_a_look_while_documents_are_to_come(lacks, issued, total, late, state):
+    assert readiness(SUMMONS.lines[0], issued, total, late, lacks=lacks) == state
+    assert readiness(SUMMONS.lines[5], issued, total, late, lacks=lacks) == "secret"
 
 
 def calendar_of(summons) -> bytes:

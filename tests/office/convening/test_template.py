@@ -72,3 +72,8 @@ def test_a_wrong_template_is_told_in_the_clerks_words(make, told):
     with pytest.raises(Refused) as refusal:
         checked(make(), "vi")
     assert told in reason("vi", refusal.value)
+
+
+def test_the_excerpt_keeps_line_breaks_and_tabs():
+    content = saved(template("[chức vụ]\n[người ký]\tký"))
+    assert checked(content, "vi") == ["[chức vụ]\n[người ký] ký"]

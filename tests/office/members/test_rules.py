@@ -42,6 +42,8 @@ def test_reminders_come_three_days_and_one_day_before_the_twentieth(last, now, d
     [
         ("1\tLÊ THỊ HOÀ\tTổ 2\th@x.vn", "2"),  # the running number is not a code
         ("le thi hoa <h@x.vn>", "2"),
+        ("3\t Ba\u0300 Lê Thị Hòa\th@x.vn", "2"),
+        ("Đ/c Trần Ba, h@x.vn", "1"),
         ("hg7; h@x.vn", "HG7"),
         ("Võ An\tHG8\th@x.vn", "HG8"),
         ("Võ An, h@x.vn", None),

@@ -19,6 +19,8 @@ def draft_and_send(clerk, five):
     assert clerk.page.count("aria-invalid") == 3
     clerk.follow(clerk.fill_in(NEW, most="2", proposed="1", hour="17h"))
     assert five.open(OWN).status_code == 400, "a draft is the office's alone"
+    assert "Hạn trả lời đã qua" in clerk.text()
+    assert "Gửi 6 đại biểu" not in clerk.text()
     clerk.send(FORM, act="send")
     assert "Hạn trả lời đã qua" in clerk.refusal()
     page(clerk, f"{FORM}/edit")

@@ -62,3 +62,13 @@ def test_an_item_that_is_taken_up_takes_no_more_comments(office):
     assert four.fill_in(begun, text="Muộn").status_code == 400
     assert "Comments are closed: the matter has been taken up. Muộn" in four.text()
     assert "Muộn" not in page(office.visitor("C1"), COLLECTED)
+
+
+@pytest.mark.long
+def test_the_menu_counts_no_comments_of_another_session(office):
+    here = RecordAttendance(sitting="B1", people=tuple(SIX), kind=AttendanceKind.PRESENT)
+    clerk = opened(office, ("C1", here), ("A1", OpenSitting(sitting="B1")))
+    comment(office.visitor("A4", Door.SEAT), "item=2", "Nên họp sớm")
+    later = office.hub.prepare(council())
+    assert "Góp ý của đại biểu 1 việc chờ" in page(clerk, COLLECTED)
+    assert "Góp ý của đại biểu 1" not in page(clerk, f"/office/sessions/{later}/comments")
