@@ -3,6 +3,8 @@
 
 const PREFIX = "nghitruong-offline-";
 const CACHE = PREFIX + OFFLINE.build;
+/** A delegate types the hub's bare address as often as they open the tablet's own. */
+const WAYS_IN = ["/", "/tablet"];
 const PATIENCE_MS = 5000;
 /** After the offline page has heard from the hub: a slow line must not lead back there again and again. */
 const RETURNING_MS = 60_000;
@@ -34,7 +36,7 @@ self.addEventListener("fetch", (event) => {
   const { request } = event;
   const { pathname, searchParams } = new URL(request.url);
   if (request.method !== "GET") return;
-  if (request.mode === "navigate" && pathname === "/tablet") {
+  if (request.mode === "navigate" && WAYS_IN.includes(pathname)) {
     event.respondWith(liveOrOffline(request, searchParams.has("returning") ? RETURNING_MS : PATIENCE_MS));
   } else if (OFFLINE.files.includes(pathname)) {
     // Their names change with their content.

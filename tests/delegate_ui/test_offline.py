@@ -75,7 +75,7 @@ async def test_after_a_restart_with_the_hub_off_one_reads_and_searches_until_it_
             await keeps_all(tablet)
             await asyncio.to_thread(hall.hub.kill)
         assert readable_in(tmp_path / "profile", "10.000.000", "412/TTr", "WEBPVP8") == []
-        async with switched_on(hall, tmp_path / "profile") as tablet:
+        async with switched_on(hall, tmp_path / "profile", path="/") as tablet:
             page = tablet.page
             await tablet.says("Mất kết nối từ")
             await looked_over(tablet, "offline-list")
@@ -147,6 +147,21 @@ async def test_after_an_upgrade_both_pages_are_of_the_new_build(hall: Hall, tmp_
         await reloaded_without_hub(hall, tablet)
         await tablet.page.locator("script[src$='-new.js']").wait_for(state="attached")
         await reads(tablet)
+
+
+@pytest.mark.long
+async def test_a_worker_for_the_tablets_address_alone_is_replaced(
+    hall: Hall, tmp_path: Path
+) -> None:
+    narrow = "navigator.serviceWorker.register('/tablet-worker.js', { scope: '/tablet' })"
+    scopes = "(await navigator.serviceWorker.getRegistrations()).map(({ scope }) => scope).join()"
+    async with paperless(hall), switched_on(hall, tmp_path, HA, "/help") as tablet:
+        await tablet.page.evaluate(f"async () => {{ await {narrow}; }}")
+        await tablet.page.goto(f"{hall.hub.url}/tablet")
+        await keeps_all(tablet)
+        await until(tablet, f"async () => {scopes} === `${{location.origin}}/`")
+        await reloaded_without_hub(hall, tablet)
+        await tablet.says("Mất kết nối từ")
 
 
 @pytest.mark.long

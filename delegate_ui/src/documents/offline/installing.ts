@@ -19,7 +19,12 @@ function activated({ installing, waiting, active }: ServiceWorkerRegistration): 
 }
 
 async function register(): Promise<boolean> {
-  return activated(await navigator.serviceWorker.register("/tablet-worker.js", { scope: "/tablet" }));
+  const own = await navigator.serviceWorker.register("/tablet-worker.js", { scope: "/" });
+  if (!(await activated(own))) return false;
+  // Devices may still have the worker under `/tablet`. After an upgrade it would drop this one's cache.
+  const narrower = await navigator.serviceWorker.getRegistration("/tablet");
+  if (narrower && narrower.scope !== own.scope) await narrower.unregister();
+  return true;
 }
 
 /** Does nothing once it has worked. */

@@ -20,6 +20,9 @@ import { copiesAlone, ledger } from "./sources.ts";
 
 dress("tablet", document.documentElement.lang === "en" ? "en" : "vi");
 
+// It also stands in for `/`, which would lose the open page on the way back to the live screen.
+history.replaceState(history.state, "", `/tablet${location.search}`);
+
 const reader = createReader(copiesAlone());
 const back = returnWithHub();
 effect(() => { reader.items.value = ledger.value?.items ?? []; });
