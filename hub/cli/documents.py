@@ -29,6 +29,7 @@ if TYPE_CHECKING:
     from office.documents.intake.unattended import Result, Unattended
 
 SOME_FAILED = 1
+FIRST_SESSION = 1  # the number that a new record gives
 LOOK_SECONDS = 0.5
 YES = ("c", "co", "có", "y", "yes")
 
@@ -57,10 +58,13 @@ def run(arguments: Namespace) -> int:
     from office.kit.database.engine import open_office
 
     settings, files = settings_in(arguments.data), _files(arguments.paths)
-    session, points = _agenda(settings, arguments.session)
+    known = _agenda(settings, arguments)
+    session, points = known or (FIRST_SESSION, [])
     delivery = Delivery(session=session, item=_item(points, arguments.item))
     if not (arguments.no_secrets or _declared(len(files), arguments.issue)):
         raise Stopped("cli.documents_undeclared")
+    if not known:
+        _begin_record(settings)
     lower_priority()
     office = open_office(settings.data_dir, settings.database_url)
     try:
@@ -86,16 +90,26 @@ def _files(paths: list[Path]) -> list[tuple[Path, str]]:
     raise Stopped("cli.documents_none")
 
 
-def _agenda(settings: Settings, wanted: int | None) -> tuple[int, list[Point]]:
+def _agenda(settings: Settings, arguments: Namespace) -> tuple[int, list[Point]] | None:
+    """Return the session and its items; None if there is none yet and none is needed."""
     from office.documents.intake.agenda import points_of
 
     with ExitStack() as closing:
         record = ImportRecord(settings, closing)
         if not (known := sorted(record.outlines())):
-            raise Stopped("cli.documents_no_session", data=settings.data_dir)
-        session = chosen(known, wanted)
+            if arguments.issue or (arguments.session, arguments.item) != (None, None):
+                raise Stopped("cli.documents_no_session", data=settings.data_dir)
+            return None
+        session = chosen(known, arguments.session)
         meeting = record.meeting(session)
     return session, points_of(meeting) if meeting else []
+
+
+def _begin_record(settings: Settings) -> None:
+    """Make no session: the journal would keep it for good. The drafts wait for the first one."""
+    with ExitStack() as closing:
+        ImportRecord(settings, closing).begin()
+    _tell("cli.documents_before_session", data=settings.data_dir)
 
 
 def _item(points: list[Point], number: int | None) -> str:

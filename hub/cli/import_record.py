@@ -49,6 +49,10 @@ class ImportRecord:
         """Return every stored session in a few lines."""
         return Listing(self._doors.engine).outlines() if self._exists else {}
 
+    def begin(self) -> None:
+        """Make an empty record where there is none, as a hub's first start does."""
+        self._exists = bool(self._doors)
+
     def layouts(self) -> dict[str, Layout]:
         """Return the layouts of earlier imports."""
         return self.memory().recall() if self._exists else {}

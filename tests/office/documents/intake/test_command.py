@@ -5,6 +5,7 @@ import os
 import signal
 import subprocess
 import sys
+from contextlib import closing
 from pathlib import Path
 
 import pytest
@@ -60,6 +61,19 @@ def test_without_a_hub_it_files_issues_and_tells_of_failures(
     assert "Read 3 of 3" in told
 
 
+def test_in_a_new_folder_files_are_found_at_once_and_join_the_first_session(
+    tmp_path: Path, bundled: None, capsys: pytest.CaptureFixture[str]
+) -> None:
+    (file := tmp_path / "1.pdf").write_bytes(draft("50.000"))
+    status, files, told = imported(data := tmp_path / "new", file)
+    assert (status, files["1.pdf"]["outcome"], "no session yet" in told) == (0, "filed", True)
+    assert main(["search", "hoc sinh nop", "--json", "--data", str(data)]) == 0
+    assert [hit["title"] for hit in json.loads(capsys.readouterr().out)] == [FEES]
+    with closing(Secretariat(data)) as office:
+        clerk = office.opens(agenda()).visitor("C1")
+        assert FEES in clerk.open("/office/sessions/1/documents").text
+
+
 def test_it_stops_before_taking_anything_and_says_why(
     office: Secretariat, folder: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -67,7 +81,8 @@ def test_it_stops_before_taking_anything_and_says_why(
         assert main(["documents", "import", "--data", str(office.hub.data), *map(str, typed)]) == 2
         return capsys.readouterr().err
 
-    assert "nghitruong import" in refusal(folder)
+    for needs_session in (("--issue", "--no-secrets"), ("--item", 1), ("--session", 1)):
+        assert "nghitruong import" in refusal(folder, *needs_session)
     office.hub.prepare(agenda())
     assert "--no-secrets" in refusal(folder, "--issue")
     assert "99" in refusal(folder, "--item", 99)
