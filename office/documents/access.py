@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct
-from sqlalchemy import and_, exists, false, or_, select, true
+from sqlalchemy import and_, exists, false, func, or_, select, true
 
 from hub.meeting.base import Refused
 from hub.meeting.people import Role
@@ -26,6 +26,13 @@ GUESTS = frozenset({Role.INVITEE, Role.BEHALF})  # the session they are invited 
 READERS = KEEPERS | MEMBERS | GUESTS
 
 SHELF = versions.join(documents).join(renditions)
+_OWN = versions.alias("own_version")
+# The number of the first version that left the office; readers know of none before it.
+FIRST_ISSUED = (
+    select(func.min(_OWN.c.number))
+    .where(_OWN.c.document == versions.c.document, _OWN.c.issued_at.is_not(None))
+    .label("first_issued")
+)
 
 
 class Reader(Struct, frozen=True, kw_only=True):
@@ -79,7 +86,7 @@ def shelved(condition: ColumnElement[bool]) -> Select[Any]:
     facts = documents.c["session", "item", "kind", "day", "title", "body", "to_all", "offline"]
     made = renditions.c["name", "source", "pdf", "pages", "outline"]
     named = documents.c.number.label("document_number"), renditions.c.state.label("rendition_state")
-    return select(versions, *facts, *made, *named).select_from(SHELF).where(condition)
+    return select(versions, *facts, *made, *named, FIRST_ISSUED).select_from(SHELF).where(condition)
 
 
 def version_for(connection: Connection, typed: str, condition: ColumnElement[bool]) -> Row[Any]:

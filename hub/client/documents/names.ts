@@ -3,11 +3,11 @@
 import type { DocumentFacts } from "./shelf.ts";
 import { isWord, say } from "./words.ts";
 
-/** "Tờ trình 412/TTr-UBND, lần 2"; a document of no kind goes by its title. */
-export function nameOf({ kind, number, title }: DocumentFacts, version: number): string {
+/** "Tờ trình 412/TTr-UBND, lần 2"; a document of no kind goes by its title. The first version that readers got has no number. */
+export function nameOf({ kind, number, title, first }: DocumentFacts, version: number): string {
   const key = `reader.kind_${kind}`;
   const name = isWord(key) ? `${say(key)} ${number}`.trim() : title;
-  return version > 1 ? say("reader.name_version", { name, number: version }) : name;
+  return version > (first ?? 1) ? say("reader.name_version", { name, number: version }) : name;
 }
 
 /** The title, unless the name or the `heading` that stands over it says the same. */

@@ -12,6 +12,8 @@ export interface DocumentFacts {
   readonly item: string;
   readonly kind: string;
   readonly number: string;
+  /** The number of its first issued version. */
+  readonly first?: number | null;
   readonly day: string | null;
   readonly title: string;
   readonly body: string;

@@ -53,7 +53,8 @@ def withdrawal_of(connection: Connection, reader: Reader, version: int) -> dict[
 def described(version: Row[Any]) -> dict[str, Any]:
     """Return the facts of a version's document."""
     facts = {name: getattr(version, name) for name in FACTS}
-    return {"id": version.document, "number": version.document_number, **facts}
+    named = {"number": version.document_number, "first": version.first_issued}
+    return {"id": version.document, **named, **facts}
 
 
 def _withdrawn(connection: Connection, reader: Reader, session: int) -> dict[int, str]:

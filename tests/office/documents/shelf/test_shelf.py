@@ -53,6 +53,17 @@ def test_only_whoever_had_a_withdrawn_version_learns_why_and_which_one_stands(
     assert get(f"/shelf/versions/{first}").json()["withdrawal"] == told | {"current": None}
 
 
+def test_the_first_version_that_was_issued_is_told_as_such(
+    office: Secretariat, papers: Papers
+) -> None:
+    second = papers.revise(papers.add(issued=False), TEXT)
+    third = papers.revise(second, TEXT[:2])
+    tablet = office.opens().visitor("A5", Door.SEAT).browser
+    (document,) = tablet.get("/shelf").json()["documents"]
+    assert (document["first"], [one["number"] for one in document["versions"]]) == (2, [2, 3])
+    assert tablet.get(f"/shelf/versions/{third}").json()["document"]["first"] == 2
+
+
 def test_a_draft_another_groups_a_withdrawn_version_and_a_guess_all_look_like_nothing(
     office: Secretariat, papers: Papers
 ) -> None:
