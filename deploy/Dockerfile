@@ -15,6 +15,8 @@ FROM python
 RUN apt-get update && \
     apt-get install --yes --no-install-recommends tesseract-ocr tesseract-ocr-vie && \
     rm -rf /var/lib/apt/lists/*
+# With this, the upload page asks for PDFs instead of naming packages that would not help.
+ENV container=docker
 COPY --from=build /opt/nghitruong /opt/nghitruong
 RUN useradd --system --create-home --home-dir /var/lib/nghitruong nghitruong
 USER nghitruong

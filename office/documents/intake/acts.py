@@ -12,7 +12,7 @@ from hub.meeting.base import Refused
 from office.documents.filing import Facts
 from office.documents.intake.agenda import points_of
 from office.documents.intake.pages import asked_file, shown
-from office.documents.intake.pile import TROUBLE
+from office.documents.intake.pile import TROUBLE, kept_renditions
 from office.documents.intake.proposals import (
     Way,
     file_as_document,
@@ -24,7 +24,7 @@ from office.documents.intake.review import OTHER_ITEM, FactsForm
 from office.documents.intake.sorting import queue_sorting
 from office.documents.intake.tables import Stage
 from office.documents.intake.uploading import intake_path
-from office.documents.pipeline import erase, render_again
+from office.documents.pipeline import erase, render_again, unread_scans
 from office.documents.rules import Kind
 from office.documents.tables import paper_items
 from office.kit.changes import change
@@ -68,6 +68,15 @@ def give_up(ask: Ask) -> Response:
     with write(ask.site.office) as connection:
         connection.execute(uploads.delete().filter_by(id=ask.form.get("upload", "")[:32], **own))
     return ask.go(f"{intake_path(found.number)}?view=failed")
+
+
+def read_scans(ask: Ask) -> Response:
+    """Have the scans read that came in before OCR was installed."""
+    found, settings = held(ask), ask.site.doors.settings
+    with write(ask.site.office) as connection:
+        for rendition in unread_scans(connection, kept_renditions(found.number)):
+            render_again(connection, settings, rendition, ask.session.person)
+    return ask.go(intake_path(found.number))
 
 
 def _accept(ask: Ask, found: Held, file: Arrival) -> None:

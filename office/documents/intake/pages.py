@@ -15,12 +15,20 @@ from office.documents.access import findable, reader_of, shelved
 from office.documents.intake import uploading
 from office.documents.intake.agenda import points_of
 from office.documents.intake.archives import JUNK
-from office.documents.intake.pile import TROUBLE, counted, in_stage, of, piled, why_of
+from office.documents.intake.pile import (
+    TROUBLE,
+    counted,
+    in_stage,
+    kept_renditions,
+    of,
+    piled,
+    why_of,
+)
 from office.documents.intake.review import review_of
 from office.documents.intake.sorting import keep_sorting, needs_sorting
 from office.documents.intake.tables import Stage, arrivals
 from office.documents.intake.uploading import intake_path
-from office.documents.pipeline import PASSWORD_KEYS, missing_parts
+from office.documents.pipeline import FINAL_KEYS, PASSWORD_KEYS, missing_parts, unread_scans
 from office.documents.tables import documents, pages, versions
 from office.kit.download import download
 from office.kit.files.content import key_of, send_file
@@ -105,6 +113,7 @@ def _frame(
         "hints": urlencode({name: query[name] for name in ("item", "document") if query.get(name)}),
         "junk": JUNK,
         "missing": missing_parts(),
+        "unread": len(unread_scans(connection, kept_renditions(found.number))),
         "why_of": why_of,
         "points": {point.id: point for point in points_of(found.meeting)},
         "for_item": query.get("item", ""),
@@ -132,7 +141,7 @@ def _details(
         return {
             "filed": {row.rendition: row for row in connection.execute(own.order_by(versions.c.id))}
         }
-    return {"password_keys": PASSWORD_KEYS}
+    return {"password_keys": PASSWORD_KEYS, "final_keys": FINAL_KEYS}
 
 
 def asked_file(connection: Connection, ask: Ask, found: Held, *stages: Stage) -> Arrival:

@@ -56,6 +56,11 @@ def of(session: int) -> ColumnElement[bool]:
     return arrivals.c.session == session
 
 
+def kept_renditions(session: int) -> Select[Any]:
+    kept = in_stage(session, Stage.REVIEW, Stage.FILED, Stage.ASIDE)
+    return select(arrivals.c.rendition).select_from(PILE).where(kept).correlate(None)
+
+
 def standing_versions(session: int) -> Select[Any]:
     """Return a session's versions that are not withdrawn: to compare with, never to show."""
     return shelved((documents.c.session == session) & (versions.c.state != State.WITHDRAWN))

@@ -15,6 +15,7 @@ SLICE = Slice(
         Page(PATH, KEEPERS, get=pages.front),
         Page(f"{PATH}/uploads", KEEPERS, post=uploading.begin),
         Page(f"{PATH}/failures", KEEPERS, get=pages.failures, post=acts.give_up),
+        Page(f"{PATH}/scans", KEEPERS, post=acts.read_scans),
         Page(FILE, KEEPERS, post=acts.decide),
         Page(f"{FILE}/picture", KEEPERS, get=pages.picture),
         Page(f"{FILE}/pdf", KEEPERS, get=pages.pdf),

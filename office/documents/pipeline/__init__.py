@@ -2,6 +2,21 @@
 
 from office.documents.pipeline.erasing import erase
 from office.documents.pipeline.parts import Part, missing_parts
-from office.documents.pipeline.starting import PASSWORD_KEYS, render_again, start_rendition
+from office.documents.pipeline.starting import (
+    FINAL_KEYS,
+    PASSWORD_KEYS,
+    render_again,
+    start_rendition,
+    unread_scans,
+)
 
-__all__ = ["PASSWORD_KEYS", "Part", "erase", "missing_parts", "render_again", "start_rendition"]
+__all__ = [
+    "FINAL_KEYS",
+    "PASSWORD_KEYS",
+    "Part",
+    "erase",
+    "missing_parts",
+    "render_again",
+    "start_rendition",
+    "unread_scans",
+]

@@ -56,6 +56,8 @@ def convert(bench: Bench, type: str, password: str) -> Converted:
 
 def _from_office(bench: Bench, type: str, password: str) -> Converted:
     if lacking := parts.lacking(parts.JAIL, parts.NAMESPACES, OFFICE[type], parts.FONTS):
+        if parts.CONTAINER in lacking:
+            raise Refused(parts.CONTAINER.key)
         raise Refused("pipeline.part_missing", command=parts.command_for(lacking))
     locked = bench.child.ask(bool, "prepare", type)
     suffix, password = "docx" if type == "ooxml" else type, password if locked else ""

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import shutil
 from functools import lru_cache
 from pathlib import Path
@@ -37,6 +38,7 @@ NAMESPACES = Part(
     "pipeline.part_namespaces",
     "sudo sysctl kernel.unprivileged_userns_clone=1 user.max_user_namespaces=15000",
 )
+CONTAINER = Part("pipeline.part_container", "")  # no command helps
 _MODULES = {WRITER: "writer.xcd", CALC: "calc.xcd", IMPRESS: "impress.xcd"}
 
 
@@ -52,7 +54,11 @@ def _missing(_minute: float) -> list[Part]:
 
 def lacking(*parts: Part) -> list[Part]:
     """Return those of some parts that are missing at this moment."""
-    return [part for part in parts if not _is_there(part)]
+    missing = [part for part in parts if not _is_there(part)]
+    # Podman sets the variable, and so does deploy/Dockerfile.
+    if os.environ.get("container") and {JAIL, NAMESPACES}.intersection(missing):  # noqa: SIM112
+        return [CONTAINER, *(part for part in missing if part == OCR)]
+    return missing
 
 
 def command_for(parts: list[Part]) -> str:

@@ -6,22 +6,31 @@ from datetime import timedelta
 from typing import TYPE_CHECKING, Any
 
 from msgspec import to_builtins
-from sqlalchemy import select
+from sqlalchemy import exists, select
 
 from hub.auth.keys import load_key
 from hub.meeting.base import Refused
 from office.documents.content import Remark
+from office.documents.pipeline.parts import OCR, missing_parts
 from office.documents.pipeline.tables import unfinished
 from office.documents.tables import pages, renditions
 from office.kit.jobs import Job, JobKind, Outcome, enqueue
-from office.kit.jobs.tables import jobs
+from office.kit.jobs.tables import ACTIVE, jobs
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection
+    from sqlalchemy import Connection, Select
 
     from hub.settings import Settings
 
 PASSWORD_KEYS = ("pipeline.password", "pipeline.wrong_password")  # failures that one mends
+# Failures that lie in the file, or that nobody can mend here: another try ends the same way.
+FINAL_KEYS = frozenset(
+    f"pipeline.{why}"
+    for why in (
+        *("empty", "web_page", "unknown_type", "damaged"),
+        *("inflated", "too_big", "too_many_pages", "virus", "part_container"),
+    )
+)
 LONGEST_PASSWORD = 255
 AFTER_OTHERS = 1  # other jobs are due at 0: nobody's export waits for a hundred files
 
@@ -59,6 +68,16 @@ def render_again(
     work |= {"job": _queue(connection, rendition, owner), "password": sealed}
     connection.execute(unfinished.insert().values(work))
     reopen(connection, rendition)
+
+
+def unread_scans(connection: Connection, among: Select[Any]) -> list[int]:
+    """Return those of some renditions that were made without OCR, once it is there."""
+    if OCR in missing_parts():
+        return []
+    queued = exists().where(jobs.c.id == unfinished.c.job, jobs.c.state.in_(ACTIVE))
+    left = select(renditions.c.id).join_from(unfinished, renditions)
+    ready = left.where(renditions.c.state == "ready", renditions.c.id.in_(among), ~queued)
+    return list(connection.scalars(ready))
 
 
 def reopen(connection: Connection, rendition: int) -> None:

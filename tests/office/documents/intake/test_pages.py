@@ -113,6 +113,7 @@ def test_a_failed_file_says_why_and_a_password_opens_it(intake: Intake) -> None:
     page, listed = intake.view(), intake.clerk.browser.get(f"{INTAKE}/failures").text
     for why in ("Tệp có mật khẩu", "một trang web"):
         assert (page.count(why), listed.count(why)) == (1, 1), why
+    assert (page.count("Thử lại"), page.count("Chọn tệp khác")) == (0, 1)
     intake.post(f"{INTAKE}/files/2", act="close")
     intake.post(f"{INTAKE}/files/1", act="retry", password="Ky hop 3")
     assert "khóa.pdf Chờ đọc" in intake.view()
