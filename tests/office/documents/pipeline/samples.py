@@ -5,7 +5,9 @@ import re
 import subprocess
 from collections import Counter
 from collections.abc import Sequence
+from zipfile import ZIP_DEFLATED, ZipFile
 
+import docx
 from fpdf import FPDF
 from PIL import Image, ImageDraw, ImageFilter, ImageFont
 
@@ -76,8 +78,6 @@ def saved(picture: Image.Image, format: str, **options: object) -> bytes:
 
 def docx_of(*paragraphs: Sequence[tuple[str, str]] | str, header: str = "") -> bytes:
     """Return a DOCX; a paragraph is text, or runs of text with their fonts."""
-    import docx
-
     document = docx.Document()
     document.sections[0].header.paragraphs[0].text = header
     for runs in paragraphs:
@@ -98,6 +98,24 @@ def saved_as(content: bytes, old: str, new: str) -> bytes:
 
 def words_of(text: str) -> Counter[str]:
     return Counter(re.findall(r"[\w/%-]+", text))
+
+
+def linking_to(address: str, text: str) -> bytes:
+    """Return a DOCX whose picture lies on a server."""
+    document = docx.Document(io.BytesIO(docx_of(text)))
+    Image.new("L", (9, 9)).save(dot := io.BytesIO(), "PNG")
+    blip = document.add_picture(dot)._inline.graphic.graphicData.pic.blipFill.blip
+    image = docx.opc.constants.RELATIONSHIP_TYPE.IMAGE
+    blip.embed, blip.link = None, document.part.relate_to(address, image, is_external=True)
+    document.save(content := io.BytesIO())
+    return content.getvalue()
+
+
+def docx_of_gigabytes() -> bytes:
+    package = ZipFile(bomb := io.BytesIO(), "w", ZIP_DEFLATED, compresslevel=1)
+    with package, package.open("word/document.xml", "w", force_zip64=True) as part:
+        part.writelines(b" " * (1 << 20) for _ in range(2100))
+    return bomb.getvalue()
 
 
 def share_found(truth: str, text: str) -> float:

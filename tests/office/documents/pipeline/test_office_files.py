@@ -6,7 +6,7 @@ import shutil
 import socket
 import subprocess
 from pathlib import Path
-from zipfile import ZIP_DEFLATED, ZipFile
+from zipfile import ZipFile
 
 import openpyxl
 import pytest
@@ -18,7 +18,14 @@ from office.documents.pipeline.parts import JAIL, NAMESPACES, lacking
 from office.documents.rendering import ocr
 from office.documents.rendering.layout import joined
 from tests.office.documents.pipeline.mill import Mill, said
-from tests.office.documents.pipeline.samples import PROSE, docx_of, saved_as, share_found
+from tests.office.documents.pipeline.samples import (
+    PROSE,
+    docx_of,
+    docx_of_gigabytes,
+    linking_to,
+    saved_as,
+    share_found,
+)
 
 pytestmark = pytest.mark.timeout(180)
 LOCKED = Path(__file__).with_name("locked")  # their password is "mật khẩu 1"
@@ -51,26 +58,13 @@ def _with(package: bytes, name: str, old: bytes, new: bytes) -> bytes:
     return made.getvalue()
 
 
-def _linking_to(address: str) -> bytes:
-    """Return a DOCX whose picture lies on a server."""
-    import docx
-
-    document = docx.Document(io.BytesIO(docx_of(TITLE)))
-    Image.new("L", (9, 9)).save(dot := io.BytesIO(), "PNG")
-    blip = document.add_picture(dot)._inline.graphic.graphicData.pic.blipFill.blip
-    image = docx.opc.constants.RELATIONSHIP_TYPE.IMAGE
-    blip.embed, blip.link = None, document.part.relate_to(address, image, is_external=True)
-    document.save(content := io.BytesIO())
-    return content.getvalue()
-
-
 def test_this_machine_has_every_part():
     assert missing_parts() == []
 
 
 def test_a_docx_is_converted_and_no_request_leaves_the_jail(mill: Mill):
     with socket.create_server(("127.0.0.1", 0)) as listener:
-        made = mill.made(_linking_to(f"http://127.0.0.1:{listener.getsockname()[1]}/a.png"))
+        made = mill.made(linking_to(f"http://127.0.0.1:{listener.getsockname()[1]}/a.png", TITLE))
         listener.setblocking(False)
         with pytest.raises(BlockingIOError):
             listener.accept()
@@ -177,10 +171,7 @@ def test_a_stamp_in_a_header_or_an_old_font_is_found(mill: Mill, content):
 
 @pytest.mark.long
 def test_a_document_that_unpacks_to_gigabytes_is_refused_unopened(mill: Mill):
-    package = ZipFile(bomb := io.BytesIO(), "w", ZIP_DEFLATED, compresslevel=1)
-    with package, package.open("word/document.xml", "w", force_zip64=True) as part:
-        part.writelines(b" " * (1 << 20) for _ in range(2100))
-    assert said(mill.made(bomb.getvalue())) == ["inflated"]
+    assert said(mill.made(docx_of_gigabytes())) == ["inflated"]
 
 
 @pytest.mark.long

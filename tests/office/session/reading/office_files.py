@@ -139,8 +139,12 @@ def workbook(
 
 
 def real(name: str, within: str = "data") -> bytes:
+    return real_path(name, within).read_bytes()
+
+
+def real_path(name: str, within: str = "data") -> Path:
     """Return a real session's file where one lies beside the repository or above it."""
     for folder in ROOT.parents:
         if (path := folder / "shared" / within / name).is_file():
-            return path.read_bytes()
+            return path
     pytest.skip("no real session lies beside the repository")
