@@ -6,6 +6,7 @@ import { hubSource } from "../documents/shelf.ts";
 import { CombTally } from "../parts/CombTally.tsx";
 import type { PresentationPart } from "../protocol.ts";
 import type { Lectern } from "./lectern.ts";
+import { WHOLE, portionIn } from "./portions.ts";
 import { say } from "./words.ts";
 
 const MOST_NEXT = 3;
@@ -40,7 +41,9 @@ function Followers({ lectern: { live } }: { lectern: Lectern }): JSX.Element | n
 
 function Next({ lectern, now }: { lectern: Lectern; now: PresentationPart }): JSX.Element | null {
   const version = useLoaded(String(now.version), () => hubSource(lectern.door).version(now.version)).value;
-  const next = version?.outline.filter(({ page }) => page > now.page).slice(0, MOST_NEXT) ?? [];
+  const shown = lectern.shown.value;
+  const [, top, , high] = shown ? portionIn(shown.leaf, shown).box : WHOLE;
+  const next = version?.outline.filter(({ page, y }) => page > now.page || (page === now.page && y >= top + high)).slice(0, MOST_NEXT) ?? [];
   if (next.length === 0) return null;
   return (
     <section class="pr-next">

@@ -17,8 +17,8 @@ export type Sight = Pick<PresentationPart, "page" | "clause" | "y" | "whole">;
 export const [WIDE, HIGH] = [112, 52];
 export const WHOLE: Box = [0, 0, GRID, GRID];
 
-/** So many lines without leading may fill the wall's height and still be read in the last row. */
-const LINES = 16;
+/** A line that is so many rem high is read from the last row. */
+const LEGIBLE = 2.2;
 /** No more of the margins is cut off: a table's rules and a picture have no words. */
 const MARGIN = { left: 0.1 * GRID, right: 0.06 * GRID, top: 0.06 * GRID };
 const AROUND = 80;
@@ -33,18 +33,20 @@ export function portionsOf({ width, height, paragraphs }: Print): readonly Box[]
   const left = Math.max(0, Math.min(MARGIN.left, x - AROUND));
   const wide = Math.min(GRID, Math.max(GRID - MARGIN.right, x + across + AROUND)) - left;
   const line = words.map((word) => word[4]).sort((a, b) => a - b)[words.length >> 1] ?? 0;
-  const high = Math.max(LINES * line, wide * (width / height) * (HIGH / WIDE));
-  if (high > 0.8 * GRID) return [WHOLE];
-  return topsOf(words, Math.max(0, Math.min(MARGIN.top, y - AROUND)), high).map((top) => [left, top, wide, high]);
+  const high = Math.max(GRID / 8, wide * (width / height) * (HIGH / WIDE));
+  if ((line / GRID) * HIGH >= LEGIBLE || high > 0.8 * GRID) return [WHOLE];
+  return bandsOf(words, Math.max(0, Math.min(MARGIN.top, y - AROUND)), high).map(([top, bottom]) => [left, top, wide, bottom - top]);
 }
 
-/** Each begins with the line that the one before has cut. */
-function topsOf(words: readonly Word[], from: number, high: number): number[] {
-  const top = Math.floor(Math.min(from, GRID - high));
-  const below = words.filter(([, , y, , height]) => y + height > top + high);
-  if (below.length === 0 || from >= GRID - high) return [top];
-  const cut = below.reduce((least, [, , y]) => Math.min(least, y), top + high);
-  return [top, ...topsOf(words, Math.max(top + high / 2, cut - AROUND / 8), high)];
+/** Each ends above the first line that does not fit, and the next begins with that line. */
+function bandsOf(words: readonly Word[], from: number, high: number): (readonly [top: number, bottom: number])[] {
+  const top = Math.min(Math.floor(from), Math.ceil(GRID - high));
+  const end = Math.min(GRID, top + high);
+  const below = words.filter(([, , y, , height]) => y + height > end);
+  if (below.length === 0 || end === GRID) return [[top, end]];
+  const cut = Math.max(top + high / 2, below.reduce((least, [, , y]) => Math.min(least, y), end));
+  const bottom = words.reduce((most, [, , y, , height]) => (y + height <= end ? Math.max(most, y + height) : most), cut);
+  return [[top, bottom], ...bandsOf(words, cut, high)];
 }
 
 /** The portions of a page as it is shown, and which of them holds the place or the clause. */
@@ -63,9 +65,9 @@ export function beside(print: Print | undefined, now: Sight & { pages: number },
   return page >= 1 && page <= now.pages ? { page, y: way < 0 ? GRID : 0, whole: now.whole } : undefined;
 }
 
-/** The portion of which most lies between two heights; `at` keeps its place among equals. */
+/** The portion that lies most fully between two heights; `at` keeps its place among equals. */
 export function mostInSight(all: readonly Box[], at: number, from: number, to: number): number {
-  const seen = all.map(([, top, , high]) => Math.min(to, top + high) - Math.max(from, top));
+  const seen = all.map(([, top, , high]) => (Math.min(to, top + high) - Math.max(from, top)) / Math.min(high, to - from));
   const most = Math.max(...seen);
-  return (seen[at] ?? 0) >= most - AROUND ? at : seen.indexOf(most);
+  return (seen[at] ?? 0) >= most - 0.1 ? at : seen.indexOf(most);
 }

@@ -38,7 +38,7 @@ test("every word of a page stands whole in a portion, in letters for the hall; a
   for (const [, x, y, width, height] of FULL.paragraphs.flat()) {
     assert.ok(portions.some(([left, top, wide, high]) => left <= x && x + width <= left + wide && top <= y && y + height <= top + high));
   }
-  assert.deepEqual(portions.map(([, , , high]) => (80 / high) * 52 >= 2.5), [true, true, true]);
+  assert.deepEqual(portions.map(([, , , high]) => (80 / high) * 52 >= 2.5), [true, true, true, true]);
   const large = FULL.paragraphs.slice(0, 3).map((words): Paragraph => words.map(([text, x, y, width]) => [text, x, y, width, 220]));
   assert.deepEqual([portionsOf({ width: 1600, height: 900, paragraphs: large }), portionsOf({ ...FULL, paragraphs: [CLAUSE] })], [[WHOLE], [WHOLE]]);
 });
@@ -47,9 +47,9 @@ test("a step leads to the next portion, then over the page's edge, and back to t
   const [first, tops] = [{ page: 2, pages: 3, whole: false }, portionsOf(FULL).map(([, top]) => top)];
   assert.deepEqual(beside(FULL, first, 1), { page: 2, y: tops[1], whole: false });
   assert.deepEqual([beside(FULL, { ...first, clause: 17 }, 1)?.page, beside(FULL, { ...first, whole: true }, 1)], [3, { page: 3, y: 0, whole: true }]);
-  assert.equal(portionIn(FULL, beside(FULL, first, -1)!).at, 2);
+  assert.equal(portionIn(FULL, beside(FULL, first, -1)!).at, 3);
   assert.equal(beside(undefined, { ...first, page: 3 }, 1), undefined);
-  assert.deepEqual([mostInSight(portionsOf(FULL), 0, 2400, 4096), mostInSight(portionsOf(FULL), 1, 0, 4096)], [2, 1]);
+  assert.deepEqual([mostInSight(portionsOf(FULL), 0, 2300, 4096), mostInSight(portionsOf(FULL), 1, 0, 4096)], [2, 1]);
 });
 
 test("a vote and a fixed scene cover the document; a result for half a minute, or until the presenter goes on", () => {
