@@ -9,13 +9,13 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from tests.browsing import QUICK, WHOLE, started
-from tests.pictures import arrival, eve, sitting
+from tests.pictures import arrival, eve, papers, sitting
 from tests.pictures.council import served
 from tests.pictures.developing import develop
 from tests.pictures.studio import Studio
 from tests.pictures.webcam import switches
 
-PLAYS = {"eve": eve, "arrival": arrival, "sitting": sitting}
+PLAYS = {"eve": eve, "arrival": arrival, "sitting": sitting, "papers": papers}
 # Coloured fringes on letters suit one monitor only, and double a picture's size.
 SWITCHES = ("--disable-lcd-text", "--hide-scrollbars", "--mute-audio")
 

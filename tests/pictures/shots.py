@@ -61,4 +61,17 @@ SCENES = {
             "watch",
         ),
     ),
+    "papers": Scene(
+        "2026-12-10 09:25",
+        (
+            "office-convening",
+            "office-documents",
+            "office-compare",
+            "office-intake",
+            "tablet-reader",
+            "tablet-notes",
+            "tablet-offline",
+            "desk-presenting",
+        ),
+    ),
 }

@@ -1,0 +1,99 @@
+"""The same morning, without paper: the office's documents, a reader's tablet and the presenter."""
+
+from __future__ import annotations
+
+import asyncio
+from typing import TYPE_CHECKING
+
+from sqlalchemy import select
+
+from hub.auth.doors import Door
+from office.documents.intake.demo.making import MAKE
+from office.documents.tables import renditions
+from office.kit.jobs.tables import ACTIVE, jobs
+from tests.office.documents.papers import papers_in
+from tests.pictures import sitting
+from tests.pictures.council import CLERK, SECRETARY
+
+if TYPE_CHECKING:
+    from pathlib import Path
+
+    from tests.pictures.studio import Screen, Studio
+
+tell = sitting.tell
+
+MAKING = 600  # seconds; the worker gives way to everything else on the machine
+OFFICE = {
+    "office-convening": "{session}/convening",
+    "office-documents": "{session}/documents/items/i41",
+    "office-compare": "/office/documents/compare/2",
+    "office-intake": "{session}/documents/intake",
+}
+NOTE = {"vi": "Hỏi lại Sở Tài chính về nguồn vốn", "en": "Ask where the money comes from"}
+LOADED = "[...document.images].every((one) => one.complete || one.loading === 'lazy')"
+
+
+async def play(studio: Studio) -> None:
+    """Wait for the demonstration's documents, then look at them from each side."""
+    await _made(studio.council.data)
+    office = await studio.screens(CLERK, Door.DESK, "/office")
+    for name, path in OFFICE.items():
+        await office.go(path.format(session=studio.council.path))
+        await studio.take(name, office)
+    await office.close()
+    await _reading(studio)
+    await _presenting(studio)
+
+
+async def _made(data: Path) -> None:
+    making = select(jobs.c.id).where(jobs.c.kind == MAKE.name, jobs.c.state.in_(ACTIVE))
+    working = select(renditions.c.id).filter_by(state="working")
+    with papers_in(data) as papers:
+        async with asyncio.timeout(MAKING):
+            while True:
+                with papers.office.connect() as connection:
+                    if not connection.execute(making.union(working)).first():
+                        return
+                await asyncio.sleep(1)
+
+
+async def _reading(studio: Studio) -> None:
+    tablets = await studio.screens(sitting.AT_TABLETS, Door.SEAT, "/tablet")
+    await tablets.say("offline.all")
+    await tablets.click(".rd-rows button")
+    await tablets.show(".leaf img")
+    await tablets.show(".rd-thumbs button:last-child img")
+    await studio.take("tablet-reader", tablets)
+    await tablets.each(_take_notes)
+    await studio.take("tablet-notes", tablets)
+    await tablets.each(lambda one: one.page.context.set_offline(True))
+    await tablets.go("/tablet")
+    await tablets.say("offline.title")
+    await studio.take("tablet-offline", tablets)
+    await tablets.close()
+
+
+async def _take_notes(tablet: Screen) -> None:
+    page = tablet.page
+    await tablet.button("notebook.tool").click()
+    await page.locator(".rd-side").wait_for()
+    first, last = (page.locator("[data-word]", has_text=one).first for one in ("1.145", "190"))
+    await first.evaluate("(word) => word.scrollIntoView({ block: 'center' })")
+    await tablet.button("notebook.highlight").click()
+    await first.hover(force=True)
+    await page.mouse.down()
+    await last.hover(force=True)
+    await page.mouse.up()
+    await tablet.button("notebook.write").click()
+    await page.locator("textarea").fill(NOTE[tablet.language])
+    await tablet.button("notebook.done").click()
+
+
+async def _presenting(studio: Studio) -> None:
+    desks = await studio.screens(SECRETARY, Door.DESK, "/desk")
+    await desks.each(lambda one: one.button("present.present").click())
+    await desks[0].page.locator(".pr-choose li button").first.click()
+    await desks.show(".pr-portion")
+    await desks.show(".pr .w-printed")
+    await desks.each(lambda one: one.page.wait_for_function(f"() => {LOADED}"))
+    await studio.take("desk-presenting", desks)
