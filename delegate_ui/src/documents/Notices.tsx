@@ -48,7 +48,7 @@ export function GoneNotice({ reader }: { reader: Reader }): JSX.Element | null {
   return (
     <div class="strip" role="alert">
       <Icon name={loss.is === "on_paper" ? "lock" : "page"} />
-      <div><b>{say(`reader.${loss.is}`, { title })}.</b> <span>{reason}</span></div>
+      <div><b>{say(current ? "reader.withdrawn_version" : `reader.${loss.is}`, { title })}.</b> <span>{reason}</span></div>
       {current && <Key onPress={() => reader.open(current.id)}>{say("reader.open_version", { number: current.number })}</Key>}
       <Key onPress={() => { reader.loss.value = undefined; }}>{say("reader.dismiss")}</Key>
     </div>
