@@ -192,3 +192,10 @@ def test_what_waits_is_counted_by_each_documents_newest_version(
     clerk = office.opens(programme()).visitor("C1")
     clerk.open("/office")
     assert text("en", "dossiers.todo_unsent", count=1) in clerk.text()
+
+
+def test_a_dossier_does_not_repeat_its_items_title(office: Secretariat, papers: Papers) -> None:
+    for title in ("thảo luận", "Phân kỳ vốn"):
+        papers.add(PAGE, item="2", title=title)
+    page = office.opens().visitor("C1").open(f"{LIST}/items/2").text
+    assert re.findall('<span class="two-lines">(.*?)</span>', page) == ["Phân kỳ vốn"]

@@ -131,5 +131,6 @@ def test_an_empty_search_offers_the_nearest_wider_one_that_finds_something(
     for asked, offer in offers.items():
         clerk.open(f"/office/documents/search?q={asked}")
         assert f'href="/office/documents/search?{offer}' in clerk.page
-    clerk.open("/office/documents/search?q=vang")
+    clerk.open("/office/documents/search?q=%22vang%22")
+    assert "“vang”" in clerk.text()
     assert "No other session has it" in clerk.text()
