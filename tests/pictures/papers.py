@@ -18,6 +18,8 @@ from tests.pictures.council import CLERK, SECRETARY
 if TYPE_CHECKING:
     from pathlib import Path
 
+    from sqlalchemy import Engine
+
     from tests.pictures.studio import Screen, Studio
 
 tell = sitting.tell
@@ -46,15 +48,17 @@ async def play(studio: Studio) -> None:
 
 
 async def _made(data: Path) -> None:
-    making = select(jobs.c.id).where(jobs.c.kind == MAKE.name, jobs.c.state.in_(ACTIVE))
-    working = select(renditions.c.id).filter_by(state="working")
     with papers_in(data) as papers:
         async with asyncio.timeout(MAKING):
-            while True:
-                with papers.office.connect() as connection:
-                    if not connection.execute(making.union(working)).first():
-                        return
+            while _in_the_making(papers.office):  # noqa: ASYNC110 - another process makes them
                 await asyncio.sleep(1)
+
+
+def _in_the_making(office: Engine) -> bool:
+    making = select(jobs.c.id).where(jobs.c.kind == MAKE.name, jobs.c.state.in_(ACTIVE))
+    working = select(renditions.c.id).filter_by(state="working")
+    with office.connect() as connection:
+        return connection.execute(making.union(working)).first() is not None
 
 
 async def _reading(studio: Studio) -> None:
