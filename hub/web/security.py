@@ -1,9 +1,11 @@
 """What holds for every answer of the hub: known origins, bounded bodies, strict headers."""
 
 from collections.abc import Iterable
+from contextlib import suppress
 
 from starlette.datastructures import Headers, MutableHeaders
 from starlette.exceptions import HTTPException
+from starlette.requests import ClientDisconnect
 from starlette.responses import PlainTextResponse
 from starlette.routing import compile_path
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
@@ -108,7 +110,8 @@ class BodyLimit:
         if not declared.isdecimal() or int(declared) > limit:
             await _refuse(scope, receive, send, 413, "too large")
             return
-        await self._app(scope, _counted(receive, limit), send)
+        with suppress(ClientDisconnect):  # a tablet that left the Wi-Fi mid-form is no fault
+            await self._app(scope, _counted(receive, limit), send)
 
 
 def _counted(receive: Receive, limit: int) -> Receive:

@@ -2,6 +2,7 @@
 
 import logging
 import re
+import socket
 from datetime import UTC, datetime
 
 import httpx
@@ -12,6 +13,7 @@ from hub.auth.audit import By
 from hub.auth.doors import Door
 from tests.hub.auth.hall import ADMIN, CLERK, HA, SON, START
 from tests.hub.web.guests import Guest, House, forms_of, where
+from tests.pace import PATIENCE
 
 
 def post(guest: Guest, path: str, fields: dict[str, str], **headers: str) -> httpx.Response:
@@ -110,6 +112,19 @@ def test_large_bodies_are_refused(house: House) -> None:
         "/sign-in/number", content=iter([b"number=", *[b"1" * 8192] * 10]), headers=headers
     )
     assert cut.status_code == 413, cut.text
+
+
+def test_a_form_that_breaks_off_logs_no_fault(
+    house: House, caplog: pytest.LogCaptureFixture
+) -> None:
+    place = house.origin.removeprefix("http://")
+    head = f"POST /sign-in/number HTTP/1.1\r\nHost: {place}\r\nOrigin: {house.origin}\r\n"
+    kind = "Content-Type: application/x-www-form-urlencoded\r\nContent-Length: 99\r\n"
+    with socket.create_connection(("127.0.0.1", int(place.split(":")[1])), PATIENCE) as line:
+        line.sendall(f"{head}{kind}Expect: 100-continue\r\n\r\n".encode())
+        assert line.recv(64).startswith(b"HTTP/1.1 100")  # the page is reading the form
+    house.close()  # which waits for the page to end
+    assert [one.getMessage() for one in caplog.records if one.levelno >= logging.ERROR] == []
 
 
 def test_link_followed_from_elsewhere_asks_again_from_here(house: House) -> None:
