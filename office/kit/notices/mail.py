@@ -17,6 +17,7 @@ from office.kit.notices.tables import mailbox, notice
 from office.kit.notices.wording import lines_of
 
 PATH = "/office/notices"
+SEAT = "/tablet"
 TRIALS_AN_HOUR = 5  # anybody's address can be typed in
 
 
@@ -70,7 +71,7 @@ def mail_trial(job: Job) -> Outcome:
     """Send the test message."""
     language = job.args["language"]
     subject, body = text(language, "notices.trial_subject"), text(language, "notices.when_mailed")
-    _send(job, job.args["address"], language, subject, [body])
+    _send(job, job.args["address"], subject, [body, _footer(job, language)])
     return Outcome("notices.trial_sent")
 
 
@@ -87,15 +88,20 @@ def _send_unread(job: Job, box: Row[Any], rows: Sequence[Row[Any]]) -> None:
     if entries:
         several = text(box.language, "notices.digest", count=len(entries))
         paragraphs = ["\n".join(filter(None, lines)) for lines in entries]
-        _send(job, box.address, box.language, several if entries[1:] else entries[0][0], paragraphs)
+        if not all(row.link.startswith(SEAT) for row in rows):  # a delegate has no office pages
+            paragraphs.append(_footer(job, box.language))
+        _send(job, box.address, several if entries[1:] else entries[0][0], paragraphs)
 
 
-def _send(job: Job, address: str, language: str, subject: str, paragraphs: list[str]) -> None:
+def _footer(job: Job, language: str) -> str:
+    choices = f"{job.settings.public_origins[0]}{PATH}/settings"
+    return f"-- \n{text(language, 'notices.choose')}: {choices}"
+
+
+def _send(job: Job, address: str, subject: str, paragraphs: list[str]) -> None:
     from office.kit.notices.smtp import send_mail  # only the worker needs the mail libraries
 
-    choices = f"{job.settings.public_origins[0]}{PATH}/settings"
-    footer = f"-- \n{text(language, 'notices.choose')}: {choices}"
-    send_mail(job.settings, address, subject, "\n\n".join((*paragraphs, footer)))
+    send_mail(job.settings, address, subject, "\n\n".join(paragraphs))
 
 
 MAIL = JobKind("notices.mail", mail_notices, attempts=30)  # about a day

@@ -109,6 +109,15 @@ def test_one_digest_a_day_and_at_once_what_is_due_today(office_db, smtp, work) -
         assert len(connection.execute(select(jobs)).all()) == 2
 
 
+def test_only_who_has_the_office_is_led_to_its_settings(office_db, smtp, work) -> None:
+    with write(office_db) as connection:
+        notify(connection, "lam", "jobs.notice_done", at("01 06:00"), link="/tablet", title="a")
+    work("01 07:00")
+    tell(office_db, "02 06:00", "b")
+    work("02 07:00")
+    assert ["/office/notices/settings" in one.get_content() for one in smtp.mails] == [False, True]
+
+
 def test_a_busy_server_is_tried_again_and_without_one_nothing_fails(office_db, smtp, work) -> None:
     tell(office_db, "01 06:00", "một")
     smtp.answer = "451 later"
