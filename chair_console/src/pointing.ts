@@ -1,11 +1,11 @@
 /** A finger or the mouse presses one key once, and leaves the keyboard to the gold key. */
 
-const KEYS = ".key:not(.gold), button.fact, .go, .seat";
+const KEYS = ".key, button.fact, .go, .seat";
 const OVER = "dialog, [role=menu]";
 
 const within = (event: Event, selector: string): Element | null => (event.target instanceof Element ? event.target.closest(selector) : null);
 
-/** A key that was pointed at keeps no focus, nor gets it back from its dialog: Enter would press it again. */
+/** A key that was pointed at keeps no focus, nor gets it back from its dialog: Enter or Space would press it again. */
 export function leaveKeyboardFree(): void {
   let pointed: Element | null = null;
   const release = (): void => {
@@ -15,6 +15,12 @@ export function leaveKeyboardFree(): void {
     if (within(event, OVER)) return;
     pointed = within(event, KEYS);
     release();
+  }, true);
+  // The gold key must not take the focus at all: to lose it would end a hold.
+  document.addEventListener("mousedown", (event) => {
+    if (!within(event, ".gold")) return;
+    event.preventDefault();
+    if (document.activeElement instanceof HTMLElement) document.activeElement.blur();
   }, true);
   document.addEventListener("focusin", release);
   document.addEventListener("keydown", (event) => {

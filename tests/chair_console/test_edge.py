@@ -100,6 +100,18 @@ async def test_enter_is_the_gold_keys_after_the_mouse_and_after_a_dialog(chamber
     await gold(page).get_by_text("Enter").wait_for(state="hidden")
 
 
+async def test_space_stops_the_clock_after_the_mouse_has_pressed_the_gold_key(
+    chamber: Chamber,
+) -> None:
+    await chamber.open(*TALKING)
+    page = await chamber.desk()
+    await press_gold(page, "Phạm Hữu Hồng Phong")
+    offered = await settled(page, "Yến")
+    await page.keyboard.press("Space")
+    await page.get_by_role("button", name="Tính giờ tiếp").wait_for()
+    assert await settled(page) == offered
+
+
 async def test_a_long_title_stands_whole_and_the_chair_prints(chamber: Chamber) -> None:
     await chamber.open(present(*PRESENT), OPENED)
     inserted = await chamber.ask(CHAIR, InsertItem(title=LONG, minutes=6, reason="Bổ sung"))
