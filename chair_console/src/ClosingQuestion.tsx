@@ -4,7 +4,7 @@ import type { JSX } from "preact";
 import { useModal } from "../../hub/client/parts/Dialog.tsx";
 import { Key } from "../../hub/client/parts/Key.tsx";
 import type { SittingShape } from "../../hub/client/protocol.ts";
-import { type Matter, openMatters, whenHeld } from "./closing.ts";
+import { type Matter, endsSitting, openMatters, whenHeld } from "./closing.ts";
 import type { Desk } from "./desk.ts";
 import { isLastSitting } from "./facts.ts";
 import { say, told } from "./words.ts";
@@ -54,7 +54,7 @@ function Ends({ desk, sitting, matters }: Props & { matters: readonly Matter[] }
   const off = matters.some(({ blocks }) => blocks) ? say("desk.left.blocked") : undefined;
   const end = async (session: boolean): Promise<void> => {
     desk.opened.value = undefined;
-    if (await desk.ask({ do: "CloseSitting", sitting: sitting.id }) && session) await desk.ask({ do: "CloseSession" });
+    if (await desk.ask(endsSitting(desk.facts.value, sitting.id)) && session) await desk.ask({ do: "CloseSession" });
   };
   const anyway = say(last ? "desk.left.close_anyway" : "desk.left.end_anyway", { count: matters.length });
   return (

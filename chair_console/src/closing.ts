@@ -1,7 +1,7 @@
 /** What a sitting would leave open if it ended now, each matter with the key that deals with it. */
 
 import { moment } from "../../hub/client/format.ts";
-import type { ItemShape, SittingShape, VotePart } from "../../hub/client/protocol.ts";
+import type { Command, ItemShape, SittingShape, VotePart } from "../../hub/client/protocol.ts";
 import { outcomeWord } from "../../hub/client/sheet-words.ts";
 import { starts } from "./act.ts";
 import type { Doing } from "./asking.ts";
@@ -52,12 +52,18 @@ function ofVote(f: Facts, vote: VotePart): Matter | undefined {
   return { ...matter, state, blocks: true, ...(declares ? { key: ["desk.left.declare"], does } : {}) };
 }
 
+const talking = (f: Facts): boolean => f.floor?.speech !== undefined || (nextToSpeak(f) !== undefined && phaseOf(f) !== "declared");
+
+/** An item that is listed for its speakers is only interrupted; one that lacks its vote returns anyhow. */
+export function endsSitting(f: Facts, sitting: string): Command {
+  return { do: "CloseSitting", sitting, ...(talking(f) ? { leave_waiting: true } : {}) };
+}
+
 /** An item that has had its say and its vote simply ends with the sitting. */
 function underWay(f: Facts): Matter | undefined {
   const item = itemOf(f, f.agenda?.under_way);
   const owed = f.desk?.ahead?.owed === true;
-  const talking = f.floor?.speech !== undefined || (nextToSpeak(f) !== undefined && phaseOf(f) !== "declared");
-  if (item === undefined || !(owed || talking)) return undefined;
+  if (item === undefined || !(owed || talking(f))) return undefined;
   return { number: numberOf(f.agenda, item.id), title: item.title, state: [owed ? "desk.left.under_way" : "desk.left.talking"], key: ["desk.left.go"] };
 }
 

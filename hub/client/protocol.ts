@@ -1975,10 +1975,16 @@ export interface CloseSession {
   readonly room?: string;
 }
 
-/** Close the sitting; speakers are thanked and items finished in every room. */
+/**
+ * Close the sitting; speakers are thanked and items finished in every room.
+ *
+ * With `leave_waiting` the hall's item is not finished: it waits for a later sitting, with its
+ * queue.
+ */
 export interface CloseSitting {
   readonly do: "CloseSitting";
   readonly sitting: string;
+  readonly leave_waiting?: boolean;
   readonly room?: string;
 }
 

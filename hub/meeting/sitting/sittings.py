@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, ClassVar
 from msgspec.structs import replace
 
 from hub.meeting.agenda.agenda import end_business, go_on_all, halt_all
-from hub.meeting.base import SECOND, Asked, Command, Event, Refused, Stamp
+from hub.meeting.base import HALL, SECOND, Asked, Command, Event, Refused, Stamp
 from hub.meeting.conditions import (
     checked_text,
     known_sitting,
@@ -89,10 +89,15 @@ class ResumeSitting(Command, frozen=True):
 
 
 class CloseSitting(Command, frozen=True):
-    """Close the sitting; speakers are thanked and items finished in every room."""
+    """Close the sitting; speakers are thanked and items finished in every room.
+
+    With `leave_waiting` the hall's item is not finished: it waits for a later sitting, with its
+    queue.
+    """
 
     allowed: ClassVar = CHAIR
     sitting: str
+    leave_waiting: bool = False
 
     def decide(self, meeting: Meeting, asked: Asked) -> list[Event]:
         refuse_outside_hall(self.room)
@@ -100,7 +105,11 @@ class CloseSitting(Command, frozen=True):
             raise Refused("sitting_not_open")
         refuse_open_vote(meeting)
         refuse_undeclared_vote(meeting)
-        ends = [end for room in meeting.rooms for end in end_business(meeting, room)]
+        ends = [
+            end
+            for room in meeting.rooms
+            for end in end_business(meeting, room, waits=self.leave_waiting and room == HALL)
+        ]
         return [*ends, SittingClosed(sitting=self.sitting)]
 
 

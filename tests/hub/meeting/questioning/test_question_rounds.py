@@ -7,6 +7,8 @@ from typing import TYPE_CHECKING
 
 import pytest
 
+from hub.meeting.agenda.agenda import StartItem
+from hub.meeting.agenda.onwards import left_open
 from hub.meeting.base import HALL, Refused
 from hub.meeting.kinds import RequestKind
 from hub.meeting.questioning.answering import GiveAnswer
@@ -23,6 +25,8 @@ from hub.meeting.questioning.question_views import questioning_part
 from hub.meeting.questioning.questioning import AskAgain, RegisterQuestion
 from hub.meeting.questioning.written_answers import AnswerDeferred, DeferAnswer
 from hub.meeting.rules.settings import Settings
+from hub.meeting.sitting.session import OpenSitting
+from hub.meeting.sitting.sittings import CloseSitting
 from hub.meeting.speaking.floor import EndSpeech, GiveFloor
 from hub.meeting.speaking.queue import SkipRequest
 from hub.meeting.speaking.speakers import WithdrawRequest
@@ -225,3 +229,14 @@ def test_whatever_is_done_no_question_is_lost_and_nobody_asks_twice(seed: int) -
     kept = floor.sitting.meeting.questioning
     assert kept.rounds
     assert any(one.answer for one in kept.questions.values())
+
+
+def test_a_round_that_the_end_of_the_sitting_interrupts_goes_on_in_the_next() -> None:
+    sitting = questioning(*FIVE)
+    three = questions(sitting, *FIVE[:3])
+    sitting.given((CHAIR, CallRound(questions=three)))
+    begun, queue = the_round(sitting), room(sitting).queue
+    sitting.given((CHAIR, CloseSitting(sitting="B1", leave_waiting=True)))
+    assert QUESTIONING in left_open(sitting.meeting)
+    sitting.given((CHAIR, OpenSitting(sitting="B2")), (CHAIR, StartItem(item=QUESTIONING)))
+    assert (the_round(sitting), room(sitting).queue) == (begun, queue)
