@@ -10,6 +10,7 @@ import { setting } from "../../hub/client/storage.ts";
 import type { Doing, Opened } from "./asking.ts";
 import { type Facts, type Shown, SECOND } from "./facts.ts";
 import { type Feed, createFeed } from "./feed.ts";
+import { createPassed } from "./passed.ts";
 import { type Phase, phaseOf } from "./phase.ts";
 import { outcomeText } from "./words.ts";
 import { type Explained, explain } from "../../hub/client/why.ts";
@@ -54,7 +55,7 @@ export interface Desk {
   show(panel: Panel, person?: string): void;
   /** Opens the answer to "why not?" beside what is happening; nothing happens where there is none. */
   tellWhy(why: Explained | undefined): void;
-  /** Offers this step no more, at this desk. */
+  /** Offers this step no more at this desk, until the sitting returns to the item. */
   passOver(step: string): void;
   /** Closes what stands over the rest, one layer at a time. */
   back(): void;
@@ -118,9 +119,9 @@ function momentOf(f: Facts): string {
 }
 
 export function createDesk(live: Live): Desk {
-  const passedOver = signal<ReadonlySet<string>>(new Set());
+  const passed = createPassed(computed(() => live.parts.agenda.value?.under_way));
   const remindedAt = signal(0);
-  const facts = factsOf(live, passedOver, remindedAt);
+  const facts = factsOf(live, passed.steps, remindedAt);
   const panel = signal<Panel>("phase");
   const person = signal("");
   const opened = signal<Opened | undefined>(undefined);
@@ -151,9 +152,7 @@ export function createDesk(live: Live): Desk {
       else opened.value = what.open;
     },
     show,
-    passOver(step) {
-      passedOver.value = new Set([...passedOver.peek(), step]);
-    },
+    passOver: (step) => passed.add(step),
     tellWhy: (why) => batch(() => {
       if (why === undefined) return;
       explained.value = why;

@@ -10,7 +10,7 @@ import { type Facts, itemOf } from "./facts.ts";
 import { prepares } from "./series.ts";
 import { type Phrase, say } from "./words.ts";
 
-/** One step on one matter: passed over once, it is not offered again there. */
+/** One step on one matter: the name under which the desk passes it over. */
 export function stepName(step: StepShape): string {
   const about = step.command?.do === "PrepareVote" ? step.command.about : undefined;
   return STEP + [said(step), step.item, step.of, about?.of, about?.part].filter(Boolean).join(":");
