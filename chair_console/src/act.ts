@@ -55,19 +55,22 @@ export function onwards(f: Facts, bold: Phrase, ready = true): NextAct | undefin
   };
 }
 
-/** Opened ahead of its turn and hardly begun, it was opened by mistake; a closing speech always was. */
-function strayed(f: Facts): boolean {
+/** Little of its time is used, nobody was asked to speak and nothing was decided. */
+function hardlyBegun(f: Facts): boolean {
   const item = itemOf(f, f.agenda?.under_way);
-  const before = itemOf(f, f.agenda?.order[(numberOf(f.agenda, item?.id) ?? 0) - 2]);
-  if (item === undefined || before === undefined || f.floor?.registration) return false;
-  if (f.vote?.item === item.id && f.vote.stage === "declared") return false;
-  const hardly = budget(item.used, item.started_at, item.minutes, f.now).used < Math.max(1, item.minutes / 4);
-  return stateOf(f.agenda, before) === "next" && (hardly || item.kind === "closing");
+  if (item === undefined || f.floor?.registration || (f.vote?.item === item.id && f.vote.stage === "declared")) return false;
+  return item.kind === "closing" || budget(item.used, item.started_at, item.minutes, f.now).used < Math.max(1, item.minutes / 4);
 }
 
-/** Out of order, an item that still has speakers or lacks its vote is only interrupted. */
+/** Opened ahead of its turn and hardly begun, it was opened by mistake; a closing speech always was. */
+function strayed(f: Facts): boolean {
+  const before = itemOf(f, f.agenda?.order[(numberOf(f.agenda, f.agenda?.under_way) ?? 0) - 2]);
+  return before !== undefined && stateOf(f.agenda, before) === "next" && hardlyBegun(f);
+}
+
+/** Out of order, an item that has hardly begun, still has speakers or lacks its vote is only interrupted. */
 export function starts(f: Facts, item: string): Doing {
-  const unfinished = f.desk?.ahead?.owed === true || f.floor?.speech !== undefined || nextToSpeak(f) !== undefined;
+  const unfinished = hardlyBegun(f) || f.desk?.ahead?.owed === true || f.floor?.speech !== undefined || nextToSpeak(f) !== undefined;
   const back = (numberOf(f.agenda, item) ?? 0) < (numberOf(f.agenda, f.agenda?.under_way) ?? 0);
   const waits = (back && strayed(f)) || (unfinished && item !== f.agenda?.next);
   return { command: { do: "StartItem", item, ...(waits ? { leave_waiting: true } : {}) } };

@@ -60,7 +60,8 @@ function checkingIn(f: Facts): NextAct | undefined {
   const sitting = sittingOf(f);
   if (sitting === undefined || !own?.may_vote || !f.may("OpenVote") || !f.may("CheckIn")) return undefined;
   const act = `${STEP}check_in:${sitting.id}`;
-  const early = sitting.stage === "planned" && tooEarly(f, sitting);
+  // Not for tomorrow's sitting; but with a quorum in the hall it is about to open, whatever was planned.
+  const early = sitting.stage === "planned" && !f.attendance?.quorate && tooEarly(f, sitting);
   if (early || f.attendance?.people[own.person] !== undefined || f.passedOver?.has(act)) return undefined;
   return {
     mode: "now", act, icon: "people", reason: own.name, label: ["desk.check_in"], small: DUE, bold: ["desk.check_in_why"],

@@ -1,6 +1,7 @@
 // The one sensible next act: what the gold key says, on whom, and whether it is time.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { starts } from "../../chair_console/src/act.ts";
 import { nextAct } from "../../chair_console/src/next-act.ts";
 import type { Facts } from "../../chair_console/src/facts.ts";
 import type { Command } from "../../hub/client/protocol.ts";
@@ -174,4 +175,20 @@ test("a chair who has not checked in is led to it before the sitting or a vote o
   for (const more of [{ session: session("planned") }, { vote: vote("prepared") }]) {
     assert.deepEqual(command({ ...absent, ...more }), { do: "CheckIn", sitting: "B1" });
   }
+});
+
+test("ahead of its time, the chair is led to check in only once the others have", () => {
+  const early = moment({ session: session("planned"), now: NINE - 120 * MINUTE }, ["presiding", "delegate"]);
+  const next = (quorate: boolean) => command({ ...early, attendance: { ...early.attendance!, people: {}, quorate } })?.do;
+  assert.deepEqual([next(false), next(true)], ["OpenSitting", "CheckIn"]);
+});
+
+test("an item that has hardly begun waits when another is taken out of order", () => {
+  const after = (used: number) => moment({
+    agenda: agenda([item("1", { stage: "under_way", minutes: 10, used }), item("2"), item("3")], { under_way: "1", next: "2" }),
+    floor: { ...floor([]), registration: false },
+  });
+  assert.deepEqual(starts(after(SECOND), "3"), { command: { do: "StartItem", item: "3", leave_waiting: true } });
+  assert.deepEqual(starts(after(SECOND), "2"), { command: { do: "StartItem", item: "2" } });
+  assert.deepEqual(starts(after(8 * MINUTE), "3"), { command: { do: "StartItem", item: "3" } });
 });
