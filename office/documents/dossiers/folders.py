@@ -88,9 +88,12 @@ def standings_where(
     """Count documents by item and standing without loading them, for every page shows the sum."""
     newest = select(func.max(versions.c.id)).select_from(SHELF).where(condition)
     ids = newest.group_by(versions.c.document).correlate(None)
-    facts = documents.c.item, versions.c.state, renditions.c.state.label("rendition_state")
+    facts = documents.c.item, versions.c.state, renditions.c.state
     rows = select(*facts, RETURNED).select_from(SHELF).where(versions.c.id.in_(ids))
-    return Counter((row.item, standing(row)) for row in connection.execute(rows))
+    return Counter(
+        (item, standing_of(state, rendition, returned=bool(returned)))
+        for item, state, rendition, returned in connection.execute(rows)
+    )
 
 
 def papers_where(connection: Connection, condition: ColumnElement[bool]) -> list[Paper]:
