@@ -170,6 +170,7 @@ export type RefusalReason =
   | "draft_decided"
   | "draft_in_list"
   | "draft_put_to_vote"
+  | "draft_still_listed"
   | "draft_taken_out"
   | "draft_twice"
   | "due_before_session"
@@ -4392,6 +4393,7 @@ export const BEHIND: { readonly [R in RefusalReason]?: Ground } = {
   draft_decided: "issue_by_issue",
   draft_in_list: "common_list",
   draft_put_to_vote: "amendments",
+  draft_still_listed: "common_list",
   due_before_session: "promises",
   election_next_round: "result_stands",
   election_postponed: "election_no_majority",

@@ -122,8 +122,16 @@ class DropItem(Command, frozen=True):
             raise Refused("item_dropped")
         if any(meeting.items[key].stage in BEGUN for key in with_parts(meeting, self.item)):
             raise Refused("item_begun")
+        _refuse_listed(meeting, with_parts(meeting, self.item))
         reason = adopted_reason(meeting, self.reason, content=True)
         return [ItemDropped(item=self.item, reason=reason)]
+
+
+def _refuse_listed(meeting: Meeting, items: Iterable[str]) -> None:
+    """Refuse to drop a draft that the vote on a consent list would adopt all the same."""
+    listed = {key for series in meeting.procedure.series.values() for key in series.together()}
+    if listed.intersection(items):
+        raise Refused("draft_still_listed")
 
 
 class ChangeItem(Command, frozen=True):

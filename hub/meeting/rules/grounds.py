@@ -119,7 +119,7 @@ _BEHIND: dict[str, str] = {
     "amendments_waiting": "too_many_amendments",
     "common_list": """
         consent_vote_opened consent_list_empty draft_in_list not_taken_out_by_you
-        vote_on_draft_prepared""",
+        draft_still_listed vote_on_draft_prepared""",
     "undo": "undo_too_late undo_overtaken nothing_to_undo vote_opened_since",
     "voting_in_person": """
         behalf_never_votes attends_on_behalf behalf_of_whom not_on_behalf""",

@@ -36,6 +36,12 @@ class Series(Struct, frozen=True, kw_only=True):
     at: int = 0
     dropped: str = ""  # the reason, where it was given up
 
+    def together(self) -> list[str | None]:
+        """Return the items that the one vote on this list decides; none if it is no such list."""
+        if self.kind is not SeriesKind.CONSENT or self.dropped:
+            return []
+        return [part.item for part in self.parts.values() if part.out_by is None]
+
 
 class Amendment(Struct, frozen=True, kw_only=True):
     """A change of a draft that somebody proposes: a person, or a body such as a committee."""

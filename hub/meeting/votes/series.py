@@ -10,12 +10,19 @@ from msgspec.structs import replace
 from hub.meeting.agenda.agenda_tree import known_item
 from hub.meeting.base import HALL, Asked, Command, Event, Refused, Stamp
 from hub.meeting.conditions import checked_text, refuse_closed_session
-from hub.meeting.kinds import ItemStage, Outcome, SeriesKind, SubjectKind, VoteStage
+from hub.meeting.kinds import Outcome, SeriesKind, SubjectKind, VoteStage
 from hub.meeting.people import Role
 from hub.meeting.state.procedure_state import Draft, Series
 from hub.meeting.state.vote_state import Subject
 from hub.meeting.votes.drafts import OF_A_SERIES, draft_decided
-from hub.meeting.votes.vote_subjects import known_part, known_series, outcome, series_on, vote_about
+from hub.meeting.votes.vote_subjects import (
+    known_part,
+    known_series,
+    outcome,
+    refuse_dropped,
+    series_on,
+    vote_about,
+)
 from hub.meeting.votes.votes import OVER, is_entitled
 
 if TYPE_CHECKING:
@@ -83,8 +90,7 @@ class PrepareSeries(Command, frozen=True):
         items = [known_item(meeting, part.item or "") for part in self.parts]
         if len({item.id for item in items}) < len(items):
             raise Refused("draft_twice")
-        if any(item.stage is ItemStage.DROPPED for item in items):
-            raise Refused("item_dropped")
+        refuse_dropped(meeting, (item.id for item in items))
         if any(draft_decided(meeting, item.id) for item in items):
             raise Refused("draft_decided")
         listed = set(_listed(meeting))
@@ -196,6 +202,7 @@ class PutBack(Command, frozen=True):
             raise Refused("draft_in_list")
         if part.out_by != asked.actor and not DESK & asked.roles(meeting, self.room):
             raise Refused("not_taken_out_by_you")
+        refuse_dropped(meeting, (part.item,))
         apart = Subject(kind=SubjectKind.ISSUE, of=self.series, part=self.part)
         if outcome(meeting, apart) is not Outcome.WAITING:
             raise Refused("vote_on_draft_prepared")

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from hub.meeting.agenda.agenda_changes import differences, events_of
 from hub.meeting.agenda.purposes import is_procedural
 from hub.meeting.base import Refused
-from hub.meeting.kinds import Outcome, SeriesKind, SubjectKind, VoteStage
+from hub.meeting.kinds import ItemStage, Outcome, SeriesKind, SubjectKind, VoteStage
 from hub.meeting.state.vote_state import Subject
 from hub.meeting.votes.drafts import OF_A_SERIES, deciding, draft_decided
 from hub.meeting.votes.votes import put_by
@@ -193,6 +193,7 @@ def _refuse_in_series(meeting: Meeting, series: Series, about: Subject) -> None:
         part = known_part(series, about.part)
         if not issues and part.out_by is None:
             raise Refused("draft_in_list")
+        refuse_dropped(meeting, (part.item,))
         _refuse_unamended(meeting, () if issues else (part.item,))
     elif issues is not (about.kind is SubjectKind.WHOLE) or about.part:
         raise Refused("wrong_subject")
@@ -201,10 +202,17 @@ def _refuse_in_series(meeting: Meeting, series: Series, about: Subject) -> None:
             raise Refused("issues_unfinished", count=count)
         _refuse_unamended(meeting, (series.item,))
     else:
-        listed = [part.item for part in series.parts.values() if part.out_by is None]
+        listed = series.together()
         if not listed:
             raise Refused("consent_list_empty")
+        refuse_dropped(meeting, listed)
         _refuse_unamended(meeting, listed)
+
+
+def refuse_dropped(meeting: Meeting, items: Iterable[str | None]) -> None:
+    """Raise Refused where one of these drafts was taken off the programme."""
+    if any(meeting.items[key].stage is ItemStage.DROPPED for key in items if key in meeting.items):
+        raise Refused("item_dropped")
 
 
 def _refuse_agenda(meeting: Meeting, about: Subject) -> None:

@@ -9,7 +9,7 @@ from hub.meeting import views
 from hub.meeting.agenda.programme import DropItem
 from hub.meeting.base import HALL
 from hub.meeting.eyes import Eyes
-from hub.meeting.kinds import Outcome, SubjectKind
+from hub.meeting.kinds import Outcome, SeriesKind, SubjectKind
 from hub.meeting.state.vote_state import Subject
 from hub.meeting.votes.amendments import (
     AmendmentMoved,
@@ -138,7 +138,7 @@ def test_a_list_waits_for_the_amendments_of_its_drafts() -> None:
     world = Draft()
     series = world.meeting.next_id
     parts = (Part(title="Một", item="2"), Part(title="Hai", item="3"))
-    world.given((CLERK, PrepareSeries(kind="consent", title="Danh sách", parts=parts)))  # type: ignore[arg-type]
+    world.given((CLERK, PrepareSeries(kind=SeriesKind.CONSENT, title="Danh sách", parts=parts)))
     about = Subject(kind=SubjectKind.CONSENT, of=series)
     world.refused(CHAIR, PrepareVote(title="Cả hai", about=about), "amendments_unsettled")
 

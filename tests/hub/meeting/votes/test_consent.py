@@ -6,6 +6,8 @@ from hypothesis import given as for_any
 from hypothesis import strategies as st
 from msgspec.structs import replace
 
+from hub.meeting.agenda.programme import DropItem, ItemDropped
+from hub.meeting.base import Stamp
 from hub.meeting.eyes import Eyes
 from hub.meeting.kinds import Outcome, SubjectKind
 from hub.meeting.sitting.rooms import AddRoom
@@ -18,7 +20,7 @@ from hub.meeting.votes.series import (
 )
 from hub.meeting.votes.vote_opening import OpenVote
 from tests.hub.meeting.sentences import CHAIR, CLERK
-from tests.hub.meeting.serial import LIST, Series
+from tests.hub.meeting.serial import LIST, WHY, Series
 
 
 def test_a_list_is_voted_on_at_once_and_its_result_is_each_drafts() -> None:
@@ -62,6 +64,25 @@ def test_a_draft_is_put_back_only_by_whom_took_it_out() -> None:
         .given(("A5", out), (CHAIR, world.prepare(SubjectKind.ISSUE, "1")))
         .refused("A5", back, "vote_on_draft_prepared")
     )
+
+
+def test_a_draft_leaves_the_list_before_it_leaves_the_programme_and_stays_out() -> None:
+    world, drop = Series(LIST), DropItem(item="d2", reason=WHY)
+    (
+        world.refused(CHAIR, drop, "draft_still_listed")
+        .given(("A5", TakeOut(series=world.series_id, part="2")), (CHAIR, drop))
+        .refused("A5", PutBack(series=world.series_id, part="2"), "item_dropped")
+        .refused(CHAIR, world.prepare(SubjectKind.ISSUE, "2"), "item_dropped")
+    )
+    world.decided(SubjectKind.CONSENT)
+    assert [draft_decided(world.meeting, key) for key in ("d1", "d2", "d3")] == [True, False, True]
+
+
+def test_a_list_in_which_an_older_record_left_a_dropped_draft_is_not_voted_on() -> None:
+    world = Series(LIST)
+    stamp = Stamp(world.meeting.number, world.meeting.at, CHAIR)
+    world.meeting = ItemDropped(item="d2", reason=WHY).apply(world.meeting, stamp)
+    world.refused(CHAIR, world.prepare(SubjectKind.CONSENT), "item_dropped")
 
 
 def test_the_desk_takes_a_draft_out_for_a_delegate_who_asked_aloud() -> None:
