@@ -129,7 +129,7 @@ async def approved(hall: Electing) -> None:
     await form.get_by_label("Số văn bản").fill("1234/QĐ-TTg")
     await form.get_by_label("Ngày văn bản").fill("2026-12-20")
     await form.get_by_role("button", name="Ghi nhận").click()
-    await page.get_by_text("Đã phê chuẩn: 1234/QĐ-TTg").wait_for()
+    await page.get_by_text("Đã phê chuẩn: 1234/QĐ-TTg, 20/12/2026").wait_for()
     assert await waiting.count() == 2
     await why_it_ended_so(page)
 

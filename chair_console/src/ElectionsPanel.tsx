@@ -3,6 +3,7 @@
 import type { JSX } from "preact";
 import { Key } from "../../hub/client/parts/Key.tsx";
 import type { CandidateShape, ElectionShape, PostShape } from "../../hub/client/protocol.ts";
+import { day } from "../../hub/client/questioning.ts";
 import { outcomeShort, sayBallot } from "../../hub/client/sheet-words.ts";
 import type { Desk } from "./desk.ts";
 import { type Facts, nameOf } from "./facts.ts";
@@ -93,7 +94,7 @@ function proposed(f: Facts, post: PostShape, one: CandidateShape): string {
 
 function stateOf(post: PostShape, one: CandidateShape): string {
   if (one.withdrawn !== undefined) return sayBallot("ballots.election.withdrawn", { reason: one.withdrawn });
-  if (one.approved !== undefined) return sayBallot("ballots.election.approved", { document: one.approved, date: one.approved_on ?? "" });
+  if (one.approved !== undefined) return sayBallot("ballots.election.approved", { document: one.approved, date: day(one.approved_on ?? "") });
   if (one.ended === undefined) return "";
   const waits = one.ended === "elected" && post.approved_by !== "";
   return waits ? sayBallot("ballots.election.waits", { by: post.approved_by }) : outcomeShort(one.ended);

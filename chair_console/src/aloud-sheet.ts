@@ -40,10 +40,11 @@ function personal(sheet: SheetShape, result: SheetResultShape, row: number): str
 function elected(council: string, sheet: SheetShape, result: SheetResultShape): string[] {
   return groupsOf(sheet).flatMap(({ post: part, rows }) => {
     const named = (outcome: string): (string | undefined)[] => rows.filter((row) => result.lines[row]?.outcome === outcome).map((row) => sheet.lines[row]?.name);
-    const [chosen, tied, post] = [named("elected"), named("tied"), part?.name ?? ""];
+    const [chosen, tied, younger, post] = [named("elected"), named("tied"), named("younger"), part?.name ?? ""];
     const seats = (part?.seats ?? 0) - chosen.length;
     return [
       ...(chosen.length > 0 ? [say("desk.aloud_elected", { council, post, names: chosen.join(", ") })] : []),
+      ...(younger.length > 0 ? [say("desk.aloud_younger", { names: younger.join(", ") })] : []),
       ...(tied.length > 0 ? [say("desk.aloud_tied", { names: tied.join(", ") })] : []),
       ...(seats > 0 ? [say("desk.aloud_vacant", { post, seats })] : []),
     ];

@@ -48,3 +48,8 @@ export function figureWord(what: string): string {
   const key = what === "line_invalid" ? "ballots.line_invalid" : known(`ballots.mark.${what}`) ? `ballots.mark.${what}` : `ballots.${what}`;
   return known(key) ? sayBallot(key) : what;
 }
+
+/** Somebody who stood and was not elected: said, and not shouted. */
+export function isLost(outcome: string | undefined): boolean {
+  return outcome === "not_reached" || outcome === "outvoted" || outcome === "younger";
+}

@@ -56,6 +56,9 @@ test("an election names who is elected, who is tied and what stays vacant", () =
   const words = said(true, { sheet, sheet_result: { issued: 5, returned: 5, valid: 5, invalid: 0, of: 5, total: 5, lines } });
   assert.match(words, /An, ứng cử chức vụ Phó Chủ tịch: 4 phiếu đồng ý \(80,00 %\)/u);
   assert.match(words, /đã bầu An giữ chức vụ Phó Chủ tịch\. \| Bình, Chi có số phiếu bằng nhau\. \| .* còn 1 người/u);
+  const byAge = lines.map((line, row) => ({ ...line, outcome: row < 2 ? "elected" : "younger" }));
+  const settled = said(true, { sheet, sheet_result: { issued: 5, returned: 5, valid: 5, invalid: 0, of: 5, total: 5, lines: byAge } });
+  assert.match(settled, /đã bầu An, Bình giữ chức vụ Phó Chủ tịch\. \| Chi bằng phiếu với người trúng cử nhưng ít tuổi hơn/u);
 });
 
 test("figures are called the desk's alone only when they are", () => {

@@ -3,7 +3,7 @@
 import type { JSX } from "preact";
 import { share } from "../figures.ts";
 import type { LineResultShape, SheetLineShape, SheetResultShape, SheetShape } from "../protocol.ts";
-import { markWord, outcomeShort, outcomeWord, sayBallot } from "../sheet-words.ts";
+import { isLost, markWord, outcomeShort, outcomeWord, sayBallot } from "../sheet-words.ts";
 import { language } from "../theme.ts";
 import { SheetMark, markColour } from "./SheetMark.tsx";
 
@@ -56,7 +56,7 @@ interface RowProps { row: number; sheet: SheetShape; line: LineResultShape; prov
 
 function Row({ row, sheet, line, provisional }: RowProps): JSX.Element {
   const outcome = line.outcome ?? "";
-  const told = outcome !== "none" && outcome !== "not_reached" && outcome !== "outvoted";
+  const told = outcome !== "none" && !isLost(outcome);
   return (
     <tr class={told && !provisional ? "told" : ""}>
       <td class="no">{row + 1}</td>

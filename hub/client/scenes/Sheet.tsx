@@ -8,7 +8,7 @@ import { matterOf } from "../matter.ts";
 import { DrumClock } from "../parts/DrumClock.tsx";
 import { SheetMark } from "../parts/SheetMark.tsx";
 import type { LineResultShape, SheetResultShape, SheetShape, VotePart } from "../protocol.ts";
-import { headWord, kindWord, outcomeShort, postWord, sayBallot } from "../sheet-words.ts";
+import { headWord, isLost, kindWord, outcomeShort, postWord, sayBallot } from "../sheet-words.ts";
 import { language } from "../theme.ts";
 import { Question } from "./Matter.tsx";
 import { type Picture, stoppedAt } from "./picture.ts";
@@ -119,11 +119,6 @@ function follows({ outcome }: LineResultShape): string | undefined {
   return outcome === undefined || outcome === "none" ? undefined : outcomeShort(outcome);
 }
 
-/** Somebody who stood and was not elected: said, and not shouted. */
-function isLost({ outcome }: LineResultShape): boolean {
-  return outcome === "not_reached" || outcome === "outvoted";
-}
-
 function Figures({ sheet, line, row }: { sheet: SheetShape; line: LineResultShape | undefined; row: number }): JSX.Element | null {
   if (line === undefined) return null;
   const outcome = follows(line);
@@ -133,7 +128,7 @@ function Figures({ sheet, line, row }: { sheet: SheetShape; line: LineResultShap
       {sheet.marks.map((mark) => (
         <span key={mark} class="w-figure"><b>{line.counts[mark] ?? 0}</b>{mark !== "not_chosen" && <small>{share(line.percent[mark] ?? 0, language.value)}</small>}</span>
       ))}
-      {outcome !== undefined && <b class={isLost(line) ? "w-outcome w-lost" : "w-outcome"}>{outcome}</b>}
+      {outcome !== undefined && <b class={isLost(line.outcome) ? "w-outcome w-lost" : "w-outcome"}>{outcome}</b>}
     </div>
   );
 }

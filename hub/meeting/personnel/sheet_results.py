@@ -30,6 +30,7 @@ class Standing(StrEnum):
     ELECTED = "elected"
     TIED = "tied"  # as many votes as another, for one seat too few
     OUTVOTED = "outvoted"  # enough votes, but others had more
+    YOUNGER = "younger"  # as many votes as an older one who is elected; recorded as outvoted
     NOT_REACHED = "not_reached"  # not more than half of all delegates
 
 
@@ -57,6 +58,23 @@ def outcomes(vote: Vote) -> tuple[str, ...]:
         return tuple(rating_consequence(low, total, limits).value for low in lows)
     against = [count[SheetMark.NO_CONFIDENCE] for count in counts]
     return tuple(confidence_vote_consequence(one, total, limits).value for one in against)
+
+
+def as_told(vote: Vote, recorded: tuple[str, ...]) -> tuple[str, ...]:
+    """Return the outcomes for people to read: who lost by age did not have fewer votes.
+
+    The journal has one word for both, and a recount of an older record must find it again.
+    """
+    if Standing.OUTVOTED not in recorded or vote.sheet_tally is None:
+        return recorded
+    lines = zip(sheet_of(vote).lines, vote.sheet_tally.lines, strict=True)
+    scores = [(line.part, counted.counts[SheetMark.CHOSEN]) for line, counted in lines]
+    ends = list(zip(scores, recorded, strict=True))
+    won = {score for score, end in ends if end == Standing.ELECTED}
+    return tuple(
+        Standing.YOUNGER.value if end == Standing.OUTVOTED and score in won else end
+        for score, end in ends
+    )
 
 
 def _elected(vote: Vote, votes: list[int]) -> tuple[str, ...]:
@@ -111,7 +129,8 @@ class SheetDeclared(Event, frozen=True):
         result = SheetResult(
             outcomes=self.outcomes, needed=self.needed, base=self.base, digest=stamp.previous
         )
-        meeting = elected(meeting, meeting.votes[self.vote], self.outcomes)
+        vote = meeting.votes[self.vote]
+        meeting = elected(meeting, vote, as_told(vote, self.outcomes))
         return with_vote(
             meeting,
             self.vote,

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from hub.meeting.kinds import VoteStage
 from hub.meeting.personnel import sheet_shapes as shapes
 from hub.meeting.personnel.sheet_counts import Difference, differences
-from hub.meeting.personnel.sheet_results import base_of, outcomes
+from hub.meeting.personnel.sheet_results import as_told, base_of, outcomes
 from hub.meeting.personnel.sheets import LETTERS, MARKS, InvalidScope, LineTally
 from hub.meeting.rules.thresholds import needed, percent
 from hub.meeting.votes.votes import frozen_of, sheet_of
@@ -73,7 +73,7 @@ def sheet_result(vote: Vote) -> shapes.SheetResultShape | None:
     tally = vote.sheet_tally
     if tally is None:
         return None
-    base, followed = base_of(vote), outcomes(vote)
+    base, followed = base_of(vote), as_told(vote, outcomes(vote))
     return shapes.SheetResultShape(
         issued=tally.issued,
         returned=tally.returned,

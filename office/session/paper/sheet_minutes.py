@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from hub.catalogue import text
 from hub.meeting.kinds import Form, VoteStage
-from hub.meeting.personnel.sheet_results import Standing, base_of, outcomes
+from hub.meeting.personnel.sheet_results import Standing, as_told, base_of, outcomes
 from hub.meeting.personnel.sheets import MARKS, SheetKind
 from hub.meeting.rules.thresholds import percent
 from hub.meeting.sitting.namesakes import told_apart
@@ -128,7 +128,7 @@ class Record:
         """Return what follows for whom; before it is declared nobody's paper says so."""
         if self.vote.stage is not VoteStage.DECLARED or self.tally is None:
             return (Text(self.say("open", dots=DOTS * 4)),)
-        ended = zip(self.sheet.lines, outcomes(self.vote), strict=True)
+        ended = zip(self.sheet.lines, as_told(self.vote, outcomes(self.vote)), strict=True)
         told = [(line.name, self._follows(line, end)) for line, end in ended if end not in SILENT]
         told += self._vacant()
         nobody = "nobody_elected" if self.sheet.kind is SheetKind.ELECTION else "nobody"

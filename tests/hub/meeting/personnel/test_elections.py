@@ -16,6 +16,7 @@ from hub.meeting.personnel.elections import (
 )
 from hub.meeting.personnel.sheet_ballots import DropSheet
 from hub.meeting.personnel.sheet_counts import EnterSheets
+from hub.meeting.personnel.sheet_views import sheet_result
 from hub.meeting.personnel.sheets import LineTally, SheetMark, SheetStyle
 from hub.meeting.state.election_state import Nomination, Post
 from hub.meeting.votes.committee import ChooseCommittee
@@ -103,6 +104,19 @@ def test_a_tie_for_the_last_seat_goes_to_the_older_where_it_is_settled_so() -> N
     hall.result(yyx=28, yxy=28, xyy=24)
     assert hall.outcomes() == ("elected", "outvoted", "elected")
     assert hall.elected() == ["An", "Chi"]
+
+
+@pytest.mark.parametrize(("more", "told"), [(0, "younger"), (1, "outvoted")])
+def test_who_loses_by_age_is_not_said_to_have_fewer_votes(more: int, told: str) -> None:
+    hall = Electing(election_tie="older").planned(DEPUTY)
+    hall.named("pct", "An", born="1970-01-01").named("pct", "Bình", born="1975-05-05")
+    hall.named("pct", "Chi", born="1972-02-02").listed().round("pct")
+    hall.result(yyx=27, yxy=27 + more, xyy=24)
+    shown = sheet_result(hall.vote)
+    assert shown is not None
+    assert [line.outcome for line in shown.lines] == ["elected", told, "elected"]
+    assert list(hall.election.last.values()) == ["elected", told, "elected"]
+    assert hall.outcomes() == ("elected", "outvoted", "elected")  # as older records have it
 
 
 def test_without_birth_dates_age_decides_nothing() -> None:

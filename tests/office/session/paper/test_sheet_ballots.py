@@ -9,7 +9,8 @@ from hub.meeting.kinds import Form
 from hub.meeting.personnel.sheet_preparing import PrepareConfidenceVote, PrepareRating
 from hub.meeting.personnel.sheets import SheetStyle
 from office.session.paper.as_pdf import as_pdf
-from office.session.paper.blocks import EMPTY, Ballots, Sheet
+from office.session.paper.blocks import EMPTY, Ballots, Facts, Sheet
+from office.session.paper.sheet_minutes import Record
 from office.session.paper.sheets import Asked, sheet
 from tests.hub.meeting.electing import CHIEF, DEPUTY, Electing
 from tests.hub.meeting.personnel.ratings import RATED, Personnel, office_holders
@@ -104,3 +105,13 @@ def test_a_second_round_names_its_round_and_the_seats_left(title: str, more: str
     heading = f"Vòng 2, bầu 1 người: Phó Chủ tịch UBND{more}"
     assert sheet("minutes", asked).subtitle == heading
     assert heading in pages(ballot(hall)[0])[0]
+
+
+def test_the_counting_record_says_that_age_decided() -> None:
+    hall = Electing(election_tie="older").planned(DEPUTY)
+    hall.named("pct", "An", born="1970-01-01").named("pct", "Bình", born="1975-05-05")
+    hall.named("pct", "Chi", born="1972-02-02").listed().round("pct")
+    hall.result(yyx=28, yxy=28, xyy=24)
+    conclusions = Record(hall.meeting, hall.vote, "vi", counts=False).outcome()[-1]
+    assert isinstance(conclusions, Facts)
+    assert ("Bình", "Bằng phiếu với người trúng cử nhưng ít tuổi hơn") in conclusions.rows
