@@ -48,4 +48,7 @@ def main(memory: int, seconds: int, source: int, made: int) -> None:
 
 if __name__ == "__main__":
     os.environ["OMP_THREAD_LIMIT"] = "1"  # more threads make tesseract no faster
-    main(*map(int, sys.argv[1:]))
+    try:
+        main(*map(int, sys.argv[1:]))
+    except BrokenPipeError:  # the worker has stopped; Python's own exit would flush and fail again
+        os._exit(0)
