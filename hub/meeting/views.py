@@ -57,7 +57,7 @@ if TYPE_CHECKING:
 # What the parts read of rooms: a change of scene on the wall makes nobody look at the agenda anew.
 _PLACES = ("id", "name", "kind", "joins", "presiding")
 _BUSINESS = (*_PLACES, "item", "registration", "debate", "queue", "parked", "moved")
-_FLOOR = (*_BUSINESS, "speech", "interrupted", "microphones")
+_FLOOR = (*_BUSINESS, "speech", "interrupted", "microphones", "secretary")  # never shut out
 
 
 def of_rooms(look: Look, names: tuple[str, ...]) -> tuple[object, ...]:

@@ -11,7 +11,9 @@ from hub.meeting.base import HALL
 from hub.meeting.eyes import Eyes
 from hub.meeting.people import Role
 from hub.meeting.shape import Shape
-from tests.hub.meeting.sentences import CHAIR, Sitting85
+from hub.meeting.sitting.summaries import AppointGroupSecretary
+from tests.hub.meeting.sentences import CHAIR, CLERK, Sitting85
+from tests.hub.meeting.sitting.test_discussion import Groups
 from tests.hub.meeting.voting import PRESENT_80, Voting
 
 ALL = {"session", "agenda", "vote", "votes", "proceedings", "versions"}
@@ -73,3 +75,11 @@ def test_what_has_no_value_in_a_shape_is_none_and_nothing_else() -> None:
     assert len(kinds) > 20
     for kind in kinds:
         assert {field.default for field in fields(kind)} <= {None, NODEFAULT}, kind
+
+
+def test_a_groups_queue_is_made_anew_when_a_guest_in_it_becomes_its_secretary() -> None:
+    """A closed sitting shuts out a guest, but not a secretary."""
+    world = Groups().begun()
+    before = views.reads("floor", views.Look(world.meeting, "to2", Eyes.DESK))
+    world.given((CLERK, AppointGroupSecretary(room="to2", to="I1")))
+    assert views.reads("floor", views.Look(world.meeting, "to2", Eyes.DESK)) != before
