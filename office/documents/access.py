@@ -97,6 +97,15 @@ def version_for(connection: Connection, typed: str, condition: ColumnElement[boo
     return found
 
 
+def version_in_office(connection: Connection, typed: str, reader: Reader) -> Row[Any]:
+    """Return the version for a page of the office; whoever has lost it is told why."""
+    lost = withdrawn_from(reader) & ~findable(reader) & (versions.c.id == id_in(typed))
+    if gone := connection.execute(shelved(lost)).first():
+        named = {"title": gone.title, "number": gone.number}
+        raise Refused("documents.was_withdrawn", because=gone.withdrawn_because, **named)
+    return version_for(connection, typed, findable(reader))
+
+
 def _addressed(reader: Reader) -> ColumnElement[bool]:
     if reader.roles & KEEPERS:
         return true()

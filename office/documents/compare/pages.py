@@ -11,7 +11,7 @@ from sqlalchemy import Row, select
 
 from hub.catalogue import text
 from hub.meeting.base import Refused
-from office.documents.access import findable, reader_of, shelved, version_for
+from office.documents.access import findable, reader_of, shelved, version_in_office
 from office.documents.compare.counting import encoded_lines, texts_of
 from office.documents.compare.rules import Line
 from office.documents.compare.table import as_table, fate_told, label, stretches
@@ -96,7 +96,7 @@ def _keep(ask: Ask, own: dict[str, Any], answer: tuple[str, str]) -> None:
 def _compared(ask: Ask) -> Compared:
     allowed, wanted = findable(reader_of(ask)), id_in(ask.query.get("with", ""))
     with ask.site.office.connect() as connection:
-        new = version_for(connection, ask.path["version"], allowed)
+        new = version_in_office(connection, ask.path["version"], reader_of(ask))
         before = allowed & (versions.c.document == new.document) & (versions.c.number < new.number)
         earlier = list(connection.execute(shelved(before).order_by(versions.c.number)))
         if not earlier:

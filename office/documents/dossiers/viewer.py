@@ -9,7 +9,7 @@ from sqlalchemy import select
 
 from hub.auth import accounts
 from hub.meeting.base import Refused
-from office.documents.access import findable, reader_of, version_for
+from office.documents.access import findable, reader_of, version_in_office
 from office.documents.compare.counting import changes_of
 from office.documents.content import GRID, Word
 from office.documents.dossiers.folders import papers_where
@@ -68,7 +68,7 @@ def _roles(ask: Ask, session: int) -> frozenset[Role]:
 
 
 def _asked(connection: Connection, ask: Ask) -> Row[Any]:
-    return version_for(connection, ask.path["version"], findable(reader_of(ask)))
+    return version_in_office(connection, ask.path["version"], reader_of(ask))
 
 
 def _pages_with(connection: Connection, rendition: int, query: Query) -> list[int]:

@@ -1,5 +1,6 @@
 """Reading a version in the office."""
 
+from tests.hub.meeting.sentences import CHAIR
 from tests.office.documents.papers import Papers
 from tests.office.secretariat import Secretariat
 
@@ -17,3 +18,17 @@ def test_a_version_opens_where_the_sought_words_are(office: Secretariat, papers:
     assert "No page has" in clerk.open(f"{at}?q=lua+dai+bieu").text
     assert clerk.browser.get(f"{at}/original").content.startswith(b"%PDF")
     assert clerk.open("/office/documents/versions/77").status_code == 400
+
+
+def test_whoever_had_a_withdrawn_version_is_told_why(office: Secretariat, papers: Papers) -> None:
+    had, never = papers.add(), papers.add(to=["A5"])
+    papers.withdraw(had)
+    papers.withdraw(never)
+    chair, clerk = office.opens().visitor(CHAIR), office.visitor("C1")
+    at = "/office/documents/versions"
+    for page in (f"{at}/{had}", f"{at}/{had}/original"):
+        answer = chair.open(page)
+        assert answer.status_code == 400
+        assert "was withdrawn. Reason: Trang 2 mờ" in answer.text
+    assert "Trang 2 mờ" not in chair.open(f"{at}/{never}").text
+    assert "Trang 2 mờ" in clerk.open(f"{at}/{never}").text
