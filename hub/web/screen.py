@@ -8,6 +8,7 @@ from hub.auth import desks
 from hub.meeting.base import HALL, Refused
 from hub.web.asking import shown
 from hub.web.bundle import screen_page
+from hub.web.desks import own_page
 from hub.web.rendering import dressed
 from hub.web.sessions import StillOpening
 
@@ -48,6 +49,8 @@ def screen_endpoint(
     """Return the endpoint of a live screen's page; `?session=` names another than the current."""
 
     def answer(ask: Ask) -> Response:
+        if kind == "desk" and not ask.query and (own := own_page(ask)).startswith("/desk?"):
+            return ask.go(own)  # the hall's desk would turn a group's leader away
         session = ask.query.get("session", "")
         number = session if session.isdecimal() else ""
         if number and len(number) <= DIGITS:

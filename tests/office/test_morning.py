@@ -61,6 +61,7 @@ def test_at_a_desk_a_pin_gives_each_their_place_and_no_more(office: Secretariat)
     assert signs_in(machine, "A5", office.pin_of("A5")) == "/tablet"
     assert machine.open("/desk").status_code == 303
     assert signs_in(machine, "A4", office.pin_of("A4")) == "/desk?room=to1"
+    assert machine.open("/desk").headers["location"] == "/desk?room=to1"
     more = frozenset({Role.ADMINISTRATOR, Role.CLERK})
     accounts.set_standing(office.hub.doors, CHAIR, more, By("admin", ""), 1)
     assert signs_in(machine, CHAIR, office.pin_of(CHAIR)) == "/desk"
