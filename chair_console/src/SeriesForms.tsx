@@ -4,7 +4,7 @@ import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { DraftShape, ItemShape, SeriesShape } from "../../hub/client/protocol.ts";
 import type { Desk } from "./desk.ts";
-import { type Facts, delegatesOf, isHere, numberOf } from "./facts.ts";
+import { type Facts, delegatesOf, isHere, itemOf, numberOf } from "./facts.ts";
 import { FormFrame } from "./FormFrame.tsx";
 import { say } from "./words.ts";
 
@@ -27,18 +27,11 @@ export function IssuesForm({ desk, item }: { desk: Desk; item: ItemShape }): JSX
   );
 }
 
-/** Drafts still ahead, or being dealt with: what there can be a resolution on. */
-function candidates(f: Facts): readonly ItemShape[] {
-  const kinds = new Set(["draft_resolution", "submission", "vote"]);
-  return (f.agenda?.order ?? []).flatMap((id) => f.agenda?.items[id] ?? [])
-    .filter(({ kind, stage }) => kinds.has(kind) && (stage === "planned" || stage === "under_way"));
-}
-
 export function ConsentForm({ desk }: { desk: Desk }): JSX.Element {
   const f = desk.facts.value;
   const [chosen, choose] = useState<readonly string[]>([]);
   const [title, name] = useState(say("desk.series_consent_title"));
-  const all = candidates(f);
+  const all = (f.desk?.ahead?.drafts ?? []).flatMap((id) => itemOf(f, id) ?? []);
   const submit = (): Promise<boolean> => {
     const parts = all.filter(({ id }) => chosen.includes(id)).map((item) => ({ title: item.title, item: item.id }));
     return desk.ask({ do: "PrepareSeries", kind: "consent", title: title.trim(), parts });

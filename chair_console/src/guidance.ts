@@ -69,7 +69,9 @@ function label(f: Facts, step: StepShape): Phrase {
 /** Without groups of issues there are no rounds, answers or promises: the chair should know before it begins. */
 function why(f: Facts, step: StepShape): Phrase {
   const unprepared = step.kind === "discuss" && itemOf(f, step.item)?.kind === "questioning" && f.questioning?.respondent === undefined;
-  return [unprepared ? "desk.no_respondent" : `desk.step_why.${said(step)}`];
+  if (!unprepared) return [`desk.step_why.${said(step)}`];
+  const proposed = Object.values(f.questioning?.groups ?? {}).some(({ stage, item }) => stage === "proposed" && (item ?? step.item) === step.item);
+  return [proposed ? "desk.issues_undecided" : "desk.no_respondent"];
 }
 
 /** These wait for the end of a presentation; everything else is the item's own business. */

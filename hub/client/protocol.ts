@@ -631,7 +631,9 @@ export interface AttendancePart {
  * A waiting request; `turns` is how often the person has spoken in the session.
  *
  * `question` is the question it is about, in part `questioning`. `shut_out`: a closed sitting
- * keeps the person from speaking just now. `time_left` is the rest of a postponed speech.
+ * keeps the person from speaking just now. `away`: the person is shut out or absent, keeps the
+ * place but is not called, and does not count as waiting. `time_left` is the rest of a postponed
+ * speech.
  */
 export interface QueueShape {
   readonly id: string;
@@ -644,6 +646,7 @@ export interface QueueShape {
   readonly shut_out?: boolean;
   readonly question?: string;
   readonly time_left?: number;
+  readonly away?: boolean;
 }
 
 /** Who may be heard: `open` has everybody who may just now, the speaker included unless cut. */
@@ -1428,7 +1431,8 @@ export interface StepShape {
  * ids of the remaining agenda items, in the suggested order. `in_groups` are the ids of group
  * discussions that have not ended. `owed` is true while the current item still needs its vote.
  * `minutes` is the id of the item that has yet to adopt the minutes. `away` lists queued speakers
- * and office-holders who are absent or excluded from a closed sitting.
+ * and office-holders who are absent or excluded from a closed sitting. `drafts` are the ids of the
+ * items whose drafts can still go into a common list.
  */
 export interface AheadShape {
   readonly steps: readonly StepShape[];
@@ -1437,6 +1441,7 @@ export interface AheadShape {
   readonly away: readonly string[];
   readonly owed: boolean;
   readonly minutes?: string;
+  readonly drafts?: readonly string[];
 }
 
 /** Who counts the ballots, the head first, and the open vote that chose them. */

@@ -1,6 +1,6 @@
 /** Questioning as every screen reads it: which question is heard, what it is about, who comes next in the round. */
 
-import type { OfficeHolderShape, QuestioningPart, QuestionShape, SpeechShape } from "./protocol.ts";
+import type { FloorPart, OfficeHolderShape, QuestioningPart, QuestionShape, SpeechShape } from "./protocol.ts";
 
 export type Stage = QuestionShape["stage"];
 
@@ -32,9 +32,14 @@ export function roundOf(part: QuestioningPart | undefined): readonly QuestionSha
   return round.questions.flatMap((id) => part.questions[id] ?? []);
 }
 
+/** The round without those who have still to ask and are not there. */
+export function roundAtHand(part: QuestioningPart | undefined, floor: FloorPart | undefined): readonly QuestionShape[] {
+  return roundOf(part).filter(({ request }) => !floor?.queue[request ?? ""]?.away);
+}
+
 /** Who asks next in the round. */
-export function nextToAsk(part: QuestioningPart | undefined): QuestionShape | undefined {
-  return roundOf(part).find(({ stage }) => TO_BE_ASKED.has(stage));
+export function nextToAsk(part: QuestioningPart | undefined, floor: FloorPart | undefined): QuestionShape | undefined {
+  return roundAtHand(part, floor).find(({ stage }) => TO_BE_ASKED.has(stage));
 }
 
 /** Which question is answered next; whoever still asks is answered too, once thanked. */

@@ -10,7 +10,7 @@ from hub.meeting.agenda.advice_shapes import AheadShape, StepShape
 from hub.meeting.agenda.agenda_tree import belongs
 from hub.meeting.agenda.guidance import next_steps
 from hub.meeting.agenda.onwards import ahead, turn_of_groups, waiting
-from hub.meeting.agenda.progress import progress
+from hub.meeting.agenda.progress import progress, undecided_drafts
 from hub.meeting.agenda.purposes import Purpose
 from hub.meeting.base import HALL
 from hub.meeting.personnel.sheet_views import committee_shape
@@ -25,6 +25,7 @@ from hub.meeting.speaking.floor_shapes import (
     speaking_times,
     undo_shape,
 )
+from hub.meeting.votes.series import in_lists
 from hub.meeting.votes.vote_views import preparing
 
 if TYPE_CHECKING:
@@ -54,6 +55,7 @@ def _ahead(meeting: Meeting, place: str, steps: list[StepShape]) -> AheadShape:
     now = progress(meeting)
     items = (*turn_of_groups(meeting), *waiting(meeting))
     minutes = (key for key, purpose in now.purposes.items() if purpose is Purpose.MINUTES)
+    listed = set(in_lists(meeting))
     return AheadShape(
         steps=tuple(steps),
         items=tuple(item.id for item in ahead(meeting, place)),
@@ -61,6 +63,7 @@ def _ahead(meeting: Meeting, place: str, steps: list[StepShape]) -> AheadShape:
         away=away(meeting, place),
         owed=meeting.rooms[place].item in now.owed,
         minutes=next((key for key in minutes if key in now.owed), None),
+        drafts=tuple(key for key in undecided_drafts(meeting) if key not in listed) or None,
     )
 
 

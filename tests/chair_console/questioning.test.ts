@@ -5,7 +5,8 @@ import { nextAct } from "../../chair_console/src/next-act.ts";
 import { candidates, questionActs, registered } from "../../chair_console/src/questioning.ts";
 import type { Facts } from "../../chair_console/src/facts.ts";
 import type { QueueShape, QuestioningPart, QuestionShape } from "../../hub/client/protocol.ts";
-import { DESK, ahead, floor, moment, request, speech } from "./moments.ts";
+import { nextToAsk, roundAtHand } from "../../hub/client/questioning.ts";
+import { DESK, agenda, ahead, floor, item, moment, request, speech } from "./moments.ts";
 
 type Stage = QuestionShape["stage"];
 
@@ -108,4 +109,25 @@ test("an absent respondent answers in writing, one who has not checked in is cal
   const f = moment({ questioning: part([question("1", "A2", "asked")], ["1"]) });
   assert.deepEqual([nextAct(f)?.mode, command(f)], ["allowed", { do: "GiveAnswer", question: "1" }]);
   assert.deepEqual(command({ ...f, desk: { ...DESK, ahead: ahead({ away: ["A5"] }) } }), { do: "DeferAnswer", question: "1", why: "absent" });
+});
+
+test("the hall is not told that somebody who has left asks next", () => {
+  const queue = QUEUE.map((one) => (one.id === "r1" ? { ...one, away: true } : one));
+  assert.equal(nextToAsk(part(THREE, ["1", "2", "3"]), floor(queue))?.person, "A3");
+  assert.equal(roundAtHand(part(THREE, ["1", "2", "3"]), floor(queue)).length, 2);
+});
+
+test("a group of issues that waits for its decision is not said to be missing", () => {
+  const warning = (groups: QuestioningPart["groups"]): unknown => {
+    const next = nextAct(moment({
+      agenda: agenda([item("2", { kind: "questioning", stage: "under_way" })], { current: "2" }),
+      questioning: { holders: {}, least: 3, most: 5, groups, groups_order: Object.keys(groups), questions: {}, order: [] },
+      desk: { ...DESK, step: { kind: "discuss", item: "2", command: { do: "OpenRegistration" } } },
+    }));
+    return next?.bold;
+  };
+  const proposed = { id: "g", title: "Sạt lở", respondents: ["A5"], stage: "proposed", item: "2" } as const;
+  assert.deepEqual(warning({ g: proposed }), ["desk.issues_undecided"]);
+  assert.deepEqual(warning({ g: { ...proposed, item: "3" } }), ["desk.no_respondent"]);
+  assert.deepEqual(warning({}), ["desk.no_respondent"]);
 });

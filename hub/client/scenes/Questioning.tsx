@@ -6,7 +6,7 @@ import { speechLeft, stillWord } from "../figures.ts";
 import { DrumClock } from "../parts/DrumClock.tsx";
 import { Icon } from "../parts/Icon.tsx";
 import type { QuestionShape } from "../protocol.ts";
-import { heard, nextToAnswer, nextToAsk, postOf, roundOf, topicOf } from "../questioning.ts";
+import { heard, nextToAnswer, nextToAsk, postOf, roundAtHand, topicOf } from "../questioning.ts";
 import { belonging, nameOf } from "./facts.ts";
 import { type Films, NO_FILMS } from "./films.ts";
 import type { Picture } from "./picture.ts";
@@ -17,12 +17,12 @@ import { say } from "./words.ts";
 
 /** The question that is heard; between two of them the one that comes next. */
 function shown({ questioning, floor }: Picture): QuestionShape | undefined {
-  return heard(questioning, floor?.speech) ?? again(questioning, floor) ?? nextToAsk(questioning) ?? nextToAnswer(questioning);
+  return heard(questioning, floor?.speech) ?? again(questioning, floor) ?? nextToAsk(questioning, floor) ?? nextToAnswer(questioning);
 }
 
 /** Whoever asks again is called before the rest of the queue. */
 function again(part: Picture["questioning"], floor: Picture["floor"]): QuestionShape | undefined {
-  const first = floor?.queue[floor.order[0] ?? ""];
+  const first = floor?.order.map((id) => floor.queue[id]).find((one) => !one?.away);
   return first?.kind === "follow_up" ? part?.questions[first.question ?? ""] : undefined;
 }
 
@@ -124,10 +124,10 @@ function Clock({ picture, now, small = false }: SceneProps & { small?: boolean }
 /** How far the round has come, and who asks next in it. */
 function Round({ picture }: { picture: Picture }): JSX.Element | null {
   const { questioning, floor, people } = picture;
-  const round = roundOf(questioning);
+  const round = roundAtHand(questioning, floor);
   if (round.length === 0) return null;
   const asked = round.filter(({ stage }) => stage !== "registered" && stage !== "skipped").length;
-  const next = nextToAsk(questioning);
+  const next = nextToAsk(questioning, floor);
   const waits = next !== undefined && next.id !== heard(questioning, floor?.speech)?.id;
   return (
     <footer class="w-foot w-follow">

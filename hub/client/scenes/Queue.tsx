@@ -14,7 +14,7 @@ const LINES = 6;
 
 export function Queue({ picture, now }: SceneProps): JSX.Element {
   const floor = picture.floor;
-  const order = floor?.order.filter((id) => !floor.queue[id]?.shut_out) ?? [];
+  const order = floor?.order.filter((id) => !floor.queue[id]?.away) ?? [];
   const shown = order.slice(0, LINES).flatMap((id) => floor?.queue[id] ?? []);
   const speaking = nameOf(picture.people, floor?.speech?.person);
   return (

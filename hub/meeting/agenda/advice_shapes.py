@@ -30,7 +30,8 @@ class AheadShape(Shape, frozen=True):
     ids of the remaining agenda items, in the suggested order. `in_groups` are the ids of group
     discussions that have not ended. `owed` is true while the current item still needs its vote.
     `minutes` is the id of the item that has yet to adopt the minutes. `away` lists queued speakers
-    and office-holders who are absent or excluded from a closed sitting.
+    and office-holders who are absent or excluded from a closed sitting. `drafts` are the ids of the
+    items whose drafts can still go into a common list.
     """
 
     steps: tuple[StepShape, ...]
@@ -39,3 +40,4 @@ class AheadShape(Shape, frozen=True):
     away: tuple[str, ...]
     owed: bool
     minutes: str | None = None
+    drafts: tuple[str, ...] | None = None

@@ -10,7 +10,7 @@ from hub.meeting.kinds import ItemKind, ItemStage, SeriesKind, SubjectKind, Vote
 from hub.meeting.memo import kept
 from hub.meeting.personnel.election_results import posts_left
 from hub.meeting.state.course_state import Progress
-from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.meeting import Item, Meeting
 from hub.meeting.state.vote_state import Subject, Vote
 from hub.meeting.votes.drafts import drafts
 from hub.meeting.votes.votes import votes_over
@@ -22,6 +22,7 @@ if TYPE_CHECKING:
 
 PIECES = ("items", "agenda", "procedure", "elections", "committee", "settings")
 CEREMONIES = ItemKind.OPENING, ItemKind.CLOSING  # held though their vote is over
+WITH_DRAFTS = ItemKind.DRAFT_RESOLUTION, ItemKind.SUBMISSION, ItemKind.VOTE
 THE_PROGRAMME = Subject(kind=SubjectKind.AGENDA)
 THE_BOARD = Subject(kind=SubjectKind.PROCEDURE, part="board")
 
@@ -43,6 +44,26 @@ def decided_ahead(meeting: Meeting) -> set[str]:
     return {
         one.id for one in items if one.stage is ItemStage.PLANNED and one.kind not in CEREMONIES
     }
+
+
+def undecided_drafts(meeting: Meeting) -> list[str]:
+    """Return the items with a draft to decide, be they ahead or left behind without their vote."""
+    now = progress(meeting)
+    voted = {item for vote in _declared(meeting) for item in drafts(meeting, vote)}
+    items = (meeting.items[key] for key in meeting.agenda if key not in voted)
+    return [item.id for item in items if item.kind in WITH_DRAFTS and _is_a_draft(item, now)]
+
+
+def _declared(meeting: Meeting) -> list[Vote]:
+    return [vote for vote in meeting.votes.values() if vote.stage is VoteStage.DECLARED]
+
+
+def _is_a_draft(item: Item, now: Progress) -> bool:
+    """A submission counts until it is over: some programmes give its draft no item."""
+    if item.id in now.purposes:
+        return now.purposes[item.id] is Purpose.DRAFT
+    ahead = item.stage in (ItemStage.PLANNED, ItemStage.UNDER_WAY)
+    return item.id in now.voted_under or (ahead and item.kind is ItemKind.SUBMISSION)
 
 
 @kept

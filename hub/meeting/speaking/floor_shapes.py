@@ -10,6 +10,7 @@ from hub.meeting.kinds import RequestKind, RequestStage
 from hub.meeting.memo import kept
 from hub.meeting.questioning.question_stages import is_questioning
 from hub.meeting.sitting.closed import hidden_from, sits_in_private
+from hub.meeting.speaking.calling import is_away
 from hub.meeting.speaking.clocks import allowed_time
 from hub.meeting.speaking.microphones import heard
 from hub.meeting.speaking.speech_shapes import (
@@ -40,7 +41,7 @@ def floor_part(meeting: Meeting, room: str) -> FloorPart:
     return FloorPart(
         registration=now.registration,
         debate=now.debate,
-        waiting=sum(not one.shut_out for one in queue.values()),
+        waiting=sum(not one.away for one in queue.values()),
         queue=queue,
         order=now.queue,
         microphones=MicrophonesShape(
@@ -70,6 +71,7 @@ def queued(meeting: Meeting, request: Request) -> QueueShape:
         shut_out=hidden_from(meeting, roles, remote=remote) or None,
         question=request.question,
         time_left=request.time_left,
+        away=is_away(meeting, request.person) or None,
     )
 
 

@@ -10,7 +10,9 @@ class QueueShape(Shape, frozen=True):
     """A waiting request; `turns` is how often the person has spoken in the session.
 
     `question` is the question it is about, in part `questioning`. `shut_out`: a closed sitting
-    keeps the person from speaking just now. `time_left` is the rest of a postponed speech.
+    keeps the person from speaking just now. `away`: the person is shut out or absent, keeps the
+    place but is not called, and does not count as waiting. `time_left` is the rest of a postponed
+    speech.
     """
 
     id: str
@@ -23,6 +25,7 @@ class QueueShape(Shape, frozen=True):
     shut_out: bool | None = None
     question: str | None = None
     time_left: int | None = None
+    away: bool | None = None
 
 
 class SpeechShape(Shape, frozen=True):

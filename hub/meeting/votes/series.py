@@ -93,12 +93,12 @@ class PrepareSeries(Command, frozen=True):
         refuse_dropped(meeting, (item.id for item in items))
         if any(draft_decided(meeting, item.id) for item in items):
             raise Refused("draft_decided")
-        listed = set(_listed(meeting))
+        listed = set(in_lists(meeting))
         if any(item.id in listed for item in items):
             raise Refused("draft_in_list")
 
 
-def _listed(meeting: Meeting) -> Iterable[str | None]:
+def in_lists(meeting: Meeting) -> Iterable[str | None]:
     """Return the items of every consent list that stands."""
     for series in meeting.procedure.series.values():
         if series.kind is SeriesKind.CONSENT and not series.dropped:

@@ -12,6 +12,7 @@ from hub.meeting.agenda.onwards import ahead, left_open, rooms_for
 from hub.meeting.agenda.programme import ChangeItem, InsertItem
 from hub.meeting.agenda.progress import THE_BOARD
 from hub.meeting.base import HALL
+from hub.meeting.desk_part import desk_part
 from hub.meeting.eyes import Eyes
 from hub.meeting.kinds import ItemKind, SeriesKind, StepKind
 from hub.meeting.personnel.elections import PlanElection
@@ -61,6 +62,27 @@ def test_drafts_of_an_adopted_list_are_ticked_and_take_no_more_time() -> None:
     world.given((CLERK, PrepareSeries(kind=SeriesKind.CONSENT, title="Cả hai", parts=parts)))
     part = agenda_part(world.done().meeting, HALL)
     assert (part.items["2"].decided, part.next, part.rest) == (True, None, 0)
+
+
+def listable(world: Guided) -> tuple[str, ...] | None:
+    coming = desk_part(world.meeting, HALL).ahead
+    assert coming is not None
+    return coming.drafts
+
+
+def test_a_list_is_offered_a_draft_left_without_its_vote_but_not_the_minutes() -> None:
+    world = Guided(ItemKind.VOTE, ItemKind.VOTE)
+    world.given((CLERK, ChangeItem(item="2", title="Thông qua Biên bản kỳ họp", reason="sửa")))
+    assert listable(world.given((CHAIR, StartItem(item="2")))) == ("1",)
+    assert listable(world.given((CHAIR, StartItem(item="1"))).done()) is None
+
+
+def test_a_list_is_offered_a_submission_ahead_but_no_draft_of_another_list() -> None:
+    world = Guided(ItemKind.VOTE, ItemKind.SUBMISSION)
+    assert listable(world) == ("1", "2")
+    parts = (Part(title="Một", item="1"), Part(title="Hai", item="2"))
+    world.given((CLERK, PrepareSeries(kind=SeriesKind.CONSENT, title="Cả hai", parts=parts)))
+    assert listable(world) is None
 
 
 @pytest.mark.parametrize("voted", [True, False])

@@ -7,7 +7,7 @@ from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.eyes import Eyes
 from hub.meeting.kinds import AttendanceKind
 from hub.meeting.people import Party
-from hub.meeting.sitting.attendance import CheckIn
+from hub.meeting.sitting.attendance import CheckIn, RecordAttendance
 from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.sitting.home import HOME, AttendFromHome
 from hub.meeting.sitting.membership import EndMandate
@@ -86,6 +86,14 @@ def test_nobody_waits_behind_somebody_who_is_shut_out() -> None:
     mine = own_request(world.meeting, "A6")
     assert mine is not None
     assert (mine.place, mine.wait, floor_part(world.meeting, "hall").waiting) == (1, 0, 1)
+
+
+def test_whoever_has_left_keeps_the_place_but_does_not_count_as_waiting() -> None:
+    world = come("A5", "A6").given((CHAIR, StartItem(item="2")), (CHAIR, OpenRegistration()))
+    world.given(("A5", AskToSpeak()), ("A6", AskToSpeak()))
+    gone = RecordAttendance(sitting="B1", people=("A5",), kind=AttendanceKind.LEFT_EARLY)
+    floor = floor_part(world.given((CLERK, gone)).meeting, "hall")
+    assert (floor.waiting, [floor.queue[key].away for key in floor.order]) == (1, [True, None])
 
 
 def test_a_mandate_ends_once_with_a_reason_and_not_in_the_chair() -> None:
