@@ -6,6 +6,7 @@ import { candidates, questionActs, registered } from "../../chair_console/src/qu
 import type { Facts } from "../../chair_console/src/facts.ts";
 import type { QueueShape, QuestioningPart, QuestionShape } from "../../hub/client/protocol.ts";
 import { nextToAsk, roundAtHand } from "../../hub/client/questioning.ts";
+import { waitingIn } from "../../hub/client/scenes/waiting.ts";
 import { DESK, agenda, ahead, floor, item, moment, request, speech } from "./moments.ts";
 
 type Stage = QuestionShape["stage"];
@@ -115,12 +116,13 @@ test("the hall is not told that somebody who has left asks next", () => {
   const queue = QUEUE.map((one) => (one.id === "r1" ? { ...one, away: true } : one));
   assert.equal(nextToAsk(part(THREE, ["1", "2", "3"]), floor(queue))?.person, "A3");
   assert.equal(roundAtHand(part(THREE, ["1", "2", "3"]), floor(queue)).length, 2);
+  assert.deepEqual(waitingIn(floor(queue)).map(({ person }) => person), ["A3", "A4"]);
 });
 
 test("a group of issues that waits for its decision is not said to be missing", () => {
   const warning = (groups: QuestioningPart["groups"]): unknown => {
     const next = nextAct(moment({
-      agenda: agenda([item("2", { kind: "questioning", stage: "under_way" })], { current: "2" }),
+      agenda: agenda([item("2", { kind: "questioning", stage: "under_way" })], { under_way: "2" }),
       questioning: { holders: {}, least: 3, most: 5, groups, groups_order: Object.keys(groups), questions: {}, order: [] },
       desk: { ...DESK, step: { kind: "discuss", item: "2", command: { do: "OpenRegistration" } } },
     }));

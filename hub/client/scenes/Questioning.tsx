@@ -12,6 +12,7 @@ import { type Films, NO_FILMS } from "./films.ts";
 import type { Picture } from "./picture.ts";
 import { Speaker } from "./Speaker.tsx";
 import { unbroken } from "./unbroken.ts";
+import { waitingIn } from "./waiting.ts";
 import { type SceneProps, Wall } from "./Wall.tsx";
 import { say } from "./words.ts";
 
@@ -22,7 +23,7 @@ function shown({ questioning, floor }: Picture): QuestionShape | undefined {
 
 /** Whoever asks again is called before the rest of the queue. */
 function again(part: Picture["questioning"], floor: Picture["floor"]): QuestionShape | undefined {
-  const first = floor?.order.map((id) => floor.queue[id]).find((one) => !one?.away);
+  const [first] = waitingIn(floor);
   return first?.kind === "follow_up" ? part?.questions[first.question ?? ""] : undefined;
 }
 

@@ -6,6 +6,7 @@ import { parted } from "../names.ts";
 import type { QueueShape } from "../protocol.ts";
 import { belonging, nameOf } from "./facts.ts";
 import type { Picture } from "./picture.ts";
+import { waitingIn } from "./waiting.ts";
 import { type SceneProps, Wall } from "./Wall.tsx";
 import { say } from "./words.ts";
 
@@ -14,8 +15,8 @@ const LINES = 6;
 
 export function Queue({ picture, now }: SceneProps): JSX.Element {
   const floor = picture.floor;
-  const order = floor?.order.filter((id) => !floor.queue[id]?.away) ?? [];
-  const shown = order.slice(0, LINES).flatMap((id) => floor?.queue[id] ?? []);
+  const order = waitingIn(floor);
+  const shown = order.slice(0, LINES);
   const speaking = nameOf(picture.people, floor?.speech?.person);
   return (
     <Wall picture={picture} now={now} name="queue" steps={3}>

@@ -10,6 +10,7 @@ import { type Films, NO_FILMS } from "./films.ts";
 import type { Picture } from "./picture.ts";
 import { Rooms } from "./Rooms.tsx";
 import { unbroken } from "./unbroken.ts";
+import { waitingIn } from "./waiting.ts";
 import { type SceneProps, Wall } from "./Wall.tsx";
 import { say } from "./words.ts";
 
@@ -52,6 +53,7 @@ function Following({ picture, otherwise = null }: { picture: Picture; otherwise?
   const { floor, people, scene } = picture;
   const interrupted = nameOf(people, floor?.interrupted?.person);
   const next = nameOf(people, scene?.next_person);
+  const waiting = waitingIn(floor).length;
   if (interrupted === "" && next === "") return otherwise;
   return (
     <footer class="w-foot w-follow">
@@ -59,7 +61,7 @@ function Following({ picture, otherwise = null }: { picture: Picture; otherwise?
       <span class="w-short-line">
         {interrupted === "" ? `${text("words.next")}:` : say("hall.speaking_after")} <b>{interrupted || next}</b>
       </span>
-      {floor !== undefined && floor.waiting > 0 && <span class="w-aside">{say("hall.waiting", { count: floor.waiting })}</span>}
+      {waiting > 0 && <span class="w-aside">{say("hall.waiting", { count: waiting })}</span>}
     </footer>
   );
 }

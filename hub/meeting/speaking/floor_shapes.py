@@ -41,7 +41,7 @@ def floor_part(meeting: Meeting, room: str) -> FloorPart:
     return FloorPart(
         registration=now.registration,
         debate=now.debate,
-        waiting=sum(not one.away for one in queue.values()),
+        waiting=sum(not one.shut_out for one in queue.values()),
         queue=queue,
         order=now.queue,
         microphones=MicrophonesShape(

@@ -11,8 +11,7 @@ class QueueShape(Shape, frozen=True):
 
     `question` is the question it is about, in part `questioning`. `shut_out`: a closed sitting
     keeps the person from speaking just now. `away`: the person is shut out or absent, keeps the
-    place but is not called, and does not count as waiting. `time_left` is the rest of a postponed
-    speech.
+    place but is not called. `time_left` is the rest of a postponed speech.
     """
 
     id: str
