@@ -106,23 +106,25 @@ def _set_standing(ask: Ask, who: str) -> Response:
 
 
 def _new_pin(ask: Ask, who: str) -> Response:
-    return _issued(ask, who, pin=accounts.new_pin(ask.site.doors, who, ask.by, ask.now))
+    pin = accounts.new_pin(ask.site.doors, who, ask.by, ask.now)
+    return _issued(ask, who, "doors.new_pin", pin=pin)
 
 
 def _new_card(ask: Ask, who: str) -> Response:
-    return _issued(ask, who, card=accounts.new_card(ask.site.doors, who, ask.by, ask.now))
+    card = accounts.new_card(ask.site.doors, who, ask.by, ask.now)
+    return _issued(ask, who, "doors.new_card", card=card)
 
 
 def _set_up(ask: Ask, who: str) -> Response:
     token = links.issue(ask.site.doors, who, Purpose.SET_UP, ask.by, ask.now)
-    return _issued(ask, who, link=f"{_origin(ask)}/set-up/{token}")
+    return _issued(ask, who, "doors.new_set_up", link=f"{_origin(ask)}/set-up/{token}")
 
 
 def _sign_in_link(ask: Ask, who: str) -> Response:
     """Issue a link to a seat, or to an operator's room; all other duties need the password."""
     purpose = Purpose.ROOM if rights.only_operates(roles_held(ask.site, who)) else Purpose.SEAT
     token = links.issue(ask.site.doors, who, purpose, ask.by, ask.now)
-    return _issued(ask, who, link=f"{_origin(ask)}/in/{token}")
+    return _issued(ask, who, "doors.new_link", link=f"{_origin(ask)}/in/{token}")
 
 
 def _close(ask: Ask, who: str) -> Response:
@@ -154,12 +156,15 @@ def _end_session(ask: Ask, who: str) -> Response:
     return ask.go(f"/office/people/{who}")
 
 
-def _issued(ask: Ask, who: str, *, pin: str = "", card: str = "", link: str = "") -> Response:
+def _issued(
+    ask: Ask, who: str, heading: str, *, pin: str = "", card: str = "", link: str = ""
+) -> Response:
     """Show a secret the only time it can be read; the page is kept nowhere."""
     return show(
         ask,
         "accounts/issued.html",
         account=accounts.find(ask.site.doors, who),
+        heading=heading,
         pin=pin,
         card=card,
         link=link,
