@@ -52,7 +52,8 @@ def words_column(*sources: str) -> Column[str]:
 
 def identity_column(*sources: str) -> Column[str]:
     """Return the column `identity`, by which an import knows a row that it has brought before."""
-    info = {"derive": partial(identity_of, sources)}  # no lambda: it is sent to a child process
+    derive = partial(identity_of, sources)  # no lambda: it is sent to a child process
+    info = {"derive": derive, "named_by": sources}
     return Column("identity", Text, nullable=False, index=True, info=info)
 
 

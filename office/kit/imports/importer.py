@@ -199,7 +199,8 @@ class Importer:
         with ask.site.office.connect() as connection:
             rows = connection.execute(self._known(actor_of(ask)).add_columns(*fields)).mappings()
             known = {row["identity"]: dict(row) for row in rows}
-        reader = Reader(self._schema, self.form, ask.here.language, self._identity, known)
+        named_by = self.table.c.identity.info["named_by"]
+        reader = Reader(self._schema, self.form, ask.here.language, self._identity, named_by, known)
         try:
             return apart(reader.read, draft, content)
         except Unreadable as unreadable:

@@ -9,6 +9,7 @@ import re
 import zlib
 from collections.abc import Callable, Mapping, Sequence
 from functools import cache, cached_property
+from itertools import combinations
 from typing import TYPE_CHECKING, Any
 
 import msgspec
@@ -35,12 +36,13 @@ _SECTION = re.compile(r"([IVX]{1,5}|[A-E])\s?[.)/-]?")
 
 
 class Reader(Struct, frozen=True, dict=True):
-    """`known` are the rows that the table has, by their identities."""
+    """`known` are the rows that the table has, by their identities, made of `named_by`."""
 
     schema: Schema
     form: type[Form]
     language: str
     identity: Callable[[Mapping[str, Any]], str]
+    named_by: tuple[str, ...]
     known: dict[str, dict[str, Any]]
 
     def read(self, draft: Draft, content: bytes | None = None) -> Draft:
@@ -66,7 +68,9 @@ class Reader(Struct, frozen=True, dict=True):
         identity = self.identity(values)
         double = identity in self.known
         if not double:
-            self._ask_if_alike(row, values)
+            self._ask_if_vague(row, identity)
+            if not row.why:
+                self._ask_if_alike(row, values)
         elif not row.wanted:
             row.leave_out(TWICE)
             self._report_differences(row, values, self.known[identity])
@@ -74,6 +78,24 @@ class Reader(Struct, frozen=True, dict=True):
             return None
         self.known.setdefault(identity, values)
         return Record(msgspec.json.encode(values).decode(), double)
+
+    @cached_property
+    def _vague(self) -> dict[str, dict[str, Any]]:
+        """The table's rows by the identities they would have with details left blank."""
+        details = self.named_by[1:]
+        blanks = [it for size in range(len(details)) for it in combinations(details, size + 1)]
+        return {
+            self.identity(values | dict.fromkeys(blank)): values
+            for values in self.known.values()
+            for blank in blanks
+        }
+
+    def _ask_if_vague(self, row: Row, identity: str) -> None:
+        """A file without a unit's first day most likely means the unit of that name."""
+        if other := self._vague.get(identity):
+            fields = _fields(self.form, self.language)
+            said = (fields[name].format(other[name]) for name in self.named_by if other[name])
+            row.doubt("vague", SKIP, KEEP, other=", ".join(said))
 
     @cached_property
     def _unmarked(self) -> dict[str, dict[str, Any]]:

@@ -155,6 +155,17 @@ def test_units_come_from_a_list_without_doubling(backoffice, admin) -> None:
     assert backoffice.rows(unit, "kind") == [("department",), ("commune",)]
 
 
+@on_sqlite
+def test_a_list_without_first_days_doubles_no_dated_unit(backoffice, admin) -> None:
+    assert send(admin, "/new", name="Ban Dân tộc", kind="committee", first_day="30/4/2026") == 303
+    path, file = f"{UNITS}/import", "Đơn vị;Loại\nBan Dân tộc;Ban\nXã Ưu Lộc;Xã"
+    admin.open(path)
+    preview = admin.follow(admin.hand_in(path, "don-vi.csv", file.encode()))
+    assert "Danh sách đã có “Ban Dân tộc, 30/04/2026”" in admin.text()
+    admin.fill_in(preview)
+    assert backoffice.rows(unit, "kind") == [("department",), ("committee",), ("commune",)]
+
+
 async def test_a_post_shows_nothing_of_the_live_room(office: Secretariat) -> None:
     admin = office.opens(None, ("A1", OpenSitting(sitting="B1"))).visitor("admin")
     set_up_department(admin, lam="head")
@@ -181,6 +192,8 @@ def test_an_account_names_its_posts_and_leads_to_the_first_password(admin) -> No
     assert "head, Sở Y tế" in admin.text()
     assert "Chưa có mật khẩu" in admin.text()
     assert 'form="set-up"' in admin.page
+    admin.send("/office/people/lam/set-up")
+    assert "<h2>Tạo đường dẫn thiết lập</h2>" in admin.page
 
 
 @on_sqlite
