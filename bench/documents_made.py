@@ -47,7 +47,7 @@ def text_pdf(count: int) -> bytes:
 
 
 def scan_pdf(count: int) -> bytes:
-    """Return a PDF of so many colour scans of some 0.95 MB each, without any text."""
+    """Return a PDF of so many colour scans of some 0.9 MB each, without any text."""
     import pypdfium2
 
     scan, typed = FPDF(), pypdfium2.PdfDocument(text_pdf(count))
