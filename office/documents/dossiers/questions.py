@@ -17,6 +17,7 @@ from office.documents.pipeline.erasing import discard
 from office.documents.rules import State
 from office.documents.tables import documents, pages, renditions, versions
 from office.kit.acts import act_once
+from office.kit.notices import notify
 from office.kit.search.index import index
 from office.kit.tables.cells import tidy
 from office.session.visiting import held
@@ -83,6 +84,10 @@ def _return(c: Change, ask: Ask, _: Paper, row: Version) -> list[str]:
         raise Refused("dossiers.return_reason_needed")
     move(c, row.id, State.DRAFT)
     c.insert(returns, version=row.id, reason=reason)
+    if row.author != c.by.actor:
+        # Without title or reason: a notice is mailed, and the paper may be for a closed sitting.
+        link = paths.item_path(row.session, row.item)
+        notify(c.connection, row.author, "dossiers.returned_notice", c.now, link=link)
     return []
 
 

@@ -68,6 +68,7 @@ def test_a_returned_draft_says_why_and_can_be_submitted_again_or_deleted(
     assert "Approved: 1. Left alone because they are at another step: 1." in chair.text()
     assert rows(clerk, "?view=trouble") == [poor]
     assert "Returned: Thiếu &lt;b&gt;bảng" in clerk.page
+    assert clerk.open("/office/notices").text.count("was returned for correction") == 1
     clerk.open(f"{LIST}/items/3")
     clerk.follow(clerk.send(f"{ACTS}?submit"))
     assert (states(papers), "A1 returned:" in clerk.text()) == (["approved", "submitted"], True)
@@ -75,6 +76,8 @@ def test_a_returned_draft_says_why_and_can_be_submitted_again_or_deleted(
         clerk.open(at)
         clerk.follow(clerk.send(at, **typed))
     assert states(papers) == ["approved"]
+    # Nobody is told of what they did themselves.
+    assert clerk.open("/office/notices").text.count("was returned for correction") == 1
 
 
 def test_a_lone_clerk_issues_all_at_once_and_nothing_widens_by_a_slip(
