@@ -17,7 +17,7 @@ from hub.gallery import Gallery, Moment
 from hub.meeting import views
 from hub.meeting.merge import diff
 from hub.meeting.own_views import own_part
-from hub.meeting.sitting.closed import sits_in_private
+from hub.meeting.speaking.calling import passed_over
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Sequence
@@ -113,8 +113,8 @@ class Audience:
         """Show what happened; bursts of presses wait for the next picture."""
         if meeting.privacy.airings is not self._meeting.privacy.airings:
             self._owed.update(dict.fromkeys(meeting.people))  # anybody may know more now
-        if sits_in_private(meeting) or sits_in_private(self._meeting):
-            # A place in the queue changes with whoever ahead of it is shut out or let in.
+        if passed_over(meeting) != passed_over(self._meeting):
+            # A place in the queue changes with whoever ahead of it goes, is shut out or is back.
             waiting = (key for room in meeting.rooms.values() for key in room.queue)
             self._owed.update(dict.fromkeys(meeting.requests[key].person for key in waiting))
         self._meeting, self._committed = meeting, self._committed or committed

@@ -8,8 +8,9 @@ import { DrumClock } from "../../hub/client/parts/DrumClock.tsx";
 import { AfarMark, PersonLine } from "../../hub/client/parts/Rows.tsx";
 import type { QueueShape, SpeechShape } from "../../hub/client/protocol.ts";
 import { heard, postOf } from "../../hub/client/questioning.ts";
+import { waitingIn } from "../../hub/client/scenes/waiting.ts";
 import { whereabouts } from "./afar/places.ts";
-import { belongsTo, nameOf, queueOf, shortGroup, speaksAs } from "./people.ts";
+import { belongsTo, nameOf, shortGroup, speaksAs } from "./people.ts";
 import type { Tablet } from "./tablet.ts";
 import { said, say } from "./words.ts";
 
@@ -18,7 +19,7 @@ export function Floor({ tablet, children }: { tablet: Tablet; children: Componen
   const { floor, own, questioning } = tablet.live.parts;
   const { speech, interrupted } = floor.value ?? {};
   const pictured = tablet.joining.inside.value && (own.value?.admitted ?? true);
-  const queue = queueOf(floor.value);
+  const queue = waitingIn(floor.value);
   return (
     <>
       {/* Under a picture, name and clock stand already. */}

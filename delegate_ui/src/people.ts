@@ -1,6 +1,6 @@
 /** Names of people and their groups, short enough for a line. */
 
-import type { FloorPart, OwnPart, PeoplePart, QueueShape, SessionPart, SpeechShape } from "../../hub/client/protocol.ts";
+import type { OwnPart, PeoplePart, SessionPart, SpeechShape } from "../../hub/client/protocol.ts";
 import { siteName } from "../../hub/client/scenes/plan.ts";
 import type { Phrase, TabletKey } from "./words.ts";
 
@@ -39,8 +39,4 @@ const SPEAKS: Readonly<Record<SpeechShape["kind"], TabletKey>> = {
 
 export function speaksAs(speech: SpeechShape): TabletKey {
   return SPEAKS[speech.kind];
-}
-
-export function queueOf(floor: FloorPart | undefined): readonly QueueShape[] {
-  return (floor?.order ?? []).flatMap((id) => floor?.queue[id] ?? []).filter(({ shut_out }) => !shut_out);
 }

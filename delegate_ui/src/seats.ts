@@ -3,6 +3,7 @@
 import type { Seat, SeatFacts, SeatState } from "../../hub/client/parts/seats.ts";
 import { seatState } from "../../hub/client/parts/seats.ts";
 import type { AttendanceKind, Parts } from "../../hub/client/protocol.ts";
+import { waitingIn } from "../../hub/client/scenes/waiting.ts";
 import { isShutOut } from "../../hub/client/shut-out.ts";
 
 const HERE: ReadonlySet<AttendanceKind | undefined> = new Set(["present", "late", "online", "behalf"]);
@@ -21,7 +22,7 @@ export function revealed({ vote, floor }: Shown): boolean {
 }
 
 function talking(person: string, { attendance, floor }: Shown): SeatFacts {
-  const place = floor?.order.filter((id) => !floor.queue[id]?.shut_out).findIndex((id) => floor.queue[id]?.person === person) ?? -1;
+  const place = waitingIn(floor).findIndex((one) => one.person === person);
   return {
     present: HERE.has(attendance?.people[person]?.kind),
     speaking: floor?.speech?.person === person,

@@ -6,7 +6,7 @@ import { createDrafts, readDraft } from "../../delegate_ui/src/draft.ts";
 import { callOf, createReading, messagesOf } from "../../delegate_ui/src/notices.ts";
 import { revealed, stateOf } from "../../delegate_ui/src/seats.ts";
 import { numberOf } from "../../hub/client/figures.ts";
-import type { AgendaPart, ItemShape, NoticeShape, OwnPart, VotePart } from "../../hub/client/protocol.ts";
+import type { AgendaPart, AttendancePart, FloorPart, ItemShape, NoticeShape, OwnPart, VotePart } from "../../hub/client/protocol.ts";
 import type { Memory } from "../../hub/client/storage.ts";
 
 function memory(): Memory & { readonly kept: Map<string, string> } {
@@ -132,6 +132,14 @@ test("seats show presence and floor, and choices only once they are revealed", (
   assert.ok(!revealed({ attendance, floor: undefined, vote }));
   const declared = { ...vote, stage: "declared" } as VotePart;
   assert.equal(stateOf({ attendance, floor: undefined, vote: declared })(seat("D1")).kind, "for");
+});
+
+test("a seat's place in the queue counts nobody who is away, as on the wall", () => {
+  const floor = (order: string[]) => ({ order, queue: { 1: { person: "D2", away: true }, 2: { person: "D1" } } }) as unknown as FloorPart;
+  const attendance = { people: { D1: { kind: "present" } } } as unknown as AttendancePart;
+  const told = (...order: string[]) => stateOf({ attendance, floor: floor(order), vote: undefined })({ id: "s", label: "A1", x: 0, y: 0, person: "D1" });
+  assert.deepEqual(told("1", "2"), told("2"));
+  assert.notDeepEqual(told("2"), told());
 });
 
 test("whoever was on the roll and pressed nothing is told apart from who was absent", () => {

@@ -7,7 +7,8 @@ from typing import TYPE_CHECKING
 import pytest
 
 from hub.meeting.agenda.agenda import StartItem
-from hub.meeting.kinds import MicrophoneMode, RequestKind
+from hub.meeting.kinds import AttendanceKind, MicrophoneMode, RequestKind
+from hub.meeting.sitting.attendance import RecordAttendance
 from hub.meeting.sitting.notices import AnswerCall, SendMessage
 from hub.meeting.speaking.clocks import ExtendSpeech
 from hub.meeting.speaking.floor import EndSpeech, GiveFloor, GiveFloorTo
@@ -17,7 +18,7 @@ from hub.meeting.speaking.registration import OpenDebate, OpenRegistration
 from hub.meeting.speaking.speakers import AskFor
 from hub.meeting.votes.vote_closing import CloseVote
 from tests.delegate_ui.conftest import DISCUSSED, OPENED, OTHERS, PHONE, present
-from tests.delegate_ui.sitting import CHAIR, HA, INVITEE, SECRETARY, SON, YEN
+from tests.delegate_ui.sitting import CHAIR, CLERK, HA, INVITEE, SECRETARY, SITTING, SON, YEN
 
 if TYPE_CHECKING:
     from tests.delegate_ui.conftest import Hall
@@ -53,6 +54,19 @@ async def test_asking_gives_a_place_and_a_time_and_withdrawing_takes_it_back(hal
     await tablet.key("Rút đăng ký").click()
     await tablet.says("Chưa đăng ký phát biểu")
     await row.wait_for(state="detached")
+
+
+@pytest.mark.long
+async def test_a_place_moves_up_while_somebody_ahead_is_absent(hall: Hall) -> None:
+    await hall.open(*TALKING, (SECRETARY, AskFor(person=YEN)))
+    tablet = await hall.tablet()
+    await tablet.due("Đăng ký phát biểu")
+    await tablet.says("Vị trí thứ 2")
+    for kind, place in ((AttendanceKind.ABSENT_EXCUSED, 1), (AttendanceKind.PRESENT, 2)):
+        recorded = RecordAttendance(sitting=SITTING, people=(YEN,), kind=kind, reason="việc gấp")
+        await hall.ask(recorded, CLERK)
+        await tablet.says(f"Vị trí thứ {place}")
+        await tablet.page.locator(".ps.me .disc", has_text=str(place)).wait_for()
 
 
 async def test_who_is_called_sees_the_clock_and_who_is_cut_off_is_told(hall: Hall) -> None:

@@ -6,7 +6,7 @@ import { sorted } from "../../../hub/client/names.ts";
 import { Key } from "../../../hub/client/parts/Key.tsx";
 import type { AttendanceShape, Command, PersonShape } from "../../../hub/client/protocol.ts";
 import { Panel } from "../Panel.tsx";
-import { queueOf } from "../people.ts";
+import { waitingIn } from "../../../hub/client/scenes/waiting.ts";
 import { ATTENDING } from "../standing.ts";
 import type { Tablet } from "../tablet.ts";
 import { type TabletKey, say } from "../words.ts";
@@ -37,7 +37,7 @@ export function SiteView({ tablet }: { tablet: Tablet }): JSX.Element {
 
 function Person({ tablet, person: { id, name } }: { tablet: Tablet; person: PersonShape }): JSX.Element {
   const floor = tablet.live.parts.floor.value;
-  const place = queueOf(floor).findIndex(({ person }) => person === id) + 1;
+  const place = waitingIn(floor).findIndex(({ person }) => person === id) + 1;
   const speaks = floor?.speech?.person === id;
   const came = presence(tablet, id);
   const stands = came ? say("tablet.afar.room_since", { time: hour(came.at / 1000) }) : say("tablet.afar.room_absent");
@@ -56,7 +56,7 @@ function actFor(tablet: Tablet, person: string): readonly [TabletKey, Command] |
   const sitting = attendance.value?.sitting;
   if (sitting === undefined) return undefined;
   if (!presence(tablet, person)) return ["tablet.check_in_short", { do: "CheckInCard", sitting, person, room: whereabouts(tablet.live, person) }];
-  const request = queueOf(floor.value).find((one) => one.person === person)?.id;
+  const request = Object.values(floor.value?.queue ?? {}).find((one) => one.person === person && !one.shut_out)?.id;
   if (request !== undefined) return ["tablet.withdraw", { do: "WithdrawInRoom", person, request }];
   const listed = people.value?.people[person]?.mandate;
   return listed && floor.value?.registration && questioning.value?.respondent === undefined ? ["tablet.ask", { do: "AskInRoom", person }] : undefined;

@@ -7,7 +7,7 @@ import { openMicrophone } from "../acts.ts";
 import { seenBy } from "../Edge.tsx";
 import { operates } from "../joining.ts";
 import { momentOf } from "../page.ts";
-import { queueOf } from "../people.ts";
+import { waitingIn } from "../../../hub/client/scenes/waiting.ts";
 import { owesHands } from "../room-hands.ts";
 import { type Standing, standing } from "../standing.ts";
 import type { Tablet } from "../tablet.ts";
@@ -74,7 +74,7 @@ function meetingFacts(tablet: Tablet) {
   const role = operates(live) ? "operator" : own.value?.watches ? "watcher" : "person";
   const carries = (person: string): boolean => (role === "operator" ? whereabouts(live, person) === own.value?.room : person === own.value?.person);
   const speech = floor.value?.speech;
-  const first = queueOf(floor.value)[0]?.person;
+  const first = waitingIn(floor.value)[0]?.person;
   return {
     role,
     admitted: own.value?.admitted ?? role === "watcher",

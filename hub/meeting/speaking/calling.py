@@ -28,6 +28,12 @@ def next_to_speak(meeting: Meeting, room: str) -> Request | None:
     return next((one for one in queue if not is_away(meeting, one.person)), None)
 
 
+def passed_over(meeting: Meeting) -> set[str]:
+    """Return the requests in any room's queue whose people are not there."""
+    waiting = (key for room in meeting.rooms.values() for key in room.queue)
+    return {key for key in waiting if is_away(meeting, meeting.requests[key].person)}
+
+
 def away(meeting: Meeting, room: str) -> tuple[str, ...]:
     """Return who of those that wait or can be questioned is not there."""
     queue = (meeting.requests[key].person for key in meeting.rooms[room].queue)

@@ -9,7 +9,7 @@ from hub.meeting.conditions import business_room
 from hub.meeting.kinds import RequestKind, RequestStage
 from hub.meeting.memo import kept
 from hub.meeting.questioning.question_stages import is_questioning
-from hub.meeting.sitting.closed import hidden_from, sits_in_private
+from hub.meeting.sitting.closed import hidden_from
 from hub.meeting.speaking.calling import is_away
 from hub.meeting.speaking.clocks import allowed_time
 from hub.meeting.speaking.microphones import heard
@@ -161,11 +161,9 @@ def concern(meeting: Meeting, request: Request) -> tuple[int, int]:
 
 
 def _ahead(meeting: Meeting, room: Room, request: Request) -> list[Request]:
-    """Return the requests that are called before this one: none of those who are shut out."""
-    ahead = [meeting.requests[other] for other in room.queue[: room.queue.index(request.id)]]
-    if sits_in_private(meeting):
-        return [one for one in ahead if not queued(meeting, one).shut_out]
-    return ahead
+    """Return the requests that are called before this one: none of those who are away."""
+    ahead = (meeting.requests[other] for other in room.queue[: room.queue.index(request.id)])
+    return [one for one in ahead if not is_away(meeting, one.person)]
 
 
 def wait_after_speech(meeting: Meeting, room: Room, request: Request) -> int:

@@ -4,6 +4,7 @@ from msgspec.structs import replace
 
 from hub.meeting.base import HALL
 from hub.meeting.kinds import AttendanceKind, RequestKind, RequestStage
+from hub.meeting.speaking.calling import passed_over
 from hub.meeting.speaking.clocks import PauseClock
 from hub.meeting.speaking.floor import EndSpeech, GiveFloor, GiveFloorTo
 from hub.meeting.speaking.floor_shapes import (
@@ -74,6 +75,16 @@ def test_whoever_attends_in_a_remote_room_today_is_shown_as_remote() -> None:
     there = Attendance(kind=AttendanceKind.ONLINE, at=0, room="remote1")
     sitting.meeting = replace(sitting.meeting, attendance={"B1": {"A5": there}})
     assert floor_part(sitting.meeting, HALL).queue[room(sitting).queue[0]].remote
+
+
+def test_my_place_and_wait_count_nobody_who_is_absent() -> None:
+    sitting = discussion("A5", "A6")
+    assert passed_over(sitting.meeting) == set()
+    gone = Attendance(kind=AttendanceKind.LEFT_EARLY, at=0, room=HALL)
+    attendance = {**sitting.meeting.attendance.get("B1", {}), "A5": gone}
+    sitting.meeting = replace(sitting.meeting, attendance={"B1": attendance})
+    assert (mine(sitting, "A6").place, mine(sitting, "A6").wait) == (1, 0)
+    assert passed_over(sitting.meeting) == {request(sitting, "A5").id}
 
 
 def test_my_place_and_wait_count_those_before_me_from_the_end_of_the_running_speech() -> None:
