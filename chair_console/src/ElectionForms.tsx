@@ -12,6 +12,7 @@ import { itemOf } from "./facts.ts";
 import { FormFrame } from "./FormFrame.tsx";
 import { Namesakes, unchosen } from "./Namesakes.tsx";
 import { meant, personsIn } from "./persons.ts";
+import { Undated } from "./Undated.tsx";
 import { say } from "./words.ts";
 
 export function ElectionForms({ desk, opened }: { desk: Desk; opened: ElectionForm }): JSX.Element {
@@ -110,6 +111,7 @@ function Closing({ desk, election }: { desk: Desk; election: ElectionShape }): J
       <label class="inp"><span>{sayBallot("ballots.election.closed_by")}</span>
         <select required value={vote} onChange={(event) => choose(event.currentTarget.value)}>{votes.map((one) => <option key={one.id} value={one.id}>{one.title}</option>)}</select>
       </label>
+      {election.posts.map((post) => <Undated key={post.id} f={f} election={election} post={post} />)}
     </FormFrame>
   );
 }
@@ -132,6 +134,7 @@ function Ballot({ desk, election }: { desk: Desk; election: ElectionShape }): JS
       <fieldset class="picks"><legend>{sayBallot("ballots.form.how")}</legend>
         {ways.map((form) => <label class="pick" key={form}><input type="radio" name="form" checked={at.form === form} onChange={() => change({ form })} /><span>{sayBallot(`ballots.form.${form}`)}</span></label>)}
       </fieldset>
+      {open.filter(({ id }) => at.parts.includes(id)).map((post) => <Undated key={post.id} f={f} election={election} post={post} />)}
       {at.form === "paper" && f.desk?.preparing.committee === true && f.desk.committee === undefined && <p class="sub">{say("desk.board_needed")}</p>}
       {at.form === "secret" && <Text word={sayBallot("ballots.form.minutes")} type="number" value={String(at.minutes)} required onText={(text) => change({ minutes: Number(text) })} />}
     </FormFrame>

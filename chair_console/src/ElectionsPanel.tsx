@@ -8,6 +8,7 @@ import { outcomeShort, sayBallot } from "../../hub/client/sheet-words.ts";
 import type { Desk } from "./desk.ts";
 import { type Facts, nameOf } from "./facts.ts";
 import { Side } from "./Side.tsx";
+import { Undated } from "./Undated.tsx";
 import { say } from "./words.ts";
 import { withdraw } from "./election-acts.ts";
 
@@ -62,6 +63,7 @@ function Post({ desk, election, post }: OneProps & { post: PostShape }): JSX.Ele
     <div class="post">
       <div class="lb"><b>{post.name}</b> · {sayBallot("ballots.election.seats", { seats: post.seats, free: post.free })}{post.proposer && ` · ${sayBallot("ballots.election.by_proposer", { name: post.proposer })}`}</div>
       <ul>{standing.map((one) => <Candidate key={one.id} desk={desk} election={election} post={post} one={one} />)}</ul>
+      <Undated f={desk.facts.value} election={election} post={post} />
     </div>
   );
 }

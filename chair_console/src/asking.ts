@@ -35,8 +35,8 @@ export type Opened =
   | { readonly is: "round" }
   | { readonly is: "scene" | "present" | "manual" | "suspend" | "count" | "persons" | "consent" | "explain" };
 
-/** What a key does: asks the hub at once, or opens something first. */
-export type Doing = { readonly command: Command } | { readonly open: Opened } | { readonly remind: string; readonly switch?: true };
+/** What a key does: asks the hub at once, or opens something first. `warned`: the key itself says what becomes public. */
+export type Doing = { readonly command: Command; readonly warned?: true } | { readonly open: Opened } | { readonly remind: string; readonly switch?: true };
 
 const FORMS: { readonly [Is in Opened["is"]]?: CommandName } = {
   prepare: "PrepareVote", persons: "PrepareVote", relief: "PrepareVote", election: "PlanElection", committee: "ChooseCommittee",

@@ -12,6 +12,7 @@ import { type Facts, type Shown, SECOND } from "./facts.ts";
 import { type Feed, createFeed } from "./feed.ts";
 import { createPassed } from "./passed.ts";
 import { type Phase, phaseOf } from "./phase.ts";
+import { warily } from "./privacy.ts";
 import { outcomeText } from "./words.ts";
 import { type Explained, explain } from "../../hub/client/why.ts";
 import type { Outcome } from "../../hub/client/asks.ts";
@@ -143,7 +144,8 @@ export function createDesk(live: Live): Desk {
     feed: createFeed(live, panel),
     lectern: createLectern(live, createPresented(live, "desk"), "desk", outcomeText),
     letters: setting("nghitruong.letters", ["on", "off"]),
-    run(what) {
+    run(wanted) {
+      const what = warily(facts.peek(), wanted);
       if ("command" in what) void ask(what.command);
       else if ("remind" in what) {
         live.media.say({ say: "remind", party: what.remind, switch: what.switch === true });

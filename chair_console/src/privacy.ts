@@ -3,6 +3,7 @@
 import type { Command, WallPart } from "../../hub/client/protocol.ts";
 import type { Picture } from "../../hub/client/scenes/picture.ts";
 import type { NextAct } from "./act.ts";
+import type { Doing } from "./asking.ts";
 import { type Facts, itemOf } from "./facts.ts";
 
 /** The desk's own picture, with what the wall has in place of what the desk has. */
@@ -17,7 +18,14 @@ export function discreet(f: Facts, act: NextAct): NextAct {
   const command = act.does && "command" in act.does ? act.does.command : undefined;
   if (f.wall === undefined || f.wall.hidden || command === undefined || act.mode === "locked") return act;
   if (command.do === "DeclareResult" && f.wall.vote !== command.vote) return { ...act, bold: ["desk.result_stays_private"] };
-  return tells(f, f.wall, command) ? { ...act, mode: "allowed", bold: ["desk.makes_public"] } : act;
+  return tells(f, f.wall, command) ? { ...act, mode: "allowed", bold: ["desk.makes_public"], does: { command, warned: true } } : act;
+}
+
+/** Any other key asks first, since it has no room for the warning and is not held. */
+export function warily(f: Facts, does: Doing): Doing {
+  if (!("command" in does) || does.warned || f.wall === undefined || f.wall.hidden || !tells(f, f.wall, does.command)) return does;
+  const run = (): Command => does.command;
+  return { open: { is: "ask", asking: { title: ["desk.makes_public"], consequence: ["desk.makes_public_then"], danger: ["desk.makes_public_do"], run } } };
 }
 
 function tells(f: Facts, wall: WallPart, command: Command): boolean {
@@ -26,6 +34,8 @@ function tells(f: Facts, wall: WallPart, command: Command): boolean {
     case "OpenVote": return wall.vote !== command.vote;
     case "StartItem": return isKept(command.item);
     case "GiveFloor": return isKept(f.agenda?.under_way) || f.floor?.queue[command.request]?.question !== wall.floor?.queue[command.request]?.question;
+    case "GiveFloorTo": return isKept(f.agenda?.under_way);
+    case "ShowScene": return f.groups?.summaries[command.summary ?? ""]?.at !== wall.groups?.summaries[command.summary ?? ""]?.at;
     case "GiveAnswer": return wall.questioning?.questions[command.question] === undefined;
     default: return false;
   }

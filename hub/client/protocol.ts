@@ -365,6 +365,7 @@ export type RefusalReason =
   | "sitting_still_open"
   | "sitting_suspended"
   | "somebody_presents"
+  | "speaker_shut_out"
   | "speech_interrupted"
   | "speech_over"
   | "speech_time_up"
@@ -1104,7 +1105,11 @@ export interface PostShape {
   readonly delegates_only: boolean;
 }
 
-/** Who stands; `ended` is what the last ballot came to, `approved` a document's number. */
+/**
+ * Who stands; `ended` is what the last ballot came to, `approved` a document's number.
+ *
+ * `undated` is true without a date of birth on record: age can't decide this candidate's tie.
+ */
 export interface CandidateShape {
   readonly id: string;
   readonly post: string;
@@ -1117,6 +1122,7 @@ export interface CandidateShape {
   readonly ended?: string;
   readonly approved?: string;
   readonly approved_on?: string;
+  readonly undated?: boolean;
 }
 
 /** One election; without `closed_by` the list is still open. */
@@ -1372,6 +1378,7 @@ export interface SpokenShape {
  *
  * `quorum`: without one no vote is opened; `continue_s` is what an interrupted vote gets,
  * `sheet_s` how long a personnel ballot lasts; `committee`: without one no paper sheet is opened.
+ * `by_age`: a tie in an election can be decided by age.
  */
 export interface PreparingShape {
   readonly rules: Readonly<Record<string, RuleShape>>;
@@ -1383,6 +1390,7 @@ export interface PreparingShape {
   readonly sheet_s: number;
   readonly quorum: boolean;
   readonly committee: boolean;
+  readonly by_age?: boolean;
 }
 
 /** The act of the desk that can still be taken back. */
@@ -4493,6 +4501,7 @@ export const BEHIND: { readonly [R in RefusalReason]?: Ground } = {
   sitting_not_open: "sitting_under_way",
   sitting_still_open: "one_at_a_time",
   sitting_suspended: "sitting_under_way",
+  speaker_shut_out: "closed_sitting",
   speech_interrupted: "speaking_order",
   staff_by_administrator: "rights",
   too_many_amendments: "amendments_waiting",

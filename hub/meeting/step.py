@@ -8,7 +8,8 @@ from msgspec.structs import replace
 
 from hub.meeting.agenda.step_back import with_step_back
 from hub.meeting.base import Refused, Stamp
-from hub.meeting.sitting.closed import hidden_from
+from hub.meeting.media.remote_floor import released_by_doors
+from hub.meeting.sitting.closed import PrivacyDecided, hidden_from, sits_in_private
 from hub.meeting.sitting.presenting import with_lasting_presentations
 from hub.meeting.sitting.roll import is_remote
 from hub.meeting.sitting.session import PlanSession
@@ -52,7 +53,21 @@ def decide(meeting: Meeting, asked: Asked, command: Command) -> tuple[int, list[
     check_permission(meeting, asked, command)
     at = max(meeting.at, asked.now)  # an event's time never runs backwards
     events = command.decide(meeting, asked)
+    events = events + _releases(meeting, events, at, asked.actor)
     return at, events + _halts(meeting, events, at, asked.actor)
+
+
+def _releases(meeting: Meeting, events: list[Event], at: int, actor: str) -> list[Event]:
+    """Return the ends of speeches from afar that nobody can hear after these events.
+
+    Not only closing the doors does that: so can a setting, a move home, or the end of a point of
+    order, which gives the floor back to whoever was interrupted.
+    """
+    private = sits_in_private(meeting) or any(isinstance(one, PrivacyDecided) for one in events)
+    if not private or all(event.paced for event in events):
+        return []
+    ends = released_by_doors(_tried(meeting, events, at, actor), at)
+    return ends + _releases(meeting, events + ends, at, actor) if ends else []
 
 
 def _halts(meeting: Meeting, events: list[Event], at: int, actor: str) -> list[Event]:
@@ -63,7 +78,10 @@ def _halts(meeting: Meeting, events: list[Event], at: int, actor: str) -> list[E
     """
     if all(event.paced for event in events) or not being_taken(meeting, at):
         return []
-    after = meeting
+    return halts(meeting, _tried(meeting, events, at, actor))
+
+
+def _tried(meeting: Meeting, events: list[Event], at: int, actor: str) -> Meeting:
     for event in events:
-        after = happen(after, event, Stamp(after.number + 1, at, actor))
-    return halts(meeting, after)
+        meeting = happen(meeting, event, Stamp(meeting.number + 1, at, actor))
+    return meeting

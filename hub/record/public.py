@@ -83,18 +83,17 @@ class Reader:
         return True
 
     def sees_vote(self, vote: Vote) -> bool:
-        """Say whether a vote may be told of: to the public once it is over, and held in public."""
+        """Say whether a vote may be told of: to the public once it is over, and held in public.
+
+        Where it was prepared does not matter: opening it has put the question before everybody.
+        """
         if not self.public:
             return True
         over = vote.declared_at is not None or (
             vote.annulled_at is not None and vote.opened_at is not None
         )
-        moments = (vote.prepared_at, vote.opened_at, vote.closed_at)
-        return (
-            over
-            and vote.id in self.known.votes
-            and self.may_know(*moments, vote.declared_at, vote.annulled_at)
-        )
+        moments = (vote.opened_at, vote.closed_at, vote.declared_at, vote.annulled_at)
+        return over and vote.id in self.known.votes and self.may_know(*moments)
 
     def as_told(self, item: Item) -> Item:
         """Return an item without what was said of it in private."""

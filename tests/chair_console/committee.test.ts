@@ -4,6 +4,7 @@ import { test } from "node:test";
 import { boardMissing, standing, unrecorded, waitsForFigures } from "../../chair_console/src/committee.ts";
 import type { Facts } from "../../chair_console/src/facts.ts";
 import { nextAct } from "../../chair_console/src/next-act.ts";
+import { undatedWords } from "../../chair_console/src/ties.ts";
 import type { CandidateShape, ElectionShape, PastVoteShape, SheetShape, VotePart } from "../../hub/client/protocol.ts";
 import { DESK, moment, vote } from "./moments.ts";
 
@@ -79,4 +80,17 @@ test("the list, the board and the ballot are called by what is to be done", () =
   assert.deepEqual(voted?.label, ["desk.step.record_close_list"]);
   const closed = election({ closed_by: "l1" });
   assert.deepEqual(nextAct(moment({ desk: step("election_ballot"), elections: elections(closed) }))?.does, { open: { is: "election", form: "ballot", election: closed } });
+});
+
+test("the desk names whose missing date of birth keeps age from deciding, and only where age would", () => {
+  const said = (by_age: boolean, ...all: readonly CandidateShape[]): string | undefined => {
+    const one = election({ candidates: Object.fromEntries(all.map((each) => [each.id, each])), order: all.map(({ id }) => id) });
+    return undatedWords(moment({ desk: { ...DESK, preparing: { ...DESK.preparing, by_age } } }), one, one.posts[0]!);
+  };
+  const [dated, undated] = [candidate("Bình"), candidate("Cường", { undated: true })];
+  assert.match(said(true, dated, undated) ?? "", /của Cường nên/u);
+  assert.equal(said(false, dated, undated), undefined);
+  assert.equal(said(true, undated), undefined);
+  assert.equal(said(true, dated, { ...undated, withdrawn: "Xin rút" }), undefined);
+  assert.equal(said(true, { ...dated, ended: "tied" }, candidate("An", { ended: "tied" }), undated), undefined);
 });

@@ -9,13 +9,14 @@ from msgspec.structs import replace
 from hub.meeting.base import HALL, Asked, Command, Event, Refused, Stamp
 from hub.meeting.kinds import RequestKind, RequestStage
 from hub.meeting.people import Role
+from hub.meeting.speaking.calling import is_cut_off
 from hub.meeting.speaking.clocks import running, speech_in, standing_still
 from hub.meeting.speaking.floor import counted, floor_left
 from hub.meeting.speaking.microphones import MicrophoneClosed
 from hub.meeting.speaking.speakers import floor_people, with_request
 
 if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting, Speech
+    from hub.meeting.state.meeting import Meeting, Room, Speech
 
 HUB = frozenset({Role.HUB})
 
@@ -56,15 +57,29 @@ class ReleaseFloor(Command, frozen=True):
     since: int
 
     def decide(self, meeting: Meeting, asked: Asked) -> list[Event]:
-        room, events = meeting.rooms[self.room], list[Event]()
-        if self.person in (*room.microphones.open, *room.microphones.asking):
-            events.append(MicrophoneClosed(room=room.id, person=self.person))
-        if room.speech and room.speech.person == self.person:
-            events.append(ClockAutoPaused(room=room.id, speech=room.speech.id, since=self.since))
-            events.append(SpeakerLeft(room=room.id, speech=room.speech.id, person=self.person))
+        events = _released(meeting.rooms[self.room], self.person, self.since)
         if not events:
             raise Refused("nothing_changed")
         return events
+
+
+def released_by_doors(meeting: Meeting, at: int) -> list[Event]:
+    """Return what takes floor and microphone from those whom a closed sitting has cut off."""
+    room = meeting.rooms[HALL]
+    speaker = (room.speech.person,) if room.speech else ()
+    people = dict.fromkeys((*room.microphones.asking, *room.microphones.open, *speaker))
+    cut_off = (person for person in people if is_cut_off(meeting, person))
+    return [event for person in cut_off for event in _released(room, person, at)]
+
+
+def _released(room: Room, person: str, since: int) -> list[Event]:
+    events: list[Event] = []
+    if person in (*room.microphones.open, *room.microphones.asking):
+        events.append(MicrophoneClosed(room=room.id, person=person))
+    if room.speech and room.speech.person == person:
+        events.append(ClockAutoPaused(room=room.id, speech=room.speech.id, since=since))
+        events.append(SpeakerLeft(room=room.id, speech=room.speech.id, person=person))
+    return events
 
 
 class _OnSpeech(Event, frozen=True, kw_only=True):

@@ -26,7 +26,10 @@ class PostShape(Shape, frozen=True):
 
 
 class CandidateShape(Shape, frozen=True):
-    """Who stands; `ended` is what the last ballot came to, `approved` a document's number."""
+    """Who stands; `ended` is what the last ballot came to, `approved` a document's number.
+
+    `undated` is true without a date of birth on record: age can't decide this candidate's tie.
+    """
 
     id: str
     post: str
@@ -39,6 +42,7 @@ class CandidateShape(Shape, frozen=True):
     ended: str | None = None
     approved: str | None = None
     approved_on: str | None = None
+    undated: bool | None = None
 
 
 class ElectionShape(Shape, frozen=True):
@@ -110,4 +114,5 @@ def _candidate(election: Election, one: Candidate) -> CandidateShape:
         ended=election.last.get(one.id),
         approved=approval.document if approval else None,
         approved_on=approval.date if approval else None,
+        undated=None if one.born else True,
     )

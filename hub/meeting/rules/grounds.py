@@ -146,7 +146,7 @@ _BEHIND: dict[str, str] = {
         another_vote_undecided vote_open another_sitting_open sitting_still_open item_under_way""",
     "voting_rules": """
         unknown_rule rule_without_citation rule_never_met rule_twice rule_on_total_only""",
-    "closed_sitting": "sitting_closed_to_you vote_held_in_private",
+    "closed_sitting": "sitting_closed_to_you speaker_shut_out vote_held_in_private",
     "presiding": "not_allowed setting_by_chair not_in_presidium presides_now not_in_hall",
     "sitting_under_way": """
         session_not_open no_sitting_open sitting_closed sitting_suspended sitting_not_open

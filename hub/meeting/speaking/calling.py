@@ -22,6 +22,12 @@ def is_away(meeting: Meeting, person: str) -> bool:
     return attendance.kind not in ATTENDING
 
 
+def is_cut_off(meeting: Meeting, person: str) -> bool:
+    """Say whether somebody attends from afar and a closed sitting lets no sound pass from there."""
+    roles = meeting.roles_of(person)
+    return is_remote(meeting, person) and hidden_from(meeting, roles, remote=True)
+
+
 def next_to_speak(meeting: Meeting, room: str) -> Request | None:
     """Return the first in a room's queue who is there; the others keep their places."""
     queue = (meeting.requests[key] for key in meeting.rooms[room].queue)

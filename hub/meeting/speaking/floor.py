@@ -12,6 +12,7 @@ from hub.meeting.kinds import RequestKind, RequestStage
 from hub.meeting.people import Role
 from hub.meeting.questioning.question_stages import TURNS, is_questioning
 from hub.meeting.sitting.session import CHAIR
+from hub.meeting.speaking.calling import is_cut_off
 from hub.meeting.speaking.clocks import (
     allowed_time,
     paused,
@@ -123,6 +124,8 @@ def give(
     """Return what ends for the person to have the floor, and that they have it."""
     open_sitting(meeting)
     refuse_absent(meeting, person)
+    if is_cut_off(meeting, person):
+        raise Refused("speaker_shut_out", name=meeting.people[person].name)
     item = meeting.rooms[room].item
     attempt = attempt_of(meeting, person, item, kind)
     ended = before_order(meeting, room) if kind is RequestKind.POINT_OF_ORDER else None

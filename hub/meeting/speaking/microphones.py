@@ -3,7 +3,7 @@
 The speaker's microphone opens with the floor and closes with its end. Beside it, a room is in one
 of three modes: the chair approves each microphone; whoever comes first is heard, up to the limit,
 the others follow by themselves in their order; or everybody opens their own, up to the limit.
-Whoever presides may always open their own. A closed sitting changes nothing here.
+Whoever presides may always open their own.
 """
 
 from __future__ import annotations

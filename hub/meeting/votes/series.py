@@ -94,8 +94,8 @@ class PrepareSeries(Command, frozen=True):
         if any(draft_decided(meeting, item.id) for item in items):
             raise Refused("draft_decided")
         listed = set(in_lists(meeting))
-        if any(item.id in listed for item in items):
-            raise Refused("draft_in_list")
+        if taken := next((item for item in items if item.id in listed), None):
+            raise Refused("draft_in_list", title=taken.title)
 
 
 def in_lists(meeting: Meeting) -> Iterable[str | None]:
@@ -199,7 +199,7 @@ class PutBack(Command, frozen=True):
     def decide(self, meeting: Meeting, asked: Asked) -> list[Event]:
         part = _open_part(meeting, self.series, self.part, self.room)
         if part.out_by is None:
-            raise Refused("draft_in_list")
+            raise Refused("draft_in_list", title=part.title)
         if part.out_by != asked.actor and not DESK & asked.roles(meeting, self.room):
             raise Refused("not_taken_out_by_you")
         refuse_dropped(meeting, (part.item,))

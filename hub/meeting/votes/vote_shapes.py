@@ -212,6 +212,7 @@ class PreparingShape(Shape, frozen=True):
 
     `quorum`: without one no vote is opened; `continue_s` is what an interrupted vote gets,
     `sheet_s` how long a personnel ballot lasts; `committee`: without one no paper sheet is opened.
+    `by_age`: a tie in an election can be decided by age.
     """
 
     rules: dict[str, RuleShape]
@@ -223,3 +224,4 @@ class PreparingShape(Shape, frozen=True):
     sheet_s: int
     quorum: bool
     committee: bool
+    by_age: bool | None = None

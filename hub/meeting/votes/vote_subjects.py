@@ -192,7 +192,7 @@ def _refuse_in_series(meeting: Meeting, series: Series, about: Subject) -> None:
     if about.kind is SubjectKind.ISSUE:
         part = known_part(series, about.part)
         if not issues and part.out_by is None:
-            raise Refused("draft_in_list")
+            raise Refused("draft_in_list", title=part.title)
         refuse_dropped(meeting, (part.item,))
         _refuse_unamended(meeting, () if issues else (part.item,))
     elif issues is not (about.kind is SubjectKind.WHOLE) or about.part:

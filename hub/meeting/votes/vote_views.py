@@ -80,6 +80,7 @@ def preparing(meeting: Meeting) -> vote_shapes.PreparingShape:
         sheet_s=settings.sheet_duration,
         quorum=settings.quorum_needed,
         committee=settings.committee_needed,
+        by_age=settings.election_tie != "revote" or None,
     )
 
 

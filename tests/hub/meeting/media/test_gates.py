@@ -157,7 +157,8 @@ def test_a_groups_room_hears_its_own_people_only() -> None:
 def test_a_closed_sitting_closes_every_gate_until_it_is_public_again() -> None:
     sitting = apart().given((CHAIR, GiveFloorTo(person="A82")), (CHAIR, CLOSE))
     assert gates(sitting.meeting) == set()
-    sitting.given((CHAIR, REOPEN))
+    assert voices(sitting.given((CHAIR, REOPEN))) == set()  # the doors have ended the speech
+    sitting.given((CHAIR, GiveFloorTo(person="A82")))
     assert voices(sitting) == {"A82"}
 
 

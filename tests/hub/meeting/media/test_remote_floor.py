@@ -3,8 +3,10 @@
 from hub.meeting.base import HALL, HUB_ACTOR, SECOND
 from hub.meeting.kinds import RequestStage
 from hub.meeting.media.remote_floor import AutoPauseClock, AutoResumeClock, ReleaseFloor
+from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.sitting.sittings import SuspendSitting
 from hub.meeting.speaking.clocks import PauseClock, ResumeClock
+from hub.meeting.speaking.floor import GiveFloorTo
 from hub.meeting.speaking.microphones import ApproveMicrophone, heard
 from hub.meeting.state.floor_state import SpeakingTime
 from hub.meeting.state.question_state import QuestionStage
@@ -61,3 +63,19 @@ def test_who_leaves_before_a_word_has_had_no_turn_and_answered_nothing() -> None
     answer = speech(askings.answering(sitting, "A5"))
     sitting.after(9).when(HUB_ACTOR, ReleaseFloor(person=answer.person, since=START))
     assert askings.stage(sitting, "A5") is QuestionStage.ASKED
+
+
+SHUT = DecidePrivacy(sitting="B1", closed=True, reason="Nhân sự")
+
+
+def test_closing_the_doors_ends_a_speech_from_afar_and_closes_microphones_there() -> None:
+    sitting = speaking().given(*((CHAIR, ApproveMicrophone(person=who)) for who in ("A83", "A9")))
+    sitting.when(CHAIR, SHUT)
+    assert (room(sitting).speech, heard(sitting.meeting, HALL)) == (None, ("A9",))
+    assert sitting.meeting.speaking["A82"] == SpeakingTime(used=MINUTE, turns=1)
+    sitting.refused(CHAIR, GiveFloorTo(person="A82"), "speaker_shut_out")
+
+
+def test_a_speaker_in_the_hall_goes_on_behind_closed_doors() -> None:
+    sitting = speaking().given((CHAIR, GiveFloorTo(person="A9"))).when(CHAIR, SHUT)
+    assert heard(sitting.meeting, HALL) == ("A9",)

@@ -8,6 +8,7 @@ from msgspec.structs import replace
 from hub.meeting.kinds import Form
 from hub.meeting.personnel.election_ballots import posts_to_come
 from hub.meeting.personnel.election_results import RecordApproval
+from hub.meeting.personnel.election_shapes import elections_part
 from hub.meeting.personnel.elections import (
     CloseCandidates,
     Nominate,
@@ -21,6 +22,7 @@ from hub.meeting.personnel.sheets import LineTally, SheetMark, SheetStyle
 from hub.meeting.state.election_state import Nomination, Post
 from hub.meeting.votes.committee import ChooseCommittee
 from hub.meeting.votes.vote_opening import OpenVote, RepeatVote
+from hub.meeting.votes.vote_views import preparing
 from tests.hub.meeting.electing import CHIEF, DEPUTY, HEAD, Electing
 from tests.hub.meeting.sentences import CHAIR, CLERK, TECHNICIAN
 from tests.hub.meeting.voting import PRESENT_80
@@ -297,3 +299,11 @@ def test_an_annulled_ballot_elects_nobody_and_is_put_again() -> None:
     hall.let_open().result(y=50)
     assert hall.elected() == ["An"]
     assert hall.election.ballots == (first, hall.vote_id)
+
+
+def test_screens_learn_whose_date_of_birth_is_missing_and_whether_age_decides() -> None:
+    hall = Electing().planned(DEPUTY).named("pct", "An", born="1970-01-01").named("pct", "Bình")
+    [election] = elections_part(hall.meeting).elections.values()
+    assert [one.undated for one in election.candidates.values()] == [None, True]
+    assert preparing(hall.meeting).by_age
+    assert not preparing(Electing(election_tie="revote").meeting).by_age

@@ -8,7 +8,7 @@ from msgspec.structs import replace
 from hub.meeting import views
 from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.agenda.programme import DropItem
-from hub.meeting.base import HALL, Command
+from hub.meeting.base import HALL, Command, Refused
 from hub.meeting.eyes import Eyes
 from hub.meeting.kinds import Outcome, SubjectKind
 from hub.meeting.sitting.closed import DecidePrivacy
@@ -125,7 +125,9 @@ def test_an_issue_whose_vote_was_annulled_after_the_whole_is_not_put_as_a_new_on
 def test_a_draft_is_in_one_list_alone() -> None:
     world = Series(LIST)
     other = replace(LIST, title="Danh sách khác", parts=(Part(title="A", item="1"), LIST.parts[2]))
-    world.refused(CLERK, other, "draft_in_list")
+    with pytest.raises(Refused, match="draft_in_list") as refusal:
+        world.ask(CLERK, other)
+    assert refusal.value.values == {"title": world.meeting.items[LIST.parts[2].item or ""].title}
     world.given((CLERK, DropSeries(series=world.series_id, reason=WHY)))
     world.when(CLERK, other).then(
         SeriesPrepared(kind=other.kind, title=other.title, parts=other.parts)
