@@ -101,6 +101,7 @@ async def test_devices_go_off_by_themselves_and_come_back_without_the_door(hall:
         for closed, kinds in ((True, ()), (False, ("audio", "video"))):
             await home.chair.ask(DecidePrivacy(sitting=SITTING, closed=closed, reason="nhân sự"))
             await home.holds(*kinds)
+        await home.chair.ask(GiveFloorTo(person=REMOTE))  # closing the doors has ended the speech
         await wall.reload()
         await wall.wait_for_function(MOVING)
         await home.chair.ask(CloseSitting(sitting=SITTING))
