@@ -18,6 +18,7 @@ import { MyTime } from "./Microphone.tsx";
 import { mineNow } from "./my-questions.ts";
 import { sittingAtHand } from "./page.ts";
 import { back } from "./Panel.tsx";
+import { registerQuestion } from "./registering.ts";
 import { type KeyName, type Seen, type Standing, standing } from "./standing.ts";
 import type { Tablet } from "./tablet.ts";
 import { ballotFace, concernsMe, showsResult } from "./voting-face.ts";
@@ -63,8 +64,6 @@ function commandOf(name: KeyName, seen: Seen): { act: string; command: Command }
     case "debate":
     case "explanation":
       return { act: `ask:${name}`, command: { do: "AskToSpeak", kind: name } };
-    case "question":
-      return { act: "ask:question", command: { do: "RegisterQuestion" } };
     case "ask_again": {
       const mine = mineNow(own, seen.questioning);
       return mine && { act: `ask_again:${mine.id}`, command: { do: "AskAgain", question: mine.id } };
@@ -87,6 +86,7 @@ function press(tablet: Tablet, name: KeyName, seen: Seen): void {
     return;
   }
   if (name === "write" || name === "write_on") return beginWriting(tablet);
+  if (name === "question") return void registerQuestion(tablet, "ask:question");
   const found = commandOf(name, seen);
   if (found) void tablet.act(found.act, found.command);
 }

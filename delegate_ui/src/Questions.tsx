@@ -1,13 +1,13 @@
 /** Questioning on the tablet: whom one can register to question, one's question forms and their answers, and writing one. */
 
 import type { JSX } from "preact";
-import { useState } from "preact/hooks";
 import { DeskEdge } from "../../hub/client/parts/DeskEdge.tsx";
 import { GoldKey } from "../../hub/client/parts/GoldKey.tsx";
 import { Key } from "../../hub/client/parts/Key.tsx";
 import type { IssueGroupShape } from "../../hub/client/protocol.ts";
 import { day, postOf, topicOf } from "../../hub/client/questioning.ts";
 import { text } from "../../hub/client/catalogue.ts";
+import { registerQuestion } from "./registering.ts";
 import { MyTime } from "./Microphone.tsx";
 import { type MyQuestion, mayAskAloud, mayQuestion, questionsOf } from "./my-questions.ts";
 import { back, Panel } from "./Panel.tsx";
@@ -46,7 +46,7 @@ export function QuestionsView({ tablet }: { tablet: Tablet }): JSX.Element {
 /** Whoever answers on the item under way, group by group; what it will be about may be said before. */
 function Register({ tablet }: { tablet: Tablet }): JSX.Element {
   const part = tablet.live.parts.questioning.value;
-  const [topic, write] = useState("");
+  const { topic } = tablet.asking;
   const item = part?.groups[part.group ?? ""]?.item;
   const groups = (part?.groups_order ?? []).flatMap((id) => part?.groups[id] ?? []).filter((one) => one.item === item && one.stage === "adopted");
   return (
@@ -54,14 +54,14 @@ function Register({ tablet }: { tablet: Tablet }): JSX.Element {
       <div class="ph"><h2>{say("tablet.register_question")}</h2></div>
       <div class="form">
         <label for="topic">{say("tablet.register_topic")}</label>
-        <input id="topic" class="field line" maxLength={LONGEST_TOPIC} value={topic} onInput={(event) => write(event.currentTarget.value)} />
+        <input id="topic" class="field line" maxLength={LONGEST_TOPIC} value={topic.value} onInput={(event) => { topic.value = event.currentTarget.value; }} />
       </div>
-      {groups.map((group) => <Group key={group.id} tablet={tablet} group={group} topic={topic} />)}
+      {groups.map((group) => <Group key={group.id} tablet={tablet} group={group} />)}
     </div>
   );
 }
 
-function Group({ tablet, group, topic }: { tablet: Tablet; group: IssueGroupShape; topic: string }): JSX.Element {
+function Group({ tablet, group }: { tablet: Tablet; group: IssueGroupShape }): JSX.Element {
   const { people, questioning, floor, own } = tablet.live.parts;
   const off = !tablet.fresh.value ? say("tablet.needs_link_short") : floor.value?.registration ? undefined : say("tablet.registration_closed");
   return (
@@ -73,7 +73,7 @@ function Group({ tablet, group, topic }: { tablet: Tablet; group: IssueGroupShap
           return (
             <li key={person}>
               <div><b>{nameOf(people.value, person)}</b><span class="k">{holder ? postOf(holder).join(" · ") : ""}</span></div>
-              <Key icon="hand" off={off} onPress={() => void tablet.act("register", { do: "RegisterQuestion", group: group.id, to: person, topic }).then((done) => done && back(tablet))}>{say("tablet.register")}</Key>
+              <Key icon="hand" off={off} onPress={() => void registerQuestion(tablet, "register", { group: group.id, to: person }).then((done) => done && back(tablet))}>{say("tablet.register")}</Key>
             </li>
           );
         })}

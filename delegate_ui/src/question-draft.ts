@@ -28,6 +28,8 @@ export function readQuestion(kept: string | null): QuestionDraft {
 
 export interface QuestionDrafts {
   readonly draft: Signal<QuestionDraft>;
+  /** What an oral question will be about: the gold key registers it as well as the key beside a name. */
+  readonly topic: Signal<string>;
   belongTo(owner: string): void;
   change(changes: Partial<QuestionDraft>): void;
   drop(): void;
@@ -35,6 +37,7 @@ export interface QuestionDrafts {
 
 export function createQuestionDrafts(memory: Memory = lasting): QuestionDrafts {
   const draft = signal(EMPTY);
+  const topic = signal("");
   let key: string | undefined;
   const set = (next: QuestionDraft): void => {
     draft.value = next;
@@ -43,10 +46,12 @@ export function createQuestionDrafts(memory: Memory = lasting): QuestionDrafts {
   };
   return {
     draft,
+    topic,
     belongTo(owner) {
       const own = `nghitruong.question.${owner}`;
       if (own === key) return;
       key = own;
+      topic.value = "";
       draft.value = readQuestion(memory.get(own));
     },
     change: (changes) => set({ ...draft.peek(), ...changes }),
