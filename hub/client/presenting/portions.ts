@@ -1,13 +1,17 @@
 /** A page is too small for the hall, so the wall shows one portion of it at a time. Every screen cuts it alike. */
 
 import { type Box, boxOf } from "../documents/lines.ts";
-import { GRID, type Paragraph, type Word } from "../documents/shelf.ts";
+import { GRID, type Paragraph } from "../documents/shelf.ts";
 import type { PresentationPart } from "../protocol.ts";
+
+export type Stretch = readonly [top: number, bottom: number];
 
 export interface Print {
   readonly width: number;
   readonly height: number;
   readonly paragraphs: readonly Paragraph[];
+  /** The rows that are not blank. */
+  readonly inked: readonly Stretch[];
 }
 
 /** What is shown of a page. */
@@ -19,14 +23,20 @@ export const WHOLE: Box = [0, 0, GRID, GRID];
 
 /** A line that is so many rem high is read from the last row. */
 const LEGIBLE = 2.2;
+/** No paper has these shapes. A slide is made to be seen whole, so half that height is enough for its lines. */
+const SLIDES = [4 / 3, 16 / 10, 16 / 9];
 /** No more of the margins is cut off: a table's rules and a picture have no words. */
 const MARGIN = { left: 0.1 * GRID, right: 0.06 * GRID, top: 0.06 * GRID };
 const AROUND = 80;
+/** The upper of two accents stands above its word's box. */
+const ACCENT = 16;
 /** A page with no more than a caption is a picture. */
 const CAPTION = 12;
+/** Ink without words that is lower than this is a rule or an accent. */
+const FIGURE = GRID / 40;
 
 /** From top to bottom; just one for a slide or a picture. */
-export function portionsOf({ width, height, paragraphs }: Print): readonly Box[] {
+export function portionsOf({ width, height, paragraphs, inked }: Print): readonly Box[] {
   const words = paragraphs.flat();
   if (words.length <= CAPTION) return [WHOLE];
   const [x, y, across] = boxOf(words);
@@ -34,19 +44,32 @@ export function portionsOf({ width, height, paragraphs }: Print): readonly Box[]
   const wide = Math.min(GRID, Math.max(GRID - MARGIN.right, x + across + AROUND)) - left;
   const line = words.map((word) => word[4]).sort((a, b) => a - b)[words.length >> 1] ?? 0;
   const high = Math.max(GRID / 8, wide * (width / height) * (HIGH / WIDE));
-  if ((line / GRID) * HIGH >= LEGIBLE || high > 0.8 * GRID) return [WHOLE];
-  return bandsOf(words, Math.max(0, Math.min(MARGIN.top, y - AROUND)), high).map(([top, bottom]) => [left, top, wide, bottom - top]);
+  const slide = SLIDES.some((shape) => Math.abs(width / height - shape) < 0.01);
+  if ((line / GRID) * HIGH >= (slide ? LEGIBLE / 2 : LEGIBLE) || high > 0.8 * GRID) return [WHOLE];
+  const lines = words.map(([, , top, , tall]): Stretch => [top, top + tall]);
+  const figures = figuresOf(inked, lines);
+  const from = Math.max(0, Math.min(MARGIN.top, y - AROUND, ...figures.map(([top]) => top)));
+  // A portion as tall as a figure has room for the margins, into which the figure may reach.
+  return bandsOf([...lines, ...figures], from, high).map(([top, bottom]) => (bottom - top > high + 1 ? [0, top, GRID, bottom - top] : [left, top, wide, bottom - top]));
 }
 
-/** Each ends above the first line that does not fit, and the next begins with that line. */
-function bandsOf(words: readonly Word[], from: number, high: number): (readonly [top: number, bottom: number])[] {
+/** What is left of the ink beside no line: a chart, a photograph, a seal, or print that OCR could not read. */
+function figuresOf(inked: readonly Stretch[], lines: readonly Stretch[]): readonly Stretch[] {
+  const tall = ([top, bottom]: Stretch): boolean => bottom - top >= FIGURE;
+  return lines.reduce((rest, [from, to]) => rest.flatMap(([top, bottom]): Stretch[] => [[top, Math.min(bottom, from)], [Math.max(top, to), bottom]]).filter(tall), inked);
+}
+
+/** Each ends above the first line or figure that does not fit, and the next begins with that. A tall figure has a taller one to itself. */
+function bandsOf(things: readonly Stretch[], from: number, high: number): Stretch[] {
   const top = Math.min(Math.floor(from), Math.ceil(GRID - high));
-  const end = Math.min(GRID, top + high);
-  const below = words.filter(([, , y, , height]) => y + height > end);
+  const [start, stop] = things.reduce((first, one) => (one[0] < first[0] ? one : first));
+  const end = Math.min(GRID, Math.max(top + high, start <= from + AROUND || stop - start > high ? stop : 0));
+  const below = things.filter(([, bottom]) => bottom > end);
   if (below.length === 0 || end === GRID) return [[top, end]];
-  const cut = Math.max(top + high / 2, below.reduce((least, [, , y]) => Math.min(least, y), end));
-  const bottom = words.reduce((most, [, , y, , height]) => (y + height <= end ? Math.max(most, y + height) : most), cut);
-  return [[top, bottom], ...bandsOf(words, cut, high)];
+  const next = below.reduce((least, [y]) => Math.min(least, y), GRID);
+  if (below.length === things.length) return bandsOf(things, next - ACCENT, high);
+  const bottom = things.reduce((most, [, y]) => (y <= end ? Math.max(most, y) : most), Math.min(end, Math.max(next, top + high / 2)));
+  return [[top, bottom], ...bandsOf(below, Math.max(top + 1, next - ACCENT), high)];
 }
 
 /** The portions of a page as it is shown, and which of them holds the place or the clause. */

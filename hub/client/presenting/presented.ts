@@ -1,22 +1,20 @@
 /** The page that is presented, fetched whole before it is shown, and whether the wall shows it just now. */
 
 import { type ReadonlySignal, computed, effect, signal } from "@preact/signals";
-import { type DocumentFacts, type Paragraph, fetched } from "../documents/shelf.ts";
+import { type DocumentFacts, fetched } from "../documents/shelf.ts";
 import type { Live } from "../live.ts";
 import type { Pointer, PresentationPart, ScenePart } from "../protocol.ts";
 import type { Heading } from "./clauses.ts";
+import type { Print } from "./portions.ts";
 
 export type Door = "seat" | "desk" | "wall";
 
 /** A page as /shelf/presented describes it, and the address of its picture in this browser. */
-export interface Leaf {
+export interface Leaf extends Print {
   readonly document: DocumentFacts;
   /** The version's. */
   readonly number: number;
-  readonly width: number;
-  readonly height: number;
   readonly scanned: boolean;
-  readonly paragraphs: readonly Paragraph[];
   readonly headings: readonly Heading[];
   readonly picture: string;
 }
@@ -53,15 +51,27 @@ export function isCovered(scene: ScenePart | undefined, shownAt: number, now: ()
   return declared !== undefined && declared >= shownAt && now() < declared + RESULT_US;
 }
 
+const describedAt = async (path: string, door: Door): Promise<Omit<Leaf, "picture">> => (await fetched(`${path}/words?door=${door}`)).json();
+
 async function leafAt(path: string, door: Door): Promise<Leaf> {
   const [told, picture] = await Promise.all([
-    fetched(`${path}/words?door=${door}`).then((answer) => answer.json() as Promise<Omit<Leaf, "picture">>),
+    describedAt(path, door),
     fetched(`${path}?door=${door}`).then((answer) => answer.blob()),
   ]);
   return { ...told, picture: URL.createObjectURL(picture) };
 }
 
-const placeOf = (now: PresentationPart | undefined): string | undefined => now && `/shelf/presented/${now.version}/${now.page}`;
+const placeOf = (now: PresentationPart): string => `/shelf/presented/${now.version}/${now.page}`;
+
+/** For a screen that has the picture already, and asks the hub once a page. */
+export function createPrints(door: Door): (now: PresentationPart) => Promise<Print> {
+  let last: { place: string; print: Print } | undefined;
+  return async (now) => {
+    const place = placeOf(now);
+    if (last?.place !== place) last = { place, print: await describedAt(place, door) };
+    return last.print;
+  };
+}
 
 /** Brings the page at a place again and again until it has come; returns what gives up. */
 function bring(place: string, door: Door, tell: (leaf: Leaf | undefined) => void): () => void {
@@ -82,7 +92,7 @@ function bring(place: string, door: Door, tell: (leaf: Leaf | undefined) => void
 /** `wanted` keeps a screen that seldom shows the page from fetching every one. */
 export function createPresented(live: Pick<Live, "parts" | "now" | "following">, door: Door, wanted: () => boolean = () => true): Presented {
   const presentation = computed(() => (wanted() ? live.parts.presentation.value : undefined));
-  const place = computed(() => placeOf(presentation.value));
+  const place = computed(() => presentation.value && placeOf(presentation.value));
   const shown = signal<Shown | undefined>(undefined);
   const failed = signal(false);
   effect(() => {

@@ -13,10 +13,11 @@ from hub.meeting.conditions import business_room
 from hub.meeting.sitting.presenting import Present, capacity_of
 from hub.web.visit import form_token
 from office.documents.access import readable, reader_of, version_for
+from office.documents.presenting.ink import inked_rows
 from office.documents.presenting.presentable import anybody_in
 from office.documents.shelf.answers import as_json, for_scripts
 from office.documents.shelf.listing import described, shelf_of
-from office.documents.shelf.pages import picture_of
+from office.documents.shelf.pages import picture_of, stored
 from office.documents.tables import pages
 from office.kit.written import id_in
 from office.session.visiting import asked_by
@@ -68,13 +69,14 @@ def picture(ask: Ask) -> Response:
 
 @for_scripts
 def words(ask: Ask) -> Response:
-    """Describe the presented page: its words, and the headings that they stand under."""
+    """Describe the presented page: its words, the headings over them, and where it has ink."""
     version, page = _presented(ask)
     earlier = [one for one in version.outline if one["page"] < page.number]
     headings = earlier[-1:] + [one for one in version.outline if one["page"] == page.number]
     own = {name: getattr(page, name) for name in ("width", "height", "scanned", "paragraphs")}
     facts = {"document": described(version), "number": version.number, "headings": headings}
-    return as_json(own | facts)
+    inked = inked_rows(page.picture, lambda: stored(ask, page.picture))
+    return as_json(own | facts | {"inked": inked})
 
 
 def _presented(ask: Ask) -> tuple[Row[Any], Row[Any]]:

@@ -109,6 +109,9 @@ def _page(ask: Ask, column: str) -> Any:
 
 def picture_of(ask: Ask, digest: str) -> Response:
     """Answer with a page's picture, once the visitor's right to it is settled."""
+    return Response(stored(ask, digest), media_type="image/webp")
+
+
+def stored(ask: Ask, digest: str) -> bytes:
     with store_errors():
-        content = b"".join(open_store(ask.site.doors.settings).read(key_of(digest)))
-    return Response(content, media_type="image/webp")
+        return b"".join(open_store(ask.site.doors.settings).read(key_of(digest)))

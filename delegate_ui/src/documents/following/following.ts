@@ -3,7 +3,8 @@
 import { type ReadonlySignal, computed, effect, signal, untracked } from "@preact/signals";
 import type { FollowingWire } from "../../../../hub/client/following.ts";
 import { frameOf } from "../../../../hub/client/presenting/clauses.ts";
-import { portionIn } from "../../../../hub/client/presenting/portions.ts";
+import { type Print, portionIn } from "../../../../hub/client/presenting/portions.ts";
+import { createPrints } from "../../../../hub/client/presenting/presented.ts";
 import type { PresentationPart } from "../../../../hub/client/protocol.ts";
 import type { Reader } from "../reader.ts";
 
@@ -21,6 +22,7 @@ const SPREAD_MS = 1000;
 /** `offered` is the presentation while it can be followed; when it is gone, so is the following, and the page stays. */
 export function createFollowing(reader: Reader, wire: FollowingWire, offered: ReadonlySignal<PresentationPart | undefined>): Following {
   const on = signal(false);
+  const printOf = createPrints("seat");
   const end = (): void => { on.value = false; };
   const writes = computed(() => reader.plugins.value.some((plugin) => plugin.takesTouch?.()));
   const place = computed(() => (on.value && offered.value ? [offered.value.id, offered.value.page, offered.value.clause, offered.value.y].join() : undefined));
@@ -30,7 +32,7 @@ export function createFollowing(reader: Reader, wire: FollowingWire, offered: Re
   effect(() => (on.value ? wire.follow() : undefined));
   effect(() => {
     const now = place.value === undefined ? undefined : offered.peek();
-    return now && untracked(() => goTo(reader, now));
+    return now && untracked(() => goTo(reader, now, printOf(now)));
   });
   askAfterwards(reader, computed(() => offered.value?.version));
   return { on, end, begin: () => { makeReady(reader); on.value = true; } };
@@ -52,15 +54,14 @@ function askAfterwards(reader: Reader, presented: ReadonlySignal<number | undefi
 }
 
 /** Turns at once, and moves to the clause or the wall's portion when its place is known; returns what gives that up. */
-function goTo(reader: Reader, now: PresentationPart): () => void {
+function goTo(reader: Reader, now: PresentationPart, coming: Promise<Print>): () => void {
   const { version, page } = now;
   let wanted = true;
   const here = reader.place.value;
   if (here?.version !== version || here.page !== page) reader.show(version, page);
-  Promise.all([reader.source.version(version), reader.source.words(version, page)]).then(([{ pages }, paragraphs]) => {
-    const [size, words] = [pages[page - 1], paragraphs[now.clause ?? -1]];
-    if (!wanted || size === undefined) return;
-    reader.show(version, page, words?.length ? Math.max(0, frameOf(words)[1] - ABOVE) : portionIn({ ...size, paragraphs }, now).box[1]);
+  coming.then((print) => {
+    const words = print.paragraphs[now.clause ?? -1];
+    if (wanted) reader.show(version, page, words?.length ? Math.max(0, frameOf(words)[1] - ABOVE) : portionIn(print, now).box[1]);
   }, () => undefined);
   return () => { wanted = false; };
 }

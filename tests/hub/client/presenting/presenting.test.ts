@@ -31,7 +31,7 @@ test("the pointer is on the nearest word of its line, and on none outside the cl
 });
 
 /** An A4 page full of lines of 14 points. */
-const FULL = { width: 1240, height: 1754, paragraphs: Array.from({ length: 18 }, (_, place) => at(300 + place * 200, "a b c d e f g h")) };
+const FULL = { width: 1240, height: 1754, inked: [], paragraphs: Array.from({ length: 18 }, (_, place) => at(300 + place * 200, "a b c d e f g h")) };
 
 test("every word of a page stands whole in a portion, in letters for the hall; a slide and a picture stay whole", () => {
   const portions = portionsOf(FULL);
@@ -40,7 +40,24 @@ test("every word of a page stands whole in a portion, in letters for the hall; a
   }
   assert.deepEqual(portions.map(([, , , high]) => (80 / high) * 52 >= 2.5), [true, true, true, true]);
   const large = FULL.paragraphs.slice(0, 3).map((words): Paragraph => words.map(([text, x, y, width]) => [text, x, y, width, 220]));
-  assert.deepEqual([portionsOf({ width: 1600, height: 900, paragraphs: large }), portionsOf({ ...FULL, paragraphs: [CLAUSE] })], [[WHOLE], [WHOLE]]);
+  assert.deepEqual([portionsOf({ width: 1600, height: 900, inked: [], paragraphs: large }), portionsOf({ ...FULL, paragraphs: [CLAUSE] })], [[WHOLE], [WHOLE]]);
+});
+
+test("a portion leaves room for the accents of its first line, and a slide of 14 points is not cut", () => {
+  for (const [, top] of portionsOf(FULL).slice(0, -1)) assert.ok(FULL.paragraphs.flat().every(([, , y]) => y < top || y >= top + 16));
+  const paragraphs = FULL.paragraphs.map((words): Paragraph => words.map(([text, x, y, width]) => [text, x, y, width, 105]));
+  assert.deepEqual([1920, 1440, 1527].map((width) => portionsOf({ width, height: 1080, inked: [], paragraphs }).length), [1, 1, 2]);
+});
+
+test("a figure without words stands whole in a portion, below, above or between the lines, and no portion is blank", () => {
+  for (const [top, bottom] of [[2200, 3700], [170, 1900], [1100, 1700], [3500, 3900]] as const) {
+    const paragraphs = FULL.paragraphs.slice(0, top > 2000 ? 5 : 18).filter((words) => words.every(([, , y]) => y + 80 < top || y > bottom));
+    const things = [[top, bottom], ...paragraphs.flat().map(([, , y]) => [y, y + 80] as const)] as const;
+    const portions = portionsOf({ ...FULL, paragraphs, inked: things });
+    const held = portions.map(([, y, , high]) => things.filter(([from, to]) => y <= from && to <= y + high));
+    assert.deepEqual([new Set(held.flat()).size, held.every((some) => some.length > 0)], [things.length, true]);
+    assert.ok(portions.every(([, , , high], place) => high < 1200 || held[place]?.length === 1));
+  }
 });
 
 test("a step leads to the next portion, then over the page's edge, and back to the last portion", () => {

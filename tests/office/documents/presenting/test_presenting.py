@@ -130,6 +130,7 @@ async def test_a_display_gets_the_presented_page_alone_until_it_is_withdrawn_or_
         assert statuses(wall, version, 3) == {200}
         told = wall.browser.get(f"/shelf/presented/{version}/3/words").json()
         assert [one["page"] for one in told["headings"]] == [2, 3]
+        assert told["inked"]
         assert statuses(wall, version, 1) == statuses(wall, other, 3) == {404}
         assert wall.browser.get(f"/shelf/versions/{version}/pages/3").status_code == 303
         assert statuses(office.visitor("O1", Door.SEAT), version, 3) == {403}
