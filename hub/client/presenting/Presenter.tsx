@@ -55,6 +55,13 @@ function steer(lectern: Lectern, now: PresentationPart, event: KeyboardEvent): v
   if (clause >= -1 && clause < paragraphs.length) void lectern.show(now.page, clause < 0 ? {} : { clause });
 }
 
+/** Else the list of documents would take the page's place without a word. */
+function useEnding(running: boolean): string | undefined {
+  const ran = useRef(false);
+  ran.current ||= running;
+  return ran.current && !running ? say("present.ended") : undefined;
+}
+
 export function Presenter(props: PresenterProps): JSX.Element {
   const { lectern, onBack } = props;
   const dialog = useModal();
@@ -62,7 +69,8 @@ export function Presenter(props: PresenterProps): JSX.Element {
   const running = lectern.live.parts.presentation.value;
   const now = other ? undefined : running;
   const back = running && other ? () => wantOther(false) : onBack;
-  const trouble = lectern.live.fresh() ? lectern.trouble.value : say("present.cut_off");
+  const ending = useEnding(running !== undefined);
+  const trouble = lectern.live.fresh() ? lectern.trouble.value ?? ending : say("present.cut_off");
   useEffect(lectern.live.following.follow, []);
   return (
     <dialog ref={dialog} class="pr" aria-label={say("present.present")} onCancel={(event) => { event.preventDefault(); back(); }}>

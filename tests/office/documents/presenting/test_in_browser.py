@@ -215,6 +215,7 @@ async def test_a_vote_covers_it_the_clause_returns_and_a_withdrawal_clears_every
         await shows(tablet, ".pr-hint", "Đang đọc cùng thư ký")
         papers.withdraw(1)
         await shows(desk, ".pr-choose", "chưa có tài liệu nào")
+        await shows(desk, ".pr-trouble", "Phần trình bày đã kết thúc")
         await expect(wall.locator(".w-document")).to_have_count(0, timeout=PATIENCE_MS)
         await expect(tablet.locator(".leaf")).to_have_count(0, timeout=PATIENCE_MS)
 
