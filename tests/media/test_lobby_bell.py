@@ -10,15 +10,18 @@ import pytest
 
 from hub.auth.doors import Door
 from hub.meeting.kinds import AttendanceKind
+from hub.meeting.media.gates import Track
+from hub.meeting.people import Party
 from hub.meeting.sitting.attendance import RecordAttendance
 from hub.meeting.sitting.home import AttendFromHome
 from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.votes.vote_opening import OpenVote, PrepareVote
 from tests.browsing import grave, pictured
 from tests.delegate_ui.sitting import CHAIR, DELEGATES, SECRETARY, SITTING, council
+from tests.media.devices import Grey
 from tests.media.machines import a_machine, glance
-from tests.media.test_lobby_frames import knocks, seen_by
-from tests.media.through_hub import Hall, a_hall
+from tests.media.test_lobby_frames import knocks, seen_by, tells
+from tests.media.through_hub import Hall, a_hall, reached
 
 if TYPE_CHECKING:
     from playwright.async_api import Page
@@ -27,6 +30,8 @@ pytestmark = [pytest.mark.browser, pytest.mark.timeout(240), pytest.mark.usefixt
 ARTEFACTS = Path(__file__).resolve().parents[2] / "artefacts/door"
 AT_HOME = DELEGATES[10:50]
 NO_BELL = "bấm để bật chuông"
+PLAYING = """(count) => [...document.querySelectorAll('.in-lobby .face video')]
+  .filter((one) => one.videoWidth > 0).length === count"""
 
 
 async def sitting(hall: Hall, *at_home: str) -> None:
@@ -94,3 +99,21 @@ async def test_of_forty_in_a_vote_only_names_in_sight_are_seen(tmp_path: Path) -
             await home.until(lambda parts: parts["own"]["admitted"])
         await desk.get_by_text("không ai chờ").wait_for()
         await desk.get_by_text("40 đã vào, 0 đang chờ").wait_for()
+
+
+@pytest.mark.long
+async def test_of_ten_faces_nine_show_and_the_tenth_when_one_is_let_in(tmp_path: Path) -> None:
+    async with a_hall(tmp_path, NGHITRUONG_LANGUAGE="vi") as hall, a_machine() as machine:
+        await sitting(hall, *AT_HOME[:10])
+        await reached(await hall.screen(CHAIR, "desk"))
+        for who in AT_HOME[:10]:
+            home = await hall.screen(who)
+            await home.publish(Party(person=who), {Track.THUMBNAIL: Grey(120, 3)})
+            await tells(home, "capture", microphone="closed")
+        desk = await machine.open(hall, "/desk", SECRETARY, Door.DESK)
+        await desk.get_by_role("button", name="10 người chờ vào").click()
+        await desk.wait_for_function(PLAYING, arg=9, polling=200)
+        assert await desk.locator(".in-lobby .face video").count() == 9
+        await desk.get_by_role("button", name="Cho vào").first.click()
+        await desk.get_by_role("button", name="Cho cả 9 vào").wait_for()
+        await desk.wait_for_function(PLAYING, arg=9, polling=200)

@@ -14,9 +14,11 @@ from hub.meeting.people import Party, Person, Role
 from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.sitting.home import HOME, AttendFromHome
 from hub.meeting.sitting.membership import ChangePerson
+from hub.meeting.speaking.floor import GiveFloorTo
 from tests.delegate_ui.sitting import CHAIR, HA, INVITEE, OBSERVER, SECRETARY, SITTING, TECHNICIAN
+from tests.media.at_home import opens_microphone, press_due, reaches
 from tests.media.devices import Grey, Tone
-from tests.media.machines import a_machine
+from tests.media.machines import a_machine, allow_devices
 from tests.media.test_lobby_bell import looks_right, sitting
 from tests.media.through_hub import a_hall, reached
 
@@ -73,3 +75,40 @@ async def test_an_observer_afar_waits_at_the_door_and_can_be_sent_out(tmp_path: 
         await looks_right(page, "observer-sent-out")
         await machine.card.falls_silent()  # the browser's buffer plays out first
         assert not await machine.card.sounds(seconds=2)
+
+
+@pytest.mark.long
+async def test_an_observer_in_a_remote_room_enters_and_leaves_with_it(tmp_path: Path) -> None:
+    async with a_hall(tmp_path, NGHITRUONG_LANGUAGE="vi") as hall, a_machine() as machine:
+        await sitting(hall)
+        desk, feed = await hall.screen(SECRETARY, "desk"), await hall.screen(TECHNICIAN, "desk")
+        was = Person(id=OBSERVER, name="Phan Quan Sát", roles=(Role.OBSERVER,))
+        await desk.ask(ChangePerson(was=was, person=replace(was, room="ks")))
+        await reached(feed)
+        await feed.publish(Party(room="hall"), {Track.VOICE: Tone(440)}, place=True)
+        page = await machine.open(hall, "/tablet", OBSERVER, Door.SEAT)
+        await page.get_by_role("button", name="Xem và nghe").click()
+        assert not await machine.card.sounds(seconds=2)
+        await desk.ask(Admit(places=("ks",)))
+        assert await machine.card.sounds()
+        await desk.ask(SendOut(places=("ks",), reason="Tiếng vọng từ loa"))
+        await machine.card.falls_silent()  # the browser's buffer plays out first
+        assert not await machine.card.sounds(seconds=2)
+
+
+@pytest.mark.long
+async def test_an_invitee_at_home_joins_like_a_delegate_and_is_called(tmp_path: Path) -> None:
+    async with a_hall(tmp_path, NGHITRUONG_LANGUAGE="vi") as hall, a_machine(camera=True) as home:
+        await sitting(hall, INVITEE)
+        chair = await hall.screen(CHAIR, "desk")
+        page = await home.open(hall, "/tablet", INVITEE, Door.SEAT)
+        await press_due(page, "Điểm danh")
+        await allow_devices(page)
+        await press_due(page, "Tham gia từ xa")
+        await press_due(page, "Xin vào phòng họp")
+        await reaches(page, "waiting")
+        await chair.ask(Admit(people=(INVITEE,)))
+        await chair.ask(GiveFloorTo(person=INVITEE))
+        await reaches(page, "called")
+        await opens_microphone(page)
+        await page.get_by_role("button", name="Kết thúc phát biểu").wait_for()
