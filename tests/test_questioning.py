@@ -176,12 +176,7 @@ async def test_a_round_from_registering_to_asking_again(hall: Round) -> None:
     await hall.open(*PREPARED, *REGISTERED[:2], plan=plan())
     tablet, wall = await hall.tablet(), await hall.wall()
     await looked_over_at(tablet, "tablet-registration")
-    await tablet.key("Phiếu chất vấn").click()
-    await tablet.page.get_by_label("Vấn đề sẽ chất vấn").fill("Kè chắn sóng")
-    await tablet.due("Đăng ký chất vấn")
-    await tablet.says("Vị trí thứ 3")
-    await tablet.page.get_by_text("Kè chắn sóng").first.wait_for()
-    await tablet.key("Trở lại").click()
+    await registered_with_a_topic(tablet)
     desk = await hall.desk()
     await sound_at(desk, "desk-registered")
     await press_gold(desk, "Mời lượt 1: 3 đại biểu")
@@ -199,6 +194,15 @@ async def test_a_round_from_registering_to_asking_again(hall: Round) -> None:
     await desk.locator(".edge .gold").get_by_text("Nguyễn Minh Kim Hà").wait_for()
     await sound_at(desk, "desk-asks-again")
     await picture(wall, "hall-asks-again")
+
+
+async def registered_with_a_topic(tablet: Tablet) -> None:
+    await tablet.key("Phiếu chất vấn").click()
+    await tablet.page.get_by_label("Vấn đề sẽ chất vấn").fill("Kè chắn sóng")
+    await tablet.due("Đăng ký chất vấn")
+    await tablet.says("Vị trí thứ 3")
+    await tablet.page.get_by_text("Kè chắn sóng").first.wait_for()
+    await tablet.key("Trở lại").click()
 
 
 async def asked(desk: Page, wall: Page) -> None:
