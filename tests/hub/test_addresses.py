@@ -6,8 +6,10 @@ from typing import TYPE_CHECKING
 
 import pytest
 
-from hub.addresses import Origins, lan_addresses
+from hub.addresses import Origins, _running, lan_addresses
+from tests.pace import PATIENCE
 from tests.places import lines, places
+from tests.servers import wait_until
 
 if TYPE_CHECKING:
     from tests.places import Place
@@ -40,6 +42,7 @@ def wired(place: Place, adapter: str, address: str, *, cable: bool = True) -> No
     lines(place.name, f"link set {adapter} up", f"address add {address} dev {adapter} nodad")
     if cable:
         lines(place.name, f"link set {other} up")
+        wait_until(lambda: adapter in _running([adapter]), PATIENCE)  # the kernel notes it late
 
 
 def test_links_lead_where_a_cable_is_in_and_the_gateway_lies() -> None:

@@ -63,7 +63,7 @@ def test_the_gallery_names_all_who_pass_however_few_places_a_screen_has() -> Non
 
 
 def test_whoever_is_shut_out_learns_neither_who_speaks_nor_who_attends() -> None:
-    sitting = apart().given((CHAIR, CLOSE), (CHAIR, GiveFloorTo(person="A83")))
+    sitting = apart().given((CHAIR, CLOSE), (CHAIR, GiveFloorTo(person="A5")))
     told = shown(sitting, Party(person="O1"), eyes=Eyes.OBSERVER, faces=(A82,))
     slots = told.slots
     assert not any((*slots.stage, *slots.voices, *slots.faces, *slots.screen, *slots.gallery))
