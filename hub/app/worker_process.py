@@ -76,6 +76,8 @@ class WorkerProcess:
     async def _run_worker(self) -> int:
         """The pipe brings it our settings, typed ones too, and closes even if we are killed."""
         process = await asyncio.create_subprocess_exec(
+            # Deaf to Ctrl-C until it has its own handler, or its imports end in a traceback.
+            *("/bin/sh", "-c", 'trap "" INT; exec "$@"', "sh"),
             *(sys.executable, "-m", "hub", "work", "--watched"),
             *("--data", str(self._settings.data_dir)),
             stdin=asyncio.subprocess.PIPE,
