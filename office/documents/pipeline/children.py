@@ -93,11 +93,13 @@ def child_with(source: IO[bytes], made: IO[bytes]) -> Iterator[Child]:
     process = Popen(
         command, stdin=PIPE, stdout=PIPE, pass_fds=shared, env=environment, start_new_session=True
     )
-    with suppress(BrokenPipeError), process:
+    with process:
         try:
             yield Child(process)
         finally:
             end(process)
+            with suppress(BrokenPipeError):  # an unsent task must not hide why the child is gone
+                cast("IO[bytes]", process.stdin).close()
 
 
 def _is_passed_on(name: str) -> bool:

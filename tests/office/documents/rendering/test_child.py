@@ -3,10 +3,14 @@
 import sys
 from subprocess import PIPE, Popen
 from tempfile import TemporaryFile
+from typing import IO
+
+import pytest
 
 from office.documents import rendering
-from office.documents.pipeline.children import MEMORY
-from office.documents.rendering.messages import send
+from office.documents.pipeline.children import MEMORY, child_with
+from office.documents.rendering.messages import Survey, send
+from office.kit.jobs import Retry
 from tests.pace import PATIENCE
 
 
@@ -18,3 +22,15 @@ def test_it_ends_silently_when_its_worker_stops_during_a_task() -> None:
             child.stdout.close()
             send(child.stdin, ("open", (False,)))
             assert (child.wait(PATIENCE), child.stderr.read()) == (0, b"")
+
+
+def test_a_child_that_was_killed_between_two_tasks_leads_to_another_attempt() -> None:
+    with TemporaryFile() as source, TemporaryFile() as made, pytest.raises(Retry):
+        ask_a_killed_child(source, made)
+
+
+def ask_a_killed_child(source: IO[bytes], made: IO[bytes]) -> None:
+    with child_with(source, made) as child:
+        child._process.kill()
+        child._process.wait(PATIENCE)
+        child.ask(Survey, "open", False)
