@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 import fcntl
-import time
 from typing import TYPE_CHECKING
 
 import pytest
@@ -18,6 +17,7 @@ from media.clips.desk import LOCK, Desk
 from tests.hub.served import Hub, a_hub
 from tests.media.clips.tones import Recording, tone
 from tests.office.session.recordings.recorded import held
+from tests.servers import wait_until
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
@@ -50,19 +50,12 @@ def recording(hub: Hub) -> Recording:
     return made
 
 
-def wait_until(told: Callable[[], bool]) -> None:
-    deadline = time.monotonic() + 90
-    while not told():
-        assert time.monotonic() < deadline
-        time.sleep(0.02)
-
-
 async def working(hub: Hub, until: Callable[[], bool]) -> None:
     """Let the hub's part work until something holds."""
     meeting = meeting_of(hub)
     part = Recordings(settings.load(hub.data, hub.environment), lambda: {1: meeting})
     task = asyncio.create_task(part.run())
-    await asyncio.to_thread(wait_until, until)
+    await asyncio.to_thread(wait_until, until, 90)
     task.cancel()
     await asyncio.gather(task, return_exceptions=True)
 
@@ -106,7 +99,7 @@ async def test_what_somebody_else_is_cutting_is_left_to_them(
         fcntl.flock(lock, fcntl.LOCK_EX)
         meeting = meeting_of(hub)
         part = Recordings(settings.load(hub.data, hub.environment), lambda: {1: meeting})
-        await asyncio.to_thread(wait_until, lambda: recordings.is_quiet(recording.folder))
+        await asyncio.to_thread(wait_until, lambda: recordings.is_quiet(recording.folder), 90)
         assert part._next() is None
     assert not Desk(recording.folder).is_busy()
     assert part._next() is not None
