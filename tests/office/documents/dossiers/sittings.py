@@ -14,9 +14,9 @@ from office.kit.jobs import JobKind
 from office.kit.jobs.tables import ACTIVE, jobs
 from office.kit.jobs.worker import Worker
 from tests.hub.meeting.sentences import plan
-from tests.hub.test_recordings import wait_until
 from tests.office.documents.papers import Papers
 from tests.office.secretariat import ONE, Visitor
+from tests.servers import wait_until
 
 LIST = f"{ONE}/documents"
 PAGE = ("Điều 1. Mức hỗ trợ",)  # drawing pages is what these tests would spend their time on
@@ -70,4 +70,4 @@ def work_off(papers: Papers, kind: JobKind, settings: Settings | None = None) ->
         with papers.office.connect() as connection:
             return connection.scalar(active) is None
 
-    wait_until(is_done)
+    wait_until(is_done, 90)
