@@ -1,6 +1,6 @@
 /** Whoever is to enter figures says who they are, by card and PIN. */
 
-import type { JSX } from "preact";
+import type { JSX, RefObject } from "preact";
 import { useRef, useState } from "preact/hooks";
 import { Key } from "../../hub/client/parts/Key.tsx";
 import type { VotePart } from "../../hub/client/protocol.ts";
@@ -15,16 +15,20 @@ export function CounterForm({ desk, vote }: { desk: Desk; vote: VotePart }): JSX
   const f = desk.facts.value;
   const [shown, show] = useState({ card: "", pin: "" });
   const [refused, refuse] = useState<string | undefined>(undefined);
+  const fields = { card: useRef<HTMLInputElement>(null), pin: useRef<HTMLInputElement>(null) };
   const prove = async (who: Typed): Promise<boolean> => {
     const refusal = await stepUp(vote, who);
     refuse(refusal?.text);
-    show({ ...shown, pin: "" });
+    // A reader types wherever the cursor is, so a refused card makes way for the next one.
+    const mistyped = refusal?.reason === "doors.wrong_pin";
+    show({ card: mistyped ? shown.card : "", pin: "" });
     if (refusal === undefined) desk.opened.value = undefined;
+    else fields[mistyped ? "pin" : "card"].current?.focus();
     return refusal === undefined;
   };
   return (
     <FormFrame desk={desk} title={say("desk.counter_who")} about={say("desk.counter_about")} submit={say("desk.counter_begin")} onSubmit={() => prove(shown)}>
-      <CardAndPin shown={shown} show={show} />
+      <CardAndPin shown={shown} show={show} fields={fields} />
       {withoutCard(f, vote).map((person) => (
         <Key key={person} icon="people" onPress={() => void prove({ person })}>
           {say(isOwnDesk(f, person) ? "desk.counter_myself" : "desk.counter_sample", { name: nameOf(f, person) })}
@@ -36,22 +40,22 @@ export function CounterForm({ desk, vote }: { desk: Desk; vote: VotePart }): JSX
 }
 
 interface Shown { card: string; pin: string }
+type Fields = Record<keyof Shown, RefObject<HTMLInputElement | null>>;
 
-function CardAndPin({ shown, show }: { shown: Shown; show: (next: Shown) => void }): JSX.Element {
-  const pin = useRef<HTMLInputElement>(null);
+function CardAndPin({ shown, show, fields }: { shown: Shown; show: (next: Shown) => void; fields: Fields }): JSX.Element {
   // A card reader ends its digits with Enter.
   const onwards = (event: KeyboardEvent): void => {
     if (event.key !== "Enter") return;
     event.preventDefault();
-    pin.current?.focus();
+    fields.pin.current?.focus();
   };
   return (
     <div class="side-by-side">
       <label class="inp"><span>{say("desk.counter_card")}</span>
-        <input required autocomplete="off" maxLength={64} value={shown.card} onKeyDown={onwards} onInput={(event) => show({ ...shown, card: event.currentTarget.value })} />
+        <input ref={fields.card} required autocomplete="off" maxLength={64} value={shown.card} onKeyDown={onwards} onInput={(event) => show({ ...shown, card: event.currentTarget.value })} />
       </label>
       <label class="inp"><span>{say("desk.counter_pin")}</span>
-        <input ref={pin} required type="password" inputMode="numeric" autocomplete="one-time-code" value={shown.pin} onInput={(event) => show({ ...shown, pin: event.currentTarget.value })} />
+        <input ref={fields.pin} required type="password" inputMode="numeric" autocomplete="one-time-code" value={shown.pin} onInput={(event) => show({ ...shown, pin: event.currentTarget.value })} />
       </label>
     </div>
   );

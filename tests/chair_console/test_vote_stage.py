@@ -72,6 +72,24 @@ async def comes_back(chamber: Chamber, person: str) -> None:
         await tablet.locator(".cover").get_by_text("do không còn đủ túc số").wait_for()
 
 
+async def test_after_a_refusal_the_next_card_or_pin_needs_no_click(chamber: Chamber) -> None:
+    await chamber.open(present(*PRESENT), OPENED, BEGUN, prepared(form=Form.PAPER))
+    page = await chamber.desk()
+    await press_gold(page, "Mở biểu quyết")
+    await press_gold(page, ENTER)
+    await shows_card(chamber, page, YEN)
+    await page.get_by_role("alert").get_by_text("Chỉ thành viên Ban kiểm phiếu").wait_for()
+    issuing = (chamber.hub.doors, CLERK, By("admin", ""), chamber.hub.clock.now())
+    card = await asyncio.to_thread(accounts.new_card, *issuing)
+    pin = await asyncio.to_thread(accounts.new_pin, *issuing)
+    await page.keyboard.type(f"{card}\n{pin}0")
+    assert await page.get_by_label("Thẻ hoặc số đại biểu").input_value() == card
+    await page.get_by_role("button", name="Bắt đầu nhập").click()
+    await page.get_by_text("Mã PIN không đúng.").wait_for()
+    await page.keyboard.type(f"{pin}\n")
+    await page.locator(".count input:focus").wait_for()
+
+
 async def test_a_lost_quorum_waits_for_the_chair_and_gold_leads_on(chamber: Chamber) -> None:
     await chamber.open(present(*PRESENT[:57]), OPENED, BEGUN, prepared(seconds=600))
     page = await chamber.desk(theme="dark")
