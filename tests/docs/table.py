@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
+from tests.docs import containers
 from tests.docs.debian import PERSON, SOURCES
 from tests.docs.pages import MAKEFILE, commands
 
@@ -38,6 +39,7 @@ BEGINS = {
     MAKEFILE: CLONED,
     "docs/backup.md": SERVING,
     "docs/cluster.md": INSTALLED,
+    "docs/containers.md": Begins("root"),
     "docs/edges.md": Begins("root", ("docs/cluster.md", "")),
     "docs/install.md": SERVING,
     "docs/https.md": SERVING,
@@ -71,6 +73,8 @@ ROLL_BACK = (
     " && mv /opt/nghitruong.previous /opt/nghitruong"
 )
 NEWER = "99.0.0"
+PODMAN = commands("docs/containers.md")[0].command
+COMPOSE = "podman-compose --file deploy/compose.yaml"
 
 # Typed before a command: what its page says that the reader has, or what has happened to them.
 BEFORE = {
@@ -88,6 +92,8 @@ BEFORE = {
     f"cp -rpu {DATA}/recordings /media/usb/": f"install -d -o nghitruong {DATA}/recordings/1",
     # The Makefile names the servers; docs/cluster.md has the command.
     'make cluster ARGS="--port 8000"': commands("docs/cluster.md")[0].command,
+    PODMAN: containers.PREPARE,
+    f"{COMPOSE} build": containers.STAND_INS,
 }
 
 
@@ -130,10 +136,21 @@ THEN = {
     ),
     f"systemctl start {HUBS}": ALL_READY,
     "sudo systemctl restart coturn": "(: </dev/tcp/127.0.0.1/443)",
+    # podman-compose ends with 0 whatever Podman has answered.
+    f"{COMPOSE} build": "podman image exists deploy_hub1 && podman image exists deploy_hub2",
+    f"{COMPOSE} up --detach": (
+        answer("http://127.0.0.1:810{1,2}/readyz") + " && podman healthcheck run deploy_postgres_1"
+    ),
+    f"{COMPOSE} down --timeout 30": (
+        'left=$(podman ps --all --quiet) && [ -z "$left" ] && podman volume exists deploy_record'
+    ),
 }
 
 # These bring packages and do nothing else, so they see the registries; whatever is served does not.
-BRING = r"^((deploy|scripts)/install|scripts/debian-packages|make (check|fix)|git pull)\b"
+BRING = (
+    r"^((deploy|scripts)/install|scripts/debian-packages|make (check|fix)|git pull"
+    rf"|{COMPOSE} build)\b"
+)
 BROUGHT = {
     "make demo": "scripts/install",
     "make cluster": "scripts/install",
@@ -155,11 +172,6 @@ LEFT_OUT = {
         "make test": "what every change is tried with",
         "make soak": "is what runs this",
         "make lock": "resolves all dependencies anew: what comes of it depends on the day",
-    },
-    "docs/cluster.md": {
-        "docker compose --file deploy/compose.yaml up --build --detach": (
-            "needs Docker's engine and images from its registry, which Debian does not bring"
-        ),
     },
     "docs/reliability.md": {
         "make test": "what every change is tried with",
