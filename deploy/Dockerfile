@@ -1,5 +1,5 @@
 # The hub in a container; the screens are built once, in the first stage.
-FROM docker.io/library/debian:bookworm-slim AS python
+FROM debian:bookworm-slim AS python
 RUN apt-get update && \
     apt-get install --yes --no-install-recommends python3 ca-certificates && \
     rm -rf /var/lib/apt/lists/*

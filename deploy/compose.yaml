@@ -1,6 +1,5 @@
 # PostgreSQL, Redis and two hubs; put a balancer with TLS before ports 8101 and 8102.
 # NGHITRUONG_DOORS_KEY (64 hexadecimal digits, the same for both) and POSTGRES_PASSWORD come from .env beside this file.
-# Images are named in full: Debian's Podman assumes no registry.
 x-hub: &hub
   build: { context: .., dockerfile: deploy/Dockerfile }
   restart: always
@@ -15,13 +14,13 @@ x-hub: &hub
     NGHITRUONG_MEDIA: "off" # sound and picture want one process that devices reach: run it beside the containers
 services:
   postgres:
-    image: docker.io/library/postgres:15
+    image: postgres:15
     restart: always
     environment: { POSTGRES_USER: nghitruong, POSTGRES_PASSWORD: "${POSTGRES_PASSWORD:?is missing in .env}", POSTGRES_DB: nghitruong }
     volumes: ["record:/var/lib/postgresql/data"]
     healthcheck: { test: ["CMD", "pg_isready", "-h", "127.0.0.1", "-U", "nghitruong"], interval: 2s }
   redis:
-    image: docker.io/library/redis:7
+    image: redis:7
     restart: always
     command: redis-server --save "" --appendonly no
   hub1:

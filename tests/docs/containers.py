@@ -9,7 +9,7 @@ from __future__ import annotations
 # It is a container itself: its disk is an overlay, which cannot carry another, and it may make no
 # control groups. A build sees the real machine's network, so it must not make one of its own.
 PREPARE = """(set -e
-mkdir -p /var/lib/containers /etc/containers/registries.conf.d
+mkdir -p /var/lib/containers /etc/containers
 mount -t tmpfs -o mode=700 tmpfs /var/lib/containers
 tar --create --one-file-system --directory / --file /var/lib/containers/debian.tar .
 cat >/etc/containers/containers.conf <<end
@@ -19,18 +19,15 @@ netns = "host"
 [engine]
 cgroup_manager = "cgroupfs"
 end
-cat >/etc/containers/registries.conf.d/none.conf <<end
-[[registry]]
-location = "docker.io"
-blocked = true
-end
 ) && export BUILDAH_ISOLATION=chroot"""
 
+# Without its list of short names, Podman knows no registry to ask.
 STAND_INS = r"""(set -e
+rm -f /etc/containers/registries.conf.d/*
 cd "$(mktemp -d)"
 podman import --quiet --change ENV=PATH=/usr/sbin:/usr/bin \
     --change ENV=NODE_EXTRA_CA_CERTS=/etc/ssl/certs/ca-certificates.crt \
-    /var/lib/containers/debian.tar docker.io/library/debian:bookworm-slim
+    /var/lib/containers/debian.tar debian:bookworm-slim
 rm /var/lib/containers/debian.tar
 cat >start <<'end'
 set -e
@@ -43,7 +40,7 @@ fi
 exec postgres -c listen_addresses='*'
 end
 cat >postgres <<'end'
-FROM docker.io/library/debian:bookworm-slim
+FROM debian:bookworm-slim
 RUN mkdir /etc/postgresql-common && \
     echo "create_main_cluster = false" >/etc/postgresql-common/createcluster.conf && \
     DEBIAN_FRONTEND=noninteractive apt-get install --no-install-recommends postgresql-15 && \
@@ -55,11 +52,11 @@ STOPSIGNAL SIGINT
 CMD ["sh", "/start"]
 end
 cat >redis <<'end'
-FROM docker.io/library/debian:bookworm-slim
+FROM debian:bookworm-slim
 RUN apt-get install --no-install-recommends redis-server
 # The official image is built without protected mode.
 ENTRYPOINT ["sh", "-c", "exec \"$@\" --protected-mode no", "sh"]
 end
-podman build --pull-never --file postgres --tag docker.io/library/postgres:15 .
-podman build --pull-never --file redis --tag docker.io/library/redis:7 .
+podman build --pull-never --file postgres --tag postgres:15 .
+podman build --pull-never --file redis --tag redis:7 .
 )"""
