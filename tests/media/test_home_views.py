@@ -92,6 +92,11 @@ async def turns_the_gallery(page: Page, hall: Hall) -> None:
     await page.get_by_text("Trang 2/2").wait_for()
     await page.wait_for_function(OWN_FACES, arg=[GREYS, 2], polling=200)
     assert len({*names, *await page.locator(".face b").all_inner_texts()}) == len(NEIGHBOURS)
+    await page.locator(SPEAKERS_PICTURE).wait_for()
+    await fits(page, "gallery-second")
+    await key(page, "Trước").click()
+    await page.get_by_text("Trang 1/2").wait_for()
+    assert await page.locator(".face b").all_inner_texts() == names
     await key(page, "Người phát biểu").click()
 
 
