@@ -13,14 +13,20 @@ const FURTHER_PAGES: Record<string, Record<string, string>> = {
 };
 const ROOT = dirname(import.meta.dirname);
 const NOTO = "@expo-google-fonts/noto";
+const TINOS = "@expo-google-fonts/tinos";
 const PRINTED = {
   "sans-400": `${NOTO}-sans/400Regular/NotoSans_400Regular.ttf`,
   "sans-700": `${NOTO}-sans/700Bold/NotoSans_700Bold.ttf`,
   "serif-400": `${NOTO}-serif/400Regular/NotoSerif_400Regular.ttf`,
   "serif-700": `${NOTO}-serif/700Bold/NotoSerif_700Bold.ttf`,
+  // Official papers ask for Times New Roman; Tinos has its metrics.
+  "official-400": `${TINOS}/400Regular/Tinos_400Regular.ttf`,
+  "official-700": `${TINOS}/700Bold/Tinos_700Bold.ttf`,
+  "official-italic-400": `${TINOS}/400Regular_Italic/Tinos_400Regular_Italic.ttf`,
+  "official-italic-700": `${TINOS}/700Bold_Italic/Tinos_700Bold_Italic.ttf`,
   "signs-400": "dejavu-fonts-ttf/ttf/DejaVuSans.ttf",
 };
-const PRINTED_LICENCES = [`${NOTO}-sans/LICENSE_FONT`, `${NOTO}-serif/LICENSE_FONT`, "dejavu-fonts-ttf/LICENSE"];
+const PRINTED_LICENCES = [`${NOTO}-sans/LICENSE_FONT`, `${NOTO}-serif/LICENSE_FONT`, `${TINOS}/LICENSE_FONT`, "dejavu-fonts-ttf/LICENSE"];
 // Tablets of town halls are not new. `make check` proves that nothing is used which they lack.
 const BROWSERS = Object.entries(project.oldestBrowsers).map(([name, version]) => name + version);
 

@@ -17,7 +17,13 @@ if TYPE_CHECKING:
     from pathlib import Path
 
 # Each lock and the extras of the project it holds.
-LOCKS = {"run.txt": (), "build.txt": ("build",), "dev.txt": ("build", "dev")}
+LOCKS = {
+    "run.txt": (),
+    "build.txt": ("build",),
+    "speech.txt": ("speech",),
+    "token.txt": ("token",),
+    "dev.txt": ("build", "speech", "token", "dev"),
+}
 PLACE = re.compile(
     r"://|^\s*(?:-i|-f|--(?:extra-)?index-url|--find-links)\b| @ |/(?:home|root|tmp)/"
 )
