@@ -1,0 +1,80 @@
+"""What an official paper is made of; PDF, DOCX and the pages draw the same parts."""
+
+from __future__ import annotations
+
+from enum import StrEnum, auto
+
+from msgspec import Struct
+
+# The empty signature fields that every PDF has for the organisation, beside those of its signers.
+NUMBER_FIELD, DATE_FIELD, SEAL_FIELD = "number", "date", "seal"
+
+
+class Style(StrEnum):
+    """How a paragraph is set."""
+
+    BODY = auto()
+    PART = auto()  # bold capitals: "I. THÀNH PHẦN"
+    HEADING = auto()  # bold, kept with the next paragraph
+    BASIS = auto()  # italic: "Căn cứ …;"
+    CENTRED = auto()  # bold, in the middle: "QUYẾT NGHỊ:"
+
+
+class Paragraph(Struct, frozen=True, tag=True):
+    """A paragraph. `bold` are phrases of its text; `key` finds it again in an edited DOCX."""
+
+    text: str
+    style: Style = Style.BODY
+    bold: tuple[str, ...] = ()
+    key: str = ""
+
+
+class Table(Struct, frozen=True, tag=True):
+    """A table whose heads repeat on each page; `widths` are shares of the line."""
+
+    heads: tuple[str, ...]
+    rows: tuple[tuple[str, ...], ...]
+    widths: tuple[float, ...] = ()
+
+
+class Picture(Struct, frozen=True, tag=True):
+    """A PNG without transparency, as wide as the line, and what it shows in words."""
+
+    png: bytes
+    description: str
+
+
+Block = Paragraph | Table | Picture
+
+
+class Signer(Struct, frozen=True):
+    """Who signs. `field` names their signature field, `person` is their account."""
+
+    field: str
+    capacity: str  # may have two lines: "TM. HỘI ĐỒNG NHÂN DÂN\nCHỦ TỊCH"
+    name: str
+    person: str = ""
+
+
+class Annex(Struct, frozen=True):
+    """An annex, which begins on a page of its own."""
+
+    title: str
+    blocks: tuple[Block, ...]
+
+
+class Official(Struct, frozen=True, kw_only=True):
+    """One paper. Number and date stay blank until the seal's signatures fill them in at issue."""
+
+    kind: str  # "BIÊN BẢN"
+    title: str
+    council: str
+    blocks: tuple[Block, ...]
+    signers: tuple[Signer, ...] = ()  # from left to right; the seal goes to the last
+    recipients: tuple[str, ...] = ()
+    annexes: tuple[Annex, ...] = ()
+    number: str = ""  # "12/NQ-HĐND"
+    place: str = ""
+    day: str = ""  # ISO
+    mark: str = ""  # on every page: a demonstration, a draft
+    made_at: int = 0

@@ -1,0 +1,1 @@
+"""Outgoing papers: from submission through signatures to a number in the register."""

@@ -1,0 +1,66 @@
+"""Add outgoing papers."""
+
+import sqlalchemy as sa
+from alembic import op
+
+
+def upgrade() -> None:
+    _migrate_outgoing()
+    _migrate_outgoing_signer()
+
+
+def _migrate_outgoing() -> None:
+    op.create_table(
+        "outgoing",
+        sa.Column("id", sa.Integer(), nullable=False),
+        sa.Column("subject", sa.Text(), nullable=False),
+        sa.Column("session", sa.Integer(), nullable=True),
+        sa.Column("series", sa.Text(), nullable=False),
+        sa.Column("title", sa.Text(), nullable=False),
+        sa.Column("place", sa.Text(), nullable=False),
+        sa.Column("link", sa.Text(), nullable=False),
+        sa.Column("head", sa.Text(), nullable=False),
+        sa.Column("recipients", sa.JSON(), nullable=False),
+        sa.Column("state", sa.Text(), nullable=False),
+        sa.Column("reason", sa.Text(), nullable=False),
+        sa.Column("pdf", sa.Text(), nullable=True),
+        sa.Column("docx", sa.Text(), nullable=True),
+        sa.Column("owner", sa.Text(), nullable=False),
+        sa.Column("submitted_at", sa.BigInteger(), nullable=False),
+        sa.Column("year", sa.Integer(), nullable=True),
+        sa.Column("number", sa.Integer(), nullable=True),
+        sa.Column("notation", sa.Text(), nullable=False),
+        sa.Column("day", sa.Date(), nullable=True),
+        sa.ForeignKeyConstraint(["docx"], ["file.digest"], name=op.f("fk_outgoing_docx")),
+        sa.ForeignKeyConstraint(["pdf"], ["file.digest"], name=op.f("fk_outgoing_pdf")),
+        sa.PrimaryKeyConstraint("id", name=op.f("pk_outgoing")),
+        sa.UniqueConstraint(
+            "series", "year", "number", name=op.f("uq_outgoing_series_year_number")
+        ),
+        sqlite_autoincrement=True,
+    )
+    op.create_index(op.f("ix_outgoing_docx"), "outgoing", ["docx"], unique=False)
+    op.create_index(op.f("ix_outgoing_pdf"), "outgoing", ["pdf"], unique=False)
+    op.create_index(op.f("ix_outgoing_session"), "outgoing", ["session"], unique=False)
+    op.create_index(op.f("ix_outgoing_state"), "outgoing", ["state"], unique=False)
+    op.create_index(op.f("ix_outgoing_subject"), "outgoing", ["subject"], unique=False)
+
+
+def _migrate_outgoing_signer() -> None:
+    op.create_table(
+        "outgoing_signer",
+        sa.Column("id", sa.Integer(), nullable=False),
+        sa.Column("outgoing", sa.Integer(), nullable=False),
+        sa.Column("field", sa.Text(), nullable=False),
+        sa.Column("capacity", sa.Text(), nullable=False),
+        sa.Column("name", sa.Text(), nullable=False),
+        sa.Column("person", sa.Text(), nullable=False),
+        sa.Column("signed_at", sa.BigInteger(), nullable=True),
+        sa.ForeignKeyConstraint(
+            ["outgoing"], ["outgoing.id"], name=op.f("fk_outgoing_signer_outgoing")
+        ),
+        sa.PrimaryKeyConstraint("id", name=op.f("pk_outgoing_signer")),
+        sa.UniqueConstraint("outgoing", "field", name=op.f("uq_outgoing_signer_outgoing_field")),
+        sqlite_autoincrement=True,
+    )
+    op.create_index(op.f("ix_outgoing_signer_person"), "outgoing_signer", ["person"], unique=False)
