@@ -16,7 +16,7 @@ from db.tables import office
 from office.kit.files.tables import files
 
 outgoing = Table(
-    "outgoing",
+    "outgoing_paper",
     office,
     Column("id", Integer, primary_key=True),
     Column("subject", Text, nullable=False, index=True),  # "minutes:3", "resolution:3:44"

@@ -1,0 +1,1 @@
+"""What a session leaves behind: minutes, annexes, resolutions, transcripts and the archive."""

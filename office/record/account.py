@@ -1,0 +1,106 @@
+"""What the record of a session may tell. Minutes, annexes and resolutions read nothing else."""
+
+from __future__ import annotations
+
+from datetime import datetime
+from enum import StrEnum, auto
+from functools import cached_property
+from typing import TYPE_CHECKING
+
+from msgspec import Struct
+
+from hub.clock import hall_time
+from hub.meeting.kinds import Outcome
+from hub.record.shapes import Export, ItemRecord, PersonRecord
+
+if TYPE_CHECKING:
+    from hub.record.vote_shapes import VoteRecord
+
+
+class Part(StrEnum):
+    """How much is told. State secrets are in neither part: their record is kept on paper."""
+
+    OPEN = auto()  # without what happened behind closed doors
+    WHOLE = auto()
+
+
+class Happening(Struct, frozen=True, array_like=True):
+    """One event of the journal, ballots apart. `item` is its own, or the one under way."""
+
+    number: int
+    at: str
+    name: str
+    sitting: str
+    item: str
+    vote: str
+
+
+class Decision(Struct, frozen=True):
+    """A declared vote on an item's draft as a whole."""
+
+    item: str
+    vote: str
+    passed: bool
+
+
+class AmendmentRecord(Struct, frozen=True, kw_only=True):
+    id: str
+    item: str
+    place: str
+    text: str
+    proposer: str  # a person's name or a body's
+    outcome: Outcome
+    vote: str
+
+
+class SummaryRecord(Struct, frozen=True, kw_only=True):
+    """What a group's discussion came to."""
+
+    number: int
+    room: str  # its name
+    item: str
+    opinions: int
+    points: tuple[str, ...]
+
+
+class Account(Struct, frozen=True, kw_only=True, dict=True):
+    """A proven session. The id of a speech, vote, question or promise is its event's number."""
+
+    session: int
+    part: Part
+    export: Export
+    happenings: tuple[Happening, ...]
+    decisions: tuple[Decision, ...]
+    amendments: tuple[AmendmentRecord, ...]
+    summaries: tuple[SummaryRecord, ...]
+    chairs: dict[str, str]  # who presided when a sitting was opened
+    handovers: dict[int, str]  # who took the hall's chair during a sitting, by event
+    chair: str  # who presides now, or did at the end
+    places: dict[str, int]  # of the items in the programme, from 1
+    secret: frozenset[str]  # items of which only the place is told
+    has_closed_part: bool
+
+    @cached_property
+    def people(self) -> dict[str, PersonRecord]:
+        return {one.id: one for one in self.export.people}
+
+    @cached_property
+    def items(self) -> dict[str, ItemRecord]:
+        return {one.id: one for one in self.export.agenda}
+
+    @cached_property
+    def votes(self) -> dict[str, VoteRecord]:
+        return {one.id: one for one in self.export.votes}
+
+    @cached_property
+    def by_number(self) -> dict[int, Happening]:
+        return {one.number: one for one in self.happenings}
+
+    def name_of(self, person: str | None) -> str:
+        found = self.people.get(person or "")
+        return found.name if found else person or ""
+
+
+def in_the_hall(moment: str) -> datetime:
+    """Return a moment of an export on the hall's clock."""
+    return hall_time(round(datetime.fromisoformat(moment).timestamp() * 1_000_000))

@@ -1,0 +1,87 @@
+"""Reads a session's account: for a job or a command in this process, for a page in a child."""
+
+from __future__ import annotations
+
+from functools import lru_cache
+from typing import TYPE_CHECKING, NamedTuple
+
+import msgspec
+from sqlalchemy import select
+
+from db.engine import reading_engine
+from hub.meeting.base import Refused
+from hub.record.folder import LEFT_BEHIND, Place, prove_session
+from hub.record.replay import Misfit
+from office.documents.tables import paper_items
+from office.kit.makers import make_file
+from office.record.account import Account, Part
+from office.record.telling import Teller
+
+if TYPE_CHECKING:
+    from pathlib import Path
+
+    from sqlalchemy import Engine
+
+    from hub.settings import Settings
+    from hub.web.asking import Ask
+
+
+class Wanted(NamedTuple):
+    data: Path
+    database: str
+    keys: Path
+    session: int
+    part: Part
+    secret: frozenset[str]
+
+
+def account_in(settings: Settings, office: Engine, session: int, part: Part = Part.OPEN) -> Account:
+    """Prove a session in this process, which must not be a hub. Refused if it does not fit."""
+    return _read(_wanted(settings, office, session, part))
+
+
+def account_for(ask: Ask, session: int, part: Part = Part.OPEN) -> Account:
+    """Return the account for a page, which has checked the visitor's rights itself."""
+    wanted = _wanted(ask.site.doors.settings, ask.site.office, session, part)
+    return _read_apart(wanted, ask.site.sessions.head(session))
+
+
+def _wanted(settings: Settings, office: Engine, session: int, part: Part) -> Wanted:
+    with office.connect() as connection:
+        secret = frozenset(
+            connection.scalars(select(paper_items.c.item).filter_by(session=session))
+        )
+    where = settings.data_dir, settings.database_url, settings.keys_dir
+    return Wanted(*where, session, part, secret)
+
+
+@lru_cache(maxsize=4)
+def _read_apart(wanted: Wanted, head: str) -> Account:
+    """Replaying would hold the interpreter's lock against the hall's sockets for seconds."""
+    answer = make_file(_encoded, wanted)
+    if answer.startswith(b"["):
+        reason, values = msgspec.json.decode(answer)
+        raise Refused(reason, **values)
+    return msgspec.json.decode(answer, type=Account)
+
+
+def _encoded(wanted: Wanted) -> bytes:
+    try:
+        return msgspec.json.encode(_read(wanted))
+    except Refused as refused:
+        return msgspec.json.encode([refused.reason, refused.values])
+
+
+def _read(wanted: Wanted) -> Account:
+    place, teller = Place(reading_engine(wanted.data, wanted.database), wanted.keys), Teller()
+    try:
+        proven = prove_session(place, wanted.session, teller.see)
+    except Misfit as misfit:
+        if misfit.what in LEFT_BEHIND:  # a serving hub is burning an annulled vote's ballots
+            raise Refused("record.in_a_moment") from misfit
+        raise Refused("record.unfit", number=misfit.number) from misfit
+    finally:
+        place.engine.dispose()
+    if not proven.head.number:
+        raise Refused("record.no_session", session=wanted.session)
+    return teller.account(wanted.session, proven, wanted.part, wanted.secret)

@@ -1,0 +1,34 @@
+"""Accounts of recorded and of golden journals, made without a hub."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+import msgspec
+
+from hub.record.proof import prove
+from office.record.account import Account, Part
+from office.record.telling import Teller
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Mapping
+
+    from db.journal import Row
+    from hub.record.boxes import Box
+    from tests.hub.record.records import Recorded
+
+
+def account_of_rows(
+    rows: Iterable[Row],
+    boxes: Mapping[str, Box] | None = None,
+    part: Part = Part.OPEN,
+    secret: Iterable[str] = (),
+) -> Account:
+    """Return the account as a page gets it from its child."""
+    teller = Teller()
+    made = teller.account(1, prove(rows, boxes or {}, teller.see), part, secret)
+    return msgspec.json.decode(msgspec.json.encode(made), type=Account)
+
+
+def account_of(record: Recorded, part: Part = Part.OPEN, secret: Iterable[str] = ()) -> Account:
+    return account_of_rows(record.rows, record.boxes, part, secret)

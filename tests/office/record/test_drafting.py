@@ -1,0 +1,170 @@
+"""The draft says what the journal says, in its order, and nothing its readers may not know."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+import msgspec
+import pytest
+
+from db.journal import Row
+from hub.meeting.agenda.agenda import FinishItem, StartItem
+from hub.meeting.sitting.closed import DecidePrivacy
+from hub.meeting.sitting.rooms import HandOverPresiding
+from hub.meeting.sitting.sittings import CloseSitting, ResumeSitting, SuspendSitting
+from hub.meeting.speaking.floor import EndSpeech, GiveFloor
+from hub.meeting.speaking.registration import OpenRegistration
+from hub.meeting.speaking.speakers import AskToSpeak
+from hub.meeting.speaking.writing import SendInWriting
+from hub.meeting.votes.amendments import ProposeAmendment, WithdrawAmendment
+from hub.meeting.votes.vote_closing import CloseVote
+from hub.record.proof import Proven
+from hub.record.replay import replay
+from office.record.account import Part
+from office.record.drafting import Said, Wording, draft
+from office.record.telling import Teller
+from tests.hub.golden.journals import FOLDER, lines_of
+from tests.hub.meeting.sentences import CHAIR, CLERK
+from tests.hub.record.records import Recorded, everything
+from tests.office.record.accounts import account_of
+
+if TYPE_CHECKING:
+    from pathlib import Path
+
+    from office.record.account import Account
+
+GOLDEN = [path for path in sorted(FOLDER.glob("*.jsonl")) if ".seen" not in path.name]
+PRIVATE = "Kế hoạch phòng thủ"
+
+
+def worded(account: Account) -> str:
+    return "\n".join(line.text for line in draft(account))
+
+
+def spoken(record: Recorded, person: str) -> str:
+    speech = record.ask(CHAIR, GiveFloor(request=record.ask(person, AskToSpeak())))
+    record.now += 112_000_000
+    record.ask(CHAIR, EndSpeech(speech=speech))
+    return speech
+
+
+def discussing() -> Recorded:
+    record = Recorded()
+    record.opened()
+    record.ask(CHAIR, StartItem(item="2"), OpenRegistration())
+    return record
+
+
+def delicate(record: Recorded) -> None:
+    """Let everything happen that carries words, a vote without an item among it."""
+    spoken(record, "A7")
+    record.ask("A8", SendInWriting(request=record.ask("A8", AskToSpeak()), text=PRIVATE))
+    amendment = record.ask(CLERK, ProposeAmendment(item="2", text=PRIVATE, person="A9"))
+    record.ask(CLERK, WithdrawAmendment(amendment=amendment, reason=PRIVATE))
+    vote = record.voting(title=PRIVATE)
+    record.pressed(vote)
+    record.over(vote)
+
+
+def test_votes_stand_with_counts_percentages_and_outcome() -> None:
+    told = worded(account_of(everything()))
+    assert "57 đại biểu tán thành, bằng 67,06\u00a0% tổng số đại biểu và 81,43\u00a0%" in told
+    assert "3 đại biểu không tán thành; 1 đại biểu không biểu quyết; 9 đại biểu có mặt" in told
+    assert "“Nghị quyết bị nhầm”. Lần biểu quyết này bị hủy. Lý do: Nhầm nội dung." in told
+    assert told.count("Nội dung được thông qua.") == 5
+
+
+def test_attendance_names_the_absent_with_their_reasons() -> None:
+    told = worded(account_of(everything()))
+    assert "có mặt 70/85 đại biểu, đủ số đại biểu" in told
+    assert "Vắng có lý do (15): Nguyễn Văn A71 (Nằm viện điều trị); " in told
+
+
+@pytest.mark.parametrize("part", Part)
+def test_no_count_is_told_before_it_is_declared(part: Part) -> None:
+    record = discussing()
+    record.pressed(vote := record.voting(title="Chưa công bố"))
+    record.ask(CHAIR, CloseVote(vote=vote))
+    assert "Chưa công bố" not in worded(account_of(record, part))
+
+
+def test_a_speech_has_its_length_its_event_and_its_words_marked() -> None:
+    record = discussing()
+    speech = spoken(record, "A7")
+    lines = draft(account_of(record), said={speech: Said("Xin hỏi {x}", confirmed=False)})
+    first, words = (line for line in lines if line.speech == speech)
+    assert first.text.startswith("Đại biểu Nguyễn Văn A7 (Tổ 7) phát biểu lúc 07 giờ 53 phút")
+    assert first.text.endswith("trong 1 phút 52 giây.")
+    assert record.rows[first.events[0] - 1].name == "FloorGiven"
+    assert words.text == "Nội dung (máy ghi, chưa được xác nhận): “Xin hỏi {x}”"
+
+
+def test_lines_keep_their_keys_and_order_while_the_sitting_goes_on() -> None:
+    record = discussing()
+    spoken(record, "A7")
+    before = [line.key for line in draft(account_of(record))]
+    record.ask(CHAIR, SuspendSitting(sitting="B1"), ResumeSitting(sitting="B1"))
+    record.ask(CHAIR, FinishItem(item="2"), HandOverPresiding(to="A2"))
+    record.ask("A2", CloseSitting(sitting="B1"))
+    lines = draft(account_of(record))
+    assert [line.key for line in lines][: len(before)] == before
+    later = [line.key.partition(":")[0] for line in lines[len(before) :]]
+    assert later == ["break", "break", "chair", "ended"]
+
+
+def test_a_block_of_the_office_is_filled_in_and_stays_text() -> None:
+    wording = Wording(changed={"item": "Mục {place}: {title} {0.__class__} {nothing}"})
+    texts = [line.text for line in draft(account_of(discussing()), wording)]
+    assert "Mục 2: Thảo luận {0.__class__} {nothing}" in texts
+
+
+def test_what_was_done_behind_closed_doors_is_only_in_the_whole_account() -> None:
+    record = discussing()
+    record.ask(CHAIR, DecidePrivacy(sitting="B1", closed=True, reason=PRIVATE))
+    delicate(record)
+    record.ask(CHAIR, DecidePrivacy(sitting="B1", closed=False, reason="Xong"))
+    spoken(record, "A10")
+    public, whole = account_of(record), worded(account_of(record, Part.WHOLE))
+    assert PRIVATE not in msgspec.json.encode(public).decode()
+    assert [one.person for one in public.export.speeches] == ["A10"]
+    assert "phần họp kín có biên bản riêng" in worded(public)
+    assert whole.count(PRIVATE) == 3
+
+
+@pytest.mark.parametrize("part", Part)
+def test_of_a_state_secret_only_its_place_and_times_are_told(part: Part) -> None:
+    record = discussing()
+    delicate(record)
+    record.ask(CHAIR, FinishItem(item="2"))
+    account = account_of(record, part, secret=["2"])
+    assert PRIVATE not in msgspec.json.encode(account).decode()
+    assert account.export.speeches == account.export.votes == ()
+    assert "2. Nội dung mật\nTừ 07 giờ 53 phút đến 07 giờ 55 phút." in worded(account)
+
+
+def golden_account(path: Path, part: Part) -> Account:
+    """These journals keep no ballot boxes, so they are replayed but not recounted."""
+    rows = [
+        Row(*line[:5], line[5].encode(), bytes.fromhex(line[6]), bytes.fromhex(line[7]))
+        for line in lines_of(path)
+    ]
+    teller = Teller()
+    for step in replay(rows):
+        teller.see(step)
+    head = rows[-1].number, rows[-1].digest
+    return teller.account(1, Proven(step.after, head, frozenset()), part, ())  # type: ignore[arg-type]
+
+
+@pytest.mark.parametrize("path", GOLDEN, ids=lambda path: path.stem)
+@pytest.mark.parametrize(("part", "language"), [(Part.OPEN, "vi"), (Part.WHOLE, "en")])
+def test_every_line_of_any_journal_has_one_key_and_its_events(
+    path: Path, part: Part, language: str
+) -> None:
+    account = golden_account(path, part)
+    lines = draft(account, Wording(language))
+    assert len({line.key for line in lines}) == len(lines)
+    assert all(line.text and "{" not in line.text and "None" not in line.text for line in lines)
+    assert all(
+        0 < min(line.events) <= max(line.events) <= account.export.head.number for line in lines
+    )
+    assert {line.speech for line in lines} - {""} == {one.id for one in account.export.speeches}
