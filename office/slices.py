@@ -33,6 +33,7 @@ SLICES = (
     "office.opinions",
     "office.session.paper",
     "office.session.recordings",
+    "office.outgoing",
     "office.accounts",
     "office.units",
     "office.kit.notices",

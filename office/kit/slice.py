@@ -5,14 +5,17 @@ Its `templates/`, `words/` and `migrations/` are found in its folder.
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from enum import StrEnum, auto
+from typing import Any
 
 from msgspec import Struct
+from sqlalchemy import Row
 from starlette.responses import Response
 
 from hub.auth.doors import Door
 from hub.web.asking import FIELDS, Ask, Endpoint
 from hub.web.pages import STAFF_DOOR, Allowed
 from hub.web.visit import Site
+from office.kit.changes import Change
 from office.kit.jobs import JobKind
 from office.kit.search.sources import Source
 from office.kit.today import Panel, Todo
@@ -73,3 +76,5 @@ class Slice(Struct, frozen=True, kw_only=True):
     today: Callable[[Ask], Iterable[Todo | Panel]] | None = None
     manual: str = "office"  # the page of docs/manual that the "?" on its pages opens
     demo: Callable[[Site], None] | None = None  # adds made-up data to a new demonstration
+    # Called with the row of an outgoing paper, inside the change that issues it.
+    issued: Callable[[Change, Row[Any]], None] | None = None

@@ -9,6 +9,7 @@ from msgspec import Struct, structs
 from sqlalchemy import select
 
 from hub.meeting.base import Refused
+from office.kit.registry import slices
 from office.official.document import Signer
 from office.outgoing.series import next_number
 from office.outgoing.tables import outgoing, signers
@@ -92,6 +93,10 @@ def issue(c: Change, paper: int, allotment: Allotment, sealed: str | None) -> No
         raise Refused("outgoing.number_taken", number=allotment.notation)
     day, taken = allotment.day, {"number": allotment.number, "notation": allotment.notation}
     c.update(outgoing, paper, state=State.ISSUED, pdf=sealed, year=day.year, day=day, **taken)
+    issued = _in_state(c, paper, State.ISSUED)
+    for one in slices():
+        if one.issued:
+            one.issued(c, issued)
 
 
 def annul(c: Change, paper: int, reason: str) -> None:

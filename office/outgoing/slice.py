@@ -1,0 +1,5 @@
+"""The register of outgoing papers."""
+
+from office.kit.slice import Slice
+
+SLICE = Slice()
