@@ -1,10 +1,11 @@
 """Outgoing papers at each of their steps, for tests."""
 
-from datetime import date, datetime
+from datetime import date, datetime, time
 
 from sqlalchemy import select
 
 from hub.clock import hall_time
+from hub.meeting.rules.day_count import HALL_ZONE
 from office.kit.changes import change
 from office.kit.files.tables import files
 from office.official.document import Signer
@@ -18,9 +19,7 @@ CHAIR = Signer("chair", "CHỦ TỊCH", "Nguyễn Khắc Trường Giang")
 
 
 def noon(day: date) -> int:
-    return int(
-        datetime(day.year, day.month, day.day, 12, tzinfo=hall_time(0).tzinfo).timestamp() * 1000
-    )
+    return int(datetime.combine(day, time(12), HALL_ZONE).timestamp()) * 1_000_000
 
 
 def on(office, day=DAY):
