@@ -1,0 +1,57 @@
+"""The words of speeches. Neither table is logged, so that a state secret can be erased."""
+
+from enum import StrEnum, auto
+
+from sqlalchemy import (
+    JSON,
+    BigInteger,
+    Column,
+    Date,
+    ForeignKey,
+    Integer,
+    Table,
+    Text,
+    UniqueConstraint,
+)
+
+from db.tables import office
+
+
+class Origin(StrEnum):
+    """Who wrote a text first."""
+
+    MACHINE = auto()
+    HAND = auto()
+    MADE_UP = auto()  # for the demonstration
+    FAILED = auto()  # nobody: the machine could not
+
+
+transcripts = Table(
+    "transcript",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("session", Integer, nullable=False),
+    Column("speech", Text, nullable=False),
+    Column("under", JSON, nullable=False),  # its item and those above: any may become a secret
+    Column("speaker", Text, nullable=False),
+    Column("day", Date, nullable=False),
+    Column("hour", Text, nullable=False),
+    Column("origin", Text, nullable=False),
+    Column("clip", Text, nullable=False),  # the digest of what the machine heard
+    Column("revision", Integer, nullable=False),
+    Column("corrected_by", Text),
+    Column("confirmed_by", Text),
+    Column("confirmed_at", BigInteger),
+    UniqueConstraint("session", "speech"),
+    sqlite_autoincrement=True,
+)
+
+passages = Table(
+    "transcript_passage",
+    office,
+    Column("id", Integer, primary_key=True),  # in the order in which they were spoken
+    Column("transcript", Integer, ForeignKey("transcript.id"), nullable=False, index=True),
+    Column("text", Text, nullable=False),
+    Column("words", JSON, nullable=False),
+    sqlite_autoincrement=True,
+)
