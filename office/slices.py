@@ -33,6 +33,7 @@ SLICES = (
     "office.opinions",
     "office.session.paper",
     "office.session.recordings",
+    "office.registers",
     "office.outgoing",
     "office.accounts",
     "office.units",

@@ -9,12 +9,17 @@ from msgspec import Struct, structs
 from sqlalchemy import select
 
 from hub.meeting.base import Refused
+from office.kit.derived_columns import keys_of
 from office.kit.registry import slices
 from office.official.document import Signer
-from office.outgoing.series import next_number
+from office.outgoing.sending import add_recipients, addressees
+from office.outgoing.series import clock_doubt, kind_of, next_number, notations_of
 from office.outgoing.tables import outgoing, signers
 
 if TYPE_CHECKING:
+    from collections.abc import Mapping
+    from datetime import date
+
     from sqlalchemy import Connection, Row
 
     from office.kit.changes import Change
@@ -27,9 +32,12 @@ class State(StrEnum):
     ISSUED = auto()
     RETURNED = auto()
     ANNULLED = auto()  # its number stays taken
+    NUMBERED = auto()  # signed in ink and numbered; it waits for its scan
+    ENTERED = auto()  # typed into the register, not submitted; it waits for its number
 
 
-STANDING = (State.SIGNING, State.SIGNED, State.ISSUED)
+STANDING = (State.SIGNING, State.SIGNED, State.NUMBERED, State.ISSUED)
+IN_BOOK = (State.NUMBERED, State.ISSUED, State.ANNULLED)
 
 
 class Submission(Struct, frozen=True, kw_only=True):
@@ -64,11 +72,23 @@ def submit(c: Change, paper: Submission, owner: str) -> int:
         raise Refused("outgoing.already_submitted")
     values = structs.asdict(paper) | {"recipients": list(paper.recipients)}
     del values["signers"]
-    state = State.SIGNING if paper.signers else State.SIGNED
-    made: int = c.insert(outgoing, **values, state=state, owner=owner, submitted_at=c.now)
-    for signer in paper.signers:
-        c.insert(signers, outgoing=made, **structs.asdict(signer))
+    state, signer = (State.SIGNING, paper.signers[-1].name) if paper.signers else (State.SIGNED, "")
+    made = _insert(c, values | {"state": state, "owner": owner, "signer": signer})
+    for one in paper.signers:
+        c.insert(signers, outgoing=made, **structs.asdict(one))
     return made
+
+
+def enter(c: Change, values: Mapping[str, Any], owner: str) -> int:
+    """Take in a paper that was written and signed elsewhere; it needs `series` and `title`."""
+    blank = dict.fromkeys(("subject", "place", "link", "head", "signer"), "") | {"recipients": []}
+    own = {"state": State.ENTERED, "owner": owner, "by_hand": True}
+    return _insert(c, {**blank, **values, **own})
+
+
+def amend(c: Change, row: Row[Any], /, **values: Any) -> None:
+    """Set columns of a paper, and those that follow from them."""
+    c.update(outgoing, row.id, **values, **_derived({**row._mapping, **values}))
 
 
 def add_signature(c: Change, paper: int, field: str, before: str, after: str) -> None:
@@ -82,26 +102,70 @@ def add_signature(c: Change, paper: int, field: str, before: str, after: str) ->
 
 
 def give_back(c: Change, paper: int, reason: str) -> None:
-    _in_state(c, paper, State.SIGNING, State.SIGNED)
+    _in_state(c, paper, State.SIGNING, State.SIGNED, State.ENTERED)
     c.update(outgoing, paper, state=State.RETURNED, reason=_needed(reason))
 
 
 def issue(c: Change, paper: int, allotment: Allotment, sealed: str | None) -> None:
     """Take the number that the PDF `sealed` shows, unless another office was quicker."""
-    row = _in_state(c, paper, State.SIGNED)
-    if next_number(c.connection, row.series, allotment.day) != allotment:
-        raise Refused("outgoing.number_taken", number=allotment.notation)
-    day, taken = allotment.day, {"number": allotment.number, "notation": allotment.notation}
-    c.update(outgoing, paper, state=State.ISSUED, pdf=sealed, year=day.year, day=day, **taken)
-    issued = _in_state(c, paper, State.ISSUED)
-    for one in slices():
-        if one.issued:
-            one.issued(c, issued)
+    row = _in_state(c, paper, State.SIGNED, State.ENTERED)
+    _issue(c, row, pdf=sealed, **_taken(c, row, allotment))
+
+
+def number_on_paper(c: Change, paper: int, allotment: Allotment) -> None:
+    """Take the number of a submitted paper that was signed in ink, to be written on it."""
+    row = _in_state(c, paper, State.SIGNING, State.SIGNED)
+    amend(c, row, state=State.NUMBERED, by_hand=True, **_taken(c, row, allotment))
+
+
+def issue_scan(c: Change, paper: int, scan: str) -> None:
+    _issue(c, _in_state(c, paper, State.NUMBERED), pdf=scan)
+
+
+def issue_as_written(c: Change, paper: int, notation: str, day: date) -> None:
+    """Record a paper that got its number outside the register; its series will pass over it."""
+    row = _in_state(c, paper, State.ENTERED)
+    if notation in notations_of(c.connection, day.year, outgoing.c.notation == notation):
+        raise Refused("outgoing.number_used", number=notation)
+    _issue(c, row, notation=notation, year=day.year, day=day)
 
 
 def annul(c: Change, paper: int, reason: str) -> None:
-    _in_state(c, paper, State.ISSUED)
+    _in_state(c, paper, State.ISSUED, State.NUMBERED)
     c.update(outgoing, paper, state=State.ANNULLED, reason=_needed(reason))
+
+
+def _insert(c: Change, values: dict[str, Any]) -> int:
+    derived = _derived({"notation": "", "note": "", **values})
+    return int(c.insert(outgoing, **values, **derived, submitted_at=c.now))
+
+
+def _derived(row: Mapping[Any, Any]) -> dict[str, str]:
+    return keys_of(outgoing, row) | {"kind": kind_of(row["series"])}
+
+
+def _taken(c: Change, row: Row[Any], allotment: Allotment) -> dict[str, Any]:
+    day = allotment.day
+    if doubt := clock_doubt(c.connection, row.series, day):
+        raise doubt
+    if next_number(c.connection, row.series, day, row.drafter) != allotment:
+        raise Refused("outgoing.number_taken", number=allotment.notation)
+    return {
+        "number": allotment.number,
+        "notation": allotment.notation,
+        "year": day.year,
+        "day": day,
+    }
+
+
+def _issue(c: Change, row: Row[Any], **values: Any) -> None:
+    names, kept_by = addressees(row.recipients)
+    amend(c, row, state=State.ISSUED, kept_by=row.kept_by or kept_by, **values)
+    add_recipients(c, row.id, names)
+    issued = _in_state(c, row.id, State.ISSUED)
+    for one in slices():
+        if one.issued:
+            one.issued(c, issued)
 
 
 def _in_state(c: Change, paper: int, *states: State) -> Row[Any]:

@@ -3,6 +3,7 @@
 from sqlalchemy import (
     JSON,
     BigInteger,
+    Boolean,
     Column,
     Date,
     ForeignKey,
@@ -13,7 +14,10 @@ from sqlalchemy import (
 )
 
 from db.tables import office
+from office.kit.derived_columns import words_column
 from office.kit.files.tables import files
+
+WORDS = words_column("notation", "title", "signer", "note")
 
 outgoing = Table(
     "outgoing_paper",
@@ -34,9 +38,17 @@ outgoing = Table(
     Column("owner", Text, nullable=False),
     Column("submitted_at", BigInteger, nullable=False),
     Column("year", Integer),
-    Column("number", Integer),
+    Column("number", Integer),  # none for a notation that was given outside the register
     Column("notation", Text, nullable=False, default=""),  # "25/2025/NQ-HĐND"
     Column("day", Date),
+    Column("by_hand", Boolean, nullable=False, server_default="0"),  # `pdf` is then its scan
+    Column("kind", Text, nullable=False, server_default=""),  # both series of resolutions are one
+    Column("signer", Text, nullable=False, server_default=""),  # the last, who gets the seal
+    Column("drafter", Text, nullable=False, server_default=""),  # the "VP" of "123/HĐND-VP"
+    Column("kept_by", Text, nullable=False, server_default=""),
+    Column("copies", Integer),
+    Column("note", Text, nullable=False, server_default=""),
+    Column("words", Text, nullable=False, server_default="", info=WORDS.info),
     UniqueConstraint("series", "year", "number"),
     sqlite_autoincrement=True,
 )
@@ -52,5 +64,38 @@ signers = Table(
     Column("person", Text, nullable=False, index=True),
     Column("signed_at", BigInteger),
     UniqueConstraint("outgoing", "field"),
+    sqlite_autoincrement=True,
+)
+
+deliveries = Table(
+    "outgoing_delivery",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("outgoing", ForeignKey(outgoing.c.id), nullable=False, index=True),
+    Column("name", Text, nullable=False),
+    Column("state", Text, nullable=False, index=True),
+    Column("sent_on", Date),
+    Column("answered_on", Date),  # received or refused
+    Column("remark", Text, nullable=False),  # who signed for it, or why it was refused
+    sqlite_autoincrement=True,
+)
+
+# The code in the notations of the council and of its office, where it is not the usual one.
+codes = Table(
+    "outgoing_code",
+    office,
+    Column("id", Text, primary_key=True),
+    Column("code", Text, nullable=False),
+)
+
+# The last number that a series had on paper, before this register took over.
+starts = Table(
+    "outgoing_start",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("series", Text, nullable=False),
+    Column("year", Integer, nullable=False),
+    Column("last", Integer, nullable=False),
+    UniqueConstraint("series", "year"),
     sqlite_autoincrement=True,
 )

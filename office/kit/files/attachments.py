@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct
@@ -16,7 +16,7 @@ from office.kit.files.content import send_file
 from office.kit.files.receiving import Received, upload_job
 from office.kit.files.tables import attachments, files, uploads
 from office.kit.files.uploads import start_upload
-from office.kit.jobs import Outcome
+from office.kit.jobs import JobKind, Outcome
 from office.kit.jobs.tables import State, jobs
 from office.kit.jobs.telling import ShownJob, describe
 from office.kit.rights import Policy, actor_of, may, permitted
@@ -56,6 +56,8 @@ class Attachments(Struct, frozen=True):
     path: str
     read: Policy
     write: Policy
+    receive: JobKind | None = None  # an `upload_job` whose `keep` calls `keep_attached`
+    narrow: Callable[[Ask], ColumnElement[bool]] | None = None  # what no policy can say
 
     def pages(self) -> list[Page]:
         path = f"{self.path}/{{id}}/files"
@@ -88,7 +90,7 @@ class Attachments(Struct, frozen=True):
     def _start(self, ask: Ask) -> Response:
         id = self._record(ask, self.write)
         args = {"table": self.table.name, "id": id, "page": f"{self.path}/{id}"}
-        return start_upload(ask, ATTACH, args)
+        return start_upload(ask, self.receive or ATTACH, args)
 
     def _send(self, ask: Ask) -> Response:
         found = self._attachment(ask, self.read)
@@ -105,6 +107,7 @@ class Attachments(Struct, frozen=True):
 
     def _record(self, ask: Ask, policy: Policy) -> object:
         allowed = permitted(actor_of(ask), policy, self.table)
+        allowed = allowed & self.narrow(ask) if self.narrow else allowed
         return getattr(_row(ask, self.table, ask.path["id"], allowed), key_of(self.table).name)
 
     def _attachment(self, ask: Ask, policy: Policy) -> AnyRow:
@@ -129,7 +132,7 @@ def attachment_history(connection: Connection, table: Table, id: object) -> list
     return [revision for one in ids for revision in history(connection, attachments, one)]
 
 
-def _keep(c: Change, file: Received) -> Outcome:
+def keep_attached(c: Change, file: Received) -> Outcome:
     attach(c, file.args["table"], file.args["id"], file.digest, file.name)
     return Outcome("files.attached", link=file.args["page"])
 
@@ -149,4 +152,4 @@ def _row(ask: Ask, table: Table, id: str, condition: ColumnElement[bool]) -> Any
     raise Refused("doors.no_page")
 
 
-ATTACH = upload_job("files.attach", _keep)
+ATTACH = upload_job("files.attach", keep_attached)

@@ -36,21 +36,25 @@ class Received(Struct, frozen=True):
 
 
 Keep = Callable[[Change, Received], Outcome | None]
+Screen = Callable[[Job, "UploadRow", IO[bytes], str], None]  # the last is the file's type
 
 
-def upload_job(name: str, keep: Keep) -> JobKind:
-    """Return the kind of job that calls `keep` once for each upload, in the sender's name."""
-    return JobKind(name, partial(_receive, keep))
+def upload_job(name: str, keep: Keep, screen: Screen | None = None) -> JobKind:
+    """Return the kind of job that calls `keep` once for each upload, in the sender's name.
+
+    `screen` sees the file before it is stored, and may refuse it.
+    """
+    return JobKind(name, partial(_receive, keep, screen))
 
 
-def _receive(keep: Keep, job: Job) -> Outcome | None:
+def _receive(keep: Keep, screen: Screen | None, job: Job) -> Outcome | None:
     with job.office.connect() as connection:
         upload = connection.execute(select(uploads).filter_by(id=job.args["upload"])).first()
     if upload is None:
         raise Refused("files.upload_gone")
     if not upload.parts:  # an earlier attempt has kept it, and ended before it could say so
         return None
-    file = _join(job, upload)
+    file = _join(job, upload, screen)
     with change(job.office, By(upload.owner, upload.address), job.now) as c:
         job.require_lease(c.connection)
         kept = uploads.update().filter_by(id=upload.id).values(parts=[])
@@ -63,10 +67,12 @@ def _receive(keep: Keep, job: Job) -> Outcome | None:
     return outcome
 
 
-def _join(job: Job, upload: UploadRow) -> Received:
+def _join(job: Job, upload: UploadRow, screen: Screen | None) -> Received:
     with joined(job, upload) as whole:
         if not (type := type_of(whole)):
             raise Refused("files.unknown_type")
+        if screen:
+            screen(job, upload, whole, type)
         digest = save_file(job.office, job.settings, whole, job.now)
     return Received(digest, safe_name(name_for(upload.name, type)), type, upload.args)
 
