@@ -7,6 +7,8 @@ from enum import StrEnum, auto
 from msgspec import Struct
 
 # The empty signature fields that every PDF has for the organisation, beside those of its signers.
+# "Số:" and the place are printed: the fields take "12/NQ-HĐND" and "ngày 05 tháng 12 năm 2026",
+# from their left edge, in 13 pt.
 NUMBER_FIELD, DATE_FIELD, SEAL_FIELD = "number", "date", "seal"
 
 
@@ -78,3 +80,4 @@ class Official(Struct, frozen=True, kw_only=True):
     day: str = ""  # ISO
     mark: str = ""  # on every page: a demonstration, a draft
     made_at: int = 0
+    language: str = "vi"

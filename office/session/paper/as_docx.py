@@ -3,22 +3,18 @@
 from __future__ import annotations
 
 import io
-import re
-from datetime import UTC, datetime
 from functools import singledispatch
 from typing import TYPE_CHECKING, Any
 
-from docx import Document
 from docx.document import Document as File
 from docx.enum.table import WD_TABLE_ALIGNMENT
 from docx.enum.text import WD_ALIGN_PARAGRAPH
 from docx.oxml import OxmlElement
-from docx.oxml.ns import qn
 from docx.shared import Mm, Pt
 from docx.table import Table
 
-from hub.meeting.base import SECOND
 from office.kit.letters import tidied
+from office.kit.word_page import BODY, HEAD, SIGN_LETTERS, SIGNS, empty_file
 from office.session.paper.blocks import CARRIED, EMPTY, TICKED, Facts, Grid, Signatures, Text
 
 if TYPE_CHECKING:
@@ -27,21 +23,14 @@ if TYPE_CHECKING:
 
     from office.session.paper.blocks import Block, Sheet
 
-# Decree 30/2020, appendix I: A4 upright, Times New Roman, margins 20-25, 20-25, 30-35, 15-20 mm.
-LETTERS = "Times New Roman"
-TOP, BOTTOM, LEFT, RIGHT = Mm(20), Mm(20), Mm(30), Mm(15)
-BODY, HEAD, SMALL = Pt(14), Pt(13), Pt(11)
-TABLE = Pt(12)
+SMALL, TABLE = Pt(11), Pt(12)
 CENTRE, JUSTIFY = WD_ALIGN_PARAGRAPH.CENTER, WD_ALIGN_PARAGRAPH.JUSTIFY
 SIGNING_LINES = 4
-# Boxes and ticks, which Times New Roman lacks; where this font is missing too, another stands in.
-SIGN_LETTERS, SIGNS = "Segoe UI Symbol", re.compile("([\u2600-\u27bf]+)")
 
 
 def as_docx(sheet: Sheet) -> bytes:
     """Return the finished file."""
-    file = Document()
-    _set_page(file, sheet)
+    file = empty_file(sheet.title, sheet.council, sheet.language, sheet.now)
     _add_letterhead(file, sheet)
     _add_line(file.add_paragraph(), sheet.title, BODY, bold=True, align=CENTRE)
     if sheet.subtitle:
@@ -54,38 +43,6 @@ def as_docx(sheet: Sheet) -> bytes:
     written = io.BytesIO()
     file.save(written)
     return written.getvalue()
-
-
-def _set_page(file: File, sheet: Sheet) -> None:
-    """Set paper, margins and letters; pages are numbered at the top, from the second."""
-    page = file.sections[0]
-    page.page_width, page.page_height = Mm(210), Mm(297)
-    page.top_margin, page.bottom_margin = TOP, BOTTOM
-    page.left_margin, page.right_margin = LEFT, RIGHT
-    page.different_first_page_header_footer = True
-    _number(page.header.paragraphs[0])
-    plain = file.styles["Normal"]
-    plain.font.name, plain.font.size = LETTERS, BODY
-    plain.element.rPr.rFonts.set(qn("w:eastAsia"), LETTERS)
-    about = file.core_properties
-    about.title, about.author = tidied(sheet.title), tidied(sheet.council)
-    about.language = sheet.language
-    about.created = about.modified = datetime.fromtimestamp(sheet.now // SECOND, UTC)
-
-
-def _number(paragraph: Paragraph) -> None:
-    """Put the number of the page into a paragraph."""
-    paragraph.alignment = CENTRE
-    run = paragraph.add_run()
-    run.font.size = HEAD
-    for kind, text in (("begin", ""), ("", "PAGE"), ("end", "")):
-        if kind:
-            mark = OxmlElement("w:fldChar")
-            mark.set(qn("w:fldCharType"), kind)
-        else:
-            mark = OxmlElement("w:instrText")
-            mark.text = text
-        run._r.append(mark)
 
 
 def _add_letterhead(file: File, sheet: Sheet) -> None:

@@ -28,7 +28,7 @@ if TYPE_CHECKING:
     from office.kit.tables.grid import Grid
 
 # Whatever a broken file makes a reader stumble over.
-_DAMAGED = (
+DAMAGED = (
     BadZipFile,
     ExpatError,
     zlib.error,
@@ -57,7 +57,7 @@ def open_file(data: bytes, name: str = "") -> tuple[Grid, ...]:
     book = Book(PureWindowsPath(name).stem or "Bảng")
     try:
         _read(data, book)
-    except _DAMAGED as broken:
+    except DAMAGED as broken:
         raise Unreadable("office.import.file_damaged") from broken
     grids = grids_of(book)
     if any(grid.rows for grid in grids):

@@ -20,6 +20,8 @@ ALL_COLUMNS, ALL_ROWS = 16_384, 1_048_576
 class Font(NamedTuple):
     name: str = ""
     struck: bool = False
+    bold: bool = False
+    italic: bool = False
 
 
 PLAIN = Font()

@@ -18,27 +18,32 @@ if TYPE_CHECKING:
 
 
 def read_docx(package: Package, book: Book) -> None:
+    body, paragraphs = opened(package)
+    lay_out(_blocks(body, paragraphs), book.add_sheet())
+
+
+def opened(package: Package) -> tuple[Element, Paragraphs]:
+    """Return a document's body and the reader of its paragraphs."""
     main = package.main_part()
     body = child(package.tree(main), "body")
     # Web applications wrap a page like this; only Word makes paragraphs of it.
     if body.find("altChunk") is not None:
         raise Unreadable("office.import.file_web_page")
     clear_prompts(body)
-    paragraphs = Paragraphs(package.linked(main, "styles"), package.linked(main, "numbering"))
-    lay_out(_blocks(body, paragraphs), book.add_sheet())
+    return body, Paragraphs(package.linked(main, "styles"), package.linked(main, "numbering"))
 
 
 def _blocks(parent: Element, paragraphs: Paragraphs) -> Iterator[Block]:
     for element in within(parent, "p", "tbl"):
         if element.tag == "tbl":
-            yield _table(element, paragraphs)
+            yield table_of(element, paragraphs)
             continue
         yield paragraphs.read(element)
         for box in within(element, "txbxContent"):
             yield from _blocks(box, paragraphs)
 
 
-def _table(element: Element, paragraphs: Paragraphs) -> Table:
+def table_of(element: Element, paragraphs: Paragraphs) -> Table:
     table, above = Table([]), dict[int, TableCell]()
     for row in within(element, "tr"):
         if row.find("trPr/del") is None:

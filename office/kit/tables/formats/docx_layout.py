@@ -44,7 +44,7 @@ def _lay_out_table(table: Table, sheet: Sheet, number: int) -> int:
             number = lay_out((block for cell in row for block in cell.blocks), sheet, number)
             continue
         for cell in row:
-            sheet.put(number, cell.column, text_cell(joined(_lines(cell.blocks), "\n")))
+            sheet.put(number, cell.column, text_cell(joined(lines_of(cell.blocks), "\n")))
             sheet.merge(number, cell.column, cell.height, cell.width)
         number += 1
     return number
@@ -57,10 +57,10 @@ def _is_frame(row: list[TableCell], table: Table) -> bool:
     return len(table.rows) == 1 or (len(row) == 1 and row[0].column == 0)
 
 
-def _lines(blocks: list[Block]) -> Iterator[list[Span]]:
+def lines_of(blocks: list[Block]) -> Iterator[list[Span]]:
     for block in blocks:
         if isinstance(block, Table):
             for row in block.rows:
-                yield joined((line for cell in row for line in _lines(cell.blocks)), " ")
+                yield joined((line for cell in row for line in lines_of(cell.blocks)), " ")
         else:
             yield block

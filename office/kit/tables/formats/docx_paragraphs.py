@@ -51,7 +51,7 @@ class Paragraphs:
         self._normal = next(defaults, "")
 
     def read(self, paragraph: Element) -> list[Span]:
-        styles = self._inherited(setting(paragraph, "pPr/pStyle", self._normal))
+        styles = self.styles_of(paragraph)
         font = self._font
         for style in styles:
             font = _font(style, font)
@@ -63,6 +63,10 @@ class Paragraphs:
         if label and spans:
             return [(f"{label} ", spans[0][1]), *spans]
         return [(label, _font(child(paragraph, "pPr"), font))] if label else spans
+
+    def styles_of(self, paragraph: Element) -> list[Element]:
+        """Return a paragraph's style after those it is based on."""
+        return self._inherited(setting(paragraph, "pPr/pStyle", self._normal))
 
     def _inherited(self, name: str) -> list[Element]:
         """Return a style after those it is based on."""
@@ -95,4 +99,5 @@ def _font(owner: Element, inherited: Font) -> Font:
     own = child(owner, "rPr")
     names = child(own, "rFonts")
     name = names.get("hAnsiTheme") or names.get("hAnsi") or names.get("ascii") or inherited.name
-    return Font(name, is_on(own, "strike", inherited.struck) or is_on(own, "dstrike"))
+    struck = is_on(own, "strike", inherited.struck) or is_on(own, "dstrike")
+    return Font(name, struck, is_on(own, "b", inherited.bold), is_on(own, "i", inherited.italic))

@@ -1,0 +1,1 @@
+"""The PDF: words become strips, strips fill pages, and the file is made fit for an archive."""

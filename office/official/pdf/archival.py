@@ -1,0 +1,85 @@
+"""Finishes a PDF as PDF/A-1b with empty signature fields, which fpdf2 can't do by itself."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+from xml.sax.saxutils import escape
+
+from fpdf.annotations import PDFAnnotation
+from fpdf.enums import DocumentCompliance, OutputIntentSubType
+from fpdf.output import AcroForm, OutputProducer, PDFICCProfile
+from fpdf.syntax import PDFArray
+from fpdf.util import builtin_srgb2014_bytes
+
+from hub.clock import hall_time
+from office.kit.letters import tidied
+from office.official.document import DATE_FIELD, NUMBER_FIELD
+
+if TYPE_CHECKING:
+    from fpdf import FPDF
+
+    from office.official.document import Official
+    from office.official.pdf.strips import Box
+
+MAKER = "Nghị Trường"
+# Each value must equal the one in the Info dictionary.
+_XMP = """<x:xmpmeta xmlns:x="adobe:ns:meta/">
+<rdf:RDF xmlns:rdf="http://www.w3.org/1999/02/22-rdf-syntax-ns#">
+<rdf:Description rdf:about="" xmlns:pdfaid="http://www.aiim.org/pdfa/ns/id/">
+<pdfaid:part>1</pdfaid:part><pdfaid:conformance>B</pdfaid:conformance></rdf:Description>
+<rdf:Description rdf:about="" xmlns:dc="http://purl.org/dc/elements/1.1/">
+<dc:title><rdf:Alt><rdf:li xml:lang="x-default">{title}</rdf:li></rdf:Alt></dc:title>
+<dc:creator><rdf:Seq><rdf:li>{author}</rdf:li></rdf:Seq></dc:creator></rdf:Description>
+<rdf:Description rdf:about="" xmlns:xmp="http://ns.adobe.com/xap/1.0/">
+<xmp:CreatorTool>{maker}</xmp:CreatorTool><xmp:CreateDate>{made}</xmp:CreateDate></rdf:Description>
+</rdf:RDF></x:xmpmeta>"""
+
+
+def add_field(paper: FPDF, name: str, box: Box) -> None:
+    """Put an empty signature field on the page. Number and date show dots until they are signed."""
+    x, y, width, height = (measure * paper.k for measure in box)
+    dots = f"q 1 J 0.9 w [0 3.5] 0 d 1 4 m {width:.2f} 4 l S Q"
+    look = dots if name in {NUMBER_FIELD, DATE_FIELD} and width else "q Q"
+    widget = PDFAnnotation(
+        "Widget",
+        *(x, paper.h_pt - y, width, height),
+        field_type="Sig",
+        title=name,
+        appearance_stream=look.encode(),
+    )
+    paper.pages[paper.page].add_annotation(widget)
+
+
+def archived(paper: FPDF, official: Official) -> bytes:
+    title = " ".join(tidied(f"{official.kind} {official.title}").split())[:1000]
+    author = " ".join(tidied(official.council).split()) or MAKER
+    made = hall_time(official.made_at).isoformat(timespec="seconds")
+    paper.set_title(title)
+    paper.set_author(author)
+    paper.set_creator(MAKER)
+    paper.set_xmp_metadata(
+        _XMP.format(title=escape(title), author=escape(author), maker=MAKER, made=made)
+    )
+    profile = PDFICCProfile(contents=builtin_srgb2014_bytes(), n=3, alternate="DeviceRGB")
+    paper.add_output_intent(
+        OutputIntentSubType.PDFA, "sRGB", dest_output_profile=profile, info="sRGB"
+    )
+    paper.pdf_version = "1.4"
+    return bytes(paper.output(output_producer_class=_Producer))
+
+
+class _Producer(OutputProducer):
+    def _insert_resources(self, page_objs: Any) -> None:
+        """Write fonts as PDF/A wants them; left on, the switch would drop the Info dictionary."""
+        self.fpdf._compliance = DocumentCompliance.PDFA_1B
+        super()._insert_resources(page_objs)
+        self.fpdf._compliance = None
+
+    def _finalize_catalog(self, catalog_obj: Any, *args: Any, **parts: Any) -> None:
+        super()._finalize_catalog(catalog_obj, *args, **parts)
+        widgets = PDFArray()
+        for page in self.fpdf.pages.values():
+            for widget in page.annots or ():
+                widget.p = page
+                widgets.append(widget)
+        catalog_obj.acro_form = AcroForm(fields=widgets, sig_flags=0)

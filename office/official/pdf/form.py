@@ -1,0 +1,109 @@
+"""What the decree puts around the text: letterhead, title, signatures and recipients."""
+
+from __future__ import annotations
+
+from datetime import date
+from typing import TYPE_CHECKING
+
+from hub.catalogue import text
+from office.official import wording
+from office.official.document import DATE_FIELD, NUMBER_FIELD, SEAL_FIELD, Signer
+from office.official.pdf.body import GAP, body
+from office.official.pdf.setting import Frame
+from office.official.pdf.strips import POINT, WIDTH, Box, Face, Strip, beside, kept
+
+if TYPE_CHECKING:
+    from office.official.document import Official
+    from office.official.pdf.setting import Setter
+
+ISSUER, STATE = Frame(0, 65), Frame(65, 100)
+STRONG, TITLE = Face(13, bold=True), Face(14, bold=True)
+SIGNATURE, SIGNING_ROOM, SEAL = 50.0, 32.0, 36.0
+CARRIED = 2  # lines or rows that go to a new page with the signatures
+BESIDE = 20  # lines of recipients that stay with the signatures
+
+
+def strips_of(setter: Setter, official: Official) -> list[Strip]:
+    strips = [_letterhead(setter, official), *_title(setter, official.kind.upper(), official.title)]
+    strips += body(setter, official.blocks)
+    kept(strips[-CARRIED:])  # a page of nothing but signatures could be put under any text
+    strips += _signatures(setter, official)
+    for number, annex in enumerate(official.annexes, 1):
+        title = _title(setter, wording.annex_label(official, number), annex.title.upper())
+        title[0].new_page = True
+        strips += [*title, *body(setter, annex.blocks)]
+    return strips
+
+
+def _rule(frame: Frame, length: float) -> Strip:
+    return Strip(3.5, rules=[Box(frame.left + (frame.width - length) / 2, 0.9, length, 0)])
+
+
+def _letterhead(setter: Setter, official: Official) -> Strip:
+    language = official.language
+    motto = text(language, "office.paper_motto")
+    left = setter.lines("\n".join(wording.issuer(official.council)), STRONG, ISSUER)
+    right = setter.lines(text(language, "office.paper_country"), Face(12, bold=True), STATE)
+    right += [*setter.lines(motto, STRONG, STATE), _rule(STATE, setter.width(motto, STRONG))]
+    place, day = wording.dateline(official)
+    longest = wording.dated(date(2000, 10, 20), language)
+    number = (text(language, "official.number"), official.number, "000/0000/NQ-HĐND")
+    numbered = _blank(setter, number, Face(13), ISSUER, NUMBER_FIELD)
+    dated = _blank(setter, (place, day, longest), Face(13, italic=True), STATE, DATE_FIELD)
+    return beside([beside([*left, _rule(ISSUER, 22)], right), beside(numbered, dated)])
+
+
+def _blank(
+    setter: Setter, words: tuple[str, str, str], face: Face, frame: Frame, field: str
+) -> list[Strip]:
+    """Return a label with its value, or with room for the longest one that the field may take."""
+    label, value, longest = words
+    if value:
+        lines = setter.lines(f"{label} {value}", face, frame)
+        lines[0].fields[field] = Box(frame.left, 0, 0, 0)
+        return lines
+    room, space = setter.width(longest, face) + 1, setter.width(" ", face)
+    lines = setter.lines(label, face, frame._replace(width=frame.width - room - space))
+    end = frame.left + (frame.width - room) / 2
+    for word in lines[-1].words:
+        end = word.x + setter.width(word.text, face) + space
+    lines[-1].fields[field] = Box(end, -0.4, room, 17 * POINT)
+    return lines
+
+
+def _title(setter: Setter, kind: str, title: str) -> list[Strip]:
+    lines = setter.lines(f"{kind}\n{title}", TITLE, Frame())
+    lines[0].gap = 3 * GAP
+    return kept([*lines, _rule(Frame(), 45)])
+
+
+def _signatures(setter: Setter, official: Official) -> list[Strip]:
+    """Recipients stand beside a single signer, and below several."""
+    signers = official.signers or (Signer("", "", ""),)
+    width = WIDTH / max(2, len(signers))
+    frames = [Frame(WIDTH - width * at, width) for at in range(len(signers), 0, -1)]
+    pairs = list(zip(signers, frames, strict=True))
+    above = beside(*(setter.lines(one.capacity.upper(), STRONG, frame) for one, frame in pairs))
+    names = beside(*(setter.lines(one.name, TITLE, frame) for one, frame in pairs))
+    room = Strip(SIGNING_ROOM)
+    for signer, frame in pairs:
+        wide = min(SIGNATURE, width)
+        box = Box(frame.left + (width - wide) / 2, 2, wide, SIGNING_ROOM - 4)
+        room.fields |= {signer.field: box} if signer.field else {}
+    # The seal covers the left third of the last signature.
+    room.fields[SEAL_FIELD] = Box(box.x + wide / 3 - SEAL, (SIGNING_ROOM - SEAL) / 2, SEAL, SEAL)
+    lines = _recipients(setter, official)
+    count = BESIDE if len(signers) == 1 else 0
+    whole = beside([above, room, names], lines[:count])
+    whole.gap, whole.keep = 2 * GAP, 0 < len(lines[count:]) <= BESIDE
+    rest = lines[count:]
+    for first in rest[:1] if not count else ():
+        first.gap = 2 * GAP
+    return [whole, *kept(rest[:BESIDE][:-1]), *rest[:BESIDE][-1:], *rest[BESIDE:]]
+
+
+def _recipients(setter: Setter, official: Official) -> list[Strip]:
+    frame, names = Frame(0, 76, "left"), wording.recipients(official)
+    label = text(official.language, "official.recipients")
+    lines = setter.lines(label, Face(12, bold=True, italic=True), frame) if names else []
+    return lines + [line for name in names for line in setter.lines(name, Face(11), frame)]

@@ -1,0 +1,101 @@
+"""A paper as a column of strips, which no page break cuts. Measures are in millimetres."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+from typing import TYPE_CHECKING, NamedTuple
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Iterator, Sequence
+
+    from office.official.document import Picture
+
+POINT = 25.4 / 72
+LEFT, TOP, WIDTH, HEIGHT = 30.0, 20.0, 165.0, 257.0
+
+
+class Face(NamedTuple):
+    size: float
+    bold: bool = False
+    italic: bool = False
+
+
+class Word(NamedTuple):
+    x: float
+    baseline: float
+    text: str
+    face: Face
+
+
+class Box(NamedTuple):
+    """A rule if it has no width or no height."""
+
+    x: float
+    y: float
+    width: float
+    height: float
+
+
+@dataclass
+class Strip:
+    """`gap` stands above it, except at the top of a page; `heads` stand there instead."""
+
+    height: float
+    words: list[Word] = field(default_factory=list)
+    rules: list[Box] = field(default_factory=list)
+    fields: dict[str, Box] = field(default_factory=dict)
+    picture: tuple[Picture, Box] | None = None
+    gap: float = 0
+    keep: bool = False  # on one page with the next
+    new_page: bool = False
+    heads: Sequence[Strip] = ()
+
+
+def beside(*columns: Iterable[Strip]) -> Strip:
+    """Return one strip in which columns begin at the same height."""
+    whole = Strip(0)
+    for column in columns:
+        y = 0.0
+        for strip in column:
+            y += strip.gap
+            whole.words += [word._replace(baseline=word.baseline + y) for word in strip.words]
+            whole.rules += [rule._replace(y=rule.y + y) for rule in strip.rules]
+            whole.fields |= {name: box._replace(y=box.y + y) for name, box in strip.fields.items()}
+            y += strip.height
+        whole.height = max(whole.height, y)
+    return whole
+
+
+def kept(strips: list[Strip]) -> list[Strip]:
+    """Keep strips with each other and with what follows."""
+    for strip in strips:
+        strip.keep = True
+    return strips
+
+
+def paged(strips: Iterable[Strip]) -> list[list[tuple[float, Strip]]]:
+    """Return each page's strips with their distance from the top margin."""
+    pages: list[list[tuple[float, Strip]]] = [[]]
+    y = 0.0
+    for strip, needed in _needs(strips):
+        if y and (strip.new_page or y + needed > HEIGHT):
+            pages.append([])
+            y = 0
+            for head in strip.heads:
+                pages[-1].append((y, head))
+                y += head.height
+        elif y:
+            y += strip.gap
+        pages[-1].append((y, strip))
+        y += strip.height
+    return pages
+
+
+def _needs(strips: Iterable[Strip]) -> Iterator[tuple[Strip, float]]:
+    """Yield each strip with the room for it and what it keeps, as far as a page can hold that."""
+    needs: list[tuple[Strip, float]] = []
+    for strip in reversed(list(strips)):
+        own = strip.gap + strip.height
+        after = needs[-1][1] if strip.keep and needs and not needs[-1][0].new_page else 0
+        needs.append((strip, own + after if own + after <= HEIGHT * 0.8 else own))
+    return reversed(needs)

@@ -1,0 +1,1 @@
+"""The DOCX, out and back in."""

@@ -1,0 +1,115 @@
+"""Finds a paragraph's key again after the file was edited.
+
+A hidden bookmark spans each keyed paragraph. Bookmarks are too short for keys, so the file also
+lists the keys in order, each with a checksum of its text.
+"""
+
+from __future__ import annotations
+
+import re
+import zlib
+from collections import Counter, defaultdict
+from typing import TYPE_CHECKING, NamedTuple
+from xml.sax.saxutils import quoteattr
+
+from office.kit.letters import tidied
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Sequence
+    from xml.etree.ElementTree import Element
+
+    from office.kit.tables.formats.package import Package
+    from office.official.document import Paragraph
+
+_BOOKMARK = re.compile(r"_nt(\d{1,6})")  # not LibreOffice's "_nt7 Copy 1"
+
+
+class Listed(NamedTuple):
+    key: str
+    checksum: str
+
+
+def checksum(text: str) -> str:
+    return f"{zlib.crc32(' '.join(tidied(text).split()).encode()):08x}"
+
+
+def bookmarked(runs: str, number: int) -> str:
+    start = f'<w:bookmarkStart w:id="{number}" w:name="_nt{number}"/>'
+    return f'{start}{runs}<w:bookmarkEnd w:id="{number}"/>'
+
+
+def listed(keyed: Sequence[Paragraph]) -> bytes:
+    keys = "".join(f'<key name={quoteattr(one.key)} sum="{checksum(one.text)}"/>' for one in keyed)
+    return f'<keys xmlns="urn:nghitruong:keys">{keys}</keys>'.encode()
+
+
+def listed_in(package: Package) -> list[Listed]:
+    for link in package.links(package.main_part()).values():
+        if link.kind == "customXml" and link.part in package:
+            root = package.tree(link.part)
+            if root.tag == "keys":
+                return [Listed(one.get("name", ""), one.get("sum", "")) for one in root]
+    return []
+
+
+def bookmarks_in(body: Element) -> dict[Element, Counter[int]]:
+    """Return for each paragraph the bookmarks that touch it, with the letters that they span."""
+    found: dict[Element, Counter[int]] = defaultdict(Counter)
+    spanning: dict[str, int] = {}
+    paragraph = body
+    for element in _shown(body):
+        if element.tag == "p":
+            paragraph = element
+        elif element.tag == "bookmarkEnd":
+            spanning.pop(element.get("id", ""), None)
+        elif element.tag == "t":
+            # Only a broken file has more than a few open at once.
+            for number, _ in zip(reversed(spanning.values()), range(8), strict=False):
+                found[paragraph][number] += len((element.text or "").strip())
+        elif element.tag == "bookmarkStart" and (
+            name := _BOOKMARK.fullmatch(element.get("name", ""))
+        ):
+            spanning[element.get("id", "")] = int(name[1])
+            found[paragraph][int(name[1])] += 0
+    return found
+
+
+def _shown(parent: Element, gone: bool = False) -> Iterator[Element]:
+    for element in parent:
+        if not (gone and element.tag == "t"):
+            yield element
+        yield from _shown(element, gone or element.tag in {"del", "moveFrom"})
+
+
+def keys_of(
+    texts: Sequence[str], marks: Sequence[Counter[int]], keys: Sequence[Listed]
+) -> list[str]:
+    """Return each paragraph's key. After a split or a merge the first part decides."""
+    numbers: dict[int, int] = {}  # by the paragraph's place
+    taken: set[str] = set()
+    for place, number in _claims([checksum(text) for text in texts], marks, keys, numbers):
+        if place not in numbers and number < len(keys) and keys[number].key not in taken:
+            numbers[place] = number
+            taken.add(keys[number].key)
+    return [keys[numbers[place]].key if place in numbers else "" for place in range(len(texts))]
+
+
+def _claims(
+    sums: list[str], marks: Sequence[Counter[int]], keys: Sequence[Listed], given: dict[int, int]
+) -> Iterator[tuple[int, int]]:
+    """Yield places with the number of a key that may be theirs, the surest first."""
+    touched = [(at, one) for at, own in enumerate(marks) for one in own if one < len(keys)]
+    yield from ((at, one) for at, one in touched if keys[one].checksum == sums[at])
+    yield from ((at, one) for at, one in touched if marks[at][one])
+    free, used = defaultdict[str, list[int]](list), set(given.values())
+    for number in reversed(range(len(keys))):
+        free[keys[number].checksum] += [] if number in used else [number]
+    for at, own in enumerate(sums):  # moved without its bookmark
+        if at not in given and free[own]:
+            yield at, free[own].pop()
+    for at in range(len(sums)):  # typed over, between the same neighbours
+        before = given.get(at - 1, -2) if at else -1
+        after = given.get(at + 1) if at + 1 < len(sums) else len(keys)
+        if after == before + 2 > 0:
+            yield at, before + 1
+    yield from touched

@@ -1,0 +1,87 @@
+"""Word's XML as text. python-docx's objects take seconds for the tables of a long session."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+from xml.sax.saxutils import escape
+
+from office.kit.letters import tidied
+from office.kit.word_page import LETTERS, SIGN_LETTERS, SIGNS
+from office.official.document import Style
+from office.official.word.styles import LOOKS, RULE
+from office.official.wording import pieces
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Sequence
+
+    from office.official.word.styles import Look
+
+LINE = 165.0  # millimetres
+KEEP, NEW_PAGE, CENTRE = "<w:keepNext/>", "<w:pageBreakBefore/>", '<w:jc w:val="center"/>'
+_TEXT = '<w:t xml:space="preserve">'
+
+
+def twips(millimetres: float) -> int:
+    return round(millimetres * 1440 / 25.4)
+
+
+def style(look: Look, language: str) -> str:
+    indent = f'<w:ind w:firstLine="{twips(10)}"/>' if look.align == "both" else ""
+    level = "" if look.level is None else f'<w:outlineLvl w:val="{look.level}"/>'
+    fonts = " ".join(f'w:{kind}="{LETTERS}"' for kind in ("ascii", "hAnsi", "eastAsia", "cs"))
+    spelling = "vi-VN" if language == "vi" else "en-GB"
+    following = f'<w:next w:val="{LOOKS[Style.BODY].id}"/>' if look.keep else ""
+    return (
+        f'<w:style w:type="paragraph" w:styleId="{look.id}"><w:name w:val="{look.name}"/>'
+        f'<w:basedOn w:val="Normal"/>{following}<w:qFormat/><w:pPr>{KEEP * look.keep}'
+        f'<w:widowControl/><w:spacing w:before="{look.before * 20}" w:after="0" w:line="240" '
+        f'w:lineRule="auto"/>{indent}<w:jc w:val="{look.align}"/>{level}</w:pPr>'
+        f"<w:rPr><w:rFonts {fonts}/>{'<w:b/>' * look.bold}{'<w:i/>' * look.italic}"
+        f'<w:sz w:val="{look.size * 2}"/><w:lang w:val="{spelling}"/>'
+        "</w:rPr></w:style>"
+    )
+
+
+def runs(text: str, bold: tuple[str, ...] = ()) -> str:
+    written = []
+    for piece, strong in pieces(tidied(text), tuple(map(tidied, bold))):
+        for part in filter(None, SIGNS.split(piece)):
+            signs = f'<w:rFonts w:ascii="{SIGN_LETTERS}" w:hAnsi="{SIGN_LETTERS}"/>'
+            look = signs * bool(SIGNS.match(part)) + "<w:b/>" * strong
+            words = escape(part).replace("\n", f"</w:t><w:br/>{_TEXT}")
+            written.append(f"<w:r><w:rPr>{look}</w:rPr>{_TEXT}{words}</w:t></w:r>")
+    return "".join(written)
+
+
+def paragraph(look: Look, content: str, settings: str = "") -> str:
+    return f'<w:p><w:pPr><w:pStyle w:val="{look.id}"/>{settings}</w:pPr>{content}</w:p>'
+
+
+def line(look: Look, text: str, settings: str = "") -> str:
+    return paragraph(look, runs(text), settings)
+
+
+def rule(room: float, length: float) -> str:
+    """Return a rule in the middle of so much room."""
+    side = twips((room - length) / 2)
+    border = '<w:pBdr><w:bottom w:val="single" w:sz="4" w:space="0" w:color="000000"/></w:pBdr>'
+    return paragraph(RULE, "", f'{border}<w:ind w:left="{side}" w:right="{side}"/>')
+
+
+def row(cells: Iterable[str], widths: Sequence[float], settings: str = "<w:cantSplit/>") -> str:
+    written = "".join(
+        f'<w:tc><w:tcPr><w:tcW w:w="{twips(width)}" w:type="dxa"/></w:tcPr>{cell}</w:tc>'
+        for cell, width in zip(cells, widths, strict=True)
+    )
+    return f"<w:tr><w:trPr>{settings}</w:trPr>{written}</w:tr>"
+
+
+def table(rows: Iterable[str], widths: Sequence[float], *, ruled: bool = False) -> str:
+    grid = "".join(f'<w:gridCol w:w="{twips(width)}"/>' for width in widths)
+    look, margin = ('<w:tblStyle w:val="TableGrid"/>', twips(1.2)) if ruled else ("", 0)
+    margins = "".join(f'<w:{side} w:w="{margin}" w:type="dxa"/>' for side in ("left", "right"))
+    return (
+        f'<w:tbl><w:tblPr>{look}<w:tblW w:w="{twips(LINE)}" w:type="dxa"/>{CENTRE}'
+        f'<w:tblLayout w:type="fixed"/><w:tblCellMar>{margins}</w:tblCellMar></w:tblPr>'
+        f"<w:tblGrid>{grid}</w:tblGrid>{''.join(rows)}</w:tbl>"
+    )

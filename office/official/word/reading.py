@@ -1,0 +1,186 @@
+"""Reads the body of a Word file, ours or another's, with the kit's bounded readers."""
+
+from __future__ import annotations
+
+from collections import Counter
+from itertools import groupby
+from typing import TYPE_CHECKING, NamedTuple
+
+from msgspec.structs import replace
+
+from hub.catalogue import text
+from hub.meeting.base import Refused
+from office.kit.letters import tidied
+from office.kit.old_fonts import Passage, Run, to_unicode
+from office.kit.tables.formats import DAMAGED, signatures
+from office.kit.tables.formats.book import joined
+from office.kit.tables.formats.docx import opened, table_of
+from office.kit.tables.formats.docx_layout import lines_of
+from office.kit.tables.formats.docx_paragraphs import within
+from office.kit.tables.formats.markup import child, setting
+from office.kit.tables.formats.package import Package
+from office.kit.tables.limits import FILE_LIMIT, MB
+from office.kit.tables.problems import Unreadable
+from office.official.document import Paragraph, Picture, Style, Table
+from office.official.pictures import opaque
+from office.official.word import keys
+from office.official.word.sifting import Found, body_of
+from office.official.word.styles import CELL, HEAD, LOOKS
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+    from xml.etree.ElementTree import Element
+
+    from office.kit.tables.formats.book import Span
+    from office.official.document import Block
+
+PARAGRAPHS_LIMIT, COLUMNS_LIMIT, PICTURES_LIMIT = 100_000, 63, 20
+_STYLES = {look.name.lower(): style for style, look in LOOKS.items()}
+
+
+def blocks_in(docx: bytes) -> list[Block]:
+    if len(docx) > FILE_LIMIT:
+        raise Refused("office.import.file_too_big", limit=FILE_LIMIT // MB)
+    if not docx.startswith(signatures.ZIP):
+        old = docx.startswith(signatures.COMPOUND)
+        raise Refused("official.old_word" if old else "official.not_word")
+    try:
+        return _Reader(Package(docx)).blocks()
+    except Unreadable as unreadable:
+        raise Refused(unreadable.problem.key, **unreadable.problem.values) from unreadable
+    except DAMAGED as broken:
+        raise Refused("office.import.file_damaged") from broken
+
+
+class _Text(NamedTuple):
+    """A paragraph whose letters may still be those of an old font."""
+
+    spans: list[Span]
+    style: str
+    centred: bool
+    marks: Counter[int]
+
+
+class _Grid(NamedTuple):
+    rows: list[list[list[Span]]]
+    widths: tuple[float, ...]
+    styles: frozenset[str]
+
+
+class _Reader:
+    def __init__(self, package: Package) -> None:
+        if not package.main_part().startswith("word/"):
+            raise Refused("official.not_word")
+        self._package = package
+        self._body, self._paragraphs = opened(package)
+        if sum(1 for _ in self._body.iter("p")) > PARAGRAPHS_LIMIT:
+            raise Refused("official.too_long")
+        self._links = package.links(package.main_part())
+        self._pictures = self._cells = 0
+        self._keys = keys.listed_in(package)
+
+    def blocks(self) -> list[Block]:
+        parts = list(self._parts())
+        passages = (_passage(spans) for part in parts for spans in _all_spans(part))
+        self._letters = to_unicode(passages)
+        body = body_of([self._found(part) for part in parts])
+        texts = [one.block.text if isinstance(one.block, Paragraph) else "" for one in body]
+        found = keys.keys_of(texts, [one.marks for one in body], self._keys)
+        return [
+            replace(one.block, key=key) if isinstance(one.block, Paragraph) else one.block
+            for one, key in zip(body, found, strict=True)
+        ]
+
+    def _parts(self) -> Iterator[_Text | _Grid | Picture | Paragraph]:
+        bookmarks = keys.bookmarks_in(self._body)
+        spans: list[Span] = []
+        marks = Counter[int]()
+        for element in within(self._body, "p", "tbl"):
+            if element.tag == "tbl":
+                yield self._grid(element)
+                continue
+            spans += [span for span in self._paragraphs.read(element) if not span[1].struck]
+            marks.update(bookmarks.get(element, {}))
+            if element.find("pPr/rPr/del") is None and element.find("pPr/rPr/moveFrom") is None:
+                yield _Text(spans, self._style(element), self._is_centred(element), marks)
+                spans, marks = [], Counter()
+            yield from filter(None, map(self._picture, within(element, "drawing")))
+        yield _Text(spans, "", False, marks)
+
+    def _style(self, paragraph: Element) -> str:
+        styles = self._paragraphs.styles_of(paragraph)
+        return setting(styles[-1], "name").lower() if styles else ""
+
+    def _is_centred(self, paragraph: Element) -> bool:
+        align = ""
+        for owner in (*self._paragraphs.styles_of(paragraph), paragraph):
+            align = setting(owner, "pPr/jc", align)
+        return align == "center"
+
+    def _grid(self, element: Element) -> _Grid:
+        rows = [row for row in table_of(element, self._paragraphs).rows if row]
+        count = max((cell.column + 1 for row in rows for cell in row), default=0)
+        self._cells += count * len(rows)
+        if count > COLUMNS_LIMIT or self._cells > PARAGRAPHS_LIMIT:
+            raise Refused("official.too_long")
+        cells = [{cell.column: joined(lines_of(cell.blocks), "\n") for cell in row} for row in rows]
+        widths = [max(0, int(one.get("w", "0"))) for one in element.iterfind("tblGrid/gridCol")]
+        shares = [round(width / (sum(widths) or 1), 3) for width in widths]
+        return _Grid(
+            [[row.get(column, []) for column in range(count)] for row in cells],
+            tuple(shares) if len(shares) == count else (),
+            frozenset(map(self._style, element.iter("p"))),
+        )
+
+    def _picture(self, drawing: Element) -> Picture | Paragraph | None:
+        """Return a picture or a note of one that can't be taken; rules and boxes are neither."""
+        blip = drawing.find(".//blip")
+        if blip is None and drawing.find(".//chart") is None:
+            return None
+        link = self._links.get(child(drawing, ".//blip").get("embed", ""))
+        self._pictures += 1
+        wanted = link and link.part in self._package and self._pictures <= PICTURES_LIMIT
+        if link and wanted and (png := opaque(self._package.read(link.part))):
+            return Picture(png, tidied(child(drawing, ".//docPr").get("descr", "")))
+        return Paragraph(text("vi", "official.picture"))
+
+    def _text(self, spans: list[Span]) -> str:
+        return tidied(self._letters[_passage(spans)].text).strip()
+
+    def _found(self, part: _Text | _Grid | Picture | Paragraph) -> Found:
+        if isinstance(part, _Text):
+            return Found(self._paragraph(part), frozenset({part.style}), part.marks)
+        if isinstance(part, _Grid):
+            rows = [tuple(map(self._text, row)) for row in part.rows] or [()]
+            if CELL.name.lower() in part.styles and HEAD.name.lower() not in part.styles:
+                rows.insert(0, ())
+            return Found(Table(rows[0], tuple(rows[1:]), part.widths), part.styles, Counter())
+        return Found(part, frozenset(), Counter())
+
+    def _paragraph(self, part: _Text) -> Paragraph:
+        words = self._text(part.spans)
+        fonts = [font for letters, font in part.spans if any(map(str.isalnum, letters))]
+        if part.centred:
+            style = Style.CENTRED
+        elif self._keys and part.style in _STYLES:
+            style = _STYLES[part.style]
+        elif fonts and all(font.bold for font in fonts):
+            style = Style.PART if words.isupper() else Style.HEADING
+        else:
+            style = Style.BASIS if fonts and all(font.italic for font in fonts) else Style.BODY
+        phrases = () if LOOKS[style].bold else map(self._text, _bold(part.spans))
+        return Paragraph(words, style, tuple(one for one in phrases if one and one in words))
+
+
+def _passage(spans: list[Span]) -> Passage:
+    return Passage(tuple(Run(letters, font.name) for letters, font in spans))
+
+
+def _bold(spans: list[Span]) -> list[list[Span]]:
+    return [list(group) for bold, group in groupby(spans, lambda span: span[1].bold) if bold]
+
+
+def _all_spans(part: object) -> list[list[Span]]:
+    if isinstance(part, _Text):
+        return [part.spans, *_bold(part.spans)]
+    return [cell for row in part.rows for cell in row] if isinstance(part, _Grid) else []

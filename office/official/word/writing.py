@@ -1,0 +1,162 @@
+"""An official paper as a Word file, with styles that an office can go on working in."""
+
+from __future__ import annotations
+
+import io
+from typing import TYPE_CHECKING, Any
+
+from docx.opc.constants import CONTENT_TYPE, RELATIONSHIP_TYPE
+from docx.opc.packuri import PackURI
+from docx.opc.part import Part
+from docx.oxml import parse_xml
+from docx.oxml.ns import nsdecls
+from docx.shared import Mm
+
+from hub.catalogue import text
+from office.kit.letters import tidied
+from office.kit.word_page import empty_file
+from office.official import wording
+from office.official.document import Paragraph, Table
+from office.official.pictures import fitted
+from office.official.word import keys, styles
+from office.official.word import markup as xml
+from office.official.word.markup import KEEP, LINE, line
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Sequence
+
+    from docx.document import Document
+
+    from office.official.document import Block, Official, Picture
+
+HALVES = (65.0, 100.0)
+LONG_ROW = 600  # letters; such a row may go on overleaf
+_ITEM = (
+    '<ds:datastoreItem ds:itemID="{6E676869-7472-4F6E-A76B-657973303031}" '
+    'xmlns:ds="http://schemas.openxmlformats.org/officeDocument/2006/customXml"/>'
+)
+
+
+def as_docx(official: Official) -> bytes:
+    title = f"{official.kind} {official.title}"
+    file = empty_file(title, official.council, official.language, official.made_at)
+    _set_styles(file, official)
+    keyed: list[Paragraph] = []
+    parts = [_letterhead(official), _title(styles.KIND, official.kind.upper(), official.title)]
+    parts += [*_body(file, official.blocks, keyed), _signatures(official)]
+    for number, annex in enumerate(official.annexes, 1):
+        label = wording.annex_label(official, number)
+        parts.append(_title(styles.ANNEX, label, annex.title.upper(), xml.NEW_PAGE))
+        parts += _body(file, annex.blocks, None)
+    end = file.element.body.sectPr
+    for element in _parsed("".join(parts) + xml.paragraph(styles.RULE, "")):
+        end.addprevious(element)
+    for number, picture in enumerate(file.element.xpath("//wp:docPr"), 1):
+        picture.set("id", str(number))
+    _list_keys(file, keyed)
+    file.save(made := io.BytesIO())
+    return made.getvalue()
+
+
+def _parsed(markup: str) -> list[Any]:
+    return list(parse_xml(f"<w:body {nsdecls('w')}>{markup}</w:body>"))
+
+
+def _set_styles(file: Document, official: Official) -> None:
+    """Replace the library's styles by ours, and put the mark on every page."""
+    sheet = file.styles.element
+    for old in list(sheet.style_lst):
+        if not old.default and old.styleId not in {"TableGrid", "Header", "Footer"}:
+            sheet.remove(old)
+    for link in sheet.xpath(".//w:link"):
+        link.getparent().remove(link)
+    sheet.extend(_parsed("".join(xml.style(look, official.language) for look in styles.ALL)))
+    page = file.sections[0]
+    page.header_distance = page.footer_distance = Mm(10)
+    for footer in (page.footer, page.first_page_footer) if official.mark else ():
+        empty = footer.paragraphs[0]._p
+        empty.getparent().replace(empty, *_parsed(line(styles.MARK, official.mark)))
+
+
+def _letterhead(official: Official) -> str:
+    language = official.language
+    left = "".join(line(styles.STRONG, name) for name in wording.issuer(official.council))
+    right = line(styles.STATE, text(language, "office.paper_country"))
+    right += line(styles.STRONG, text(language, "office.paper_motto"))
+    place, day = wording.dateline(official)
+    day = day or text(language, "official.day", day="…", month="…", year="……")
+    number = f"{text(language, 'official.number')} {official.number or '………………'}"
+    rows = (
+        (left + xml.rule(HALVES[0], 22), right + xml.rule(HALVES[1], 58)),
+        (line(styles.NUMBER, number), line(styles.DATELINE, f"{place} {day}".strip())),
+    )
+    return xml.table((xml.row(cells, HALVES) for cells in rows), HALVES)
+
+
+def _title(look: styles.Look, kind: str, title: str, settings: str = "") -> str:
+    return line(look, kind, settings) + line(styles.TITLE, title) + xml.rule(LINE, 45)
+
+
+def _body(file: Document, blocks: Sequence[Block], keyed: list[Paragraph] | None) -> Iterator[str]:
+    """Yield the blocks; those of an annex have neither keys nor signatures to stay with."""
+    for number, block in enumerate(blocks, 1):
+        settings = KEEP if keyed is not None and number == len(blocks) else ""
+        if isinstance(block, Paragraph):
+            content = xml.runs(block.text, block.bold)
+            if block.key and keyed is not None:
+                content = keys.bookmarked(content, len(keyed))
+                keyed.append(block)
+            yield xml.paragraph(styles.LOOKS[block.style], content, settings)
+        elif isinstance(block, Table):
+            yield _table(block, settings)
+        else:
+            yield xml.paragraph(styles.PICTURE, _picture(file, block), settings)
+
+
+def _table(table: Table, at_end: str) -> str:
+    widths = [share * LINE for share in wording.shares(table)]
+    rows = []
+    if table.heads:
+        heads = (line(styles.HEAD, one) for one in wording.filled(table.heads, len(widths)))
+        rows.append(xml.row(heads, widths, "<w:cantSplit/><w:tblHeader/>"))
+    for number, row in enumerate(table.rows, 1):
+        keep = at_end if number >= len(table.rows) - 1 else ""
+        cells = (
+            line(styles.CELL, cell, keep + xml.CENTRE * wording.is_figure(cell))
+            for cell in wording.filled(row, len(widths))
+        )
+        whole = max(map(len, row), default=0) < LONG_ROW
+        rows.append(xml.row(cells, widths, "<w:cantSplit/>" * whole))
+    gap = xml.paragraph(styles.RULE, "", '<w:spacing w:before="80"/>')
+    return gap + xml.table(rows, widths, ruled=True) if widths else ""
+
+
+def _picture(file: Document, picture: Picture) -> str:
+    width, height = fitted(picture.png, LINE)
+    inline = file.part.new_pic_inline(io.BytesIO(picture.png), Mm(width), Mm(height))
+    inline.docPr.set("descr", tidied(picture.description))
+    return f"<w:r><w:drawing>{inline.xml}</w:drawing></w:r>"
+
+
+def _signatures(official: Official) -> str:
+    """Recipients stand beside a single signer, and below several."""
+    cells = [
+        line(styles.CAPACITY, signer.capacity.upper()) + line(styles.NAME, signer.name)
+        for signer in official.signers
+    ] or [line(styles.CAPACITY, "")]
+    names = wording.recipients(official)
+    sent = line(styles.SENT_TO, text(official.language, "official.recipients") if names else "")
+    sent += "".join(line(styles.RECIPIENT, name) for name in names)
+    cells, below = ([sent, *cells], "") if len(cells) == 1 else (cells, sent * bool(names))
+    widths = [LINE / len(cells)] * len(cells)
+    return xml.paragraph(styles.RULE, "") + xml.table([xml.row(cells, widths)], widths) + below
+
+
+def _list_keys(file: Document, keyed: list[Paragraph]) -> None:
+    """Add the list of keys as custom XML, which Word and LibreOffice hand on unchanged."""
+    package = file.part.package
+    listed = Part(PackURI("/customXml/item2.xml"), CONTENT_TYPE.XML, keys.listed(keyed), package)
+    kind = CONTENT_TYPE.OFC_CUSTOM_XML_PROPERTIES
+    about = Part(PackURI("/customXml/itemProps2.xml"), kind, _ITEM.encode(), package)
+    listed.relate_to(about, RELATIONSHIP_TYPE.CUSTOM_XML_PROPS)
+    file.part.relate_to(listed, RELATIONSHIP_TYPE.CUSTOM_XML)
