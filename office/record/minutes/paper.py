@@ -1,0 +1,108 @@
+"""The minutes and their corrections as official papers."""
+
+from __future__ import annotations
+
+from functools import partial
+from typing import TYPE_CHECKING
+
+from msgspec.structs import replace
+
+from hub.catalogue import text
+from hub.meeting.people import Role
+from office.official.document import Official, Paragraph, Signer, Style
+from office.official.files import official_docx, official_pdf, place_of
+from office.record.annexes import annexes_of
+from office.record.minutes.rules import lines_of, tidy
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Sequence
+
+    from hub.record.shapes import PersonRecord
+    from office.record.account import Account
+    from office.record.minutes.records import Minutes
+    from office.record.minutes.rules import Entry
+
+MAKERS = {"pdf": official_pdf, "docx": official_docx}
+
+
+def candidates(account: Account) -> dict[str, list[PersonRecord]]:
+    """Return who may sign in each place, in the order of signing; the usual one comes first."""
+    people = account.export.people
+    chairs = [one for one in people if Role.PRESIDIUM in one.roles or one.id == account.chair]
+    return {
+        "secretary": [one for one in people if Role.SECRETARY in one.roles],
+        "chair": sorted(chairs, key=lambda one: one.id != account.chair),
+    }
+
+
+def signers_of(minutes: Minutes, chosen: dict[str, str]) -> tuple[Signer, ...]:
+    found = []
+    for field, people in candidates(minutes.account).items():
+        person = chosen.get(field) or (people[0].id if people else "")
+        capacity = text(minutes.language, f"minutes.capacity_{field}")
+        found.append(Signer(field, capacity, minutes.account.name_of(person), person))
+    return tuple(found)
+
+
+def recipients_in(typed: str) -> tuple[str, ...]:
+    """The paper sets its own dashes and stops."""
+    return tuple(filter(None, (tidy(one).strip("-–•;. ") for one in typed.splitlines())))
+
+
+def official_of(minutes: Minutes, entries: Sequence[Entry], recipients: str, now: int) -> Official:
+    """Return the minutes without annexes, to be signed by the usual two."""
+    say, export = partial(text, minutes.language), minutes.account.export
+    return Official(
+        kind=say("minutes.kind"),
+        title=say("minutes.of_closed", session=export.session.name)
+        if minutes.closed
+        else export.session.name,
+        council=export.session.council,
+        place=place_of(export.session.council),
+        blocks=tuple(line.paragraph for line in lines_of(entries)),
+        signers=signers_of(minutes, {}),
+        recipients=() if minutes.closed else recipients_in(recipients),
+        mark=export.mark,
+        made_at=now,
+    )
+
+
+def marked(minutes: Minutes, paper: Official) -> Official:
+    """Say on every page that this is a draft, or that it tells of a closed sitting."""
+    own = text(minutes.language, "minutes.mark_closed" if minutes.closed else "minutes.mark_draft")
+    return replace(paper, mark=" · ".join(filter(None, (own, paper.mark))))
+
+
+def with_annexes(paper: Official, account: Account, language: str) -> Official:
+    return replace(paper, annexes=annexes_of(account, language))
+
+
+def pdf_with_annexes(paper: Official, account: Account, language: str) -> bytes:
+    return official_pdf(with_annexes(paper, account, language))
+
+
+def correction_of(minutes: Minutes, paper: Official) -> Official:
+    """Return a paper that names each change to the issued minutes, and its reason."""
+    say, first = partial(text, minutes.language), minutes.course.issued[0]
+    named = {"number": first.notation, "day": f"{first.day:%d/%m/%Y}", "session": paper.title}
+    blocks = (
+        Paragraph(say("minutes.correction_opening", **named)),
+        *_corrected(minutes),
+        Paragraph(say("minutes.correction_closing")),
+    )
+    return replace(paper, title=say("minutes.correction_title", **named), blocks=blocks)
+
+
+def _corrected(minutes: Minutes) -> Iterator[Paragraph]:
+    say, count, heading, before = partial(text, minutes.language), 0, "", ""
+    for one in minutes.entries:
+        if one.line.style is not Style.BODY and one.source:
+            heading = one.source
+        if one.hand and one.pending:
+            count += 1
+            how = "inserted" if not one.source else "changed" if one.line.text else "deleted"
+            words = {"was": one.source, "now": one.line.text, "before": before}
+            yield Paragraph(say("minutes.correction_at", count=count, at=heading), Style.HEADING)
+            yield Paragraph(say(f"minutes.correction_{how}", **words))
+            yield Paragraph(say("minutes.correction_reason", reason=one.hand.reason))
+        before = one.line.text or before

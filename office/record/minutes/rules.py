@@ -1,0 +1,145 @@
+"""Lays the changes made by hand over the lines, and finds those that somebody should look at."""
+
+from __future__ import annotations
+
+import re
+import unicodedata
+from collections import defaultdict
+from typing import TYPE_CHECKING
+
+from msgspec import Struct
+from msgspec.structs import replace
+
+from hub.meeting.kinds import Stage
+from office.kit.form_marks import mark_of
+from office.official.document import Paragraph, Style
+from office.record.drafting import Line
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Iterator, Sequence
+
+    from office.record.account import Account
+
+FIGURE = re.compile(r"\d+(?:[.,]\d+)*")
+UNWRITABLE = re.compile("[\x00-\x08\x0e-\x1b\ud800-\udfff\ufffe\uffff]")  # in a DOCX
+SPACES = re.compile(r"[^\S\u00a0]+")
+
+
+class Hand(Struct, frozen=True, kw_only=True):
+    """One line as somebody changed, inserted or deleted it; `original` is what they began with."""
+
+    key: str
+    after: str
+    item: str
+    event: int
+    original: str
+    text: str
+    style: Style
+    bold: tuple[str, ...]
+    reason: str
+    author: str
+    at: int
+
+
+class Entry(Struct, frozen=True):
+    """A line as it reads now, without text if it is deleted, and as it would without the hand."""
+
+    line: Line
+    source: str
+    hand: Hand | None = None
+    settled: bool = False  # the hand is part of a paper that is issued
+    differs: bool = False  # its figures or its verdict are not the journal's
+
+    @property
+    def pending(self) -> bool:
+        return self.hand is not None and not self.settled
+
+    @property
+    def warning(self) -> str:
+        """The end of the key that says why somebody should look at it."""
+        if self.hand is None or self.settled:
+            return ""
+        if self.hand.original != self.source:
+            return "moved" if self.source else "lost"
+        return "figures" if self.differs else ""
+
+    @property
+    def seen(self) -> str:
+        """What a form carries, to find out whether a colleague has changed the line meanwhile."""
+        return mark(self.line.paragraph) if self.pending else "untouched"
+
+
+def tidy(typed: str) -> str:
+    """Return one paragraph, however it was typed or pasted."""
+    return SPACES.sub(" ", unicodedata.normalize("NFC", UNWRITABLE.sub("", typed))).strip()
+
+
+def plain(paragraph: Paragraph) -> Paragraph:
+    """Return a paragraph without what a way through Word may change by itself."""
+    text = tidy(paragraph.text)
+    phrases = {tidy(one) for one in paragraph.bold if paragraph.style is Style.BODY}
+    bold = tuple(sorted(one for one in phrases if one and one in text))
+    return Paragraph(text, paragraph.style if text else Style.BODY, bold)
+
+
+def mark(paragraph: Paragraph) -> str:
+    return mark_of(plain(paragraph))
+
+
+def lines_of(entries: Iterable[Entry]) -> list[Line]:
+    return [one.line for one in entries if one.line.text]
+
+
+def mark_of_all(entries: Iterable[Entry]) -> str:
+    """Mark what is approved. The journal's count grows with events that change no other line."""
+    return mark_of([one.paragraph for one in lines_of(entries) if one.key != "journal"])
+
+
+def with_hands(base: Sequence[Entry], hands: Sequence[Hand]) -> list[Entry]:
+    """Return the lines with the changes, which come oldest first. None of them is dropped."""
+    own, known = {one.key: one for one in hands}, {one.line.key for one in base}
+    below: dict[str, list[Entry]] = defaultdict(list)
+    for hand in (one for one in hands if one.key not in known):
+        line = Line(key=hand.key, text="", events=(hand.event,), item=hand.item)
+        anchor = hand.after if hand.after in known else _nearest(base, hand)
+        below[anchor].append(_changed(Entry(line, ""), hand))
+        known.add(hand.key)
+    waiting = [_changed(one, own.get(one.line.key)) for one in reversed(base)]
+    found = []
+    while waiting:
+        found.append(waiting.pop())
+        waiting += below[found[-1].line.key]  # the newest stands right below its line
+    return [one for one in found if one.line.text or one.source]
+
+
+def _nearest(base: Sequence[Entry], hand: Hand) -> str:
+    """Place a change whose line the journal no longer has."""
+    lines = [one.line for one in base]
+    earlier = [one for one in lines if one.events[0] <= hand.event]
+    return ([one for one in earlier if one.item == hand.item] or earlier or lines)[-1].key
+
+
+def _changed(entry: Entry, hand: Hand | None) -> Entry:
+    if hand is None:
+        return entry
+    was = entry.line
+    kept = FIGURE.findall(was.text) == FIGURE.findall(hand.text)
+    differs = was.figures and not (kept and all(verdict in hand.text for verdict in was.bold))
+    line = replace(was, text=hand.text, style=hand.style, bold=hand.bold)
+    return Entry(line, was.text, hand, differs=differs)
+
+
+def of_closed_sittings(account: Account, lines: Iterable[Line]) -> Iterator[Line]:
+    """Leave out the sittings that were open throughout: the open minutes tell them."""
+    wanted = {f"sitting:{one.id}": bool(one.private) for one in account.export.sittings}
+    wanted["part:end"] = keep = True
+    for line in lines:
+        if keep := wanted.get(line.key, keep):
+            yield line
+
+
+def is_over(account: Account) -> bool:
+    """Say whether the last sitting is closed."""
+    sittings = account.export.sittings
+    closed = [one.stage is Stage.CLOSED for one in sittings]
+    return any(closed) and (all(closed) or account.export.session.stage is Stage.CLOSED)

@@ -1,0 +1,79 @@
+"""The draft is never stored, only what hands did to it and what was submitted for signature."""
+
+from sqlalchemy import (
+    JSON,
+    BigInteger,
+    Boolean,
+    Column,
+    ForeignKey,
+    Integer,
+    Table,
+    Text,
+    UniqueConstraint,
+)
+
+from db.tables import office
+from office.outgoing.tables import outgoing
+
+# A change that is taken back keeps its row, so that a state secret can be struck from its past.
+edits = Table(
+    "minutes_edit",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("session", Integer, nullable=False),
+    Column("layer", Text, nullable=False),  # "open", "whole", "correction:1"
+    Column("key", Text, nullable=False),
+    Column("after", Text, nullable=False),  # the line that an inserted one follows
+    Column("item", Text, nullable=False),
+    Column("event", Integer, nullable=False),
+    Column("original", Text, nullable=False),
+    Column("text", Text, nullable=False),  # empty: the line is deleted
+    Column("style", Text, nullable=False),
+    Column("bold", JSON, nullable=False),
+    Column("reason", Text, nullable=False),
+    Column("author", Text, nullable=False),
+    Column("at", BigInteger, nullable=False),
+    Column("holds", Boolean, nullable=False),
+    UniqueConstraint("session", "layer", "key"),
+    sqlite_autoincrement=True,
+)
+
+blocks = Table(
+    "minutes_block",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("language", Text, nullable=False),
+    Column("name", Text, nullable=False),
+    Column("text", Text, nullable=False),
+    UniqueConstraint("language", "name"),
+    sqlite_autoincrement=True,
+)
+
+customs = Table(
+    "minutes_customs",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("days", Integer, nullable=False),
+    Column("recipients", Text, nullable=False),  # one a line
+    sqlite_autoincrement=True,
+)
+
+# The lines as they were submitted. Not logged, so that a state secret is simply deleted.
+editions = Table(
+    "minutes_edition",
+    office,
+    Column("paper", ForeignKey(outgoing.c.id), primary_key=True, autoincrement=False),
+    Column("entries", JSON, nullable=False),
+    Column("withheld", Boolean, nullable=False),  # its files tell of an item that is secret now
+)
+
+# What a DOCX held when it went out: keys and marks, no words. Not logged.
+handouts = Table(
+    "minutes_handout",
+    office,
+    Column("id", Text, primary_key=True),
+    Column("session", Integer, nullable=False, index=True),
+    Column("part", Text, nullable=False),
+    Column("marks", JSON, nullable=False),
+    Column("at", BigInteger, nullable=False),
+)

@@ -1,0 +1,140 @@
+"""A DOCX goes out with a note of what it held, so that only what was changed in it comes back."""
+
+from __future__ import annotations
+
+from collections import Counter
+from difflib import SequenceMatcher
+from itertools import zip_longest
+from typing import TYPE_CHECKING
+
+import msgspec
+from msgspec import Struct
+from msgspec.structs import replace
+from sqlalchemy import select
+
+from db.engine import write
+from hub.meeting.base import Refused
+from office.kit.form_marks import mark_of
+from office.official.document import Paragraph, Picture, Table
+from office.official.files import read_blocks
+from office.record.minutes.rules import mark, plain
+from office.record.minutes.tables import handouts
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Sequence
+
+    from sqlalchemy import Connection, Engine
+
+    from office.official.document import Official
+    from office.record.account import Account
+    from office.record.minutes.rules import Entry
+
+KEPT = 200  # notes a session
+MOST_PARAGRAPHS = 20_000
+
+
+class Wish(Struct, frozen=True):
+    """A line as somebody wants it; `after` is given for a new one."""
+
+    key: str
+    paragraph: Paragraph
+    seen: str = ""
+    after: str = ""
+
+
+class Proposal(Struct, frozen=True):
+    """A change found in a file. `clash`: the line has changed here too since the file went out."""
+
+    wish: Wish
+    now: str
+    clash: bool
+
+
+class Read(Struct, frozen=True):
+    """The body of a file, or why it can't be read."""
+
+    paragraphs: tuple[Paragraph, ...] = ()
+    flattened: bool = False  # it has tables or pictures, which the lines can't hold
+    refusal: tuple[str, dict[str, object]] | None = None
+
+
+def hand_out(office: Engine, account: Account, paper: Official, now: int) -> Official:
+    """Note what a paper holds, and return it with keys that lead to the note."""
+    paragraphs = [one for one in paper.blocks if isinstance(one, Paragraph)]
+    own = {"session": account.session, "part": account.part}
+    marks = [(one.key, mark(one)) for one in paragraphs]
+    id = mark_of((own, marks))[:10]
+    newest = select(handouts.c.id).filter_by(**own).order_by(handouts.c.at.desc()).limit(KEPT)
+    with write(office) as connection:
+        old = (handouts.c.id == id) | handouts.c.id.not_in(newest.correlate(None))
+        connection.execute(handouts.delete().filter_by(**own).where(old))
+        connection.execute(handouts.insert().values(id=id, marks=marks, at=now, **own))
+    keyed = (replace(one, key=f"{id}:{place}") for place, one in enumerate(paragraphs))
+    return replace(paper, blocks=tuple(keyed))
+
+
+def encoded_body(docx: bytes) -> bytes:
+    """Read a file, in a child process."""
+    try:
+        found = read_blocks(docx)
+    except Refused as refused:
+        return msgspec.json.encode(Read(refusal=(refused.reason, dict(refused.values))))
+    paragraphs: list[Paragraph] = []
+    for block in found:
+        if isinstance(block, Table):
+            rows = (block.heads, *block.rows)
+            paragraphs += (Paragraph("; ".join(filter(None, row))) for row in rows)
+        elif not isinstance(block, Picture):
+            paragraphs.append(block)
+    if len(paragraphs) > MOST_PARAGRAPHS:
+        return msgspec.json.encode(Read(refusal=("minutes.file_long", {})))
+    flattened = not all(isinstance(block, Paragraph) for block in found)
+    return msgspec.json.encode(Read(tuple(one for one in paragraphs if plain(one).text), flattened))
+
+
+def changes_in(
+    connection: Connection, account: Account, paragraphs: Sequence[Paragraph]
+) -> list[tuple[Wish, str]]:
+    """Return what was done in the file, each with the mark of the line as it went out."""
+    named = Counter(one.key.partition(":")[0] for one in paragraphs if one.key)
+    id = named.most_common(1)[0][0] if named else ""
+    own = select(handouts.c.marks).filter_by(id=id, session=account.session, part=account.part)
+    if (marks := connection.scalar(own)) is None:
+        raise Refused("minutes.file_foreign")
+    return list(_changes(id, marks, paragraphs))
+
+
+def _changes(
+    id: str, marks: Sequence[Sequence[str]], paragraphs: Sequence[Paragraph]
+) -> Iterator[tuple[Wish, str]]:
+    """A paragraph that was moved is deleted there and inserted here; one retyped is changed."""
+    keys = [f"{id}:{place}" for place in range(len(marks))], [one.key for one in paragraphs]
+    above = marks[0][0]  # the first heading stays the first
+    for _, a, b, c, d in SequenceMatcher(None, *keys, autojunk=False).get_opcodes():
+        for was, now in zip_longest(marks[a:b], paragraphs[c:d]):
+            paragraph = plain(now or Paragraph(""))
+            key = was[0] if was else f"hand:{mark_of((id, above))}"  # the same at a second try
+            if was is None:
+                yield Wish(key, paragraph, after=above), ""
+            elif mark(paragraph) != was[1]:
+                yield Wish(key, paragraph), was[1]
+            above = key
+
+
+def proposals(
+    changes: Sequence[tuple[Wish, str]], entries: Sequence[Entry], secret: frozenset[str]
+) -> tuple[list[Proposal], int]:
+    """Return the changes that are not yet made, and how many have no line to go to any more."""
+    known = {one.line.key: one for one in entries if one.line.item not in secret}
+    found, places, homeless = [], set(known), 0
+    for wish, went_out in changes:
+        if entry := known.get(wish.key):
+            if (here := mark(entry.line.paragraph)) != mark(wish.paragraph):
+                wanted = replace(wish, seen=entry.seen, after="")
+                found.append(Proposal(wanted, entry.line.text, here != went_out))
+        elif wish.after in places:
+            found.append(Proposal(wish, "", clash=False))
+            places.add(wish.key)
+        else:
+            homeless += bool(wish.paragraph.text)
+    return found, homeless
