@@ -99,13 +99,16 @@ def who() -> str:
 
 
 def note_export(arguments: Namespace, number: int, proven: Proven) -> None:
+    note_given_out(arguments, number, public=arguments.public, head=proven.head.digest.hex())
+
+
+def note_given_out(arguments: Namespace, number: int, **detail: object) -> None:
     """Write the row of the audit table; where it can't be written nothing is exported."""
-    detail = {"public": arguments.public, "head": proven.head.digest.hex(), "user": who()}
     by, subject = By(HUB_ACTOR, ""), f"session {number}"
     try:
         engine = live_engine(arguments.data, settings_in(arguments.data).database_url)
         with write(engine) as connection:
-            note(connection, Act.EXPORTED, by, subject, Clock().now(), **detail)
+            note(connection, Act.EXPORTED, by, subject, Clock().now(), **detail, user=who())
         engine.dispose()
     except (DBAPIError, sqlite3.Error, OSError) as wrong:
         why = explained(wrong, arguments.data)

@@ -8,15 +8,18 @@ from typing import TYPE_CHECKING
 from msgspec import Struct, structs
 from sqlalchemy import func, select
 
+from hub.meeting.agenda.agenda_tree import with_parts
 from hub.meeting.base import Refused
 from office.documents.compare.counting import COUNT_CHANGES
 from office.documents.rules import Kind, State, check_step
 from office.documents.tables import documents, paper_items, recipients, renditions, versions
 from office.kit.jobs import enqueue
+from office.kit.registry import slices
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
+    from hub.meeting.state.meeting import Meeting
     from office.kit.changes import Change
 
 
@@ -88,6 +91,18 @@ def address(c: Change, document: int, people: Iterable[str] | None) -> None:
     for person in sorted(wanted - known.keys()):
         c.insert(recipients, document=document, person=person)
     c.update(documents, document, to_all=people is None)
+
+
+def mark_paper_item(c: Change, session: int, meeting: Meeting, item: str) -> int:
+    """Return the id of an item's mark. A new one makes every slice forget what it has of it."""
+    own = {"session": session, "item": item}
+    if known := c.connection.scalar(select(paper_items.c.id).filter_by(**own)):
+        return int(known)
+    mark: int = c.insert(paper_items, **own)
+    for one in slices():
+        if one.made_secret:
+            one.made_secret(c, session, {item, *with_parts(meeting, item)})
+    return mark
 
 
 def refuse_paper_item(c: Change, session: int, item: str) -> None:

@@ -3,7 +3,7 @@
 Its `templates/`, `words/` and `migrations/` are found in its folder.
 """
 
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from enum import StrEnum, auto
 from typing import Any
 
@@ -78,3 +78,5 @@ class Slice(Struct, frozen=True, kw_only=True):
     demo: Callable[[Site], None] | None = None  # adds made-up data to a new demonstration
     # Called with the row of an outgoing paper, inside the change that issues it.
     issued: Callable[[Change, Row[Any]], None] | None = None
+    # Called with a session, an item and its parts, inside the change that marks it a state secret.
+    made_secret: Callable[[Change, int, Collection[str]], None] | None = None

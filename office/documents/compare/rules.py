@@ -117,7 +117,7 @@ def _line(old: Clause | None, new: Clause | None, moved: bool, seen: Counter[str
     digest = sha256("\n".join(texts).encode()).hexdigest()[:16]
     seen[digest] += 1
     fate = Fate.MOVED if moved else _fate(old, new)
-    return Line(fate, old, new, *_marked(*texts), f"{digest}-{seen[digest]}")
+    return Line(fate, old, new, *marked_words(*texts), f"{digest}-{seen[digest]}")
 
 
 def _fate(old: Clause | None, new: Clause | None) -> Fate:
@@ -128,7 +128,7 @@ def _fate(old: Clause | None, new: Clause | None) -> Fate:
     return Fate.SAME if old.place.own == new.place.own else Fate.RENUMBERED
 
 
-def _marked(old: str, new: str) -> tuple[list[Piece], list[Piece]]:
+def marked_words(old: str, new: str) -> tuple[list[Piece], list[Piece]]:
     if old == new:
         return [(old, False)], [(new, False)]
     tokens = _TOKEN.findall(old), _TOKEN.findall(new)

@@ -12,6 +12,7 @@ from office.documents.dossiers import paths
 from office.documents.dossiers.dossier import asked_version, show_dossier, unerased
 from office.documents.dossiers.folders import folder_of
 from office.documents.dossiers.tables import returns
+from office.documents.filing import mark_paper_item
 from office.documents.pipeline import erase
 from office.documents.tables import documents, paper_items, versions
 from office.kit.acts import act_once
@@ -26,7 +27,6 @@ if TYPE_CHECKING:
 
     from hub.web.asking import Ask
     from office.kit.changes import Change
-    from office.session.visiting import Held
 
 NAMELESS = {"title": "…", "number": "", "body": "", "day": None}
 
@@ -45,7 +45,7 @@ def erase_document(ask: Ask) -> Response:
     def hide(c: Change) -> tuple[str, list[int]]:
         _, row = asked_version(c.connection, ask, found)
         if row.item:
-            _mark(c, found, row.item)
+            mark_paper_item(c, found.number, found.meeting, row.item)
         return row.item, _unname(c, [row.document])
 
     item, renditions = act_once(ask, hide) or ("", [])
@@ -64,9 +64,9 @@ def change_item(ask: Ask) -> Response:
     def work(c: Change) -> list[int]:
         marked = folder_of(c.connection, ask, found, item).withheld == "paper"
         if act == "mark":
-            _mark(c, found, item)
+            mark_paper_item(c, found.number, found.meeting, item)
         elif act == "unmark" and marked:
-            c.delete(paper_items, _mark(c, found, item))
+            c.delete(paper_items, mark_paper_item(c, found.number, found.meeting, item))
         elif act == "erase" and marked:
             return _unname(c, c.connection.scalars(unerased(found.number, item)).all())
         else:
@@ -82,13 +82,6 @@ def _item(ask: Ask) -> str:
     if not (item := paths.item_in(ask.path["item"])):
         raise Refused("doors.no_page")
     return item
-
-
-def _mark(c: Change, found: Held, item: str) -> int:
-    """Return the id of an item's mark, made now if it has none."""
-    own = {"session": found.number, "item": item}
-    known = c.connection.scalar(select(paper_items.c.id).filter_by(**own))
-    return int(known or c.insert(paper_items, **own))
 
 
 def _unname(c: Change, ids: Collection[int]) -> list[int]:

@@ -4,12 +4,10 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from sqlalchemy import select
-
 from db.engine import write
 from hub.catalogue import text
 from hub.meeting.base import Refused
-from office.documents.filing import Facts
+from office.documents.filing import Facts, mark_paper_item
 from office.documents.intake.agenda import points_of
 from office.documents.intake.pages import asked_file, shown
 from office.documents.intake.pile import TROUBLE, kept_renditions
@@ -26,7 +24,6 @@ from office.documents.intake.tables import Stage
 from office.documents.intake.uploading import intake_path
 from office.documents.pipeline import erase, render_again, unread_scans
 from office.documents.rules import Kind
-from office.documents.tables import paper_items
 from office.kit.changes import change
 from office.kit.files.tables import uploads
 from office.kit.tables.cells import tidy
@@ -144,13 +141,11 @@ def _erase(ask: Ask, _: Held, file: Arrival) -> None:
 
 
 def _put_on_paper(ask: Ask, found: Held, file: Arrival) -> None:
-    own = {"session": found.number, "item": _known_item(found, ask.form.get("item", ""))}
-    if not own["item"]:
+    if not (item := _known_item(found, ask.form.get("item", ""))):
         raise Refused("intake.item_needed")
     with change(ask.site.office, ask.by, ask.now) as c:
         move_on(c.connection, file, Stage.CLOSED)
-        if not c.connection.scalar(select(paper_items.c.id).filter_by(**own)):
-            c.insert(paper_items, **own)
+        mark_paper_item(c, found.number, found.meeting, item)
 
 
 # Each with the stages in which it can be done, and the view that follows.
