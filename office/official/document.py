@@ -81,3 +81,4 @@ class Official(Struct, frozen=True, kw_only=True):
     mark: str = ""  # on every page: a demonstration, a draft
     made_at: int = 0
     language: str = "vi"
+    numbered: bool = True  # else it is never issued, and has no place for number, date and seal

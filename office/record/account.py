@@ -11,10 +11,14 @@ from msgspec import Struct
 
 from hub.clock import hall_time
 from hub.meeting.kinds import Outcome
+from hub.meeting.state.meeting import SeatPlan
+from office.session.paper.blocks import Facts, Grid, Text
 from hub.record.shapes import Export, ItemRecord, PersonRecord
 
 if TYPE_CHECKING:
     from hub.record.vote_shapes import VoteRecord
+
+Counted = Text | Facts | Grid  # of the counting committee's record
 
 
 class Part(StrEnum):
@@ -79,6 +83,9 @@ class Account(Struct, frozen=True, kw_only=True, dict=True):
     places: dict[str, int]  # of the items in the programme, from 1
     secret: frozenset[str]  # items of which only the place is told
     has_closed_part: bool
+    plan: SeatPlan = SeatPlan()
+    apart: dict[str, str] = {}  # what tells namesakes apart
+    counted: dict[str, dict[str, tuple[Counted, ...]]] = {}  # by language and vote
 
     @cached_property
     def people(self) -> dict[str, PersonRecord]:

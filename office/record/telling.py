@@ -13,6 +13,8 @@ from hub.meeting.sitting.session import SittingOpened
 from hub.meeting.sitting.summaries import SummarySent
 from hub.meeting.votes.drafts import drafts
 from hub.meeting.votes.vote_subjects import amendment_outcome, of_amendment, vote_about
+from hub.meeting.sitting.namesakes import apart
+from office.record.counted import counted_in
 from hub.record.chronicle import Chronicle
 from hub.record.export import export
 from hub.record.public import Reader
@@ -89,6 +91,9 @@ class Teller:
             chair=meeting.rooms[HALL].presiding or "",
             places={item: place for place, item in enumerate(meeting.agenda, 1)},
             secret=kept,
+            plan=meeting.plan,
+            apart=apart(meeting),
+            counted=counted_in(meeting, made),
             has_closed_part=any(one.private for one in meeting.sittings.values()),
         )
 

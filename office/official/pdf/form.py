@@ -27,7 +27,7 @@ def strips_of(setter: Setter, official: Official) -> list[Strip]:
     strips = [_letterhead(setter, official), *_title(setter, official.kind.upper(), official.title)]
     strips += body(setter, official.blocks)
     kept(strips[-CARRIED:])  # a page of nothing but signatures could be put under any text
-    strips += _signatures(setter, official)
+    strips += _signatures(setter, official) if official.signers or official.numbered else ()
     for number, annex in enumerate(official.annexes, 1):
         title = _title(setter, wording.annex_label(official, number), annex.title.upper())
         title[0].new_page = True
@@ -45,12 +45,15 @@ def _letterhead(setter: Setter, official: Official) -> Strip:
     left = setter.lines("\n".join(wording.issuer(official.council)), STRONG, ISSUER)
     right = setter.lines(text(language, "office.paper_country"), Face(12, bold=True), STATE)
     right += [*setter.lines(motto, STRONG, STATE), _rule(STATE, setter.width(motto, STRONG))]
+    names = beside([*left, _rule(ISSUER, 22)], right)
+    if not official.numbered:
+        return names
     place, day = wording.dateline(official)
     longest = wording.dated(date(2000, 10, 20), language)
     number = (text(language, "official.number"), official.number, "000/0000/NQ-HĐND")
     numbered = _blank(setter, number, Face(13), ISSUER, NUMBER_FIELD)
     dated = _blank(setter, (place, day, longest), Face(13, italic=True), STATE, DATE_FIELD)
-    return beside([beside([*left, _rule(ISSUER, 22)], right), beside(numbered, dated)])
+    return beside([names, beside(numbered, dated)])
 
 
 def _blank(
@@ -78,7 +81,6 @@ def _title(setter: Setter, kind: str, title: str) -> list[Strip]:
 
 
 def _signatures(setter: Setter, official: Official) -> list[Strip]:
-    """Recipients stand beside a single signer, and below several."""
     signers = official.signers or (Signer("", "", ""),)
     width = WIDTH / max(2, len(signers))
     frames = [Frame(WIDTH - width * at, width) for at in range(len(signers), 0, -1)]
@@ -90,11 +92,16 @@ def _signatures(setter: Setter, official: Official) -> list[Strip]:
         wide = min(SIGNATURE, width)
         box = Box(frame.left + (width - wide) / 2, 2, wide, SIGNING_ROOM - 4)
         room.fields |= {signer.field: box} if signer.field else {}
-    # The seal covers the left third of the last signature.
-    room.fields[SEAL_FIELD] = Box(box.x + wide / 3 - SEAL, (SIGNING_ROOM - SEAL) / 2, SEAL, SEAL)
-    lines = _recipients(setter, official)
-    count = BESIDE if len(signers) == 1 else 0
-    whole = beside([above, room, names], lines[:count])
+    if official.numbered:  # the seal covers the left third of the last signature
+        seal = Box(box.x + wide / 3 - SEAL, (SIGNING_ROOM - SEAL) / 2, SEAL, SEAL)
+        room.fields[SEAL_FIELD] = seal
+    return _with_recipients([above, room, names], _recipients(setter, official), len(signers))
+
+
+def _with_recipients(signed: list[Strip], lines: list[Strip], signers: int) -> list[Strip]:
+    """Recipients stand beside a single signer, and below several."""
+    count = BESIDE if signers == 1 else 0
+    whole = beside(signed, lines[:count])
     whole.gap, whole.keep = 2 * GAP, 0 < len(lines[count:]) <= BESIDE
     rest = lines[count:]
     for first in rest[:1] if not count else ():

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import io
 from functools import cache
+from itertools import chain
 from typing import TYPE_CHECKING
 from unicodedata import combining
 
@@ -16,17 +17,23 @@ from office.official.pdf.strips import HEIGHT, LEFT, TOP, Face, paged
 from office.official.pictures import opaque
 
 if TYPE_CHECKING:
+    from collections.abc import Iterable
+
     from office.official.document import Official
     from office.official.pdf.strips import Strip
 
 
-def as_pdf(official: Official) -> bytes:
+def as_pdf(official: Official, shorter: Iterable[Official] = ()) -> bytes:
+    """Return the file; of the first of `shorter` that fits, if the paper overflows one page."""
     paper = _Pages(official.language, official.title, official.made_at)
     paper.set_auto_page_break(auto=False)
     paper.add_page()
     setter = Setter(paper.measure)
     mark = setter.lines(official.mark, Face(10, bold=True), Frame())
-    for number, strips in enumerate(paged(strips_of(setter, official)), 1):
+    for edition in chain([official], shorter):
+        if len(pages := paged(strips_of(setter, edition))) == 1:
+            break
+    for number, strips in enumerate(pages, 1):
         if number > 1:
             paper.add_page()
             paper.draw(setter.lines(str(number), Face(13), Frame())[0], TOP / 2)

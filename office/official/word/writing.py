@@ -90,7 +90,7 @@ def _letterhead(official: Official) -> str:
         (left + xml.rule(HALVES[0], 22), right + xml.rule(HALVES[1], 58)),
         (line(styles.NUMBER, number), line(styles.DATELINE, f"{place} {day}".strip())),
     )
-    return xml.table((xml.row(cells, HALVES) for cells in rows), HALVES)
+    return xml.table((xml.row(cells, HALVES) for cells in rows[: 1 + official.numbered]), HALVES)
 
 
 def _title(look: styles.Look, kind: str, title: str, settings: str = "") -> str:
@@ -134,14 +134,17 @@ def _table(table: Table, at_end: str) -> str:
 def _picture(file: Document, picture: Picture) -> str:
     width, height = fitted(picture.png, LINE)
     inline = file.part.new_pic_inline(io.BytesIO(picture.png), Mm(width), Mm(height))
+    inline.attrib.update({"distL": "0", "distR": "0"})
     inline.docPr.set("descr", tidied(picture.description))
     return f"<w:r><w:drawing>{inline.xml}</w:drawing></w:r>"
 
 
 def _signatures(official: Official) -> str:
     """Recipients stand beside a single signer, and below several."""
-    cells = [
-        line(styles.CAPACITY, signer.capacity.upper()) + line(styles.NAME, signer.name)
+    most = max((signer.capacity.count("\n") for signer in official.signers), default=0)
+    cells = [  # the names stand level
+        line(styles.CAPACITY, signer.capacity.upper() + "\n" * (most - signer.capacity.count("\n")))
+        + line(styles.NAME, signer.name)
         for signer in official.signers
     ] or [line(styles.CAPACITY, "")]
     names = wording.recipients(official)

@@ -1,0 +1,75 @@
+"""The counting committee's record of each secret ballot."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from hub.meeting.rules.thresholds import percent as share
+from office.kit.rendering import percent
+from office.official.document import Paragraph, Table
+from office.record.annexes.contents import Section, Subject
+from office.record.annexes.votes import totals_of
+from office.session.paper.blocks import Facts, Text
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+    from hub.record.sheet_export import SheetRecord
+    from hub.record.vote_shapes import VoteRecord
+    from office.record.account import Counted
+    from office.record.annexes.contents import Content, Row, Telling
+
+
+def counting(told: Telling) -> Subject | None:
+    records = told.account.counted.get(told.language, {})
+    if not records:
+        return None
+    ballots = [told.account.votes[one] for one in records]
+    sections = tuple(
+        Section(vote.title, tuple(one for block in records[vote.id] for one in _contents(block)))
+        for vote in ballots
+    )
+    rows = (row for vote in ballots for row in _counts(told, vote))
+    data = told.data("kiem-phieu", "counts", "matter name choice ballots percent outcome", rows)
+    lines = (row for vote in ballots for row in _public(told, vote))
+    press = told.table("person_or_matter ballots outcome", lines, (65, 70, 30))
+    return Subject("counting", "kiem-phieu", told.say("annexes.counting"), sections, (data,), (press,))
+
+
+def _contents(block: Counted) -> Iterator[Content]:
+    if isinstance(block, Text):
+        yield Paragraph(block.said, bold=(block.said,) if block.strong else ())
+    elif isinstance(block, Facts):
+        yield from (Paragraph(f"- {label}: {value}") for label, value in block.rows)
+    else:
+        yield Table(block.heads, block.rows, tuple(max(width, 12) for width in block.widths))
+
+
+def _counts(told: Telling, vote: VoteRecord) -> Iterator[Row]:
+    if vote.sheet:
+        yield from ((vote.title, *row) for row in _sheet(told, vote.sheet))
+    elif vote.frozen and vote.tally:
+        *counts, _, outcome = totals_of(told, vote)
+        for choice, count in zip(told.heads("for against abstain"), counts, strict=True):
+            yield (vote.title, "", choice, count, percent(share(int(count), vote.frozen.total)), outcome)
+
+
+def _sheet(told: Telling, sheet: SheetRecord) -> Iterator[Row]:
+    posts = {part.id: part.name for part in sheet.parts}
+    for line in sheet.lines:
+        name = ", ".join(filter(None, (line.name, posts.get(line.part) or line.posts)))
+        ended = line.outcome not in (None, "none")
+        outcome = told.say(f"ballots.outcome.{line.outcome}") if ended else ""
+        for mark, count in (line.counts or {}).items():
+            part = percent((line.percent or {}).get(mark, 0))
+            yield (name, told.say(f"ballots.mark.{mark}"), count, part, outcome)
+
+
+def _public(told: Telling, vote: VoteRecord) -> Iterator[Row]:
+    """Yield one row for each person or question."""
+    lines: dict[tuple[str, str], list[str]] = {}
+    for title, name, choice, count, part, outcome in _counts(told, vote):
+        lines.setdefault((str(name or title), str(outcome)), []).append(f"{choice}: {count} ({part})")
+    if vote.sheet:
+        yield (vote.title.upper(), "", "")
+    yield from ((name, "; ".join(counts), outcome) for (name, outcome), counts in lines.items())

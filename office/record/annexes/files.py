@@ -1,0 +1,134 @@
+"""The annexes as parts of the minutes and as files. Whatever draws or writes is for a child."""
+
+from __future__ import annotations
+
+from functools import partial
+from typing import TYPE_CHECKING
+
+from msgspec.structs import replace
+
+from hub.catalogue import text
+from hub.meeting.base import SECOND
+from office.official.document import Annex, Official, Paragraph, Picture, Style, Table
+from office.official.files import official_pdf
+from office.record.account import Part, in_the_hall
+from office.record.annexes.attendance import attendance
+from office.record.annexes.contents import Telling
+from office.record.annexes.counting import counting
+from office.record.annexes.questioning import questioning
+from office.record.annexes.speaking import speaking
+from office.record.annexes.votes import votes
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Iterator
+
+    from office.official.document import Block
+    from office.record.account import Account
+    from office.record.annexes.contents import Content, Data, Drawing, Subject
+
+PRESS = "-bao-chi"
+PRESS_ROWS = 40  # more never fit on a page
+
+
+def subjects_of(account: Account, language: str) -> list[Subject]:
+    """Return the annexes that have something to tell."""
+    told = Telling(account, language)
+    made = (make(told) for make in (attendance, votes, counting, questioning, speaking))
+    return [one for one in made if one]
+
+
+def annexes_of(account: Account, language: str) -> tuple[Annex, ...]:
+    return tuple(Annex(one.title, _blocks(one)) for one in subjects_of(account, language))
+
+
+def annex_files(account: Account, language: str) -> Iterator[tuple[str, bytes]]:
+    """Yield each table as CSV and XLSX and, of the open part only, the pages for the press."""
+    for name, make in makers_of(account, language).items():
+        if not name.endswith(".pdf") or name.endswith(f"{PRESS}.pdf"):
+            yield name, make()
+
+
+def makers_of(account: Account, language: str) -> dict[str, partial[bytes]]:
+    """Return by the name of each file what makes it; it can be handed to `make_file`."""
+    export, makers = account.export, dict[str, partial[bytes]]()
+    note = " · ".join(filter(None, (export.session.name, export.mark)))
+    for one in subjects_of(account, language):
+        paper = sheet_of(account, language, one.title, ())
+        makers[f"{one.name}.pdf"] = partial(_whole, paper, one)
+        if one.press and account.part is Part.OPEN:
+            makers[f"{one.name}{PRESS}.pdf"] = partial(_press, paper, one.press)
+        for data in one.data:
+            makers[f"{data.name}.xlsx"] = partial(_xlsx, data, note)
+            makers[f"{data.name}.csv"] = partial(_csv, data, export.mark)
+    return makers
+
+
+def sheet_of(account: Account, language: str, kind: str, blocks: Iterable[Block]) -> Official:
+    """Return a paper about the session that gets no number of its own."""
+    return Official(
+        kind=kind,
+        title=account.export.session.name,
+        council=account.export.session.council,
+        blocks=tuple(blocks),
+        mark=account.export.mark,
+        made_at=round(in_the_hall(account.export.head.at).timestamp()) * SECOND,
+        language=language,
+        numbered=False,
+    )
+
+
+def drawn(drawing: Drawing) -> bytes:
+    from office.record.annexes.drawing import png_of
+
+    return png_of(drawing)
+
+
+def _block(content: Content) -> Block:
+    if isinstance(content, Paragraph | Table):
+        return content
+    return Picture(drawn(content), content.description)
+
+
+def _blocks(subject: Subject) -> tuple[Block, ...]:
+    return tuple(
+        _block(content)
+        for one in subject.sections
+        for content in (Paragraph(one.title, Style.HEADING), *(one.brief or one.contents))
+    )
+
+
+def _whole(paper: Official, subject: Subject) -> bytes:
+    return official_pdf(replace(paper, blocks=_blocks(subject)))
+
+
+def _press(paper: Official, contents: tuple[Content, ...]) -> bytes:
+    from office.official.pdf.paper import as_pdf
+
+    blocks = tuple(map(_block, contents))
+    cuts = (_cut(blocks, rows, paper.language) for rows in range(PRESS_ROWS, -1, -1))
+    return as_pdf(replace(paper, blocks=blocks), (replace(paper, blocks=one) for one in cuts))
+
+
+def _cut(blocks: tuple[Block, ...], rows: int, language: str) -> tuple[Block, ...]:
+    """Return the blocks with no more than so many rows in a table, and say what is left out."""
+    cut: list[Block] = []
+    for block in blocks:
+        if isinstance(block, Table) and len(block.rows) > rows:
+            more = text(language, "annexes.more", count=len(block.rows) - rows)
+            cut += [replace(block, rows=block.rows[:rows]), Paragraph(more, Style.BASIS)]
+        else:
+            cut.append(block)
+    return tuple(cut)
+
+
+def _xlsx(data: Data, note: str) -> bytes:
+    from office.kit.export import Export, as_xlsx
+
+    return as_xlsx(Export(data.title, note, data.heads, data.rows))
+
+
+def _csv(data: Data, mark: str) -> bytes:
+    from hub.record.question_tables import as_csv
+
+    rows = (data.heads, *data.rows, *([(mark,)] if mark else ()))
+    return as_csv([list(map(str, row)) for row in rows])
