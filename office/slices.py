@@ -32,6 +32,7 @@ SLICES = (
     "office.convening.comments",
     "office.opinions",
     "office.session.paper",
+    "office.record.annexes",
     "office.session.recordings",
     "office.registers",
     "office.outgoing",

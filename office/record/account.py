@@ -12,8 +12,8 @@ from msgspec import Struct
 from hub.clock import hall_time
 from hub.meeting.kinds import Outcome
 from hub.meeting.state.meeting import SeatPlan
-from office.session.paper.blocks import Facts, Grid, Text
 from hub.record.shapes import Export, ItemRecord, PersonRecord
+from office.session.paper.blocks import Facts, Grid, Text
 
 if TYPE_CHECKING:
     from hub.record.vote_shapes import VoteRecord

@@ -8,13 +8,12 @@ from msgspec.structs import replace
 
 from hub.meeting.base import HALL
 from hub.meeting.kinds import VoteStage
+from hub.meeting.sitting.namesakes import apart
 from hub.meeting.sitting.rooms import PresidingHandedOver
 from hub.meeting.sitting.session import SittingOpened
 from hub.meeting.sitting.summaries import SummarySent
 from hub.meeting.votes.drafts import drafts
 from hub.meeting.votes.vote_subjects import amendment_outcome, of_amendment, vote_about
-from hub.meeting.sitting.namesakes import apart
-from office.record.counted import counted_in
 from hub.record.chronicle import Chronicle
 from hub.record.export import export
 from hub.record.public import Reader
@@ -26,6 +25,7 @@ from office.record.account import (
     Part,
     SummaryRecord,
 )
+from office.record.counted import counted_in
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator

@@ -64,7 +64,7 @@ def archived(paper: FPDF, official: Official) -> bytes:
     paper.add_output_intent(
         OutputIntentSubType.PDFA, "sRGB", dest_output_profile=profile, info="sRGB"
     )
-    paper.pdf_version = "1.4"
+    paper.pdf_version, paper.allow_images_transparency = "1.4", False
     return bytes(paper.output(output_producer_class=_Producer))
 
 

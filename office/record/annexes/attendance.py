@@ -19,7 +19,8 @@ UNKNOWN = "unknown"
 
 def attendance(told: Telling) -> Subject | None:
     export = told.account.export
-    held = sorted((one for one in export.sittings if one.opened_at), key=lambda s: s.opened_at or "")
+    held = [one for one in export.sittings if one.opened_at]
+    held.sort(key=lambda one: one.opened_at or "")
     if not held:
         return None
     entries = [{one.person: one for one in sitting.attendance} for sitting in held]

@@ -33,7 +33,9 @@ def counting(told: Telling) -> Subject | None:
     data = told.data("kiem-phieu", "counts", "matter name choice ballots percent outcome", rows)
     lines = (row for vote in ballots for row in _public(told, vote))
     press = told.table("person_or_matter ballots outcome", lines, (65, 70, 30))
-    return Subject("counting", "kiem-phieu", told.say("annexes.counting"), sections, (data,), (press,))
+    return Subject(
+        "counting", "kiem-phieu", told.say("annexes.counting"), sections, (data,), (press,)
+    )
 
 
 def _contents(block: Counted) -> Iterator[Content]:
@@ -51,7 +53,14 @@ def _counts(told: Telling, vote: VoteRecord) -> Iterator[Row]:
     elif vote.frozen and vote.tally:
         *counts, _, outcome = totals_of(told, vote)
         for choice, count in zip(told.heads("for against abstain"), counts, strict=True):
-            yield (vote.title, "", choice, count, percent(share(int(count), vote.frozen.total)), outcome)
+            yield (
+                vote.title,
+                "",
+                choice,
+                count,
+                percent(share(int(count), vote.frozen.total)),
+                outcome,
+            )
 
 
 def _sheet(told: Telling, sheet: SheetRecord) -> Iterator[Row]:
@@ -69,7 +78,9 @@ def _public(told: Telling, vote: VoteRecord) -> Iterator[Row]:
     """Yield one row for each person or question."""
     lines: dict[tuple[str, str], list[str]] = {}
     for title, name, choice, count, part, outcome in _counts(told, vote):
-        lines.setdefault((str(name or title), str(outcome)), []).append(f"{choice}: {count} ({part})")
+        lines.setdefault((str(name or title), str(outcome)), []).append(
+            f"{choice}: {count} ({part})"
+        )
     if vote.sheet:
         yield (vote.title.upper(), "", "")
     yield from ((name, "; ".join(counts), outcome) for (name, outcome), counts in lines.items())

@@ -10,6 +10,7 @@ from office.record.annexes.contents import Section, Subject, numbered
 
 if TYPE_CHECKING:
     from hub.record.question_shapes import PromiseRecord, QuestionRecord
+    from office.official.document import Table
     from office.record.annexes.contents import Row, Telling
 
 QUESTIONS = "number asker respondent matter outcome"
@@ -32,12 +33,9 @@ def questioning(told: Telling) -> Subject | None:
     promised = told.table(PROMISES, promises, (12, 42, 86, 25))
     tables = zip(data, (asked, promised), strict=True)
     sections = tuple(Section(one.title, (table,)) for one, table in tables if one.rows)
-    # The public knows of a question only once it was put in the hall.
-    heard = [one for one in put if one.asked]
-    sums = told.table("respondent asked answered promised", _sums(told, heard, made), (90, 25, 25, 25))
-    press = tuple(table for table in (sums, promised) if table.rows)
-    title = told.say("annexes.questioning")
-    return Subject("questioning", "chat-van", title, sections, tuple(d for d in data if d.rows), press)
+    press = tuple(table for table in (_heard(told, put, made), promised) if table.rows)
+    title, filled = told.say("annexes.questioning"), tuple(one for one in data if one.rows)
+    return Subject("questioning", "chat-van", title, sections, filled, press)
 
 
 def _day(iso: str) -> str:
@@ -55,8 +53,10 @@ def _question(told: Telling, one: QuestionRecord) -> Row:
     return (told.name(one.person), _respondent(told, one), matter, ended)
 
 
-def _sums(told: Telling, heard: list[QuestionRecord], made: list[PromiseRecord]) -> list[Row]:
-    return [
+def _heard(told: Telling, put: list[QuestionRecord], made: list[PromiseRecord]) -> Table:
+    """The public knows of a question only once it was asked in the hall."""
+    heard = [one for one in put if one.asked]
+    rows = [
         (
             name,
             sum(one.to == person for one in heard),
@@ -65,3 +65,4 @@ def _sums(told: Telling, heard: list[QuestionRecord], made: list[PromiseRecord])
         )
         for person, name in {one.to: _respondent(told, one) for one in heard}.items()
     ]
+    return told.table("respondent asked answered promised", rows, (90, 25, 25, 25))

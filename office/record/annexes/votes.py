@@ -15,7 +15,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterator
 
     from hub.record.vote_shapes import VoteRecord
-    from office.record.annexes.contents import Content, Row, Telling
+    from office.record.annexes.contents import Content, Data, Row, Telling
 
 ON_ROLL = (Mark.FOR, Mark.AGAINST, Mark.ABSTAIN, Mark.NOT_VOTED)
 COUNTS = "for against abstain not_voted"
@@ -37,16 +37,17 @@ def votes(told: Telling) -> Subject | None:
     totals = [(at, one.title, *totals_of(told, one)) for at, one in numbered]
     heads = "number matter for against abstain share outcome"
     table = told.table(heads, totals, (11, 65, 15, 16, 16, 20, 22))
-    data = [told.data("ket-qua-bieu-quyet", "results", heads, totals)]
+    data = (told.data("ket-qua-bieu-quyet", "results", heads, totals), *_data(told, named))
+    sections = (Section(data[0].title, (table,)), *_sections(told, named))
+    return Subject("votes", "bieu-quyet", told.say("annexes.votes"), sections, data, (table,))
+
+
+def _data(told: Telling, named: list[Named]) -> Iterator[Data]:
     if named:
-        by_name = (row for one in named for row in _by_name(told, one))
-        by_group = ((one.number, one.vote.title, *row) for one in named for row in _groups(told, one))
-        data += [
-            told.data("bieu-quyet-theo-ten", "names", "number matter at name group choice", by_name),
-            told.data("bieu-quyet-theo-to", "groups", f"number matter group {COUNTS}", by_group),
-        ]
-    sections = (Section(told.say("annexes.table_results"), (table,)), *_sections(told, named))
-    return Subject("votes", "bieu-quyet", told.say("annexes.votes"), sections, tuple(data), (table,))
+        rows = [row for one in named for row in _by_name(told, one)]
+        yield told.data("bieu-quyet-theo-ten", "names", "number matter at name group choice", rows)
+        rows = [(one.number, one.vote.title, *row) for one in named for row in _groups(told, one)]
+        yield told.data("bieu-quyet-theo-to", "groups", f"number matter group {COUNTS}", rows)
 
 
 def totals_of(told: Telling, vote: VoteRecord) -> Row:

@@ -33,11 +33,11 @@ class Figures(Struct, frozen=True):
 
 
 def minutes_of(
-    meeting: Meeting, vote: Vote | None, language: str, *, counts: bool
+    meeting: Meeting, vote: Vote | None, language: str, *, counts: bool, box: Counted | None = None
 ) -> tuple[Block, ...]:
     """Return the blocks of the minutes; `counts`: figures not declared yet may stand there."""
     figures = figures_of(meeting, vote)
-    counted = counted_of(vote, counts=counts)
+    counted = box or counted_of(vote, counts=counts)
 
     def say(key: str, **values: object) -> str:
         return text(language, f"office.minutes_{key}", **values)

@@ -11,7 +11,15 @@ from PIL import Image
 from office.official.document import Annex, Official, Paragraph, Picture, Signer, Style, Table
 
 PREFLIGHT = Path("/usr/share/java/preflight.jar")
-JARS = ("preflight", "pdfbox2", "fontbox2", "xmpbox", "commons-logging", "javax.activation", "jaxb-api")
+JARS = (
+    "preflight",
+    "pdfbox2",
+    "fontbox2",
+    "xmpbox",
+    "commons-logging",
+    "javax.activation",
+    "jaxb-api",
+)
 SPOKEN = (
     "Đại biểu đề nghị Ủy ban nhân dân tỉnh làm rõ nguồn kinh phí, lộ trình thực hiện và "
     "trách nhiệm của từng sở, ngành đối với các xã miền núi, vùng đồng bào dân tộc thiểu số."

@@ -1,0 +1,109 @@
+"""The extract of a decision: the minutes' own words on one item and its vote, and no others."""
+
+from __future__ import annotations
+
+from itertools import groupby
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+from msgspec.structs import replace
+from sqlalchemy import Row, select
+
+from hub.catalogue import text
+from hub.meeting.people import Role
+from office.official.document import Paragraph, Signer, Style
+from office.official.wording import dated
+from office.outgoing.flow import State
+from office.outgoing.tables import outgoing, signers
+from office.record.annexes.files import sheet_of
+from office.record.drafting.lines import unstopped
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Sequence
+
+    from sqlalchemy import Connection
+
+    from office.official.document import Official
+    from office.record.account import Account, Decision
+    from office.record.drafting import Line
+
+SETTING = ("opening", "venue", "presidium", "secretaries")
+GAP = Paragraph("[…]")
+
+
+class Source(NamedTuple):
+    """The issued minutes, if there are any, with their corrections and who signed as secretary."""
+
+    paper: Row[Any] | None = None
+    corrections: tuple[str, ...] = ()
+    secretary: str = ""
+
+
+def source_of(connection: Connection, session: int) -> Source:
+    subject = f"minutes:{session}"
+    issued = select(outgoing).filter_by(session=session, state=State.ISSUED).order_by(outgoing.c.id)
+    papers = connection.execute(issued).all()
+    paper = next((one for one in papers if one.subject == subject), None)
+    if paper is None:
+        return Source()
+    later = (one for one in papers if one.id > paper.id)
+    corrections = (
+        one.notation for one in later if one.subject.startswith(f"{subject}:correction:")
+    )
+    first = select(signers.c.name).filter_by(outgoing=paper.id).order_by(signers.c.id)
+    return Source(paper, tuple(corrections), connection.scalar(first) or "")
+
+
+def file_name(account: Account, decision: Decision) -> str:
+    return f"trich-bien-ban-{account.places[decision.item]}-{decision.vote}"
+
+
+def extract_of(
+    account: Account, decision: Decision, lines: Sequence[Line], source: Source, language: str
+) -> Official:
+    """Return the extract; `lines` are the minutes with the changes made by hand."""
+    blocks = (_opening(account, decision, source, language), *_quoted(account, decision, lines))
+    if any(line.key == f"list:{decision.vote}" for line in lines):
+        listed = text(language, "annexes.extract_listed", place=account.places[decision.item])
+        blocks += (Paragraph(listed, Style.BASIS),)
+    paper = sheet_of(account, language, text(language, "annexes.extract_kind"), blocks)
+    usual = (one.name for one in account.export.people if Role.SECRETARY in one.roles)
+    name = source.secretary or next(usual, "")
+    signer = Signer("secretary", text(language, "annexes.extract_capacity"), name)
+    draft = "" if source.paper else text(language, "annexes.extract_draft")
+    return replace(paper, signers=(signer,), mark=" · ".join(filter(None, (draft, paper.mark))))
+
+
+def _opening(account: Account, decision: Decision, source: Source, language: str) -> Paragraph:
+    title = unstopped(account.items[decision.item].title)
+    item = {"place": account.places[decision.item], "title": title}
+    if source.paper is None:
+        return Paragraph(text(language, "annexes.extract_from_draft", **item), Style.BASIS)
+    named = {"number": source.paper.notation, "day": dated(source.paper.day, language)}
+    words = text(language, "annexes.extract_from", **named, **item)
+    if numbers := ", ".join(source.corrections):
+        words += " " + text(language, "annexes.extract_corrected", numbers=numbers)
+    return Paragraph(words, Style.BASIS)
+
+
+def _quoted(account: Account, decision: Decision, lines: Sequence[Line]) -> Iterator[Paragraph]:
+    """The line that lists what else a vote decided stays out: it belongs to other dossiers."""
+    steps = [one for one in account.happenings if decision.vote == one.vote]
+    held = {one.sitting for one in steps if one.name == "VoteOpened"}
+    held |= {
+        one.sitting
+        for one in account.happenings
+        if (one.item, one.name) == (decision.item, "ItemStarted")
+    }
+    keys = {*SETTING, f"vote:{decision.vote}", f"result:{decision.vote}"}
+    keys |= {f"{kind}:{sitting}" for kind in ("sitting", "quorum") for sitting in held}
+
+    def belongs(line: Line) -> bool:
+        own = line.item == decision.item and not line.key.startswith("list:")
+        return own or line.key in keys or line.key.startswith(f"sheet:{decision.vote}:")
+
+    written = (line for line in lines if line.text)
+    for place, (quoted, run) in enumerate(groupby(written, belongs)):
+        if quoted:
+            yield from (replace(line.paragraph, key="") for line in run)
+        elif place:
+            yield GAP
