@@ -112,6 +112,8 @@ class Settings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, di
     upload_limit: Bytes = 32 * 1024 * 1024
 
     loudness: Annotated[float, Meta(ge=-36, le=-9)] = -23.0  # of clips, in LUFS (EBU R128)
+    speech_model: str = ""  # the folder of a faster-whisper model; none: no recognition
+    speech_device: Literal["cpu", "cuda"] = "cpu"
 
     hub_name: str = ""  # none: this machine's name and the port
     metrics_token: Token = ""  # none: nobody reads figures by token
@@ -150,6 +152,11 @@ class Settings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, di
     def recordings_dir(self) -> Path:
         """Where sittings are recorded."""
         return Path(self.recordings_at) if self.recordings_at else self.data_dir / "recordings"
+
+    @property
+    def speech_dir(self) -> Path:
+        """Where the model of speech recognition lies, if one is named."""
+        return self.data_dir / self.speech_model
 
     @property
     def recordings_spare(self) -> int:

@@ -34,6 +34,7 @@ SLICES = (
     "office.session.paper",
     "office.record.annexes",
     "office.session.recordings",
+    "office.record.transcripts",
     "office.registers",
     "office.outgoing",
     "office.accounts",

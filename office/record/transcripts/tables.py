@@ -24,6 +24,7 @@ class Origin(StrEnum):
     HAND = auto()
     MADE_UP = auto()  # for the demonstration
     FAILED = auto()  # nobody: the machine could not
+    WITHHELD = auto()  # nobody may: the row only keeps the machine from trying again
 
 
 transcripts = Table(

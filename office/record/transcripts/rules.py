@@ -1,0 +1,91 @@
+"""Words in passages, and how a correction keeps their times."""
+
+from __future__ import annotations
+
+import unicodedata
+from difflib import SequenceMatcher
+from itertools import groupby
+from typing import TYPE_CHECKING
+
+from msgspec.structs import replace
+
+from hub.meeting.base import Refused
+from office.record.transcripts.said import Word
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Sequence
+
+SHORTEST, LONGEST = 18, 60  # words in a passage
+PAUSE = 1.0
+MOST_IN_PASSAGE, MOST_IN_SPEECH = 1_000, 30_000
+
+
+def text_of(words: Iterable[Word]) -> str:
+    return " ".join(word.text for word in words)
+
+
+def split(typed: str, most: int = MOST_IN_SPEECH) -> list[str]:
+    """Return the words of a text, composed and without the invisible signs of pasted text."""
+    spaced = " ".join(unicodedata.normalize("NFC", typed).split())
+    found = "".join(filter(str.isprintable, spaced)).split()
+    if len(found) > most:
+        raise Refused("transcripts.too_long", most=most)
+    return found
+
+
+def in_passages(words: Iterable[Word]) -> list[list[Word]]:
+    """Break where a sentence ends or the speaker pauses."""
+    passages: list[list[Word]] = []
+    for word in words:
+        if not passages or _ends(passages[-1], word):
+            passages.append([])
+        passages[-1].append(word)
+    return passages
+
+
+def _ends(passage: list[Word], following: Word) -> bool:
+    last = passage[-1]
+    rests = last.text.endswith((".", "?", "!")) or following.start - last.end >= PAUSE
+    return len(passage) >= (SHORTEST if rests else LONGEST)
+
+
+def spread(texts: Sequence[str], start: float, end: float) -> list[Word]:
+    """Share a stretch of time among words. Vietnamese syllables are about equally long."""
+    step = max(0.0, end - start) / max(1, len(texts))
+    return [
+        Word(text, round(start + place * step, 2), round(start + (place + 1) * step, 2))
+        for place, text in enumerate(texts)
+    ]
+
+
+def corrected(words: Sequence[Word], typed: str) -> list[Word]:
+    """Return a passage as it was retyped: new words take the time of those they replace."""
+    texts = split(typed, MOST_IN_PASSAGE)
+    matcher = SequenceMatcher(None, [word.text for word in words], texts, autojunk=False)
+    made: list[Word] = []
+    for how, first, after, new_first, new_after in matcher.get_opcodes():
+        old, new = words[first:after], texts[new_first:new_after]
+        if how == "equal":
+            made += old
+        elif len(old) == len(new):
+            made += (Word(t, w.start, w.end, by_hand=True) for w, t in zip(old, new, strict=True))
+        else:
+            made += (replace(w, by_hand=True) for w in spread(new, *_time(words, first, after)))
+    return made
+
+
+def _time(words: Sequence[Word], first: int, after: int) -> tuple[float, float]:
+    """Return the time of some words; of none, the gap in which they would stand."""
+    if first < after:
+        return words[first].start, words[after - 1].end
+    start = words[first - 1].end if first else words[0].start
+    return start, words[first].start if first < len(words) else start
+
+
+def runs(words: Iterable[Word], *, doubting: bool) -> list[tuple[str, list[Word]]]:
+    """Return neighbours that look alike: `hand`, `unsure` or plain."""
+
+    def look(word: Word) -> str:
+        return "hand" if word.by_hand else "unsure" if word.unsure and doubting else ""
+
+    return [(kind, list(alike)) for kind, alike in groupby(words, look)]

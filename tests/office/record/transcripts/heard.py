@@ -1,0 +1,93 @@
+"""A recorded sitting with its speeches, and the worker that writes them down."""
+
+from __future__ import annotations
+
+from contextlib import contextmanager
+from typing import TYPE_CHECKING
+
+from msgspec import json
+from msgspec.structs import replace
+
+from db.engine import write
+from hub.app.making import Ask, new_session
+from hub.meeting.base import HUB_ACTOR, SECOND, Asked, Command
+from hub.meeting.sitting.session import PlanSession
+from tests.hub.meeting.sentences import plan
+from hub.meeting.media.clips import Made
+from office.kit.database.engine import open_office
+from office.kit.jobs import queue
+from office.kit.jobs.worker import Worker
+from office.record.reading import account_in
+from office.record.transcripts.said import said_in
+from office.record.transcripts.speeches import speeches_of
+from office.record.transcripts.writing import WRITE_DOWN
+from office.session.recordings.shelf import Shelf
+from tests.media.clips.tones import write_opus
+from tests.office.secretariat import ONE
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+    from pathlib import Path
+
+    from sqlalchemy import Engine
+
+    from office.record.drafting.lines import Said
+    from office.record.transcripts.speeches import Speech
+    from tests.hub.served import Told
+    from tests.office.secretariat import Secretariat
+
+PAGE = f"{ONE}/transcripts"
+
+
+@contextmanager
+def tables_of(office: Secretariat) -> Iterator[Engine]:
+    engine = open_office(office.hub.data, "")
+    try:
+        yield engine
+    finally:
+        engine.dispose()
+
+
+def hold(office: Secretariat, *script: tuple[str, Told]) -> None:
+    """Write a session in which one thing happens each second."""
+    began = office.hub.clock.now() - 600 * SECOND
+
+    def tell(ask: Ask) -> None:
+        meeting = ask(Asked(HUB_ACTOR, began), PlanSession(plan=plan()))
+        for second, (who, told) in enumerate(script, 1):
+            command = told if isinstance(told, Command) else told(meeting)
+            meeting = ask(Asked(who, began + second * SECOND), command)
+
+    new_session(office.hub.engine, tell)
+
+
+def speeches(office: Secretariat) -> list[Speech]:
+    with tables_of(office) as engine:
+        return list(speeches_of(account_in(office.hub.doors.settings, engine, 1)).values())
+
+
+def said(office: Secretariat) -> dict[str, Said]:
+    with tables_of(office) as engine, engine.connect() as connection:
+        return said_in(connection, 1)
+
+
+def cut(office: Secretariat, speech: str, sound: bytes | None) -> None:
+    """Lay a clip where the cutter would; without sound, a damaged one."""
+    made = Shelf.of(office.hub.doors.settings, 1, "B1").folder / "made"
+    made.mkdir(parents=True, exist_ok=True)
+    name = f"speech-{speech}"
+    if sound is None:
+        (made / f"{name}.mp3").write_bytes(b"no sound")
+    else:
+        write_opus(made / f"{name}.mp3", sound)
+    (made / f"{name}.json").write_bytes(json.encode(Made(id=name, wish="1", length=4_000_000)))
+
+
+def work(office: Secretariat, model: Path) -> None:
+    """Run the periodic job once, as a worker does; call it while the hub's worker is not there."""
+    settings = replace(office.hub.doors.settings, speech_model=str(model))
+    with tables_of(office) as engine:
+        with write(engine) as connection:
+            queue.schedule(connection, [WRITE_DOWN], 0)
+            connection.execute(queue.jobs.update().values(due_at=0))
+        assert Worker(engine, settings, [WRITE_DOWN]).run_due() == 1
