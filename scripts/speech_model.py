@@ -54,7 +54,12 @@ def _read(file: Path) -> Weights:
 
 
 def _spec(config: dict[str, Any], weights: Weights) -> Any:
-    sizes = ("encoder_layers", "encoder_attention_heads", "decoder_layers", "decoder_attention_heads")
+    sizes = (
+        "encoder_layers",
+        "encoder_attention_heads",
+        "decoder_layers",
+        "decoder_attention_heads",
+    )
     spec = WhisperSpec(*(config[name] for name in sizes))
     _linear(spec.encoder.conv1, weights, "encoder.conv1")
     _linear(spec.encoder.conv2, weights, "encoder.conv2")

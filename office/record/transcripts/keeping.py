@@ -41,7 +41,11 @@ def is_secret(connection: Connection, speech: Speech) -> bool:
 
 
 def add(
-    connection: Connection, speech: Speech, origin: Origin, text: Iterable[list[Word]], clip: str = ""
+    connection: Connection,
+    speech: Speech,
+    origin: Origin,
+    text: Iterable[list[Word]],
+    clip: str = "",
 ) -> int | None:
     """Keep a first text and return its id; None if the speech has a row or is a secret by now."""
     if row_of(connection, speech.session, speech.id) or is_secret(connection, speech):

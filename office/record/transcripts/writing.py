@@ -45,7 +45,10 @@ class Clip(NamedTuple):
 def unwritten(connection: Connection, settings: Settings, session: int | None = None) -> list[Clip]:
     """Return the finished clips that have no row, the latest session's first."""
     rows = select(*transcripts.c["session", "speech"])
-    known = {tuple(row) for row in connection.execute(rows.filter_by(session=session) if session else rows)}
+    known = {
+        tuple(row)
+        for row in connection.execute(rows.filter_by(session=session) if session else rows)
+    }
     found = []
     for file in settings.recordings_dir.glob(f"{session or '*'}/*/{MADE}/{clip_name('*')}.mp3"):
         key = id_in(file.parents[2].name), file.stem.removeprefix(clip_name(""))

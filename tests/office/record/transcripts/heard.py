@@ -11,9 +11,8 @@ from msgspec.structs import replace
 from db.engine import write
 from hub.app.making import Ask, new_session
 from hub.meeting.base import HUB_ACTOR, SECOND, Asked, Command
-from hub.meeting.sitting.session import PlanSession
-from tests.hub.meeting.sentences import plan
 from hub.meeting.media.clips import Made
+from hub.meeting.sitting.session import PlanSession
 from office.kit.database.engine import open_office
 from office.kit.jobs import queue
 from office.kit.jobs.worker import Worker
@@ -22,6 +21,7 @@ from office.record.transcripts.said import said_in
 from office.record.transcripts.speeches import speeches_of
 from office.record.transcripts.writing import WRITE_DOWN
 from office.session.recordings.shelf import Shelf
+from tests.hub.meeting.sentences import plan
 from tests.media.clips.tones import write_opus
 from tests.office.secretariat import ONE
 

@@ -42,7 +42,12 @@ def reciting_model(folder: Path) -> Path:
     source.mkdir()
     tokenizer = _tokenizer()
     tokenizer.save(str(source / "tokenizer.json"))
-    sizes = ("encoder_layers", "encoder_attention_heads", "decoder_layers", "decoder_attention_heads")
+    sizes = (
+        "encoder_layers",
+        "encoder_attention_heads",
+        "decoder_layers",
+        "decoder_attention_heads",
+    )
     files = {
         "config": dict.fromkeys(sizes, 1) | {"vocab_size": TOKENS},
         "generation_config": {"lang_to_id": {"en": END + 2, "vi": END + 3}},

@@ -27,29 +27,42 @@ pytestmark = [pytest.mark.browser, pytest.mark.long, pytest.mark.timeout(240)]
 LOOKS = [("desktop", "light", "vi"), ("desktop", "dark", "vi"), ("phone", "light", "en")]
 
 
-def test_a_speech_is_heard_corrected_and_confirmed(
-    chromium: Browser, office: Secretariat, model: Path
-) -> None:
+@pytest.fixture
+def ids(office: Secretariat, model: Path) -> list[str]:
+    """Return two speeches, of which the first was recorded, cut and written down."""
     recording = Recording(office.hub.data / "recordings" / "1" / "B1", held(office.hub))
     recording.voice("p-A5", 2.1, spoken())
     recording.film(1.0, [40, 90, 140, 190, 235, 60])
     assert make(office).returncode == 0
     work(office, model)
-    first, second = (one.id for one in speeches(office))
     office.hub.start()
+    return [one.id for one in speeches(office)]
+
+
+def test_the_pages_fit_every_screen(chromium: Browser, office: Secretariat, ids: list[str]) -> None:
+    first, second = ids
     for look in LOOKS:
         context, page = page_in(chromium, office, *look)
         for name, path in {"list": "", "speech": f"/{first}?at=1", "typing": f"/{second}"}.items():
             page.goto(PAGE + path)
             look_at(page, f"transcripts-{name}-{'-'.join(look)}")
         context.close()
+
+
+def test_a_speech_is_heard_corrected_and_confirmed(
+    chromium: Browser, office: Secretariat, ids: list[str]
+) -> None:
     context, page = page_in(chromium, office, *LOOKS[0])
     complaints: list[str] = []
     page.on("console", kept_in(complaints))
     page.goto(B1)
     page.get_by_role("link", name="Đọc lời").first.click()
     page.get_by_role("button", name="Nghe chỗ tiếp theo").click()
-    until(lambda: page.evaluate("[...document.querySelectorAll('audio, video')].every(one => one.currentTime > 2)"))
+    until(
+        lambda: page.evaluate(
+            "[...document.querySelectorAll('audio, video')].every(one => one.currentTime > 2)"
+        )
+    )
     expect(page.locator(".passage .now")).to_have_count(1, timeout=PATIENCE_MS)
     page.locator(".passage u").dblclick()
     page.keyboard.type("thôn")
@@ -58,6 +71,6 @@ def test_a_speech_is_heard_corrected_and_confirmed(
     expect(page.locator(".passage ins")).to_have_text("thôn", timeout=PATIENCE_MS)
     page.get_by_role("button", name="Xác nhận lời này").click()
     expect(page.locator(".head .tag")).to_have_text("Đã xác nhận", timeout=PATIENCE_MS)
-    assert said(office) == {first: Said(SENTENCE.replace(UNSURE, "thôn"), confirmed=True)}
+    assert said(office) == {ids[0]: Said(SENTENCE.replace(UNSURE, "thôn"), confirmed=True)}
     assert complaints == []
     context.close()

@@ -9,6 +9,7 @@ import pytest
 from sqlalchemy import select
 
 from db.engine import OFFICE_FILE, write
+from hub.clock import hall_time
 from office.documents.tables import paper_items
 from office.kit.changes import change
 from office.kit.jobs import Job, enqueue
@@ -23,7 +24,6 @@ from office.record.transcripts.rules import spread
 from office.record.transcripts.said import said_in
 from office.record.transcripts.speeches import Speech
 from office.record.transcripts.tables import Origin
-from hub.clock import hall_time
 from tests.hub.auth.hall import THE_HUB
 from tests.hub.meeting.sentences import ADMIN, CHAIR
 from tests.office.record.transcripts.heard import PAGE, cut, said, speeches, tables_of, work
@@ -38,7 +38,7 @@ if TYPE_CHECKING:
     from tests.office.secretariat import Secretariat
 
 pytestmark = pytest.mark.timeout(120)
-TEXT = [spread("Hộ thuê miệng.".split(), 0, 2), spread("Trưởng thông ký.".split(), 62, 64)]
+TEXT = [spread(["Hộ", "thuê", "zzyzx."], 0, 2), spread(["Trưởng", "thông", "ký."], 62, 64)]
 
 
 def written(office: Secretariat) -> tuple[str, str]:
@@ -51,21 +51,35 @@ def written(office: Secretariat) -> tuple[str, str]:
     return first.id, second.id
 
 
-def test_a_text_is_marked_until_confirmed_and_colleagues_lose_nothing(office: Secretariat) -> None:
+def test_a_text_is_found_and_marked_until_it_is_confirmed(office: Secretariat) -> None:
     first, _ = written(office)
     office.hub.start()
-    one, other, chair = office.visitor("C1"), office.visitor("C1"), office.visitor(CHAIR)
+    one, chair = office.visitor("C1"), office.visitor(CHAIR)
     page, save = f"{PAGE}/{first}", f"{PAGE}/{first}/save"
     one.open("/office")
     assert "Speeches to confirm: 1" in one.page
     one.open("/office/search?q=truong+thong")
     assert "minute 1:02 · Machine-written, not confirmed" in one.page
     assert f"{page}?at=62" in one.page
-    for visitor in (one, other, chair):
+    for visitor in (one, chair):
         visitor.open(f"{page}?at=nan")
     assert "Machine-written" in chair.page
     assert "<textarea" not in chair.page
+    one.follow(one.fill_in(save, act="confirm", **{"text-1": " ", "text-2": "Trưởng <thôn> ký."}))
+    assert said(office) == {first: Said("Trưởng <thôn> ký.", confirmed=True)}
+    one.open("/office/search?q=truong+thon")
+    assert "minute 1:02 · Confirmed" in one.page
+    for visitor, words in ((one, "truong+thong"), (office.visitor(ADMIN), "truong+thon")):
+        visitor.open(f"/office/search?q={words}")
+        assert page not in visitor.page
 
+
+def test_colleagues_lose_nothing_of_each_other(office: Secretariat) -> None:
+    first, _ = written(office)
+    office.hub.start()
+    one, other, save = office.visitor("C1"), office.visitor("C1"), f"{PAGE}/{first}/save"
+    for visitor in (one, other):
+        visitor.open(f"{PAGE}/{first}")
     one.follow(one.fill_in(save, **{"text-2": "Trưởng <thôn> ký."}))
     assert '<ins><span data-at="62.67">&lt;thôn&gt;</span></ins>' in one.page
     stale = other.page
@@ -78,23 +92,15 @@ def test_a_text_is_marked_until_confirmed_and_colleagues_lose_nothing(office: Se
         other.follow(other.fill_in(save, **{"text-1": "Hộ thuê đất."}))
     assert said(office) == {first: Said("Hộ thuê đất. Trưởng <thôn> ký.", confirmed=False)}
 
-    other.follow(other.fill_in(save, act="confirm", **{"text-1": " "}))
-    assert said(office) == {first: Said("Trưởng <thôn> ký.", confirmed=True)}
-    one.open("/office/search?q=truong+thon")
-    assert "minute 1:02 · Confirmed" in one.page
-    for visitor, words in ((one, "truong+thong"), (office.visitor(ADMIN), "truong+thon")):
-        visitor.open(f"/office/search?q={words}")
-        assert page not in visitor.page
 
-
-def test_without_a_model_speeches_are_typed_and_a_secret_is_erased(office: Secretariat) -> None:
+def test_without_a_model_speeches_are_typed(office: Secretariat) -> None:
     first, second = written(office)
     office.hub.start()
     clerk, save = office.visitor("C1"), f"{PAGE}/{second}/save"
     clerk.open(PAGE)
     assert "No speech model is chosen" in clerk.page
     clerk.open(f"{PAGE}/{second}")
-    blank, report = clerk.page, " ".join(["Đường liên xã xuống cấp zzyzx."] * 1_500)
+    blank, report = clerk.page, " ".join(["Đường liên xã xuống cấp."] * 1_500)
     for whole, status in ((" \n", 422), (report, 303), (report, 303), ("Lời khác", 422)):
         clerk.page = blank
         assert clerk.fill_in(save, whole=whole).status_code == status
@@ -104,21 +110,33 @@ def test_without_a_model_speeches_are_typed_and_a_secret_is_erased(office: Secre
     clerk.follow(clerk.fill_in(f"{PAGE}/{first}/save", act="again"))
     assert first not in said(office)
 
+
+def test_a_secret_takes_its_words_with_it(office: Secretariat) -> None:
+    _, second = written(office)
+    office.hub.start()
+    clerk, save = office.visitor("C1"), f"{PAGE}/{second}/save"
+    clerk.open(f"{PAGE}/{second}")
+    assert is_on_disk(office, b"zzyzx")
     with tables_of(office) as engine:
         with change(engine, THE_HUB, 1) as c:
             c.insert(paper_items, session=1, item="2")
         assert said(office) == {}
-        clerk.page = blank
         assert clerk.fill_in(save, whole="Bí mật").is_client_error
         assert clerk.open(f"{PAGE}/{second}").is_client_error
         office.hub.kill()
         with write(engine) as connection:  # the hub's worker may have died with the job in hand
             enqueue(connection, OVERWRITE)
         Worker(engine, office.hub.doors.settings, [OVERWRITE]).run_due()
-    assert not any(b"zzyzx" in one.read_bytes() for one in office.hub.data.glob(f"{OFFICE_FILE}*"))
+    assert not is_on_disk(office, b"zzyzx")
 
 
-def test_a_broken_model_and_made_up_words_are_called_so(office: Secretariat, tmp_path: Path) -> None:
+def is_on_disk(office: Secretariat, word: bytes) -> bool:
+    return any(word in one.read_bytes() for one in office.hub.data.glob(f"{OFFICE_FILE}*"))
+
+
+def test_a_broken_model_and_made_up_words_are_called_so(
+    office: Secretariat, tmp_path: Path
+) -> None:
     held(office.hub)
     first, _ = speeches(office)
     cut(office, first.id, spoken())

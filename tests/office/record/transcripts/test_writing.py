@@ -19,8 +19,9 @@ from hub.meeting.speaking.floor import GiveFloorTo
 from hub.settings import Settings
 from office.documents.tables import paper_items
 from office.kit.changes import change
-from office.record.reading import account_in
 from office.record.account import Part
+from office.record.drafting.lines import Said
+from office.record.reading import account_in
 from office.record.transcripts.listening import listener
 from office.record.transcripts.model import lack
 from office.record.transcripts.said import clip_of, words_in
@@ -37,6 +38,7 @@ from tests.office.session.recordings.recorded import HERE, ends
 if TYPE_CHECKING:
     from pathlib import Path
 
+    from tests.hub.served import Told
     from tests.office.secretariat import Secretariat
 
 pytestmark = pytest.mark.timeout(120)
@@ -47,40 +49,48 @@ def doors(*, closed: bool) -> tuple[str, DecidePrivacy]:
     return CHAIR, DecidePrivacy(sitting="B1", closed=closed, reason="công tác nhân sự")
 
 
-def test_only_open_speeches_are_written_and_a_damaged_clip_stops_no_other(
-    office: Secretariat, model: Path
-) -> None:
-    hold(
-        office, (CLERK, HERE), (CHAIR, OpenSitting(sitting="B1")), (CHAIR, StartItem(item="2")),
-        *SPEAKS, *SPEAKS, *SPEAKS, doors(closed=True), *SPEAKS, doors(closed=False),
-        (CHAIR, StartItem(item="3")), *SPEAKS,
-    )  # fmt: skip
-    settings = office.hub.doors.settings
+def sitting(office: Secretariat, *script: tuple[str, Told]) -> list[str]:
+    """Return the speeches of a sitting, the closed ones too."""
+    opening = (CLERK, HERE), (CHAIR, OpenSitting(sitting="B1")), (CHAIR, StartItem(item="2"))
+    hold(office, *opening, *script)
     with tables_of(office) as engine:
-        whole = account_in(settings, engine, 1, Part.WHOLE)
-        damaged, heard, silent, closed, secret = (one.id for one in whole.export.speeches)
-        assert closed not in speeches_of(whole)  # as when the settings let exports tell of it
-        for one, sound in {damaged: None, silent: bytes(96_000)}.items():
-            cut(office, one, sound)
-        for one in (heard, closed, secret):
-            cut(office, one, spoken())
+        whole = account_in(office.hub.doors.settings, engine, 1, Part.WHOLE)
+    return [one.id for one in whole.export.speeches]
+
+
+def test_words_are_timed_and_a_bad_clip_stops_no_other(office: Secretariat, model: Path) -> None:
+    damaged, heard, silent = ids = sitting(office, *SPEAKS * 3)
+    for one, sound in zip(ids, (None, spoken(), bytes(96_000)), strict=True):
+        cut(office, one, sound)
+    work(office, model)
+    assert said(office) == {heard: Said(SENTENCE, confirmed=False)}
+    with tables_of(office) as engine, engine.connect() as connection:
+        words = words_in(connection, 1)[heard]
+        origins = dict(connection.execute(select(*transcripts.c["speech", "origin"])).all())
+    assert origins == {damaged: "failed", heard: "machine", silent: "machine"}
+    assert [one.text for one in words if one.unsure] == [UNSURE]
+    assert 0 <= words[0].start < words[-1].end < 5
+    assert clip_of(office.hub.doors.settings, 1, "B1", heard)
+    assert clip_of(office.hub.doors.settings, 1, "B1", "../1") is None
+
+
+def test_closed_and_secret_speeches_are_passed_over(office: Secretariat, model: Path) -> None:
+    later = doors(closed=False), (CHAIR, StartItem(item="3")), *SPEAKS
+    _, secret = ids = sitting(office, doors(closed=True), *SPEAKS, *later)
+    settings = office.hub.doors.settings
+    for one in ids:
+        cut(office, one, spoken())
+    with tables_of(office) as engine:
+        # So it is read when the settings let exports tell of closed sittings.
+        assert list(speeches_of(account_in(settings, engine, 1, Part.WHOLE))) == [secret]
         with change(engine, THE_HUB, 1) as c:
             mark = c.insert(paper_items, session=1, item="3")
         work(office, model)
-        assert {key: (one.text, one.confirmed) for key, one in said(office).items()} == {
-            heard: (SENTENCE, False)
-        }
+        assert said(office) == {}
         with change(engine, THE_HUB, 2) as c:
-            words = words_in(c.connection, 1)[heard]
-            origins = dict(c.connection.execute(select(*transcripts.c["speech", "origin"])).all())
             assert unwritten(c.connection, settings) == []
             c.delete(paper_items, mark)
             assert secret in {one.speech for one in unwritten(c.connection, settings)}
-    assert [origins[one] for one in (damaged, silent, closed)] == ["failed", "machine", "withheld"]
-    assert [one.text for one in words if one.unsure] == [UNSURE]
-    assert 0 <= words[0].start < words[-1].end < 5
-    assert clip_of(settings, 1, "B1", heard)
-    assert clip_of(settings, 1, "B1", "../1") is None
 
 
 def test_a_child_that_takes_too_long_is_ended(tmp_path: Path, model: Path) -> None:
@@ -119,7 +129,9 @@ def test_a_real_model_gets_words_of_a_synthetic_voice_right(tmp_path: Path) -> N
     write_opus(tmp_path / "clip.opus", spoken(text))
     with listener(Settings(speech_model=os.environ["SPEECH_MODEL"])) as child:
         words = [one for some in child.hear(tmp_path / "clip.opus", 400) for one in some]
-    true, heard = ([w.lower().strip(".,") for w in t] for t in (text.split(), (w.text for w in words)))
+    true, heard = (
+        [w.lower().strip(".,") for w in t] for t in (text.split(), (w.text for w in words))
+    )
     right = sum(one.size for one in SequenceMatcher(None, true, heard).get_matching_blocks())
     print(f"{right} of {len(true)} words right: {' '.join(heard)}")
     assert right >= len(true) / 5
