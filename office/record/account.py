@@ -57,6 +57,15 @@ class AmendmentRecord(Struct, frozen=True, kw_only=True):
     vote: str
 
 
+class IssueRecord(Struct, frozen=True):
+    """A declared vote on one issue of a draft that is voted on issue by issue."""
+
+    item: str
+    vote: str
+    title: str
+    passed: bool
+
+
 class SummaryRecord(Struct, frozen=True, kw_only=True):
     """What a group's discussion came to."""
 
@@ -83,6 +92,7 @@ class Account(Struct, frozen=True, kw_only=True, dict=True):
     places: dict[str, int]  # of the items in the programme, from 1
     secret: frozenset[str]  # items of which only the place is told
     has_closed_part: bool
+    issues: tuple[IssueRecord, ...] = ()
     plan: SeatPlan = SeatPlan()
     apart: dict[str, str] = {}  # what tells namesakes apart
     counted: dict[str, dict[str, tuple[Counted, ...]]] = {}  # by language and vote

@@ -7,12 +7,12 @@ from typing import TYPE_CHECKING, Any, TypeVar
 from msgspec.structs import replace
 
 from hub.meeting.base import HALL
-from hub.meeting.kinds import VoteStage
+from hub.meeting.kinds import SeriesKind, VoteStage
 from hub.meeting.sitting.namesakes import apart
 from hub.meeting.sitting.rooms import PresidingHandedOver
 from hub.meeting.sitting.session import SittingOpened
 from hub.meeting.sitting.summaries import SummarySent
-from hub.meeting.votes.drafts import drafts
+from hub.meeting.votes.drafts import deciding, drafts
 from hub.meeting.votes.vote_subjects import amendment_outcome, of_amendment, vote_about
 from hub.record.chronicle import Chronicle
 from hub.record.export import export
@@ -22,6 +22,7 @@ from office.record.account import (
     AmendmentRecord,
     Decision,
     Happening,
+    IssueRecord,
     Part,
     SummaryRecord,
 )
@@ -85,6 +86,7 @@ class Teller:
             happenings=happenings,
             decisions=tuple(_decisions(meeting, made, kept)),
             amendments=tuple(_amendments(reader.known, told)),
+            issues=tuple(_issues(meeting, made)),
             summaries=tuple(one for one in self._summaries.values() if one.number in told),
             chairs=self._chairs,
             handovers=self._handovers,
@@ -183,6 +185,15 @@ def _decisions(meeting: Meeting, made: Export, secret: frozenset[str]) -> Iterat
         if vote.stage is VoteStage.DECLARED and vote.result:
             decided = (item for item in drafts(meeting, meeting.votes[vote.id]) if item in items)
             yield from (Decision(item, vote.id, vote.result.passed) for item in decided)
+
+
+def _issues(meeting: Meeting, made: Export) -> Iterator[IssueRecord]:
+    told = {one.id for one in made.votes}
+    for series in meeting.procedure.series.values():
+        for part in series.parts.values() if series.kind is SeriesKind.ISSUES else ():
+            vote = vote_about(meeting, deciding(series, part))
+            if series.item and vote and vote.id in told and vote.result:
+                yield IssueRecord(series.item, vote.id, part.title, vote.result.passed)
 
 
 def _amendments(known: Meeting, told: frozenset[int]) -> Iterator[AmendmentRecord]:

@@ -9,7 +9,7 @@ from bisect import bisect_left
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-_DRAFT_LABEL = re.compile(r"\(?dự thảo(?: lần(?: thứ)? \w+)?\)?", re.IGNORECASE)  # no change of law
+DRAFT_LABEL = re.compile(r"\(?dự thảo(?: lần(?: thứ)? \w+)?\)?", re.IGNORECASE)  # no change of law
 _RULE = re.compile(r"[_\-\u2013\u2014=* ]{3,}")  # typed in one file, drawn in the other
 _PAGE_NUMBER = re.compile(r"(?:Trang\s*)?-?\s*(\d{1,4})(?:\s*/\s*\d{1,4})?\s*-?")
 SHORTEST_RUNNING = 20  # letters: what is shorter may be a table's cell
@@ -44,7 +44,7 @@ def _body(texts: Sequence[str]) -> tuple[list[list[str]], list[Paragraph]]:
 
 def _lines(page: str) -> list[str]:
     lines = (" ".join(line.split()) for line in page.splitlines() if line.strip())
-    return [line for line in lines if not (_DRAFT_LABEL.fullmatch(line) or _RULE.fullmatch(line))]
+    return [line for line in lines if not (DRAFT_LABEL.fullmatch(line) or _RULE.fullmatch(line))]
 
 
 def _running(pages: Sequence[list[str]]) -> list[str]:

@@ -13,6 +13,7 @@ from office.documents.compare.breaks import Paragraph
 _ARTICLE = re.compile(r"(?:Điều|ĐIỀU)\s+(\d+[a-zđ]?)\s*[.:]\s*")
 _CLAUSE = re.compile(r"(\d{1,2}[a-zđ]?)\.\s+")
 _POINT = re.compile(r"([a-zđ]\d?)\)\s*")
+MARKS = _ARTICLE, _CLAUSE, _POINT
 # What follows these belongs to no article.
 _OUTSIDE = re.compile(r"Chương [IVXL\d]+\b|CHƯƠNG |Mục \d+\.|Phụ lục\b|PHỤ LỤC|Nơi nhận:|CHỦ TỊCH")
 

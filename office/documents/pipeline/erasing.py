@@ -25,6 +25,7 @@ from office.kit.files.tables import files
 from office.kit.files.upkeep import is_used
 from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.jobs.tables import jobs
+from office.kit.registry import slices
 from office.kit.search.index import index
 
 if TYPE_CHECKING:
@@ -56,10 +57,18 @@ def erase(
             return
         whole = {digest for row in rows for digest in _whole_files(c.connection, row)}
         pictures = {digest for row in rows for digest in _erase_rows(c, row, page)}
+        _tell_slices(c)
         left = {"whole": sorted(whole), "pictures": sorted(pictures)}
         job = enqueue(c.connection, FINISH_ERASING, left, at=c.now + MINUTE)
     log.warning("rendition %d is erased as a state secret", rendition)
     _finish(office, settings, job, left)
+
+
+def _tell_slices(c: Change) -> None:
+    """Let each slice forget what it has made of a file that is erased now."""
+    for one in slices():
+        if one.erased:
+            one.erased(c)
 
 
 def discard(office: Engine, settings: Settings, digests: Collection[str]) -> None:

@@ -1,0 +1,99 @@
+"""Finds the version of a draft that the delegates had at the vote, and reads its words."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from sqlalchemy import exists, select
+
+from hub.meeting.base import Refused
+from office.documents.access import Reader, in_the_open, shelved
+from office.documents.pipeline.tables import unfinished
+from office.documents.rules import Kind, State
+from office.documents.tables import documents, pages, versions
+from office.kit.changes import history
+from office.kit.files.content import key_of
+from office.kit.files.store import open_store, store_errors
+from office.kit.files.tables import files
+from office.kit.jobs.tables import ACTIVE, jobs
+from office.official.document import Table
+from office.official.files import read_blocks
+from office.record.resolutions.text.extracting import extracted, read_pages
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable
+
+    from sqlalchemy import ColumnElement, Connection, Engine, Row
+
+    from hub.settings import Settings
+    from office.official.document import Block
+    from office.record.resolutions.decided import Decided
+
+KEPT = in_the_open(Reader(person="", roles=frozenset()))
+
+
+def drafts_in(session: int, items: Iterable[str]) -> ColumnElement[bool]:
+    """Return the condition on the shelf that a version is a draft in one of these dossiers."""
+    own = (documents.c.session == session) & documents.c.item.in_(items)
+    return own & (documents.c.kind == Kind.DRAFT_RESOLUTION) & KEPT
+
+
+def at_the_vote(connection: Connection, session: int, decided: Decided) -> list[Row[Any]]:
+    """Return the version of each draft that was with the delegates, the likeliest last."""
+    early = drafts_in(session, decided.dossiers) & (versions.c.issued_at <= decided.at)
+    rows = connection.execute(shelved(early).order_by(versions.c.number)).all()
+    last = {row.document: row for row in rows if not _withdrawn_by(connection, row, decided.at)}
+    return sorted(last.values(), key=lambda row: (row.item == decided.item, row.issued_at))
+
+
+def _withdrawn_by(connection: Connection, row: Row[Any], moment: int) -> bool:
+    past = history(connection, versions, row.id) if row.state == State.WITHDRAWN else []
+    return any(one.at <= moment and (one.after or {}).get("state") == row.state for one in past)
+
+
+def version_of(connection: Connection, id: int | None) -> Row[Any] | None:
+    return connection.execute(shelved((versions.c.id == id) & KEPT)).first()
+
+
+def is_in_work(connection: Connection, rendition: int) -> bool:
+    """Say whether a file's pages are still being made, or its scans read."""
+    queued = exists().where(jobs.c.id == unfinished.c.job, jobs.c.state.in_(ACTIVE))
+    return bool(
+        connection.scalar(select(unfinished.c.job).filter_by(rendition=rendition).where(queued))
+    )
+
+
+def read(office: Engine, settings: Settings, version: Row[Any]) -> dict[str, Any]:
+    """Return the columns of a text that a version fills. For a job: it may take seconds."""
+    if version.rendition_state != "ready":
+        return {"draft": [], "doubts": []}
+    with office.connect() as connection:
+        type = connection.scalar(select(files.c.type).filter_by(digest=version.source))
+        own = select(*pages.c["paragraphs", "scanned"]).filter_by(rendition=version.rendition)
+        stored = connection.execute(own.order_by(pages.c.number)).all()
+        annexed = _has_annexes(connection, version)
+    blocks = _from_word(settings, version.source) if type == "docx" else []
+    title, draft = extracted(blocks or read_pages([page.paragraphs for page in stored]))
+    tables = any(isinstance(one.block, Table) or one.annex for one in draft)
+    doubts = {
+        "scan": not blocks and any(page.scanned for page in stored),
+        "layout": not blocks and tables,
+        "annexes": annexed and not any(one.annex for one in draft),
+    }
+    found = {"draft": draft, "doubts": [why for why in doubts if doubts[why]]}
+    return found | ({"title": title} if title else {})
+
+
+def _from_word(settings: Settings, digest: str) -> list[Block]:
+    """A file that only LibreOffice can open is read from its pages instead."""
+    with store_errors():
+        content = b"".join(open_store(settings).read(key_of(digest)))
+    try:
+        return read_blocks(content)
+    except Refused:
+        return []
+
+
+def _has_annexes(connection: Connection, version: Row[Any]) -> bool:
+    own = {"session": version.session, "item": version.item, "kind": Kind.ANNEX}
+    return bool(connection.scalar(select(documents.c.id).filter_by(**own).limit(1)))

@@ -1,0 +1,81 @@
+"""What the office decides about a resolution is logged. Its words are not, to be erasable."""
+
+from sqlalchemy import (
+    JSON,
+    BigInteger,
+    Boolean,
+    Column,
+    Date,
+    ForeignKey,
+    Integer,
+    Table,
+    Text,
+    UniqueConstraint,
+)
+
+from db.tables import office
+
+resolutions = Table(
+    "resolution",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("session", Integer, nullable=False),
+    Column("item", Text, nullable=False),
+    # NULL until somebody chooses or submits: the guess applies.
+    Column("normative", Boolean),
+    Column("recipients", JSON(none_as_null=True)),
+    Column("effective", Date),
+    Column("expires", Date),  # the last day in force
+    Column("paper", Integer),  # the outgoing paper last submitted
+    Column("submitted_on", Text, nullable=False, default=""),  # the `basis` it had then
+    Column("document", Integer),  # the signed paper in the dossier
+    UniqueConstraint("session", "item"),
+    sqlite_autoincrement=True,
+)
+
+texts = Table(
+    "resolution_text",
+    office,
+    Column("id", ForeignKey(resolutions.c.id), primary_key=True, autoincrement=False),
+    Column("basis", Text, nullable=False),  # a mark of the votes that adopt it; "" if none does
+    Column("title", Text, nullable=False, default=""),
+    Column("version", Integer),  # of the document that the draft is read from
+    Column("chosen", JSON(none_as_null=True)),  # an `Edit`, if somebody chose or typed the draft
+    Column("reading", Boolean, nullable=False, default=False),
+    Column("issued_at", BigInteger),  # when the delegates got this very draft
+    Column("draft", JSON, nullable=False, default=[]),  # of `Piece`
+    Column("doubts", JSON, nullable=False, default=[]),
+    Column("edits", JSON, nullable=False, default=[]),  # of `Edit`
+    Column("locked", JSON(none_as_null=True)),  # the `Official` that was submitted
+    Column("notation", Text, nullable=False, default=""),  # for the search, once it is issued
+    Column("day", Date),
+)
+
+relations = Table(
+    "resolution_relation",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("resolution", ForeignKey(resolutions.c.id), nullable=False),
+    Column("kind", Text, nullable=False),
+    Column("notation", Text, nullable=False),  # of the other one, which need not be kept here
+    Column("year", Integer, nullable=False),  # "12/NQ-HĐND" comes again each year
+    UniqueConstraint("resolution", "notation", "year"),
+    sqlite_autoincrement=True,
+)
+
+usual_recipients = Table(
+    "resolution_recipients",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("normative", Boolean, nullable=False, unique=True),
+    Column("recipients", JSON, nullable=False),
+    sqlite_autoincrement=True,
+)
+
+# How far each session's journal has been looked through for votes.
+watched = Table(
+    "resolution_watched",
+    office,
+    Column("id", Integer, primary_key=True, autoincrement=False),  # the session
+    Column("number", Integer, nullable=False),
+)

@@ -1,0 +1,146 @@
+"""Finds a draft's own words between its letterhead and its signature, and its annexes."""
+
+from __future__ import annotations
+
+import re
+from itertools import groupby, pairwise
+from typing import TYPE_CHECKING
+
+from msgspec.structs import replace
+
+from office.documents.compare.breaks import DRAFT_LABEL, unbroken
+from office.documents.content import Word
+from office.official.document import Annex, Block, Paragraph, Style, Table
+from office.record.resolutions.text.pieces import BASIS, Piece, mark_in, paragraph, tidy, typed
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Sequence
+
+_BEGINS = re.compile(r"Căn cứ |QUYẾT NGHỊ\b|Điều 1\s*[.:]")
+_SIGNED = re.compile(r"(^|\| )(Nơi nhận\b|(TM\. |KT\. )?CHỦ (TỊCH|TỌA|TOẠ)( KỲ HỌP)?( \||$))")
+_ANNEX = re.compile(r"(?i:phụ lục|biểu (số|mẫu))\b|QUY (ĐỊNH|CHẾ)|DANH (MỤC|SÁCH)|NỘI QUY")
+_LABEL = re.compile(r"phụ lục(?: số)?(?: [\dIVX]+)?[.:]?", re.IGNORECASE)
+_ATTACHMENT = re.compile(r"PHỤ LỤC\b|QUY (ĐỊNH|CHẾ)$")
+_ATTACHED = re.compile(r"(\((?:ban hành )?kèm theo Nghị quyết) số.*\)", re.IGNORECASE)
+_COUNCIL = re.compile(r"HỘI ĐỒNG NHÂN DÂN|HĐND|.*KỲ HỌP|_+$|-+$")
+_MOTTO = re.compile(r"CỘNG H[ÒO][AÀ] XÃ HỘI")
+SHORT = 60  # letters: a name or a heading, not a line that a page has cut
+
+
+def extracted(blocks: Sequence[Block]) -> tuple[str, list[Piece]]:
+    """Return the title that a draft gives itself, if any, and its pieces."""
+    pieces = [Piece(f"p{at}", _set(block)) for at, block in enumerate(blocks, 1)]
+    pieces = [one for one in pieces if not _is_label(one)]
+    start = next((at for at, one in enumerate(pieces) if _begins_body(one)), 0)
+    head, rest = pieces[:start], pieces[start:]
+    end = next((at for at, one in enumerate(rest) if _ends_body(one)), len(rest))
+    return _title(head), [*_with_bases(rest[:end]), *_annexes(rest[end:])]
+
+
+def _set(block: Block) -> Block:
+    if isinstance(block, Table):  # a row is typed in one line
+        heads, *rows = (tuple(map(tidy, row)) for row in (block.heads, *block.rows))
+        return replace(block, heads=heads, rows=tuple(rows))
+    if not isinstance(block, Paragraph):
+        return block
+    return paragraph(_ATTACHED.sub(r"\1 này)", tidy(block.text)), block)
+
+
+def _is_label(piece: Piece) -> bool:
+    bare = piece.text.strip("| ")
+    return isinstance(piece.block, Paragraph) and (not bare or bool(DRAFT_LABEL.fullmatch(bare)))
+
+
+def _begins_body(piece: Piece) -> bool:
+    sentence = len(piece.text) > SHORT and piece.text.endswith((".", ";", ":"))
+    return sentence or bool(_BEGINS.match(piece.text))
+
+
+def _ends_body(piece: Piece) -> bool:
+    first = piece.text.partition("\n")[0]
+    return bool(_SIGNED.search(first) or _LABEL.fullmatch(first) or _ATTACHMENT.match(first))
+
+
+def _title(head: Sequence[Piece]) -> str:
+    texts = [one.text for one in head if isinstance(one.block, Paragraph)]
+    kind = next((at for at, text in enumerate(texts) if text == "NGHỊ QUYẾT"), len(texts))
+    words = []
+    for text in texts[kind + 1 :]:
+        if text.isupper() and _COUNCIL.match(text):
+            break
+        words.append(text.strip("_- "))
+    return tidy(" ".join(words))
+
+
+def _with_bases(body: Sequence[Piece]) -> Iterator[Piece]:
+    before = True
+    for piece in body:
+        before = before and not (piece.text.startswith("QUYẾT NGHỊ") or mark_in(piece.text)[0])
+        if before and isinstance(piece.block, Paragraph) and BASIS.match(piece.text):
+            yield replace(piece, block=replace(piece.block, style=Style.BASIS))
+        else:
+            yield piece
+
+
+def _annexes(tail: Sequence[Piece]) -> list[Piece]:
+    """Whatever is more than recipients and signature is kept: a lost annex would go unnoticed."""
+    start = next((at for at, one in enumerate(tail) if not _is_signature(one)), len(tail))
+    return [replace(one, annex=True) for one in tail[start:] if not _MOTTO.search(one.text)]
+
+
+def _is_signature(piece: Piece) -> bool:
+    if _ANNEX.match(piece.text):
+        return False
+    if _SIGNED.search(piece.text) or _MOTTO.search(piece.text):
+        return True
+    if not isinstance(piece.block, Paragraph):
+        return piece.text.startswith("| -")
+    return piece.text.startswith(("-", "–", "+")) or len(piece.text) < SHORT
+
+
+def annexes_in(pieces: Sequence[Piece]) -> Iterator[Annex]:
+    """The form prints `Phụ lục II` itself, so the line below such a label is the title."""
+    parts: list[list[Block]] = []
+    for piece in (one for one in pieces if one.annex):
+        if _LABEL.fullmatch(piece.text):
+            parts.append([])
+        elif not parts or (parts[-1] and _ATTACHMENT.match(piece.text)):
+            parts.append([piece.block])
+        else:
+            parts[-1].append(piece.block)
+    for first, *rest in filter(None, parts):
+        titled = isinstance(first, Paragraph)
+        yield Annex(getattr(first, "text", ""), tuple(rest) if titled else (first, *rest))
+
+
+def read_pages(pages: Sequence[Sequence[Sequence[Sequence[object]]]]) -> list[Block]:
+    """Return the blocks of stored pages, each a list of paragraphs of words with their boxes."""
+    texts = ["\n".join(_lines([[Word._make(w) for w in p] for p in page if p])) for page in pages]
+    lines: list[str] = []
+    for page, text in unbroken(texts, [])[0]:
+        if page and lines and _goes_on(lines[-1], text):
+            lines[-1] += f" {text}"
+        elif page:  # page 0 holds the running heads
+            lines.append(text)
+    return typed("\n".join(lines))
+
+
+def _lines(paragraphs: list[list[Word]]) -> Iterator[str]:
+    """Paragraphs side by side are a row, and rows of as many cells below each other a table."""
+    rows = [paragraphs[:1]]
+    for left, right in pairwise(paragraphs):
+        beside = right[0].x > left[0].x and abs(right[0].y - left[0].y) < left[0].height
+        rows[-1:] = [[*rows[-1], right]] if beside else [rows[-1], [right]]
+    for width, run in groupby(rows, len):
+        cells = [[" ".join(word.text for word in cell) for cell in row] for row in run]
+        if width > 1 and len(cells) > 1:
+            yield from (f"| {' | '.join(row)} |" for row in cells)
+        else:
+            yield from (cell for row in cells for cell in row)
+
+
+def _goes_on(before: str, text: str) -> bool:
+    if before.endswith((".", ";", ":", "|", "”")) or text[0] in "|-" or mark_in(text)[0]:
+        return False
+    cut = len(before) > SHORT and mark_in(before)[0] != 1 and not before.isupper()
+    return text[0].islower() or (cut and not text.isupper() and not _BEGINS.match(text))

@@ -1,0 +1,123 @@
+"""Reads an amendment's words as an order. It must fit a known wording from end to end."""
+
+from __future__ import annotations
+
+import re
+from enum import Enum, auto
+
+from msgspec import Struct
+
+from office.documents.compare.clauses import Place
+from office.record.resolutions.text.pieces import below, tidy
+
+_ONE = r"(?:điều \d+[a-zđ]?|khoản \d+[a-zđ]?|điểm [a-zđ]\d?)(?!\w)\)?"
+_PLACE = rf"{_ONE}(?:,? (?:của )?{_ONE}){{0,2}}(?: (?:của )?dự thảo(?: nghị quyết)?)?"
+_NOUN = r"(?:(?:cụm từ|từ|số|câu|đoạn|nội dung|mức) )?"
+_AT = rf"(?:,? (?:tại|ở|trong) {_PLACE})?"
+_OLD, _NEW = (rf'{_NOUN}[“"«](?P<{name}>[^“”"«»]+)[”"»]' for name in ("old", "new"))
+_OPENING = rf"(?:(?:tại|ở) {_PLACE}[,:]? )?(?:đề nghị )?"
+_AS_FOLLOWS = r"(?: (?:với nội dung )?như sau:?| thành:?|:)\s*(?P<words>.+)"
+_ADD = "(?:bổ sung|thêm)(?: thêm)?"
+_NAMES = ("điều", "khoản", "điểm")
+
+
+class Verb(Enum):
+    """What an amendment does."""
+
+    REPLACE = auto()  # words by other words, or by none
+    INSERT = auto()  # words beside other words
+    REMOVE = auto()
+    REWRITE = auto()
+    ADD = auto()
+
+
+_WORDINGS = [
+    (verb, re.compile(_OPENING + wording, re.IGNORECASE | re.DOTALL))
+    for verb, wording in (
+        (
+            Verb.REPLACE,
+            rf"(?:thay(?: thế)?|sửa(?: đổi)?) {_OLD}{_AT} (?:bằng|thành) {_NEW}{_AT}\.?",
+        ),
+        (Verb.REPLACE, rf"(?:bãi bỏ|bỏ|xóa|xoá) {_OLD}{_AT}\.?"),
+        (Verb.INSERT, rf"{_ADD} {_NEW}(?: vào)? (?P<side>sau|trước) {_OLD}{_AT}\.?"),
+        (Verb.REMOVE, rf"(?:bãi bỏ|bỏ|xóa|xoá)(?: {_PLACE}| (?P<this>điều|khoản|điểm) này)\.?"),
+        (Verb.REWRITE, rf"sửa(?: đổi| lại)?(?:, bổ sung)?(?: {_PLACE})?{_AS_FOLLOWS}"),
+        (
+            Verb.ADD,
+            rf"{_ADD} {_PLACE}(?P<fresh> mới)?(?: vào {_PLACE})?"
+            rf"(?:(?: vào)? sau (?P<after>{_PLACE}))?{_AS_FOLLOWS}",
+        ),
+    )
+]
+
+
+class Order(Struct, frozen=True, kw_only=True):
+    """An amendment that leaves no doubt about what it wants."""
+
+    verb: Verb
+    place: Place
+    old: str = ""
+    new: str = ""
+    before: bool = False
+    after: str = ""  # the number of the unit that a new one follows
+    fresh: bool = False  # it is new even if its number is taken
+
+
+def place_in(*texts: str) -> Place | None:
+    """Return the one place that some words name; None if they name two."""
+    found: dict[str, str] = {}
+    for named in re.findall(_ONE, tidy(" ".join(texts)).lower()):
+        name, number = named.rstrip(")").split()
+        if found.setdefault(name, number) != number:
+            return None
+    return Place(*(found.get(name, "") for name in _NAMES))
+
+
+def order_of(place: str, text: str) -> Order | None:
+    """Return what an amendment orders, or None if a person must read it."""
+    place, words = tidy(place).rstrip("."), "\n".join(map(tidy, text.strip().splitlines()))
+    if place and not re.fullmatch(rf"(?:tại )?{_PLACE}", place, re.IGNORECASE):
+        return None
+    for verb, wording in _WORDINGS:
+        if found := wording.fullmatch(words):
+            return _order(verb, place, found)
+    return None
+
+
+def _order(verb: Verb, typed: str, found: re.Match[str]) -> Order | None:
+    said = {name: words for name, words in found.groupdict().items() if words}
+    frame = found.string
+    for name in said.keys() & {"old", "new", "words", "after"}:  # these name no place of its own
+        start, end = found.span(name)
+        frame = frame[:start] + " " * (end - start) + frame[end:]
+    place, after = place_in(typed, frame), place_in(said.get("after", ""))
+    if place and after and after.level:
+        place = _beside(place, after)
+    new = _unquoted(said["words"]) if "words" in said else said.get("new", "")
+    if place is None or after is None or new is None:
+        return None
+    if "this" in said and _NAMES.index(said["this"].lower()) + 1 != place.level:
+        return None
+    return Order(
+        verb=verb,
+        place=place,
+        old=said.get("old", ""),
+        new=new,
+        before=said.get("side", "").lower() == "trước",
+        after=after.own,
+        fresh="fresh" in said,
+    )
+
+
+def _beside(place: Place, after: Place) -> Place | None:
+    """Complete a new unit's place by that of the one it follows."""
+    above = list(zip(place, after, strict=True))[: place.level - 1]
+    if place.level != after.level or any(own and other and own != other for own, other in above):
+        return None
+    return below(Place(*(own or other for own, other in above)), place.level, place.own)
+
+
+def _unquoted(words: str) -> str | None:
+    """Without quotation marks nobody can say where the new text ends and its reasons begin."""
+    found = re.fullmatch(r'[“"«]([^“”"«»]+)[”"»]\.?', words.strip())
+    return found[1].strip() if found else None
