@@ -27,6 +27,7 @@ COMMANDS = {  # and the module of each
     "documents": "documents",
     "verify": "verify",
     "export": "export",
+    "minutes": "minutes",
     "questions": "questions",
     "backup": "backup",
     "restore": "restore",

@@ -45,8 +45,7 @@ def signers_of(minutes: Minutes, chosen: dict[str, str]) -> tuple[Signer, ...]:
 
 
 def recipients_in(typed: str) -> tuple[str, ...]:
-    """The paper sets its own dashes and stops."""
-    return tuple(filter(None, (tidy(one).strip("-–•;. ") for one in typed.splitlines())))
+    return tuple(filter(None, map(tidy, typed.splitlines())))
 
 
 def official_of(minutes: Minutes, entries: Sequence[Entry], recipients: str, now: int) -> Official:
@@ -64,6 +63,7 @@ def official_of(minutes: Minutes, entries: Sequence[Entry], recipients: str, now
         recipients=() if minutes.closed else recipients_in(recipients),
         mark=export.mark,
         made_at=now,
+        language=minutes.language,
     )
 
 

@@ -1,4 +1,4 @@
-"""Reads the minutes as they stand: drafted, on their way to signature, issued or being corrected."""
+"""Reads the minutes as they stand: drafted, submitted, issued or being corrected."""
 
 from __future__ import annotations
 
@@ -129,9 +129,16 @@ def _drafted(connection: Connection, account: Account, language: str) -> list[En
 
 
 def _hands(connection: Connection, account: Account, layer: str) -> list[Hand]:
-    own = select(edits).filter_by(session=account.session, layer=layer, holds=True)
-    rows = connection.execute(own.order_by(edits.c.id)).mappings()
-    return [msgspec.convert(one, Hand) for one in rows if one["item"] not in account.secret]
+    """A new line below one that was taken back moves up."""
+    own = select(edits).filter_by(session=account.session, layer=layer).order_by(edits.c.id)
+    hands, gone = [], dict[str, str]()
+    for row in connection.execute(own).mappings():
+        after = gone.get(row["after"], row["after"])
+        if row["holds"] and row["item"] not in account.secret:
+            hands.append(msgspec.convert({**row, "after": after}, Hand))
+        elif after:
+            gone[row["key"]] = after
+    return hands
 
 
 def wording_of(connection: Connection, language: str) -> Wording:

@@ -65,8 +65,8 @@ class Entry(Struct, frozen=True):
 
     @property
     def seen(self) -> str:
-        """What a form carries, to find out whether a colleague has changed the line meanwhile."""
-        return mark(self.line.paragraph) if self.pending else "untouched"
+        """What a form carries, to find out whether the line has changed meanwhile."""
+        return mark(self.line.paragraph)
 
 
 def tidy(typed: str) -> str:

@@ -7,7 +7,6 @@ from difflib import SequenceMatcher
 from itertools import zip_longest
 from typing import TYPE_CHECKING
 
-import msgspec
 from msgspec import Struct
 from msgspec.structs import replace
 from sqlalchemy import select
@@ -15,17 +14,16 @@ from sqlalchemy import select
 from db.engine import write
 from hub.meeting.base import Refused
 from office.kit.form_marks import mark_of
-from office.official.document import Paragraph, Picture, Table
-from office.official.files import read_blocks
+from office.official.document import Paragraph, Table
 from office.record.minutes.rules import mark, plain
 from office.record.minutes.tables import handouts
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
+    from collections.abc import Collection, Iterator, Sequence
 
     from sqlalchemy import Connection, Engine
 
-    from office.official.document import Official
+    from office.official.document import Block, Official
     from office.record.account import Account
     from office.record.minutes.rules import Entry
 
@@ -50,14 +48,6 @@ class Proposal(Struct, frozen=True):
     clash: bool
 
 
-class Read(Struct, frozen=True):
-    """The body of a file, or why it can't be read."""
-
-    paragraphs: tuple[Paragraph, ...] = ()
-    flattened: bool = False  # it has tables or pictures, which the lines can't hold
-    refusal: tuple[str, dict[str, object]] | None = None
-
-
 def hand_out(office: Engine, account: Account, paper: Official, now: int) -> Official:
     """Note what a paper holds, and return it with keys that lead to the note."""
     paragraphs = [one for one in paper.blocks if isinstance(one, Paragraph)]
@@ -73,23 +63,17 @@ def hand_out(office: Engine, account: Account, paper: Official, now: int) -> Off
     return replace(paper, blocks=tuple(keyed))
 
 
-def encoded_body(docx: bytes) -> bytes:
-    """Read a file, in a child process."""
-    try:
-        found = read_blocks(docx)
-    except Refused as refused:
-        return msgspec.json.encode(Read(refusal=(refused.reason, dict(refused.values))))
-    paragraphs: list[Paragraph] = []
-    for block in found:
+def paragraphs_in(blocks: Sequence[Block]) -> list[Paragraph]:
+    """Return a body as lines: a table row by row, and no pictures."""
+    found: list[Paragraph] = []
+    for block in blocks:
         if isinstance(block, Table):
-            rows = (block.heads, *block.rows)
-            paragraphs += (Paragraph("; ".join(filter(None, row))) for row in rows)
-        elif not isinstance(block, Picture):
-            paragraphs.append(block)
-    if len(paragraphs) > MOST_PARAGRAPHS:
-        return msgspec.json.encode(Read(refusal=("minutes.file_long", {})))
-    flattened = not all(isinstance(block, Paragraph) for block in found)
-    return msgspec.json.encode(Read(tuple(one for one in paragraphs if plain(one).text), flattened))
+            found += (Paragraph("; ".join(filter(None, row))) for row in (block.heads, *block.rows))
+        elif isinstance(block, Paragraph):
+            found.append(block)
+    if len(found) > MOST_PARAGRAPHS:
+        raise Refused("minutes.file_long")
+    return [one for one in found if plain(one).text]
 
 
 def changes_in(
@@ -129,12 +113,23 @@ def proposals(
     found, places, homeless = [], set(known), 0
     for wish, went_out in changes:
         if entry := known.get(wish.key):
-            if (here := mark(entry.line.paragraph)) != mark(wish.paragraph):
+            if entry.seen != mark(wish.paragraph):
                 wanted = replace(wish, seen=entry.seen, after="")
-                found.append(Proposal(wanted, entry.line.text, here != went_out))
+                found.append(Proposal(wanted, entry.line.text, entry.seen != went_out))
         elif wish.after in places:
             found.append(Proposal(wish, "", clash=False))
             places.add(wish.key)
         else:
             homeless += bool(wish.paragraph.text)
     return found, homeless
+
+
+def ticked(offered: Sequence[Proposal], taken: Collection[str]) -> Iterator[Wish]:
+    """Return the chosen changes. A new line below one that is left out moves up."""
+    left: dict[str, str] = {}
+    for place, wish in enumerate(one.wish for one in offered):
+        after = left.get(wish.after, wish.after)
+        if str(place) in taken:
+            yield replace(wish, after=after)
+        elif after:
+            left[wish.key] = after

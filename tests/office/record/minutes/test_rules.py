@@ -1,0 +1,142 @@
+"""Changes by hand keep their place and say when the journal disagrees; Word loses nothing."""
+
+import pytest
+from msgspec.structs import replace
+
+from hub.catalogue import LANGUAGES
+from hub.meeting.base import Refused
+from office.kit.changes import change
+from office.official.document import Paragraph, Picture, Style, Table
+from office.official.files import official_docx, read_blocks
+from office.record.drafting import Line, Wording
+from office.record.minutes import beside, editing, paper, word
+from office.record.minutes.records import minutes_of
+from office.record.minutes.rules import Entry, Hand, lines_of, plain, tidy, with_hands
+from office.record.minutes.wording import PATH, spelled, stored_form
+from tests.hub.auth.hall import THE_HUB
+from tests.hub.record.records import everything
+from tests.office.record.accounts import account_of
+
+COUNT = Line(key="a", text="5 thuận, 2 chống. Đạt.", events=(2,), bold=("Đạt.",), figures=True)
+
+
+@pytest.fixture(scope="module")
+def account():
+    return account_of(everything())
+
+
+def hand(text, original=COUNT.text):
+    given = {"after": "", "item": "", "event": 2, "style": Style.BODY, "bold": (), "at": 0}
+    return Hand(key="a", original=original, text=text, reason="r", author="S1", **given)
+
+
+@pytest.mark.parametrize(
+    ("edit", "warning"),
+    [
+        (hand("Có 5 phiếu thuận và 2 phiếu chống. Đạt."), ""),
+        (hand("2 thuận, 5 chống. Đạt."), "figures"),
+        (hand("5 thuận, 2 chống. Không đạt."), "figures"),
+        (hand(""), "figures"),
+        (hand("4 thuận. Đạt.", original="4 thuận, 2 chống. Đạt."), "moved"),
+    ],
+)
+def test_a_change_that_contradicts_the_journal_is_named(edit, warning):
+    assert [one.warning for one in with_hands([Entry(COUNT, COUNT.text)], [edit])] == [warning]
+
+
+def test_a_change_outlives_its_line():
+    base = [Entry(replace(COUNT, key=str(n), events=(n,)), COUNT.text) for n in (1, 3)]
+    found = with_hands(base, [hand("Giữ lại")])
+    assert [(one.line.key, one.warning) for one in found] == [("1", ""), ("a", "lost"), ("3", "")]
+
+
+def test_pasted_text_becomes_one_paragraph():
+    assert tidy(" Ho\u0323p\0\r\n\tkín 5\u00a0% ") == "Họp kín 5\u00a0%"
+
+
+def minutes(office_db, account):
+    with office_db.connect() as connection:
+        return minutes_of(connection, account, "vi")
+
+
+def taken_back(office_db, account, blocks):
+    with change(office_db, THE_HUB, 1) as c:
+        now = minutes_of(c.connection, account, "vi")
+        changes = word.changes_in(c.connection, account, word.paragraphs_in(blocks))
+        offered, _ = word.proposals(changes, now.entries, account.secret)
+        editing.keep(c, now, word.ticked(offered, set(map(str, range(len(offered))))), "Word")
+    return len(offered)
+
+
+def test_whatever_is_done_in_word_comes_back_once(office_db, account):
+    before = minutes(office_db, account)
+    out = word.hand_out(office_db, account, paper.official_of(before, before.entries, "", 0), 0)
+    blocks = read_blocks(official_docx(out))
+    assert taken_back(office_db, account, blocks) == 0
+    blocks.insert(9, blocks.pop(2))
+    blocks[4:5] = [Paragraph("Gõ lại"), Paragraph("Đề mục", Style.HEADING), Paragraph("Thêm")]
+    blocks[12] = replace(blocks[12], bold=(blocks[12].text[:3],))
+    blocks[14:16] = [Table(("A", "B"), (("1", "2"),)), Picture(b"", "")]
+    del blocks[-2]
+    assert taken_back(office_db, account, blocks)
+    after = lines_of(minutes(office_db, account).entries)
+    assert [plain(one.paragraph) for one in after] == list(map(plain, word.paragraphs_in(blocks)))
+    assert taken_back(office_db, account, blocks) == 0
+
+
+def test_a_new_line_stays_in_place_when_the_one_above_is_taken_back(office_db, account):
+    first = word.Wish("hand:1", Paragraph("Một"), after="opening")
+    second = word.Wish("hand:2", Paragraph("Hai"), after="hand:1")
+    offered = [word.Proposal(one, "", clash=False) for one in (first, second)]
+    assert [one.after for one in word.ticked(offered, {"1"})] == ["opening"]
+    with change(office_db, THE_HUB, 1) as c:
+        editing.keep(c, minutes_of(c.connection, account, "vi"), [first, second], "r")
+        now = minutes_of(c.connection, account, "vi")
+        editing.take_back(c, now, "hand:1", now.entries[2].seen)
+    assert [one.line.key for one in minutes(office_db, account).entries[1:3]] == [
+        "opening",
+        "hand:2",
+    ]
+
+
+@pytest.mark.parametrize("language", LANGUAGES)
+def test_every_block_can_be_typed_as_it_is_shown(language):
+    for name, original in Wording(language).originals().items():
+        assert stored_form(language, name, original, spelled(language, original)) == original
+
+
+@pytest.mark.parametrize(
+    ("typed", "reason"),
+    [("[Kết luận] [ai đó]", "unknown"), ("{counts}", "unknown"), ("[ket luan]", "missing")],
+)
+def test_a_wrong_block_is_refused(typed, reason):
+    with pytest.raises(Refused) as refusal:
+        stored_form("vi", "result", Wording().originals()["result"], typed)
+    assert refusal.value.reason == f"minutes.{reason}_slot"
+
+
+def test_the_office_words_its_own_minutes(backoffice, account):
+    clerk, form = backoffice.clerk, f"{PATH}?opening#block-opening"
+    language = backoffice.doors.settings.language
+
+    def opening():
+        with backoffice.office.connect() as connection:
+            return minutes_of(connection, account, language).entries[1].line.text
+
+    usual = opening()
+    clerk.open(PATH)
+    assert clerk.fill_in(form, text="[không có]").status_code == 400
+    clerk.follow(clerk.fill_in(form, text="Khai mạc [KY HOP]."))
+    assert opening() == "Khai mạc Kỳ họp thứ 31."
+    clerk.follow(clerk.fill_in(form, original="1"))
+    assert opening() == usual
+    assert clerk.fill_in(PATH, days="nhiều").status_code == 400
+    for days in ("7", "15"):
+        clerk.follow(clerk.fill_in(PATH, days=days))
+        assert f'value="{days}"' in clerk.page
+
+
+def test_the_journal_of_a_line_is_in_plain_words(office_db, account):
+    lines = {one.line.key: one.line for one in minutes(office_db, account).entries}
+    own = [one.words for one in beside.journal_of(account, lines["opening"], "vi").moments if one.own]
+    assert own == ["Bắt đầu phiên họp"]
