@@ -31,6 +31,7 @@ SLICES = (
     "office.convening",
     "office.convening.comments",
     "office.opinions",
+    "office.record.minutes",
     "office.record.resolutions",
     "office.session.paper",
     "office.record.annexes",

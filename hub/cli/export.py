@@ -102,7 +102,7 @@ def note_export(arguments: Namespace, number: int, proven: Proven) -> None:
     note_given_out(arguments, number, public=arguments.public, head=proven.head.digest.hex())
 
 
-def note_given_out(arguments: Namespace, number: int, **detail: object) -> None:
+def note_given_out(arguments: Namespace, number: int, **detail: str | int | bool) -> None:
     """Write the row of the audit table; where it can't be written nothing is exported."""
     by, subject = By(HUB_ACTOR, ""), f"session {number}"
     try:

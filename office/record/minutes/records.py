@@ -132,12 +132,12 @@ def _hands(connection: Connection, account: Account, layer: str) -> list[Hand]:
     """A new line below one that was taken back moves up."""
     own = select(edits).filter_by(session=account.session, layer=layer).order_by(edits.c.id)
     hands, gone = [], dict[str, str]()
-    for row in connection.execute(own).mappings():
-        after = gone.get(row["after"], row["after"])
-        if row["holds"] and row["item"] not in account.secret:
-            hands.append(msgspec.convert({**row, "after": after}, Hand))
+    for row in connection.execute(own):
+        after = gone.get(row.after, row.after)
+        if row.holds and row.item not in account.secret:
+            hands.append(replace(msgspec.convert(row, Hand, from_attributes=True), after=after))
         elif after:
-            gone[row["key"]] = after
+            gone[row.key] = after
     return hands
 
 

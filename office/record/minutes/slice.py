@@ -1,6 +1,6 @@
 """Registers the minutes: the open part, the part of closed sittings, and the office's wording."""
 
-from office.kit.roles import HEARING, RECORDING, SET_UP
+from office.kit.roles import HEARING, RECORDING
 from office.kit.slice import Area, Entry, Page, Slice
 from office.record.minutes import carrying, demo, pages, submitting, word_pages, wording
 from office.record.minutes.secrecy import forget
@@ -28,12 +28,9 @@ SLICE = Slice(
         Page(f"{OPEN}/clip/{{speech}}", HEARING, pages.clip),
         Page(f"{OPEN}/submit", RECORDING, submitting.front, submitting.approve),
         Page(f"{OPEN}/carry", RECORDING, post=carrying.carry),
-        Page(wording.PATH, SET_UP, wording.front, wording.save),
+        Page(wording.PATH, RECORDING, wording.front, wording.save),
     ],
-    entries=[
-        Entry(Area.MINUTES, "minutes.title", OPEN),
-        Entry(Area.SETTINGS, "minutes.wording", wording.PATH),
-    ],
+    entries=[Entry(Area.MINUTES, "minutes.title", OPEN, also=wording.PATH)],
     jobs=[submitting.SUBMIT, demo.EDIT],
     today=today,
     made_secret=forget,

@@ -46,7 +46,7 @@ MORNING = (
     (CHAIR, OpenRegistration()),
     ("A5", AskToSpeak()),
     (CHAIR, lambda m: GiveFloor(request=last(m.requests))),
-    (CHAIR, lambda m: EndSpeech(speech=last(m.speeches))),
+    (CHAIR, lambda m: EndSpeech(speech=str(m.number))),
     (CLERK, PrepareVote(title="Mức hỗ trợ", form=Form.NAMED)),
     (CHAIR, lambda m: OpenVote(vote=last(m.votes))),
     *((who, lambda m: CastBallot(vote=last(m.votes), choice=Choice.FOR)) for who in sorted(SIX)),

@@ -1,5 +1,7 @@
 """The secretary chooses and changes lines while the draft grows around what they type."""
 
+from contextlib import contextmanager
+
 import pytest
 
 from hub.auth.doors import Door
@@ -10,14 +12,21 @@ from tests.pace import PATIENCE_MS
 pytestmark = pytest.mark.timeout(180)
 
 
-def test_typing_goes_on_while_the_draft_changes(office, chromium):
-    colleague = secretary_of(office, MORNING)
-    url, cookies = office.hub.url, office.hub.cookies("C1", Door.DESK)
+@contextmanager
+def at_the_desk(office, chromium, person):
+    url, cookies = office.hub.url, office.hub.cookies(person, Door.DESK)
     with chromium.new_context(base_url=url, viewport={"width": 1366, "height": 768}) as context:
         context.set_default_timeout(PATIENCE_MS)
         context.add_cookies([{"name": n, "value": v, "url": url} for n, v in cookies.items()])
         page, errors = context.new_page(), []
         page.on("pageerror", lambda error: errors.append(error))
+        yield page
+        assert not errors
+
+
+def test_typing_goes_on_while_the_draft_changes(office, chromium):
+    colleague = secretary_of(office, MORNING)
+    with at_the_desk(office, chromium, "C1") as page:
         page.clock.install()
         page.goto(MINUTES)
         page.locator('#draft [data-line^="speech:"]').click()
@@ -35,4 +44,3 @@ def test_typing_goes_on_while_the_draft_changes(office, chromium):
         page.wait_for_load_state()
         page.get_by_role("link", name="Chỗ sửa tay tiếp theo").click()
         page.get_by_text("Chỗ sửa tay 1 trong 2").wait_for()
-        assert not errors

@@ -1,7 +1,7 @@
 """From the growing draft to issued minutes and their correction, through a real hub."""
 
 import io
-from datetime import date
+from datetime import timedelta
 
 import docx
 import pytest
@@ -136,11 +136,26 @@ def through_word(secretary):
 
 def test_minutes_are_locked_returned_issued_corrected_and_carried_on(office, papers, capsys):
     secretary = secretary_of(office, WHOLE_DAY)
-    today = hall_time(machine_time()).date()
-    due = weekday("vi", date.fromordinal(today.toordinal() + 10), today.year).split()[-1]
+    closed = hall_time(office.meeting().sittings["B2"].closed_at)
+    due = weekday("vi", closed.date() + timedelta(days=10), closed.year).split()[-1]
     assert "Duyệt và trình ký biên bản" in page(secretary, "/office")
     assert due in secretary.text()
-    late = office.visitor("C1")
+    locked_and_returned(secretary, office.visitor("C1"), papers)
+    submit(secretary, papers)
+    issue_last(papers)
+    told = read_pdf(secretary.open(f"{MINUTES}/file?paper=2&pdf").content)
+    assert all(words in told for words in ("Nhà khách", "Chính phủ", "Phụ lục", "THƯ KÝ"))
+    assert BEHIND_DOORS not in told
+    corrected(secretary, papers)
+    carried(office, secretary, papers)
+    out = office.hub.data / "out"
+    assert main(["minutes", "1", "--data", str(office.hub.data), "--out", str(out)]) == 0
+    assert {"bien-ban.pdf", "bien-ban-dinh-chinh-1.docx"} < {one.name for one in out.iterdir()}
+    assert office.audited(Act.EXPORTED) == [("hub", "session 1")]
+    assert "bien-ban.docx" in capsys.readouterr().out
+
+
+def locked_and_returned(secretary, late, papers):
     page(late, SUBMIT)
     secretary.follow(write(secretary, "venue", "Địa điểm: Nhà khách."))
     late.fill_in(SUBMIT)
@@ -154,18 +169,6 @@ def test_minutes_are_locked_returned_issued_corrected_and_carried_on(office, pap
         flow.give_back(c, 1, "Thiếu tên khách")
     assert "Thiếu tên khách" in page(secretary)
     assert "Sửa và trình lại" in page(secretary, "/office")
-    submit(secretary, papers)
-    issue_last(papers)
-    told = read_pdf(secretary.open(f"{MINUTES}/file?paper=2&pdf").content)
-    assert all(words in told for words in ("Nhà khách", "Chính phủ", "Phụ lục", "THƯ KÝ"))
-    assert BEHIND_DOORS not in told
-    corrected(secretary, papers)
-    carried(office, secretary, papers)
-    out = office.hub.data / "out"
-    assert main(["minutes", "1", "--data", str(office.hub.data), "--out", str(out)]) == 0
-    assert {"bien-ban.pdf", "bien-ban-dinh-chinh-1.docx"} < {one.name for one in out.iterdir()}
-    assert office.audited(Act.EXPORTED) == [("hub", "session 1")]
-    assert "bien-ban.docx" in capsys.readouterr().out
 
 
 def corrected(secretary, papers):

@@ -138,5 +138,7 @@ def test_the_office_words_its_own_minutes(backoffice, account):
 
 def test_the_journal_of_a_line_is_in_plain_words(office_db, account):
     lines = {one.line.key: one.line for one in minutes(office_db, account).entries}
-    own = [one.words for one in beside.journal_of(account, lines["opening"], "vi").moments if one.own]
+    own = [
+        one.words for one in beside.journal_of(account, lines["opening"], "vi").moments if one.own
+    ]
     assert own == ["Bắt đầu phiên họp"]
