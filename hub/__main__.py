@@ -38,6 +38,8 @@ COMMANDS = {  # and the module of each
     "rules": "rules",
     "recordings": "recordings",
     "search": "search",
+    "signatures": "signatures",
+    "token": "token",
 }
 
 INTERRUPTED, CLOSED_PIPE = 128 + 2, 128 + 13  # as shells count the signals INT and PIPE

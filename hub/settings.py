@@ -36,6 +36,8 @@ Origin = Annotated[str, Meta(pattern=r"(?i)^\s*https?://[^/\s]+/?\s*$")]
 Postgres = Annotated[str, Meta(pattern=r"^$|^postgres(ql)?://|^\s*\w+\s*=")]
 Redis = Annotated[str, Meta(pattern=r"^$|^(rediss?|unix)://")]
 Relay = Annotated[str, Meta(pattern=r"^(turn|stun)s?:\S+$")]
+# Passwords go there, so without TLS it must be on this machine.
+Service = Annotated[str, Meta(pattern=r"^$|^https://\S+$|^http://127\.0\.0\.1(:\d+)?(/\S*)?$")]
 Token = Annotated[str, Meta(pattern="^$|^.{32,}$")]  # what nobody guesses, or nothing
 
 
@@ -93,6 +95,13 @@ class Settings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, di
     s3_secret_key: str = ""
     s3_region: str = "us-east-1"
 
+    signing_roots_at: str = ""  # the folder of trusted certificates; none: in the data folder
+    signing_seal_name: str = ""  # in the organisation's certificate; none: the council's name
+    signing_token_port: Annotated[int, Meta(ge=0, le=65_535)] = 0  # on signers' PCs; none: no token
+    signing_remote_url: Service = ""
+    signing_time_url: Annotated[str, Meta(pattern=r"^$|^https?://\S+$")] = ""
+    signing_long_term: bool = False
+
     totp_required: bool = True
     password_length: Annotated[int, Meta(ge=1, le=128)] = 12
     pin_length: Annotated[int, Meta(ge=4, le=12)] = 6
@@ -147,6 +156,11 @@ class Settings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, di
     def files_dir(self) -> Path:
         """Where the office's files are kept, unless in an S3 store."""
         return Path(self.files_at) if self.files_at else self.data_dir / "files"
+
+    @property
+    def signing_roots_dir(self) -> Path:
+        """Where the certificates of trusted authorities are."""
+        return Path(self.signing_roots_at) if self.signing_roots_at else self.data_dir / "trusted"
 
     @property
     def recordings_dir(self) -> Path:

@@ -37,6 +37,7 @@ SLICES = (
     "office.record.annexes",
     "office.session.recordings",
     "office.record.transcripts",
+    "office.signing",
     "office.registers",
     "office.outgoing",
     "office.accounts",

@@ -10,6 +10,7 @@ from sqlalchemy import select
 
 from hub.meeting.base import Refused
 from office.kit.derived_columns import keys_of
+from office.kit.notices import notify
 from office.kit.registry import slices
 from office.official.document import Signer
 from office.outgoing.sending import add_recipients, addressees
@@ -76,6 +77,7 @@ def submit(c: Change, paper: Submission, owner: str) -> int:
     made = _insert(c, values | {"state": state, "owner": owner, "signer": signer})
     for one in paper.signers:
         c.insert(signers, outgoing=made, **structs.asdict(one))
+    _tell_next_signer(c, made, paper.title)
     return made
 
 
@@ -99,6 +101,13 @@ def add_signature(c: Change, paper: int, field: str, before: str, after: str) ->
     c.update(signers, signer.id, signed_at=c.now)
     state = State.SIGNING if next_signer(c.connection, paper) else State.SIGNED
     c.update(outgoing, paper, pdf=after, state=state)
+    _tell_next_signer(c, paper, row.title)
+
+
+def _tell_next_signer(c: Change, paper: int, title: str) -> None:
+    signer, link = next_signer(c.connection, paper), f"/office/signing/{paper}"
+    if signer and signer.person:
+        notify(c.connection, signer.person, "signing.notice_turn", c.now, link=link, title=title)
 
 
 def give_back(c: Change, paper: int, reason: str) -> None:

@@ -1,11 +1,11 @@
 """Registers the first page."""
 
 from hub.auth.posts import POST_HOLDERS
-from office.kit.roles import OFFICE
+from office.kit.roles import TRYING
 from office.kit.slice import Area, Entry, Page, Slice
 from office.today import pages
 
 SLICE = Slice(
-    pages=[Page("/office", OFFICE | POST_HOLDERS, get=pages.front)],
+    pages=[Page("/office", TRYING | POST_HOLDERS, get=pages.front)],
     entries=[Entry(Area.TODAY, "areas.today", "/office", count=pages.count)],
 )

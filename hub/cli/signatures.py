@@ -1,0 +1,49 @@
+"""Says who signed a PDF, and whether it has changed since."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+import msgspec
+
+from hub.catalogue import text
+from hub.cli import Stopped, command_parser, path, settings_in, spoken_language
+
+if TYPE_CHECKING:
+    from argparse import Namespace
+
+    from hub.cli import Subparsers
+
+NOT_VALID = 1
+
+
+def add_parser(subparsers: Subparsers) -> None:
+    parser, language = command_parser(subparsers, "signatures", run), spoken_language()
+    parser.add_argument(
+        "file", type=path, metavar="FILE", help=text(language, "cli.signatures_file")
+    )
+    about = text(language, "cli.signatures_roots")
+    parser.add_argument("--roots", type=path, metavar="DIR", help=about)
+
+
+def run(arguments: Namespace) -> int:
+    """End with 0 only if the file is unchanged and every signer is trusted."""
+    from office.signing.apart import quieten
+    from office.signing.checking import check_pdf
+    from office.signing.report import Verdict
+
+    given = {"signing_roots_at": str(arguments.roots)} if arguments.roots else {}
+    settings, language = settings_in(arguments.data, **given), spoken_language()
+    try:
+        pdf = arguments.file.read_bytes()
+    except OSError as wrong:
+        raise Stopped("cli.no_file", file=arguments.file, reason=wrong) from wrong
+    quieten()
+    report = check_pdf(pdf, settings)
+    if arguments.json:
+        print(msgspec.json.encode(report).decode())
+    else:
+        print(report.headline(language), report.advice(language), sep="\n")
+        for one in report.signatures:
+            print(f"\n{one.called(language)}", *one.lines(language), sep="\n  ")
+    return 0 if report.verdict is Verdict.VALID else NOT_VALID

@@ -1,0 +1,1 @@
+"""Signatures on outgoing papers, and the check of any signed PDF."""

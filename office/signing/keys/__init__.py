@@ -1,0 +1,1 @@
+"""The ways to reach a private key, which the hub never keeps."""

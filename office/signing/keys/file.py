@@ -1,0 +1,73 @@
+"""A key in a PKCS#12 file that came with the request, and a test key made on the spot."""
+
+from __future__ import annotations
+
+from datetime import UTC, datetime, timedelta
+from functools import cached_property
+from typing import TYPE_CHECKING
+
+from cryptography import x509
+from cryptography.exceptions import UnsupportedAlgorithm
+from cryptography.hazmat.primitives.asymmetric import ec, padding, rsa
+from cryptography.hazmat.primitives.hashes import SHA256
+from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, pkcs12
+from cryptography.x509.oid import NameOID
+from msgspec import Struct
+
+from hub.meeting.base import Refused
+from office.signing.stamps import TEST_MARK
+
+if TYPE_CHECKING:
+    from cryptography.hazmat.primitives.asymmetric.types import PrivateKeyTypes
+
+NAME_BYTES = 64  # X.509 has no room for more
+SIGNS_ONLY = x509.KeyUsage(True, True, False, False, False, False, False, False, False)
+
+
+class FileKey(Struct, frozen=True, dict=True):
+    content: bytes
+    password: str
+
+    def __repr__(self) -> str:
+        return "FileKey(…)"
+
+    def chain(self) -> tuple[bytes, ...]:
+        return tuple(one.public_bytes(Encoding.DER) for one in self._opened[1])
+
+    def sign(self, data: bytes) -> bytes:
+        key = self._opened[0]
+        if isinstance(key, rsa.RSAPrivateKey):
+            return key.sign(data, padding.PKCS1v15(), SHA256())
+        if isinstance(key, ec.EllipticCurvePrivateKey):
+            return key.sign(data, ec.ECDSA(SHA256()))
+        raise Refused("signing.key_kind")
+
+    @cached_property
+    def _opened(self) -> tuple[PrivateKeyTypes, list[x509.Certificate]]:
+        try:
+            found = pkcs12.load_key_and_certificates(self.content, self.password.encode() or None)
+        except (ValueError, UnsupportedAlgorithm):
+            raise Refused("signing.file_locked") from None
+        key, own, others = found
+        if key is None or own is None:
+            raise Refused("signing.file_without_key")
+        return key, [own, *others]
+
+
+def trial_key(name: str) -> FileKey:
+    """Return a new key whose certificate says that it is for tests. Nobody keeps it."""
+    key, now = ec.generate_private_key(ec.SECP256R1()), datetime.now(UTC)
+    short = name.encode()[:NAME_BYTES].decode(errors="ignore") or TEST_MARK
+    parts = ((NameOID.ORGANIZATION_NAME, TEST_MARK), (NameOID.COMMON_NAME, short))
+    subject = x509.Name(x509.NameAttribute(*part) for part in parts)
+    certificate = x509.CertificateBuilder(
+        issuer_name=subject,
+        subject_name=subject,
+        public_key=key.public_key(),
+        serial_number=x509.random_serial_number(),
+        not_valid_before=now - timedelta(days=1),
+        not_valid_after=now + timedelta(days=365),
+    )
+    signed = certificate.add_extension(SIGNS_ONLY, critical=True).sign(key, SHA256())
+    packed = pkcs12.serialize_key_and_certificates(None, key, signed, None, NoEncryption())
+    return FileKey(packed, "")

@@ -1,0 +1,103 @@
+"""Which authorities are trusted, and whether a certificate may sign."""
+
+from __future__ import annotations
+
+import asyncio
+from contextlib import suppress
+from datetime import UTC, datetime, timedelta
+from typing import TYPE_CHECKING, Any
+
+from asn1crypto import pem, x509
+from pyhanko_certvalidator import CertificateValidator, ValidationContext
+from pyhanko_certvalidator.errors import PathError, RevokedError, ValidationError
+
+from hub.meeting.base import Refused
+from hub.meeting.rules.day_count import HALL_ZONE
+from office.signing.stamps import TEST_MARK
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Iterator, Sequence
+    from pathlib import Path
+
+    from hub.settings import Settings
+    from office.signing.stamps import Holder
+
+SIGNING_USES = {"digital_signature", "non_repudiation"}
+CLOCKS_DIFFER = timedelta(minutes=2)
+UNFIT = (PathError, ValidationError, ValueError)
+
+
+def name_in(name: x509.Name, part: str = "common_name") -> str:
+    """Return one part of a name as a single line of text."""
+    found = name.native.get(part, "")
+    words = " ".join(", ".join(found).split() if isinstance(found, list) else found.split())
+    return "".join(filter(str.isprintable, words))[:200]
+
+
+def is_test(certificate: x509.Certificate) -> bool:
+    return TEST_MARK in name_in(certificate.issuer, "organization_name")
+
+
+def loaded(chain: Iterable[bytes]) -> list[x509.Certificate]:
+    try:
+        certificates = [x509.Certificate.load(one) for one in chain]
+        if certificates and all(one.native for one in certificates):  # parsing is lazy
+            return certificates
+    except (ValueError, TypeError, KeyError):
+        pass
+    raise Refused("signing.certificate_unreadable")
+
+
+def trust_of(settings: Settings, others: Iterable[x509.Certificate] = ()) -> dict[str, Any]:
+    """Return the arguments of a `ValidationContext` that trusts the operator's folder alone."""
+    files = sorted(settings.signing_roots_dir.glob("*"))
+    listed = [one for file in files for one in _certificates_in(file) if not is_test(one)]
+    subjects = {one.subject.hashable for one in listed}
+    roots = [one for one in listed if one.self_issued or one.issuer.hashable not in subjects]
+    return {
+        "trust_roots": roots,
+        "other_certs": [*listed, *others],
+        "time_tolerance": CLOCKS_DIFFER,
+    }
+
+
+def require_fit(chain: Sequence[x509.Certificate], holder: Holder, settings: Settings) -> None:
+    """Refuse a certificate that is not the holder's, in force and trusted. It asks no server."""
+    own, name = chain[0], name_in(chain[0].subject)
+    if is_test(own):
+        if not holder.trial:
+            raise Refused("signing.test_refused")
+        return
+    if not holder.is_named(name):
+        raise Refused("signing.not_theirs", name=name, wanted=holder.name)
+    if not own.not_valid_before <= datetime.now(UTC) <= own.not_valid_after:
+        first, last = (_day(one) for one in (own.not_valid_before, own.not_valid_after))
+        raise Refused("signing.out_of_date", first=first, last=last)
+    uses = own.key_usage_value.native if own.key_usage_value else set()
+    if own.public_key.algorithm not in ("rsa", "ec") or not uses & SIGNING_USES:
+        raise Refused("signing.key_kind")
+    asyncio.run(path_of(own, ValidationContext(**trust_of(settings, chain))))
+
+
+async def path_of(certificate: x509.Certificate, context: ValidationContext) -> Any:
+    """Return the way from a trusted root to a certificate."""
+    validator = CertificateValidator(certificate, validation_context=context)
+    try:
+        return await validator.async_validate_path()
+    except RevokedError:
+        raise Refused("signing.revoked", name=name_in(certificate.subject)) from None
+    except UNFIT:
+        if context.fetching_allowed:  # the way itself was found before
+            raise Refused("signing.revocation_away") from None
+        raise Refused("signing.untrusted", issuer=name_in(certificate.issuer)) from None
+
+
+def _certificates_in(file: Path) -> Iterator[x509.Certificate]:
+    with suppress(OSError, ValueError, Refused):  # a note beside the certificates trusts nobody
+        content = file.read_bytes()
+        parts = pem.unarmor(content, multiple=True) if pem.detect(content) else [("", "", content)]
+        yield from loaded(der for _, _, der in parts)
+
+
+def _day(moment: datetime) -> str:
+    return f"{moment.astimezone(HALL_ZONE):%d/%m/%Y}"

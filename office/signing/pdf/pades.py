@@ -1,0 +1,149 @@
+"""A PAdES signature in two halves, between which any key signs a few bytes."""
+
+from __future__ import annotations
+
+import asyncio
+import hashlib
+from io import BytesIO
+from typing import TYPE_CHECKING, Any
+
+from aiohttp import ClientError, ClientSession
+from asn1crypto import cms
+from pyhanko.pdf_utils.incremental_writer import IncrementalPdfFileWriter
+from pyhanko.pdf_utils.misc import PdfError
+from pyhanko.sign.fields import SigSeedSubFilter
+from pyhanko.sign.general import SigningError, find_unique_cms_attribute
+from pyhanko.sign.signers import ExternalSigner, SignatureObject
+from pyhanko.sign.signers.cms_embedder import PdfCMSEmbedder, SigIOSetup, SigObjSetup
+from pyhanko.sign.signers.pdf_byterange import PreparedByteRangeDigest
+from pyhanko.sign.timestamps import TimestampRequestError
+from pyhanko.sign.timestamps.aiohttp_client import HTTPTimeStamper
+from pyhanko.sign.validation import DocumentSecurityStore
+from pyhanko.sign.validation.generic_cms import validate_sig_integrity, validate_tst_signed_data
+from pyhanko_certvalidator import ValidationContext
+from pyhanko_certvalidator.fetchers.aiohttp_fetchers import AIOHttpFetcherBackend
+from pyhanko_certvalidator.registry import SimpleCertificateStore
+
+from hub.clock import hall_time
+from hub.meeting.base import Refused
+from office.signing.pdf.certificates import is_test, name_in, path_of, trust_of
+from office.signing.pdf.look import draw_into
+from office.signing.signing import Prepared
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+
+    from asn1crypto.x509 import Certificate
+
+    from hub.settings import Settings
+    from office.signing.stamps import Stamp
+
+DIGEST = "sha256"
+SECONDS = 10  # for each answer of a time or revocation server
+ROOM, ROOM_FOR_TIME = 3000, 12_000  # bytes beside the certificates
+
+
+class Update(IncrementalPdfFileWriter):
+    """Appends to a PDF/A-1 file and leaves its version, Info and XMP as they are: in agreement."""
+
+    def ensure_output_version(self, version: Any) -> None:
+        pass
+
+    def _update_meta(self) -> None:
+        pass
+
+
+def prepare(
+    pdf: bytes, stamp: Stamp, chain: Sequence[Certificate], now: int, settings: Settings
+) -> Prepared:
+    """Draw the stamp, leave room for the signature, and return what the key must sign."""
+    when = hall_time(now).replace(microsecond=0)
+    room = ROOM + sum(len(one.dump()) for one in chain)
+    room += ROOM_FOR_TIME if settings.signing_time_url else 0
+    try:
+        update = Update(BytesIO(pdf))
+        steps = PdfCMSEmbedder().write_cms(stamp.field, update, existing_fields_only=True)
+        field = next(steps).get_object()
+    except (SigningError, PdfError):
+        raise Refused("signing.no_field", field=stamp.field) from None
+    draw_into(update, field, stamp, chain[0], when)
+    name, kind = name_in(chain[0].subject), SigSeedSubFilter.PADES
+    steps.send(SigObjSetup(SignatureObject(when, kind, name, bytes_reserved=2 * room)))
+    digest, output = steps.send(SigIOSetup(DIGEST))
+    wanted = _signer(chain).signed_attrs(digest.document_digest, DIGEST, use_pades=True)
+    gap = digest.reserved_region_start, digest.reserved_region_end
+    return Prepared(output.getvalue()[len(pdf) :], gap, asyncio.run(wanted).dump())
+
+
+def finish(
+    pdf: bytes, half: Prepared, signature: bytes, chain: Sequence[Certificate], settings: Settings
+) -> bytes:
+    """Return the PDF with the signature, and with the time and the proofs that are configured."""
+    output = BytesIO(pdf + half.appended)
+    asyncio.run(_finish(output, half, _signer(chain, signature), settings))
+    return output.getvalue()
+
+
+def _signer(chain: Sequence[Certificate], signature: bytes = b"") -> ExternalSigner:
+    return ExternalSigner(chain[0], SimpleCertificateStore.from_certs(chain), signature)
+
+
+async def _finish(output: BytesIO, half: Prepared, signer: Any, settings: Settings) -> None:
+    attributes, own = cms.CMSAttributes.load(half.attributes), signer.signing_cert
+    digest = find_unique_cms_attribute(attributes, "message_digest").native
+    signed = await signer.async_sign_prescribed_attributes(DIGEST, attributes)
+    info = signed["content"]["signer_infos"][0]
+    if not all(validate_sig_integrity(info, own, "data", digest)):
+        raise Refused("signing.wrong_signature")
+    vouched, known = [own], list(signer.cert_registry)
+    async with ClientSession() as session:
+        if settings.signing_time_url and not is_test(own):
+            signed, clock, more = await _with_time(session, signer, attributes, settings)
+            vouched, known = [own, clock], [*known, *more]
+        contents = PreparedByteRangeDigest(digest, *half.gap).fill_with_cms(output, signed)
+        if settings.signing_long_term and not is_test(own):
+            await _add_proofs(session, output, contents, vouched, trust_of(settings, known))
+
+
+async def _with_time(
+    session: ClientSession, signer: Any, attributes: Any, settings: Settings
+) -> tuple[Any, Certificate, list[Certificate]]:
+    """Return the signature with a time stamp, the server's certificate and those it sent along."""
+    server = HTTPTimeStamper(settings.signing_time_url, timeout=SECONDS, session=session)
+    try:
+        signed = await signer.async_sign_prescribed_attributes(
+            DIGEST, attributes, timestamper=server
+        )
+        info = signed["content"]["signer_infos"][0]
+        token = find_unique_cms_attribute(info["unsigned_attrs"], "signature_time_stamp_token")
+        context, imprint = ValidationContext(**trust_of(settings)), _imprint_of(info)
+        found = await validate_tst_signed_data(token["content"], context, imprint)
+    except (TimestampRequestError, ClientError, OSError, ValueError):
+        raise Refused("signing.time_away") from None
+    if not (found["intact"] and found["valid"]) or found["trust_problem_indic"]:
+        raise Refused("signing.time_untrusted")
+    return signed, found["signing_cert"], list(found["validation_path"])
+
+
+def _imprint_of(info: Any) -> Any:
+    return lambda algorithm: hashlib.new(algorithm, info["signature"].native).digest()
+
+
+async def _add_proofs(
+    session: ClientSession,
+    output: BytesIO,
+    contents: bytes,
+    vouched: list[Certificate],
+    trust: dict[str, Any],
+) -> None:
+    """Ask the authorities whether the certificates are revoked, and keep their answers."""
+    fetchers = AIOHttpFetcherBackend(session, SECONDS).get_fetchers()
+    context = ValidationContext(
+        **trust, allow_fetching=True, fetchers=fetchers, revocation_mode="hard-fail"
+    )
+    paths = [await path_of(one, context) for one in vouched]
+    update = Update(output)
+    DocumentSecurityStore.supply_dss_in_writer(
+        update, contents, paths=paths, validation_context=context
+    )
+    update.write_in_place()

@@ -1,0 +1,75 @@
+"""Pictures for the pages: where a paper is signed, and a handwriting or a seal made into ink."""
+
+from __future__ import annotations
+
+from io import BytesIO
+from typing import Any
+
+import pypdfium2
+from PIL import Image, ImageOps
+from pyhanko.pdf_utils.form_tools import get_single_field_annot
+from pyhanko.pdf_utils.reader import PdfFileReader
+from pyhanko.sign.fields import enumerate_sig_fields
+
+from hub.meeting.base import Refused
+from office.signing.pdf.certificates import is_test
+from office.signing.pdf.examining import pages_in
+from office.signing.viewing import Layout, Place
+
+SCALE = 2.4
+LARGEST, MOST_PIXELS = (900, 900), 50_000_000
+PAPER_FROM = 170  # of 255: whatever is lighter is no ink
+
+
+def layout_of(pdf: bytes) -> Layout:
+    reader = PdfFileReader(BytesIO(pdf), strict=False)
+    pages = list(pages_in(reader.root["/Pages"]))
+    places = {
+        str(name): place
+        for name, value, field in enumerate_sig_fields(reader)
+        if (place := _place(pages, get_single_field_annot(field.get_object()), value is not None))
+    }
+    tested = any(is_test(one.signer_cert) for one in reader.embedded_regular_signatures)
+    document = pypdfium2.PdfDocument(pdf)
+    try:
+        return Layout([document.get_page_size(n) for n in range(len(pages))], places, tested)
+    finally:
+        document.close()
+
+
+def _place(pages: list[Any], widget: Any, signed: bool) -> Place | None:
+    left, bottom, right, top = map(float, widget["/Rect"])
+    for number, page in enumerate(pages):
+        notes = page["/Annots"] if "/Annots" in page else ()  # noqa: SIM401, `get` follows no link
+        if any(note.get_object() is widget for note in notes):
+            return Place(number, left, top, right - left, top - bottom, signed)
+    return None
+
+
+def page_of(pdf: bytes, number: int) -> bytes:
+    document, made = pypdfium2.PdfDocument(pdf), BytesIO()
+    try:
+        document.init_forms()  # or no signature is drawn
+        document[number].render(scale=SCALE).to_pil().save(made, "PNG", compress_level=2)
+    finally:
+        document.close()
+    return made.getvalue()
+
+
+def ink_of(content: bytes) -> bytes:
+    """Return a scan or a transparent picture in black and white, without its margins."""
+    try:
+        picture = Image.open(BytesIO(content), formats=("PNG", "JPEG"))
+        if picture.width * picture.height > MOST_PIXELS:
+            raise Refused("signing.picture_unreadable")
+        upright = ImageOps.exif_transpose(picture).convert("RGBA")
+    except (OSError, ValueError, SyntaxError, Image.DecompressionBombError):
+        raise Refused("signing.picture_unreadable") from None
+    grey = Image.alpha_composite(Image.new("RGBA", upright.size, "white"), upright).convert("L")
+    grey.thumbnail(LARGEST)
+    inked = ImageOps.autocontrast(grey).point(lambda light: 255 * (light >= PAPER_FROM))
+    drawn, made = ImageOps.invert(inked).getbbox(), BytesIO()
+    if drawn is None:
+        raise Refused("signing.picture_empty")
+    inked.crop(drawn).convert("1").save(made, "PNG")
+    return made.getvalue()

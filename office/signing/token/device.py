@@ -1,0 +1,77 @@
+"""A PKCS#11 token in this PC, through its maker's library."""
+
+from __future__ import annotations
+
+from contextlib import contextmanager
+from typing import TYPE_CHECKING, Any
+
+import pkcs11
+from asn1crypto import algos, x509
+from pkcs11 import Attribute, KeyType, Mechanism, ObjectClass
+from pkcs11.util.ec import encode_ecdsa_signature
+
+from hub.meeting.base import Refused
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+
+class Device:
+    """It looks for the token anew each time, since people plug it in and out."""
+
+    def __init__(self, library: str, label: str = "") -> None:
+        try:
+            self._library, self._label = pkcs11.lib(library), label
+        except (pkcs11.PKCS11Error, OSError, RuntimeError):
+            raise Refused("signing.token_library", library=library) from None
+
+    def chain(self) -> list[x509.Certificate]:
+        """Return the signer's certificate first. Reading it needs no PIN."""
+        with self._session() as session:
+            return _certificates(session)[1]
+
+    def sign(self, digest: bytes, pin: str) -> bytes:
+        with self._session(pin) as session:
+            key = session.get_key(ObjectClass.PRIVATE_KEY, id=_certificates(session)[0])
+            if key.key_type == KeyType.EC:
+                return bytes(encode_ecdsa_signature(key.sign(digest, mechanism=Mechanism.ECDSA)))
+            named = {"digest_algorithm": {"algorithm": "sha256"}, "digest": digest}
+            return bytes(key.sign(algos.DigestInfo(named).dump(), mechanism=Mechanism.RSA_PKCS))
+
+    @contextmanager
+    def _session(self, pin: str | None = None) -> Iterator[Any]:
+        try:
+            with self._token().open(user_pin=pin) as session:
+                yield session
+        except (pkcs11.PinIncorrect, pkcs11.PinLenRange, pkcs11.PinInvalid):
+            raise Refused("signing.token_pin_wrong") from None
+        except pkcs11.PinLocked:
+            raise Refused("signing.token_locked") from None
+        except pkcs11.PKCS11Error:
+            raise Refused("signing.token_absent") from None
+
+    def _token(self) -> Any:
+        ready = pkcs11.TokenFlag.TOKEN_INITIALIZED
+        found = list(self._library.get_tokens(token_label=self._label or None, token_flags=ready))
+        if len(found) != 1:  # a PIN tried on the wrong token would count towards locking it
+            raise Refused("signing.token_several" if found else "signing.token_absent")
+        return found[0]
+
+
+def _certificates(session: Any) -> tuple[bytes, list[x509.Certificate]]:
+    """Return the id of the signing key, and its certificate with the authorities' ones."""
+    kept = [
+        (one[Attribute.ID], x509.Certificate.load(one[Attribute.VALUE]))
+        for one in session.get_objects({Attribute.CLASS: ObjectClass.CERTIFICATE})
+    ]
+    own = [pair for pair in kept if not pair[1].ca]
+    if not own:
+        raise Refused("signing.token_empty")
+    key, certificate = max(own, key=lambda pair: _fitness(pair[1]))
+    return key, [certificate, *(one for _, one in kept if one.ca)]
+
+
+def _fitness(certificate: x509.Certificate) -> tuple[bool, object]:
+    """A token may also hold a certificate for encryption, and expired ones."""
+    uses = certificate.key_usage_value.native if certificate.key_usage_value else ()
+    return "non_repudiation" in uses, certificate.not_valid_after

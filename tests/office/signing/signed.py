@@ -1,0 +1,31 @@
+"""Takes a submitted paper through real signatures, made with test certificates, to its issue."""
+
+from sqlalchemy import Engine, Row, select
+
+from hub.auth.audit import By
+from hub.clock import machine_time
+from hub.settings import Settings
+from office.outgoing.flow import State, next_signer
+from office.outgoing.tables import outgoing
+from office.signing.keys.file import trial_key
+from office.signing.signing import Occasion, signed
+from office.signing.stamps import Holder
+from office.signing.work import Signing
+
+
+def row_of(office: Engine, paper: int) -> Row:
+    with office.connect() as connection:
+        return connection.execute(select(outgoing).filter_by(id=paper)).one()
+
+
+def signed_and_issued(office: Engine, settings: Settings, paper: int, now: int = 0) -> Row:
+    """Return the issued row. `check_pdf` calls its PDF `Verdict.TEST`, and `unchanged`."""
+    now = now or machine_time()
+    while (row := row_of(office, paper)).state != State.ISSUED:
+        with office.connect() as connection:
+            signer = next_signer(connection, paper)
+        person, name = (signer.person, signer.name) if signer else ("C1", "Hội đồng nhân dân")
+        signing = Signing(office, settings, By(person, ""), now)
+        task, occasion = signing.task(paper, row.pdf), Occasion(Holder(name, True), now, settings)
+        signing.commit(task, signed(signing.read(row.pdf), task.stamps, trial_key(name), occasion))
+    return row
