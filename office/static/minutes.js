@@ -147,6 +147,7 @@ addEventListener("pageshow", () => { part("reading").hidden = true; });
 
 markChosen();
 showOwnEvents();
+history.scrollRestoration = "manual";
 if ("asked" in part("draft").dataset) lineOf(chosen)?.scrollIntoView({ block: "center" });
 followSubmitting();
 setTimeout(follow, EVERY);

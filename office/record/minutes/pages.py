@@ -49,7 +49,7 @@ def front(ask: Ask, refusal: Refused | None = None) -> Response:
     minutes, key = read(ask, found), ask.form.get("line") or ask.query.get("line", "")
     changed = [one for one in minutes.entries if one.hand]
     named = (one for one in minutes.entries if one.line.key == key)
-    chosen = next(named, changed[0] if changed else minutes.entries[0])
+    chosen = next(named, minutes.entries[0])
     values = {"held": found.held, "visit": found, "minutes": minutes, "changed": changed}
     values |= _side(ask, found, chosen) | {"refusal": refusal, "typed": ask.form}
     if "side" in ask.query:

@@ -48,7 +48,15 @@ class Entry(Struct, frozen=True):
     source: str
     hand: Hand | None = None
     settled: bool = False  # the hand is part of a paper that is issued
-    differs: bool = False  # its figures or its verdict are not the journal's
+    counted: Line | None = None  # the journal's own line, once a hand has touched its figures
+
+    @property
+    def differs(self) -> bool:
+        """Whether its figures or its verdict are not the journal's."""
+        if self.counted is None:
+            return False
+        kept = FIGURE.findall(self.counted.text) == FIGURE.findall(self.line.text)
+        return not (kept and all(verdict in self.line.text for verdict in self.counted.bold))
 
     @property
     def pending(self) -> bool:
@@ -123,10 +131,8 @@ def _changed(entry: Entry, hand: Hand | None) -> Entry:
     if hand is None:
         return entry
     was = entry.line
-    kept = FIGURE.findall(was.text) == FIGURE.findall(hand.text)
-    differs = was.figures and not (kept and all(verdict in hand.text for verdict in was.bold))
     line = replace(was, text=hand.text, style=hand.style, bold=hand.bold)
-    return Entry(line, was.text, hand, differs=differs)
+    return Entry(line, was.text, hand, counted=entry.counted or (was if was.figures else None))
 
 
 def of_closed_sittings(account: Account, lines: Iterable[Line]) -> Iterator[Line]:

@@ -15,10 +15,12 @@ from hub.meeting.state.meeting import Session
 from office.documents.tables import documents, renditions
 from office.kit.changes import change
 from office.kit.database.verify import verify_tables
+from office.kit.jobs import enqueue
 from office.kit.written import weekday
 from office.outgoing import flow
 from office.outgoing.series import next_number
 from office.outgoing.tables import outgoing, signers
+from office.record.minutes import demo
 from office.record.minutes.files import final_lines, minutes_files
 from office.record.reading import account_in
 from office.record.transcripts.said import clip_name
@@ -217,7 +219,15 @@ def test_closed_sittings_and_secrets_stay_out(office, papers, capsys):
     page(secretary, WORD)
     secretary.hand_in(WORD, "a.docx", file)
     assert "không phải bản DOCX tải về từ biên bản này" in secretary.refusal()
+    with papers.change() as c:
+        enqueue(c.connection, demo.EDIT, {"session": 1})
+    until_worked(papers)
+    assert "làm rõ nguồn vốn" in page(clerk)
     marked_secret_later(secretary, clerk, papers)
+    drafted_by_command(office, capsys)
+
+
+def drafted_by_command(office, capsys):
     out = office.hub.data / "out"
     assert main(["minutes", "1", "--data", str(office.hub.data), "--out", str(out), "--json"]) == 0
     told = read_pdf((out / "bien-ban-du-thao.pdf").read_bytes())

@@ -44,6 +44,12 @@ def test_a_change_that_contradicts_the_journal_is_named(edit, warning):
     assert [one.warning for one in with_hands([Entry(COUNT, COUNT.text)], [edit])] == [warning]
 
 
+def test_a_correction_is_held_against_the_journal_and_not_the_issued_text():
+    (wrong,) = with_hands([Entry(COUNT, COUNT.text)], [hand("4 thuận. Đạt.")])
+    (mended,) = with_hands([replace(wrong, settled=True)], [hand(COUNT.text, "4 thuận. Đạt.")])
+    assert (wrong.differs, mended.differs) == (True, False)
+
+
 def test_a_change_outlives_its_line():
     base = [Entry(replace(COUNT, key=str(n), events=(n,)), COUNT.text) for n in (1, 3)]
     found = with_hands(base, [hand("Giữ lại")])
