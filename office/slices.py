@@ -35,6 +35,7 @@ SLICES = (
     "office.record.resolutions",
     "office.session.paper",
     "office.record.annexes",
+    "office.record.replay",
     "office.session.recordings",
     "office.record.transcripts",
     "office.signing",

@@ -5,6 +5,7 @@ import { useState } from "preact/hooks";
 import { Icon } from "../../hub/client/parts/Icon.tsx";
 import { LinkBanner } from "../../hub/client/parts/LinkState.tsx";
 import { linkShown } from "../../hub/client/told.ts";
+import { past } from "../../hub/client/past.ts";
 import { AgendaPanel } from "./AgendaPanel.tsx";
 import { AgendaWide } from "./AgendaWide.tsx";
 import { goOnWithOneCopy } from "./asking.ts";
@@ -51,7 +52,7 @@ function Desktop({ desk }: { desk: Desk }): JSX.Element {
   const { fresh } = desk.facts.value;
   const wide = desk.wide.value;
   const [aside, putAside] = useState(false);
-  const clock = clockTrouble(desk.facts.value, Date.now());
+  const clock = past === undefined ? clockTrouble(desk.facts.value, Date.now()) : undefined;
   const told = clock !== undefined && (clock.asks || !aside);
   const remedy = fresh && !told ? remedyFor(desk.facts.value, desk.live.welcome.value?.person ?? "") : undefined;
   return (

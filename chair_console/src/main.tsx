@@ -4,6 +4,7 @@ import { render } from "preact";
 import { unlockSound, watchAlarms } from "../../hub/client/alarm.ts";
 import "../../hub/client/fonts.css";
 import { pageOptions, startLive } from "../../hub/client/live.ts";
+import { past } from "../../hub/client/past.ts";
 // The scenes' letters come after the parts', which they enlarge.
 import "../../hub/client/style/parts.css";
 import "../../hub/client/media/film.css";
@@ -26,12 +27,14 @@ const room = new URLSearchParams(location.search).get("room");
 const live = startLive({ ...pageOptions(), ...(room === null ? {} : { room }), mayReload: () => desk.opened.value === undefined });
 const desk = createDesk(live);
 
-watchAlarms(live.parts, live.ballot, live.now, () => desk.facts.value.fresh);
-unlockSound();
-keepAwake();
-listenToKeys(desk);
-leaveKeyboardFree();
-guardDoublePresses();
-keepLobby(desk);
+if (past === undefined) {
+  watchAlarms(live.parts, live.ballot, live.now, () => desk.facts.value.fresh);
+  unlockSound();
+  keepAwake();
+  listenToKeys(desk);
+  leaveKeyboardFree();
+  guardDoublePresses();
+  keepLobby(desk);
+}
 
 render(<Screen desk={desk} />, document.getElementById("screen") ?? document.body);

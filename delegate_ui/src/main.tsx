@@ -5,6 +5,7 @@ import { render } from "preact";
 import { unlockSound, watchAlarms } from "../../hub/client/alarm.ts";
 import "../../hub/client/fonts.css";
 import { pageOptions, startLive } from "../../hub/client/live.ts";
+import { past } from "../../hub/client/past.ts";
 import "../../hub/client/style/parts.css";
 import { dress } from "../../hub/client/theme.ts";
 import { keepAwake } from "../../hub/client/wake.ts";
@@ -52,7 +53,7 @@ effect(() => {
   const here = live.welcome.value?.room ?? "hall";
   const session = live.parts.session.value;
   const group = live.parts.own.value?.group_room;
-  if (WRITES.has(tablet.view.value.is) || live.parts.own.value === undefined) return;
+  if (past !== undefined || WRITES.has(tablet.view.value.is) || live.parts.own.value === undefined) return;
   const to = goesTo({ here, group, home: sessionStorage.getItem(HOME) ?? "hall", session });
   if (to === undefined) return;
   if (group !== undefined && session?.rooms[here]?.kind !== "group") sessionStorage.setItem(HOME, here);
@@ -70,14 +71,16 @@ effect(() => {
   tablet.reading.belongTo(owner);
 });
 effect(() => { guest.value = live.parts.own.value?.roles.includes("delegate") === false; });
-keepOffline(tablet);
-plugRemarks(tablet.reader);
-readInSitting(tablet);
-followPresenters(tablet);
-keepOnBack(tablet);
-watchAlarms(live.parts, live.ballot, live.now, () => tablet.fresh.value);
-unlockSound();
-keepAwake();
-rehearse(tablet);
+if (past === undefined) {
+  keepOffline(tablet);
+  plugRemarks(tablet.reader);
+  readInSitting(tablet);
+  followPresenters(tablet);
+  keepOnBack(tablet);
+  watchAlarms(live.parts, live.ballot, live.now, () => tablet.fresh.value);
+  unlockSound();
+  keepAwake();
+  rehearse(tablet);
+}
 
 render(<Screen afar={createAfar(tablet)} />, document.getElementById("screen") ?? document.body);

@@ -11,6 +11,7 @@ import { hours } from "./format.ts";
 import { isFresh, type Link, restsFor } from "./link.ts";
 import type { MyBallot } from "./my-ballot.ts";
 import { type MediaWire, createMediaWire } from "./media/wire.ts";
+import { PastConnection, past, standingClock } from "./past.ts";
 import { ALLOWED, type Command, type CommandName, type FromHub, type Presence, type Welcome } from "./protocol.ts";
 import { reloadWhenUpgraded, typing } from "./reload.ts";
 import { type PartSignals, createStore } from "./store.ts";
@@ -79,14 +80,14 @@ export function addressOf(options: Options, page: { readonly protocol: string; r
 }
 
 export function startLive(options: Options = pageOptions()): Live {
-  const clock = createClock();
+  const clock = past === undefined ? createClock() : standingClock();
   const store = createStore();
   const welcome = signal<Welcome | undefined>(undefined);
   const served = signal<string | undefined>(undefined);
   let refreshing = false;
   let pings: ReturnType<typeof setTimeout>[] = [];
 
-  const connection = new Connection({
+  const connection = new (past === undefined ? Connection : PastConnection)({
     url: addressOf(options, location),
     healthUrl: "/healthz",
     hubNow: clock.hubNow,
@@ -134,6 +135,7 @@ export function startLive(options: Options = pageOptions()): Live {
         clock.heardWord(frame.now);
         welcome.value = frame;
         served.value = frame.build;
+        if (past !== undefined) return voting.forget();
         voting.welcomed(frame);
         return startPings();
       case "snapshot":

@@ -18,6 +18,8 @@ export interface Voting {
   unsettled(): boolean;
   welcomed(frame: Welcome): void;
   superseded(): void;
+  /** The next views may be of an earlier moment. */
+  forget(): void;
   /** The views have changed: my own among them, perhaps. */
   looked(): void;
   lost(): void;
@@ -83,6 +85,10 @@ export function createVoting(
       happens({ is: "standing", superseded: !frame.latest });
     },
     superseded: () => happens({ is: "standing", superseded: true }),
+    forget() {
+      state = NOTHING;
+      ballot.value = shown(state);
+    },
     looked() {
       const number = store.numberOf("own");
       const reach = Math.max(number, store.numberOf("vote"));

@@ -61,7 +61,7 @@ class Teller:
         self.chronicle.see(step)
         event, number = step.event, step.stamp.number
         if type(event).__name__ not in BALLOTS:
-            self._seen.append((step.stamp.at, _happening(step)))
+            self._seen.append((step.stamp.at, happening_of(step)))
         if isinstance(event, SittingOpened):
             self._chairs[event.sitting] = step.after.rooms[HALL].presiding or ""
         elif isinstance(event, PresidingHandedOver) and event.room == HALL and self._chairs:
@@ -74,7 +74,7 @@ class Teller:
             )  # fmt: skip
 
     def account(self, session: int, proven: Proven, part: Part, secret: Iterable[str]) -> Account:
-        meeting, kept = proven.meeting, _with_children(proven.meeting, frozenset(secret))
+        meeting, kept = proven.meeting, with_children(proven.meeting, frozenset(secret))
         reader = Reader(meeting, self.chronicle, public=part is Part.OPEN)
         happenings = tuple(self._happenings(reader, kept))
         told = frozenset(one.number for one in happenings if one.item not in kept)
@@ -115,7 +115,7 @@ class Teller:
                 yield timed if named else replace(timed, item="")
 
 
-def _happening(step: Step) -> Happening:
+def happening_of(step: Step) -> Happening:
     """Return an event with the item that it belongs to; its time is known only at the end."""
     event, after = step.event, step.after
     vote = after.votes.get(getattr(event, "vote", None) or step.stamp.id)
@@ -130,9 +130,9 @@ def _happening(step: Step) -> Happening:
     )
 
 
-def _with_children(meeting: Meeting, items: frozenset[str]) -> frozenset[str]:
+def with_children(meeting: Meeting, items: frozenset[str]) -> frozenset[str]:
     more = items | {one.id for one in meeting.items.values() if one.parent in items}
-    return items if more == items else _with_children(meeting, more)
+    return items if more == items else with_children(meeting, more)
 
 
 def _in_the_open(whole: Export, public: Export, reader: Reader) -> Export:

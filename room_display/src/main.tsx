@@ -4,6 +4,7 @@ import { computed, effect } from "@preact/signals";
 import { render } from "preact";
 import "../../hub/client/fonts.css";
 import { pageOptions, startLive } from "../../hub/client/live.ts";
+import { past } from "../../hub/client/past.ts";
 import { createPresented } from "../../hub/client/presenting/presented.ts";
 import { pictureOf } from "../../hub/client/scenes/picture.ts";
 // The scenes' letters come after the parts', which they enlarge.
@@ -37,13 +38,13 @@ const picture = computed(() => ({ ...pictureOf(live.parts, live.link), presented
 const presenting = computed(() => live.parts.presentation.value !== undefined);
 effect(() => (presenting.value ? live.following.follow() : undefined));
 const calm = matchMedia("(prefers-reduced-motion: reduce)");
-const stage = createStage(picture, () => (calm.matches ? 0 : SCENE_MS));
+const stage = createStage(picture, () => (calm.matches || past !== undefined ? 0 : SCENE_MS));
 const cameras = createCameras(live, picture);
 const loudspeaker = createLoudspeaker(live.media, cameras);
 const ownRoom = computed(() => live.welcome.value?.room ?? "");
 const needed = computed(() => cameras.offered.value && needsSound(picture.value, ownRoom.value));
 const warning = createWarning(picture, needed, loudspeaker);
 followTheDoor(live);
-keepAwake();
+if (past === undefined) keepAwake();
 
 render(<Display stage={stage} now={live.now} cameras={cameras} loudspeaker={loudspeaker} warning={warning} room={ownRoom} recording={live.media.recording} />, document.getElementById("screen") ?? document.body);

@@ -3,6 +3,7 @@
 import { type ReadonlySignal, computed, effect, signal } from "@preact/signals";
 import { type DocumentFacts, fetched } from "../documents/shelf.ts";
 import type { Live } from "../live.ts";
+import { past } from "../past.ts";
 import type { Pointer, PresentationPart, ScenePart } from "../protocol.ts";
 import type { Heading } from "./clauses.ts";
 import type { Print } from "./portions.ts";
@@ -61,7 +62,7 @@ async function leafAt(path: string, door: Door): Promise<Leaf> {
   return { ...told, picture: URL.createObjectURL(picture) };
 }
 
-const placeOf = (now: PresentationPart): string => `/shelf/presented/${now.version}/${now.page}`;
+const placeOf = (now: PresentationPart): string => `${past ?? "/shelf"}/presented/${now.version}/${now.page}`;
 
 /** For a screen that has the picture already, and asks the hub once a page. */
 export function createPrints(door: Door): (now: PresentationPart) => Promise<Print> {
@@ -80,7 +81,7 @@ function bring(place: string, door: Door, tell: (leaf: Leaf | undefined) => void
   const attempt = (): void => void leafAt(place, door).then((leaf) => (wanted ? tell(leaf) : URL.revokeObjectURL(leaf.picture)), () => {
     if (!wanted) return;
     tell(undefined);
-    again = setTimeout(attempt, AGAIN_MS);
+    if (past === undefined) again = setTimeout(attempt, AGAIN_MS);
   });
   attempt();
   return () => {

@@ -69,8 +69,11 @@ def picture(ask: Ask) -> Response:
 
 @for_scripts
 def words(ask: Ask) -> Response:
-    """Describe the presented page: its words, the headings over them, and where it has ink."""
-    version, page = _presented(ask)
+    return described_page(ask, *_presented(ask))
+
+
+def described_page(ask: Ask, version: Row[Any], page: Row[Any]) -> Response:
+    """Describe a presented page: its words, the headings over them, and where it has ink."""
     earlier = [one for one in version.outline if one["page"] < page.number]
     headings = earlier[-1:] + [one for one in version.outline if one["page"] == page.number]
     own = {name: getattr(page, name) for name in ("width", "height", "scanned", "paragraphs")}

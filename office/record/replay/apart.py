@@ -1,0 +1,82 @@
+"""Replays in a child process, which keeps its last reels until it has been idle for a minute.
+
+In the hub, replaying would hold the interpreter's lock against the hall's sockets.
+"""
+
+from __future__ import annotations
+
+from functools import lru_cache
+from typing import TYPE_CHECKING, NamedTuple
+
+import msgspec
+
+from db import journal
+from db.engine import reading_engine
+from hub.meeting.base import Refused
+from hub.record.replay import Misfit
+from office.kit.makers import make_file
+from office.record.replay.finding import moment_on
+from office.record.replay.reel import Reel
+from office.record.replay.shapes import Moment
+
+if TYPE_CHECKING:
+    from pathlib import Path
+
+    from hub.web.asking import Ask
+    from office.record.replay.shapes import Sought
+
+MOST_REELS = 2
+
+
+class Journal(NamedTuple):
+    data: Path
+    database: str
+    session: int
+
+
+def moment_for(ask: Ask, session: int, sought: Sought) -> Moment:
+    """Return a moment for a page, which has found out what its visitor is in that session."""
+    settings = ask.site.doors.settings
+    where = Journal(settings.data_dir, settings.database_url, session)
+    answer = make_file(_encoded, where, ask.site.sessions.head(session), sought)
+    if answer.startswith(b"["):
+        reason, values = msgspec.json.decode(answer)
+        raise Refused(reason, **values)
+    return msgspec.json.decode(answer, type=Moment)
+
+
+def _encoded(where: Journal, head: str, sought: Sought) -> bytes:
+    try:
+        return msgspec.json.encode(moment_on(reel_of(where, head), sought))
+    except Refused as refused:
+        return msgspec.json.encode([refused.reason, refused.values])
+
+
+def reel_of(where: Journal, head: str) -> Reel:
+    """Return the journal up to its head at least; only what is new is read."""
+    reel = _kept(where)
+    if reel.head.digest.hex() == head:
+        return reel
+    rows = _rows(where, after=max(0, reel.head.number - 1))
+    if reel.head.number and (not rows or rows.pop(0).digest != reel.head.digest):
+        _kept.cache_clear()  # a backup was restored meanwhile
+        reel, rows = _kept(where), _rows(where, after=0)
+    try:
+        reel.wind(rows)
+    except Misfit as misfit:
+        raise Refused("record.unfit", number=misfit.number) from misfit
+    return reel
+
+
+def _rows(where: Journal, after: int) -> list[journal.Row]:
+    engine = reading_engine(where.data, where.database)
+    try:
+        with engine.connect() as connection:
+            return list(journal.read(connection, where.session, after))
+    finally:
+        engine.dispose()
+
+
+@lru_cache(maxsize=MOST_REELS)
+def _kept(_: Journal) -> Reel:
+    return Reel()

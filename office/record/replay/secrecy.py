@@ -1,0 +1,104 @@
+"""Takes the items that are state secrets today out of what screens were sent then.
+
+The journal cannot forget them. So whatever belongs to such an item is dropped from the parts, and
+every text that was ever written under it is struck wherever else it was copied to.
+"""
+
+from __future__ import annotations
+
+import re
+from typing import TYPE_CHECKING, Any
+
+from msgspec.structs import replace
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+    from hub.meeting.state.meeting import Meeting
+    from office.record.replay.contents import Contents
+
+STRUCK = "Nội dung mật"  # in the language of the programme it stands in
+WORDY = frozenset({"title", "text", "topic", "reason", "points", "parts", "scene", "place"})
+TEXTS = (WORDY - {"scene"}) | {"resolution", "withdrawn", "dropped"}
+SHORTEST_QUOTE = 12  # a shorter text may be part of any other by chance
+_TOKEN = re.compile(r"[a-z0-9_./-]*|[A-Z]+[0-9]+")
+
+
+def words_in(value: object, name: str = "") -> Iterator[str]:
+    """Yield what people wrote in a plain JSON value."""
+    if isinstance(value, dict):
+        for key, inner in value.items():
+            yield from words_in(inner, key)
+    elif isinstance(value, list | tuple):
+        for inner in value:
+            yield from words_in(inner, name)
+    elif isinstance(value, str) and name in TEXTS:
+        yield value
+
+
+class Secrets:
+    """The secret items of a session, and all that was written under them."""
+
+    def __init__(self, items: frozenset[str], end: Meeting, contents: Contents) -> None:
+        self.items = items
+        # A vote need not name the item under which it is held.
+        self.votes = {one.vote for one in contents.entries if one.vote and one.item in items}
+        written = {text for item in items for text in contents.words.get(item, ())}
+        self._words = (written | set(self._of_questioning(end))) - {""}
+        self._quotes = [text for text in self._words if len(text) >= SHORTEST_QUOTE]
+
+    def _of_questioning(self, end: Meeting) -> Iterator[str]:
+        """Questions are handed in long before their item begins."""
+        groups = {key for key, one in end.questioning.groups.items() if one.item in self.items}
+        yield from (end.questioning.groups[key].title for key in groups)
+        for one in end.questioning.questions.values():
+            if one.item in self.items or one.group in groups:
+                yield from (one.topic, one.text)
+
+    def unnamed(self, meeting: Meeting) -> Meeting:
+        """Return the meeting in which these items keep only their place and progress."""
+        blank: dict[str, Any] = {"title": STRUCK, "presenter": "", "resolution": "", "reason": ""}
+        secret = {key: replace(meeting.items[key], **blank) for key in self.items & {*meeting.items}}
+        return replace(meeting, items=meeting.items | secret) if secret else meeting
+
+    def text(self, text: str) -> str:
+        return STRUCK if text in self._words or any(one in text for one in self._quotes) else text
+
+    def sifted(self, parts: dict[str, Any]) -> dict[str, Any]:
+        """Return a screen's parts; one that is a secret's as a whole is empty."""
+        if not self.items:
+            return parts
+        kept = self._sifted(parts)
+        return {name: kept.get(name, {}) for name in parts}
+
+    def _sifted(self, value: Any, name: str = "") -> Any:
+        if isinstance(value, dict):
+            gone = {key for key, inner in value.items() if self._belongs(inner)}
+            gone |= self.votes if name == "past" else set()  # one's own ballots, by vote
+            kept = {key: self._sifted(one, key) for key, one in value.items() if key not in gone}
+            return _in_order(kept, value)
+        if isinstance(value, list | tuple):
+            return [self._sifted(one, name) for one in value if not self._belongs(one)]
+        # Ids and the protocol's own words stay, whatever somebody has typed as a reason.
+        is_prose = isinstance(value, str) and (name in TEXTS or not _TOKEN.fullmatch(value))
+        return self.text(value) if is_prose else value
+
+    def _belongs(self, value: object) -> bool:
+        if not isinstance(value, dict):
+            return False
+        if "changes" in value and "vote" in value:  # one's own ballot
+            return str(value["vote"]) in self.votes
+        is_vote = "form" in value and "title" in value and value.get("id") in self.votes
+        return is_vote or ("id" in value and str(value.get("item")) in self.items)
+
+
+def _in_order(kept: dict[str, Any], whole: dict[str, Any]) -> dict[str, Any]:
+    """Take the ids of what was dropped out of the order that stands beside its collection."""
+    gone = {
+        key
+        for name, shelf in kept.items()
+        if isinstance(shelf, dict)
+        for key in whole[name].keys() - shelf.keys()
+    }
+    orders = (name for name in kept if name.endswith("order") and isinstance(kept[name], list))
+    return kept | {name: [key for key in kept[name] if key not in gone] for name in orders}

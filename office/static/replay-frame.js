@@ -1,0 +1,28 @@
+// Runs before a screen's bundle in the frame of the past. The frame shares its origin with live screens
+// in this browser: it must neither read nor change what they keep, and none of its keys may act.
+
+function memory(kept = {}) {
+  const values = new Map(Object.entries(kept));
+  return {
+    getItem: (key) => values.get(key) ?? null,
+    setItem: (key, value) => void values.set(key, String(value)),
+    removeItem: (key) => void values.delete(key),
+    key: (place) => [...values.keys()][place] ?? null,
+    get length() { return values.size; },
+  };
+}
+
+const office = parent.document.documentElement;
+const dressed = { "nghitruong.theme": office.dataset.theme, "nghitruong.language": office.lang, "nghitruong.sound": "off" };
+for (const [name, value] of Object.entries({ localStorage: memory(dressed), sessionStorage: memory(), indexedDB: undefined })) {
+  Object.defineProperty(window, name, { value });
+}
+
+// A screen puts the focus on its next key; here it must stay with the page around.
+HTMLElement.prototype.focus = () => {};
+for (const type of ["click", "auxclick", "dblclick", "mousedown", "pointerdown", "pointerup", "keydown", "submit"]) {
+  addEventListener(type, (event) => {
+    event.stopImmediatePropagation();
+    if (!type.startsWith("pointer") && event.key !== "Tab") event.preventDefault();
+  }, { capture: true });
+}

@@ -1,0 +1,33 @@
+"""Looking back at a record in the test's own process."""
+
+from __future__ import annotations
+
+import json
+from typing import TYPE_CHECKING, Any
+
+from hub.meeting.people import Role
+from office.record.replay.finding import moment_on
+from office.record.replay.reel import Reel
+from office.record.replay.shapes import Moment, Sought, Visitor
+from tests.hub.meeting.sentences import ADMIN, CLERK, SECRETARY
+
+if TYPE_CHECKING:
+    from tests.hub.record.records import Recorded
+
+AS_SECRETARY = Visitor(SECRETARY, frozenset({Role.SECRETARY}))
+AS_CLERK = Visitor(CLERK, frozenset({Role.CLERK}))
+AS_ADMINISTRATOR = Visitor(ADMIN, frozenset({Role.ADMINISTRATOR}))
+
+
+class Past:
+    def __init__(self, record: Recorded) -> None:
+        self.reel = Reel()
+        self.reel.wind(record.rows)
+        self.last = self.reel.head.number
+
+    def moment(self, event: int | str | None = None, **more: Any) -> Moment:
+        sought = {"visitor": AS_SECRETARY, "event": int(event) if event else None} | more
+        return moment_on(self.reel, Sought(**sought))
+
+    def parts(self, event: int | str, **more: Any) -> dict[str, Any]:
+        return dict(json.loads(self.moment(event, **more).picture.frames)[1]["parts"])

@@ -1,0 +1,104 @@
+"""Looking back in a real browser: the screens' own bundles draw the past and can do nothing."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+import pytest
+from playwright.sync_api import expect
+
+from hub.meeting.agenda.agenda import FinishItem, StartItem
+from hub.meeting.base import HUB_ACTOR, SECOND
+from hub.meeting.sitting.presenting import Present
+from hub.meeting.speaking.floor import EndSpeech, GiveFloorTo
+from hub.meeting.state.presentation_state import Capacity
+from tests.hub.meeting.sentences import CHAIR, SECRETARY
+from tests.hub.record.records import AGAINST, PRESENT, Recorded
+from tests.office.documents.papers import papers_in
+from tests.office.record.replay.test_pages import REPLAY
+from tests.office.test_in_browser import context, look_at, signed_in
+from tests.pace import PATIENCE_MS
+from db import journal
+from db.engine import write
+from hub.app.making import enrol
+
+if TYPE_CHECKING:
+    from playwright.sync_api import BrowserContext, Locator, Page
+
+    from tests.office.secretariat import Secretariat
+
+__all__ = ["context"]
+pytestmark = [pytest.mark.browser, pytest.mark.timeout(180)]
+MINUTE = 60 * SECOND
+
+
+def a_morning(office: Secretariat) -> dict[str, int]:
+    """Start the hub on a past morning, and return some of its events."""
+    record, events = Recorded(), {}
+    record.opened()
+    record.ask(CHAIR, StartItem(item="2"))
+    for who in PRESENT[4:12]:
+        record.now += MINUTE
+        speech = record.ask(CHAIR, GiveFloorTo(person=who))
+        events.setdefault("speech", int(speech))
+        record.now += 5 * MINUTE
+        record.ask(CHAIR, EndSpeech(speech=speech))
+    record.ask(CHAIR, FinishItem(item="2"), StartItem(item="3"))
+    with papers_in(office.hub.data) as papers:
+        shown = Present(version=papers.add(), pages=3, person=SECRETARY, capacity=Capacity.SECRETARY)
+    events["page"] = int(record.ask(HUB_ACTOR, shown))
+    record.now += 10 * MINUTE
+    vote = record.voting(title="Nghị quyết về mức hỗ trợ sau bão")
+    events["opened"] = record.meeting.number
+    record.pressed(vote, PRESENT[:8], AGAINST)
+    record.pressed(vote, PRESENT[8:])
+    record.over(vote)
+    record.now += 10 * MINUTE
+    record.ask(CHAIR, FinishItem(item="3"))
+    with write(office.hub.engine) as connection:
+        journal.append(connection, 1, record.rows)
+    enrol(office.hub.doors, record.meeting, office.hub.clock.now())
+    office.hub.start()
+    return events
+
+
+def screen(page: Page) -> Locator:
+    return page.frame_locator("iframe").locator("#screen")
+
+
+def shows(page: Page, words: str) -> None:
+    expect(screen(page)).to_contain_text(words, ignore_case=True, timeout=PATIENCE_MS)
+
+
+def test_the_past_is_drawn_stepped_through_and_touches_nothing(
+    office: Secretariat, context: BrowserContext
+) -> None:
+    events = a_morning(office)
+    page, sockets = signed_in(context, office, SECRETARY), []
+    page.on("websocket", lambda socket: sockets.append(socket.url))
+    page.goto(REPLAY)
+    shows(page, "thông qua")
+    look_at(page, "replay-hall")
+    page.get_by_label("Lúc", exact=True).fill("7h56")
+    page.keyboard.press("Enter")
+    shows(page, "Nguyễn Văn A5")
+    page.keyboard.press("ArrowRight")
+    page.wait_for_url("**/replay?at=*T07:59*")
+    page.goto(f"{REPLAY}?event={events['page']}")
+    expect(screen(page).locator("img")).to_be_visible(timeout=PATIENCE_MS)
+    look_at(page, "replay-page")
+    page.goto(f"{REPLAY}?event={events['opened']}&screen=tablet&person=A5")
+    shows(page, "mức hỗ trợ sau bão")
+    page.get_by_role("link", name="Sự kiện sau").click()
+    shows(page, "Đã ghi nhận")
+    look_at(page, "replay-tablet")
+    page.keyboard.press("ArrowLeft")
+    expect(screen(page)).not_to_contain_text("Đã ghi nhận", timeout=PATIENCE_MS)
+    before, last = screen(page).inner_text(), office.meeting().number
+    screen(page).get_by_role("button", name="Không tán thành").dispatch_event("click")
+    assert screen(page).inner_text() == before
+    page.get_by_role("link", name="Bàn chủ tọa").click()
+    shows(page, "mức hỗ trợ sau bão")
+    look_at(page, "replay-desk")
+    assert page.evaluate("localStorage.length + sessionStorage.length") == 0
+    assert (sockets, office.meeting().number) == ([], last)
