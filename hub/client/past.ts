@@ -45,7 +45,7 @@ export class PastConnection {
   }
 
   private readonly hear = ({ source, origin, data }: MessageEvent): void => {
-    if (source !== parent || origin !== location.origin || typeof data !== "string") return;
-    batch(() => (JSON.parse(data) as FromHub[]).forEach((frame) => this.wiring.heard(frame)));
+    if (source !== parent || origin !== location.origin || typeof data?.frames !== "string") return;
+    batch(() => (JSON.parse(data.frames) as FromHub[]).forEach((frame) => this.wiring.heard(frame)));
   };
 }

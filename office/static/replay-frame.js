@@ -13,7 +13,7 @@ function memory(kept = {}) {
 }
 
 const office = parent.document.documentElement;
-const dressed = { "nghitruong.theme": office.dataset.theme, "nghitruong.language": office.lang, "nghitruong.sound": "off" };
+const dressed = { "nghitruong.theme": office.dataset.theme, "nghitruong.language": office.lang };
 for (const [name, value] of Object.entries({ localStorage: memory(dressed), sessionStorage: memory(), indexedDB: undefined })) {
   Object.defineProperty(window, name, { value });
 }

@@ -18,7 +18,7 @@ const now = () => byId("band").dataset;
 function handIn() {
   const { frames } = now();
   frame.classList.toggle("blank", !frames);
-  if (frames) frame.contentWindow.postMessage(frames, location.origin);
+  if (frames) frame.contentWindow.postMessage({ frames }, location.origin);
 }
 
 function settle() {

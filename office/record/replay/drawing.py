@@ -32,8 +32,8 @@ class Drawing:
         """Return the address of this screen at another moment, or of another at this one."""
         sought, moment = self._sought, self._moment
         when = {"at": self.iso(moment.hour)} if moment.by_hour else {"event": moment.number}
-        query = {"screen": sought.screen, "room": sought.room, "person": sought.person}
-        query = ({} if "event" in changes else when) | query | changes
+        where = {"screen": sought.screen, "room": sought.room, "person": sought.person}
+        query = {**({} if "event" in changes else when), **where, **changes}
         del query["room" if query["screen"] == Screen.TABLET else "person"]
         said = {key: value for key, value in query.items() if value not in ("", HALL)}
         return f"{self.path}?{urlencode(said, safe=':')}"
@@ -52,7 +52,9 @@ class Drawing:
         subject, name = line.kind.split()
         own = f"replay.event_{re.sub('(?<!^)(?=[A-Z])', '_', name).lower()}"
         known = catalogue(self._language)
-        key = next(one for one in (own, f"replay.of_{subject}", "replay.of_sitting") if one in known)
+        key = next(
+            one for one in (own, f"replay.of_{subject}", "replay.of_sitting") if one in known
+        )
         return text(self._language, key, count=line.count)
 
     def current(self) -> int:

@@ -8,13 +8,14 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from starlette.responses import HTMLResponse
+
 from hub.web.bundle import bundle_of
 from hub.web.rendering import drawn
 from office.kit.rendering import templates, versioned
 from office.record.replay.pages import screen_of
 from office.record.replay.shapes import Screen
 from office.session.visiting import held
-from starlette.responses import HTMLResponse
 
 if TYPE_CHECKING:
     from starlette.responses import Response

@@ -12,6 +12,7 @@ from starlette.responses import HTMLResponse
 from hub.meeting.base import HALL, SECOND, Refused
 from hub.meeting.people import Role
 from hub.web.rendering import drawn
+from hub.web.security import POLICY
 from office.documents.tables import paper_items
 from office.kit.rendering import show, templates
 from office.kit.written import id_in
@@ -30,6 +31,8 @@ if TYPE_CHECKING:
     from office.record.replay.shapes import Moment
     from office.session.visiting import Held
 
+WITH_FRAME = f"{POLICY.format(socket='')}; frame-src 'self'"
+
 
 def front(ask: Ask) -> Response:
     """Show a moment. A time that is none leaves the visitor where they were, and says why."""
@@ -42,7 +45,7 @@ def front(ask: Ask) -> Response:
             raise
         before = replace(sought, typed="", event=_event_before(ask, found))
         moment, refusal = moment_for(ask, found.number, before), refused
-    return show(
+    page = show(
         ask,
         "replay/front.html",
         400 if refusal else 200,
@@ -50,6 +53,8 @@ def front(ask: Ask) -> Response:
         delegates=_delegates(found),
         **_values(ask, found, sought, moment),
     )
+    page.headers["content-security-policy"] = WITH_FRAME
+    return page
 
 
 def step(ask: Ask) -> Response:

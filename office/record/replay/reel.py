@@ -62,6 +62,6 @@ class Reel:
         return self.end.hours.of(self.at_of(number))
 
     def number_at(self, hour: int) -> int:
-        """Return the last event up to this hour, or 0. A corrected clock may run back: no bisect."""
+        """Return the last event up to this hour, or 0; a corrected clock may have run back."""
         numbers = range(self.head.number, 0, -1)
         return next((number for number in numbers if self.hour_of(number) <= hour), 0)

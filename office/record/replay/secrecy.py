@@ -58,7 +58,9 @@ class Secrets:
     def unnamed(self, meeting: Meeting) -> Meeting:
         """Return the meeting in which these items keep only their place and progress."""
         blank: dict[str, Any] = {"title": STRUCK, "presenter": "", "resolution": "", "reason": ""}
-        secret = {key: replace(meeting.items[key], **blank) for key in self.items & {*meeting.items}}
+        secret = {
+            key: replace(meeting.items[key], **blank) for key in self.items & {*meeting.items}
+        }
         return replace(meeting, items=meeting.items | secret) if secret else meeting
 
     def text(self, text: str) -> str:

@@ -13,12 +13,16 @@ from office.record.telling import BALLOTS, OF_THE_SITTING
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator
 
+    from hub.meeting.state.meeting import Sitting
     from office.record.replay.contents import Entry
+    from office.record.replay.reel import Reel
     from office.record.replay.sight import Sight
 
 AROUND = 12  # lines before the moment, and after it
 CROWDS = BALLOTS | {"CheckedIn", "NoticeShown"}  # a row of them is one line, and names nobody
 RESULTS = frozenset({"ResultDeclared", "SheetDeclared"})
+BUSINESS = frozenset({"agenda", "speaking", "votes"})
+FORGOTTEN = 4 * 3600 * SECOND
 NAMES_NOBODY = frozenset({"CallMade"})
 
 
@@ -109,13 +113,23 @@ class Timeline:
 
 def sittings_of(sight: Sight) -> tuple[Block, ...]:
     """Return the sittings that were opened; one under way lasts until the last event."""
-    reel, found = sight.reel, []
+    reel, opened, last = sight.reel, {}, {}
     for entry in reel.contents.entries:
-        if entry.name == "SittingOpened" and (sitting := reel.end.sittings.get(entry.sitting)):
-            since, until = reel.hour_of(entry.number), sitting.closed_at or reel.end.at
-            until = max(reel.end.hours.of(until), since + SECOND)
-            found.append(Block(entry.number, since, until, sitting.title))
-    return tuple(found)
+        if entry.name == "SittingOpened":
+            opened[entry.sitting] = last[entry.sitting] = entry.number
+        elif entry.subject in BUSINESS and entry.sitting == next(reversed(opened), None):
+            last[entry.sitting] = entry.number
+    return tuple(
+        _sitting(reel, reel.end.sittings[key], number, last[key]) for key, number in opened.items()
+    )
+
+
+def _sitting(reel: Reel, sitting: Sitting, opened: int, last: int) -> Block:
+    since, busy = reel.hour_of(opened), reel.hour_of(last)
+    ended = reel.end.hours.of(sitting.closed_at or reel.end.at)
+    # One that nobody closed that evening would squeeze its business into a corner.
+    until = busy if ended - busy > FORGOTTEN else ended
+    return Block(opened, since, max(until, since + SECOND), sitting.title)
 
 
 def _rows(told: Iterable[Entry]) -> Iterator[tuple[Entry, int]]:

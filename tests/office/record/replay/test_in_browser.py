@@ -7,6 +7,9 @@ from typing import TYPE_CHECKING
 import pytest
 from playwright.sync_api import expect
 
+from db import journal
+from db.engine import write
+from hub.app.making import enrol
 from hub.meeting.agenda.agenda import FinishItem, StartItem
 from hub.meeting.base import HUB_ACTOR, SECOND
 from hub.meeting.sitting.presenting import Present
@@ -18,9 +21,6 @@ from tests.office.documents.papers import papers_in
 from tests.office.record.replay.test_pages import REPLAY
 from tests.office.test_in_browser import context, look_at, signed_in
 from tests.pace import PATIENCE_MS
-from db import journal
-from db.engine import write
-from hub.app.making import enrol
 
 if TYPE_CHECKING:
     from playwright.sync_api import BrowserContext, Locator, Page
@@ -32,20 +32,25 @@ pytestmark = [pytest.mark.browser, pytest.mark.timeout(180)]
 MINUTE = 60 * SECOND
 
 
-def a_morning(office: Secretariat) -> dict[str, int]:
-    """Start the hub on a past morning, and return some of its events."""
-    record, events = Recorded(), {}
+def discussed(record: Recorded) -> None:
     record.opened()
     record.ask(CHAIR, StartItem(item="2"))
     for who in PRESENT[4:12]:
         record.now += MINUTE
         speech = record.ask(CHAIR, GiveFloorTo(person=who))
-        events.setdefault("speech", int(speech))
         record.now += 5 * MINUTE
         record.ask(CHAIR, EndSpeech(speech=speech))
     record.ask(CHAIR, FinishItem(item="2"), StartItem(item="3"))
+
+
+def a_morning(office: Secretariat) -> dict[str, int]:
+    """Start the hub on a past morning, and return some of its events."""
+    record, events = Recorded(), {}
+    discussed(record)
     with papers_in(office.hub.data) as papers:
-        shown = Present(version=papers.add(), pages=3, person=SECRETARY, capacity=Capacity.SECRETARY)
+        shown = Present(
+            version=papers.add(), pages=3, person=SECRETARY, capacity=Capacity.SECRETARY
+        )
     events["page"] = int(record.ask(HUB_ACTOR, shown))
     record.now += 10 * MINUTE
     vote = record.voting(title="Nghị quyết về mức hỗ trợ sau bão")
@@ -70,12 +75,7 @@ def shows(page: Page, words: str) -> None:
     expect(screen(page)).to_contain_text(words, ignore_case=True, timeout=PATIENCE_MS)
 
 
-def test_the_past_is_drawn_stepped_through_and_touches_nothing(
-    office: Secretariat, context: BrowserContext
-) -> None:
-    events = a_morning(office)
-    page, sockets = signed_in(context, office, SECRETARY), []
-    page.on("websocket", lambda socket: sockets.append(socket.url))
+def look_at_the_hall(page: Page, events: dict[str, int]) -> None:
     page.goto(REPLAY)
     shows(page, "thông qua")
     look_at(page, "replay-hall")
@@ -85,8 +85,18 @@ def test_the_past_is_drawn_stepped_through_and_touches_nothing(
     page.keyboard.press("ArrowRight")
     page.wait_for_url("**/replay?at=*T07:59*")
     page.goto(f"{REPLAY}?event={events['page']}")
-    expect(screen(page).locator("img")).to_be_visible(timeout=PATIENCE_MS)
+    shows(page, "Mức hỗ trợ sau bão")
+    expect(screen(page).locator("[href^='blob:'], [src^='blob:']").first).to_be_visible()
     look_at(page, "replay-page")
+
+
+def test_the_past_is_drawn_stepped_through_and_touches_nothing(
+    office: Secretariat, context: BrowserContext
+) -> None:
+    events = a_morning(office)
+    page, sockets = signed_in(context, office, SECRETARY), []
+    page.on("websocket", lambda socket: sockets.append(socket.url))
+    look_at_the_hall(page, events)
     page.goto(f"{REPLAY}?event={events['opened']}&screen=tablet&person=A5")
     shows(page, "mức hỗ trợ sau bão")
     page.get_by_role("link", name="Sự kiện sau").click()

@@ -131,3 +131,14 @@ def test_every_stored_journal_is_looked_back_at_with_few_checkpoints(
             )
             moment = moment_on(wound, sought)
             assert all(map(Drawing(moment, sought, "", "vi").label, moment.lines))
+
+
+def test_a_sitting_that_was_closed_days_later_ends_with_its_business() -> None:
+    record = Recorded()
+    record.opened()
+    record.now += HOUR
+    record.ask(CHAIR, StartItem(item="2"), FinishItem(item="2"))
+    finished = record.now
+    record.now += 50 * HOUR
+    record.ask(CHAIR, CloseSitting(sitting="B1"))
+    assert Past(record).moment().scrubber.shown.until == finished

@@ -5,15 +5,14 @@ from __future__ import annotations
 import html
 import json
 import re
-from contextlib import AsyncExitStack
 from typing import TYPE_CHECKING, Any
 
 import msgspec
 import pytest
-from sqlalchemy import text
 
 from db.engine import write
 from hub.auth.doors import Door
+from hub.catalogue import text
 from hub.meeting.agenda.agenda import FinishItem, StartItem
 from hub.meeting.base import HUB_ACTOR, SECOND, Refused
 from hub.meeting.kinds import AttendanceKind, Choice, Form, ItemKind
@@ -67,43 +66,51 @@ def frames(visitor: Visitor, query: str) -> list[dict[str, Any]]:
     return list(json.loads(html.unescape(found)))
 
 
-async def sent_to(office: Secretariat, person: str, kind: str, room: str) -> dict[str, Any]:
-    """Return what a real screen is sent just now."""
-    door = {"hall": Door.DESK, "desk": Door.DESK, "tablet": Door.SEAT}[kind]
-    async with office.hub.screen_with(office.hub.cookies(person, door), kind, room=room) as screen:
-        own = {} if kind == "hall" else screen.parts["own"]  # a display is nobody
-        return screen.parts | {"own": own}
+class Witness:
+    """Keeps what three real screens are sent after each command, by the query that replays it."""
+
+    def __init__(self, office: Secretariat) -> None:
+        self.office = office
+        self.sent: dict[str, dict[str, Any]] = {}
+        self._cookies = {
+            who: office.hub.cookies(who, Door.DESK) for who in (TECHNICIAN, CHAIR, "A4")
+        }
+        self._cookies["A5"] = office.hub.cookies("A5")
+
+    def screen(self, person: str, kind: str, room: str) -> SocketScreen:
+        return self.office.hub.screen_with(self._cookies[person], kind, room=room)
+
+    async def sees(self, who: str, command: Command) -> str:
+        room = command.room
+        async with self.screen(who, "tablet" if who == "A5" else "desk", room) as asking:
+            made = await asking.ask(command)
+        number, chair = self.office.meeting().number, CHAIR if room == "hall" else "A4"
+        for person, kind in ((TECHNICIAN, "hall"), (chair, "desk"), ("A5", "tablet")):
+            async with self.screen(person, kind, room) as screen:
+                own = {} if kind == "hall" else screen.parts["own"]  # a display is nobody
+                query = f"event={number}&screen={kind}&room={room}&person=A5"
+                self.sent[query] = screen.parts | {"own": own}
+        return str(made["number"])
 
 
 async def test_a_past_moment_is_what_real_screens_were_sent_then(office: Secretariat) -> None:
-    office.opens(plan(items=(*items(), GROUPS)), *OPENED)
-    sent: dict[str, dict[str, Any]] = {}
-
-    async def after(screen: SocketScreen, command: Command, room: str = "hall") -> str:
-        made = await screen.ask(command)
-        number, chair = office.meeting().number, CHAIR if room == "hall" else "A4"
-        for person, kind in ((TECHNICIAN, "hall"), (chair, "desk"), ("A5", "tablet")):
-            query = f"event={number}&screen={kind}&room={room}&person=A5"
-            sent[query] = await sent_to(office, person, kind, room)
-        return str(made["number"])
-
-    async with AsyncExitStack() as stack:
-        desk = await stack.enter_async_context(office.hub.screen(CHAIR, "desk"))
-        vote = await after(desk, PrepareVote(title="Ngân sách", form=Form.NAMED, seconds=600))
-        await after(desk, OpenVote(vote=vote))
-        async with office.hub.screen("A5") as tablet:
-            await after(tablet, CastBallot(vote=vote, choice=Choice.AGAINST))
-        await after(desk, CloseVote(vote=vote))
-        await after(desk, DeclareResult(vote=vote))
-        await after(desk, DecidePrivacy(sitting="B1", closed=True, reason="Nhân sự"))
-        await after(desk, DecidePrivacy(sitting="B1", closed=False, reason="Xong"))
-        await after(desk, FinishItem(item="3"))
-        group = await stack.enter_async_context(office.hub.screen("A4", "desk", room="to1"))
-        await after(group, StartItem(item="9", room="to1"), "to1")
-        await after(group, GiveFloorTo(person="A5", room="to1"), "to1")
+    witness = Witness(office.opens(plan(items=(*items(), GROUPS)), *OPENED))
+    vote = await witness.sees(CHAIR, PrepareVote(title="Ngân sách", form=Form.NAMED, seconds=600))
+    for who, command in (
+        (CHAIR, OpenVote(vote=vote)),
+        ("A5", CastBallot(vote=vote, choice=Choice.AGAINST)),
+        (CHAIR, CloseVote(vote=vote)),
+        (CHAIR, DeclareResult(vote=vote)),
+        (CHAIR, DecidePrivacy(sitting="B1", closed=True, reason="Nhân sự")),
+        (CHAIR, DecidePrivacy(sitting="B1", closed=False, reason="Xong")),
+        (CHAIR, FinishItem(item="3")),
+        ("A4", StartItem(item="9", room="to1")),
+        ("A4", GiveFloorTo(person="A5", room="to1")),
+    ):
+        await witness.sees(who, command)
     secretary, last = office.visitor(SECRETARY), office.meeting().number
-    assert len(sent) == 30
-    for query, parts in sent.items():
+    assert len(witness.sent) == 30
+    for query, parts in witness.sent.items():
         assert frames(secretary, query)[1]["parts"] == parts, query
     assert office.meeting().number == last
 
@@ -112,11 +119,11 @@ def test_the_page_says_what_is_wrong_and_only_its_frame_may_be_framed(office: Se
     office.opens(None, *OPENED)
     clerk, admin = office.visitor(CLERK), office.visitor(ADMIN)
     page = clerk.open(f"{REPLAY}?event=4&screen=tablet&person=nobody&room=nowhere")
-    assert "Event 4 of 5" in page.text
+    assert ">Event 4<" in page.text
     assert "frame-ancestors 'none'" in page.headers["content-security-policy"]
     assert clerk.open(f"{REPLAY}?at=<b>noon&from=3").status_code == 400
     assert "“&lt;b&gt;noon” is not a time" in clerk.refusal()
-    assert "Event 3 of 5" in clerk.page
+    assert ">Event 3<" in clerk.page
     for event in ("6", "0", "-1", "x"):
         clerk.open(f"{REPLAY}?event={event}")
         assert "events 1 to 5 only" in clerk.refusal()
@@ -127,7 +134,8 @@ def test_the_page_says_what_is_wrong_and_only_its_frame_may_be_framed(office: Se
     assert "/static/chair_console/main-" in frame.text
     assert "screen=desk" not in admin.open(REPLAY).text
     for path in ("", "/step", "/screen"):
-        assert admin.open(f"{REPLAY}{path}?screen=tablet").status_code == 403
+        assert admin.open(f"{REPLAY}{path}?screen=tablet").is_client_error
+        assert text("en", "doors.not_allowed") in html.unescape(admin.page)
 
 
 def test_the_presented_page_and_the_recording_are_for_whoever_may_have_them(
@@ -174,12 +182,12 @@ def test_a_kept_reel_follows_its_journal_and_refuses_a_changed_one(office: Secre
     kept = reel_of(where, "")
     assert reel_of(where, "") is reel_of(where, kept.head.digest.hex()) is kept
     with write(office.hub.engine) as connection:
-        triggers = text("SELECT name FROM sqlite_master WHERE type = 'trigger'")
-        for name in connection.scalars(triggers).all():
+        triggers = "SELECT name FROM sqlite_master WHERE type = 'trigger'"
+        for name in connection.exec_driver_sql(triggers).scalars().all():
             connection.exec_driver_sql(f"DROP TRIGGER {name}")
-        connection.exec_driver_sql("DELETE FROM journal WHERE number = 5")
+        connection.exec_driver_sql("DELETE FROM event WHERE number = 5")
     assert reel_of(where, "").head.number == 4
     with write(office.hub.engine) as connection:
-        connection.exec_driver_sql("DELETE FROM journal WHERE number IN (2, 4)")
+        connection.exec_driver_sql("DELETE FROM event WHERE number IN (2, 4)")
     with pytest.raises(Refused, match=r"record\.unfit"):
         reel_of(where, "")
