@@ -18,8 +18,15 @@ for (const [name, value] of Object.entries({ localStorage: memory(dressed), sess
   Object.defineProperty(window, name, { value });
 }
 
-// A screen puts the focus on its next key; here it must stay with the page around.
+// A screen puts the focus on its next key; here the focus stays with the page around, which must not scroll either.
 HTMLElement.prototype.focus = () => {};
+Element.prototype.scrollIntoView = function reveal() {
+  let list = this.parentElement;
+  while (list && list.scrollHeight <= list.clientHeight) list = list.parentElement;
+  if (!list || !/auto|scroll/.test(getComputedStyle(list).overflowY)) return;
+  const [own, around] = [this, list].map((one) => one.getBoundingClientRect());
+  list.scrollTop += Math.max(0, own.bottom - around.bottom) + Math.min(0, own.top - around.top);
+};
 for (const type of ["click", "auxclick", "dblclick", "mousedown", "pointerdown", "pointerup", "keydown", "submit"]) {
   addEventListener(type, (event) => {
     event.stopImmediatePropagation();

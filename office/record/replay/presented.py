@@ -9,7 +9,6 @@ from sqlalchemy import select
 from hub.meeting.base import Refused
 from office.documents.access import findable, reader_of, shelved, version_for
 from office.documents.presenting.pages import described_page
-from office.documents.shelf.answers import for_scripts
 from office.documents.shelf.pages import picture_of
 from office.documents.tables import documents, pages, versions
 from office.kit.written import id_in
@@ -29,12 +28,10 @@ def may_read(ask: Ask, found: Held, version: int) -> bool:
         return connection.execute(wanted).first() is not None
 
 
-@for_scripts
 def picture(ask: Ask) -> Response:
     return picture_of(ask, _page(ask)[1].picture)
 
 
-@for_scripts
 def words(ask: Ask) -> Response:
     return described_page(ask, *_page(ask))
 

@@ -5,18 +5,31 @@ from __future__ import annotations
 import json
 from typing import TYPE_CHECKING, Any
 
+from db.journal import Row
 from hub.meeting.people import Role
 from office.record.replay.finding import moment_on
 from office.record.replay.reel import Reel
 from office.record.replay.shapes import Moment, Sought, Visitor
+from tests.hub.golden.journals import lines_of
 from tests.hub.meeting.sentences import ADMIN, CLERK, SECRETARY
 
 if TYPE_CHECKING:
+    from pathlib import Path
+
     from tests.hub.record.records import Recorded
 
 AS_SECRETARY = Visitor(SECRETARY, frozenset({Role.SECRETARY}))
 AS_CLERK = Visitor(CLERK, frozenset({Role.CLERK}))
 AS_ADMINISTRATOR = Visitor(ADMIN, frozenset({Role.ADMINISTRATOR}))
+
+
+def stored(path: Path) -> Reel:
+    """Return a golden journal, wound up."""
+    reel = Reel()
+    reel.wind(
+        Row(*one[:5], one[5].encode(), *map(bytes.fromhex, one[6:])) for one in lines_of(path)
+    )
+    return reel
 
 
 class Past:

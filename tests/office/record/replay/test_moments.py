@@ -7,7 +7,6 @@ from typing import TYPE_CHECKING
 
 import pytest
 
-from db.journal import Row
 from hub.clock import hall_time
 from hub.meeting.agenda.agenda import FinishItem, StartItem
 from hub.meeting.base import SECOND, Refused
@@ -21,7 +20,7 @@ from office.record.replay.shapes import Screen, Sought
 from tests.hub.golden.journals import FOLDER, lines_of, steps
 from tests.hub.meeting.sentences import CHAIR, CLERK, START
 from tests.hub.record.records import Recorded
-from tests.office.record.replay.looking import AS_ADMINISTRATOR, AS_SECRETARY, Past
+from tests.office.record.replay.looking import AS_ADMINISTRATOR, AS_SECRETARY, Past, stored
 
 if TYPE_CHECKING:
     from pathlib import Path
@@ -118,8 +117,7 @@ def test_every_stored_journal_is_looked_back_at_with_few_checkpoints(
 ) -> None:
     monkeypatch.setattr(reel, "STRIDE", 2)
     monkeypatch.setattr(reel, "MOST_CHECKPOINTS", 8)
-    lines, wound = list(lines_of(path)), reel.Reel()
-    wound.wind(Row(*one[:5], one[5].encode(), *map(bytes.fromhex, one[6:])) for one in lines)
+    lines, wound = list(lines_of(path)), stored(path)
     assert len(wound.checkpoints) <= 8
     secret = frozenset(wound.end.agenda[:1])
     for _, meeting in list(steps(lines))[:: -max(1, len(lines) // 5)]:

@@ -89,7 +89,8 @@ class Witness:
             async with self.screen(person, kind, room) as screen:
                 own = {} if kind == "hall" else screen.parts["own"]  # a display is nobody
                 query = f"event={number}&screen={kind}&room={room}&person=A5"
-                self.sent[query] = screen.parts | {"own": own}
+                parts = {name: one for name, one in screen.parts.items() if name != "presence"}
+                self.sent[query] = parts | {"own": own}  # connections are not in the journal
         return str(made["number"])
 
 
@@ -156,12 +157,12 @@ def test_the_presented_page_and_the_recording_are_for_whoever_may_have_them(
         assert '/recordings/B1"' in clerk.open(f"{REPLAY}?event=5").text
         assert "may not read" in technician.open(REPLAY).text
         assert "/recordings/" not in technician.page
-        assert technician.browser.get(page).status_code == 404
+        assert technician.browser.get(page).status_code == 400
         for other in (f"{elsewhere}/1", f"{version}/9"):
-            assert clerk.browser.get(f"{REPLAY}/presented/{other}").status_code == 404
+            assert clerk.browser.get(f"{REPLAY}/presented/{other}").status_code == 400
         with papers.change() as c:
             c.insert(paper_items, session=1, item="2")
-        assert clerk.browser.get(page).status_code == 404
+        assert clerk.browser.get(page).status_code == 400
         assert meeting.items["2"].title not in json.dumps(frames(clerk, ""), ensure_ascii=False)
 
 

@@ -17,11 +17,13 @@ from hub.meeting.speaking.floor import GiveFloorTo
 from hub.meeting.votes.amendments import ProposeAmendment
 from hub.meeting.votes.corrections import EnterCorrection
 from hub.meeting.votes.secret_ballots import DropSecretBallot
+from office.record.replay.finding import moment_on
 from office.record.replay.secrecy import STRUCK
-from office.record.replay.shapes import Screen, Visitor
+from office.record.replay.shapes import Screen, Sought, Visitor
+from tests.hub.golden.journals import FOLDER
 from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.hub.record.records import AGAINST, FOR, PRESENT, Recorded
-from tests.office.record.replay.looking import AS_ADMINISTRATOR, AS_CLERK, Past
+from tests.office.record.replay.looking import AS_ADMINISTRATOR, AS_CLERK, Past, stored
 
 if TYPE_CHECKING:
     from typing import Any
@@ -138,3 +140,19 @@ def test_an_item_that_is_secret_today_keeps_only_its_place(screen: Screen) -> No
     assert after["agenda"]["items"]["2"]["title"] == record.meeting.items["2"].title
     assert (after["votes"], after["vote"]) == ({"votes": {}, "order": []}, {})
     assert not after["own"].get("past")
+
+
+def test_questions_and_promises_of_a_secret_item_are_struck_before_and_after_it() -> None:
+    reel = stored(FOLDER / "v3-questioning.jsonl")
+    asked = [one for one in reel.end.questioning.questions.values() if one.item]
+    promised = reel.end.questioning.promises.values()
+    words = {*(one.topic for one in asked), *(one.wording.text for one in promised)} - {""}
+
+    def shown(secret: frozenset[str]) -> set[str]:
+        desk: dict[str, Any] = {"visitor": AS_CLERK, "screen": Screen.DESK, "secret": secret}
+        numbers = range(1, reel.head.number + 1)
+        told = "".join(moment_on(reel, Sought(event=one, **desk)).picture.frames for one in numbers)
+        return {word for word in words if word in told}
+
+    assert shown(frozenset()) == words != set()
+    assert shown(frozenset(one.item or "" for one in asked)) == set()
