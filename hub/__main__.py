@@ -28,6 +28,7 @@ COMMANDS = {  # and the module of each
     "verify": "verify",
     "export": "export",
     "minutes": "minutes",
+    "archive": "archive",
     "questions": "questions",
     "backup": "backup",
     "restore": "restore",

@@ -39,6 +39,7 @@ SLICES = (
     "office.session.recordings",
     "office.record.transcripts",
     "office.signing",
+    "office.record.archive",
     "office.registers",
     "office.outgoing",
     "office.accounts",

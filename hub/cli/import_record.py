@@ -87,6 +87,11 @@ class ImportRecord:
         enrol(self._doors, made.meeting, now)
         return made.number
 
+    def let_in(self, number: int) -> None:
+        """Give an account to everybody of a session that is stored already."""
+        if meeting := self.meeting(number):
+            enrol(self._doors, meeting, Clock().now())
+
     @cached_property
     def _doors(self) -> Doors:
         engine = live_engine(self._settings.data_dir, self._settings.database_url)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 import sys
-from contextlib import contextmanager
+from contextlib import contextmanager, nullcontext
 from functools import partial
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -18,6 +18,7 @@ from hub.app.record import AlreadyServed, lock
 from hub.auth import keys
 from hub.catalogue import text
 from hub.cli import Stopped, command_parser, settings_in, spoken_language
+from hub.cli.archive import as_backup, is_archive
 from hub.cli.copy import is_empty, place_at
 from hub.cli.trouble import not_done, unreadable
 from hub.cli.verify import add_witness, tell, told_misfit, witness_of
@@ -67,17 +68,14 @@ def add_parser(subparsers: Subparsers) -> None:
 def run(arguments: Namespace) -> int:
     """Prove the backup, then put it in place; what was there before is kept, or nothing changes."""
     chosen, witness = settings_in(arguments.data), witness_of(arguments)
-    copy = copy_at(arguments.source)
-    if copy is None:
-        raise Stopped("cli.restore_none", source=arguments.source)
-    if copy.parent == arguments.source and not arguments.json:
-        tell_choice(copy)
-    prepare = partial(stage_all, copy, witness, damaged_office=arguments.damaged_office)
+    copy = source_of(arguments)
     try:
-        if chosen.database_url:
-            proof, aside = into_database(chosen, copy, prepare), None
-        else:
-            proof, aside = into_folder(chosen, copy, prepare, replace=arguments.replace)
+        with as_backup(copy, chosen) if is_archive(copy) else nullcontext(copy) as backup:
+            prepare = partial(stage_all, backup, witness, damaged_office=arguments.damaged_office)
+            if chosen.database_url:
+                proof, aside = into_database(chosen, backup, prepare), None
+            else:
+                proof, aside = into_folder(chosen, backup, prepare, replace=arguments.replace)
     except Misfit as misfit:
         return told_misfit(misfit.session, misfit, as_json=arguments.json)
     except (NotWritten, NoTool) as failure:
@@ -89,6 +87,17 @@ def run(arguments: Namespace) -> int:
     if not arguments.json:
         tell_rest(chosen, copy, aside, whole=proof.office is not None)
     return 0
+
+
+def source_of(arguments: Namespace) -> Path:
+    """Return the backup or the archive that is meant."""
+    source: Path = arguments.source
+    copy = source if is_archive(source) else copy_at(source)
+    if copy is None:
+        raise Stopped("cli.restore_none", source=source)
+    if copy.parent == source and not arguments.json:
+        tell_choice(copy)
+    return copy
 
 
 def tell_choice(copy: Path) -> None:
@@ -183,8 +192,10 @@ def fill_database(chosen: Settings, copy: Path, staged: Path) -> None:
 def tell_rest(chosen: Settings, copy: Path, aside: Path | None, *, whole: bool) -> None:
     """Say what was restored, where the record before it is, and what no backup holds."""
     language = spoken_language()
-    print(text(language, "cli.restored" if whole else "cli.restored_sessions", copy=copy))
+    restored = "cli.restored" if whole else "cli.restored_sessions"
+    print(text(language, "archive.cli_restored" if is_archive(copy) else restored, copy=copy))
     if aside is not None:
         print(text(language, "cli.restored_aside", aside=aside))
-    if keys.VARIABLE not in os.environ and not (chosen.keys_dir / keys.FILE).exists():
+    has_keys = keys.VARIABLE in os.environ or (chosen.keys_dir / keys.FILE).exists()
+    if not has_keys and not is_archive(copy):
         print(text(language, "cli.restored_keys", keys=chosen.keys_dir))

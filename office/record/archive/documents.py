@@ -1,0 +1,60 @@
+"""The documents that were issued for the session, as they came and as PDF."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from sqlalchemy import select
+
+from hub.catalogue import text
+from office.documents.access import Reader, in_the_open, shelved
+from office.documents.rules import State
+from office.documents.tables import documents, pages, versions
+from office.record.account import Part
+from office.record.archive.holdings import Group, Holding, slug
+
+if TYPE_CHECKING:
+    from sqlalchemy import Row
+
+    from office.record.archive.holdings import Making
+
+
+def issued_versions(making: Making) -> list[Row[Any]]:
+    """Return what all delegates were given; of the whole record also what only some were."""
+    account = making.account
+    anybody = in_the_open(Reader(person="", roles=frozenset()))
+    own = (documents.c.session == account.session) & (versions.c.state == State.ISSUED) & anybody
+    with making.office.connect() as connection:
+        found = connection.execute(shelved(own).order_by(documents.c.id, versions.c.number)).all()
+    whole = account.part is Part.WHOLE
+    return [one for one in found if making.tells_of(one.item) and (one.to_all or whole)]
+
+
+def add_document(making: Making, version: Row[Any]) -> None:
+    place = making.account.places.get(version.item)
+    stem = f"{place or 0:03}-{version.document}-v{version.number}-{slug(version.title)}"
+    ends = {version.source: slug(version.name.rpartition(".")[2]), version.pdf: "pdf"}
+    if len(set(ends.values())) < len(ends):  # a PDF that was made anew for the tablets
+        ends[version.source] = "original.pdf"
+    path = f"{Group.DOCUMENTS}/{stem}"
+    holding = Holding(
+        group=Group.DOCUMENTS,
+        abstract=version.title,
+        files=[making.put_kept(f"{path}.{end}", digest) for digest, end in ends.items() if digest],
+        status="issued",
+        organ=version.body,
+        kind=text(making.language, f"documents.kind_{version.kind}"),
+        notation=version.document_number,
+        date=version.day.isoformat() if version.day else "",
+        pages=version.pages,
+        remarks=text(making.language, "archive.version", number=version.number),
+        item=place,
+        text=_text_of(making, version.rendition),
+    )
+    making.holdings.append(holding)
+
+
+def _text_of(making: Making, rendition: int) -> str:
+    own = select(pages.c.text).filter_by(rendition=rendition).order_by(pages.c.number)
+    with making.office.connect() as connection:
+        return "\n".join(filter(None, connection.scalars(own)))

@@ -1,0 +1,131 @@
+"""Writes a session's archive into an empty folder, and checks it as its readers will."""
+
+from __future__ import annotations
+
+from functools import partial
+from typing import TYPE_CHECKING
+
+import msgspec
+
+from hub.clock import machine_time
+from hub.meeting.base import Refused
+from hub.record.moments import moment
+from office.record.account import Part
+from office.record.archive import documents, papers, recordings, verify
+from office.record.archive.akoma import debate_xml
+from office.record.archive.front import notices, write_front
+from office.record.archive.holdings import Group, Making
+from office.record.archive.office_rows import write_rows
+from office.record.archive.record import record_in, write_json, write_record
+from office.record.archive.secrecy import secrets_of
+from office.record.drafting import Wording, draft
+from office.record.minutes.files import final_lines
+from office.record.reading import account_in
+
+if TYPE_CHECKING:
+    from collections.abc import Callable
+    from pathlib import Path
+
+    from sqlalchemy import Engine
+
+    from hub.settings import Settings
+    from office.record.archive.record import Record
+
+SCHEMA, METADATA, SUMS = "nghitruong-archive/1", "metadata.json", "SHA256SUMS"
+
+
+class Summary(msgspec.Struct, frozen=True, kw_only=True):
+    """What a finished archive holds."""
+
+    session: int
+    name: str
+    head: str
+    whole: bool
+    events: int
+    withheld: int
+    files: int
+    drafts: int  # minutes and resolutions that are not issued yet
+    notices: tuple[str, ...]
+
+
+def write_archive(
+    settings: Settings,
+    office: Engine,
+    wanted: tuple[int, Part],
+    folder: Path,
+    progress: Callable[[int, int], None] = lambda *_: None,
+) -> Summary:
+    """Not for a hub's own process. After an exception the folder must be thrown away."""
+    secrets, account = secrets_of(office, wanted[0]), account_in(settings, office, *wanted)
+    record, making = record_in(settings, account), Making(settings, office, account, folder)
+    steps = _steps(making, record)
+    for done, step in enumerate(steps):
+        progress(done, len(steps))
+        step()
+    if secrets_of(office, account.session) != secrets:
+        raise Refused("archive.changed")
+    return _summary(making, record)
+
+
+def _steps(making: Making, record: Record) -> list[Callable[[], None]]:
+    shelved, recorded = documents.issued_versions(making), recordings.recorded_files(making)
+    spoken = recordings.spoken_in(making)
+    return [
+        partial(write_record, making.folder, record),
+        partial(papers.add_minutes, making),
+        *(partial(papers.add_resolution, making, one) for one in papers.adopted(making)),
+        partial(papers.add_annexes, making),
+        partial(papers.add_others, making),
+        *(partial(documents.add_document, making, one) for one in shelved),
+        *(partial(recordings.add_recording, making, *one) for one in recorded.items()),
+        partial(recordings.add_transcripts, making, spoken),
+        partial(_add_debate, making, spoken),
+        *([] if record.withheld else [partial(write_rows, making, shelved, spoken)]),
+        partial(_describe, making, record),
+        partial(write_front, making, record, spoken, recorded),
+        partial(_seal, making.folder),
+    ]
+
+
+def _add_debate(making: Making, spoken: recordings.Spoken) -> None:
+    account = making.account
+    if account.part is Part.OPEN:
+        lines = final_lines(making.settings, making.office, account.session, account)
+    else:
+        said = {speech: one for speech, (one, _) in spoken.items()}
+        lines = draft(account, Wording(making.language), said)
+    making.put("akn/debate.xml", debate_xml(account, list(lines), making.language))
+
+
+def _describe(making: Making, record: Record) -> None:
+    account, listed = making.account, []
+    for place, holding in enumerate(making.holdings, 1):
+        holding.code = f"{account.session}.{place:03}"
+        listed.append({k: v for k, v in msgspec.structs.asdict(holding).items() if k != "text"})
+    facts: dict[str, object] = {"schema": SCHEMA, "made_at": moment(machine_time())}
+    facts |= {"session": account.session, "about": account.export.session, "head": account.export.head}
+    facts |= {"whole": account.part is Part.WHOLE, "withheld": len(record.withheld)}
+    facts |= {"notices": list(notices(account, record, making.language)), "records": listed}
+    write_json(making.folder / METADATA, facts)
+    write_json(making.folder / "session.json", account.export)
+
+
+def _seal(folder: Path) -> None:
+    verify.read_journal(folder, [])
+    lines = (f"{digest}  {path}\n" for path, digest in verify.hashes(folder).items())
+    (folder / SUMS).write_bytes("".join(lines).encode())
+
+
+def _summary(making: Making, record: Record) -> Summary:
+    account, signed = making.account, (Group.MINUTES, Group.RESOLUTIONS)
+    return Summary(
+        session=account.session,
+        name=account.export.session.name,
+        head=account.export.head.digest,
+        whole=account.part is Part.WHOLE,
+        events=len(record.rows),
+        withheld=len(record.withheld),
+        files=sum(one.is_file() for one in making.folder.rglob("*")),
+        drafts=sum(one.group in signed and one.status != "issued" for one in making.holdings),
+        notices=tuple(notices(account, record, making.language)),
+    )

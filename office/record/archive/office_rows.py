@@ -1,0 +1,136 @@
+"""The office's rows behind an archive's papers and texts, as `office.json` and back."""
+
+from __future__ import annotations
+
+import json
+from datetime import date
+from typing import TYPE_CHECKING, Any
+
+from sqlalchemy import Date, select
+
+from hub.auth.audit import By
+from hub.clock import machine_time
+from hub.meeting.base import HUB_ACTOR
+from office.documents.pipeline.starting import start_rendition
+from office.documents.tables import documents, paper_items, recipients, versions
+from office.kit.changes import change
+from office.kit.files.content import save_file
+from office.kit.search.index import index
+from office.outgoing.tables import deliveries, outgoing, signers
+from office.record.archive.record import write_json
+from office.record.archive.verify import hashes
+from office.record.minutes.tables import editions
+from office.record.resolutions.tables import relations, resolutions, texts
+from office.record.transcripts.tables import passages, transcripts
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Sequence
+    from pathlib import Path
+
+    from sqlalchemy import Column, Connection, Engine, Row, Table
+
+    from hub.settings import Settings
+    from office.kit.changes import Change
+    from office.record.archive.holdings import Making
+
+OFFICE = "office.json"
+Rows = list[dict[str, Any]]
+# Each table follows those it refers to. Ids are kept, so the office must be empty.
+OF_DOCUMENTS = (paper_items, documents, recipients, versions)
+LOGGED = (*OF_DOCUMENTS, outgoing, signers, deliveries, resolutions, relations)
+UNLOGGED = (editions, texts, transcripts, passages)
+
+
+def write_rows(making: Making, shelved: Sequence[Row[Any]], spoken: Collection[str]) -> None:
+    session, held = making.account.session, set(making.digests.values())
+    with making.office.connect() as connection:
+        found = {
+            paper_items: _rows(connection, paper_items.c.session, [session]),
+            **_documents(connection, shelved),
+            **_papers(connection, making, held),
+            **_transcripts(connection, session, spoken),
+        }
+    # Those that are not in the archive are not named: their ids will be given out again.
+    for table, column, other in ((resolutions, "document", documents), (texts, "version", versions)):
+        for row in found[table]:
+            row[column] = row[column] if row[column] in _ids(found[other]) else None
+    write_json(making.folder / OFFICE, {table.name: rows for table, rows in found.items()})
+
+
+def _rows(connection: Connection, column: Column[Any], among: Collection[object]) -> Rows:
+    found = select(column.table).where(column.in_(among)).order_by(*column.table.primary_key)
+    return [dict(row) for row in connection.execute(found).mappings()]
+
+
+def _ids(rows: Rows) -> list[int]:
+    return [row["id"] for row in rows]
+
+
+def _documents(connection: Connection, shelved: Sequence[Row[Any]]) -> dict[Table, Rows]:
+    ids, files = {one.document for one in shelved}, {one.id: one for one in shelved}
+    own = _rows(connection, versions.c.id, files)
+    for row in own:
+        one = files[row["id"]]
+        row["rendition"] = {"digest": one.source or one.pdf, "name": one.name}
+    return {
+        documents: _rows(connection, documents.c.id, ids),
+        recipients: _rows(connection, recipients.c.document, ids),
+        versions: own,
+    }
+
+
+def _papers(connection: Connection, making: Making, held: set[str]) -> dict[Table, Rows]:
+    """Annulled papers come without their files, so that their numbers stay taken."""
+    session = [making.account.session]
+    papers = [row for row in _rows(connection, outgoing.c.session, session) if row["notation"]]
+    for row in papers:
+        row.update({end: None for end in ("pdf", "docx") if row[end] not in held})
+    adopted = _rows(connection, resolutions.c.session, session)
+    adopted = [row for row in adopted if row["paper"] in _ids(papers) and making.tells_of(row["item"])]
+    return {
+        outgoing: papers,
+        signers: _rows(connection, signers.c.outgoing, _ids(papers)),
+        deliveries: _rows(connection, deliveries.c.outgoing, _ids(papers)),
+        editions: _rows(connection, editions.c.paper, _ids(papers)),
+        resolutions: adopted,
+        texts: _rows(connection, texts.c.id, _ids(adopted)),
+        relations: _rows(connection, relations.c.resolution, _ids(adopted)),
+    }
+
+
+def _transcripts(connection: Connection, session: int, spoken: Collection[str]) -> dict[Table, Rows]:
+    own = [one for one in _rows(connection, transcripts.c.session, [session]) if one["speech"] in spoken]
+    return {transcripts: own, passages: _rows(connection, passages.c.transcript, _ids(own))}
+
+
+def read_rows(archive: Path, settings: Settings, office: Engine) -> None:
+    """Fill an empty office. The worker makes the documents' pages again."""
+    tables, now = json.loads((archive / OFFICE).read_bytes()), machine_time()
+    wanted = {row[end] for row in tables[outgoing.name] for end in ("pdf", "docx")}
+    wanted |= {row["rendition"]["digest"] for row in tables[versions.name]}
+    for path, digest in hashes(archive).items():
+        if digest in wanted:
+            with (archive / path).open("rb") as opened:
+                save_file(office, settings, opened, now)
+    with change(office, By(HUB_ACTOR, ""), now) as c:
+        for table in (*LOGGED, *UNLOGGED):
+            for row in tables.get(table.name, ()):
+                _insert(c, table, _typed(table, row))
+
+
+def _typed(table: Table, row: dict[str, Any]) -> dict[str, Any]:
+    known = ((column, row[column.name]) for column in table.c if column.name in row)
+    return {
+        column.name: date.fromisoformat(value) if value and isinstance(column.type, Date) else value
+        for column, value in known
+    }
+
+
+def _insert(c: Change, table: Table, row: dict[str, Any]) -> None:
+    if table is versions:
+        row["rendition"] = start_rendition(c.connection, **row["rendition"], owner=None)
+    if table in LOGGED:
+        c.insert(table, **row)
+    else:
+        c.connection.execute(table.insert().values(row))
+        index(c.connection, table, row.get("id"))

@@ -1,0 +1,147 @@
+"""The papers that the session gave rise to: minutes, resolutions, annexes and what else went out."""
+
+from __future__ import annotations
+
+from itertools import groupby
+from typing import TYPE_CHECKING, Any
+
+from sqlalchemy import select
+
+from hub.catalogue import text
+from office.official.document import Official, Paragraph
+from office.official.files import official_docx, official_pdf, read_blocks
+from office.outgoing.flow import State
+from office.outgoing.tables import outgoing, signers
+from office.record.account import Part
+from office.record.annexes.files import PRESS, annex_files, subjects_of
+from office.record.archive.akoma import act_xml
+from office.record.archive.holdings import Group, Holding, slug
+from office.record.minutes.files import minutes_files, name_of
+from office.record.minutes.records import course_of
+from office.record.resolutions.adopted import adopted_in
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Iterator
+
+    from sqlalchemy import Row
+
+    from office.official.document import Block
+    from office.record.archive.holdings import Making
+    from office.record.resolutions.adopted import Adopted
+
+ENDS = ("pdf", "docx")
+OF_THE_RECORD = ("minutes:", "resolution:")
+
+
+def add_minutes(making: Making) -> None:
+    account = making.account
+    same = account if account.part is Part.OPEN else None
+    made = minutes_files(making.settings, making.office, account.session, same)
+    with making.office.connect() as connection:
+        kept = {name_of(one.subject): one for one in course_of(connection, account.session).standing}
+    for stem, paths in _put_all(making, Group.MINUTES, made.items()):
+        if paper := kept.get(stem):  # copied again, since that compares them with their digests
+            _put_kept(making, f"{Group.MINUTES}/{stem}", paper)
+        title = text(making.language, "archive.minutes_of", session=account.export.session.name)
+        holding = _holding(making, Group.MINUTES, paths, title, paper)
+        holding.text = _plain(read_blocks(made[f"{stem}.docx"]))
+        making.holdings.append(holding)
+
+
+def add_annexes(making: Making) -> None:
+    account, language = making.account, making.language
+    titles = {}
+    for one in subjects_of(account, language):
+        titles[f"{one.name}{PRESS}"] = one.title, text(language, "archive.for_press")
+        titles |= {data.name: (one.title, data.name) for data in one.data}
+    for stem, paths in _put_all(making, Group.ANNEXES, annex_files(account, language)):
+        title, remarks = titles[stem]
+        holding = _holding(making, Group.ANNEXES, paths, title, None)
+        holding.status, holding.remarks = "generated", remarks
+        making.holdings.append(holding)
+
+
+def adopted(making: Making) -> list[Adopted]:
+    return adopted_in(making.settings, making.office, making.account)
+
+
+def add_resolution(making: Making, one: Adopted) -> None:
+    place, official = making.account.places[one.item], one.official
+    stem = f"{place:03}-{slug(one.title)}"
+    path, paths = f"{Group.RESOLUTIONS}/{stem}", []
+    if one.paper is not None:
+        paths = _put_kept(making, path, one.paper)
+    elif official:
+        made = zip(ENDS, (official_pdf, official_docx), strict=True)
+        paths = [making.put(f"{path}.{end}", make(official)) for end, make in made]
+    xml = act_xml(making.account, official or _without_text(making, one), place)
+    paths.append(making.put(f"akn/resolution-{stem}.xml", xml))
+    holding = _holding(making, Group.RESOLUTIONS, paths, one.title, one.paper)
+    holding.item, holding.text = place, _plain(official.blocks if official else ())
+    making.holdings.append(holding)
+
+
+def _without_text(making: Making, one: Adopted) -> Official:
+    council, mark = making.account.export.session.council, text("vi", "archive.no_text")
+    return Official(kind="NGHỊ QUYẾT", title=one.title, council=council, blocks=(), mark=mark)
+
+
+def add_others(making: Making) -> None:
+    for paper in _outgoing(making):
+        if paper.state == State.ISSUED and paper.pdf and not paper.subject.startswith(OF_THE_RECORD):
+            paths = _put_kept(making, f"{Group.DOCUMENTS}/{paper.id}-{slug(paper.notation)}", paper)
+            making.holdings.append(_holding(making, Group.DOCUMENTS, paths, paper.title, paper))
+
+
+def _outgoing(making: Making) -> list[Row[Any]]:
+    own = select(outgoing).filter_by(session=making.account.session).order_by(outgoing.c.id)
+    with making.office.connect() as connection:
+        return list(connection.execute(own))
+
+
+def _put_all(
+    making: Making, group: Group, made: Iterable[tuple[str, bytes]]
+) -> Iterator[tuple[str, list[str]]]:
+    """Write files, and yield those together whose names differ only in their end."""
+    paths = [making.put(f"{group}/{name}", content) for name, content in made]
+    for stem, same in groupby(sorted(paths), lambda path: path.rpartition(".")[0]):
+        yield stem.partition("/")[2], sorted(same, key=lambda path: not path.endswith(".pdf"))
+
+
+def _put_kept(making: Making, path: str, paper: Row[Any]) -> list[str]:
+    kept = ((end, getattr(paper, end)) for end in ENDS)
+    return [making.put_kept(f"{path}.{end}", digest) for end, digest in kept if digest]
+
+
+def _holding(
+    making: Making, group: Group, paths: list[str], title: str, paper: Row[Any] | None
+) -> Holding:
+    organ = making.account.export.session.council
+    holding = Holding(group=group, abstract=title, files=paths, status="draft", organ=organ)
+    holding.kind = text(making.language, f"archive.group_{group}")
+    if paper is not None and paper.state == State.ISSUED:
+        signed = select(signers.c["name", "capacity"]).filter_by(outgoing=paper.id)
+        with making.office.connect() as connection:
+            holding.signers = tuple(map(tuple, connection.execute(signed.order_by(signers.c.id))))
+        holding.abstract, holding.status, holding.remarks = paper.title, "issued", paper.note
+        holding.number, holding.notation = paper.number, paper.notation
+        holding.date, holding.recipients = paper.day.isoformat(), tuple(paper.recipients)
+    if paths[0].endswith(".pdf"):
+        holding.pages = _pages_of(making, paths[0])
+    return holding
+
+
+def _pages_of(making: Making, path: str) -> int | None:
+    """Count them without PDFium, which a worker's two threads must not share."""
+    from pyhanko.pdf_utils.misc import PdfError
+    from pyhanko.pdf_utils.reader import PdfFileReader
+
+    try:
+        with (making.folder / path).open("rb") as opened:
+            return int(PdfFileReader(opened, strict=False).root["/Pages"]["/Count"])
+    except (PdfError, ValueError, KeyError, OSError):  # a scan that somebody has attached may be anything
+        return None
+
+
+def _plain(blocks: Iterable[Block]) -> str:
+    return "\n".join(one.text for one in blocks if isinstance(one, Paragraph))

@@ -1,0 +1,115 @@
+"""A session's journal and opened boxes, as `journal.jsonl` and `counts.json` and back."""
+
+from __future__ import annotations
+
+import json
+from hashlib import sha256
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+import msgspec
+
+from db import journal
+from db.box_lines import CountedLine
+from db.engine import reading_engine
+from hub.meeting.base import Refused
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.votes.votes import UNDECIDED
+from hub.record.boxes import EMPTY, Box
+from hub.record.folder import boxes_of
+from hub.record.replay import replay
+from office.record.archive.withholding import withheld_in
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+    from pathlib import Path
+
+    from hub.meeting.state.vote_state import Vote
+    from hub.settings import Settings
+    from office.record.account import Account
+
+JOURNAL, COUNTS = "journal.jsonl", "counts.json"
+
+
+class Record(NamedTuple):
+    """What the live record holds of a session, up to the head of its account."""
+
+    rows: list[journal.Row]
+    boxes: Mapping[str, Box]
+    meeting: Meeting
+    withheld: frozenset[int] = frozenset()
+
+
+def record_in(settings: Settings, account: Account) -> Record:
+    engine = reading_engine(settings.data_dir, settings.database_url)
+    try:
+        with engine.connect() as connection:
+            boxes = boxes_of(connection, account.session)
+            rows = list(journal.read(connection, account.session))
+    finally:
+        engine.dispose()
+    return record_of(account, rows[: account.export.head.number], boxes)
+
+
+def record_of(account: Account, rows: list[journal.Row], boxes: Mapping[str, Box]) -> Record:
+    """Refused during a vote: its ballots are nobody's to see yet, and a box may be sealed."""
+    meeting = Meeting()
+    for step in replay(rows):
+        meeting = step.after
+    if any(vote.stage in UNDECIDED for vote in meeting.votes.values()):
+        raise Refused("archive.vote_under_way")
+    return Record(rows, boxes, meeting, withheld_in(account, meeting, rows))
+
+
+def write_record(folder: Path, record: Record) -> None:
+    lines = (_line(row, withheld=row.number in record.withheld) for row in record.rows)
+    (folder / JOURNAL).write_bytes(b"".join(msgspec.json.encode(one) + b"\n" for one in lines))
+    votes = {
+        vote.id: _counts(vote, record.boxes.get(vote.id, EMPTY))
+        for vote in record.meeting.votes.values()
+        if vote.is_counted and int(vote.id) not in record.withheld
+    }
+    write_json(folder / COUNTS, {"head": record.rows[-1].digest.hex(), "votes": votes})
+
+
+def write_json(file: Path, content: object) -> None:
+    file.parent.mkdir(parents=True, exist_ok=True)
+    file.write_bytes(msgspec.json.format(msgspec.json.encode(content), indent=1) + b"\n")
+
+
+def _line(row: journal.Row, *, withheld: bool) -> dict[str, object]:
+    head = {"number": row.number, "at": row.at, "actor": row.actor, "command": row.command_id}
+    body = {"body": row.body.decode(), "salt": row.salt.hex()}
+    seal = {"sealed": sha256(row.salt + row.body).hexdigest()}
+    return {**head, "name": row.name, **(seal if withheld else body), "digest": row.digest.hex()}
+
+
+def _counts(vote: Vote, box: Box) -> dict[str, object]:
+    return {
+        "title": vote.title,
+        "form": vote.form,
+        "stage": vote.stage,
+        "tally": vote.tally,
+        "marks": [line.counts for line in vote.sheet_tally.lines] if vote.sheet_tally else None,
+        "box": [(key.hex(), choice) for key, choice in box.counted],
+        "lines": [(one.line, one.random.hex(), one.mark) for one in box.lines],
+    }
+
+
+def read_record(folder: Path) -> tuple[list[journal.Row], dict[str, Box]]:
+    """Read a folder that `verify.py` has found intact and of which nothing is withheld."""
+    lines = (folder / JOURNAL).read_bytes().splitlines()
+    votes = json.loads((folder / COUNTS).read_bytes())["votes"]
+    boxes = {
+        vote: Box(
+            tuple((bytes.fromhex(key), choice) for key, choice in counts["box"]),
+            tuple(CountedLine(n, bytes.fromhex(key), mark) for n, key, mark in counts["lines"]),
+        )
+        for vote, counts in votes.items()
+    }
+    return [_row(json.loads(line)) for line in lines], boxes
+
+
+def _row(line: dict[str, Any]) -> journal.Row:
+    head = line["number"], line["at"], line["actor"], line["command"], line["name"]
+    seal = bytes.fromhex(line["salt"]), bytes.fromhex(line["digest"])
+    return journal.Row(*head, line["body"].encode(), *seal)

@@ -1,0 +1,21 @@
+"""Tells whether anything has become a state secret since an archive was begun."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from sqlalchemy import func, select
+
+from office.documents.tables import paper_items, renditions
+from office.kit.files.content import digest_of
+
+if TYPE_CHECKING:
+    from sqlalchemy import Engine
+
+
+def secrets_of(office: Engine, session: int) -> str:
+    """Return a mark that changes when an item is marked or a document erased."""
+    erased = select(func.count()).where(renditions.c.state == "erased")
+    with office.connect() as connection:
+        items = sorted(connection.scalars(select(paper_items.c.item).filter_by(session=session)))
+        return digest_of([repr((items, connection.scalar(erased))).encode()])[:16]

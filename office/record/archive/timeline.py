@@ -1,0 +1,169 @@
+"""The session as the archive's page plays it: moments in order, each worded for list and wall."""
+
+from __future__ import annotations
+
+from datetime import datetime
+from typing import TYPE_CHECKING
+
+from msgspec import Struct
+from msgspec.structs import replace
+
+from hub.meeting.base import HALL
+from hub.meeting.media.clips import Subject
+from office.record.account import in_the_hall
+from office.record.drafting import Line
+from hub.meeting.rules.thresholds import percent as share
+from office.kit.rendering import percent
+from office.record.drafting.votes import vote_lines
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Iterator
+
+    from hub.record.shapes import SittingRecord, SpeechRecord
+    from hub.record.vote_shapes import FrozenRecord, TallyRecord, VoteRecord
+    from office.record.account import Account, Happening
+    from office.record.archive.recordings import Spoken
+    from office.record.drafting import Wording
+
+PAUSES = {
+    "SittingOpened": "opened",
+    "SittingSuspended": "suspended",
+    "SittingResumed": "resumed",
+    "SittingClosed": "closed",
+}
+
+
+class Moment(Struct, frozen=True, kw_only=True, omit_defaults=True):
+    """Times are milliseconds. `label` and `detail` stand in the list, the rest on the wall."""
+
+    at: int
+    kind: str
+    label: str
+    number: int = 0
+    until: int = 0
+    place: int = 0
+    detail: str = ""
+    kicker: str = ""
+    title: str = ""
+    verdict: str = ""
+    passed: bool = False
+    bars: tuple[tuple[str, str, int, int], ...] = ()  # choice, its name, its count, of how many
+    notes: tuple[str, ...] = ()
+    said: str = ""
+    words: tuple[tuple[str, float], ...] = ()
+    clip: str = ""
+
+
+class Timeline:
+    def __init__(self, account: Account, wording: Wording, spoken: Spoken, clips: Iterable[str]):
+        self.account, self.wording, self.word, self.spoken = account, wording, wording.word, spoken
+        self.clips = {path.rpartition("/")[2]: path for path in clips}
+        self.rooms = {one.id: one.name for one in account.export.rooms if one.id != HALL}
+
+    def data(self) -> dict[str, object]:
+        account, export = self.account, self.account.export
+        moments = [
+            *filter(None, map(self._happening, account.happenings)),
+            *map(self._speech, export.speeches),
+            *(one for sitting in export.sittings for one in self._closed_doors(sitting)),
+        ]
+        return {
+            "sittings": [self._sitting(one, one.opened_at) for one in export.sittings if one.opened_at],
+            "items": {account.places[one.id]: self._title(one.id) for one in export.agenda},
+            "moments": sorted(moments, key=lambda one: (one.at, one.number)),
+        }
+
+    def _sitting(self, sitting: SittingRecord, opened: str) -> dict[str, object]:
+        day, until = in_the_hall(opened), sitting.closed_at or self.account.export.head.at
+        date = f"{day.day}/{day.month}"
+        label = sitting.title if date in sitting.title else f"{sitting.title} · {date}"
+        return {"label": label, "at": _time(opened), "until": _time(until)}
+
+    def _title(self, item: str) -> str:
+        secret = item in self.account.secret
+        return self.word("record.secret_item") if secret else self.account.items[item].title
+
+    def _happening(self, one: Happening) -> Moment | None:
+        at, place = _time(one.at), self.account.places.get(one.item, 0)
+        base = Moment(at=at, kind="", label="", number=one.number, place=place)
+        if one.name in PAUSES:
+            label = self.word(f"archive.sitting_{PAUSES[one.name]}")
+            return replace(base, kind="sitting", label=label, title=label)
+        if one.name == "ItemStarted" and place:
+            title, kicker = self._title(one.item), self.word("archive.item", place=place)
+            notes = (self.account.items[one.item].presenter,)
+            shown = replace(base, kicker=kicker, title=title, notes=notes)
+            return replace(shown, kind="item", label=f"{kicker}: {title}")
+        vote = self.account.votes.get(one.vote)
+        return self._vote(one.name, vote, base) if vote else None
+
+    def _vote(self, event: str, vote: VoteRecord, base: Moment) -> Moment | None:
+        base = replace(base, title=vote.title, detail=vote.title)
+        if event == "VoteOpened":
+            label, clip = self.word("archive.vote_opened"), f"{Subject.VOTE}-{vote.id}.mp3"
+            until = _time(vote.declared_at or vote.annulled_at or self.account.export.head.at)
+            notes = (self.word(f"record.form_{vote.form}").capitalize(),)
+            shown = replace(base, kicker=label, notes=notes, clip=self.clips.get(clip, ""))
+            return replace(shown, kind="vote", label=label, until=until)
+        if event in ("VoteAnnulled", "BoxLost"):
+            label = self.word("archive.vote_annulled")
+            return replace(base, kind="annulled", label=label, kicker=label, notes=(vote.reason,))
+        if event not in ("ResultDeclared", "SheetDeclared"):
+            return None
+        label, kicker = self.word("archive.declared"), self.word("archive.result")
+        return self._result(vote, replace(base, kind="result", label=label, kicker=kicker))
+
+    def _result(self, vote: VoteRecord, base: Moment) -> Moment:
+        if not (vote.result and vote.tally and vote.frozen):
+            lines = vote_lines(self.account, self.wording, vote, Line(key="", text="", events=()))
+            return replace(base, passed=True, notes=tuple(one.text for one in lines)[1:])
+        verdict = self.word("archive.adopted" if vote.result.passed else "archive.rejected")
+        tally, frozen = vote.tally, vote.frozen
+        bars = tuple(
+            (choice, self.word(f"archive.choice_{choice}"), getattr(tally, choice), frozen.total)
+            for choice in ("in_favour", "against", "abstain")
+        )
+        shown = replace(base, verdict=verdict, passed=vote.result.passed, bars=bars)
+        return replace(shown, notes=self._figures(tally, frozen))
+
+    def _figures(self, tally: TallyRecord, frozen: FrozenRecord) -> tuple[str, ...]:
+        got = {"count": tally.in_favour, "share": percent(share(tally.in_favour, frozen.total))}
+        needed = self.word("archive.needed", needed=frozen.needed, base=frozen.base, **got)
+        rest = self.word("archive.not_voting", silent=tally.not_voted, absent=frozen.absent)
+        invalid = tally.invalid and self.wording.block("count_invalid", count=tally.invalid)
+        return needed, f"{rest} · {invalid}" if invalid else rest
+
+    def _speech(self, speech: SpeechRecord) -> Moment:
+        account, (said, words) = self.account, self.spoken.get(speech.id, (None, []))
+        kind = self.word(f"record.speaks_{speech.kind}").capitalize()
+        kind = " · ".join(filter(None, (kind, self.rooms.get(speech.room))))
+        asked = (one.text for one in account.export.questions if speech.id in one.asked)
+        promised = (one.text for one in account.export.promises if one.answer == speech.id)
+        machine = self.word("archive.by_machine") if said and not said.confirmed else ""
+        return Moment(
+            at=_time(speech.started_at),
+            until=_time(speech.ended_at or account.export.head.at),
+            kind="speech",
+            number=int(speech.id),
+            place=account.places.get(speech.item or "", 0),
+            label=account.name_of(speech.person),
+            detail=kind,
+            kicker=kind,
+            title=account.name_of(speech.person),
+            notes=(account.people[speech.person].title, *asked, *promised, machine),
+            said=said.text if said else "",
+            words=tuple((one.text, one.start) for one in words),
+            clip=self.clips.get(f"{Subject.SPEECH}-{speech.id}.mp3", ""),
+        )
+
+    def _closed_doors(self, sitting: SittingRecord) -> Iterator[Moment]:
+        closed, opened = self.word("archive.doors_closed"), self.word("archive.doors_opened")
+        last = self.account.export.head.number  # so that it follows the sitting's opening
+        for one in sitting.private:
+            yield Moment(at=_time(one.since), kind="doors", label=closed, title=closed, number=last)
+            if one.until and one.until != sitting.closed_at:
+                yield Moment(at=_time(one.until), kind="doors", label=opened, title=opened)
+
+
+def _time(moment: str) -> int:
+    return round(datetime.fromisoformat(moment).timestamp() * 1000)

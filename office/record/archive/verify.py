@@ -1,0 +1,298 @@
+"""Checks the archive around this file with Python 3.8 or later: its chain, results and files.
+
+python3 verify.py [FOLDER] [--head DIGEST]    DIGEST là mã nhật ký in trong biên bản đã ký.
+"""
+
+from __future__ import annotations
+
+import argparse
+import json
+import struct
+import sys
+from collections import Counter
+from hashlib import sha256
+from pathlib import Path
+from typing import Any
+
+CHOICES = {"for": "in_favour", "against": "against", "abstain": "abstain"}
+FIGURES = (*CHOICES.values(), "invalid")
+LITTER = {"SHA256SUMS", ".DS_Store", "Thumbs.db", "desktop.ini"}
+BROKEN = (ValueError, LookupError, TypeError, AttributeError, ArithmeticError, struct.error)
+CHAIN = "không nối đúng với sự kiện trước / does not follow the event before it"
+UNREADABLE = "không đọc được / cannot be read"
+RULES = "trái quy tắc biểu quyết / breaks the rules of the vote"
+BOX = "không khớp hòm phiếu trong counts.json / differs from the box in counts.json"
+RESULT = "kết quả tính lại không khớp / the recounted result differs"
+HEAD = "nhật ký bị cắt hoặc viết lại / the journal is cut or rewritten"
+FILE = "bị sửa, thiếu hoặc thêm vào / changed, missing or added"
+
+
+class Misfit(Exception):
+    """Something does not fit; the text says what."""
+
+
+def require(holds: object, otherwise: str = RULES) -> None:
+    if not holds:
+        raise Misfit(otherwise)
+
+
+def needed(rule: Any, base: int) -> int:
+    whole, rest = divmod(rule["numerator"] * base, rule["denominator"])
+    return int(whole if rule["at_least"] and not rest else whole + 1)
+
+
+class Vote:
+    """One vote, counted again. A method with a capital takes the event of that name."""
+
+    def __init__(self, prepared: Any, counts: Any) -> None:
+        self.form, self.rule, self.stage = prepared["form"], prepared["rule"], "prepared"
+        self.sheet, self.limits = prepared.get("sheet"), prepared.get("limits")
+        self.counts = counts
+        self.pressed: dict[str, str] = {}
+        self.corrections: dict[str, Any] = {}
+        self.entries: dict[str, Any] = {}  # by who entered them, or by remote room
+        self.tally: Any = None
+
+    def VoteOpened(self, e: Any) -> None:
+        self.roll, self.total, self.base = set(e["roll"]), e["total"], e["base"]
+        base = {"total": self.total, "present": len(self.roll)}.get(self.rule["base"], self.base)
+        require(self.stage == "prepared" and len(self.roll) == len(e["roll"]) <= self.total)
+        require((self.base, e["needed"]) == (base, needed(self.rule, base)))
+        require(e["quorum"] == -(-2 * self.total // 3))
+        self.stage = "open"
+
+    def BallotCast(self, e: Any) -> None:
+        require(self.stage == "open" and self.form in ("named", "hands"))
+        require(e["person"] == e["actor"] in self.roll)
+        self.pressed[e["person"]] = CHOICES[e["choice"]]
+
+    def SecretBallotGiven(self, e: Any) -> None:
+        require(self.stage == "open" and self.form == "secret" and e["person"] not in self.pressed)
+        require(e["person"] == e["actor"] in self.roll)
+        self.pressed[e["person"]] = ""
+
+    def CorrectionEntered(self, e: Any) -> None:
+        self.corrections[e["id"]] = e
+
+    def CorrectionConfirmed(self, e: Any) -> None:
+        entered = self.corrections.pop(e["correction"])
+        require(self.form == "named" and self.stage in ("open", "closed"))
+        require(entered["person"] in self.roll and entered["actor"] != e["actor"])
+        self.pressed[entered["person"]] = CHOICES[entered["choice"]]
+
+    def VoteClosed(self, e: Any) -> None:
+        require(self.stage == "open")
+        self.stage = "closed"
+
+    def VoteAnnulled(self, e: Any) -> None:
+        self.stage = "annulled"
+
+    BoxLost = VoteAnnulled
+
+    def PaperEntered(self, e: Any) -> None:
+        self.entries[e["actor"]] = e.get("counted") or e["tally"]
+
+    SheetsEntered = PaperEntered
+
+    def HandsReported(self, e: Any) -> None:
+        self.entries[e["place"]] = e["counted"]
+
+    def CountEntered(self, e: Any) -> None:
+        both = dict.fromkeys((e.get("by"), e["actor"]), e["counted"])
+        require(not e.get("by") or self.entries == both)
+        self.entry = e
+
+    def CountConfirmed(self, e: Any) -> None:
+        entry, hall = self.entry, self.entry.get("hall")
+        require(self.form == "hands" or (entry.get("by") or entry["actor"]) != e["actor"])
+        afar = (Counter(self.pressed.values()), *self.entries.values())
+        parts = (hall, *afar) if hall else (entry["counted"],)
+        tally = {key: sum(part.get(key, 0) for part in parts) for key in FIGURES}
+        require(min(tally.values()) >= 0 and sum(tally.values()) <= len(self.roll))
+        self.counted(tally, "hands", "paper")
+
+    def VoteCounted(self, e: Any) -> None:
+        box = self.counts["box"]
+        papers = (bytes.fromhex(key) + choice.encode().ljust(16, b"\0") for key, choice in box)
+        require(sha256(b"box:" + b"".join(papers)).hexdigest() == e["proof"], BOX)
+        found = Counter(CHOICES[choice] for _, choice in box)
+        require(all(found[key] == e[key] for key in CHOICES.values()), BOX)
+        require(len(box) == len(self.pressed) and self.stage == "closed", BOX)
+        self.counted(found, "secret")
+
+    def ResultDeclared(self, e: Any) -> None:
+        found = Counter(self.pressed.values()) if self.form == "named" else self.tally
+        require(all(found[key] == self.counts["tally"][key] for key in FIGURES), RESULT)
+        passed = found["in_favour"] >= needed(self.rule, self.base)
+        self.declared(e, (e["in_favour"], e["passed"]) == (found["in_favour"], passed))
+
+    def SheetsCounted(self, e: Any) -> None:
+        box = self.counts["lines"]
+        lines = (struct.pack(">h", n) + bytes.fromhex(key) + mark.encode() for n, key, mark in box)
+        require(sha256(b"lines:" + b"".join(lines)).hexdigest() == e["proof"], BOX)
+        told = Counter({(-1, ""): e["invalid"]})
+        for n, line in enumerate(e["lines"]):
+            told.update({(n, mark): many for mark, many in line["counts"].items()})
+            told[n, ""] = line.get("invalid", 0)
+        require(+told == Counter((n, mark) for n, _, mark in box) and self.stage == "closed", BOX)
+        self.sheets({**e, "returned": len(self.pressed), "issued": len(self.roll)}, "secret")
+
+    def SheetsConfirmed(self, e: Any) -> None:
+        first, *others = self.entries.values()
+        require(others and all(other == first for other in others))
+        self.sheets(first, "paper")
+
+    def SheetDeclared(self, e: Any) -> None:
+        counts, kind = [line["counts"] for line in self.tally["lines"]], self.sheet["kind"]
+        require(counts == self.counts["marks"], RESULT)
+        if kind == "election":
+            votes = [count["chosen"] for count in counts]
+            outcomes = [self.standing(votes, line) for line in range(len(votes))]
+        elif kind == "confidence_rating":
+            outcomes = [self.follows(count["low"], "confidence_vote") for count in counts]
+        else:
+            outcomes = [self.follows(count["no_confidence"], "dismissal") for count in counts]
+        self.declared(e, outcomes == e["outcomes"])
+
+    def sheets(self, tally: Any, form: str) -> None:
+        sums = [sum(one["counts"].values()) + one.get("invalid", 0) for one in tally["lines"]]
+        require(sums == [tally["valid"]] * len(self.sheet["lines"]))
+        require(tally["valid"] + tally["invalid"] == tally["returned"] <= tally["issued"])
+        require(tally["issued"] <= len(self.roll))
+        self.counted(tally, form)
+
+    def counted(self, tally: Any, *forms: str) -> None:
+        require(self.form in forms and self.tally is None and self.stage in ("open", "closed"))
+        self.tally, self.stage = tally, "closed"
+
+    def declared(self, e: Any, same: bool) -> None:
+        require(same and self.stage == "closed", RESULT)
+        require((e["base"], e["needed"]) == (self.base, needed(self.rule, self.base)), RESULT)
+        self.stage = "declared"
+
+    def follows(self, against: int, step: str) -> str:
+        may_resign, dismissal = (against >= needed(rule, self.total) for rule in self.limits)
+        return "dismissal" if dismissal else f"may_resign_else_{step}" if may_resign else "none"
+
+    def standing(self, votes: list[int], line: int) -> str:
+        """Say how a candidate ends: the most votes take a post's seats, a tie may go by age."""
+        lines, own = self.sheet["lines"], self.sheet["lines"][line]
+        if votes[line] < needed(self.rule, self.base):
+            return "not_reached"
+        rivals = [n for n, one in enumerate(lines) if one["part"] == own["part"]]
+        (seats,) = (part["seats"] for part in self.sheet["parts"] if part["id"] == own["part"])
+        free = seats - sum(votes[n] > votes[line] for n in rivals)
+        born = sorted(lines[n].get("born", "") for n in rivals if votes[n] == votes[line])
+        if free <= 0 or len(born) <= free:
+            return "elected" if free > 0 else "outvoted"
+        if self.sheet.get("tie") != "older" or not all(born) or born[free - 1] == born[free]:
+            return "tied"
+        return "elected" if own["born"] < born[free] else "outvoted"
+
+
+class Journal:
+    """Takes the rows of journal.jsonl in order."""
+
+    def __init__(self, counts: Any) -> None:
+        self.counts, self.digests, self.at = counts, ["00" * 32], 0
+        self.votes: dict[str, Vote] = {}
+        self.read: Counter[str] = Counter()
+        self.withheld: Counter[str] = Counter()
+
+    def take(self, row: Any) -> None:
+        number, name, shown = len(self.digests), row["name"], "body" in row
+        sealed = bytes.fromhex(row["salt" if shown else "sealed"])
+        require(len(sealed) == (16 if shown else 32), CHAIN)
+        sealed = sha256(sealed + row["body"].encode()).digest() if shown else sealed
+        begins = bytes.fromhex(self.digests[-1]) + struct.pack(">Qq", number, row["at"])
+        texts = (row[key].encode() for key in ("actor", "command", "name"))
+        link = begins + b"".join(struct.pack(">I", len(text)) + text for text in texts) + sealed
+        require((row["number"], row["digest"]) == (number, sha256(link).hexdigest()), CHAIN)
+        require(row["at"] >= self.at, CHAIN)
+        (self.read if shown else self.withheld)[name] += 1
+        if shown:
+            self.happen(name, {**json.loads(row["body"]), "actor": row["actor"], "id": str(number)})
+        self.at = row["at"]
+        self.digests.append(row["digest"])
+
+    def happen(self, name: str, event: Any) -> None:
+        require(event["is"] == name and name[0].isupper(), UNREADABLE)
+        if name == "VotePrepared":
+            self.votes[event["id"]] = Vote(event, self.counts.get(event["id"]))
+        elif hasattr(Vote, name):
+            getattr(self.votes[event["vote"]], name)(event)
+
+
+def read_journal(folder: Path, heads: list[str]) -> Journal:
+    """Raise Misfit at the first event that does not fit, or if one of `heads` is no digest."""
+    try:
+        counts = json.loads((folder / "counts.json").read_bytes())
+        journal, heads = Journal(counts["votes"]), [counts["head"], *heads]
+        lines = (folder / "journal.jsonl").read_bytes().splitlines()
+    except (OSError, *BROKEN) as broken:
+        raise Misfit(f"journal.jsonl, counts.json: {UNREADABLE}") from broken
+    try:
+        for line in lines:
+            journal.take(json.loads(line))
+        require(all(head in journal.digests[1:] for head in heads), HEAD)
+    except (Misfit, *BROKEN) as wrong:
+        why = wrong if isinstance(wrong, Misfit) else UNREADABLE
+        raise Misfit(f"Sự kiện / event {len(journal.digests)}: {why}") from wrong
+    return journal
+
+
+def hashes(folder: Path) -> dict[str, str]:
+    found = {}
+    for file in sorted(one for one in folder.rglob("*") if one.is_file()):
+        digest = sha256()
+        with file.open("rb") as opened:
+            while chunk := opened.read(1 << 20):
+                digest.update(chunk)
+        if file.name not in LITTER:
+            found[file.relative_to(folder).as_posix()] = digest.hexdigest()
+    return found
+
+
+def wrong_files(folder: Path) -> list[str]:
+    try:
+        lines = (folder / "SHA256SUMS").read_text(encoding="utf-8").splitlines()
+        listed, found = {line[66:]: line[:64] for line in lines}, hashes(folder)
+    except (OSError, ValueError) as broken:
+        return [f"{getattr(broken, 'filename', None) or 'SHA256SUMS'}: {UNREADABLE}"]
+    return sorted({f"{name}: {FILE}" for name, _ in listed.items() ^ found.items()})
+
+
+def report(journal: Journal, heads: list[str]) -> str:
+    results = ("ResultDeclared", "SheetDeclared")
+    read, kept = (sum(of[name] for name in results) for of in (journal.read, journal.withheld))
+    lines = [f"Nguyên vẹn / intact: {len(journal.digests) - 1} sự kiện / events"]
+    lines += [f"Kết quả tính lại đều khớp / results recounted: {read}"]
+    if journal.withheld:
+        lines += [f"Sự kiện không có nội dung / events withheld: {sum(journal.withheld.values())}"]
+        lines += [f"Kết quả không tính lại được / results not recounted: {kept}"]
+    lines += [f"Mã nhật ký / head: {journal.digests[-1]}"]
+    if not heads:
+        return "\n".join([*lines, "Chưa so với biên bản / not compared with the minutes (--head)"])
+    last = max(map(journal.digests.index, heads))
+    return "\n".join([*lines, f"Khớp biên bản đến sự kiện / fits the minutes up to event {last}"])
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("folder", nargs="?", type=Path, default=Path(__file__).parent)
+    parser.add_argument("--head", action="append", default=[], metavar="DIGEST")
+    asked = parser.parse_args()
+    heads = ["".join(head.lower().split()).rstrip(".") for head in asked.head]
+    if any(len(head) != 64 for head in heads):
+        parser.error("--head: mã nhật ký có 64 ký tự / a digest has 64 characters")
+    wrong, said = wrong_files(asked.folder), ""
+    try:
+        said = report(read_journal(asked.folder, heads), heads)
+    except Misfit as misfit:
+        wrong.insert(0, str(misfit))
+    (sys.stderr if wrong else sys.stdout).buffer.write(("\n".join(wrong) or said).encode() + b"\n")
+    return 1 if wrong else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,32 @@
+"""Two data folders and their archives, made once; a test that changes one takes a copy."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+import pytest
+
+from tests.hub.cli.typed import asked, done
+from tests.office.record.archive.issued import issue_all, mark_secret
+from tests.office.record.archive.sessions import Held, stored
+
+if TYPE_CHECKING:
+    from pathlib import Path
+
+
+@pytest.fixture(scope="session")
+def plain(tmp_path_factory: pytest.TempPathFactory, bundled: None) -> Path:
+    """The archive of an open session whose papers are issued; its data folder lies beside it."""
+    data = stored(tmp_path_factory.mktemp("plain") / "data", Held())
+    issue_all(data)
+    done(asked("archive", "1", "--data", data, "--out", data.parent / "archive"))
+    return data.parent / "archive"
+
+
+@pytest.fixture(scope="session")
+def guarded(tmp_path_factory: pytest.TempPathFactory, bundled: None) -> Path:
+    """The same of a session with a closed part and a secret item, of which nothing is issued."""
+    data = stored(tmp_path_factory.mktemp("guarded") / "data", Held(guarded=True))
+    mark_secret(data, "mat")
+    done(asked("archive", "1", "--data", data, "--out", data.parent / "archive"))
+    return data.parent / "archive"

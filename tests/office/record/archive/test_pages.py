@@ -1,0 +1,80 @@
+"""The office's page: a job makes the ZIP, and only who may have it gets it."""
+
+from __future__ import annotations
+
+import io
+from typing import TYPE_CHECKING
+from zipfile import ZipFile
+
+import pytest
+
+from hub.app.making import enrol
+from hub.auth.audit import Act
+from office.documents.dossiers.bundle.keeping import kept_bundles
+from office.kit.jobs.worker import Worker
+from office.record.archive.slice import SLICE
+from tests.hub.cli.typed import done
+from tests.office.documents.papers import papers_in
+from tests.office.record.archive.issued import mark_secret
+from tests.office.record.archive.sessions import Held, stored, verified
+from tests.office.secretariat import ONE
+from tests.office.session.recordings import recorded
+
+if TYPE_CHECKING:
+    from pathlib import Path
+
+    from tests.office.secretariat import Secretariat
+
+PAGE = f"{ONE}/archive"
+pytestmark = pytest.mark.timeout(120)
+
+
+def opened(office: Secretariat) -> None:
+    record = Held(guarded=True)
+    stored(office.hub.data, record)
+    enrol(office.hub.doors, record.meeting, office.hub.clock.now())
+    office.hub.start()
+
+
+def work(office: Secretariat) -> list[str]:
+    """Run the archive's jobs and return the ZIPs that are kept."""
+    with papers_in(office.hub.data) as papers:
+        Worker(papers.office, papers.settings, SLICE.jobs).run_due()
+        return kept_bundles(papers.settings)
+
+
+def test_a_zip_is_made_fetched_and_gone_once_an_item_is_secret(
+    office: Secretariat, tmp_path: Path
+) -> None:
+    opened(office)
+    clerk, chair = office.visitor("C1"), office.visitor("A1")
+    for _ in range(2):
+        clerk.open(PAGE)
+        clerk.follow(clerk.fill_in(PAGE))
+    assert (clerk.page.count('class="job"'), 'name="whole"' in clerk.page) == (1, False)
+    assert clerk.fill_in(PAGE, whole="on").status_code == 400
+    chair.open(PAGE)
+    chair.fill_in(PAGE, whole="on")
+    assert len(work(office)) == 2
+    clerk.open(PAGE)
+    assert f'href="{PAGE}/open"' in clerk.page
+    assert clerk.browser.get(f"{PAGE}/whole").status_code == 400
+    with ZipFile(io.BytesIO(clerk.browser.get(f"{PAGE}/open").content)) as packed:
+        packed.extractall(tmp_path / "unpacked")
+    assert "events withheld" in done(verified(tmp_path / "unpacked/ky-hop-1"))
+    assert "toan-bo" in chair.browser.get(f"{PAGE}/whole").headers["content-disposition"]
+    assert sorted(office.audited(Act.EXPORTED)) == [("A1", "session-1"), ("C1", "session-1")]
+
+    mark_secret(office.hub.data, "mat")
+    assert clerk.browser.get(f"{PAGE}/open").status_code == 303
+    clerk.open(PAGE)
+    assert (f'href="{PAGE}/open"' in clerk.page, work(office)) == (False, [])
+
+
+def test_during_a_vote_the_page_says_why_not(office: Secretariat) -> None:
+    recorded.held(office.hub, until=19)
+    office.hub.start()
+    clerk = office.visitor("C1")
+    clerk.open(PAGE)
+    assert clerk.fill_in(PAGE).status_code == 400
+    assert "chưa công bố kết quả" in clerk.page
