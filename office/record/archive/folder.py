@@ -103,7 +103,11 @@ def _describe(making: Making, record: Record) -> None:
         holding.code = f"{account.session}.{place:03}"
         listed.append({k: v for k, v in msgspec.structs.asdict(holding).items() if k != "text"})
     facts: dict[str, object] = {"schema": SCHEMA, "made_at": moment(machine_time())}
-    facts |= {"session": account.session, "about": account.export.session, "head": account.export.head}
+    facts |= {
+        "session": account.session,
+        "about": account.export.session,
+        "head": account.export.head,
+    }
     facts |= {"whole": account.part is Part.WHOLE, "withheld": len(record.withheld)}
     facts |= {"notices": list(notices(account, record, making.language)), "records": listed}
     write_json(making.folder / METADATA, facts)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import shutil
 from functools import partial
 from importlib.resources import files
@@ -30,7 +31,7 @@ if TYPE_CHECKING:
 
 HERE = Path(__file__).parent
 VIEWER = "viewer"
-FOR_SCRIPTS = "archive.page_"
+FOR_SCRIPTS = re.compile(r"archive\.page_\w+")
 
 
 def notices(account: Account, record: Record, language: str) -> Iterator[str]:
@@ -52,7 +53,7 @@ def write_front(making: Making, record: Record, spoken: Spoken, clips: Iterable[
     for file in _assets():
         shutil.copyfile(file, viewer / file.name)
     data = Timeline(account, Wording(language), spoken, clips).data()
-    words = {key: one for key, one in catalogue(language).items() if key.startswith(FOR_SCRIPTS)}
+    words = {key: one for key, one in catalogue(language).items() if FOR_SCRIPTS.match(key)}
     data |= {"papers": making.holdings, "words": words}
     # A page opened from a disk may load scripts beside it, but may not fetch data.
     (viewer / "session.js").write_bytes(b"const SESSION = %b;\n" % msgspec.json.encode(data))

@@ -88,7 +88,9 @@ class Making:
     def put_kept(self, path: str, digest: str) -> str:
         """Copy a file of the store. A damaged one must not get a fresh hash that vouches for it."""
         with self.room_for(path, 0).open("wb") as opened, store_errors():
-            found = digest_of(_written(open_store(self.settings).read(key_of(digest)), opened.write))
+            found = digest_of(
+                _written(open_store(self.settings).read(key_of(digest)), opened.write)
+            )
         if found != digest:
             raise Refused("archive.file_damaged", name=path)
         self.digests[path] = digest

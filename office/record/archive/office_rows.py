@@ -17,6 +17,7 @@ from office.kit.changes import change
 from office.kit.files.content import save_file
 from office.kit.search.index import index
 from office.outgoing.tables import deliveries, outgoing, signers
+from office.record.annexes.tables import extracts
 from office.record.archive.record import write_json
 from office.record.archive.verify import hashes
 from office.record.minutes.tables import editions
@@ -38,7 +39,7 @@ Rows = list[dict[str, Any]]
 # Each table follows those it refers to. Ids are kept, so the office must be empty.
 OF_DOCUMENTS = (paper_items, documents, recipients, versions)
 LOGGED = (*OF_DOCUMENTS, outgoing, signers, deliveries, resolutions, relations)
-UNLOGGED = (editions, texts, transcripts, passages)
+UNLOGGED = (extracts, editions, texts, transcripts, passages)
 
 
 def write_rows(making: Making, shelved: Sequence[Row[Any]], spoken: Collection[str]) -> None:
@@ -51,7 +52,10 @@ def write_rows(making: Making, shelved: Sequence[Row[Any]], spoken: Collection[s
             **_transcripts(connection, session, spoken),
         }
     # Those that are not in the archive are not named: their ids will be given out again.
-    for table, column, other in ((resolutions, "document", documents), (texts, "version", versions)):
+    for table, column, other in (
+        (resolutions, "document", documents),
+        (texts, "version", versions),
+    ):
         for row in found[table]:
             row[column] = row[column] if row[column] in _ids(found[other]) else None
     write_json(making.folder / OFFICE, {table.name: rows for table, rows in found.items()})
@@ -76,6 +80,7 @@ def _documents(connection: Connection, shelved: Sequence[Row[Any]]) -> dict[Tabl
         documents: _rows(connection, documents.c.id, ids),
         recipients: _rows(connection, recipients.c.document, ids),
         versions: own,
+        extracts: _rows(connection, extracts.c.document, ids),
     }
 
 
@@ -86,7 +91,9 @@ def _papers(connection: Connection, making: Making, held: set[str]) -> dict[Tabl
     for row in papers:
         row.update({end: None for end in ("pdf", "docx") if row[end] not in held})
     adopted = _rows(connection, resolutions.c.session, session)
-    adopted = [row for row in adopted if row["paper"] in _ids(papers) and making.tells_of(row["item"])]
+    adopted = [
+        row for row in adopted if row["paper"] in _ids(papers) and making.tells_of(row["item"])
+    ]
     return {
         outgoing: papers,
         signers: _rows(connection, signers.c.outgoing, _ids(papers)),
@@ -98,8 +105,14 @@ def _papers(connection: Connection, making: Making, held: set[str]) -> dict[Tabl
     }
 
 
-def _transcripts(connection: Connection, session: int, spoken: Collection[str]) -> dict[Table, Rows]:
-    own = [one for one in _rows(connection, transcripts.c.session, [session]) if one["speech"] in spoken]
+def _transcripts(
+    connection: Connection, session: int, spoken: Collection[str]
+) -> dict[Table, Rows]:
+    own = [
+        one
+        for one in _rows(connection, transcripts.c.session, [session])
+        if one["speech"] in spoken
+    ]
     return {transcripts: own, passages: _rows(connection, passages.c.transcript, _ids(own))}
 
 

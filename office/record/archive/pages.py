@@ -36,7 +36,7 @@ WHOLE_FOR = frozenset({Role.SECRETARY, Role.PRESIDING})
 
 def front(ask: Ask) -> Response:
     found = held(ask)
-    own = select(outgoing.c["subject", "state"]).filter_by(session=found.number)
+    own = select(*outgoing.c["subject", "state"]).filter_by(session=found.number)
     with ask.site.office.connect() as connection:
         issued = [one.subject for one in connection.execute(own) if one.state == flow.State.ISSUED]
         secret = connection.execute(select(paper_items).filter_by(session=found.number)).all()

@@ -38,7 +38,9 @@ def add_minutes(making: Making) -> None:
     same = account if account.part is Part.OPEN else None
     made = minutes_files(making.settings, making.office, account.session, same)
     with making.office.connect() as connection:
-        kept = {name_of(one.subject): one for one in course_of(connection, account.session).standing}
+        kept = {
+            name_of(one.subject): one for one in course_of(connection, account.session).standing
+        }
     for stem, paths in _put_all(making, Group.MINUTES, made.items()):
         if paper := kept.get(stem):  # copied again, since that compares them with their digests
             _put_kept(making, f"{Group.MINUTES}/{stem}", paper)
@@ -88,7 +90,11 @@ def _without_text(making: Making, one: Adopted) -> Official:
 
 def add_others(making: Making) -> None:
     for paper in _outgoing(making):
-        if paper.state == State.ISSUED and paper.pdf and not paper.subject.startswith(OF_THE_RECORD):
+        if (
+            paper.state == State.ISSUED
+            and paper.pdf
+            and not paper.subject.startswith(OF_THE_RECORD)
+        ):
             paths = _put_kept(making, f"{Group.DOCUMENTS}/{paper.id}-{slug(paper.notation)}", paper)
             making.holdings.append(_holding(making, Group.DOCUMENTS, paths, paper.title, paper))
 
@@ -120,7 +126,7 @@ def _holding(
     holding = Holding(group=group, abstract=title, files=paths, status="draft", organ=organ)
     holding.kind = text(making.language, f"archive.group_{group}")
     if paper is not None and paper.state == State.ISSUED:
-        signed = select(signers.c["name", "capacity"]).filter_by(outgoing=paper.id)
+        signed = select(*signers.c["name", "capacity"]).filter_by(outgoing=paper.id)
         with making.office.connect() as connection:
             holding.signers = tuple(map(tuple, connection.execute(signed.order_by(signers.c.id))))
         holding.abstract, holding.status, holding.remarks = paper.title, "issued", paper.note
@@ -139,7 +145,12 @@ def _pages_of(making: Making, path: str) -> int | None:
     try:
         with (making.folder / path).open("rb") as opened:
             return int(PdfFileReader(opened, strict=False).root["/Pages"]["/Count"])
-    except (PdfError, ValueError, KeyError, OSError):  # a scan that somebody has attached may be anything
+    except (
+        PdfError,
+        ValueError,
+        KeyError,
+        OSError,
+    ):  # a scan that somebody has attached may be anything
         return None
 
 

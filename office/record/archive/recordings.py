@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import shutil
+from pathlib import Path
 from typing import TYPE_CHECKING
 
 from hub.catalogue import text
@@ -14,7 +15,6 @@ from office.session.recordings.shelf import Shelf
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
-    from pathlib import Path
 
     from office.record.account import Account
     from office.record.archive.holdings import Making
@@ -27,7 +27,7 @@ Spoken = dict[str, tuple["Said", list["Word"]]]
 
 def recorded_files(making: Making) -> dict[str, Path]:
     """Return them by their path in the archive."""
-    account, found = making.account, {}
+    account, found = making.account, dict[str, Path]()
     for sitting in account.export.sittings:
         shelf = Shelf.of(making.settings, account.session, sitting.id)
         # The whole sitting, its film and its plan hold everything that was said in it.

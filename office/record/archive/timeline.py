@@ -10,10 +10,10 @@ from msgspec.structs import replace
 
 from hub.meeting.base import HALL
 from hub.meeting.media.clips import Subject
-from office.record.account import in_the_hall
-from office.record.drafting import Line
 from hub.meeting.rules.thresholds import percent as share
 from office.kit.rendering import percent
+from office.record.account import in_the_hall
+from office.record.drafting import Line
 from office.record.drafting.votes import vote_lines
 
 if TYPE_CHECKING:
@@ -68,7 +68,9 @@ class Timeline:
             *(one for sitting in export.sittings for one in self._closed_doors(sitting)),
         ]
         return {
-            "sittings": [self._sitting(one, one.opened_at) for one in export.sittings if one.opened_at],
+            "sittings": [
+                self._sitting(one, one.opened_at) for one in export.sittings if one.opened_at
+            ],
             "items": {account.places[one.id]: self._title(one.id) for one in export.agenda},
             "moments": sorted(moments, key=lambda one: (one.at, one.number)),
         }

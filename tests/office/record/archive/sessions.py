@@ -20,7 +20,7 @@ from hub.meeting.kinds import ItemKind, RequestKind
 from hub.meeting.rules.settings import Settings
 from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.sitting.session import PlanSession
-from hub.meeting.sitting.sittings import CloseSitting
+from hub.meeting.sitting.sittings import CloseSession, CloseSitting
 from hub.meeting.speaking.floor import EndSpeech, GiveFloorTo
 from hub.meeting.state.meeting import Item
 from hub.meeting.votes.vote_results import DeclareResult
@@ -65,7 +65,7 @@ class Held(Recorded):
         if guarded:
             self.guarded()
         self.discussed("het", "A2", "Xin trân trọng cảm ơn.")
-        self.ask(CHAIR, CloseSitting(sitting="B1"))
+        self.ask(CHAIR, CloseSitting(sitting="B1"), CloseSession())
 
     def guarded(self) -> None:
         self.ask(CHAIR, DecidePrivacy(sitting="B1", closed=True, reason=CLOSED))

@@ -27,7 +27,7 @@ from tests.office.secretariat import read_pdf
 if TYPE_CHECKING:
     from pathlib import Path
 
-    from tests.postgres import Postgres
+    from tests.servers import Postgres
 
 AKN = {"a": NAMESPACE}
 
@@ -147,7 +147,9 @@ def test_only_the_whole_record_of_it_is_restored(guarded: Path, tmp_path: Path) 
     assert "--whole" in stopped(asked("restore", guarded, "--data", fresh))
     assert not any(fresh.iterdir())
     data = guarded.parent / "data"
-    made = json.loads(done(asked("archive", "1", "--data", data, "--out", whole, "--whole", "--json")))
+    made = json.loads(
+        done(asked("archive", "1", "--data", data, "--out", whole, "--whole", "--json"))
+    )
     assert (made["whole"], made["withheld"], made["drafts"]) == (True, 0, 2)
     assert "BẢN TOÀN BỘ" in (whole / "index.html").read_text("utf-8")
     assert "zzkin" in (whole / "akn/debate.xml").read_text("utf-8")
@@ -163,7 +165,16 @@ def test_restored_it_gives_the_same_archive(plain: Path, tmp_path: Path) -> None
     assert head in done(asked("verify", "--data", fresh))
     done(asked("archive", "1", "--data", fresh, "--out", again))
     before, after = verify.hashes(plain), verify.hashes(again)
-    kept = ("journal", "counts", "minutes/", "resolutions/", "documents/", "recordings/", "trans", "akn/")
+    kept = (
+        "journal",
+        "counts",
+        "minutes/",
+        "resolutions/",
+        "documents/",
+        "recordings/",
+        "trans",
+        "akn/",
+    )
     assert {name: after.get(name) for name in before if name.startswith(kept)} == {
         name: digest for name, digest in before.items() if name.startswith(kept)
     }
@@ -173,7 +184,7 @@ def test_restored_it_gives_the_same_archive(plain: Path, tmp_path: Path) -> None
 @pytest.mark.postgres
 @pytest.mark.long
 def test_it_is_restored_into_a_database(plain: Path, tmp_path: Path, postgres: Postgres) -> None:
-    url = postgres.fresh()
+    url = postgres.new_database("restored")
     done(asked("restore", plain, "--data", tmp_path, DATABASE_URL=url))
     done(asked("archive", "1", "--data", tmp_path, "--out", tmp_path / "again", DATABASE_URL=url))
     for name in ("journal.jsonl", "minutes/bien-ban.pdf"):

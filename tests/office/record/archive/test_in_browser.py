@@ -35,9 +35,9 @@ def page(chromium: Browser) -> Iterator[Page]:
     assert wrong == []
 
 
-def test_a_session_is_searched_played_and_scrubbed(page: Page, plain: Path) -> None:
+def test_a_session_is_scrubbed_and_linked_to(page: Page, plain: Path) -> None:
     page.goto((plain / "index.html").as_uri())
-    wall, hits = page.locator("#wall"), page.locator("#list li")
+    wall = page.locator("#wall")
     for _ in range(2):
         page.get_by_role("button", name="Biểu quyết tiếp theo").click()
     expect(wall).to_contain_text(f"{RESOLUTION}Thông quacần 43/85, có 60", **SOON)
@@ -47,7 +47,15 @@ def test_a_session_is_searched_played_and_scrubbed(page: Page, plain: Path) -> N
     expect(page.locator("#told")).to_contain_text("index.html#", **SOON)
     page.reload()
     expect(wall).to_contain_text("có 60", **SOON)
+    page.locator("#scrub").press("End")
+    expect(wall).to_have_text("Kết thúc phiên họp", **SOON)
+    page.get_by_role("button", name="Mục trước").click()
+    expect(page.locator("#list [aria-current]")).to_contain_text("Mục 3: Bế mạc", **SOON)
 
+
+def test_words_are_found_and_heard(page: Page, plain: Path) -> None:
+    page.goto((plain / "index.html").as_uri())
+    wall, hits = page.locator("#wall"), page.locator("#list li")
     page.fill("#find", "THUYET minh thiệt")
     assert hits.locator("a").first.get_attribute("href").startswith("documents/")
     for typed in ("xa xac nhan dien", "xã xác nhận diện"):
@@ -60,12 +68,10 @@ def test_a_session_is_searched_played_and_scrubbed(page: Page, plain: Path) -> N
     page.get_by_role("button", name="Phát", exact=True).click()
     page.wait_for_function("() => document.querySelector('audio').currentTime > 6.2", **SOON)
     page.get_by_role("button", name="Tạm dừng").click()
-
     page.fill("#find", "")
-    page.locator("#scrub").press("End")
-    expect(wall).to_have_text("Kết thúc phiên họp", **SOON)
-    page.get_by_role("button", name="Mục trước").click()
-    expect(page.locator("#list [aria-current]")).to_contain_text("Mục 3: Bế mạc", **SOON)
+    expect(page.locator("#list [aria-current]")).to_contain_text("Nguyễn Văn A5", **SOON)
+    page.get_by_role("button", name="Tài liệu").click()
+    pictured_now(page, ARTEFACTS / "papers.png")
 
 
 def test_the_folder_is_checked_on_a_phone(page: Page, guarded: Path, tmp_path: Path) -> None:

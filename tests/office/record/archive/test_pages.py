@@ -23,7 +23,7 @@ from tests.office.session.recordings import recorded
 if TYPE_CHECKING:
     from pathlib import Path
 
-    from tests.office.secretariat import Secretariat
+    from tests.office.secretariat import Secretariat, Visitor
 
 PAGE = f"{ONE}/archive"
 pytestmark = pytest.mark.timeout(120)
@@ -64,7 +64,10 @@ def test_a_zip_is_made_fetched_and_gone_once_an_item_is_secret(
     assert "events withheld" in done(verified(tmp_path / "unpacked/ky-hop-1"))
     assert "toan-bo" in chair.browser.get(f"{PAGE}/whole").headers["content-disposition"]
     assert sorted(office.audited(Act.EXPORTED)) == [("A1", "session-1"), ("C1", "session-1")]
+    goes_with_a_secret(office, clerk)
 
+
+def goes_with_a_secret(office: Secretariat, clerk: Visitor) -> None:
     mark_secret(office.hub.data, "mat")
     assert clerk.browser.get(f"{PAGE}/open").status_code == 303
     clerk.open(PAGE)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import itertools
 import json
+from collections import Counter
 from hashlib import sha256
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -68,7 +69,7 @@ def box_for(vote: Vote) -> tuple[Box, str]:
     if vote.sheet and vote.sheet_tally:
         marks = [(-1, "")] * vote.sheet_tally.invalid
         for n, line in enumerate(vote.sheet_tally.lines):
-            marks += [(n, one) for one, k in {**line.counts, "": line.invalid}.items() for _ in range(k)]
+            marks += [(n, one) for one in Counter({**line.counts, "": line.invalid}).elements()]
         lines = tuple(CountedLine(n, k.to_bytes(16), str(one)) for k, (n, one) in enumerate(marks))
         return Box(lines=lines), count_lines(vote.sheet, lines).proof
     tally = vote.tally
@@ -158,7 +159,8 @@ def test_a_changed_box_is_named_by_its_count(tmp_path: Path, record: str, part: 
 )
 def test_a_changed_line_is_named(tmp_path: Path, harm: Callable[[bytes], bytes]) -> None:
     file = put(tmp_path, RECORDS["all"]) / "journal.jsonl"
-    lines, number = file.read_bytes().splitlines(True), first(RECORDS["all"].rows, "BallotCast").number + 3
+    lines = file.read_bytes().splitlines(True)
+    number = first(RECORDS["all"].rows, "BallotCast").number + 3
     lines[number - 1] = harm(lines[number - 1])
     file.write_bytes(b"".join(lines))
     assert f"event {number}: " in misfit(tmp_path)
@@ -180,8 +182,8 @@ def sheets() -> list[tuple[Sheet, tuple[dict[SheetMark, int], ...]]]:
         lines = tuple(SheetLine(name="An", part="p", born=one) for one in born)
         parts = (SheetPart(id="p", name="Ủy viên", seats=seats),)
         sheet = Sheet(kind=SheetKind.ELECTION, lines=lines, parts=parts, tie=tie)
-        for votes in itertools.product((42, 43, 50), repeat=3):
-            found.append((sheet, tuple({SheetMark.CHOSEN: one} for one in votes)))
+        every = itertools.product((42, 43, 50), repeat=3)
+        found += [(sheet, tuple({SheetMark.CHOSEN: one} for one in votes)) for votes in every]
     for kind, mark in (("confidence_rating", "low"), ("confidence_vote", "no_confidence")):
         counts = tuple({SheetMark(mark): one} for one in (42, 43, 56, 57))
         found.append((Sheet(kind=SheetKind(kind), lines=(SheetLine(name="An"),) * 4), counts))

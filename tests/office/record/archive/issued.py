@@ -1,0 +1,60 @@
+"""What the office does after the session: it issues minutes and resolution, or marks a secret."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from sqlalchemy import select
+
+from office.documents.filing import mark_paper_item
+from office.kit.jobs import enqueue
+from office.kit.jobs.worker import Worker
+from office.official.document import Paragraph, Style
+from office.outgoing.tables import outgoing
+from office.record.minutes import submitting as minutes
+from office.record.minutes.records import minutes_of
+from office.record.minutes.rules import mark_of_all
+from office.record.reading import account_in
+from office.record.resolutions import submitting as resolutions
+from office.record.resolutions.following import follow
+from office.record.resolutions.records import keep_text, row_of
+from office.record.resolutions.text.pieces import Piece
+from tests.office.documents.papers import papers_in
+from tests.office.record.archive.sessions import Held
+from tests.office.signing.signed import signed_and_issued
+
+if TYPE_CHECKING:
+    from pathlib import Path
+
+DRAFT = (
+    Paragraph("Căn cứ Luật Tổ chức chính quyền địa phương;", Style.BASIS),
+    Paragraph("QUYẾT NGHỊ:", Style.CENTRED),
+    Paragraph("Điều 1. Hỗ trợ mỗi héc-ta lúa bị thiệt hại hai triệu đồng."),
+    Paragraph("Điều 2. Giao Ủy ban nhân dân tỉnh tổ chức thực hiện."),
+)
+
+
+def issue_all(data: Path) -> None:
+    """Submit both by their own jobs, and sign and issue them with test certificates."""
+    with papers_in(data) as papers:
+        office, settings = papers.office, papers.settings
+        account = account_in(settings, office, 1)
+        follow(office, settings, account, 0)
+        with papers.change() as c:
+            draft = [Piece(str(key), block) for key, block in enumerate(DRAFT)]
+            keep_text(c.connection, row_of(c.connection, 1, "nq").id, draft=draft)
+            seen = mark_of_all(minutes_of(c.connection, account, "vi").entries)
+            chosen = {"seen": seen, "recipients": "Lưu: VT", "signers": {}}
+            enqueue(c.connection, minutes.SUBMIT, {"session": 1, **chosen}, owner="S1")
+            chosen = {"items": ["nq"], "address": ""}
+            enqueue(c.connection, resolutions.SUBMIT, {"session": 1, **chosen}, owner="S1")
+        Worker(office, settings, [minutes.SUBMIT, resolutions.SUBMIT]).run_due()
+        with office.connect() as connection:
+            first, second = connection.scalars(select(outgoing.c.id)).all()
+        signed_and_issued(office, settings, first)
+        signed_and_issued(office, settings, second)
+
+
+def mark_secret(data: Path, item: str) -> None:
+    with papers_in(data) as papers, papers.change() as c:
+        mark_paper_item(c, 1, Held(guarded=True).meeting, item)
