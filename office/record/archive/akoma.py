@@ -7,7 +7,7 @@ from itertools import groupby
 from typing import TYPE_CHECKING
 from xml.etree.ElementTree import Element, SubElement, indent, tostring
 
-from hub.meeting.kinds import RequestKind
+from hub.meeting.kinds import RequestKind, VoteStage
 from office.official.document import Paragraph, Style, Table
 from office.record.account import in_the_hall
 from office.record.archive.holdings import slug
@@ -41,7 +41,8 @@ def debate_xml(account: Account, lines: Sequence[Line], language: str) -> bytes:
     day, name = in_the_hall(opened).date().isoformat(), slug(export.session.name)
     debate = Element("debate", name="session")
     meta = _meta(debate, f"debate/{slug(export.session.council)}/{day}/{name}", language)
-    _votings(meta, [one for one in export.votes if one.result and one.tally])
+    declared = (one for one in export.votes if one.stage is VoteStage.DECLARED)
+    _votings(meta, [one for one in declared if one.tally])
     references = _references(meta, account)
     for place, person in enumerate(export.people):
         href = f"/ontology/person/vn/{place}-{slug(person.name)}"

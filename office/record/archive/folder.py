@@ -73,6 +73,7 @@ def _steps(making: Making, record: Record) -> list[Callable[[], None]]:
     return [
         partial(write_record, making.folder, record),
         partial(papers.add_minutes, making),
+        partial(papers.add_closed_minutes, making),
         *(partial(papers.add_resolution, making, one) for one in papers.adopted(making)),
         partial(papers.add_annexes, making),
         partial(papers.add_others, making),

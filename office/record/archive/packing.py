@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import shutil
 from datetime import timedelta
 from functools import partial
 from pathlib import Path
@@ -45,7 +46,9 @@ def _pack(part: Part, job: Job) -> Outcome:
     session, settings = job.args["session"], job.settings
     name = zip_name(job.office, session, part)
     require_room(settings, settings.data_dir, 0)  # /tmp may be memory
-    with TemporaryDirectory(dir=settings.data_dir, prefix=".archive-") as folder:
+    scratch = f".archive-{session}-{job.id}-"
+    _sweep(job, scratch)
+    with TemporaryDirectory(dir=settings.data_dir, prefix=scratch) as folder:
         half = partial(_first_half, job)
         made = write_archive(settings, job.office, (session, part), Path(folder), half)
         with store_errors(), TemporaryFile(dir=settings.data_dir) as whole:
@@ -59,6 +62,12 @@ def _pack(part: Part, job: Job) -> Outcome:
     key = "archive.done_with_drafts" if made.drafts else "archive.done"
     values: dict[str, str | int] = {"files": made.files, "drafts": made.drafts}
     return Outcome(key, values, f"{page_of(session)}/{part}", is_file=True)
+
+
+def _sweep(job: Job, prefix: str) -> None:
+    """Delete what a worker that was killed has left half written."""
+    for folder in job.settings.data_dir.glob(f"{prefix}*"):
+        shutil.rmtree(folder, ignore_errors=True)
 
 
 def _first_half(job: Job, done: int, total: int) -> None:
@@ -76,6 +85,7 @@ def _zip(job: Job, folder: Path, whole: IO[bytes]) -> None:
 
 
 def _drop(job: Job) -> None:
+    _sweep(job, f".archive-{job.args['session']}-")
     for part in Part:
         drop_bundles(job.settings, prefix_of(job.args["session"], part))
 

@@ -9,15 +9,17 @@ from sqlalchemy import select
 
 from hub.catalogue import text
 from office.official.document import Official, Paragraph
-from office.official.files import official_docx, official_pdf, read_blocks
+from office.official.files import read_blocks
 from office.outgoing.flow import State
 from office.outgoing.tables import outgoing, signers
 from office.record.account import Part
 from office.record.annexes.files import PRESS, annex_files, subjects_of
 from office.record.archive.akoma import act_xml
 from office.record.archive.holdings import Group, Holding, slug
-from office.record.minutes.files import minutes_files, name_of
-from office.record.minutes.records import course_of
+from office.record.minutes.files import NAME, minutes_files, name_of
+from office.record.minutes.records import course_of, minutes_of
+from office.record.minutes.paper import MAKERS, marked, official_of
+from hub.clock import machine_time
 from office.record.resolutions.adopted import adopted_in
 
 if TYPE_CHECKING:
@@ -29,7 +31,6 @@ if TYPE_CHECKING:
     from office.record.archive.holdings import Making
     from office.record.resolutions.adopted import Adopted
 
-ENDS = ("pdf", "docx")
 OF_THE_RECORD = ("minutes:", "resolution:")
 
 
@@ -48,6 +49,18 @@ def add_minutes(making: Making) -> None:
         holding = _holding(making, Group.MINUTES, paths, title, paper)
         holding.text = _plain(read_blocks(made[f"{stem}.docx"]))
         making.holdings.append(holding)
+
+
+def add_closed_minutes(making: Making) -> None:
+    """Those of the closed sittings are signed on paper, so only their draft is here."""
+    if making.account.part is Part.OPEN or not making.account.has_closed_part:
+        return
+    with making.office.connect() as connection:
+        minutes = minutes_of(connection, making.account, making.language)
+    official = marked(minutes, official_of(minutes, minutes.entries, "", machine_time()))
+    paths = _put_made(making, f"{Group.MINUTES}/{NAME}-hop-kin", official)
+    title = f"{official.kind.capitalize()} {official.title}"
+    making.holdings.append(_holding(making, Group.MINUTES, paths, title, None))
 
 
 def add_annexes(making: Making) -> None:
@@ -74,8 +87,7 @@ def add_resolution(making: Making, one: Adopted) -> None:
     if one.paper is not None:
         paths = _put_kept(making, path, one.paper)
     elif official:
-        made = zip(ENDS, (official_pdf, official_docx), strict=True)
-        paths = [making.put(f"{path}.{end}", make(official)) for end, make in made]
+        paths = _put_made(making, path, official)
     xml = act_xml(making.account, official or _without_text(making, one), place)
     paths.append(making.put(f"akn/resolution-{stem}.xml", xml))
     holding = _holding(making, Group.RESOLUTIONS, paths, one.title, one.paper)
@@ -114,8 +126,12 @@ def _put_all(
         yield stem.partition("/")[2], sorted(same, key=lambda path: not path.endswith(".pdf"))
 
 
+def _put_made(making: Making, path: str, official: Official) -> list[str]:
+    return [making.put(f"{path}.{end}", make(official)) for end, make in MAKERS.items()]
+
+
 def _put_kept(making: Making, path: str, paper: Row[Any]) -> list[str]:
-    kept = ((end, getattr(paper, end)) for end in ENDS)
+    kept = ((end, getattr(paper, end)) for end in MAKERS)
     return [making.put_kept(f"{path}.{end}", digest) for end, digest in kept if digest]
 
 

@@ -8,7 +8,7 @@ import pytest
 
 from tests.hub.cli.typed import asked, done
 from tests.office.record.archive.issued import issue_all, mark_secret
-from tests.office.record.archive.sessions import Held, stored
+from tests.office.record.archive.sessions import VI, Held, stored
 
 if TYPE_CHECKING:
     from pathlib import Path
@@ -19,7 +19,7 @@ def plain(tmp_path_factory: pytest.TempPathFactory, bundled: None) -> Path:
     """The archive of an open session whose papers are issued; its data folder lies beside it."""
     data = stored(tmp_path_factory.mktemp("plain") / "data", Held())
     issue_all(data)
-    done(asked("archive", "1", "--data", data, "--out", data.parent / "archive"))
+    done(asked("archive", "1", "--data", data, "--out", data.parent / "archive", **VI))
     return data.parent / "archive"
 
 
@@ -28,5 +28,5 @@ def guarded(tmp_path_factory: pytest.TempPathFactory, bundled: None) -> Path:
     """The same of a session with a closed part and a secret item, of which nothing is issued."""
     data = stored(tmp_path_factory.mktemp("guarded") / "data", Held(guarded=True))
     mark_secret(data, "mat")
-    done(asked("archive", "1", "--data", data, "--out", data.parent / "archive"))
+    done(asked("archive", "1", "--data", data, "--out", data.parent / "archive", **VI))
     return data.parent / "archive"

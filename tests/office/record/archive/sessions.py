@@ -39,6 +39,7 @@ RESOLUTION = "Nghị quyết quy định mức hỗ trợ khôi phục sản xu�
 SAID = "Hộ thuê đất bằng miệng thì xã xác nhận diện tích kiểu gì <b>đây</b>?"
 # Each stands only behind closed doors, or in the item that is a state secret.
 CLOSED, SECRET = "Kỷ luật zzkin", "Phòng thủ zzmat"
+VI = {"NGHITRUONG_LANGUAGE": "vi"}
 ITEMS = (
     Item(id="mo", title="Khai mạc", kind=ItemKind.OPENING, sitting="B1"),
     Item(id="nq", title=RESOLUTION, kind=ItemKind.DRAFT_RESOLUTION, sitting="B1"),

@@ -21,7 +21,8 @@ from office.record.archive import verify
 from office.record.archive.akoma import NAMESPACE, act_xml
 from tests.hub.cli.typed import asked, done, stopped
 from tests.office.record.accounts import account_of
-from tests.office.record.archive.sessions import RESOLUTION, SAID, Held, verified
+from tests.office.record.archive.issued import mark_secret
+from tests.office.record.archive.sessions import RESOLUTION, SAID, VI, Held, verified
 from tests.office.secretariat import read_pdf
 
 if TYPE_CHECKING:
@@ -142,6 +143,15 @@ def test_nothing_closed_or_secret_is_in_it(guarded: Path, schema: etree.XMLSchem
         schema.assertValid(etree.parse(file))
 
 
+def test_signed_papers_stay_out_once_their_item_is_secret(plain: Path, tmp_path: Path) -> None:
+    data = shutil.copytree(plain.parent / "data", tmp_path / "data")
+    mark_secret(data, "nq")
+    done(asked("archive", "1", "--data", data, "--out", tmp_path / "out"))
+    before, after = all_words(plain), all_words(tmp_path / "out")
+    for words in ("khôi phục sản xuất", "khoi-phuc", "Hộ thuê đất", "héc-ta"):
+        assert (words in before, words in after) == (True, False), words
+
+
 def test_only_the_whole_record_of_it_is_restored(guarded: Path, tmp_path: Path) -> None:
     fresh, whole = tmp_path / "fresh", tmp_path / "whole"
     assert "--whole" in stopped(asked("restore", guarded, "--data", fresh))
@@ -150,9 +160,10 @@ def test_only_the_whole_record_of_it_is_restored(guarded: Path, tmp_path: Path) 
     made = json.loads(
         done(asked("archive", "1", "--data", data, "--out", whole, "--whole", "--json"))
     )
-    assert (made["whole"], made["withheld"], made["drafts"]) == (True, 0, 2)
-    assert "BẢN TOÀN BỘ" in (whole / "index.html").read_text("utf-8")
+    assert (made["whole"], made["withheld"], made["drafts"]) == (True, 0, 3)
+    assert "WHOLE RECORD" in (whole / "index.html").read_text("utf-8")
     assert "zzkin" in (whole / "akn/debate.xml").read_text("utf-8")
+    assert "zzkin" in read_pdf((whole / "minutes/bien-ban-hop-kin.pdf").read_bytes())
     secret = [one.name for one in whole.rglob("*.*") if b"zzmat" in one.read_bytes()]
     assert sorted(secret) == ["counts.json", "journal.jsonl"]
     assert made["head"] in done(asked("restore", whole, "--data", fresh))
@@ -163,7 +174,7 @@ def test_restored_it_gives_the_same_archive(plain: Path, tmp_path: Path) -> None
     head = facts_of(plain)["head"]["digest"]
     assert "needs a new one" in done(asked("restore", plain, "--data", fresh, "--head", head))
     assert head in done(asked("verify", "--data", fresh))
-    done(asked("archive", "1", "--data", fresh, "--out", again))
+    done(asked("archive", "1", "--data", fresh, "--out", again, **VI))
     before, after = verify.hashes(plain), verify.hashes(again)
     kept = (
         "journal",

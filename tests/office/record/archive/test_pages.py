@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import io
+import shutil
 from typing import TYPE_CHECKING
 from zipfile import ZipFile
 
@@ -17,7 +18,7 @@ from tests.hub.cli.typed import done
 from tests.office.documents.papers import papers_in
 from tests.office.record.archive.issued import mark_secret
 from tests.office.record.archive.sessions import Held, stored, verified
-from tests.office.secretariat import ONE
+from tests.office.secretariat import ONE, secretariat
 from tests.office.session.recordings import recorded
 
 if TYPE_CHECKING:
@@ -81,3 +82,17 @@ def test_during_a_vote_the_page_says_why_not(office: Secretariat) -> None:
     clerk.open(PAGE)
     assert clerk.fill_in(PAGE).status_code == 400
     assert "chưa công bố kết quả" in clerk.page
+
+
+def test_today_asks_for_the_archive_until_it_is_made(tmp_path: Path, plain: Path) -> None:
+    with secretariat(shutil.copytree(plain.parent / "data", tmp_path / "data")) as office:
+        enrol(office.hub.doors, Held().meeting, office.hub.clock.now())
+        office.hub.start()
+        secretary = office.visitor("S1")
+        secretary.open("/office")
+        assert "Lưu trữ kỳ họp sau khi ban hành biên bản 01/BB-HĐND" in secretary.page
+        secretary.open(PAGE)
+        assert "Đã ban hành" in secretary.page
+        secretary.fill_in(PAGE)
+        secretary.open("/office")
+        assert "Lưu trữ kỳ họp sau khi" not in secretary.page

@@ -74,8 +74,8 @@ def test_a_vote_held_in_public_is_recounted_wherever_it_was_prepared(tmp_path: P
 
 
 def test_ballots_that_no_screen_shows_are_withheld(tmp_path: Path) -> None:
-    record = sitting()
-    vote = record.voting(Form.NAMED, names_shown=False)
+    record = sitting(show_names_after_declaring=False)
+    vote = record.voting()
     record.pressed(vote)
     record.over(vote)
     record.ask(CHAIR, AnnulVote(vote=record.counted(record.secret()), reason="Nhầm"))
