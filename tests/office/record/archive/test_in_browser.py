@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import shutil
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -20,6 +21,7 @@ if TYPE_CHECKING:
 
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(180)]
 ARTEFACTS = Path(__file__).resolve().parents[4] / "artefacts/archive"
+AXE_READS_STYLES = re.compile(r"Connecting to 'file:[^']*\.css' violates")
 SOON = {"timeout": PATIENCE_MS}
 
 
@@ -28,11 +30,11 @@ def page(chromium: Browser) -> Iterator[Page]:
     wrong = []
     with chromium.new_context(offline=True, viewport={"width": 1366, "height": 768}) as context:
         made = context.new_page()
-        made.on("pageerror", wrong.append)
+        made.on("pageerror", lambda error: wrong.append(error))
         made.on("console", lambda said: said.type == "error" and wrong.append(said.text))
         made.on("request", lambda asked: asked.url.startswith("file:") or wrong.append(asked.url))
         yield made
-    assert wrong == []
+    assert [one for one in wrong if not AXE_READS_STYLES.match(str(one))] == []
 
 
 def test_a_session_is_scrubbed_and_linked_to(page: Page, plain: Path) -> None:

@@ -81,7 +81,7 @@ def test_during_a_vote_the_page_says_why_not(office: Secretariat) -> None:
     clerk = office.visitor("C1")
     clerk.open(PAGE)
     assert clerk.fill_in(PAGE).status_code == 400
-    assert "chưa công bố kết quả" in clerk.page
+    assert "A vote is not declared yet" in clerk.page
 
 
 def test_today_asks_for_the_archive_until_it_is_made(tmp_path: Path, plain: Path) -> None:
@@ -90,9 +90,9 @@ def test_today_asks_for_the_archive_until_it_is_made(tmp_path: Path, plain: Path
         office.hub.start()
         secretary = office.visitor("S1")
         secretary.open("/office")
-        assert "Lưu trữ kỳ họp sau khi ban hành biên bản 01/BB-HĐND" in secretary.page
+        assert "Archive the session now that the minutes 01/BB-HĐND" in secretary.page
         secretary.open(PAGE)
-        assert "Đã ban hành" in secretary.page
+        assert "the draft goes in" not in secretary.page
         secretary.fill_in(PAGE)
         secretary.open("/office")
-        assert "Lưu trữ kỳ họp sau khi" not in secretary.page
+        assert "Archive the session now" not in secretary.page
