@@ -34,7 +34,7 @@ def add_document(making: Making, version: Row[Any]) -> None:
     place = making.account.places.get(version.item)
     stem = f"{place or 0:03}-{version.document}-v{version.number}-{slug(version.title)}"
     ends = {version.source: slug(version.name.rpartition(".")[2]), version.pdf: "pdf"}
-    if version.pdf and len(set(ends.values())) < len(ends):  # a PDF that was made anew for the tablets
+    if version.pdf and len(set(ends.values())) < len(ends):  # a PDF made anew for the tablets
         ends[version.source] = "original.pdf"
     path = f"{Group.DOCUMENTS}/{stem}"
     holding = Holding(

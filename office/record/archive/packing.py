@@ -1,4 +1,4 @@
-"""The job that makes an archive as a ZIP. It lies with the dossiers' ZIPs, which erasing deletes."""
+"""The job that makes an archive's ZIP. It lies with those of dossiers, which erasing deletes."""
 
 from __future__ import annotations
 

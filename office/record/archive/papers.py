@@ -1,4 +1,4 @@
-"""The papers that the session gave rise to: minutes, resolutions, annexes and what else went out."""
+"""The session's own papers: minutes, resolutions, annexes and what else went out."""
 
 from __future__ import annotations
 
@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 
 from hub.catalogue import text
+from hub.clock import machine_time
 from office.official.document import Official, Paragraph
 from office.official.files import read_blocks
 from office.outgoing.flow import State
@@ -17,9 +18,8 @@ from office.record.annexes.files import PRESS, annex_files, subjects_of
 from office.record.archive.akoma import act_xml
 from office.record.archive.holdings import Group, Holding, slug
 from office.record.minutes.files import NAME, minutes_files, name_of
-from office.record.minutes.records import course_of, minutes_of
 from office.record.minutes.paper import MAKERS, marked, official_of
-from hub.clock import machine_time
+from office.record.minutes.records import course_of, minutes_of
 from office.record.resolutions.adopted import adopted_in
 
 if TYPE_CHECKING:
@@ -68,10 +68,11 @@ def add_annexes(making: Making) -> None:
     titles = {}
     for one in subjects_of(account, language):
         titles[f"{one.name}{PRESS}"] = one.title, text(language, "archive.for_press")
-        titles |= {data.name: (one.title, data.name) for data in one.data}
-    for stem, paths in _put_all(making, Group.ANNEXES, annex_files(account, language)):
+        titles |= {data.name: (data.title, "") for data in one.data}
+    written = dict(_put_all(making, Group.ANNEXES, annex_files(account, language)))
+    for stem in sorted(written, key=list(titles).index):
         title, remarks = titles[stem]
-        holding = _holding(making, Group.ANNEXES, paths, title, None)
+        holding = _holding(making, Group.ANNEXES, written[stem], title, None)
         holding.status, holding.remarks = "generated", remarks
         making.holdings.append(holding)
 

@@ -22,12 +22,13 @@ if TYPE_CHECKING:
     from hub.web.asking import Ask
 
 REMINDED = timedelta(days=14)  # less than ended jobs are kept, which tell that it was made
+OF_A_SESSION = outgoing.c.session.is_not(None)
 
 
 def today(ask: Ask) -> Iterator[Todo]:
     own = {"series": MINUTES, "state": flow.State.ISSUED, "owner": ask.session.person}
     since = hall_time(ask.now).date() - REMINDED
-    recent = select(outgoing).filter_by(**own).where(outgoing.c.day >= since)
+    recent = select(outgoing).filter_by(**own).where(outgoing.c.day >= since, OF_A_SESSION)
     kinds, states = [one.name for one in PACK.values()], [*ACTIVE, State.DONE]
     asked = select(jobs).where(jobs.c.kind.in_(kinds), jobs.c.state.in_(states))
     with ask.site.office.connect() as connection:
@@ -35,6 +36,7 @@ def today(ask: Ask) -> Iterator[Todo]:
         made = connection.execute(asked).all() if latest else ()
     for session, paper in latest.items():
         own_jobs = (one for one in made if one.args["session"] == session)
-        if session and not any(one.state in ACTIVE or one.updated_at > paper.submitted_at for one in own_jobs):
+        if not any(one.state in ACTIVE or one.updated_at > paper.submitted_at for one in own_jobs):
             title = text(ask.here.language, "archive.todo", notation=paper.notation)
-            yield Todo(title=title, path=page_of(session), act=text(ask.here.language, "archive.make"))
+            act = text(ask.here.language, "archive.make")
+            yield Todo(title=title, path=page_of(session), act=act)

@@ -15,10 +15,12 @@ from sqlalchemy import select
 
 from db.audit import audit
 from db.engine import reading_engine
+from hub.settings import Settings
 from office.kit.files.content import key_of
 from office.official.document import Annex, Official, Paragraph, Table
 from office.record.archive import verify
 from office.record.archive.akoma import NAMESPACE, act_xml
+from office.signing.checking import check_pdf
 from tests.hub.cli.typed import asked, done, stopped
 from tests.office.record.accounts import account_of
 from tests.office.record.archive.issued import mark_secret
@@ -63,6 +65,12 @@ def test_it_is_checked_without_our_software_against_the_minutes(plain: Path) -> 
     assert "fits the minutes" in said
     assert (verified(plain, "--head", "0" * 64).returncode, plain.stat().st_mode & 0o77) == (1, 0)
     subprocess.run(["sha256sum", "--quiet", "-c", "SHA256SUMS"], cwd=plain, check=True, timeout=60)
+
+
+def test_the_signatures_of_its_papers_hold(plain: Path) -> None:
+    papers = [*plain.glob("minutes/*.pdf"), *plain.glob("resolutions/*.pdf")]
+    settings = Settings(data_dir=plain.parent / "data")
+    assert [check_pdf(one.read_bytes(), settings).unchanged for one in papers] == [True, True]
 
 
 def test_each_paper_has_its_record_fields(plain: Path) -> None:

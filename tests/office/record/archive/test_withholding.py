@@ -8,7 +8,6 @@ from typing import TYPE_CHECKING
 import pytest
 
 from hub.meeting.base import Refused
-from hub.meeting.kinds import Form
 from hub.meeting.personnel.elections import Nominate, PlanElection
 from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.state.election_state import Post
