@@ -10,7 +10,7 @@ function bar([choice, name, count, total]) {
 function drawWall(moment) {
   const item = moment.place && moment.kind !== "item" && moment.kicker ? word("item", moment) : "";
   const [first, ...notes] = (moment.notes ?? []).filter(Boolean).map((note) => element("p", { class: "note" }, note));
-  const words = moment.words?.map(([text]) => element("span", {}, `${text} `)) ?? [moment.said];
+  const words = moment.words?.flatMap(([text]) => [element("span", {}, text), " "]) ?? [moment.said];
   byId("wall").className = `wall ${moment.kind}`;
   byId("wall").replaceChildren();
   filled(byId("wall"), {}, [
