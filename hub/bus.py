@@ -32,6 +32,7 @@ class Topic(StrEnum):
     WATCH = "watch"  # how one of them fares
     LOBBY = "lobby"  # who waits to be let in, and who has seen them
     FOLLOWING = "following"  # a presenter's pointer, and how many follow
+    CAPTIONS = "captions"  # what a machine hears the speaker say
     BEAT = "beat"  # that the bus carries
 
 

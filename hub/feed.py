@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 import msgspec
 from msgspec import Struct
 
+from hub.media_frames import Caption
 from hub.meeting.base import HALL
 from hub.meeting.eyes import Eyes
 
@@ -59,6 +60,7 @@ class FeedBeat(Struct, frozen=True, array_like=True):
     counts: dict[str, int]
     walls: dict[str, str]
     recording: bool = False
+    caption: Caption | None = None
 
 
 class Names:

@@ -150,6 +150,18 @@ class Recording(FromHub, frozen=True, tag="recording"):
     on: bool
 
 
+class Caption(FromHub, frozen=True, tag="caption"):
+    """What a machine heard the hall's speaker say, for displays and the public; no text: nothing.
+
+    Mark it as machine-written. `delay` is the age of its first word in seconds. It may be lost, so
+    show it only while `speech` has the floor, and for 15 seconds at most.
+    """
+
+    text: str = ""
+    speech: str = ""
+    delay: int = 0
+
+
 class Link(FromHub, frozen=True, tag="link"):
     """For desk and technician: who is connected from afar, and whether the gates are obeyed.
 
@@ -245,6 +257,7 @@ FRAMES_FROM_HUB = (
     Parted,
     Levels,
     Recording,
+    Caption,
     Link,
     Relays,
     Lobby,

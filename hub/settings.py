@@ -123,6 +123,7 @@ class Settings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, di
     loudness: Annotated[float, Meta(ge=-36, le=-9)] = -23.0  # of clips, in LUFS (EBU R128)
     speech_model: str = ""  # the folder of a faster-whisper model; none: no recognition
     speech_device: Literal["cpu", "cuda"] = "cpu"
+    speech_captions: bool = False
 
     hub_name: str = ""  # none: this machine's name and the port
     metrics_token: Token = ""  # none: nobody reads figures by token

@@ -194,6 +194,7 @@ class Feeder:
             counts={str(place): feed.count for place, feed in self._feeds.items()},
             walls=self._walls or {},
             recording=live is not None and live.hybrid is not None and live.hybrid.recording,
+            caption=live.captions.shown if live else None,
         )
         self._queue(self._names.beat, encode(beat))
 

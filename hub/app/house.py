@@ -13,6 +13,8 @@ from sqlalchemy.exc import SQLAlchemyError
 from db.box import SecretBox
 from db.box_settling import unsettled
 from db.damage import is_damage
+from hub.app.captioning import Captioning
+from hub.app.captions import caption_of
 from hub.app.clocks import ClockWatch
 from hub.app.copying import CopyWatch
 from hub.app.enrolling import Enrolling
@@ -93,6 +95,7 @@ class House:
         self.bus.listen(Topic.ROWS, self._on_rows_heard)
         self.bus.listen(Topic.PRESENCE, self._on_presence_heard)
         self.bus.listen(Topic.FOLLOWING, self._on_following_heard)
+        self.bus.listen(Topic.CAPTIONS, self._on_caption_heard)
 
     def _site(self) -> Site:
         """Return what pages know of the house."""
@@ -159,6 +162,7 @@ class House:
             self.copies.run,
             self.recordings.run,
             self._take_up_recordings,
+            Captioning(self.settings, self.record.office, self.current).run,
             self.clocks.run,
             partial(watch_presented, self.record.office, self.meetings),
             WorkerProcess(self.settings).run,
@@ -291,6 +295,11 @@ class House:
         news = news_of(body)
         if news.meeting in self.meetings:
             self.meetings[news.meeting].following.heard(hub, news)
+
+    def _on_caption_heard(self, _hub: str, body: bytes) -> None:
+        number, caption = caption_of(body)
+        if number in self.meetings:
+            self.meetings[number].captions.show(caption)
 
     def _on_events(self, number: int, meeting: Meeting, events: Sequence[Event]) -> None:
         self.enrolling.look(number, meeting, events)

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 
 from db.trouble import TROUBLES
 from hub import wire
+from hub.app.captions import Captions
 from hub.app.copying import Copying
 from hub.app.counting import Counting
 from hub.app.following import Following
@@ -43,6 +44,7 @@ class LiveMeeting:
         self.audience = Audience(keeper.meeting, keeper.figures)
         self.presence = Presence(keeper.number, self.audience, bus)
         self.following = Following(keeper, bus)
+        self.captions = Captions(keeper, self.audience, bus)
         self.hybrid: Hybrid | None = None
         self.task: asyncio.Task[None] | None = None
         self.used = time.monotonic()  # when somebody last wanted something of it
@@ -83,12 +85,14 @@ class LiveMeeting:
                 tasks.create_task(self.hybrid.hearing.run(), name="hearing")
 
     def _on_committed(self, meeting: Meeting, events: Sequence[Event]) -> None:
+        self.captions.look(meeting)
         self._let_go(meeting)
         self.audience.show(meeting, events, self.keeper.shown_from)
         self._changed.set()
         self._counting.look(meeting)
 
     def _on_shown_anew(self, meeting: Meeting) -> None:
+        self.captions.look(meeting)
         self._let_go(meeting)
         self.audience.show_anew(meeting)
         self._changed.set()

@@ -3778,6 +3778,19 @@ export interface Recording {
 }
 
 /**
+ * What a machine heard the hall's speaker say, for displays and the public; no text: nothing.
+ *
+ * Mark it as machine-written. `delay` is the age of its first word in seconds. It may be lost, so
+ * show it only while `speech` has the floor, and for 15 seconds at most.
+ */
+export interface Caption {
+  readonly say: "caption";
+  readonly text?: string;
+  readonly speech?: string;
+  readonly delay?: number;
+}
+
+/**
  * For desk and technician: who is connected from afar, and whether the gates are obeyed.
  *
  * Up to journal number `in_force` every gate is as the meeting says. `away`: sound and picture
@@ -4138,6 +4151,7 @@ export type FromHub =
   | Parted
   | Levels
   | Recording
+  | Caption
   | Link
   | Relays
   | Lobby

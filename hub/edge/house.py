@@ -14,7 +14,7 @@ from hub.edge.listening import Hearing
 from hub.edge.mirror import UNREADABLE, Mirror
 from hub.feed import SILENT_SECONDS, Place, place_of
 from hub.figures import AT_ONCE, Figures
-from hub.media_frames import Recording
+from hub.media_frames import Caption, Recording
 from hub.meeting.base import SECOND, Asked, Refused
 from hub.wire import frame
 
@@ -66,6 +66,7 @@ class EdgeHouse:
         self._term = 0
         self._readable = False
         self._recording = False
+        self._caption: Caption | None = None
         self._heard: float | None = None
         self._fresh = False
         self._hearing = Hearing(
@@ -123,6 +124,7 @@ class EdgeHouse:
             self._follow(beat.counts)
             self._end_revoked()
             self._show_recording(beat.recording)
+            self._show_caption(beat.caption)
         self._show_freshness()
         self._beats.set()
         self._beats.clear()
@@ -204,6 +206,12 @@ class EdgeHouse:
             self._recording = recording
             for mirror in self._mirrors.values():
                 mirror.write(_recording(on=recording))
+
+    def _show_caption(self, caption: Caption | None) -> None:
+        if self._caption != caption:
+            self._caption = caption
+            for mirror in self._mirrors.values():
+                mirror.write(frame(wire.encode(caption or Caption())))
 
     def _greeting(self, number: int) -> bytes:
         """Return what whoever comes, to a picture with this number, must know beside it."""

@@ -54,7 +54,7 @@ def recorded_in(folder: Path) -> Recorded:
     spells: list[Spell] = []
     films: list[ListedFile] = []
     problems: list[Problem] = []
-    for line in _lines(folder, problems):
+    for line in listed_in(folder, problems):
         if line.kind == "stage":
             films.append(line)
             continue
@@ -67,7 +67,7 @@ def recorded_in(folder: Path) -> Recorded:
     return Recorded(tuple(spells), tuple(films), tuple(problems))
 
 
-def _lines(folder: Path, problems: list[Problem]) -> Iterator[ListedFile]:
+def listed_in(folder: Path, problems: list[Problem]) -> Iterator[ListedFile]:
     """Yield the list's lines; the last one may have been cut off by a crash."""
     try:
         written = (folder / INDEX).read_bytes().splitlines()[:MOST_LINES]

@@ -3,6 +3,7 @@
 import type { ReadonlySignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { RecordingMark } from "../../hub/client/media/RecordingMark.tsx";
+import type { Caption } from "../../hub/client/protocol.ts";
 import { NO_FILMS } from "../../hub/client/scenes/films.ts";
 import { Scene } from "../../hub/client/scenes/Scene.tsx";
 import { say } from "../../hub/client/scenes/words.ts";
@@ -15,14 +16,17 @@ import type { Stage } from "./stage.ts";
 interface DisplayProps {
   stage: Stage; now: ReadonlySignal<number>; cameras: Cameras; recording: ReadonlySignal<boolean>;
   loudspeaker: Loudspeaker; warning: ReadonlySignal<Warning>; room: ReadonlySignal<string>;
+  caption: ReadonlySignal<Caption | undefined>;
 }
 
-export function Display({ stage, now, cameras, recording, loudspeaker, warning, room }: DisplayProps): JSX.Element {
+export function Display({ stage, now, cameras, recording, loudspeaker, warning, room, caption }: DisplayProps): JSX.Element {
   const layers = stage.layers.value;
   const films = cameras.films();
+  const said = caption.value;
+  const marked = recording.value || warning.value === "mark";
   return (
     <>
-      <div class={recording.value || warning.value === "mark" ? "stage marked" : "stage"}>
+      <div class={`stage${marked ? " marked" : ""}${said ? " captioned" : ""}`}>
         {layers.map(({ id, key, picture }, place) => (
           <div key={id} class={id === 0 ? "layer" : "layer coming"} data-key={key} aria-hidden={place < layers.length - 1}>
             {warning.value === "page" && place === layers.length - 1
@@ -35,6 +39,7 @@ export function Display({ stage, now, cameras, recording, loudspeaker, warning, 
         <RecordingMark on={recording} />
         {warning.value === "mark" && <p class="soundless" role="status"><Horn silent />{say("hall.no_sound")}</p>}
       </div>
+      {said && <div class="caption"><small>{say("hall.caption", { delay: said.delay ?? 0 })}</small><p lang="vi">{said.text}</p></div>}
       <cameras.Behind />
     </>
   );

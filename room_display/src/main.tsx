@@ -13,6 +13,7 @@ import "../../hub/client/scenes/scenes.css";
 import { dress, theme } from "../../hub/client/theme.ts";
 import { keepAwake } from "../../hub/client/wake.ts";
 import { createCameras } from "./cameras.tsx";
+import { createCaption } from "./captions.ts";
 import { createWarning } from "./checking.ts";
 import { Display } from "./Display.tsx";
 import "../../hub/client/media/film.css";
@@ -44,7 +45,8 @@ const loudspeaker = createLoudspeaker(live.media, cameras);
 const ownRoom = computed(() => live.welcome.value?.room ?? "");
 const needed = computed(() => cameras.offered.value && needsSound(picture.value, ownRoom.value));
 const warning = createWarning(picture, needed, loudspeaker);
+const caption = createCaption(live.media.caption, computed(() => live.parts.floor.value?.speech?.id));
 followTheDoor(live);
 if (past === undefined) keepAwake();
 
-render(<Display stage={stage} now={live.now} cameras={cameras} loudspeaker={loudspeaker} warning={warning} room={ownRoom} recording={live.media.recording} />, document.getElementById("screen") ?? document.body);
+render(<Display stage={stage} now={live.now} cameras={cameras} loudspeaker={loudspeaker} warning={warning} room={ownRoom} caption={caption} recording={live.media.recording} />, document.getElementById("screen") ?? document.body);

@@ -38,6 +38,7 @@ KEPT = {
     "parted",
     "staged",
     "recording",
+    "caption",
     "audibility",
     "reminded",
     "lobby",

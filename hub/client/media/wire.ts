@@ -2,7 +2,7 @@
 
 import { type ReadonlySignal, computed, signal } from "@preact/signals";
 import { newId } from "../ids.ts";
-import type { Answer, InLobby, Audibility, Lobby, FromHub, FromScreen, Levels, Link, Parted, Publish, SeenShape, Slots, Staged, Subscribe } from "../protocol.ts";
+import type { Answer, InLobby, Audibility, Caption, Lobby, FromHub, FromScreen, Levels, Link, Parted, Publish, SeenShape, Slots, Staged, Subscribe } from "../protocol.ts";
 
 export const PATIENCE_MS = 8_000;
 
@@ -37,6 +37,8 @@ export interface MediaWire {
   readonly seen: ReadonlySignal<SeenShape | undefined>;
   /** Whether the sitting is being recorded, as far as this screen has heard. */
   readonly recording: ReadonlySignal<boolean>;
+  /** The last caption heard; only displays and the public are told any. */
+  readonly caption: ReadonlySignal<Caption | undefined>;
   /** Through which relays a device may go where nothing else gets through; mostly none. */
   readonly relays: ReadonlySignal<RTCIceServer[]>;
   /** Asks, and returns the hub's description; throws `Turned`. */
@@ -74,6 +76,7 @@ export function createMediaWire(send: (frame: FromScreen) => boolean, doubt: () 
   const lobby = signal<Lobby["waiting"]>({});
   const inLobby = signal<InLobby | undefined>(undefined);
   const seen = computed(() => inLobby.value?.wait?.seen ?? undefined);
+  const caption = signal<Caption | undefined>(undefined);
   const recording = signal(false);
   // Sound is still recorded while only the socket is lost: the mark stays until a hub answers.
   let outdated = false;
@@ -93,7 +96,7 @@ export function createMediaWire(send: (frame: FromScreen) => boolean, doubt: () 
     return () => void listeners.delete(told);
   };
   return {
-    slots, levels, link, audibility, reminded, switched, lobby, inLobby, seen, recording, relays, doubt,
+    slots, levels, link, audibility, reminded, switched, lobby, inLobby, seen, recording, caption, relays, doubt,
     ask(question) {
       const id = newId();
       return new Promise((settle, fail) => {
@@ -119,6 +122,7 @@ export function createMediaWire(send: (frame: FromScreen) => boolean, doubt: () 
         case "lobby": lobby.value = frame.waiting; return;
         case "in_lobby": inLobby.value = frame; return;
         case "recording": recording.value = frame.on; outdated = false; return;
+        case "caption": caption.value = frame; return;
         case "staged": for (const told of staged) told(frame); return;
         case "parted": for (const told of parted) told(frame); return;
         default: return;
@@ -130,6 +134,7 @@ export function createMediaWire(send: (frame: FromScreen) => boolean, doubt: () 
     },
     lost() {
       outdated = true;
+      caption.value = undefined;
       audibility.value = undefined;
       lobby.value = {};
       inLobby.value = undefined;

@@ -103,18 +103,22 @@ def _under_way(meeting: Meeting) -> set[str]:
     return {one.id for room in rooms for one in (room.speech, room.interrupted) if one}
 
 
-def _turn(meeting: Meeting, speech: Speech, room: str) -> Turn:
-    """Return a turn that begins; its voice is the speaker's device, else a room's."""
+def voices_of(meeting: Meeting, speech: Speech, room: str) -> tuple[str, ...]:
+    """Return in whose sound a speech is heard: the speaker's device, else a room's."""
     parties = (
         party_of(meeting, speech.person),
         Party(person=speech.person),
         Party(room=business_room(meeting, room)),
     )
+    return tuple(dict.fromkeys(party.key for party in parties))
+
+
+def _turn(meeting: Meeting, speech: Speech, room: str) -> Turn:
     return Turn(
         speech=speech,
         room=room,
         item=meeting.requests[speech.request].item,
-        voices=tuple(dict.fromkeys(party.key for party in parties)),
+        voices=voices_of(meeting, speech, room),
         spans=[],
     )
 
