@@ -17,7 +17,10 @@ from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.vote_closing import CloseVote
 from hub.meeting.votes.vote_opening import OpenVote, PrepareVote
 from hub.meeting.votes.vote_results import DeclareResult
+from office.documents.pipeline.erasing import FINISH_ERASING
 from office.kit.jobs.tables import ACTIVE, jobs
+from office.kit.jobs.worker import Worker
+from office.record.minutes.slice import SLICE
 from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.office.members.council import SIX, council
 from tests.office.secretariat import ONE
@@ -91,6 +94,8 @@ def until_worked(papers):
         with papers.office.connect() as connection:
             return not connection.scalar(own.where(jobs.c.kind != "pipeline.render"))
 
+    # The hub's own worker may be quicker; then there is only its end to wait for.
+    Worker(papers.office, papers.settings, [*SLICE.jobs, FINISH_ERASING]).run_due()
     wait_until(idle, PATIENCE)
 
 

@@ -18,7 +18,6 @@ from office.kit.database.verify import verify_tables
 from office.kit.jobs import enqueue
 from office.kit.written import weekday
 from office.outgoing import flow
-from office.outgoing.series import next_number
 from office.outgoing.tables import outgoing, signers
 from office.record.minutes import demo
 from office.record.minutes.files import final_lines, minutes_files
@@ -43,6 +42,7 @@ from tests.office.record.minutes.desk import (
     write,
 )
 from tests.office.secretariat import ONE, read_pdf
+from tests.office.signing.signed import signed_and_issued
 
 pytestmark = pytest.mark.timeout(240)
 
@@ -53,12 +53,7 @@ def rows(papers, table):
 
 
 def issue_last(papers):
-    paper, now = rows(papers, outgoing)[-1], machine_time()
-    with change(papers.office, THE_HUB, now) as c:
-        for field in ("secretary", "chair"):
-            flow.add_signature(c, paper.id, field, paper.pdf, paper.pdf)
-        number = next_number(c.connection, paper.series, hall_time(now).date())
-        flow.issue(c, paper.id, number, paper.pdf)
+    signed_and_issued(papers.office, papers.settings, rows(papers, outgoing)[-1].id)
 
 
 def in_word(content, old, new):
