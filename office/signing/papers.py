@@ -5,15 +5,15 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct
-from sqlalchemy import Text, cast, select
+from sqlalchemy import select
 
 from hub.meeting.base import Refused
 from hub.meeting.kinds import Mark
 from hub.meeting.people import Role
-from office.documents.tables import paper_items
 from office.kit.written import id_in
 from office.outgoing.flow import State
 from office.outgoing.tables import outgoing, signers
+from office.record.minutes.tables import editions
 from office.session.visiting import asked_by, roles_in
 from office.signing.stamps import Holder
 
@@ -28,9 +28,8 @@ PATH = "/office/signing"
 ISSUERS = frozenset({Role.CLERK})
 SIGNERS = ISSUERS | {Role.SECRETARY, Role.PRESIDING, Role.PRESIDIUM}
 MOST = 200
-# An item may be marked as a state secret after its resolution was submitted.
-_SECRET = "resolution:" + cast(paper_items.c.session, Text) + ":" + paper_items.c.item
-NOT_SECRET = outgoing.c.subject.not_in(select(_SECRET))
+# Issued minutes outlast the marking of one of their items as a state secret; nobody gets them.
+NOT_SECRET = outgoing.c.id.not_in(select(editions.c.paper).where(editions.c.withheld))
 
 
 class Paper(Struct, frozen=True):

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import datetime
 from enum import StrEnum, auto
 
 from msgspec import Struct
@@ -67,11 +68,12 @@ class Signature(Struct, frozen=True, kw_only=True):
         if self.since is Since.UNREADABLE:
             return [since]
         clock = "stamped" if self.time_stamped else "claimed" if self.time else "unknown"
+        time = f"{datetime.fromisoformat(self.time):%H:%M:%S %d/%m/%Y}" if self.time else ""
         return [
             since,
             text(language, "signing.covers", pages=self.pages),
             text(language, f"signing.trust_{self.trust}", issuer=self.issuer),
-            text(language, f"signing.time_{clock}", time=self.time),
+            text(language, f"signing.time_{clock}", time=time),
         ]
 
     def called(self, language: str) -> str:

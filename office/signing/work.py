@@ -10,6 +10,7 @@ from sqlalchemy import select
 
 from hub.clock import hall_time
 from hub.meeting.base import Refused
+from office.documents.pipeline.erasing import discard
 from office.kit.changes import change
 from office.kit.files.content import key_of, save_file
 from office.kit.files.store import open_store, store_errors
@@ -93,6 +94,8 @@ class Signing:
                 else:
                     flow.add_signature(c, task.paper, task.stamps[0].field, task.pdf, digest)
         except Refused as refusal:
+            # It is validly signed, but bears another paper's number or was recalled meanwhile.
+            discard(self.office, self.settings, [digest])
             if refusal.reason != "outgoing.number_taken":
                 raise
             return False

@@ -47,7 +47,7 @@ def draw_into(update: Any, field: Any, stamp: Stamp, own: Certificate, when: dat
     sheet = _Sheet(width, height, b"" if is_test(own) else stamp.picture)
     who = [(name_in(own.subject), True), (name_in(own.subject, "organization_name"), False)]
     if is_test(own):
-        who = [(TEST_MARK, True), who[0]]
+        who = [*((part, True) for part in TEST_MARK.split(" - ")), (who[0][0], False)]
     if stamp.look is Look.PERSON:
         sheet.person(who, when.isoformat())
     elif stamp.look is Look.SEAL:
@@ -80,9 +80,9 @@ class _Sheet(Paper):
 
     def seal(self, who: list[Line], time: str) -> None:
         self._ink, side = RED, min(SEAL, self.w, self.h - CAPTION)
-        left, top = (self.w - side) / 2, (self.h - CAPTION - side) / 2
+        left, top = self.w - side, CAPTION
         self._picture_box = (left, top, side, side)
-        self._write([(time, False)], (0, top + side, self.w, CAPTION), 6, "C")
+        self._write([(time, False)], (0, 0, self.w, CAPTION), 6, "L")  # a long name lies below
         if self._picture:
             return
         self.set_draw_color(*RED)

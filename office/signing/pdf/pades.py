@@ -142,7 +142,7 @@ async def _add_proofs(
         **trust, allow_fetching=True, fetchers=fetchers, revocation_mode="hard-fail"
     )
     paths = [await path_of(one, context) for one in vouched]
-    update = Update(output)
+    update: Any = Update(output)
     DocumentSecurityStore.supply_dss_in_writer(
         update, contents, paths=paths, validation_context=context
     )

@@ -6,11 +6,11 @@ from sqlalchemy import select
 from hub.auth.audit import By
 from hub.clock import hall_time
 from hub.meeting.people import Role
-from office.documents.tables import paper_items
 from office.kit.changes import change
 from office.kit.notices.tables import notice
 from office.outgoing.flow import issue
 from office.outgoing.series import next_number
+from office.record.minutes.tables import editions
 from office.signing.checking import check_pdf
 from tests.hub.auth.hall import HA
 from tests.hub.web.guests import where
@@ -114,6 +114,8 @@ def test_a_number_taken_meanwhile_is_signed_again_with_the_next(bureau, authorit
     assert [bureau.row(one).number for one in (rival, paper)] == [1, 2]
     assert "02/BB-HĐND" in (words := read_pdf(bureau.pdf(paper)))
     assert "01/BB" not in words
+    kept = [file for file in bureau.settings.files_dir.rglob("*") if file.is_file()]
+    assert not any("01/BB" in read_pdf(file.read_bytes()) for file in kept)
 
 
 @only_once
@@ -148,10 +150,10 @@ def test_a_paper_is_returned_with_a_reason_by_whoever_has_it(bureau):
 def test_papers_of_other_sessions_and_state_secrets_stay_hidden(bureau):
     bureau.house.roles[HA] = frozenset({Role.PRESIDIUM})
     other = submitted(bureau.office, bureau.settings, SECRETARY, session=7)
-    secret = bureau.submit(CHAIR, subject="resolution:1:44")
+    secret = bureau.submit(CHAIR)
     assert bureau.chair.browser.get(f"/office/signing/{secret}/pdf").status_code == 200
     with change(bureau.office, By("C1", ""), 1) as c:
-        c.insert(paper_items, session=1, item="44")
+        c.connection.execute(editions.insert().values(paper=secret, entries=[], withheld=True))
     for paper in (other, secret, "x"):
         assert bureau.chair.browser.get(f"/office/signing/{paper}/pdf").status_code == 400
     assert bureau.secretary.browser.get(f"/office/signing/{other}/pdf").status_code == 200
