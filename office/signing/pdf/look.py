@@ -36,6 +36,7 @@ LEADING = 1.2 / POINTS
 SEAL = 36.0  # millimetres across, as the real one
 CAPTION = 2.6
 SMALLEST = 4
+BASELINE = 0.3  # brings number and date in line with the label before them
 
 
 def draw_into(update: Any, field: Any, stamp: Stamp, own: Certificate, when: datetime) -> None:
@@ -92,7 +93,7 @@ class _Sheet(Paper):
         self._write(who, (left + side * 0.17, top + side * 0.2, side * 0.66, side * 0.6), 9, "C")
 
     def entry(self, words: str, family: str) -> None:
-        self._write([(words, False)], (0, 0, self.w, self.h), 13, "L", family)
+        self._write([(words, False)], (0, BASELINE, self.w, self.h), 13, "L", family)
 
     def _write(
         self, lines: Sequence[Line], box: Box, size: float, align: str, family: str = FAMILY
