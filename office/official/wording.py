@@ -94,7 +94,8 @@ def filled(row: tuple[str, ...], count: int) -> tuple[str, ...]:
 
 
 def is_figure(cell: str) -> bool:
-    return not any(map(str.isalpha, cell))
+    """Whether a cell is centred: a figure or a sign."""
+    return len(cell) < 3 or not any(map(str.isalpha, cell))
 
 
 def _spaced(name: str) -> str:

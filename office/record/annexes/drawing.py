@@ -58,8 +58,8 @@ def _plan(plan: Seats) -> Image.Image:
     pen, size = ImageDraw.Draw(picture), max(8, round(9 * scale))
     for x, y, label, mark in plan.seats:
         at = (WIDTH - wide * scale) / 2 + x * scale
-        _mark(pen, at, (y - 4) * scale, 8.5 * scale, mark)
-        pen.text((at, (y + 10) * scale), _cut(label, size, 30 * scale), BLACK, _font(size), "mm")
+        _mark(pen, at, (y - 4) * scale, 7.5 * scale, mark)
+        pen.text((at, (y + 9) * scale), _cut(label, size, 30 * scale), BLACK, _font(size), "mm")
     for place, (mark, words) in enumerate(plan.legend.items()):
         x, y = 120 + 480 * (place % 3), high * scale + ROW * (place // 3 + 0.5)
         _mark(pen, x, y, 18, mark)

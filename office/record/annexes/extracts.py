@@ -95,7 +95,7 @@ def _quoted(account: Account, decision: Decision, lines: Sequence[Line]) -> Iter
         if (one.item, one.name) == (decision.item, "ItemStarted")
     }
     keys = {*SETTING, f"vote:{decision.vote}", f"result:{decision.vote}"}
-    keys |= {f"{kind}:{sitting}" for kind in ("sitting", "quorum") for sitting in held}
+    keys |= {f"{kind}:{sitting}" for kind in ("sitting", "opened", "quorum") for sitting in held}
 
     def belongs(line: Line) -> bool:
         own = line.item == decision.item and not line.key.startswith("list:")

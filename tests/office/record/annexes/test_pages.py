@@ -33,7 +33,7 @@ def test_the_chair_reads_and_downloads_annexes_and_extracts_until_one_is_secret(
     chair = office.opens(seated(), *script()).visitor(CHAIR)
     chair.open(PAGE)
     assert 'id="votes"' in chair.page
-    assert "<b>Không tán thành (1):</b> Nguyễn Văn A51." in chair.page
+    assert "<b>Against (1):</b> Nguyễn Văn A51." in chair.page
     links = {one.rpartition("/")[2]: one for one in re.findall(f'"({PAGE}/[^"]+)"', chair.page)}
 
     def get(pattern):
@@ -45,18 +45,18 @@ def test_the_chair_reads_and_downloads_annexes_and_extracts_until_one_is_secret(
     assert {cell.data_type for cell in cells if cell.value == REASON} == {"s"}
     assert "Nguyễn Văn A7 1" in pages_of(get("phat-bieu.pdf").content)[0]
     extract = " ".join(one.text for one in read_blocks(get("trich.*docx").content))
-    assert "Trích từ dự thảo biên bản" in extract
-    assert "có mặt 70/85 đại biểu, đủ số" in extract
-    assert "50 đại biểu tán thành" in extract
+    assert "From the draft minutes" in extract
+    assert "Nghị quyết học phí" in extract
+    assert "18 present cast no vote" in extract
     assert "Thảo luận" not in extract
     for wrong in ("files/x.csv", "pictures/x.png", "extracts/x.pdf"):
-        assert chair.browser.get(f"{PAGE}/{wrong}").status_code == 404
+        assert chair.browser.get(f"{PAGE}/{wrong}").status_code == 400
 
     engine = open_office(office.hub.data, "")
     with change(engine, BY, machine_time()) as c:
         c.insert(paper_items, session=1, item="3")
     engine.dispose()
-    assert {get(name).status_code for name in ("trich.*pdf", "so-do", "bieu-quyet-theo")} == {404}
+    assert {get(name).status_code for name in ("trich.*pdf", "so-do", "bieu-quyet-theo")} == {400}
 
 
 def issue(engine, settings, subject):
@@ -87,12 +87,12 @@ def test_issued_minutes_file_each_extract_once_and_a_correction_adds_a_version(o
     issue(office_db, settings, "minutes:1")
     (first,) = filed()
     assert first.item == "3"
-    assert "biên bản số 01/BB-HĐND ngày 08 tháng 12 năm 2026" in words(first)
-    assert "DỰ THẢO" not in words(first)
+    assert "the minutes 01/BB-HĐND of 08/12/2026" in words(first)
+    assert "DRAFT" not in words(first)
     with change(office_db, BY, machine_time()) as c:
         enqueue(c.connection, FILE_EXTRACTS, {"session": 1})
     assert filed() == [first]
     issue(office_db, settings, "minutes:1:correction:1")
     _, second = filed()
     assert second.id == first.id
-    assert "đính chính số 02/BB-HĐND" in words(second)
+    assert "corrections 02/BB-HĐND" in words(second)
