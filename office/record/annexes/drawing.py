@@ -51,20 +51,31 @@ def _chart(chart: Chart) -> Image.Image:
 
 
 def _plan(plan: Seats) -> Image.Image:
-    wide = max(x for x, *_ in plan.seats) + MARGIN
-    high = max(y for _, y, *_ in plan.seats) + MARGIN
+    hall, left, scale = _hall(tuple(seat[:3] for seat in plan.seats), tuple(plan.legend.items()))
+    pen = ImageDraw.Draw(picture := hall.copy())
+    for x, y, _, mark in plan.seats:
+        _mark(pen, left + x * scale, (y - 4) * scale, 7.5 * scale, mark)
+    return picture
+
+
+@lru_cache(maxsize=1)  # lettering takes most of the time, and is the same for every vote
+def _hall(
+    seats: tuple[tuple[float, float, str], ...], legend: tuple[tuple[Mark, str], ...]
+) -> tuple[Image.Image, float, float]:
+    """Return the plan's labels and legend, with its left edge and its scale."""
+    wide = max(x for x, _, _ in seats) + MARGIN
+    high = max(y for _, y, _ in seats) + MARGIN
     scale = min(WIDTH / wide, TALLEST / high, 3)
     picture = Image.new("L", (WIDTH, round(high * scale) + 2 * ROW + 10), WHITE)
-    pen, size = ImageDraw.Draw(picture), max(8, round(9 * scale))
-    for x, y, label, mark in plan.seats:
-        at = (WIDTH - wide * scale) / 2 + x * scale
-        _mark(pen, at, (y - 4) * scale, 7.5 * scale, mark)
-        pen.text((at, (y + 9) * scale), _cut(label, size, 30 * scale), BLACK, _font(size), "mm")
-    for place, (mark, words) in enumerate(plan.legend.items()):
+    pen, size, left = ImageDraw.Draw(picture), max(8, round(9 * scale)), (WIDTH - wide * scale) / 2
+    for x, y, label in seats:
+        at = (left + x * scale, (y + 9) * scale)
+        pen.text(at, _cut(label, size, 30 * scale), BLACK, _font(size), "mm")
+    for place, (mark, words) in enumerate(legend):
         x, y = 120 + 480 * (place % 3), high * scale + ROW * (place // 3 + 0.5)
         _mark(pen, x, y, 18, mark)
         pen.text((x + 30, y), words, BLACK, _font(TEXT), "lm")
-    return picture
+    return picture, left, scale
 
 
 def _mark(pen: ImageDraw.ImageDraw, x: float, y: float, radius: float, mark: Mark) -> None:

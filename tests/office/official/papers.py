@@ -10,16 +10,8 @@ from PIL import Image
 
 from office.official.document import Annex, Official, Paragraph, Picture, Signer, Style, Table
 
-PREFLIGHT = Path("/usr/share/java/preflight.jar")
-JARS = (
-    "preflight",
-    "pdfbox2",
-    "fontbox2",
-    "xmpbox",
-    "commons-logging",
-    "javax.activation",
-    "jaxb-api",
-)
+NAMES = "preflight pdfbox2 fontbox2 xmpbox commons-logging javax.activation jaxb-api"
+JARS = [Path(f"/usr/share/java/{name}.jar") for name in NAMES.split()]
 SPOKEN = (
     "Đại biểu đề nghị Ủy ban nhân dân tỉnh làm rõ nguồn kinh phí, lộ trình thực hiện và "
     "trách nhiệm của từng sở, ngành đối với các xã miền núi, vùng đồng bào dân tộc thiểu số."
@@ -73,7 +65,7 @@ def pages_of(pdf):
 
 def preflight(file):
     """Return what PDFBox Preflight has against a file as PDF/A-1b."""
-    jars = ":".join(str(PREFLIGHT.with_name(f"{name}.jar")) for name in JARS)
+    jars = ":".join(map(str, JARS))
     command = ["java", "-XX:TieredStopAtLevel=1", "-cp", jars]
     command += ["org.apache.pdfbox.preflight.Validator_A1b", file]
     ran = subprocess.run(command, capture_output=True, text=True, timeout=200, check=False)

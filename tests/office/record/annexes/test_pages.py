@@ -29,6 +29,13 @@ PAGE = f"{ONE}/annexes"
 BY = By(CLERK, "")
 
 
+def mark_secret(office, item):
+    engine = open_office(office.hub.data, "")
+    with change(engine, BY, machine_time()) as c:
+        c.insert(paper_items, session=1, item=item)
+    engine.dispose()
+
+
 def test_the_chair_reads_and_downloads_annexes_and_extracts_until_one_is_secret(office):
     chair = office.opens(seated(), *script()).visitor(CHAIR)
     chair.open(PAGE)
@@ -52,10 +59,7 @@ def test_the_chair_reads_and_downloads_annexes_and_extracts_until_one_is_secret(
     for wrong in ("files/x.csv", "pictures/x.png", "extracts/x.pdf"):
         assert chair.browser.get(f"{PAGE}/{wrong}").status_code == 400
 
-    engine = open_office(office.hub.data, "")
-    with change(engine, BY, machine_time()) as c:
-        c.insert(paper_items, session=1, item="3")
-    engine.dispose()
+    mark_secret(office, "3")
     assert {get(name).status_code for name in ("trich.*pdf", "so-do", "bieu-quyet-theo")} == {400}
 
 
@@ -70,6 +74,10 @@ def issue(engine, settings, subject):
         flow.issue(c, made, next_number(c.connection, MINUTES, date(2026, 12, 8)), pdf)
 
 
+def words(settings, row):
+    return " ".join(pages_of(b"".join(open_store(settings).read(key_of(row.source)))))
+
+
 def test_issued_minutes_file_each_extract_once_and_a_correction_adds_a_version(office, office_db):
     office.hub.prepare(seated(), *script())
     settings = office.hub.doors.settings
@@ -81,18 +89,15 @@ def test_issued_minutes_file_each_extract_once_and_a_correction_adds_a_version(o
             joined = shelf.select_from(versions.join(documents).join(renditions))
             return connection.execute(joined.order_by(versions.c.id)).all()
 
-    def words(row):
-        return " ".join(pages_of(b"".join(open_store(settings).read(key_of(row.source)))))
-
     issue(office_db, settings, "minutes:1")
     (first,) = filed()
     assert first.item == "3"
-    assert "the minutes 01/BB-HĐND of 08/12/2026" in words(first)
-    assert "DRAFT" not in words(first)
+    assert "the minutes 01/BB-HĐND of 08/12/2026" in words(settings, first)
+    assert "DRAFT" not in words(settings, first)
     with change(office_db, BY, machine_time()) as c:
         enqueue(c.connection, FILE_EXTRACTS, {"session": 1})
     assert filed() == [first]
     issue(office_db, settings, "minutes:1:correction:1")
     _, second = filed()
     assert second.id == first.id
-    assert "corrections 02/BB-HĐND" in words(second)
+    assert "corrections 02/BB-HĐND" in words(settings, second)
