@@ -83,7 +83,8 @@ class Amending:
         if self._touched.intersection(keys):
             raise Doubt("collides")
         spots = [at for at, one in enumerate(self.pieces) if one.key in keys]
-        if len(spots) != spots[-1] - spots[0] + 1:  # another amendment has added to it
+        end = self._past_additions(spots[-1] + 1, order.place.level + 1)
+        if len(spots) != end - spots[0]:  # another amendment has added to it
             raise Doubt("collides")
         made: list[Piece] = []
         if order.verb is Verb.REWRITE:
@@ -92,6 +93,15 @@ class Amending:
             made = rewritten(self.pieces[spots[0]], _with_number(order), stem)
         self.pieces[spots[0] : spots[-1] + 1] = made
         return [*keys, *(one.key for one in made if one.key not in keys)]
+
+    def _past_additions(self, end: int, level: int) -> int:
+        """Move an index past what amendments have added there, at this level or below."""
+        units = units_of(self.pieces)
+        for piece in self.pieces[end:]:
+            if piece.key in self._units or 0 < units[piece.key].level < level:
+                break
+            end += 1
+        return end
 
     def _add(self, order: Order, stem: str) -> list[str]:
         place = order.place
@@ -102,11 +112,7 @@ class Amending:
         spots = [at for at, one in enumerate(self.pieces) if one.key in keys]
         if not spots:
             raise Doubt("no_place")
-        end, units = spots[-1] + 1, units_of(self.pieces)
-        for piece in self.pieces[end:]:  # what was added to that unit stays with it
-            if piece.key in self._units or units[piece.key].place.level < place.level:
-                break
-            end += 1
+        end = self._past_additions(spots[-1] + 1, place.level)
         annex, blocks = self.pieces[spots[-1]].annex, typed(_with_number(order))
         made = [Piece(f"{stem}-{at}", block, annex) for at, block in enumerate(blocks)]
         self.pieces[end:end] = made
