@@ -131,6 +131,7 @@ def draft(papers, item, text, **more):
 def settled(visitor, path=LIST):
     """Open a page once no job is at work on it, and return its words."""
     wait_until(lambda: visitor.open(path) and "data-busy" not in visitor.page, PATIENCE)
+    assert visitor.answer.status_code == 200, visitor.text()
     return visitor.text()
 
 

@@ -73,19 +73,19 @@ def test_adopted_drafts_are_amended_edited_submitted_and_returned(office, papers
 
 def _amends(secretary):
     text = sheet(secretary, "aid")
-    assert "12.000.000" in text["p12"]
-    assert "p14" not in text
-    assert text["p15"].startswith("2. Đối với ao")
-    assert text["p9"].endswith("bão, lũ."), "a rejected amendment"
-    [matter] = re.findall(r"\?at=p16&amp;matter=(\d+)", secretary.page)
-    here = f"?at=p17&matter={matter}"
+    assert "12.000.000" in text["p11"]
+    assert "p13" not in text
+    assert text["p14"].startswith("2. Đối với ao")
+    assert text["p8"].endswith("bão, lũ."), "a rejected amendment"
+    [matter] = re.findall(r"\?at=p15&amp;matter=(\d+)", secretary.page)
+    here = f"?at=p16&matter={matter}"
     assert "reason" in act(secretary, "aid", "edit", here, text=PAYING, reason=" ")
     assert PAYING in secretary.text(), "what was typed stays"
     assert "Nothing" in act(secretary, "aid", "edit", here)
     assert act(secretary, "aid", "edit", here, text=PAYING, seen="stale")
     assert not act(secretary, "aid", "edit", here, text=PAYING)
-    assert not act(secretary, "aid", "edit", "?at=p17", text="<b>Số …</b> ngày …", reason="Thử")
-    assert sheet(secretary, "aid")["p17"] == "<b>Số …</b> ngày …"
+    assert not act(secretary, "aid", "edit", "?at=p16", text="<b>Số …</b> ngày …", reason="Thử")
+    assert sheet(secretary, "aid")["p16"] == "<b>Số …</b> ngày …"
     assert stages(secretary)["aid"] == "Points to settle: 1"
     assert "later edit" in act(secretary, "aid", "undo", edit="1")
     assert not act(secretary, "aid", "undo", edit="2")
@@ -172,7 +172,7 @@ def _relates(secretary, roads, staff):
         secretary.browser.params = {"day": day, **more}
         secretary.open("/office/resolutions")
         secretary.browser.params = {}
-        return re.findall(r'class="st .*?<span>(.*?)</span>', secretary.page)
+        return re.findall(r'class="st .*?<span>(.*?)</span>', secretary.page.partition("<main")[2])
 
     before = f"{roads.day - timedelta(days=2):%d/%m/%Y}"
     assert states(before) == ["Not yet in force", "Not yet in force", "Not yet affected"]
