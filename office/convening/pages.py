@@ -12,7 +12,7 @@ from db.engine import write
 from hub.clock import hall_time
 from hub.meeting.base import Refused
 from hub.meeting.conditions import begun
-from office.convening import records, sending
+from office.convening import records, registering, sending
 from office.convening.forms import DetailsForm
 from office.convening.paper import FILE_NAME, ingredients, notice_docx, usual_text
 from office.convening.placeholders import BRACKETS, event_heading, value_for, values_of
@@ -85,6 +85,14 @@ def send(ask: Ask) -> Response:
     except Refused as refusal:
         return front(ask, refusal)
     return ask.go(f"{found.path}/convening")
+
+
+def register(ask: Ask) -> Response:
+    """Put the notice into the outgoing register, where it gets its number."""
+    found = held(ask)
+    with change(ask.site.office, ask.by, ask.now) as c:
+        paper = registering.enter(c, found.number, _required(c.connection, ask, found))
+    return ask.go(f"/office/outgoing/{paper}")
 
 
 def trial(ask: Ask) -> Response:

@@ -14,7 +14,7 @@ from db.engine import write
 from hub.catalogue import text
 from hub.clock import hall_time
 from hub.web.download import MEDIA_TYPES
-from office.convening import records
+from office.convening import records, registering
 from office.convening.calendar_file import calendar_file
 from office.convening.paper import FILE_NAME, ingredients, notice_docx
 from office.convening.placeholders import values_of
@@ -51,9 +51,18 @@ def keep_details(c: Change, session: int, details: Mapping[str, object]) -> None
         c.insert(notices, session=session, **details)
 
 
+def take_number(c: Change, paper: Row[Any]) -> None:
+    """Write on a notice the number and day that the register has just given it."""
+    if paper.subject.startswith(registering.SUBJECT) and paper.number:
+        session = int(paper.subject.removeprefix(registering.SUBJECT))
+        typed = records.typed_details(c.connection, session)
+        keep_details(c, session, typed | {"number": paper.notation, "day": paper.day})
+
+
 def publish(c: Change, session: int, summons: Summons, roster: Sequence[Delegate]) -> Issue:
     """Put a notice before the delegates. Only a changed one gets a new sequence number."""
     keep_details(c, session, asdict(summons.details))  # its days stop following the calendar
+    registering.record_sending(c, session, summons, hall_time(c.now).date())
     summons = summons.masked(records.on_paper(c.connection, session))
     earlier = records.issue_of(c.connection, session)
     uid = secrets.token_hex(12)

@@ -17,6 +17,7 @@ SLICE = Slice(
         Page(f"{NOTICE}/details", SET_UP, get=pages.details, post=pages.save_details),
         Page(f"{NOTICE}/preview", SET_UP, get=pages.preview),
         Page(f"{NOTICE}/file", SET_UP, get=pages.as_file),
+        Page(f"{NOTICE}/number", SET_UP, post=pages.register),
         Page(f"{NOTICE}/trial", SET_UP, post=pages.trial),
         Page(f"{NOTICE}/answers", SET_UP, get=answers.front, post=answers.remind),
         Page(f"{NOTICE}/answers/{{person}}", SET_UP, get=answers.one, post=answers.record),
@@ -38,4 +39,5 @@ SLICE = Slice(
     today=today,
     manual="convening",
     demo=add_demo_notice,
+    issued=sending.take_number,
 )

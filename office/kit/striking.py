@@ -29,6 +29,8 @@ def strike(c: Change, column: Column[int], among: Collection[int], /, **blank: o
     Deleted rows count too. Call it before the change writes to the same rows.
     """
     table, connection = column.table, c.connection
+    if "words" in table.c and "derive" in table.c.words.info:  # a list's search repeats them
+        blank = {"words": "", **blank}
     logged = connection.execute(select(changed_rows).filter_by(table_name=table.name)).all()
     ids = {one.row_id for one in logged if _values(one.after or one.before)[column.name] in among}
     struck = set()

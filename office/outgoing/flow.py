@@ -38,6 +38,7 @@ class State(StrEnum):
 
 
 STANDING = (State.SIGNING, State.SIGNED, State.NUMBERED, State.ISSUED)
+UNISSUED = (State.SIGNING, State.SIGNED, State.ENTERED, State.NUMBERED)
 IN_BOOK = (State.NUMBERED, State.ISSUED, State.ANNULLED)
 
 
@@ -83,9 +84,9 @@ def submit(c: Change, paper: Submission, owner: str) -> int:
 
 def enter(c: Change, values: Mapping[str, Any], owner: str) -> int:
     """Take in a paper that was written and signed elsewhere; it needs `series` and `title`."""
-    blank = dict.fromkeys(("subject", "place", "link", "head", "signer"), "") | {"recipients": []}
+    blank = dict.fromkeys(("subject", "place", "link", "head", "signer"), "")
     own = {"state": State.ENTERED, "owner": owner, "by_hand": True}
-    return _insert(c, {**blank, **values, **own})
+    return _insert(c, {**blank, "recipients": [], **values, **own})
 
 
 def amend(c: Change, row: Row[Any], /, **values: Any) -> None:

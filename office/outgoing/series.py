@@ -99,7 +99,7 @@ def codes_of(connection: Connection) -> dict[str, str]:
 def next_number(connection: Connection, series: str, day: date, drafter: str = "") -> Allotment:
     own, code = {"series": series, "year": day.year}, codes_of(connection)[body_of(series)]
     last = connection.scalar(select(func.max(outgoing.c.number)).filter_by(**own))
-    last = last or connection.scalar(select(starts.c.last).filter_by(**own)) or 0
+    last = max(last or 0, connection.scalar(select(starts.c.last).filter_by(**own)) or 0)
     outside = notations_of(connection, day.year, outgoing.c.number.is_(None))
     following = (Allotment(series, number, day, code, drafter) for number in count(last + 1))
     return next(one for one in following if one.notation not in outside)

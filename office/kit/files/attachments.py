@@ -32,6 +32,7 @@ if TYPE_CHECKING:
     AnyRow = Row[*tuple[Any, ...]]
 
 MOST = 200  # on one record
+Narrow = Callable[["Ask"], "ColumnElement[bool]"]
 
 
 class Panel(Struct, frozen=True, kw_only=True):
@@ -57,7 +58,7 @@ class Attachments(Struct, frozen=True):
     read: Policy
     write: Policy
     receive: JobKind | None = None  # an `upload_job` whose `keep` calls `keep_attached`
-    narrow: Callable[[Ask], ColumnElement[bool]] | None = None  # what no policy can say
+    narrow: Narrow | None = None  # what no policy can say
 
     def pages(self) -> list[Page]:
         path = f"{self.path}/{{id}}/files"

@@ -1,0 +1,1 @@
+"""The register of incoming papers: số đến, who deals with each, and by when."""

@@ -1,0 +1,41 @@
+"""What has lately reached the made-up council, after the last line of its book on paper."""
+
+from __future__ import annotations
+
+import csv
+from datetime import timedelta
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from sqlalchemy import select
+
+from hub.auth import accounts
+from office.incoming import book
+from office.incoming.assigning import assign
+from office.incoming.tables import incoming
+from office.kit.changes import change
+from office.kit.rights import Actor
+from office.registers.demo import CLERK, days_ago
+
+if TYPE_CHECKING:
+    from hub.web.visit import Site
+
+LAST_ON_PAPER = "4210"
+
+
+def add_demo_arrivals(site: Site) -> None:
+    names = accounts.names(site.doors)
+    lines = Path(__file__).with_name("demo.csv").read_text("utf-8").splitlines()
+    for place, line in enumerate(csv.DictReader(lines)):
+        day, at = days_ago(site, int(line.pop("ago")))
+        due, person = line.pop("due"), line.pop("to")
+        values = {**line, "arrived": day, "dated": day - timedelta(days=1), "due": None}
+        with change(site.office, CLERK, at) as c:
+            if not place:
+                book.IMPORTER.add(c, Actor(CLERK.actor), values | {"serial": LAST_ON_PAPER})
+                continue
+            made = book.enter(c, values, CLERK.actor)
+            row = c.connection.execute(select(incoming).filter_by(id=made)).mappings().one()
+            if person:
+                order = {"assignee": person, "handler": names.get(person, person)}
+                assign(c, row, order | {"due": day + timedelta(days=int(due))})

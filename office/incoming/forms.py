@@ -1,0 +1,120 @@
+"""What is typed of a paper that has arrived, read from an older book, or ordered about it."""
+
+import re
+from collections.abc import Mapping
+from datetime import date
+from typing import Any
+
+from hub.clock import hall_time, machine_time
+from office.kit.forms import (
+    ChoiceField,
+    DateField,
+    Field,
+    Form,
+    Invalid,
+    LongTextField,
+    TextField,
+)
+from office.kit.forms.fields import NONE
+from office.registers.days import TURN_OF_YEAR
+from office.registers.filling import SecrecyField
+from office.registers.notation import tidy_notation
+
+USUAL = "usual"
+URGENCIES = {it: f"incoming.urgency_{it}" for it in (USUAL, "urgent", "very", "flash")}
+
+
+class NotationField(TextField):
+    nothing = NONE | {"không số", "ks"}
+
+    def parse(self, typed: str) -> str:
+        return tidy_notation(typed)
+
+
+class SerialField(TextField):
+    def parse(self, typed: str) -> str:
+        if found := re.fullmatch(r"0*([1-9][0-9]{0,5}) ?([a-z]?)", typed.lower().replace(".", "")):
+            return found[1] + found[2]
+        raise Invalid(self, "incoming.serial_unreadable")
+
+
+class PersonField(Field):
+    """`choices` gives the name of each account."""
+
+    control = "select"
+    choices: Mapping[str, str] = {}
+
+    def format(self, value: Any) -> str:
+        return self.choices.get(value, value or "")
+
+
+class Arrival(Form):
+    today: date | None = None
+
+    def validate_arrived(self, field: Field) -> None:
+        if field.data > (self.today or hall_time(machine_time()).date()):
+            raise Invalid(field, "incoming.not_yet")
+
+
+class PaperForm(Arrival):
+    sender = TextField("incoming.sender", required=True, width=6)
+    notation = NotationField("incoming.notation")
+    dated = DateField("incoming.dated")
+    title = TextField("incoming.heading", required=True, width=6, longest=1000)
+    arrived = DateField("incoming.arrived", required=True, width=2)
+    urgency = ChoiceField("incoming.urgency", URGENCIES, default=USUAL, width=2)
+    secrecy = SecrecyField(width=2)
+    note = LongTextField("incoming.note", longest=1000)
+
+    def validate_arrived(self, field: Field) -> None:
+        """A mistyped year must neither open a book nor move a number into another."""
+        super().validate_arrived(field)
+        day, kept, today = field.data, field.object_data, self.today or field.data
+        fits = (
+            day.year == kept.year if kept else day.year == today.year or today - day < TURN_OF_YEAR
+        )
+        if not fits:
+            raise Invalid(field, "incoming.other_year", year=(kept or today).year)
+
+    def validate_dated(self, field: Field) -> None:
+        if self.arrived.data and field.data > self.arrived.data:
+            raise Invalid(field, "incoming.dated_later")
+
+
+class BookForm(Arrival):
+    """A line of a book that was kept in a spreadsheet or in Word."""
+
+    serial = SerialField("incoming.serial", required=True)
+    arrived = DateField("incoming.arrived", required=True)
+    sender = TextField("incoming.sender", required=True)
+    notation = NotationField("incoming.notation")
+    dated = DateField("incoming.dated")
+    title = TextField("incoming.heading", required=True, longest=1000)
+    handler = TextField("incoming.handler")
+    passed_on = DateField("incoming.passed_on")
+    receipt = TextField("incoming.receipt")
+    due = DateField("incoming.due")
+    secrecy = SecrecyField()
+    note = LongTextField("incoming.note", longest=1000)
+
+
+class OrderForm(Form):
+    assignee = PersonField("incoming.assignee")
+    handler = TextField("incoming.other_handler")
+    instruction = LongTextField("incoming.instruction", longest=1000)
+    due = DateField("incoming.due")
+    arrived = date.min
+
+    def validate_assignee(self, field: PersonField) -> None:
+        if field.data not in field.choices:
+            raise Invalid(field, "incoming.nobody")
+
+    def validate_due(self, field: Field) -> None:
+        if field.data < self.arrived:
+            raise Invalid(field, "incoming.due_earlier")
+
+    def validate(self, *args: Any, **more: Any) -> bool:
+        good = super().validate(*args, **more)
+        if not (self.assignee.data or self.handler.data):
+            self.assignee.errors = [str(Invalid(self.assignee, "incoming.nobody"))]
+        return good and not self.errors

@@ -1,0 +1,74 @@
+"""One row for each paper that has arrived. No row is deleted, so no số đến is given twice."""
+
+from collections.abc import Mapping
+from enum import StrEnum, auto
+from typing import Any
+
+from sqlalchemy import JSON, Boolean, Column, Date, Integer, Table, Text, UniqueConstraint
+
+from db.tables import office
+from office.kit.derived_columns import words_column
+from office.kit.imports.draft import identity_of
+from office.kit.rights import INSIDE, Policy
+from office.registers.rights import OVERSEE
+
+# Whoever is given a paper reads that one.
+READ = Policy(all=OVERSEE.all, mine=INSIDE, owner_column="assignee", unit_column=None)
+
+
+class State(StrEnum):
+    NEW = auto()
+    ASSIGNED = auto()
+    DONE = auto()
+    RETURNED = auto()  # to its sender, or entered by mistake
+
+
+def identity(row: Mapping[Any, Any]) -> str:
+    """A paper is known by its number and date; one without a number, by what it is about."""
+    return identity_of(("sender", "dated", "notation" if row["notation"] else "title"), row)
+
+
+incoming = Table(
+    "incoming_paper",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("owner", Text, nullable=False),
+    Column("year", Integer, nullable=False),
+    Column("number", Integer, nullable=False),
+    Column("serial", Text, nullable=False),  # số đến: the number, or "12a" from an older book
+    Column("imported", Boolean, nullable=False),
+    Column("arrived", Date, nullable=False),
+    Column("sender", Text, nullable=False),
+    Column("notation", Text, nullable=False),
+    Column("dated", Date),
+    Column("title", Text, nullable=False),
+    Column("urgency", Text, nullable=False),
+    Column("secrecy", Text, nullable=False),  # the clerk's word that it has none
+    Column("note", Text, nullable=False),
+    Column("state", Text, nullable=False, index=True),
+    Column("handler", Text, nullable=False),  # as the register names them
+    Column("assignee", Text, nullable=False, index=True),  # their account, if they have one
+    Column("instruction", Text, nullable=False),
+    Column("passed_on", Date),
+    Column("due", Date),
+    Column("receipt", Text, nullable=False),
+    Column("outcome", Text, nullable=False),
+    words_column("serial", "sender", "notation", "title", "handler", "note"),
+    Column(
+        "identity",
+        Text,
+        nullable=False,
+        index=True,
+        info={"derive": identity, "named_by": ("sender", "notation", "dated")},
+    ),
+    UniqueConstraint("year", "serial"),
+    sqlite_autoincrement=True,
+)
+
+# Not logged: what a job has found of an attached PDF's signatures.
+checks = Table(
+    "incoming_check",
+    office,
+    Column("digest", Text, primary_key=True),
+    Column("report", JSON, nullable=False),
+)

@@ -1,0 +1,79 @@
+"""A register on sheets of A4 lying. Slow to load and to run: for jobs."""
+
+from __future__ import annotations
+
+from functools import cache
+from typing import TYPE_CHECKING
+
+from office.kit.pdf import SERIF, Paper
+from office.kit.tables.cells import written
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+
+    from office.kit.export import Export
+    from office.kit.jobs import Job
+
+LEFT, WIDE, TOP, BOTTOM = 15, 270, 15, 195  # millimetres
+LINE, PAD, SIZE = 4.2, 1.2, 8.5
+TOLD_EVERY = 50  # rows
+
+Cells = list[list[str]]  # the lines of each cell of a row
+
+
+def as_pdf(book: Export, shares: Sequence[int], job: Job) -> bytes:
+    sheets = _Sheets(book, shares, job.args["language"], job.now)
+    for number, row in enumerate(book.rows):
+        if number % TOLD_EVERY == 0:
+            job.progress(number, len(book.rows))
+        sheets.add([it if isinstance(it, str) else written(it) for it in row])
+    return sheets.paper.done()
+
+
+class _Sheets:
+    def __init__(self, book: Export, shares: Sequence[int], language: str, now: int) -> None:
+        self.paper, self._book = Paper(language, book.title, now), book
+        self.paper.set_auto_page_break(auto=False)
+        self._widths = [WIDE * share / sum(shares) for share in shares]
+        self._broken = cache(self.paper.broken)  # days, names and senders come again and again
+        self._y = self._first = 0.0
+        self._turn()
+
+    def add(self, row: Sequence[str]) -> None:
+        """Keep a row on one sheet, unless it is longer than any."""
+        pairs = zip(row, self._widths, strict=True)
+        cells = [self._broken(said, width - 2 * PAD) if said else [] for said, width in pairs]
+        while any(cells):
+            room = int((BOTTOM - self._y - 2 * PAD) // LINE)
+            if max(map(len, cells)) > room and self._y > self._first:
+                self._turn()
+            else:
+                self._draw([lines[:room] for lines in cells])
+                cells = [lines[room:] for lines in cells]
+
+    def _turn(self) -> None:
+        paper, book = self.paper, self._book
+        paper.add_page(orientation="landscape")
+        paper.write_in(SERIF, 13, bold=True)
+        self._write(LEFT, TOP - 3, WIDE, book.title.upper(), "C")
+        paper.write_in(SERIF, SIZE)
+        self._write(LEFT, TOP + 3, WIDE, book.note, "C")
+        self._write(LEFT, BOTTOM + 3, WIDE, str(paper.page), "C")
+        paper.write_in(SERIF, SIZE, bold=True)
+        self._y, pairs = TOP + 10, zip(book.headings, self._widths, strict=True)
+        self._draw([paper.broken(said, width - 2 * PAD) for said, width in pairs])
+        paper.write_in(SERIF, SIZE)
+        self._first = self._y
+
+    def _draw(self, cells: Cells) -> None:
+        x, height = float(LEFT), max(map(len, cells)) * LINE + 2 * PAD
+        for lines, width in zip(cells, self._widths, strict=True):
+            self.paper.rect(x, self._y, width, height)
+            for number, line in enumerate(lines):
+                self._write(x + PAD, self._y + PAD + number * LINE, width - 2 * PAD, line)
+            x += width
+        self._y += height
+
+    def _write(self, x: float, y: float, width: float, line: str, align: str = "L") -> None:
+        self.paper.set_xy(x, y)
+        self.paper.put(width, LINE, line, align)

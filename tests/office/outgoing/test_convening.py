@@ -1,0 +1,42 @@
+"""A convening notice takes its number from the register, or brings a typed one into it."""
+
+from datetime import timedelta
+
+import pytest
+
+from hub.meeting.base import Refused
+from office.convening import records, registering
+from office.convening.rules import Details, Summons
+from office.outgoing import flow
+from office.outgoing.sending import deliveries_of
+from office.outgoing.series import SUMMONS, next_number
+from office.outgoing.tables import outgoing
+from tests.office.outgoing.papers import DAY, on
+
+
+def notice(number: str) -> Summons:
+    details = Details(day=DAY, answer_by=DAY + timedelta(9), number=number, signer="Hồ Viết Lực")
+    facts = {"council": "HĐND", "session": "Kỳ họp thứ 5", "venue": "", "mark": ""}
+    return Summons(details=details, events=(), lines=(), template=None, **facts)
+
+
+def test_a_notice_without_a_number_waits_and_is_told_the_one_it_gets(office_db):
+    with on(office_db) as c:
+        registering.record_sending(c, 1, notice(""), DAY)
+        paper = registering.enter(c, 1, notice(""))
+        flow.issue(c, paper, next_number(c.connection, SUMMONS, DAY), None)
+        typed = records.typed_details(c.connection, 1)
+        assert (typed["number"], typed["day"]) == ("01/GTT-HĐND", DAY)
+        registering.record_sending(c, 1, notice(typed["number"]), DAY)
+        assert [it.id for it in c.connection.execute(outgoing.select())] == [paper]
+        assert [it.sent_on for it in deliveries_of(c.connection, [paper])[paper]] == [DAY]
+
+
+def test_a_typed_number_is_entered_once_and_given_to_no_other_paper(office_db):
+    with on(office_db) as c:
+        for typed in ("Số: 1/GTT-HĐND", "01/GTT-HĐND"):
+            registering.record_sending(c, 1, notice(typed), DAY)
+        assert [it.notation for it in c.connection.execute(outgoing.select())] == ["01/GTT-HĐND"]
+        assert next_number(c.connection, SUMMONS, DAY).number == 2
+        with pytest.raises(Refused, match="number_used"):
+            registering.record_sending(c, 2, notice("01/GTT-HĐND"), DAY)

@@ -1,0 +1,54 @@
+"""Every screen of both registers in a browser, and a scan that is attached and issued there."""
+
+import pytest
+from playwright.sync_api import expect
+
+from office.incoming.slice import SLICE as INCOMING
+from office.outgoing.series import MINUTES
+from office.outgoing.slice import SLICE as OUTGOING
+from tests.hub.web.test_in_browser import SIZES
+from tests.office.kit.register.stock import on_sqlite
+from tests.office.kit.register.test_in_browser import page, press, sign_in
+from tests.office.outgoing.papers import CHAIR, on, submitted
+from tests.office.registers.desk import IN, OUT, attach, pdf_of
+from tests.office.test_in_browser import LOOKS, look_at
+
+__all__ = ["page"]
+pytestmark = [pytest.mark.browser, pytest.mark.long, pytest.mark.timeout(300), on_sqlite]
+
+PAGES = {
+    "out": OUT,
+    "paper": f"{OUT}/3",
+    "waiting": f"{OUT}/waiting",
+    "numbers": f"{OUT}/numbers",
+    "new-out": f"{OUT}/new",
+    "in": IN,
+    "arrival": f"{IN}/6",
+    "new-in": f"{IN}/new",
+}
+
+
+@pytest.mark.parametrize("look", LOOKS)
+def test_every_screen_is_fit_to_be_seen(page, backoffice, look):
+    size, theme, language = look
+    for one in (OUTGOING, INCOMING):
+        one.demo(backoffice.site)
+    with on(backoffice.office) as c:
+        paper = submitted(c, "paper", MINUTES, signers=(CHAIR,), title="Biên bản kỳ họp thứ 5")
+    attach(backoffice, f"{IN}/6", pdf_of("Giấy mời"), "Giấy mời.pdf")
+    sign_in(page, backoffice, **{"nt-theme": theme, "nt-language": language})
+    page.set_viewport_size(dict(zip(("width", "height"), SIZES[size], strict=True)))
+    for name, path in PAGES.items():
+        page.goto(path)
+        look_at(page, "-".join(("registers", name, *look)))
+    page.goto(f"{OUT}/{paper}")
+    page.click("main .fold summary")
+    press(page, "[action$=number] .key")
+    scan = {"name": "scan.pdf", "mimeType": "application/pdf", "buffer": pdf_of("Biên bản")}
+    page.set_input_files("input[type=file]", scan)
+    page.wait_for_selector("#attachments [data-busy]")
+    backoffice.work()
+    page.wait_for_selector(".attached")
+    look_at(page, "-".join(("registers", "scan", *look)))
+    press(page, ".gold")
+    expect(page.locator(".entry .st.done")).to_have_count(1)

@@ -1,0 +1,38 @@
+"""A state secret gets no place in either register."""
+
+import pytest
+
+from office.kit.files.tables import attachments
+from tests.office.kit.register.stock import on_sqlite
+from tests.office.registers.desk import IN, OUT, arrive, attach, fill, issue, pdf_of, read
+
+pytestmark = on_sqlite
+
+
+def traces(folder, *words: bytes) -> list[str]:
+    kept = {it: it.read_bytes() for it in folder.rglob("*") if it.is_file()}
+    return [it.name for it, content in kept.items() if any(word in content for word in words)]
+
+
+def test_a_stamped_file_is_never_stored(backoffice, tmp_path):
+    secret = pdf_of("TỐI MẬT", "Báo cáo an ninh")
+    arrive(backoffice.clerk)
+    attach(backoffice, f"{IN}/1", secret, "phongthu.pdf")
+    assert "dấu chỉ độ mật" in read(backoffice.clerk, f"{IN}/1")
+    assert "phongthu" not in read(backoffice.clerk, "/office/jobs") + read(
+        backoffice.clerk, f"{IN}/1"
+    )
+    assert backoffice.rows(attachments, "id") == []
+    assert traces(tmp_path, secret) == []
+
+
+@pytest.mark.parametrize("book", [IN, OUT])
+def test_an_entry_found_secret_later_keeps_only_its_number(backoffice, tmp_path, book):
+    clerk, words = backoffice.clerk, (b"phongthu", b"Phongthu")
+    (arrive if book == IN else issue)(clerk, "Phongthu ven biển", note="phongthu")
+    attach(backoffice, f"{book}/1", b"phongthu ven bien", "phongthu.txt")
+    assert traces(tmp_path, *words)
+    fill(clerk, f"{book}/1/secret")
+    backoffice.work()
+    assert ("Số đến 1" if book == IN else "Số 01/BC-HĐND") in read(clerk, f"{book}/1")
+    assert traces(tmp_path, *words) == []
