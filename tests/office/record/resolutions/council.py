@@ -6,7 +6,6 @@ from html import unescape
 
 from sqlalchemy import select
 
-from hub.clock import hall_time
 from hub.meeting.kinds import AttendanceKind, Choice, ItemKind, SeriesKind, SubjectKind
 from hub.meeting.sitting.attendance import RecordAttendance
 from hub.meeting.sitting.closed import DecidePrivacy
@@ -20,11 +19,10 @@ from hub.meeting.votes.vote_closing import CloseVote
 from hub.meeting.votes.vote_opening import OpenVote, PrepareVote
 from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
 from office.documents.rules import Kind
-from office.outgoing import flow
-from office.outgoing.series import next_number
 from office.outgoing.tables import outgoing
 from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES, people, plan
 from tests.office.secretariat import ONE
+from tests.office.signing.signed import signed_and_issued
 from tests.pace import PATIENCE
 from tests.servers import wait_until
 
@@ -144,7 +142,9 @@ def stages(visitor):
 def sheet(visitor, item):
     """Return the paragraphs of a resolution's page by their keys."""
     settled(visitor, page_of(item))
-    found = re.findall(r'id="([\w-]+)" class="piece[^>]*>\s*<p class="as-.*?>(.*?)</p>', visitor.page)
+    found = re.findall(
+        r'id="([\w-]+)" class="piece[^>]*>\s*<p class="as-.*?>(.*?)</p>', visitor.page
+    )
     return {key: unescape(re.sub("<[^>]+>", "", text)) for key, text in found}
 
 
@@ -175,13 +175,7 @@ def paper_of(papers, item):
 
 
 def issue(papers, item):
-    """Take a paper through the register; the signatures themselves have their own tests."""
-    paper = paper_of(papers, item)
-    with papers.change() as c:
-        flow.add_signature(c, paper.id, "chair", paper.pdf, paper.pdf)
-        number = next_number(c.connection, paper.series, hall_time(c.now).date())
-        flow.issue(c, paper.id, number, paper.pdf)
-    return paper_of(papers, item)
+    return signed_and_issued(papers.office, papers.settings, paper_of(papers, item).id)
 
 
 def annul(office, title):

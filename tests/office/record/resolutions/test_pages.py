@@ -54,7 +54,10 @@ def test_adopted_drafts_are_amended_edited_submitted_and_returned(office, papers
     _keeps_others_out(office, secretary)
     settled(secretary)
     assert secretary.fill_in(LIST, item=["aid", "roads", "budget", "fees"]).status_code == 303
-    assert [item for item, stage in stages(secretary).items() if stage == SIGNING] == ["aid", "roads"]
+    assert [item for item, stage in stages(secretary).items() if stage == SIGNING] == [
+        "aid",
+        "roads",
+    ]
     paper = council.paper_of(papers, "aid")
     assert (paper.series, paper.recipients) == ("normative", ["Chính phủ", "Lưu: VT"])
     pdf = b"".join(open_store(papers.settings).read(key_of(paper.pdf)))
@@ -139,11 +142,16 @@ def test_issued_ones_are_filed_related_found_and_forgotten(office, papers, secre
     wait_until(lambda: [one.state for one in found(papers, filed)] == ["issued"], PATIENCE)
     [version] = found(papers, filed)
     assert (version.source, version.document_number) == (roads.pdf, "01/NQ-HĐND")
-    assert found(papers, select(recipients.c.person).filter_by(document=version.document)) == [("A4",)]
+    assert found(papers, select(recipients.c.person).filter_by(document=version.document)) == [
+        ("A4",)
+    ]
     account = account_in(papers.settings, papers.office, 1)
     adopted = {one.item: one for one in adopted_in(papers.settings, papers.office, account)}
     assert list(adopted) == ["aid", "roads", "staff", "budget"]
-    assert (adopted["roads"].official.number, adopted["roads"].official.mark) == (roads.notation, "")
+    assert (adopted["roads"].official.number, adopted["roads"].official.mark) == (
+        roads.notation,
+        "",
+    )
     council.annul(office, "Cả hai")
     assert "Tell the chair" in settled(secretary)
     wait_until(lambda: "A vote on a submitted" in settled(secretary, "/office"), PATIENCE)
@@ -154,7 +162,9 @@ def test_issued_ones_are_filed_related_found_and_forgotten(office, papers, secre
 
 
 def _searched(visitor, words):
-    return " ".join(re.findall(r'href="/office/resolutions/\d.*?</a>', _search(visitor, words), re.S))
+    return " ".join(
+        re.findall(r'href="/office/resolutions/\d.*?</a>', _search(visitor, words), re.S)
+    )
 
 
 def _search(visitor, words):
@@ -165,7 +175,11 @@ def _relates(secretary, roads, staff):
     year = str(roads.year)
     assert "year" in act(secretary, "staff", "relate", notation="1/NQ-HĐND")
     assert "own number" in act(secretary, "staff", "relate", notation="2/NQ-HĐND", year=year)
-    for kind, notation in (("amends", "1/nq-hđnd"), ("replaces", "1/NQ-HĐND"), ("annuls", "7/2019/NQ-HĐND")):
+    for kind, notation in (
+        ("amends", "1/nq-hđnd"),
+        ("replaces", "1/NQ-HĐND"),
+        ("annuls", "7/2019/NQ-HĐND"),
+    ):
         assert not act(secretary, "staff", "relate", kind=kind, notation=notation, year=year)
 
     def states(day, **more):

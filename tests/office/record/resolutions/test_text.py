@@ -73,7 +73,12 @@ PAYING = "Ủy ban nhân dân cấp xã chi trả{}./."
 @pytest.mark.parametrize(
     ("place", "text", "gone", "new"),
     [
-        ("", 'Thay cụm từ "15 ngày" bằng "10 ngày"', ["Ủy ban n"], [PAYING.format(" trong 10 ngày")]),
+        (
+            "",
+            'Thay cụm từ "15 ngày" bằng "10 ngày"',
+            ["Ủy ban n"],
+            [PAYING.format(" trong 10 ngày")],
+        ),
         ("Điều 3", "Đề nghị bỏ cụm từ “trong 15 ngày”.", ["Ủy ban n"], [PAYING.format("")]),
         (
             "",
@@ -137,7 +142,10 @@ def test_a_doubtful_amendment_changes_nothing_and_stays_open(place, text, why):
 
 def test_places_are_those_of_the_draft_whatever_was_renumbered_before():
     both = ("Điều 2", "Bỏ khoản 1"), ("Điều 2", "Sửa khoản 3 thành “Rừng.”")
-    assert amended(*both)[1:] == (["1. Đối với cây cảnh: hỗ trợ 2.000.000 đồng/ha.", "2. Rừng."], [])
+    assert amended(*both)[1:] == (
+        ["1. Đối với cây cảnh: hỗ trợ 2.000.000 đồng/ha.", "2. Rừng."],
+        [],
+    )
     assert amended(both[1], ("Điều 2", "Bỏ khoản 3"))[2] == ["collides"]
     added = ("Điều 2", "Bổ sung điểm c khoản 1: “Mạ.”"), ("Điều 2", "Thêm khoản 1a: “Ngô.”")
     assert amended(*added)[1] == ["c) Mạ.", "1a. Ngô."]
@@ -145,7 +153,9 @@ def test_places_are_those_of_the_draft_whatever_was_renumbered_before():
 
 
 def test_quoted_articles_keep_their_numbers_and_references_are_pointed_out():
-    draft = "Điều 1. Bỏ.\nĐiều 2. Sửa như sau:\n“Điều 7. Giá\n1. Một.\n2. Hai.”\nĐiều 3. Theo Điều 2."
+    draft = (
+        "Điều 1. Bỏ.\nĐiều 2. Sửa như sau:\n“Điều 7. Giá\n1. Một.\n2. Hai.”\nĐiều 3. Theo Điều 2."
+    )
     _, new, why = amended(("", "Bỏ Điều 1"), draft=draft)
     assert (new, why) == (["Điều 1. Sửa như sau:", "Điều 2. Theo Điều 2."], ["references"])
     assert amended(("Điều 2", "Bỏ khoản 1"), draft=draft)[2] == ["no_place"]
@@ -190,7 +200,9 @@ def test_the_enacting_clause_is_filled_in_once(ending, named, last):
 
 
 def test_other_blanks_are_found():
-    text = "Điều 1. Theo Tờ trình số …/TTr.\n1. Ghi ngày tháng năm sinh.\n2. Từ ngày tháng năm 2027."
+    text = (
+        "Điều 1. Theo Tờ trình số …/TTr.\n1. Ghi ngày tháng năm sinh.\n2. Từ ngày tháng năm 2027."
+    )
     assert blanks_in(pieces_of(text)) == ["p1", "p3"]
 
 
