@@ -36,7 +36,7 @@ BOOK = Book(
     filters=(STATE, *(ListColumn(it, f"incoming.{it}") for it in ("arrived", "sender"))),
     order=(incoming.c.number.desc(), incoming.c.serial.desc()),
 )
-PRINTED = {"arrived": 20, "serial": 13, "sender": 32, "notation": 29, "dated": 20, "heading": 62}
+PRINTED = {"arrived": 20, "serial": 13, "sender": 32, "notation": 34, "dated": 20, "heading": 57}
 PRINTED |= {"handler": 28, "passed_on": 20, "receipt": 24, "note": 26}
 
 

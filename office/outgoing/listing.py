@@ -38,8 +38,8 @@ BOOK = Book(
     order=(outgoing.c.day.desc(), outgoing.c.series, outgoing.c.number.desc(), outgoing.c.id),
 )
 QUEUE = replace(BOOK, filters=(BOOK.filters[0], BOOK.filters[2]), order=(outgoing.c.id,))
-PRINTED = {"notation": 29, "day": 20, "heading": 56, "signer": 25, "to": 37, "kept_by": 20}
-PRINTED |= {"copies": 13, "sent_on": 20, "receipts": 32, "remarks": 24}
+PRINTED = {"notation": 33, "day": 20, "heading": 54, "signer": 25, "to": 37, "kept_by": 20}
+PRINTED |= {"copies": 13, "sent_on": 20, "receipts": 32, "remarks": 22}
 PRINTER = Printer(
     "outgoing.printing",
     "outgoing.book",

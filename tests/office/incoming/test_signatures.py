@@ -1,0 +1,32 @@
+"""The signatures of an attached PDF are checked by a job and told in plain words."""
+
+from hub.catalogue import text
+from hub.clock import machine_time
+from office.signing.keys.file import trial_key
+from office.signing.signing import Occasion, signed
+from office.signing.stamps import Holder, Look, Stamp
+from tests.office.kit.register.stock import on_sqlite
+from tests.office.registers.desk import IN, arrive, attach, read
+from tests.office.signing.papers import CHAIR, unsigned
+from tests.office.signing.test_checking import add_page, updated
+
+TEST, CHANGED = (text("vi", f"signing.verdict_{it}") for it in ("test", "changed"))
+
+
+@on_sqlite
+def test_a_signed_pdf_names_its_signer_and_one_with_an_added_page_is_caught(backoffice):
+    clerk, page = backoffice.clerk, f"{IN}/1"
+    occasion = Occasion(Holder(CHAIR.name, True), machine_time(), backoffice.doors.settings)
+    pdf = signed(
+        unsigned(CHAIR), (Stamp(CHAIR.field, Look.PERSON),), trial_key(CHAIR.name), occasion
+    )
+    arrive(clerk)
+    attach(backoffice, page, pdf)
+    said = read(clerk, page)
+    assert (TEST in said, CHAIR.name in said, CHANGED in said) == (True, True, False)
+    attach(backoffice, page, updated(pdf, add_page), "Thêm trang.pdf")
+    assert CHANGED in read(clerk, page)
+    clerk.follow(clerk.send(f"{page}/check"))
+    assert CHANGED not in clerk.text()
+    backoffice.work()
+    assert CHANGED in read(clerk, page)
