@@ -77,7 +77,7 @@ def test_the_chair_assigns_a_paper_and_its_assignee_reads_only_that(backoffice):
     chair = backoffice.signed_in(HA, Door.DESK)
     arrive(clerk, urgency="flash")
     arrive(clerk, "Không phải của Ban")
-    assert "Giao xử lý 2 văn bản đến" in read(clerk, "/office")
+    assert "Giao xử lý 2 văn bản đến" in read(chair, "/office")
     for wrong in ({}, {"assignee": "nobody"}, {"assignee": SON, "due": "01/11/2026"}):
         assert fill(chair, f"{IN}/1/assign", **wrong).status_code == 400
     fill(chair, f"{IN}/1/assign", assignee=SON, due="02/12/2026", instruction="Tham mưu")

@@ -11,6 +11,7 @@ from office.outgoing import flow
 from office.outgoing.sending import deliveries_of
 from office.outgoing.series import SUMMONS, next_number
 from office.outgoing.tables import outgoing
+from tests.office.convening.test_pages import NOTICE, opened
 from tests.office.outgoing.papers import DAY, on
 
 
@@ -40,3 +41,12 @@ def test_a_typed_number_is_entered_once_and_given_to_no_other_paper(office_db):
         assert next_number(c.connection, SUMMONS, DAY).number == 2
         with pytest.raises(Refused, match="number_used"):
             registering.record_sending(c, 2, notice("01/GTT-HĐND"), DAY)
+
+
+def test_a_clerk_goes_from_the_notice_to_the_register_and_back_with_its_number(office):
+    clerk = opened(office)
+    clerk.open(NOTICE)
+    paper = clerk.follow(clerk.send(f"{NOTICE}/number"))
+    clerk.follow(clerk.send(f"{paper}/do/number"))
+    assert f'href="{NOTICE}"' in clerk.page
+    assert 'value="01/GTT-HĐND"' in clerk.open(f"{NOTICE}/details").text
