@@ -39,8 +39,13 @@ class Amending:
         """Return the key of the piece at a place, or else of the unit above it."""
         for level in range(place.level if place else 0, 0, -1):
             if heads := self._heads(Place(*(place or ())[:level])):
-                return heads[0]
+                return self._wording_of(heads[0])
         return ""
+
+    def _wording_of(self, head: str) -> str:
+        """An article without clauses has its words in the paragraph below its heading."""
+        own = [key for key, unit in self._units.items() if unit.place == self._units[head].place]
+        return own[1] if own[1:] and self._units[head].level == 1 else head
 
     def carry_out(self, order: Order, stem: str) -> list[str]:
         """Return the keys of what has changed; new ones begin with `stem`. Raises Doubt."""

@@ -19,7 +19,7 @@ def test_the_secretary_gets_from_the_vote_to_the_chair(context, office, papers, 
     page.get_by_role("link", name="Mở nghị quyết cần xem").click()
     look_at(page, "resolutions-open")
     page.get_by_role("link", name="Sửa tại đây").click()
-    page.locator("#text").fill("Điều 3. Tổ chức thực hiện\nHộ nghèo được chi trả trong 07 ngày.")
+    page.locator("#text").fill("Ủy ban nhân dân cấp xã chi trả trong 07 ngày.")
     look_at(page, "resolutions-editing")
     page.get_by_role("button", name="Lưu chỗ sửa").click()
     page.get_by_role("link", name="So với dự thảo").click()

@@ -52,6 +52,10 @@ def test_adopted_drafts_are_amended_edited_submitted_and_returned(office, papers
     _amends(secretary)
     _describes(secretary)
     _keeps_others_out(office, secretary)
+    _submits(papers, secretary)
+
+
+def _submits(papers, secretary):
     settled(secretary)
     assert secretary.fill_in(LIST, item=["aid", "roads", "budget", "fees"]).status_code == 303
     assert [item for item, stage in stages(secretary).items() if stage == SIGNING] == [
@@ -80,7 +84,7 @@ def _amends(secretary):
     assert "p13" not in text
     assert text["p14"].startswith("2. Đối với ao")
     assert text["p8"].endswith("bão, lũ."), "a rejected amendment"
-    [matter] = re.findall(r"\?at=p15&amp;matter=(\d+)", secretary.page)
+    [matter] = re.findall(r"\?at=p16&amp;matter=(\d+)", secretary.page)
     here = f"?at=p16&matter={matter}"
     assert "reason" in act(secretary, "aid", "edit", here, text=PAYING, reason=" ")
     assert PAYING in secretary.text(), "what was typed stays"
@@ -138,6 +142,17 @@ def test_issued_ones_are_filed_related_found_and_forgotten(office, papers, secre
     roads, staff = council.issue(papers, "roads"), council.issue(papers, "staff")
     _relates(secretary, roads, staff)
     assert staff.notation in _searched(secretary, "giao bien che")
+    _is_filed(papers, roads)
+    council.annul(office, "Cả hai")
+    assert "Tell the chair" in settled(secretary)
+    wait_until(lambda: "A vote on a submitted" in settled(secretary, "/office"), PATIENCE)
+    _mark_secret(secretary, "staff")
+    assert staff.notation not in _searched(secretary, "giao bien che")
+    assert staff.notation not in settled(secretary, "/office/resolutions")
+    assert council.paper_of(papers, "staff")._asdict().items() >= {"pdf": None, "number": 2}.items()
+
+
+def _is_filed(papers, roads):
     filed = shelved((documents.c.kind == "resolution") & (documents.c.item == "roads"))
     wait_until(lambda: [one.state for one in found(papers, filed)] == ["issued"], PATIENCE)
     [version] = found(papers, filed)
@@ -152,13 +167,6 @@ def test_issued_ones_are_filed_related_found_and_forgotten(office, papers, secre
         roads.notation,
         "",
     )
-    council.annul(office, "Cả hai")
-    assert "Tell the chair" in settled(secretary)
-    wait_until(lambda: "A vote on a submitted" in settled(secretary, "/office"), PATIENCE)
-    _mark_secret(secretary, "staff")
-    assert staff.notation not in _searched(secretary, "giao bien che")
-    assert staff.notation not in settled(secretary, "/office/resolutions")
-    assert council.paper_of(papers, "staff")._asdict().items() >= {"pdf": None, "number": 2}.items()
 
 
 def _searched(visitor, words):
@@ -181,7 +189,10 @@ def _relates(secretary, roads, staff):
         ("annuls", "7/2019/NQ-HĐND"),
     ):
         assert not act(secretary, "staff", "relate", kind=kind, notation=notation, year=year)
+    _shows_effects(secretary, roads, staff)
 
+
+def _shows_effects(secretary, roads, staff):
     def states(day, **more):
         secretary.browser.params = {"day": day, **more}
         secretary.open("/office/resolutions")
