@@ -17,7 +17,7 @@ def papers(office):
 
 
 @pytest.fixture
-def secretary(office, papers):
+def voted(office, papers):
     now, clerk = office.hub.clock.now(), By("C1", "")
     papers.change = lambda: change(papers.office, clerk, now - MINUTE)
     first = council.draft(papers, "aid", "Điều 1. Bản cũ.")
@@ -28,6 +28,10 @@ def secretary(office, papers):
     office.hub.prepare(council.planned(), *council.script())
     papers.change = lambda: change(papers.office, clerk, office.hub.clock.now() + SECOND)
     papers.revise(voted_on, ["Điều 1. Bản sau biểu quyết."])
+
+
+@pytest.fixture
+def secretary(office, voted):
     office.hub.start()
     visitor = office.visitor("S1")
     visitor.browser.cookies.set("nt-language", "en")

@@ -1,5 +1,7 @@
 """The resolutions in a real browser: an amendment is applied by hand, and all are submitted."""
 
+from concurrent.futures import ThreadPoolExecutor
+
 import pytest
 
 from tests.office.record.resolutions import council
@@ -28,7 +30,8 @@ def test_the_secretary_gets_from_the_vote_to_the_chair(context, office, papers, 
     page.get_by_role("button", name="Trình ký 2 nghị quyết").click()
     page.get_by_text("Chờ ký chứng thực").nth(1).wait_for()
     council.act(secretary, "aid", "relate", kind="replaces", notation="7/2019/NQ-HĐND")
-    council.issue(papers, "aid")
+    with ThreadPoolExecutor() as apart:  # signing can't share a thread with the browser's loop
+        apart.submit(council.issue, papers, "aid").result()
     paths = "/office/resolutions", "/office/resolutions/1", f"{page_of('staff')}/source"
     for look in LOOKS:
         page = signed_in(context, office, "S1", *look)
