@@ -1,0 +1,34 @@
+"""What the jobs do while no hub runs and nobody opens a page."""
+
+from sqlalchemy import select
+
+from db.engine import write
+from office.documents.tables import documents
+from office.kit.jobs import enqueue
+from office.kit.jobs.worker import Worker
+from office.record.resolutions.following import FOLLOW, WATCH
+from office.record.resolutions.records import rows_in
+from office.record.resolutions.submitting import FILE, SUBMIT
+from tests.office.record.resolutions import council
+
+
+def test_drafts_are_read_once_and_only_what_is_ready_is_submitted_and_filed(papers, voted):
+    def run(kind, **args):
+        with write(papers.office) as connection:
+            enqueue(connection, kind, args, owner="S1")
+        return Worker(papers.office, papers.settings, [WATCH, FOLLOW, SUBMIT]).run_due()
+
+    assert (run(WATCH), run(WATCH)) == (2, 1), "a journal that has not grown is not read again"
+    run(SUBMIT, session=1, items=["aid", "roads", "staff", "fees", "closed"], address="")
+    council.issue(papers, "roads")
+    Worker(papers.office, papers.settings, [FILE]).run_due()
+    with papers.office.connect() as connection:
+        rows = rows_in(connection, 1)
+        filed = connection.scalars(select(documents.c.number).filter_by(kind="resolution")).all()
+    assert {item: (bool(row.draft), row.state) for item, row in rows.items()} == {
+        "aid": (True, None),
+        "roads": (True, "issued"),
+        "staff": (False, None),
+        "budget": (True, None),
+    }
+    assert filed == ["01/NQ-HĐND"]
