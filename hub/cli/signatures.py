@@ -28,7 +28,6 @@ def add_parser(subparsers: Subparsers) -> None:
 
 def run(arguments: Namespace) -> int:
     """End with 0 only if the file is unchanged and every signer is trusted."""
-    from office.signing.apart import quieten
     from office.signing.checking import check_pdf
     from office.signing.report import Verdict
 
@@ -38,7 +37,6 @@ def run(arguments: Namespace) -> int:
         pdf = arguments.file.read_bytes()
     except OSError as wrong:
         raise Stopped("cli.no_file", file=arguments.file, reason=wrong) from wrong
-    quieten()
     report = check_pdf(pdf, settings)
     if arguments.json:
         print(msgspec.json.encode(report).decode())

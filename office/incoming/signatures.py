@@ -10,13 +10,13 @@ from sqlalchemy import select
 from db.engine import write
 from hub.meeting.base import Refused
 from office.incoming.tables import checks
+from office.kit.apart import apart
 from office.kit.files.attachments import keep_attached
 from office.kit.files.content import key_of
 from office.kit.files.receiving import upload_job
 from office.kit.files.store import open_store, store_errors
 from office.kit.jobs import Job, JobKind, Retry, enqueue
 from office.registers.secrecy import refuse_stamped
-from office.signing.apart import apart
 from office.signing.checking import check_pdf
 from office.signing.report import Report, Verdict
 

@@ -2,10 +2,7 @@
 
 from __future__ import annotations
 
-from msgspec import Struct, msgpack
-
-from hub.meeting.base import Refused
-from office.kit.makers import make_file
+from office.kit.apart import apart
 from office.official.document import Block, Official
 from office.official.wording import place_of
 
@@ -35,22 +32,6 @@ def read_blocks(docx: bytes) -> list[Block]:
     return blocks_in(docx)
 
 
-class _Read(Struct):
-    blocks: list[Block]
-    reason: str = ""
-    values: dict[str, str | int] = {}
-
-
 def read_blocks_apart(docx: bytes) -> list[Block]:
     """Do `read_blocks` in a child process, as a page must."""
-    read = msgpack.decode(make_file(_packed, docx), type=_Read)
-    if read.reason:
-        raise Refused(read.reason, **read.values)
-    return read.blocks
-
-
-def _packed(docx: bytes) -> bytes:
-    try:
-        return msgpack.encode(_Read(read_blocks(docx)))
-    except Refused as refusal:
-        return msgpack.encode(_Read([], refusal.reason, refusal.values))
+    return apart(list[Block], read_blocks, docx)

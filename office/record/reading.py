@@ -5,7 +5,6 @@ from __future__ import annotations
 from functools import lru_cache
 from typing import TYPE_CHECKING, NamedTuple
 
-import msgspec
 from sqlalchemy import select
 
 from db.engine import reading_engine
@@ -13,7 +12,7 @@ from hub.meeting.base import Refused
 from hub.record.folder import LEFT_BEHIND, Place, prove_session
 from hub.record.replay import Misfit
 from office.documents.tables import paper_items
-from office.kit.makers import make_file
+from office.kit.apart import apart
 from office.record.account import Account, Part
 from office.record.telling import Teller
 
@@ -58,18 +57,7 @@ def _wanted(settings: Settings, office: Engine, session: int, part: Part) -> Wan
 @lru_cache(maxsize=4)
 def _read_apart(wanted: Wanted, head: str) -> Account:
     """Replaying would hold the interpreter's lock against the hall's sockets for seconds."""
-    answer = make_file(_encoded, wanted)
-    if answer.startswith(b"["):
-        reason, values = msgspec.json.decode(answer)
-        raise Refused(reason, **values)
-    return msgspec.json.decode(answer, type=Account)
-
-
-def _encoded(wanted: Wanted) -> bytes:
-    try:
-        return msgspec.json.encode(_read(wanted))
-    except Refused as refused:
-        return msgspec.json.encode([refused.reason, refused.values])
+    return apart(Account, _read, wanted)
 
 
 def _read(wanted: Wanted) -> Account:

@@ -6,8 +6,8 @@ from typing import TYPE_CHECKING
 
 from hub.clock import hall_time
 from hub.meeting.base import Refused
+from office.kit.apart import apart
 from office.outgoing.series import next_number
-from office.signing.apart import apart
 from office.signing.keys.file import FileKey, trial_key
 from office.signing.keys.remote import RemoteKey
 from office.signing.papers import PATH, edition_of, holder_of, on_their_way, paper_of

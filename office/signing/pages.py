@@ -8,13 +8,13 @@ from typing import TYPE_CHECKING
 from sqlalchemy import func, select
 
 from hub.meeting.base import Refused
+from office.kit.apart import apart
 from office.kit.changes import change
 from office.kit.download import download, make_file
 from office.kit.files.content import send_file
 from office.kit.notices import notify
 from office.outgoing.flow import State, give_back
 from office.outgoing.tables import outgoing
-from office.signing.apart import apart
 from office.signing.checking import check_pdf
 from office.signing.papers import on_their_way, paper_of, papers
 from office.signing.report import Report

@@ -8,8 +8,8 @@ from typing import TYPE_CHECKING
 from sqlalchemy import select
 
 from hub.meeting.base import Refused
+from office.kit.apart import apart
 from office.kit.changes import change
-from office.signing.apart import apart
 from office.signing.papers import ISSUERS
 from office.signing.tables import pictures
 from office.signing.viewing import ink_of

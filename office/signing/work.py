@@ -11,13 +11,13 @@ from sqlalchemy import select
 from hub.clock import hall_time
 from hub.meeting.base import Refused
 from office.documents.pipeline.erasing import discard
+from office.kit.apart import apart
 from office.kit.changes import change
 from office.kit.files.content import key_of, save_file
 from office.kit.files.store import open_store, store_errors
 from office.outgoing import flow
 from office.outgoing.series import Allotment, next_number
 from office.outgoing.tables import outgoing
-from office.signing.apart import apart
 from office.signing.signing import Occasion, signed
 from office.signing.stamps import Look, Stamp, issuing_stamps
 from office.signing.tables import pictures

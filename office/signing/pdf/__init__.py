@@ -1,1 +1,7 @@
 """All that needs pyHanko or draws. Only child processes and commands import it."""
+
+import logging
+
+# pyHanko's tracebacks stay out of the log: they quote files and servers' answers.
+for _name in ("pyhanko", "pyhanko_certvalidator"):
+    logging.getLogger(_name).setLevel(logging.CRITICAL)

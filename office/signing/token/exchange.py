@@ -11,8 +11,8 @@ from starlette.responses import JSONResponse
 
 from hub.meeting.base import Refused
 from hub.web.rendering import reason
+from office.kit.apart import apart
 from office.kit.uploads import Uploads
-from office.signing.apart import apart
 from office.signing.papers import PATH, edition_of, holder_of
 from office.signing.signing import Occasion, Prepared, first_half, second_half
 from office.signing.visiting import signing_of

@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
-import logging
 from typing import TYPE_CHECKING, TypeVar, TypeVarTuple, cast
 
 from msgspec import Raw, msgpack
 
 from hub.meeting.base import Refused
-from office.kit.download import make_file
+from office.kit.makers import make_file
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -27,14 +26,7 @@ def apart(shape: object, function: Callable[[*Arguments], Result], *args: *Argum
 
 
 def _answer(function: Callable[..., object], args: tuple[object, ...]) -> bytes:
-    quieten()
     try:
         return msgpack.encode(("", {}, function(*args)))
     except Refused as refusal:
         return msgpack.encode((refusal.reason, refusal.values, None))
-
-
-def quieten() -> None:
-    """Keep pyHanko's tracebacks out of the log: they quote files and servers' answers."""
-    for name in ("pyhanko", "pyhanko_certvalidator"):
-        logging.getLogger(name).setLevel(logging.CRITICAL)
