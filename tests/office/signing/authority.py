@@ -34,7 +34,7 @@ class _Quiet(WSGIRequestHandler):
 class Authority:
     """`before` is called with the path of each request, which it may hold up."""
 
-    def __init__(self, folder: Path) -> None:
+    def __init__(self, folder: Path, **names: str) -> None:
         self.asked: list[str] = []
         self.before: Callable[[str], object] = lambda _: None
         self.down, self.pinned, self.grants = "", False, dict[str, int]()
@@ -45,7 +45,9 @@ class Authority:
         for name, key in self.keys.items():
             pem = key.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption())
             (folder / name).write_bytes(pem)
-        config = CertomancerConfig(_config(), str(folder), external_url_prefix=self.url)
+        config = CertomancerConfig(
+            _config(NAMES | names), str(folder), external_url_prefix=self.url
+        )
         self._pki = config.get_pki_arch(ArchLabel("ca"))
         self._animator = Animator(AnimatorArchStore(config.pki_archs), with_web_ui=False)
         self.roots.mkdir()
@@ -135,7 +137,7 @@ def _certificate(*uses: str, last: int = 365, **more: object) -> dict:
     return {"issuer": "root", "validity": validity, "extensions": extensions, **more}
 
 
-def _config() -> dict:
+def _config(names: dict[str, str]) -> dict:
     signs = ("digital_signature", "non_repudiation")
     certs = {"root": _certificate("digital_signature", "key_cert_sign", "crl_sign")}
     certs |= {name: _certificate(*signs) for name in ("chair", "secretary", "seal", "clock")}
@@ -152,7 +154,7 @@ def _config() -> dict:
         "time-stamping": {"clock": {"signing-key": "clock", "signing-cert": "clock"}},
     }
     entities = {
-        label: {"common-name": name, "organization-name": COUNCIL} for label, name in NAMES.items()
+        label: {"common-name": name, "organization-name": COUNCIL} for label, name in names.items()
     }
     return {
         "keysets": {"all": {"keys": {name: {"path": name} for name in NAMES}}},

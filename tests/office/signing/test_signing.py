@@ -1,7 +1,5 @@
 """Which certificates sign, and what tools that are not ours say about the result."""
 
-import subprocess
-import sys
 from io import BytesIO
 
 import pytest
@@ -15,12 +13,11 @@ from office.signing.report import Since, Trust, Verdict
 from office.signing.stamps import TEST_MARK, Holder
 from office.signing.viewing import ink_of, layout_of, signed_page
 from office.signing.work import read_kept
-from tests.office.official.papers import preflight
 from tests.office.secretariat import read_pdf
 from tests.office.signing.authority import PASSWORD
+from tests.office.signing.others import others_accept
 from tests.office.signing.papers import CHAIR, SECRETARY, by_person, submitted, unsigned
 from tests.office.signing.signed import signed_and_issued
-from tests.pace import PATIENCE
 
 
 def refusal_of(key, settings, signer=CHAIR) -> str:
@@ -61,13 +58,7 @@ def test_the_page_shows_names_number_and_date_in_the_decrees_colours(issued):
 @pytest.mark.timeout(240)
 def test_other_tools_accept_it(issued, authority, tmp_path):
     (file := tmp_path / "issued.pdf").write_bytes(issued)
-    trust = ["--trust", authority.roots / "root.cer", "--trust-replace", "--no-revocation-check"]
-    hanko = [sys.executable, "-m", "pyhanko", "sign", "validate", *trust, file]
-    options = {"capture_output": True, "text": True, "timeout": PATIENCE}
-    assert subprocess.run(hanko, check=True, **options).stdout.count(":INTACT:TRUSTED,") == 5
-    poppler = subprocess.run(["pdfsig", "-nocert", file], check=False, **options)
-    assert poppler.stdout.count("Signature is Valid") == 5
-    assert preflight(file) == ""
+    others_accept(file, authority, 5)
 
 
 @pytest.mark.parametrize(
