@@ -47,12 +47,14 @@ def _round(data: Path) -> dict[str, float]:
         cookies = hub.cookies(SECRETARY, Door.DESK)
         with httpx.Client(base_url=hub.url, cookies=cookies, timeout=WAIT_SECONDS) as browser:
             began, events = asyncio.run(_gavel(hub))
-            took = {"events": float(events)}
-            for name, path in WANTED.items():
-                if browser.get(path).status_code != httpx.codes.OK:
-                    raise Unable(f"{path} was refused")
-                took[name] = time.monotonic() - began
-    return took
+            took = {name: _fetched_at(browser, path) - began for name, path in WANTED.items()}
+    return {"events": events, **took}
+
+
+def _fetched_at(browser: httpx.Client, path: str) -> float:
+    if browser.get(path).status_code != httpx.codes.OK:
+        raise Unable(f"{path} was refused")
+    return time.monotonic()
 
 
 async def _gavel(hub: Hub) -> tuple[float, int]:

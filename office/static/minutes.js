@@ -33,8 +33,10 @@ async function page(query) {
 /** Only the chosen line is a stop of the Tab key; the arrows lead to the others. */
 function markChosen() {
   for (const line of lines()) {
-    line.ariaCurrent = line.dataset.line === chosen ? "true" : null;
-    line.tabIndex = line.ariaCurrent ? 0 : -1;
+    const current = line.dataset.line === chosen;
+    if (current) line.setAttribute("aria-current", "true");
+    else line.removeAttribute("aria-current");
+    line.tabIndex = current ? 0 : -1;
   }
 }
 

@@ -20,7 +20,7 @@ function moveMark(name, selector, to) {
 }
 
 function showWordAt(second) {
-  const word = words.findLast((one) => Number(one.dataset.at) <= second + 0.01) ?? null;
+  const word = words.filter((one) => Number(one.dataset.at) <= second + 0.01).pop() ?? null;
   const passage = word?.closest(".passage") ?? null;
   moveMark("now", "[data-at]", word);
   const typing = document.activeElement?.matches("textarea");

@@ -16,7 +16,7 @@ from office.record.drafting.lines import Line, Wording, listed, unstopped
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Mapping
 
-    from hub.record.shapes import ItemRecord, SittingRecord
+    from hub.record.shapes import ItemRecord, PersonRecord, SittingRecord
     from office.record.account import Account, Happening
     from office.record.drafting.lines import Said
 
@@ -55,9 +55,15 @@ def _heading(account: Account, wording: Wording, held: list[SittingRecord]) -> I
         yield Line(key="venue", text=text, events=PLANNED)
     for role, block in ((Role.PRESIDIUM, "presidium"), (Role.SECRETARY, "secretaries")):
         people = (one for one in account.export.people if role in one.roles)
-        if names := listed(", ".join(filter(None, (one.name, one.title))) for one in people):
+        if names := listed(_with_post(one, wording.block(block)) for one in people):
             yield Line(key=block, text=wording.block(block, names=names), events=PLANNED)
     yield Line(key="part:what", text=wording.block("part_what"), events=PLANNED, style=Style.PART)
+
+
+def _with_post(person: PersonRecord, line: str) -> str:
+    """Leave out the part of a title that the line says anyway: "Thư ký kỳ họp"."""
+    posts = (post.strip() for post in person.title.split(","))
+    return ", ".join((person.name, *(post for post in posts if post not in line)))
 
 
 def _by_sitting(account: Account, held: list[SittingRecord], lines: list[Line]) -> list[list[Line]]:
@@ -117,7 +123,9 @@ def _taken_up(
     first, last = steps[0], steps[-1]
     over = last.name == "ItemFinished" and last is not first
     hours = {"start": wording.hour(first.at), "end": wording.hour(last.at)}
-    block = "item_times" if over else "item_end" if last.name == "ItemFinished" else "item_start"
+    block = "item_end" if last.name == "ItemFinished" else "item_start"
+    if over:
+        block = "item_at" if hours["start"] == hours["end"] else "item_times"
     events = (first.number, last.number) if over else (first.number,)
     line = Line(key="", text=wording.block(block, **hours), events=events, item=item.id)
     yield replace(line, key=f"times:{item.id}:{first.sitting}")

@@ -53,7 +53,9 @@ def vote_lines(account: Account, wording: Wording, vote: VoteRecord, line: Line)
         yield replace(line, text=text)
     elif vote.stage is VoteStage.DECLARED and vote.frozen:
         frozen = {"present": vote.frozen.present, "total": vote.frozen.total}
-        yield replace(line, text=wording.block("vote", **named, **frozen))
+        item = account.items.get(line.item)
+        block = "vote_on_item" if item and item.title == vote.title else "vote"
+        yield replace(line, text=wording.block(block, **named, **frozen))
         yield from _result(account, wording, vote, vote.frozen, line)
 
 
