@@ -48,6 +48,8 @@ def run(arguments: Namespace) -> int:
     try:
         if out.exists() and (not out.is_dir() or any(out.iterdir())):
             raise Stopped("archive.cli_taken", folder=arguments.out)
+        if not out.parent.exists():
+            raise Stopped("archive.cli_no_parent", folder=out.parent)
         with TemporaryDirectory(dir=out.parent, prefix=f".{out.name}.") as beside:
             made = _write(arguments, number, Path(beside))
             backups.settle([*Path(beside).rglob("*"), Path(beside)])
@@ -90,7 +92,8 @@ def _tell(arguments: Namespace, made: Summary) -> None:
 
 
 def is_archive(source: Path) -> bool:
-    return (source / "journal.jsonl").is_file()
+    """Say so also of one that has lost its journal, so that the loss is named."""
+    return any((source / name).is_file() for name in ("journal.jsonl", "counts.json"))
 
 
 @contextmanager

@@ -92,6 +92,8 @@ def run(arguments: Namespace) -> int:
 def source_of(arguments: Namespace) -> Path:
     """Return the backup or the archive that is meant."""
     source: Path = arguments.source
+    if source.suffix.lower() == ".zip" and source.is_file():
+        raise Stopped("archive.cli_zipped", source=source)
     copy = source if is_archive(source) else copy_at(source)
     if copy is None:
         raise Stopped("cli.restore_none", source=source)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import sys
 from typing import TYPE_CHECKING
 
 import msgspec
@@ -31,6 +32,8 @@ def run(arguments: Namespace) -> int:
     from office.signing.checking import check_pdf
     from office.signing.report import Verdict
 
+    if arguments.roots and not arguments.roots.is_dir():
+        raise Stopped("cli.signatures_no_folder", folder=arguments.roots)
     given = {"signing_roots_at": str(arguments.roots)} if arguments.roots else {}
     settings, language = settings_in(arguments.data, **given), spoken_language()
     try:
@@ -44,4 +47,6 @@ def run(arguments: Namespace) -> int:
         print(report.headline(language), report.advice(language), sep="\n")
         for one in report.signatures:
             print(f"\n{one.called(language)}", *one.lines(language), sep="\n  ")
+        if report.signatures and not any((roots := settings.signing_roots_dir).glob("*")):
+            print(f"\n{text(language, 'cli.signatures_no_roots', folder=roots)}", file=sys.stderr)
     return 0 if report.verdict is Verdict.VALID else NOT_VALID

@@ -76,5 +76,5 @@ def put_back(archive: Path, recordings: Path) -> None:
         made = recordings / sitting.name / MADE
         for folder in (recordings.parent, recordings, made.parent, made):
             folder.mkdir(mode=0o700, parents=True, exist_ok=True)
-        for file in sitting.iterdir():
+        for file in sitting.glob("[!.]*"):
             shutil.copyfile(file, made / file.name)

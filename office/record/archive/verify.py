@@ -23,7 +23,7 @@ UNREADABLE = "không đọc được / cannot be read"
 RULES = "trái quy tắc biểu quyết / breaks the rules of the vote"
 BOX = "không khớp hòm phiếu trong counts.json / differs from the box in counts.json"
 RESULT = "kết quả tính lại không khớp / the recounted result differs"
-HEAD = "nhật ký bị cắt hoặc viết lại / the journal is cut or rewritten"
+HEAD = "gõ sai mã, hoặc nhật ký bị cắt hay viết lại / wrong digest, or a cut or rewritten journal"
 FILE = "bị sửa, thiếu hoặc thêm vào / changed, missing or added"
 
 
@@ -248,7 +248,7 @@ def hashes(folder: Path) -> dict[str, str]:
         with file.open("rb") as opened:
             while chunk := opened.read(1 << 20):
                 digest.update(chunk)
-        if file.name not in LITTER:
+        if file.name not in LITTER and not file.name.startswith("._"):  # a Mac's, on USB sticks
             found[file.relative_to(folder).as_posix()] = digest.hexdigest()
     return found
 

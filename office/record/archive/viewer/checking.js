@@ -1,7 +1,7 @@
 // Compares a folder with its hash list, for whoever has no Python. Only verify.py counts votes.
 "use strict";
 
-const LITTER = /(^|\/)(SHA256SUMS|\.DS_Store|Thumbs\.db|desktop\.ini)$/;
+const LITTER = /(^|\/)(SHA256SUMS|\.DS_Store|Thumbs\.db|desktop\.ini|\._[^/]*)$/;
 
 async function hashOf(file) {
   const digest = new Uint8Array(await crypto.subtle.digest("SHA-256", await file.arrayBuffer()));

@@ -30,8 +30,8 @@ function placeIn(plain, terms) {
 
 function hitRow({ thing, text, from, length }) {
   const to = from + length;
-  const before = (from > AROUND ? "… " : "") + text.slice(Math.max(0, from - AROUND), from);
-  const after = text.slice(to, to + AROUND) + (text.length > to + AROUND ? " …" : "");
+  const before = from > AROUND ? text.slice(from - AROUND, from).replace(/^\S* ?/, "…\u00a0") : text.slice(0, from);
+  const after = text.length > to + AROUND ? text.slice(to, to + AROUND).replace(/ ?\S*$/, "\u00a0…") : text.slice(to);
   const excerpt = [before, element("mark", {}, text.slice(from, to)), after];
   if (thing.files) {
     const file = thing.files.find((one) => one.endsWith(".pdf")) ?? thing.files[0];
@@ -40,11 +40,13 @@ function hitRow({ thing, text, from, length }) {
   const spoken = from < (thing.said?.length ?? 0) && thing.words?.[text.slice(0, from).split(" ").length - 1];
   const key = element("button");
   key.addEventListener("click", () => seek(spoken ? Math.min(thing.at + Math.ceil(spoken[1] * 1000), thing.until) : thing.at));
+  key.addEventListener("click", () => document.body.classList.remove("finding"));
   return row(key, `${hour(thing.at)} ${stamp(thing.at).slice(8, 10)}/${stamp(thing.at).slice(5, 7)}`, thing.label, ...excerpt);
 }
 
 function find() {
   const terms = folded(byId("find").value.normalize("NFC")).split(/\s+/).filter(Boolean);
+  document.body.classList.toggle("finding", terms.length > 0);
   if (!terms.length) {
     listMoments();
     return player.sitting && show(player.at);

@@ -135,10 +135,21 @@ def test_what_is_tampered_with_is_named(plain: Path, tmp_path: Path, name: str, 
 def test_a_missing_file_or_hash_list_is_named(plain: Path, tmp_path: Path) -> None:
     copy = shutil.copytree(plain, tmp_path / "copy")
     (copy / "Thumbs.db").touch()
+    (copy / "._index.html").touch()
     for name in ("index.html", "SHA256SUMS"):
         (copy / name).unlink()
         (said,) = verify.wrong_files(copy)
         assert f"{name}: " in said
+
+
+def test_a_wrong_path_is_explained(plain: Path, tmp_path: Path) -> None:
+    fresh = ("--data", tmp_path / "fresh")
+    (tmp_path / "a.zip").touch()
+    assert "Unpack it" in stopped(asked("restore", tmp_path / "a.zip", *fresh))
+    shutil.copy(plain / "counts.json", tmp_path)
+    assert "journal.jsonl" in stopped(asked("restore", tmp_path, *fresh))
+    pdf = plain / "minutes/bien-ban.pdf"
+    assert "no folder" in stopped(asked("signatures", pdf, "--roots", tmp_path / "none"))
 
 
 def test_nothing_closed_or_secret_is_in_it(guarded: Path, schema: etree.XMLSchema) -> None:
@@ -214,7 +225,7 @@ def test_it_is_written_whole_or_not_at_all(plain: Path, tmp_path: Path) -> None:
     data, out = shutil.copytree(plain.parent / "data", tmp_path / "data"), tmp_path / "out"
     assert "no empty folder" in stopped(asked("archive", "1", "--data", data, "--out", plain))
     assert "7" in stopped(asked("archive", "7", "--data", data, "--out", out))
-    assert "nowhere" in stopped(asked("archive", "1", "--data", data, "--out", out / "nowhere"))
+    assert f"folder {out}," in stopped(asked("archive", "1", "--data", data, "--out", out / "in"))
     digest = verify.hashes(plain)["minutes/bien-ban.pdf"]
     (data / "files" / key_of(digest)).write_bytes(b"rot")
     assert "bien-ban.pdf is damaged" in stopped(asked("archive", "1", "--data", data, "--out", out))

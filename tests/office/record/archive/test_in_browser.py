@@ -84,6 +84,11 @@ def test_the_folder_is_checked_on_a_phone(page: Page, guarded: Path, tmp_path: P
     page.get_by_role("button", name="Họp kín").click()
     expect(page.locator("#wall")).to_have_text("Họp kín", **SOON)
     assert page.evaluate("document.documentElement.scrollWidth") == 390
+    expect(page.locator("#alone")).to_be_hidden(**SOON)
+    page.fill("#find", "bieu quyet")
+    expect(page.locator("#wall")).to_be_hidden(**SOON)
+    page.locator("#list button").first.click()
+    expect(page.locator("#wall")).to_be_in_viewport(**SOON)
     pictured_now(page, ARTEFACTS / "phone.png", full_page=True)
     page.get_by_role("button", name="Tự kiểm tra").click()
     page.set_input_files("#folder", copy)
