@@ -70,3 +70,13 @@ def test_a_phone_number_is_found_however_it_is_written(backoffice) -> None:
     clerk.open(NEW)
     clerk.fill_in(NEW, name="An", phone="0912345678")
     assert found(clerk, "0912 345 678") == found(clerk, "+84912345678") == [f"{LIST}/1"]
+
+
+def test_a_chair_without_a_post_searches_and_opens_every_link(office: Secretariat) -> None:
+    chair = office.opens().visitor(CHAIR)
+    assert f"{ONE}/transcripts" in found(chair, "transcripts")
+    chair.open("/office")
+    links = set(re.findall(r'<a [^>]*href="(/(?:office|account|help)[^"#]*)', chair.page))
+    assert {"/office/search", "/office/notices"} <= links
+    answers = {one: chair.browser.get(unescape(one), follow_redirects=True) for one in links}
+    assert [link for link, answer in answers.items() if not answer.is_success] == []
