@@ -13,6 +13,7 @@ import msgspec
 from db import journal
 from db.engine import reading_engine
 from hub.meeting.base import Refused
+from hub.meeting.media.clips import Span
 from hub.record.replay import Misfit
 from office.kit.makers import make_file
 from office.record.replay.finding import moment_on
@@ -26,6 +27,7 @@ if TYPE_CHECKING:
     from office.record.replay.shapes import Sought
 
 MOST_REELS = 2
+UNENDED = 2**62
 
 
 class Journal(NamedTuple):
@@ -36,9 +38,7 @@ class Journal(NamedTuple):
 
 def moment_for(ask: Ask, session: int, sought: Sought) -> Moment:
     """Return a moment for a page, which has found out what its visitor is in that session."""
-    settings = ask.site.doors.settings
-    where = Journal(settings.data_dir, settings.database_url, session)
-    answer = make_file(_encoded, where, ask.site.sessions.head(session), sought)
+    answer = make_file(_encoded, _journal(ask, session), ask.site.sessions.head(session), sought)
     if answer.startswith(b"["):
         reason, values = msgspec.json.decode(answer)
         raise Refused(reason, **values)
@@ -50,6 +50,31 @@ def _encoded(where: Journal, head: str, sought: Sought) -> bytes:
         return msgspec.json.encode(moment_on(reel_of(where, head), sought))
     except Refused as refused:
         return msgspec.json.encode([refused.reason, refused.values])
+
+
+def times_of_items(ask: Ask, session: int, items: frozenset[str]) -> dict[str, list[Span]]:
+    """Return when any of these items was under way, by room, on the journal's clock."""
+    answer = _known_times(_journal(ask, session), ask.site.sessions.head(session), items)
+    return msgspec.json.decode(answer, type=dict[str, list[Span]])
+
+
+@lru_cache(maxsize=8)  # a player asks for a file in many parts
+def _known_times(where: Journal, head: str, items: frozenset[str]) -> bytes:
+    return make_file(_times, where, head, items)
+
+
+def _times(where: Journal, head: str, items: frozenset[str]) -> bytes:
+    reel, times = reel_of(where, head), dict[str, list[Span]]()
+    for one in reel.contents.stretches["item"]:
+        if one.item in items:
+            ended = reel.at_of(one.last) if one.last else UNENDED
+            times.setdefault(one.room, []).append(Span(reel.at_of(one.first), ended))
+    return msgspec.json.encode(times)
+
+
+def _journal(ask: Ask, session: int) -> Journal:
+    settings = ask.site.doors.settings
+    return Journal(settings.data_dir, settings.database_url, session)
 
 
 def reel_of(where: Journal, head: str) -> Reel:

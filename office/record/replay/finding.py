@@ -44,9 +44,8 @@ def moment_on(reel: Reel, sought: Sought) -> Moment:
 def _place(sight: Sight, sought: Sought) -> tuple[int, int]:
     reel, number = sight.reel, sought.event
     if number is None and sought.typed:
-        return _at_hour(
-            reel, hour_typed(sought.typed, sittings_of(sight), _day(reel, sought)), sought
-        )
+        days = _day(reel, sought), hall_time(sought.today).date()
+        return _at_hour(reel, hour_typed(sought.typed, sittings_of(sight), *days), sought)
     if number is None:
         number = Timeline(sight, sought.room).last_result() or reel.head.number
     if not 1 <= number <= reel.head.number:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
-from urllib.parse import quote
+from urllib.parse import quote, urlencode
 
 from msgspec.structs import replace
 from sqlalchemy import select
@@ -20,7 +20,7 @@ from office.record.replay.apart import moment_for
 from office.record.replay.drawing import Drawing
 from office.record.replay.presented import may_read
 from office.record.replay.shapes import Screen, Sought, Visitor
-from office.session.recordings.shelf import Shelf
+from office.session.recordings.secrecy import open_shelf
 from office.session.visiting import held
 
 if TYPE_CHECKING:
@@ -37,6 +37,10 @@ WITH_FRAME = f"{POLICY.format(socket='')}; frame-src 'self'"
 def front(ask: Ask) -> Response:
     """Show a moment. A time that is none leaves the visitor where they were, and says why."""
     found = held(ask)
+    named = ask.query.get("screen") in (Screen.DESK, Screen.TABLET)
+    if named and not _visitor(ask, found).at_desk:  # a colleague's link
+        query = urlencode({**ask.query, "screen": Screen.HALL, "instead": "1"})
+        return ask.go(f"{found.path}/replay?{query}")
     sought, refusal = _sought(ask, found), None
     try:
         moment = moment_for(ask, found.number, sought)
@@ -50,6 +54,7 @@ def front(ask: Ask) -> Response:
         "replay/front.html",
         400 if refusal else 200,
         refusal=refusal,
+        instead="instead" in ask.query,
         delegates=_delegates(found),
         **_values(ask, found, sought, moment),
     )
@@ -125,8 +130,7 @@ def _values(ask: Ask, found: Held, sought: Sought, moment: Moment) -> dict[str, 
 def _recording(ask: Ask, found: Held, moment: Moment) -> str:
     """Return the address of the clip that holds the moment, at that second, or of its sitting's."""
     sitting = moment.picture.sitting
-    shelf = Shelf.of(ask.site.doors.settings, found.number, sitting)
-    if not sitting or not shelf.is_there:
+    if not sitting or not (shelf := open_shelf(ask, found, sitting)).is_there:
         return ""
     path, plan = f"{found.path}/recordings/{quote(sitting, safe='')}", shelf.plan()
     for clip in plan.wanted if plan else ():

@@ -5,8 +5,10 @@ from __future__ import annotations
 import re
 import unicodedata
 from contextlib import suppress
-from datetime import date, datetime, time
+from datetime import date, datetime, time, timedelta
 from typing import TYPE_CHECKING
+
+from msgspec.structs import replace
 
 from hub.clock import hall_time
 from hub.meeting.base import SECOND, Refused
@@ -22,16 +24,22 @@ LONGEST = 60
 MINUTE = 60 * SECOND
 _SECONDS = re.compile(r"\d:\d\d:([0-5]\d)")
 _BARE = re.compile(r"^(\d\d?) ?(\d\d)$")  # `1042`, `10 42`
+_MORNING = re.compile(r"(?<![\d:.,/hg-])0\d ?[:.,hg]|^0\d{3}$|(?<![a-z])(am|sa)\b", re.I)
+_DAYS_AGO = {
+    r"h[oô]m kia": 2,
+    r"(h[oô]m|s[aá]ng|chi[eề]u|t[oố]i) qua|yesterday": 1,
+    r"(h[oô]m|s[aá]ng|chi[eề]u|t[oố]i) nay|today": 0,
+}
 
 
-def hour_typed(typed: str, sittings: Sequence[Block], shown: date) -> int:
+def hour_typed(typed: str, sittings: Sequence[Block], shown: date, today: date) -> int:
     """Return the hour that is meant. Without a day, a sitting at that time wins over `shown`."""
     typed = unicodedata.normalize("NFC", typed).strip()[:LONGEST]
     with suppress(ValueError):
         if "T" in typed:  # as links write it
             exact = datetime.fromisoformat(typed)
             return _micros(exact if exact.tzinfo else exact.replace(tzinfo=HALL_ZONE))
-    when = when_in(_BARE.sub(r"\1:\2", typed))
+    when = _when(typed, today)
     days = _days(when, sittings, shown)
     # Figures that were not understood, as in `25:70 8/12`, must not pass for a day alone.
     if not days or not (when.hours or (when.day and not re.search(r"\d ?[:hg] ?\d", typed))):
@@ -39,9 +47,21 @@ def hour_typed(typed: str, sittings: Sequence[Block], shown: date) -> int:
     if not when.hours:
         return _start_of(days[0], when.part, sittings)
     clock = _clock(when, typed)
-    hours = [_micros(datetime.combine(day, clock, HALL_ZONE)) for day in days]
+    clocks = [clock]
+    if not when.part and 0 < clock.hour < NOON and not _MORNING.search(typed):
+        clocks.append(clock.replace(hour=clock.hour + NOON))  # people say `3:15` for 15:15
+    hours = [_micros(datetime.combine(day, one, HALL_ZONE)) for one in clocks for day in days]
     sat = (at for at in hours for one in sittings if one.since - MINUTE < at <= one.until)
     return next(sat, hours[0])
+
+
+def _when(typed: str, today: date) -> When:
+    when = when_in(_BARE.sub(r"\1:\2", re.sub(r"\s*:\s*", ":", typed)))
+    ago = next((days for said, days in _DAYS_AGO.items() if re.search(said, typed, re.I)), None)
+    if when.day or ago is None:
+        return when
+    day = today - timedelta(days=ago)
+    return replace(when, day=(day.day, day.month, day.year))
 
 
 def _days(when: When, sittings: Sequence[Block], shown: date) -> list[date]:

@@ -9,11 +9,12 @@ from hub.meeting.media.clips import HALF_HEIGHT, waveform
 from office.record.transcripts.said import clip_name
 from office.session.recordings.pages import Found
 from office.session.recordings.rules import film_of
-from office.session.recordings.shelf import Shelf
+from office.session.recordings.secrecy import open_shelf
 
 if TYPE_CHECKING:
     from hub.web.asking import Ask
     from office.record.transcripts.speeches import Speech
+    from office.session.recordings.shelf import Shelf
     from office.session.visiting import Held
 
 
@@ -28,7 +29,7 @@ class Player(NamedTuple):
 
 
 def player_of(ask: Ask, found: Held, speech: Speech) -> Player | None:
-    shelf = Shelf.of(ask.site.doors.settings, found.number, speech.sitting)
+    shelf = open_shelf(ask, found, speech.sitting)
     name = clip_name(speech.id)
     made = shelf.clip(name)
     if made is None or shelf.file(f"{name}.mp3") is None:

@@ -19,6 +19,7 @@ from office.kit.download import download
 from office.kit.rendering import show
 from office.kit.roles import RECORDING
 from office.session.recordings.rules import by_item, clock, file_name, film_of
+from office.session.recordings.secrecy import open_shelf
 from office.session.recordings.shelf import Shelf
 from office.session.visiting import Held, held
 
@@ -67,11 +68,12 @@ def front(ask: Ask) -> Response:
     """Show the latest sitting that was recorded, else the first one."""
     found = held(ask)
     sittings = found.meeting.sittings
-    recorded = [one for one in sittings if _shelf(ask, found, one).is_there]
+    settings = ask.site.doors.settings
+    recorded = [one for one in sittings if Shelf.of(settings, found.number, one).is_there]
     chosen = recorded[-1] if recorded else next(iter(sittings), None)
     if chosen is None:
         return show(ask, "recordings/front.html", held=found, page="recordings", found=None)
-    return _shown(ask, Found(found, sittings[chosen], _shelf(ask, found, chosen)))
+    return _shown(ask, Found(found, sittings[chosen], open_shelf(ask, found, chosen)))
 
 
 def one(ask: Ask) -> Response:
@@ -188,8 +190,4 @@ def _found(ask: Ask) -> Found:
     sitting = found.meeting.sittings.get(ask.path.get("sitting", ""))
     if sitting is None:
         raise Refused("doors.no_page")
-    return Found(found, sitting, _shelf(ask, found, sitting.id))
-
-
-def _shelf(ask: Ask, found: Held, sitting: str) -> Shelf:
-    return Shelf.of(ask.site.doors.settings, found.number, sitting)
+    return Found(found, sitting, open_shelf(ask, found, sitting.id))

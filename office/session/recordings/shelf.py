@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, TypeVar
 
 import msgspec
 from msgspec import Struct
+from msgspec.structs import replace
 
 from hub.meeting.media.clips import (
     ASKED,
@@ -32,6 +33,7 @@ class Shelf(Struct, frozen=True):
     """The folder of one recorded sitting."""
 
     folder: Path
+    only: frozenset[str] | None = None  # beside a state secret: what may be shown, without endings
 
     @classmethod
     def of(cls, settings: Settings, meeting: int, sitting: str) -> Shelf:
@@ -50,11 +52,19 @@ class Shelf(Struct, frozen=True):
 
     def plan(self) -> Plan | None:
         """Return what is made of it, once that has begun."""
-        return read(self.folder / MADE / PLAN, Plan)
+        plan = read(self.folder / MADE / PLAN, Plan)
+        if plan is None or self.only is None:
+            return plan
+        return replace(plan, wanted=tuple(one for one in plan.wanted if self._shows(one.id)))
 
     def progress(self) -> Progress | None:
         """Return how far that is."""
-        return read(self.folder / MADE / PROGRESS, Progress)
+        progress = read(self.folder / MADE / PROGRESS, Progress)
+        if progress is None or self.only is None:
+            return progress
+        films = tuple(one for one in progress.films if self._shows(one.file))
+        problems = tuple(one for one in progress.problems if self._shows(one.what))
+        return replace(progress, films=films, problems=problems)
 
     def clip(self, name: str) -> Made | None:
         """Return what is known of one clip."""
@@ -63,7 +73,10 @@ class Shelf(Struct, frozen=True):
     def file(self, name: str) -> Path | None:
         """Return a file that may be handed out, if it is there."""
         file = self.folder / MADE / name
-        return file if FILE.fullmatch(name) and file.is_file() else None
+        return file if FILE.fullmatch(name) and self._shows(name) and file.is_file() else None
+
+    def _shows(self, name: str) -> bool:
+        return self.only is None or name.partition(".")[0] in self.only
 
     def request_clips(self) -> None:
         """Ask the hub on this machine to make it, again if need be."""

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from datetime import date
 from typing import TYPE_CHECKING
 
 import pytest
@@ -17,6 +18,7 @@ from office.record.replay import reel
 from office.record.replay.drawing import Drawing
 from office.record.replay.finding import moment_on
 from office.record.replay.shapes import Screen, Sought
+from office.record.replay.typed import hour_typed
 from tests.hub.golden.journals import FOLDER, lines_of, steps
 from tests.hub.meeting.sentences import CHAIR, CLERK, START
 from tests.hub.record.records import Recorded
@@ -52,6 +54,9 @@ def past() -> Past:
     ("typed", "meant"),
     [
         *((one, "30/11 10:42:00") for one in ("10:42", "10h42", " 10 giờ 42", "10.42", "1042")),
+        ("10 : 42", "30/11 10:42:00"),
+        ("2:30 1/12", "01/12 14:30:00"),
+        ("02:30 1/12", "01/12 02:30:00"),
         ("10:42:15", "30/11 10:42:15"),
         ("10:42 1/12", "01/12 10:42:00"),
         ("3 giờ chiều", "01/12 15:00:00"),
@@ -68,7 +73,7 @@ def test_a_time_is_read_as_people_type_it(past: Past, typed: str, meant: str) ->
 @pytest.mark.parametrize(
     ("typed", "why"),
     [
-        *((one, "unreadable") for one in ("hôm qua", "25:70", "25:70 30/11", "31/11", "T")),
+        *((one, "unreadable") for one in ("hôm nọ", "25:70", "25:70 30/11", "31/11", "T")),
         ("2/12", "no_sitting"),
         ("6:00 30/11", "too_early"),
         ("0001-01-01T00:00", "too_early"),
@@ -78,6 +83,19 @@ def test_a_time_is_read_as_people_type_it(past: Past, typed: str, meant: str) ->
 def test_a_time_that_is_none_is_refused_with_its_cause(past: Past, typed: str, why: str) -> None:
     with pytest.raises(Refused, match=f"replay.{why}"):
         past.moment(typed=typed)
+
+
+@pytest.mark.parametrize(
+    ("typed", "meant"),
+    [
+        ("hôm qua 10h42", "01/12 10:42"),
+        ("10:42 hom kia", "30/11 10:42"),
+        ("3h chiều qua", "01/12 15:00"),
+    ],
+)
+def test_yesterday_is_counted_from_today(typed: str, meant: str) -> None:
+    hour = hour_typed(typed, (), shown=date(2026, 11, 29), today=date(2026, 12, 2))
+    assert f"{hall_time(hour):%d/%m %H:%M}" == meant
 
 
 def test_between_two_events_the_clock_stands_at_the_time_that_was_asked(past: Past) -> None:

@@ -134,7 +134,11 @@ def test_the_page_says_what_is_wrong_and_only_its_frame_may_be_framed(office: Se
     assert all(one.endswith(f"{REPLAY}/presented/") for one in policy["connect-src"].split())
     assert "/static/chair_console/main-" in frame.text
     assert "screen=desk" not in admin.open(REPLAY).text
-    for path in ("", "/step", "/screen"):
+    shared = admin.browser.get(f"{REPLAY}?event=4&screen=tablet", follow_redirects=True)
+    assert ">Event 4<" in shared.text
+    assert text("en", "replay.hall_instead") in html.unescape(shared.text)
+    assert "screen=tablet" not in shared.text
+    for path in ("/step", "/screen"):
         assert admin.open(f"{REPLAY}{path}?screen=tablet").is_client_error
         assert text("en", "doors.not_allowed") in html.unescape(admin.page)
 

@@ -13,7 +13,9 @@ from typing import TYPE_CHECKING
 import pytest
 
 from hub.auth.audit import Act
+from office.documents.tables import paper_items
 from tests.media.clips.tones import heard
+from tests.office.documents.papers import papers_in
 from tests.office.secretariat import ONE
 from tests.office.session.recordings.recorded import (
     FIRST,
@@ -81,6 +83,28 @@ def test_a_hub_cuts_what_was_recorded_and_the_page_plays_it(office: Secretariat)
     clerk.open(f"{B1}?play={first}")
     assert "stage-" in clerk.page
     assert "webm#t=1.0" in clerk.page
+
+
+def test_no_file_that_holds_a_secret_item_is_listed_or_served(office: Secretariat) -> None:
+    recording = recorded(office.hub, held(office.hub))
+    assert make(office).returncode == 0
+    first, second, vote = clips(recording)
+    [film] = (one.name for one in recording.made.glob("stage-*.webm"))
+    files = [f"{first}.mp3", f"{second}.opus", f"{vote}.mp3", "floor.opus", film]
+    with papers_in(office.hub.data) as papers:
+        office.hub.start()
+        clerk = office.visitor("C1")
+        # The vote's clip begins during item 2; the film ends before item 3; item 1 never began.
+        for item, served in (("2", []), ("3", [*files[:2], film]), ("1", files)):
+            with papers.change() as c:
+                mark = c.insert(paper_items, session=1, item=item)
+            assert [one for one in files if clerk.browser.get(f"{B1}/{one}").is_success] == served
+            clerk.open(f"{B1}?play={first}")
+            assert [one for one in files if one in clerk.page] == served
+            assert ("state secret" in clerk.page) == (served != files)
+            assert ("Nguyễn Văn A5" in clerk.page) == bool(served)
+            with papers.change() as c:
+                c.delete(paper_items, mark)
 
 
 def test_any_part_of_a_file_is_served_and_only_what_is_kept_is_noted(
