@@ -104,7 +104,7 @@ function renewDraft(fresh) {
 async function follow() {
   const mark = document.hidden ? null : await fetched(desk.dataset.progress);
   const before = choices;
-  const fresh = mark && mark !== part("draft").dataset.mark && (await page({ line: chosen }));
+  const fresh = mark && mark !== part("draft").dataset.mark ? await page({ line: chosen }) : null;
   if (fresh?.getElementById("draft")) {
     renewDraft(fresh.getElementById("draft"));
     for (const selector of ["#made-from", "#notes", "#more", "#jump", ".next"]) renew(selector, fresh);

@@ -33,6 +33,9 @@ def test_typing_goes_on_while_the_draft_changes(office, chromium):
         page.get_by_role("heading", name="Nhật ký mục 2").wait_for()
         page.get_by_text("Sửa dòng này").click()
         page.get_by_label("Nội dung", exact=True).fill("Đại biểu hỏi về đất đai.")
+        with page.expect_response("**/progress") as idle:  # a look that finds nothing new
+            page.clock.fast_forward(20_000)
+        idle.value.finished()
         colleague.follow(write(colleague, "venue", "Địa điểm: Nhà hát."))
         page.clock.fast_forward(20_000)
         page.locator("#draft").get_by_text("Nhà hát").wait_for()
