@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from hub.meeting.state.question_state import QuestionStage
 from office.record.annexes.contents import Section, Subject, numbered
+from office.record.drafting.floor import respondent
 
 if TYPE_CHECKING:
     from hub.record.question_shapes import PromiseRecord, QuestionRecord
@@ -29,7 +30,7 @@ def questioning(told: Telling) -> Subject | None:
         told.data("chat-van", "questions", QUESTIONS, questions),
         told.data("loi-hua", "promises", PROMISES, promises),
     )
-    asked = told.table(QUESTIONS, questions, (12, 32, 35, 60, 26))
+    asked = told.table(QUESTIONS, questions, (12, 28, 35, 64, 26))
     promised = told.table(PROMISES, promises, (12, 42, 86, 25))
     tables = zip(data, (asked, promised), strict=True)
     sections = tuple(Section(one.title, (table,)) for one, table in tables if one.rows)
@@ -43,7 +44,7 @@ def _day(iso: str) -> str:
 
 
 def _respondent(told: Telling, one: QuestionRecord) -> str:
-    return ", ".join(filter(None, (told.name(one.to), one.office)))
+    return respondent(told.name(one.to), one)
 
 
 def _question(told: Telling, one: QuestionRecord) -> Row:

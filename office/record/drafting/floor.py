@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from msgspec.structs import replace
 
 from hub.meeting.base import HALL
-from hub.meeting.state.question_state import QuestionStage
+from hub.meeting.state.question_state import OfficeHolder, QuestionStage
 from office.kit.written import calendar, length
 from office.record.drafting.lines import Line, listed, sentence, unstopped
 
@@ -51,6 +51,13 @@ def who(account: Account, wording: Wording, person: str) -> str:
     return f"{name} ({group.partition(' - ')[0]})" if group else name
 
 
+def respondent(name: str, question: QuestionRecord) -> str:
+    """Return who is questioned, with office and body: "Giám đốc" alone names nobody."""
+    holder = OfficeHolder(person=question.to, office=question.office, body=question.body)
+    post = (holder.in_one or f"{holder.office} {holder.body}").strip()
+    return f"{name} ({post})" if post else name
+
+
 def _speech(account: Account, wording: Wording, speech: SpeechRecord) -> Line:
     spoken = speech.spoken_ms
     room = next(one.name for one in account.export.rooms if one.id == speech.room)
@@ -70,7 +77,7 @@ def _question(account: Account, wording: Wording, question: QuestionRecord) -> I
     """A question stands below the speech in which it was asked, or where it was handed in."""
     asked = [int(one.id) for one in account.export.speeches if one.request in question.asked]
     events = (*asked[:1], int(question.id))
-    to = ", ".join(filter(None, (account.name_of(question.to), question.office)))
+    to = respondent(account.name_of(question.to), question)
     named = {"who": who(account, wording, question.person), "to": to}
     words = question.text.strip() or question.topic.strip()
     block = "question_written" if not asked else "question" if words else "questioned"

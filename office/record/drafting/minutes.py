@@ -35,7 +35,7 @@ def draft(
         *votes.lines(account, wording),
         *sittings.interruptions(account, wording),
     ]
-    lines, begun = list(_heading(account, wording, held)), set[str]()
+    lines, begun = list(_heading(account, wording, held)), dict[str, bool]()
     for sitting, own in zip(held, _by_sitting(account, held, business), strict=True):
         lines += sittings.opening(account, wording, sitting)
         lines += _business(account, wording, sitting, own, begun)
@@ -76,13 +76,17 @@ def _by_sitting(account: Account, held: list[SittingRecord], lines: list[Line]) 
 
 
 def _business(
-    account: Account, wording: Wording, sitting: SittingRecord, own: list[Line], begun: set[str]
+    account: Account,
+    wording: Wording,
+    sitting: SittingRecord,
+    own: list[Line],
+    begun: dict[str, bool],
 ) -> Iterator[Line]:
-    """Keep an item's lines together, though the groups' rooms work side by side."""
-    steps: dict[str, list[Happening]] = defaultdict(list)
-    for one in account.happenings:
-        if one.sitting == sitting.id and one.name in ("ItemStarted", "ItemFinished"):
-            steps[one.item].append(one)
+    """Keep an item's lines together, though the groups' rooms work side by side.
+
+    `begun` holds the items that have a heading so far, and whether each was also taken up.
+    """
+    steps = _steps(account, sitting)
     order = {item: found[0].number for item, found in steps.items() if _was_begun(account, item)}
     parts: dict[tuple[int, str], list[Line]] = {(at, item): [] for item, at in order.items()}
     for line in sorted(own, key=lambda line: line.events[0]):
@@ -90,11 +94,23 @@ def _business(
         parts.setdefault((first, line.item), []).append(line)
     for (number, item), lines in sorted(parts.items(), key=lambda part: part[0]):
         if item in account.items:
-            own_steps, again = steps[item], item in begun
-            yield _title(account, wording, account.items[item], number, sitting.id * again)
-            yield from _taken_up(account, wording, account.items[item], own_steps, again=again)
-            begun.add(item)
+            found, again = account.items[item], begun.get(item, False)
+            taken = again or (bool(steps[item]) and _was_begun(account, item))
+            block = "item_again" if again else "item" if taken else "item_ahead"
+            key = f"item:{item}:{sitting.id}" if item in begun else f"item:{item}"
+            text = _title(account, wording, found, block)
+            yield Line(key=key, text=text, events=(number,), style=Style.HEADING, item=item)
+            yield from _taken_up(account, wording, found, steps[item], again=again)
+            begun[item] = taken
         yield from lines
+
+
+def _steps(account: Account, sitting: SittingRecord) -> dict[str, list[Happening]]:
+    steps: dict[str, list[Happening]] = defaultdict(list)
+    for one in account.happenings:
+        if one.sitting == sitting.id and one.name in ("ItemStarted", "ItemFinished"):
+            steps[one.item].append(one)
+    return steps
 
 
 def _was_begun(account: Account, item: str) -> bool:
@@ -103,13 +119,9 @@ def _was_begun(account: Account, item: str) -> bool:
     return found is not None and found.started_at is not None
 
 
-def _title(account: Account, wording: Wording, item: ItemRecord, number: int, again: str) -> Line:
+def _title(account: Account, wording: Wording, item: ItemRecord, block: str) -> str:
     title = wording.word("record.secret_item") if item.id in account.secret else item.title
-    text = wording.block(
-        "item_again" if again else "item", place=account.places[item.id], title=title
-    )
-    key = ":".join(filter(None, ("item", item.id, again)))
-    return Line(key=key, text=text, events=(number,), style=Style.HEADING, item=item.id)
+    return wording.block(block, place=account.places[item.id], title=title)
 
 
 def _taken_up(

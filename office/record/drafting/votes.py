@@ -90,7 +90,8 @@ def _counts(wording: Wording, tally: TallyRecord, frozen: FrozenRecord) -> str:
 
 def _sheet(wording: Wording, sheet: SheetRecord) -> Iterator[str]:
     papers = {name: getattr(sheet, name) for name in ("issued", "returned", "valid", "invalid")}
-    yield wording.block("sheet", base=sheet.percent_of, **papers)
+    base = wording.word(f"record.base_{sheet.percent_base}", count=sheet.percent_of)
+    yield wording.block("sheet", base=base, **papers)
     posts = {part.id: part.name for part in sheet.parts}
     for one in sheet.lines:
         shares = one.percent or {}

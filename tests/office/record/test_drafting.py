@@ -22,6 +22,7 @@ from hub.record.proof import Proven
 from hub.record.replay import replay
 from office.record.account import Part
 from office.record.drafting import Said, Wording, draft
+from office.record.drafting.floor import respondent
 from office.record.telling import Teller
 from tests.hub.golden.journals import FOLDER, lines_of
 from tests.hub.meeting.sentences import CHAIR, CLERK
@@ -168,3 +169,21 @@ def test_every_line_of_any_journal_has_one_key_and_its_events(
         0 < min(line.events) <= max(line.events) <= account.export.head.number for line in lines
     )
     assert {line.speech for line in lines} - {""} == {one.id for one in account.export.speeches}
+
+
+def test_an_amendment_sent_ahead_does_not_begin_its_item() -> None:
+    record = Recorded()
+    record.opened()
+    record.ask(CLERK, ProposeAmendment(item="2", text="Bỏ Điều 4", person="A9"))
+    assert "Liên quan đến mục 2: Thảo luận\n" in worded(account_of(record))
+    record.ask(CHAIR, CloseSitting(sitting="B1"))
+    record.opened("B2")
+    record.ask(CHAIR, StartItem(item="2"))
+    assert "\n2. Thảo luận\nBắt đầu lúc" in worded(account_of(record))
+
+
+def test_who_is_questioned_is_named_with_office_and_body() -> None:
+    accounts = (golden_account(path, Part.OPEN) for path in GOLDEN)
+    account = next(one for one in accounts if one.export.questions)
+    asked = msgspec.structs.replace(account.export.questions[0], office="Giám đốc", body="Sở Y tế")
+    assert respondent("Lê Ý", asked) == "Lê Ý (Giám đốc Sở Y tế)"
