@@ -69,4 +69,4 @@ def test_the_shell_folds_at_double_size_and_is_not_printed(
     assert not re.search("Việc|Nghị Trường|Bản giấy", printed)
     page.get_by_role("link", name="Mọi việc").click()
     page.get_by_role("link", name="Xem lại kỳ họp").click()
-    page.wait_for_url(f"**{ONE}/recordings**")
+    page.wait_for_url(f"**{ONE}/replay**")

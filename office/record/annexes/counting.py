@@ -83,4 +83,6 @@ def _public(told: Telling, vote: VoteRecord) -> Iterator[Row]:
         )
     if vote.sheet:
         yield (vote.title.upper(), "", "")
-    yield from ((name, "; ".join(counts), outcome) for (name, outcome), counts in lines.items())
+    # A long table is cut to one page, so whoever has an outcome comes first.
+    for (name, outcome), counts in sorted(lines.items(), key=lambda line: not line[0][1]):
+        yield name, "; ".join(counts), outcome
