@@ -11,6 +11,8 @@ from sqlalchemy import select
 from hub.meeting.base import Refused
 from office.kit.derived_columns import keys_of
 from office.kit.notices import notify
+from office.kit.notices.inbox import mark_read
+from office.kit.notices.tables import notice
 from office.kit.registry import slices
 from office.official.document import Signer
 from office.outgoing.sending import add_recipients, addressees
@@ -40,6 +42,7 @@ class State(StrEnum):
 STANDING = (State.SIGNING, State.SIGNED, State.NUMBERED, State.ISSUED)
 UNISSUED = (State.SIGNING, State.SIGNED, State.ENTERED, State.NUMBERED)
 IN_BOOK = (State.NUMBERED, State.ISSUED, State.ANNULLED)
+TURN = "signing.notice_turn"
 
 
 class Submission(Struct, frozen=True, kw_only=True):
@@ -106,14 +109,24 @@ def add_signature(c: Change, paper: int, field: str, before: str, after: str) ->
 
 
 def _tell_next_signer(c: Change, paper: int, title: str) -> None:
+    _end_turn(c, paper)
     signer, link = next_signer(c.connection, paper), f"/office/signing/{paper}"
     if signer and signer.person:
-        notify(c.connection, signer.person, "signing.notice_turn", c.now, link=link, title=title)
+        notify(c.connection, signer.person, TURN, c.now, link=link, title=title)
+
+
+def _end_turn(c: Change, paper: int) -> None:
+    """Let no unread notice or mail ask for a signature that is given or no longer wanted."""
+    asking = select(notice).filter_by(key=TURN, link=f"/office/signing/{paper}", read_at=None)
+    theirs = notice.c.person.in_(select(signers.c.person).filter_by(outgoing=paper))
+    for one in c.connection.execute(asking.where(theirs)).all():
+        mark_read(c.connection, one.person, one.id, one.id, c.now)
 
 
 def give_back(c: Change, paper: int, reason: str) -> None:
     _in_state(c, paper, State.SIGNING, State.SIGNED, State.ENTERED)
     c.update(outgoing, paper, state=State.RETURNED, reason=_needed(reason))
+    _end_turn(c, paper)
 
 
 def issue(c: Change, paper: int, allotment: Allotment, sealed: str | None) -> None:
@@ -126,6 +139,7 @@ def number_on_paper(c: Change, paper: int, allotment: Allotment) -> None:
     """Take the number of a submitted paper that was signed in ink, to be written on it."""
     row = _in_state(c, paper, State.SIGNING, State.SIGNED)
     amend(c, row, state=State.NUMBERED, by_hand=True, **_taken(c, row, allotment))
+    _end_turn(c, paper)
 
 
 def issue_scan(c: Change, paper: int, scan: str) -> None:

@@ -88,6 +88,7 @@ def _strip(connection: Connection, ask: Ask, seen: ColumnElement[bool]) -> dict[
     return {
         "signed": bool(signed),
         "ready": sum(row[2] for row in signed or found),
+        "entered": sum(row[2] for row in found if row not in signed) if signed else 0,
         "first": min((row[3] for row in found), default=0),
         "numbers": [next_number(connection, it, today).notation for it in named[:NAMED_SERIES]],
         "doubt": next(filter(None, doubts), None),

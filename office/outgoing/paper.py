@@ -24,6 +24,7 @@ from office.kit.written import id_in, iso_day
 from office.outgoing import flow
 from office.outgoing.flow import State
 from office.outgoing.reading import asked_paper, heading_of, hidden, is_entered, lines_of
+from office.outgoing.recalling import recall
 from office.outgoing.sending import (
     Delivery,
     add_recipients,
@@ -138,7 +139,7 @@ STEPS: dict[str, Callable[[Change, Ask, Row[Any]], None]] = {
 
 def annul(ask: Ask) -> Response:
     row, about = _asked(ask)
-    return ask_first(ask, "outgoing.annul", about, lambda c, why: flow.annul(c, row.id, why))
+    return ask_first(ask, "outgoing.annul", about, lambda c, why: recall(c, row, why))
 
 
 def withdraw(ask: Ask) -> Response:

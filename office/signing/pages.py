@@ -11,12 +11,13 @@ from hub.meeting.base import Refused
 from office.kit.apart import apart
 from office.kit.changes import change
 from office.kit.download import download, make_file
-from office.kit.files.content import send_file
+from office.kit.files.content import digest_of, send_file
 from office.kit.notices import notify
 from office.outgoing.flow import State, give_back
+from office.outgoing.sending import Delivery, with_delivery
 from office.outgoing.tables import outgoing
 from office.signing.checking import check_pdf
-from office.signing.papers import on_their_way, paper_of, papers
+from office.signing.papers import ISSUERS, on_their_way, paper_of, papers
 from office.signing.report import Report
 from office.signing.viewing import Layout, layout_of, signed_page
 from office.signing.visiting import page, page_with_token, signing_of
@@ -27,6 +28,7 @@ if TYPE_CHECKING:
 
     from hub.settings import Settings
     from hub.web.asking import Ask
+    from office.signing.papers import Paper
 
 RECENT = 20
 REASON = 1000
@@ -34,7 +36,15 @@ REASON = 1000
 
 def every(ask: Ask) -> Response:
     issued = papers(ask, outgoing.c.state == State.ISSUED, most=RECENT)[::-1]
-    return page(ask, "list", waiting=on_their_way(ask), issued=issued)
+    return page(ask, "list", waiting=on_their_way(ask), issued=issued, unsent=_unsent(ask, issued))
+
+
+def _unsent(ask: Ask, among: list[Paper]) -> list[int]:
+    """Return the issued papers that the visitor has yet to send, the oldest first."""
+    ids = [one.row.id for one in among if one.roles & ISSUERS]
+    found = select(outgoing.c.id).where(outgoing.c.id.in_(ids), with_delivery(Delivery.UNSENT))
+    with ask.site.office.connect() as connection:
+        return sorted(connection.scalars(found))
 
 
 def count(ask: Ask) -> int:
@@ -48,7 +58,9 @@ def one(ask: Ask) -> Response:
         edition = connection.scalar(earlier.where(outgoing.c.subject == paper.row.subject))
     layout = None if paper.row.by_hand else _layout(ask.site.doors.settings, paper.row.pdf)
     shown = page_with_token if paper.may_sign or paper.may_issue else page
-    return shown(ask, "paper", paper=paper, edition=edition, layout=layout)
+    others = [it for it in on_their_way(ask) if it.may_sign or it.may_issue]
+    after = {"following": next(iter(others), None), "unsent": _unsent(ask, [paper])}
+    return shown(ask, "paper", paper=paper, edition=edition, layout=layout, **after)
 
 
 @lru_cache(maxsize=64)
@@ -97,4 +109,7 @@ def check_any(ask: Ask) -> Response:
 
 def _checked(ask: Ask, name: str, pdf: bytes) -> Response:
     report = apart(Report, check_pdf, pdf, ask.site.doors.settings)
-    return page(ask, "check", report=report, name=name)
+    own = select(outgoing.c.notation).filter_by(pdf=digest_of([pdf]), by_hand=False)
+    with ask.site.office.connect() as connection:
+        annulled = connection.scalar(own.filter_by(state=State.ANNULLED))
+    return page(ask, "check", report=report, name=name, annulled=annulled)

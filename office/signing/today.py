@@ -22,4 +22,5 @@ def today(ask: Ask) -> Iterator[Todo]:
                 detail=found[0].row.title + (" …" if found[1:] else ""),
                 path=PATH if found[1:] else found[0].path,
                 act=say(f"signing.open_{step}"),
+                urgent=step == "sign",  # nobody else can do it, and the clerk waits
             )

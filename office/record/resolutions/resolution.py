@@ -140,6 +140,17 @@ class Resolution:
     def may_be_submitted(self) -> bool:
         return self.stage in ("ready", "returned")
 
+    @property
+    def unmended(self) -> bool:
+        """Whether it came back and would be submitted word for word as it was."""
+        if self.stage != "returned" or self._kept("state") != State.RETURNED:
+            return False
+        was = self._kept("locked")
+        if not was or self._kept("submitted_on") != self.decided.basis:
+            return False
+        before = convert(was, Official)
+        return before == self.official(before.made_at)
+
     def official(self, now: int = 0) -> Official:
         """Return the paper: as it was submitted while it is locked, else as it would be."""
         if self.locked and self._kept("locked"):

@@ -20,6 +20,7 @@ from office.kit.jobs import Job, JobKind, Outcome, enqueue
 from office.kit.jobs.queue import queue_time
 from office.kit.search.index import index
 from office.official.files import official_docx, official_pdf
+from office.outgoing import flow
 from office.outgoing.flow import Submission, submit
 from office.outgoing.series import NORMATIVE, RESOLUTION
 from office.record.resolutions import sources
@@ -111,6 +112,8 @@ def _file(job: Job) -> None:
         job.require_lease(c.connection)
         rows = rows_where(c.connection, resolutions.c.id == job.args["resolution"])
         if not rows or not rows[0].pdf:  # it has been forgotten as a secret
+            return
+        if rows[0].state != flow.State.ISSUED:  # annulled before it was filed
             return
         document = rows[0].document or _add_document(c, rows[0])
         first = select(versions.c.id).filter_by(document=document, number=1)

@@ -35,8 +35,9 @@ def today(ask: Ask) -> Iterator[Todo]:
         own = partial(Todo, path=path_of(row.session, row.item), act=act)
         if row.state in STANDING and row.submitted_on != row.basis:
             yield own(title=say("resolutions.fell"), detail=row.title, urgent=True)
-        elif row.basis and row.state == State.RETURNED:
-            yield own(title=say("resolutions.todo_returned", title=row.title), detail=row.reason)
+        elif row.basis and row.state in (State.RETURNED, State.ANNULLED):
+            title = say(f"resolutions.todo_{row.state}", title=row.title)
+            yield own(title=title, detail=row.reason)
         elif row.basis and row.state not in STANDING:
             waiting += 1
     if waiting and session:

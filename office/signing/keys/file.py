@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from datetime import UTC, datetime, timedelta
 from functools import cached_property
 from typing import TYPE_CHECKING
@@ -21,6 +22,7 @@ if TYPE_CHECKING:
     from cryptography.hazmat.primitives.asymmetric.types import PrivateKeyTypes
 
 NAME_BYTES = 64  # X.509 has no room for more
+PKCS12_START = re.compile(rb"\x30.{1,5}\x02\x01\x03", re.DOTALL)  # a sequence, then version 3
 SIGNS_ONLY = x509.KeyUsage(True, True, False, False, False, False, False, False, False)
 
 
@@ -47,7 +49,8 @@ class FileKey(Struct, frozen=True, dict=True):
         try:
             found = pkcs12.load_key_and_certificates(self.content, self.password.encode() or None)
         except (ValueError, UnsupportedAlgorithm):
-            raise Refused("signing.file_locked") from None
+            is_key_file = PKCS12_START.match(self.content)
+            raise Refused("signing.file_locked" if is_key_file else "signing.file_other") from None
         key, own, others = found
         if key is None or own is None:
             raise Refused("signing.file_without_key")

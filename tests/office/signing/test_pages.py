@@ -8,7 +8,7 @@ from hub.clock import hall_time
 from hub.meeting.people import Role
 from office.kit.changes import change
 from office.kit.notices.tables import notice
-from office.outgoing.flow import issue
+from office.outgoing.flow import annul, issue
 from office.outgoing.series import next_number
 from office.record.minutes.tables import editions
 from office.signing.checking import check_pdf
@@ -157,6 +157,34 @@ def test_papers_of_other_sessions_and_state_secrets_stay_hidden(bureau):
     for paper in (other, secret, "x"):
         assert bureau.chair.browser.get(f"/office/signing/{paper}/pdf").status_code == 400
     assert bureau.secretary.browser.get(f"/office/signing/{other}/pdf").status_code == 200
+
+
+@only_once
+def test_each_step_leads_to_the_next_and_leaves_no_unread_notice(bureau, authority):
+    first, second, chair = bureau.submit(CHAIR), bureau.submit(CHAIR), bureau.chair
+    chair.open(path := f"/office/signing/{first}/return")
+    chair.follow(chair.send(path, reason="Thiếu"))
+    assert f'class="key gold" href="/office/signing/{second}"' in chair.page
+    with_file(chair, SIGN, authority.file("chair"))
+    chair.open("/office/signing")
+    assert "Không còn văn bản nào chờ ông/bà" in chair.text()
+    with bureau.office.connect() as connection:
+        assert not connection.execute(select(notice).filter_by(person=HA, read_at=None)).all()
+
+
+@only_once
+def test_an_issued_paper_asks_to_be_sent_and_an_annulled_one_is_not_called_valid(bureau, authority):
+    paper, clerk = bureau.submit(recipients=("Chính phủ",)), bureau.clerk
+    with_file(clerk, ISSUE, authority.file("seal"))
+    for path in ("/office/signing", f"/office/signing/{paper}"):
+        clerk.open(path)
+        assert f'class="key gold" href="/office/outgoing/{paper}"' in clerk.page
+    with change(bureau.office, By("C1", ""), bureau.house.now) as c:
+        annul(c, paper, "Ký nhầm")
+    clerk.open(path := "/office/signing/check")
+    clerk.hand_in(path, "cũ.pdf", bureau.pdf(paper))
+    assert "số 01/BB-HĐND đã bị hủy" in clerk.text()
+    assert "Chữ ký hợp lệ" not in clerk.text()
 
 
 @only_once

@@ -78,7 +78,7 @@ def test_an_unfit_certificate_is_refused_without_asking_any_server(name, why, au
 
 def test_a_wrong_password_file_or_field_is_named(authority, trusting):
     assert refusal_of(FileKey(authority.file("chair"), "sai"), trusting) == "file_locked"
-    assert refusal_of(FileKey(b"no key", PASSWORD), trusting) == "file_locked"
+    assert refusal_of(FileKey(b"no key", PASSWORD), trusting) == "file_other"
     assert refusal_of(authority.key("secretary"), trusting, SECRETARY) == "no_field"
     assert PASSWORD not in repr(authority.key("chair"))
 

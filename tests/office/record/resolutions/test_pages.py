@@ -75,6 +75,7 @@ def _submits(papers, secretary):
         flow.give_back(c, paper.id, "Thiếu căn cứ")
     assert "Thiếu căn cứ" in settled(secretary, "/office")
     assert "Returned: Thiếu căn cứ" in settled(secretary, page_of("aid"))
+    assert "Submit it unchanged" in secretary.text()
     assert council.submit(secretary, "aid") == SIGNING
 
 
@@ -150,6 +151,19 @@ def test_issued_ones_are_filed_related_found_and_forgotten(office, papers, secre
     assert staff.notation not in _searched(secretary, "giao bien che")
     assert staff.notation not in settled(secretary, "/office/resolutions")
     assert council.paper_of(papers, "staff")._asdict().items() >= {"pdf": None, "number": 2}.items()
+
+
+def test_an_annulled_number_leaves_the_dossier_and_asks_to_be_submitted_again(papers, secretary):
+    settled(secretary)
+    assert council.submit(secretary, "roads") == SIGNING
+    roads, filed = council.issue(papers, "roads"), shelved(documents.c.kind == "resolution")
+    wait_until(lambda: [one.state for one in found(papers, filed)] == ["issued"], PATIENCE)
+    secretary.open(path := f"/office/outgoing/{roads.id}/annul")
+    assert secretary.send(path, reason="Ký nhầm bản.").status_code == 303
+    [version] = found(papers, filed)
+    assert (version.state, "Ký nhầm bản" in version.withdrawn_because) == ("withdrawn", True)
+    assert "Number annulled, to be submitted again" in settled(secretary)
+    assert "Number annulled, submit again" in settled(secretary, "/office")
 
 
 def _is_filed(papers, roads):
