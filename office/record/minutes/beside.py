@@ -6,10 +6,11 @@ import re
 from functools import partial
 from typing import TYPE_CHECKING, NamedTuple
 
-from hub.catalogue import catalogue, text
+from hub.catalogue import text
 from office.documents.compare.rules import marked_words
 from office.kit.written import length
 from office.record.account import in_the_hall
+from office.record.event_names import key_of_event
 
 if TYPE_CHECKING:
     from office.record.account import Account, Happening
@@ -76,6 +77,5 @@ def told(account: Account, one: Happening, language: str) -> str:
         return say(verdict, count=vote.tally.in_favour)
     if one.name == "VoteOpened" and vote and vote.frozen:
         return say("minutes.vote_opened_for", count=vote.frozen.total)
-    key = f"minutes.event{re.sub('(?=[A-Z])', '_', one.name).lower()}"
-    known = key if key in catalogue(language) else "minutes.other_event"
-    return say(known, place=account.places.get(one.item, "")).strip()
+    key = key_of_event(one.name, "minutes.other_event", own="minutes")
+    return say(key, place=account.places.get(one.item, ""), count=1).strip()

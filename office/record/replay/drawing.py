@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-import re
 from typing import TYPE_CHECKING
 from urllib.parse import urlencode
 
-from hub.catalogue import catalogue, text
+from hub.catalogue import text
 from hub.clock import hall_time
 from hub.meeting.base import HALL, SECOND
 from office.kit.written import weekday
+from office.record.event_names import key_of_event
 from office.record.replay.shapes import Screen
 
 if TYPE_CHECKING:
@@ -50,11 +50,7 @@ class Drawing:
     def label(self, line: Line) -> str:
         """Return an event's own name, or that of its subject."""
         subject, name = line.kind.split()
-        own = f"replay.event_{re.sub('(?<!^)(?=[A-Z])', '_', name).lower()}"
-        known = catalogue(self._language)
-        key = next(
-            one for one in (own, f"replay.of_{subject}", "replay.of_sitting") if one in known
-        )
+        key = key_of_event(name, f"replay.of_{subject}", "replay.of_sitting")
         return text(self._language, key, count=line.count)
 
     def current(self) -> int:
