@@ -73,6 +73,7 @@ function Over({ f }: { f: Facts }): JSX.Element {
       <Head kind={[closed ? "desk.session_closed" : "desk.all_sittings_over"]} title={shortName(f.session?.name ?? "")} />
       <div class="quiet">
         <Figure label={say("desk.sittings_held")} figure={String(done)} rest={`/${f.session?.order.length ?? 0}`} note={say("desk.votes_declared", { count: f.votes?.order.length ?? 0 })} />
+        <a class="key" href="/office" target="_blank" rel="noopener">{say("desk.to_office")}</a>
       </div>
     </>
   );

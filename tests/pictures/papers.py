@@ -8,7 +8,6 @@ from typing import TYPE_CHECKING
 from sqlalchemy import select
 
 from hub.auth.doors import Door
-from office.documents.intake.demo.making import MAKE
 from office.documents.tables import renditions
 from office.kit.jobs.tables import ACTIVE, jobs
 from tests.office.documents.papers import papers_in
@@ -30,6 +29,10 @@ OFFICE = {
     "office-documents": "{session}/documents/items/i41",
     "office-compare": "/office/documents/compare/2",
     "office-intake": "{session}/documents/intake",
+    "office-minutes": "{session}/minutes",
+    "office-resolutions": "{session}/resolutions",
+    "office-register": "/office/outgoing",
+    "office-replay": "{session}/replay",
 }
 NOTE = {"vi": "Hỏi lại Sở Tài chính về nguồn vốn", "en": "Ask where the money comes from"}
 LOADED = "[...document.images].every((one) => one.complete || one.loading === 'lazy')"
@@ -55,7 +58,7 @@ async def _made(data: Path) -> None:
 
 
 def _in_the_making(office: Engine) -> bool:
-    making = select(jobs.c.id).where(jobs.c.kind == MAKE.name, jobs.c.state.in_(ACTIVE))
+    making = select(jobs.c.id).where(jobs.c.periodic.is_(None), jobs.c.state.in_(ACTIVE))
     working = select(renditions.c.id).filter_by(state="working")
     with office.connect() as connection:
         return connection.execute(making.union(working)).first() is not None
