@@ -15,6 +15,7 @@ from db.engine import reading_engine
 from hub.meeting.base import Refused
 from hub.meeting.media.clips import Span
 from hub.record.replay import Misfit
+from office.kit.apart import apart
 from office.kit.makers import make_file
 from office.record.replay.finding import moment_on
 from office.record.replay.reel import Reel
@@ -38,18 +39,11 @@ class Journal(NamedTuple):
 
 def moment_for(ask: Ask, session: int, sought: Sought) -> Moment:
     """Return a moment for a page, which has found out what its visitor is in that session."""
-    answer = make_file(_encoded, _journal(ask, session), ask.site.sessions.head(session), sought)
-    if answer.startswith(b"["):
-        reason, values = msgspec.json.decode(answer)
-        raise Refused(reason, **values)
-    return msgspec.json.decode(answer, type=Moment)
+    return apart(Moment, _moment, _journal(ask, session), ask.site.sessions.head(session), sought)
 
 
-def _encoded(where: Journal, head: str, sought: Sought) -> bytes:
-    try:
-        return msgspec.json.encode(moment_on(reel_of(where, head), sought))
-    except Refused as refused:
-        return msgspec.json.encode([refused.reason, refused.values])
+def _moment(where: Journal, head: str, sought: Sought) -> Moment:
+    return moment_on(reel_of(where, head), sought)
 
 
 def times_of_items(ask: Ask, session: int, items: frozenset[str]) -> dict[str, list[Span]]:
