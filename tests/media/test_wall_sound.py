@@ -111,6 +111,7 @@ async def test_before_a_sitting_one_touch_rings_the_loudspeaker(hall: Hall) -> N
         await wall.page.get_by_text("trình duyệt đã cho phát").wait_for()
         await chair.ask(OpenSitting(sitting=SITTING))
         await wall.shows("[data-scene=welcome]")
+        await wall.says(state="plays")  # a wall reports only changes
         wall.states.clear()
         await until(lambda: said_while_killed(hall, wall), PATIENCE)
         await wall.says(state="plays")

@@ -12,9 +12,9 @@ import pytest
 from hub.app.making import enrol
 from hub.auth.audit import Act
 from office.documents.dossiers.bundle.keeping import kept_bundles
-from office.kit.jobs.worker import Worker
 from office.record.archive.slice import SLICE
 from tests.hub.cli.typed import done
+from tests.office.documents.dossiers.sittings import work_off
 from tests.office.documents.papers import papers_in
 from tests.office.record.archive.issued import mark_secret
 from tests.office.record.archive.sessions import Held, stored, verified
@@ -40,7 +40,8 @@ def opened(office: Secretariat) -> None:
 def work(office: Secretariat) -> list[str]:
     """Run the archive's jobs and return the ZIPs that are kept."""
     with papers_in(office.hub.data) as papers:
-        Worker(papers.office, papers.settings, SLICE.jobs).run_due()
+        for kind in SLICE.jobs:
+            work_off(papers, kind)
         return kept_bundles(papers.settings)
 
 
