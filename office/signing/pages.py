@@ -11,7 +11,7 @@ from hub.meeting.base import Refused
 from office.kit.apart import apart
 from office.kit.changes import change
 from office.kit.download import download, make_file
-from office.kit.files.content import digest_of, send_file
+from office.kit.files.content import digest_of, read_kept, send_file
 from office.kit.notices import notify
 from office.outgoing.flow import State, give_back
 from office.outgoing.sending import Delivery, with_delivery
@@ -21,7 +21,6 @@ from office.signing.papers import ISSUERS, on_their_way, paper_of, papers
 from office.signing.report import Report
 from office.signing.viewing import Layout, layout_of, signed_page
 from office.signing.visiting import page, page_with_token, signing_of
-from office.signing.work import read_kept
 
 if TYPE_CHECKING:
     from starlette.responses import Response

@@ -13,8 +13,7 @@ from hub.meeting.base import Refused
 from office.documents.pipeline.erasing import discard
 from office.kit.apart import apart
 from office.kit.changes import change
-from office.kit.files.content import key_of, save_file
-from office.kit.files.store import open_store, store_errors
+from office.kit.files.content import read_kept, save_file
 from office.outgoing import flow
 from office.outgoing.series import Allotment, next_number
 from office.outgoing.tables import outgoing
@@ -44,11 +43,6 @@ class Task(Struct, frozen=True):
 
 def picture_key(person: str) -> str:
     return f"person:{person}"
-
-
-def read_kept(settings: Settings, digest: str) -> bytes:
-    with store_errors():
-        return b"".join(open_store(settings).read(key_of(digest)))
 
 
 class Signing:

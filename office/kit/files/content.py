@@ -69,3 +69,9 @@ def digest_of(chunks: Iterable[bytes]) -> str:
     for chunk in chunks:
         digest.update(chunk)
     return digest.hexdigest()
+
+
+def read_kept(settings: Settings, digest: str) -> bytes:
+    """Return a whole file; it must be small enough to hold in memory."""
+    with store_errors():
+        return b"".join(open_store(settings).read(key_of(digest)))

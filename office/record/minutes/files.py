@@ -5,8 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from hub.clock import machine_time
-from office.kit.files.content import key_of
-from office.kit.files.store import open_store, store_errors
+from office.kit.files.content import read_kept
 from office.record.minutes import paper
 from office.record.minutes.records import course_of, customs_of, minutes_of
 from office.record.minutes.rules import lines_of
@@ -41,13 +40,11 @@ def minutes_files(
     papers = course.issued or course.standing
     if not papers or any(one.withheld for one in papers):
         return _draft(settings, office, account or account_in(settings, office, session))
-    store = open_store(settings)
-    with store_errors():
-        return {
-            f"{name_of(one.subject)}.{kind}": b"".join(store.read(key_of(getattr(one, kind))))
-            for one in papers
-            for kind in paper.MAKERS
-        }
+    return {
+        f"{name_of(one.subject)}.{kind}": read_kept(settings, getattr(one, kind))
+        for one in papers
+        for kind in paper.MAKERS
+    }
 
 
 def name_of(subject: str) -> str:

@@ -8,7 +8,7 @@ from msgspec.structs import replace
 from hub.auth.doors import Door
 from hub.clock import machine_time
 from hub.meeting.people import Role
-from office.signing.work import read_kept
+from office.kit.files.content import read_kept
 from tests.hub.auth.hall import HA, SON
 from tests.office.signing import papers
 from tests.office.signing.authority import PASSWORD

@@ -10,10 +10,10 @@ import pytest
 from hub.app.house import House
 from hub.meeting.kinds import Mark
 from office.kit.database.engine import open_office
+from office.kit.files.content import read_kept
 from office.kit.jobs.worker import Worker
 from office.signing.checking import check_pdf
 from office.signing.demo import DEMO_NOTICE, add_demo_notice
-from office.signing.work import read_kept
 from tests.hub.meeting.sentences import plan
 from tests.office.signing.bureau import ISSUE, SIGN, shown, with_file
 from tests.office.signing.papers import CHAIR, submitted

@@ -7,12 +7,12 @@ from msgspec.structs import replace
 from PIL import Image
 
 from hub.meeting.base import Refused
+from office.kit.files.content import read_kept
 from office.signing.checking import check_pdf
 from office.signing.keys.file import FileKey, trial_key
 from office.signing.report import Since, Trust, Verdict
 from office.signing.stamps import TEST_MARK, Holder
 from office.signing.viewing import ink_of, layout_of, signed_page
-from office.signing.work import read_kept
 from tests.office.secretariat import read_pdf
 from tests.office.signing.authority import PASSWORD
 from tests.office.signing.others import others_accept
