@@ -7,8 +7,6 @@ write lock first, so that what was read inside is still true when it is committe
 password hash inside `write`.
 """
 
-import fcntl
-import os
 import sqlite3
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import closing, contextmanager
@@ -18,6 +16,7 @@ from typing import TypeVar
 from sqlalchemy import URL, Connection, Engine, NullPool, create_engine, event
 
 from db import postgres
+from db.turns import in_turn
 
 LIVE_FILE = "live.sqlite3"
 OFFICE_FILE = "office.sqlite3"
@@ -127,14 +126,8 @@ def _log_ahead(file: Path) -> None:
     SQLite does not wait for another connection that is just doing the same: of two hubs started at
     once on a new folder one in five was refused.
     """
-    file.parent.mkdir(parents=True, exist_ok=True)
-    folder = os.open(file.parent, os.O_RDONLY)
-    try:
-        fcntl.flock(folder, fcntl.LOCK_EX)
-        with closing(sqlite3.connect(file, timeout=BUSY_SECONDS)) as connection:
-            connection.execute("PRAGMA journal_mode = WAL")
-    finally:
-        os.close(folder)
+    with in_turn(file.parent), closing(sqlite3.connect(file, timeout=BUSY_SECONDS)) as connection:
+        connection.execute("PRAGMA journal_mode = WAL")
 
 
 def _prepare(connection: sqlite3.Connection, _record: object) -> None:

@@ -20,6 +20,7 @@ from msgspec import Struct
 from psycopg.conninfo import conninfo_to_dict, make_conninfo
 
 from db.postgres import CONNECT_SECONDS, within
+from db.turns import in_turn
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -182,13 +183,20 @@ def _remembered(memory: Path | None) -> Reign | None:
 
 
 def _remember(memory: Path | None, reign: Reign) -> None:
-    """Write it so that a power cut leaves the old or the new one."""
+    """Write it so that a power cut leaves the old or the new one.
+
+    The live room, the office and its worker each look for the record and share this file. One of
+    them may not have seen the latest reign yet.
+    """
     if memory is None:
         return
-    memory.parent.mkdir(parents=True, exist_ok=True)
-    fresh = memory.with_suffix(".new")
-    with fresh.open("wb") as file:
-        file.write(msgspec.json.encode(reign))
-        file.flush()
-        os.fsync(file.fileno())
-    fresh.replace(memory)
+    with in_turn(memory.parent):
+        known = _remembered(memory)
+        if known is not None and known.system == reign.system and known.number > reign.number:
+            return
+        fresh = memory.with_suffix(".new")
+        with fresh.open("wb") as file:
+            file.write(msgspec.json.encode(reign))
+            file.flush()
+            os.fsync(file.fileno())
+        fresh.replace(memory)

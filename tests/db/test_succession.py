@@ -1,0 +1,39 @@
+"""The reign that a hub remembers: its live room, office and worker all write the same file."""
+
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+import msgspec
+
+from db.postgres import line_to
+from db.succession import FILE, Reign, Succession
+
+TWO_MACHINES = "host=one,two dbname=council"
+
+
+def remembering(folder: Path, reign: Reign) -> Succession:
+    (folder / FILE).write_bytes(msgspec.json.encode(reign))
+    return Succession(TWO_MACHINES, line_to, folder / FILE)
+
+
+def remembered(folder: Path) -> Reign:
+    return msgspec.json.decode((folder / FILE).read_bytes(), type=Reign)
+
+
+def go_alone_and_back(succession: Succession) -> None:
+    for alone in (True, False) * 20:
+        succession.note(alone=alone)
+
+
+def test_several_may_remember_at_once(tmp_path: Path) -> None:
+    writers = [remembering(tmp_path, Reign(7, 1)) for _ in range(4)]
+    with ThreadPoolExecutor(len(writers)) as pool:
+        list(pool.map(go_alone_and_back, writers))
+    assert remembered(tmp_path) == Reign(7, 1, alone=False)
+
+
+def test_one_that_is_behind_does_not_bring_an_earlier_reign_back(tmp_path: Path) -> None:
+    behind = remembering(tmp_path, Reign(7, 1))
+    remembering(tmp_path, Reign(7, 2))
+    behind.note(alone=True)
+    assert remembered(tmp_path) == Reign(7, 2)
