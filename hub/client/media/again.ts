@@ -75,3 +75,8 @@ export function followed(now: RTCPeerConnectionState, standing: Signal<Standing>
     mending.interrupted(now === "failed" ? 0 : undefined);
   }
 }
+
+/** A connection that this side closes tells of no change any more, so it would stand for ever. */
+export function givenUp(standing: Signal<Standing>): void {
+  if (standing.peek() === "on") standing.value = "broken";
+}

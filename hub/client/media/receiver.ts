@@ -3,7 +3,7 @@
 import { type ReadonlySignal, signal } from "@preact/signals";
 import { newId } from "../ids.ts";
 import type { Spare } from "../protocol.ts";
-import { Mending, type Standing, followed, passes } from "./again.ts";
+import { Mending, type Standing, followed, givenUp, passes } from "./again.ts";
 import { feel, onState } from "./pulse.ts";
 import { type MediaWire, Turned, configured } from "./wire.ts";
 
@@ -62,6 +62,7 @@ export function createReceiver(wire: MediaWire): Receiver {
   const close = (): void => {
     pc?.close();
     pc = undefined;
+    givenUp(state);
   };
   const agree = async (on: RTCPeerConnection, wanted: Places): Promise<void> => {
     const sdp = await wire.ask({ say: "subscribe", tab, ...wanted });

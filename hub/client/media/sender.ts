@@ -3,7 +3,7 @@
 import { type ReadonlySignal, signal } from "@preact/signals";
 import { newId } from "../ids.ts";
 import type { Track } from "../protocol.ts";
-import { Mending, type Standing, followed, passes } from "./again.ts";
+import { Mending, type Standing, followed, givenUp, passes } from "./again.ts";
 import { feel, onState } from "./pulse.ts";
 import { type MediaWire, Turned, configured } from "./wire.ts";
 
@@ -50,6 +50,7 @@ export function createSender(wire: MediaWire, place: () => boolean = () => false
     way?.pc.close();
     way = undefined;
     mayShare.value = large = false;
+    givenUp(state);
   };
   const active = async (track: Track, wanted: boolean): Promise<void> => {
     const sender = way?.of.get(track);
