@@ -7,6 +7,7 @@ write lock first, so that what was read inside is still true when it is committe
 password hash inside `write`.
 """
 
+import os
 import sqlite3
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import closing, contextmanager
