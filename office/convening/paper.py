@@ -12,8 +12,7 @@ from hub.catalogue import text
 from hub.clock import machine_time
 from hub.meeting.base import Refused
 from office.convening.placeholders import AGENDA, event_heading, spelled, values_of
-from office.kit.files.content import key_of
-from office.kit.files.store import open_store, store_errors
+from office.kit.files.content import read_kept
 from office.session.paper.blocks import Sheet, Signatures, Text
 
 if TYPE_CHECKING:
@@ -39,10 +38,8 @@ def ingredients(
     settings: Settings, summons: Summons, to: Delegate | None, papers: Papers
 ) -> tuple[bytes, str, dict[str, str], list[Sequence[str]], str]:
     """Return the arguments of `notice_docx`."""
-    language, template = settings.language, b""
-    if summons.template:
-        with store_errors():
-            template = b"".join(open_store(settings).read(key_of(summons.template)))
+    language = settings.language
+    template = read_kept(settings, summons.template) if summons.template else b""
     rows = _agenda(language, summons, papers)
     return template, language, values_of(summons, language, to), rows, summons.mark
 

@@ -31,8 +31,7 @@ from office.documents.intake.uploading import intake_path
 from office.documents.pipeline import FINAL_KEYS, PASSWORD_KEYS, missing_parts, unread_scans
 from office.documents.tables import documents, pages, versions
 from office.kit.download import download
-from office.kit.files.content import key_of, send_file
-from office.kit.files.store import open_store, store_errors
+from office.kit.files.content import read_kept, send_file
 from office.kit.rendering import show
 from office.kit.today import Todo
 from office.kit.written import id_in
@@ -158,9 +157,7 @@ def picture(ask: Ask) -> Response:
     with ask.site.office.connect() as connection:
         own = {"rendition": asked_file(connection, ask, found, Stage.REVIEW).rendition, "number": 1}
         digest = connection.scalar(select(pages.c.picture).filter_by(**own))
-    with store_errors():
-        content = b"".join(open_store(ask.site.doors.settings).read(key_of(digest or "none")))
-    return Response(content, media_type="image/webp")
+    return Response(read_kept(ask.site.doors.settings, digest or "none"), media_type="image/webp")
 
 
 def pdf(ask: Ask) -> Response:

@@ -17,8 +17,7 @@ from office.documents.rules import State
 from office.documents.shelf.answers import for_scripts
 from office.documents.tables import documents, pages, versions
 from office.kit.download import download, make_file
-from office.kit.files.content import key_of
-from office.kit.files.store import open_store, store_errors
+from office.kit.files.content import read_kept
 from office.kit.written import id_in
 
 if TYPE_CHECKING:
@@ -79,9 +78,7 @@ def _chapter(
     allowed = readable(notebook.reader) & (versions.c.id == rows[0].version)
     listed = select(pages.c.number, pages.c.picture).select_from(SHELF.join(pages))
     found = connection.execute(listed.where(allowed, pages.c.number.in_(inked))).all()
-    store = open_store(ask.site.doors.settings)
-    with store_errors():
-        pictures = {number: b"".join(store.read(key_of(digest))) for number, digest in found}
+    pictures = {number: read_kept(ask.site.doors.settings, digest) for number, digest in found}
     return Chapter(_heading(ask.here.language, rows[0]), saved, pictures)
 
 

@@ -19,8 +19,7 @@ from office.documents.access import readable, reader_of, version_for
 from office.documents.offline import rules
 from office.documents.shelf.answers import as_json, for_scripts
 from office.documents.tables import pages
-from office.kit.files.content import key_of
-from office.kit.files.store import open_store, store_errors
+from office.kit.files.content import read_kept
 from office.kit.written import id_in
 
 if TYPE_CHECKING:
@@ -81,17 +80,16 @@ def pack(ask: Ask) -> Response:
         rows = connection.execute(wanted.order_by("number").limit(PACK)).all()
     if not rows or found.session != reader.session or not rules.may_keep(found.offline, meeting):
         raise Refused("doors.no_page")
-    with store_errors():
-        answer = _as_form(_parts(ask, rows))
+    answer = _as_form(_parts(ask, rows))
     answer.headers["x-pause"] = f"{_TURNS.pause_after(len(answer.body), meeting):.3f}"
     return answer
 
 
 def _parts(ask: Ask, rows: Sequence[Row[Any]]) -> Iterator[tuple[str, bytes]]:
-    store = open_store(ask.site.doors.settings)
+    settings = ask.site.doors.settings
     for row in rows:
-        yield f"{row.number}/picture", b"".join(store.read(key_of(row.picture)))
-        yield f"{row.number}/thumbnail", b"".join(store.read(key_of(row.thumbnail)))
+        yield f"{row.number}/picture", read_kept(settings, row.picture)
+        yield f"{row.number}/thumbnail", read_kept(settings, row.thumbnail)
         yield f"{row.number}/words", json.encode(row.paragraphs)
 
 

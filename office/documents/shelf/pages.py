@@ -17,8 +17,7 @@ from office.documents.rules import State
 from office.documents.shelf.answers import as_json, for_scripts
 from office.documents.shelf.listing import described, shelf_of, withdrawal_of
 from office.documents.tables import openings, pages
-from office.kit.files.content import key_of, send_file
-from office.kit.files.store import open_store, store_errors
+from office.kit.files.content import read_kept, send_file
 from office.kit.written import id_in
 
 if TYPE_CHECKING:
@@ -113,5 +112,4 @@ def picture_of(ask: Ask, digest: str) -> Response:
 
 
 def stored(ask: Ask, digest: str) -> bytes:
-    with store_errors():
-        return b"".join(open_store(ask.site.doors.settings).read(key_of(digest)))
+    return read_kept(ask.site.doors.settings, digest)
