@@ -12,6 +12,7 @@ from db.engine import OFFICE_FILE
 from hub.auth import accounts, audit
 from hub.auth.doors import Door
 from hub.keeper import Keeper
+from office.kit.database.engine import open_office
 from tests.hub.forked import ForkedHub
 from tests.hub.served import Hub
 from tests.hub.web.guests import Guest, forms_of, where
@@ -23,6 +24,7 @@ if TYPE_CHECKING:
     from pathlib import Path
 
     import httpx
+    from sqlalchemy import Engine
 
     from hub.auth.accounts import Account
     from hub.auth.audit import Act
@@ -100,6 +102,15 @@ class Secretariat:
         keeper.load()
         keeper.close()
         return keeper.meeting
+
+    @contextmanager
+    def tables(self) -> Iterator[Engine]:
+        """Give the office's database, beside the hub."""
+        engine = open_office(self.hub.data)
+        try:
+            yield engine
+        finally:
+            engine.dispose()
 
     def account(self, person: str) -> Account:
         return accounts.find(self.hub.doors, person)

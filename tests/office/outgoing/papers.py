@@ -2,7 +2,7 @@
 
 from datetime import date, datetime, time
 
-from sqlalchemy import select
+from sqlalchemy import Engine, Row, select
 
 from hub.clock import hall_time
 from hub.meeting.rules.day_count import HALL_ZONE
@@ -47,6 +47,6 @@ def issued(c, subject: str, series=RESOLUTION, **more) -> int:
     return paper
 
 
-def row_of(office, paper: int):
+def row_of(office: Engine, paper: int) -> Row:
     with office.connect() as connection:
         return connection.execute(select(outgoing).filter_by(id=paper)).one()

@@ -10,9 +10,9 @@ from hub.clock import machine_time
 from hub.meeting.people import Role
 from office.kit.files.content import read_kept
 from tests.hub.auth.hall import HA, SON
+from tests.office.outgoing.papers import row_of
 from tests.office.signing import papers
 from tests.office.signing.authority import PASSWORD
-from tests.office.signing.signed import row_of
 
 SECRETARY, CHAIR = replace(papers.SECRETARY, person=SON), replace(papers.CHAIR, person=HA)
 SIGN, ISSUE = "/office/signing/sign", "/office/signing/issue"

@@ -1,21 +1,16 @@
 """Takes a submitted paper through real signatures, made with test certificates, to its issue."""
 
-from sqlalchemy import Engine, Row, select
+from sqlalchemy import Engine, Row
 
 from hub.auth.audit import By
 from hub.clock import machine_time
 from hub.settings import Settings
 from office.outgoing.flow import State, next_signer
-from office.outgoing.tables import outgoing
 from office.signing.keys.file import trial_key
 from office.signing.signing import Occasion, signed
 from office.signing.stamps import Holder
 from office.signing.work import Signing
-
-
-def row_of(office: Engine, paper: int) -> Row:
-    with office.connect() as connection:
-        return connection.execute(select(outgoing).filter_by(id=paper)).one()
+from tests.office.outgoing.papers import row_of
 
 
 def signed_and_issued(office: Engine, settings: Settings, paper: int, now: int = 0) -> Row:

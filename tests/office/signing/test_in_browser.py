@@ -10,7 +10,6 @@ from tests.browsing import faults, pictured_now
 from tests.hub.meeting.sentences import plan
 from tests.office.signing.papers import CHAIR, SECRETARY, submitted
 from tests.office.signing.softhsm import PIN, plugged_in
-from tests.office.signing.test_real_hub import database_of
 from tests.pace import PATIENCE_MS
 
 pytestmark = [pytest.mark.timeout(240), pytest.mark.long]
@@ -72,7 +71,7 @@ def test_a_paper_goes_through_three_hands(office, chromium, authority, tmp_path)
     ):
         office.hub.environment["NGHITRUONG_SIGNING_ROOTS_AT"] = str(authority.roots)
         office.hub.environment["NGHITRUONG_SIGNING_TOKEN_PORT"] = str(token.port)
-        with database_of(office.opens(plan(mark=Mark.DEMONSTRATION))) as engine:
+        with office.opens(plan(mark=Mark.DEMONSTRATION)).tables() as engine:
             submitted(engine, office.hub.doors.settings, SECRETARY, CHAIR)
         context.set_default_timeout(PATIENCE_MS)
         enter(page := context.new_page(), office, "S1")

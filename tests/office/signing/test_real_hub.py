@@ -1,7 +1,6 @@
 """Signing at a hub in its own process: a demonstration, and a power cut."""
 
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import contextmanager
 from threading import Event
 
 import httpx
@@ -9,27 +8,17 @@ import pytest
 
 from hub.app.house import House
 from hub.meeting.kinds import Mark
-from office.kit.database.engine import open_office
 from office.kit.files.content import read_kept
 from office.kit.jobs.worker import Worker
 from office.signing.checking import check_pdf
 from office.signing.demo import DEMO_NOTICE, add_demo_notice
 from tests.hub.meeting.sentences import plan
+from tests.office.outgoing.papers import row_of
 from tests.office.signing.bureau import ISSUE, SIGN, shown, with_file
 from tests.office.signing.papers import CHAIR, submitted
-from tests.office.signing.signed import row_of
 from tests.pace import PATIENCE
 
 pytestmark = pytest.mark.timeout(180)
-
-
-@contextmanager
-def database_of(office):
-    engine = open_office(office.hub.data)
-    try:
-        yield engine
-    finally:
-        engine.dispose()
 
 
 def test_a_demonstration_signs_in_one_press_and_says_so(office):
@@ -80,7 +69,7 @@ def test_a_hub_killed_while_signing_or_issuing_leaves_nothing_half_done(
     office.hub.environment["NGHITRUONG_SIGNING_ROOTS_AT"] = str(authority.roots)
     office.hub.environment["NGHITRUONG_SIGNING_TIME_URL"] = authority.time_url
     settings, chair, clerk = office.opens().hub.doors.settings, *map(office.visitor, ("A1", "C1"))
-    with database_of(office) as engine:
+    with office.tables() as engine:
         papers = [submitted(engine, settings), submitted(engine, settings, CHAIR)]
         before = row_of(engine, papers[1])
         killed_at(1, office, authority, chair, SIGN, authority.file("chair"))

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from contextlib import contextmanager
 from typing import TYPE_CHECKING
 
 from msgspec import json
@@ -13,7 +12,6 @@ from hub.app.making import Ask, new_session
 from hub.meeting.base import HUB_ACTOR, SECOND, Asked, Command
 from hub.meeting.media.clips import Made
 from hub.meeting.sitting.session import PlanSession
-from office.kit.database.engine import open_office
 from office.kit.jobs import queue
 from office.kit.jobs.worker import Worker
 from office.record.reading import account_in
@@ -26,10 +24,7 @@ from tests.media.clips.tones import write_opus
 from tests.office.secretariat import ONE
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
     from pathlib import Path
-
-    from sqlalchemy import Engine
 
     from office.record.drafting.lines import Said
     from office.record.transcripts.speeches import Speech
@@ -37,15 +32,6 @@ if TYPE_CHECKING:
     from tests.office.secretariat import Secretariat
 
 PAGE = f"{ONE}/transcripts"
-
-
-@contextmanager
-def tables_of(office: Secretariat) -> Iterator[Engine]:
-    engine = open_office(office.hub.data, "")
-    try:
-        yield engine
-    finally:
-        engine.dispose()
 
 
 def hold(office: Secretariat, *script: tuple[str, Told]) -> None:
@@ -62,12 +48,12 @@ def hold(office: Secretariat, *script: tuple[str, Told]) -> None:
 
 
 def speeches(office: Secretariat) -> list[Speech]:
-    with tables_of(office) as engine:
+    with office.tables() as engine:
         return list(speeches_of(account_in(office.hub.doors.settings, engine, 1)).values())
 
 
 def said(office: Secretariat) -> dict[str, Said]:
-    with tables_of(office) as engine, engine.connect() as connection:
+    with office.tables() as engine, engine.connect() as connection:
         return said_in(connection, 1)
 
 
@@ -86,7 +72,7 @@ def cut(office: Secretariat, speech: str, sound: bytes | None) -> None:
 def work(office: Secretariat, model: Path) -> None:
     """Run the periodic job once, as a worker does; call it while the hub's worker is not there."""
     settings = replace(office.hub.doors.settings, speech_model=str(model))
-    with tables_of(office) as engine:
+    with office.tables() as engine:
         with write(engine) as connection:
             queue.schedule(connection, [WRITE_DOWN], 0)
             connection.execute(queue.jobs.update().values(due_at=0))

@@ -26,7 +26,7 @@ from office.record.transcripts.speeches import Speech
 from office.record.transcripts.tables import Origin
 from tests.hub.auth.hall import THE_HUB
 from tests.hub.meeting.sentences import ADMIN, CHAIR
-from tests.office.record.transcripts.heard import PAGE, cut, said, speeches, tables_of, work
+from tests.office.record.transcripts.heard import PAGE, cut, said, speeches, work
 from tests.office.record.transcripts.reciting import spoken
 from tests.office.session.recordings.recorded import held
 
@@ -46,7 +46,7 @@ def written(office: Secretariat) -> tuple[str, str]:
     held(office.hub)
     first, second = speeches(office)
     cut(office, first.id, spoken())
-    with tables_of(office) as engine, write(engine) as connection:
+    with office.tables() as engine, write(engine) as connection:
         keeping.add(connection, first, Origin.MACHINE, TEXT, "1")
     return first.id, second.id
 
@@ -117,7 +117,7 @@ def test_a_secret_takes_its_words_with_it(office: Secretariat) -> None:
     clerk, save = office.visitor("C1"), f"{PAGE}/{second}/save"
     clerk.open(f"{PAGE}/{second}")
     assert is_on_disk(office, b"zzyzx")
-    with tables_of(office) as engine:
+    with office.tables() as engine:
         with change(engine, THE_HUB, 1) as c:
             c.insert(paper_items, session=1, item="2")
         assert said(office) == {}
@@ -149,7 +149,7 @@ def test_a_broken_model_and_made_up_words_are_called_so(
     clerk = office.visitor("C1")
     clerk.open(f"{PAGE}/progress")
     assert "The model does not run" in clerk.page
-    with tables_of(office) as engine:
+    with office.tables() as engine:
         MAKE_UP.run(_job(office, engine))
     clerk.open(f"{PAGE}/{first.id}")
     assert "Nobody said it" in clerk.page

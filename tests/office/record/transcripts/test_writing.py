@@ -31,7 +31,7 @@ from office.record.transcripts.writing import unwritten
 from tests.hub.auth.hall import THE_HUB
 from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.media.clips.tones import write_opus
-from tests.office.record.transcripts.heard import cut, hold, said, tables_of, work
+from tests.office.record.transcripts.heard import cut, hold, said, work
 from tests.office.record.transcripts.reciting import SENTENCE, UNSURE, spoken
 from tests.office.session.recordings.recorded import HERE, ends
 
@@ -53,7 +53,7 @@ def sitting(office: Secretariat, *script: tuple[str, Told]) -> list[str]:
     """Return the speeches of a sitting, the closed ones too."""
     opening = (CLERK, HERE), (CHAIR, OpenSitting(sitting="B1")), (CHAIR, StartItem(item="2"))
     hold(office, *opening, *script)
-    with tables_of(office) as engine:
+    with office.tables() as engine:
         whole = account_in(office.hub.doors.settings, engine, 1, Part.WHOLE)
     return [one.id for one in whole.export.speeches]
 
@@ -64,7 +64,7 @@ def test_words_are_timed_and_a_bad_clip_stops_no_other(office: Secretariat, mode
         cut(office, one, sound)
     work(office, model)
     assert said(office) == {heard: Said(SENTENCE, confirmed=False)}
-    with tables_of(office) as engine, engine.connect() as connection:
+    with office.tables() as engine, engine.connect() as connection:
         words = words_in(connection, 1)[heard]
         origins = dict(connection.execute(select(*transcripts.c["speech", "origin"])).all())
     assert origins == {damaged: "failed", heard: "machine", silent: "machine"}
@@ -80,7 +80,7 @@ def test_closed_and_secret_speeches_are_passed_over(office: Secretariat, model: 
     settings = office.hub.doors.settings
     for one in ids:
         cut(office, one, spoken())
-    with tables_of(office) as engine:
+    with office.tables() as engine:
         # So it is read when the settings let exports tell of closed sittings.
         assert list(speeches_of(account_in(settings, engine, 1, Part.WHOLE))) == [secret]
         with change(engine, THE_HUB, 1) as c:
