@@ -18,7 +18,7 @@ from office.kit.rendering import show, templates
 from office.kit.written import id_in
 from office.record.replay.apart import moment_for
 from office.record.replay.drawing import Drawing
-from office.record.replay.presented import may_read
+from office.record.replay.presented import if_readable
 from office.record.replay.shapes import Screen, Sought, Visitor
 from office.session.recordings.secrecy import open_shelf
 from office.session.visiting import held
@@ -122,7 +122,7 @@ def _values(ask: Ask, found: Held, sought: Sought, moment: Moment) -> dict[str, 
         "sought": sought,
         "m": moment,
         "draw": Drawing(moment, sought, f"{found.path}/replay", ask.here.language),
-        "unreadable": bool(presented) and not may_read(ask, found, presented),
+        "document": if_readable(ask, found, presented) if presented else None,
         "recording": _recording(ask, found, moment) if sought.visitor.at_desk else "",
     }
 

@@ -30,8 +30,7 @@ def room_of(then: Meeting, sought: Sought) -> str:
 
 def picture_of(sight: Sight, then: Meeting, sought: Sought, at: int) -> Picture:
     """Return the screen after an event, its clock standing at `at`."""
-    room = room_of(then, sought)
-    person, eyes = _in_front(then, sought, room)
+    person, eyes = _in_front(then, sought, room := room_of(then, sought))
     if eyes is None:
         return Picture(withheld="no_tablet")
     if sought.screen is not Screen.TABLET and room != sought.room:
@@ -41,8 +40,8 @@ def picture_of(sight: Sight, then: Meeting, sought: Sought, at: int) -> Picture:
         return Picture(withheld="closed")
     if look.place.item in sight.secrets.items and not look.hidden:
         return Picture(withheld="secret")
-    known = then if look.hidden else sight.known(then)
-    parts = _parts(views.Look(sight.secrets.unnamed(known), room, eyes), person)
+    known = sight.secrets.unnamed(then if look.hidden else sight.known(then))
+    parts = _parts(views.Look(known, room, eyes), person)
     discretion = Discretion(then, sight.reel.end, sight.visitor)
     discretion.keep(parts)
     parts = sight.secrets.sifted(parts)
@@ -51,6 +50,7 @@ def picture_of(sight: Sight, then: Meeting, sought: Sought, at: int) -> Picture:
         frames=msgspec.json.encode([welcome, wire.Snapshot(then.number, parts)]).decode(),
         omitted=tuple(sorted(discretion.omitted)),
         presented=parts.get("presentation", {}).get("version", 0),
+        page=parts.get("presentation", {}).get("page", 0),
         sitting=then.sitting or "",
         clips=_clips(look),
     )

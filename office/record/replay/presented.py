@@ -22,10 +22,10 @@ if TYPE_CHECKING:
     from office.session.visiting import Held
 
 
-def may_read(ask: Ask, found: Held, version: int) -> bool:
+def if_readable(ask: Ask, found: Held, version: int) -> Row[Any] | None:
     with ask.site.office.connect() as connection:
         wanted = shelved(_readable(ask, found) & (versions.c.id == version))
-        return connection.execute(wanted).first() is not None
+        return connection.execute(wanted).first()
 
 
 def picture(ask: Ask) -> Response:

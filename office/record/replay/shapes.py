@@ -80,6 +80,7 @@ class Picture(Struct, frozen=True, kw_only=True):
     withheld: str = ""
     omitted: tuple[str, ...] = ()
     presented: int = 0  # a document's version
+    page: int = 0
     sitting: str = ""
     clips: tuple[str, ...] = ()  # that may hold this moment
 

@@ -1,4 +1,4 @@
-"""Reads a time as people type it: `10:42`, `10h42`, `3 giờ chiều 9/12`, or a day alone."""
+"""Reads a time as people type it: `10:42`, `10h42`, `3 giờ chiều 9/12`, or a day: `25.12`."""
 
 from __future__ import annotations
 
@@ -24,6 +24,9 @@ LONGEST = 60
 MINUTE = 60 * SECOND
 _SECONDS = re.compile(r"\d:\d\d:([0-5]\d)")
 _BARE = re.compile(r"^(\d\d?) ?(\d\d)$")  # `1042`, `10 42`
+_PAIR = re.compile(
+    r"(?<![\d.:/-])([0-2]?\d|3[01])[.-](0?[1-9]|1[0-2])(?![.:/-]?\d| ?(h|g|gi[oờ])\b)"
+)
 _MORNING = re.compile(r"(?<![\d:.,/hg-])0\d ?[:.,hg]|^0\d{3}$|(?<![a-z])(am|sa)\b", re.I)
 _DAYS_AGO = {
     r"h[oô]m kia": 2,
@@ -40,6 +43,8 @@ def hour_typed(typed: str, sittings: Sequence[Block], shown: date, today: date) 
             exact = datetime.fromisoformat(typed)
             return _micros(exact if exact.tzinfo else exact.replace(tzinfo=HALL_ZONE))
     when = _when(typed, today)
+    if when.day is None:
+        when = _when(_with_slash(typed, _days(when, sittings, shown)), today)
     days = _days(when, sittings, shown)
     # Figures that were not understood, as in `25:70 8/12`, must not pass for a day alone.
     if not days or not (when.hours or (when.day and not re.search(r"\d ?[:hg] ?\d", typed))):
@@ -62,6 +67,20 @@ def _when(typed: str, today: date) -> When:
         return when
     day = today - timedelta(days=ago)
     return replace(when, day=(day.day, day.month, day.year))
+
+
+def _with_slash(typed: str, sat: Sequence[date]) -> str:
+    """Write `25.12` as a day if the council sat then, or if it cannot be the hour."""
+    pairs, days = list(_PAIR.finditer(typed)), {(one.day, one.month) for one in sat}
+    surest_first = (
+        *(one for one in pairs if not when_in(one[0]).hours),
+        *(one for one in reversed(pairs) if (int(one[1]), int(one[2])) in days),
+        *(one for one in reversed(pairs) if when_in(typed.replace(one[0], " ", 1)).hours),
+    )
+    if not surest_first:
+        return typed
+    day = surest_first[0]
+    return f"{typed[: day.start()]}{day[1]}/{day[2]}{typed[day.end() :]}"
 
 
 def _days(when: When, sittings: Sequence[Block], shown: date) -> list[date]:

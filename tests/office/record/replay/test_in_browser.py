@@ -88,6 +88,9 @@ def look_at_the_hall(page: Page, events: dict[str, int]) -> None:
     shows(page, "Mức hỗ trợ sau bão")
     expect(screen(page).locator("[href^='blob:'], [src^='blob:']").first).to_be_visible()
     look_at(page, "replay-page")
+    page.get_by_role("link", name="Máy đại biểu").click()
+    expect(page.get_by_role("link", name="Đang trình chiếu trang 1")).to_be_visible()
+    look_at(page, "replay-tablet-page")
 
 
 def test_the_past_is_drawn_stepped_through_and_touches_nothing(

@@ -158,6 +158,7 @@ def test_the_presented_page_and_the_recording_are_for_whoever_may_have_them(
         assert clerk.browser.get(page).status_code == 200
         assert f'/recordings/B1/{speech}.mp3#t=7"' in clerk.open(REPLAY).text
         assert "may not read" not in clerk.page
+        assert f'<img src="{page}"' in clerk.open(f"{REPLAY}?screen=tablet").text
         assert '/recordings/B1"' in clerk.open(f"{REPLAY}?event=5").text
         assert "may not read" in technician.open(REPLAY).text
         assert "/recordings/" not in technician.page
@@ -166,8 +167,13 @@ def test_the_presented_page_and_the_recording_are_for_whoever_may_have_them(
             assert clerk.browser.get(f"{REPLAY}/presented/{other}").status_code == 400
         with papers.change() as c:
             c.insert(paper_items, session=1, item="2")
-        assert clerk.browser.get(page).status_code == 400
-        assert meeting.items["2"].title not in json.dumps(frames(clerk, ""), ensure_ascii=False)
+        is_gone(clerk, page, meeting.items["2"].title)
+
+
+def is_gone(clerk: Visitor, page: str, title: str) -> None:
+    assert clerk.browser.get(page).status_code == 400
+    assert page not in clerk.open(f"{REPLAY}?screen=tablet").text
+    assert title not in json.dumps(frames(clerk, ""), ensure_ascii=False)
 
 
 def record_speech(office: Secretariat, speech: str, at: int) -> str:
