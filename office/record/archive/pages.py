@@ -36,17 +36,19 @@ WHOLE_FOR = frozenset({Role.SECRETARY, Role.PRESIDING})
 
 def front(ask: Ask) -> Response:
     found = held(ask)
-    own = select(*outgoing.c["subject", "state"]).filter_by(session=found.number)
     with ask.site.office.connect() as connection:
-        issued = [one.subject for one in connection.execute(own) if one.state == flow.State.ISSUED]
+        issued = _issued(connection, found)
         secret = connection.execute(select(paper_items).filter_by(session=found.number)).all()
         latest = {part: _latest(connection, ask, found, part) for part in _parts(found)}
-    made = [
-        describe(ask, job)
+    shown = [
+        job
         for part, job in latest.items()
         if job and (job.state != State.DONE or _is_kept(ask, found, part))
     ]
+    made = [describe(ask, job) for job in shown]
+    current = (job.id for job in shown if job.args.get("standing") == _standing(found, issued))
     facts = {
+        "current": max(current, default=0),
         "minutes": f"minutes:{found.number}" in issued,
         "resolutions": sum(one.startswith("resolution:") for one in issued),
         "closed": sum(bool(one.private) for one in found.meeting.sittings.values()),
@@ -63,7 +65,9 @@ def make(ask: Ask) -> Response:
     with write(ask.site.office) as connection:
         latest = _latest(connection, ask, found, part)
         if not latest or latest.state not in ACTIVE:
-            enqueue(connection, PACK[part], {"session": found.number}, owner=ask.session.person)
+            standing = _standing(found, _issued(connection, found))
+            args = {"session": found.number, "standing": standing}
+            enqueue(connection, PACK[part], args, owner=ask.session.person)
     return ask.go(page_of(found.number))
 
 
@@ -77,6 +81,16 @@ def file(ask: Ask) -> Response:
         note(connection, Act.EXPORTED, ask.by, f"session-{found.number}", ask.now, archive=part)
     name = f"luu-tru-ky-hop-{found.number}{'-toan-bo' if part is Part.WHOLE else ''}.zip"
     return send_file(ask, zip_name(ask.site.office, found.number, part), name)
+
+
+def _issued(connection: Connection, found: Held) -> list[str]:
+    own = select(outgoing.c.subject).filter_by(session=found.number, state=flow.State.ISSUED)
+    return list(connection.scalars(own))
+
+
+def _standing(found: Held, issued: list[str]) -> list[int]:
+    """Return what outdates a ZIP when it changes: the last event, and how many papers are out."""
+    return [found.meeting.number, len(issued)]
 
 
 def _parts(found: Held) -> tuple[Part, ...]:

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import re
 from itertools import groupby
 from typing import TYPE_CHECKING, Any
 
+from msgspec.structs import replace
 from sqlalchemy import select
 
 from hub.catalogue import text
@@ -84,11 +86,13 @@ def adopted(making: Making) -> list[Adopted]:
 def add_resolution(making: Making, one: Adopted) -> None:
     place, official = making.account.places[one.item], one.official
     stem = f"{place:03}-{slug(one.title)}"
-    path, paths = f"{Group.RESOLUTIONS}/{stem}", []
-    if one.paper is not None:
+    path = f"{Group.RESOLUTIONS}/{stem}"
+    if one.paper is not None and one.paper.notation:
         paths = _put_kept(making, path, one.paper)
     elif official:
-        paths = _put_made(making, path, official)
+        paths = _put_made(making, path, _unissued(official))
+    else:
+        paths = [making.put(f"{path}.pdf", MAKERS["pdf"](_unissued(_placeholder(making, one))))]
     xml = act_xml(making.account, official or _without_text(making, one), place)
     paths.append(making.put(f"akn/resolution-{stem}.xml", xml))
     holding = _holding(making, Group.RESOLUTIONS, paths, one.title, one.paper)
@@ -99,6 +103,20 @@ def add_resolution(making: Making, one: Adopted) -> None:
 def _without_text(making: Making, one: Adopted) -> Official:
     council, mark = making.account.export.session.council, text("vi", "archive.no_text")
     return Official(kind="NGHỊ QUYẾT", title=one.title, council=council, blocks=(), mark=mark)
+
+
+def _placeholder(making: Making, one: Adopted) -> Official:
+    """Return a page that says that the resolution was adopted, and that its text is missing."""
+    said = tuple(Paragraph(text("vi", key)) for key in ("archive.only_adopted", "archive.no_text"))
+    paper, title = _without_text(making, one), re.sub(r"(?i)^(dự thảo )?nghị quyết ", "", one.title)
+    return replace(
+        paper, title=title[:1].upper() + title[1:], blocks=said, mark=making.account.export.mark
+    )
+
+
+def _unissued(official: Official) -> Official:
+    marks = official.mark, text("vi", "archive.mark_unissued")
+    return replace(official, mark=" · ".join(filter(None, marks)))
 
 
 def add_others(making: Making) -> None:

@@ -152,6 +152,12 @@ def test_a_wrong_path_is_explained(plain: Path, tmp_path: Path) -> None:
     assert "no folder" in stopped(asked("signatures", pdf, "--roots", tmp_path / "none"))
 
 
+def test_an_adopted_resolution_that_is_not_issued_has_a_pdf_that_says_so(guarded: Path) -> None:
+    [paper] = guarded.glob("resolutions/*.pdf")
+    said = " ".join(read_pdf(paper.read_bytes()).split())
+    assert all(one in said for one in ("CHƯA BAN HÀNH", "chưa có toàn văn", "sau bão, lũ"))
+
+
 def test_nothing_closed_or_secret_is_in_it(guarded: Path, schema: etree.XMLSchema) -> None:
     words = all_words(guarded)
     assert (RESOLUTION in words, "zzkin" in words, "zzmat" in words) == (True, False, False)

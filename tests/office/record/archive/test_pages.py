@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import io
+import re
 import shutil
 from typing import TYPE_CHECKING
 from zipfile import ZipFile
@@ -16,6 +17,7 @@ from office.record.archive.slice import SLICE
 from tests.hub.cli.typed import done
 from tests.office.documents.dossiers.sittings import work_off
 from tests.office.documents.papers import papers_in
+from tests.office.outgoing.papers import issued, on
 from tests.office.record.archive.issued import mark_secret
 from tests.office.record.archive.sessions import Held, stored, verified
 from tests.office.secretariat import ONE, secretariat
@@ -45,6 +47,10 @@ def work(office: Secretariat) -> list[str]:
         return kept_bundles(papers.settings)
 
 
+def gold_keys(visitor: Visitor) -> list[str]:
+    return re.findall(r'class="key gold[^>]*>([^<]*)', visitor.open(PAGE).text)
+
+
 def test_a_zip_is_made_fetched_and_gone_once_an_item_is_secret(
     office: Secretariat, tmp_path: Path
 ) -> None:
@@ -57,8 +63,9 @@ def test_a_zip_is_made_fetched_and_gone_once_an_item_is_secret(
     assert clerk.fill_in(PAGE, whole="on").status_code == 400
     chair.open(PAGE)
     chair.fill_in(PAGE, whole="on")
+    assert gold_keys(clerk) == ["Making it…"]
     assert len(work(office)) == 2
-    clerk.open(PAGE)
+    assert gold_keys(clerk) + gold_keys(chair) == ["Download the ZIP", "Download the whole record"]
     assert f'href="{PAGE}/open"' in clerk.page
     assert clerk.browser.get(f"{PAGE}/whole").status_code == 400
     with ZipFile(io.BytesIO(clerk.browser.get(f"{PAGE}/open").content)) as packed:
@@ -70,6 +77,9 @@ def test_a_zip_is_made_fetched_and_gone_once_an_item_is_secret(
 
 
 def goes_with_a_secret(office: Secretariat, clerk: Visitor) -> None:
+    with office.tables() as engine, on(engine) as c:
+        issued(c, "letter:1", session=1)
+    assert gold_keys(clerk) == ["Make the archive"]  # the ZIP lacks that paper
     mark_secret(office.hub.data, "mat")
     assert clerk.browser.get(f"{PAGE}/open").status_code == 303
     clerk.open(PAGE)
