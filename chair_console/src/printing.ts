@@ -23,7 +23,7 @@ export function papers(f: Facts): readonly Paper[] {
   return [
     paper("desk.past_votes", "results"), paper("desk.print_roll", "roll"), paper("desk.print_programme", "programme"),
     paper("desk.print_ballots", "ballots", next), paper("desk.print_named", "named", next),
-    paper("desk.print_minutes", "minutes", vote?.form === "paper" || vote?.form === "hands" || vote?.sheet ? last : item),
+    paper("desk.print_minutes", "minutes", vote && (vote.form !== "named" || vote.sheet) ? last : item),
     paper("desk.print_series", "series"),
   ];
 }

@@ -95,6 +95,11 @@ test("ballots are printed for the vote to come, never for the last one", () => {
   assert.equal(ballots(moment({ vote: vote("declared") })), "ballots/pdf?item=2");
 });
 
+test("the counting minutes are those of the last vote, also of an electronic secret one", () => {
+  const minutes = papers(moment({ vote: { ...vote("declared"), form: "secret" } })).find(({ path }) => path.startsWith("minutes"));
+  assert.equal(minutes?.path, "minutes/pdf?item=2&vote=v1");
+});
+
 test("who is shut out neither waits nor is present or absent, and the legend adds up", () => {
   const f = moment({
     attendance: { ...moment().attendance!, present: 3, shut_out: ["A4"] },

@@ -10,6 +10,7 @@ from hub.catalogue import text
 from hub.meeting.kinds import Base, Form, VoteStage
 from hub.meeting.rules.thresholds import MAJORITY_OF_TOTAL, needed, percent
 from hub.meeting.sitting.attendance import present_delegates, total_delegates
+from hub.meeting.state.vote_state import Counted
 from office.kit.rendering import percent as written
 from office.session.paper.blocks import DOTS, Facts, Signatures, Text
 
@@ -17,7 +18,7 @@ if TYPE_CHECKING:
     from collections.abc import Callable
 
     from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Counted, Rule, Vote
+    from hub.meeting.state.vote_state import Rule, Vote
     from office.session.paper.blocks import Block
 
     _Say = Callable[..., str]
@@ -33,11 +34,11 @@ class Figures(Struct, frozen=True):
 
 
 def minutes_of(
-    meeting: Meeting, vote: Vote | None, language: str, *, counts: bool, box: Counted | None = None
+    meeting: Meeting, vote: Vote | None, language: str, *, counts: bool
 ) -> tuple[Block, ...]:
     """Return the blocks of the minutes; `counts`: figures not declared yet may stand there."""
     figures = figures_of(meeting, vote)
-    counted = box or counted_of(vote, counts=counts)
+    counted = counted_of(vote, counts=counts)
 
     def say(key: str, **values: object) -> str:
         return text(language, f"office.minutes_{key}", **values)
@@ -56,6 +57,7 @@ def minutes_of(
     )
 
 
+_CHOICES = ("in_favour", "against", "abstain")
 _SIGN = "office.paper_sign_how"
 
 
@@ -70,9 +72,19 @@ def figures_of(meeting: Meeting, vote: Vote | None) -> Figures:
 
 def counted_of(vote: Vote | None, *, counts: bool) -> Counted | None:
     """Return what was counted, where it may be seen: never of an annulled vote."""
+    if vote and vote.form is Form.SECRET:
+        return _box(vote)
     if vote is None or vote.entry is None or vote.stage is VoteStage.ANNULLED:
         return None
     return vote.entry.counted if counts or vote.stage is VoteStage.DECLARED else None
+
+
+def _box(vote: Vote) -> Counted | None:
+    """Return the count of an electronic box, which nobody has entered, once it is declared."""
+    if vote.stage is not VoteStage.DECLARED or not (vote.tally and vote.frozen):
+        return None
+    counts = {name: getattr(vote.tally, name) for name in (*_CHOICES, "invalid")}
+    return Counted(issued=vote.frozen.present, returned=sum(counts.values()), **counts)
 
 
 def _ballot_lines(figures: Figures, counted: Counted | None, say: _Say, *, hands: bool) -> _Rows:
@@ -87,7 +99,7 @@ def _ballot_lines(figures: Figures, counted: Counted | None, say: _Say, *, hands
 
 
 def _result_lines(figures: Figures, counted: Counted | None, say: _Say) -> _Rows:
-    values = [(key, _of(counted, key)) for key in ("in_favour", "against", "abstain")]
+    values = [(key, _of(counted, key)) for key in _CHOICES]
     rows = [
         (
             say(key),

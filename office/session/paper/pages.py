@@ -46,7 +46,7 @@ def front(ask: Ask) -> Response:
         items=[meeting.items[key] for key in meeting.agenda],
         item=hall.item or _next_vote(meeting),
         votes=[vote for vote in reversed(meeting.votes.values()) if _recorded(vote)],
-        vote=hall.vote if hall.vote and meeting.votes[hall.vote].form in BY_HAND else "",
+        vote=hall.vote if hall.vote and _recorded(meeting.votes[hall.vote]) else "",
         present=len(present_delegates(meeting)) or total_delegates(meeting),
         most=MOST_COPIES,
         called=lambda vote: heading_of(meeting, vote, ask.here.language),
@@ -93,7 +93,11 @@ def docx(ask: Ask) -> Response:
 
 
 def _recorded(vote: Vote) -> bool:
-    return vote.form in BY_HAND or vote.sheet is not None
+    return vote.form in BY_HAND or vote.sheet is not None or _is_declared_box(vote)
+
+
+def _is_declared_box(vote: Vote) -> bool:
+    return vote.form is Form.SECRET and vote.stage is VoteStage.DECLARED
 
 
 def _made(ask: Ask, found: Held) -> Sheet:
@@ -121,9 +125,9 @@ def _made(ask: Ask, found: Held) -> Sheet:
 
 
 def _vote(found: Held, name: str) -> Vote | None:
-    """Return a vote that is recorded on paper: one counted by hand, or a personnel ballot."""
+    """Return a vote that paper may tell of; an electronic box only once it is declared."""
     vote = found.meeting.votes.get(name)
-    return vote if vote and (vote.form is not Form.SECRET or vote.sheet) else None
+    return vote if vote and (vote.form is not Form.SECRET or _recorded(vote)) else None
 
 
 def _choice(ask: Ask) -> dict[str, str]:
