@@ -21,6 +21,7 @@ from hub.cli import Stopped, command_parser, path, settings_in, spoken_language
 from hub.cli.backup_age import newest, told_age
 from hub.cli.rights import FULL, for_their_owner
 from hub.cli.trouble import NEWER, not_done, unreadable
+from hub.cli.trusted import back_up_trusted
 from hub.cli.verify import office_line, place_of, said, tell, told_misfit
 from hub.clock import Clock
 from hub.record import backups
@@ -59,6 +60,7 @@ class Copy:
             copy_database(self._settings.database_url, part)
         else:
             copy_file(self._settings.data_dir, part)
+        back_up_trusted(self._settings, self.path)
         try:
             self.office, self.office_misfit = add_to_backup(self._settings, part, self.path), None
         except Misfit as misfit:

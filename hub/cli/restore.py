@@ -21,6 +21,7 @@ from hub.cli import Stopped, command_parser, settings_in, spoken_language
 from hub.cli.archive import as_backup, is_archive
 from hub.cli.copy import is_empty, place_at
 from hub.cli.trouble import not_done, unreadable
+from hub.cli.trusted import restore_trusted
 from hub.cli.verify import add_witness, tell, told_misfit, witness_of
 from hub.record import backups
 from hub.record.dump import NoTool
@@ -82,10 +83,13 @@ def run(arguments: Namespace) -> int:
         raise not_done(failure) from failure
     except (DBAPIError, NotReadable) as failure:
         raise unreadable(arguments.data, failure) from failure
+    trust = "" if is_archive(copy) else restore_trusted(settings_in(arguments.data), copy)
     more = {"copy": str(copy), "aside": aside and str(aside)}
     tell(proof.sessions, proof.office or Verified(), as_json=arguments.json, **more)
     if not arguments.json:
         tell_rest(chosen, copy, aside, whole=proof.office is not None)
+    if trust:
+        print(trust, file=sys.stderr if arguments.json else sys.stdout)
     return 0
 
 

@@ -26,6 +26,7 @@ if TYPE_CHECKING:
 DUMP, HEADS, PART, UNPROVEN = ".dump", ".heads", ".part", ".unproven"
 FILES = ".files"  # lists the office's files that a copy needs
 OFFICE = ".office"  # holds the head of the office's log in a copy
+TRUSTED = ".trusted"  # holds the certificates of the authorities trusted for signatures
 DUMP_BEGINS = b"PGDMP"
 STAMP = "%Y%m%dT%H%M%S"
 _NAME = re.compile(r"nghitruong-(\d{8}T\d{6})(?:-(\d+))?(?:\.dump)?")
@@ -131,7 +132,7 @@ def keep(folder: Path, count: int, taken: Path, spared: Container[Path] = ()) ->
     for old in sorted(known(folder), key=lambda one: one.path.name == taken.name)[:-count]:
         if old.path not in spared:
             remove(old.path)
-            for end in (HEADS, FILES, OFFICE):
+            for end in (HEADS, FILES, OFFICE, TRUSTED):
                 remove(beside(old.path, end))
 
 

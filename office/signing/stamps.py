@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import unicodedata
+from datetime import date
 from enum import StrEnum, auto
 from typing import TYPE_CHECKING
 
@@ -47,6 +48,16 @@ class Holder(Struct, frozen=True):
         without_term = (wanted.partition(f" {term} ")[0] for term in ("khóa", "khoa"))
         is_council = fold(wanted).startswith("hoi dong nhan dan")
         return bool(given) and (given == wanted or (is_council and given in without_term))
+
+
+class Presented(Struct, frozen=True):
+    """A certificate that is fit to sign. One that is renewed for the same `key` is the same."""
+
+    key: str
+    name: str
+    issuer: str
+    serial: str
+    until: date
 
 
 def issuing_stamps(allotment: Allotment, seal: bytes) -> tuple[Stamp, ...]:

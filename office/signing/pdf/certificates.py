@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import re
 from contextlib import suppress
 from datetime import UTC, datetime, timedelta
 from typing import TYPE_CHECKING, Any
@@ -13,7 +14,8 @@ from pyhanko_certvalidator.errors import PathError, RevokedError, ValidationErro
 
 from hub.meeting.base import Refused
 from hub.meeting.rules.day_count import HALL_ZONE
-from office.signing.stamps import TEST_MARK
+from hub.meeting.sitting.names import fold
+from office.signing.stamps import TEST_MARK, Presented
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Sequence
@@ -77,6 +79,26 @@ def require_fit(chain: Sequence[x509.Certificate], holder: Holder, settings: Set
     if own.public_key.algorithm not in ("rsa", "ec") or not uses & SIGNING_USES:
         raise Refused("signing.key_kind")
     asyncio.run(path_of(own, ValidationContext(**trust_of(settings, chain))))
+
+
+def presented(own: x509.Certificate) -> Presented:
+    return Presented(
+        key=own.public_key.sha256.hex(),
+        name=name_in(own.subject),
+        issuer=name_in(own.issuer),
+        serial=f"{own.serial_number:X}",
+        until=own.not_valid_after.astimezone(HALL_ZONE).date(),
+    )
+
+
+def as_files(files: Iterable[Path]) -> dict[str, bytes]:
+    """Return each certificate in these files as PEM, by a file name that says whose it is."""
+    found = {}
+    for one in (one for file in files for one in _certificates_in(file)):
+        words = re.findall("[a-z0-9]+", fold(name_in(one.subject)).lower())
+        name = "-".join([*words[:8], one.sha256.hex()[:16]])
+        found[f"{name}.pem"] = pem.armor("CERTIFICATE", one.dump())
+    return found
 
 
 async def path_of(certificate: x509.Certificate, context: ValidationContext) -> Any:
