@@ -11,6 +11,7 @@ from office.outgoing.series import next_number
 from office.signing.keys.file import FileKey, trial_key
 from office.signing.keys.remote import RemoteKey
 from office.signing.papers import PATH, edition_of, holder_of, on_their_way, paper_of
+from office.signing.recorded import admitted
 from office.signing.signing import Occasion
 from office.signing.token import exchange
 from office.signing.visiting import page_with_token, signing_of
@@ -44,6 +45,7 @@ def question(ask: Ask, refusal: Refused | None = None, done: int = 0) -> Respons
     ways = [way for way, there in offered.items() if there]
     values = {"ways": ways, "way": ask.form.get("way", ways[0]), "holder": holders[0]}
     values |= {"waiting": waiting, "numbers": _numbers(ask, waiting), "done": done}
+    values["user"] = ask.form.get("user", "").strip()
     return page_with_token(ask, "ask", issuing=ask.here.path == ISSUE, refusal=refusal, **values)
 
 
@@ -56,8 +58,9 @@ def answer(ask: Ask) -> Response:
         shown = [edition_of(ask, *one) for one in _shown(ask)]
         occasions = [Occasion(holder_of(ask, one), ask.now, signing.settings) for one in shown]
         key = _key(ask, occasions[0], sum(one.signatures for one in shown))
+        presented = admitted(ask, shown[0], key, occasions[0])
         for paper, occasion in zip(shown, occasions, strict=True):
-            signing.sign(paper.row.id, paper.row.pdf, key, occasion)
+            signing.sign(paper.row.id, paper.row.pdf, key, occasion, presented)
             done += 1
     except Refused as refusal:
         return question(ask, refusal, done)

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from msgspec import Struct
 
 from hub.settings import Settings
-from office.signing.stamps import Holder, Stamp
+from office.signing.stamps import Holder, Presented, Stamp
 
 if TYPE_CHECKING:
     from office.signing.keys.port import Key
@@ -36,6 +36,15 @@ def signed(pdf: bytes, stamps: tuple[Stamp, ...], key: Key, occasion: Occasion) 
         half = first_half(pdf, stamp, chain, occasion)
         pdf = second_half(pdf, half, key.sign(half.attributes), chain, occasion)
     return pdf
+
+
+def presented_by(key: Key | tuple[bytes, ...], occasion: Occasion) -> Presented | None:
+    """Describe the fit certificate of a key or a chain; a test certificate is nobody's."""
+    from office.signing.pdf import certificates
+
+    loaded = certificates.loaded(key if isinstance(key, tuple) else key.chain())
+    certificates.require_fit(loaded, occasion.holder, occasion.settings)
+    return None if certificates.is_test(loaded[0]) else certificates.presented(loaded[0])
 
 
 def first_half(pdf: bytes, stamp: Stamp, chain: tuple[bytes, ...], occasion: Occasion) -> Prepared:

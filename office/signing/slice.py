@@ -3,7 +3,7 @@
 from hub.auth.posts import POST_HOLDERS
 from office.kit.roles import TRYING
 from office.kit.slice import Area, Entry, Page, Slice
-from office.signing import acts, pages, pictures
+from office.signing import acts, confirming, pages, pictures
 from office.signing.demo import DEMO_NOTICE, add_demo_notice
 from office.signing.papers import ISSUERS, PATH, SIGNERS
 from office.signing.today import today
@@ -19,6 +19,7 @@ SLICE = Slice(
         Page(acts.ISSUE, ISSUERS, acts.question, acts.answer, FIELDS, file=True),
         Page(f"{PATH}/token/{{upload}}", SIGNERS, post=exchange.go_on),
         Page(f"{PATH}/pictures", SIGNERS, pictures.front, pictures.save, file=True),
+        Page(confirming.CERTIFICATES, SIGNERS, confirming.front, confirming.decide),
         Page(CHECK, TRYING | POST_HOLDERS, pages.check_any, pages.check_any, file=True),
         Page(ONE, SIGNERS, get=pages.one),
         Page(f"{ONE}/pdf", SIGNERS, get=pages.as_pdf),

@@ -6,6 +6,7 @@ from functools import partial
 from hub.catalogue import text
 from hub.web.asking import Ask
 from office.kit.today import Todo
+from office.signing.confirming import CERTIFICATES, unconfirmed
 from office.signing.papers import PATH, SIGNERS, on_their_way
 
 
@@ -13,6 +14,9 @@ def today(ask: Ask) -> Iterator[Todo]:
     if not ask.here.roles & SIGNERS:
         return
     say, waiting = partial(text, ask.here.language), on_their_way(ask)
+    if count := unconfirmed(ask):  # a signer is held up by each
+        title = say("signing.todo_confirm", count=count)
+        yield Todo(title=title, path=CERTIFICATES, act=say("signing.open_confirm"), urgent=True)
     to_sign = [one for one in waiting if one.may_sign]
     to_issue = [one for one in waiting if one.may_issue]
     for step, found in (("sign", to_sign), ("issue", to_issue)):

@@ -17,8 +17,9 @@ from office.kit.files.content import read_kept, save_file
 from office.outgoing import flow
 from office.outgoing.series import Allotment, next_number
 from office.outgoing.tables import outgoing
+from office.signing.recorded import record
 from office.signing.signing import Occasion, signed
-from office.signing.stamps import Look, Stamp, issuing_stamps
+from office.signing.stamps import Look, Presented, Stamp, issuing_stamps
 from office.signing.tables import pictures
 
 if TYPE_CHECKING:
@@ -78,7 +79,7 @@ class Signing:
         stamps = issuing_stamps(allotment, self.picture(connection, SEAL))
         return Task(row.id, row.pdf, stamps, allotment)
 
-    def commit(self, task: Task, pdf: bytes) -> bool:
+    def commit(self, task: Task, pdf: bytes, presented: Presented | None = None) -> bool:
         """Put the signed file in the place of the old one; False if its number was taken."""
         digest = self.keep(pdf)
         try:
@@ -87,6 +88,8 @@ class Signing:
                     flow.issue(c, task.paper, task.allotment, digest)
                 else:
                     flow.add_signature(c, task.paper, task.stamps[0].field, task.pdf, digest)
+                if presented:
+                    record(c, presented, confirmed=True)
         except Refused as refusal:
             # It is validly signed, but bears another paper's number or was recalled meanwhile.
             discard(self.office, self.settings, [digest])
@@ -95,10 +98,13 @@ class Signing:
             return False
         return True
 
-    def sign(self, paper: int, pdf: str, key: Key, occasion: Occasion) -> None:
+    def sign(
+        self, paper: int, pdf: str, key: Key, occasion: Occasion, presented: Presented | None = None
+    ) -> None:
         """Take the next step of a paper with a key that the hub can reach."""
         for _ in range(TRIES):
             task = self.task(paper, pdf)
-            if self.commit(task, apart(bytes, signed, self.read(pdf), task.stamps, key, occasion)):
+            made = apart(bytes, signed, self.read(pdf), task.stamps, key, occasion)
+            if self.commit(task, made, presented):
                 return
         raise Refused("signing.numbers_busy")

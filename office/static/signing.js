@@ -34,7 +34,9 @@ async function findToken() {
 }
 
 /** A paper that is done leaves the form, so that a second try takes only the others. */
-async function signAll(boxes, bar) {
+async function signAll(boxes, busy) {
+  const [bar, words] = [busy.querySelector("progress"), busy.querySelector(".say")];
+  const working = words.textContent;
   const titles = boxes.map((box) => box.labels[0].textContent);
   const papers = boxes.map((box) => ["paper", box.value]);
   const count = boxes.length * Number(form.dataset.each);
@@ -43,7 +45,8 @@ async function signAll(boxes, bar) {
   while (!step.done) {
     [bar.max, bar.value] = [boxes.length, boxes.length - step.left];
     for (const box of boxes.slice(0, bar.value)) box.closest("li").remove();
-    const signed = await askAgent("sign", { digest: step.digest, titles, count, grant });
+    if (!grant) words.textContent = form.dataset.pin;
+    const signed = await askAgent("sign", { digest: step.digest, titles, count, grant }).finally(() => { words.textContent = working; });
     grant = signed.grant;
     step = await askHub(step.to, [["signature", signed.signature]]);
   }
@@ -60,7 +63,7 @@ function takeOverForm() {
     event.stopPropagation(); // the form is not sent, so what office.js does for a sent one must not happen
     if (signing) return;
     [signing, told.hidden, busy.hidden] = [true, true, false];
-    signAll(boxes, busy.querySelector("progress")).catch((failure) => {
+    signAll(boxes, busy).catch((failure) => {
       told.querySelector("span").textContent = failure instanceof Told ? failure.message : form.dataset.failed;
       [signing, told.hidden, busy.hidden] = [false, false, true];
     });

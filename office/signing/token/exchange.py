@@ -14,7 +14,9 @@ from hub.web.rendering import reason
 from office.kit.apart import apart
 from office.kit.uploads import Uploads
 from office.signing.papers import PATH, edition_of, holder_of
+from office.signing.recorded import admitted
 from office.signing.signing import Occasion, Prepared, first_half, second_half
+from office.signing.stamps import Presented
 from office.signing.visiting import signing_of
 from office.signing.work import Task
 
@@ -34,6 +36,7 @@ class Errand(Struct, frozen=True):
     papers: list[tuple[str, str]]
     chain: tuple[bytes, ...]
     afterwards: str
+    presented: Presented | None = None
 
 
 class Pending(Struct, frozen=True):
@@ -52,7 +55,9 @@ PENDING = Uploads("signing", Pending)
 def begin(ask: Ask, papers: list[tuple[str, str]], afterwards: str) -> Response:
     def first() -> Answer:
         chain = tuple(map(_decoded, ask.form.get("chain", "").split()))
-        return _next_paper(ask, Errand(papers, chain, afterwards))
+        errand = Errand(papers, chain, afterwards)
+        presented = admitted(ask, edition_of(ask, *papers[0]), chain, _occasion(ask, errand))
+        return _next_paper(ask, structs.replace(errand, presented=presented))
 
     return _answered(ask, first)
 
@@ -70,7 +75,7 @@ def _take_signature(ask: Ask) -> Answer:
     pdf = apart(bytes, second_half, before, pending.half, signature, errand.chain, occasion)
     if pending.step + 1 < len(task.stamps):
         return _ask_for(ask, errand, task, pending.step + 1, pdf[len(original) :])
-    if signing.commit(task, pdf):  # otherwise the same paper again, with the next number
+    if signing.commit(task, pdf, errand.presented):  # else again, with the next number
         errand = structs.replace(errand, papers=errand.papers[1:])
     return _next_paper(ask, errand)
 
