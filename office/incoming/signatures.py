@@ -12,9 +12,8 @@ from hub.meeting.base import Refused
 from office.incoming.tables import checks
 from office.kit.apart import apart
 from office.kit.files.attachments import keep_attached
-from office.kit.files.content import key_of
+from office.kit.files.content import read_kept
 from office.kit.files.receiving import upload_job
-from office.kit.files.store import open_store, store_errors
 from office.kit.jobs import Job, JobKind, Retry, enqueue
 from office.registers.secrecy import refuse_stamped
 from office.signing.checking import check_pdf
@@ -53,8 +52,7 @@ def _keep(c: Change, file: Received) -> Outcome:
 
 def _check(job: Job) -> None:
     digest = job.args["digest"]
-    with store_errors():
-        pdf = b"".join(open_store(job.settings).read(key_of(digest)))
+    pdf = read_kept(job.settings, digest)
     try:
         report = apart(Report, check_pdf, pdf, job.settings)
     except Refused as refusal:

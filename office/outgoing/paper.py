@@ -37,7 +37,7 @@ from office.outgoing.tables import deliveries, outgoing
 from office.registers.asking import ask_first, remark_in
 from office.registers.books import OUT
 from office.registers.rights import KEEP, OVERSEE
-from office.registers.secrecy import erase_entry, refuse_stamped
+from office.registers.secrecy import erase_entry, refuse_unfit
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Collection
@@ -48,7 +48,7 @@ if TYPE_CHECKING:
     from hub.web.asking import Ask
     from office.kit.changes import Change
 
-RECEIVE = upload_job("outgoing.attach", keep_attached, refuse_stamped)
+RECEIVE = upload_job("outgoing.attach", keep_attached, refuse_unfit)
 FILES = Attachments(outgoing, OUT, OVERSEE, KEEP, RECEIVE, lambda ask: ~hidden(ask))
 TOLD = (
     ListColumn("state", "registers.state", {it: f"outgoing.state_{it}" for it in State}),

@@ -55,4 +55,4 @@ def waiting(ask: Ask) -> int:
         return 0
     ready = outgoing.c.state.in_((State.SIGNED, State.ENTERED, State.NUMBERED))
     with ask.site.office.connect() as connection:
-        return count_of(connection, outgoing, ready | CHORES["refused"])
+        return count_of(connection, outgoing, ready | CHORES["refused"], ~hidden(ask))

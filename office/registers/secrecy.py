@@ -31,6 +31,17 @@ if TYPE_CHECKING:
     from office.kit.files.uploads import UploadRow
     from office.kit.jobs import Job
 
+PDF_END = 1024  # the last bytes, among which a PDF says that it ends
+PADDING = 64 * 1024  # some scanners fill the last block of a file
+
+
+def refuse_unfit(job: Job, upload: UploadRow, whole: IO[bytes], type: str) -> None:
+    """Refuse also a PDF that is cut off. Readers mend one silently, and show what is left of it."""
+    refuse_stamped(job, upload, whole, type)
+    whole.seek(max(upload.size - PADDING, 0))
+    if type == "pdf" and b"%%EOF" not in whole.read().rstrip(b"\0 \r\n")[-PDF_END:]:
+        raise Refused("registers.cut_off")
+
 
 def refuse_stamped(job: Job, upload: UploadRow, whole: IO[bytes], type: str) -> None:
     """Refuse a file whose first page bears a stamp of secrecy, and keep not even its name."""

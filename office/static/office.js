@@ -101,7 +101,7 @@ function playClips() {
 function showBusy() {
   for (const sign of document.querySelectorAll("[data-busy]")) {
     let timer;
-    sign.closest("form").addEventListener("submit", () => {
+    sign.closest("form")?.addEventListener("submit", () => {
       clearTimeout(timer);
       timer = setTimeout(() => { sign.hidden = false; }, 400);
     });

@@ -24,8 +24,11 @@ def test_a_signed_pdf_names_its_signer_and_one_with_an_added_page_is_caught(back
     attach(backoffice, page, pdf)
     said = read(clerk, page)
     assert (TEST in said, CHAIR.name in said, CHANGED in said) == (True, True, False)
+    assert f'class="key gold" href="{page}/assign"' in clerk.page
     attach(backoffice, page, updated(pdf, add_page), "Thêm trang.pdf")
     assert CHANGED in read(clerk, page)
+    assert f'class="key gold" href="{page}/return"' in clerk.page
+    assert clerk.page.count("key gold") == 1
     clerk.follow(clerk.send(f"{page}/check"))
     assert CHANGED not in clerk.text()
     backoffice.work()

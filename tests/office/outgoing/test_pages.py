@@ -1,5 +1,6 @@
 """A clerk keeps the outgoing register."""
 
+import re
 from datetime import date
 from hashlib import sha256
 
@@ -182,3 +183,12 @@ def test_only_the_number_is_shown_of_a_secret_item_and_of_a_strangers_session(ba
 
 def _job(clerk) -> str:
     return clerk.open(OUT).text.partition("export?job=")[2].partition('"')[0]
+
+
+@on_sqlite
+def test_the_menu_counts_no_paper_that_the_clerk_cannot_open(backoffice):
+    for session, counted in ((5, False), (0, True)):
+        with on(backoffice.office, TODAY) as c:
+            submitted(c, f"resolution:{session}:1", session=session)
+        menu = " ".join(read(backoffice.clerk, "/office").split())
+        assert bool(re.search(r"văn bản đi\D{0,3}1\b", menu)) is counted

@@ -36,3 +36,12 @@ def test_an_entry_found_secret_later_keeps_only_its_number(backoffice, tmp_path,
     backoffice.work()
     assert ("Số đến 1" if book == IN else "Số 01/BC-HĐND") in read(clerk, f"{book}/1")
     assert traces(tmp_path, *words) == []
+
+
+def test_a_pdf_that_is_cut_off_does_not_go_out_but_a_padded_one_does(backoffice):
+    whole, page = pdf_of("Báo cáo"), f"{OUT}/{issue(backoffice.clerk, 'Báo cáo')}"
+    attach(backoffice, page, whole[:-40])
+    assert "Tệp PDF bị cụt" in read(backoffice.clerk, page)
+    assert backoffice.rows(attachments, "id") == []
+    attach(backoffice, page, whole + bytes(4096))
+    assert len(backoffice.rows(attachments, "id")) == 1
