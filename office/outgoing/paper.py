@@ -46,10 +46,11 @@ if TYPE_CHECKING:
     from starlette.responses import Response
 
     from hub.web.asking import Ask
-    from office.kit.changes import Change
+    from office.kit.changes import Change, Revision
 
 RECEIVE = upload_job("outgoing.attach", keep_attached, refuse_unfit)
 FILES = Attachments(outgoing, OUT, OVERSEE, KEEP, RECEIVE, lambda ask: ~hidden(ask))
+DEEDS = (State.SIGNED, State.NUMBERED, State.ISSUED, State.RETURNED, State.ANNULLED)
 TOLD = (
     ListColumn("state", "registers.state", {it: f"outgoing.state_{it}" for it in State}),
     ListColumn("reason", "registers.reason"),
@@ -70,12 +71,22 @@ def page(ask: Ask, refusal: Refused | None = None) -> Response:
         values = {
             "paper": lines_of(connection, [row._mapping], set(), ask.here.language)[0],
             "entered": is_entered(row),
-            "story": story_of(connection, ask, outgoing, row.id, TOLD),
+            "story": story_of(connection, ask, outgoing, row.id, TOLD, _deed),
             "free": unnumbered and next_number(connection, row.series, today, row.drafter),
             "doubt": unnumbered and clock_doubt(connection, row.series, today),
         }
     values |= {"files": FILES.panel(ask, row), "today": today, "refusal": refusal}
     return show(ask, "outgoing/paper.html", 400 if refusal else 200, **values)
+
+
+def _deed(step: Revision) -> str:
+    """Name a step of the paper's course; a signature but the last changes only its file."""
+    was, now = step.before or {}, step.after or {}
+    if not was:
+        return "submitted" if now.get("state") in (State.SIGNING, State.SIGNED) else ""
+    if was["state"] == now.get("state"):
+        return "signed" if was["state"] == State.SIGNING and was["pdf"] != now["pdf"] else ""
+    return str(now["state"]) if now.get("state") in DEEDS else ""
 
 
 def act(ask: Ask) -> Response:

@@ -5,13 +5,15 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, NamedTuple
 
 from hub.auth import accounts
+from hub.catalogue import text
 from hub.clock import hall_time
+from hub.meeting.base import HUB_ACTOR
 from office.kit.acts.undo import verb_of
 from office.kit.changes import history
 from office.kit.files.attachments import attachment_history
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Iterator
+    from collections.abc import Callable, Collection, Iterator
 
     from sqlalchemy import Connection, Table
 
@@ -28,12 +30,25 @@ class Event(NamedTuple):
 
 
 def story_of(
-    connection: Connection, ask: Ask, table: Table, id: int, columns: Collection[ListColumn]
+    connection: Connection,
+    ask: Ask,
+    table: Table,
+    id: int,
+    columns: Collection[ListColumn],
+    deed: Callable[[Revision], str] = lambda _: "",
 ) -> list[Event]:
-    """Return what happened to a row and its files, the latest first; other columns stay untold."""
+    """Return what happened to a row and its files, the latest first; other columns stay untold.
+
+    `deed` names a step more exactly than "changed", by the end of a key `parts.story_…`.
+    """
     names, language = accounts.names(ask.site.doors), ask.here.language
+    names[HUB_ACTOR] = text(language, "parts.the_system")
     own = [
-        (it, verb_of(it.before, it.after, it.undoes), list(_differences(it, columns, language)))
+        (
+            it,
+            deed(it) or verb_of(it.before, it.after, it.undoes),
+            list(_differences(it, columns, language)),
+        )
         for it in history(connection, table, id)
     ]
     of_files = [_of_attachment(it) for it in attachment_history(connection, table, id)]

@@ -23,6 +23,7 @@ from office.record.minutes import demo
 from office.record.minutes.files import final_lines, minutes_files
 from office.record.reading import account_in
 from office.record.transcripts.said import clip_name
+from office.registers.books import OUT
 from office.session.recordings.shelf import MADE, Shelf
 from tests.hub.auth.hall import THE_HUB
 from tests.office.members.council import council, words_of
@@ -143,6 +144,9 @@ def test_minutes_are_locked_returned_issued_corrected_and_carried_on(office, pap
     told = read_pdf(secretary.open(f"{MINUTES}/file?paper=2&pdf").content)
     assert all(words in told for words in ("Nhà khách", "Chính phủ", "Phụ lục", "THƯ KÝ"))
     assert BEHIND_DOORS not in told
+    story = page(office.visitor("C1"), f"{OUT}/1") + page(secretary, f"{OUT}/2")
+    deeds = ("Hệ thống trả lại", "trình ký", " đã ký ", " ban hành Tình trạng")
+    assert all(one in story for one in deeds)
     corrected(secretary, papers)
     carried(office, secretary, papers)
     out = office.hub.data / "out"
