@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from enum import StrEnum, auto
+from typing import NamedTuple
 
 from msgspec import Struct
 
@@ -10,6 +11,10 @@ from msgspec import Struct
 # "Số:" and the place are printed: the fields take "12/NQ-HĐND" and "ngày 05 tháng 12 năm 2026",
 # from their left edge, in 13 pt.
 NUMBER_FIELD, DATE_FIELD, SEAL_FIELD = "number", "date", "seal"
+
+
+# A text in stretches, each with its look: some of "biu", for bold, italic and underlined.
+Runs = tuple[tuple[str, str], ...]
 
 
 class Style(StrEnum):
@@ -23,12 +28,28 @@ class Style(StrEnum):
 
 
 class Paragraph(Struct, frozen=True, tag=True):
-    """A paragraph. `bold` are phrases of its text; `key` finds it again in an edited DOCX."""
+    """A paragraph. `bold` are phrases of its text; `key` finds it again in an edited DOCX.
+
+    `runs` say more than `bold` can, and replace it. With an `inset`, that is drawn instead, and the
+    text stands for it where only words fit.
+    """
 
     text: str
     style: Style = Style.BODY
     bold: tuple[str, ...] = ()
     key: str = ""
+    runs: Runs = ()
+    inset: Table | Picture | None = None
+
+
+class Cell(NamedTuple):
+    """A cell that is merged or has looks of its own. The heads, if any, are row 0."""
+
+    row: int
+    column: int
+    width: int
+    height: int
+    runs: Runs
 
 
 class Table(Struct, frozen=True, tag=True):
@@ -37,16 +58,25 @@ class Table(Struct, frozen=True, tag=True):
     heads: tuple[str, ...]
     rows: tuple[tuple[str, ...], ...]
     widths: tuple[float, ...] = ()
+    cells: tuple[Cell, ...] = ()
 
 
 class Picture(Struct, frozen=True, tag=True):
-    """A PNG without transparency, as wide as the line, and what it shows in words."""
+    """A PNG or JPEG without transparency, and what it shows in words."""
 
     png: bytes
     description: str
+    width: int = 0  # millimetres; else as wide as the line
 
 
 Block = Paragraph | Table | Picture
+
+
+class Returned(Struct, frozen=True):
+    """The body of a file that comes back, and the kinds of things in it that can't be kept."""
+
+    blocks: list[Block]
+    lost: list[str]
 
 
 class Signer(Struct, frozen=True):

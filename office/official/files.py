@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from office.kit.apart import apart
-from office.official.document import Block, Official
+from office.official.document import Block, Official, Returned
 from office.official.wording import place_of
 
-__all__ = ["official_docx", "official_pdf", "place_of", "read_blocks", "read_blocks_apart"]
+__all__ = ["official_docx", "official_pdf", "place_of", "read_blocks", "read_returned"]
 
 
 def official_pdf(official: Official) -> bytes:
@@ -32,6 +32,12 @@ def read_blocks(docx: bytes) -> list[Block]:
     return blocks_in(docx)
 
 
-def read_blocks_apart(docx: bytes) -> list[Block]:
-    """Do `read_blocks` in a child process, as a page must."""
-    return apart(list[Block], read_blocks, docx)
+def read_returned(docx: bytes) -> Returned:
+    """Read a file of ours with all its looks; in a child process, as a page must."""
+    return apart(Returned, _returned, docx)
+
+
+def _returned(docx: bytes) -> Returned:
+    from office.official.word.returning import returned_in
+
+    return returned_in(docx)

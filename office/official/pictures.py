@@ -4,11 +4,15 @@ from __future__ import annotations
 
 import io
 
-from PIL import Image
+from PIL import ExifTags, Image, ImageOps
 
 TALLEST = 190.0  # millimetres, so that a heading fits on the same page
+FORMATS = ("PNG", "JPEG", "GIF", "BMP")
+UNREADABLE = (OSError, ValueError, SyntaxError, Image.DecompressionBombError)
 PIXELS_LIMIT = 25_000_000
 KEPT = (1600, 1600)
+SMALL = 500_000  # bytes; a larger PNG is a photograph
+JPEG = b"\xff\xd8"
 
 
 def fitted(png: bytes, line: float) -> tuple[float, float]:
@@ -19,10 +23,30 @@ def fitted(png: bytes, line: float) -> tuple[float, float]:
     return wide * scale, high * scale
 
 
+def compact(content: bytes) -> bytes | None:
+    """Return a picture small enough to be kept with a text, or None. Its result stays as it is."""
+    try:
+        with Image.open(io.BytesIO(content), formats=FORMATS) as picture:
+            if picture.width * picture.height > PIXELS_LIMIT:
+                return None
+            small = picture.format == "JPEG" or (picture.format == "PNG" and len(content) <= SMALL)
+            plain = picture.mode == "RGB" and not picture.has_transparency_data
+            upright = picture.getexif().get(ExifTags.Base.Orientation, 1) == 1
+            if small and plain and upright and max(picture.size) <= KEPT[0]:
+                picture.load()
+                return content
+            picture.thumbnail(KEPT)
+            white = _on_white(ImageOps.exif_transpose(picture).convert("RGBA"))
+    except UNREADABLE:
+        return None
+    png = _saved(white, "PNG")
+    return png if len(png) <= SMALL else _saved(white, "JPEG")
+
+
 def opaque(content: bytes) -> bytes | None:
     """Return a picture as a PNG on white, since PDF/A-1 has no transparency, or None."""
     try:
-        with Image.open(io.BytesIO(content), formats=("PNG", "JPEG", "GIF", "BMP")) as picture:
+        with Image.open(io.BytesIO(content), formats=FORMATS) as picture:
             if picture.width * picture.height > PIXELS_LIMIT:
                 return None
             if picture.format == "PNG" and not picture.has_transparency_data:
@@ -30,9 +54,17 @@ def opaque(content: bytes) -> bytes | None:
                 return content
             picture.thumbnail(KEPT)
             seen = picture.convert("RGBA")
-    except (OSError, ValueError, SyntaxError, Image.DecompressionBombError):
+    except UNREADABLE:
         return None
+    return _saved(_on_white(seen), "PNG")
+
+
+def _on_white(seen: Image.Image) -> Image.Image:
     white = Image.new("RGB", seen.size, "white")
     white.paste(seen, mask=seen)
-    white.save(made := io.BytesIO(), "PNG")
+    return white
+
+
+def _saved(picture: Image.Image, kind: str) -> bytes:
+    picture.save(made := io.BytesIO(), kind, quality=88)
     return made.getvalue()

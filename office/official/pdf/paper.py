@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import io
 from functools import cache
-from itertools import chain
+from itertools import chain, groupby
 from typing import TYPE_CHECKING
 from unicodedata import combining
 
@@ -14,13 +14,13 @@ from office.official.pdf.archival import add_field, archived
 from office.official.pdf.form import strips_of
 from office.official.pdf.setting import FAMILY, Frame, Setter
 from office.official.pdf.strips import HEIGHT, LEFT, TOP, Face, paged
-from office.official.pictures import opaque
+from office.official.pictures import JPEG, opaque
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
     from office.official.document import Official
-    from office.official.pdf.strips import Strip
+    from office.official.pdf.strips import Strip, Word
 
 
 def as_pdf(official: Official, shorter: Iterable[Official] = ()) -> bytes:
@@ -66,14 +66,23 @@ class _Pages(Paper):
         for x, baseline, text, face in strip.words:
             self._take(face)
             self._write(LEFT + x, top + baseline, text)
+        self._underline(strip.words, top)
         for x, y, width, height in strip.rules:
             self.line(LEFT + x, top + y, LEFT + x + width, top + y + height)
         for name, box in strip.fields.items():
             add_field(self, name, box._replace(x=LEFT + box.x, y=top + box.y))
         if strip.picture:
             picture, (x, y, width, height) = strip.picture
-            png = io.BytesIO(opaque(picture.png) or b"")
+            png = io.BytesIO(picture.png if picture.png[:2] == JPEG else opaque(picture.png) or b"")
             self.image(png, LEFT + x, top + y, width, height, alt_text=picture.description)
+
+    def _underline(self, words: list[Word], top: float) -> None:
+        """One rule runs under neighbouring words, however far a justified line sets them apart."""
+        for (underlined, baseline), run in groupby(words, lambda it: (it.face.underlined, it[1])):
+            if underlined:
+                own, y = list(run), top + baseline + 0.6
+                end = own[-1].x + self.measure(own[-1].text.rstrip(), own[-1].face)
+                self.line(LEFT + own[0].x, y, LEFT + end, y)
 
     def _write(self, x: float, baseline: float, text: str) -> None:
         if _simple().issuperset(text):

@@ -8,10 +8,11 @@ from unicodedata import combining
 
 from office.kit.letters import printable
 from office.official.pdf.strips import POINT, WIDTH, Face, Strip, Word
-from office.official.wording import pieces
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
+
+    from office.official.document import Runs
 
 FAMILY = "official"
 LEADING, ASCENT = 1.15, 0.9  # single spacing in Times New Roman
@@ -45,10 +46,11 @@ class Setter:
             self._widths[text, face] = self._measure(text, face)
         return self._widths[text, face]
 
-    def lines(self, text: str, face: Face, frame: Frame, bold: tuple[str, ...] = ()) -> list[Strip]:
+    def lines(self, text: str | Runs, face: Face, frame: Frame) -> list[Strip]:
         """Return a paragraph's lines; it leaves no single one at either end of a page."""
         strips: list[Strip] = []
-        for line, full in self._broken(self._words(text, face, bold, frame), frame):
+        runs = ((text, ""),) if isinstance(text, str) else text
+        for line, full in self._broken(self._words(runs, face, frame), frame):
             indent = 0 if strips else frame.indent
             words = self._placed(line, frame.left + indent, frame.width - indent, frame, full)
             strips.append(Strip(face.size * POINT * LEADING, words))
@@ -56,14 +58,14 @@ class Setter:
             strip.keep = True
         return strips
 
-    def _words(
-        self, text: str, face: Face, bold: tuple[str, ...], frame: Frame
-    ) -> Iterator[list[_Bit]]:
+    def _words(self, runs: Runs, face: Face, frame: Frame) -> Iterator[list[_Bit]]:
         """Yield what stays on one line; an empty list is a line break."""
         word: list[_Bit] = []
-        phrases = tuple(printable(phrase, FAMILY) for phrase in bold)
-        for piece, strong in pieces(printable(text, FAMILY).strip(), phrases):
-            own = face._replace(bold=True) if strong else face
+        for at, (words, look) in enumerate(runs, 1):
+            piece = printable(words, FAMILY)
+            piece = piece.lstrip() if at == 1 else piece
+            piece = piece.rstrip() if at == len(runs) else piece
+            own = Face(face.size, face.bold or "b" in look, face.italic or "i" in look, "u" in look)
             for part in _WORDS.findall(piece):
                 if word and (part == "\n" or word[-1].text.endswith(" ")):
                     yield from self._fitted(word, frame.width - frame.indent)

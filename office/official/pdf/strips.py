@@ -18,6 +18,7 @@ class Face(NamedTuple):
     size: float
     bold: bool = False
     italic: bool = False
+    underlined: bool = False
 
 
 class Word(NamedTuple):

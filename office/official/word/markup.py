@@ -9,15 +9,16 @@ from office.kit.letters import tidied
 from office.kit.word_page import LETTERS, SIGN_LETTERS, SIGNS
 from office.official.document import Style
 from office.official.word.styles import LOOKS, RULE
-from office.official.wording import pieces
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Sequence
 
+    from office.official.document import Runs
     from office.official.word.styles import Look
 
 LINE = 165.0  # millimetres
 KEEP, NEW_PAGE, CENTRE = "<w:keepNext/>", "<w:pageBreakBefore/>", '<w:jc w:val="center"/>'
+_LOOKS = {"b": "<w:b/>", "i": "<w:i/>", "u": '<w:u w:val="single"/>'}
 _TEXT = '<w:t xml:space="preserve">'
 
 
@@ -42,12 +43,12 @@ def style(look: Look, language: str) -> str:
     )
 
 
-def runs(text: str, bold: tuple[str, ...] = ()) -> str:
+def runs(stretches: Runs) -> str:
     written = []
-    for piece, strong in pieces(tidied(text), tuple(map(tidied, bold))):
-        for part in filter(None, SIGNS.split(piece)):
+    for piece, own in stretches:
+        for part in filter(None, SIGNS.split(tidied(piece))):
             signs = f'<w:rFonts w:ascii="{SIGN_LETTERS}" w:hAnsi="{SIGN_LETTERS}"/>'
-            look = signs * bool(SIGNS.match(part)) + "<w:b/>" * strong
+            look = signs * bool(SIGNS.match(part)) + "".join(_LOOKS.get(one, "") for one in own)
             words = escape(part).replace("\n", f"</w:t><w:br/>{_TEXT}")
             written.append(f"<w:r><w:rPr>{look}</w:rPr>{_TEXT}{words}</w:t></w:r>")
     return "".join(written)
@@ -58,7 +59,7 @@ def paragraph(look: Look, content: str, settings: str = "") -> str:
 
 
 def line(look: Look, text: str, settings: str = "") -> str:
-    return paragraph(look, runs(text), settings)
+    return paragraph(look, runs(((text, ""),)), settings)
 
 
 def rule(room: float, length: float) -> str:
@@ -68,12 +69,17 @@ def rule(room: float, length: float) -> str:
     return paragraph(RULE, "", f'{border}<w:ind w:left="{side}" w:right="{side}"/>')
 
 
-def row(cells: Iterable[str], widths: Sequence[float], settings: str = "<w:cantSplit/>") -> str:
-    written = "".join(
-        f'<w:tc><w:tcPr><w:tcW w:w="{twips(width)}" w:type="dxa"/></w:tcPr>{cell}</w:tc>'
-        for cell, width in zip(cells, widths, strict=True)
-    )
-    return f"<w:tr><w:trPr>{settings}</w:trPr>{written}</w:tr>"
+def cell(content: str, width: float, settings: str = "") -> str:
+    size = f'<w:tcW w:w="{twips(width)}" w:type="dxa"/>'
+    return f"<w:tc><w:tcPr>{size}{settings}</w:tcPr>{content}</w:tc>"
+
+
+def row_of(cells: Iterable[str], settings: str) -> str:
+    return f"<w:tr><w:trPr>{settings}</w:trPr>{''.join(cells)}</w:tr>"
+
+
+def row(contents: Iterable[str], widths: Sequence[float]) -> str:
+    return row_of((cell(*one) for one in zip(contents, widths, strict=True)), "<w:cantSplit/>")
 
 
 def table(rows: Iterable[str], widths: Sequence[float], *, ruled: bool = False) -> str:

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from collections import Counter
-from itertools import groupby
-from typing import TYPE_CHECKING, NamedTuple
+from itertools import groupby, takewhile
+from typing import TYPE_CHECKING, NamedTuple, TypeVar
 
 from msgspec.structs import replace
 
@@ -25,10 +25,10 @@ from office.official.document import Paragraph, Picture, Style, Table
 from office.official.pictures import opaque
 from office.official.word import keys
 from office.official.word.sifting import Found, body_of
-from office.official.word.styles import CELL, HEAD, LOOKS
+from office.official.word.styles import ANNEX, CELL, HEAD, LOOKS
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
+    from collections.abc import Callable, Iterator
     from xml.etree.ElementTree import Element
 
     from office.kit.tables.formats.book import Span
@@ -38,21 +38,28 @@ PARAGRAPHS_LIMIT, COLUMNS_LIMIT, PICTURES_LIMIT = 100_000, 63, 20
 _STYLES = {look.name.lower(): style for style, look in LOOKS.items()}
 
 
+Result = TypeVar("Result")
+
+
 def blocks_in(docx: bytes) -> list[Block]:
+    return read_with(docx, lambda package: Reader(package).blocks())
+
+
+def read_with(docx: bytes, read: Callable[[Package], Result]) -> Result:
     if len(docx) > FILE_LIMIT:
         raise Refused("office.import.file_too_big", limit=FILE_LIMIT // MB)
     if not docx.startswith(signatures.ZIP):
         old = docx.startswith(signatures.COMPOUND)
         raise Refused("official.old_word" if old else "official.not_word")
     try:
-        return _Reader(Package(docx)).blocks()
+        return read(Package(docx))
     except Unreadable as unreadable:
         raise Refused(unreadable.problem.key, **unreadable.problem.values) from unreadable
     except DAMAGED as broken:
         raise Refused("office.import.file_damaged") from broken
 
 
-class _Text(NamedTuple):
+class Text(NamedTuple):
     """A paragraph whose letters may still be those of an old font."""
 
     spans: list[Span]
@@ -61,13 +68,16 @@ class _Text(NamedTuple):
     marks: Counter[int]
 
 
-class _Grid(NamedTuple):
+class Grid(NamedTuple):
     rows: list[list[list[Span]]]
     widths: tuple[float, ...]
     styles: frozenset[str]
+    places: list[tuple[int, int, int, int]]  # each cell's row, column, width and height
 
 
-class _Reader:
+class Reader:
+    ours = False  # its styles are known to be ours, even if its keys are gone
+
     def __init__(self, package: Package) -> None:
         if not package.main_part().startswith("word/"):
             raise Refused("official.not_word")
@@ -91,21 +101,30 @@ class _Reader:
             for one, key in zip(body, found, strict=True)
         ]
 
-    def _parts(self) -> Iterator[_Text | _Grid | Picture | Paragraph]:
+    def elements_of_body(self) -> Iterator[Element]:
+        """Yield paragraphs and tables up to our annexes."""
+        every = within(self._body, "p", "tbl")
+        return takewhile(lambda one: self._style(one) != ANNEX.name.lower(), every)
+
+    def _parts(self) -> Iterator[Text | Grid | Picture | Paragraph]:
         bookmarks = keys.bookmarks_in(self._body)
         spans: list[Span] = []
         marks = Counter[int]()
         for element in within(self._body, "p", "tbl"):
             if element.tag == "tbl":
                 yield self._grid(element)
+                yield from self._pictures_in(element) if self.ours else ()
                 continue
             spans += [span for span in self._paragraphs.read(element) if not span[1].struck]
             marks.update(bookmarks.get(element, {}))
             if element.find("pPr/rPr/del") is None and element.find("pPr/rPr/moveFrom") is None:
-                yield _Text(spans, self._style(element), self._is_centred(element), marks)
+                yield Text(spans, self._style(element), self._is_centred(element), marks)
                 spans, marks = [], Counter()
-            yield from filter(None, map(self._picture, within(element, "drawing")))
-        yield _Text(spans, "", False, marks)
+            yield from self._pictures_in(element)
+        yield Text(spans, "", False, marks)
+
+    def _pictures_in(self, element: Element) -> Iterator[Picture | Paragraph]:
+        return filter(None, map(self._picture, within(element, "drawing")))
 
     def _style(self, paragraph: Element) -> str:
         styles = self._paragraphs.styles_of(paragraph)
@@ -117,19 +136,21 @@ class _Reader:
             align = setting(owner, "pPr/jc", align)
         return align == "center"
 
-    def _grid(self, element: Element) -> _Grid:
+    def _grid(self, element: Element) -> Grid:
         rows = [row for row in table_of(element, self._paragraphs).rows if row]
-        count = max((cell.column + 1 for row in rows for cell in row), default=0)
+        ends = (cell.column + (cell.width if self.ours else 1) for row in rows for cell in row)
+        count = max(ends, default=0)
         self._cells += count * len(rows)
         if count > COLUMNS_LIMIT or self._cells > PARAGRAPHS_LIMIT:
             raise Refused("official.too_long")
         cells = [{cell.column: joined(lines_of(cell.blocks), "\n") for cell in row} for row in rows]
         widths = [max(0, int(one.get("w", "0"))) for one in element.iterfind("tblGrid/gridCol")]
         shares = [round(width / (sum(widths) or 1), 3) for width in widths]
-        return _Grid(
+        return Grid(
             [[row.get(column, []) for column in range(count)] for row in cells],
             tuple(shares) if len(shares) == count else (),
             frozenset(map(self._style, element.iter("p"))),
+            [(at, it.column, it.width, it.height) for at, row in enumerate(rows) for it in row],
         )
 
     def _picture(self, drawing: Element) -> Picture | Paragraph | None:
@@ -137,32 +158,35 @@ class _Reader:
         blip = drawing.find(".//blip")
         if blip is None and drawing.find(".//chart") is None:
             return None
+        if png := opaque(self._picture_file(drawing)):
+            return Picture(png, tidied(child(drawing, ".//docPr").get("descr", "")))
+        return Paragraph(text("vi", "official.picture"))
+
+    def _picture_file(self, drawing: Element) -> bytes:
         link = self._links.get(child(drawing, ".//blip").get("embed", ""))
         self._pictures += 1
         wanted = link and link.part in self._package and self._pictures <= PICTURES_LIMIT
-        if link and wanted and (png := opaque(self._package.read(link.part))):
-            return Picture(png, tidied(child(drawing, ".//docPr").get("descr", "")))
-        return Paragraph(text("vi", "official.picture"))
+        return self._package.read(link.part) if link and wanted else b""
 
     def _text(self, spans: list[Span]) -> str:
         return tidied(self._letters[_passage(spans)].text).strip()
 
-    def _found(self, part: _Text | _Grid | Picture | Paragraph) -> Found:
-        if isinstance(part, _Text):
+    def _found(self, part: Text | Grid | Picture | Paragraph) -> Found:
+        if isinstance(part, Text):
             return Found(self._paragraph(part), frozenset({part.style}), part.marks)
-        if isinstance(part, _Grid):
+        if isinstance(part, Grid):
             rows = [tuple(map(self._text, row)) for row in part.rows] or [()]
             if CELL.name.lower() in part.styles and HEAD.name.lower() not in part.styles:
                 rows.insert(0, ())
             return Found(Table(rows[0], tuple(rows[1:]), part.widths), part.styles, Counter())
         return Found(part, frozenset(), Counter())
 
-    def _paragraph(self, part: _Text) -> Paragraph:
+    def _paragraph(self, part: Text) -> Paragraph:
         words = self._text(part.spans)
         fonts = [font for letters, font in part.spans if any(map(str.isalnum, letters))]
         if part.centred:
             style = Style.CENTRED
-        elif self._keys and part.style in _STYLES:
+        elif (self.ours or self._keys) and part.style in _STYLES:
             style = _STYLES[part.style]
         elif fonts and all(font.bold for font in fonts):
             style = Style.PART if words.isupper() else Style.HEADING
@@ -181,6 +205,6 @@ def _bold(spans: list[Span]) -> list[list[Span]]:
 
 
 def _all_spans(part: object) -> list[list[Span]]:
-    if isinstance(part, _Text):
+    if isinstance(part, Text):
         return [part.spans, *_bold(part.spans)]
-    return [cell for row in part.rows for cell in row] if isinstance(part, _Grid) else []
+    return [cell for row in part.rows for cell in row] if isinstance(part, Grid) else []

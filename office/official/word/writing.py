@@ -17,6 +17,7 @@ from office.kit.letters import tidied
 from office.kit.word_page import empty_file
 from office.official import wording
 from office.official.document import Paragraph, Table
+from office.official.looks import Placed, cells_of, runs_of, shown
 from office.official.pictures import fitted
 from office.official.word import keys, styles
 from office.official.word import markup as xml
@@ -99,10 +100,10 @@ def _title(look: styles.Look, kind: str, title: str, settings: str = "") -> str:
 
 def _body(file: Document, blocks: Sequence[Block], keyed: list[Paragraph] | None) -> Iterator[str]:
     """Yield the blocks; those of an annex have neither keys nor signatures to stay with."""
-    for number, block in enumerate(blocks, 1):
+    for number, block in enumerate(map(shown, blocks), 1):
         settings = KEEP if keyed is not None and number == len(blocks) else ""
         if isinstance(block, Paragraph):
-            content = xml.runs(block.text, block.bold)
+            content = xml.runs(runs_of(block))
             if block.key and keyed is not None:
                 content = keys.bookmarked(content, len(keyed))
                 keyed.append(block)
@@ -115,24 +116,32 @@ def _body(file: Document, blocks: Sequence[Block], keyed: list[Paragraph] | None
 
 def _table(table: Table, at_end: str) -> str:
     widths = [share * LINE for share in wording.shares(table)]
-    rows = []
-    if table.heads:
-        heads = (line(styles.HEAD, one) for one in wording.filled(table.heads, len(widths)))
-        rows.append(xml.row(heads, widths, "<w:cantSplit/><w:tblHeader/>"))
-    for number, row in enumerate(table.rows, 1):
-        keep = at_end if number >= len(table.rows) - 1 else ""
+    rows, placed = [], cells_of(table)
+    for number, row in enumerate(placed):
+        if table.heads and not number:
+            heads = (_cell(one, widths, styles.HEAD, "") for one in row)
+            rows.append(xml.row_of(heads, "<w:cantSplit/><w:tblHeader/>"))
+            continue
+        keep = at_end if number >= len(placed) - 2 else ""
         cells = (
-            line(styles.CELL, cell, keep + xml.CENTRE * wording.is_figure(cell))
-            for cell in wording.filled(row, len(widths))
+            _cell(one, widths, styles.CELL, keep + xml.CENTRE * wording.is_figure(one.text))
+            for one in row
         )
-        whole = max(map(len, row), default=0) < LONG_ROW
-        rows.append(xml.row(cells, widths, "<w:cantSplit/>" * whole))
+        whole = max(len(one.text) for one in row) < LONG_ROW
+        rows.append(xml.row_of(cells, "<w:cantSplit/>" * whole))
     gap = xml.paragraph(styles.RULE, "", '<w:spacing w:before="80"/>')
     return gap + xml.table(rows, widths, ruled=True) if widths else ""
 
 
+def _cell(cell: Placed, widths: Sequence[float], look: styles.Look, settings: str) -> str:
+    merged = f'<w:gridSpan w:val="{cell.width}"/>' * (cell.width > 1)
+    merged += {0: "<w:vMerge/>", 1: ""}.get(cell.height, '<w:vMerge w:val="restart"/>')
+    width = sum(widths[cell.column : cell.column + cell.width])
+    return xml.cell(xml.paragraph(look, xml.runs(cell.runs), settings), width, merged)
+
+
 def _picture(file: Document, picture: Picture) -> str:
-    width, height = fitted(picture.png, LINE)
+    width, height = fitted(picture.png, min(picture.width or LINE, LINE))
     inline = file.part.new_pic_inline(io.BytesIO(picture.png), Mm(width), Mm(height))
     inline.attrib.update({"distL": "0", "distR": "0"})
     inline.docPr.set("descr", tidied(picture.description))

@@ -9,6 +9,7 @@ from xml.etree.ElementTree import Element, SubElement, indent, tostring
 
 from hub.meeting.kinds import RequestKind, VoteStage
 from office.official.document import Paragraph, Style, Table
+from office.official.looks import shown
 from office.record.account import in_the_hall
 from office.record.archive.holdings import slug
 
@@ -162,6 +163,9 @@ def _under_headings(lines: Sequence[Line]) -> list[tuple[str, list[Line]]]:
 
 def _narratives(section: Element, lines: Iterable[Line]) -> None:
     for line in lines:
+        if isinstance(line.inset, Table):
+            _table(_add(section, "other"), line.inset)
+            continue
         kind, _, vote = line.key.partition(":")
         _add(section, "narrative", line.text, **({"eId": f"vote_{vote}"} if kind == "vote" else {}))
 
@@ -200,7 +204,7 @@ def _articles(act: Element, official: Official) -> None:
 
 
 def _blocks(parent: Element, blocks: Iterable[Block]) -> None:
-    for block in blocks:
+    for block in map(shown, blocks):
         if isinstance(block, Table):
             _table(parent, block)
         else:

@@ -11,7 +11,7 @@ from sqlalchemy import select
 
 from hub.catalogue import text
 from hub.clock import machine_time
-from office.official.document import Official, Paragraph
+from office.official.document import Official
 from office.official.files import read_blocks
 from office.outgoing.flow import State
 from office.outgoing.tables import outgoing, signers
@@ -23,6 +23,7 @@ from office.record.minutes.files import NAME, minutes_files, name_of
 from office.record.minutes.paper import MAKERS, marked, official_of
 from office.record.minutes.records import course_of, minutes_of
 from office.record.resolutions.adopted import adopted_in
+from office.record.resolutions.text.pieces import Piece
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator
@@ -190,4 +191,4 @@ def _pages_of(making: Making, path: str) -> int | None:
 
 
 def _plain(blocks: Iterable[Block]) -> str:
-    return "\n".join(one.text for one in blocks if isinstance(one, Paragraph))
+    return "\n".join(Piece("", one).text for one in blocks)

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from msgspec import Struct
 
 from hub.catalogue import catalogue, text
-from office.official.document import Paragraph, Style
+from office.official.document import Paragraph, Picture, Runs, Style, Table
 from office.record.account import in_the_hall
 
 if TYPE_CHECKING:
@@ -30,10 +30,12 @@ class Line(Struct, frozen=True, kw_only=True):
     item: str = ""
     speech: str = ""
     figures: bool = False  # it states counts from the journal
+    runs: Runs = ()  # these two only come from a hand
+    inset: Table | Picture | None = None
 
     @property
     def paragraph(self) -> Paragraph:
-        return Paragraph(self.text, self.style, self.bold, self.key)
+        return Paragraph(self.text, self.style, self.bold, self.key, self.runs, self.inset)
 
 
 class Said(Struct, frozen=True):

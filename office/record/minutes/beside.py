@@ -2,17 +2,20 @@
 
 from __future__ import annotations
 
-import re
+from base64 import b64encode
 from functools import partial
+from itertools import groupby
 from typing import TYPE_CHECKING, NamedTuple
 
 from hub.catalogue import text
 from office.documents.compare.rules import marked_words
 from office.kit.written import length
+from office.official.looks import cells_of, runs_of
 from office.record.account import in_the_hall
 from office.record.event_names import key_of_event
 
 if TYPE_CHECKING:
+    from office.official.document import Paragraph, Picture
     from office.record.account import Account, Happening
     from office.record.drafting import Line
     from office.record.minutes.rules import Entry
@@ -32,18 +35,33 @@ class Journal(NamedTuple):
     total: int
 
 
-def pieces(entry: Entry) -> list[tuple[str, str]]:
-    """Return a line in stretches, each with its tag: "ins", "del", "b" or none."""
-    line = entry.line
-    if entry.hand and not line.text:
-        return [(entry.source, "del")]
-    inked = marked_words(entry.source, line.text)[1] if entry.hand else [(line.text, False)]
-    bold = re.compile(f"({'|'.join(map(re.escape, line.bold))})") if line.bold else None
+def pieces(entry: Entry) -> list[tuple[str, list[str]]]:
+    """Return a line in stretches, each with its tags: "ins", "del", "b", "i", "u"."""
+    if entry.hand and not entry.line.text:
+        return [(entry.source, ["del"])]
+    return inked(entry.source if entry.hand else entry.line.text, entry.line.paragraph)
+
+
+def inked(was: str, paragraph: Paragraph) -> list[tuple[str, list[str]]]:
+    """Return a paragraph's stretches, with "ins" for the words that are new."""
+    runs = runs_of(paragraph)
+    if was == paragraph.text:
+        return [(words, list(look)) for words, look in runs]
+    looks = (look for words, look in runs for _ in words)
     return [
-        (part, "ins" if new else "b" if part in line.bold else "")
-        for stretch, new in inked
-        for part in (bold.split(stretch) if bold else (stretch,))
+        ("".join(letters), ["ins"] * new + list(look))
+        for stretch, new in marked_words(was, paragraph.text)[1]
+        for look, letters in groupby(stretch, lambda _: next(looks, ""))
     ]
+
+
+def source_of(picture: Picture) -> str:
+    """The picture travels inside the page, so it is seen by exactly those who see its line."""
+    kind = "png" if picture.png.startswith(b"\x89PNG") else "jpeg"
+    return f"data:image/{kind};base64,{b64encode(picture.png).decode()}"
+
+
+DRAWING = {"cells_of": cells_of, "source_of": source_of, "inked": inked}  # for `parts.html`
 
 
 def journal_of(account: Account, line: Line, language: str) -> Journal:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from msgspec import to_builtins
 from sqlalchemy import select
 
 from hub.meeting.base import Refused
@@ -58,6 +59,7 @@ def _store(
     if not (holds or (entry and entry.pending)):
         raise Refused("minutes.unchanged" if entry else "minutes.text_needed")
     words = {"text": _within(paragraph.text, LINE_LETTERS), "bold": list(paragraph.bold)}
+    words |= {"runs": to_builtins(paragraph.runs), "inset": to_builtins(paragraph.inset)}
     values |= words | {"style": paragraph.style, "author": c.by.actor, "at": c.now, "holds": holds}
     own = _own(minutes, wish.key)
     if id := c.connection.scalar(select(edits.c.id).filter_by(**own)):

@@ -71,6 +71,7 @@ def _around(ask: Ask, found: Visit, minutes: Minutes) -> dict[str, object]:
         jobs = [] if found.closed else recent_jobs(connection, ask, [SUBMIT])[:1]
     own = [one for one in jobs if one.state != "done" and ask.query.get("job") == str(one.id)]
     return {
+        **beside.DRAWING,
         "pieces": beside.pieces,
         "over": is_over(found.account),
         "jobs": own,
@@ -106,6 +107,7 @@ def _wish(ask: Ask, minutes: Minutes, key: str) -> Wish:
     if act == "insert":
         return Wish(f"hand:{mark_of((command_id(ask), typed))}", Paragraph(typed), after=key)
     was = next((one.line.paragraph for one in minutes.entries if one.line.key == key), None)
+    typed = was.text if was and was.inset else typed  # a table or picture is changed in Word
     wanted = replace(was or Paragraph(""), text="" if act == "delete" else typed)
     return Wish(key, wanted, ask.form.get("seen", ""))
 

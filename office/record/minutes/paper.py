@@ -104,5 +104,7 @@ def _corrected(minutes: Minutes) -> Iterator[Paragraph]:
             words = {"was": one.source, "now": one.line.text, "before": before}
             yield Paragraph(say("minutes.correction_at", count=count, at=heading), Style.HEADING)
             yield Paragraph(say(f"minutes.correction_{how}", **words))
+            if one.line.inset or one.line.runs:
+                yield replace(one.line.paragraph, key="")
             yield Paragraph(say("minutes.correction_reason", reason=one.hand.reason))
         before = one.line.text or before

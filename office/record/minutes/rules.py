@@ -12,7 +12,8 @@ from msgspec.structs import replace
 
 from hub.meeting.kinds import Stage
 from office.kit.form_marks import mark_of
-from office.official.document import Paragraph, Style
+from office.official.document import Paragraph, Picture, Runs, Style, Table
+from office.official.looks import settled
 from office.record.drafting import Line
 
 if TYPE_CHECKING:
@@ -39,6 +40,8 @@ class Hand(Struct, frozen=True, kw_only=True):
     reason: str
     author: str
     at: int
+    runs: Runs = ()
+    inset: Table | Picture | None = None
 
 
 class Entry(Struct, frozen=True):
@@ -84,14 +87,18 @@ def tidy(typed: str) -> str:
 
 def plain(paragraph: Paragraph) -> Paragraph:
     """Return a paragraph without what a way through Word may change by itself."""
-    text = tidy(paragraph.text)
-    phrases = {tidy(one) for one in paragraph.bold if paragraph.style is Style.BODY}
-    bold = tuple(sorted(one for one in phrases if one and one in text))
-    return Paragraph(text, paragraph.style if text else Style.BODY, bold)
+    if not (text := tidy(paragraph.text)) or paragraph.inset:
+        return Paragraph(text, inset=paragraph.inset if text else None)
+    own = settled(replace(paragraph, text=text, key=""))
+    phrases = {tidy(one) for one in own.bold if own.style is Style.BODY}
+    return replace(own, bold=tuple(sorted(one for one in phrases if one and one in text)))
 
 
 def mark(paragraph: Paragraph) -> str:
-    return mark_of(plain(paragraph))
+    """Files that went out before there were runs and insets still have the same marks."""
+    own = plain(paragraph)
+    first = {"type": "Paragraph", "text": own.text, "style": own.style, "bold": own.bold, "key": ""}
+    return mark_of(own if own.runs or own.inset else first)
 
 
 def lines_of(entries: Iterable[Entry]) -> list[Line]:
@@ -132,6 +139,7 @@ def _changed(entry: Entry, hand: Hand | None) -> Entry:
         return entry
     was = entry.line
     line = replace(was, text=hand.text, style=hand.style, bold=hand.bold)
+    line = replace(line, runs=hand.runs, inset=hand.inset)
     return Entry(line, was.text, hand, counted=entry.counted or (was if was.figures else None))
 
 

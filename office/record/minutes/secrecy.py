@@ -23,6 +23,7 @@ if TYPE_CHECKING:
     from office.kit.changes import Change
 
 BLANK = {"original": "", "text": "", "bold": [], "reason": "", "holds": False}
+BLANK |= {"runs": [], "inset": None}
 
 
 def forget(c: Change, session: int, items: Collection[str]) -> None:

@@ -34,6 +34,8 @@ edits = Table(
     Column("author", Text, nullable=False),
     Column("at", BigInteger, nullable=False),
     Column("holds", Boolean, nullable=False),
+    Column("runs", JSON, nullable=False, server_default="[]"),
+    Column("inset", JSON),  # a table or a picture, whole, so that a secret is struck with its row
     UniqueConstraint("session", "layer", "key"),
     sqlite_autoincrement=True,
 )

@@ -12,9 +12,11 @@ from msgspec.structs import replace
 from sqlalchemy import select
 
 from db.engine import write
+from hub.catalogue import text
 from hub.meeting.base import Refused
 from office.kit.form_marks import mark_of
 from office.official.document import Paragraph, Table
+from office.record.minutes.matching import nearest_handout, places_of
 from office.record.minutes.rules import mark, plain
 from office.record.minutes.tables import handouts
 
@@ -23,7 +25,7 @@ if TYPE_CHECKING:
 
     from sqlalchemy import Connection, Engine
 
-    from office.official.document import Block, Official
+    from office.official.document import Block, Official, Picture
     from office.record.account import Account
     from office.record.minutes.rules import Entry
 
@@ -63,38 +65,46 @@ def hand_out(office: Engine, account: Account, paper: Official, now: int) -> Off
     return replace(paper, blocks=tuple(keyed))
 
 
-def paragraphs_in(blocks: Sequence[Block]) -> list[Paragraph]:
-    """Return a body as lines: a table row by row, and no pictures."""
-    found: list[Paragraph] = []
-    for block in blocks:
-        if isinstance(block, Table):
-            found += (Paragraph("; ".join(filter(None, row))) for row in (block.heads, *block.rows))
-        elif isinstance(block, Paragraph):
-            found.append(block)
-    if len(found) > MOST_PARAGRAPHS:
+def paragraphs_in(blocks: Sequence[Block], language: str = "vi") -> list[Paragraph]:
+    """Return a body as lines. A table or a picture is one line."""
+    if len(blocks) > MOST_PARAGRAPHS:
         raise Refused("minutes.file_long")
+    found = (one if isinstance(one, Paragraph) else _line_of(one, language) for one in blocks)
     return [one for one in found if plain(one).text]
 
 
+def _line_of(inset: Table | Picture, language: str) -> Paragraph:
+    if isinstance(inset, Table):
+        rows = ("; ".join(filter(None, row)) for row in (inset.heads, *inset.rows))
+        words = text(language, "minutes.table", words=" | ".join(filter(None, rows)))
+    else:
+        words = f"{text(language, 'minutes.picture')} {inset.description}"
+    return Paragraph(words, inset=inset)
+
+
 def changes_in(
-    connection: Connection, account: Account, paragraphs: Sequence[Paragraph]
+    connection: Connection,
+    account: Account,
+    paragraphs: Sequence[Paragraph],
+    entries: Sequence[Entry] = (),
 ) -> list[tuple[Wish, str]]:
     """Return what was done in the file, each with the mark of the line as it went out."""
     named = Counter(one.key.partition(":")[0] for one in paragraphs if one.key)
-    id = named.most_common(1)[0][0] if named else ""
+    id = named.most_common(1)[0][0] if named else nearest_handout(connection, account, paragraphs)
     own = select(handouts.c.marks).filter_by(id=id, session=account.session, part=account.part)
     if (marks := connection.scalar(own)) is None:
         raise Refused("minutes.file_foreign")
-    return list(_changes(id, marks, paragraphs))
+    places = places_of(id, marks, paragraphs, {one.line.key: one.line.text for one in entries})
+    return list(_changes(id, marks, paragraphs, places))
 
 
 def _changes(
-    id: str, marks: Sequence[Sequence[str]], paragraphs: Sequence[Paragraph]
+    id: str, marks: Sequence[Sequence[str]], paragraphs: Sequence[Paragraph], places: list[int]
 ) -> Iterator[tuple[Wish, str]]:
     """A paragraph that was moved is deleted there and inserted here; one retyped is changed."""
-    keys = [f"{id}:{place}" for place in range(len(marks))], [one.key for one in paragraphs]
     above = marks[0][0]  # the first heading stays the first
-    for _, a, b, c, d in SequenceMatcher(None, *keys, autojunk=False).get_opcodes():
+    matcher = SequenceMatcher(None, list(range(len(marks))), places, autojunk=False)
+    for _, a, b, c, d in matcher.get_opcodes():
         for was, now in zip_longest(marks[a:b], paragraphs[c:d]):
             paragraph = plain(now or Paragraph(""))
             key = was[0] if was else f"hand:{mark_of((id, above))}"  # the same at a second try

@@ -14,9 +14,8 @@ from office.kit.changes import change
 from office.kit.download import download, make_file
 from office.kit.files.content import send_file
 from office.kit.rendering import show
-from office.official.document import Paragraph
-from office.official.files import read_blocks_apart
-from office.record.minutes import editing, paper, word
+from office.official.files import read_returned
+from office.record.minutes import beside, editing, paper, word
 from office.record.minutes.files import NAME, name_of
 from office.record.minutes.records import customs_of
 from office.record.minutes.visiting import read, visit
@@ -93,21 +92,23 @@ def _offered(ask: Ask) -> list[word.Proposal]:
 def _preview(ask: Ask, found: Visit) -> Response:
     if ask.upload is None or not ask.upload.content:
         raise Refused("minutes.file_needed")
-    body = read_blocks_apart(ask.upload.content)
-    flattened = not all(isinstance(block, Paragraph) for block in body)
+    returned = read_returned(ask.upload.content)
+    lines = word.paragraphs_in(returned.blocks, found.language)
     with ask.site.office.connect() as connection:
-        changes = word.changes_in(connection, found.account, word.paragraphs_in(body))
         entries = found.minutes(connection).entries
+        changes = word.changes_in(connection, found.account, lines, entries)
     offered, homeless = word.proposals(changes, entries, found.account.secret)
     if len(offered) > MOST_CHANGES:
         raise Refused("minutes.file_long")
-    return _shown(ask, found, offered, read=True, homeless=homeless, flattened=flattened)
+    told = {"homeless": homeless, "lost": returned.lost, "by_text": not any(it.key for it in lines)}
+    return _shown(ask, found, offered, read=True, **told)
 
 
 def _shown(
     ask: Ask, found: Visit, offered: list[word.Proposal] | None = None, **more: object
 ) -> Response:
-    values: dict[str, object] = {"read": False, "homeless": 0, "flattened": False, **more}
+    values: dict[str, object] = {"read": False, "homeless": 0, "lost": [], **beside.DRAWING, **more}
+    values |= {"by_text": more.get("by_text", False)}
     values |= {"offered": offered or [], "carried": msgspec.json.encode(offered).decode()}
     values |= {"ticked": ask.ticked.get("take", []) if "offered" in ask.form else None}
     values |= {"visit": found, "minutes": read(ask, found), "typed": ask.form}

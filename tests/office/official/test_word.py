@@ -15,7 +15,7 @@ from docx.oxml.ns import qn
 
 from hub.meeting.base import Refused
 from office.official.document import Paragraph, Picture, Style, Table
-from office.official.files import official_docx, read_blocks, read_blocks_apart
+from office.official.files import official_docx, read_blocks, read_returned
 from tests.office.official.papers import BLOCKS, minutes, png
 
 ONE, TWO, THREE = (Paragraph(f"Đoạn {word}.", key=word) for word in ("một", "hai", "ba"))
@@ -108,7 +108,7 @@ def test_keys_survive_editing(edit, expected):
 
 def test_the_body_comes_back_without_the_form_and_the_annexes():
     blocks = (*BLOCKS, Picture(png(), "Sơ đồ"), Table((), (("a", "b"),), (0.5, 0.5)))
-    assert read_blocks_apart(official_docx(minutes(blocks=blocks))) == list(blocks)
+    assert read_returned(official_docx(minutes(blocks=blocks))).blocks == list(blocks)
 
 
 def test_the_file_has_the_page_and_styles_of_the_decree():
@@ -200,5 +200,5 @@ BROKEN = {
 @pytest.mark.parametrize("reason", BROKEN)
 def test_a_file_that_cannot_be_read_is_refused_with_its_cause(reason):
     with pytest.raises(Refused) as refused:
-        read_blocks_apart(BROKEN[reason]())
+        read_returned(BROKEN[reason]())
     assert refused.value.reason == reason

@@ -22,6 +22,7 @@ class Font(NamedTuple):
     struck: bool = False
     bold: bool = False
     italic: bool = False
+    underlined: bool = False
 
 
 PLAIN = Font()

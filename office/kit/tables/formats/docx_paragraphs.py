@@ -100,4 +100,6 @@ def _font(owner: Element, inherited: Font) -> Font:
     names = child(own, "rFonts")
     name = names.get("hAnsiTheme") or names.get("hAnsi") or names.get("ascii") or inherited.name
     struck = is_on(own, "strike", inherited.struck) or is_on(own, "dstrike")
-    return Font(name, struck, is_on(own, "b", inherited.bold), is_on(own, "i", inherited.italic))
+    bold, italic = is_on(own, "b", inherited.bold), is_on(own, "i", inherited.italic)
+    underlined = setting(own, "u", "single" if inherited.underlined else "none") != "none"
+    return Font(name, struck, bold, italic, underlined)
