@@ -10,7 +10,7 @@ from typing import Any
 
 from hatchling.builders.hooks.plugin.interface import BuildHookInterface
 
-SCREENS = ("chair_console", "delegate_ui", "room_display")
+SCREENS = ("chair_console", "delegate_ui", "room_display", "portal")
 BUNDLES = (*SCREENS, "office")
 SINGLE_SOURCES = (
     "package.json",

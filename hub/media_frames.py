@@ -154,12 +154,14 @@ class Caption(FromHub, frozen=True, tag="caption"):
     """What a machine heard the hall's speaker say, for displays and the public; no text: nothing.
 
     Mark it as machine-written. `delay` is the age of its first word in seconds. It may be lost, so
-    show it only while `speech` has the floor, and for 15 seconds at most.
+    show it only while `speech` has the floor, and for 15 seconds at most. `speaker` is the name
+    of whoever has the floor, because the public is not shown the part `floor`.
     """
 
     text: str = ""
     speech: str = ""
     delay: int = 0
+    speaker: str = ""
 
 
 class Link(FromHub, frozen=True, tag="link"):

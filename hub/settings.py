@@ -58,6 +58,7 @@ class Settings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, di
     redis_prefix: str = "nghitruong"
     edges: bool = False  # edge hubs are fed with what the public and hall displays see
     edge_screens: Many = 10_000  # the most an edge hub serves
+    public_page: bool = False  # an edge hub serves the page that follows the sitting
 
     # Sound and picture: started and watched by `serve`, run apart from it, or not there at all.
     media: Literal["serve", "apart", "off"] = "serve"

@@ -1,4 +1,4 @@
-// Bundles the three screens, with their letters, into <screen>/static/bundle; the office gets the letters alone.
+// Bundles the three screens and the public page, with their letters, into <screen>/static/bundle; the office gets the letters alone.
 import { createHash } from "node:crypto";
 import { copyFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
@@ -7,7 +7,7 @@ import { build, type Metafile } from "esbuild";
 import project from "../package.json" with { type: "json" };
 import { olderStyles } from "./browsers/older-styles.ts";
 
-const SCREENS = ["chair_console", "delegate_ui", "room_display"];
+const SCREENS = ["chair_console", "delegate_ui", "room_display", "portal"];
 const FURTHER_PAGES: Record<string, Record<string, string>> = {
   delegate_ui: { offline: "delegate_ui/src/documents/offline/main.tsx" },
 };

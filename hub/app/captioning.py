@@ -101,7 +101,11 @@ class Captioning:
         heard = await _ask(child, Window(str(folder), turn.voices, began, until))
         self._upto = heard.upto
         if heard.text and await self._may_show(live, turn) and live.captions.since == since:
-            live.captions.say(Caption(heard.text, turn.speech, round((now() - began) / SECOND)))
+            speaker = live.keeper.meeting.people.get(turn.person)
+            delay = round((now() - began) / SECOND)
+            live.captions.say(
+                Caption(heard.text, turn.speech, delay, speaker.name if speaker else "")
+            )
 
     async def _may_show(self, live: LiveMeeting, turn: Turn) -> bool:
         if not await asyncio.to_thread(self._is_secret, live.keeper.number, turn):

@@ -32,6 +32,7 @@ class Turn(NamedTuple):
     sitting: str
     voices: tuple[str, ...]
     items: frozenset[str]
+    person: str
 
 
 def turn_in(meeting: Meeting) -> Turn | None:
@@ -41,7 +42,8 @@ def turn_in(meeting: Meeting) -> Turn | None:
         return None
     own = meeting.requests[hall.speech.request].item
     items = _with_parents(meeting, own) | _with_parents(meeting, hall.item)
-    return Turn(hall.speech.id, recording.sitting, voices_of(meeting, hall.speech, HALL), items)
+    voices = voices_of(meeting, hall.speech, HALL)
+    return Turn(hall.speech.id, recording.sitting, voices, items, hall.speech.person)
 
 
 def _with_parents(meeting: Meeting, item: str | None) -> frozenset[str]:

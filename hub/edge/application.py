@@ -1,4 +1,4 @@
-"""The web application of an edge: its live socket and its signs of health, and no page."""
+"""The web application of an edge: its live socket, its signs of health and the public page."""
 
 from __future__ import annotations
 
@@ -16,6 +16,7 @@ from hub.edge.endpoint import EdgeEndpoint
 from hub.edge.metrics import EdgeMetrics
 from hub.web.bundle import bundle_of
 from hub.web.security import BodyLimit, KnownOrigins, StrictHeaders
+from portal.pages import public_routes
 
 if TYPE_CHECKING:
     from collections.abc import AsyncIterator, Callable
@@ -68,4 +69,5 @@ def _routes(house: EdgeHouse) -> list[BaseRoute]:
         Route("/readyz", readyz),
         WebSocketRoute("/live", endpoint.serve),
         *EdgeMetrics(house).routes(),
+        *public_routes(house.settings),
     ]

@@ -89,6 +89,7 @@ async def test_captions_are_not_journaled_and_end_with_a_secret(hub: Hub, model:
         caption = hall.parts["caption"]
         assert caption["text"] in SENTENCE
         assert caption["delay"] >= 5
+        assert caption["speaker"] == hall.parts["people"]["people"]["A5"]["name"]
         assert int(caption["speech"]) == max(hall.numbers.values())
         await asyncio.to_thread(mark_secret, hub)
         await reads(hall, words=False)
