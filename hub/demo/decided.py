@@ -48,7 +48,9 @@ class _Consent(Struct, frozen=True):
     by: str
 
 
-class _Amendment(Struct, frozen=True):
+class Amendment(Struct, frozen=True):
+    """An amendment to the draft of an item."""
+
     order: int
     place: str
     text: str
@@ -108,7 +110,8 @@ class Told(Struct, frozen=True):
     programme: _Programme
     issues: _Issues
     consent: _Consent
-    amendment: _Amendment
+    adopted_amendment: Amendment
+    amendment: Amendment
     committee: _Committee
     election: _Election
     rating: _Rating

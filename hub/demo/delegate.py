@@ -127,6 +127,8 @@ class SimulatedDelegate:
         item = agenda.get("items", {}).get(agenda.get("under_way"), {})
         if not floor.get("registration") or item.get("kind") not in DISCUSSIONS:
             return None
+        if parts["own"].get("attendance", {}).get("kind", "").startswith("absent"):
+            return None
         about = f"speak:{item['id']}"
         if "request" in parts["own"] or floor["waiting"] >= MOST_WAITING or about in self._done:
             return None

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from hub.demo.decided import POST, told
+from hub.demo.decided import POST, Amendment, told
 from hub.meeting.agenda.agenda_versions import ProposeAgendaChange
 from hub.meeting.agenda.programme import InsertItem
 from hub.meeting.base import HALL
@@ -87,7 +87,9 @@ class Procedure:
         self._ask(self._chair, DeclareResult(vote=vote), 5)
 
     def before_vote(self, item: Item) -> None:
-        """Vote on the issues in dispute before the whole of one draft is voted on."""
+        """Vote on an amendment, or on the issues in dispute, before the whole of a draft."""
+        if item.id == self._order[self._told.adopted_amendment.order]:
+            self._amend(self._told.adopted_amendment)
         told = self._told.issues
         if item.id != self._order[told.order]:
             return
@@ -99,6 +101,11 @@ class Procedure:
             about = Subject(kind=SubjectKind.ISSUE, of=key, part=str(number))
             put = PrepareVote(title=part.title, item=item.id, form=Form.HANDS, about=about)
             self._by_hands(put, part.against, part.abstain)
+
+    def _amend(self, told: Amendment) -> None:
+        self._propose(told)
+        about = Subject(kind=SubjectKind.AMENDMENT, of=list(self._meeting.procedure.amendments)[-1])
+        self._by_hands(PrepareVote(title=told.text, form=Form.HANDS, about=about), 11, 3)
 
     def after_vote(self, item: Item, vote: str) -> None:
         """Let those count whom the council has just chosen for it."""
@@ -205,7 +212,9 @@ class Procedure:
         series = list(self._meeting.procedure.series)[-1]
         part = str(told.orders.index(told.taken_out) + 1)
         self._ask(told.by, TakeOut(series=series, part=part), 20)
-        amended = self._told.amendment
+        self._propose(self._told.amendment)
+
+    def _propose(self, amended: Amendment) -> None:
         amendment = ProposeAmendment(
             item=self._order[amended.order],
             text=amended.text,

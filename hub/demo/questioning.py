@@ -105,6 +105,11 @@ class Questioning:
             self._ask(form.person, command, 900)
         self._sort()
 
+    def askers(self) -> set[str]:
+        """Return who asks a question, on a form or in the hall."""
+        aloud = {one.person for told in self._told.rounds for one in told.asks}
+        return aloud | {one.person for one in self._told.forms}
+
     def _propose(self, group: _Group, item: str) -> None:
         command = ProposeGroup(title=group.title, respondents=group.respondents, item=item)
         self._ask(self._clerk, command, 60)

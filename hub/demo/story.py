@@ -126,8 +126,9 @@ class Story:
         self._at = self._local(sitting.starts) - 15 * MINUTE
         clerk = self._somebody(Role.CLERK)
         delegates = [person for person in self._plan.people if person.mandate]
-        holders = self._meeting.questioning.office_holders
-        free = [one for one in delegates[40:] if one.id not in holders]
+        needed = {*self._meeting.questioning.office_holders, *self._questioning.askers()}
+        needed |= {told().amendment.person, told().consent.by, *told().committee.members}
+        free = [one for one in delegates[40:] if one.id not in needed]
         absent = self._chance.sample(free, ABSENT)
         here = [person for person in delegates if person not in absent]
         kinds = {

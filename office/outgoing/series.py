@@ -18,7 +18,7 @@ if TYPE_CHECKING:
     from hub.meeting.base import Refused
 
 MINUTES, RESOLUTION, NORMATIVE, NOTICE = "minutes", "resolution", "normative", "notice"
-LETTER, SUMMONS = "letter", "summons"
+LETTER, SUMMONS, EXTRACT = "letter", "summons", "extract"
 # The types of Decree 30/2020 and two that councils add, the commonest first. A letter has no code.
 TYPE_CODES = {
     LETTER: "",
@@ -52,6 +52,7 @@ TYPE_CODES = {
     "leave": "GNP",
     "dispatch": "PG",
     "advice": "PB",
+    EXTRACT: "TrS",
 }
 COUNCIL, OFFICE = "council", "office"
 USUAL_CODES = {COUNCIL: "HĐND", OFFICE: "VP"}

@@ -28,14 +28,15 @@ if TYPE_CHECKING:
 
 SETTING = ("opening", "venue", "presidium", "secretaries")
 GAP = Paragraph("[…]")
+SUBJECT = "extract:"
 
 
 class Source(NamedTuple):
-    """The issued minutes, if there are any, with their corrections and who signed as secretary."""
+    """The issued minutes, if there are any, with their corrections and who signed them."""
 
     paper: Row[Any] | None = None
     corrections: tuple[str, ...] = ()
-    secretary: str = ""
+    signers: tuple[Signer, ...] = ()
 
 
 def source_of(connection: Connection, session: int) -> Source:
@@ -49,8 +50,22 @@ def source_of(connection: Connection, session: int) -> Source:
     corrections = (
         one.notation for one in later if one.subject.startswith(f"{subject}:correction:")
     )
-    first = select(signers.c.name).filter_by(outgoing=paper.id).order_by(signers.c.id)
-    return Source(paper, tuple(corrections), connection.scalar(first) or "")
+    own = select(*signers.c["field", "capacity", "name", "person"]).filter_by(outgoing=paper.id)
+    signed = (Signer(*row) for row in connection.execute(own.order_by(signers.c.id)))
+    return Source(paper, tuple(corrections), tuple(signed))
+
+
+def subject_of(source: Source, decision: Decision) -> str:
+    """Name an extract as an outgoing paper. Corrected minutes need another one."""
+    paper: Any = source.paper
+    edition = "+".join((str(paper.id), *source.corrections))
+    return f"{SUBJECT}{paper.session}:{decision.item}:{decision.vote}:{edition}"
+
+
+def decision_in(subject: str) -> tuple[str, str]:
+    """Return the item and the vote that an extract's subject names."""
+    item, vote, _ = subject.split(":", 2)[2].rsplit(":", 2)
+    return item, vote
 
 
 def file_name(account: Account, decision: Decision) -> str:
@@ -66,11 +81,24 @@ def extract_of(
         listed = text(language, "annexes.extract_listed", place=account.places[decision.item])
         blocks += (Paragraph(listed, Style.BASIS),)
     paper = sheet_of(account, language, text(language, "annexes.extract_kind"), blocks)
-    usual = (one.name for one in account.export.people if Role.SECRETARY in one.roles)
-    name = source.secretary or next(usual, "")
-    signer = Signer("secretary", text(language, "annexes.extract_capacity"), name)
-    draft = "" if source.paper else text(language, "annexes.extract_draft")
-    return replace(paper, signers=(signer,), mark=" · ".join(filter(None, (draft, paper.mark))))
+    paper = replace(paper, signers=(_certifier(account, source, language),))
+    if source.paper is None:
+        marks = text(language, "annexes.extract_draft"), paper.mark
+        return replace(paper, mark=" · ".join(filter(None, marks)))
+    named = {"number": source.paper.notation, "day": dated(source.paper.day, language)}
+    title = text(language, "annexes.extract_title", session=paper.title, **named)
+    if names := "; ".join(f"{one.capacity.capitalize()}: {one.name}" for one in source.signers):
+        blocks += (Paragraph(text(language, "annexes.extract_signed", names=names), Style.BASIS),)
+    return replace(paper, kind=text(language, "annexes.extract_true"), title=title, blocks=blocks)
+
+
+def _certifier(account: Account, source: Source, language: str) -> Signer:
+    """The secretary who signed the minutes, while they still are one."""
+    signed = {one.person for one in source.signers}
+    people = [one for one in account.export.people if Role.SECRETARY in one.roles]
+    one = min(people, key=lambda one: one.id not in signed, default=None)
+    name, person = (one.name, one.id) if one else ("", "")
+    return Signer("secretary", text(language, "annexes.extract_capacity"), name, person)
 
 
 def _opening(account: Account, decision: Decision, source: Source, language: str) -> Paragraph:

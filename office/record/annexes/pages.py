@@ -2,18 +2,24 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select
 
 from hub.meeting.base import Refused
 from office.documents.dossiers.paths import item_path
 from office.documents.tables import documents
+from office.kit.acts import act_once
 from office.kit.download import download, make_file
+from office.kit.jobs import enqueue
+from office.kit.jobs.telling import recent_jobs
 from office.kit.rendering import show
+from office.kit.roles import RECORDING
 from office.official.files import official_docx, official_pdf
+from office.outgoing.flow import STANDING
+from office.record.annexes.certifying import SUBMIT, papers_of
 from office.record.annexes.contents import Chart, Seats
-from office.record.annexes.extracts import extract_of, file_name, source_of
+from office.record.annexes.extracts import extract_of, file_name, source_of, subject_of
 from office.record.annexes.files import PRESS, drawn, makers_of, subjects_of
 from office.record.annexes.tables import extracts
 from office.record.minutes.files import final_lines
@@ -24,6 +30,8 @@ if TYPE_CHECKING:
     from starlette.responses import Response
 
     from hub.web.asking import Ask
+    from office.record.account import Account
+    from office.session.visiting import Held
 
 WRITERS = {"pdf": official_pdf, "docx": official_docx}
 
@@ -31,11 +39,6 @@ WRITERS = {"pdf": official_pdf, "docx": official_docx}
 def front(ask: Ask) -> Response:
     found = held(ask)
     account = account_for(ask, found.number)
-    filed = select(*extracts.c["item", "vote"]).filter_by(session=found.number)
-    with ask.site.office.connect() as connection:
-        source = source_of(connection, found.number)
-        there = connection.execute(filed.join(documents, documents.c.id == extracts.c.document))
-        dossiers = {(item, vote): item_path(found.number, item) for item, vote in there}
     return show(
         ask,
         "annexes/front.html",
@@ -43,10 +46,38 @@ def front(ask: Ask) -> Response:
         account=account,
         subjects=subjects_of(account, ask.here.language),
         press=PRESS,
-        source=source,
-        dossiers=dossiers,
         file_name=file_name,
+        **_of_extracts(ask, found, account),
     )
+
+
+def _of_extracts(ask: Ask, found: Held, account: Account) -> dict[str, Any]:
+    """`due` holds the subjects of those that the visitor may submit."""
+    filed = select(*extracts.c["item", "vote"]).filter_by(session=found.number)
+    with ask.site.office.connect() as connection:
+        source = source_of(connection, found.number)
+        there = connection.execute(filed.join(documents, documents.c.id == extracts.c.document))
+        dossiers = {(item, vote): item_path(found.number, item) for item, vote in there}
+        papers, jobs = (
+            papers_of(connection, account, source),
+            recent_jobs(connection, ask, [SUBMIT]),
+        )
+    sent = {one for one, paper in papers.items() if paper.state in STANDING}
+    wanted = account.decisions if source.paper and found.roles & RECORDING else ()
+    due = {one: subject_of(source, one) for one in wanted if one not in sent}
+    return {"source": source, "dossiers": dossiers, "papers": papers, "due": due, "jobs": jobs}
+
+
+def certify(ask: Ask) -> Response:
+    """Queue the ticked extracts; the job checks each again."""
+    found, subjects = held(ask), list(ask.ticked.get("extract", ()))
+    if not found.roles & RECORDING:
+        raise Refused("doors.not_allowed")
+    if not subjects:
+        raise Refused("annexes.none_ticked")
+    args = {"session": found.number, "subjects": subjects, "link": f"{found.path}/annexes#extracts"}
+    act_once(ask, lambda c: enqueue(c.connection, SUBMIT, args, owner=ask.session.person))
+    return ask.go(f"{found.path}/annexes#extracts")
 
 
 def file(ask: Ask) -> Response:

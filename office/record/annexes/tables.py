@@ -12,7 +12,7 @@ extracts = Table(
     Column("item", Text, nullable=False),
     Column("vote", Text, nullable=False),
     Column("document", Integer, nullable=False),  # no foreign key: the office may delete a draft
-    Column("digest", Text, nullable=False),  # of the words that were filed last
+    Column("digest", Text, nullable=False),  # of the signed PDF that was filed last
     UniqueConstraint("session", "item", "vote"),
     sqlite_autoincrement=True,
 )

@@ -17,6 +17,7 @@ from office.kit.changes import change
 from office.kit.files.content import save_file
 from office.kit.search.index import index
 from office.outgoing.tables import deliveries, outgoing, signers
+from office.record.account import Part
 from office.record.annexes.tables import extracts
 from office.record.archive.record import write_json
 from office.record.archive.verify import hashes
@@ -94,6 +95,8 @@ def _papers(connection: Connection, making: Making, held: set[str]) -> dict[Tabl
     adopted = [
         row for row in adopted if row["paper"] in _ids(papers) and making.tells_of(row["item"])
     ]
+    if making.account.part is Part.OPEN:  # its edits may tell of a closed sitting
+        adopted = [row for row in adopted if not row["closed"]]
     return {
         outgoing: papers,
         signers: _rows(connection, signers.c.outgoing, _ids(papers)),

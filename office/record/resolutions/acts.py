@@ -8,12 +8,17 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 
 from hub.meeting.base import Refused
+from office.documents.access import findable, reader_of
 from office.kit.acts import act_once
+from office.kit.jobs import enqueue
 from office.kit.written import id_in, iso_day
 from office.outgoing.sending import MOST_RECIPIENTS
 from office.record.resolutions import pages
+from office.record.resolutions.attached import Attached, offered
 from office.record.resolutions.effect import KINDS, name_in
+from office.record.resolutions.following import READ
 from office.record.resolutions.records import keep_text
+from office.record.resolutions.signer import CAPACITIES, may_certify
 from office.record.resolutions.tables import relations, resolutions, usual_recipients
 from office.record.resolutions.text.pieces import tidy
 from office.record.resolutions.text.revising import Edit
@@ -114,16 +119,33 @@ def _details(c: Change, ask: Ask, one: Resolution, row: Any) -> str:
     if expires and expires < begins:
         raise Refused("resolutions.expires_early")
     to = _recipients(c, ask, one, normative)
-    c.update(
-        resolutions,
-        row.id,
-        normative=normative,
-        effective=effective,
-        expires=expires,
-        recipients=to,
-    )
+    own = {"effective": effective, "expires": expires, **_signer(ask, one)}
+    c.update(resolutions, row.id, normative=normative, recipients=to, **own)
     keep_text(c.connection, row.id, title=title)
     return "details"
+
+
+def _signer(ask: Ask, one: Resolution) -> dict[str, str | None]:
+    person, capacity = ask.form.get("signer") or None, ask.form.get("capacity") or None
+    if person not in (None, *(it.id for it in may_certify(one.account))):
+        raise Refused("resolutions.signer_needed")
+    if capacity not in (None, *CAPACITIES):
+        raise Refused("doors.form_expired")
+    return {"signer": person, "capacity": capacity}
+
+
+def _attach(c: Change, ask: Ask, one: Resolution, row: Any) -> str:
+    had, wanted = {it.version: it for it in one.attached}, set(ask.ticked.get("annex", ()))
+    refuse_changed(ask, list(had))
+    found = offered(c.connection, row, one.decided, findable(reader_of(ask)))
+    chosen = [
+        had.get(it.id) or Attached(it.id, it.added_at) for it in found if str(it.id) in wanted
+    ]
+    if len(chosen) != len(wanted):
+        raise Refused("changed_meanwhile")
+    keep_text(c.connection, row.id, annexes=chosen or None)
+    enqueue(c.connection, READ, {"session": row.session})
+    return "annexes"
 
 
 def _day(typed: str) -> date | None:
@@ -136,7 +158,7 @@ def _recipients(c: Change, ask: Ask, one: Resolution, normative: bool) -> list[s
     names = [line[:LONGEST_REASON] for line in lines if line]
     if len(names) > MOST_RECIPIENTS:
         raise Refused("outgoing.too_many_recipients", limit=MOST_RECIPIENTS)
-    if not (names and ask.form.get("usual")):
+    if one.withheld or not (names and ask.form.get("usual")):
         return None if names in ([], one.usual_recipients(one.normative)) else names
     known = select(usual_recipients.c.id).filter_by(normative=normative)
     if id := c.connection.scalar(known):
@@ -176,6 +198,7 @@ _ACTS = {
     "confirm": _confirm,
     "undo": _undo,
     "details": _details,
+    "attach": _attach,
     "relate": _relate,
     "unrelate": _unrelate,
 }

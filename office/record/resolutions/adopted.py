@@ -10,7 +10,7 @@ from hub.catalogue import text
 from hub.settings import Settings
 from office.official.document import Official
 from office.outgoing.flow import State, standing
-from office.record.account import Account
+from office.record.account import Account, Part
 from office.record.resolutions.records import subject_of
 from office.record.resolutions.resolution import Resolution, resolutions_of
 
@@ -35,6 +35,9 @@ def adopted_in(settings: Settings, office: Engine, account: Account) -> list[Ado
 def _adopted(connection: Connection, one: Resolution) -> Adopted:
     paper = standing(connection, subject_of(one.account.session, one.item))
     official = previewed(one) if one.draft else None
+    public = paper and paper.state == State.ISSUED and not one.withheld
+    if one.closed and one.account.part is Part.OPEN and not public:
+        return Adopted(one.item, one.decided.vote, one.decided.title, None, None)
     if official and paper and paper.state == State.ISSUED:
         official = replace(one.official(), number=paper.notation, day=paper.day.isoformat())
     return Adopted(one.item, one.decided.vote, one.title, official, paper)

@@ -56,6 +56,8 @@ def _write(c: Change, session: int, sample: dict[str, Any], reason: str) -> None
     if row.draft:  # an earlier attempt got this far
         return
     keep_typed(c.connection, row.id, sample["text"], by_hand(number=0, reason=reason))
+    if sample.get("amended"):  # the delegates had these words before the amendment was proposed
+        keep_text(c.connection, row.id, issued_at=1)
     if edit := sample.get("edit"):
         lines = enumerate((getattr(one, "text", "") for one in typed(sample["text"])), 1)
         at, was = next(line for line in lines if edit["old"] in line[1])

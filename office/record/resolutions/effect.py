@@ -20,7 +20,8 @@ if TYPE_CHECKING:
     from sqlalchemy import Connection
 
 KINDS = {"amends": "amended", "replaces": "replaced", "annuls": "annulled"}  # the weakest first
-NUMBERED = outgoing.c.state.in_((State.ISSUED, State.ANNULLED))
+# What a closed sitting has adopted has its number in the register alone.
+NUMBERED = outgoing.c.state.in_((State.ISSUED, State.ANNULLED)) & ~resolutions.c.withheld
 _NOTATION = re.compile(r"(?:NGHỊQUYẾT)?(?:SỐ:?)?(\d{1,4})/(?:(\d{4})/)?NQ[-–/]H[ĐÐD]ND(\d{0,2})")
 
 Name = tuple[str, int]  # notation and year

@@ -17,8 +17,10 @@ from office.kit.jobs.queue import queue_time
 from office.kit.jobs.tables import ACTIVE, State, jobs
 from office.kit.notices import notify
 from office.outgoing import flow
+from office.record.account import Account, Part
 from office.record.reading import account_in
 from office.record.resolutions import sources
+from office.record.resolutions.attached import is_unread, read_annexes
 from office.record.resolutions.decided import decided_in
 from office.record.resolutions.records import (
     HUB,
@@ -30,13 +32,12 @@ from office.record.resolutions.records import (
     rows_in,
 )
 from office.record.resolutions.secrecy import forget, forget_secrets
-from office.record.resolutions.tables import watched
+from office.record.resolutions.tables import resolutions, watched
 
 if TYPE_CHECKING:
     from sqlalchemy import Connection, Engine, Row
 
     from hub.settings import Settings
-    from office.record.account import Account
     from office.record.resolutions.decided import Decided
 
 DECIDING = ("ResultDeclared", "VoteAnnulled")
@@ -44,8 +45,9 @@ UNISSUED = (flow.State.SIGNING, flow.State.SIGNED)
 
 
 def account_of(job: Job) -> Account:
+    """Return it with the closed sittings: their amendments belong in the text too."""
     try:
-        return account_in(job.settings, job.office, job.args["session"])
+        return account_in(job.settings, job.office, job.args["session"], Part.WHOLE)
     except Refused as refused:
         if refused.reason == "record.in_a_moment":
             raise Retry(refused.reason) from refused
@@ -66,7 +68,10 @@ def is_followed(connection: Connection, session: int) -> bool:
 
 def follow(office: Engine, settings: Settings, account: Account, now: int) -> None:
     """Bring a session's rows up to its account. For a job or a command."""
-    adopted = {one.item: one for one in decided_in(account) if one.passed}
+    account, told = _both_parts(office, settings, account)
+    adopted, known = (
+        {one.item: one for one in decided_in(part) if one.passed} for part in (account, told)
+    )
     with change(office, HUB, now) as c:
         for row in rows_in(c.connection, account.session).values():
             if row.item in account.secret:
@@ -74,9 +79,30 @@ def follow(office: Engine, settings: Settings, account: Account, now: int) -> No
             else:
                 _check(c, row, adopted.get(row.item))
         for decided in adopted.values():
-            _note(c, made_row(c, account.session, decided.item), decided)
+            row = made_row(c, account.session, decided.item)
+            _veil(c, row, decided, known.get(decided.item))
+            _note(c, row, decided)
         forget_secrets(c)  # marked since the account was read
     _read_waiting(office, settings, account.session)
+
+
+def _both_parts(office: Engine, settings: Settings, account: Account) -> tuple[Account, Account]:
+    """Return the whole account and the open one."""
+    whole, told = (
+        account_in(settings, office, account.session, part)
+        if account.has_closed_part and account.part is not part
+        else account
+        for part in (Part.WHOLE, Part.OPEN)
+    )
+    return whole, told
+
+
+def _veil(c: Change, row: Row[Any], decided: Decided, told: Decided | None) -> None:
+    """Note how much of a decision was taken behind closed doors. A paper stays as it was sent."""
+    closed = told is None or told.basis != decided.basis
+    withheld = row.withheld if row.state in flow.STANDING else not told or told.vote != decided.vote
+    if (row.closed, row.withheld) != (closed or withheld, withheld):
+        c.update(resolutions, row.id, closed=closed or withheld, withheld=withheld)
 
 
 def _check(c: Change, row: Row[Any], decided: Decided | None) -> None:
@@ -107,8 +133,10 @@ def _note(c: Change, row: Row[Any], decided: Decided) -> None:
 
 def _read_waiting(office: Engine, settings: Settings, session: int) -> None:
     with office.connect() as connection:
-        rows = [row for row in rows_in(connection, session).values() if row.reading]
-    if not all([_read(office, settings, row) for row in rows]):  # noqa: C419  each is tried
+        rows = rows_in(connection, session).values()
+    done = [_read(office, settings, row) for row in rows if row.reading]
+    done += [read_annexes(office, settings, row) for row in rows if is_unread(row)]
+    if not all(done):
         with write(office) as connection:
             enqueue(connection, READ, {"session": session}, at=queue_time(connection) + SECOND)
 

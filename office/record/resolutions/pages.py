@@ -10,6 +10,7 @@ import msgspec
 from db.engine import write
 from hub.clock import hall_time
 from hub.meeting.base import Refused
+from office.documents.access import findable, reader_of
 from office.documents.compare.counting import encoded_lines
 from office.documents.compare.rules import Line, marked_words
 from office.documents.compare.table import fate_told, label, stretches
@@ -21,8 +22,10 @@ from office.kit.rendering import show
 from office.official.files import official_docx, official_pdf
 from office.record.resolutions import sources
 from office.record.resolutions.adopted import previewed
+from office.record.resolutions.attached import offered
 from office.record.resolutions.effect import KINDS, Effects
 from office.record.resolutions.records import list_path
+from office.record.resolutions.signer import CAPACITIES, may_certify
 from office.record.resolutions.submitting import SUBMIT, full_title
 from office.record.resolutions.visiting import visit
 
@@ -64,16 +67,13 @@ def front(ask: Ask, refusal: Refused | None = None) -> Response:
     if any(row.item == ask.path["item"] for row in found.fallen):
         return ask.go(list_path(found.held.number))
     one = found.one(ask)
-    with ask.site.office.connect() as connection:
-        version = sources.version_of(connection, one.row.version) if one.row else None
-        relations = Effects(connection).of(one.row.id) if one.row else []
     values = {
         "found": found,
         "one": one,
-        "version": version,
-        "draft_path": version and read_path(version.id),
+        **_beside(ask, one),
+        "certifiers": may_certify(one.account),
+        "capacities": CAPACITIES,
         "dossier": item_path(found.held.number, one.item),
-        "relations": relations,
         "kinds": KINDS,
         "words": _changed_words(one),
         "typed": ask.form,
@@ -82,6 +82,18 @@ def front(ask: Ask, refusal: Refused | None = None) -> Response:
     }
     status = 400 if refusal else 200
     return show(ask, "resolutions/front.html", status, held=found.held, refusal=refusal, **values)
+
+
+def _beside(ask: Ask, one: Resolution) -> dict[str, object]:
+    if one.row is None:
+        return {"version": None}
+    with ask.site.office.connect() as connection:
+        return {
+            "version": sources.version_of(connection, one.row.version),
+            "read_path": read_path,
+            "relations": Effects(connection).of(one.row.id),
+            "annexes": offered(connection, one.row, one.decided, findable(reader_of(ask))),
+        }
 
 
 def _changed_words(one: Resolution) -> dict[str, list[tuple[str, bool]]]:

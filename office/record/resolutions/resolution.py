@@ -15,8 +15,10 @@ from hub.catalogue import text
 from office.official.document import Official, Signer
 from office.official.files import place_of
 from office.outgoing.flow import STANDING, State
+from office.record.resolutions.attached import Attached, attached_to, is_unread
 from office.record.resolutions.decided import decided_in, seems_normative
 from office.record.resolutions.records import path_of, rows_in
+from office.record.resolutions.signer import signer_of
 from office.record.resolutions.tables import usual_recipients
 from office.record.resolutions.text.enacting import blanks_in, effect_named, enacted
 from office.record.resolutions.text.extracting import annexes_in
@@ -29,7 +31,7 @@ if TYPE_CHECKING:
     from office.record.account import Account
     from office.record.resolutions.decided import Decided
 
-NOTICE = timedelta(days=10)  # a province's normative resolution takes effect no sooner
+NOTICE = timedelta(days=10)  # only proposed for a normative one, and shown as a proposal
 COMMUNE = re.compile(r"(HĐND|nhân dân) (xã|phường|đặc khu)\b", re.IGNORECASE)
 
 
@@ -43,13 +45,19 @@ class Resolution:
         self.item, self.path = decided.item, path_of(account.session, decided.item)
         self.title: str = self._kept("title") or decided.title
         self.locked = self._kept("state") in STANDING
+        self.closed, self.withheld = bool(self._kept("closed")), bool(self._kept("withheld"))
 
     def _kept(self, name: str) -> Any:
         return getattr(self.row, name, None)
 
     @cached_property
     def draft(self) -> list[Piece]:
-        return convert(self._kept("draft") or [], list[Piece])
+        own = convert(self._kept("draft") or [], list[Piece])
+        return own and [*own, *(piece for one in self.attached for piece in one.pieces or ())]
+
+    @cached_property
+    def attached(self) -> list[Attached]:
+        return attached_to(self.row)
 
     @cached_property
     def edits(self) -> list[Edit]:
@@ -67,6 +75,9 @@ class Resolution:
             for one in self.decided.matters
         ]
         checks = [Matter(id=why, kind="check", why=why) for why in self._kept("doubts") or ()]
+        checks = [one for one in checks if not (one.why == "annexes" and self.attached)]
+        doubted = (one for one in self.attached if one.doubt)
+        checks += [Matter(id=f"a{one.version}", kind="check", why=one.doubt) for one in doubted]
         return revised(self.draft, [*matters, *checks], edits)
 
     @property
@@ -79,9 +90,19 @@ class Resolution:
         return self._kept("recipients") or self.usual_recipients(self.normative)
 
     def usual_recipients(self, normative: bool) -> list[str]:
+        if self.withheld:
+            return [text("vi", "resolutions.to_closed")]
         level = "commune" if COMMUNE.search(self.account.export.session.council) else "province"
         key = f"resolutions.to_{level}_{'normative' if normative else 'individual'}"
         return self._usual.get(normative) or text("vi", key).split("; ")
+
+    @property
+    def proposed(self) -> set[str]:
+        """The details that are our proposal, which nobody has saved or submitted yet."""
+        if self._kept("normative") is not None:
+            return set()
+        given = {"effective": self.effect_in_text, "recipients": self._usual.get(self.normative)}
+        return {name for name, known in given.items() if not known}
 
     @cached_property
     def effect_in_text(self) -> date | None:
@@ -98,7 +119,8 @@ class Resolution:
     @property
     def details(self) -> tuple[object, ...]:
         """What the form of the details is filled in for."""
-        return self.title, self.normative, self.effective, self._kept("expires"), self.recipients
+        dates = self.effective, self._kept("expires")
+        return self.title, self.normative, *dates, self.recipients, self.signer
 
     @cached_property
     def pieces(self) -> list[Piece]:
@@ -128,7 +150,7 @@ class Resolution:
             return str(self._kept("state")) if stands else "overtaken"
         if not self.decided.passed:
             return "rejected"
-        if self.behind or self._kept("reading"):
+        if self.behind or self._kept("reading") or is_unread(self.row):
             return "reading"
         if not self.draft:
             return "textless"
@@ -171,11 +193,7 @@ class Resolution:
 
     @property
     def signer(self) -> Signer:
-        """Whoever presides certifies; as the council's chair only if that is their post."""
-        chair = self.account.people.get(self.account.chair)
-        post = re.match(r"(?i)chủ tịch (HĐND|hội đồng)", chair.title if chair else "")
-        capacity = text("vi", "resolutions.as_chair" if post else "resolutions.as_presiding")
-        return Signer("chair", capacity, chair.name if chair else "", self.account.chair)
+        return signer_of(self.account, self._kept("signer"), self._kept("capacity"))
 
 
 def resolutions_of(connection: Connection, account: Account) -> list[Resolution]:

@@ -23,13 +23,13 @@ from office.record.resolutions.tables import resolutions, texts
 if TYPE_CHECKING:
     from collections.abc import Collection
 
-    from sqlalchemy import Row
+    from sqlalchemy import ColumnElement, Row
 
     from office.kit.changes import Change
 
 
 def forget_secrets(c: Change) -> None:
-    """Forget each resolution whose item is marked, or whose draft is marked or erased."""
+    """Forget each resolution whose item is marked, or whose draft or annex is marked or erased."""
     own = exists().where(
         paper_items.c.session == resolutions.c.session, paper_items.c.item == resolutions.c.item
     )
@@ -39,6 +39,10 @@ def forget_secrets(c: Change) -> None:
     gone = select(versions.c.id).select_from(SHELF).where(marked | (renditions.c.state == "erased"))
     for row in rows_where(c.connection, own | texts.c.version.in_(gone)):
         forget(c, row)
+    lost = set(map(tuple, c.connection.execute(gone.add_columns(versions.c.added_at))))
+    for row in rows_where(c.connection, texts.c.annexes.is_not(None)) if lost else ():
+        if any((one["version"], one["added_at"]) in lost for one in row.annexes):
+            forget(c, row)
 
 
 def forget_items(c: Change, session: int, items: Collection[str]) -> None:
@@ -53,8 +57,12 @@ def forget(c: Change, row: Row[Any]) -> None:
     """Delete its words, and the title and files of each edition that was submitted."""
     c.connection.execute(texts.delete().filter_by(id=row.id))
     index(c.connection, texts, row.id)
-    editions = select(outgoing).filter_by(subject=subject_of(row.session, row.item))
-    papers = c.connection.execute(editions).all()
+    forget_papers(c, outgoing.c.subject == subject_of(row.session, row.item))
+
+
+def forget_papers(c: Change, which: ColumnElement[bool]) -> None:
+    """Delete the titles and files of outgoing papers, and take back those on their way."""
+    papers = c.connection.execute(select(outgoing).where(which)).all()
     past = [
         one.after or {} for paper in papers for one in history(c.connection, outgoing, paper.id)
     ]
@@ -63,8 +71,8 @@ def forget(c: Change, row: Row[Any]) -> None:
         forget_name(c.connection, title, None)
     blank = {"title": NO_NAME, "words": "", "note": "", "reason": "", "pdf": None, "docx": None}
     strike(c, outgoing.c.id, [paper.id for paper in papers], **blank)
-    if row.state in (State.SIGNING, State.SIGNED):
-        give_back(c, row.paper, text("vi", "resolutions.became_secret"))
+    for paper in (one for one in papers if one.state in (State.SIGNING, State.SIGNED)):
+        give_back(c, paper.id, text("vi", "resolutions.became_secret"))
     enqueue(c.connection, ERASE, {"files": sorted(digests)})
 
 

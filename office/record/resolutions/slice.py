@@ -10,7 +10,7 @@ from office.record.resolutions.today import today
 SLICE = Slice(
     pages=[
         Page(LIST, READERS, pages.every, pages.submit_ready, fields=500),
-        Page(ONE, READERS, pages.front, acts.act, file=True),  # a table is more than a form holds
+        Page(ONE, READERS, pages.front, acts.act, fields=100, file=True),  # for a long table
         Page(f"{ONE}/difference", READERS, get=pages.difference),
         Page(f"{ONE}/preview", READERS, get=pages.preview),
         Page(f"{ONE}/source", WRITERS, source_pages.front, source_pages.choose, file=True),

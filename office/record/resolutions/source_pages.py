@@ -5,6 +5,7 @@ from __future__ import annotations
 import io
 from typing import TYPE_CHECKING, Any
 
+from hub.catalogue import text
 from hub.meeting.base import Refused
 from hub.web.download import safe_name
 from office.documents.access import findable, reader_of, shelved, version_for
@@ -81,7 +82,8 @@ def _version(c: Change, ask: Ask, one: Resolution, digest: str) -> int | None:
     if digest and ask.upload:
         name, session = safe_name(ask.upload.name), one.account.session
         rendition = start_rendition(c.connection, digest, name, ask.session.person)
-        facts = Facts(session=session, item=one.item, kind=Kind.DRAFT_RESOLUTION, title=one.title)
+        title = text("vi", "resolutions.closed_title") if one.withheld else one.title
+        facts = Facts(session=session, item=one.item, kind=Kind.DRAFT_RESOLUTION, title=title)
         return add_document(c, facts, rendition)[1]
     if ask.form.get("from") == "version":
         return int(version_for(c.connection, ask.form.get("version", ""), _offered(ask, one)).id)

@@ -32,15 +32,19 @@ if TYPE_CHECKING:
 KEPT = in_the_open(Reader(person="", roles=frozenset()))
 
 
-def drafts_in(session: int, items: Iterable[str]) -> ColumnElement[bool]:
+def drafts_in(
+    session: int, items: Iterable[str], kind: Kind = Kind.DRAFT_RESOLUTION
+) -> ColumnElement[bool]:
     """Return the condition on the shelf that a version is a draft in one of these dossiers."""
     own = (documents.c.session == session) & documents.c.item.in_(items)
-    return own & (documents.c.kind == Kind.DRAFT_RESOLUTION) & KEPT
+    return own & (documents.c.kind == kind) & KEPT
 
 
-def at_the_vote(connection: Connection, session: int, decided: Decided) -> list[Row[Any]]:
+def at_the_vote(
+    connection: Connection, session: int, decided: Decided, kind: Kind = Kind.DRAFT_RESOLUTION
+) -> list[Row[Any]]:
     """Return the version of each draft that was with the delegates, the likeliest last."""
-    early = drafts_in(session, decided.dossiers) & (versions.c.issued_at <= decided.at)
+    early = drafts_in(session, decided.dossiers, kind) & (versions.c.issued_at <= decided.at)
     rows = connection.execute(shelved(early).order_by(versions.c.number)).all()
     last = {row.document: row for row in rows if not _withdrawn_by(connection, row, decided.at)}
     return sorted(last.values(), key=lambda row: (row.item == decided.item, row.issued_at))
@@ -65,23 +69,34 @@ def is_in_work(connection: Connection, rendition: int) -> bool:
 
 def read(office: Engine, settings: Settings, version: Row[Any]) -> dict[str, Any]:
     """Return the columns of a text that a version fills. For a job: it may take seconds."""
-    if version.rendition_state != "ready":
+    blocks, how = blocks_of(office, settings, version)
+    if not blocks:
         return {"draft": [], "doubts": []}
     with office.connect() as connection:
-        type = connection.scalar(select(files.c.type).filter_by(digest=version.source))
-        own = select(*pages.c["paragraphs", "scanned"]).filter_by(rendition=version.rendition)
-        stored = connection.execute(own.order_by(pages.c.number)).all()
         annexed = _has_annexes(connection, version)
-    blocks = _from_word(settings, version.source) if type == "docx" else []
-    title, draft = extracted(blocks or read_pages([page.paragraphs for page in stored]))
+    title, draft = extracted(blocks)
     tables = any(isinstance(one.block, Table) or one.annex for one in draft)
     doubts = {
-        "scan": not blocks and any(page.scanned for page in stored),
-        "layout": not blocks and tables,
+        "scan": how == "scan",
+        "layout": how and tables,
         "annexes": annexed and not any(one.annex for one in draft),
     }
     found = {"draft": draft, "doubts": [why for why in doubts if doubts[why]]}
     return found | ({"title": title} if title else {})
+
+
+def blocks_of(office: Engine, settings: Settings, version: Row[Any]) -> tuple[list[Block], str]:
+    """Return a version's blocks, and "scan" or "layout" if they are read from its pages."""
+    if version.rendition_state != "ready":
+        return [], ""
+    with office.connect() as connection:
+        type = connection.scalar(select(files.c.type).filter_by(digest=version.source))
+        own = select(*pages.c["paragraphs", "scanned"]).filter_by(rendition=version.rendition)
+        stored = connection.execute(own.order_by(pages.c.number)).all()
+    if type == "docx" and (blocks := _from_word(settings, version.source)):
+        return blocks, ""
+    how = "scan" if any(page.scanned for page in stored) else "layout"
+    return read_pages([page.paragraphs for page in stored]), how
 
 
 def _from_word(settings: Settings, digest: str) -> list[Block]:

@@ -58,9 +58,10 @@ def _submit(job: Job, one: Resolution, by: By) -> bool:
     paper = Submission(
         subject=subject_of(session, one.item),
         series=NORMATIVE if one.normative else RESOLUTION,
-        title=full_title(one.title),
+        # Register, notices and mail tell this title to people outside the closed sitting.
+        title=text("vi", "resolutions.closed_title") if one.withheld else full_title(one.title),
         place=official.place,
-        link=one.path,
+        link=list_path(session) if one.withheld else one.path,
         pdf=pdf,
         docx=docx,
         signers=official.signers,
@@ -101,6 +102,8 @@ def issued(c: Change, paper: Row[Any]) -> None:
     """Let an issued resolution be found, and queue its filing."""
     for row in rows_where(c.connection, resolutions.c.paper == paper.id):
         keep_text(c.connection, row.id, notation=paper.notation, day=paper.day)
+        if row.withheld:
+            continue
         index(c.connection, texts, row.id)
         c.update(resolutions, row.id, document=None)
         enqueue(c.connection, FILE, {"resolution": row.id})

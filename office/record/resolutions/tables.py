@@ -29,6 +29,10 @@ resolutions = Table(
     Column("paper", Integer),  # the outgoing paper last submitted
     Column("submitted_on", Text, nullable=False, default=""),  # the `basis` it had then
     Column("document", Integer),  # the signed paper in the dossier
+    Column("signer", Text),  # a person; NULL for whoever presides
+    Column("capacity", Text),  # one of `CAPACITIES`; NULL follows the signer's post
+    Column("closed", Boolean, nullable=False, server_default="0"),  # it rests on a closed sitting
+    Column("withheld", Boolean, nullable=False, server_default="0"),  # and was adopted in one
     UniqueConstraint("session", "item"),
     sqlite_autoincrement=True,
 )
@@ -49,6 +53,7 @@ texts = Table(
     Column("locked", JSON(none_as_null=True)),  # the `Official` that was submitted
     Column("notation", Text, nullable=False, default=""),  # for the search, once it is issued
     Column("day", Date),
+    Column("annexes", JSON(none_as_null=True)),  # of `Attached`
 )
 
 relations = Table(

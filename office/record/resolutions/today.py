@@ -11,6 +11,7 @@ from hub.catalogue import text
 from office.kit.today import Todo
 from office.outgoing.flow import STANDING, State
 from office.outgoing.tables import outgoing
+from office.record.minutes.visiting import BEHIND_DOORS
 from office.record.resolutions.records import KEPT, WRITERS, list_path, path_of
 from office.record.resolutions.tables import resolutions, texts
 
@@ -28,6 +29,8 @@ def today(ask: Ask) -> Iterator[Todo]:
     fallen = outgoing.c.state.in_(STANDING) & (resolutions.c.submitted_on != texts.c.basis)
     concerning = (resolutions.c.session == session) | (outgoing.c.state == State.RETURNED) | fallen
     every = select(*facts, *outgoing.c["state", "reason"]).select_from(KEPT).where(concerning)
+    entitled = session if ask.here.roles & BEHIND_DOORS else None
+    every = every.where(~resolutions.c.closed | (resolutions.c.session == entitled))
     with ask.site.office.connect() as connection:
         rows = connection.execute(every).all()
     waiting, act = 0, say("resolutions.todo_act")

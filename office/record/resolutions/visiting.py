@@ -10,7 +10,8 @@ from sqlalchemy import Row, select
 from db.engine import write
 from hub.meeting.base import Refused
 from office.kit.jobs.tables import ACTIVE, jobs
-from office.record.account import Account
+from office.record.account import Account, Part
+from office.record.minutes.visiting import BEHIND_DOORS
 from office.record.reading import account_for
 from office.record.resolutions.following import follow_soon, is_followed
 from office.record.resolutions.records import WRITERS, rows_in
@@ -43,6 +44,8 @@ class Visit(Struct, frozen=True):
     def anew(self, ask: Ask, connection: Connection) -> Resolution:
         """Return the page's resolution as a change finds it, if it has a row to change."""
         one = picked(ask, resolutions_of(connection, self.account))
+        if one.closed and not self.held.roles & BEHIND_DOORS:
+            raise Refused("resolutions.none_here")
         if one.row is None or one.behind or not one.decided.passed:
             raise Refused("resolutions.not_now")
         return one
@@ -58,9 +61,14 @@ def picked(ask: Ask, among: list[Resolution]) -> Resolution:
 def visit(ask: Ask) -> Visit:
     """Nobody waits for the job's next look at the journal: a page that is ahead calls it."""
     found = held(ask)
-    account = account_for(ask, found.number)
+    account, entitled = account_for(ask, found.number), found.roles & BEHIND_DOORS
+    if entitled and account.has_closed_part:
+        account = account_for(ask, found.number, Part.WHOLE)
     with ask.site.office.connect() as connection:
         listed, rows = resolutions_of(connection, account), rows_in(connection, found.number)
+        if not entitled:
+            listed = [one for one in listed if not one.closed]
+            rows = {item: row for item, row in rows.items() if not row.closed}
         voted = {one.item for one in listed} | account.secret
         left = [row for row in rows.values() if row.item not in voted]
         behind = any(one.stage == "reading" or one.behind for one in listed)

@@ -72,7 +72,7 @@ def test_a_common_list_with_a_draft_taken_out_waits_to_be_voted_on(told: Meeting
     assert may(told, clerk, PrepareVote(title=consent.title, about=about))
     parts = (Subject(kind=SubjectKind.ISSUE, of=issues.id, part=part) for part in issues.parts)
     assert {outcome(told, part) for part in parts} == {Outcome.ADOPTED}
-    assert len(told.procedure.amendments) == 1
+    assert len(told.procedure.amendments) == 2
 
 
 def test_the_election_needs_another_ballot(told: Meeting) -> None:

@@ -37,6 +37,18 @@ def extracted(blocks: Sequence[Block]) -> tuple[str, list[Piece]]:
     return _title(head), [*_with_bases(rest[:end]), *_annexes(rest[end:])]
 
 
+def annexed(blocks: Sequence[Block], key: str, title: str) -> list[Piece]:
+    """Return a file of its own as an annex: without letterhead, but with a label and a title."""
+    pieces = [Piece(f"{key}-{at}", _set(block), annex=True) for at, block in enumerate(blocks, 1)]
+    pieces = [one for one in pieces if not _is_label(one) and not _MOTTO.search(one.text)]
+    if pieces and _LABEL.fullmatch(pieces[0].text):
+        return pieces
+    titled = pieces and isinstance(pieces[0].block, Paragraph)
+    heads = ("Phụ lục",) if titled else ("Phụ lục", title)
+    above = (Paragraph(one, Style.CENTRED) for one in heads)
+    return [*(Piece(f"{key}-h{at}", one, annex=True) for at, one in enumerate(above)), *pieces]
+
+
 def _set(block: Block) -> Block:
     if isinstance(block, Table):  # a row is typed in one line
         heads, *rows = (tuple(map(tidy, row)) for row in (block.heads, *block.rows))

@@ -2,30 +2,36 @@
 
 import io
 import re
-from datetime import date
+from functools import partial
 
 import openpyxl
+import pytest
 from sqlalchemy import select
 
 from hub.auth.audit import By
-from hub.clock import machine_time
-from office.documents.tables import documents, paper_items, renditions, versions
+from hub.clock import hall_time, machine_time
+from office.documents.access import shelved
+from office.documents.filing import mark_paper_item
+from office.documents.tables import paper_items, versions
 from office.kit.changes import change
 from office.kit.database.engine import open_office
-from office.kit.files.content import key_of, save_file
-from office.kit.files.store import open_store
-from office.kit.jobs import enqueue
-from office.kit.jobs.worker import Worker
+from office.kit.files.content import read_kept, save_file
 from office.official.files import read_blocks
 from office.outgoing import flow
-from office.outgoing.series import MINUTES, next_number
-from office.record.annexes.filing import FILE_EXTRACTS
+from office.outgoing.series import EXTRACT, MINUTES, next_number
+from office.outgoing.tables import outgoing
 from tests.hub.meeting.sentences import CHAIR, CLERK
+from tests.office.documents.papers import papers_in
 from tests.office.official.papers import pages_of
 from tests.office.record.annexes.council import REASON, script, seated
+from tests.office.record.resolutions.council import found, settled
 from tests.office.secretariat import ONE
+from tests.office.signing.signed import row_of, signed_and_issued
+from tests.pace import PATIENCE
+from tests.servers import wait_until
 
 PAGE = f"{ONE}/annexes"
+EXTRACTS = select(outgoing).filter_by(series=EXTRACT).order_by(outgoing.c.id)
 BY = By(CLERK, "")
 
 
@@ -71,33 +77,52 @@ def issue(engine, settings, subject):
     )
     with change(engine, BY, machine_time()) as c:
         made = flow.submit(c, paper, CLERK)
-        flow.issue(c, made, next_number(c.connection, MINUTES, date(2026, 12, 8)), pdf)
+        flow.issue(
+            c, made, next_number(c.connection, MINUTES, hall_time(machine_time()).date()), pdf
+        )
 
 
-def words(settings, row):
-    return " ".join(pages_of(b"".join(open_store(settings).read(key_of(row.source)))))
+@pytest.fixture
+def papers(office):
+    with papers_in(office.hub.data) as made:
+        yield made
 
 
-def test_issued_minutes_file_each_extract_once_and_a_correction_adds_a_version(office, office_db):
-    office.hub.prepare(seated(), *script())
-    settings = office.hub.doors.settings
+def submitted(papers, clerk):
+    settled(clerk, PAGE)
+    assert clerk.fill_in(PAGE).status_code == 303
+    settled(clerk, PAGE)
+    assert 'name="extract"' not in clerk.page
+    return found(papers, EXTRACTS)[-1].id
 
-    def filed():
-        Worker(office_db, settings, [FILE_EXTRACTS]).run_due()
-        shelf = select(documents.c.id, documents.c.item, renditions.c.source)
-        with office_db.connect() as connection:
-            joined = shelf.select_from(versions.join(documents).join(renditions))
-            return connection.execute(joined.order_by(versions.c.id)).all()
 
-    issue(office_db, settings, "minutes:1")
-    (first,) = filed()
-    assert first.item == "3"
-    assert "the minutes 01/BB-HĐND of 08/12/2026" in words(settings, first)
-    assert "DRAFT" not in words(settings, first)
-    with change(office_db, BY, machine_time()) as c:
-        enqueue(c.connection, FILE_EXTRACTS, {"session": 1})
-    assert filed() == [first]
-    issue(office_db, settings, "minutes:1:correction:1")
-    _, second = filed()
-    assert second.id == first.id
-    assert "corrections 02/BB-HĐND" in words(settings, second)
+def filed(papers, clerk, count):
+    """Take an extract through its signatures; return it in the dossier, and its words."""
+    paper = signed_and_issued(papers.office, papers.settings, submitted(papers, clerk))
+    issued = shelved(versions.c.state == "issued").order_by(versions.c.id)
+    wait_until(lambda: len(found(papers, issued)) == count, PATIENCE)
+    version = found(papers, issued)[-1]
+    assert (version.item, version.source) == ("3", paper.pdf)
+    return version, " ".join(pages_of(read_kept(papers.settings, paper.pdf)))
+
+
+@pytest.mark.timeout(240)
+def test_a_true_extract_is_signed_numbered_and_returned_to_its_dossier(office, papers):
+    clerk = office.opens(seated(), *script()).visitor(CLERK)
+    issue_minutes = partial(issue, papers.office, papers.settings)
+    settled(clerk, PAGE)
+    assert clerk.fill_in(PAGE).status_code == 400
+    issue_minutes("minutes:1")
+    first, said = filed(papers, clerk, 1)
+    assert first.document_number == "01/TrS-HĐND"
+    assert "01/BB-HĐND" in said
+    issue_minutes("minutes:1:correction:1")
+    outdated = submitted(papers, clerk)
+    issue_minutes("minutes:1:correction:2")
+    assert row_of(papers.office, outdated).state == "returned"
+    second, said = filed(papers, clerk, 2)
+    assert second.document == first.document
+    assert "03/BB-HĐND" in said
+    with papers.change() as c:
+        mark_paper_item(c, 1, office.meeting(), "3")
+    assert not any(one.pdf or "học phí" in one.title for one in found(papers, EXTRACTS))

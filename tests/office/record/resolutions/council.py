@@ -168,6 +168,11 @@ def submit(visitor, item):
     return stages(visitor)[item]
 
 
+def found(papers, query):
+    with papers.office.connect() as connection:
+        return connection.execute(query).all()
+
+
 def paper_of(papers, item):
     own = select(outgoing).filter_by(subject=f"resolution:1:{item}")
     with papers.office.connect() as connection:

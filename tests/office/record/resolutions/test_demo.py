@@ -24,8 +24,13 @@ def test_the_demonstration_has_resolutions_in_several_states(office, papers):
         enqueue(c.connection, MAKE, {"session": 1})
     assert Worker(papers.office, papers.settings, [MAKE]).run_due() == 1
     with papers.office.connect() as connection:
-        found = resolutions_of(connection, account_in(papers.settings, papers.office, 1))
+        found = resolutions_of(connection, account := account_in(papers.settings, papers.office, 1))
     stages = Counter(one.stage for one in found)
     assert stages == {"signing": 2, "returned": 1, "ready": 1, "open": 1, "textless": 1}
     assert [len(one.revised.edits) for one in found if one.stage == "ready"] == [1]
+    assert any("giảm 1,2 điểm" in piece.text for one in found for piece in one.pieces)
+    marks = (mark for sitting in account.export.sittings for mark in sitting.attendance)
+    away = {mark.person for mark in marks if mark.kind == "absent_excused"}
+    assert away
+    assert away.isdisjoint(one.person for one in account.export.questions)
     assert found[0].signer.capacity == "CHỦ TỊCH"

@@ -22,7 +22,15 @@ from office.record.resolutions.adopted import adopted_in
 from office.record.resolutions.following import WATCH
 from office.record.resolutions.tables import texts
 from tests.office.record.resolutions import council
-from tests.office.record.resolutions.council import LIST, act, page_of, settled, sheet, stages
+from tests.office.record.resolutions.council import (
+    LIST,
+    act,
+    found,
+    page_of,
+    settled,
+    sheet,
+    stages,
+)
 from tests.office.secretariat import ONE, read_pdf
 from tests.pace import PATIENCE
 from tests.servers import wait_until
@@ -32,11 +40,6 @@ READY, SIGNING = "Ready to submit", "Waits for certification"
 PAYING = "Ủy ban nhân dân cấp xã chi trả trong 15 ngày, với hộ nghèo trong 07 ngày."
 
 
-def found(papers, query):
-    with papers.office.connect() as connection:
-        return connection.execute(query).all()
-
-
 def test_adopted_drafts_are_amended_edited_submitted_and_returned(office, papers, secretary):
     assert stages(secretary) == {
         "aid": "Points to settle: 1",
@@ -44,11 +47,10 @@ def test_adopted_drafts_are_amended_edited_submitted_and_returned(office, papers
         "staff": "No text yet",
         "budget": "Points to settle: 2",
         "fees": "Rejected",
+        "closed": "No text yet",
     }
-    assert "phòng thủ" not in secretary.page
-    assert secretary.open(page_of("closed")).status_code == 400
     assert "This draft was rejected" in settled(secretary, page_of("fees"))
-    assert "Adopted resolutions to submit: 4" in settled(secretary, "/office")
+    assert "Adopted resolutions to submit: 5" in settled(secretary, "/office")
     _amends(secretary)
     _describes(secretary)
     _keeps_others_out(office, secretary)

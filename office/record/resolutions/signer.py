@@ -1,0 +1,32 @@
+"""Who certifies a resolution, and in which capacity."""
+
+import re
+
+from hub.catalogue import text
+from hub.record.shapes import PersonRecord
+from office.official.document import Signer
+from office.record.account import Account
+from office.record.minutes.paper import candidates
+
+CAPACITIES = ("chair", "deputy", "presiding")
+_POST = re.compile(r"(?i)(?:^|[,;–-] ?)(phó )?chủ tịch (?:thường trực )?(?:HĐND|hội đồng nhân)")
+
+
+def may_certify(account: Account) -> list[PersonRecord]:
+    return candidates(account)["chair"]
+
+
+def capacity_by_post(title: str) -> str:
+    post = _POST.search(title)
+    return "presiding" if post is None else "deputy" if post[1] else "chair"
+
+
+def signer_of(account: Account, chosen: str | None, capacity: str | None) -> Signer:
+    """Whoever presides certifies, unless another member of the presidium is chosen."""
+    person = account.people.get(account.chair)
+    if chosen:
+        still = next((one for one in may_certify(account) if one.id == chosen), None)
+        person, capacity = (still, capacity) if still else (person, None)
+    capacity = capacity or capacity_by_post(person.title if person else "")
+    name, id = (person.name, person.id) if person else ("", account.chair)
+    return Signer("chair", text("vi", f"resolutions.as_{capacity}"), name, id)

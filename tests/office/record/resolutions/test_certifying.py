@@ -1,0 +1,85 @@
+"""Closed sittings, annexes in files of their own, and who signs."""
+
+import pytest
+
+from office.documents.access import shelved
+from office.documents.pipeline import erase
+from office.documents.rules import Kind
+from office.documents.tables import documents
+from office.kit.files.content import read_kept
+from office.record.resolutions.signer import capacity_by_post
+from tests.office.record.resolutions import council
+from tests.office.record.resolutions.council import (
+    LIST,
+    act,
+    found,
+    page_of,
+    settled,
+    sheet,
+    stages,
+)
+from tests.office.secretariat import read_pdf
+
+pytestmark = pytest.mark.timeout(240)
+SIGNING = "Waits for certification"
+
+
+@pytest.mark.parametrize(
+    ("title", "capacity"),
+    [
+        ("Bí thư Tỉnh ủy, Chủ tịch HĐND tỉnh", "chair"),
+        ("Phó Chủ tịch Thường trực Hội đồng nhân dân tỉnh", "deputy"),
+        ("Chủ tịch Hội đồng quản trị", "presiding"),
+        ("Nguyên Chủ tịch HĐND tỉnh", "presiding"),
+    ],
+)
+def test_the_capacity_follows_the_post(title, capacity):
+    assert capacity_by_post(title) == capacity
+
+
+def printed(papers, paper):
+    return " ".join(read_pdf(read_kept(papers.settings, paper.pdf)).split())
+
+
+def test_a_closed_sitting_is_certified_unseen_and_annexes_are_signed(office, papers, secretary):
+    _certifies_unseen(office, papers, secretary)
+    _attaches_and_lets_a_deputy_sign(papers, secretary)
+
+
+def _certifies_unseen(office, papers, secretary):
+    settled(secretary)
+    assert council.give_text(secretary, "closed", "Điều 1. Xây hầm trú ẩn.").status_code == 303
+    assert council.submit(secretary, "closed") == SIGNING
+    paper, clerk = council.issue(papers, "closed"), office.visitor("C1")
+    assert paper.notation == "01/NQ-HĐND"
+    assert "hầm trú ẩn" in printed(papers, paper)
+    assert stages(secretary)["closed"] == "Issued"
+    assert "closed" not in stages(clerk)
+    for end in ("", "/preview", "/difference", "/source"):
+        assert clerk.open(page_of("closed") + end).status_code == 400
+    register = "/office/outgoing", f"/office/outgoing/{paper.id}", "/office/resolutions"
+    for path in (LIST, "/office", "/office/search?q=phong+thu+ham", *register):
+        page = clerk.open(path).text
+        assert not any(words in page for words in ("phòng thủ", "trú ẩn", "items/closed")), path
+    assert not found(papers, shelved(documents.c.item == "closed"))
+
+
+def _attaches_and_lets_a_deputy_sign(papers, secretary):
+    for words in ("PHỤ LỤC I\nDANH MỤC ĐƯỜNG\nTuyến ven sông dài 2 km.", "Bảng của tờ trình."):
+        papers.add([words], item="roads", kind=Kind.ANNEX)
+    annex = min(found(papers, shelved(documents.c.kind == Kind.ANNEX)), key=lambda one: one.id)
+    assert "proposed, please check" in settled(secretary, page_of("roads"))
+    assert act(secretary, "roads", "attach", annex="999")
+    assert not act(secretary, "roads", "attach", annex=str(annex.id))
+    assert "Tuyến ven sông dài 2 km." in sheet(secretary, "roads").values()
+    assert not act(secretary, "roads", "confirm")
+    assert "presidium" in act(secretary, "roads", "details", signer="C1")
+    assert not act(secretary, "roads", "details", signer="A2", capacity="deputy")
+    assert council.submit(secretary, "roads") == SIGNING
+    paper = council.paper_of(papers, "roads")
+    words = printed(papers, paper)
+    assert paper.signer.endswith("A2")
+    assert all(one in words for one in ("KT. CHỦ TỊCH", "PHÓ CHỦ TỊCH", "Tuyến ven sông"))
+    assert "tờ trình" not in words
+    erase(papers.office, papers.settings, annex.rendition)
+    assert council.paper_of(papers, "roads").pdf is None
