@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from hub.auth.doors import Door
 from hub.demo import cast
+from hub.demo.decided import told as left
 from hub.demo.story import MINUTE, Story
 from hub.meeting.base import HALL, Asked
 from hub.meeting.kinds import AttendanceKind, SeriesKind
@@ -56,7 +57,8 @@ def tell(ask: Ask, now: int) -> None:
 def _is_special(command: Command) -> bool:
     """What the demonstration leaves for its visitors to try would crowd an ordinary sitting."""
     common_list = isinstance(command, PrepareSeries) and command.kind is SeriesKind.CONSENT
-    return common_list or isinstance(command, TakeOut | ProposeAmendment)
+    waiting = isinstance(command, ProposeAmendment) and command.text == left().amendment.text
+    return common_list or waiting or isinstance(command, TakeOut)
 
 
 async def play(studio: Studio) -> None:

@@ -26,6 +26,7 @@ def test_drafts_are_read_once_and_only_what_is_ready_is_submitted_and_filed(pape
         rows = rows_in(connection, 1)
         filed = connection.scalars(select(documents.c.number).filter_by(kind="resolution")).all()
     assert {item: (bool(row.draft), row.state) for item, row in rows.items()} == {
+        "closed": (False, None),
         "aid": (True, None),
         "roads": (True, "issued"),
         "staff": (False, None),
