@@ -41,6 +41,7 @@ def printed(papers, paper):
     return " ".join(read_pdf(read_kept(papers.settings, paper.pdf)).split())
 
 
+@pytest.mark.long
 def test_a_closed_sitting_is_certified_unseen_and_annexes_are_signed(office, papers, secretary):
     _certifies_unseen(office, papers, secretary)
     _attaches_and_lets_a_deputy_sign(papers, secretary)
