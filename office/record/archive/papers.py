@@ -11,7 +11,7 @@ from sqlalchemy import select
 
 from hub.catalogue import text
 from hub.clock import machine_time
-from office.official.document import Official
+from office.official.document import Official, Paragraph
 from office.official.files import read_blocks
 from office.outgoing.flow import State
 from office.outgoing.tables import outgoing, signers
