@@ -1,0 +1,53 @@
+"""The one place that works out a deadline, and says how."""
+
+from __future__ import annotations
+
+from functools import lru_cache
+from typing import TYPE_CHECKING
+
+from sqlalchemy import select
+
+from hub.catalogue import text
+from office.deadlines.rules import Due, Rule, last_day, rule_on
+from office.deadlines.tables import days, rules
+from office.deadlines.usual import USUAL
+from office.kit.written import weekday
+
+if TYPE_CHECKING:
+    from datetime import date
+
+    from holidays import HolidayBase
+    from sqlalchemy import Connection
+
+ANY_OTHER_YEAR = 0
+
+
+class Deadlines:
+    """The rules and the calendar as they stand; read them once for many deadlines."""
+
+    def __init__(self, connection: Connection) -> None:
+        entered = connection.execute(select(rules).order_by(rules.c.id))
+        own = (Rule(it.code, it.days, it.working, it.basis, it.first_day) for it in entered)
+        self.rules = (*USUAL, *own)
+        self._days = {it.day: bool(it.works) for it in connection.execute(select(days))}
+
+    def works(self, day: date) -> bool:
+        return self._days[day] if day in self._days else national(day.year).is_working_day(day)
+
+    def due(self, code: str, start: date) -> Due:
+        rule = rule_on(self.rules, code, start)
+        return Due(last_day(start, rule.days, working=rule.working, works=self.works), rule)
+
+
+@lru_cache(maxsize=64)
+def national(year: int) -> HolidayBase:
+    """Return a year's holidays, with the swapped days that were announced before this release."""
+    import holidays
+
+    return holidays.country_holidays("VN", years=year, expand=False, language="vi")
+
+
+def told(language: str, due: Due) -> str:
+    """Say a deadline with its count: `5 ngày làm việc, hết Thứ Tư 2/12/2026`."""
+    key = "deadlines.told_working" if due.rule.working else "deadlines.told_calendar"
+    return text(language, key, count=due.rule.days, day=weekday(language, due.day, ANY_OTHER_YEAR))

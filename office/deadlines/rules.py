@@ -1,0 +1,47 @@
+"""Which rule applied on a day, and when a limit that starts then runs out. Its start is day 0."""
+
+from collections.abc import Callable, Iterable
+from datetime import date, timedelta
+
+from msgspec import Struct
+
+DAY = timedelta(days=1)
+Works = Callable[[date], bool]
+
+
+class Rule(Struct, frozen=True):
+    """A limit of calendar or `working` days, for what starts on `first_day` or later."""
+
+    code: str
+    days: int
+    working: bool
+    basis: str
+    first_day: date = date.min
+
+
+class Due(Struct, frozen=True):
+    """The last day of a limit, and the rule that gave it."""
+
+    day: date
+    rule: Rule
+
+
+def rule_on(rules: Iterable[Rule], code: str, day: date) -> Rule:
+    """Return the latest rule that had begun; of two that begin together, the later in the list."""
+    begun = [one for one in rules if one.code == code and one.first_day <= day]
+    return max(reversed(begun), key=lambda one: one.first_day)
+
+
+def last_day(start: date, days: int, *, working: bool, works: Works) -> date:
+    """Count the days; a limit that ends on a day off ends on the next working day."""
+    if not working:
+        return _working_from(start + days * DAY, works)
+    for _ in range(days):
+        start = _working_from(start + DAY, works)
+    return start
+
+
+def _working_from(day: date, works: Works) -> date:
+    while not works(day):
+        day += DAY
+    return day

@@ -1,0 +1,22 @@
+"""The limits that apply until a council enters its own. `deadlines.rule_<code>` names each."""
+
+from office.deadlines.rules import Rule
+
+_OWN = "Quy chế của Hội đồng nhân dân"
+_COMPLAINTS = "Luật Khiếu nại 02/2011/QH13"
+_DENUNCIATIONS = "Luật Tố cáo 25/2018/QH14"
+_RECEPTION = "Luật Tiếp công dân 42/2013/QH13"
+
+USUAL = (
+    Rule("petition_central", 60, False, "Quyết định 33/2017/QĐ-TTg, 30/2020/QĐ-TTg"),
+    Rule("petition_local", 30, False, _OWN),
+    Rule("petition_again", 15, False, _OWN),
+    Rule("petition_evaluation", 5, True, _OWN),
+    Rule("complaint_handling", 10, False, _COMPLAINTS),
+    Rule("complaint_settlement", 30, False, _COMPLAINTS),
+    Rule("denunciation_handling", 5, True, _DENUNCIATIONS),
+    Rule("denunciation_answer", 20, False, _DENUNCIATIONS),
+    Rule("feedback_handling", 10, True, f"{_RECEPTION}, Điều 28"),
+    Rule("feedback_answer", 30, False, _OWN),
+    Rule("result_to_citizen", 5, True, _RECEPTION),
+)

@@ -1,0 +1,64 @@
+"""The one way to add, change and read a petition."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from sqlalchemy import func, select
+
+from hub.meeting.base import Refused
+from office.kit.derived_columns import keys_of
+from office.kit.rights import permitted
+from office.petitions.rights import ANSWER
+from office.petitions.rules import HAS_ANSWER, UNCOUNTED, WITH_BODY, State, check_step, code_of
+from office.petitions.tables import petitions
+
+if TYPE_CHECKING:
+    from datetime import date
+
+    from sqlalchemy import ColumnElement, Connection, RowMapping
+
+    from office.kit.changes import Change
+    from office.kit.rights import Actor
+
+PATH = "/office/petitions"
+COUNTED = petitions.c.state.not_in(UNCOUNTED)
+OWED_BY = func.coalesce(petitions.c.due_again, petitions.c.due)
+_BLANK = {it.name: "" for it in petitions.c if not it.nullable and it.type.python_type is str}
+
+
+def add(c: Change, *, text: str, received: date, source: str, **more: Any) -> int:
+    """Give a petition the next number; `more` are further columns."""
+    number = (c.connection.scalar(select(func.max(petitions.c.number))) or 0) + 1
+    said = {"text": text, "received": received, "source": source}
+    row = _BLANK | {"owner": c.by.actor, "state": State.RECEIVED, **said, **more}
+    row |= {"number": number, "code": code_of(number)}
+    return int(c.insert(petitions, **row | keys_of(petitions, row)))
+
+
+def read(connection: Connection, petition: int) -> RowMapping:
+    row = connection.execute(select(petitions).filter_by(id=petition)).mappings().first()
+    if row is None:
+        raise Refused("doors.no_page")
+    return row
+
+
+def amend(c: Change, petition: int, /, **values: Any) -> None:
+    """Set columns, and those that follow from them."""
+    row = read(c.connection, petition)
+    c.update(petitions, petition, **values, **keys_of(petitions, {**row, **values}))
+
+
+def move(c: Change, petition: int, state: State, /, **values: Any) -> None:
+    """Take a step, unless a colleague has taken another meanwhile."""
+    check_step(read(c.connection, petition)["state"], state)
+    amend(c, petition, state=state, **values)
+
+
+def sent_to(actor: Actor) -> ColumnElement[bool]:
+    """What a body may see: its own, and nothing that the office has yet to send."""
+    return permitted(actor, ANSWER, petitions) & petitions.c.state.in_((*WITH_BODY, *HAS_ANSWER))
+
+
+def overdue(today: date) -> ColumnElement[bool]:
+    return petitions.c.state.in_(WITH_BODY) & (today > OWED_BY)

@@ -1,0 +1,85 @@
+"""Where a petition stands (state) and what came of it (result): two facts, never added up."""
+
+from datetime import date
+from enum import StrEnum, auto
+
+from hub.meeting.base import Refused
+
+
+class State(StrEnum):
+    RECEIVED = auto()
+    CLASSIFIED = auto()  # it waits for its letter of transfer
+    SENT = auto()
+    ANSWERED = auto()  # it waits for the committee
+    RETURNED = auto()
+    EVALUATED = auto()
+    MERGED = auto()  # it shares the fate of `merged_into`
+    SPLIT = auto()  # its parts name it as `parent`
+    MOVED = auto()  # it was a letter, and is in that register now
+
+
+class Result(StrEnum):
+    RESOLVED = auto()
+    IN_PROGRESS = auto()
+    PLANNED = auto()
+    EXPLAINED = auto()
+    NOT_RESOLVED = auto()
+
+
+class Level(StrEnum):
+    PROVINCE = auto()
+    COMMUNE = auto()
+    CENTRAL = auto()
+    COUNCIL = auto()
+    OTHER = auto()
+    DISTRICT = auto()  # only in what was received before July 2025
+
+
+class Source(StrEnum):
+    MEETING = auto()
+    COUNTER = auto()
+    FILE = auto()
+
+
+class Confirmation(StrEnum):
+    """What the voters say when asked whether it is done."""
+
+    ASKED = auto()
+    DONE = auto()
+    NOT_DONE = auto()
+
+
+S = State
+UNCOUNTED = (S.MERGED, S.SPLIT, S.MOVED)
+WITH_BODY = (S.SENT, S.RETURNED)
+HAS_ANSWER = (S.ANSWERED, S.EVALUATED)
+
+_NEXT = {
+    S.RECEIVED: {S.CLASSIFIED, *UNCOUNTED},
+    S.CLASSIFIED: {S.RECEIVED, S.CLASSIFIED, S.SENT, *UNCOUNTED},
+    S.SENT: {S.ANSWERED, S.RECEIVED, S.CLASSIFIED},  # not this body's, or its letter is annulled
+    S.ANSWERED: {S.EVALUATED, S.RETURNED},
+    S.RETURNED: {S.ANSWERED, S.RECEIVED},
+    S.EVALUATED: {S.ANSWERED, S.EVALUATED, S.RETURNED},  # work goes on after a first answer
+    S.MERGED: {S.RECEIVED, S.CLASSIFIED},
+    S.SPLIT: {S.RECEIVED, S.CLASSIFIED},
+    S.MOVED: set(),
+}
+
+
+def check_step(now: str, then: State) -> None:
+    if then not in _NEXT[State(now)]:
+        raise Refused("petitions.moved_on")
+
+
+def code_of(number: int) -> str:
+    return f"KN-{number:04}"
+
+
+def days_late(state: str, due: date | None, today: date) -> int:
+    """Return for how many days a body has owed its answer."""
+    return max(0, (today - due).days) if due and state in WITH_BODY else 0
+
+
+def deadline_code(level: str) -> str:
+    return "petition_central" if level == Level.CENTRAL else "petition_local"
