@@ -30,6 +30,7 @@ COMMANDS = {  # and the module of each
     "minutes": "minutes",
     "archive": "archive",
     "questions": "questions",
+    "petitions": "petitions",
     "backup": "backup",
     "restore": "restore",
     "copy": "copy",

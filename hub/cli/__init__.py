@@ -81,22 +81,28 @@ def has_record(chosen: Settings) -> bool:
     return bool(chosen.database_url) or (chosen.data_dir / LIVE_FILE).exists()
 
 
-def plain_parser(subparsers: Subparsers, name: str, run: Callable[..., int]) -> ArgumentParser:
-    """The parser of one command that needs no folder."""
-    about = text(spoken_language(), f"cli.{name}")
+def plain_parser(
+    subparsers: Subparsers, name: str, run: Callable[..., int], about: str = ""
+) -> ArgumentParser:
+    """The parser of one command that needs no folder; `about` is a key other than its name's."""
+    about = text(spoken_language(), about or f"cli.{name}")
     parser = subparsers.add_parser(name, help=about, description=about)
     parser.set_defaults(run=run)
     return parser
 
 
 def command_parser(
-    subparsers: Subparsers, name: str, run: Callable[..., int], data: Path = DEFAULT_DATA
+    subparsers: Subparsers,
+    name: str,
+    run: Callable[..., int],
+    data: Path = DEFAULT_DATA,
+    about: str = "",
 ) -> ArgumentParser:
     """The parser of one command with the options all commands share."""
     from hub.cli.rights import attended  # which says what it has to say as all commands do
 
     language = spoken_language()
-    parser = plain_parser(subparsers, name, attended(run))
+    parser = plain_parser(subparsers, name, attended(run), about)
     data_help = text(language, "cli.data", default=data)
     parser.add_argument("--data", type=path, default=data, metavar="DIR", help=data_help)
     parser.add_argument("--json", action="store_true", help=text(language, "cli.as_json"))

@@ -52,8 +52,15 @@ def page() -> str:
 def parsers() -> dict[str, ArgumentParser]:
     """Return each command's parser in English, whatever the terminal speaks."""
     with mock.patch.dict(os.environ, NGHITRUONG_LANGUAGE="en"):
-        [commands] = (one for one in parser()._actions if isinstance(one, _SubParsersAction))
-    return dict(commands.choices)
+        return dict(_commands(parser()))
+
+
+def _commands(group: ArgumentParser) -> Iterator[tuple[str, ArgumentParser]]:
+    """Yield the acts of a group such as `petitions` as commands of two words."""
+    for action in group._actions:
+        for name, one in action.choices.items() if isinstance(action, _SubParsersAction) else ():
+            acts = [(f"{name} {act}", its) for act, its in _commands(one)]
+            yield from acts or [(name, one)]
 
 
 def _actions(command: ArgumentParser) -> list[Action]:

@@ -1,0 +1,36 @@
+"""The address of the list behind a figure, and what "on time" means for both."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+from urllib.parse import urlencode
+
+from office.petitions.records import PATH, overdue
+from office.petitions.tables import petitions
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+    from datetime import date
+
+    from sqlalchemy import ColumnElement
+
+NONE = "–"  # in an address, where an empty value means that the filter is not set
+
+
+def list_link(**filters: str | Sequence[str]) -> str:
+    """Return the list of the counted petitions that have these values, or one of several.
+
+    An empty value means "none". `timely` takes the keys of `timeliness`.
+    """
+    pairs = {
+        f"{name}.{at}": value or NONE
+        for name, values in filters.items()
+        for at, value in enumerate([values] if isinstance(values, str) else values)
+    }
+    return f"{PATH}?{urlencode(pairs | {'counted.0': 'yes'})}"
+
+
+def timeliness(today: date) -> dict[str, ColumnElement[bool]]:
+    """An answer is judged by the first deadline. Without both days it is neither yes nor no."""
+    answered, due = petitions.c.answered_on, petitions.c.due
+    return {"yes": answered <= due, "no": answered > due, "overdue": overdue(today)}
