@@ -1,0 +1,1 @@
+"""Petitions that are one matter, or several: finding, merging and splitting them."""

@@ -1,0 +1,191 @@
+"""Merges and splits petitions, and takes either back. No text is changed by it."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, NamedTuple
+
+from sqlalchemy import or_, select
+
+from hub.meeting.base import Refused
+from office.petitions import records
+from office.petitions.likeness.rules import MOST_PARTS, Verdict
+from office.petitions.likeness.tables import verdicts
+from office.petitions.rules import HAS_ANSWER, UNCOUNTED, State
+from office.petitions.tables import petitions
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+
+    from sqlalchemy import ColumnElement, Connection, RowMapping
+
+    from office.kit.changes import Change
+
+UNSENT = (State.RECEIVED, State.CLASSIFIED)
+_INHERITED = ("received", "source", "meeting", "round", "session", "commune", "place", "district")
+
+
+class Family(NamedTuple):
+    """A petition's relatives, as rows."""
+
+    into: RowMapping | None
+    merged: list[RowMapping]
+    parent: RowMapping | None
+    parts: list[RowMapping]
+    earlier: list[RowMapping]  # what it repeats, the oldest first
+    repeats: list[RowMapping]
+    related: list[RowMapping]
+
+
+def family(connection: Connection, petition: int) -> Family:
+    row, it = records.read(connection, petition), petitions.c
+    related = select(verdicts.c.petition + verdicts.c.other - petition).where(
+        _about(petition), verdicts.c.verdict == Verdict.RELATED
+    )
+    return Family(
+        into=records.read(connection, row["merged_into"]) if row["merged_into"] else None,
+        merged=_rows(connection, it.merged_into == petition),
+        parent=records.read(connection, row["parent"]) if row["parent"] else None,
+        parts=_rows(connection, it.parent == petition),
+        earlier=_earlier(connection, row),
+        repeats=_rows(connection, it.repeat_of == petition),
+        related=_rows(connection, it.id.in_(related)),
+    )
+
+
+def is_free(row: RowMapping) -> bool:
+    """Whether no letter of transfer names it yet."""
+    return row["state"] in UNSENT and not row["transfer"]
+
+
+def may_merge(row: RowMapping, into: RowMapping) -> bool:
+    """What is said after an answer must not be counted as answered."""
+    return is_free(row) and into["state"] not in (*UNCOUNTED, *HAS_ANSWER)
+
+
+def is_again(row: RowMapping, earlier: RowMapping) -> bool:
+    """Whether one matter in both is better counted twice, each in its own report."""
+    rounds = {row["round"], earlier["round"]} - {""}
+    return len(rounds) > 1 or not may_merge(row, earlier)
+
+
+def same_matter(c: Change, petition: int, other: int) -> Verdict:
+    """Merge, or note a repeat where the other is answered or belongs to an earlier session."""
+    if is_again(records.read(c.connection, petition), _head(c.connection, other)):
+        repeat(c, petition, other)
+        return Verdict.REPEAT
+    merge(c, petition, other)
+    return Verdict.MERGED
+
+
+def merge(c: Change, petition: int, into: int) -> None:
+    """Let a petition share the fate of another. `merged_into` always names a counted one."""
+    row, head = records.read(c.connection, petition), _head(c.connection, into)
+    if not may_merge(row, head):
+        raise Refused("likeness.cannot_merge")
+    remember(c, petition, head["id"], Verdict.MERGED)
+    for follower in _rows(c.connection, petitions.c.merged_into == petition):
+        records.amend(c, follower["id"], merged_into=head["id"])
+    records.move(c, petition, State.MERGED, merged_into=head["id"])
+
+
+def unmerge(c: Change, petition: int) -> None:
+    """Count a merged petition on its own again, with those that were merged into it."""
+    head = records.read(c.connection, petition)["merged_into"]
+    if not head:
+        raise Refused("petitions.moved_on")
+    for follower in _brought(c.connection, petition):
+        records.amend(c, follower, merged_into=petition)
+    merged = select(verdicts).filter_by(petition=petition, verdict=Verdict.MERGED)
+    said = c.connection.execute(merged).first()
+    records.move(c, petition, State(said.state) if said else State.RECEIVED, merged_into=None)
+    if said:
+        c.update(verdicts, said.id, verdict=Verdict.APART)
+
+
+def repeat(c: Change, petition: int, earlier: int) -> None:
+    """Note that voters have raised a matter again."""
+    before = _head(c.connection, earlier)
+    if petition in {row["id"] for row in _earlier(c.connection, before)}:
+        raise Refused("likeness.circle")
+    if former := records.read(c.connection, petition)["repeat_of"]:
+        remember(c, petition, former, Verdict.RELATED)
+    remember(c, petition, before["id"], Verdict.REPEAT)
+    records.amend(c, petition, repeat_of=before["id"])
+
+
+def remember(c: Change, petition: int, other: int, verdict: Verdict) -> None:
+    """Keep the last word on a pair, so that nobody is asked about it again."""
+    if petition == other:
+        raise Refused("likeness.itself")
+    for one, two in ((petition, other), (other, petition)):
+        if records.read(c.connection, one)["repeat_of"] == two:
+            records.amend(c, one, repeat_of=None)
+    if said := verdict_on(c.connection, petition, other):
+        c.delete(verdicts, said["id"])
+    state = records.read(c.connection, petition)["state"]
+    c.insert(verdicts, petition=petition, other=other, verdict=verdict, state=state)
+
+
+def verdict_on(connection: Connection, petition: int, other: int) -> RowMapping | None:
+    said = select(verdicts).where(_about(petition), _about(other))
+    return connection.execute(said).mappings().first()
+
+
+def split(c: Change, petition: int, texts: Sequence[str]) -> list[int]:
+    """Put a petition for each of its matters in its place. Each is classified anew."""
+    row = records.read(c.connection, petition)
+    if not is_free(row):
+        raise Refused("likeness.cannot_split")
+    if _rows(c.connection, petitions.c.merged_into == petition):
+        raise Refused("likeness.split_merged")
+    if not 2 <= len(set(texts)) == len(texts) <= MOST_PARTS:
+        raise Refused("likeness.two_parts")
+    same = {name: row[name] for name in _INHERITED}
+    records.move(c, petition, State.SPLIT)
+    return [records.add(c, text=text, parent=petition, **same) for text in texts]
+
+
+def may_rejoin(connection: Connection, parts: Sequence[RowMapping]) -> bool:
+    ids = [part["id"] for part in parts]
+    leaning = petitions.c.merged_into.in_(ids) | petitions.c.repeat_of.in_(ids)
+    return bool(parts) and all(map(is_free, parts)) and not _rows(connection, leaning)
+
+
+def rejoin(c: Change, petition: int) -> None:
+    """Take a split back, while none of its parts has gone its own way."""
+    parts = _rows(c.connection, petitions.c.parent == petition)
+    if not may_rejoin(c.connection, parts):
+        raise Refused("likeness.cannot_rejoin")
+    for part in parts:
+        for said in c.connection.scalars(select(verdicts.c.id).where(_about(part["id"]))).all():
+            c.delete(verdicts, said)
+        c.delete(petitions, part["id"])
+    records.move(c, petition, State.RECEIVED)
+
+
+def _about(petition: int) -> ColumnElement[bool]:
+    return or_(verdicts.c.petition == petition, verdicts.c.other == petition)
+
+
+def _rows(connection: Connection, which: ColumnElement[bool]) -> list[RowMapping]:
+    found = select(petitions).where(which).order_by(petitions.c.id)
+    return list(connection.execute(found).mappings())
+
+
+def _head(connection: Connection, petition: int) -> RowMapping:
+    row = records.read(connection, petition)
+    return records.read(connection, row["merged_into"]) if row["merged_into"] else row
+
+
+def _earlier(connection: Connection, row: RowMapping) -> list[RowMapping]:
+    chain: dict[int, RowMapping] = {}
+    while row["repeat_of"] and row["repeat_of"] not in chain:
+        row = records.read(connection, row["repeat_of"])
+        chain[row["id"]] = row
+    return list(reversed(chain.values()))
+
+
+def _brought(connection: Connection, petition: int) -> list[int]:
+    merged = select(verdicts.c.petition).filter_by(other=petition, verdict=Verdict.MERGED)
+    direct = connection.scalars(merged).all()
+    return [*direct, *(further for one in direct for further in _brought(connection, one))]

@@ -1,0 +1,53 @@
+"""When two petitions look like one matter, and what a person may say of them."""
+
+import re
+from enum import StrEnum, auto
+from math import sqrt
+
+from office.petitions.likeness.wording import THING, USUAL, Wording
+
+ALIKE = 0.45  # from the same commune
+ALIKE_ELSEWHERE = 0.7
+ENOUGH = THING + USUAL  # shared weight; one common noun is no likeness
+MOST_PARTS = 10
+_BREAK = re.compile(r"(?<=[.;?!])\s+(?=\D)|\s*\n\s*")
+
+
+class Verdict(StrEnum):
+    MERGED = auto()
+    REPEAT = auto()  # raised again; both count
+    RELATED = auto()
+    APART = auto()
+
+
+def shared(one: Wording, other: Wording) -> set[str]:
+    return one.weights.keys() & other.weights.keys()
+
+
+def other_hamlets(one: Wording, other: Wording) -> bool:
+    return bool(one.hamlets and other.hamlets) and one.hamlets.keys().isdisjoint(other.hamlets)
+
+
+def overlap(one: Wording, other: Wording) -> float:
+    """Return 0 to 1. The shorter text counts more: a line that is half typed is short."""
+    both = sum(min(one.weights[key], other.weights[key]) for key in shared(one, other))
+    if not both or (both < ENOUGH and both < max(one.total, other.total)):
+        return 0
+    short, long = sorted((one.total, other.total))
+    return both / sqrt(short * sqrt(short * long))
+
+
+def likeness(one: Wording, other: Wording, *, same_place: bool) -> float:
+    """Return how alike two petitions are, or 0 if they are not worth a person's look."""
+    if other_hamlets(one, other) or (not same_place and (one.local or other.local)):
+        return 0
+    score = overlap(one, other)
+    return score if score >= (ALIKE if same_place else ALIKE_ELSEWHERE) else 0
+
+
+def proposed_parts(text: str) -> list[str]:
+    """Cut a text into its sentences, as a start for whoever splits it."""
+    parts = [part.strip(" ;") for part in _BREAK.split(text) if part.strip(" ;")]
+    parts = [part[0].upper() + part[1:] for part in parts]
+    last = MOST_PARTS - 1
+    return [*parts[:last], " ".join(parts[last:])] if len(parts) > MOST_PARTS else parts

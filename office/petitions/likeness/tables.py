@@ -1,0 +1,38 @@
+"""What people have said of two petitions, and what the machine has yet to ask them."""
+
+from sqlalchemy import Column, Float, ForeignKey, Integer, Table, Text, UniqueConstraint
+
+from db.tables import office
+from office.petitions.tables import petitions
+
+verdicts = Table(
+    "petition_verdict",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("petition", ForeignKey(petitions.c.id), nullable=False),  # the one merged, or repeating
+    Column("other", ForeignKey(petitions.c.id), nullable=False, index=True),
+    Column("verdict", Text, nullable=False),
+    Column("state", Text, nullable=False),  # of `petition` before, to which it returns
+    UniqueConstraint("petition", "other"),
+    sqlite_autoincrement=True,
+)
+
+# The next two are worked out and not logged. They have no foreign keys, which would keep a clerk
+# from undoing the line that added a petition.
+pairs = Table(
+    "petition_pair",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("petition", Integer, nullable=False, index=True),  # the later one
+    Column("other", Integer, nullable=False, index=True),
+    Column("score", Float, nullable=False),
+    sqlite_autoincrement=True,
+)
+
+compared = Table(
+    "petition_compared",
+    office,
+    Column("petition", Integer, primary_key=True, autoincrement=False),
+    Column("text", Text, nullable=False),
+    Column("place", Text, nullable=False),
+)
