@@ -48,6 +48,7 @@ SLICES = (
     "office.places",
     "office.deadlines",
     "office.petitions",
+    "office.petitions.likeness",
     "office.kit.notices",
     "office.kit.jobs",
     "office.kit.files",
