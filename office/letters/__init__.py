@@ -1,0 +1,1 @@
+"""Citizens' letters: the council guides, transfers and monitors them, and never decides one."""

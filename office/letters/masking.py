@@ -1,0 +1,79 @@
+"""A writer's personal details, and how they are taken out of a text that is kept in the open."""
+
+import re
+import unicodedata
+from collections.abc import Iterator
+
+from msgspec import Struct
+
+MASK = "[…]"
+SHORTEST_NUMBER = 6
+_TITLES = "(?i:ông|bà|anh|chị|cụ|cô|chú|bác|em|cháu|tên là|tôi là|đ/c|đồng chí)"
+_NUMBER = re.compile(r"[0-9](?:[ .-]?[0-9]){8,}")
+
+
+class Writer(Struct, frozen=True, kw_only=True):
+    """Who wrote or came. `representatives` are those of a group, one a line."""
+
+    name: str = ""
+    address: str = ""
+    phone: str = ""
+    id_number: str = ""
+    representatives: str = ""
+
+    def __repr__(self) -> str:
+        return "Writer(…)"  # no traceback or log gets the values
+
+
+FIELDS = Writer.__struct_fields__
+
+
+def masked(writer: Writer, text: str) -> str:
+    """Return a text without the writer's names, numbers and address, however they are accented."""
+    text = unicodedata.normalize("NFC", text)
+    for pattern in _patterns(writer):
+        for found in reversed(list(re.finditer(pattern, _folded(text)))):
+            text = text[: found.start()] + MASK + text[found.end() :]
+    for name in names_of(writer):
+        text = _without_given_name(name.split()[-1], text)
+    return text
+
+
+def names_of(writer: Writer) -> list[str]:
+    """Return the writer's name and the representatives', without titles and what follows them."""
+    parts = re.split(r"[\n;,(:]| [-–] | và ", f"{writer.name}\n{writer.representatives}")
+    bare = (re.sub(rf"^[\W\d]*(?:{_TITLES} )?|[\W\d]*$", "", it) for it in parts)
+    # After a comma may stand a place, such as "xã Tân Phú": it begins with a small letter.
+    return [it for at, it in enumerate(bare) if it and (at == 0 or it[0].isupper())]
+
+
+def _patterns(writer: Writer) -> Iterator[str]:
+    street = writer.address.partition(",")[0]
+    # A commune or hamlet alone is what most letters are about, and names nobody.
+    places = [writer.address] if "," in writer.address else []
+    places += [street] if re.search(r"\d.* .* ", street) else []
+    for phrase in (*places, *names_of(writer)):
+        if len(words := re.findall(r"\w+", _folded(phrase))) > 1:
+            yield r"(?<![^\W_])" + r"[\W_]*".join(words) + r"(?![^\W_])"
+    for number in (writer.phone, writer.id_number, *_NUMBER.findall(writer.representatives)):
+        figures = re.sub(r"\W", "", _folded(number)).lstrip("0")
+        if len(figures) >= SHORTEST_NUMBER:
+            yield r"(?:\+?84[ .-]?)?(?:0[ .-]?)*" + r"[\s.()-]{0,2}".join(figures)
+
+
+def _without_given_name(given: str, text: str) -> str:
+    """Mask `bà Hoa`, but not the `ông Lê` that begins somebody else's `ông Lê Văn Tám`."""
+
+    def replace(found: re.Match[str]) -> str:
+        same = found[2][0].isupper() and _folded(found[2]) == _folded(given)
+        return found[1] + MASK if same and not (found[3] or "").isupper() else found[0]
+
+    return re.sub(rf"\b({_TITLES} )(?!{_TITLES} )(\w+)(?=(?: (\w))?)", replace, text)
+
+
+def _folded(text: str) -> str:
+    """Return small letters without marks, one for each of the text's, so that places agree."""
+    composed = unicodedata.normalize("NFC", text)
+    return "".join(unicodedata.normalize("NFD", it)[0].lower()[0] for it in composed).replace(
+        "đ", "d"
+    )

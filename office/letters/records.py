@@ -1,0 +1,90 @@
+"""The one way to add, change and read a letter."""
+
+from __future__ import annotations
+
+from datetime import date
+from typing import TYPE_CHECKING, Any
+
+from msgspec import Struct, structs
+from sqlalchemy import func, select
+
+from hub.meeting.base import Refused
+from office.deadlines.counting import Deadlines
+from office.deadlines.rules import Due, Rule
+from office.kit.derived_columns import keys_of
+from office.letters.identity import Identities, Writer, masked
+from office.letters.rules import CROWD, PROTECTED, Eligibility, Originals, Source, State, limit_of
+from office.letters.tables import letters
+
+if TYPE_CHECKING:
+    from sqlalchemy import Connection, RowMapping
+
+    from hub.settings import Settings
+    from office.kit.changes import Change
+
+PATH = "/office/letters"
+
+
+class NewLetter(Struct, frozen=True, kw_only=True):
+    """`writer` may be the id of a sealed visitor: protecting the letter then protects the visit."""
+
+    writer: Writer | int
+    kind: str
+    summary: str
+    received: date
+    source: str = Source.POST
+    people: int = 1
+    eligibility: str = Eligibility.ELIGIBLE
+    originals: str = Originals.NONE
+    earlier: int | None = None
+    relation: str = ""
+
+
+def receive(c: Change, settings: Settings, new: NewLetter) -> int:
+    """Give a letter the next number of its year, seal its writer and start its limit."""
+    identities, protected = Identities(c.connection, settings), new.kind in PROTECTED
+    if isinstance(new.writer, Writer):
+        writer = identities.seal(new.writer, protected=protected)
+        summary = masked(new.writer, new.summary)
+    else:
+        writer, summary = new.writer, identities.scrub(c, new.writer, new.summary)
+        if protected:
+            identities.protect(writer)
+    year = new.received.year
+    number = (c.connection.scalar(select(func.max(letters.c.number)).filter_by(year=year)) or 0) + 1
+    row = structs.asdict(new) | {"writer": writer, "summary": summary, "owner": c.by.actor}
+    row |= {"year": year, "number": number, "code": f"{number}/{year}"}
+    row |= {"code_order": f"{year}{number:08}", "state": State.RECEIVED, "outcome": "", "body": ""}
+    row |= limit(c.connection, new.kind, State.RECEIVED, new.received)
+    return int(c.insert(letters, **row | _derived(row)))
+
+
+def read(connection: Connection, letter: int) -> RowMapping:
+    row = connection.execute(select(letters).filter_by(id=letter)).mappings().first()
+    if row is None:
+        raise Refused("doors.no_page")
+    return row
+
+
+def amend(c: Change, letter: int, /, **values: Any) -> None:
+    """Set columns, and those that follow from them."""
+    c.update(letters, letter, **values, **_derived({**read(c.connection, letter), **values}))
+
+
+def limit(connection: Connection, kind: str, state: str, start: date) -> dict[str, Any]:
+    """Return the columns of the limit that a state starts on a day."""
+    if (code := limit_of(kind, state)) is None:
+        return dict.fromkeys(("due", "due_from", "due_days", "due_working")) | {"due_basis": ""}
+    due = Deadlines(connection).due(code, start)
+    how = {"due_days": due.rule.days, "due_working": due.rule.working, "due_basis": due.rule.basis}
+    return {"due": due.day, "due_from": start, **how}
+
+
+def due_of(row: RowMapping) -> Due | None:
+    """Return the limit that runs, for `deadlines.counting.told`."""
+    rule = Rule("", row["due_days"], row["due_working"], row["due_basis"])
+    return Due(row["due"], rule) if row["due"] else None
+
+
+def _derived(row: dict[Any, Any]) -> dict[str, str]:
+    return keys_of(letters, row) | {"crowd": "yes" if row["people"] >= CROWD else "no"}

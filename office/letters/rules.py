@@ -1,0 +1,140 @@
+"""The classes of letter, the steps that each may take, and the limits that the steps start."""
+
+from enum import StrEnum, auto
+
+from hub.meeting.base import Refused
+
+CROWD = 5  # people, from whom on a letter needs representatives
+
+
+class Kind(StrEnum):
+    COMPLAINT = auto()
+    DENUNCIATION = auto()
+    FEEDBACK = auto()
+    MIXED = auto()
+
+
+class Source(StrEnum):
+    POST = auto()
+    COUNTER = auto()
+    RECEPTION = auto()
+    FORWARDED = auto()
+    ONLINE = auto()
+
+
+class Eligibility(StrEnum):
+    ELIGIBLE = auto()
+    ANONYMOUS = auto()
+    UNSIGNED = auto()
+    COPIED = auto()  # sent to many, the competent body among them
+    SETTLED = auto()
+    ILLEGIBLE = auto()
+
+
+class Relation(StrEnum):
+    DUPLICATE = auto()
+    REPEAT = auto()
+
+
+class Originals(StrEnum):
+    NONE = auto()
+    HELD = auto()
+    RETURNED = auto()
+
+
+class State(StrEnum):
+    RECEIVED = auto()
+    MONITORING = auto()
+    ANSWERED = auto()
+    EVALUATED = auto()
+    TOLD = auto()
+    CLOSED = auto()
+
+
+class Act(StrEnum):
+    """There is no act that decides a letter: that is for the competent body."""
+
+    TRANSFER = auto()
+    GUIDE = auto()
+    RETURN = auto()
+    FILE = auto()
+    URGE = auto()
+    ANSWER = auto()
+    ACCEPT = auto()
+    OBJECT = auto()
+    TELL = auto()
+    CLOSE = auto()
+    HAND_BACK = auto()
+
+
+# A mixed letter may hold a denunciation.
+PROTECTED = frozenset({Kind.DENUNCIATION, Kind.MIXED})
+OUTCOMES = (Act.TRANSFER, Act.GUIDE, Act.RETURN, Act.FILE, Act.URGE)
+TO_BODY = frozenset({Act.TRANSFER, Act.URGE, Act.OBJECT})
+TO_WRITER = frozenset({Act.GUIDE, Act.RETURN, Act.TELL})
+WITH_PAPER = TO_BODY | TO_WRITER | {Act.FILE}
+OURS = (State.RECEIVED, State.ANSWERED, State.EVALUATED, State.TOLD)
+
+STEPS: dict[str, dict[Act, State]] = {
+    State.RECEIVED: {
+        Act.TRANSFER: State.MONITORING,
+        Act.GUIDE: State.CLOSED,
+        Act.RETURN: State.CLOSED,
+        Act.FILE: State.CLOSED,
+        Act.URGE: State.MONITORING,  # the competent body has the matter already
+    },
+    State.MONITORING: {
+        Act.ANSWER: State.ANSWERED,
+        Act.URGE: State.MONITORING,
+        Act.TRANSFER: State.MONITORING,  # the first body was not the competent one
+    },
+    State.ANSWERED: {Act.ACCEPT: State.EVALUATED, Act.OBJECT: State.MONITORING},
+    State.EVALUATED: {Act.TELL: State.TOLD, Act.CLOSE: State.CLOSED},
+    State.TOLD: {Act.CLOSE: State.CLOSED},
+    State.CLOSED: {},
+}
+
+_LIMITS = {
+    Kind.COMPLAINT: ("complaint_handling", "complaint_settlement"),
+    Kind.DENUNCIATION: ("denunciation_handling", "denunciation_answer"),
+    Kind.FEEDBACK: ("feedback_handling", "feedback_answer"),
+    Kind.MIXED: ("denunciation_handling", "feedback_answer"),  # the shortest that may apply
+}
+
+
+def limit_of(kind: str, state: str) -> str | None:
+    """Return the code of the limit that runs in a state."""
+    handling, answer = _LIMITS[Kind(kind)]
+    running: dict[str, str] = {
+        State.RECEIVED: handling,
+        State.MONITORING: answer,
+        State.ANSWERED: "result_to_citizen",
+        State.EVALUATED: "result_to_citizen",
+    }
+    return running.get(state)
+
+
+def starts_limit(state: str, act: Act) -> bool:
+    """Urging gives a late body no new time, and evaluating uses up the citizen's."""
+    return act != Act.ACCEPT and (state, act) != (State.MONITORING, Act.URGE)
+
+
+def after(state: str, act: Act) -> State:
+    if act not in STEPS[state]:
+        raise Refused("letters.moved_on")
+    return STEPS[state][act]
+
+
+def proposed(state: str, kind: str, eligibility: str, relation: str, *, late: bool) -> Act | None:
+    """Return the step that usually comes next. A person confirms it."""
+    if state == State.MONITORING and late:
+        return Act.URGE
+    if state != State.RECEIVED:
+        if state == State.EVALUATED and eligibility == Eligibility.ANONYMOUS:
+            return Act.CLOSE
+        return next(iter(STEPS[state]), None)
+    if eligibility != Eligibility.ELIGIBLE or relation == Relation.DUPLICATE:
+        return Act.FILE
+    if relation == Relation.REPEAT:
+        return Act.URGE
+    return Act.GUIDE if kind == Kind.MIXED else Act.TRANSFER

@@ -1,0 +1,5 @@
+"""Registers the pages of citizens' letters."""
+
+from office.kit.slice import Slice
+
+SLICE = Slice()
