@@ -15,7 +15,8 @@ from office.kit.rights.tables import unit
 from office.petitions import records
 from office.petitions.directory import Directory
 from office.petitions.rules import Level, Result, Source, State, deadline_code
-from office.petitions.tables import answers, fields
+from office.petitions.tables import answers
+from office.petitions.usual_fields import store_usual_fields, usual_fields
 from office.registers.demo import CLERK
 
 if TYPE_CHECKING:
@@ -53,13 +54,11 @@ def _lines(name: str) -> list[Line]:
 
 def _add_bodies_and_fields(c: Change) -> None:
     directory = Directory(c.connection)
-    for name in sorted({line["body"] for line in _lines("fields.csv")} - {""}):
+    for name in sorted({line["body"] for line in usual_fields()} - {""}):
         if not directory.body(name)["unit"]:
             row = {"kind": "department", "name": name, "first_day": None}
             c.insert(unit, **row, **keys_of(unit, row))
-    for line in _lines("fields.csv"):
-        committee = directory.body(line.pop("committee"))["unit"]
-        c.insert(fields, **line, **keys_of(fields, line), committee_unit=committee)
+    store_usual_fields(c)
 
 
 def _said(line: Line, day: date, directory: Directory) -> dict[str, Any]:

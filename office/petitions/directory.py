@@ -9,7 +9,7 @@ from sqlalchemy import select
 
 from office.kit.rights.tables import unit
 from office.kit.tables.words import plain
-from office.petitions.tables import fields
+from office.petitions.usual_fields import subjects
 from office.places.reading import gazetteer
 
 if TYPE_CHECKING:
@@ -29,7 +29,7 @@ class Directory:
         units = connection.execute(select(unit).order_by(unit.c.last_day.nulls_last())).all()
         self.units = {one.id: one for one in units}
         self._bodies = {_key(one.name): one for one in units}
-        self.fields = {plain(one.name): one for one in connection.execute(select(fields))}
+        self.fields = {plain(one.name): one for one in subjects(connection)}
 
     def place(self, typed: str, day: date, district: str = "") -> Columns:
         found = self.places.find(typed, day, district)
@@ -43,7 +43,8 @@ class Directory:
     def field(self, typed: str) -> Columns:
         """A field brings the committee that supervises it."""
         found = self.fields.get(plain(typed))
-        committee = self.units.get(found.committee_unit) if found else None
+        named = self._bodies.get(_key(found.committee)) if found else None
+        committee = self.units.get(found.committee_unit, named) if found else None
         return {
             "field": found.name if found else typed,
             "committee": committee.name if committee else "",

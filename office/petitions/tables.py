@@ -7,7 +7,7 @@ their time, which reports add up; the key beside each gives rights and is empty 
 from sqlalchemy import Boolean, Column, Date, ForeignKey, Index, Integer, Table, Text
 
 from db.tables import office
-from office.kit.derived_columns import order_column, words_column
+from office.kit.derived_columns import identity_column, order_column, words_column
 from office.kit.rights.tables import unit
 from office.outgoing.tables import outgoing
 from office.places.tables import communes
@@ -111,7 +111,10 @@ fields = Table(
     _text("name"),
     _text("keywords"),
     _text("body"),  # who usually answers
+    Column("committee", Text, nullable=False, server_default=""),
     Column("committee_unit", ForeignKey(unit.c.id)),
     order_column("name"),
+    words_column("name", "keywords", "body"),
+    identity_column("name"),
     sqlite_autoincrement=True,
 )

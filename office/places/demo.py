@@ -28,4 +28,5 @@ def add_demo_communes(site: Site) -> None:
             group, successor = groups.get(int(line.pop("group") or 0), ""), line.pop("successor")
             days = PAST if successor else PRESENT
             row = {**line, **days, "group_name": group, "successor": made.get(successor)}
+            row["successor_name"] = successor
             made.setdefault(line["name"], c.insert(communes, **row, **keys_of(communes, row)))

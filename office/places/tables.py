@@ -18,6 +18,7 @@ communes = Table(
     Column("first_day", Date),
     Column("last_day", Date),
     Column("successor", ForeignKey("commune.id")),
+    Column("successor_name", Text, nullable=False, server_default=""),  # as it was written
     order_column("name"),
     words_column("name", "district"),
     identity_column("kind", "name", "district", "first_day"),

@@ -7,7 +7,7 @@ from alembic import op
 
 depends_on = ["outgoing/0001_add_outgoing_papers", "places/0001_add_communes"]
 
-FIELD_TEXTS = "name keywords body name_order"
+FIELD_TEXTS = "name keywords body name_order words identity"
 MEETING_TEXTS = "owner round hour place venue link delegates state note"
 PETITION_TEXTS = """
     code reference identity owner source round place district text field level body helping
@@ -26,6 +26,7 @@ PETITION_KEYS = {
 }
 ANSWER_TEXTS = "owner body state notation text claim claim_reason verdict"
 INDEXED = {
+    "petition_field": "identity",
     "voter_meeting": "day round",
     "petition": """
         identity meeting round commune committee_unit state transfer parent merged_into repeat_of
@@ -35,7 +36,8 @@ INDEXED = {
 
 
 def upgrade() -> None:
-    _table("petition_field", FIELD_TEXTS, {"committee_unit": "unit"})
+    committee = sa.Column("committee", sa.Text(), server_default="", nullable=False)
+    _table("petition_field", FIELD_TEXTS, {"committee_unit": "unit"}, committee)
     _table("voter_meeting", MEETING_TEXTS, {"unit": "unit", "commune": "commune"}, *_of_meeting())
     _table("petition", PETITION_TEXTS, PETITION_KEYS, *_of_petition())
     _table("petition_answer", ANSWER_TEXTS, {"unit": "unit"}, *_of_answer())

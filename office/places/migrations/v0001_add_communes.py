@@ -15,6 +15,7 @@ def upgrade() -> None:
         sa.Column("first_day", sa.Date(), nullable=True),
         sa.Column("last_day", sa.Date(), nullable=True),
         sa.Column("successor", sa.Integer(), nullable=True),
+        sa.Column("successor_name", sa.Text(), server_default="", nullable=False),
         sa.Column("name_order", sa.Text(), nullable=False),
         sa.Column("words", sa.Text(), nullable=False),
         sa.Column("identity", sa.Text(), nullable=False),

@@ -1,0 +1,1 @@
+"""Triage: who is competent for a petition, guessed by the machine and decided by a person."""

@@ -1,0 +1,58 @@
+"""The fields that a council has until it keeps a list of its own."""
+
+from __future__ import annotations
+
+import csv
+from functools import cache
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from msgspec import Struct
+from sqlalchemy import select
+
+from office.kit.database.tables import changed_rows
+from office.kit.derived_columns import keys_of
+from office.petitions.tables import fields
+
+if TYPE_CHECKING:
+    from sqlalchemy import Connection
+
+    from office.kit.changes import Change
+
+
+class Subject(Struct, frozen=True):
+    """A field. Without `committee_unit` its committee is the unit that bears that name."""
+
+    name: str
+    keywords: str
+    body: str
+    committee: str
+    committee_unit: int | None = None
+
+
+@cache
+def usual_fields() -> tuple[dict[str, str], ...]:
+    lines = Path(__file__).with_name("fields.csv").read_text("utf-8").splitlines()
+    return tuple(csv.DictReader(lines))
+
+
+def untouched(connection: Connection) -> bool:
+    """A list that the council has emptied stays empty."""
+    logged = select(changed_rows.c.change).filter_by(table_name=fields.name)
+    return connection.scalar(logged.limit(1)) is None
+
+
+def subjects(connection: Connection) -> list[Subject]:
+    """Return the fields in force."""
+    columns = select(fields.c[Subject.__struct_fields__]).order_by(fields.c.id)
+    own = [Subject(*row) for row in connection.execute(columns)]
+    if own or not untouched(connection):
+        return own
+    return [Subject(**line, committee_unit=None) for line in usual_fields()]
+
+
+def store_usual_fields(c: Change) -> None:
+    """Make them rows, which the council can change."""
+    if untouched(c.connection):
+        for line in usual_fields():
+            c.insert(fields, **line, **keys_of(fields, line))
