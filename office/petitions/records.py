@@ -10,7 +10,15 @@ from hub.meeting.base import Refused
 from office.kit.derived_columns import keys_of
 from office.kit.rights import permitted
 from office.petitions.rights import ANSWER
-from office.petitions.rules import HAS_ANSWER, UNCOUNTED, WITH_BODY, State, check_step, code_of
+from office.petitions.rules import (
+    HAS_ANSWER,
+    UNCOUNTED,
+    WITH_BODY,
+    Source,
+    State,
+    check_step,
+    code_of,
+)
 from office.petitions.tables import petitions
 
 if TYPE_CHECKING:
@@ -23,6 +31,7 @@ if TYPE_CHECKING:
 
 PATH = "/office/petitions"
 COUNTED = petitions.c.state.not_in(UNCOUNTED)
+LIVE = petitions.c.source != Source.ARCHIVE  # what today's lists, counters and reminders may name
 OWED_BY = func.coalesce(petitions.c.due_again, petitions.c.due)
 _BLANK = {it.name: "" for it in petitions.c if not it.nullable and it.type.python_type is str}
 
@@ -50,8 +59,11 @@ def amend(c: Change, petition: int, /, **values: Any) -> None:
 
 
 def move(c: Change, petition: int, state: State, /, **values: Any) -> None:
-    """Take a step, unless a colleague has taken another meanwhile."""
-    check_step(read(c.connection, petition)["state"], state)
+    """Take a step, unless a colleague has taken another meanwhile. It wakes an archived one."""
+    row = read(c.connection, petition)
+    check_step(row["state"], state)
+    if row["source"] == Source.ARCHIVE:
+        values["source"] = Source.FILE
     amend(c, petition, state=state, **values)
 
 
@@ -61,4 +73,4 @@ def sent_to(actor: Actor) -> ColumnElement[bool]:
 
 
 def overdue(today: date) -> ColumnElement[bool]:
-    return petitions.c.state.in_(WITH_BODY) & (today > OWED_BY)
+    return petitions.c.state.in_(WITH_BODY) & (today > OWED_BY) & LIVE

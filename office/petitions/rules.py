@@ -39,6 +39,7 @@ class Source(StrEnum):
     MEETING = auto()
     COUNTER = auto()
     FILE = auto()
+    ARCHIVE = auto()  # from a file, and sent long before it was imported: nobody is chased for it
 
 
 class Confirmation(StrEnum):

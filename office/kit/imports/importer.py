@@ -18,7 +18,7 @@ from office.kit.database.rows import decode
 from office.kit.download import download
 from office.kit.forms import ChoiceField
 from office.kit.imports.draft import ROWS, Draft
-from office.kit.imports.reading import Reader, workbook
+from office.kit.imports.reading import FormReader, Reader, workbook
 from office.kit.imports.tables import layouts
 from office.kit.imports.waiting import Drafts
 from office.kit.makers import make_file
@@ -175,7 +175,7 @@ class Importer:
         self._memory(ask).keep(learnt(draft.review, draft.decisions), ask.now)
         return done
 
-    def _add_all(self, c: Change, actor: Actor, records: list[Any]) -> None:
+    def add_all(self, c: Change, actor: Actor, records: list[Any]) -> None:
         """A colleague may have brought the same rows since the preview was made."""
         rows = [(decode(self.table, values), forced) for values, forced in records]
         identities = [self._identity(row) for row, _ in rows]
@@ -194,15 +194,18 @@ class Importer:
                 Drafts(connection, ask, self.name).save(draft)
         return draft
 
-    def _read(self, ask: Ask, draft: Draft, content: bytes | None = None) -> Draft:
+    def reader(self, ask: Ask) -> FormReader:
+        """Override this and `add_all` where an identity column cannot tell what is new."""
         fields = self.table.c[tuple(self.form(ask.here.language).fields)]
         with ask.site.office.connect() as connection:
             rows = connection.execute(self._known(actor_of(ask)).add_columns(*fields)).mappings()
             known = {row["identity"]: dict(row) for row in rows}
         named_by = self.table.c.identity.info["named_by"]
-        reader = Reader(self._schema, self.form, ask.here.language, self._identity, named_by, known)
+        return Reader(self._schema, self.form, ask.here.language, self._identity, named_by, known)
+
+    def _read(self, ask: Ask, draft: Draft, content: bytes | None = None) -> Draft:
         try:
-            return apart(reader.read, draft, content)
+            return apart(self.reader(ask).read, draft, content)
         except Unreadable as unreadable:
             said = sentence_of(unreadable.problem, ask.here.language)
             raise Refused("parts.unread", value=said) from None
@@ -243,7 +246,7 @@ class Importer:
 
     @property
     def _bulk(self) -> Bulk:
-        return Bulk(f"{self.name}.importing", self.path, {"add": self._add_all})
+        return Bulk(f"{self.name}.importing", self.path, {"add": self.add_all})
 
     @property
     def _identity(self) -> Any:

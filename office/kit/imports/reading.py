@@ -30,20 +30,18 @@ from office.kit.tables.schema import Schema
 from office.kit.tables.words import plain, split_marker
 
 if TYPE_CHECKING:
+    from office.kit.tables.blocks import Block
     from office.kit.tables.rows import Row
 
 _SECTION = re.compile(r"([IVX]{1,5}|[A-E])\s?[.)/-]?")
 
 
-class Reader(Struct, frozen=True, dict=True):
-    """`known` are the rows that the table has, by their identities, made of `named_by`."""
+class FormReader(Struct, frozen=True, dict=True):
+    """Finds the rows and checks their cells; a subclass says which of them are new."""
 
     schema: Schema
     form: type[Form]
     language: str
-    identity: Callable[[Mapping[str, Any]], str]
-    named_by: tuple[str, ...]
-    known: dict[str, dict[str, Any]]
 
     def read(self, draft: Draft, content: bytes | None = None) -> Draft:
         """Return the draft as its decisions make it; a new one comes with its file."""
@@ -53,17 +51,48 @@ class Reader(Struct, frozen=True, dict=True):
         grids = msgspec.msgpack.decode(zlib.decompress(draft.grids), type=list[Grid])
         findings = Findings(self.schema, draft.decisions)
         blocks = read_tables(grids, findings)
-        for block in blocks:
-            _set_headings_aside([row for row in block.rows if not row.why])
+        self.arrange(blocks)
         rows = [row for block in blocks for row in block.rows if not row.why]
         self.schema.tables[ROWS].check_length(len(rows))
-        records = {row.id: record for row in rows if (record := self._record(row))}
+        records = self.records(rows)
         problems = tuple(findings.problems)
         read = replace(draft, review=findings.review(), problems=problems, records=records)
         return read.without(draft.stored)
 
+    def arrange(self, blocks: list[Block]) -> None:
+        """Deal with the headings between the rows."""
+        for block in blocks:
+            _set_headings_aside([row for row in block.rows if not row.why])
+
+    def records(self, rows: list[Row]) -> dict[str, Record]:
+        raise NotImplementedError
+
+    def values(self, row: Row) -> dict[str, Any] | None:
+        blank = _fields(self.form, self.language)
+        form = self.form(self.language, {name: _typed(row, it) for name, it in blank.items()})
+        form.validate()
+        row.report_formulas()
+        for name, field in form.fields.items():
+            for error in field.errors:
+                said = {"value": error.removesuffix("."), "suggestion": field.suggestion}
+                row.report("office.import.cell_invalid", name, **said)
+            if row.has(name) and not field.errors and not isinstance(field, LongTextField):
+                row.put(name, field.typed)  # the preview shows what will be stored
+        return None if any(it.severity is Severity.ERROR for it in row.told) else form.data
+
+
+class Reader(FormReader, frozen=True, dict=True):
+    """`known` are the rows that the table has, by their identities, made of `named_by`."""
+
+    identity: Callable[[Mapping[str, Any]], str]
+    named_by: tuple[str, ...]
+    known: dict[str, dict[str, Any]]
+
+    def records(self, rows: list[Row]) -> dict[str, Record]:
+        return {row.id: record for row in rows if (record := self._record(row))}
+
     def _record(self, row: Row) -> Record | None:
-        if (values := self._values(row)) is None:
+        if (values := self.values(row)) is None:
             return None
         identity = self.identity(values)
         double = identity in self.known
@@ -120,19 +149,6 @@ class Reader(Struct, frozen=True, dict=True):
                 row.report(
                     "office.import.cell_differs", name, value=shown(new), other=shown(old) or "–"
                 )
-
-    def _values(self, row: Row) -> dict[str, Any] | None:
-        blank = _fields(self.form, self.language)
-        form = self.form(self.language, {name: _typed(row, it) for name, it in blank.items()})
-        form.validate()
-        row.report_formulas()
-        for name, field in form.fields.items():
-            for error in field.errors:
-                said = {"value": error.removesuffix("."), "suggestion": field.suggestion}
-                row.report("office.import.cell_invalid", name, **said)
-            if row.has(name) and not field.errors and not isinstance(field, LongTextField):
-                row.put(name, field.typed)  # the preview shows what will be stored
-        return None if any(it.severity is Severity.ERROR for it in row.told) else form.data
 
 
 def _set_headings_aside(rows: list[Row]) -> None:

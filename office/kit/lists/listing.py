@@ -75,6 +75,7 @@ class Listing:
     """A table with an `id` as a list at `path`; its first column sorts it and opens `path/id`.
 
     `views` are tabs that everybody has: a key of the catalogue, and a query like `reply=yes`.
+    `named_views` are more of them, under names that come from the data.
     """
 
     path: str
@@ -82,6 +83,8 @@ class Listing:
     columns: tuple[ListColumn, ...]
     filters: tuple[ListColumn, ...] = ()
     views: Mapping[str, str] = field(default_factory=dict)
+    named_views: Mapping[str, str] = field(default_factory=dict)
+    sort: str = ""  # another order than the first column's, until the reader chooses one
 
     def selection(self, query: Mapping[str, str] | str) -> Selection:
         """Read an address's query; what the list does not know is ignored."""
@@ -115,7 +118,7 @@ class Listing:
 
     def rows(self, selection: Selection) -> Select[Any]:
         """Select the rows of all pages, in order; empty cells come last either way."""
-        sort = selection.sort or self.columns[0].name
+        sort = selection.sort or self.sort or self.columns[0].name
         key = self._key(sort.removeprefix("-"))
         order = (key.desc() if sort.startswith("-") else key).nulls_last()
         ties = self._key(self.columns[0].name), self.table.c.id
@@ -143,11 +146,14 @@ class Listing:
             # Words are found by their beginning, a number also by its last figures.
             yield self.table.c.words.contains(word if word.isdecimal() else f" {word}")
         for name, values in selection.filters.items():
-            if self.is_dated(name):
-                first, last = map(day_of, values)
-                yield self.table.c[name].between(first or date.min, last or date.max)
-            else:
-                yield self.table.c[name].in_(values)
+            yield self.condition(name, values)
+
+    def condition(self, name: str, values: tuple[str, ...]) -> ColumnElement[bool]:
+        """Override this and `is_dated` for a filter that is no column."""
+        if self.is_dated(name):
+            first, last = map(day_of, values)
+            return self.table.c[name].between(first or date.min, last or date.max)
+        return self.table.c[name].in_(values)
 
 
 def day_of(typed: str) -> date | None:

@@ -77,6 +77,7 @@ def _tabs(connection: Connection, ask: Ask, listing: Listing) -> list[Tab]:
     fixed = {"parts.all": "", **listing.views}.items()
     return [
         *(Tab(text(ask.here.language, key), listing.selection(it).query()) for key, it in fixed),
+        *(Tab(name, listing.selection(it).query()) for name, it in listing.named_views.items()),
         *(Tab(it["name"], it["query"], it["id"]) for it in views_of(connection, ask, listing)),
     ]
 

@@ -82,7 +82,7 @@ def blocks_in(sheet: Sheet, schema: Schema) -> list[Block]:
     for at, end in pairwise([*tops, len(numbers)]):
         above = head if at == tops[0] and not listed else _caption_rows(sheet, numbers[:at])
         own, *others = table_and_rest(sheet, numbers[at:end])
-        if not others or _has_names(sheet, own) == _has_names(sheet, others[0]):
+        if schema.unbroken or not others or _has_names(sheet, own) == _has_names(sheet, others[0]):
             own, others = numbers[at:end], []
         found += _side_by_side(_block(sheet, own, above)) + _unheaded(sheet, others, schema)
     return found

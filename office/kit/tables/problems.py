@@ -129,6 +129,8 @@ _WARNINGS = (
     "office.import.no_chair",
     "office.import.two_chairs",
     "office.import.year_unread",
+    "office.import.unknown_place",
+    "office.import.unknown_repeat",
 )
 
 _NOTES = (

@@ -74,6 +74,7 @@ class Schema(Struct, frozen=True, forbid_unknown_fields=True):
 
     tables: dict[str, Table]
     editions: tuple[str, ...] = ()
+    unbroken: bool = False  # a table runs to the next headings, even if cells look like people
 
     def named(self, sheet: str) -> str | None:
         """Return the table whose very name a sheet has."""
