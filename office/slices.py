@@ -49,6 +49,7 @@ SLICES = (
     "office.deadlines",
     "office.petitions",
     "office.petitions.likeness",
+    "office.petitions.answering",
     "office.letters",
     "office.kit.notices",
     "office.kit.jobs",

@@ -78,6 +78,8 @@ class Slice(Struct, frozen=True, kw_only=True):
     demo: Callable[[Site], None] | None = None  # adds made-up data to a new demonstration
     # Called with the row of an outgoing paper, inside the change that issues it.
     issued: Callable[[Change, Row[Any]], None] | None = None
+    # The same, inside the change that annuls its number.
+    annulled: Callable[[Change, Row[Any]], None] | None = None
     # Called inside the change that erases a file as a state secret, whether or not its item is one.
     erased: Callable[[Change], None] | None = None
     # Called with a session, an item and its parts, inside the change that marks it a state secret.

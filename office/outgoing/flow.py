@@ -157,6 +157,10 @@ def issue_as_written(c: Change, paper: int, notation: str, day: date) -> None:
 def annul(c: Change, paper: int, reason: str) -> None:
     _in_state(c, paper, State.ISSUED, State.NUMBERED)
     c.update(outgoing, paper, state=State.ANNULLED, reason=_needed(reason))
+    annulled = _in_state(c, paper, State.ANNULLED)
+    for one in slices():
+        if one.annulled:
+            one.annulled(c, annulled)
 
 
 def _insert(c: Change, values: dict[str, Any]) -> int:

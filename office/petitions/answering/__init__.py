@@ -1,0 +1,1 @@
+"""The bodies that answer petitions: their pages, their links by e-mail, their reminders."""

@@ -1,0 +1,37 @@
+"""What an answer must bring for what it claims, and which reminder is due."""
+
+import re
+from collections.abc import Iterable
+from datetime import date, timedelta
+
+from office.petitions.rules import WITH_BODY, Result, State
+
+DATED = (Result.IN_PROGRESS, Result.PLANNED)
+UNFINISHED = (*DATED, Result.NOT_RESOLVED)
+NEEDS = {
+    Result.RESOLVED: "evidence",
+    Result.IN_PROGRESS: "claim_due",
+    Result.PLANNED: "claim_due",
+    Result.NOT_RESOLVED: "claim_reason",
+}
+MOST_STEPS, FURTHEST_STEP = 10, 365
+
+
+def takes_answer(state: str, result: str) -> bool:
+    """Say that a body owes an answer, or may report on what it had not finished."""
+    return state in WITH_BODY or (state == State.EVALUATED and result in UNFINISHED)
+
+
+def days_in(typed: str) -> list[int] | None:
+    """Return the numbers in `5, 1`; None if they are no days for reminders."""
+    words = re.findall(r"[^\s,;]+", typed)
+    if not all(re.fullmatch("[0-9]{1,3}", word) for word in words):
+        return None
+    days = sorted(set(map(int, words)))
+    return days if len(days) <= MOST_STEPS and max(days, default=0) <= FURTHEST_STEP else None
+
+
+def step_due(steps: Iterable[int], due: date, told_on: date, today: date) -> int | None:
+    """Return the latest step that has come since the body was told; missed ones are not made up."""
+    come = (step for step in steps if told_on < due + timedelta(days=step) <= today)
+    return max(come, default=None)

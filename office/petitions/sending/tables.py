@@ -1,0 +1,47 @@
+"""Which petitions a letter names, and how the office words its letters."""
+
+from sqlalchemy import Boolean, Column, ForeignKey, Integer, Table, Text
+
+from db.tables import office
+from office.kit.rights.tables import unit
+from office.outgoing.tables import outgoing
+from office.petitions.tables import petitions
+
+transfers = Table(
+    "petition_transfer",
+    office,
+    Column("id", ForeignKey(outgoing.c.id), primary_key=True),
+    Column("kind", Text, nullable=False),
+    Column("body", Text, nullable=False),
+    Column("unit", ForeignKey(unit.c.id)),
+    Column("central", Boolean, nullable=False),
+    Column("addressee", Text, nullable=False),  # the delegation, for a central body
+)
+
+lines = Table(
+    "petition_transfer_line",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("transfer", ForeignKey(transfers.c.id), nullable=False, index=True),
+    Column("petition", ForeignKey(petitions.c.id), nullable=False, index=True),
+    Column("mark", Text, nullable=False),  # of what the letter says about it
+    sqlite_autoincrement=True,
+)
+
+# By the addressee's name: a ministry is no unit.
+contacts = Table(
+    "petition_contact",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("name", Text, nullable=False, unique=True),
+    Column("address", Text, nullable=False),
+    sqlite_autoincrement=True,
+)
+
+# What differs from the usual wording, by the names of the form's fields.
+wordings = Table(
+    "petition_wording",
+    office,
+    Column("id", Text, primary_key=True),
+    Column("words", Text, nullable=False),
+)
