@@ -67,7 +67,7 @@ class Importer:
     form: type[Form]
     read: Policy
     write: Policy
-    add: Callable[[Change, Actor, dict[str, Any]], object]
+    add: Callable[[Change, Actor, dict[str, Any]], object] | None = None  # or override `add_all`
     headings: Mapping[str, Sequence[str]] = field(default_factory=dict)
 
     @property
@@ -182,7 +182,7 @@ class Importer:
         same = self._known(actor).where(self.table.c.identity.in_(identities))
         known = set(c.connection.scalars(same))
         for (row, forced), identity in zip(rows, identities, strict=True):
-            if forced or identity not in known:
+            if self.add and (forced or identity not in known):
                 self.add(c, actor, row)
 
     def _read_again(self, ask: Ask, draft: Draft) -> Draft:

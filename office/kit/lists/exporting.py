@@ -49,9 +49,9 @@ class Exporter:
     @property
     def page(self) -> Page:
         path = f"{self.listing.path}/export"
-        return Page(path, self.read.allowed, self._send, self._start, FIELDS)
+        return Page(path, self.read.allowed, self._send, self.start, FIELDS)
 
-    def _start(self, ask: Ask) -> Response:
+    def start(self, ask: Ask) -> Response:
         selection, language = self.listing.selection(ask.form.get("query", "")), ask.here.language
         visible = permitted(actor_of(ask), self.read, self.listing.table)
         with ask.site.office.connect() as connection:

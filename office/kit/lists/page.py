@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from math import ceil
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from sqlalchemy import func, select
 
@@ -14,7 +14,7 @@ from office.kit.lists.listing import SIZES, day_of
 from office.kit.lists.views import shares_views, views_of
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
+    from collections.abc import Iterable, Mapping, Sequence
 
     from sqlalchemy import ColumnElement, Connection
 
@@ -50,7 +50,8 @@ class ListPage:
         self.page = min(self.selection.page, self.pages)
         self.skipped = (self.page - 1) * self.selection.size
         rows = listing.rows(self.selection).where(visible).limit(self.selection.size)
-        self.rows = connection.execute(rows.offset(self.skipped)).mappings().all()
+        found = connection.execute(rows.offset(self.skipped)).mappings()
+        self.rows: Sequence[Mapping[Any, Any]] = found.all()
         self._options = {
             it.name: list(it.choices) or listing.options(connection, it.name, visible)
             for it in listing.filters

@@ -1,0 +1,51 @@
+"""A petition's columns in words, for the list, the history and the exports."""
+
+from office.kit.lists import ListColumn
+from office.petitions.rules import Confirmation, Level, Result, Source, State
+
+STATES = {it.value: f"petitions.state_{it}" for it in State}
+RESULTS = {it.value: f"petitions.result_{it}" for it in Result}
+LEVELS = {it.value: f"petitions.level_{it}" for it in Level}
+SOURCES = {it.value: f"petitions.source_{it}" for it in Source}
+CONFIRMATIONS = {it.value: f"petitions.confirmation_{it}" for it in Confirmation}
+
+SHAPES: dict[str, str] = {
+    State.RECEIVED: "todo",
+    State.CLASSIFIED: "todo",
+    State.SENT: "wait",
+    State.ANSWERED: "doing",
+    State.RETURNED: "back",
+    State.EVALUATED: "done",
+    State.MERGED: "stop",
+    State.SPLIT: "stop",
+    State.MOVED: "stop",
+    Result.RESOLVED: "done",
+    Result.IN_PROGRESS: "part",
+    Result.PLANNED: "doing",
+    Result.EXPLAINED: "part",
+    Result.NOT_RESOLVED: "stop",
+}
+
+COLUMNS = {
+    it.name: it
+    for it in (
+        ListColumn("code", "petitions.code"),
+        ListColumn("text", "petitions.text"),
+        ListColumn("place", "petitions.place"),
+        ListColumn("received", "petitions.received"),
+        ListColumn("round", "petitions.round"),
+        ListColumn("field", "petitions.field"),
+        ListColumn("level", "petitions.level", LEVELS),
+        ListColumn("body", "petitions.body"),
+        ListColumn("helping", "petitions.helping"),
+        ListColumn("committee", "petitions.committee"),
+        ListColumn("state", "petitions.state", STATES, SHAPES),
+        ListColumn("sent_on", "petitions.sent_on"),
+        ListColumn("due", "petitions.due"),
+        ListColumn("due_again", "petitions.due_again"),
+        ListColumn("answered_on", "petitions.answered_on"),
+        ListColumn("result", "petitions.result", RESULTS, SHAPES),
+        ListColumn("result_due", "petitions.result_due"),
+        ListColumn("confirmation", "petitions.confirmation", CONFIRMATIONS),
+    )
+}

@@ -1,0 +1,1 @@
+"""Takes petitions from the tables that offices keep."""

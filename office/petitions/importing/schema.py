@@ -1,0 +1,64 @@
+"""The headings under which offices keep petitions."""
+
+from hub.catalogue import LANGUAGES, text
+from office.kit.imports.draft import ROWS
+from office.kit.imports.importer import MOST_ROWS
+from office.kit.tables.schema import Schema, Table
+from office.petitions.importing.form import RowForm
+
+_HEADINGS = {
+    "reference": ("Mã", "Mã số", "Mã kiến nghị", "Mã KN", "Số hiệu", "Code"),
+    "text": ("Nội dung kiến nghị", "Kiến nghị", "Ý kiến, kiến nghị", "Ý kiến cử tri"),
+    "place": ("Xã", "Xã, phường", "Phường, xã", "Địa phương", "Địa bàn", "Đơn vị", "Commune"),
+    "received": ("Ngày", "Ngày tiếp nhận", "Ngày tiếp xúc", "Thời gian", "Date"),
+    "level": ("Cấp", "Cấp thẩm quyền", "Cấp giải quyết"),
+    "body": ("Cơ quan", "Cơ quan giải quyết", "Cơ quan trả lời"),
+    "state": ("Trạng thái", "Status"),
+    "result": ("Kết quả giải quyết",),
+    "answer": ("Trả lời",),
+}
+# The first that fits a heading counts, so the narrower come first.
+_HINTS = {
+    "repeat_of": "^trùng",
+    "due": "^(hạn|thời hạn|ngày (hết|đến) hạn)",
+    "answered_on": "^ngày (văn bản )?trả lời",
+    "sent_on": "^ngày (chuyển|gửi|giao)",
+    "received": "^(ngày|thời gian)",
+    "helping": "^(cơ quan |đơn vị )?phối hợp",
+    "body": "^(cơ quan|(đơn vị|nơi) (chủ trì|giải quyết|trả lời|xử lý|thực hiện|nhận|được giao))",
+    "level": "^(cấp (có )?)?thẩm quyền|^phân cấp",
+    "committee": "^ban (giám sát|thẩm tra|phụ trách|hđnd)",
+    "notation": "^(số )?(văn bản|công văn) trả lời",
+    "answer": "^((nội dung|ý kiến|kết quả) )?trả lời",
+    "result": "^(phân loại )?kết quả",
+    "state": "^(trạng thái|tình trạng|tiến độ)",
+    "field": "^(nhóm )?lĩnh vực|^nhóm vấn đề",
+    "district": "^(quận )?huyện",
+    "place": "^((cử tri |tên )?(xã|phường)|địa (bàn|phương|điểm)|(đơn vị|nơi) (có )?kiến nghị)",
+    "reference": "^mã",
+    "round": "^kỳ họp",
+    "batch": "^đợt",
+    "text": "^((tóm tắt )?nội dung|(các )?ý kiến|kiến nghị (của )?cử tri|trích yếu)",
+}
+
+
+def _columns() -> dict[str, tuple[str, ...]]:
+    return {
+        name: (*(text(it, field.key) for it in LANGUAGES), *_HEADINGS.get(name, ()))
+        for name, field in RowForm(LANGUAGES[0]).fields.items()
+    }
+
+
+def schema() -> Schema:
+    columns = _columns()
+    table = Table(
+        names=tuple(text(it, "petitions.title") for it in LANGUAGES),
+        columns={"order": ("STT", "TT", "Số TT", "Số thứ tự", "No."), **columns},
+        needed=("text",),
+        part=r"\w+",  # every sheet may hold more of them
+        hints=_HINTS,
+        shared=tuple(it for it in columns if it != "text"),
+        unnamed=True,
+        most=MOST_ROWS,
+    )
+    return Schema({ROWS: table}, unbroken=True)

@@ -1,0 +1,119 @@
+"""Rows that head a part of a table, such as "II. Lĩnh vực y tế", and what they say of that part."""
+
+from __future__ import annotations
+
+import re
+from typing import TYPE_CHECKING, NamedTuple
+
+from office.kit.tables.words import first_said, says, split_marker, unbracketed
+from office.petitions.importing.rules import level_of
+
+if TYPE_CHECKING:
+    from office.kit.tables.rows import Row
+
+LONGEST = 120
+_LEAD = re.compile(
+    r"^(?:(?:nhóm|các|những|ý kiến|kiến nghị|nội dung|vấn đề|và|của|cử tri|thuộc|về|đối với|gửi)"
+    r"[\s,]+)*",
+    re.I,
+)
+_FIELD = re.compile(r"^(?:các )?(?:lĩnh vực|linh vuc)\b(?! khác$)[\s:]*", re.I)
+_PLACE = re.compile(r"^(xã|phường|thị trấn|đặc khu)\b", re.I)
+_KINDS = {
+    "field": "^lĩnh vực|^xã hội",
+    "body": "^((thẩm quyền|trách nhiệm) (giải quyết |trả lời )?(của )?)?"
+    "(sở|công an|công ty|ngân hàng|bảo hiểm xã hội|ban quản lý|bộ(?! ngành| máy))",
+    "level": "thẩm quyền|^(cấp|trung ương|bộ ngành|chính phủ|ubnd|ủy ban nhân dân|hđnd)",
+    "place": "^(xã|phường|thị trấn|đặc khu)",
+    "district": "^(huyện|thị xã|quận|thành phố)",
+    "": "^(tổ|đơn vị bầu cử|phần|phụ lục|biểu|bảng|danh (mục|sách)|tổng hợp)|kỳ họp|^(chung|cụ thể)$",
+}
+_NAMED = re.compile(r"^(?:thẩm quyền|trách nhiệm) (?:giải quyết |trả lời )?(?:của )?", re.I)
+_ASKING = "đề nghị|phản ánh|mong|xem xét|yêu cầu"
+_RANKS = (r"[IVX]+\W*", r"[A-E]\W*", r"\d+\W*", r"[\d.]+", r"[a-zđ]\W*")
+
+
+class Heading(NamedTuple):
+    rank: int  # of its marker: "II." ends all that "I." began
+    field: str
+    value: str
+
+
+class Sections:
+    """The headings that hold at some point of a sheet."""
+
+    def __init__(self) -> None:
+        self._open: list[Heading] = []
+
+    def begin(self, line: str, *, sure: bool = True) -> None:
+        """Take a heading in. One that is not `sure` to be one counts only if it names its kind."""
+        heading = heading_of(line)
+        if len(line) > LONGEST or not (sure or heading.field and _kind(line)):
+            return
+        for at, it in enumerate(self._open):
+            if (it.field and it.field == heading.field) or 0 <= it.rank == heading.rank:
+                del self._open[at:]
+                break
+        self._open.append(heading)
+
+    def fill(self, row: Row) -> None:
+        for it in self._open:
+            if it.field:
+                row.fill(it.field, it.value)
+
+
+def line_of(row: Row) -> str:
+    """Return a row as one line, with the marker that may stand in a column of its own."""
+    marker, line = row.written("order"), " ".join(row.texts)
+    return line if not marker or line.startswith(marker) else f"{marker.rstrip('.)/')}. {line}"
+
+
+def is_heading(row: Row) -> bool:
+    """A petition may fill a row alone, too; it asks for something, or is long."""
+    texts = [it for it in row.texts if not it.isdecimal()]  # a heading may count its rows
+    if len(texts) != 1 or row.corrected or row.wanted:
+        return False
+    line = line_of(row)
+    if len(line) > LONGEST or says(_ASKING, line):
+        return False
+    marked = 0 <= _rank(line) < 2 or line.isupper() or line.endswith(":")
+    return marked or row.across or _kind(line) in ("field", "level") or _is_name(line)
+
+
+def heading_of(line: str) -> Heading:
+    said, kind = _said(line), _kind(line)
+    named = said.title() if said.isupper() else said
+    values = {
+        "field": _sentence(_FIELD.sub("", said)),
+        "body": _NAMED.sub("", named).replace(" Và ", " và "),
+        "level": level_of(said),
+        "place": _PLACE.sub(lambda found: found[0].lower(), named),
+        "district": named,
+    }
+    field = "field" if kind is None else kind
+    return Heading(_rank(line), field, values.get(field, ""))
+
+
+def _said(line: str) -> str:
+    bare = re.sub(r"[:–-]\s*\d+\s*(ý kiến|kiến nghị)[\w ,]*$", "", split_marker(line)[1], flags=re.I)
+    return _LEAD.sub("", f"{unbracketed(bare).strip(' .:')} ").strip()
+
+
+def _kind(line: str) -> str | None:
+    return first_said(_KINDS, said) if (said := _said(line)) else ""
+
+
+def _is_name(line: str) -> bool:
+    """Tell "Xã Ưu Lộc" from "Xã Ưu Lộc thiếu nước sạch"."""
+    words = _said(line).split()
+    capitals = all(it[0].isupper() for it in words[2:])
+    return _kind(line) in ("place", "district", "body") and capitals
+
+
+def _rank(line: str) -> int:
+    marker = split_marker(line)[0]
+    return next((at for at, it in enumerate(_RANKS) if re.fullmatch(it, marker)), -1)
+
+
+def _sentence(said: str) -> str:
+    return said.capitalize() if said.isupper() else said[:1].upper() + said[1:]

@@ -1,0 +1,94 @@
+"""What the list of petitions shows and filters by."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+from datetime import date
+from typing import TYPE_CHECKING, Any
+from urllib.parse import urlencode
+
+from sqlalchemy import false, or_, select
+
+from office.kit.lists import Exporter, ListColumn, Listing
+from office.petitions.columns import COLUMNS, RESULTS, SHAPES, STATES
+from office.petitions.links import NONE, timeliness
+from office.petitions.records import COUNTED, PATH
+from office.petitions.rights import READ
+from office.petitions.rules import Source, days_late
+from office.petitions.tables import petitions
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from sqlalchemy import ColumnElement, Connection
+
+LATE = "late"
+_TIMELY = {it: f"petitions.timely_{it}" for it in timeliness(date.min)}
+_COUNTED = {it: f"petitions.counted_{it}" for it in ("yes", "no")}
+_FILTERED = ("place", "field", "received", "round", "state", "result", "level", "body", "committee")
+_STANDING = STATES | RESULTS | {LATE: "petitions.timely_overdue"}
+
+
+@dataclass(frozen=True, kw_only=True)
+class PetitionListing(Listing):
+    """Two of its filters are no columns, and every filter can ask for an empty cell."""
+
+    today: date = date.min
+
+    def is_dated(self, name: str) -> bool:
+        return name in self.table.c and super().is_dated(name)
+
+    def condition(self, name: str, values: tuple[str, ...]) -> ColumnElement[bool]:
+        made = {"timely": timeliness(self.today), "counted": {"yes": COUNTED, "no": ~COUNTED}}
+        if name in made:
+            return or_(false(), *(made[name][it] for it in values if it in made[name]))
+        return super().condition(name, tuple("" if it == NONE else it for it in values))
+
+    def options(self, connection: Connection, name: str, visible: ColumnElement[bool]) -> list[str]:
+        return [*super().options(connection, name, visible), NONE]
+
+
+LISTING = PetitionListing(
+    path=PATH,
+    table=petitions,
+    columns=(
+        ListColumn("code", "petitions.code_and_text"),
+        *(COLUMNS[it] for it in ("place", "body", "received")),
+        ListColumn("state", "petitions.state", _STANDING, SHAPES | {LATE: LATE}),
+    ),
+    filters=(
+        *(COLUMNS[it] for it in (*_FILTERED, "confirmation")),
+        ListColumn("timely", "petitions.timely", _TIMELY),
+        ListColumn("counted", "petitions.counted", _COUNTED),
+    ),
+    views={
+        "petitions.state_received": "state=received",
+        "petitions.timely_overdue": "timely=overdue",
+        "petitions.state_answered": "state=answered",
+    },
+    sort="-code",
+)
+EXPORTER = Exporter(
+    "petitions.exporting", "petitions.title", LISTING, tuple(COLUMNS.values()), READ
+)
+
+
+def listing_on(connection: Connection, today: date) -> PetitionListing:
+    """Return the list of one day, with a view of the latest round."""
+    rounds = select(petitions.c.round).where(petitions.c.round != "")
+    latest = connection.scalar(rounds.order_by(petitions.c.received.desc()).limit(1))
+    views = {latest: urlencode({"round": latest, "counted": "yes"})} if latest else {}
+    return replace(LISTING, today=today, named_views=views)
+
+
+def late_by(row: Mapping[Any, Any], today: date) -> int:
+    """Return the days by which `records.overdue` holds of a row."""
+    owed_by = None if row["source"] == Source.ARCHIVE else row["due_again"] or row["due"]
+    return days_late(row["state"], owed_by, today)
+
+
+def listed(row: Mapping[Any, Any], today: date) -> dict[str, Any]:
+    """Return a row's cells: the last says that it is late, or else how it has ended."""
+    judged = row["result"] if row["state"] == "evaluated" else ""
+    standing = LATE if late_by(row, today) else judged or row["state"]
+    return {**row, "code": f"{row['code']} · {row['text'][:400]}", "state": standing}

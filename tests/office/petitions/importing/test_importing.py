@@ -1,0 +1,96 @@
+"""Petitions come in through the office's pages and from the shell."""
+
+import json
+from collections import Counter
+from datetime import timedelta
+from pathlib import Path
+
+import pytest
+from sqlalchemy import select
+
+from hub.__main__ import main
+from hub.clock import hall_time
+from office.kit.database.engine import open_office
+from office.petitions import records
+from office.petitions.tables import answers, petitions
+from tests.hub.web.guests import forms_of
+from tests.office.petitions.importing.files import BRIDGE, DOCTOR, as_csv
+from tests.shared import SHARED
+
+LIST, IMPORT = "/office/petitions", "/office/petitions/import"
+
+
+def test_a_file_is_previewed_stored_once_and_taken_back(backoffice) -> None:
+    clerk, today = backoffice.clerk, hall_time(backoffice.now).date()
+    lately = today - timedelta(days=50)
+    rows = (
+        ("Mã", "Nội dung", "Ngày chuyển", "Hạn", "Trả lời", "Trùng với", "Ban giám sát"),
+        ("A", BRIDGE, lately, "", "", "B", ""),
+        ("B", BRIDGE, "1/6/2022", "1/7/2022", "", "A", "Ban Đô thị"),
+        ("C", DOCTOR, lately, "", "Sở đã cử bác sĩ.", "", ""),
+    )
+    clerk.open(IMPORT)
+    preview = clerk.follow(clerk.hand_in(IMPORT, "cu.csv", as_csv(rows)))
+    assert "Nhập 3 kiến nghị" in clerk.text()
+    assert not backoffice.rows(petitions, "id")
+    done = clerk.follow(clerk.fill_in(preview))
+    assert backoffice.rows(petitions, "state", "source", "repeat_of", "committee") == [
+        ("sent", "file", 2, ""), ("sent", "archive", None, "Ban Đô thị"), ("answered", "file", None, ""),
+    ]  # fmt: skip
+    assert backoffice.rows(answers, "petition", "state") == [(3, "sent")]
+    with backoffice.office.connect() as connection:
+        assert connection.scalars(select(petitions.c.id).where(records.overdue(today))).all() == [1]
+
+    clerk.open(IMPORT)
+    clerk.follow(clerk.hand_in(IMPORT, "lai.csv", as_csv(rows)))
+    assert "3 dòng trùng" in clerk.text()
+
+    clerk.open(done)
+    assert f"{LIST}/acts?undo" in forms_of(clerk.page)
+    clerk.follow(clerk.send(f"{LIST}/acts?undo"))
+    assert not backoffice.rows(petitions, "id")
+
+
+def _import(file: Path, data: Path, *more: str) -> int:
+    return main(["petitions", "import", str(file), "--data", str(data), *more])
+
+
+def test_the_shell_names_faulty_rows_and_files(tmp_path: Path, capsys) -> None:
+    file, data = tmp_path / "kn.csv", tmp_path / "new" / "data"
+    assert _import(file, data) == 2
+    assert not data.exists()
+    file.write_bytes(as_csv([("Nội dung", "Ngày"), (BRIDGE, "2/11/2026"), (DOCTOR, "31/11/2026")]))
+    capsys.readouterr()
+    assert _import(file, data) == 1
+    said = capsys.readouterr()
+    assert "(B3)" in said.err
+    assert "1" in said.out
+    for content in (b"", as_csv([("Họ và tên", "Chức vụ"), ("Lê Thị Thu", "Thư ký")])):
+        file.write_bytes(content)
+        assert _import(file, data) == 2
+        assert "kn.csv" in capsys.readouterr().err
+
+
+@pytest.mark.shared
+def test_the_published_totals_are_reproduced(tmp_path: Path, capsys) -> None:
+    for counts in ((264, 0, 0), (0, 264, 0)):
+        assert _import(SHARED / "petitions.csv", tmp_path, "--json") == 0
+        said = json.loads(capsys.readouterr().out)
+        assert (said["added"], said["known"], said["faulty"]) == counts
+    office = open_office(tmp_path)
+    with office.connect() as connection:
+        rows = connection.execute(select(petitions).where(records.COUNTED)).all()
+    office.dispose()
+    batches = json.loads((SHARED / "petitions.expected.json").read_bytes())["batches"]
+    for name, batch in batches.items():
+        own, totals = [it for it in rows if it.reference[:2] == name[:2]], batch["derived"]
+        totals |= batch["published"]
+        assert len({it.round for it in own}) == 1
+        assert Counter(it.field for it in own) == totals["by_field"]
+        assert Counter(it.body for it in own) == totals["by_body"]
+        assert Counter(it.district for it in own) == totals["by_district"]
+    assert Counter(it.level for it in rows) == {"province": 191, "district": 60, "central": 13}
+    assert Counter(it.result or it.state for it in rows) == {
+        "resolved": 127, "in_progress": 54, "explained": 37, "not_resolved": 14, "sent": 32,
+    }  # fmt: skip
+    assert sum(bool(it.repeat_of) for it in rows) == 6
