@@ -73,6 +73,8 @@ def is_heading(row: Row) -> bool:
     texts = [it for it in row.texts if not it.isdecimal()]  # a heading may count its rows
     if len(texts) != 1 or row.corrected or row.wanted:
         return False
+    if not (row.across or row.key) and (row.numbered or row.fields["text"].merged):
+        return False  # a petition whose text is missing, or stands above
     line = line_of(row)
     if len(line) > LONGEST or says(_ASKING, line):
         return False

@@ -15,7 +15,7 @@ from office.petitions import records
 from office.petitions.tables import answers, petitions
 from tests.hub.web.guests import forms_of
 from tests.office.petitions.importing.files import BRIDGE, DOCTOR, as_csv
-from tests.shared import SHARED
+from tests.office.session.reading.office_files import real_path
 
 LIST, IMPORT = "/office/petitions", "/office/petitions/import"
 
@@ -74,14 +74,14 @@ def test_the_shell_names_faulty_rows_and_files(tmp_path: Path, capsys) -> None:
 @pytest.mark.shared
 def test_the_published_totals_are_reproduced(tmp_path: Path, capsys) -> None:
     for counts in ((264, 0, 0), (0, 264, 0)):
-        assert _import(SHARED / "petitions.csv", tmp_path, "--json") == 0
+        assert _import(real_path("petitions.csv"), tmp_path, "--json") == 0
         said = json.loads(capsys.readouterr().out)
         assert (said["added"], said["known"], said["faulty"]) == counts
     office = open_office(tmp_path)
     with office.connect() as connection:
         rows = connection.execute(select(petitions).where(records.COUNTED)).all()
     office.dispose()
-    batches = json.loads((SHARED / "petitions.expected.json").read_bytes())["batches"]
+    batches = json.loads(real_path("petitions.expected.json").read_bytes())["batches"]
     for name, batch in batches.items():
         own, totals = [it for it in rows if it.reference[:2] == name[:2]], batch["derived"]
         totals |= batch["published"]
