@@ -46,6 +46,7 @@ SLICES = (
     "office.accounts",
     "office.units",
     "office.places",
+    "office.petitions.fields",
     "office.deadlines",
     "office.petitions",
     "office.petitions.likeness",

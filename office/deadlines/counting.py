@@ -40,11 +40,17 @@ class Deadlines:
 
 
 @lru_cache(maxsize=64)
-def national(year: int) -> HolidayBase:
+def national(year: int, language: str = "vi") -> HolidayBase:
     """Return a year's holidays, with the swapped days that were announced before this release."""
     import holidays
 
-    return holidays.country_holidays("VN", years=year, expand=False, language="vi")
+    names = "vi" if language == "vi" else "en_US"
+    return holidays.country_holidays("VN", years=year, expand=False, language=names)
+
+
+def announced(year: int) -> bool:
+    """Say whether this release knows which days the government swaps in a year."""
+    return year <= max(getattr(national(year), "special_public_holidays", ()), default=0)
 
 
 def told(language: str, due: Due) -> str:

@@ -45,3 +45,12 @@ def _working_from(day: date, works: Works) -> date:
     while not works(day):
         day += DAY
     return day
+
+
+def stretch(first: date, last: date) -> list[date]:
+    """Return the days from one to another, with both."""
+    return [first + at * DAY for at in range((last - first).days + 1)]
+
+
+def is_weekend(day: date) -> bool:
+    return day.isoweekday() > 5

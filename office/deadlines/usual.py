@@ -20,3 +20,5 @@ USUAL = (
     Rule("feedback_answer", 30, False, _OWN),
     Rule("result_to_citizen", 5, True, _RECEPTION),
 )
+# The others are customary values, or stand as the laws had them before Law 136/2025/QH15.
+VERIFIED = frozenset({"petition_central"})

@@ -12,6 +12,7 @@ from sqlalchemy import select
 
 from office.kit.database.tables import changed_rows
 from office.kit.derived_columns import keys_of
+from office.kit.rights.tables import unit
 from office.petitions.tables import fields
 
 if TYPE_CHECKING:
@@ -54,5 +55,15 @@ def subjects(connection: Connection) -> list[Subject]:
 def store_usual_fields(c: Change) -> None:
     """Make them rows, which the council can change."""
     if untouched(c.connection):
+        units = committees(c.connection)
         for line in usual_fields():
-            c.insert(fields, **line, **keys_of(fields, line))
+            committee = units.get(line["committee"])
+            c.insert(fields, **line, **keys_of(fields, line), committee_unit=committee)
+
+
+def committees(connection: Connection) -> dict[str, int]:
+    """Return the committees by name; of two with one name, the one that still exists."""
+    named = select(unit.c.name, unit.c.id).filter_by(kind="committee")
+    return {
+        it.name: it.id for it in connection.execute(named.order_by(unit.c.last_day.nulls_last()))
+    }

@@ -1,16 +1,31 @@
 """Which commune is meant by what somebody wrote on some day."""
 
 import re
+import unicodedata
 from collections import defaultdict
 from collections.abc import Iterable
-from datetime import date
+from datetime import date, timedelta
 
 from msgspec import Struct
 
-from office.kit.tables.words import plain, spoken
+from office.kit.tables.words import plain
 from office.places.tables import KINDS
 
 _KIND = re.compile(r"(?:cu tri )?(?:ubnd )?(?:xa|phuong|dac khu|thi tran|tt|x|p) ")
+_TONE = re.compile("([\u0300\u0301\u0303\u0309\u0323])([a-z\u0302\u0306\u031b]*)")
+
+
+def toned(name: str) -> str:
+    """Return a name with each tone at the end of its syllable: `Thụy` and `Thuỵ` are one."""
+    return _TONE.sub(r"\2\1", unicodedata.normalize("NFD", " ".join(name.lower().split())))
+
+
+def split_kind(typed: str) -> tuple[str, str]:
+    """Return the kind that a name begins with, if any, and the rest."""
+    for kind, word in KINDS.items():
+        if plain(typed[: len(word)]) == plain(word) and typed[len(word) :].startswith(" "):
+            return kind, typed[len(word) + 1 :]
+    return "", typed
 
 
 class Commune(Struct, frozen=True, kw_only=True):
@@ -41,14 +56,15 @@ class Gazetteer:
             self._by_name[plain(one.name)].append(one)
 
     def candidates(self, typed: str, day: date, district: str = "") -> list[Commune]:
-        """Return who may be meant. Marks, the district and the day each narrow it if they can."""
+        """Return who may be meant. Marks, district, day and kind each narrow it if they can."""
         bare = plain(typed)
         kind = _KIND.match(bare)
         found = self._by_name.get(bare) or self._by_name.get(bare[kind.end() if kind else 0 :], [])
         for fits in (
-            lambda one: spoken(typed).endswith(spoken(one.name)),
+            lambda one: toned(typed.rstrip(" .,;")).endswith(toned(one.name)),
             lambda one: bool(district and one.district) and plain(one.district) in plain(district),
             lambda one: one.exists(day),
+            lambda one: bare.endswith(plain(one.title)),
         ):
             found = [one for one in found if fits(one)] or found
         return found
@@ -57,6 +73,12 @@ class Gazetteer:
         """Return the commune, unless there is none or a person must choose."""
         found = self.candidates(typed, day, district)
         return found[0] if len(found) == 1 else None
+
+    def heir(self, old: Commune, typed: str) -> Commune | None:
+        """Return the commune of that name that was there on the day after another's last."""
+        day = old.last_day + timedelta(days=1) if old.last_day else date.max
+        found = self.find(typed, day)
+        return found if found and found.id != old.id and found.exists(day) else None
 
     def on(self, commune: Commune, day: date) -> Commune:
         """Return what a commune has become by a day."""

@@ -1,6 +1,10 @@
 """Registers the list of communes."""
 
-from office.kit.slice import Slice
-from office.places.demo import add_demo_communes
+from msgspec.structs import replace
 
-SLICE = Slice(demo=add_demo_communes)
+from office.kit.register import register_slice
+from office.kit.slice import Area
+from office.places.demo import add_demo_communes
+from office.places.register import COMMUNES
+
+SLICE = replace(register_slice(COMMUNES, Area.SETTINGS), manual="deadlines", demo=add_demo_communes)

@@ -128,7 +128,7 @@ def _form(it: Register, ask: Ask) -> Response:
     """Show the form; one that was sent comes back with its errors."""
     with ask.site.office.connect() as connection:
         row = _edited(it, connection, ask)
-        form = it.form(ask.here.language, ask.form or None, row)
+        form = it.filled(connection, ask, row)
         good = ask.form and form.accepted()
         double = it.double_of(connection, ask, form.data, row) if good else None
         crossed = any(field.theirs is not None for field in form.fields.values())
@@ -142,7 +142,7 @@ def _save(it: Register, ask: Ask) -> Response:
 
     def save(c: Change) -> int | None:
         row = _edited(it, c.connection, ask)
-        form = it.form(ask.here.language, ask.form, row)
+        form = it.filled(c.connection, ask, row)
         if not form.accepted():
             return None
         double = it.double_of(c.connection, ask, form.data, row)

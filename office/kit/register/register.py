@@ -102,6 +102,10 @@ class Register:
     def jobs(self) -> list[JobKind]:
         return [self.exporter.job, self.importer.job, self.bulk.job]
 
+    def filled(self, connection: Connection, ask: Ask, row: RowMapping | None) -> Form:
+        """Return the form of a page. A subclass hands it what it must know of other rows."""
+        return self.form(ask.here.language, ask.form or None, row)
+
     def visible(self, ask: Ask) -> ColumnElement[bool]:
         return permitted(actor_of(ask), self.read, self.table)
 

@@ -16,6 +16,7 @@ from hub.meeting.rules.citations import Citation
 from hub.meeting.rules.rule_book import OF_THE_LAW, ChangeRules
 from hub.meeting.rules.rule_table import rule_table
 from hub.meeting.rules.setting_table import ChangeSettings
+from office.deadlines.room import compared
 from office.kit.form_marks import mark_of
 from office.kit.rendering import show
 from office.kit.written import iso_day
@@ -157,6 +158,8 @@ def _beside(ask: Ask, found: Held) -> dict[str, object]:
         "chair": Role.PRESIDING in found.roles,
         "may_change": bool(ChangeSettings.allowed & found.roles),
         "shown": rules.shown,
+        "room": compared(ask, found.meeting.settings.days_off),
+        "from_calendar": "calendar" in ask.query,
         "rules": voting_rules.rule_lines(found.meeting),
         "rules_seen": mark_of(found.meeting.rules),
         "laws": sorted(OF_THE_LAW),

@@ -1,0 +1,36 @@
+"""What is typed of a council's own limit, and of its own days."""
+
+from office.deadlines.usual import USUAL
+from office.kit.forms import ChoiceField, DateField, Field, Form, Invalid, NumberField, TextField
+from office.units.forms import DatedForm
+
+LONGEST_LIMIT = 365
+LONGEST_STRETCH = 31
+LIMITS = {it.code: f"deadlines.rule_{it.code}" for it in USUAL}
+UNITS = {"calendar": "deadlines.unit_calendar", "working": "deadlines.unit_working"}
+KINDS = {"off": "deadlines.kind_off", "works": "deadlines.kind_works"}
+
+
+class RuleForm(Form):
+    code = ChoiceField("deadlines.limit", LIMITS, required=True, width=6)
+    days = NumberField("deadlines.days", required=True, width=2)
+    unit = ChoiceField("deadlines.unit", UNITS, default="calendar", width=2)
+    first_day = DateField("deadlines.first_day", required=True, width=2)
+    basis = TextField("deadlines.basis", required=True, width=6, longest=500)
+
+    def validate_days(self, field: Field) -> None:
+        if not 0 < field.data <= LONGEST_LIMIT:
+            raise Invalid(field, "deadlines.days_wrong", most=LONGEST_LIMIT)
+
+
+class DaysForm(DatedForm):
+    first_day = DateField("deadlines.day", required=True, width=2)
+    last_day = DateField("deadlines.until", width=2)
+    kind = ChoiceField("deadlines.kind", KINDS, default="off", width=2)
+    note = TextField("deadlines.note", required=True, width=6)
+
+    def validate_last_day(self, field: Field) -> None:
+        super().validate_last_day(field)
+        first = self.fields["first_day"].data
+        if first and (field.data - first).days >= LONGEST_STRETCH:
+            raise Invalid(field, "deadlines.stretch_too_long", most=LONGEST_STRETCH)
