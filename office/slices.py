@@ -50,6 +50,7 @@ SLICES = (
     "office.deadlines",
     "office.petitions",
     "office.petitions.likeness",
+    "office.petitions.triage",
     "office.petitions.answering",
     "office.letters",
     "office.kit.notices",

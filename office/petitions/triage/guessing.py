@@ -15,7 +15,7 @@ from office.petitions.triage.phrases import Found, Said, listed
 from office.petitions.triage.precedents import Precedent, Precedents, commonest
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
+    from collections.abc import Collection, Mapping
 
     from sqlalchemy import Connection
 
@@ -62,12 +62,20 @@ class Guesser:
             *((word, it.name) for it in subjects for word in listed(it.name) if " " in word),
         ]
 
-    def guess(self, text: str, place_columns: Mapping[Any, Any], *, without: int = 0) -> Guess:
-        """`place_columns` has `commune` and `place`; `without` is the petition's own id."""
+    def guess(
+        self,
+        text: str,
+        place_columns: Mapping[Any, Any],
+        *,
+        without: int = 0,
+        but: Collection[str] = (),
+    ) -> Guess:
+        """`without` is the petition's own id, and `but` the bodies that have handed it back."""
         said = Said(text)
         grounds = self._grounds(said, without)
         field, level = self._field(grounds), _level(grounds)
-        bodies = self._bodies(grounds, field, place_columns)
+        likely = self._bodies(grounds, field, place_columns)
+        bodies = {it: "" if body in but else body for it, body in likely.items()}
         others = dict.fromkeys(it.meaning for it in (*grounds.named, *grounds.helping))
         helping = "; ".join(it for it in others if it != bodies[level])
         used = [

@@ -1,0 +1,116 @@
+"""The guess: from words alone, from the council's practice, and on the shared petitions."""
+
+import csv
+import io
+from collections import Counter
+from datetime import date
+from unicodedata import normalize
+
+import pytest
+from sqlalchemy import Engine
+
+from office.kit.changes import change
+from office.kit.derived_columns import keys_of
+from office.kit.rights.tables import unit
+from office.petitions import records
+from office.petitions.tables import fields
+from office.petitions.triage.guessing import Guesser
+from office.petitions.triage.reasons import reasons
+from tests.hub.auth.hall import THE_HUB
+from tests.office.session.reading.office_files import real
+
+SAID = {"received": date(2026, 11, 2), "source": "counter"}
+PLACE = {"commune": None, "place": "xã Ưu Lộc"}
+ROADS, FARMS = "Giao thông, xây dựng", "Nông nghiệp, nông thôn"
+BY_WORDS = {
+    "Trạm y tế xã không có bác sĩ.": ("province", "Y tế", "Sở Y tế"),
+    "tram y te khong co bac si cho dan": ("province", "Y tế", "Sở Y tế"),
+    normalize("NFD", "Thuỷ lợi xuống cấp"): ("province", FARMS, "Sở Nông nghiệp và Môi trường"),
+    "Đèn đường đoạn chợ hỏng.": ("commune", ROADS, "UBND xã Ưu Lộc"),
+    "Đề nghị Chính phủ mở rộng quốc lộ 1.": ("central", ROADS, "Đoàn đại biểu Quốc hội tỉnh"),
+    "Đề nghị cho dân xã Chợ Chu biết kế hoạch.": ("province", "", ""),
+    "": ("province", "", ""),
+}
+
+
+def add_unit(c, kind, name):
+    row = {"kind": kind, "name": name, "first_day": None}
+    return c.insert(unit, **row, **keys_of(unit, row))
+
+
+def test_a_new_installation_guesses_from_words_and_names_them(office_db: Engine) -> None:
+    with office_db.connect() as connection:
+        guesser = Guesser(connection)
+    for said, wanted in BY_WORDS.items():
+        guess = guesser.guess(said, PLACE)
+        assert (guess.level, guess.field, guess.body) == wanted, said
+        assert "".join(piece for piece, _ in guess.marked) == normalize("NFC", said)
+        assert reasons("en", guess, "")[0].doubt is (not guess.field)
+    guess = guesser.guess("Trạm y tế hết thuốc cho người có bảo hiểm y tế.", PLACE)
+    assert guess.words == ("Trạm y tế", "thuốc", "bảo hiểm y tế")
+    assert guess.helping == "Bảo hiểm xã hội tỉnh"
+    assert guesser.guess("Thiếu bác sĩ.", PLACE, but={"Sở Y tế"}).body == ""
+
+
+def test_practice_comes_before_keywords_and_the_voters_word_before_both(office_db: Engine) -> None:
+    said = "Đề nghị nạo vét kênh tiêu úng cánh đồng thôn {}."
+    with change(office_db, THE_HUB, 0) as c:
+        add_unit(c, "department", "Sở Tài chính")
+        for body in ("Công ty Thủy nông", "Công ty Thủy nông", "Sở Xây dựng"):
+            decided = {"state": "sent", "level": "province", "field": ROADS, "body": body}
+            records.add(c, text=said.format("Bàu"), **SAID, **decided)
+        guesser = Guesser(c.connection)
+        guess = guesser.guess(said.format("Nà Cà"), PLACE)
+        assert (guess.field, guess.body) == (ROADS, "Công ty Thủy nông")
+        told = reasons("vi", guess, "")
+        assert ("2 trong 3 kiến nghị tương tự đã giao Công ty Thủy nông", False) in told
+        named = guesser.guess(said.format("3, Sở Tài chính cấp tiền"), PLACE)
+        assert named.body == "Sở Tài chính"
+        add_unit(c, "department", "Sở Xây dựng")  # the company is no unit of today
+        assert Guesser(c.connection).guess(said.format("4"), PLACE).body == "Sở Xây dựng"
+
+
+# The set's departments are those of 2022, and its fields are another council's.
+MERGED = {
+    "Sở Giao thông vận tải": "Sở Xây dựng",
+    "Sở Nông nghiệp và Phát triển nông thôn": "Sở Nông nghiệp và Môi trường",
+    "Sở Tài nguyên và Môi trường": "Sở Nông nghiệp và Môi trường",
+    "Sở Lao động - Thương binh và Xã hội": "Sở Nội vụ",
+    "Sở Kế hoạch và Đầu tư": "Sở Tài chính",
+    "Sở Thông tin và Truyền thông": "Sở Khoa học và Công nghệ",
+}
+LEVELS = {"Cấp tỉnh": "province", "Cấp huyện": "commune", "Trung ương": "central"}
+
+
+def scores(guesser: Guesser, lines: list[dict[str, str]]) -> Counter[str]:
+    """The lead body is judged where the province was competent."""
+    right: Counter[str] = Counter()
+    for line in lines:
+        guess, level = guesser.guess(line["noi_dung"], PLACE), LEVELS[line["cap_tham_quyen"]]
+        right.update(all=1, level=guess.level == level, field=guess.field == line["linh_vuc"])
+        if level == "province":
+            right.update(province=1, body=guess.bodies[level] == body_of(line))
+    return right
+
+
+def body_of(line: dict[str, str]) -> str:
+    return MERGED.get(line["co_quan_giai_quyet"], line["co_quan_giai_quyet"])
+
+
+@pytest.mark.shared
+def test_the_shared_petitions_are_guessed_from_words_and_from_practice(office_db: Engine) -> None:
+    lines = list(csv.DictReader(io.StringIO(real("petitions.csv").decode("utf-8-sig"))))
+    earlier, later = lines[:139], lines[139:]
+    with change(office_db, THE_HUB, 0) as c:
+        cold = scores(Guesser(c.connection), lines)
+        for name in {it["linh_vuc"] for it in earlier}:
+            row = {"name": name, "keywords": "", "body": ""}
+            c.insert(fields, **row, **keys_of(fields, row))
+        for it in earlier:
+            decided = {"level": LEVELS[it["cap_tham_quyen"]], "field": it["linh_vuc"]}
+            records.add(c, text=it["noi_dung"], **SAID, **decided, body=body_of(it), state="sent")
+        warm = scores(Guesser(c.connection), later)
+    print(cold, warm, Counter(it["cap_tham_quyen"] for it in later))
+    assert cold["body"] >= 0.6 * cold["province"]
+    assert warm["body"] >= 0.8 * warm["province"]
+    assert warm["field"] >= 0.8 * warm["all"]
