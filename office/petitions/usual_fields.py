@@ -45,7 +45,7 @@ def untouched(connection: Connection) -> bool:
 
 def subjects(connection: Connection) -> list[Subject]:
     """Return the fields in force."""
-    columns = select(fields.c[Subject.__struct_fields__]).order_by(fields.c.id)
+    columns = select(*fields.c[Subject.__struct_fields__]).order_by(fields.c.id)
     own = [Subject(*row) for row in connection.execute(columns)]
     if own or not untouched(connection):
         return own

@@ -1,7 +1,5 @@
 """What is typed of a commune, or read from a row of a file."""
 
-from datetime import date
-
 from office.kit.forms import ChoiceField, DateField, Field, Invalid, TextField
 from office.places.rules import Commune, Gazetteer, split_kind
 from office.places.tables import KINDS
@@ -30,7 +28,7 @@ class CommuneForm(DatedForm):
             raise Invalid(field, "places.kind_missing")
 
     def validate_successor_name(self, field: Field) -> None:
-        last: date | None = self.fields["last_day"].data
+        last = self.fields["last_day"].data
         if last is None:
             raise Invalid(field, "places.last_day_missing")
         if self.known and field.data != field.object_data:

@@ -138,10 +138,17 @@ def _level(grounds: Grounds) -> str:
     return (
         commonest((it.meaning, 1) for it in grounds.addressed)
         or (Level.PROVINCE if grounds.named else "")
-        or commonest((it.level, it.score**2) for it in grounds.precedents)
+        or _settled_level(grounds.precedents)
         or commonest((it.meaning, 1) for it in grounds.kept_by)
         or Level.PROVINCE
     )
+
+
+def _settled_level(precedents: list[Precedent]) -> str:
+    """One subject often goes to several levels: only two thirds of the weight make a practice."""
+    level = commonest((it.level, it.score**2) for it in precedents)
+    weight = sum(it.score**2 for it in precedents if it.level == level)
+    return level if 3 * weight >= 2 * sum(it.score**2 for it in precedents) else ""
 
 
 def _practice(grounds: Grounds, level: str) -> str:

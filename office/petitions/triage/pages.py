@@ -36,7 +36,6 @@ if TYPE_CHECKING:
     from office.petitions.triage.guessing import Guess
 
 
-
 def next_one(ask: Ask) -> Response:
     with ask.site.office.connect() as connection:
         if row := pile.next_after(connection, id_in(ask.query.get("after", ""))):
@@ -117,7 +116,7 @@ def _decision(connection: Connection, ask: Ask, act: str) -> Revision | None:
 def _done(connection: Connection, ask: Ask) -> dict[str, Any] | None:
     act = ask.query.get("done", "")
     made = _decision(connection, ask, act)
-    return made and {"act": act, "row": made.after}
+    return {"act": act, "row": made.after} if made else None
 
 
 def _show(

@@ -3,6 +3,7 @@
 import re
 import unicodedata
 from collections.abc import Iterable, Iterator
+from itertools import pairwise
 from typing import NamedTuple
 
 from office.kit.tables.words import plain, spoken
@@ -41,7 +42,7 @@ class Said:
             "" if self._is_name(at) or key.isdecimal() else plain(key)
             for at, key in enumerate(self._keys)
         ]
-        return frozenset(pair for pair in zip(words, words[1:], strict=False) if all(pair))
+        return frozenset(pair for pair in pairwise(words) if all(pair))
 
     def marked(self, found: Iterable[Found]) -> Iterator[tuple[str, bool]]:
         """Yield the whole text in pieces, and whether each is underlined."""

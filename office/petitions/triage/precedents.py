@@ -38,7 +38,7 @@ class Precedent(NamedTuple):
 
 class Precedents:
     def __init__(self, connection: Connection) -> None:
-        columns = select(petitions.c["id", "code", "level", "field", "body", "words"])
+        columns = select(*petitions.c["id", "code", "level", "field", "body", "words"])
         decided = columns.where(COUNTED, petitions.c.state != State.RECEIVED)
         latest = decided.order_by(petitions.c.received.desc(), petitions.c.id.desc())
         self._rows = [(it, _pairs(it.words)) for it in connection.execute(latest.limit(LATEST))]

@@ -9,7 +9,7 @@ from office.deadlines.rules import DAY
 from office.deadlines.tables import days, rules
 from tests.office.secretariat import Secretariat
 
-LIMITS, CALENDAR, UNDO = (f"/office/deadlines{it}" for it in ("", "/calendar", "/undo"))
+LIMITS, CALENDAR, UNDO = (f"/office/deadlines{it}" for it in ("", "/calendar", "/undo?undo"))
 
 
 def test_a_rule_follows_the_last_and_can_be_taken_back(backoffice):

@@ -18,7 +18,9 @@ Phường Thụy An;Tổ 1;1/7/2025;;
 def test_a_successor_may_stand_further_down_in_the_file(backoffice):
     clerk = backoffice.clerk
     clerk.open(f"{PATH}/import")
-    clerk.follow(clerk.fill_in(clerk.follow(clerk.hand_in(f"{PATH}/import", "x.csv", FILE.encode()))))
+    clerk.follow(
+        clerk.fill_in(clerk.follow(clerk.hand_in(f"{PATH}/import", "x.csv", FILE.encode())))
+    )
     assert backoffice.rows(communes, "kind", "name", "group_name", "successor") == [
         ("town", "Khe Sến", "", 3),
         ("commune", "Lộc Hoà", "", 4),

@@ -9,6 +9,7 @@ from office.kit.changes import change
 from office.kit.database.migrate import declared
 from office.kit.database.verify import verify_tables
 from office.kit.derived_columns import keys_of
+from office.kit.notices.tables import notice
 from office.kit.rights.tables import post
 from office.letters.tables import letters
 from office.petitions import records
@@ -17,7 +18,7 @@ from office.petitions.likeness import lineage
 from office.petitions.likeness.tables import compared
 from office.petitions.tables import petitions
 from office.places.tables import communes
-from tests.hub.auth.hall import HA, SON, THE_HUB
+from tests.hub.auth.hall import CLERK, HA, SON, THE_HUB
 from tests.hub.web.guests import where
 from tests.office.forms import filled
 from tests.office.petitions.triage.test_guessing import SAID, add_unit
@@ -38,14 +39,13 @@ def test_the_guess_is_accepted_once_taken_back_and_never_sent(backoffice):
     with change(backoffice.office, THE_HUB, backoffice.now) as c:
         committee = add_unit(c, "committee", "Ban Văn hoá - Xã hội")
     clerk = given(backoffice, DOCTOR, BRIDGE)
-    given(backoffice, "Từ khóa trước", state="classified", level="province")
     assert "Phân loại 2 kiến nghị" in clerk.open("/office").text
     assert "<mark>Trạm y tế</mark> &lt;xã&gt;" in clerk.open(PILE).text
     assert "1 trong 2" in clerk.text()
     clerk.fill_in(FIRST)
     clerk.follow(clerk.fill_in(FIRST))
-    told = ("state", "field", "body", "committee_unit", "sent_on")
-    assert backoffice.rows(petitions, *told)[0] == ("classified", "Y tế", "Sở Y tế", committee, None)
+    row = backoffice.rows(petitions, "state", "field", "body", "committee_unit", "sent_on")[0]
+    assert row == ("classified", "Y tế", "Sở Y tế", committee, None)
     assert "2 trong 2" in clerk.text()
     assert "Đã giao KN-0001 cho Sở Y tế" in clerk.text()
     assert clerk.fill_in(f"{PILE}/undo", undo="other").status_code == 400
@@ -92,10 +92,10 @@ def test_only_the_group_of_the_commune_is_asked_back(backoffice):
     asked, other = (backoffice.signed_in(it, Door.DESK) for it in (SON, HA))
     reply = "/office/petitions/1/reply"
     assert other.open(reply).status_code == 400
-    assert reply in asked.open("/office/notices").text
+    assert backoffice.rows(notice, "person", "link") == [(SON, reply)]
     assert "Cầu ở thôn nào?" in asked.open(reply).text
     assert where(asked.fill_in(reply, reply="Thôn 5.")) == "/office/petitions/1"
-    assert FIRST in clerk.open("/office/notices").text
+    assert backoffice.rows(notice, "person", "link")[1:] == [(CLERK, FIRST)]
     assert "Thôn 5." in clerk.open(PILE).text
 
 
@@ -131,7 +131,10 @@ def test_a_denunciation_leaves_no_word_with_the_petitions(backoffice, tmp_path):
 
 
 def test_a_complaint_keeps_its_words_without_the_name(backoffice):
-    clerk, path = given(backoffice, "Ông Lê Văn Tám khiếu nại giá đất."), "/office/petitions/1/letter"
+    clerk, path = (
+        given(backoffice, "Ông Lê Văn Tám khiếu nại giá đất."),
+        "/office/petitions/1/letter",
+    )
     clerk.open(path)
     assert clerk.fill_in(path, kind="").status_code == 400
     clerk.fill_in(path, kind="complaint", name="Lê Văn Tám")
