@@ -100,16 +100,21 @@ def _store(office: Engine, draft: Draft) -> int:
 
 
 def _remarks(draft: Draft) -> list[dict[str, Any]]:
-    """Return the errors and warnings, and each question with the answer that was taken."""
-    from office.kit.tables.problems import Severity
+    """Return the errors and warnings, each question with its answer, and tables not read."""
+    from office.kit.tables.problems import Problem, Severity
     from office.kit.tables.tell import place_of, sentence_of
 
     language = spoken_language()
     grave = (it for it in draft.problems if it.severity is not Severity.NOTE)
-    told: list[tuple[Any, str, str]] = [(it, it.severity, sentence_of(it, language)) for it in grave]
+    told: list[Any] = [(it, it.severity, sentence_of(it, language)) for it in grave]
     for it in draft.review.questions:
         taken = text(language, it.choices[0].key, **it.choices[0].values)
         told.append((it, Severity.WARNING, f"{text(language, it.key, **it.values)} → {taken}"))
+    for table in draft.review.tables:
+        if table.why and table.count and any(it.heading for it in table.columns):
+            whole = text(language, "office.preview.whole_table", count=table.count)
+            at = Problem(key=table.why, sheet=table.sheet, row=table.row)
+            told.append((at, Severity.WARNING, f"{whole}: {text(language, table.why)}"))
     return [
         {"row": it.row, "severity": severity, "where": place_of(it, language), "text": said}
         for it, severity, said in told

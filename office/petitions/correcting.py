@@ -67,7 +67,9 @@ def save(ask: Ask) -> Response:
 def _form(ask: Ask, row: RowMapping) -> Form:
     elsewhere = row["state"] in (*WITH_BODY, *HAS_ANSWER) and not row["transfer"]
     imported = elsewhere and row["source"] in (Source.FILE, Source.ARCHIVE)
-    return (SentElsewhereForm if imported else PetitionForm)(ask.here.language, ask.form or None, row)
+    return (SentElsewhereForm if imported else PetitionForm)(
+        ask.here.language, ask.form or None, row
+    )
 
 
 def _columns(directory: Directory, row: RowMapping, typed: dict[str, Any]) -> dict[str, Any]:

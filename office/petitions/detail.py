@@ -50,7 +50,7 @@ def one(ask: Ask) -> Response:
         kin = family(connection, row["id"])
         fate = kin.into or row
         given = select(answers).filter_by(petition=fate["id"]).where(answers.c.state != "draft")
-        values = {
+        values: dict[str, object] = {
             "answers": connection.execute(given.order_by(answers.c.id.desc())).all(),
             "counted": _counted(connection, ask.here.language, fate),
             "letter": connection.execute(select(outgoing).filter_by(id=fate["transfer"])).first(),
@@ -60,7 +60,7 @@ def one(ask: Ask) -> Response:
     values |= {"life": life_of(fate), "late": late_by(fate, hall_time(ask.now).date())}
     values |= {"step": step_of(row), "own": _may_take(ask, row, step_of(row)), "free": is_free(row)}
     values |= {"files": FILES.panel(ask, row), "columns": COLUMNS, "written": written}
-    return show(ask, "petitions/one.html", row=row, fate=fate, kin=kin, **values)
+    return show(ask, "petitions/one.html", 200, row=row, fate=fate, kin=kin, **values)
 
 
 def _may_take(ask: Ask, row: RowMapping, step: Step | None) -> bool:

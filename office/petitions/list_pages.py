@@ -6,7 +6,6 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from hub.clock import hall_time
-from hub.meeting.base import Refused
 from office.kit.acts import Bulk, act_key, changes_of, done_by
 from office.kit.changes import change
 from office.kit.jobs.telling import recent_jobs
@@ -44,7 +43,7 @@ def every(ask: Ask) -> Response:
         done, drafts = done_by(connection, ask, petitions), IMPORTER.waiting(connection, ask)
     page.rows = [listed(row, today) for row in page.rows]
     values = {"jobs": jobs, "list": page, "done": done, "drafts": drafts, "importer": IMPORTER}
-    return show(ask, "petitions/list.html", **values, unfit=ask.query.get("unfit"))
+    return show(ask, "petitions/list.html", 200, **values, unfit=ask.query.get("unfit"))
 
 
 def save_view(ask: Ask) -> Response:

@@ -39,7 +39,8 @@ class PetitionListing(Listing):
         return name in self.table.c and super().is_dated(name)
 
     def condition(self, name: str, values: tuple[str, ...]) -> ColumnElement[bool]:
-        made = {"timely": timeliness(self.today), "counted": {"yes": COUNTED, "no": ~COUNTED}}
+        counted: dict[str, ColumnElement[bool]] = {"yes": COUNTED, "no": ~COUNTED}
+        made = {"timely": timeliness(self.today), "counted": counted}
         if name in made:
             return or_(false(), *(made[name][it] for it in values if it in made[name]))
         return super().condition(name, tuple("" if it == NONE else it for it in values))

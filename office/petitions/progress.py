@@ -48,7 +48,9 @@ def life_of(row: Petition) -> list[Stage]:
         passed = 6 if row["confirmation"] == Confirmation.DONE else 5
     now = "now" if passed < 5 or row["result"] == Result.RESOLVED else ""
     return [
-        Stage(name, "done", row.get(day)) if at < passed else Stage(name, now * (at == passed), None)
+        Stage(name, "done", row.get(day))
+        if at < passed
+        else Stage(name, now * (at == passed), None)
         for at, (name, day) in enumerate(_STAGES.items())
     ]
 

@@ -53,6 +53,10 @@ MOST_ROWS = 10_000
 FIELDS = 4 * MOST_ROWS  # for each row a question and a cell, as shown and as sent
 
 
+def _left_to_a_subclass(*_: object) -> None:
+    raise NotImplementedError("give the importer `add`, or override `add_all`")
+
+
 @dataclass(frozen=True, kw_only=True)
 class Importer:
     """A slice registers its `pages`, `job` and `today`; `path` is the list that they lead back to.
@@ -67,7 +71,7 @@ class Importer:
     form: type[Form]
     read: Policy
     write: Policy
-    add: Callable[[Change, Actor, dict[str, Any]], object] | None = None  # or override `add_all`
+    add: Callable[[Change, Actor, dict[str, Any]], object] = _left_to_a_subclass
     headings: Mapping[str, Sequence[str]] = field(default_factory=dict)
 
     @property
@@ -182,7 +186,7 @@ class Importer:
         same = self._known(actor).where(self.table.c.identity.in_(identities))
         known = set(c.connection.scalars(same))
         for (row, forced), identity in zip(rows, identities, strict=True):
-            if self.add and (forced or identity not in known):
+            if forced or identity not in known:
                 self.add(c, actor, row)
 
     def _read_again(self, ask: Ask, draft: Draft) -> Draft:

@@ -18,11 +18,11 @@ from office.petitions.columns import RESULTS
 from office.petitions.importing import rules
 from office.petitions.importing.doubles import Doubles, Known, traits_of
 from office.petitions.importing.sections import Sections, is_heading, line_of
-from office.places.rules import Commune, Gazetteer
 
 if TYPE_CHECKING:
     from office.kit.tables.blocks import Block
     from office.kit.tables.rows import Row
+    from office.places.rules import Commune, Gazetteer
 
 Values = dict[str, Any]
 LONGEST_STATUS = 60
@@ -35,7 +35,7 @@ class PetitionReader(FormReader, frozen=True, dict=True):
     stored: list[Values]
     places: Gazetteer
     today: date
-    letterheads: dict[str, tuple[str, date | None]] = {}  # the round and the day above each row
+    letterheads: dict[str, tuple[str, date | None]] = msgspec.field(default_factory=dict)  # by row
 
     def arrange(self, blocks: list[Block]) -> None:
         sheets = {block.sheet.id: block.sheet for block in blocks}
@@ -90,8 +90,8 @@ class PetitionReader(FormReader, frozen=True, dict=True):
 
     def _likely_day(self, values: Values, signed: date | None) -> date:
         """Without a day of its own, a petition came no later than all else that is dated."""
-        days = (signed, values["sent_on"], values["answered_on"], values["due"], self.today)
-        return min(filter(None, days))
+        days: list[date | None] = [values[it] for it in ("sent_on", "answered_on", "due")]
+        return min(filter(None, (signed, *days, self.today)))
 
     def _report_news(self, row: Row, values: Values, double: Known) -> None:
         """An import changes no petition, so say which result it leaves in the file."""
@@ -141,14 +141,20 @@ def _follow(rows: list[Row], sections: Sections) -> None:
             row.leave_out("heading")
             continue
         if row.across and not row.corrected:
-            row.fill("text", split_marker(" ".join(row.texts))[1])
-            row.doubt("paragraph", SKIP, KEEP)
+            _ask_about_paragraph(row)
         sections.fill(row)
         if above and not row.has("text") and row.fields["text"].merged:
             _continue(row, above)
         else:
             above = row
         _sort_cells(row)
+
+
+def _ask_about_paragraph(row: Row) -> None:
+    """A numbered paragraph is most likely a petition, any other a remark."""
+    marker, said = split_marker(" ".join(row.texts))
+    row.fill("text", said)
+    row.doubt("paragraph", *((KEEP, SKIP) if marker or row.numbered else (SKIP, KEEP)))
 
 
 def _continue(row: Row, above: Row) -> None:

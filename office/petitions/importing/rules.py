@@ -37,7 +37,9 @@ _STATUSES: dict[str, str] = {
 }
 _ROUND = "((trước và sau|trước sau|trước|sau) )?kỳ họp( \\w+){0,4}? (thứ|lần thứ|số)|kỳ( họp)?"
 _KIND = re.compile(r"^(cử tri |nhân dân )?(xã|phường|thị trấn|đặc khu|xa|phuong|thi tran|tt|x|p) ")
-_SPEAKERS = re.compile(r"\W*(?:\d+\W+)?Cử tri [^.:;]{0,40}?\b(?<!thị )(xã|phường|thị trấn|đặc khu) ")
+_SPEAKERS = re.compile(
+    r"\W*(?:\d+\W+)?Cử tri [^.:;]{0,40}?\b(?<!thị )(xã|phường|thị trấn|đặc khu) "
+)
 
 
 def level_of(written: str) -> str:

@@ -26,7 +26,8 @@ _KINDS = {
     "level": "thẩm quyền|^(cấp|trung ương|bộ ngành|chính phủ|ubnd|ủy ban nhân dân|hđnd)",
     "place": "^(xã|phường|thị trấn|đặc khu)",
     "district": "^(huyện|thị xã|quận|thành phố)",
-    "": "^(tổ|đơn vị bầu cử|phần|phụ lục|biểu|bảng|danh (mục|sách)|tổng hợp)|kỳ họp|^(chung|cụ thể)$",
+    "": "^(tổ(?! chức)|đơn vị bầu cử|phần|phụ lục|biểu|bảng|danh (mục|sách)|tổng hợp)|kỳ họp"
+    "|^(chung|cụ thể)$",
 }
 _NAMED = re.compile(r"^(?:thẩm quyền|trách nhiệm) (?:giải quyết |trả lời )?(?:của )?", re.I)
 _ASKING = "đề nghị|phản ánh|mong|xem xét|yêu cầu"
@@ -48,7 +49,7 @@ class Sections:
     def begin(self, line: str, *, sure: bool = True) -> None:
         """Take a heading in. One that is not `sure` to be one counts only if it names its kind."""
         heading = heading_of(line)
-        if len(line) > LONGEST or not (sure or heading.field and _kind(line)):
+        if len(line) > LONGEST or not (sure or (heading.field and _kind(line))):
             return
         for at, it in enumerate(self._open):
             if (it.field and it.field == heading.field) or 0 <= it.rank == heading.rank:
@@ -97,7 +98,9 @@ def heading_of(line: str) -> Heading:
 
 
 def _said(line: str) -> str:
-    bare = re.sub(r"[:–-]\s*\d+\s*(ý kiến|kiến nghị)[\w ,]*$", "", split_marker(line)[1], flags=re.I)
+    bare = re.sub(
+        r"[:–-]\s*\d+\s*(ý kiến|kiến nghị)[\w ,]*$", "", split_marker(line)[1], flags=re.I
+    )
     return _LEAD.sub("", f"{unbracketed(bare).strip(' .:')} ").strip()
 
 

@@ -92,12 +92,13 @@ def test_merged_cells_old_fonts_and_a_sheet_for_each_commune() -> None:
 
 
 def test_tables_under_headings_of_their_own_and_prose_as_a_result() -> None:
-    prose = "Đã giải quyết một số đoạn; phần còn lại Sở sẽ trình UBND tỉnh bố trí vốn trong năm sau."
+    prose = "Đã giải quyết một số đoạn; phần còn lại Sở sẽ trình tỉnh bố trí vốn năm sau."
     headings = ("STT", "Nội dung", "Kết quả giải quyết")
     first = (headings, (1, f"Cử tri xã Ưu Lộc đề nghị: {BRIDGE}", prose), (f"2. {PUMP}",))
     draft = read(as_docx("I. Giao thông", first, "II. Y tế", (headings, (1, DOCTOR, "Đã xong"))))
     assert cells(draft, "field", "place", "answer", "result") == [
         ("Giao thông", "xã Ưu Lộc", prose, ""),
+        ("Giao thông", "", "", ""),
         ("Y tế", "", "", "resolved"),
     ]
     assert [it.values["value"] for it in draft.review.questions] == [PUMP]

@@ -8,7 +8,9 @@ from office.petitions.importing import rules
 from office.petitions.importing.sections import heading_of
 from office.petitions.rules import State
 
-BLANK = dict.fromkeys(("state", "result", "answer", "answered_on", "sent_on", "level", "body", "due"))
+BLANK = dict.fromkeys(
+    ("state", "result", "answer", "answered_on", "sent_on", "level", "body", "due")
+)
 
 
 def test_levels() -> None:
