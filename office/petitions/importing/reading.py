@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from datetime import date
 from typing import TYPE_CHECKING, Any
 
 import msgspec
@@ -20,6 +19,8 @@ from office.petitions.importing.doubles import Doubles, Known, traits_of
 from office.petitions.importing.sections import Sections, is_heading, line_of
 
 if TYPE_CHECKING:
+    from datetime import date
+
     from office.kit.tables.blocks import Block
     from office.kit.tables.rows import Row
     from office.places.rules import Commune, Gazetteer
