@@ -53,6 +53,7 @@ SLICES = (
     "office.petitions.triage",
     "office.petitions.answering",
     "office.letters",
+    "office.ledger",
     "office.kit.notices",
     "office.kit.jobs",
     "office.kit.files",

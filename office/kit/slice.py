@@ -4,11 +4,12 @@ Its `templates/`, `words/` and `migrations/` are found in its folder.
 """
 
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from datetime import date
 from enum import StrEnum, auto
 from typing import Any
 
 from msgspec import Struct
-from sqlalchemy import Row
+from sqlalchemy import Connection, Row
 from starlette.responses import Response
 
 from hub.auth.doors import Door
@@ -66,6 +67,16 @@ class Entry(Struct, frozen=True):
     also: str = ""  # the pages below this path belong to the entry too
 
 
+class GivenTask(Struct, frozen=True, kw_only=True):
+    """Work that somebody was given because of a petition, a promise or a resolution."""
+
+    subject: str
+    title: str
+    path: str
+    due: date | None = None
+    done: date | None = None
+
+
 class Slice(Struct, frozen=True, kw_only=True):
     """One subject of the office."""
 
@@ -84,3 +95,5 @@ class Slice(Struct, frozen=True, kw_only=True):
     erased: Callable[[Change], None] | None = None
     # Called with a session, an item and its parts, inside the change that marks it a state secret.
     made_secret: Callable[[Change, int, Collection[str]], None] | None = None
+    # Returns the tasks given for any of these subjects, which `office/ledger/thread.py` names.
+    tasks: Callable[[Connection, Collection[str]], Iterable[GivenTask]] | None = None

@@ -5,6 +5,7 @@ from __future__ import annotations
 from functools import lru_cache
 from typing import TYPE_CHECKING, NamedTuple
 
+from msgspec.structs import replace
 from sqlalchemy import select
 
 from db.engine import reading_engine
@@ -32,11 +33,17 @@ class Wanted(NamedTuple):
     session: int
     part: Part
     secret: frozenset[str]
+    strict: bool = False  # closed times stay out even where the settings let them be exported
 
 
 def account_in(settings: Settings, office: Engine, session: int, part: Part = Part.OPEN) -> Account:
     """Prove a session in this process, which must not be a hub. Refused if it does not fit."""
     return _read(_wanted(settings, office, session, part))
+
+
+def strictly_open_account(settings: Settings, office: Engine, session: int) -> Account:
+    """As `account_in`, and without closed times whatever the session's settings say."""
+    return _read(_wanted(settings, office, session, Part.OPEN)._replace(strict=True))
 
 
 def account_for(ask: Ask, session: int, part: Part = Part.OPEN) -> Account:
@@ -72,4 +79,7 @@ def _read(wanted: Wanted) -> Account:
         place.engine.dispose()
     if not proven.head.number:
         raise Refused("record.no_session", session=wanted.session)
+    if wanted.strict:
+        closing = replace(proven.meeting.settings, closed_stops_export=True)
+        proven = proven._replace(meeting=replace(proven.meeting, settings=closing))
     return teller.account(wanted.session, proven, wanted.part, wanted.secret)

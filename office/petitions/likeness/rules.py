@@ -39,7 +39,9 @@ def overlap(one: Wording, other: Wording) -> float:
 
 def likeness(one: Wording, other: Wording, *, same_place: bool) -> float:
     """Return how alike two petitions are, or 0 if they are not worth a person's look."""
-    if other_hamlets(one, other) or (not same_place and (one.local or other.local)):
+    other_roads = one.roads and other.roads and one.roads.isdisjoint(other.roads)
+    elsewhere = not same_place and (one.local or other.local)
+    if other_roads or elsewhere or other_hamlets(one, other):
         return 0
     score = overlap(one, other)
     return score if score >= (ALIKE if same_place else ALIKE_ELSEWHERE) else 0

@@ -15,6 +15,7 @@ LIGHT, USUAL, NAME, THING = 0.4, 1.0, 1.5, 2.5
 _TOKEN = re.compile(r"[^\W_]+|[,.;:()]")
 _HAMLETS = {"thôn", "xóm", "bản", "ấp", "buôn", "tổ", "phố", "khóm"}
 _SURE_HAMLETS = {"thon", "xom"}  # without marks, `ban` and `to` are too many other words
+_ROAD = re.compile(r"\b(?:tinh lo|duong tinh|quoc lo|ql|dt|tl) ?(\d+[a-z]?)\b")
 _COMMUNES = {"xa", "phuong"}
 
 
@@ -47,6 +48,7 @@ class Wording(msgspec.Struct, frozen=True):
     weights: dict[str, float]
     total: float
     hamlets: dict[str, str]  # as compared, and as said
+    roads: frozenset[str]  # by their numbers
     local: bool  # it speaks of its own commune, or of a hamlet
 
     def said(self, keys: Iterable[str]) -> list[str]:
@@ -95,7 +97,8 @@ def wording(text: str, own: tuple[str, ...] = ()) -> Wording:
         if term.weight:
             terms.append(term)
     weights = {term.key: term.weight for term in terms}
-    return Wording(text, tuple(terms), weights, sum(weights.values()), hamlets, local)
+    roads = frozenset(_ROAD.findall(" ".join(word.bare for word in words)))
+    return Wording(text, tuple(terms), weights, sum(weights.values()), hamlets, roads, local)
 
 
 def _terms(words: list[Word], own: tuple[str, ...], *, marks: bool) -> Iterator[Term]:

@@ -1,0 +1,86 @@
+"""Tying, untying and giving back, each by a person, and taking that back."""
+
+from __future__ import annotations
+
+import re
+from typing import TYPE_CHECKING
+
+from sqlalchemy import select
+
+from hub.catalogue import text
+from hub.clock import hall_time
+from hub.meeting.base import Refused
+from office.kit.acts import act_key, act_once, changes_of
+from office.kit.rights import actor_of, require
+from office.kit.written import id_in
+from office.ledger.linking import Link, judge
+from office.ledger.tables import links
+from office.ledger.thread import lone_threads
+from office.petitions import records
+from office.petitions.evaluation.flow import give_back
+from office.petitions.rights import EVALUATE, KEEP
+from office.petitions.rules import Confirmation
+from office.petitions.tables import petitions
+
+if TYPE_CHECKING:
+    from hub.web.asking import Ask
+    from office.kit.changes import Change
+
+DONE = ("tied", "untied", "returned", "undone")
+_NUMBER = re.compile(r"\D{0,10}?0*(\d{1,9})\.?", re.ASCII)  # `KN-0012`, `Điều 2` or the figure
+
+
+def act(ask: Ask) -> dict[str, str]:
+    """Do what the form asks, and return what the next page needs to tell of it."""
+    wish = "undone" if "undo" in ask.form else ask.form.get("act", "")
+    if wish not in DONE:
+        raise Refused("doors.no_page")
+    if wish != "returned" and not ask.here.may(KEEP.allowed):
+        raise Refused("doors.not_allowed")
+
+    def work(c: Change) -> str:
+        if wish == "returned":
+            _give_back(c, ask)
+        elif wish == "undone":
+            _undo(c, ask)
+        else:
+            judge(c, _link(c, ask), agreed=wish == "tied")
+        return wish
+
+    act_once(ask, work)
+    return {"did": wish, "done": act_key(ask) if wish in ("tied", "untied") else ""}
+
+
+def _link(c: Change, ask: Ask) -> Link:
+    form = {name: value.replace("\0", "").strip() for name, value in ask.form.items()}
+    spoken = form.get("spoken", "")
+    if "code" not in form:
+        return Link(spoken, None, form.get("resolution", ""), _number(form.get("article", "")))
+    numbered = select(petitions.c.id).filter_by(number=id_in(_number(form["code"])))
+    if not (petition := c.connection.scalar(numbered)):
+        raise Refused("ledger.no_petition", typed=form["code"][:40])
+    return Link(spoken, petition)
+
+
+def _number(typed: str) -> str:
+    found = _NUMBER.fullmatch(typed)
+    return found[1] if found else typed
+
+
+def _give_back(c: Change, ask: Ask) -> None:
+    petition = id_in(ask.form.get("petition", ""))
+    require(actor_of(ask), EVALUATE, records.read(c.connection, petition))
+    thread = next(iter(lone_threads(c.connection, [petition])), None)
+    if not (thread and thread.disputed):
+        raise Refused("petitions.moved_on")
+    places = ", ".join(dict.fromkeys(row.place for row in thread.saying(Confirmation.NOT_DONE)))
+    reason = " ".join(text("vi", "ledger.voters_deny", places=places).split())
+    give_back(c, petition, reason, hall_time(ask.now).date())
+
+
+def _undo(c: Change, ask: Ask) -> None:
+    made = changes_of(c.connection, ask.form["undo"], ask.session.person)
+    if not made:
+        raise Refused("data.undone")
+    if any(done.table != links.name for done in c.undo(made[0])):
+        raise Refused("doors.no_page")

@@ -1,0 +1,94 @@
+"""One page of the picture: the threads of the hall, and the petitions whose voters were asked."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, NamedTuple
+
+from sqlalchemy import case, func, select, true
+
+from office.ledger.rules import Thread, rank
+from office.ledger.thread import HEAD, lone_threads, spoken_threads, with_tasks
+from office.petitions.records import COUNTED
+from office.petitions.rules import Confirmation, Result, State
+from office.petitions.tables import petitions
+
+if TYPE_CHECKING:
+    from sqlalchemy import ColumnElement, Connection
+
+SIZE = 20
+
+
+def _voters_say(*words: Confirmation) -> ColumnElement[bool]:
+    heads = select(HEAD).where(petitions.c.confirmation.in_(words)).correlate(None)
+    return petitions.c.id.in_(heads)
+
+
+_DENIED = _voters_say(Confirmation.NOT_DONE)
+_CONFIRMED = _voters_say(Confirmation.DONE) & ~_DENIED
+_DISPUTED = _DENIED & (petitions.c.state == State.EVALUATED) & (petitions.c.result == Result.RESOLVED)
+_RANK = case((_DISPUTED, 0), (_CONFIRMED, 3), else_=2)
+_MOVED = func.coalesce(petitions.c.confirmed_on, petitions.c.answered_on, petitions.c.received)
+
+
+class Wanted(NamedTuple):
+    session: int
+    field: str
+    newest: bool
+    start: int
+    unheard: bool
+
+
+class Listed(NamedTuple):
+    threads: list[Thread]
+    total: int
+    counts: dict[str, int]  # by step
+    fields: list[str]
+
+
+def listed(connection: Connection, wanted: Wanted) -> Listed:
+    every = spoken_threads(connection, unheard=wanted.unheard)
+    spoken = with_tasks(connection, [one for one in every if _is_wanted(one, wanted)])
+    chosen = _chosen(wanted)
+    tied = {row.id for one in spoken for row in one.counted}
+    lone = select(petitions.c.id, _RANK, _MOVED).where(chosen, _voters_say(*Confirmation))
+    sign = -1 if wanted.newest else 1
+    # Three numbers a row: only those of the page are read in full.
+    order = [
+        (at, sign * moved.toordinal(), "", id)
+        for id, at, moved in connection.execute(lone)
+        if id not in tied
+    ]
+    order += [(rank(one), sign * one.moved.toordinal(), one.key, 0) for one in spoken]
+    page = sorted(order)[wanted.start : wanted.start + SIZE]
+    alone = with_tasks(connection, lone_threads(connection, [id for *_, id in page if id]))
+    by_key = {one.key: one for one in (*spoken, *alone)}
+    shown = (by_key.get(key or f"petition:{id}") for *_, key, id in page)
+    named = select(petitions.c.field).where(petitions.c.field != "").distinct()
+    counts = _counts(connection, chosen, spoken, alone)
+    return Listed(list(filter(None, shown)), len(order), counts, sorted(connection.scalars(named)))
+
+
+def _is_wanted(thread: Thread, wanted: Wanted) -> bool:
+    session = (thread.question or thread.promises[0]).session
+    fields = {"", *(row.field for row in thread.petitions)}
+    return wanted.session in (0, session) and wanted.field in fields
+
+
+def _chosen(wanted: Wanted) -> ColumnElement[bool]:
+    session = petitions.c.session == wanted.session if wanted.session else true()
+    return COUNTED & session & (petitions.c.field == wanted.field if wanted.field else true())
+
+
+def _counts(
+    connection: Connection, chosen: ColumnElement[bool], spoken: list[Thread], alone: list[Thread]
+) -> dict[str, int]:
+    counted = select(func.count(), func.count().filter(_CONFIRMED)).select_from(petitions)
+    total, confirmed = connection.execute(counted.where(chosen)).one()
+    return {
+        "petition": total,
+        "question": sum(bool(one.question) for one in spoken),
+        "promise": sum(len(one.promises) for one in spoken),
+        "resolution": len({it.promise for one in spoken for it in one.articles}),
+        "task": len({it.path for one in (*spoken, *alone) for it in one.tasks}),
+        "voters": confirmed,
+    }

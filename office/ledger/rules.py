@@ -1,0 +1,125 @@
+"""A thread, and how far it has really come."""
+
+from datetime import date
+from enum import StrEnum, auto
+from typing import Any, NamedTuple
+
+from msgspec import Struct
+
+from office.kit.slice import GivenTask
+from office.petitions.rules import Confirmation, Result, State
+
+Record = Any  # a row with the columns that `thread.py` reads
+STEPS = ("petition", "question", "promise", "resolution", "task", "voters")
+
+
+class Mark(StrEnum):
+    DONE = auto()
+    NOW = auto()  # as far as it has come
+    BAD = auto()  # time ran out, or the voters contradict the report
+    SKIP = auto()  # the thread went past it, or never comes to it
+    NOT = auto()  # not yet
+
+
+class Article(NamedTuple):
+    promise: str
+    resolution: Record
+    number: str
+
+
+class Thread(Struct):
+    key: str
+    question: Record | None = None
+    petitions: list[Record] = []  # those merged into another too
+    promises: list[Record] = []
+    articles: list[Article] = []
+    tasks: list[GivenTask] = []
+
+    @property
+    def subjects(self) -> set[str]:
+        """What a task can be given for: `petition:12`, `promise:3:845`, `resolution:3:i53:2`."""
+        return {
+            *(f"petition:{row.id}" for row in self.petitions),
+            *(f"promise:{row.id}" for row in self.promises),
+            *(f"resolution:{one.resolution.key}:{one.number}" for one in self.articles),
+        }
+
+    @property
+    def title(self) -> str:
+        if self.question:
+            return str(self.question.topic or self.question.text)
+        return str((self.promises or self.petitions)[0].text)
+
+    @property
+    def counted(self) -> list[Record]:
+        return [row for row in self.petitions if not row.merged_into]
+
+    @property
+    def places(self) -> list[str]:
+        return list(dict.fromkeys(row.place for row in self.petitions if row.place))
+
+    @property
+    def disputed(self) -> list[Record]:
+        """The petitions that count as resolved although their voters say they are not."""
+        denied = {row.merged_into or row.id for row in self.saying(Confirmation.NOT_DONE)}
+        resolved = (State.EVALUATED, Result.RESOLVED)
+        return [it for it in self.counted if it.id in denied and (it.state, it.result) == resolved]
+
+    @property
+    def confirmed(self) -> bool:
+        """Whether the voters of every petition say that it is done."""
+        done = {row.merged_into or row.id for row in self.saying(Confirmation.DONE)}
+        return 0 < len(done) == len(self.counted) and not self.saying(Confirmation.NOT_DONE)
+
+    @property
+    def moved(self) -> date:
+        """The day on which something last happened."""
+        days = [row.day for row in (self.question, *self.promises) if row]
+        days += [row.confirmed_on or row.answered_on or row.received for row in self.petitions]
+        days += [one.resolution.day for one in self.articles] + [one.done for one in self.tasks]
+        return max(day for day in days if isinstance(day, date))
+
+    def saying(self, confirmation: str) -> list[Record]:
+        return [row for row in self.petitions if row.confirmation == confirmation]
+
+    def days_late(self, today: date) -> dict[str, int]:
+        """Return, for the steps whose time has run out, by how many days."""
+        kept = self.confirmed or (self.tasks and all(one.done for one in self.tasks))
+        dues = {
+            "question": [self.question.owed_by] if self.question else [],
+            "promise": [] if kept else [row.due for row in self.promises],
+            "task": [one.due for one in self.tasks if not one.done],
+        }
+        past = {step: [day for day in days if day and day < today] for step, days in dues.items()}
+        return {step: (today - min(days)).days for step, days in past.items() if days}
+
+
+def marks(thread: Thread, today: date) -> list[Mark]:
+    """Return a mark for each of `STEPS`. The line is solid only where something happened."""
+    asked = any(row.confirmation for row in thread.petitions)
+    has = (thread.petitions, thread.question, thread.promises, thread.articles, thread.tasks, asked)
+    last = max(at for at, reached in enumerate(has) if reached)
+    found = [Mark.DONE if it else Mark.SKIP if at < last else Mark.NOT for at, it in enumerate(has)]
+    found[last] = Mark.DONE if is_over(thread) else Mark.NOW
+    if not thread.petitions:
+        found[-1] = Mark.SKIP
+    for step in thread.days_late(today):
+        found[STEPS.index(step)] = Mark.BAD
+    if thread.saying(Confirmation.NOT_DONE):
+        found[-1] = Mark.BAD
+    return found
+
+
+def is_over(thread: Thread) -> bool:
+    if thread.petitions:
+        return thread.confirmed
+    return bool(thread.tasks) and all(one.done for one in thread.tasks)
+
+
+def rank(thread: Thread) -> int:
+    """Disputes first, then what was raised in the hall, then lone petitions, then what is over."""
+    if thread.disputed:
+        return 0
+    if is_over(thread):
+        return 3
+    return 1 if thread.question or thread.promises else 2

@@ -1,0 +1,68 @@
+"""The links that people have judged, and a copy of what the journals tell in the open.
+
+A question or promise is named `session:id`. The copy is not logged, so that it can be erased.
+"""
+
+from sqlalchemy import Boolean, Column, Date, Float, ForeignKey, Integer, Table, Text
+
+from db.tables import office
+from office.petitions.tables import petitions
+
+
+def _texts(*names: str) -> list[Column[str]]:
+    return [Column(name, Text, nullable=False) for name in names]
+
+
+# Either a question and a petition, or a promise and an article of a resolution.
+links = Table(
+    "ledger_link",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("spoken", Text, nullable=False, index=True),  # the question or the promise
+    Column("petition", ForeignKey(petitions.c.id), index=True),
+    *_texts("resolution", "article"),  # `session:item`, and the article's number
+    Column("agreed", Boolean, nullable=False),  # a refusal is kept, not to be proposed again
+    sqlite_autoincrement=True,
+)
+
+proposals = Table(
+    "ledger_proposal",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("session", Integer, nullable=False),
+    Column("spoken", Text, nullable=False),
+    Column("petition", Integer),
+    *_texts("resolution", "article"),
+    Column("score", Float, nullable=False),
+    sqlite_autoincrement=True,
+)
+
+questions = Table(
+    "ledger_question",
+    office,
+    Column("id", Text, primary_key=True),
+    Column("session", Integer, nullable=False),
+    *_texts("asker", "respondent", "topic", "text"),
+    Column("heard", Boolean, nullable=False),  # asked in the hall, and so known to all
+    Column("day", Date, nullable=False),
+    Column("owed_by", Date),  # while an answer in writing is owed
+)
+
+promises = Table(
+    "ledger_promise",
+    office,
+    Column("id", Text, primary_key=True),
+    Column("session", Integer, nullable=False),
+    Column("question", Text),
+    *_texts("body", "text"),
+    Column("day", Date, nullable=False),
+    Column("due", Date),
+)
+
+watched = Table(
+    "ledger_watched",
+    office,
+    Column("id", Integer, primary_key=True, autoincrement=False),  # the session
+    Column("number", Integer, nullable=False),  # of the last event looked at
+    *_texts("secrets", "proposed"),  # marks of what the copy and the proposals rest on
+)
