@@ -21,7 +21,10 @@ if TYPE_CHECKING:
 TAKEN_UP = {
     "Kè sông Trầm": ("Đề nghị sớm thi công trở lại kè",),
     "Khu tái định cư Ưu Lộc": ("42 hộ vùng sạt lở",),
-    "Thiếu bác sĩ tại trạm y tế xã": ("Trạm y tế xã không có bác sĩ", "Trạm y tế xã chưa có bác sĩ"),
+    "Thiếu bác sĩ tại trạm y tế xã": (
+        "Trạm y tế xã không có bác sĩ",
+        "Trạm y tế xã chưa có bác sĩ",
+    ),
 }
 RECORDED = ("tái định cư", "i35", "2")  # words of a promise, its resolution and the article
 

@@ -2,14 +2,15 @@
 
 from __future__ import annotations
 
-from datetime import date, timedelta
+from datetime import date, datetime, timedelta
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import func, or_, select
 
 from db import journal
 from db.engine import reading_engine, write
-from hub.meeting.base import Refused
+from hub.clock import hall_time
+from hub.meeting.base import SECOND, Refused
 from hub.meeting.state.question_state import QuestionStage
 from office.documents.tables import paper_items
 from office.kit.jobs import Job, JobKind
@@ -127,7 +128,10 @@ def _promises(session: int, export: Export) -> Iterator[Values]:
 
 
 def _day(moment: str) -> date | None:
-    return date.fromisoformat(moment[:10]) if moment else None
+    """Return the hall's day of a date, or of a time in UTC."""
+    if moment.endswith("Z"):
+        return hall_time(int(datetime.fromisoformat(moment).timestamp()) * SECOND).date()
+    return date.fromisoformat(moment) if moment else None
 
 
 def propose(office: Engine) -> None:

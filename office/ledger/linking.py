@@ -64,7 +64,9 @@ def proposed(connection: Connection, session: int) -> Iterator[tuple[Link, float
     for question in connection.execute(select(questions).filter_by(session=session)).all():
         yield from _petitions_for(connection, question)
     made = connection.execute(select(promises).filter_by(session=session)).all()
-    for row in connection.execute(OPEN.where(resolutions.c.session == session)).all() if made else ():
+    for row in (
+        connection.execute(OPEN.where(resolutions.c.session == session)).all() if made else ()
+    ):
         articles = articles_of(connection, row.id)
         for promise in made:
             scores = {
@@ -123,7 +125,9 @@ def judge(c: Change, link: Link, *, agreed: bool) -> None:
 
 def _same(link: Link) -> ColumnElement[bool]:
     if link.petition:
-        kin = select(petitions.c.id).where((link.petition == HEAD) | (petitions.c.id == link.petition))
+        kin = select(petitions.c.id).where(
+            (link.petition == HEAD) | (petitions.c.id == link.petition)
+        )
         return (links.c.spoken == link.spoken) & links.c.petition.in_(kin)
     article = (links.c.resolution == link.resolution) & (links.c.article == link.article)
     return (links.c.spoken == link.spoken) & article

@@ -25,7 +25,9 @@ def _voters_say(*words: Confirmation) -> ColumnElement[bool]:
 
 _DENIED = _voters_say(Confirmation.NOT_DONE)
 _CONFIRMED = _voters_say(Confirmation.DONE) & ~_DENIED
-_DISPUTED = _DENIED & (petitions.c.state == State.EVALUATED) & (petitions.c.result == Result.RESOLVED)
+_DISPUTED = (
+    _DENIED & (petitions.c.state == State.EVALUATED) & (petitions.c.result == Result.RESOLVED)
+)
 _RANK = case((_DISPUTED, 0), (_CONFIRMED, 3), else_=2)
 _MOVED = func.coalesce(petitions.c.confirmed_on, petitions.c.answered_on, petitions.c.received)
 
@@ -64,7 +66,7 @@ def listed(connection: Connection, wanted: Wanted) -> Listed:
     by_key = {one.key: one for one in (*spoken, *alone)}
     shown = (by_key.get(key or f"petition:{id}") for *_, key, id in page)
     named = select(petitions.c.field).where(petitions.c.field != "").distinct()
-    counts = _counts(connection, chosen, spoken, alone)
+    counts = _counts(connection, chosen, spoken)
     return Listed(list(filter(None, shown)), len(order), counts, sorted(connection.scalars(named)))
 
 
@@ -80,7 +82,7 @@ def _chosen(wanted: Wanted) -> ColumnElement[bool]:
 
 
 def _counts(
-    connection: Connection, chosen: ColumnElement[bool], spoken: list[Thread], alone: list[Thread]
+    connection: Connection, chosen: ColumnElement[bool], spoken: list[Thread]
 ) -> dict[str, int]:
     counted = select(func.count(), func.count().filter(_CONFIRMED)).select_from(petitions)
     total, confirmed = connection.execute(counted.where(chosen)).one()
@@ -89,6 +91,6 @@ def _counts(
         "question": sum(bool(one.question) for one in spoken),
         "promise": sum(len(one.promises) for one in spoken),
         "resolution": len({it.promise for one in spoken for it in one.articles}),
-        "task": len({it.path for one in (*spoken, *alone) for it in one.tasks}),
+        "task": len({it.path for one in spoken for it in one.tasks}),
         "voters": confirmed,
     }

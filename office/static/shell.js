@@ -72,6 +72,8 @@ function runShortcut(event) {
     event.preventDefault();
     visible(".next .gold[data-final]")?.focus();
     visible(".next .gold:not([data-final])")?.click();
+  } else if (/^[1-9]$/.test(key)) {
+    document.querySelector(`.next [aria-keyshortcuts="${key}"]`)?.click();
   } else if (key === "Escape" && !unsaved && !target.closest("details, video")) {
     document.querySelector(".crumb a:last-of-type")?.click();
   }

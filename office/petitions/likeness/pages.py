@@ -61,7 +61,7 @@ def compare(ask: Ask, refusal: Refused | None = None) -> Response:
     for row in (pair.one, pair.other):
         require(actor_of(ask), READ, row)
     own = {"keeps": may(actor_of(ask), KEEP, pair.one), "action": ask.here.path, "start": one}
-    return _show(ask, "likeness/pair.html", refusal, pair=pair, total=0, **own)
+    return _show(ask, "likeness/pair.html", refusal, pair=pair, total=0, new=0, **own)
 
 
 def judge_pair(ask: Ask) -> Response:

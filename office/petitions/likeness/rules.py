@@ -4,11 +4,11 @@ import re
 from enum import StrEnum, auto
 from math import sqrt
 
-from office.petitions.likeness.wording import THING, USUAL, Wording
+from office.petitions.likeness.wording import USUAL, Wording
 
 ALIKE = 0.45  # from the same commune
 ALIKE_ELSEWHERE = 0.7
-ENOUGH = THING + USUAL  # shared weight; one common noun is no likeness
+ENOUGH = 3 * USUAL  # shared weight; one common noun is no likeness
 MOST_PARTS = 10
 _BREAK = re.compile(r"(?<=[.;?!])\s+(?=\D)|\s*\n\s*")
 
@@ -39,9 +39,10 @@ def overlap(one: Wording, other: Wording) -> float:
 
 def likeness(one: Wording, other: Wording, *, same_place: bool) -> float:
     """Return how alike two petitions are, or 0 if they are not worth a person's look."""
-    other_roads = one.roads and other.roads and one.roads.isdisjoint(other.roads)
+    namesakes = one.named.keys() & other.named.keys()
+    other_names = any(one.named[noun].isdisjoint(other.named[noun]) for noun in namesakes)
     elsewhere = not same_place and (one.local or other.local)
-    if other_roads or elsewhere or other_hamlets(one, other):
+    if other_names or elsewhere or other_hamlets(one, other):
         return 0
     score = overlap(one, other)
     return score if score >= (ALIKE if same_place else ALIKE_ELSEWHERE) else 0

@@ -56,7 +56,9 @@ def sweep(office: Engine) -> None:
     seen = [{"petition": it.id, "text": it.text, "place": it.place} for it in rows if it.id in new]
     with write(office) as connection:
         connection.execute(pairs.delete().where(pairs.c.petition.in_(new) | pairs.c.other.in_(new)))
-        connection.execute(compared.delete().where(compared.c.petition.not_in(select(petitions.c.id))))
+        connection.execute(
+            compared.delete().where(compared.c.petition.not_in(select(petitions.c.id)))
+        )
         connection.execute(compared.delete().where(compared.c.petition.in_(new)))
         for table, values in ((pairs, found), (compared, seen)):
             if values:
@@ -111,7 +113,9 @@ OPEN_PAIRS = _open_pairs()
 
 
 def count_open(connection: Connection, most: int | None = None) -> int:
-    return connection.scalar(select(func.count()).select_from(OPEN_PAIRS.limit(most).subquery())) or 0
+    return (
+        connection.scalar(select(func.count()).select_from(OPEN_PAIRS.limit(most).subquery())) or 0
+    )
 
 
 def count_new(connection: Connection) -> int:

@@ -5,6 +5,7 @@ import unicodedata
 from collections.abc import Iterable, Iterator
 from functools import lru_cache
 from importlib.resources import files
+from itertools import pairwise
 
 import msgspec
 
@@ -16,6 +17,7 @@ _TOKEN = re.compile(r"[^\W_]+|[,.;:()]")
 _HAMLETS = {"thôn", "xóm", "bản", "ấp", "buôn", "tổ", "phố", "khóm"}
 _SURE_HAMLETS = {"thon", "xom"}  # without marks, `ban` and `to` are too many other words
 _ROAD = re.compile(r"\b(?:tinh lo|duong tinh|quoc lo|ql|dt|tl) ?(\d+[a-z]?)\b")
+_COMPLAINTS = {"bo sung", "hu hong"}  # `thon thieu nuoc` names no hamlet
 _COMMUNES = {"xa", "phuong"}
 
 
@@ -25,6 +27,7 @@ class _Lexicon(msgspec.Struct):
     empty: str
     light: list[str]
     things: list[str]
+    sited: str  # things of which each commune has its own
     same: list[str]
 
 
@@ -48,8 +51,8 @@ class Wording(msgspec.Struct, frozen=True):
     weights: dict[str, float]
     total: float
     hamlets: dict[str, str]  # as compared, and as said
-    roads: frozenset[str]  # by their numbers
-    local: bool  # it speaks of its own commune, or of a hamlet
+    named: dict[str, set[str]]  # which road, dam or school it is
+    local: bool  # it speaks of its own commune, or of something that lies in it
 
     def said(self, keys: Iterable[str]) -> list[str]:
         """Return these terms as the text has them, neighbours as one phrase."""
@@ -67,9 +70,8 @@ class Wording(msgspec.Struct, frozen=True):
         return [(self.text[cuts[n] : end], n % 2 == 1) for n, end in enumerate(ends)]
 
 
-def _meanings() -> dict[str, tuple[str, float]]:
-    data = (files(__name__.rpartition(".")[0]) / "lexicon.json").read_bytes()
-    known, found = msgspec.json.decode(data, type=_Lexicon), {}
+def _meanings(known: _Lexicon) -> dict[str, tuple[str, float]]:
+    found: dict[str, tuple[str, float]] = {}
     # Where two words are one without their marks, the later list wins.
     lists = ((LIGHT, known.light), (USUAL, known.same), (THING, known.things), (0, [known.empty]))
     for weight, lines in lists:
@@ -79,7 +81,11 @@ def _meanings() -> dict[str, tuple[str, float]]:
     return found
 
 
-_MEANINGS = _meanings()
+_LEXICON = msgspec.json.decode(
+    (files(__name__.rpartition(".")[0]) / "lexicon.json").read_bytes(), type=_Lexicon
+)
+_MEANINGS = _meanings(_LEXICON)
+_SITED = {plain(thing) for thing in _LEXICON.sited.split(", ")}
 _OPENERS = {way.split()[0] for way in _MEANINGS if " " in way}
 _LONGEST = max(len(way.split()) for way in _MEANINGS)
 
@@ -91,14 +97,30 @@ def wording(text: str, own: tuple[str, ...] = ()) -> Wording:
     words = [Word(it[0], plain(it[0]), *it.span()) for it in _TOKEN.finditer(text[:READ])]
     terms, hamlets, local = [], {}, False
     for term in _terms(words, own, marks=not text.isascii()):
-        local = local or term.key[0] in "@#"
+        local = local or term.key[0] in "@#" or (term.weight == THING and term.key in _SITED)
         if term.key[0] == "#":
             hamlets[term.key] = text[term.start : term.end]
         if term.weight:
             terms.append(term)
     weights = {term.key: term.weight for term in terms}
-    roads = frozenset(_ROAD.findall(" ".join(word.bare for word in words)))
-    return Wording(text, tuple(terms), weights, sum(weights.values()), hamlets, roads, local)
+    named = _named(text, terms, words)
+    return Wording(text, tuple(terms), weights, sum(weights.values()), hamlets, named, local)
+
+
+def _named(text: str, terms: list[Term], words: list[Word]) -> dict[str, set[str]]:
+    found: dict[str, set[str]] = {}
+    for number in _ROAD.findall(" ".join(word.bare for word in words)):
+        found.setdefault("#", set()).add(number)
+    for noun, name in pairwise(terms):
+        adjacent = text[noun.end : name.start].isspace()
+        if (
+            adjacent
+            and noun.weight in (USUAL, THING)
+            and name.weight == NAME
+            and name.key[0] != "#"
+        ):
+            found.setdefault(noun.key, set()).add(name.key)
+    return found
 
 
 def _terms(words: list[Word], own: tuple[str, ...], *, marks: bool) -> Iterator[Term]:
@@ -149,7 +171,8 @@ def _hamlet(ahead: list[Word], *, capitals: bool) -> Found | None:
 def _name(words: list[Word], *, capitals: bool) -> list[str]:
     name: list[str] = []
     for word in words if capitals else words[:2]:
-        common = not name and _MEANINGS.get(word.said.lower(), ("", USUAL))[1] < USUAL
+        key, weight = _MEANINGS.get(word.said.lower(), ("", USUAL))
+        common = not name and (not weight or key in _COMPLAINTS)
         if not word.bare or (not word.said.istitle() if capitals else common):
             break
         name.append(word.bare)

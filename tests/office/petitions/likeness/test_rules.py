@@ -37,6 +37,7 @@ LOOK_ALIKES = [
     ("Đề nghị nạo vét kênh ở xã Ưu Lộc.", "Đề nghị thu gom rác ở xã Ưu Lộc."),
     ("Thôn ba chưa có nước sạch.", "Thôn 4 chưa có nước sạch."),
     ("Đề nghị làm kè sông Trầm.", "Đề nghị làm cầu qua sông Trầm."),
+    ("Đường Lê Lợi bị ngập khi mưa.", "Đường Trần Phú bị ngập khi mưa."),
     ("Tỉnh lộ 14 đầy ổ gà, đề nghị thảm lại.", "Tỉnh lộ 9 đầy ổ gà, đề nghị thảm lại."),
 ]
 

@@ -1,0 +1,112 @@
+"""A session with questions and promises, one pair of them behind closed doors."""
+
+from datetime import UTC, datetime
+
+from msgspec import to_builtins
+from sqlalchemy import Text
+
+from hub.app.making import new_session
+from hub.meeting.agenda.agenda import StartItem
+from hub.meeting.base import SECOND, Asked
+from hub.meeting.kinds import AttendanceKind, ItemKind
+from hub.meeting.rules.settings import Settings
+from hub.meeting.sitting.attendance import RecordAttendance
+from hub.meeting.sitting.closed import DecidePrivacy
+from hub.meeting.sitting.session import OpenSitting, PlanSession
+from hub.meeting.state.meeting import Item
+from hub.meeting.questioning.office_holders import ListOfficeHolder
+from hub.meeting.questioning.question_groups import ProposeGroup
+from hub.meeting.questioning.questions import AskInWriting
+from hub.meeting.questioning.question_groups import AdoptGroups
+from hub.meeting.speaking.registration import OpenRegistration
+from hub.meeting.questioning.questioning import RegisterQuestion
+from hub.meeting.questioning.question_rounds import CallRound
+from hub.meeting.speaking.floor import GiveFloor
+from hub.meeting.speaking.floor import EndSpeech
+from hub.meeting.questioning.answering import GiveAnswer
+from hub.meeting.questioning.promises import CapturePromise
+from hub.meeting.questioning.question_rounds import FinishRound
+from office.kit.changes import change
+from office.official.document import Official
+from office.outgoing.tables import outgoing
+from office.record.resolutions.records import keep_text, made_row
+from office.record.resolutions.tables import resolutions
+from office.record.resolutions.text.pieces import typed
+from tests.hub.auth.hall import THE_HUB
+from tests.hub.meeting.sentences import ADMIN, CHAIR, CLERK, DELEGATES, SECRETARY, people, plan
+
+# Already 9 December in the hall.
+NOW = int(datetime(2026, 12, 8, 23, 30, tzinfo=UTC).timestamp()) * SECOND
+HERE = DELEGATES[:5]
+RESOLUTION = """Điều 1. Đánh giá
+Tán thành báo cáo.
+Điều 2. Nhiệm vụ
+1. Hoàn thành kè sông Trầm trước mùa lũ."""
+
+
+def hold(engine):
+    def tell(ask):
+        meeting = None
+        for who, told in _script():
+            meeting = ask(Asked(who, NOW), told(meeting) if callable(told) else told)
+
+    return new_session(engine, tell)
+
+
+def _script():
+    item = Item(id="q", title="Chất vấn", kind=ItemKind.QUESTIONING, sitting="B1")
+    few = tuple(one for one in people() if one.id in (*HERE, SECRETARY, CLERK, ADMIN, "I1"))
+    lax = Settings(closed_stops_export=False)
+    yield ADMIN, PlanSession(plan=plan(items=(item,), people=few, settings=lax))
+    yield CLERK, ListOfficeHolder(person="I1", office="Giám đốc", body="Sở Xây dựng")
+    yield CLERK, ProposeGroup(title="Sạt lở", respondents=("I1",), item="q")
+    yield "A5", AskInWriting(to="I1", topic="Thiếu bác sĩ", text="Bao giờ trạm y tế có bác sĩ?")
+    yield CLERK, RecordAttendance(sitting="B1", people=HERE, kind=AttendanceKind.PRESENT)
+    yield CHAIR, OpenSitting(sitting="B1")
+    yield CHAIR, lambda m: AdoptGroups(groups=tuple(m.questioning.groups), decision="Giơ tay")
+    yield CHAIR, StartItem(item="q")
+    yield CHAIR, OpenRegistration()
+    yield from _round("A4", "Kè sông Trầm", "Hoàn thành kè sông Trầm trước mùa lũ")
+    yield CHAIR, DecidePrivacy(sitting="B1", closed=True, reason="Quốc phòng")
+    yield from _round("A3", "Kho đạn", "Di dời kho đạn")
+    yield CHAIR, DecidePrivacy(sitting="B1", closed=False, reason="Xong")
+
+
+def _round(person, topic, promise):
+    def question(meeting):
+        return list(meeting.questioning.questions.values())[-1]
+
+    def speech(meeting):
+        return meeting.rooms["hall"].speech
+
+    yield person, RegisterQuestion(topic=topic)
+    yield CHAIR, lambda m: CallRound(questions=(question(m).id,))
+    yield CHAIR, lambda m: GiveFloor(request=question(m).request)
+    yield CHAIR, lambda m: EndSpeech(speech=speech(m).id)
+    yield CHAIR, lambda m: GiveAnswer(question=question(m).id)
+    yield (
+        SECRETARY,
+        lambda m: CapturePromise(answer=speech(m).request, text=promise, due="2027-06-30"),
+    )
+    yield CHAIR, lambda m: EndSpeech(speech=speech(m).id)
+    yield CHAIR, lambda m: FinishRound(round=list(m.questioning.rounds)[-1])
+
+
+def issue(office, item, **more):
+    """Put an issued resolution into the register, and return its id."""
+    blank = {it.name: "" for it in outgoing.c if isinstance(it.type, Text) and not it.nullable}
+    with change(office, THE_HUB, NOW) as c:
+        paper = c.insert(
+            outgoing,
+            **blank
+            | {"series": "resolution", "state": "issued", "recipients": [], "submitted_at": NOW},
+        )
+        made = made_row(c, 1, item).id
+        c.update(resolutions, made, paper=paper, **more)
+        locked = Official(
+            kind="NGHỊ QUYẾT", title="Chất vấn", council="HĐND", blocks=tuple(typed(RESOLUTION))
+        )
+        keep_text(
+            c.connection, made, basis="v", notation=f"{made}/NQ-HĐND", locked=to_builtins(locked)
+        )
+    return made

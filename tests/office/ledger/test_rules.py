@@ -1,0 +1,45 @@
+"""The line of a thread is solid only as far as something really happened."""
+
+from datetime import date
+from types import SimpleNamespace as Row
+
+import pytest
+
+from office.kit.slice import GivenTask
+from office.ledger.rules import Thread, marks, rank
+
+BEFORE, TODAY, AFTER = date(2027, 1, 1), date(2027, 1, 11), date(2027, 2, 1)
+
+
+def petition(confirmation="", id=1, merged_into=None, result="resolved"):
+    fate = {"state": "evaluated", "result": result, "confirmation": confirmation}
+    return Row(id=id, merged_into=merged_into, **fate)
+
+
+def hall(due=AFTER, owed_by=None):
+    return {"question": Row(owed_by=owed_by), "promises": [Row(due=due)]}
+
+
+def task(**days):
+    return [GivenTask(subject="", title="", path="", **days)]
+
+
+@pytest.mark.parametrize(
+    ("parts", "line", "place"),
+    [
+        ({"petitions": [petition()]}, "now not not not not not", 2),
+        ({"petitions": [petition("done")]}, "done skip skip skip skip done", 3),
+        ({"petitions": [petition("not_done")]}, "done skip skip skip skip bad", 0),
+        ({"petitions": [petition("not_done", result="planned")]}, "done skip skip skip skip bad", 2),
+        ({"petitions": [petition("done"), petition("not_done", 2, 1)]}, "done skip skip skip skip bad", 0),
+        ({"petitions": [petition("done"), petition(id=2)], **hall()}, "done done done skip skip now", 1),
+        ({"petitions": [petition("done")], **hall(BEFORE)}, "done done done skip skip done", 3),
+        (hall(TODAY), "skip done now not not skip", 1),
+        (hall(BEFORE, BEFORE), "skip bad bad not not skip", 1),
+        (hall() | {"tasks": task(due=BEFORE)}, "skip done done skip bad skip", 1),
+        (hall(BEFORE) | {"tasks": task(due=BEFORE, done=TODAY)}, "skip done done skip done skip", 3),
+    ],
+)  # fmt: skip
+def test_marks_and_order(parts, line, place):
+    thread = Thread("", **parts)
+    assert (" ".join(marks(thread, TODAY)), rank(thread)) == (line, place)
