@@ -52,6 +52,8 @@ SLICES = (
     "office.petitions.likeness",
     "office.petitions.triage",
     "office.petitions.answering",
+    "office.petitions.evaluation",
+    "office.petitions.report",
     "office.letters",
     "office.ledger",
     "office.kit.notices",

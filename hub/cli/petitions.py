@@ -14,7 +14,7 @@ if TYPE_CHECKING:
 
     from hub.cli import Subparsers
 
-ACTS = ("import",)  # each has a module `petitions_<act>` with an `add_parser`
+ACTS = ("import", "report")  # each has a module `petitions_<act>` with an `add_parser`
 
 
 def add_parser(subparsers: Subparsers) -> None:

@@ -23,7 +23,7 @@ from office.kit.tables.cells import written
 from office.kit.tables.grid import letter
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
+    from collections.abc import Mapping, Sequence
 
     from docx.document import Document
     from docx.oxml.text.run import CT_R
@@ -61,8 +61,20 @@ class Export:
 
 
 def as_xlsx(export: Export) -> bytes:
+    return as_sheets({"Sheet1": export})
+
+
+def as_sheets(exports: Mapping[str, Export]) -> bytes:
+    """Return one workbook with a sheet of each name."""
     book = Workbook(write_only=True)
-    sheet = book.create_sheet("Sheet1")
+    for name, export in exports.items():
+        _add_sheet(book, name, export)
+    book.save(made := io.BytesIO())
+    return made.getvalue()
+
+
+def _add_sheet(book: Workbook, name: str, export: Export) -> None:
+    sheet = book.create_sheet(name)
     for at, width in enumerate(export.widths()):
         sheet.column_dimensions[letter(at)].width = width
     sheet.freeze_panes, sheet.print_title_rows = "A4", "3:3"
@@ -73,8 +85,6 @@ def as_xlsx(export: Export) -> bytes:
         sheet.append([_cell(sheet, it, heading=True) for it in line])
     for row in export.rows:
         sheet.append([_cell(sheet, it) for it in row])
-    book.save(made := io.BytesIO())
-    return made.getvalue()
 
 
 def _cell(sheet: WriteOnlyWorksheet, value: Value, *, heading: bool = False) -> Cell:

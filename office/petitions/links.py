@@ -15,6 +15,7 @@ if TYPE_CHECKING:
     from sqlalchemy import ColumnElement
 
 NONE = "–"  # in an address, where an empty value means that the filter is not set
+PARTS = {"yes": petitions.c.parent.is_not(None), "no": petitions.c.parent.is_(None)}
 
 
 def list_link(**filters: str | Sequence[str]) -> str:
@@ -22,12 +23,17 @@ def list_link(**filters: str | Sequence[str]) -> str:
 
     An empty value means "none". `timely` takes the keys of `timeliness`.
     """
+    return whole_link(**filters, counted="yes")
+
+
+def whole_link(**filters: str | Sequence[str]) -> str:
+    """Return the same with the merged, split and moved ones. `part` takes the keys of `PARTS`."""
     pairs = {
         f"{name}.{at}": value or NONE
         for name, values in filters.items()
         for at, value in enumerate([values] if isinstance(values, str) else values)
     }
-    return f"{PATH}?{urlencode(pairs | {'counted.0': 'yes'})}"
+    return f"{PATH}?{urlencode(pairs)}"
 
 
 def timeliness(today: date) -> dict[str, ColumnElement[bool]]:

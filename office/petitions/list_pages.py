@@ -39,7 +39,7 @@ def every(ask: Ask) -> Response:
     with ask.site.office.connect() as connection:
         # Jobs first: one that ends meanwhile must not be called done above the old rows.
         jobs = recent_jobs(connection, ask, JOBS)
-        page = ListPage(connection, ask, listing_on(connection, today), visible(ask))
+        page = ListPage(connection, ask, listing_on(connection, today, ask.query), visible(ask))
         done, drafts = done_by(connection, ask, petitions), IMPORTER.waiting(connection, ask)
     page.rows = [listed(row, today) for row in page.rows]
     values = {"jobs": jobs, "list": page, "done": done, "drafts": drafts, "importer": IMPORTER}

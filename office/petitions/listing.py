@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import date
 from typing import TYPE_CHECKING, Any
 from urllib.parse import urlencode
@@ -10,12 +10,14 @@ from urllib.parse import urlencode
 from sqlalchemy import false, or_, select
 
 from office.kit.lists import Exporter, ListColumn, Listing
+from office.kit.written import id_in
 from office.petitions.columns import COLUMNS, RESULTS, SHAPES, STATES
-from office.petitions.links import NONE, timeliness
+from office.petitions.links import NONE, PARTS, timeliness
 from office.petitions.records import COUNTED, PATH
 from office.petitions.rights import READ
 from office.petitions.rules import Source, days_late
 from office.petitions.tables import petitions
+from office.places.reading import gazetteer
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -29,9 +31,23 @@ _FILTERED = ("place", "field", "received", "round", "state", "result", "level", 
 _STANDING = STATES | RESULTS | {LATE: "petitions.timely_overdue"}
 
 
+_PARTS = {it: f"petitions.part_{it}" for it in PARTS}
+_OF_FIGURES = ("commune", "part")  # filters that are shown only where a figure's link sets them
+
+
+@dataclass(frozen=True)
+class CommuneColumn(ListColumn):
+    """Two communes can have had one name, so an address holds their ids."""
+
+    titles: Mapping[str, str] = field(default_factory=dict)
+
+    def show(self, value: Any, language: str) -> str:
+        return self.titles.get(value, str(value))
+
+
 @dataclass(frozen=True, kw_only=True)
 class PetitionListing(Listing):
-    """Two of its filters are no columns, and every filter can ask for an empty cell."""
+    """Some of its filters are no columns, and every filter can ask for an empty cell."""
 
     today: date = date.min
 
@@ -40,12 +56,17 @@ class PetitionListing(Listing):
 
     def condition(self, name: str, values: tuple[str, ...]) -> ColumnElement[bool]:
         counted: dict[str, ColumnElement[bool]] = {"yes": COUNTED, "no": ~COUNTED}
-        made = {"timely": timeliness(self.today), "counted": counted}
+        made = {"timely": timeliness(self.today), "counted": counted, "part": PARTS}
+        if name == "commune":
+            known = petitions.c.commune.in_([id_in(it) for it in values])
+            return known | petitions.c.commune.is_(None) if NONE in values else known
         if name in made:
             return or_(false(), *(made[name][it] for it in values if it in made[name]))
         return super().condition(name, tuple("" if it == NONE else it for it in values))
 
     def options(self, connection: Connection, name: str, visible: ColumnElement[bool]) -> list[str]:
+        if name == "commune":
+            return []
         return [*super().options(connection, name, visible), NONE]
 
 
@@ -61,6 +82,8 @@ LISTING = PetitionListing(
         *(COLUMNS[it] for it in (*_FILTERED, "confirmation")),
         ListColumn("timely", "petitions.timely", _TIMELY),
         ListColumn("counted", "petitions.counted", _COUNTED),
+        CommuneColumn("commune", "petitions.commune_listed"),
+        ListColumn("part", "petitions.part", _PARTS),
     ),
     views={
         "petitions.state_received": "state=received",
@@ -74,12 +97,19 @@ EXPORTER = Exporter(
 )
 
 
-def listing_on(connection: Connection, today: date) -> PetitionListing:
+def listing_on(connection: Connection, today: date, query: Mapping[str, str]) -> PetitionListing:
     """Return the list of one day, with a view of the latest round."""
     rounds = select(petitions.c.round).where(petitions.c.round != "")
     latest = connection.scalar(rounds.order_by(petitions.c.received.desc()).limit(1))
     views = {latest: urlencode({"round": latest, "counted": "yes"})} if latest else {}
-    return replace(LISTING, today=today, named_views=views)
+    picked = LISTING.selection(query).filters
+    shown = [it for it in LISTING.filters if it.name in picked or it.name not in _OF_FIGURES]
+    if "commune" in picked:
+        titles = {str(id): it.title for id, it in gazetteer(connection).by_id.items()}
+        shown = [
+            replace(it, titles=titles) if isinstance(it, CommuneColumn) else it for it in shown
+        ]
+    return replace(LISTING, today=today, named_views=views, filters=tuple(shown))
 
 
 def late_by(row: Mapping[Any, Any], today: date) -> int:

@@ -8,19 +8,54 @@ from sqlalchemy import select
 
 from office.deadlines.counting import Deadlines
 from office.petitions import records
-from office.petitions.rules import State
+from office.petitions.answering.flow import tell_body
+from office.petitions.answering.telling import gist
+from office.petitions.evaluation import voters
+from office.petitions.rules import Result, State
 from office.petitions.tables import answers
 
 if TYPE_CHECKING:
+    from collections.abc import Sequence
     from datetime import date
 
+    from sqlalchemy import Connection, RowMapping
+
     from office.kit.changes import Change
+
+RETURNING = "evaluation.notice_returned"
+
+
+def answers_to(connection: Connection, petition: int) -> Sequence[RowMapping]:
+    """Return the answers that were sent, the latest first. A draft is its body's own."""
+    given = select(answers).filter_by(petition=petition).where(answers.c.state != "draft")
+    return connection.execute(given.order_by(answers.c.id.desc())).mappings().all()
+
+
+def judge(
+    c: Change, petition: int, today: date, *, result: str, result_due: date | None, remark: str
+) -> None:
+    """Give a petition its result and pass the answer on; "resolved" is put to the voters."""
+    records.move(c, petition, State.EVALUATED, result=result, result_due=result_due)
+    _mark_answer(c, petition, "accepted", remark)
+    voters.tell(c, petition, today, asking=result == Result.RESOLVED)
 
 
 def give_back(c: Change, petition: int, reason: str, today: date) -> None:
     """Ask the body for another answer. Until it comes, the petition has no result."""
     again = Deadlines(c.connection).due("petition_again", today).day
     records.move(c, petition, State.RETURNED, due_again=again, result="", result_due=None)
-    given = select(answers.c.id).filter_by(petition=petition).where(answers.c.state != "draft")
-    if answer := c.connection.scalar(given.order_by(answers.c.id.desc()).limit(1)):
-        c.update(answers, answer, state="returned", verdict=reason)
+    _mark_answer(c, petition, "returned", reason)
+    voters.stop_asking(c, petition, today)
+    tell_body(c, records.read(c.connection, petition), RETURNING, reason=gist(reason))
+
+
+def _mark_answer(c: Change, petition: int, state: str, verdict: str) -> None:
+    if given := answers_to(c.connection, petition):
+        c.update(answers, given[0]["id"], state=state, verdict=verdict or given[0]["verdict"])
+    elif verdict:
+        # An imported petition has a result but no answer, and the body must still learn why.
+        row = records.read(c.connection, petition)
+        blank = dict.fromkeys(("notation", "text", "claim", "claim_reason"), "")
+        whose = {"owner": c.by.actor, "unit": row["unit"], "body": row["body"]}
+        said = {"day": row["answered_on"], "state": state, "verdict": verdict}
+        c.insert(answers, petition=petition, **blank, **whose, **said)

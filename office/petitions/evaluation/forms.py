@@ -1,0 +1,64 @@
+"""The evaluator's form, and that of a place."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from office.kit.forms.fields import ChoiceField, DateField, Invalid, LongTextField
+from office.kit.forms.form import Form
+from office.petitions.evaluation.rules import DATED
+from office.petitions.rules import Confirmation, Result
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+    from datetime import date
+
+WORDS = {str(it): f"evaluation.say_{it}" for it in (Confirmation.DONE, Confirmation.NOT_DONE)}
+WAYS = {it: f"evaluation.way_{it}" for it in ("phone", "meeting", "writing")}
+
+
+class Verdict(Form):
+    """A result with its day, or a return with its reason."""
+
+    result = ChoiceField("evaluation.result", {it: f"petitions.result_{it}" for it in Result})
+    result_due = DateField("evaluation.result_due", required=True)
+    remark = LongTextField("evaluation.remark", longest=2000)
+
+    def __init__(
+        self, language: str, sent: Mapping[str, str], today: date, proposed: date | None
+    ) -> None:
+        self.today, self.returns = today, sent.get("act") == "back"
+        self.dated = sent.get("result") in DATED and not self.returns
+        super().__init__(language, sent or None)
+        if not self.dated:
+            self.result_due.process(None, proposed if proposed and proposed > today else None)
+            self.result_due.raw_data = None
+
+    def holds(self, *, denied: bool) -> bool:
+        """Say whether to save. Who calls resolved what the voters deny must say why."""
+        self.result_due.required = self.dated
+        taken = self.accepted()
+        self.result_due.required = True
+        if not (self.returns or self.result.data):
+            self.result.errors = [str(Invalid(self.result, "evaluation.choose"))]
+        overrules = denied and self.result.data == Result.RESOLVED
+        if (self.returns or overrules) and not (self.remark.data or self.remark.errors):
+            key = "evaluation.why_back" if self.returns else "evaluation.why_overruled"
+            self.remark.errors = [str(Invalid(self.remark, key))]
+        return taken and not self.errors
+
+    def validate_result_due(self, field: DateField) -> None:
+        if field.data <= self.today:
+            raise Invalid(field, "evaluation.day_passed")
+
+
+class Word(Form):
+    """Only the office says by which `way` it heard."""
+
+    word = ChoiceField("evaluation.question", WORDS, required=True)
+    way = ChoiceField("evaluation.way", WAYS, default="phone")
+    remark = LongTextField("evaluation.seen", longest=2000)
+
+    def validate_word(self, field: ChoiceField) -> None:
+        if field.data == Confirmation.NOT_DONE and not self.remark.data:
+            raise Invalid(field, "evaluation.what_is_missing")

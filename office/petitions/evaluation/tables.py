@@ -1,0 +1,25 @@
+"""What each place was told of a petition, and what it said. It holds no voter's name."""
+
+from sqlalchemy import Column, Date, ForeignKey, Integer, Table, Text, UniqueConstraint
+
+from db.tables import office
+from office.kit.rights.tables import unit
+from office.petitions.tables import petitions
+
+# A row for each petition of a merged family; those from one place say the same.
+voices = Table(
+    "petition_voice",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("petition", ForeignKey(petitions.c.id), nullable=False),  # the one that was answered
+    Column("origin", ForeignKey(petitions.c.id), nullable=False, index=True),
+    Column("place", Text, nullable=False),
+    Column("commune_unit", ForeignKey(unit.c.id), index=True),  # none for its own answer
+    Column("group_unit", ForeignKey(unit.c.id), index=True),
+    Column("word", Text, nullable=False),  # a `Confirmation`; empty while it is only told
+    Column("day", Date),
+    Column("way", Text, nullable=False),
+    Column("remark", Text, nullable=False),
+    UniqueConstraint("petition", "origin"),
+    sqlite_autoincrement=True,
+)

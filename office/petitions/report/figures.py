@@ -1,0 +1,168 @@
+"""Counts petitions. Every figure keeps the filters of the list that has exactly its rows."""
+
+from __future__ import annotations
+
+from collections import Counter
+from typing import TYPE_CHECKING, Any
+
+from msgspec import Struct, field
+from sqlalchemy import func, select, true
+
+from hub.catalogue import text
+from office.kit.tables.words import plain
+from office.petitions.links import PARTS, timeliness
+from office.petitions.records import COUNTED
+from office.petitions.rules import HAS_ANSWER, WITH_BODY, Confirmation, Level, Result, State
+from office.petitions.tables import petitions
+from office.places.reading import gazetteer
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Sequence
+    from datetime import date
+
+    from sqlalchemy import ColumnElement, Connection
+
+Filters = dict[str, tuple[str, ...]]
+
+DIMENSIONS = ("field", "level", "body", "place", "committee", "round")
+RESULTS = (*Result, "")  # with those that have none, so that a row adds up
+UNSENT = (State.RECEIVED, State.CLASSIFIED)
+# What each figure of the summary counts. None is ever added to another: they overlap.
+_ANSWERED: Filters = {"state": HAS_ANSWER}
+_RESOLVED: Filters = {"result": (Result.RESOLVED,)}
+STANDING: dict[str, Filters] = {
+    "total": {},
+    "answered": _ANSWERED,
+    "on_time": _ANSWERED | {"timely": ("yes",)},
+    "late": _ANSWERED | {"timely": ("no",)},
+    "owed": {"state": WITH_BODY},
+    "overdue": {"timely": ("overdue",)},
+    "unsent": {"state": UNSENT},
+    "resolved": _RESOLVED,
+    "confirmed": _RESOLVED | {"confirmation": (Confirmation.DONE,)},
+    "denied": _RESOLVED | {"confirmation": (Confirmation.NOT_DONE,)},
+}
+# These take in what is not counted: received - merged - split + parts - moved = total.
+INTAKE: dict[str, Filters] = {
+    "received": {"part": ("no",)},
+    "merged": {"state": (State.MERGED,)},
+    "split": {"state": (State.SPLIT,)},
+    "parts": {"part": ("yes",)},
+    "moved": {"state": (State.MOVED,)},
+}
+
+
+class Line(Struct):
+    """A row of a table, with a count for each result."""
+
+    label: str
+    filters: Filters
+    counts: Counter[str] = field(default_factory=Counter)
+
+    @property
+    def total(self) -> int:
+        return sum(self.counts.values())
+
+
+class Figures:
+    """The figures of one round, or with None of all."""
+
+    def __init__(
+        self, connection: Connection, round: str | None, today: date, language: str
+    ) -> None:
+        self.connection, self.today, self.language = connection, today, language
+        self.scope = true() if round is None else petitions.c.round == round
+
+    def summary(self) -> dict[str, int]:
+        standing = {name: COUNTED & self._where(its) for name, its in STANDING.items()}
+        every = standing | {name: self._where(its) for name, its in INTAKE.items()}
+        counts = (func.count().filter(which).label(name) for name, which in every.items())
+        return self.connection.execute(select(*counts).where(self.scope)).one()._asdict()
+
+    def by(self, dimension: str) -> list[Line]:
+        """Return the largest first, and last those of which it is not known."""
+        names = ("commune", "place") if dimension == "place" else (dimension,)
+        named = self._places() if dimension == "place" else self._naming(dimension)
+        columns, lines = petitions.c[(*names, "result")], dict[object, Line]()
+        counted = select(*columns, func.count()).where(COUNTED, self.scope).group_by(*columns)
+        for *values, result, count in self.connection.execute(counted.order_by(*columns)):
+            line = named(*values)
+            lines.setdefault(tuple(line.filters.items()), line).counts[result] += count
+        unknown = self._unknown()
+        return sorted(
+            lines.values(), key=lambda it: (it.label == unknown, -it.total, plain(it.label))
+        )
+
+    def owing(self) -> Sequence[tuple[str, int, int]]:
+        """Return each body that has not answered, how many it owes, and how many are overdue."""
+        late = func.count().filter(timeliness(self.today)["overdue"])
+        owed = self.scope & self._where(STANDING["owed"])
+        counted = select(petitions.c.body, func.count(), late).where(owed)
+        found = self.connection.execute(counted.group_by(petitions.c.body))
+        named = [(body or self._unknown(), count, overdue) for body, count, overdue in found]
+        return sorted(named, key=lambda it: (-it[2], -it[1], plain(it[0])))
+
+    def _where(self, filters: Filters) -> ColumnElement[bool]:
+        apart = {"timely": timeliness(self.today), "part": PARTS}
+        found: ColumnElement[bool] = true()
+        for name, values in filters.items():
+            found &= apart[name][values[0]] if name in apart else petitions.c[name].in_(values)
+        return found
+
+    def _unknown(self) -> str:
+        return text(self.language, "report.unknown")
+
+    def _naming(self, dimension: str) -> Callable[..., Line]:
+        def named(value: str) -> Line:
+            worded = dimension == "level" and value in tuple(Level)
+            label = text(self.language, f"petitions.level_{value}") if worded else value
+            return Line(label or self._unknown(), {dimension: (value,)})
+
+        return named
+
+    def _places(self) -> Callable[..., Line]:
+        """A commune of today takes in its forerunners. A place nobody knows keeps its name."""
+        known, members = gazetteer(self.connection), dict[int, list[str]]()
+        for one in known.by_id.values():
+            members.setdefault(known.on(one, self.today).id, []).append(str(one.id))
+
+        def named(commune: int | None, place: str) -> Line:
+            if commune is None:
+                return Line(place or self._unknown(), {"commune": ("",), "place": (place,)})
+            now = known.on(known.by_id[commune], self.today)
+            return Line(now.title[0].upper() + now.title[1:], {"commune": tuple(members[now.id])})
+
+        return named
+
+
+def sum_of(lines: Sequence[Line], language: str) -> Line:
+    return Line(text(language, "report.sum"), {}, sum((it.counts for it in lines), Counter()))
+
+
+def result_label(language: str, result: str) -> str:
+    return text(language, f"petitions.result_{result}" if result else "report.no_result")
+
+
+def rounds(connection: Connection) -> list[str]:
+    """Return the rounds, the latest first, and last the petitions that have none."""
+    name = petitions.c.round
+    latest = (
+        select(name)
+        .group_by(name)
+        .order_by(name == "", func.max(petitions.c.received).desc(), name)
+    )
+    return list(connection.scalars(latest))
+
+
+def totals(figures: Figures) -> dict[str, Any]:
+    """Return the total, and how it is shared out in five ways, by label."""
+    shared: dict[str, Counter[str]] = {}
+    for dimension in ("field", "level", "committee", "body"):
+        lines, shared[f"by_{dimension}"] = figures.by(dimension), Counter()
+        for line in lines:
+            shared[f"by_{dimension}"][line.label] += line.total
+    whole = sum_of(lines, figures.language)
+    results = {
+        result_label(figures.language, it): whole.counts[it] for it in RESULTS if whole.counts[it]
+    }
+    return {"total": whole.total, **shared, "by_result": results}

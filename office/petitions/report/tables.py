@@ -1,0 +1,16 @@
+"""The wording of each round's report, where the office has changed it. No figure is stored."""
+
+from sqlalchemy import Column, Integer, Table, Text
+
+from db.tables import office
+
+PASSAGES = ("opening", "assessment", "proposals", "recipients")
+
+wordings = Table(
+    "petition_report",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("round", Text, nullable=False, unique=True),
+    *(Column(name, Text, nullable=False) for name in PASSAGES),
+    sqlite_autoincrement=True,
+)

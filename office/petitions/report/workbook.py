@@ -1,0 +1,36 @@
+"""Every table of the report as a sheet of one workbook."""
+
+from __future__ import annotations
+
+from functools import partial
+from typing import TYPE_CHECKING, Any
+
+from hub.catalogue import text
+from office.petitions.report.figures import DIMENSIONS, RESULTS, result_label, sum_of
+
+if TYPE_CHECKING:
+    from office.petitions.report.figures import Figures
+
+Sheets = dict[str, tuple[list[str], list[list[Any]]]]
+
+
+def sheets_of(figures: Figures) -> Sheets:
+    """Return headings and rows by the name of their sheet."""
+    say = partial(text, figures.language)
+    counts = [say("report.total"), *(result_label(figures.language, it) for it in RESULTS)]
+    summary = [[say(f"report.count_{name}"), count] for name, count in figures.summary().items()]
+    sheets: Sheets = {
+        say("report.summary"): ([say("report.figure"), say("report.number")], summary)
+    }
+    for dimension in DIMENSIONS:
+        lines = figures.by(dimension)
+        lines.append(sum_of(lines, figures.language))
+        rows = [[it.label, it.total, *(it.counts[result] for result in RESULTS)] for it in lines]
+        sheets[say(f"report.by_{dimension}")] = [say(f"report.head_{dimension}"), *counts], rows
+    return sheets
+
+
+def as_workbook(title: str, note: str, sheets: Sheets) -> bytes:
+    from office.kit.export import Export, as_sheets
+
+    return as_sheets({name: Export(title, note, *its) for name, its in sheets.items()})
