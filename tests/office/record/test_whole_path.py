@@ -119,7 +119,9 @@ def test_the_real_session_ends_in_a_signed_archive(office: Secretariat, tmp_path
     [head], minutes = heads(data), archive / "minutes/bien-ban.pdf"
     assert head in "".join(read_pdf(minutes.read_bytes()).split())
     assert "fits the minutes" in done(verified(archive, "--head", head))
-    [resolution] = archive.glob("resolutions/*.pdf")
+    adopted = sorted(archive.glob("resolutions/*.pdf"))
+    [resolution] = (one for one in adopted if "CHƯA BAN HÀNH" not in read_pdf(one.read_bytes()))
+    assert len(adopted) == 19
     others_accept(minutes, authority, 5)
     others_accept(resolution, authority, 4)
     tampering_is_named(archive, authority)
