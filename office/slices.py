@@ -51,6 +51,7 @@ SLICES = (
     "office.petitions",
     "office.petitions.likeness",
     "office.petitions.triage",
+    "office.petitions.sending",
     "office.petitions.answering",
     "office.petitions.evaluation",
     "office.petitions.report",

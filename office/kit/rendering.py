@@ -45,7 +45,7 @@ def show(ask: Ask, template: str, status: int = 200, **values: object) -> Respon
         percent=percent,
         office_file=versioned,
         now=ask.now,
-        shell=shell_of(ask),
+        shell=shell_of(ask) if ask.here.session else None,  # a link by e-mail needs no account
     )
     return dressed(ask.site, ask.here, HTMLResponse(html, status))
 

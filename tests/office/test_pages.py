@@ -45,7 +45,7 @@ def test_each_of_a_session_reaches_their_pages_and_no_other(office: Secretariat)
     asks = [("GET", page.path) for page in pages() if page.get]
     asks += [("POST", page.path) for page in pages() if page.post]
     for person, roles in ROLES.items():
-        visitor, wanted = office.visitor(person), access.reached_by(*roles)
+        visitor, wanted = office.visitor(person), access.reached_by(*roles, "anybody")
         for method, path in asks:
             answer = visitor.browser.request(method, filled(path))
             let_in = (200, 303, 400) if method == "GET" else (400,)  # the form has no token

@@ -1,0 +1,123 @@
+"""A letter as an official paper: the office's wording above, the petitions in a table below."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from functools import partial
+from typing import TYPE_CHECKING
+
+from msgspec import Struct
+from sqlalchemy import select
+
+from hub.catalogue import LANGUAGES, text
+from hub.clock import hall_time
+from hub.meeting.base import HALL
+from hub.meeting.people import Role
+from office.deadlines.counting import Deadlines
+from office.deadlines.rules import rule_on
+from office.kit.tables.cells import written
+from office.kit.tables.words import plain
+from office.official.document import Annex, Official, Paragraph, Signer, Style, Table
+from office.official.files import place_of
+from office.outgoing.tables import outgoing
+from office.petitions.rules import Level, deadline_code
+from office.petitions.sending.batches import Kind
+from office.petitions.sending.wording import filled, wording_of
+from office.petitions.tables import petitions
+from office.registers.books import paper_mark
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+
+    from sqlalchemy import Connection, RowMapping
+
+    from hub.web.asking import Ask
+
+say = partial(text, LANGUAGES[0])  # it is sent in Vietnamese, whoever makes it
+
+
+class Sender(Struct, frozen=True):
+    """What a letter needs of the session at hand, which a job cannot read by itself."""
+
+    council: str
+    mark: str
+    name: str
+    person: str  # none: the letter can be signed in ink only
+
+
+def sender_of(ask: Ask, connection: Connection) -> Sender:
+    """The signer is whom the office has named, or else the chair."""
+    meeting, named = ask.site.at_hand(), wording_of(connection)["signer"]
+    leaders = [one for one in meeting.people.values() if Role.PRESIDIUM in one.roles]
+    chair = meeting.people.get(meeting.rooms[HALL].presiding or "") if meeting.rooms else None
+    leaders = [chair, *leaders] if chair else leaders
+    signer = next((one for one in leaders if not named or plain(one.name) == plain(named)), None)
+    name, person = (signer.name, signer.id) if signer else (named, "")
+    return Sender(ask.site.council(), paper_mark(ask), name, person)
+
+
+def addressee_of(connection: Connection, row: RowMapping) -> str:
+    """A central body is written to through the National Assembly delegation."""
+    central = row["level"] == Level.CENTRAL
+    return str(wording_of(connection)["delegation"] if central else row["body"])
+
+
+def official_of(
+    connection: Connection, kind: Kind, rows: Sequence[RowMapping], sender: Sender, now: int
+) -> Official:
+    words, first = wording_of(connection), rows[0]
+    central, to = first["level"] == Level.CENTRAL, addressee_of(connection, first)
+    template = words["central" if central and kind is Kind.TRANSFER else kind]
+    body = filled(template, _values(connection, rows, words["delegation"], sender, now))
+    greeting = Paragraph(say("sending.dear", body=to), Style.CENTRED)
+    helpers = dict.fromkeys(one["helping"] for one in rows if kind is Kind.TRANSFER)
+    return Official(
+        kind=say("sending.paper_kind") if kind is Kind.TRANSFER else "",
+        title=say(f"sending.paper_{kind}", body=first["body"]),
+        council=sender.council,
+        place=place_of(sender.council),
+        blocks=(greeting, *map(Paragraph, filter(None, body.splitlines()))),
+        annexes=(Annex(say("sending.paper_annex"), (_table(connection, kind, rows),)),),
+        signers=(Signer("chair", words["capacity"], sender.name, sender.person),),
+        recipients=tuple(filter(None, (to, *helpers, *words["recipients"].splitlines()))),
+        mark=sender.mark,
+        made_at=now,
+    )
+
+
+def _values(
+    connection: Connection, rows: Sequence[RowMapping], delegation: str, sender: Sender, now: int
+) -> dict[str, str]:
+    code, today = deadline_code(rows[0]["level"]), hall_time(now).date()
+    rule = rule_on(Deadlines(connection).rules, code, today)
+    rounds = dict.fromkeys(it[:1].lower() + it[1:] for one in rows if (it := one["round"]))
+    return {
+        "body": rows[0]["body"],
+        "delegation": delegation,
+        "council": sender.council or say("sending.the_council"),
+        "count": f"{len(rows):02}",
+        "limit": say("sending.working_days" if rule.working else "sending.days", count=rule.days),
+        "round": ", ".join(rounds) or say("sending.no_round"),
+    }
+
+
+def _table(connection: Connection, kind: Kind, rows: Sequence[RowMapping]) -> Table:
+    places = defaultdict(list, {one["id"]: [one["place"]] for one in rows})
+    merged = select(petitions).where(petitions.c.merged_into.in_(places)).order_by(petitions.c.id)
+    for one in connection.execute(merged):
+        places[one.merged_into].append(one.place)
+    papers = select(outgoing).where(outgoing.c.id.in_({one["transfer"] for one in rows} - {None}))
+    numbers = {one.id: one.notation for one in connection.execute(papers)}
+
+    def cells(place: int, row: RowMapping) -> tuple[str, ...]:
+        owed = (numbers.get(row["transfer"]), written(row["due_again"] or row["due"]))
+        last = "; ".join(filter(None, owed)) if kind is Kind.URGING else row["helping"]
+        where = ", ".join(filter(None, dict.fromkeys(places[row["id"]])))
+        return str(place), row["code"], row["text"], where, last
+
+    heads = ("place", "code", "text", "where", "owed" if kind is Kind.URGING else "helping")
+    return Table(
+        tuple(say(f"sending.head_{name}") for name in heads),
+        tuple(cells(place, row) for place, row in enumerate(rows, 1)),
+        (7, 14, 44, 18, 17),
+    )
