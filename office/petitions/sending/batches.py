@@ -20,12 +20,13 @@ from office.petitions.tables import petitions
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-    from sqlalchemy import ColumnElement, Connection, Row, RowMapping
+    from sqlalchemy import ColumnElement, Connection, Row, RowMapping, Select
 
 PATH = "/office/petitions/sending"
 MOST = 300  # in one letter; the rest wait for the next
 P = petitions.c
 CENTRAL = P.level == Level.CENTRAL
+BODILESS = (P.state == State.CLASSIFIED) & (P.body == "")  # as some come from a file
 ON_ITS_WAY = outgoing.c.state.in_(UNISSUED)
 
 
@@ -52,7 +53,7 @@ class Batch(Struct, frozen=True):
 
 def waiting(kind: Kind, today: date) -> ColumnElement[bool]:
     """Say of a petition that it needs such a letter, and that none is on its way."""
-    held = select(lines.c.petition).join(transfers).join(outgoing)
+    held = select(lines.c.petition).select_from(lines.join(transfers).join(outgoing))
     held = held.where(ON_ITS_WAY, transfers.c.kind == kind)
     needs = P.state == State.CLASSIFIED if kind is Kind.TRANSFER else overdue(today)
     return needs & P.id.not_in(held) & (P.body != "")
@@ -87,7 +88,7 @@ def mark(row: Mapping[Any, Any]) -> str:
 
 
 def named_in(connection: Connection, letter: int) -> list[RowMapping]:
-    named = select(petitions, lines.c.mark).join(lines).where(lines.c.transfer == letter)
+    named = select(petitions, lines.c.mark).join_from(petitions, lines).where(lines.c.transfer == letter)
     return list(connection.execute(named.order_by(P.number)).mappings())
 
 
@@ -97,10 +98,10 @@ def is_outdated(kind: str, row: Mapping[Any, Any]) -> bool:
     return row["state"] not in states or mark(row) != row["mark"]
 
 
-def letters() -> Any:
+def letters() -> Select[Any]:
     count = select(func.count()).where(lines.c.transfer == transfers.c.id).scalar_subquery()
     facts = outgoing.c["state", "notation", "day", "reason", "pdf", "docx", "signer"]
-    return select(transfers, *facts, count.label("named")).join(outgoing)
+    return select(transfers, *facts, count.label("named")).join_from(transfers, outgoing)
 
 
 def letter_of(connection: Connection, paper: int) -> Row[Any] | None:

@@ -24,6 +24,7 @@ from office.kit.today import Todo
 from office.kit.written import id_in
 from office.petitions.answering.reminding import choose_days, chosen_days
 from office.petitions.answering.telling import people_of
+from office.petitions.links import list_link
 from office.petitions.rights import KEEP
 from office.petitions.sending import batches, flow
 from office.petitions.sending.batches import ON_ITS_WAY, PATH, Kind
@@ -58,11 +59,13 @@ def every(ask: Ask) -> Response:
         signing = connection.execute(letters.where(ON_ITS_WAY)).all()
         values = {
             "reach": _reach(connection, waiting, ask.now),
+            "bodiless": connection.scalar(select(func.count()).where(batches.BODILESS)),
             "past": connection.execute(past).all(),
             "outdated": {one.id for one in signing if _is_outdated(connection, one.id, one.kind)},
         }
     running = describe(ask, job) if job and job.state != JobState.DONE else None
     lists = {"waiting": waiting, "late": late, "signing": signing, "running": running}
+    values["bodiless_path"] = list_link(state="classified", body="")
     return show(ask, "sending/every.html", page=page, size=PAGE, **lists, **values)
 
 

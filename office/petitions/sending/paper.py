@@ -48,9 +48,9 @@ class Sender(Struct, frozen=True):
 def sender_of(ask: Ask, connection: Connection) -> Sender:
     """The signer is whom the office has named, or else the chair."""
     meeting, named = ask.site.at_hand(), wording_of(connection)["signer"]
-    leaders = [one for one in meeting.people.values() if Role.PRESIDIUM in one.roles]
-    chair = meeting.people.get(meeting.rooms[HALL].presiding or "") if meeting.rooms else None
-    leaders = [chair, *leaders] if chair else leaders
+    chair = meeting.rooms[HALL].presiding if HALL in meeting.rooms else None
+    leaders = [it for it in meeting.people.values() if it.id == chair or Role.PRESIDIUM in it.roles]
+    leaders.sort(key=lambda one: one.id != chair)
     signer = next((one for one in leaders if not named or plain(one.name) == plain(named)), None)
     name, person = (signer.name, signer.id) if signer else (named, "")
     return Sender(ask.site.council(), paper_mark(ask), name, person)

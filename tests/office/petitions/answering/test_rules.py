@@ -1,0 +1,25 @@
+"""Who may still answer, and which reminder has come."""
+
+from datetime import date
+
+import pytest
+
+from office.petitions.answering.rules import days_in, step_due, takes_answer
+
+
+def test_a_body_answers_what_it_owes_or_has_not_finished() -> None:
+    assert takes_answer("returned", "") and takes_answer("evaluated", "planned")
+    assert not takes_answer("answered", "planned") and not takes_answer("evaluated", "resolved")
+
+
+@pytest.mark.parametrize(
+    ("typed", "days"), [("5, 1;1", [1, 5]), ("", []), ("-1", None), ("366", None), ("٣", None)]
+)
+def test_days_are_read_as_typed(typed: str, days: list[int] | None) -> None:
+    assert days_in(typed) == days
+
+
+@pytest.mark.parametrize(("today", "step"), [(14, None), (15, -5), (18, -5), (30, 7)])
+def test_only_the_latest_step_since_the_letter_counts(today: int, step: int | None) -> None:
+    told, due = date(2026, 3, 10), date(2026, 3, 20)
+    assert step_due([-10, -5, 1, 7], due, told, date(2026, 3, today)) == step

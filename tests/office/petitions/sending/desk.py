@@ -1,0 +1,74 @@
+"""A new installation with a clerk, a department that has an account, and classified petitions."""
+
+from datetime import date, timedelta
+
+from sqlalchemy import select
+
+from hub.auth.doors import Door
+from hub.clock import hall_time, machine_time
+from office.kit.changes import change
+from office.kit.derived_columns import keys_of
+from office.kit.rights.tables import post, unit
+from office.outgoing import flow
+from office.outgoing.series import next_number
+from office.outgoing.tables import outgoing
+from office.petitions import records
+from office.petitions.sending.batches import PATH, Kind
+from office.petitions.sending.flow import note_letter
+from tests.hub.auth.hall import SON, THE_HUB
+from tests.office.backoffice import BackOffice
+
+HEALTH, ROADS = "Sở Y tế", "Sở Xây dựng"
+
+
+class Desk:
+    def __init__(self, house: BackOffice) -> None:
+        house.now = machine_time()  # the jobs go by this clock
+        self.house, self.clerk, self.today = house, house.clerk, hall_time(house.now).date()
+        with self.change() as c:
+            row = {"kind": "department", "name": HEALTH, "first_day": None}
+            self.health = c.insert(unit, **row, **keys_of(unit, row))
+            held = {"rank": "member", "title": "", "first_day": date(2020, 1, 1)}
+            c.insert(post, unit=self.health, person=SON, **held)
+
+    def change(self):
+        return change(self.house.office, THE_HUB, self.house.now)
+
+    def official(self):
+        return self.house.signed_in(SON, Door.DESK)
+
+    def add(self, text: str, body: str = HEALTH, **more) -> int:
+        whose = {"body": body, "unit": self.health if body == HEALTH else None}
+        values = {"state": "classified", "level": "province", "place": "xã Ưu Lộc"} | whose | more
+        with self.change() as c:
+            received = self.today - timedelta(days=9)
+            return records.add(c, text=text, received=received, source="counter", **values)
+
+    def amend(self, petition: int, **values) -> None:
+        with self.change() as c:
+            records.amend(c, petition, **values)
+
+    def read(self, petition: int, *columns: str) -> tuple:
+        with self.house.office.connect() as connection:
+            row = records.read(connection, petition)
+        return tuple(row[name] for name in columns)
+
+    def submit(self, petition: int, kind: str = "transfer", **fields) -> int:
+        self.clerk.open(path := f"{PATH}/new/{kind}/{petition}")
+        return int(self.clerk.follow(self.clerk.fill_in(path, **fields)).rpartition("/")[2])
+
+    def issue(self, paper: int) -> None:
+        """Number and issue a submitted letter; its own PDF stands for the scan."""
+        with self.change() as c:
+            row = c.connection.execute(select(outgoing).filter_by(id=paper)).one()
+            flow.number_on_paper(c, paper, next_number(c.connection, row.series, self.today))
+            flow.issue_scan(c, paper, row.pdf)
+
+    def send(self, *petitions: int) -> int:
+        """Send by a letter that has no file, which saves typesetting one."""
+        with self.change() as c:
+            paper = flow.enter(c, {"series": "transfer", "title": "kiến nghị"}, "thuky")
+            rows = [records.read(c.connection, one) for one in petitions]
+            note_letter(c, paper, Kind.TRANSFER, rows)
+            flow.issue(c, paper, next_number(c.connection, "transfer", self.today), None)
+        return paper

@@ -1,0 +1,113 @@
+"""From "classified" to "sent" without a certificate, and back when a letter falls."""
+
+import io
+from datetime import timedelta
+
+import docx
+import pytest
+
+from hub.meeting.base import Refused
+from office.deadlines.counting import Deadlines
+from office.kit.notices.tables import notice
+from office.outgoing.tables import outgoing
+from office.petitions.answering.tables import links
+from office.petitions.sending.batches import PATH
+from office.petitions.sending.demo import add_demo_letters
+from tests.hub.auth.hall import SON
+from tests.hub.web.guests import where
+from tests.office.forms import filled
+from tests.office.kit.files.sending import patch, post
+from tests.office.petitions.sending.desk import ROADS
+
+WORDING = f"{PATH}/wording"
+
+
+def words_of(desk, paper: int) -> str:
+    document = docx.Document(io.BytesIO(desk.clerk.open(f"{PATH}/{paper}/file/docx").content))
+    return " ".join(document.element.body.xpath(".//w:t/text()"))
+
+
+def test_a_clerk_sends_by_a_letter_signed_in_ink(desk) -> None:
+    clerk, house = desk.clerk, desk.house
+    first, left = desk.add("Thiếu <b>bác sĩ</b>."), desk.add("Hết thuốc.")
+    desk.add("Cũng thiếu bác sĩ.", state="merged", merged_into=first, place="xã Khe Sến")
+    clerk.open(WORDING)
+    assert clerk.fill_in(WORDING, transfer="Gửi [ai đó]", before="năm").status_code == 400
+    assert "[ai đó]" in clerk.text() and "từ 0 đến 365" in clerk.text()
+    clerk.follow(clerk.fill_in(WORDING, transfer="Gửi [co quan] trong [Thời hạn].", before="3"))
+    assert "2 kiến nghị" in clerk.text() and "Có tài khoản" in clerk.text()
+
+    clerk.open(new := f"{PATH}/new/transfer/{first}")
+    assert clerk.fill_in(new, row=None).status_code == 400
+    form, ticks = clerk.page, filled(clerk.page, new)["row"]
+    paper = desk.submit(first, row=ticks[:1])
+    assert "Gửi Sở Y tế trong 30 ngày." in (said := words_of(desk, paper))
+    assert "Thiếu <b>bác sĩ</b>." in said and "xã Ưu Lộc, xã Khe Sến" in said
+    assert "Hết thuốc" not in said
+    clerk.page = form
+    assert clerk.fill_in(new, row=ticks[:1]).status_code == 400  # sent twice
+    assert desk.read(first, "state") == ("classified",)
+
+    clerk.open(entry := f"/office/outgoing/{paper}")
+    clerk.fill_in(f"{entry}/do/number")
+    scan = clerk.open(f"{PATH}/{paper}/file/pdf").content
+    upload = post(clerk, f"{entry}/files", name="quet.pdf", size=len(scan), modified="1")
+    patch(clerk, upload.headers["location"], 0, scan)
+    house.work()
+    clerk.open(entry)
+    clerk.follow(clerk.fill_in(f"{entry}/do/scan"))
+    with house.office.connect() as connection:
+        due = Deadlines(connection).due("petition_local", desk.today).day
+    assert desk.read(first, "state", "transfer", "sent_on", "due") == ("sent", paper, desk.today, due)
+    assert desk.read(left, "state") == ("classified",)
+    assert (SON, "answering.notice_transfer") in house.rows(notice, "person", "key")
+    assert desk.official().open(f"/office/answers/{first}/letter").content == scan
+
+    clerk.open(f"{entry}/annul")
+    clerk.fill_in(f"{entry}/annul", reason="Ghi nhầm số")
+    assert desk.read(first, "state", "transfer", "due") == ("classified", None, None)
+    assert house.rows(notice, "key")[-1] == ("answering.notice_annulled",)
+
+
+def test_a_letter_whose_petition_has_changed_is_not_issued(desk) -> None:
+    clerk, first = desk.clerk, desk.add("Sửa cầu.", ROADS)
+    paper = desk.submit(first, address="vt@sxd.example")
+    assert where(clerk.open(f"{PATH}/new/transfer/{first}")) == PATH  # it has its letter
+    same = {"text": "Sửa cầu.", "body": ROADS, "state": "classified"}
+    for changed in ({"text": "Sửa đường."}, {"body": "Sở Nội vụ"}, {"state": "split"}):
+        desk.amend(first, **same | changed)
+        with pytest.raises(Refused, match="outdated"):
+            desk.issue(paper)
+    desk.amend(first, **same | {"text": "Sửa đường."})
+    clerk.open(PATH)
+    assert "Kiến nghị đã thay đổi" in clerk.text()
+    clerk.open(f"{PATH}/{paper}")
+    assert "KN-0001 đã được sửa" in clerk.text()
+    clerk.follow(clerk.fill_in(f"{PATH}/{paper}?withdraw"))
+    assert "vt@sxd.example" in clerk.text()
+
+    desk.add("Hạ tuổi hưu.", "Bộ Nội vụ", level="central")
+    desk.add("Không rõ của ai.", "")
+    clerk.open(PATH)
+    assert "1 kiến nghị đã phân loại nhưng chưa ghi cơ quan" in clerk.text()
+    clerk.follow(clerk.fill_in(PATH))
+    desk.house.work()
+    assert desk.house.rows(outgoing, "state") == [("returned",), ("signing",), ("signing",)]
+    said = words_of(desk, paper + 2)
+    assert "Kính gửi: Đoàn đại biểu Quốc hội tỉnh" in said and "60 ngày" in said
+    desk.issue(paper + 1)
+    assert desk.house.rows(links, "paper", "address") == [(paper + 1, "vt@sxd.example")]
+
+
+def test_an_overdue_body_is_urged_in_writing(desk) -> None:
+    past = desk.today - timedelta(days=3)
+    late = desk.add("Hết thuốc.", state="sent", sent_on=past, due=past)
+    desk.add("Chưa đến hạn.", state="sent", sent_on=past, due=desk.today)
+    add_demo_letters(desk.house.site)
+    paper = desk.submit(late, "urging")
+    assert "01/PC-HĐND" in (said := words_of(desk, paper)) and "Chưa đến hạn" not in said
+    desk.issue(paper)
+    assert desk.read(late, "state", "due") == ("sent", past)
+    assert desk.house.rows(notice, "person", "key") == [(SON, "answering.notice_urging")]
+    for wrong in ("new/other/1", "99", f"{paper}/file/exe"):
+        assert desk.clerk.open(f"{PATH}/{wrong}").status_code == 400
