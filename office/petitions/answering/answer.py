@@ -45,7 +45,9 @@ def _form(who: Answerer, stored: RowMapping | None) -> AnswerForm:
     return kind(who.ask.here.language, who.ask.form or None, stored and {**stored, **undated})
 
 
-def _shown(who: Answerer, form: AnswerForm | None = None, refusal: Refused | None = None) -> Response:
+def _shown(
+    who: Answerer, form: AnswerForm | None = None, refusal: Refused | None = None
+) -> Response:
     today = hall_time(who.ask.now).date()
     with who.ask.site.office.connect() as connection:
         row = who.petition(connection)
@@ -116,7 +118,9 @@ def _answerable(c: Change, who: Answerer) -> RowMapping:
     return row
 
 
-def _draft(c: Change, who: Answerer, uploads: list[tuple[str, str]]) -> tuple[AnswerForm | None, int]:
+def _draft(
+    c: Change, who: Answerer, uploads: list[tuple[str, str]]
+) -> tuple[AnswerForm | None, int]:
     """Return the form if it must be shown again. Its files are kept in any case."""
     row, typed = _answerable(c, who), who.ask.form
     draft = flow.open_draft(c, row)
@@ -125,7 +129,9 @@ def _draft(c: Change, who: Answerer, uploads: list[tuple[str, str]]) -> tuple[An
         attach(c, answers.name, draft, digest, name)
     form = _form(who, flow.at_hand(flow.answers_to(c.connection, row), row))
     proofs, today = len(evidence.evidence_of(c.connection, [draft])), hall_time(c.now).date()
-    if not form.accepted() or (typed.get("act") == "send" and not form.complete(row, proofs, today)):
+    if not form.accepted() or (
+        typed.get("act") == "send" and not form.complete(row, proofs, today)
+    ):
         return form, draft
     c.update(answers, draft, **({"day": None} | form.data))
     return None, draft

@@ -58,11 +58,11 @@ def every(ask: Ask) -> Response:
         rows = connection.execute(found.order_by(order, P.id).limit(PAGE).offset(start)).all()
         ids = [one.id for one in rows]
         merged = select(P.merged_into, func.count()).where(P.merged_into.in_(ids))
-        also = dict(connection.execute(merged.group_by(P.merged_into)).all())  # type: ignore[arg-type]
+        also = {one[0]: one[1] for one in connection.execute(merged.group_by(P.merged_into))}
         values = {"latest": _latest(connection, rows), "also": also}
     values |= {"late": {one.id: days_late(one.state, one.next_day, today) for one in rows}}
     paging = {"view": view, "counts": counts, "start": start, "size": PAGE}
-    return who.show("list.html", rows=rows, today=today, gist=gist, **paging, **values)
+    return who.show("list.html", 200, rows=rows, today=today, gist=gist, **paging, **values)
 
 
 def _latest(connection: Connection, rows: Sequence[Row[Any]], skip: str = "") -> dict[int, Any]:

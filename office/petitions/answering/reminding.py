@@ -33,7 +33,7 @@ USUAL = {"before": "5, 1", "after": "1, 7"}
 
 def chosen_days(connection: Connection) -> dict[str, str]:
     row = connection.execute(select(*schedule.c[*USUAL])).mappings().first()
-    return dict(row or USUAL)  # type: ignore[arg-type]
+    return dict(row or USUAL)
 
 
 def choose_days(c: Change, before: str, after: str) -> None:

@@ -48,7 +48,7 @@ class Answerer(Struct, frozen=True, kw_only=True):
             return row
         raise Refused("doors.no_page")
 
-    def show(self, template: str, status: int = 200, **values: object) -> Response:
+    def show(self, template: str, status: int, **values: object) -> Response:
         layout = "answering/outside.html" if self.link else "office/base.html"
         return show(self.ask, f"answering/{template}", status, who=self, layout=layout, **values)
 

@@ -88,7 +88,11 @@ def mark(row: Mapping[Any, Any]) -> str:
 
 
 def named_in(connection: Connection, letter: int) -> list[RowMapping]:
-    named = select(petitions, lines.c.mark).join_from(petitions, lines).where(lines.c.transfer == letter)
+    named = (
+        select(petitions, lines.c.mark)
+        .join_from(petitions, lines)
+        .where(lines.c.transfer == letter)
+    )
     return list(connection.execute(named.order_by(P.number)).mappings())
 
 

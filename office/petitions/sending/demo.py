@@ -10,11 +10,10 @@ from sqlalchemy import select
 from office.kit.changes import change
 from office.outgoing import flow
 from office.petitions import records
-from office.petitions.rules import Level, State
-from office.petitions.sending.batches import Kind, mark
+from office.petitions.rules import State
+from office.petitions.sending.batches import Kind
 from office.petitions.sending.flow import SERIES, note_letter, remember_address
-from office.petitions.sending.paper import addressee_of, say
-from office.petitions.sending.tables import lines, transfers
+from office.petitions.sending.paper import say
 from office.petitions.tables import petitions
 from office.registers.demo import CLERK
 

@@ -74,7 +74,10 @@ def hand_in(c: Change, letter: Typeset) -> int:
 
 def note_letter(c: Change, paper: int, kind: Kind, rows: Sequence[RowMapping]) -> None:
     first = rows[0]
-    to = {"addressee": addressee_of(c.connection, first), "central": first["level"] == Level.CENTRAL}
+    to = {
+        "addressee": addressee_of(c.connection, first),
+        "central": first["level"] == Level.CENTRAL,
+    }
     c.insert(transfers, id=paper, kind=kind, body=first["body"], unit=first["unit"], **to)
     for row in rows:
         c.insert(lines, transfer=paper, petition=row["id"], mark=batches.mark(row))

@@ -104,7 +104,9 @@ def _mail(ask: Ask) -> Response:
         letter, address = _issued(c, ask), form.data["address"]
         flow.remember_address(c, letter.addressee, address)
         link = linking.grant(c, letter.id, letter.body, address)
-        mailing.post(c.connection, link, "answering.notice_link", {"number": letter.notation}, c.now)
+        mailing.post(
+            c.connection, link, "answering.notice_link", {"number": letter.notation}, c.now
+        )
         return True
 
     if not form.accepted():

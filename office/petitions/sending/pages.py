@@ -57,7 +57,7 @@ def every(ask: Ask) -> Response:
         job = connection.execute(own.order_by(jobs.c.id.desc()).limit(1)).first()
         waiting, late = (batches.batches(connection, kind, today) for kind in Kind)
         signing = connection.execute(letters.where(ON_ITS_WAY)).all()
-        values = {
+        values: dict[str, object] = {
             "reach": _reach(connection, waiting, ask.now),
             "bodiless": connection.scalar(select(func.count()).where(batches.BODILESS)),
             "past": connection.execute(past).all(),
@@ -66,7 +66,7 @@ def every(ask: Ask) -> Response:
     running = describe(ask, job) if job and job.state != JobState.DONE else None
     lists = {"waiting": waiting, "late": late, "signing": signing, "running": running}
     values["bodiless_path"] = list_link(state="classified", body="")
-    return show(ask, "sending/every.html", page=page, size=PAGE, **lists, **values)
+    return show(ask, "sending/every.html", 200, page=page, size=PAGE, **lists, **values)
 
 
 def _is_outdated(connection: Connection, letter: int, kind: str) -> bool:
@@ -145,7 +145,10 @@ def _submit(ask: Ask, kind: Kind, shown: list[RowMapping], form: AddressForm | N
 def wording(ask: Ask) -> Response:
     language = ask.here.language
     with ask.site.office.connect() as connection:
-        stored, sender = wording_of(connection) | chosen_days(connection), sender_of(ask, connection)
+        stored, sender = (
+            wording_of(connection) | chosen_days(connection),
+            sender_of(ask, connection),
+        )
     form = WordingForm(language, ask.form or None, stored)
     if ask.form and form.accepted():
         with change(ask.site.office, ask.by, ask.now) as c:

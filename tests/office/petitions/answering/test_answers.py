@@ -30,7 +30,9 @@ def test_a_body_sees_only_what_was_sent_to_it(desk) -> None:
     official.open("/office")
     assert "1 kiến nghị cần trả lời" in official.text()
     sheet = load_workbook(io.BytesIO(official.open(f"{HOME}/xlsx").content)).active
-    assert [(row[1].value, row[1].data_type) for row in sheet.iter_rows(4)] == [("=1+1 bác sĩ", "s")]
+    assert [(row[1].value, row[1].data_type) for row in sheet.iter_rows(4)] == [
+        ("=1+1 bác sĩ", "s")
+    ]
 
 
 def test_an_answer_brings_what_it_claims_and_is_mended_when_returned(desk) -> None:

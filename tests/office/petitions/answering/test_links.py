@@ -75,7 +75,9 @@ def test_a_link_opens_one_letter_until_it_is_revoked(desk, smtp, caplog) -> None
         kept = [connection.execute(select(one)).all() for one in office.sorted_tables]
         assert len(connection.execute(select(keys)).all()) == 2
     ours = [one.getMessage() for one in caplog.records if one.name.startswith(("hub", "office"))]
-    assert not re.search(f"{link[8:]}|{copied[8:]}", repr([[*map(tuple, it)] for it in kept] + ours))
+    assert not re.search(
+        f"{link[8:]}|{copied[8:]}", repr([[*map(tuple, it)] for it in kept] + ours)
+    )
     assert clerk.fill_in(f"{page}?copy", act="mail", address="sai").status_code == 400
     clerk.follow(clerk.fill_in(f"{page}?copy", act="mail", address=ADDRESS))
     clerk.follow(clerk.fill_in(f"{page}?revoke2"))

@@ -58,7 +58,12 @@ def test_a_clerk_sends_by_a_letter_signed_in_ink(desk) -> None:
     clerk.follow(clerk.fill_in(f"{entry}/do/scan"))
     with house.office.connect() as connection:
         due = Deadlines(connection).due("petition_local", desk.today).day
-    assert desk.read(first, "state", "transfer", "sent_on", "due") == ("sent", paper, desk.today, due)
+    assert desk.read(first, "state", "transfer", "sent_on", "due") == (
+        "sent",
+        paper,
+        desk.today,
+        due,
+    )
     assert desk.read(left, "state") == ("classified",)
     assert (SON, "answering.notice_transfer") in house.rows(notice, "person", "key")
     assert desk.official().open(f"/office/answers/{first}/letter").content == scan
