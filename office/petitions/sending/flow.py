@@ -45,7 +45,7 @@ class Typeset(Struct, frozen=True):
     """A letter whose files are kept, and the petitions as they were when it was made."""
 
     kind: Kind
-    rows: Sequence[Any]
+    rows: list[Any]
     official: Any
     pdf: str
     docx: str

@@ -11,6 +11,7 @@ def upgrade() -> None:
     _migrate_petition_wording()
     _migrate_petition_transfer()
     _migrate_petition_transfer_line()
+    _index_lines()
 
 
 def _migrate_petition_contact() -> None:
@@ -67,6 +68,9 @@ def _migrate_petition_transfer_line() -> None:
         sa.PrimaryKeyConstraint("id", name=op.f("pk_petition_transfer_line")),
         sqlite_autoincrement=True,
     )
+
+
+def _index_lines() -> None:
     op.create_index(
         op.f("ix_petition_transfer_line_petition"),
         "petition_transfer_line",

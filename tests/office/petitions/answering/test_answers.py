@@ -24,7 +24,8 @@ def test_a_body_sees_only_what_was_sent_to_it(desk) -> None:
     for path in (HOME, f"{HOME}?view=x&page=9", "/office/search?q=bac+si"):
         official.open(path)
         assert f'"{HOME}/{own}"' in official.page, path
-        assert "cầu treo" not in official.text() and "Chưa chuyển" not in official.text()
+        assert "cầu treo" not in official.text()
+        assert "Chưa chuyển" not in official.text()
     for hidden in (other, unsent, f"{other}/decline", f"{other}/letter", f"{own}/files/1", "x"):
         assert official.open(f"{HOME}/{hidden}").status_code == 400
     official.open("/office")
@@ -35,7 +36,7 @@ def test_a_body_sees_only_what_was_sent_to_it(desk) -> None:
     ]
 
 
-def test_an_answer_brings_what_it_claims_and_is_mended_when_returned(desk) -> None:
+def test_an_answer_brings_what_it_claims(desk) -> None:
     desk.send(own := desk.add("Hết thuốc."))
     official, path = desk.official(), f"{HOME}/{own}"
     official.open(path)
@@ -48,14 +49,28 @@ def test_an_answer_brings_what_it_claims_and_is_mended_when_returned(desk) -> No
         ("explained", {"text": ""}, "Ghi nội dung trả lời"),
     ):
         sent = official.fill_in(path, **{"text": "Đã cấp.", "claim": claim} | fields, act="send")
-        assert sent.status_code == 400 and lack in official.text(), claim
+        assert sent.status_code == 400
+        assert lack in official.text(), claim
+    assert desk.read(own, "state") == ("sent",)
+
+
+def drafted(desk):
+    """Return an official on the page of a draft that has one file left of two."""
+    desk.send(own := desk.add("Hết thuốc."))
+    official, path = desk.official(), f"{HOME}/{own}"
+    official.open(path)
     assert official.hand_in(path, "x.html", b"<script>").status_code == 400
     for name in ("nham.pdf", "bien-ban.pdf"):
         official.follow(official.hand_in(path, name, PDF + name.encode(), text="Đã cấp đủ."))
     wrong = official.page.partition('name="remove" value="')[2][:64]
     official.follow(official.fill_in(path, remove=wrong))
-    assert "nham.pdf" not in official.page and desk.read(own, "state") == ("sent",)
+    assert "nham.pdf" not in official.page
+    assert desk.read(own, "state") == ("sent",)
+    return official, own, path
 
+
+def test_an_answer_is_sent_once_and_can_be_taken_back(desk) -> None:
+    official, own, path = drafted(desk)
     form = official.page
     official.follow(official.fill_in(path, claim="resolved", claim_reason="cũ", act="send"))
     assert desk.read(own, "state", "answered_on", "result") == ("answered", desk.today, "")
@@ -68,6 +83,10 @@ def test_an_answer_brings_what_it_claims_and_is_mended_when_returned(desk) -> No
     assert "Của đồng nghiệp" in official.text()
     assert desk.house.rows(answers, "state", "text", "claim_reason") == [("sent", "Đã cấp đủ.", "")]
 
+
+def test_a_returned_answer_is_mended_and_a_promise_reported_on(desk) -> None:
+    official, own, path = drafted(desk)
+    official.fill_in(path, claim="resolved", act="send")
     with desk.change() as c:
         give_back(c, own, "Chưa nêu số lượng", desk.today)
     official.open(HOME)

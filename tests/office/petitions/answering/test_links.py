@@ -41,24 +41,28 @@ def link_in(words: str) -> str:
     return re.search(r"/answer/[\w-]{43}", words)[0]
 
 
-def test_a_link_opens_one_letter_until_it_is_revoked(desk, smtp, caplog) -> None:
-    caplog.set_level(logging.DEBUG, "office")
-    caplog.set_level(logging.DEBUG, "hub")
-    house, own, later = desk.house, desk.add("Sửa cầu.", ROADS), desk.add("Lắp đèn.", ROADS)
+def mailed(desk, smtp) -> tuple[int, str]:
+    """Send a petition while the mail server is away; return it with the link that comes later."""
+    house, own = desk.house, desk.add("Sửa cầu.", ROADS)
     with desk.change() as c:
         remember_address(c, ROADS, ADDRESS)
-    paper = desk.send(own)
-    run(desk, smtp, house.now)  # no server answers
+    desk.send(own)
+    run(desk, smtp, house.now)
     assert house.rows(mails, "sent_at") == [(None,)]
     smtp.start()
     for _ in range(2):
         run(desk, smtp, house.now + DAY)
     (mail,) = smtp.mails
-    link, stranger = link_in(mail.get_content()), house.guest()
-    second = desk.send(later)
+    return own, link_in(mail.get_content())
 
+
+def test_a_mailed_link_opens_one_letter_for_a_time(desk, smtp, caplog) -> None:
+    caplog.set_level(logging.DEBUG)
+    (own, link), stranger = mailed(desk, smtp), desk.house.guest()
+    desk.send(later := desk.add("Lắp đèn.", ROADS))
     assert stranger.open(link).headers["referrer-policy"] == "strict-origin"
-    assert "Sửa cầu." in stranger.text() and "Lắp đèn" not in stranger.text()
+    assert "Sửa cầu." in stranger.text()
+    assert "Lắp đèn" not in stranger.text()
     for wrong in (f"{link}/{later}", f"{link}x", f"{link[:-1]}/{own}"):
         assert stranger.open(wrong).status_code == 400
     stranger.open(path := f"{link}/{own}")
@@ -66,35 +70,35 @@ def test_a_link_opens_one_letter_until_it_is_revoked(desk, smtp, caplog) -> None
     stranger.follow(stranger.hand_in(path, "anh.pdf", PDF, **said))
     assert desk.read(own, "state") == ("answered",)
     assert stranger.open(f"{path}/files/1").content == PDF
+    with desk.house.office.connect() as connection:
+        kept = [
+            tuple(row) for one in office.sorted_tables for row in connection.execute(select(one))
+        ]
+        assert len(connection.execute(select(keys)).all()) == 1
+    ours = [one.getMessage() for one in caplog.records if one.name.startswith(("hub", "office"))]
+    assert link.removeprefix("/answer/") not in repr(kept + ours)
+    desk.house.now += 92 * DAY
+    assert stranger.open(link).status_code == 400
 
-    clerk, page = desk.clerk, f"{PATH}/{second}"
-    clerk.open(page)
+
+def test_revoking_or_annulling_closes_a_link(desk, smtp) -> None:
+    (own, link), stranger, clerk = mailed(desk, smtp), desk.house.guest(), desk.clerk
+    (paper,) = desk.read(own, "transfer")
+    clerk.open(page := f"{PATH}/{paper}")
     clerk.fill_in(f"{page}?copy")
     copied = link_in(clerk.page)
-    with house.office.connect() as connection:
-        kept = [connection.execute(select(one)).all() for one in office.sorted_tables]
-        assert len(connection.execute(select(keys)).all()) == 2
-    ours = [one.getMessage() for one in caplog.records if one.name.startswith(("hub", "office"))]
-    assert not re.search(
-        f"{link[8:]}|{copied[8:]}", repr([[*map(tuple, it)] for it in kept] + ours)
-    )
     assert clerk.fill_in(f"{page}?copy", act="mail", address="sai").status_code == 400
     clerk.follow(clerk.fill_in(f"{page}?copy", act="mail", address=ADDRESS))
-    clerk.follow(clerk.fill_in(f"{page}?revoke2"))
-    run(desk, smtp, house.now + DAY)
+    assert "Thư đang chờ gửi" in clerk.text()
+    clerk.follow(clerk.fill_in(f"{page}?revoke1"))
+    run(desk, smtp, desk.house.now + DAY)
     assert len(smtp.mails) == 1  # what waited for a revoked link is not sent
-
-    assert stranger.open(copied).status_code == 200
+    assert [stranger.open(one).status_code for one in (link, copied)] == [400, 200]
+    desk.amend(own, state="answered")
     with desk.change() as c:
-        flow.annul(c, second, "Nhầm")
+        flow.annul(c, paper, "Nhầm")
     assert stranger.open(copied).status_code == 400
-    house.now += 92 * DAY
-    assert stranger.open(link).status_code == 400
-    house.now -= 92 * DAY
-    assert stranger.open(link).status_code == 200
-    clerk.open(f"{PATH}/{paper}")
-    clerk.fill_in(f"{PATH}/{paper}?revoke1")
-    assert stranger.open(link).status_code == 400
+    assert desk.read(own, "state") == ("answered",)
 
 
 def test_each_reminder_comes_once_and_none_without_a_letter(desk) -> None:

@@ -8,8 +8,10 @@ from office.petitions.answering.rules import days_in, step_due, takes_answer
 
 
 def test_a_body_answers_what_it_owes_or_has_not_finished() -> None:
-    assert takes_answer("returned", "") and takes_answer("evaluated", "planned")
-    assert not takes_answer("answered", "planned") and not takes_answer("evaluated", "resolved")
+    assert takes_answer("returned", "")
+    assert takes_answer("evaluated", "planned")
+    assert not takes_answer("answered", "planned")
+    assert not takes_answer("evaluated", "resolved")
 
 
 @pytest.mark.parametrize(

@@ -27,27 +27,33 @@ def words_of(desk, paper: int) -> str:
     return " ".join(document.element.body.xpath(".//w:t/text()"))
 
 
-def test_a_clerk_sends_by_a_letter_signed_in_ink(desk) -> None:
-    clerk, house = desk.clerk, desk.house
-    first, left = desk.add("Thiếu <b>bác sĩ</b>."), desk.add("Hết thuốc.")
+def test_a_letter_has_the_offices_words_and_the_ticked_petitions(desk) -> None:
+    clerk, first, _ = desk.clerk, desk.add("Thiếu <b>bác sĩ</b>."), desk.add("Hết thuốc.")
     desk.add("Cũng thiếu bác sĩ.", state="merged", merged_into=first, place="xã Khe Sến")
     clerk.open(WORDING)
     assert clerk.fill_in(WORDING, transfer="Gửi [ai đó]", before="năm").status_code == 400
-    assert "[ai đó]" in clerk.text() and "từ 0 đến 365" in clerk.text()
+    assert "[ai đó]" in clerk.text()
+    assert "từ 0 đến 365" in clerk.text()
     clerk.follow(clerk.fill_in(WORDING, transfer="Gửi [co quan] trong [Thời hạn].", before="3"))
-    assert "2 kiến nghị" in clerk.text() and "Có tài khoản" in clerk.text()
+    assert "2 kiến nghị" in clerk.text()
+    assert "Có tài khoản" in clerk.text()
 
     clerk.open(new := f"{PATH}/new/transfer/{first}")
     assert clerk.fill_in(new, row=None).status_code == 400
     form, ticks = clerk.page, filled(clerk.page, new)["row"]
     paper = desk.submit(first, row=ticks[:1])
     assert "Gửi Sở Y tế trong 30 ngày." in (said := words_of(desk, paper))
-    assert "Thiếu <b>bác sĩ</b>." in said and "xã Ưu Lộc, xã Khe Sến" in said
+    assert "Thiếu <b>bác sĩ</b>." in said
+    assert "xã Ưu Lộc, xã Khe Sến" in said
     assert "Hết thuốc" not in said
     clerk.page = form
     assert clerk.fill_in(new, row=ticks[:1]).status_code == 400  # sent twice
     assert desk.read(first, "state") == ("classified",)
 
+
+def test_a_clerk_sends_by_a_letter_signed_in_ink(desk) -> None:
+    clerk, house, first = desk.clerk, desk.house, desk.add("Thiếu bác sĩ.")
+    paper, left = desk.submit(first), desk.add("Hết thuốc.")
     clerk.open(entry := f"/office/outgoing/{paper}")
     clerk.fill_in(f"{entry}/do/number")
     scan = clerk.open(f"{PATH}/{paper}/file/pdf").content
@@ -68,8 +74,11 @@ def test_a_clerk_sends_by_a_letter_signed_in_ink(desk) -> None:
     assert (SON, "answering.notice_transfer") in house.rows(notice, "person", "key")
     assert desk.official().open(f"/office/answers/{first}/letter").content == scan
 
-    clerk.open(f"{entry}/annul")
-    clerk.fill_in(f"{entry}/annul", reason="Ghi nhầm số")
+
+def test_an_annulled_letter_frees_its_petitions(desk) -> None:
+    house, paper = desk.house, desk.send(first := desk.add("Thiếu bác sĩ."))
+    desk.clerk.open(path := f"/office/outgoing/{paper}/annul")
+    desk.clerk.fill_in(path, reason="Ghi nhầm số")
     assert desk.read(first, "state", "transfer", "due") == ("classified", None, None)
     assert house.rows(notice, "key")[-1] == ("answering.notice_annulled",)
 
@@ -90,18 +99,22 @@ def test_a_letter_whose_petition_has_changed_is_not_issued(desk) -> None:
     assert "KN-0001 đã được sửa" in clerk.text()
     clerk.follow(clerk.fill_in(f"{PATH}/{paper}?withdraw"))
     assert "vt@sxd.example" in clerk.text()
+    desk.issue(again := desk.submit(first))
+    assert desk.house.rows(links, "paper", "address") == [(again, "vt@sxd.example")]
 
+
+def test_all_are_submitted_at_once_and_central_ones_go_to_the_delegation(desk) -> None:
+    clerk, _ = desk.clerk, desk.add("Sửa cầu.", ROADS)
     desk.add("Hạ tuổi hưu.", "Bộ Nội vụ", level="central")
     desk.add("Không rõ của ai.", "")
     clerk.open(PATH)
     assert "1 kiến nghị đã phân loại nhưng chưa ghi cơ quan" in clerk.text()
     clerk.follow(clerk.fill_in(PATH))
     desk.house.work()
-    assert desk.house.rows(outgoing, "state") == [("returned",), ("signing",), ("signing",)]
-    said = words_of(desk, paper + 2)
-    assert "Kính gửi: Đoàn đại biểu Quốc hội tỉnh" in said and "60 ngày" in said
-    desk.issue(paper + 1)
-    assert desk.house.rows(links, "paper", "address") == [(paper + 1, "vt@sxd.example")]
+    assert desk.house.rows(outgoing, "state") == [("signing",), ("signing",)]
+    said = words_of(desk, 2)
+    assert "Kính gửi: Đoàn đại biểu Quốc hội tỉnh" in said
+    assert "60 ngày" in said
 
 
 def test_an_overdue_body_is_urged_in_writing(desk) -> None:
@@ -110,7 +123,8 @@ def test_an_overdue_body_is_urged_in_writing(desk) -> None:
     desk.add("Chưa đến hạn.", state="sent", sent_on=past, due=desk.today)
     add_demo_letters(desk.house.site)
     paper = desk.submit(late, "urging")
-    assert "01/PC-HĐND" in (said := words_of(desk, paper)) and "Chưa đến hạn" not in said
+    assert "01/PC-HĐND" in (said := words_of(desk, paper))
+    assert "Chưa đến hạn" not in said
     desk.issue(paper)
     assert desk.read(late, "state", "due") == ("sent", past)
     assert desk.house.rows(notice, "person", "key") == [(SON, "answering.notice_urging")]
