@@ -87,7 +87,7 @@ def decline(c: Change, petition: Mapping[Any, Any], reason: str) -> None:
     c.insert(declined, petition=petition["id"], **said)
     records.move(c, petition["id"], State.RECEIVED, **UNSENT, answered_on=None, body="", unit=None)
     sender = c.connection.scalar(select(outgoing.c.owner).filter_by(id=petition["transfer"]))
-    path, facts = f"{records.PATH}/{petition['id']}", facts_of([petition])
+    path, facts = f"{records.PATH}/{petition['id']}/triage", facts_of([petition])
     facts["reason"] = gist(reason)
     person = sender or petition["owner"]
     notify(c.connection, person, "answering.notice_declined", c.now, link=path, **facts)

@@ -5,10 +5,11 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct
-from sqlalchemy import select
+from sqlalchemy import ColumnElement, select
 
 from hub.auth.audit import By
 from hub.meeting.base import Refused
+from hub.web.asking import Ask
 from office.kit.rendering import show
 from office.kit.rights import actor_of, permitted
 from office.kit.written import id_in
@@ -20,10 +21,8 @@ from office.petitions.rules import HAS_ANSWER, WITH_BODY
 from office.petitions.tables import petitions
 
 if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement, Connection, RowMapping
+    from sqlalchemy import Connection, RowMapping
     from starlette.responses import Response
-
-    from hub.web.asking import Ask
 
 SENT = petitions.c.state.in_((*WITH_BODY, *HAS_ANSWER))
 
