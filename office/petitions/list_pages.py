@@ -18,6 +18,7 @@ from office.petitions.records import COUNTED, PATH
 from office.petitions.rights import KEEP, READ
 from office.petitions.rules import State
 from office.petitions.tables import answers, petitions
+from office.petitions.triage.pile import MOST_CHOSEN, PILE
 
 if TYPE_CHECKING:
     from sqlalchemy import ColumnElement
@@ -27,7 +28,6 @@ if TYPE_CHECKING:
     from office.kit.changes import Change
     from office.kit.rights import Actor
 
-MOST_IN_A_PILE = 200  # their numbers travel in the address
 
 
 def visible(ask: Ask) -> ColumnElement[bool]:
@@ -69,8 +69,8 @@ def act(ask: Ask) -> Response:
         pair = f"{PATH}/{max(ids)}/compare/{min(ids)}" if len(ids) == 2 else ""
         return ask.go(pair or f"{back}&unfit=merge")
     ids = _chosen(ask, petitions.c.state == State.RECEIVED)
-    pile = ",".join(map(str, sorted(ids)[:MOST_IN_A_PILE]))
-    return ask.go(f"{PATH}/triage?only={pile}" if ids else f"{back}&unfit=triage")
+    pile = ",".join(map(str, sorted(ids)[:MOST_CHOSEN]))
+    return ask.go(f"{PILE}?only={pile}" if ids else f"{back}&unfit=triage")
 
 
 def _chosen(ask: Ask, fit: ColumnElement[bool]) -> list[int]:

@@ -38,10 +38,10 @@ if TYPE_CHECKING:
 
 def next_one(ask: Ask) -> Response:
     with ask.site.office.connect() as connection:
-        if row := pile.next_after(connection, id_in(ask.query.get("after", ""))):
+        if row := pile.next_after(connection, id_in(ask.query.get("after", "")), pile.chosen(ask)):
             return _show(connection, ask, row)
         left, done = pile.place_of(connection, 0, 0).of, _done(connection, ask)
-    return show(ask, "triage/end.html", left=left, done=done, settled=_settled(ask))
+    return show(ask, "triage/end.html", left=left, done=done, settled=_settled(ask), only=_only(ask))
 
 
 def one(ask: Ask) -> Response:
@@ -84,7 +84,14 @@ def _classify(ask: Ask, form: TriageForm, c: Change) -> int:
 
 
 def _onwards(ask: Ask, petition: int) -> str:
-    return f"{pile.PILE}?after={petition}&settled={_settled(ask) + 1}&done={act_key(ask)}"
+    way = f"after={petition}&settled={_settled(ask) + 1}{_only(ask)}"
+    return f"{pile.PILE}?{way}&done={act_key(ask)}"
+
+
+def _only(ask: Ask) -> str:
+    """Return what an address carries on, so that a clerk stays among the chosen petitions."""
+    chosen = ",".join(map(str, pile.chosen(ask)))
+    return chosen and f"&only={chosen}"
 
 
 def _settled(ask: Ask) -> int:
@@ -100,7 +107,7 @@ def undo(ask: Ask) -> Response:
         return int(made.id)
 
     petition, settled = act_once(ask, take_back), max(_settled(ask) - 1, 0)
-    return ask.go(f"{records.PATH}/{petition}/triage?settled={settled}&undone")
+    return ask.go(f"{records.PATH}/{petition}/triage?settled={settled}{_only(ask)}&undone")
 
 
 def _decision(connection: Connection, ask: Ask, act: str) -> Revision | None:
@@ -181,7 +188,8 @@ def _around(connection: Connection, ask: Ask, row: RowMapping) -> dict[str, obje
     return {
         "row": row,
         "seen": version(connection, petitions, row["id"]),
-        "place": pile.place_of(connection, row["id"], _settled(ask)),
+        "place": pile.place_of(connection, row["id"], _settled(ask), pile.chosen(ask)),
+        "only": _only(ask),
         "settled": _settled(ask),
         "done": _done(connection, ask),
         "undone": "undone" in ask.query,

@@ -9,6 +9,7 @@ from sqlalchemy import func, select
 from hub.catalogue import text
 from hub.meeting.base import Refused
 from hub.web.rendering import may_see
+from office.kit.lists.page import ids_in
 from office.kit.rights import actor_of, require
 from office.kit.today import Todo
 from office.kit.written import id_in
@@ -19,13 +20,14 @@ from office.petitions.rules import State
 from office.petitions.tables import petitions
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
+    from collections.abc import Iterator, Sequence
 
-    from sqlalchemy import Connection, RowMapping
+    from sqlalchemy import ColumnElement, Connection, RowMapping
 
     from hub.web.asking import Ask
 
 PILE = f"{records.PATH}/triage"
+MOST_CHOSEN = 200  # their numbers travel in the address
 WAITING = (petitions.c.state == State.RECEIVED) & records.LIVE
 
 
@@ -34,15 +36,24 @@ class Place(NamedTuple):
     of: int
 
 
-def next_after(connection: Connection, petition: int) -> RowMapping | None:
-    later = select(petitions).where(WAITING, petitions.c.id > petition).order_by(petitions.c.id)
-    return connection.execute(later.limit(1)).mappings().first()
+def chosen(ask: Ask) -> list[int]:
+    """Return the petitions that were ticked in the list; none stands for all that wait."""
+    return ids_in((ask.form.get("only") or ask.query.get("only", "")).split(",")[:MOST_CHOSEN])
 
 
-def place_of(connection: Connection, petition: int, settled: int) -> Place:
+def _among(only: Sequence[int]) -> ColumnElement[bool]:
+    return WAITING & petitions.c.id.in_(only) if only else WAITING
+
+
+def next_after(connection: Connection, petition: int, only: Sequence[int]) -> RowMapping | None:
+    later = select(petitions).where(_among(only), petitions.c.id > petition)
+    return connection.execute(later.order_by(petitions.c.id).limit(1)).mappings().first()
+
+
+def place_of(connection: Connection, petition: int, settled: int, only: Sequence[int] = ()) -> Place:
     """Count those that the clerk has `settled` on the way, so that the total stands still."""
-    counts = select(func.count().filter(petitions.c.id <= petition), func.count()).where(WAITING)
-    before, waiting = connection.execute(counts).one()
+    counts = select(func.count().filter(petitions.c.id <= petition), func.count())
+    before, waiting = connection.execute(counts.where(_among(only))).one()
     return Place(settled + before, settled + waiting)
 
 

@@ -135,3 +135,15 @@ def test_life_line_and_next_step(state, result, confirmation, passed, step) -> N
     row = {"id": 1, "state": state, "result": result, "confirmation": confirmation}
     assert [it.standing for it in life_of(row)].count("done") == passed
     assert getattr(step_of(row), "name", None) == step
+
+
+def test_triage_stays_among_the_chosen(backoffice, clerk) -> None:
+    with change(backoffice.office, THE_HUB, backoffice.now) as c:
+        for _ in range(3):
+            records.add(c, text="Trạm y tế thiếu bác sĩ.", received=SENT, source="counter")
+    clerk.open(LIST)
+    clerk.follow(clerk.fill_in(ACTS, act="triage", row=["7", "9"]))
+    for number in (7, 9):
+        clerk.follow(clerk.fill_in(f"{LIST}/{number}/triage"))
+    states = [it for (it,) in backoffice.rows(petitions, "state")[6:]]
+    assert states == ["classified", "received", "classified"]
