@@ -1,0 +1,187 @@
+"""The invitation, the minutes and the calendar file of a meeting, as it stands now."""
+
+from __future__ import annotations
+
+from functools import partial
+from typing import TYPE_CHECKING, Any
+from urllib.parse import urlsplit
+
+from msgspec import Struct
+from sqlalchemy import select
+
+from hub.catalogue import text
+from hub.meeting.base import Refused
+from office.kit.calendar_file import Appointment, as_calendar
+from office.kit.changes import version
+from office.kit.download import download, make_file
+from office.kit.rendering import paper_mark
+from office.kit.search.sources import joined
+from office.official.document import Official, Paragraph, Signer, Style
+from office.official.files import official_docx, official_pdf
+from office.official.wording import dated
+from office.outgoing import flow
+from office.outgoing.tables import outgoing
+from office.petitions.meetings import lines, records
+from office.petitions.meetings.rules import Stage
+from office.petitions.tables import meetings
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+    from sqlalchemy import Connection, Row
+    from starlette.responses import Response
+
+    from hub.settings import Settings
+    from hub.web.asking import Ask
+    from hub.web.visit import Site
+    from office.kit.changes import Change
+
+INVITATION, MINUTES, CALENDAR = "giay-moi", "bien-ban", "lich.ics"
+MAKERS = {"pdf": official_pdf, "docx": official_docx}
+
+
+class Sender(Struct, frozen=True):
+    """The council, and what its papers say if they are no real ones."""
+
+    council: str
+    mark: str
+
+
+def sender_of(site: Site) -> Sender:
+    return Sender(site.council(), paper_mark(site.at_hand(), site.doors.settings.language))
+
+
+def as_download(ask: Ask, row: Row[Any], kinds: tuple[str, ...] = (INVITATION, MINUTES)) -> Response:
+    """Answer with the file that the address names."""
+    settings, sender, name = ask.site.doors.settings, sender_of(ask.site), ask.path["file"]
+    kind, _, ending = name.partition(".")
+    with ask.site.office.connect() as connection:
+        if name == CALENDAR:
+            return download(ask, calendar(connection, settings, sender, row, ask.now), name)
+        if kind not in kinds or ending not in MAKERS:
+            raise Refused("doors.no_page")
+        make = invitation if kind == INVITATION else minutes
+        paper = make(connection, settings.language, sender, row, ask.now)
+    return download(ask, make_file(MAKERS[ending], paper), f"{kind}-{row.day:%d-%m-%Y}.{ending}")
+
+
+def calendar(
+    connection: Connection,
+    settings: Settings,
+    sender: Sender,
+    row: Row[Any],
+    now: int,
+    *,
+    dropped: bool = False,
+) -> bytes:
+    origin, language = settings.public_origins[0], settings.language
+    event = Appointment(
+        uid=f"voter-meeting-{row.id}@{urlsplit(origin).hostname}",
+        sequence=version(connection, meetings, row.id),
+        changed_at=now,
+        summary=joined(sender.mark, records.title_of(language, row)),
+        starts=f"{row.day}T{row.hour}",
+        ends="",
+        place=records.venue_of(language, row),
+        link=origin + records.OWN,  # the way into an online meeting stays behind the sign-in
+        cancelled=dropped or row.state == Stage.CANCELLED,
+    )
+    return as_calendar("Voter meetings", [event], settings.smtp_from)
+
+
+def registered(connection: Connection, meeting: int) -> Row[Any] | None:
+    """Return the invitation's row in the outgoing register: numbered, or waiting for a number."""
+    alive = outgoing.c.state.in_((flow.State.ENTERED, *flow.STANDING))
+    found = select(outgoing).filter_by(subject=_subject(meeting)).where(alive)
+    return connection.execute(found).first()
+
+
+def register(c: Change, language: str, row: Row[Any]) -> None:
+    if registered(c.connection, row.id) is None:
+        paper = {
+            "subject": _subject(row.id),
+            "series": "invitation",
+            "title": f"{records.title_of(language, row)}, {row.day:%d/%m/%Y}",
+            "link": f"{records.PATH}/{row.id}",
+            "recipients": _addressees(language, row),
+        }
+        flow.enter(c, paper, c.by.actor)
+
+
+def invitation(
+    connection: Connection, language: str, sender: Sender, row: Row[Any], now: int
+) -> Official:
+    say, paper = partial(text, language), registered(connection, row.id)
+    off = say("meetings.look_cancelled") if row.state == Stage.CANCELLED else ""
+    opening = say("meetings.paper_invites", to="; ".join(_addressees(language, row)))
+    body = (opening, *facts(language, row), *row.note.splitlines(), say("meetings.paper_closing"))
+    return Official(
+        kind=say("meetings.invitation").upper(),
+        title=records.title_of(language, row),
+        council=sender.council,
+        blocks=tuple(map(Paragraph, filter(None, body))),
+        signers=(Signer("signer", say("meetings.paper_signer"), paper.signer if paper else ""),),
+        recipients=tuple(say("meetings.paper_recipients").splitlines()),
+        number=paper.notation if paper else "",
+        day=paper.day.isoformat() if paper and paper.day else "",
+        mark=joined(sender.mark, off),
+        made_at=now,
+        language=language,
+    )
+
+
+def minutes(
+    connection: Connection, language: str, sender: Sender, row: Row[Any], now: int
+) -> Official:
+    say = partial(text, language)
+    draft = "" if row.state == Stage.HELD else say("meetings.paper_draft")
+    return Official(
+        kind=say("meetings.minutes").upper(),
+        title=records.title_of(language, row),
+        council=sender.council,
+        blocks=tuple(_minuted(language, row, lines.spoken_at(connection, row.id))),
+        signers=(
+            Signer("secretary", say("meetings.paper_secretary"), ""),
+            Signer("chair", say("meetings.paper_chair"), ""),
+        ),
+        day=row.day.isoformat(),
+        mark=joined(sender.mark, draft),
+        made_at=now,
+        language=language,
+    )
+
+
+def _minuted(language: str, row: Row[Any], said: list[Row[Any]]) -> Iterator[Paragraph]:
+    say, blank = partial(text, language), "……"
+    yield Paragraph(say("meetings.paper_part_when"), Style.PART)
+    yield from map(Paragraph, facts(language, row, link=False))
+    yield Paragraph(say("meetings.paper_part_who"), Style.PART)
+    yield Paragraph(f"{say('meetings.delegates')}: {row.delegates or row.group or blank}.")
+    yield Paragraph(f"{say('meetings.voters')}: {blank if row.voters is None else row.voters}.")
+    yield Paragraph(say("meetings.paper_part_said"), Style.PART)
+    for number, one in enumerate(said, 1):
+        yield from map(Paragraph, f"{number}. {one.text} ({one.code})".splitlines())
+    yield Paragraph(say("meetings.paper_sum", count=len(said)))
+    yield Paragraph(say("meetings.paper_end"))
+
+
+def facts(language: str, row: Row[Any], *, link: bool = True) -> list[str]:
+    """Return when, where and in which round, a line each."""
+    say = partial(text, language)
+    when = say("meetings.paper_when", hour=row.hour, day=dated(row.day, language))
+    pairs = (
+        ("meetings.time", when),
+        ("meetings.venue", records.venue_of(language, row)),
+        ("meetings.round", row.round),
+        ("meetings.link", row.link if link else ""),
+    )
+    return [f"{say(label)}: {value}" for label, value in pairs if value]
+
+
+def _addressees(language: str, row: Row[Any]) -> list[str]:
+    hosts = [text(language, "meetings.paper_hosts", place=row.place)] if row.commune else []
+    return [row.group or text(language, "convening.addressees"), *hosts]
+
+
+def _subject(meeting: int) -> str:
+    return f"voter-meeting:{meeting}"

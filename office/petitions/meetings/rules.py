@@ -1,0 +1,56 @@
+"""Where a meeting stands, and whether a line that arrives is news."""
+
+import re
+from datetime import date, timedelta
+from enum import StrEnum, auto
+
+from hub.meeting.base import Refused
+
+
+class Stage(StrEnum):
+    PLANNED = auto()  # the commune has yet to confirm
+    CONFIRMED = auto()
+    HELD = auto()  # and its petitions are typed
+    CANCELLED = auto()
+
+
+OPEN = (Stage.PLANNED, Stage.CONFIRMED)
+_COMES_FROM = {
+    Stage.PLANNED: (Stage.CANCELLED,),
+    Stage.CONFIRMED: (Stage.PLANNED,),
+    Stage.HELD: OPEN,
+    Stage.CANCELLED: OPEN,
+}
+
+
+def check_step(now: str, then: Stage) -> None:
+    if now != then and now not in _COMES_FROM[then]:
+        raise Refused("meetings.moved_on")
+
+
+def look_of(stage: str, day: date, today: date) -> str:
+    """Return the stage as it is shown: once the day is over, only the typing can be missing."""
+    return "untyped" if stage in OPEN and day < today else stage
+
+
+def week_of(day: date) -> list[date]:
+    return [day + timedelta(days=at - day.weekday()) for at in range(7)]
+
+
+def short_hour(hour: str) -> str:
+    """Return `08:00` as `8h`, and `19:30` as `19h30`."""
+    return f"{int(hour[:2])}h{hour[3:].removeprefix('00')}"
+
+
+def natural(name: str) -> list[str]:
+    """Order `Tổ 2` before `Tổ 10`."""
+    return [part.zfill(9) if part.isdecimal() else part for part in re.split(r"(\d+)", name)]
+
+
+def is_news(revision: int, mark: str, last: tuple[int, str] | None) -> bool:
+    """Say whether to save a sending of a line; refuse one that a later one has overtaken."""
+    if last is None or revision > last[0]:
+        return True
+    if mark != last[1]:
+        raise Refused("meetings.line_overtaken")
+    return False

@@ -1,0 +1,66 @@
+// The copy of a typing page that opens without a network. It holds no petition and no token.
+
+const SCOPE = "/office/voter-meetings/typing/";
+const PREFIX = "nghitruong.typing.";
+const NAME = PREFIX + location.pathname.slice(SCOPE.length);
+const COUNT = `${location.pathname}/count`;
+const PATIENCE_MS = 30_000;
+// Browsers allow a service worker only over HTTPS and on localhost.
+const possible = "serviceWorker" in navigator && "caches" in window;
+
+async function fetched(address) {
+  const answer = await fetch(address, { cache: "no-store", redirect: "error", signal: AbortSignal.timeout(PATIENCE_MS) });
+  if (!answer.ok) throw new Error(answer.statusText);
+  return answer;
+}
+
+async function files() {
+  if (document.readyState !== "complete") await new Promise((resolve) => addEventListener("load", resolve));
+  await document.fonts.ready;
+  const loaded = performance.getEntriesByType("resource").map((entry) => entry.name);
+  const named = [...document.querySelectorAll("link[href], script[src]")].map((one) => one.href ?? one.src);
+  return [...new Set([...loaded, ...named])].filter((address) => address.startsWith(`${location.origin}/static/`));
+}
+
+async function renew(token) {
+  await navigator.serviceWorker.register(`${SCOPE}worker.js`);
+  const addresses = await files();
+  const [page, ...others] = await Promise.all([`${location.pathname}?kept`, ...addresses].map(fetched));
+  const bare = new Response((await page.text()).replaceAll(token, ""), { headers: page.headers });
+  const cache = await caches.open(NAME);
+  await Promise.all(others.map((file, at) => cache.put(addresses[at], file)));
+  await cache.put(location.pathname, bare); // last, so that a page is never kept without its files
+}
+
+async function active() {
+  const worker = await navigator.serviceWorker.getRegistration(SCOPE);
+  const coming = worker?.installing ?? worker?.waiting;
+  if (!coming || worker.active) return Boolean(worker?.active);
+  await new Promise((resolve) => coming.addEventListener("statechange", resolve, { once: true }));
+  return active();
+}
+
+/** Resolves to "ready", "failed", or "none" where the browser allows no copy. Without a token it only looks. */
+export async function keepCopy(token) {
+  if (!possible) return "none";
+  if (token) await renew(token).catch(() => {});
+  const there = await caches.match(location.pathname, { cacheName: NAME }).catch(() => {});
+  return there && (await active().catch(() => false)) ? "ready" : "failed";
+}
+
+/** How many lines the hub had, so that the numbers go on when the copy is opened. */
+export async function keepCount(count) {
+  if (possible) await (await caches.open(NAME)).put(COUNT, new Response(String(count)));
+}
+
+export async function keptCount() {
+  return Number(await (await caches.match(COUNT))?.text()) || 0;
+}
+
+export async function dropCopy() {
+  if (!possible) return;
+  await caches.delete(NAME);
+  if ((await caches.keys()).some((name) => name.startsWith(PREFIX))) return;
+  const worker = await navigator.serviceWorker.getRegistration(SCOPE);
+  if (worker?.scope.endsWith(SCOPE)) await worker.unregister(); // and not the tablet's
+}
