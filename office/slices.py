@@ -49,6 +49,7 @@ SLICES = (
     "office.petitions.fields",
     "office.deadlines",
     "office.petitions",
+    "office.petitions.meetings",
     "office.petitions.likeness",
     "office.petitions.triage",
     "office.petitions.sending",

@@ -1,0 +1,97 @@
+"""Planning, the week's views, and the commune's confirmation."""
+
+from datetime import date
+
+import pytest
+
+from hub.auth.doors import Door
+from office.kit.changes import change
+from office.kit.derived_columns import keys_of
+from office.kit.notices.tables import notice
+from office.kit.rights.tables import post, unit
+from office.petitions.tables import meetings
+from tests.hub.auth.hall import CLERK, HA, SON, THE_HUB
+from tests.office.petitions.meetings.planning import ACT, ONE, PATH, plan
+
+HOSTING = f"{PATH}/hosting"
+
+
+def official(backoffice, person, name, kind="commune"):
+    with change(backoffice.office, THE_HUB, 0) as c:
+        row = {"kind": kind, "name": name, "first_day": None}
+        made = c.insert(unit, **row, **keys_of(unit, row))
+        c.insert(post, unit=made, person=person, rank="head", title="", first_day=date(2020, 1, 1))
+    return backoffice.signed_in(person, Door.DESK)
+
+
+@pytest.mark.parametrize("office_url", ["sqlite"], indirect=True)
+def test_a_wrong_meeting_is_told_why_and_a_right_one_can_be_undone(backoffice, clerk):
+    for typed, told in (
+        ({"hour": "sớm"}, "Không đọc được giờ"),
+        ({"place": ""}, "cần có xã, phường"),
+        ({"link": "hop.example.test/a"}, "https://hop.example.test/a"),
+        ({"link": "ftp://hop.example.test"}, "bắt đầu bằng https://"),
+        ({"voters": "9.000.000"}, "quá lớn"),
+        ({"group": "Tổ 99"}, "Tổ đại biểu"),
+    ):
+        assert plan(clerk, **typed).status_code == 400
+        assert told in clerk.text()
+    clerk.follow(plan(clerk, place="", manner="online", hour="7 giờ rưỡi tối"))
+    assert backoffice.rows(meetings, "hour", "online") == [("19:30", True)]
+    for wrong in ({"act": "invite"}, {"act": "x"}):
+        clerk.open(ONE)
+        assert clerk.send(ACT, **wrong).status_code == 400
+    assert clerk.open(f"{ONE}/files/khac.pdf").status_code == 400
+    clerk.follow(plan(clerk))
+    assert clerk.follow(clerk.send(f"{ACT.replace('1', '2')}?undo")) == PATH
+    assert backoffice.rows(meetings, "id") == [(1,)]
+
+
+def test_the_week_shows_groups_communes_and_what_is_missing(backoffice, clerk):
+    reader = official(backoffice, SON, "Tổ 1", "group")
+    plan(clerk, hour="8h30")
+    plan(clerk, place="Tân Lộc", day="5/1/2026")
+    plan(clerk, place="Tấn Lộc")
+    clerk.open(f"{PATH}/3")
+    clerk.send(f"{PATH}/3/act", act="cancelled")
+    for view, shown in (
+        ("group&week=0001-01-01", "Tổ 1 8h30 Ưu Lộc"),
+        ("commune", "xã Ưu Lộc 8h30 Tổ 1"),
+        ("missing", "Xếp buổi xã Phong Hải Đông xã Tấn Lộc"),
+        ("untyped", "Tiếp xúc cử tri xã Tân Lộc"),
+        ("round", "Đã hủy"),
+    ):
+        clerk.open(f"{PATH}?view={view}")
+        assert shown in clerk.text()
+        assert "Tuần này 1 buổi tiếp xúc cử tri, 1 buổi chưa chắc" in clerk.text()
+        assert "Chưa có buổi nào 2 Chưa gõ kiến nghị 1" in clerk.text()
+    for path in (PATH, ONE):
+        assert reader.open(path).status_code == 200
+        assert "/typing/" not in reader.page
+    assert f'href="{PATH}/2"' in clerk.open("/office/search?q=tan+loc").text
+
+
+def test_a_commune_confirms_its_own_meeting_and_again_when_it_is_moved(backoffice, clerk):
+    host = official(backoffice, SON, "Ủy ban nhân dân xã Ưu Lộc")
+    other = official(backoffice, HA, "UBND xã Tân Lộc")
+    plan(clerk, day="ngày mai")
+    plan(clerk, place="Tân Lộc")
+    plan(clerk, place="Tấn Lộc", day="hôm qua")
+    office_day = clerk.open("/office").text
+    assert all(it in office_day for it in ("typing/2", "chưa gõ xong", "chờ xã xác nhận"))
+    assert HOSTING in host.open("/office").text
+    assert "Ưu Lộc" not in other.open(HOSTING).text
+    assert other.send(HOSTING, meeting="1").status_code == 400
+    host.open(HOSTING)
+    host.follow(host.send(HOSTING))
+    assert backoffice.rows(meetings, "state")[0] == ("confirmed",)
+    host.follow(host.send(f"{HOSTING}?undo"))
+    clerk.open(ONE)
+    clerk.send(ACT, act="confirmed")
+    clerk.open(f"{ONE}/edit")
+    clerk.fill_in(f"{ONE}/edit", hour="15h")
+    assert host.send(HOSTING).status_code == 400  # the page still says 14:00
+    assert backoffice.rows(meetings, "state")[0] == ("planned",)
+    asked, confirmed = "meetings.notice_host", "meetings.notice_confirmed"
+    told = [(SON, asked), (HA, asked), (CLERK, confirmed), (SON, asked)]
+    assert backoffice.rows(notice, "person", "key") == told
