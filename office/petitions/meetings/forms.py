@@ -160,5 +160,3 @@ class CounterForm(Placed):
     def validate_day(self, field: Field) -> None:
         if field.data > self.today:
             raise Invalid(field, "meetings.day_to_come", field.format(self.today))
-
-

@@ -101,7 +101,7 @@ def _facts(row: Row[Any], roster: list[Delegate]) -> str:
 
 def _last(connection: Connection, meeting: int) -> Invitation | None:
     found = connection.execute(select(invitations).filter_by(id=meeting)).first()
-    return convert(found._asdict(), Invitation) if found else None
+    return convert(found, Invitation, from_attributes=True) if found else None
 
 
 def invited_to(connection: Connection, ask: Ask) -> list[Row[Any]]:

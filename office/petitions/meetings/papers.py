@@ -51,7 +51,9 @@ def sender_of(site: Site) -> Sender:
     return Sender(site.council(), paper_mark(site.at_hand(), site.doors.settings.language))
 
 
-def as_download(ask: Ask, row: Row[Any], kinds: tuple[str, ...] = (INVITATION, MINUTES)) -> Response:
+def as_download(
+    ask: Ask, row: Row[Any], kinds: tuple[str, ...] = (INVITATION, MINUTES)
+) -> Response:
     """Answer with the file that the address names."""
     settings, sender, name = ask.site.doors.settings, sender_of(ask.site), ask.path["file"]
     kind, _, ending = name.partition(".")

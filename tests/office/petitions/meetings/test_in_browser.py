@@ -24,7 +24,9 @@ CACHED = """async () => { const texts = [];
   for (const name of await caches.keys()) for (const one of await (await caches.open(name)).matchAll())
     if (one.headers.get("content-type").includes("html")) texts.push(await one.text());
   return texts.join(); }"""
-LEFT = """async () => [...await caches.keys(), ...await navigator.serviceWorker.getRegistrations()]"""
+LEFT = (
+    """async () => [...await caches.keys(), ...await navigator.serviceWorker.getRegistrations()]"""
+)
 
 
 @pytest.fixture

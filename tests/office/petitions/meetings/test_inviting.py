@@ -24,7 +24,9 @@ def event(mail):
 
 def test_the_group_is_invited_once_and_told_of_each_change(office):
     postbox = Postbox()
-    office.hub.environment |= {f"NGHITRUONG_{k.upper()}": str(v) for k, v in postbox.settings.items()}
+    office.hub.environment |= {
+        f"NGHITRUONG_{k.upper()}": str(v) for k, v in postbox.settings.items()
+    }
     office.hub.environment["NGHITRUONG_LANGUAGE"] = "vi"
     clerk = office.opens(council()).visitor("C1")
     settings = Settings(data_dir=office.hub.data, origins=(office.hub.url,), **postbox.settings)
@@ -57,7 +59,9 @@ def test_the_group_is_invited_once_and_told_of_each_change(office):
         act("invite")
         moved = postbox.take(1)["A1"]
         act("cancelled", "invite")
-        uids, sequences, *rest = zip(*map(event, (first, moved, postbox.take(1)["A1"])), strict=True)
+        uids, sequences, *rest = zip(
+            *map(event, (first, moved, postbox.take(1)["A1"])), strict=True
+        )
     assert rest == [("0700", "0800", "0800"), ("CONFIRMED", "CONFIRMED", "CANCELLED")]
     assert (len(set(uids)), list(sequences)) == (1, sorted(set(sequences)))
     assert not postbox.take()
