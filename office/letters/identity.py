@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from msgspec import Struct, json
+from msgspec import Struct, json, structs
 from sqlalchemy import select
 
 from hub.auth.keys import Key, is_lost, load_key
@@ -55,10 +55,13 @@ class Identities:
         added = writers.insert().values(self._values(writer, protected)).returning(writers.c.id)
         return int(self._connection.execute(added).scalar_one())
 
-    def correct(self, id: int, changes: dict[str, str]) -> None:
-        row = self._row(id)
-        now = Writer(**{it: changes.get(it, getattr(self._opened(row), it)) for it in FIELDS})
-        self._write(id, self._values(now, row.protected))
+    def correct(self, c: Change, id: int, changes: dict[str, str], reason: str) -> Writer:
+        """Replace some fields, and return the writer as they are now."""
+        writer = structs.replace(
+            self.open(c, id, "corrected", masked(Writer(**changes), reason)), **changes
+        )
+        self._write(id, self._values(writer, self._row(id).protected))
+        return writer
 
     def protect(self, id: int) -> None:
         """Hide a writer wherever the id is kept. No undo takes this back: only `lift` does."""
@@ -74,6 +77,9 @@ class Identities:
             it.id: Shown(it.id, it.protected, None if it.protected else self._unsealed(it))
             for it in rows
         }
+
+    def one(self, id: int) -> Shown:
+        return self.shown([self._row(id).id])[id]
 
     def open(self, c: Change, id: int, field: str, reason: str) -> Writer:
         """Return a writer; a protected one to a permit alone, with the look at `field` recorded.
@@ -145,4 +151,5 @@ def key_of(settings: Settings) -> Key:
 
 
 def _record(c: Change, writer: int, field: str, reason: str) -> None:
-    c.insert(looks, writer=writer, person=c.by.actor, at=c.now, field=field, reason=reason)
+    look = {"writer": writer, "person": c.by.actor, "at": c.now, "field": field, "reason": reason}
+    c.connection.execute(looks.insert().values(look))

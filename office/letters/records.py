@@ -12,6 +12,8 @@ from hub.meeting.base import Refused
 from office.deadlines.counting import Deadlines
 from office.deadlines.rules import Due, Rule
 from office.kit.derived_columns import keys_of
+from office.kit.rights import Policy, actor_of, require
+from office.kit.written import id_in
 from office.letters.identity import Identities, Writer, masked
 from office.letters.rules import CROWD, PROTECTED, Eligibility, Originals, Source, State, limit_of
 from office.letters.tables import letters
@@ -20,6 +22,7 @@ if TYPE_CHECKING:
     from sqlalchemy import Connection, RowMapping
 
     from hub.settings import Settings
+    from hub.web.asking import Ask
     from office.kit.changes import Change
 
 PATH = "/office/letters"
@@ -56,7 +59,32 @@ def receive(c: Change, settings: Settings, new: NewLetter) -> int:
     row |= {"year": year, "number": number, "code": f"{number}/{year}"}
     row |= {"code_order": f"{year}{number:08}", "state": State.RECEIVED, "outcome": "", "body": ""}
     row |= limit(c.connection, new.kind, State.RECEIVED, new.received)
-    return int(c.insert(letters, **row | _derived(row)))
+    letter = int(c.insert(letters, **row | _derived(row)))
+    if new.earlier:
+        protect_alike(c.connection, identities, letter)
+    return letter
+
+
+def family(connection: Connection, letter: int) -> list[RowMapping]:
+    """Return a letter with all that repeat it or that it repeats, however many steps away."""
+    found: dict[int, RowMapping] = {}
+    near = {letter}
+    while near:
+        linked = select(letters).where(letters.c.id.in_(near) | letters.c.earlier.in_(near))
+        rows = connection.execute(linked).mappings().all()
+        fresh = {it["id"] for it in rows} - near - found.keys()
+        found |= {it["id"]: it for it in rows}
+        near = fresh | {it["earlier"] for it in rows if it["earlier"]} - found.keys()
+    return [found[it] for it in sorted(found)]
+
+
+def protect_alike(connection: Connection, identities: Identities, letter: int) -> None:
+    """A letter that repeats a denunciation has the same writer, so neither may show them."""
+    rows = family(connection, letter)
+    shown = identities.shown(it["writer"] for it in rows)
+    if any(it["kind"] in PROTECTED or shown[it["writer"]].protected for it in rows):
+        for writer in shown:
+            identities.protect(writer)
 
 
 def read(connection: Connection, letter: int) -> RowMapping:
@@ -64,6 +92,11 @@ def read(connection: Connection, letter: int) -> RowMapping:
     if row is None:
         raise Refused("doors.no_page")
     return row
+
+
+def asked(connection: Connection, ask: Ask, action: Policy) -> RowMapping:
+    """Return the letter of the address, if the visitor may do this to it."""
+    return require(actor_of(ask), action, read(connection, id_in(ask.path["id"])))
 
 
 def amend(c: Change, letter: int, /, **values: Any) -> None:

@@ -1,6 +1,9 @@
 """The classes of letter, the steps that each may take, and the limits that the steps start."""
 
+from collections.abc import Mapping
+from datetime import date
 from enum import StrEnum, auto
+from typing import Any
 
 from hub.meeting.base import Refused
 
@@ -64,7 +67,8 @@ class Act(StrEnum):
     OBJECT = auto()
     TELL = auto()
     CLOSE = auto()
-    HAND_BACK = auto()
+    REOPEN = auto()
+    HAND_BACK = auto()  # the originals, in any state
 
 
 # A mixed letter may hold a denunciation.
@@ -72,7 +76,6 @@ PROTECTED = frozenset({Kind.DENUNCIATION, Kind.MIXED})
 OUTCOMES = (Act.TRANSFER, Act.GUIDE, Act.RETURN, Act.FILE, Act.URGE)
 TO_BODY = frozenset({Act.TRANSFER, Act.URGE, Act.OBJECT})
 TO_WRITER = frozenset({Act.GUIDE, Act.RETURN, Act.TELL})
-WITH_PAPER = TO_BODY | TO_WRITER | {Act.FILE}
 OURS = (State.RECEIVED, State.ANSWERED, State.EVALUATED, State.TOLD)
 
 STEPS: dict[str, dict[Act, State]] = {
@@ -91,7 +94,7 @@ STEPS: dict[str, dict[Act, State]] = {
     State.ANSWERED: {Act.ACCEPT: State.EVALUATED, Act.OBJECT: State.MONITORING},
     State.EVALUATED: {Act.TELL: State.TOLD, Act.CLOSE: State.CLOSED},
     State.TOLD: {Act.CLOSE: State.CLOSED},
-    State.CLOSED: {},
+    State.CLOSED: {Act.REOPEN: State.RECEIVED},
 }
 
 _LIMITS = {
@@ -116,25 +119,37 @@ def limit_of(kind: str, state: str) -> str | None:
 
 def starts_limit(state: str, act: Act) -> bool:
     """Urging gives a late body no new time, and evaluating uses up the citizen's."""
-    return act != Act.ACCEPT and (state, act) != (State.MONITORING, Act.URGE)
+    return act not in (Act.ACCEPT, Act.HAND_BACK) and (state, act) != (State.MONITORING, Act.URGE)
 
 
-def after(state: str, act: Act) -> State:
-    if act not in STEPS[state]:
+def open_steps(state: str, originals: str) -> dict[Act, State]:
+    """Return what may be done now, each with the state that it leads to."""
+    return STEPS[state] | ({Act.HAND_BACK: State(state)} if originals == Originals.HELD else {})
+
+
+def after(state: str, originals: str, act: Act) -> State:
+    if act not in (steps := open_steps(state, originals)):
         raise Refused("letters.moved_on")
-    return STEPS[state][act]
+    return steps[act]
 
 
-def proposed(state: str, kind: str, eligibility: str, relation: str, *, late: bool) -> Act | None:
+def proposed(letter: Mapping[Any, Any], today: date) -> Act | None:
     """Return the step that usually comes next. A person confirms it."""
-    if state == State.MONITORING and late:
+    state = letter["state"]
+    if state == State.RECEIVED:
+        return _outcome(letter)
+    if state == State.CLOSED:
+        return Act.HAND_BACK if letter["originals"] == Originals.HELD else None
+    if state == State.MONITORING and letter["due"] < today:
         return Act.URGE
-    if state != State.RECEIVED:
-        if state == State.EVALUATED and eligibility == Eligibility.ANONYMOUS:
-            return Act.CLOSE
-        return next(iter(STEPS[state]), None)
-    if eligibility != Eligibility.ELIGIBLE or relation == Relation.DUPLICATE:
+    if state == State.EVALUATED and letter["eligibility"] == Eligibility.ANONYMOUS:
+        return Act.CLOSE
+    return next(iter(STEPS[state]))
+
+
+def _outcome(letter: Mapping[Any, Any]) -> Act:
+    if letter["eligibility"] != Eligibility.ELIGIBLE or letter["relation"] == Relation.DUPLICATE:
         return Act.FILE
-    if relation == Relation.REPEAT:
+    if letter["relation"] == Relation.REPEAT:
         return Act.URGE
-    return Act.GUIDE if kind == Kind.MIXED else Act.TRANSFER
+    return Act.GUIDE if letter["kind"] == Kind.MIXED else Act.TRANSFER

@@ -112,6 +112,7 @@ permits = Table(
     Column("at", BigInteger, nullable=False),
 )
 
+# Only ever added to, and not logged: the undo of a change must not take a look with it.
 looks = Table(
     "letter_look",
     office,

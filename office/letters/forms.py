@@ -1,0 +1,124 @@
+"""The forms of a letter, of its writer and of a step."""
+
+from __future__ import annotations
+
+import re
+from datetime import date
+from typing import TYPE_CHECKING, Any
+
+from sqlalchemy import select
+
+from office.kit.forms import (
+    ChoiceField,
+    DateField,
+    Form,
+    Invalid,
+    LongTextField,
+    NumberField,
+    PhoneField,
+    TextField,
+)
+from office.kit.tables.cells import written
+from office.letters import labels
+from office.letters.rules import CROWD, Eligibility, Originals, Source
+from office.letters.tables import letters
+
+if TYPE_CHECKING:
+    from sqlalchemy import Connection
+
+    from office.kit.forms.fields import Field
+    from office.kit.lists import ListColumn
+
+MOST_PEOPLE = 100_000
+
+
+def _choice(column: ListColumn, **more: Any) -> ChoiceField:
+    return ChoiceField(column.label, column.choices, width=2, **more)
+
+
+class _Dated(Form):
+    first = today = date.min
+
+    def check_day(self, field: Field) -> None:
+        if not self.first <= field.data <= self.today:
+            span = {"first": written(self.first), "last": written(self.today)}
+            raise Invalid(field, "letters.day_outside", **span)
+
+
+class _Start(Form):
+    kind = _choice(labels.KIND, required=True)
+    received = DateField("letters.received", required=True, width=2)
+    source = _choice(labels.SOURCE, default=Source.POST)
+
+
+class WriterForm(Form):
+    name = TextField("letters.field_name", width=2)
+    phone = PhoneField("letters.field_phone", width=2)
+    id_number = TextField("letters.field_id_number", width=2, longest=30)
+    address = TextField("letters.field_address", longest=300)
+    representatives = LongTextField("letters.field_representatives", width=3, longest=1000)
+
+
+class CorrectionForm(WriterForm):
+    reason = TextField("letters.reason", required=True, width=6, longest=300)
+
+
+class LetterForm(_Start, _Dated):
+    """Without the writer, who is never put into a form that may become a denunciation's."""
+
+    summary = LongTextField("letters.summary", required=True)
+    people = NumberField("letters.people", default=1, width=2)
+    eligibility = _choice(labels.ELIGIBILITY, default=Eligibility.ELIGIBLE)
+    originals = _choice(labels.ORIGINALS, default=Originals.NONE)
+    earlier = TextField("letters.earlier", width=2, longest=30)
+    relation = _choice(labels.RELATION)
+
+    connection: Connection
+    own = 0
+    earlier_id: int | None = None
+
+    def validate_received(self, field: Field) -> None:
+        self.check_day(field)
+
+    def validate_people(self, field: Field) -> None:
+        if not 1 <= field.data <= MOST_PEOPLE:
+            raise Invalid(field, "letters.people_outside", most=MOST_PEOPLE)
+
+    def validate_earlier(self, field: Field) -> None:
+        typed = re.fullmatch(r"\D*0*([0-9]{1,6})(?:\s*/\s*([0-9]{4}))?", field.data)
+        code = f"{typed[1]}/{typed[2] or self.today.year}" if typed else ""
+        found = select(letters.c.id).filter_by(code=code).where(letters.c.id != self.own)
+        self.earlier_id = self.connection.scalar(found)
+        if self.earlier_id is None:
+            raise Invalid(field, "letters.earlier_unknown")
+        if not self.relation.data:
+            raise Invalid(field, "letters.relation_needed")
+
+    def validate_relation(self, field: Field) -> None:
+        if not self.earlier.data:
+            raise Invalid(field, "letters.earlier_needed")
+
+
+class NewLetterForm(LetterForm, WriterForm):
+    def validate_people(self, field: Field) -> None:
+        super().validate_people(field)
+        if field.data >= CROWD and not self.representatives.data:
+            raise Invalid(field, "letters.representatives_needed", least=CROWD)
+
+    def validate_eligibility(self, field: Field) -> None:
+        if field.data == Eligibility.ELIGIBLE and not (self.name.data or self.representatives.data):
+            raise Invalid(field, "letters.name_needed")
+
+
+class StepForm(_Dated):
+    """Each act keeps the fields that it needs."""
+
+    body = TextField("letters.body", required=True, width=6)
+    day = DateField("letters.day", required=True)
+    notation = TextField("letters.notation", longest=60)
+    text = LongTextField("letters.remark")
+    capacity = TextField("letters.capacity", required=True)
+    signer = TextField("letters.signer", required=True)
+
+    def validate_day(self, field: Field) -> None:
+        self.check_day(field)

@@ -1,0 +1,113 @@
+"""A letter's scans. The kit's uploads keep names and parts in the open, so these come by a form."""
+
+from __future__ import annotations
+
+from io import BytesIO
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+from sqlalchemy import select
+
+from hub.catalogue import text
+from hub.meeting.base import Refused
+from hub.web.download import safe_name
+from office.kit.changes import change
+from office.kit.download import download
+from office.kit.files.attachments import MOST, Panel
+from office.kit.files.content import read_kept, save_file
+from office.kit.files.sniffing import name_for, type_of
+from office.kit.rights import actor_of, require
+from office.kit.written import id_in
+from office.letters import records
+from office.letters.identity import Identities, key_of
+from office.letters.looking import after_look
+from office.letters.records import PATH
+from office.letters.rights import KEEP, READ
+from office.letters.tables import scans
+
+if TYPE_CHECKING:
+    from sqlalchemy import Connection, Row
+    from starlette.responses import Response
+
+    from hub.auth.audit import By
+    from hub.auth.keys import Key
+    from hub.web.asking import Ask
+    from hub.web.visit import Site
+
+NAME_BYTES = 256  # every sealed name is as long as the longest
+
+
+class Scan(NamedTuple):
+    id: int
+    name: str  # empty where it may not be shown
+    type: str
+    size: str
+    removed: bool
+
+
+def scans_of(connection: Connection, letter: int, key: Key | None) -> list[Scan]:
+    """Return a letter's scans; without a key, nameless."""
+    return [
+        Scan(it.id, _name(key, it) if key else "", it.type, Panel.size(it.size), it.removed)
+        for it in connection.execute(select(scans).filter_by(letter=letter).order_by(scans.c.id))
+    ]
+
+
+def add(ask: Ask) -> Response:
+    with ask.site.office.connect() as connection:
+        letter = records.asked(connection, ask, KEEP)["id"]
+    if not ask.uploads or not all(it.content for it in ask.uploads):
+        raise Refused("files.empty")
+    if not all(type_of(BytesIO(it.content)) for it in ask.uploads):
+        raise Refused("files.unknown_type")
+    for upload in ask.uploads:
+        keep(ask.site, ask.by, letter, upload.name, upload.content)
+    return ask.go(f"{PATH}/{letter}#scans")
+
+
+def keep(site: Site, by: By, letter: int, name: str, content: bytes) -> None:
+    """Seal a file and attach it, unless the letter has it: a form may be sent twice."""
+    key, type = key_of(site.doors.settings), type_of(BytesIO(content))
+    name, now = safe_name(name_for(name, type)), site.now()
+    digest = save_file(site.office, site.doors.settings, BytesIO(key.seal(content)), now)
+    with change(site.office, by, now) as c:
+        there = c.connection.execute(select(scans).filter_by(letter=letter, removed=False)).all()
+        if any((it.size, _name(key, it)) == (len(content), name) for it in there):
+            return
+        if len(there) >= MOST:
+            raise Refused("files.too_many_attached", limit=MOST)
+        facts = {"type": type, "size": len(content), "added_at": now, "removed": False}
+        sealed = key.seal(name.encode().ljust(NAME_BYTES))
+        c.insert(scans, letter=letter, file=digest, name=sealed, **facts)
+
+
+def one(ask: Ask) -> Response:
+    """Send a scan, a protected one after a recorded look; or remove it, or take it back."""
+    with ask.site.office.connect() as connection:
+        row = records.asked(connection, ask, READ)
+        own = select(scans).filter_by(letter=row["id"], id=id_in(ask.path["scan"]))
+        scan = require(actor_of(ask), READ, connection.execute(own).first())
+        identities = Identities(connection, ask.site.doors.settings)
+        protected = identities.one(row["writer"]).protected
+    if "act" in ask.form:
+        require(actor_of(ask), KEEP, row)
+        with change(ask.site.office, ask.by, ask.now) as c:
+            c.update(scans, scan.id, removed=ask.form["act"] == "remove")
+        return ask.go(f"{PATH}/{row['id']}#scans")
+    if scan.removed:
+        raise Refused("doors.no_page")
+    if not protected:
+        return _send(ask, identities.key, scan, _name(identities.key, scan))
+    # Its own name would stay in the browser's list of downloads.
+    name = name_for(text(ask.here.language, "letters.scan_called", number=scan.id), scan.type)
+    return after_look(ask, row, "scan", lambda _: _send(ask, identities.key, scan, name))
+
+
+def _send(ask: Ask, key: Key, scan: Row[Any], name: str) -> Response:
+    try:
+        return download(ask, key.unseal(read_kept(ask.site.doors.settings, scan.file)), name)
+    except ValueError:
+        raise Refused("letters.other_key") from None
+
+
+def _name(key: Key, scan: Row[Any]) -> str:
+    return key.unseal(scan.name).decode().rstrip() if key.opens(scan.name) else ""

@@ -1,0 +1,159 @@
+"""A denouncer is in nothing that is written or shown, but for a recorded look."""
+
+import logging
+import re
+from html import unescape
+
+from sqlalchemy import select
+
+from db.tables import office
+from hub.auth.doors import Door
+from office.kit.database.verify import verify_tables
+from office.kit.tables.words import plain
+from office.letters.tables import letters, looks, scans, writers
+from tests.hub.auth.hall import ADMIN, CLERK
+from tests.office.kit.register.stock import on_sqlite
+from tests.office.letters.counter import PATH, WHY, WRITER, did, do, permit, receive
+from tests.office.registers import desk
+from tests.office.registers.desk import fill, read
+from tests.office.secretariat import read_pdf
+
+TELLING = re.compile("xuyen|ngo quat|87650321|40188776655")
+NAMING = "Bà Xuyến (KIEU THI XUYEN, 0987 650 321) ở số 77 ngõ Quạt báo có sai phạm."
+SCAN = ("Tôi là Kiều Thị Xuyến.\n" * 4000).encode()
+LOOK = f"{PATH}/writers/1"
+
+
+def tells(text: str) -> list[str]:
+    return TELLING.findall(plain(unescape(text)))
+
+
+def written(backoffice) -> str:
+    """Return every row of the office and every file of the store."""
+    with backoffice.office.connect() as connection:
+        rows = [it for one in office.tables.values() for it in connection.execute(select(one))]
+    cells = [cell for row in rows for cell in row]
+    cells += [it.read_bytes() for it in backoffice.doors.settings.files_dir.glob("*/*")]
+    return " ".join(it.decode(errors="ignore") if type(it) is bytes else str(it) for it in cells)
+
+
+def attach(clerk, name="Đơn Kiều Thị Xuyến.txt", content=SCAN):
+    clerk.open(f"{PATH}/1")
+    return clerk.hand_in(f"{PATH}/1/scans", name, content)
+
+
+def test_a_letter_that_becomes_a_denunciation_leaves_nothing_behind(backoffice, caplog):
+    caplog.set_level(logging.DEBUG, "office")
+    clerk = backoffice.clerk
+    receive(clerk, summary=NAMING)
+    receive(clerk, earlier="1", relation="repeat")
+    for _ in range(2):
+        assert attach(clerk).status_code == 303
+    assert clerk.browser.get(f"{PATH}/1/scans/1").content == SCAN
+    assert "Đơn Kiều Thị Xuyến.txt" in did(clerk, 1, "guide", text=NAMING, signer="Hồ Viết Lực")
+    desk.do(clerk, 1, "number")
+    for action, typed in ((f"{PATH}/export", {"export": "docx"}), (PATH, {"name": "Của tôi"})):
+        assert tells(clerk.open(f"{PATH}?q=Kiều+Thị+Xuyến").text)
+        assert clerk.fill_in(action, **typed).status_code == 303
+    backoffice.work()
+    clerk.follow(fill(clerk, f"{PATH}/1/edit", kind="denunciation"))
+    assert backoffice.rows(writers, "protected", "marks") == [(True, "")] * 2
+    assert len(backoffice.rows(scans, "id")) == 1
+    pages = ("", "/1", "/2", "/1/edit", "/writers/1", "/writers/1/edit", "/1/scans/1", "/figures")
+    others = ("/office", "/office/outgoing/1", "/office/search?q=sai+phạm", "/office/jobs")
+    for page in (*(PATH + it for it in pages), *others):
+        assert not tells(clerk.open(page).text), page
+    for page in (f"{PATH}?q=", "/office/search?q="):
+        assert f'{PATH}/1"' not in clerk.open(f"{page}Kiều+Thị+Xuyến").text
+    assert not tells(read_pdf(clerk.browser.get(f"{PATH}/1/papers/1/pdf").content))
+    assert "sai phạm" in written(backoffice)
+    assert not tells(written(backoffice) + caplog.text)
+
+
+def test_one_field_is_shown_to_a_permit_for_a_reason_and_recorded(backoffice):
+    clerk = backoffice.clerk
+    receive(clerk, "denunciation")
+    attach(clerk)
+    did(clerk, 1, "guide", text="Gửi Thanh tra.", body="Thanh tra tỉnh", signer="Hồ Viết Lực")
+    scan, paper = f"{PATH}/1/scans/1", f"{PATH}/1/papers/1/pdf?addressed"
+    for visitor in (clerk, backoffice.signed_in(ADMIN, Door.DESK)):
+        token = re.search(r'name="token" value="(.*?)"', visitor.open(f"{PATH}/1").text)[1]
+        for path in (LOOK, scan, paper, f"{LOOK}/edit"):
+            answer = visitor.browser.post(
+                path, data={"token": token, "field": "name", "reason": WHY}
+            )
+            assert (answer.status_code, tells(answer.text)) == (400, [])
+            assert "cần quyền riêng" in answer.text
+    administrator = permit(backoffice)
+    assert not tells(clerk.open(f"{LOOK}?field=name&reason={WHY}").text)
+    assert fill(clerk, LOOK, field="name", reason="xem").status_code == 400
+    assert backoffice.rows(looks, "id") == []
+    answer = fill(clerk, LOOK, field="phone", reason=f"{WHY} của bà Xuyến")
+    assert (tells(answer.text), answer.headers["cache-control"]) == (["87650321"], "no-store")
+    answer = fill(clerk, scan, reason=WHY)
+    assert (answer.content, tells(answer.headers["content-disposition"])) == (SCAN, [])
+    assert "Kính gửi: Kiều Thị Xuyến" in read_pdf(fill(clerk, paper, reason=WHY).content)
+    assert backoffice.rows(looks, "person", "field") == [
+        (CLERK, it) for it in ("phone", "scan", "paper")
+    ]
+    assert f"{WHY} của bà […]" in read(administrator, f"{PATH}/looks?writer=1&person={CLERK}")
+    assert WHY not in read(administrator, f"{PATH}/looks?before=1")
+    administrator.fill_in(f"{PATH}/permits?revoke", revoke="yes")
+    assert "cần quyền riêng" in read(clerk, LOOK)
+    assert not tells(written(backoffice))
+
+
+@on_sqlite
+def test_a_form_shown_again_keeps_the_denouncer_without_showing_them(backoffice):
+    clerk = backoffice.clerk
+    for typed in ({"kind": ""}, {"check": "1"}, {"phone": "0987650321 / 09"}, {"people": "x"}):
+        answer = receive(clerk, **{"kind": "denunciation", "summary": NAMING, **typed})
+        assert not tells(answer.text), typed
+    assert "Họ tên (đã giữ)" in clerk.text()
+    clerk.follow(clerk.fill_in(f"{PATH}/new", people="1"))
+    assert "5 ngày làm việc, hết Thứ Hai 7/12/2026" in clerk.text()
+    assert not tells(do(clerk, 1, "file", text=NAMING, check="1").text)
+    assert backoffice.rows(looks, "id") == []
+    # The mask would tell a guesser that the name is right.
+    assert not tells(do(clerk, 1, "file", text=NAMING).text)
+    assert not tells(fill(clerk, f"{PATH}/1/edit", summary=NAMING, people="0").text)
+    assert backoffice.rows(looks, "field") == [("typed",)] * 2
+    permit(backoffice)
+    assert WRITER["address"] in fill(clerk, LOOK, field="address", reason=WHY).text
+
+
+@on_sqlite
+def test_a_name_learnt_later_is_struck_and_only_a_permit_ends_the_protection(backoffice):
+    clerk, nobody = backoffice.clerk, dict.fromkeys(WRITER, "")
+    receive(clerk, "mixed", summary=NAMING, eligibility="anonymous", **nobody)
+    did(clerk, 1, "file", text=NAMING, signer="Hồ Viết Lực")
+    permit(backoffice)
+    assert not tells(fill(clerk, f"{LOOK}/edit", reason="ngắn", **WRITER).text)
+    clerk.follow(clerk.fill_in(f"{LOOK}/edit", reason=WHY))
+    assert not tells(written(backoffice))
+    assert "1/2026" in read(clerk, f"{PATH}?q=sai+pham")
+    assert verify_tables(backoffice.office, backoffice.doors.settings.data_dir).struck
+    assert fill(clerk, LOOK, field="lifted", reason=WHY).status_code == 400
+    clerk.follow(fill(clerk, f"{PATH}/1/edit", kind="feedback"))
+    assert not tells(clerk.page)
+    clerk.follow(fill(clerk, LOOK, field="lifted", reason=WHY))
+    assert WRITER["name"] in clerk.text()
+    assert backoffice.rows(looks, "field") == [("corrected",), ("lifted",)]
+
+
+@on_sqlite
+def test_another_key_opens_nothing_and_the_old_one_brings_it_back(backoffice):
+    clerk, file = backoffice.clerk, backoffice.doors.settings.keys_dir / "installation.key"
+    receive(clerk)
+    attach(clerk)
+    assert attach(clerk, "a.exe", b"MZ\0\0\1").status_code == 400
+    assert attach(clerk, "a.txt", b"").status_code == 400
+    old = file.read_bytes()
+    file.write_bytes(bytes(32))
+    assert "Không mở được" in read(clerk, f"{PATH}/1")
+    assert "một khóa khác" in clerk.open(f"{PATH}/1/scans/1").text
+    file.write_bytes(old)
+    assert WRITER["name"] in read(clerk, f"{PATH}/1")
+    clerk.fill_in(f"{PATH}/1/scans/1", act="remove")
+    assert clerk.open(f"{PATH}/1/scans/1").status_code == 400
+    assert backoffice.rows(letters, "state") == [("received",)]

@@ -1,0 +1,72 @@
+"""The steps of a letter and the masking of its writer, without a database."""
+
+import unicodedata
+from datetime import date
+
+import pytest
+
+from hub.meeting.base import Refused
+from office.letters.masking import Writer, masked
+from office.letters.rules import STEPS, Act, Kind, State, after, limit_of, proposed, starts_limit
+
+TODAY = date(2026, 11, 30)
+LETTER = {"state": "received", "kind": "complaint", "eligibility": "eligible", "relation": ""}
+LETTER |= {"originals": "none", "due": TODAY}
+WRITER = Writer(
+    name="Bà Nguyễn Thị Hòa",
+    address="Số 12 Lê Lợi, xã Ưu Lộc",
+    phone="0912345678",
+    id_number="001234567890",
+    representatives="1. Đỗ Văn Hưởng, xã Ưu Lộc, 0987 000 111",
+)
+
+
+@pytest.mark.parametrize(
+    ("facts", "act"),
+    [
+        ({}, Act.TRANSFER),
+        ({"kind": "mixed"}, Act.GUIDE),
+        ({"eligibility": "unsigned"}, Act.FILE),
+        ({"relation": "duplicate"}, Act.FILE),
+        ({"relation": "repeat"}, Act.URGE),
+        ({"state": "monitoring"}, Act.ANSWER),
+        ({"state": "monitoring", "due": date(2026, 11, 29)}, Act.URGE),
+        ({"state": "evaluated"}, Act.TELL),
+        ({"state": "evaluated", "eligibility": "anonymous"}, Act.CLOSE),
+        ({"state": "closed"}, None),
+        ({"state": "closed", "originals": "held"}, Act.HAND_BACK),
+    ],
+)
+def test_the_usual_step_is_proposed(facts, act):
+    assert proposed(LETTER | facts, TODAY) == act
+
+
+def test_a_transferred_letter_closes_only_after_an_answer_was_evaluated():
+    closing = {state for state, steps in STEPS.items() if State.CLOSED in steps.values()}
+    assert closing == {State.RECEIVED, State.EVALUATED, State.TOLD}
+    assert after("monitoring", "held", Act.HAND_BACK) == State.MONITORING
+    with pytest.raises(Refused):
+        after("monitoring", "none", Act.HAND_BACK)
+
+
+def test_urging_gives_no_new_time_and_a_closed_letter_has_no_limit():
+    assert starts_limit("received", Act.URGE)
+    assert not starts_limit("monitoring", Act.URGE)
+    assert {limit_of(kind, "closed") for kind in Kind} == {None}
+
+
+@pytest.mark.parametrize(
+    ("typed", "left"),
+    [
+        ("Đơn của NGUYỄN THỊ HOÀ.", "Đơn của […]."),
+        (unicodedata.normalize("NFD", "Nguyễn  Thị\nHòa kể"), "[…] kể"),
+        ("don_nguyen_thi_hoa.pdf", "don_[…].pdf"),
+        ("Bà Hoà và ông Hưởng (Do Van Huong)", "Bà […] và ông […] ([…])"),
+        ("gọi +84 912.345.678 hoặc 0987000111", "gọi […] hoặc […]"),
+        ("CCCD 001 234 567 890, ở số 12 Lê Lợi", "CCCD […], ở […]"),
+        ("Ông Hòa Văn Tám ở xã Ưu Lộc gây ảnh hưởng, đã hòa giải", None),
+    ],
+)
+def test_a_writer_is_masked_however_they_are_typed(typed, left):
+    assert masked(WRITER, typed) == (left or typed)
+    assert "Hòa" not in repr(WRITER)
