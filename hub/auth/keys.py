@@ -2,7 +2,7 @@
 
 It stands in the keys folder (or in the environment, for several hubs), never in the database, so
 that a copy of the database alone lets nobody in. If it is lost, sessions end and everybody gets a
-new PIN or set-up link; private notes are lost, but nothing of the meeting.
+new PIN or set-up link; private notes and letters' writers are lost, but nothing of the meeting.
 """
 
 import hmac

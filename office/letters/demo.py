@@ -42,7 +42,7 @@ def add_demo_letters(site: Site) -> None:
     made: dict[str, int] = {}
     for one in told["letters"]:
         scan, looked = one.pop("scan", None), one.pop("look", "")
-        name, one["earlier"] = one.pop("id", ""), made.get(one.pop("earlier", ""))
+        name, one["earlier"] = one.pop("id", "-"), made.get(one.pop("earlier", ""))
         made[name] = letter = _add(site, one, told["signer"])
         if scan:
             scans.keep(site, CLERK, letter, scan["name"], scan["text"].encode())

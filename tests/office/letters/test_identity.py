@@ -53,7 +53,7 @@ def test_a_letter_that_becomes_a_denunciation_leaves_nothing_behind(backoffice, 
     assert "Đơn Kiều Thị Xuyến.txt" in did(clerk, 1, "guide", text=NAMING, signer="Hồ Viết Lực")
     desk.do(clerk, 1, "number")
     for action, typed in ((f"{PATH}/export", {"export": "docx"}), (PATH, {"name": "Của tôi"})):
-        assert tells(clerk.open(f"{PATH}?q=Kiều+Thị+Xuyến").text)
+        assert f'{PATH}/1"' in clerk.open(f"{PATH}?q=Kiều+Thị+Xuyến").text
         assert clerk.fill_in(action, **typed).status_code == 303
     backoffice.work()
     clerk.follow(fill(clerk, f"{PATH}/1/edit", kind="denunciation"))
