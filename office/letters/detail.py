@@ -53,7 +53,8 @@ def page(ask: Ask) -> Response:
         "days_left": due and (due.day - today).days,
         "names": accounts.names(ask.site.doors),
     }
-    return show(ask, "letters/letter.html", letter=row, labels=labels, sent=TO_WRITER, **values)
+    values |= {"letter": row, "labels": labels, "sent": TO_WRITER}
+    return show(ask, "letters/letter.html", 200, **values)
 
 
 def _about_writer(connection: Connection, ask: Ask, row: RowMapping) -> dict[str, object]:

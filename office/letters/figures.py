@@ -46,7 +46,7 @@ def page(ask: Ask) -> Response:
             counts.update({(line, kind): number, (line, ""): number})
     values = {"kinds": (*Kind, ""), "outcomes": OUTCOMES, "flags": FLAGS, "counts": counts}
     link = partial(_link, year)
-    return show(ask, "letters/figures.html", year=year, years=years, link=link, **values)
+    return show(ask, "letters/figures.html", 200, year=year, years=years, link=link, **values)
 
 
 def _link(year: int, kind: str, name: str, value: str) -> str:

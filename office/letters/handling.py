@@ -110,10 +110,12 @@ def _offered(connection: Connection, row: RowMapping, act: Act) -> dict[str, Any
 def _take(ask: Ask, c: Change, form: StepForm) -> int:
     row = records.asked(c.connection, ask, KEEP)
     scrub = partial(Identities(c.connection, ask.site.doors.settings).scrub, c, row["writer"])
-    values = {name: scrub(it) if name in TYPED else it for name, it in form.data.items()}
+    values: dict[str, Any] = form.data
+    values |= {name: scrub(values[name]) for name in TYPED if name in values}
     if values.get("body"):
         values["body"] = Directory(c.connection).body(values["body"])["body"]
-    flow.take(c, row["id"], flow.Step(act=_act(ask), **{"day": form.today, **values}))
+    values.setdefault("day", form.today)
+    flow.take(c, row["id"], flow.Step(act=_act(ask), **values))
     return int(row["id"])
 
 

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from dataclasses import dataclass, replace
 from datetime import date
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from msgspec import structs
-from sqlalchemy import Select, and_, select, true
+from sqlalchemy import and_, select, true
 
 from hub.clock import hall_time
 from office.kit.jobs.telling import recent_jobs
@@ -47,7 +47,7 @@ def flagged(flag: str, today: date) -> ColumnElement[bool]:
 
 @dataclass(frozen=True, kw_only=True)
 class Letters(Listing):
-    """Newest first. Its search also finds an ordinary writer; all ticked flags must hold."""
+    """Its search also finds an ordinary writer; all ticked flags must hold."""
 
     today: date = date.min
     identities: Identities | None = None
@@ -55,21 +55,22 @@ class Letters(Listing):
     def is_dated(self, name: str) -> bool:
         return name != FLAG.name and super().is_dated(name)
 
-    def rows(self, selection: Selection) -> Select[Any]:
-        return super().rows(replace(selection, sort=selection.sort or "-code"))
+    def condition(self, name: str, values: tuple[str, ...]) -> ColumnElement[bool]:
+        if name == FLAG.name:
+            return and_(*(flagged(it, self.today) for it in values))
+        return super().condition(name, values)
 
     def where(self, selection: Selection) -> ColumnElement[bool]:
-        filters = dict(selection.filters)
-        flags = [flagged(it, self.today) for it in filters.pop(FLAG.name, ())]
         found = super().where(replace(selection, filters={}))
         if selection.words and self.identities:
             found |= letters.c.writer.in_(self.identities.named(selection.words))
-        return and_(found, super().where(replace(selection, words="", filters=filters)), *flags)
+        return and_(found, super().where(replace(selection, words="")))
 
 
 LISTING = Letters(
     path=PATH,
     table=letters,
+    sort="-code",
     columns=(labels.CODE, labels.RECEIVED, labels.KIND, labels.BODY, labels.DUE, labels.STATE),
     filters=(labels.KIND, labels.STATE, labels.OUTCOME, labels.BODY, FLAG, labels.RECEIVED),
     views={
@@ -87,10 +88,10 @@ def listing_for(connection: Connection, ask: Ask) -> Letters:
 
 
 class _Exporter(Exporter):
-    def _start(self, ask: Ask) -> Response:
+    def start(self, ask: Ask) -> Response:
         with ask.site.office.connect() as connection:
             own = replace(self, listing=listing_for(connection, ask))
-        return Exporter._start(own, ask)
+        return Exporter.start(own, ask)
 
     def _notes(self, ask: Ask, selection: Selection) -> Iterator[str]:
         """The words of a search may be a name, and a job's arguments are kept."""
@@ -110,7 +111,7 @@ def every(ask: Ask) -> Response:
         ours = select(letters).where(letters.c.state.in_(OURS), listing.where(page.selection))
         first = connection.execute(ours.order_by(letters.c.due.nulls_last()).limit(1)).mappings()
         values = {"writers": shown, "jobs": jobs, "first": first.first()}
-    return show(ask, "letters/list.html", list=page, labels=labels, **values)
+    return show(ask, "letters/list.html", 200, list=page, labels=labels, **values)
 
 
 def save_view(ask: Ask) -> Response:

@@ -106,7 +106,7 @@ def correct(ask: Ask) -> Response:
 def _form(ask: Ask, connection: Connection) -> CorrectionForm:
     shown = _identities(ask, connection).one(id_in(ask.path["id"]))
     if not shown.protected:
-        stored = shown.writer and structs.asdict(shown.writer)
+        stored = structs.asdict(shown.writer or Writer())
         form = CorrectionForm(ask.here.language, ask.form or None, stored)
         del form["reason"]
         return form

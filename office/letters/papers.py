@@ -47,7 +47,7 @@ def recipients_of(act: str, code: str, body: str) -> tuple[str, ...]:
 def official_of(
     letter: RowMapping, step: Row[Any], writer: Writer | None, council: str, *, protected: bool
 ) -> Official:
-    """Word a step, read with its outgoing paper's `number` and `dated`; without `writer`, unnamed."""
+    """Word a step that has its paper's `number` and `dated`. Without `writer` it names nobody."""
     lines = [Paragraph(it) for it in _lines(letter, step, writer, protected) if it]
     to = step.body if step.act in TO_BODY else _called(letter, writer)
     greeting = Paragraph(say("letters.paper_to", to=to), Style.CENTRED)

@@ -1,4 +1,4 @@
-"""The rows of any slice that point to a writer: whether one is a denunciation, and what they say."""
+"""The rows of any slice that point to a writer: their class, and what they say."""
 
 from __future__ import annotations
 

@@ -4,12 +4,18 @@ import sqlalchemy as sa
 from alembic import op
 
 depends_on = ["outgoing/0001_add_outgoing_papers"]
+_LETTER_TEXTS = (
+    *("code", "code_order", "owner", "source", "kind", "summary"),
+    *("crowd", "eligibility", "relation", "originals", "state", "outcome"),
+    *("body", "due_basis", "body_order", "words"),
+)
 
 
 def upgrade() -> None:
     _migrate_letter_permit()
     _migrate_letter_writer()
     _migrate_letter()
+    _index_letter()
     _migrate_letter_look()
     _migrate_letter_scan()
     _migrate_letter_step()
@@ -41,38 +47,26 @@ def _migrate_letter() -> None:
     op.create_table(
         "letter",
         sa.Column("id", sa.Integer(), nullable=False),
+        *(sa.Column(name, sa.Text(), nullable=False) for name in _LETTER_TEXTS),
         sa.Column("year", sa.Integer(), nullable=False),
         sa.Column("number", sa.Integer(), nullable=False),
-        sa.Column("code", sa.Text(), nullable=False),
-        sa.Column("code_order", sa.Text(), nullable=False),
-        sa.Column("owner", sa.Text(), nullable=False),
         sa.Column("received", sa.Date(), nullable=False),
-        sa.Column("source", sa.Text(), nullable=False),
         sa.Column("writer", sa.Integer(), nullable=False),
-        sa.Column("kind", sa.Text(), nullable=False),
-        sa.Column("summary", sa.Text(), nullable=False),
         sa.Column("people", sa.Integer(), nullable=False),
-        sa.Column("crowd", sa.Text(), nullable=False),
-        sa.Column("eligibility", sa.Text(), nullable=False),
         sa.Column("earlier", sa.Integer(), nullable=True),
-        sa.Column("relation", sa.Text(), nullable=False),
-        sa.Column("originals", sa.Text(), nullable=False),
-        sa.Column("state", sa.Text(), nullable=False),
-        sa.Column("outcome", sa.Text(), nullable=False),
-        sa.Column("body", sa.Text(), nullable=False),
         sa.Column("due", sa.Date(), nullable=True),
         sa.Column("due_from", sa.Date(), nullable=True),
         sa.Column("due_days", sa.Integer(), nullable=True),
         sa.Column("due_working", sa.Boolean(), nullable=True),
-        sa.Column("due_basis", sa.Text(), nullable=False),
-        sa.Column("body_order", sa.Text(), nullable=False),
-        sa.Column("words", sa.Text(), nullable=False),
         sa.ForeignKeyConstraint(["earlier"], ["letter.id"], name=op.f("fk_letter_earlier")),
         sa.ForeignKeyConstraint(["writer"], ["letter_writer.id"], name=op.f("fk_letter_writer")),
         sa.PrimaryKeyConstraint("id", name=op.f("pk_letter")),
         sa.UniqueConstraint("year", "number", name=op.f("uq_letter_year_number")),
         sqlite_autoincrement=True,
     )
+
+
+def _index_letter() -> None:
     op.create_index(op.f("ix_letter_earlier"), "letter", ["earlier"], unique=False)
     op.create_index("ix_letter_state_due", "letter", ["state", "due"], unique=False)
     op.create_index(op.f("ix_letter_writer"), "letter", ["writer"], unique=False)

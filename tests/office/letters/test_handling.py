@@ -30,7 +30,13 @@ def test_a_complaint_is_transferred_monitored_answered_told_and_closed(backoffic
     paper = " ".join(read_pdf(clerk.browser.get(f"{PATH}/1/papers/1/pdf").content).split())
     for said in ("PHIẾU CHUYỂN", "01/PC-HĐND", "Kính gửi: Sở Y tế", "Kiều Thị Xuyến", "30/12/2026"):
         assert said in paper
-    clerk = clerk_on(backoffice, date(2027, 1, 4))
+    follow_to_its_close(backoffice, clerk_on(backoffice, date(2027, 1, 4)))
+    receive(clerk := clerk_on(backoffice, date(2027, 1, 5)), received="31/12/2026")
+    receive(clerk)
+    assert backoffice.rows(letters, "code") == [("1/2026",), ("2/2026",), ("1/2027",)]
+
+
+def follow_to_its_close(backoffice, clerk):
     assert "Đôn đốc 1 đơn quá hạn" in read(clerk, "/office")
     did(clerk, 1, "urge")
     assert "Quá hạn 5 ngày" in read(clerk, f"{PATH}?flag=late")
@@ -49,9 +55,6 @@ def test_a_complaint_is_transferred_monitored_answered_told_and_closed(backoffic
     series = [it for (it,) in backoffice.rows(outgoing, "series")]
     assert series == ["transfer", "letter", "letter", "notice"]
     assert "Đã cấp giấy." in read_pdf(clerk.browser.get(f"{PATH}/1/papers/7/pdf").content)
-    receive(clerk, received="31/12/2026")
-    receive(clerk)
-    assert backoffice.rows(letters, "code") == [("1/2026",), ("2/2026",), ("1/2027",)]
 
 
 @on_sqlite

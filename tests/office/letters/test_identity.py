@@ -59,6 +59,12 @@ def test_a_letter_that_becomes_a_denunciation_leaves_nothing_behind(backoffice, 
     clerk.follow(fill(clerk, f"{PATH}/1/edit", kind="denunciation"))
     assert backoffice.rows(writers, "protected", "marks") == [(True, "")] * 2
     assert len(backoffice.rows(scans, "id")) == 1
+    assert_no_page_tells(clerk)
+    assert "sai phạm" in written(backoffice)
+    assert not tells(written(backoffice) + caplog.text)
+
+
+def assert_no_page_tells(clerk):
     pages = ("", "/1", "/2", "/1/edit", "/writers/1", "/writers/1/edit", "/1/scans/1", "/figures")
     others = ("/office", "/office/outgoing/1", "/office/search?q=sai+phạm", "/office/jobs")
     for page in (*(PATH + it for it in pages), *others):
@@ -66,8 +72,6 @@ def test_a_letter_that_becomes_a_denunciation_leaves_nothing_behind(backoffice, 
     for page in (f"{PATH}?q=", "/office/search?q="):
         assert f'{PATH}/1"' not in clerk.open(f"{page}Kiều+Thị+Xuyến").text
     assert not tells(read_pdf(clerk.browser.get(f"{PATH}/1/papers/1/pdf").content))
-    assert "sai phạm" in written(backoffice)
-    assert not tells(written(backoffice) + caplog.text)
 
 
 def test_one_field_is_shown_to_a_permit_for_a_reason_and_recorded(backoffice):
@@ -84,7 +88,11 @@ def test_one_field_is_shown_to_a_permit_for_a_reason_and_recorded(backoffice):
             )
             assert (answer.status_code, tells(answer.text)) == (400, [])
             assert "cần quyền riêng" in answer.text
-    administrator = permit(backoffice)
+    look_with_a_permit(backoffice, scan, paper)
+
+
+def look_with_a_permit(backoffice, scan: str, paper: str):
+    clerk, administrator = backoffice.clerk, permit(backoffice)
     assert not tells(clerk.open(f"{LOOK}?field=name&reason={WHY}").text)
     assert fill(clerk, LOOK, field="name", reason="xem").status_code == 400
     assert backoffice.rows(looks, "id") == []
