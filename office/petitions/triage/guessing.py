@@ -6,6 +6,7 @@ from datetime import date
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct
+from msgspec.structs import replace
 
 from office.kit.tables.words import plain
 from office.petitions.directory import Directory
@@ -74,16 +75,14 @@ class Guesser:
         said = Said(text)
         grounds = self._grounds(said, without)
         field, level = self._field(grounds), _level(grounds)
+        if not grounds.precedents:  # looser ones say who answers, but not at which level
+            keywords = (it.words for it in grounds.fields if it.meaning == field)
+            grounds = replace(grounds, precedents=self._precedents.saying(field, keywords, without))
         likely = self._bodies(grounds, field, place_columns)
         bodies = {it: "" if body in but else body for it, body in likely.items()}
         others = dict.fromkeys(it.meaning for it in (*grounds.named, *grounds.helping))
         helping = "; ".join(it for it in others if it != bodies[level])
-        used = [
-            *(it for it in grounds.fields if it.meaning == field),
-            *(it for it in (*grounds.addressed, *grounds.kept_by) if it.meaning == level),
-            *(*grounds.named, *grounds.helping, *grounds.letter),
-        ]
-        marked = list(said.marked(used))
+        marked = list(said.marked(_used(grounds, field, level)))
         words = tuple(dict.fromkeys(piece for piece, underlined in marked if underlined))
         return Guess(level, field, bodies[level], words, helping, bodies, marked, grounds)
 
@@ -132,6 +131,16 @@ class Guesser:
         known = places.by_id.get(place.get("commune") or 0)
         title = places.on(known, self._day).title if known else place.get("place", "")
         return str(self.directory.body(f"UBND {title}")["body"]) if title else ""
+
+
+def _used(grounds: Grounds, field: str, level: str) -> list[Found]:
+    return [
+        *(it for it in grounds.fields if it.meaning == field),
+        *(it for it in (*grounds.addressed, *grounds.kept_by) if it.meaning == level),
+        *grounds.named,
+        *grounds.helping,
+        *grounds.letter,
+    ]
 
 
 def _level(grounds: Grounds) -> str:

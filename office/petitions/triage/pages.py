@@ -37,11 +37,12 @@ if TYPE_CHECKING:
 
 
 def next_one(ask: Ask) -> Response:
+    way = pile.Way.of(ask)
     with ask.site.office.connect() as connection:
-        if row := pile.next_after(connection, id_in(ask.query.get("after", "")), pile.chosen(ask)):
+        if row := way.next_after(connection, id_in(ask.query.get("after", ""))):
             return _show(connection, ask, row)
-        left, done = pile.place_of(connection, 0, 0).of, _done(connection, ask)
-    return show(ask, "triage/end.html", left=left, done=done, settled=_settled(ask), only=_only(ask))
+        left, done = way.left(connection), _done(connection, ask)
+    return show(ask, "triage/end.html", left=left, done=done, way=way)
 
 
 def one(ask: Ask) -> Response:
@@ -84,18 +85,7 @@ def _classify(ask: Ask, form: TriageForm, c: Change) -> int:
 
 
 def _onwards(ask: Ask, petition: int) -> str:
-    way = f"after={petition}&settled={_settled(ask) + 1}{_only(ask)}"
-    return f"{pile.PILE}?{way}&done={act_key(ask)}"
-
-
-def _only(ask: Ask) -> str:
-    """Return what an address carries on, so that a clerk stays among the chosen petitions."""
-    chosen = ",".join(map(str, pile.chosen(ask)))
-    return chosen and f"&only={chosen}"
-
-
-def _settled(ask: Ask) -> int:
-    return id_in(ask.form.get("settled") or ask.query.get("settled", ""))
+    return f"{pile.PILE}?after={petition}&{pile.Way.of(ask).query(1)}&done={act_key(ask)}"
 
 
 def undo(ask: Ask) -> Response:
@@ -106,8 +96,8 @@ def undo(ask: Ask) -> Response:
         c.undo(made.change)
         return int(made.id)
 
-    petition, settled = act_once(ask, take_back), max(_settled(ask) - 1, 0)
-    return ask.go(f"{records.PATH}/{petition}/triage?settled={settled}{_only(ask)}&undone")
+    petition = act_once(ask, take_back)
+    return ask.go(f"{records.PATH}/{petition}/triage?{pile.Way.of(ask).query(-1)}&undone")
 
 
 def _decision(connection: Connection, ask: Ask, act: str) -> Revision | None:
@@ -184,13 +174,13 @@ def _offered(guesser: Guesser, guess: Guess, values: dict[str, str]) -> dict[str
 
 def _around(connection: Connection, ask: Ask, row: RowMapping) -> dict[str, object]:
     deadlines, today, language = Deadlines(connection), hall_time(ask.now).date(), ask.here.language
+    way = pile.Way.of(ask)
     dues = {it: told(language, deadlines.due(deadline_code(it), today)) for it in LEVELS}
     return {
         "row": row,
         "seen": version(connection, petitions, row["id"]),
-        "place": pile.place_of(connection, row["id"], _settled(ask), pile.chosen(ask)),
-        "only": _only(ask),
-        "settled": _settled(ask),
+        "place": way.place_of(connection, row["id"]),
+        "way": way,
         "done": _done(connection, ask),
         "undone": "undone" in ask.query,
         "asked": question_of(connection, row["id"]),

@@ -20,15 +20,14 @@ from office.petitions.rules import State
 from office.petitions.tables import petitions
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
+    from collections.abc import Iterator
 
     from sqlalchemy import ColumnElement, Connection, RowMapping
 
     from hub.web.asking import Ask
 
 PILE = f"{records.PATH}/triage"
-MOST_CHOSEN = 200  # their numbers travel in the address
-WAITING = (petitions.c.state == State.RECEIVED) & records.LIVE
+MOST_CHOSEN = 200  # their ids travel in the address
 
 
 class Place(NamedTuple):
@@ -36,25 +35,38 @@ class Place(NamedTuple):
     of: int
 
 
-def chosen(ask: Ask) -> list[int]:
-    """Return the petitions that were ticked in the list; none stands for all that wait."""
-    return ids_in((ask.form.get("only") or ask.query.get("only", "")).split(",")[:MOST_CHOSEN])
+class Way(NamedTuple):
+    """How many the clerk has `settled` so far, and the petitions chosen in a list, if any."""
 
+    settled: int = 0
+    only: str = ""
 
-def _among(only: Sequence[int]) -> ColumnElement[bool]:
-    return WAITING & petitions.c.id.in_(only) if only else WAITING
+    @classmethod
+    def of(cls, ask: Ask) -> Way:
+        said = ask.form or ask.query
+        ids = ids_in(said.get("only", "").split(",")[:MOST_CHOSEN])
+        return cls(id_in(said.get("settled", "")), ",".join(map(str, ids)))
 
+    def query(self, step: int = 0) -> str:
+        return f"settled={max(self.settled + step, 0)}" + (self.only and f"&only={self.only}")
 
-def next_after(connection: Connection, petition: int, only: Sequence[int]) -> RowMapping | None:
-    later = select(petitions).where(_among(only), petitions.c.id > petition)
-    return connection.execute(later.order_by(petitions.c.id).limit(1)).mappings().first()
+    def next_after(self, connection: Connection, petition: int) -> RowMapping | None:
+        later = select(petitions).where(self._pile(), petitions.c.id > petition)
+        return connection.execute(later.order_by(petitions.c.id).limit(1)).mappings().first()
 
+    def place_of(self, connection: Connection, petition: int) -> Place:
+        """The settled ones count, so that the total stands still."""
+        counts = select(func.count().filter(petitions.c.id <= petition), func.count())
+        before, left = connection.execute(counts.where(self._pile())).one()
+        return Place(self.settled + before, self.settled + left)
 
-def place_of(connection: Connection, petition: int, settled: int, only: Sequence[int] = ()) -> Place:
-    """Count those that the clerk has `settled` on the way, so that the total stands still."""
-    counts = select(func.count().filter(petitions.c.id <= petition), func.count())
-    before, waiting = connection.execute(counts.where(_among(only))).one()
-    return Place(settled + before, settled + waiting)
+    def left(self, connection: Connection) -> int:
+        return connection.execute(select(func.count()).where(self._pile())).scalar_one()
+
+    def _pile(self) -> ColumnElement[bool]:
+        """An archived petition comes up only when it is chosen."""
+        chosen = petitions.c.id.in_(ids_in(self.only.split(",")))
+        return (petitions.c.state == State.RECEIVED) & (chosen if self.only else records.LIVE)
 
 
 def open_row(connection: Connection, ask: Ask) -> RowMapping:
@@ -67,7 +79,7 @@ def open_row(connection: Connection, ask: Ask) -> RowMapping:
 
 def waiting(ask: Ask) -> int:
     with ask.site.office.connect() as connection:
-        return place_of(connection, 0, 0).of
+        return Way().left(connection)
 
 
 def today(ask: Ask) -> Iterator[Todo]:

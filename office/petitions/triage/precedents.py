@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import select
 
+from office.kit.tables.words import plain
 from office.petitions.records import COUNTED
 from office.petitions.rules import Level, State
 from office.petitions.tables import petitions
@@ -56,6 +57,16 @@ class Precedents:
             if len(both) > 1 and (score := sum(weight[it] for it in both) / whole) >= ALIKE
         ]
         return sorted(found, key=lambda one: -round(one.score, 6))[:MOST]
+
+    def saying(self, field: str, keywords: Iterable[str], without: int = 0) -> list[Precedent]:
+        """Return the latest of a field that have one of these keywords."""
+        phrases = [f" {plain(it)} " for it in keywords]
+        return [
+            Precedent(row.id, row.code, _present(row.level), row.field, row.body, ALIKE)
+            for row, _ in self._rows
+            if row.field == field and row.id != without
+            if any(it in f"{row.words} " for it in phrases)
+        ][:MOST]
 
 
 def commonest(votes: Iterable[tuple[str, float]]) -> str:

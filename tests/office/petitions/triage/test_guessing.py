@@ -64,6 +64,10 @@ def test_practice_comes_before_keywords_and_the_voters_word_before_both(office_d
         assert (guess.field, guess.body) == (ROADS, "Công ty Thủy nông")
         told = reasons("vi", guess, "")
         assert ("2 trong 3 kiến nghị tương tự đã giao Công ty Thủy nông", False) in told
+        assert guesser.guess("Mặt đường hỏng.", PLACE).grounds.precedents == []
+        records.amend(c, 1, text="Sửa mặt đường.")
+        loose = Guesser(c.connection).guess("Mặt đường hỏng.", PLACE).grounds.precedents
+        assert [it.code for it in loose] == ["KN-0001"]
         named = guesser.guess(said.format("3, Sở Tài chính cấp tiền"), PLACE)
         assert named.body == "Sở Tài chính"
         add_unit(c, "department", "Sở Xây dựng")  # the company is no unit of today
@@ -110,6 +114,7 @@ def test_the_shared_petitions_are_guessed_from_words_and_from_practice(office_db
             decided = {"level": LEVELS[it["cap_tham_quyen"]], "field": it["linh_vuc"]}
             records.add(c, text=it["noi_dung"], **SAID, **decided, body=body_of(it), state="sent")
         warm = scores(Guesser(c.connection), later)
+    print(cold, warm)
     assert cold["body"] >= 0.6 * cold["province"]
     assert warm["body"] >= 0.8 * warm["province"]
     assert warm["field"] >= 0.8 * warm["all"]

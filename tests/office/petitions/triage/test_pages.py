@@ -1,6 +1,7 @@
 """A clerk works through the pile, asks back, and moves what is no petition."""
 
 from datetime import date
+from io import BytesIO
 
 from sqlalchemy import select
 
@@ -9,6 +10,9 @@ from office.kit.changes import change
 from office.kit.database.migrate import declared
 from office.kit.database.verify import verify_tables
 from office.kit.derived_columns import keys_of
+from office.kit.files.attachments import attach
+from office.kit.files.content import save_file
+from office.kit.files.tables import attachments
 from office.kit.notices.tables import notice
 from office.kit.rights.tables import post
 from office.letters.tables import letters
@@ -56,6 +60,14 @@ def test_the_guess_is_accepted_once_taken_back_and_never_sent(backoffice):
     assert backoffice.rows(petitions, "state", "body")[1] == ("received", "")
     clerk.open(f"{PILE}?after=2")
     assert "Còn 1 kiến nghị để sau" in clerk.text()
+
+
+def test_petitions_chosen_in_a_list_are_a_pile_of_their_own(backoffice):
+    clerk = given(backoffice, BRIDGE, DOCTOR, BRIDGE)
+    clerk.open(f"{PILE}?only=2,x")
+    assert "1 trong 1" in clerk.text()
+    clerk.follow(clerk.fill_in(SECOND))
+    assert "xong các kiến nghị được chọn" in clerk.text()
 
 
 def test_nothing_is_decided_that_the_clerk_has_not_seen(backoffice):
@@ -118,7 +130,7 @@ def test_a_denunciation_leaves_no_word_with_the_petitions(backoffice, tmp_path):
     own = f"/office/petitions/{part}"
     assert "có thể là đơn thư" in clerk.open(f"{own}/triage").text
     assert clerk.follow(clerk.fill_in(f"{own}/triage", level="letter")) == f"{own}/letter"
-    typed = {"name": "Lý Thị Quyên", "summary": "Lý Thị Quyên tố cáo cán bộ địa chính."}
+    typed = {"kind": "denunciation", "name": "Lý Thị Quyên", "summary": "Lý Thị Quyên tố cáo."}
     for _ in range(2):
         assert where(clerk.fill_in(f"{own}/letter", **typed)) == "/office/letters/1"
     assert backoffice.rows(letters, "kind", "received") == [("denunciation", SAID["received"])]
@@ -130,12 +142,26 @@ def test_a_denunciation_leaves_no_word_with_the_petitions(backoffice, tmp_path):
         assert "Thị Quyên".encode() not in file.read_bytes()
 
 
+def test_a_denunciation_waits_until_its_files_are_taken_off(backoffice):
+    clerk, path = given(backoffice, "Tố cáo cán bộ thôn."), "/office/petitions/1/letter"
+    digest = save_file(backoffice.office, backoffice.doors.settings, BytesIO(b"%PDF-1.4"), 0)
+    with change(backoffice.office, THE_HUB, backoffice.now) as c:
+        attach(c, petitions.name, 1, digest, "Đơn bà Quyên.pdf")
+    clerk.open(path)
+    assert clerk.fill_in(path, kind="mixed").status_code == 400
+    assert "Đơn bà Quyên.pdf" in clerk.refusal()
+    with change(backoffice.office, THE_HUB, backoffice.now) as c:
+        c.update(attachments, 1, removed_at=c.now)
+    assert clerk.fill_in(path).status_code == 303
+    assert holders(backoffice, "bà quyên") == set()
+
+
 def test_a_complaint_keeps_its_words_without_the_name(backoffice):
     clerk, path = (
         given(backoffice, "Ông Lê Văn Tám khiếu nại giá đất."),
         "/office/petitions/1/letter",
     )
     clerk.open(path)
-    assert clerk.fill_in(path, kind="").status_code == 400
+    assert clerk.fill_in(path).status_code == 400
     clerk.fill_in(path, kind="complaint", name="Lê Văn Tám")
     assert backoffice.rows(petitions, "state", "text") == [("moved", "Ông […] khiếu nại giá đất.")]
