@@ -8,7 +8,6 @@ from hub.clock import hall_time
 from office.deadlines.counting import Deadlines, told
 from office.deadlines.editing import LIMITS_PATH, edit
 from office.deadlines.forms import LIMITS, RuleForm
-from office.deadlines.rules import Rule
 from office.deadlines.tables import rules
 from office.deadlines.usual import USUAL, VERIFIED
 from office.kit.acts import done_by
@@ -20,6 +19,7 @@ if TYPE_CHECKING:
     from starlette.responses import Response
 
     from hub.web.asking import Ask
+    from office.deadlines.rules import Rule
     from office.kit.changes import Change
     from office.kit.forms import Form
 
@@ -50,7 +50,8 @@ def _lines(deadlines: Deadlines, code: str, today: date) -> list[Line]:
         if any(it.first_day == rule.first_day for it in own[at + 1 :]):
             standing = "replaced"
         lines.append(Line(rule, standing, rule in USUAL and code not in VERIFIED))
-    return sorted(lines[::-1], key=lambda it: (it.rule is now, it.rule.first_day), reverse=True)
+    lines.sort(key=lambda it: (it.rule is now, it.rule.first_day))
+    return lines[::-1]
 
 
 def add(ask: Ask) -> Response:

@@ -114,7 +114,6 @@ def test_the_shared_petitions_are_guessed_from_words_and_from_practice(office_db
             decided = {"level": LEVELS[it["cap_tham_quyen"]], "field": it["linh_vuc"]}
             records.add(c, text=it["noi_dung"], **SAID, **decided, body=body_of(it), state="sent")
         warm = scores(Guesser(c.connection), later)
-    print(cold, warm)
     assert cold["body"] >= 0.6 * cold["province"]
     assert warm["body"] >= 0.8 * warm["province"]
     assert warm["field"] >= 0.8 * warm["all"]
