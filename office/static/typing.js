@@ -35,6 +35,10 @@ function draft() {
   return line.text ? { fresh: line } : null;
 }
 
+function keepInSight() {
+  requestAnimationFrame(() => document.activeElement === box && form.scrollIntoView({ block: "nearest" }));
+}
+
 function draw() {
   if (outbox.sent) before = 0;
   const { lines } = outbox;
@@ -43,7 +47,7 @@ function draw() {
   drawLines(lines, editing, earlier, outbox.stored);
   drawStrip(outbox, earlier + lines.length, notice);
   byId("restore").hidden = !removed;
-  if (document.activeElement === box) form.scrollIntoView({ block: "nearest" });
+  keepInSight();
   if (finished || !outbox.token) return;
   copying ??= keepCopy(outbox.token).then(drawCopy);
   if (counted !== outbox.sent.length) keepCount((counted = outbox.sent.length)).catch(() => {});
@@ -57,6 +61,7 @@ function drawHint() {
   twinNote.querySelector("b + span").textContent = quoted(hint.twin);
   twinNote.querySelector("a").href = `/office/petitions/${hint.twin.id}`;
   twinNote.querySelector("button").setAttribute("aria-pressed", String(Boolean(hint.same)));
+  keepInSight();
 }
 
 /** Asks in a pause, one question at a time; an answer for another line is thrown away. */

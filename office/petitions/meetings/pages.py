@@ -61,7 +61,7 @@ def _save(c: Change, ask: Ask) -> int | None:
 def one(ask: Ask) -> Response:
     with ask.site.office.connect() as connection:
         row = records.asked_for(connection, ask)
-        values = {
+        values: dict[str, Any] = {
             "said": lines.spoken_at(connection, row.id),
             "done": done_by(connection, ask, meetings),
             "invited": inviting.status(connection, ask, row),

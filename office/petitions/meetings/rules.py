@@ -42,6 +42,11 @@ def short_hour(hour: str) -> str:
     return f"{int(hour[:2])}h{hour[3:].removeprefix('00')}"
 
 
+def short_group(name: str) -> str:
+    """Return `Tổ đại biểu số 6 - các xã …` as `Tổ 6`."""
+    return re.sub(r"(?i)^(tổ) (?:đại biểu )?(?:hđnd )?(?:số )?", r"\1 ", name.split(" - ")[0])
+
+
 def natural(name: str) -> list[str]:
     """Order `Tổ 2` before `Tổ 10`."""
     return [part.zfill(9) if part.isdecimal() else part for part in re.split(r"(\d+)", name)]

@@ -1,4 +1,4 @@
-"""Meetings on "Việc hôm nay": for the office to type, a commune to confirm, a delegate to attend."""
+"""Meetings on "Việc hôm nay": the office types, a commune confirms, a delegate attends."""
 
 from __future__ import annotations
 

@@ -15,7 +15,15 @@ from office.kit.rights import actor_of, may
 from office.kit.tables.words import plain
 from office.kit.written import weekday
 from office.petitions.meetings import records
-from office.petitions.meetings.rules import OPEN, Stage, look_of, natural, short_hour, week_of
+from office.petitions.meetings.rules import (
+    OPEN,
+    Stage,
+    look_of,
+    natural,
+    short_group,
+    short_hour,
+    week_of,
+)
 from office.petitions.rights import KEEP
 from office.petitions.tables import meetings
 from office.places.reading import gazetteer
@@ -53,16 +61,17 @@ def front(ask: Ask) -> Response:
         by_commune=_rows(week, "place", []),
         by_group=_rows(week, "group", found["groups"]),
         keeps=may(actor_of(ask), KEEP, {}),
-        short_hour=short_hour,
         **helpers(ask),
     )
 
 
-def helpers(ask: Ask) -> dict[str, object]:
+def helpers(ask: Ask) -> dict[str, Any]:
     """Return what `meetings/parts.html` calls."""
     language, today = ask.here.language, records.today_of(ask)
     return {
         "look_of": lambda row: look_of(row.state, row.day, today),
+        "short_hour": short_hour,
+        "short_group": short_group,
         "title_of": partial(records.title_of, language),
         "venue_of": partial(records.venue_of, language),
         "weekday": lambda day: weekday(language, day, today.year),

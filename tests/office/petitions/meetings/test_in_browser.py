@@ -21,8 +21,9 @@ addEventListener("keydown", (event) => event.key === "Enter" && requestAnimation
   () => setTimeout(() => took.push(performance.now() - event.timeStamp))), true);"""
 STORED = "async () => (await (await import('/static/office/typing-store.js')).everything())"
 CACHED = """async () => { const texts = [];
-  for (const name of await caches.keys()) for (const one of await (await caches.open(name)).matchAll())
-    if (one.headers.get("content-type").includes("html")) texts.push(await one.text());
+  for (const name of await caches.keys())
+    for (const one of await (await caches.open(name)).matchAll())
+      if (one.headers.get("content-type").includes("html")) texts.push(await one.text());
   return texts.join(); }"""
 LEFT = (
     """async () => [...await caches.keys(), ...await navigator.serviceWorker.getRegistrations()]"""
@@ -69,41 +70,49 @@ def says(page, text):
     expect(page.locator("#count")).to_have_text(text, timeout=PATIENCE_MS)
 
 
+def lose_the_hub_and_reload(page, hub):
+    page.get_by_text("Trang này đã sẵn trên máy").wait_for()
+    enter(page, *SAID[:12])
+    says(page, "12 kiến nghị đã ghi")
+    hub.kill()
+    enter(page, *SAID[12:17], "Gõ nhầm")
+    page.get_by_text("Không tới được máy chủ").wait_for()
+    took = page.evaluate("took")
+    page.keyboard.insert_text(SAID[18][:9])
+    assert len(page.evaluate(STORED)) == 7
+    page.reload()
+    says(page, "18 kiến nghị đã ghi, 6 câu mới chỉ có trên máy này")
+    for key in ("Home", "ArrowUp", "Control+a"):
+        page.keyboard.press(key)
+    enter(page, SAID[17], SAID[18][9:], *SAID[19:24])
+    assert len(page.evaluate(STORED)) == 12
+    assert not faults(page)
+    return took + page.evaluate("took")
+
+
+def go_on_until_signed_in_again(page, hub):
+    enter(page, *SAID[24:29])
+    hub.start()
+    page.get_by_role("link", name="Đăng nhập lại").wait_for()
+    page.get_by_role("button", name="Xong cuộc tiếp xúc này").click()
+    page.get_by_text("Chưa kết thúc được").wait_for()
+    says(page, "29 kiến nghị đã ghi, 17 câu mới chỉ có trên máy này")
+    sign_in(page.context, hub)
+    says(page, "29 kiến nghị đã ghi")
+    return page.evaluate("took")
+
+
 def test_thirty_petitions_outlast_the_network_a_restart_and_the_sign_in(office, hub, tmp_path):
     errors = []
     with sync_playwright() as playwright:
         with playwright.chromium.launch_persistent_context(tmp_path / "laptop", **QUICK) as laptop:
             sign_in(laptop, hub)
             page = opened(laptop, hub, errors)
-            page.get_by_text("Trang này đã sẵn trên máy").wait_for()
-            enter(page, *SAID[:12])
-            says(page, "12 kiến nghị đã ghi")
-            hub.kill()
-            enter(page, *SAID[12:17], "Gõ nhầm")
-            page.get_by_text("Không tới được máy chủ").wait_for()
-            took = page.evaluate("took")
-            page.keyboard.insert_text(SAID[18][:9])
-            assert len(page.evaluate(STORED)) == 7
-            page.reload()
-            says(page, "18 kiến nghị đã ghi, 6 câu mới chỉ có trên máy này")
-            for key in ("Home", "ArrowUp", "Control+a"):
-                page.keyboard.press(key)
-            enter(page, SAID[17], SAID[18][9:], *SAID[19:24])
-            assert len(page.evaluate(STORED)) == 12
-            assert not faults(page)
-            took += page.evaluate("took")
+            took = lose_the_hub_and_reload(page, hub)
         with playwright.chromium.launch_persistent_context(tmp_path / "laptop", **QUICK) as laptop:
             laptop.clear_cookies()
             page = opened(laptop, hub, errors)
-            enter(page, *SAID[24:29])
-            hub.start()
-            page.get_by_role("link", name="Đăng nhập lại").wait_for()
-            page.get_by_role("button", name="Xong cuộc tiếp xúc này").click()
-            page.get_by_text("Chưa kết thúc được").wait_for()
-            says(page, "29 kiến nghị đã ghi, 17 câu mới chỉ có trên máy này")
-            sign_in(laptop, hub)
-            says(page, "29 kiến nghị đã ghi")
-            took += page.evaluate("took")
+            took += go_on_until_signed_in_again(page, hub)
             assert page.evaluate(STORED) == []
             assert "mương" not in (copy := page.evaluate(CACHED))
             assert "Ưu Lộc" in copy
@@ -116,6 +125,21 @@ def test_thirty_petitions_outlast_the_network_a_restart_and_the_sign_in(office, 
     print(f"\nA line adds {statistics.median(took):.0f} ms, at most {max(took):.0f} ms")
 
 
+def remove_restore_and_merge(page):
+    enter(page, BRIDGE, "Thừa")
+    says(page, "2 kiến nghị đã ghi")
+    for key in ("ArrowUp", "Control+a", "Delete", "Enter"):
+        page.keyboard.press(key)
+    says(page, "1 kiến nghị đã ghi")
+    page.get_by_role("button", name="Hoàn tác").click()
+    page.keyboard.insert_text(BRIDGE)
+    page.get_by_role("button", name="Cùng một việc").click()
+    assert "Máy đoán: Giao thông" in page.locator("[name=field] option").first.inner_text()
+    assert not faults(page)
+    page.keyboard.press("Enter")
+    says(page, "3 kiến nghị đã ghi")
+
+
 def test_hints_removing_and_a_browser_without_a_service_worker(office, hub, chromium):
     errors = []
     with chromium.new_context() as context:
@@ -123,18 +147,7 @@ def test_hints_removing_and_a_browser_without_a_service_worker(office, hub, chro
         sign_in(context, hub)
         page = opened(context, hub, errors)
         page.get_by_text("Trình duyệt không cho giữ trang này").wait_for()
-        enter(page, BRIDGE, "Thừa")
-        says(page, "2 kiến nghị đã ghi")
-        for key in ("ArrowUp", "Control+a", "Delete", "Enter"):
-            page.keyboard.press(key)
-        says(page, "1 kiến nghị đã ghi")
-        page.get_by_role("button", name="Hoàn tác").click()
-        page.keyboard.insert_text(BRIDGE)
-        page.get_by_role("button", name="Cùng một việc").click()
-        assert "Máy đoán: Giao thông" in page.locator("[name=field] option").first.inner_text()
-        assert not faults(page)
-        page.keyboard.press("Enter")
-        says(page, "3 kiến nghị đã ghi")
+        remove_restore_and_merge(page)
         context.set_offline(True)
         page.keyboard.press("Control+d")
         enter(page, "Khi mất mạng")

@@ -2,6 +2,8 @@
 
 import re
 
+import pytest
+
 from hub.auth.doors import Door
 from hub.clock import hall_time
 from hub.settings import Settings
@@ -22,46 +24,57 @@ def event(mail):
     return uid, int(sequence), hour, status
 
 
-def test_the_group_is_invited_once_and_told_of_each_change(office):
-    postbox = Postbox()
-    office.hub.environment |= {
-        f"NGHITRUONG_{k.upper()}": str(v) for k, v in postbox.settings.items()
-    }
-    office.hub.environment["NGHITRUONG_LANGUAGE"] = "vi"
-    clerk = office.opens(council()).visitor("C1")
+@pytest.fixture
+def postbox():
+    with (made := Postbox()).listening():
+        yield made
+
+
+@pytest.fixture
+def clerk(office, postbox):
+    chosen = postbox.settings | {"language": "vi"}
+    office.hub.environment |= {f"NGHITRUONG_{k.upper()}": str(v) for k, v in chosen.items()}
+    return office.opens(council()).visitor("C1")
+
+
+@pytest.fixture
+def act(office, postbox, clerk):
+    """Plan a meeting whose invitation has its number, and give a way to press its keys."""
     settings = Settings(data_dir=office.hub.data, origins=(office.hub.url,), **postbox.settings)
-    with office.tables() as tables, postbox.listening():
+
+    def press(*names):
+        for name in names:
+            clerk.open(ONE)
+            assert clerk.send(ACT, act=name).status_code == 303
+        Worker(tables, settings, [LETTERS]).run_due()
+
+    with office.tables() as tables:
         add_communes(tables)
         give_addresses(tables, "A1")
-
-        def act(*names):
-            for name in names:
-                clerk.open(ONE)
-                assert clerk.send(ACT, act=name).status_code == 303
-            Worker(tables, settings, [LETTERS]).run_due()
-
         plan(clerk, day=day_ahead(3), venue="Nhà văn hóa thôn 3")
-        act("register", "register")
+        press("register", "register")
         with change(tables, BY, now := office.hub.clock.now()) as c:
             flow.issue(c, 1, next_number(c.connection, "invitation", hall_time(now).date()), None)
-        delegate = office.visitor("A1", Door.SEAT)
-        assert delegate.open("/my/meetings/1/lich.ics").status_code == 400
-        act("invite", "invite")
-        first = postbox.take(1)["A1"]
-        assert re.search("01/GM-HĐND.*Nhà văn hóa thôn 3", read_pdf(enclosed(first, ".pdf")), re.S)
-        assert "Tiếp xúc cử tri xã Ưu Lộc" in delegate.open("/my").text
-        assert "Nhà văn hóa thôn 3" in delegate.open("/my/meetings").text
-        assert "BEGIN:VEVENT" in delegate.open("/my/meetings/1/lich.ics").text
-        assert delegate.open("/my/meetings/1/bien-ban.pdf").status_code == 400
-        clerk.open(f"{ONE}/edit")
-        clerk.follow(clerk.fill_in(f"{ONE}/edit", hour="15h"))
-        assert "Báo thay đổi cho đại biểu" in clerk.text()
-        act("invite")
-        moved = postbox.take(1)["A1"]
-        act("cancelled", "invite")
-        uids, sequences, *rest = zip(
-            *map(event, (first, moved, postbox.take(1)["A1"])), strict=True
-        )
+        yield press
+
+
+def test_the_group_is_invited_once_and_told_of_each_change(office, postbox, clerk, act):
+    delegate = office.visitor("A1", Door.SEAT)
+    assert delegate.open("/my/meetings/1/lich.ics").status_code == 400
+    act("invite", "invite")
+    first = postbox.take(1)["A1"]
+    assert re.search("01/GM-HĐND.*Nhà văn hóa thôn 3", read_pdf(enclosed(first, ".pdf")), re.S)
+    assert "Tiếp xúc cử tri xã Ưu Lộc" in delegate.open("/my").text
+    assert "Nhà văn hóa thôn 3" in delegate.open("/my/meetings").text
+    assert "BEGIN:VEVENT" in delegate.open("/my/meetings/1/lich.ics").text
+    assert delegate.open("/my/meetings/1/bien-ban.pdf").status_code == 400
+    clerk.open(f"{ONE}/edit")
+    clerk.follow(clerk.fill_in(f"{ONE}/edit", hour="15h"))
+    assert "Báo thay đổi cho đại biểu" in clerk.text()
+    act("invite")
+    moved = postbox.take(1)["A1"]
+    act("cancelled", "invite")
+    uids, sequences, *rest = zip(*map(event, (first, moved, postbox.take(1)["A1"])), strict=True)
     assert rest == [("0700", "0800", "0800"), ("CONFIRMED", "CONFIRMED", "CANCELLED")]
     assert (len(set(uids)), list(sequences)) == (1, sorted(set(sequences)))
     assert not postbox.take()

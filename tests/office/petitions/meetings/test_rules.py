@@ -27,6 +27,7 @@ def test_a_meeting_lacks_its_typing_only_after_its_day():
 def test_weeks_hours_and_groups_are_written_as_in_an_office():
     assert rules.week_of(SUNDAY)[::6] == [date(2026, 12, 28), SUNDAY]
     assert [rules.short_hour(it) for it in ("08:00", "19:30", "10:05")] == ["8h", "19h30", "10h05"]
+    assert rules.short_group("Tổ đại biểu số 6 - các xã Ưu Lộc") == "Tổ 6"
     assert sorted(["Tổ 10", "Tổ 2"], key=rules.natural) == ["Tổ 2", "Tổ 10"]
 
 
