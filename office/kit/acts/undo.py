@@ -34,13 +34,15 @@ def done_by(connection: Connection, ask: Ask, table: Table) -> Done | None:
     act = ask.query.get("done", "")
     if not (made := changes_of(connection, act, ask.session.person)):
         return None
-    counted = changed_rows.c.row_id, changed_rows.c.before, changed_rows.c.after, changes.c.undoes
-    rows, *kinds = connection.execute(
-        select(*map(func.count, counted))
+    it = changed_rows.c
+    counted = it.row_id.distinct(), it.after, changes.c.undoes
+    rows, after, undoes, added = connection.execute(
+        select(*map(func.count, counted), func.count().filter(it.before.is_(None)))
         .select_from(changed_rows.join(changes))
         .where(changes.c.id.in_(made), changed_rows.c.table_name == table.name)
     ).one()
-    return Done(act, verb_of(*kinds), rows) if rows else None
+    # A row that was added and then linked to another counts once, as added.
+    return Done(act, verb_of(added < rows, after, undoes), rows) if rows else None
 
 
 def verb_of(before: object, after: object, undoes: object) -> str:

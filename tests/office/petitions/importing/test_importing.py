@@ -36,6 +36,7 @@ def test_a_file_is_previewed_stored_once_and_taken_back(backoffice) -> None:
     assert "Nhập 3 kiến nghị" in clerk.text()
     assert not backoffice.rows(petitions, "id")
     done = clerk.follow(clerk.fill_in(preview))
+    assert "Đã thêm 3 kiến nghị" in clerk.text()
     stored = [("sent", "file", 2), ("sent", "archive", None), ("answered", "file", None)]
     assert backoffice.rows(petitions, "state", "source", "repeat_of") == stored
     assert backoffice.rows(petitions, "committee")[1] == ("Ban Đô thị",)
