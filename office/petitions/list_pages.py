@@ -29,7 +29,6 @@ if TYPE_CHECKING:
     from office.kit.rights import Actor
 
 
-
 def visible(ask: Ask) -> ColumnElement[bool]:
     return permitted(actor_of(ask), READ, petitions)
 

@@ -69,6 +69,10 @@ class PetitionListing(Listing):
             return []
         return [*super().options(connection, name, visible), NONE]
 
+    def _key(self, name: str) -> ColumnElement[Any]:
+        """The number has an index, so the usual order sorts nothing."""
+        return petitions.c.number if name == "code" else super()._key(name)
+
 
 LISTING = PetitionListing(
     path=PATH,
