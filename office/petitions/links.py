@@ -15,7 +15,10 @@ if TYPE_CHECKING:
     from sqlalchemy import ColumnElement
 
 NONE = "–"  # in an address, where an empty value means that the filter is not set
-PARTS = {"yes": petitions.c.parent.is_not(None), "no": petitions.c.parent.is_(None)}
+PARTS: dict[str, ColumnElement[bool]] = {
+    "yes": petitions.c.parent.is_not(None),
+    "no": petitions.c.parent.is_(None),
+}
 
 
 def list_link(**filters: str | Sequence[str]) -> str:

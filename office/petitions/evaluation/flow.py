@@ -6,11 +6,14 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
+from hub.meeting.base import Refused
 from office.deadlines.counting import Deadlines
+from office.kit.rights import actor
 from office.petitions import records
 from office.petitions.answering.flow import tell_body
 from office.petitions.answering.telling import gist
 from office.petitions.evaluation import voters
+from office.petitions.evaluation.rights import is_own
 from office.petitions.rules import Result, State
 from office.petitions.tables import answers
 
@@ -35,6 +38,7 @@ def judge(
     c: Change, petition: int, today: date, *, result: str, result_due: date | None, remark: str
 ) -> None:
     """Give a petition its result and pass the answer on; "resolved" is put to the voters."""
+    _refuse_own(c, petition)
     records.move(c, petition, State.EVALUATED, result=result, result_due=result_due)
     _mark_answer(c, petition, "accepted", remark)
     voters.tell(c, petition, today, asking=result == Result.RESOLVED)
@@ -42,11 +46,17 @@ def judge(
 
 def give_back(c: Change, petition: int, reason: str, today: date) -> None:
     """Ask the body for another answer. Until it comes, the petition has no result."""
+    _refuse_own(c, petition)
     again = Deadlines(c.connection).due("petition_again", today).day
     records.move(c, petition, State.RETURNED, due_again=again, result="", result_due=None)
     _mark_answer(c, petition, "returned", reason)
     voters.stop_asking(c, petition, today)
     tell_body(c, records.read(c.connection, petition), RETURNING, reason=gist(reason))
+
+
+def _refuse_own(c: Change, petition: int) -> None:
+    if is_own(actor(c.connection, c.by.actor, c.now), records.read(c.connection, petition)):
+        raise Refused("evaluation.own_answer")
 
 
 def _mark_answer(c: Change, petition: int, state: str, verdict: str) -> None:

@@ -100,8 +100,6 @@ def decide(ask: Ask) -> Response:
 
     def work(c: Change) -> int | None:
         row = _asked(c.connection, ask)
-        if is_own(actor_of(ask), row):
-            raise Refused("evaluation.own_answer")
         if version(c.connection, petitions, row["id"]) != id_in(ask.form.get("version", "")):
             raise Refused("evaluation.changed_meanwhile")
         if not form.holds(

@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     from collections.abc import Callable, Sequence
     from datetime import date
 
-    from sqlalchemy import ColumnElement, Connection
+    from sqlalchemy import Connection, RowMapping
 
 Filters = dict[str, tuple[str, ...]]
 
@@ -74,10 +74,18 @@ class Figures:
         self.scope = true() if round is None else petitions.c.round == round
 
     def summary(self) -> dict[str, int]:
-        standing = {name: COUNTED & self._where(its) for name, its in STANDING.items()}
-        every = standing | {name: self._where(its) for name, its in INTAKE.items()}
-        counts = (func.count().filter(which).label(name) for name, which in every.items())
-        return self.connection.execute(select(*counts).where(self.scope)).one()._asdict()
+        """Count like petitions together first: testing each of them for each figure is slow."""
+        timely = timeliness(self.today)
+        marks = {f"timely_{it}": which for it, which in timely.items()}
+        marks |= {f"part_{it}": which for it, which in PARTS.items()} | {"counted": COUNTED}
+        flags = (which.label(name) for name, which in marks.items())
+        each = select(*petitions.c["state", "result", "confirmation"], *flags)
+        kinds = each.where(self.scope).subquery()
+        found = self.connection.execute(select(kinds, func.count().label("n")).group_by(*kinds.c))
+        alike = found.mappings().all()
+        counted = [one for one in alike if one["counted"]]
+        standing = {name: _count(counted, filters) for name, filters in STANDING.items()}
+        return standing | {name: _count(alike, filters) for name, filters in INTAKE.items()}
 
     def by(self, dimension: str) -> list[Line]:
         """Return the largest first, and last those of which it is not known."""
@@ -96,18 +104,11 @@ class Figures:
     def owing(self) -> Sequence[tuple[str, int, int]]:
         """Return each body that has not answered, how many it owes, and how many are overdue."""
         late = func.count().filter(timeliness(self.today)["overdue"])
-        owed = self.scope & self._where(STANDING["owed"])
+        owed = self.scope & petitions.c.state.in_(WITH_BODY)
         counted = select(petitions.c.body, func.count(), late).where(owed)
         found = self.connection.execute(counted.group_by(petitions.c.body))
         named = [(body or self._unknown(), count, overdue) for body, count, overdue in found]
         return sorted(named, key=lambda it: (-it[2], -it[1], plain(it[0])))
-
-    def _where(self, filters: Filters) -> ColumnElement[bool]:
-        apart = {"timely": timeliness(self.today), "part": PARTS}
-        found: ColumnElement[bool] = true()
-        for name, values in filters.items():
-            found &= apart[name][values[0]] if name in apart else petitions.c[name].in_(values)
-        return found
 
     def _unknown(self) -> str:
         return text(self.language, "report.unknown")
@@ -135,6 +136,13 @@ class Figures:
         return named
 
 
+def _count(kinds: Sequence[RowMapping], filters: Filters) -> int:
+    def fits(kind: RowMapping, name: str, values: tuple[str, ...]) -> bool:
+        return kind[name] in values if name in kind else any(kind[f"{name}_{it}"] for it in values)
+
+    return sum(one["n"] for one in kinds if all(fits(one, *it) for it in filters.items()))
+
+
 def sum_of(lines: Sequence[Line], language: str) -> Line:
     return Line(text(language, "report.sum"), {}, sum((it.counts for it in lines), Counter()))
 
@@ -152,6 +160,13 @@ def rounds(connection: Connection) -> list[str]:
         .order_by(name == "", func.max(petitions.c.received).desc(), name)
     )
     return list(connection.scalars(latest))
+
+
+def usual_round(connection: Connection) -> str | None:
+    """Return the latest round that has a result to report, or else the latest."""
+    named = select(petitions.c.round).where(petitions.c.round != "")
+    latest = named.order_by(petitions.c.result == "", petitions.c.received.desc())
+    return connection.scalar(latest.limit(1))
 
 
 def totals(figures: Figures) -> dict[str, Any]:

@@ -34,13 +34,12 @@ MAKERS = {"pdf": official_pdf, "docx": official_docx}
 
 
 def asked_round(connection: Connection, ask: Ask) -> str | None:
-    """Return the round of the address, or else the latest; None stands for all."""
-    typed, known = ask.query.get("round"), figures.rounds(connection)
-    if not typed:
-        return known[0] if known and known[0] else None
+    """Return the round of the address, or else the usual one; None stands for all."""
+    if not (typed := ask.query.get("round")):
+        return figures.usual_round(connection)
     if typed == EVERY_ROUND:
         return None
-    if (round := "" if typed == NONE else typed) not in known:
+    if (round := "" if typed == NONE else typed) not in figures.rounds(connection):
         raise Refused("report.no_such_round")
     return round
 
@@ -105,6 +104,7 @@ def _draft(ask: Ask) -> Official:
     with ask.site.office.connect() as connection:
         round = asked_round(connection, ask)
         made = paper.official_of(connection, round, ask.site.council(), ask.now)
+        made = paper.with_annexes(connection, round, made)
     mark = paper_mark(ask.site.at_hand(), OFFICIAL) or text(OFFICIAL, "report.draft")
     unsigned = Signer("chair", text(OFFICIAL, "report.on_behalf"), "")
     return replace(made, mark=mark, signers=(unsigned,))

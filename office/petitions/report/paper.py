@@ -5,6 +5,7 @@ from __future__ import annotations
 from functools import partial
 from typing import TYPE_CHECKING
 
+from msgspec.structs import replace
 from sqlalchemy import select
 
 from hub.catalogue import text
@@ -39,10 +40,9 @@ def share(part: int, whole: int) -> str:
 
 
 def official_of(connection: Connection, round: str | None, council: str, now: int) -> Official:
-    """Return the paper without its signer and its mark."""
+    """Return the paper without annexes, signer and mark."""
     figures = Figures(connection, round, hall_time(now).date(), OFFICIAL)
-    own, annexed = wording_of(connection, round), ("round", *ANNEXED) if round is None else ANNEXED
-    annexes = (Annex(_say(f"report.annex_{it}"), (_table(it, figures.by(it)),)) for it in annexed)
+    own = wording_of(connection, round)
     return Official(
         kind=_say("report.kind"),
         title=title_of(round),
@@ -50,9 +50,20 @@ def official_of(connection: Connection, round: str | None, council: str, now: in
         place=place_of(council),
         blocks=tuple(_body(figures, own)),
         recipients=tuple(filter(None, own["recipients"].splitlines())),
-        annexes=tuple(annexes),
         made_at=now,
     )
+
+
+def annex_titles(round: str | None) -> dict[str, str]:
+    annexed = ("round", *ANNEXED) if round is None else ANNEXED
+    return {it: _say(f"report.annex_{it}") for it in annexed}
+
+
+def with_annexes(connection: Connection, round: str | None, made: Official) -> Official:
+    figures = Figures(connection, round, hall_time(made.made_at).date(), OFFICIAL)
+    titles = annex_titles(round).items()
+    annexes = (Annex(title, (_table(it, figures.by(it)),)) for it, title in titles)
+    return replace(made, annexes=tuple(annexes))
 
 
 def _body(figures: Figures, own: Mapping[str, str]) -> Iterator[Block]:

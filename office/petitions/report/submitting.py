@@ -64,6 +64,7 @@ def front(ask: Ask, refusal: Refused | None = None) -> Response:
         last, jobs = wording.last_paper(connection, round), recent_jobs(connection, ask, [SUBMIT])
     values = {
         "official": made,
+        "annexes": paper.annex_titles(round).values(),
         "seen": _mark(made),
         "signers": signers_in(meeting),
         "paper": last,
@@ -140,6 +141,7 @@ def _submit(job: Job) -> Outcome:
         last = wording.last_paper(connection, round)
         done = last is not None and last.subject == subject  # by an earlier attempt
         made = None if done else _approved(connection, **job.args["paper"])
+        made = made and paper.with_annexes(connection, round, made)
     if made:
         _lock(job, made, subject, link)
     return Outcome("report.submitted", link=link)

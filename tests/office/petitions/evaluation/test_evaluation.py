@@ -89,7 +89,11 @@ def test_nobody_judges_their_own_answer_or_another_committee_s(province):
     member.open(path := f"/office/petitions/{own}/evaluate")
     with province.change() as c:
         province.appoint(c, "ban", "so")
-    assert "đơn vị bạn" in member.fill_in(path, result="resolved").text
+    page = member.page
+    for wish in ({"result": "resolved"}, {"act": "back", "remark": "Chưa đủ."}):
+        member.page = page
+        assert member.fill_in(path, **wish).status_code == 400
+        assert "đơn vị bạn" in member.refusal()
     assert 'name="result"' not in member.page
     for visitor in (member, stranger := province.visitor("ban2")):
         assert "Không còn trả lời nào" in visitor.open(PILE).text

@@ -16,6 +16,7 @@ from office.outgoing.tables import outgoing, signers
 from office.petitions.report.figures import DIMENSIONS, Figures
 from office.petitions.report.submitting import signers_in
 from tests.hub.cli.typed import asked, done, stopped
+from tests.office.official.papers import pages_of
 from tests.office.petitions.evaluation.province import DAY, Province
 
 REPORT, ROUND, QUERY = "/office/petitions/report", "Kỳ 3", "round=K%E1%BB%B3+3"
@@ -106,11 +107,12 @@ def test_the_paper_has_the_office_s_words_and_is_submitted_once(province):
     clerk.fill_in(submit, signer="Lê Bình")
     house.work()
 
-    ((series, docx),) = house.rows(outgoing, "series", "docx")
+    ((series, docx, pdf),) = house.rows(outgoing, "series", "docx", "pdf")
     assert (series, house.rows(signers, "name")) == ("report", [("Lê An",)])
     blocks = read_blocks(read_kept(house.doors.settings, docx))
     said = "\n".join(getattr(block, "text", "") for block in blocks)
     assert [words for words in SAID if words not in said] == []
+    assert "Xã Khe Sến" in " ".join(pages_of(read_kept(house.doors.settings, pdf)))
     assert "Bản trình gần nhất" in clerk.open(submit).text
     assert 'name="signer"' not in clerk.page
 
