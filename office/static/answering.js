@@ -14,6 +14,11 @@ function sendFiles() {
   else if (chooser.files.length > 0) form.querySelector("button").click();
 }
 
-chooser?.addEventListener("change", sendFiles);
+if (chooser) {
+  // The label becomes the key: a browser's own control speaks the browser's language.
+  chooser.classList.add("sr");
+  chooser.labels[0].classList.add("key");
+  chooser.addEventListener("change", sendFiles);
+}
 form.addEventListener("input", () => addEventListener("beforeunload", warn));
 form.addEventListener("submit", () => removeEventListener("beforeunload", warn));

@@ -32,7 +32,7 @@ if TYPE_CHECKING:
 
     from hub.web.asking import Ask
 
-PAGE, MOST_FOUND, MOST_EXPORTED = 25, 500, 20_000
+PAGE, MOST_FOUND, MOST_EXPORTED = 25, 300, 20_000
 P = petitions.c
 OWED, JUDGED = P.state.in_(WITH_BODY), P.state == State.EVALUATED
 VIEWS = {

@@ -18,7 +18,7 @@ from office.petitions.answering.tables import links
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
-    from sqlalchemy import Connection
+    from sqlalchemy import ColumnElement, Connection
 
 PATH = "/office/answers"
 ANSWERING_KINDS = ("committee", "department", "commune")
@@ -27,9 +27,17 @@ GIST = 120
 
 def people_of(connection: Connection, body: int | None, now: int) -> list[str]:
     """Return the accounts that can answer for a unit today."""
-    held = select(post.c.person).join(unit).where(post_in_force(hall_time(now).date()))
-    theirs = held.where(unit.c.id == body, unit.c.kind.in_(ANSWERING_KINDS))
+    theirs = select(post.c.person).join(unit).where(_answering(now), unit.c.id == body)
     return list(connection.scalars(theirs.distinct().order_by(post.c.person)))
+
+
+def with_accounts(connection: Connection, now: int) -> set[int]:
+    """Return the units for which somebody can answer today."""
+    return set(connection.scalars(select(post.c.unit).join(unit).where(_answering(now))))
+
+
+def _answering(now: int) -> ColumnElement[bool]:
+    return post_in_force(hall_time(now).date()) & unit.c.kind.in_(ANSWERING_KINDS)
 
 
 def gist(said: str) -> str:

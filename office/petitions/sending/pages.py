@@ -23,7 +23,7 @@ from office.kit.rights import actor_of, may
 from office.kit.today import Todo
 from office.kit.written import id_in
 from office.petitions.answering.reminding import choose_days, chosen_days
-from office.petitions.answering.telling import people_of
+from office.petitions.answering.telling import people_of, with_accounts
 from office.petitions.links import list_link
 from office.petitions.rights import KEEP
 from office.petitions.sending import batches, flow
@@ -76,10 +76,10 @@ def _is_outdated(connection: Connection, letter: int, kind: str) -> bool:
 def _reach(connection: Connection, waiting: list[batches.Batch], now: int) -> dict[int, str | None]:
     """Return each batch's e-mail address; None where the body has accounts."""
     known = {one.name: one.address for one in connection.execute(select(contacts))}
-    delegation = wording_of(connection)["delegation"]
+    delegation, staffed = wording_of(connection)["delegation"], with_accounts(connection, now)
     return {
         one.first: None
-        if people_of(connection, one.unit, now)
+        if one.unit in staffed
         else known.get(delegation if one.central else one.body, "")
         for one in waiting
     }

@@ -54,7 +54,7 @@ def test_a_letter_has_the_offices_words_and_the_ticked_petitions(desk) -> None:
 def test_a_clerk_sends_by_a_letter_signed_in_ink(desk) -> None:
     clerk, house, first = desk.clerk, desk.house, desk.add("Thiếu bác sĩ.")
     paper, left = desk.submit(first), desk.add("Hết thuốc.")
-    clerk.open(entry := f"/office/outgoing/{paper}")
+    entry = f"/office/outgoing/{paper}"
     clerk.fill_in(f"{entry}/do/number")
     scan = clerk.open(f"{PATH}/{paper}/file/pdf").content
     upload = post(clerk, f"{entry}/files", name="quet.pdf", size=len(scan), modified="1")
