@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 
 KEY = cast(resolutions.c.session, Text) + ":" + resolutions.c.item
 OPEN = (
-    select(KEY.label("key"), resolutions.c["id", "session", "item", "paper"], outgoing.c.state)
+    select(KEY.label("key"), *resolutions.c["id", "session", "item", "paper"], outgoing.c.state)
     .add_columns(*texts.c["title", "notation", "day"])
     .select_from(KEPT)
     .where(outgoing.c.state.in_(STANDING), ~resolutions.c.closed, texts.c.basis != "")
@@ -29,7 +29,7 @@ OPEN = (
 
 
 def resolution_of(connection: Connection, key: str) -> Row[Any] | None:
-    return connection.execute(OPEN.where(key == KEY)).first()
+    return connection.execute(OPEN.where(KEY.in_([key]))).first()
 
 
 def articles_of(connection: Connection, resolution: int) -> dict[str, list[str]]:

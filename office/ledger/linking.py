@@ -57,7 +57,7 @@ _JUDGED = exists().where(
 _STANDS = exists().where(petitions.c.id == proposals.c.petition, records.COUNTED) | (
     proposals.c.resolution.in_(OPEN.with_only_columns(KEY).order_by(None))
 )
-WAITING = select(proposals.c[Link._fields]).where(~_JUDGED, _STANDS)
+WAITING = select(*proposals.c[Link._fields]).where(~_JUDGED, _STANDS)
 
 
 def proposed(connection: Connection, session: int) -> Iterator[tuple[Link, float]]:
@@ -85,7 +85,7 @@ def _asked(question: Row[Any]) -> Wording:
 def _petitions_for(connection: Connection, question: Row[Any]) -> Iterator[tuple[Link, float]]:
     asked = _asked(question)
     before = petitions.c.received.between(question.day - REMEMBERED, question.day)
-    likely = select(petitions.c["id", "text"]).where(records.COUNTED, before)
+    likely = select(*petitions.c["id", "text"]).where(records.COUNTED, before)
     order = (clues(asked).desc(), petitions.c.id.desc())
     for row in connection.execute(likely.order_by(*order).limit(READ)).all() if asked.terms else ():
         score = max(overlap(it, wording(row.text)) for it in (asked, wording(question.topic)))
@@ -126,7 +126,7 @@ def judge(c: Change, link: Link, *, agreed: bool) -> None:
 def _same(link: Link) -> ColumnElement[bool]:
     if link.petition:
         kin = select(petitions.c.id).where(
-            (link.petition == HEAD) | (petitions.c.id == link.petition)
+            HEAD.in_([link.petition]) | (petitions.c.id == link.petition)
         )
         return (links.c.spoken == link.spoken) & links.c.petition.in_(kin)
     article = (links.c.resolution == link.resolution) & (links.c.article == link.article)

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import case, func, select, true
 
-from office.ledger.rules import Thread, rank
+from office.ledger.rules import Rank, Thread, rank
 from office.ledger.thread import HEAD, lone_threads, spoken_threads, with_tasks
 from office.petitions.records import COUNTED
 from office.petitions.rules import Confirmation, Result, State
@@ -28,7 +28,9 @@ _CONFIRMED = _voters_say(Confirmation.DONE) & ~_DENIED
 _DISPUTED = (
     _DENIED & (petitions.c.state == State.EVALUATED) & (petitions.c.result == Result.RESOLVED)
 )
-_RANK = case((_DISPUTED, 0), (_CONFIRMED, 3), else_=2)
+_RANK = case(
+    (_DISPUTED, int(Rank.DISPUTED)), (_CONFIRMED, int(Rank.OVER)), else_=int(Rank.PETITION)
+)
 _MOVED = func.coalesce(petitions.c.confirmed_on, petitions.c.answered_on, petitions.c.received)
 
 

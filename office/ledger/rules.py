@@ -1,7 +1,7 @@
 """A thread, and how far it has really come."""
 
 from datetime import date
-from enum import StrEnum, auto
+from enum import IntEnum, StrEnum, auto
 from typing import Any, NamedTuple
 
 from msgspec import Struct
@@ -19,6 +19,16 @@ class Mark(StrEnum):
     BAD = auto()  # time ran out, or the voters contradict the report
     SKIP = auto()  # the thread went past it, or never comes to it
     NOT = auto()  # not yet
+
+
+class Rank(IntEnum):
+    """The groups of the picture, from the top."""
+
+    DISPUTED = 0
+    FOLLOWED = 1  # something was promised, or a delegate took a petition up
+    PETITION = 2
+    QUESTION = 3
+    OVER = 4
 
 
 class Article(NamedTuple):
@@ -116,10 +126,11 @@ def is_over(thread: Thread) -> bool:
     return bool(thread.tasks) and all(one.done for one in thread.tasks)
 
 
-def rank(thread: Thread) -> int:
-    """Disputes first, then what was raised in the hall, then lone petitions, then what is over."""
+def rank(thread: Thread) -> Rank:
     if thread.disputed:
-        return 0
+        return Rank.DISPUTED
     if is_over(thread):
-        return 3
-    return 1 if thread.question or thread.promises else 2
+        return Rank.OVER
+    if thread.promises or (thread.question and thread.petitions):
+        return Rank.FOLLOWED
+    return Rank.QUESTION if thread.question else Rank.PETITION

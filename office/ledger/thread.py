@@ -31,7 +31,7 @@ HEAD = func.coalesce(petitions.c.merged_into, petitions.c.id)
 _WHERE = ("id", "code", "text", "place", "field", "received", "merged_into", "committee_unit")
 _FATE = ("body", "state", "result", "answered_on", "confirmation", "confirmed_on")
 _PETITIONS = (
-    select(petitions.c[_WHERE + _FATE])
+    select(*petitions.c[_WHERE + _FATE])
     .where(petitions.c.state.not_in((State.SPLIT, State.MOVED)))
     .order_by(petitions.c.received, petitions.c.id)
 )

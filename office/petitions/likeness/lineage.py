@@ -9,7 +9,7 @@ from sqlalchemy import or_, select
 from hub.meeting.base import Refused
 from office.petitions import records
 from office.petitions.likeness.rules import MOST_PARTS, Verdict
-from office.petitions.likeness.tables import verdicts
+from office.petitions.likeness.tables import pairs, verdicts
 from office.petitions.rules import HAS_ANSWER, UNCOUNTED, State
 from office.petitions.tables import petitions
 
@@ -86,6 +86,19 @@ def merge(c: Change, petition: int, into: int) -> None:
     for follower in _rows(c.connection, petitions.c.merged_into == petition):
         records.amend(c, follower["id"], merged_into=head["id"])
     records.move(c, petition, State.MERGED, merged_into=head["id"])
+    _hand_over_pairs(c.connection, petition, head["id"])
+
+
+def _hand_over_pairs(connection: Connection, petition: int, head: int) -> None:
+    """What resembled the merged one is now asked about the one it went into."""
+    ends = (petition, head)
+    near = select(pairs).where(pairs.c.petition.in_(ends) | pairs.c.other.in_(ends))
+    found = connection.execute(near).all()
+    known = {frozenset((it.petition, it.other)) for it in found} | {frozenset({head})}
+    for it in found:
+        one, other = (head if end == petition else end for end in (it.petition, it.other))
+        if frozenset((one, other)) not in known:
+            connection.execute(pairs.insert().values(petition=one, other=other, score=it.score))
 
 
 def unmerge(c: Change, petition: int) -> None:

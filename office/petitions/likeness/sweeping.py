@@ -46,7 +46,7 @@ def sweep(office: Engine) -> None:
         if not (new := set(connection.scalars(select(petitions.c.id).where(_NEW)))):
             return
         places = Places(gazetteer(connection))
-        counted = select(petitions.c["id", "text", "commune", "place"]).where(COUNTED)
+        counted = select(*petitions.c["id", "text", "commune", "place"]).where(COUNTED)
         rows = connection.execute(counted.order_by(petitions.c.received, petitions.c.id)).all()
     where = [places.of(row.commune, row.place) for row in rows]
     said = [

@@ -56,7 +56,12 @@ class Wording(msgspec.Struct, frozen=True):
 
     def said(self, keys: Iterable[str]) -> list[str]:
         """Return these terms as the text has them, neighbours as one phrase."""
-        return list(dict.fromkeys(part for part, marked in self.marked(keys) if marked))
+        found = list(dict.fromkeys(part for part, marked in self.marked(keys) if marked))
+        padded = {part: f" {part.lower()} " for part in found}
+        within = {
+            one for one in padded.values() for it in padded.values() if one != it and one in it
+        }
+        return [part for part in found if padded[part] not in within]
 
     def marked(self, keys: Iterable[str]) -> list[tuple[str, bool]]:
         """Cut the whole text into pieces, and say which are among these terms."""

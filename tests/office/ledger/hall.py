@@ -9,23 +9,20 @@ from hub.app.making import new_session
 from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.base import SECOND, Asked
 from hub.meeting.kinds import AttendanceKind, ItemKind
+from hub.meeting.questioning.answering import GiveAnswer
+from hub.meeting.questioning.office_holders import ListOfficeHolder
+from hub.meeting.questioning.promises import CapturePromise
+from hub.meeting.questioning.question_groups import AdoptGroups, ProposeGroup
+from hub.meeting.questioning.question_rounds import CallRound, FinishRound
+from hub.meeting.questioning.questioning import RegisterQuestion
+from hub.meeting.questioning.questions import AskInWriting
 from hub.meeting.rules.settings import Settings
 from hub.meeting.sitting.attendance import RecordAttendance
 from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.sitting.session import OpenSitting, PlanSession
-from hub.meeting.state.meeting import Item
-from hub.meeting.questioning.office_holders import ListOfficeHolder
-from hub.meeting.questioning.question_groups import ProposeGroup
-from hub.meeting.questioning.questions import AskInWriting
-from hub.meeting.questioning.question_groups import AdoptGroups
+from hub.meeting.speaking.floor import EndSpeech, GiveFloor
 from hub.meeting.speaking.registration import OpenRegistration
-from hub.meeting.questioning.questioning import RegisterQuestion
-from hub.meeting.questioning.question_rounds import CallRound
-from hub.meeting.speaking.floor import GiveFloor
-from hub.meeting.speaking.floor import EndSpeech
-from hub.meeting.questioning.answering import GiveAnswer
-from hub.meeting.questioning.promises import CapturePromise
-from hub.meeting.questioning.question_rounds import FinishRound
+from hub.meeting.state.meeting import Item
 from office.kit.changes import change
 from office.official.document import Official
 from office.outgoing.tables import outgoing

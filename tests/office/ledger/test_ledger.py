@@ -6,7 +6,6 @@ from datetime import date
 import pytest
 from sqlalchemy import select
 
-from hub.auth.doors import Door
 from office.documents.filing import mark_paper_item
 from office.kit.changes import change
 from office.kit.slice import GivenTask

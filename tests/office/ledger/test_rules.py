@@ -28,18 +28,35 @@ def task(**days):
     ("parts", "line", "place"),
     [
         ({"petitions": [petition()]}, "now not not not not not", 2),
-        ({"petitions": [petition("done")]}, "done skip skip skip skip done", 3),
+        ({"petitions": [petition("done")]}, "done skip skip skip skip done", 4),
         ({"petitions": [petition("not_done")]}, "done skip skip skip skip bad", 0),
-        ({"petitions": [petition("not_done", result="planned")]}, "done skip skip skip skip bad", 2),
-        ({"petitions": [petition("done"), petition("not_done", 2, 1)]}, "done skip skip skip skip bad", 0),
-        ({"petitions": [petition("done"), petition(id=2)], **hall()}, "done done done skip skip now", 1),
-        ({"petitions": [petition("done")], **hall(BEFORE)}, "done done done skip skip done", 3),
+        (
+            {"petitions": [petition("not_done", result="planned")]},
+            "done skip skip skip skip bad",
+            2,
+        ),
+        (
+            {"petitions": [petition("done"), petition("not_done", 2, 1)]},
+            "done skip skip skip skip bad",
+            0,
+        ),
+        (
+            {"petitions": [petition("done"), petition(id=2)], **hall()},
+            "done done done skip skip now",
+            1,
+        ),
+        ({"petitions": [petition("done")], **hall(BEFORE)}, "done done done skip skip done", 4),
+        ({"question": Row(owed_by=None)}, "skip now not not not skip", 3),
         (hall(TODAY), "skip done now not not skip", 1),
         (hall(BEFORE, BEFORE), "skip bad bad not not skip", 1),
         (hall() | {"tasks": task(due=BEFORE)}, "skip done done skip bad skip", 1),
-        (hall(BEFORE) | {"tasks": task(due=BEFORE, done=TODAY)}, "skip done done skip done skip", 3),
+        (
+            hall(BEFORE) | {"tasks": task(due=BEFORE, done=TODAY)},
+            "skip done done skip done skip",
+            4,
+        ),
     ],
-)  # fmt: skip
+)
 def test_marks_and_order(parts, line, place):
     thread = Thread("", **parts)
     assert (" ".join(marks(thread, TODAY)), rank(thread)) == (line, place)

@@ -12,6 +12,7 @@ from office.kit.changes import change
 from office.kit.derived_columns import keys_of
 from office.petitions import records
 from office.petitions.likeness.finding import NEAR, similar
+from office.petitions.likeness.lineage import merge
 from office.petitions.likeness.sweeping import OPEN_PAIRS, count_new, sweep
 from office.petitions.tables import petitions
 from office.places.tables import communes
@@ -70,6 +71,14 @@ def test_the_sweep_follows_older_arrivals_and_corrections(office_db):
     with change(office_db, THE_HUB, 0) as c:
         records.amend(c, earlier, text="Đề nghị sửa cầu treo thôn 6.")
     assert swept(office_db) == set()
+
+
+def test_a_merged_petition_leaves_its_pairs_to_its_head(office_db):
+    old, head, like = (raised(office_db, text) for text in (BRIDGE, "Ván gãy.", BRIDGE))
+    assert swept(office_db) == {(like, old)}
+    with change(office_db, THE_HUB, 0) as c:
+        merge(c, like, head)
+    assert swept(office_db) == {(head, old)}
 
 
 @pytest.mark.shared

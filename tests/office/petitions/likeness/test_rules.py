@@ -9,22 +9,34 @@ from office.petitions.likeness.wording import wording
 
 OWN = ("uu diem", "uu loc")
 REWORDED = [
-    ("Đề nghị sớm thi công trở lại kè bờ hữu sông Trầm, đoạn từ cầu Ưu Lộc đến đình làng.",
-     "Đề nghị làm tiếp kè sông Trầm đoạn trước thôn 3 trước mùa lũ tới, lũ vừa rồi cuốn mất 4 nhà."),
+    (
+        "Đề nghị sớm thi công trở lại kè bờ hữu sông Trầm, đoạn từ cầu Ưu Lộc đến đình làng.",
+        "Đề nghị làm tiếp kè sông Trầm đoạn trước thôn 3 trước mùa lũ tới, lũ vừa rồi cuốn mất 4 nhà.",
+    ),
     ("Cầu treo thôn 5 mục ván, học sinh đi học rất nguy hiểm.", "de nghi sua cau treo thon 5"),
-    ("Các hộ thôn Nà Cà chưa được cấp giấy chứng nhận quyền sử dụng đất.",
-     "Dân bản Nà Cà chờ sổ đỏ đã ba năm."),
-    ("Đề nghị đầu tư công trình nước sinh hoạt cho thôn Tà Rị.", "thon ta ri thieu nuoc sach mua kho"),
+    (
+        "Các hộ thôn Nà Cà chưa được cấp giấy chứng nhận quyền sử dụng đất.",
+        "Dân bản Nà Cà chờ sổ đỏ đã ba năm.",
+    ),
+    (
+        "Đề nghị đầu tư công trình nước sinh hoạt cho thôn Tà Rị.",
+        "thon ta ri thieu nuoc sach mua kho",
+    ),
     ("Trạm y tế xã Ưu Điềm không có bác sĩ.", "Đề nghị cử bác sỹ về trạm xá xã Ưu Lộc."),
     ("Thôn Tà Rị chưa có sóng điện thoại.", "Đề nghị lắp trạm phát sóng di động ở thôn Tà Rị."),
-    ("Tiền đền bù dự án đường ven biển chi trả chậm.",
-     "Đề nghị sớm chi trả bồi thường cho các hộ mất đất làm đường ven biển."),
-    ("Bãi rác sát trường mầm non bốc mùi.", "Rác thải cạnh trường mẫu giáo gây ô nhiễm, đề nghị di dời."),
+    (
+        "Tiền đền bù dự án đường ven biển chi trả chậm.",
+        "Đề nghị sớm chi trả bồi thường cho các hộ mất đất làm đường ven biển.",
+    ),
+    (
+        "Bãi rác sát trường mầm non bốc mùi.",
+        "Rác thải cạnh trường mẫu giáo gây ô nhiễm, đề nghị di dời.",
+    ),
     ("Đèn đường đoạn chợ hỏng từ tháng 8.", "Đề nghị sửa hệ thống chiếu sáng trước chợ."),
     ("Phụ cấp của trưởng thôn quá thấp.", "Đề nghị nâng mức thù lao cho trưởng thôn."),
     ("Nhà văn hóa tổ 7 dột mái.", "Đề nghị sửa nhà văn hoá tổ dân phố số 7."),
     ("Tàu hút cát ban đêm làm xói lở bãi bồi.", "Khai thác cát trái phép gây sạt lở bờ sông."),
-]  # fmt: skip
+]
 LOOK_ALIKES = [
     ("Đề nghị sửa cầu treo thôn 5.", "Đề nghị sửa cầu treo thôn 6."),
     ("de nghi keo dien cho thon na lang", "Đề nghị kéo điện cho thôn Tân Lập."),
