@@ -62,7 +62,6 @@ def test_nothing_closed_or_secret_is_copied_and_forms_stay_with_the_office(backo
 def test_links_are_proposed_with_a_reason_and_made_by_a_person(backoffice, held):
     office, clerk = backoffice.office, backoffice.clerk
     dyke = raised(office, "Đề nghị làm tiếp kè sông Trầm.")
-    other = raised(office, "Bờ hữu lở vào sát nhà dân.")
     resolution, _ = hall.issue(office, "a"), hall.issue(office, "b", closed=True)
     followed(backoffice)
     assert asked(backoffice, petition=dyke)[0].question is None
@@ -78,7 +77,13 @@ def test_links_are_proposed_with_a_reason_and_made_by_a_person(backoffice, held)
     clerk.follow(clerk.fill_in(f"{LINKS}?undo"))
     assert "Cặp 1 trong 1" in clerk.text()
     clerk.fill_in(LINKS, act="tied")
+    tie_and_untie_by_hand(backoffice, dyke, resolution)
+    a_slice_fills_the_task_step(office, thread)
 
+
+def tie_and_untie_by_hand(backoffice, dyke, resolution):
+    office, clerk = backoffice.office, backoffice.clerk
+    other = raised(office, "Bờ hữu lở vào sát nhà dân.")
     page = f"{LEDGER}/thread?petition={dyke}"
     clerk.open(page)
     clerk.fill_in(f"{page}&petition-by-code", code="KN-77")
@@ -97,6 +102,8 @@ def test_links_are_proposed_with_a_reason_and_made_by_a_person(backoffice, held)
     clerk.fill_in(f"{page}&untie", code="3")
     assert asked(backoffice, petition=other)[0].question is None
 
+
+def a_slice_fills_the_task_step(office, thread):
     def given(connection, subjects):
         return [GivenTask(subject=it, title="Làm kè", path="/t") for it in subjects if "prom" in it]
 
@@ -113,7 +120,18 @@ def test_what_the_voters_deny_comes_first_and_is_given_back(backoffice):
     bridge = raised(
         office, "Cầu treo mục ván.", body="UBND xã", received=date(2026, 11, 9), **DENIED
     )
-    member = backoffice.committee(SON)[0]
+    a_member_reads_and_cannot_act(backoffice.committee(SON)[0], bridge)
+    assert row(office, bridge)["state"] == State.EVALUATED
+    clerk.open(LEDGER)
+    page = clerk.page
+    clerk.follow(clerk.fill_in(LEDGER))
+    assert (row(office, bridge)["state"], row(office, bridge)["result"]) == (State.RETURNED, "")
+    assert "Trả lại UBND" not in clerk.text()
+    clerk.page = page
+    assert clerk.fill_in(LEDGER, petition="1").status_code == 400
+
+
+def a_member_reads_and_cannot_act(member, bridge):
     member.open(f"{LEDGER}?view=list&from={SIZE}")
     assert "21–21 trong 21" in member.text()
     member.open(f"{LEDGER}?field=Thủy lợi&order=newest")
@@ -127,11 +145,3 @@ def test_what_the_voters_deny_comes_first_and_is_given_back(backoffice):
         sent = {"data": forged | {"token": token}, "headers": {"origin": member.origin}}
         answer = member.browser.post(LEDGER, **sent)
         assert (answer.status_code, "Cầu treo" in answer.text) == (400, True)
-    assert row(office, bridge)["state"] == State.EVALUATED
-    clerk.open(LEDGER)
-    page = clerk.page
-    clerk.follow(clerk.fill_in(LEDGER))
-    assert (row(office, bridge)["state"], row(office, bridge)["result"]) == (State.RETURNED, "")
-    assert "Trả lại UBND" not in clerk.text()
-    clerk.page = page
-    assert clerk.fill_in(LEDGER, petition="1").status_code == 400

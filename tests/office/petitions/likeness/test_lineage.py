@@ -47,7 +47,11 @@ def test_a_pair_is_merged_undone_and_parted_again_later(backoffice):
     clerk.fill_in(FIRST, act="merged")
     clerk.page = stale
     assert clerk.fill_in(FIRST, act="apart").status_code == 400
+    unmerge_on_the_pairs_page(backoffice, first, second)
 
+
+def unmerge_on_the_pairs_page(backoffice, first, second):
+    office, clerk = backoffice.office, backoffice.clerk
     pair = f"/office/petitions/{first}/compare/{second}"
     member = backoffice.committee(SON)[0]
     member.open(pair)

@@ -11,7 +11,8 @@ OWN = ("uu diem", "uu loc")
 REWORDED = [
     (
         "Đề nghị sớm thi công trở lại kè bờ hữu sông Trầm, đoạn từ cầu Ưu Lộc đến đình làng.",
-        "Đề nghị làm tiếp kè sông Trầm đoạn trước thôn 3 trước mùa lũ tới, lũ vừa rồi cuốn mất 4 nhà.",
+        "Đề nghị làm tiếp kè sông Trầm đoạn trước thôn 3 trước mùa lũ tới, "
+        "lũ vừa rồi cuốn mất 4 nhà.",
     ),
     ("Cầu treo thôn 5 mục ván, học sinh đi học rất nguy hiểm.", "de nghi sua cau treo thon 5"),
     (
