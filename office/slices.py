@@ -57,6 +57,7 @@ SLICES = (
     "office.petitions.evaluation",
     "office.petitions.report",
     "office.letters",
+    "office.letters.reception",
     "office.ledger",
     "office.kit.notices",
     "office.kit.jobs",

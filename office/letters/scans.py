@@ -25,13 +25,16 @@ from office.letters.rights import KEEP, READ
 from office.letters.tables import scans
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, Row
+    from collections.abc import Callable
+
+    from sqlalchemy import Connection, Row, RowMapping, Select, Table
     from starlette.responses import Response
 
     from hub.auth.audit import By
     from hub.auth.keys import Key
     from hub.web.asking import Ask
     from hub.web.visit import Site
+    from office.kit.rights import Policy
 
 NAME_BYTES = 256  # every sealed name is as long as the longest
 
@@ -44,55 +47,72 @@ class Scan(NamedTuple):
     removed: bool
 
 
-def scans_of(connection: Connection, letter: int, key: Key | None) -> list[Scan]:
+class Holder(NamedTuple):
+    """Rows with a `writer` and pages at `path/id`, whose files `table` lists by `column`."""
+
+    table: Table
+    column: str
+    path: str
+    asked: Callable[[Connection, Ask, Policy], RowMapping]
+
+    def files(self, id: int) -> Select[Any]:
+        return select(self.table).filter_by(**{self.column: id}).order_by(self.table.c.id)
+
+
+LETTER = Holder(scans, "letter", PATH, records.asked)
+
+
+def scans_of(
+    connection: Connection, id: int, key: Key | None, holder: Holder = LETTER
+) -> list[Scan]:
     """Return a letter's scans; without a key, nameless."""
     return [
         Scan(it.id, _name(key, it) if key else "", it.type, Panel.size(it.size), it.removed)
-        for it in connection.execute(select(scans).filter_by(letter=letter).order_by(scans.c.id))
+        for it in connection.execute(holder.files(id))
     ]
 
 
-def add(ask: Ask) -> Response:
+def add(ask: Ask, holder: Holder = LETTER) -> Response:
     with ask.site.office.connect() as connection:
-        letter = records.asked(connection, ask, KEEP)["id"]
+        id = holder.asked(connection, ask, KEEP)["id"]
     if not ask.uploads or not all(it.content for it in ask.uploads):
         raise Refused("files.empty")
     if not all(type_of(BytesIO(it.content)) for it in ask.uploads):
         raise Refused("files.unknown_type")
     for upload in ask.uploads:
-        keep(ask.site, ask.by, letter, upload.name, upload.content)
-    return ask.go(f"{PATH}/{letter}#scans")
+        keep(ask.site, ask.by, id, upload.name, upload.content, holder)
+    return ask.go(f"{holder.path}/{id}#scans")
 
 
-def keep(site: Site, by: By, letter: int, name: str, content: bytes) -> None:
+def keep(site: Site, by: By, id: int, name: str, content: bytes, holder: Holder = LETTER) -> None:
     """Seal a file and attach it, unless the letter has it: a form may be sent twice."""
     key, type = key_of(site.doors.settings), type_of(BytesIO(content))
     name, now = safe_name(name_for(name, type)), site.now()
     digest = save_file(site.office, site.doors.settings, BytesIO(key.seal(content)), now)
     with change(site.office, by, now) as c:
-        there = c.connection.execute(select(scans).filter_by(letter=letter, removed=False)).all()
+        there = c.connection.execute(holder.files(id).filter_by(removed=False)).all()
         if any((it.size, _name(key, it)) == (len(content), name) for it in there):
             return
         if len(there) >= MOST:
             raise Refused("files.too_many_attached", limit=MOST)
         facts = {"type": type, "size": len(content), "added_at": now, "removed": False}
         sealed = key.seal(name.encode().ljust(NAME_BYTES))
-        c.insert(scans, letter=letter, file=digest, name=sealed, **facts)
+        c.insert(holder.table, **{holder.column: id}, file=digest, name=sealed, **facts)
 
 
-def one(ask: Ask) -> Response:
+def one(ask: Ask, holder: Holder = LETTER) -> Response:
     """Send a scan, a protected one after a recorded look; or remove it, or take it back."""
     with ask.site.office.connect() as connection:
-        row = records.asked(connection, ask, READ)
-        own = select(scans).filter_by(letter=row["id"], id=id_in(ask.path["scan"]))
+        row = holder.asked(connection, ask, READ)
+        own = holder.files(row["id"]).filter_by(id=id_in(ask.path["scan"]))
         scan = require(actor_of(ask), READ, connection.execute(own).first())
         identities = Identities(connection, ask.site.doors.settings)
         protected = identities.one(row["writer"]).protected
     if "act" in ask.form:
         require(actor_of(ask), KEEP, row)
         with change(ask.site.office, ask.by, ask.now) as c:
-            c.update(scans, scan.id, removed=ask.form["act"] == "remove")
-        return ask.go(f"{PATH}/{row['id']}#scans")
+            c.update(holder.table, scan.id, removed=ask.form["act"] == "remove")
+        return ask.go(f"{holder.path}/{row['id']}#scans")
     if scan.removed:
         raise Refused("doors.no_page")
     if not protected:

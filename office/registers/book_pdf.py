@@ -11,7 +11,7 @@ from office.kit.tables.cells import written
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
-    from office.kit.export import Export
+    from office.kit.export import Export, Value
     from office.kit.jobs import Job
 
 LEFT, WIDE, TOP, BOTTOM = 15, 270, 15, 195  # millimetres
@@ -26,7 +26,15 @@ def as_pdf(book: Export, shares: Sequence[int], job: Job) -> bytes:
     for number, row in enumerate(book.rows):
         if number % TOLD_EVERY == 0:
             job.progress(number, len(book.rows))
-        sheets.add([it if isinstance(it, str) else written(it) for it in row])
+        sheets.add(row)
+    return sheets.paper.done()
+
+
+def whole_pdf(book: Export, shares: Sequence[int], language: str, now: int) -> bytes:
+    """The same in a child of `make_file`, for a register that must not be stored."""
+    sheets = _Sheets(book, shares, language, now)
+    for row in book.rows:
+        sheets.add(row)
     return sheets.paper.done()
 
 
@@ -39,9 +47,10 @@ class _Sheets:
         self._y = self._first = 0.0
         self._turn()
 
-    def add(self, row: Sequence[str]) -> None:
+    def add(self, row: Sequence[Value]) -> None:
         """Keep a row on one sheet, unless it is longer than any."""
-        pairs = zip(row, self._widths, strict=True)
+        texts = (it if isinstance(it, str) else written(it) for it in row)
+        pairs = zip(texts, self._widths, strict=True)
         cells = [self._broken(said, width - 2 * PAD) if said else [] for said, width in pairs]
         while any(cells):
             room = int((BOTTOM - self._y - 2 * PAD) // LINE)

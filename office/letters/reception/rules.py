@@ -1,0 +1,96 @@
+"""When a series of days falls, and how a visitor's turn goes."""
+
+from calendar import monthrange
+from collections.abc import Callable, Iterator
+from datetime import date, timedelta
+from enum import StrEnum, auto
+
+from hub.meeting.base import Refused
+
+DAY = timedelta(days=1)
+LONGEST_SERIES = 366 * DAY
+LONGEST_HOLIDAY = 21  # days
+SATURDAY = 5
+
+
+class Repeat(StrEnum):
+    ONCE = auto()
+    WEEKLY = auto()
+    MONTHLY_DATE = auto()  # the 15th
+    MONTHLY_WEEKDAY = auto()  # the second Tuesday
+
+
+class State(StrEnum):
+    WAITING = auto()
+    CALLED = auto()
+    ABSENT = auto()
+    DONE = auto()
+
+
+class Result(StrEnum):
+    """None of them decides the matter: that is for the competent body."""
+
+    GUIDED = auto()
+    TAKEN = auto()
+    TRANSFERRED = auto()
+
+
+class Consent(StrEnum):
+    """To being received online and recorded. Silence is none."""
+
+    OPEN = auto()
+    GIVEN = auto()
+    REFUSED = auto()
+
+
+MOVES: dict[str, tuple[State, ...]] = {
+    State.WAITING: (State.CALLED, State.ABSENT),
+    State.CALLED: (State.DONE, State.WAITING, State.ABSENT),
+    State.ABSENT: (State.CALLED,),
+    State.DONE: (),
+}
+
+
+def require_move(state: str, to: str) -> None:
+    if to not in MOVES[state]:
+        raise Refused("reception.moved_on")
+
+
+def require_ready(result: str, body: str, point: str, consent: str) -> None:
+    """Refuse to end a visit whose record would lack something."""
+    if point and consent != Consent.GIVEN:
+        raise Refused("reception.consent_needed")
+    if result == Result.TRANSFERRED and not body:
+        raise Refused("reception.body_needed")
+
+
+def recurring(first: date, last: date, repeat: str, works: Callable[[date], bool]) -> list[date]:
+    """Return the days of a series. A day off gives way to the next working day.
+
+    A single day, and a series that is meant for weekends, stay as they were asked for.
+    """
+    if repeat == Repeat.ONCE:
+        return [first]
+    asked = list(_asked(first, last, repeat))
+    if repeat != Repeat.MONTHLY_DATE and first.weekday() >= SATURDAY:
+        return asked
+    return sorted({_working(day, works) for day in asked})
+
+
+def _asked(first: date, last: date, repeat: str) -> Iterator[date]:
+    for day in (first + after * DAY for after in range((last - first).days + 1)):
+        length = monthrange(day.year, day.month)[1]
+        # A month without a 31st has a last day; one without a fifth Monday has a last one.
+        week = min((first.day - 1) // 7, (length - 1 - (day.day - 1) % 7) // 7)
+        same_weekday = day.weekday() == first.weekday()
+        falls: dict[str, bool] = {
+            Repeat.WEEKLY: same_weekday,
+            Repeat.MONTHLY_DATE: day.day == min(first.day, length),
+            Repeat.MONTHLY_WEEKDAY: same_weekday and (day.day - 1) // 7 == week,
+        }
+        if falls[repeat]:
+            yield day
+
+
+def _working(day: date, works: Callable[[date], bool]) -> date:
+    return next(filter(works, (day + after * DAY for after in range(LONGEST_HOLIDAY))), day)

@@ -1,0 +1,83 @@
+"""What is typed of a day of reception, or of a series of them."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from office.kit.forms import ChoiceField, DateField, Field, Form, Invalid, TextField
+from office.kit.tables.cells import as_clock
+from office.letters.reception.rules import LONGEST_SERIES, Repeat
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+    from typing import Any
+
+
+class HourField(Field):
+    """Takes `7h30` and `7:30`, and keeps `07:30`."""
+
+    placeholder, width = "07:30", 1
+
+    def parse(self, typed: str) -> str:
+        if (hour := as_clock(typed)[0]) is None:
+            raise Invalid(self, "reception.hour_unreadable")
+        return f"{hour:%H:%M}"
+
+
+class HostField(Field):
+    """One of the form's `hosts`, whose names are no keys of the catalogue."""
+
+    control = "select"
+
+    def __init__(self, label: str, **more: Any) -> None:
+        super().__init__(label, **more)
+        self.choices: Mapping[str, str] = more["_form"].hosts
+
+    def parse(self, typed: str) -> str:
+        if typed not in self.choices:
+            raise Invalid(self, "reception.host_unknown")
+        return typed
+
+    def format(self, value: Any) -> str:
+        return self.choices.get(value, "")
+
+
+class DayForm(Form):
+    person = HostField("reception.host", required=True, width=4)
+    kind = ChoiceField(
+        "reception.day_kind",
+        {it: f"reception.day_{it}" for it in ("regular", "special")},
+        default="regular",
+        width=2,
+    )
+    day = DateField("reception.day", required=True, width=2)
+    starts = HourField("reception.starts", required=True, default="07:30")
+    ends = HourField("reception.ends", required=True, default="11:30")
+    place = TextField("reception.place", required=True, width=6)
+    points = TextField("reception.points", width=6, longest=400)
+    note = TextField("reception.note", width=6, longest=400)
+
+    def __init__(
+        self,
+        language: str,
+        hosts: Mapping[str, str],
+        sent: Mapping[str, str] | None = None,
+        stored: Mapping[Any, Any] | None = None,
+    ) -> None:
+        self.hosts = hosts
+        super().__init__(language, sent, stored)
+
+    def validate_ends(self, field: Field) -> None:
+        if not self.starts.errors and field.data <= self.starts.data:
+            raise Invalid(field, "reception.ends_early")
+
+
+class SeriesForm(DayForm):
+    repeat = ChoiceField(
+        "reception.repeat", {it: f"reception.repeat_{it}" for it in Repeat}, default=Repeat.ONCE
+    )
+    until = DateField("reception.until")
+
+    def validate_until(self, field: Field) -> None:
+        if self.day.data and not self.day.data <= field.data <= self.day.data + LONGEST_SERIES:
+            raise Invalid(field, "reception.until_out_of_range")

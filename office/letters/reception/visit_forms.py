@@ -1,0 +1,74 @@
+"""What is typed of a visitor: at the door, while they speak, and to correct the register."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from hub.catalogue import text
+from office.kit.forms import (
+    ChoiceField,
+    Field,
+    Form,
+    Invalid,
+    LongTextField,
+    NumberField,
+    PhoneField,
+    TextField,
+)
+from office.letters.reception.rules import Consent, Result
+from office.letters.reception.schedule_form import HourField
+from office.letters.rules import CROWD, Kind
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable
+
+KINDS = {it.value: f"letters.kind_{it}" for it in Kind}
+RESULTS = {it.value: f"reception.result_{it}" for it in Result}
+CONSENTS = {it.value: f"reception.consent_{it}" for it in Consent}
+MOST_PEOPLE = 10_000
+
+
+class VisitorForm(Form):
+    name = TextField("letters.field_name", required=True, width=2)
+    id_number = TextField("letters.field_id_number", width=2, longest=20)
+    phone = PhoneField("letters.field_phone", width=2)
+    address = TextField("letters.field_address", width=4)
+    kind = ChoiceField("reception.kind", KINDS, default=Kind.FEEDBACK.value, width=2)
+    subject = TextField("reception.subject_alone", required=True, width=6, longest=300)
+    people = NumberField("reception.people", required=True, default=1, width=1)
+    representatives = LongTextField("reception.representatives", width=4, longest=1000)
+
+    def validate_people(self, field: Field) -> None:
+        if not 1 <= field.data <= MOST_PEOPLE:
+            raise Invalid(field, "reception.people_out_of_range", most=MOST_PEOPLE)
+
+    def accepted(self) -> bool:
+        accepted, named = super().accepted(), self.fields.get("representatives")
+        if named is not None and not named.data and (self.people.data or 0) >= CROWD:
+            named.errors = [text(self.language, "reception.representative_needed", least=CROWD)]
+            return False
+        return accepted
+
+
+class ArrivalForm(VisitorForm):
+    hour = HourField("reception.hour", required=True)
+    point = TextField("reception.point", width=6, longest=300)
+
+
+class CorrectionForm(VisitorForm):
+    result = ChoiceField("reception.result", RESULTS, default=Result.GUIDED.value)
+    body = TextField("reception.body")
+    reason = TextField("reception.reason", required=True, width=6, longest=300)
+
+
+class HearingForm(Form):
+    said = LongTextField("reception.said")
+    consent = ChoiceField("reception.consent", CONSENTS, default=Consent.OPEN.value, width=6)
+    papers = TextField("reception.papers", width=6, longest=300)
+    body = TextField("reception.body", width=6)
+    kind = ChoiceField("reception.kind", KINDS, default=Kind.FEEDBACK.value, width=6)
+
+
+def leave_out(form: Form, names: Iterable[str]) -> None:
+    for name in names:
+        del form[name]

@@ -1,0 +1,222 @@
+"""A day of reception and its register, through the pages."""
+
+import io
+from datetime import timedelta
+
+import openpyxl
+import pytest
+
+from hub.auth.doors import DAY, Door
+from hub.clock import hall_time
+from office.kit.changes import change
+from office.letters import records as letter_records
+from office.letters.reception import schedule
+from office.letters.reception.paths import DAYS, PATH, REGISTER, SCHEDULE, VISITS
+from office.letters.reception.tables import entries, visits
+from office.letters.tables import letters, looks, permits, steps
+from office.petitions import records as petitions
+from tests.hub.auth.hall import CLERK, HA, SON, THE_HUB
+from tests.office.backoffice import BackOffice
+from tests.office.forms import filled
+from tests.office.secretariat import Visitor, read_pdf
+
+FILE = f"{REGISTER}/year/2026/file"
+LUC = {"name": "Trương Đình Lực", "address": "thôn 3, xã Phong Hải", "id_number": "046085001234"}
+DIKE = "Kè sông Trầm dừng thi công đã hơn một năm"
+MP3 = b"ID3\x03" + bytes(range(200))
+
+
+def plan(backoffice: BackOffice, ahead: int = 0) -> None:
+    day = {"day": hall_time(backoffice.now).date() + timedelta(days=ahead), "kind": "regular"}
+    day |= {"starts": "07:30", "ends": "11:30", "place": "Trụ sở", "points": "", "note": ""}
+    with change(backoffice.office, THE_HUB, backoffice.now) as c:
+        schedule.plan(
+            c, day | {"person": SON, "host": "Cao Đình Quốc Sơn, Trưởng ban"}, "once", None
+        )
+
+
+@pytest.fixture
+def clerk(backoffice: BackOffice) -> Visitor:
+    plan(backoffice)
+    return backoffice.clerk
+
+
+def fill(clerk: Visitor, path: str, **typed: str) -> int:
+    clerk.open(path)
+    answer = clerk.fill_in(path, **typed)
+    if answer.status_code == 303:
+        clerk.follow(answer)
+    return answer.status_code
+
+
+def arrive(clerk: Visitor, day: int = 1, **typed: str) -> int:
+    return fill(clerk, f"{DAYS}/{day}/arrival", **{"name": "Lê Thị Mận", "subject": "Đất"} | typed)
+
+
+def turn(clerk: Visitor, visit: int, to: str) -> int:
+    path = f"{VISITS}/{visit}"
+    clerk.open(path)
+    return clerk.send(f"{path}/turn?{to}").status_code
+
+
+def hear(clerk: Visitor, visit: int, **typed: str) -> int:
+    return fill(clerk, f"{VISITS}/{visit}/hearing", **typed)
+
+
+def test_numbers_are_called_and_each_visit_ends_in_the_register(backoffice, clerk):
+    with change(backoffice.office, THE_HUB, backoffice.now) as c:
+        petitions.add(
+            c, source="meeting", text=f"{DIKE}, đề nghị làm tiếp.", received=hall_time(c.now).date()
+        )
+    assert arrive(clerk, people="7") == 400
+    assert "phải cử người đại diện" in clerk.text()
+    assert arrive(clerk, people="0") == 400
+    arrive(clerk, **LUC, subject=DIKE, hour="7h40")
+    arrive(clerk, people="7", representatives="Lê Thị Mận\nHồ Văn Tám", kind="complaint")
+    arrive(clerk, subject="=1+1", name="Phan Thị Hiếu")
+    assert "Đã cấp số 3" in clerk.text()
+    assert "còn 3 người" in clerk.open("/office").text
+    assert (turn(clerk, 1, "called"), turn(clerk, 2, "called")) == (303, 400)
+    assert "Số 1 đang được tiếp, còn 2 người chờ" in clerk.text()
+    assert 'href="/office/petitions/1"' in clerk.page
+    hear_all(backoffice, clerk)
+    read_register(clerk)
+    follow_letters(backoffice)
+
+
+def hear_all(backoffice: BackOffice, clerk: Visitor) -> None:
+    hear(clerk, 1, said="Ông Trương Đình Lực nói tường nứt", papers="6 ảnh", body="Sở Xây dựng")
+    sent = filled(clerk.page, f"{VISITS}/1/hearing") | {"result": "onward"}
+    assert sent["said"] == "Ông […] nói tường nứt"
+    twice = [clerk.browser.post(f"{VISITS}/1/hearing", data=sent) for _ in range(2)]
+    assert clerk.follow(twice[0]) == clerk.follow(twice[1])
+    assert "Số 2 đang được tiếp" in clerk.text()
+    slip = " ".join(read_pdf(clerk.browser.get(f"{VISITS}/1/slip").content).split())
+    assert all(it in slip for it in (LUC["name"], "6 ảnh", "Sở Xây dựng", "hết Thứ Hai 14/12/2026"))
+    hear(clerk, 2, result="guided")
+    hear(clerk, 3, result="onward", body=" ")
+    assert "Đã tiếp 3 lượt" in clerk.text()
+    assert backoffice.rows(entries, "number", "result", "letter") == [
+        *((1, "transferred", 1), (2, "guided", None), (3, "taken", 2))
+    ]
+    assert backoffice.rows(letters, "state", "source") == [
+        *(("monitoring", "reception"), ("received", "reception"))
+    ]
+    assert backoffice.rows(steps, "body", "signer") == [("Sở Xây dựng", "Cao Đình Quốc Sơn")]
+
+
+def read_register(clerk: Visitor) -> None:
+    assert "Cả năm 3 Tháng 11 3 Chờ cơ quan trả lời 1 Quá hạn trả lời 0" in shown(clerk, REGISTER)
+    for words in ("dinh luc", LUC["id_number"], "ke song"):
+        assert "1–1 trong 1" in shown(clerk, f"{REGISTER}?q={words}")
+    assert f"{VISITS}/1" in clerk.open("/office/search?q=ke+song").text
+    book = openpyxl.load_workbook(io.BytesIO(clerk.browser.get(f"{FILE}?format=xlsx").content))
+    assert [it.value for it in book.active[4]][2:4] == [
+        f"{LUC['name']}, {LUC['address']}",
+        LUC["id_number"],
+    ]
+    assert (book.active["E6"].value, book.active["E6"].data_type) == ("=1+1", "s")
+
+
+def follow_letters(backoffice: BackOffice) -> None:
+    backoffice.now += 31 * DAY
+    later = backoffice.signed_in(CLERK, Door.DESK)
+    assert "Số 1 quá hạn 1 ngày" in shown(later, f"{REGISTER}?standing.0=late")
+    assert later.open("/office/letters/1/do?act=urge").status_code == 200
+    with change(backoffice.office, THE_HUB, backoffice.now) as c:
+        letter_records.amend(c, 1, state="answered")
+        letter_records.amend(c, 2, state="closed", outcome="file")
+    assert all(it in shown(later, REGISTER) for it in ("chờ đánh giá", "Lưu đơn"))
+
+
+def shown(visitor: Visitor, path: str) -> str:
+    assert visitor.open(path).status_code == 200
+    return visitor.text()
+
+
+def test_a_correction_is_a_new_line_and_a_denouncer_is_masked_in_the_old_one(backoffice, clerk):
+    arrive(clerk, **LUC | {"name": "Trương Đình Lộc"}, subject="Đơn của Trương Đình Lực")
+    assert fill(clerk, f"{VISITS}/1/edit", name=LUC["name"]) == 303
+    turn(clerk, 1, "called")
+    hear(clerk, 1, result="guided")
+    assert hear_again(clerk) == 400
+    edit = f"{VISITS}/1/edit"
+    stale = filled(clerk.open(edit).text, edit) | {"reason": "Sửa cùng lúc"}
+    assert fill(clerk, edit, people="2") == 400, "it needs a reason"
+    assert fill(clerk, edit, kind="denunciation", result="taken", reason="Ghi nhầm loại") == 303
+    assert clerk.browser.post(edit, data=stale).status_code == 400
+    assert backoffice.rows(entries, "number", "kind", "corrects", "letter") == [
+        *((1, "feedback", None, None), (2, "denunciation", 1, 1))
+    ]
+    assert "Đã đính chính ở số 2" in shown(clerk, REGISTER)
+    chair = backoffice.signed_in(HA, Door.DESK)
+    pages = [clerk.open(edit).text]
+    pages += [chair.open(it).text for it in (PATH, REGISTER, f"{VISITS}/1", SCHEDULE)]
+    pages += [
+        read_pdf(clerk.browser.get(it).content) for it in (f"{FILE}?q=don", f"{VISITS}/1/slip")
+    ]
+    assert "Ghi nhầm loại" in pages[-2]
+    assert not [it for it in pages if "Lực" in it or "Phong Hải" in it]
+    assert "Không có kết quả" in shown(clerk, f"{REGISTER}?q=dinh+luc")
+    assert chair.open(edit).status_code == 403
+
+
+def hear_again(clerk: Visitor) -> int:
+    token = filled(clerk.open(f"{VISITS}/1/edit").text, f"{VISITS}/1/edit")["token"]
+    sent = {
+        "token": token,
+        "ask": "other",
+        "said": "",
+        "papers": "",
+        "body": "",
+        "kind": "feedback",
+    }
+    return clerk.browser.post(f"{VISITS}/1/hearing", data=sent).status_code
+
+
+def test_online_needs_consent_and_a_denouncers_recording_a_reason(backoffice, clerk):
+    assert arrive(clerk, **LUC, kind="denunciation", hour="trưa") == 400
+    assert "Lực" not in clerk.page
+    clerk.fill_in(f"{DAYS}/1/arrival", hour="9h", point="https://hop.example.test/1")
+    turn(clerk, 1, "called")
+    files, token = (
+        f"{VISITS}/1/scans",
+        filled(clerk.open(PATH).text, f"{VISITS}/1/hearing")["token"],
+    )
+    early = clerk.browser.post(files, data={"token": token}, files={"file": ("a.mp3", MP3)})
+    assert early.status_code == 400
+    assert hear(clerk, 1, result="taken", said="Tôi là Trương Đình Lực") == 400
+    assert "cần công dân đồng ý" in clerk.refusal()
+    assert "Tôi là […]" in clerk.page
+    assert hear(clerk, 1, result="taken", consent="given") == 303
+    assert backoffice.rows(visits, "consent", "consent_at") == [("given", backoffice.now)]
+    attach_and_open(backoffice, clerk, files)
+
+
+def attach_and_open(backoffice: BackOffice, clerk: Visitor, files: str) -> None:
+    clerk.open(f"{VISITS}/1")
+    clerk.follow(clerk.hand_in(files, "Trương Đình Lực.mp3", MP3))
+    assert (f"{files}/1" in clerk.page, "Lực" in clerk.page) == (True, False)
+    assert "cần quyền riêng" in shown(clerk, f"{files}/1")
+    with change(backoffice.office, THE_HUB, backoffice.now) as c:
+        c.insert(permits, id=CLERK, granted_by="admin", at=c.now)
+    clerk.open(f"{files}/1")
+    assert clerk.send(f"{files}/1", reason="Đối chiếu lời trình bày").content == MP3
+    assert backoffice.rows(looks, "person", "field")[-1] == (CLERK, "scan")
+
+
+def test_a_day_with_visitors_is_not_cancelled_under_them(backoffice, clerk):
+    plan(backoffice, ahead=3)
+    arrive(clerk, day=2)
+    assert turn(clerk, 1, "called") == 400
+    assert "Chưa đến ngày" in clerk.refusal()
+    for status in (400, 303):
+        clerk.open(f"{SCHEDULE}/2")
+        assert clerk.send(f"{SCHEDULE}/2?cancel").status_code == status
+        assert status == 303 or turn(clerk, 1, "absent") == 303
+    assert arrive(clerk, day=2) == 400
+    arrive(clerk)
+    turn(clerk, 2, "called")
+    assert fill(clerk, f"{SCHEDULE}/1", day="1/12/2026") == 400
+    assert "Đã có người được tiếp" in clerk.refusal()
+    assert clerk.open(f"{VISITS}/9").status_code == clerk.open(f"{DAYS}/x").status_code == 400
