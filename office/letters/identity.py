@@ -121,7 +121,8 @@ class Identities:
         return {"sealed": sealed, "protected": protected, "marks": marks}
 
     def _mark(self, words: str) -> str:
-        return self.key.digest("mark", plain(words).replace(" ", "").encode()).hex()[:16]
+        bare = plain(words).replace(" ", "").lstrip("0")  # the office's search drops leading zeros
+        return self.key.digest("mark", bare.encode()).hex()[:16]
 
     def _row(self, id: int) -> Any:
         row = self._connection.execute(select(writers).filter_by(id=id)).first()
