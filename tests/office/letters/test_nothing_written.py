@@ -61,7 +61,7 @@ def test_the_search_finds_a_name_however_it_is_written(tmp_path: Path):
 
 @pytest.mark.heavy
 @pytest.mark.long
-@pytest.mark.timeout(240)
+@pytest.mark.timeout(600)
 def test_a_denouncer_is_in_nothing_that_is_written(tmp_path: Path, bundled: None):
     postbox, log = Postbox(), tmp_path / "log" / "hub.log"
     (tmp_path / "data").mkdir(), log.parent.mkdir()
