@@ -40,7 +40,8 @@ def hold_back(ask: Ask, form: Form) -> str:
     _rewrite(form, form.fields, lambda said: masked(typed, said))
     _rewrite(form, FIELDS, lambda _: "")
     for name in (name for name, value in good.items() if value):
-        form.fields[name].label.text += f" ({text(form.language, 'letters.held')})"
+        label = form.fields[name].label
+        label.text = f"{label.text} ({text(form.language, 'letters.held')})"
     line = json.encode(good)
     return _key(ask).seal(line + b" " * (-len(line) % 512)).hex()
 

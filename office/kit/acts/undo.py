@@ -35,9 +35,9 @@ def done_by(connection: Connection, ask: Ask, table: Table) -> Done | None:
     if not (made := changes_of(connection, act, ask.session.person)):
         return None
     it = changed_rows.c
-    counted = it.row_id.distinct(), it.after, changes.c.undoes
+    counts = func.count(it.row_id.distinct()), func.count(it.after), func.count(changes.c.undoes)
     rows, after, undoes, added = connection.execute(
-        select(*map(func.count, counted), func.count().filter(it.before.is_(None)))
+        select(*counts, func.count().filter(it.before.is_(None)))
         .select_from(changed_rows.join(changes))
         .where(changes.c.id.in_(made), changed_rows.c.table_name == table.name)
     ).one()
