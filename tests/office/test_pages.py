@@ -9,6 +9,7 @@ from office.kit.registry import pages
 from tests.hub.meeting.sentences import people, plan
 from tests.hub.web.guests import where
 from tests.office import access
+from tests.office.petitions.meetings.planning import plan as plan_meeting
 from tests.office.secretariat import Secretariat
 
 PATHS = sorted(page.path for page in pages())
@@ -42,6 +43,7 @@ def test_every_page_says_beside_its_tests_who_reaches_it() -> None:
 @pytest.mark.heavy
 def test_each_of_a_session_reaches_their_pages_and_no_other(office: Secretariat) -> None:
     office.opens()
+    plan_meeting(office.visitor("C1"))  # its typing page tells scripts 404 while there is none
     asks = [("GET", page.path) for page in pages() if page.get]
     asks += [("POST", page.path) for page in pages() if page.post]
     for person, roles in ROLES.items():
