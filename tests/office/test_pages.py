@@ -41,20 +41,22 @@ def test_every_page_says_beside_its_tests_who_reaches_it() -> None:
 
 @pytest.mark.timeout(60)
 @pytest.mark.heavy
-def test_each_of_a_session_reaches_their_pages_and_no_other(office: Secretariat) -> None:
+@pytest.mark.parametrize("person", ROLES)
+def test_each_of_a_session_reaches_their_pages_and_no_other(
+    office: Secretariat, person: str
+) -> None:
     office.opens()
     plan_meeting(office.visitor("C1"))  # its typing page tells scripts 404 while there is none
     asks = [("GET", page.path) for page in pages() if page.get]
     asks += [("POST", page.path) for page in pages() if page.post]
-    for person, roles in ROLES.items():
-        visitor, wanted = office.visitor(person), access.reached_by(*roles, "anybody")
-        for method, path in asks:
-            answer = visitor.browser.request(method, filled(path))
-            let_in = (200, 303, 400) if method == "GET" else (400,)  # the form has no token
-            let_in += (404,) if path in AT_SEATS else ()  # scripts are told by the status
-            assert answer.status_code in (let_in if path in wanted else (403,)), (person, path)
-            if answer.status_code == 303:
-                assert where(answer).partition("?")[0] in map(filled, wanted), (person, path)
+    visitor, wanted = office.visitor(person), access.reached_by(*ROLES[person], "anybody")
+    for method, path in asks:
+        answer = visitor.browser.request(method, filled(path))
+        let_in = (200, 303, 400) if method == "GET" else (400,)  # the form has no token
+        let_in += (404,) if path in AT_SEATS else ()  # scripts are told by the status
+        assert answer.status_code in (let_in if path in wanted else (403,)), path
+        if answer.status_code == 303:
+            assert where(answer).partition("?")[0] in map(filled, wanted), path
 
 
 def test_a_seats_door_and_nobody_reach_no_page_of_the_office(office: Secretariat) -> None:

@@ -5,7 +5,7 @@ from starlette.routing import Route
 
 from hub.auth import audit, pairing
 from hub.auth.audit import Act
-from hub.auth.doors import MINUTE, Door
+from hub.auth.doors import Door
 from hub.auth.posts import Post, PostRole
 from hub.auth.rights import ATTENDING, STAFF
 from hub.meeting.people import Role
@@ -89,11 +89,12 @@ def test_seats_door_gives_no_staff_page_whatever_the_role(house: House, role: Ro
     assert let_in(house, role, Door.SEAT) == wanted
 
 
-def test_each_post_gives_its_pages_and_only_through_the_staffs_door(house: House) -> None:
-    for role in PostRole:
-        wanted = OWN | set(map(with_x, access.reached_by(role)))
-        assert let_in(house, role, Door.DESK) == wanted, role
-        house.now += MINUTE  # refusals use up the tries of the guests' one address
+@pytest.mark.parametrize("role", PostRole)
+def test_each_post_gives_its_pages(house: House, role: PostRole) -> None:
+    assert let_in(house, role, Door.DESK) == OWN | set(map(with_x, access.reached_by(role)))
+
+
+def test_a_post_gives_nothing_through_a_seats_door(house: House) -> None:
     assert let_in(house, PostRole.OFFICE_HEAD, Door.SEAT) == set()
 
 
