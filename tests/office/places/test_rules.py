@@ -4,7 +4,7 @@ from datetime import date
 
 import pytest
 
-from office.places.rules import Commune, Gazetteer
+from office.places.rules import Commune, Gazetteer, split_kind
 
 OLD, NEW = date(2024, 5, 1), date(2026, 5, 1)
 ENDED, BEGUN = {"last_day": date(2025, 6, 30)}, {"first_day": date(2025, 7, 1)}
@@ -41,3 +41,13 @@ def test_an_old_commune_leads_to_what_it_has_become() -> None:
     assert PLACES.on(PLACES.by_id[3], NEW).title == "phường Hòa Bình"
     assert PLACES.on(PLACES.by_id[3], OLD).title == "xã Tân Lập"
     assert PLACES.on(PLACES.by_id[4], NEW).id == 4  # it names itself
+
+
+def test_a_kind_is_taken_off_the_name_it_stands_before() -> None:
+    assert split_kind("Đặc khu Hòn Trầm") == ("zone", "Hòn Trầm")
+    assert split_kind("Xanh Hải") == ("", "Xanh Hải")
+
+
+def test_an_heir_is_the_commune_of_that_name_on_the_day_after() -> None:
+    assert PLACES.heir(PLACES.by_id[2], "Hòa Bình") == PLACES.by_id[1]
+    assert PLACES.heir(PLACES.by_id[3], "Nơi khác") is None

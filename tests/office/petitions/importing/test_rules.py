@@ -91,3 +91,7 @@ def test_what_a_heading_says() -> None:
         "Tổ đại biểu số 6": ("", ""),
     }
     assert {it: heading_of(it)[1:] for it in written} == written
+
+
+def test_a_place_is_the_same_with_and_without_its_kind() -> None:
+    assert rules.bare_place("Cử tri xã Ưu Lộc") == rules.bare_place("Ưu Lộc") == "ưu lộc"
