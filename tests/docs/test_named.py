@@ -20,9 +20,18 @@ OPTION = re.compile(r"--[\w-]+")
 ANY = "COMMAND"  # stands for each of ours
 
 
+def below(command: ArgumentParser) -> dict[str, ArgumentParser]:
+    groups = (one for one in command._actions if isinstance(one, _SubParsersAction))
+    return {name: found for group in groups for name, found in group.choices.items()}
+
+
 def ours() -> dict[str, ArgumentParser]:
-    [found] = [one for one in parser()._actions if isinstance(one, _SubParsersAction)]
-    return dict(found.choices)
+    """Return each command by its name; one of a group by both words, `petitions import`."""
+    found = {}
+    for name, command in below(parser()).items():
+        acts = {f"{name} {act}": one for act, one in below(command).items()}
+        found |= acts or {name: command}
+    return found
 
 
 def wrong(programme: str, name: str, more: str) -> bool:
@@ -35,7 +44,8 @@ def wrong(programme: str, name: str, more: str) -> bool:
         return find_spec(name) is None
     if name == ANY:
         return any(wrong(programme, one, more) for one in ours())
-    known = ours().get(name)
+    there = ours()
+    known = there.get(name) or there.get(" ".join((name, *more.split()[:1])))
     return known is None or not set(OPTION.findall(more)) <= known._option_string_actions.keys()
 
 
