@@ -14,6 +14,7 @@ from tests.chair_console.chamber import DISCUSSED, OPENED, PRESENT, present
 from tests.chair_console.page import gold, other, press_gold, says, settled, sound
 from tests.chair_console.test_sitting import REGISTERED, asks
 from tests.delegate_ui.sitting import CHAIR, PHONG, SECRETARY, SITTING, SON, YEN
+from tests.pace import PATIENCE_MS
 
 if TYPE_CHECKING:
     from playwright.async_api import Page
@@ -120,6 +121,7 @@ async def test_a_long_title_stands_whole_and_the_chair_prints(chamber: Chamber) 
     assert await page.get_by_role("heading", name=LONG).evaluate(UNCUT)
     await other(page, "In văn bản")
     await sound(page, "title-whole")
+    page.context.set_default_timeout(PATIENCE_MS)  # the PDF opens in another tab
     async with page.context.expect_event("response", lambda one: "/pdf" in one.url) as printed:
         await page.get_by_role("button", name="Kết quả đã công bố").click()
     assert (await printed.value).headers["content-type"] == "application/pdf"

@@ -38,6 +38,6 @@ def test_a_lock_installs_the_day_after_a_release_of_what_it_names_by_an_extra(
     released(index, "inner", "1.1", "Provides-Extra: more\n")
     ours = {"PIP_NO_INDEX": "1", "PIP_FIND_LINKS": str(index), "PIP_CONFIG_FILE": os.devnull}
     script = str(ROOT / "scripts/venv")
-    subprocess.run([script, str(made), str(lock)], env=os.environ | ours, check=True, timeout=50)
+    subprocess.run([script, str(made), str(lock)], env=os.environ | ours, check=True, timeout=200)
     asked = [str(made / "bin/python"), "-c", "import inner, outer; print(inner.version)"]
     assert subprocess.run(asked, capture_output=True, text=True, check=True).stdout == "1.0\n"

@@ -6,11 +6,13 @@ import asyncio
 import json
 import secrets
 import socket
+import time
 from typing import TYPE_CHECKING
 
 import pytest
 
 from bench.machine import memory_kb
+from hub.app.participant import ASKS, ASKS_AT_ONCE
 from hub.meeting.media.admission import Admit
 from hub.meeting.media.gates import Track
 from hub.meeting.people import Party
@@ -101,8 +103,10 @@ async def test_descriptions_too_long_or_too_many_are_turned_away(heard: Heard) -
     flooding = await heard.hall.screen("A83")
     with pytest.raises(TurnedAway, match="bad_description"):
         await flooding.says("publish", tracks={"0": "voice"}, sdp="m=audio 9 X 111\n" * 3000)
+    began = time.monotonic()
     told = [await turned(flooding) for _ in range(60)]
-    assert told.count("busy") > 20
+    earned = ASKS * (time.monotonic() - began)  # a slow machine gives the allowance time to refill
+    assert len(told) - told.count("busy") <= ASKS_AT_ONCE + earned
     await heard.goes_on()
     giant = await heard.hall.screen("A83", device="another")
     await giant.send(json.dumps(publishing("x" * 70_000)))
