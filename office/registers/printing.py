@@ -38,7 +38,7 @@ class Printer(Exporter):
     hidden: Callable[[Ask], ColumnElement[bool]]
     lines: Callable[[Connection, list[Line], set[int], str], list[Line]]
 
-    def _start(self, ask: Ask) -> Response:
+    def start(self, ask: Ask) -> Response:
         selection, year = self.listing.selection(ask.form.get("query", "")), year_of(ask)
         table, hidden = self.listing.table, self.hidden(ask)
         visible = (table.c.year == year) & ~hidden if selection.words else table.c.year == year
