@@ -43,6 +43,15 @@ def actor(
     return Actor(person, roles, tuple(posts))
 
 
+def people_of(connection: Connection, units: ColumnElement[bool], now: int) -> list[str]:
+    """Return who holds a post in some units at `now`, or stands in for one."""
+    day = hall_time(now).date()
+    holders = select(post.c.person).join(unit).where(units, post_in_force(day))
+    deputies = select(deputy.c.person).join_from(deputy, post).join(unit)
+    deputies = deputies.where(units, post_in_force(day), deputy_in_force(day))
+    return sorted(connection.scalars(holders.union(deputies)))
+
+
 def posts_of(office: Engine, person: str, now: int) -> tuple[Post, ...]:
     """Return a person's posts for the guard; none while the office's database is broken."""
     try:

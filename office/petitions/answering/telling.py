@@ -8,7 +8,7 @@ from sqlalchemy import select
 
 from hub.clock import hall_time
 from office.kit.notices import notify
-from office.kit.rights.actors import post_in_force
+from office.kit.rights import actors
 from office.kit.rights.tables import post, unit
 from office.kit.tables.cells import written
 from office.petitions.answering import mailing
@@ -27,8 +27,7 @@ GIST = 120
 
 def people_of(connection: Connection, body: int | None, now: int) -> list[str]:
     """Return the accounts that can answer for a unit today."""
-    theirs = select(post.c.person).join(unit).where(_answering(now), unit.c.id == body)
-    return list(connection.scalars(theirs.distinct().order_by(post.c.person)))
+    return actors.people_of(connection, _answering(now) & (unit.c.id == body), now)
 
 
 def with_accounts(connection: Connection, now: int) -> set[int]:
@@ -37,7 +36,7 @@ def with_accounts(connection: Connection, now: int) -> set[int]:
 
 
 def _answering(now: int) -> ColumnElement[bool]:
-    return post_in_force(hall_time(now).date()) & unit.c.kind.in_(ANSWERING_KINDS)
+    return actors.post_in_force(hall_time(now).date()) & unit.c.kind.in_(ANSWERING_KINDS)
 
 
 def gist(said: str) -> str:

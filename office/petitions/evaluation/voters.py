@@ -4,12 +4,11 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from sqlalchemy import select, union
+from sqlalchemy import select
 
-from hub.clock import hall_time
 from office.kit.notices import notify
-from office.kit.rights.actors import deputy_in_force, post_in_force
-from office.kit.rights.tables import deputy, post, unit
+from office.kit.rights.actors import people_of
+from office.kit.rights.tables import unit
 from office.petitions import records
 from office.petitions.evaluation.places import SAID, STILL_MERGED, places_of
 from office.petitions.evaluation.rules import common_word
@@ -92,11 +91,6 @@ def _sum_up(c: Change, petition: int, today: date) -> None:
 def _notify(
     c: Change, units: Iterable[int | None], key: str, link: str, facts: dict[str, Any]
 ) -> None:
-    today = hall_time(c.now).date()
-    held = post.c.unit.in_([one for one in units if one]), post_in_force(today)
-    holders = select(post.c.person).join(unit).where(*held)
-    deputies = select(deputy.c.person).join_from(deputy, post).join(unit).where(*held)
-    for person in c.connection.scalars(
-        union(holders, deputies.where(deputy_in_force(today)))
-    ).all():
+    theirs = unit.c.id.in_([one for one in units if one])
+    for person in people_of(c.connection, theirs, c.now):
         notify(c.connection, person, key, c.now, link=link, **facts)
