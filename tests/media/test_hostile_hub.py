@@ -107,6 +107,8 @@ async def test_descriptions_too_long_or_too_many_are_turned_away(heard: Heard) -
     told = [await turned(flooding) for _ in range(60)]
     earned = ASKS * (time.monotonic() - began)  # a slow machine gives the allowance time to refill
     assert len(told) - told.count("busy") <= ASKS_AT_ONCE + earned
+    together = await asyncio.gather(*(turned(flooding) for _ in range(30)))
+    assert together.count("busy") > 20
     await heard.goes_on()
     giant = await heard.hall.screen("A83", device="another")
     await giant.send(json.dumps(publishing("x" * 70_000)))
