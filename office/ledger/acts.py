@@ -11,6 +11,7 @@ from hub.catalogue import text
 from hub.clock import hall_time
 from hub.meeting.base import Refused
 from office.kit.acts import act_key, act_once, changes_of
+from office.kit.changes import revisions
 from office.kit.rights import actor_of, require
 from office.kit.written import id_in
 from office.ledger.linking import Link, judge
@@ -18,6 +19,8 @@ from office.ledger.tables import links
 from office.ledger.thread import lone_threads
 from office.petitions import records
 from office.petitions.evaluation.flow import give_back
+from office.petitions.evaluation.places import places_of
+from office.petitions.evaluation.undoing import undo_verdict
 from office.petitions.rights import EVALUATE, KEEP
 from office.petitions.rules import Confirmation
 from office.petitions.tables import petitions
@@ -35,7 +38,7 @@ def act(ask: Ask) -> dict[str, str]:
     wish = "undone" if "undo" in ask.form else ask.form.get("act", "")
     if wish not in DONE:
         raise Refused("doors.no_page")
-    if wish != "returned" and not ask.here.may(KEEP.allowed):
+    if wish in ("tied", "untied") and not ask.here.may(KEEP.allowed):
         raise Refused("doors.not_allowed")
 
     def work(c: Change) -> str:
@@ -48,7 +51,7 @@ def act(ask: Ask) -> dict[str, str]:
         return wish
 
     act_once(ask, work)
-    return {"did": wish, "done": act_key(ask) if wish in ("tied", "untied") else ""}
+    return {"did": wish, "done": "" if wish == "undone" else act_key(ask)}
 
 
 def _link(c: Change, ask: Ask) -> Link:
@@ -69,18 +72,25 @@ def _number(typed: str) -> str:
 
 def _give_back(c: Change, ask: Ask) -> None:
     petition = id_in(ask.form.get("petition", ""))
-    require(actor_of(ask), EVALUATE, records.read(c.connection, petition))
+    own = require(actor_of(ask), EVALUATE, records.read(c.connection, petition))
     thread = next(iter(lone_threads(c.connection, [petition])), None)
     if not (thread and thread.disputed):
         raise Refused("petitions.moved_on")
     places = ", ".join(dict.fromkeys(row.place for row in thread.saying(Confirmation.NOT_DONE)))
     reason = " ".join(text("vi", "ledger.voters_deny", places=places).split())
-    give_back(c, petition, reason, hall_time(ask.now).date())
+    today = hall_time(ask.now).date()
+    denying = (it for it in places_of(c.connection, own, today) if it.word == Confirmation.NOT_DONE)
+    quoted = (f"“{it.remark}”" for it in denying if it.remark)
+    give_back(c, petition, " ".join((reason, *quoted)), today)
 
 
 def _undo(c: Change, ask: Ask) -> None:
     made = changes_of(c.connection, ask.form["undo"], ask.session.person)
     if not made:
         raise Refused("data.undone")
-    if any(done.table != links.name for done in c.undo(made[0])):
-        raise Refused("doors.no_page")
+    if any(done.table != links.name for done in revisions(c.connection, made[0])):
+        undo_verdict(c, made[0])
+    elif ask.here.may(KEEP.allowed):
+        c.undo(made[0])
+    else:
+        raise Refused("doors.not_allowed")

@@ -8,6 +8,7 @@ from sqlalchemy import case, func, select, true
 
 from office.ledger.rules import Rank, Thread, rank
 from office.ledger.thread import HEAD, lone_threads, spoken_threads, with_tasks
+from office.petitions.links import list_link
 from office.petitions.records import COUNTED
 from office.petitions.rules import Confirmation, Result, State
 from office.petitions.tables import petitions
@@ -47,6 +48,7 @@ class Listed(NamedTuple):
     total: int
     counts: dict[str, int]  # by step
     fields: list[str]
+    lists: dict[str, str]  # by step, where the list of petitions can show what was counted
 
 
 def listed(connection: Connection, wanted: Wanted) -> Listed:
@@ -69,7 +71,22 @@ def listed(connection: Connection, wanted: Wanted) -> Listed:
     shown = (by_key.get(key or f"petition:{id}") for *_, key, id in page)
     named = select(petitions.c.field).where(petitions.c.field != "").distinct()
     counts = _counts(connection, chosen, spoken)
-    return Listed(list(filter(None, shown)), len(order), counts, sorted(connection.scalars(named)))
+    fields, lists = sorted(connection.scalars(named)), _lists(connection, wanted, counts["voters"])
+    return Listed(list(filter(None, shown)), len(order), counts, fields, lists)
+
+
+def _lists(connection: Connection, wanted: Wanted, confirmed: int) -> dict[str, str]:
+    """The list has no filter by session, and does not know what a merged petition's voters say."""
+    if wanted.session:
+        return {}
+    scope = {"field": wanted.field} if wanted.field else {}
+    done = select(func.count()).where(
+        _chosen(wanted), petitions.c.confirmation == Confirmation.DONE
+    )
+    lists = {"petition": list_link(**scope)}
+    if confirmed and connection.scalar(done) == confirmed:
+        lists["voters"] = list_link(**scope, confirmation=Confirmation.DONE)
+    return lists
 
 
 def _is_wanted(thread: Thread, wanted: Wanted) -> bool:

@@ -22,7 +22,6 @@ from office.petitions.evaluation.places import places_of
 from office.petitions.evaluation.rights import is_own
 from office.petitions.evaluation.rules import DATED, underlined
 from office.petitions.evaluation.undoing import just_done, undo
-from office.petitions.links import list_link
 from office.petitions.rights import EVALUATE
 from office.petitions.rules import HAS_ANSWER, Confirmation, State
 from office.petitions.tables import petitions
@@ -71,6 +70,7 @@ def page(ask: Ask, form: Verdict | None = None, refusal: Refused | None = None) 
             "places": places_of(connection, row, today),
             "evidence": evidence_of(connection, (one["id"] for one in given[:1])),
             "position": pile.position(connection, pile.waiting(actor, today), row["id"]),
+            "pile": pile.counts(connection, actor, today),
             "version": version(connection, petitions, row["id"]),
             "done": just_done(connection, ask),
             **_limits(Deadlines(connection), row, today, ask.here.language),
@@ -78,7 +78,7 @@ def page(ask: Ask, form: Verdict | None = None, refusal: Refused | None = None) 
     form = form or Verdict(ask.here.language, {}, today, given[0]["claim_due"] if given else None)
     values |= {"petition": row, "answers": given, "today": today, "refusal": refusal, "form": form}
     values |= {"own": is_own(actor, row), "open": row["state"] in HAS_ANSWER, "dated": DATED}
-    values |= {"act": ask.query.get("done"), "pile": list_link(state=State.ANSWERED)}
+    values |= {"act": ask.query.get("done")}
     status = 400 if refusal or form.errors else 200
     return show(ask, "evaluation/answer.html", status, underlined=underlined, **values)
 

@@ -19,7 +19,7 @@ if TYPE_CHECKING:
     from sqlalchemy import Connection
 
     from hub.web.asking import Ask
-    from office.kit.changes import Revision
+    from office.kit.changes import Change, Revision
     from office.kit.database.rows import Values
 
 
@@ -34,18 +34,22 @@ def just_done(connection: Connection, ask: Ask) -> Values | None:
 def undo(ask: Ask) -> None:
     with change(ask.site.office, ask.by, ask.now) as c:
         for made in changes_of(c.connection, ask.form.get("undo", ""), ask.session.person):
-            steps = revisions(c.connection, made)
-            if not any(one.table == voices.name or _is_verdict(one) for one in steps):
-                raise Refused("data.not_yours")  # other acts have their own conditions for it
-            c.undo(made)
-            sent = (
-                notice.c.at == steps[0].at,
-                notice.c.key.in_((ASKING, TELLING, DENYING, RETURNING)),
-            )
-            c.connection.execute(notice.delete().where(*sent, notice.c.read_at.is_(None)))
-            for one in filter(_is_return, steps):
-                # The mail about the return has gone out already.
-                tell_body(c, one.before, "evaluation.notice_not_returned")
+            undo_verdict(c, made)
+
+
+def undo_verdict(c: Change, made: int) -> None:
+    steps = revisions(c.connection, made)
+    if not any(one.table == voices.name or _is_verdict(one) for one in steps):
+        raise Refused("data.not_yours")  # other acts have their own conditions for it
+    c.undo(made)
+    sent = (
+        notice.c.at == steps[0].at,
+        notice.c.key.in_((ASKING, TELLING, DENYING, RETURNING)),
+    )
+    c.connection.execute(notice.delete().where(*sent, notice.c.read_at.is_(None)))
+    for one in filter(_is_return, steps):
+        # The mail about the return has gone out already.
+        tell_body(c, one.before, "evaluation.notice_not_returned")
 
 
 def _is_verdict(step: Revision) -> bool:

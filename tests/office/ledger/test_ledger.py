@@ -127,6 +127,9 @@ def test_what_the_voters_deny_comes_first_and_is_given_back(backoffice):
     clerk.follow(clerk.fill_in(LEDGER))
     assert (row(office, bridge)["state"], row(office, bridge)["result"]) == (State.RETURNED, "")
     assert "Trả lại UBND" not in clerk.text()
+    clerk.follow(clerk.fill_in(f"{LEDGER}?undo"))
+    assert row(office, bridge)["result"] == "resolved"
+    assert 'confirmation.0=done&amp;counted.0=yes">20 việc' in clerk.page
     clerk.page = page
     assert clerk.fill_in(LEDGER, petition="1").status_code == 400
 
