@@ -73,6 +73,7 @@ def _drawing(language: str, round: str | None) -> dict[str, object]:
     links |= {name: whole_link(**scope, **its) for name, its in figures.INTAKE.items()}
     return {
         "links": links,
+        "wholes": workbook.WHOLES,
         "link": partial(list_link, **scope),
         "results": {it: figures.result_label(language, it) for it in figures.RESULTS},
         "dimensions": DIMENSIONS,

@@ -12,16 +12,23 @@ if TYPE_CHECKING:
     from office.petitions.report.figures import Figures
 
 Sheets = dict[str, tuple[list[str], list[list[Any]]]]
+# What each figure is a part of.
+WHOLES = {
+    **dict.fromkeys(("answered", "owed", "unsent", "resolved"), "total"),
+    **dict.fromkeys(("on_time", "late"), "answered"),
+    **dict.fromkeys(("confirmed", "denied"), "resolved"),
+    "overdue": "owed",
+}
 
 
 def sheets_of(figures: Figures) -> Sheets:
     """Return headings and rows by the name of their sheet."""
     say = partial(text, figures.language)
     counts = [say("report.total"), *(result_label(figures.language, it) for it in RESULTS)]
-    summary = [[say(f"report.count_{name}"), count] for name, count in figures.summary().items()]
-    sheets: Sheets = {
-        say("report.summary"): ([say("report.figure"), say("report.number")], summary)
-    }
+    sums = figures.summary()
+    summary = [[say(f"report.count_{it}"), sums[it], sums.get(WHOLES.get(it, ""))] for it in sums]
+    heads = [say("report.figure"), say("report.number"), say("report.out_of")]
+    sheets: Sheets = {say("report.summary"): (heads, summary)}
     for dimension in DIMENSIONS:
         lines = figures.by(dimension)
         lines.append(sum_of(lines, figures.language))
