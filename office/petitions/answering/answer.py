@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select
 
+from hub.catalogue import text
 from hub.clock import hall_time
 from hub.meeting.base import Refused
 from hub.web.download import MEDIA_TYPES
@@ -32,6 +33,7 @@ if TYPE_CHECKING:
     from hub.web.asking import Ask
     from office.kit.changes import Change
 
+GONE = ("doors.no_page", "answering.not_here")
 PICTURES = tuple(name for name, kind in MEDIA_TYPES.items() if kind.startswith("image/"))
 
 
@@ -133,8 +135,23 @@ def _draft(
         typed.get("act") == "send" and not form.complete(row, proofs, today)
     ):
         return form, draft
+    if typed.get("act") == "send" and not who.on_paper and _unmended(c, row, draft, form):
+        form["text"].errors = [text(form.language, "answering.unmended")]
+        return form, draft
     c.update(answers, draft, **({"day": None} | form.data))
     return None, draft
+
+
+def _unmended(c: Change, row: RowMapping, draft: int, form: AnswerForm) -> bool:
+    """Say that these are the words and files of the answer that was returned."""
+    last = next((one for one in flow.answers_to(c.connection, row) if one["id"] != draft), None)
+    if last is None or row["state"] != State.RETURNED:
+        return False
+    now, then = (
+        {one.file for one in evidence.evidence_of(c.connection, [it])} for it in (draft, last["id"])
+    )
+    said = ("text", "claim", NEEDS.get(last["claim"], "text"))
+    return now <= then and all(form.data[name] == last[name] for name in said if name in last)
 
 
 def file(ask: Ask) -> Response:
@@ -165,7 +182,7 @@ def decline(ask: Ask) -> Response:
                 flow.decline(c, row := who.petition(c.connection), reason_in(ask))
             return ask.go(f"{who.home}/{row['id']}" if who.on_paper else f"{who.home}?done={c.id}")
     except Refused as refused:
-        if refused.reason == "doors.no_page":  # it is gone already, as when the form came twice
+        if refused.reason in GONE:  # as when the form came twice
             return ask.go(who.home)
         refusal = refused
     with ask.site.office.connect() as connection:

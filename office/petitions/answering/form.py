@@ -7,7 +7,8 @@ from typing import TYPE_CHECKING, Any
 from hub.catalogue import text
 from office.kit.forms import ChoiceField, DateField, Form, LongTextField, TextField
 from office.kit.tables.cells import written
-from office.petitions.answering.rules import NEEDS
+from office.kit.tables.words import plain
+from office.petitions.answering.rules import NEEDS, end_of_period
 from office.petitions.rules import Result
 
 if TYPE_CHECKING:
@@ -15,10 +16,17 @@ if TYPE_CHECKING:
     from datetime import date
 
 
+class PromisedDay(DateField):
+    """Bodies promise by the month or the quarter, which stands for its last day."""
+
+    def parse(self, typed: str) -> date:
+        return end_of_period(plain(typed)) or super().parse(typed)
+
+
 class AnswerForm(Form):
     text = LongTextField("answering.text", longest=10_000)
     claim = ChoiceField("answering.claim", {it: f"petitions.result_{it}" for it in Result})
-    claim_due = DateField("answering.claim_due")
+    claim_due = PromisedDay("answering.claim_due")
     claim_reason = LongTextField("answering.claim_reason", longest=2000)
     notation = TextField("answering.notation", longest=60)
 

@@ -27,6 +27,7 @@ if TYPE_CHECKING:
 AGAIN_AFTER = 10 * MINUTE
 TRIED_FOR = 30 * DAY
 LANGUAGE = LANGUAGES[0]
+ANNULLED = "answering.notice_annulled"
 
 
 def post(connection: Connection, link: int, key: str, facts: Mapping[str, Any], now: int) -> None:
@@ -37,12 +38,20 @@ def post(connection: Connection, link: int, key: str, facts: Mapping[str, Any], 
         enqueue(connection, MAIL)
 
 
+def post_annulment(connection: Connection, paper: int, facts: Mapping[str, Any], now: int) -> None:
+    """Write to the addresses that a mail about this letter has reached."""
+    reached = select(mails.c.link).where(mails.c.sent_at.is_not(None))
+    theirs = select(links.c.id).filter_by(paper=paper, revoked_at=None)
+    for link in connection.scalars(theirs.where(links.c.id.in_(reached))).all():
+        post(connection, link, ANNULLED, facts, now)
+
+
 def send_waiting(job: Job) -> None:
     """Send oldest first, until none waits or the server does not answer."""
     while mail := _claim(job):
         job.progress(0, 1)
         try:
-            _send(job, mail)
+            (_send_annulment if mail.key == ANNULLED else _send)(job, mail)
             _note(job, mail, next_at=None, sent_at=job.now, failure="")
         except Refused as refusal:
             passing = isinstance(refusal, Retry) or not job.settings.sends_mail
@@ -65,6 +74,16 @@ def _claim(job: Job) -> Row[Any] | None:
 def _note(job: Job, mail: Row[Any], **values: object) -> None:
     with write(job.office) as connection:
         connection.execute(mails.update().filter_by(id=mail.id).values(values))
+
+
+def _send_annulment(job: Job, mail: Row[Any]) -> None:
+    from office.kit.notices.smtp import send_mail
+
+    with job.office.connect() as connection:
+        link = connection.execute(select(links).filter_by(id=mail.link)).one()
+    news = lines_of(mail, LANGUAGE)[0]
+    letter = text(LANGUAGE, "answering.mail_annulled", body=link.body, news=news)
+    send_mail(job.settings, link.address, news, letter)
 
 
 def _send(job: Job, mail: Row[Any]) -> None:

@@ -1,6 +1,7 @@
 """What an answer must bring for what it claims, and which reminder is due."""
 
 import re
+from calendar import monthrange
 from collections.abc import Iterable
 from datetime import date, timedelta
 
@@ -15,11 +16,25 @@ NEEDS = {
     Result.NOT_RESOLVED: "claim_reason",
 }
 MOST_STEPS, FURTHEST_STEP = 10, 365
+_QUARTERS = ("i", "ii", "iii", "iv", "1", "2", "3", "4")
+_PERIOD = re.compile(
+    rf"(?:(?:trong|het|cuoi) )?(?:quy ({'|'.join(_QUARTERS)})|(?:thang )?(0?[1-9]|1[0-2]))"
+    r"(?: nam |[ /.-]+)(20[0-9][0-9])"
+)
 
 
 def takes_answer(state: str, result: str) -> bool:
     """Say that a body owes an answer, or may report on what it had not finished."""
     return state in WITH_BODY or (state == State.EVALUATED and result in UNFINISHED)
+
+
+def end_of_period(typed: str) -> date | None:
+    """Return the last day of `quy ii/2027` or `thang 6 nam 2027`, typed without marks."""
+    if not (found := _PERIOD.fullmatch(typed)):
+        return None
+    quarter, month, year = found.groups()
+    last = int(month) if month else 3 * (_QUARTERS.index(quarter) % 4 + 1)
+    return date(int(year), last, monthrange(int(year), last)[1])
 
 
 def days_in(typed: str) -> list[int] | None:

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select
 
+from hub.auth import accounts
 from hub.clock import hall_time
 from office.kit.notices import notify
 from office.kit.rights import actors
@@ -20,6 +21,8 @@ if TYPE_CHECKING:
 
     from sqlalchemy import ColumnElement, Connection
 
+    from hub.auth.doors import Doors
+
 PATH = "/office/answers"
 ANSWERING_KINDS = ("committee", "department", "commune")
 GIST = 120
@@ -28,6 +31,12 @@ GIST = 120
 def people_of(connection: Connection, body: int | None, now: int) -> list[str]:
     """Return the accounts that can answer for a unit today."""
     return actors.people_of(connection, _answering(now) & (unit.c.id == body), now)
+
+
+def locked_out(doors: Doors, people: Sequence[str]) -> bool:
+    """Say that a body has accounts, of which none has a password yet."""
+    able = (one.person for one in accounts.every(doors) if one.has_password)
+    return bool(people) and set(people).isdisjoint(able)
 
 
 def with_accounts(connection: Connection, now: int) -> set[int]:

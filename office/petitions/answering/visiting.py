@@ -45,7 +45,7 @@ class Answerer(Struct, frozen=True, kw_only=True):
         asked = select(petitions).filter_by(id=id_in(self.ask.path["id"])).where(self.theirs)
         if row := connection.execute(asked).mappings().first():
             return row
-        raise Refused("doors.no_page")
+        raise Refused("answering.not_here" if self.link else "doors.no_page")
 
     def show(self, template: str, status: int, **values: object) -> Response:
         layout = "answering/outside.html" if self.link else "office/base.html"

@@ -19,7 +19,7 @@ from office.official.files import official_docx, official_pdf
 from office.outgoing.flow import Submission, submit
 from office.outgoing.series import LETTER
 from office.petitions import records
-from office.petitions.answering import links
+from office.petitions.answering import links, mailing
 from office.petitions.answering.flow import UNSENT
 from office.petitions.answering.telling import people_of, tell
 from office.petitions.rules import Level, State, deadline_code
@@ -135,7 +135,9 @@ def annulled(c: Change, paper: Row[Any]) -> None:
     for row in rows:
         records.move(c, row["id"], State.CLASSIFIED, **UNSENT)
     if rows:
-        tell(c.connection, rows, "answering.notice_annulled", c.now, number=paper.notation)
+        tell(c.connection, rows, mailing.ANNULLED, c.now, number=paper.notation)
+        facts = {"number": paper.notation, "count": len(rows)}
+        mailing.post_annulment(c.connection, paper.id, facts, c.now)
 
 
 def _submit_all(job: Job) -> Outcome:

@@ -17,7 +17,7 @@ from office.outgoing import flow as papers
 from office.petitions.answering import links as linking
 from office.petitions.answering import mailing
 from office.petitions.answering.tables import links, mails
-from office.petitions.answering.telling import people_of
+from office.petitions.answering.telling import locked_out, people_of
 from office.petitions.sending import batches, flow
 from office.petitions.sending.batches import PATH, Kind
 from office.petitions.sending.pages import AddressForm
@@ -46,7 +46,8 @@ def page(ask: Ask, form: AddressForm | None = None, **more: Any) -> Response:
         theirs = select(mails).where(mails.c.link.in_([one.id for one in held]))
         values = {
             "mails": {one.link: one for one in connection.execute(theirs.order_by(mails.c.id))},
-            "accounts": len(people_of(connection, letter.unit, ask.now)),
+            "accounts": len(people := people_of(connection, letter.unit, ask.now)),
+            "locked_out": locked_out(ask.site.doors, people),
             "signer": papers.next_signer(connection, letter.id),
         }
         known = {"address": batches.address_of(connection, letter.addressee)}

@@ -45,6 +45,7 @@ def test_an_answer_brings_what_it_claims(desk) -> None:
         ("resolved", {}, "thêm một ảnh hoặc tệp"),
         ("planned", {}, "Ghi ngày sẽ giải quyết xong"),
         ("in_progress", {"claim_due": "1/1/2020"}, "không được trước ngày trả lời"),
+        ("planned", {"claim_due": "Quý II/2020"}, "không được trước ngày trả lời"),
         ("not_resolved", {}, "Nêu lý do"),
         ("explained", {"text": ""}, "Ghi nội dung trả lời"),
     ):
@@ -92,6 +93,8 @@ def test_a_returned_answer_is_mended_and_a_promise_reported_on(desk) -> None:
     official.open(HOME)
     assert "Trả lại: Chưa nêu số lượng" in official.text()
     official.open(path)
+    assert official.fill_in(path, act="send").status_code == 400
+    assert "vẫn là trả lời đã bị trả lại" in official.text()
     official.follow(official.fill_in(path, text="Đã cấp 200 hộp.", act="send"))
     assert desk.house.rows(answers, "state") == [("returned",), ("sent",)]
     assert official.open(f"{path}/files/3").content == PDF + b"bien-ban.pdf"

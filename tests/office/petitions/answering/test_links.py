@@ -101,6 +101,17 @@ def test_revoking_or_annulling_closes_a_link(desk, smtp) -> None:
     assert desk.read(own, "state") == ("answered",)
 
 
+def test_an_annulment_is_mailed_without_a_link(desk, smtp) -> None:
+    own, _ = mailed(desk, smtp)
+    (paper,) = desk.read(own, "transfer")
+    with desk.change() as c:
+        flow.annul(c, paper, "Nhầm")
+    run(desk, smtp, desk.house.now + DAY)
+    said = smtp.mails[1].get_content()
+    assert "đã bị hủy; không cần trả lời 1 kiến nghị" in said
+    assert "/answer/" not in said
+
+
 def test_each_reminder_comes_once_and_none_without_a_letter(desk) -> None:
     first, second = desk.add("Hết thuốc."), desk.add("Thiếu bác sĩ.")
     desk.send(first, second)

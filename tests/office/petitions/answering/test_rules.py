@@ -4,7 +4,7 @@ from datetime import date
 
 import pytest
 
-from office.petitions.answering.rules import days_in, step_due, takes_answer
+from office.petitions.answering.rules import days_in, end_of_period, step_due, takes_answer
 
 
 def test_a_body_answers_what_it_owes_or_has_not_finished() -> None:
@@ -25,3 +25,9 @@ def test_days_are_read_as_typed(typed: str, days: list[int] | None) -> None:
 def test_only_the_latest_step_since_the_letter_counts(today: int, step: int | None) -> None:
     told, due = date(2026, 3, 10), date(2026, 3, 20)
     assert step_due([-10, -5, 1, 7], due, told, date(2026, 3, today)) == step
+
+
+def test_a_month_or_a_quarter_stands_for_its_last_day() -> None:
+    for typed in ("quy ii/2027", "trong quy 2 nam 2027", "thang 6 2027", "06/2027"):
+        assert end_of_period(typed) == date(2027, 6, 30)
+    assert end_of_period("1/6/2027") is end_of_period("13/2027") is None

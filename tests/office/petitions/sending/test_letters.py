@@ -9,6 +9,8 @@ import pytest
 from hub.meeting.base import Refused
 from office.deadlines.counting import Deadlines
 from office.kit.notices.tables import notice
+from office.kit.rights.tables import deputy
+from office.kit.rights.tables import post as posts
 from office.outgoing.tables import outgoing
 from office.petitions.answering.tables import links
 from office.petitions.sending.batches import PATH
@@ -73,6 +75,25 @@ def test_a_clerk_sends_by_a_letter_signed_in_ink(desk) -> None:
     assert desk.read(left, "state") == ("classified",)
     assert (SON, "answering.notice_transfer") in house.rows(notice, "person", "key")
     assert desk.official().open(f"/office/answers/{first}/letter").content == scan
+
+
+def test_a_deputy_is_told_and_the_clerk_warned_of_accounts_without_a_password(desk) -> None:
+    with desk.change() as c:
+        c.update(posts, 1, person="giamdoc")
+        c.insert(
+            posts,
+            unit=desk.health,
+            person="phogiamdoc",
+            rank="member",
+            title="",
+            first_day=desk.today,
+        )
+        c.insert(deputy, post=1, person="phogiamdoc", first_day=desk.today, last_day=desk.today)
+    paper = desk.send(desk.add("Thiếu bác sĩ."))
+    assert desk.house.rows(notice, "person") == [("giamdoc",), ("phogiamdoc",)]
+    desk.clerk.open(f"{PATH}/{paper}")
+    assert "Chưa ai ở Sở Y tế đặt mật khẩu" in desk.clerk.text()
+    assert "đã được báo" not in desk.clerk.text()
 
 
 def test_an_annulled_letter_frees_its_petitions(desk) -> None:
