@@ -9,7 +9,7 @@ import msgspec
 from msgspec import Struct
 
 from db.engine import write
-from hub.auth import links, pairing, sessions
+from hub.auth import accounts, links, pairing, sessions
 from hub.auth.audit import By
 from hub.auth.doors import Door, Visit
 from hub.auth.links import Purpose
@@ -32,6 +32,7 @@ if TYPE_CHECKING:
 
 OUR_OWN = By(HUB_ACTOR, "")
 SHOWN_DELEGATES = 3
+OFFICIAL = "syt.lam"  # made by `office.units.demo`
 
 
 class Way(Struct, frozen=True, kw_only=True):
@@ -91,6 +92,8 @@ def ways_in(house: House, meeting: Meeting) -> Ways:
         Way(name=person.name, role=role, sign_in=link(person.id, purpose))
         for role, purpose, person in shown_people(meeting)
     ]
+    if official := accounts.names(house.doors).get(OFFICIAL):  # not in an earlier version's folder
+        people.append(Way(name=official, role="official", sign_in=link(OFFICIAL, Purpose.DESK)))
     known = pairing.displays(house.doors)
     name = text(language, "demo.display")
     wall = known[0] if known else pairing.make_display(house.doors, name, HALL, now)

@@ -26,6 +26,7 @@ ROLES = [
     "home",
     "operator",
     "observer",
+    "official",
 ]
 
 
