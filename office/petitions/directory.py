@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections import defaultdict
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select
@@ -29,6 +30,10 @@ class Directory:
         units = connection.execute(select(unit).order_by(unit.c.last_day.nulls_last())).all()
         self.units = {one.id: one for one in units}
         self._bodies = {_key(one.name): one for one in units}
+        self._short: dict[str, list[str]] = defaultdict(list)
+        for name in self._bodies:
+            if name.startswith("so "):
+                self._short["".join(it[0] for it in name.split()[1:] if it != "va")].append(name)
         self.fields = {plain(one.name): one for one in subjects(connection)}
 
     def place(self, typed: str, day: date, district: str = "") -> Columns:
@@ -37,7 +42,11 @@ class Directory:
         return {"commune": found and found.id, "place": place, "district": district}
 
     def body(self, typed: str) -> Columns:
-        found = self._bodies.get(_key(typed))
+        """A department is also known by initials that no other has: `Sở GD&ĐT`."""
+        name = _key(typed)
+        first, *letters = name.split() or [""]
+        short = self._short.get("".join(letters), []) if first == "so" else []
+        found = self._bodies.get(short[0] if len(short) == 1 else name)
         return {"unit": found and found.id, "body": found.name if found else typed}
 
     def field(self, typed: str) -> Columns:

@@ -1,5 +1,6 @@
 """Where a petition stands (state) and what came of it (result): two facts, never added up."""
 
+import re
 from datetime import date
 from enum import StrEnum, auto
 
@@ -84,3 +85,8 @@ def days_late(state: str, due: date | None, today: date) -> int:
 
 def deadline_code(level: str) -> str:
     return "petition_central" if level == Level.CENTRAL else "petition_local"
+
+
+def has_number(text: str) -> bool:
+    """Whether a text holds what looks like a telephone or identity card number."""
+    return bool(re.search(r"(?<![\d.,])(?:0|\+84 ?)\d(?:[ .]?\d){8,10}(?!\d)", text))

@@ -12,6 +12,7 @@ from office.kit.tables.words import plain
 from office.places.tables import KINDS
 
 _KIND = re.compile(r"(?:cu tri )?(?:ubnd )?(?:xa|phuong|dac khu|thi tran|tt|x|p) ")
+_FORMER = re.compile(r"\W+(?:cũ|cu|trước đây)\W*$")
 _TONE = re.compile("([\u0300\u0301\u0303\u0309\u0323])([a-z\u0302\u0306\u031b]*)")
 
 
@@ -57,12 +58,14 @@ class Gazetteer:
 
     def candidates(self, typed: str, day: date, district: str = "") -> list[Commune]:
         """Return who may be meant. Marks, district, day and kind each narrow it if they can."""
+        typed, former = _FORMER.subn("", typed)
         bare = plain(typed)
         kind = _KIND.match(bare)
         found = self._by_name.get(bare) or self._by_name.get(bare[kind.end() if kind else 0 :], [])
         for fits in (
             lambda one: toned(typed.rstrip(" .,;")).endswith(toned(one.name)),
             lambda one: bool(district and one.district) and plain(one.district) in plain(district),
+            lambda one: bool(former and one.last_day),
             lambda one: one.exists(day),
             lambda one: bare.endswith(plain(one.title)),
         ):
@@ -73,6 +76,13 @@ class Gazetteer:
         """Return the commune, unless there is none or a person must choose."""
         found = self.candidates(typed, day, district)
         return found[0] if len(found) == 1 else None
+
+    def several(self, typed: str, day: date) -> list[Commune]:
+        """Return the communes of a list. A commune with its district or its heir is no list."""
+        named = [it for part in re.split("[,;]| và ", typed) if (it := self.find(part, day))]
+        above = {plain(it.district).removeprefix("huyen ") for it in named}
+        apart = {self.on(it, day).id: it for it in named if plain(it.name) not in above}
+        return list(apart.values()) if len(apart) > 1 else []
 
     def heir(self, old: Commune, typed: str) -> Commune | None:
         """Return the commune of that name that was there on the day after another's last."""

@@ -64,7 +64,7 @@ export function drawLines(lines, editing, before, stored) {
 function howOf({ link, waiting, savedAt }) {
   if (link) return say(link);
   if (waiting.size) return say([...waiting.values()].every((line) => line.refused) ? "not_yet" : "sending");
-  return savedAt ? say("all_sent", { time: savedAt.toLocaleTimeString("en-GB") }) : say("saves_itself");
+  return savedAt ? say("all_sent", { time: savedAt.toLocaleTimeString("en-GB", { timeZone: "Asia/Ho_Chi_Minh" }) }) : say("saves_itself");
 }
 
 export function drawStrip(outbox, count, notice) {

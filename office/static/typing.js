@@ -45,6 +45,7 @@ function draw() {
   // In the copy, a correction of a line that the hub has is among those counted before.
   const earlier = Math.max(0, before - [...outbox.waiting.values()].filter((line) => line.known).length);
   drawLines(lines, editing, earlier, outbox.stored);
+  if (notice === "cannot_finish" && outbox.token && !(outbox.link || outbox.waiting.size || draft())) notice = "";
   drawStrip(outbox, earlier + lines.length, notice);
   byId("restore").hidden = !removed;
   keepInSight();

@@ -37,20 +37,20 @@ def tell(c: Change, petition: int, today: date, *, asking: bool) -> None:
     row = records.read(c.connection, petition)
     for place in places_of(c.connection, row, today):
         _tell(c, row, place, today, asking=asking)
-    _sum_up(c, petition, today)
+    sum_up(c, petition, today)
 
 
 def stop_asking(c: Change, petition: int, today: date) -> None:
     asked = select(voices.c.id).filter_by(petition=petition, word=Confirmation.ASKED)
     for voice in c.connection.scalars(asked).all():
         c.update(voices, voice, word="")
-    _sum_up(c, petition, today)
+    sum_up(c, petition, today)
 
 
 def record(c: Change, petition: RowMapping, place: Place, today: date, **said: str) -> None:
     """Keep the `word` of a place, with its `way` and `remark`."""
     keep(c, petition["id"], place, **said, day=today)
-    _sum_up(c, petition["id"], today)
+    sum_up(c, petition["id"], today)
     if said["word"] == Confirmation.NOT_DONE != place.word:
         link, facts = confirm_path(petition["id"]), {"code": petition["code"], "place": place.title}
         _notify(c, [petition["committee_unit"]], DENYING, link, facts)
@@ -77,7 +77,7 @@ def _tell(c: Change, petition: RowMapping, place: Place, today: date, *, asking:
     _notify(c, [place.commune_unit, place.group_unit], key, link, facts)
 
 
-def _sum_up(c: Change, petition: int, today: date) -> None:
+def sum_up(c: Change, petition: int, today: date) -> None:
     own = select(*voices.c["word", "day"]).where(voices.c.petition == petition, STILL_MERGED)
     said = c.connection.execute(own).all()
     if not said:

@@ -67,7 +67,7 @@ class PetitionReader(FormReader, frozen=True, dict=True):
 
     def _read(self, row: Row, doubles: Doubles) -> Known | None:
         """Return the petition that a good row is, whether that is new or not."""
-        if (values := self.values(row)) is None:
+        if (values := self.values(row)) is None or self._is_ahead(row, values):
             return None
         title, signed = self.letterheads[row.id]
         values["round"] = rules.round_of(values["round"], values["batch"]) or title
@@ -88,6 +88,15 @@ class PetitionReader(FormReader, frozen=True, dict=True):
         values |= {"identity": traits.identity, "forced": bool(double)}
         doubles.add(known := Known(traits, traits.identity, values))
         return known
+
+    def _is_ahead(self, row: Row, values: Values) -> bool:
+        """Report each day of something done that lies after today."""
+        days = ("received", "sent_on", "answered_on")
+        ahead = [it for it in days if values[it] and values[it] > self.today]
+        for name in ahead:
+            said = text(self.language, "petitions.day_to_come").removesuffix(".")
+            row.report("office.import.cell_invalid", name, value=said, suggestion="")
+        return bool(ahead)
 
     def _likely_day(self, values: Values, signed: date | None) -> date:
         """Without a day of its own, a petition came no later than all else that is dated."""
@@ -110,7 +119,9 @@ class PetitionReader(FormReader, frozen=True, dict=True):
         found = next(filter(None, (self.places.candidates(it, day, typed) for it in parts)), [])
         if not typed or not self.places.by_id or self.places.find(typed, day, district):
             return typed
-        if len(found) == 1 and "," in typed and not says("(xã|phường).*(xã|phường)", typed):
+        if several := self.places.several(typed, day):
+            found = several
+        elif len(found) == 1 and "," in typed and not says("(xã|phường).*(xã|phường)", typed):
             return _named(found[0], values)
         offered = {str(it.id): it for it in (found[1:] and found) or self._within(typed, day)}
         if not offered:
@@ -170,7 +181,15 @@ def _continue(row: Row, above: Row) -> None:
 
 
 def _sort_cells(row: Row) -> None:
-    """Take a place from the text's beginning, and prose under "Kết quả" as the answer."""
+    """Take a place from the text's beginning, and prose under "Kết quả" as the answer.
+
+    Of several bodies in one cell, the first leads.
+    """
+    lead, _, others = (it.strip() for it in row.written("body").partition(";"))
+    if lead and others:
+        row.put("body", lead)
+        if "helping" not in row.corrected:
+            row.put("helping", "; ".join(filter(None, (others, row.written("helping")))))
     row.fill("place", rules.place_in(row.written("text")))
     if len(row.written("result")) > LONGEST_STATUS:
         row.put("answer", "\n".join([*row.lines("answer"), *row.lines("result")]))

@@ -7,9 +7,11 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy.exc import IntegrityError
 
+from hub.clock import hall_time
 from hub.meeting.base import Refused
 from office.kit.acts import act_once, changes_of
 from office.petitions import records
+from office.petitions.evaluation.voters import sum_up
 from office.petitions.likeness import lineage
 from office.petitions.likeness.rules import Verdict
 from office.petitions.likeness.tables import verdicts
@@ -35,6 +37,7 @@ def judge(c: Change, petition: int, other: int, act: str) -> str:
     rows = [records.read(c.connection, one) for one in (petition, other)]
     if act == "unmerged" and rows[0]["merged_into"] == other:
         lineage.unmerge(c, petition)
+        sum_up(c, other, hall_time(c.now).date())
     elif act in _ON_A_PAIR and not any(row["state"] in UNCOUNTED for row in rows):
         _ON_A_PAIR[act](c, petition, other)
     else:

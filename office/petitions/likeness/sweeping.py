@@ -23,7 +23,7 @@ from office.places.reading import gazetteer
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator
 
-    from sqlalchemy import Connection, Engine, Select
+    from sqlalchemy import Connection, Engine, Row, Select
 
 KEPT = 3  # pairs for one petition
 READ = 20  # earlier petitions that are weighed for one
@@ -116,6 +116,14 @@ def count_open(connection: Connection, most: int | None = None) -> int:
     return (
         connection.scalar(select(func.count()).select_from(OPEN_PAIRS.limit(most).subquery())) or 0
     )
+
+
+def undecided_twin(connection: Connection, petition: int) -> Row[Any] | None:
+    """Return the `id` and `code` of the likest petition that nobody has compared with this one."""
+    own = OPEN_PAIRS.where((pairs.c.petition == petition) | (pairs.c.other == petition))
+    pair = connection.execute(own.order_by(pairs.c.score.desc()).limit(1)).first()
+    twin = select(*petitions.c["id", "code"])
+    return connection.execute(twin.filter_by(id=sum(pair) - petition)).first() if pair else None
 
 
 def count_new(connection: Connection) -> int:

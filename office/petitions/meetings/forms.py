@@ -13,6 +13,8 @@ from office.kit.forms.form import Form
 from office.kit.tables.times import NOON, when_in
 from office.kit.tables.words import plain
 from office.petitions.meetings import records
+from office.petitions.meetings.rules import Stage
+from office.petitions.tables import meetings
 from office.places.reading import gazetteer
 
 if TYPE_CHECKING:
@@ -125,7 +127,18 @@ class MeetingForm(Placed):
     ) -> None:
         kept = [stored["group"]] if stored and stored.get("group") else []
         self.groups = list(dict.fromkeys([*records.groups(connection, ask), *kept]))
+        self._connection, self._own = connection, stored.get("id") if stored else None
         super().__init__(connection, ask, stored)
+
+    def validate_hour(self, field: Field) -> None:
+        """One commune may have two meetings at once, but not in one venue."""
+        day, place = self.fields["day"].data, self.place_columns()["place"]
+        same = meetings.c.day == day, meetings.c.hour == field.data, meetings.c.place == place
+        others = records.where(self._connection, *same) if day and place else []
+        venue = plain(self.fields["venue"].data)
+        taken = {it.id for it in others if it.state != Stage.CANCELLED and plain(it.venue) == venue}
+        if taken and self._own not in taken:
+            raise Invalid(field, "meetings.planned_twice")
 
     def validate_manner(self, field: Field) -> None:
         if field.data != "online" and not self.fields["place"].data:

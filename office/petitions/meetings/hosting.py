@@ -1,4 +1,4 @@
-"""The commune that hosts a meeting is told of it, and confirms it."""
+"""The commune that hosts a meeting is told of it, and confirms or declines it."""
 
 from __future__ import annotations
 
@@ -78,7 +78,9 @@ def _confirm(c: Change, ask: Ask) -> bool:
         raise Refused("doors.no_page")
     if ask.form.get("seen") != f"{row.day} {row.hour}":  # the commune agreed to another time
         raise Refused("meetings.moved_on")
-    records.move(c, row, Stage.CONFIRMED)
+    declines = "decline" in ask.form
+    records.move(c, row, Stage.DECLINED if declines else Stage.CONFIRMED)
     facts = {"place": row.place, "when": records.when_of(row), "link": f"{PATH}/{row.id}"}
-    notify(c.connection, row.owner, "meetings.notice_confirmed", c.now, **facts)
+    key = "meetings.notice_declined" if declines else "meetings.notice_confirmed"
+    notify(c.connection, row.owner, key, c.now, **facts)
     return True

@@ -30,7 +30,7 @@ def form(ask: Ask) -> Response:
         return ask.go(f"{PATH}/{saved}?done={act_key(ask)}")
     with ask.site.office.connect() as connection:
         row, filling = _filling(connection, ask)
-    wrong = bool(ask.form) and not filling.accepted() and bool(filling.errors)
+        wrong = bool(ask.form) and not filling.accepted() and bool(filling.errors)
     return show(ask, "meetings/form.html", 400 if wrong else 200, form=filling, row=row)
 
 

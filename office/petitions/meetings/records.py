@@ -17,7 +17,7 @@ from office.kit.search.sources import joined
 from office.kit.written import id_in
 from office.petitions import records as petition_records
 from office.petitions.likeness.lineage import UNSENT
-from office.petitions.meetings.rules import Stage, check_step, natural
+from office.petitions.meetings.rules import OPEN, Stage, check_step, natural
 from office.petitions.tables import meetings, petitions
 
 if TYPE_CHECKING:
@@ -80,7 +80,7 @@ def add(c: Change, **values: Any) -> int:
 def amend(c: Change, row: Row[Any], values: dict[str, Any]) -> None:
     """Save a meeting. Its petitions follow, unless they are sent or were corrected by hand."""
     moved = any(values[name] != row._mapping[name] for name in ("day", "hour", "place"))
-    again = {"state": Stage.PLANNED} if moved and row.state == Stage.CONFIRMED else {}
+    again = {"state": Stage.PLANNED} if moved and row.state in OPEN else {}
     c.update(meetings, row.id, **values, **again)
     today = hall_time(c.now).date()
     before, after = filled_in(row, today), filled_in(read(c.connection, row.id), today)

@@ -10,14 +10,16 @@ from hub.meeting.base import Refused
 class Stage(StrEnum):
     PLANNED = auto()  # the commune has yet to confirm
     CONFIRMED = auto()
+    DECLINED = auto()  # by the commune, until it is moved
     HELD = auto()  # and its petitions are typed
     CANCELLED = auto()
 
 
-OPEN = (Stage.PLANNED, Stage.CONFIRMED)
+OPEN = (Stage.PLANNED, Stage.CONFIRMED, Stage.DECLINED)
 _COMES_FROM = {
     Stage.PLANNED: (Stage.CANCELLED,),
-    Stage.CONFIRMED: (Stage.PLANNED,),
+    Stage.CONFIRMED: (Stage.PLANNED, Stage.DECLINED),
+    Stage.DECLINED: (Stage.PLANNED, Stage.CONFIRMED),
     Stage.HELD: OPEN,
     Stage.CANCELLED: OPEN,
 }

@@ -50,6 +50,10 @@ def _for_office(connection: Connection, ask: Ask) -> Iterator[Todo]:
     if untyped := sum(one.day < day for one in found):
         title = say("meetings.todo_untyped", count=untyped)
         yield Todo(title=title, path=f"{PATH}?view=untyped", act=act, due=day + AHEAD)
+    for one in found:
+        if one.day > day and one.state == Stage.DECLINED:
+            title = f"{say('meetings.look_declined')}: {one.place}"
+            yield Todo(title=title, path=f"{PATH}/{one.id}/edit", act=say("meetings.edit"))
     if unsure := [one for one in found if one.day > day and one.state == Stage.PLANNED]:
         title, first = say("meetings.todo_unsure", count=len(unsure)), unsure[0].day
         yield Todo(title=title, path=f"{PATH}?week={first}", act=act, due=first, waiting=True)

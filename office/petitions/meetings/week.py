@@ -56,7 +56,7 @@ def front(ask: Ask) -> Response:
         today=today,
         around=(days[0] - WEEK, days[0] + WEEK),
         standing=len(standing),
-        unsure=looks.count(Stage.PLANNED),
+        unsure=looks.count(Stage.PLANNED) + looks.count(Stage.DECLINED),
         coming=next((one for one in week if one.state in OPEN and one.day >= today), None),
         by_commune=_rows(week, "place", []),
         by_group=_rows(week, "group", found["groups"]),

@@ -19,7 +19,8 @@ from office.kit.written import id_in
 from office.petitions import records
 from office.petitions.answering.tables import declined
 from office.petitions.directory import Directory
-from office.petitions.rules import State, deadline_code
+from office.petitions.likeness.sweeping import undecided_twin
+from office.petitions.rules import State, deadline_code, has_number
 from office.petitions.tables import petitions
 from office.petitions.triage import pile
 from office.petitions.triage.asking import question_of
@@ -183,6 +184,8 @@ def _around(connection: Connection, ask: Ask, row: RowMapping) -> dict[str, obje
         "way": way,
         "done": _done(connection, ask),
         "undone": "undone" in ask.query,
+        "twin": undecided_twin(connection, row["id"]),
+        "personal": has_number(row["text"]),
         "asked": question_of(connection, row["id"]),
         "dues": {it: text(language, "triage.due", told=its) for it, its in dues.items()},
     }

@@ -30,6 +30,7 @@ PLACES = Gazetteer(
         ("Tân Lập", OLD, "", None),
         ("Phù Lộc", NEW, "", 6),
         ("phu loc", NEW, "", None),
+        ("Hoà Bình (cũ)", NEW, "", 2),
         ("Nơi khác", NEW, "", None),
     ],
 )
@@ -51,3 +52,8 @@ def test_a_kind_is_taken_off_the_name_it_stands_before() -> None:
 def test_an_heir_is_the_commune_of_that_name_on_the_day_after() -> None:
     assert PLACES.heir(PLACES.by_id[2], "Hòa Bình") == PLACES.by_id[1]
     assert PLACES.heir(PLACES.by_id[3], "Nơi khác") is None
+
+
+def test_a_list_of_communes_is_told_from_one_commune_under_two_names() -> None:
+    assert [it.id for it in PLACES.several("Phú Lộc và xã Phù Lộc", NEW)] == [5, 6]
+    assert not PLACES.several("Hòa Bình cũ, phường Hòa Bình", NEW)

@@ -10,7 +10,7 @@ from office.kit.tables.cells import written
 from office.petitions import records
 from office.petitions.evaluation.demo import add_demo_voices
 from office.petitions.evaluation.tables import voices
-from office.petitions.likeness.lineage import unmerge
+from office.petitions.likeness.acts import judge
 from office.petitions.tables import answers
 from tests.office.petitions.evaluation.province import DAY, Province
 
@@ -168,7 +168,8 @@ def test_after_a_return_only_those_who_denied_are_asked_again(province):
     assert [word for (word,) in province.house.rows(voices, "word")] == ["done", "asked"]
 
     with province.change() as c:
-        unmerge(c, other)
+        judge(c, other, lead, "unmerged")
+        assert records.read(c.connection, lead)["confirmation"] == "done"
     assert "bác sĩ" not in there.open(ASKED).text
 
 

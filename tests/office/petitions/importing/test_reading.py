@@ -133,3 +133,16 @@ def test_a_former_district_asks_for_its_commune_and_an_unknown_place_is_kept() -
     (question,) = draft.review.questions
     answered = read(content, *communes, decisions=Decisions(answers={question.id: "1"}))
     assert cells(answered, "place")[0] == ("xã Ưu Lộc",)
+
+
+def test_a_day_to_come_is_an_error_and_lists_in_a_cell_lose_nothing() -> None:
+    places = Commune(id=1, kind="commune", name="Ưu Lộc"), Commune(id=2, kind="ward", name="An")
+    rows = (
+        ("Nội dung", "Xã", "Ngày", "Cơ quan"),
+        (BRIDGE, "An", "3/12/2062", ""),
+        (DOCTOR, "An, Ưu Lộc", "3/11/2026", "Sở Y tế; BHXH tỉnh"),
+    )
+    draft = read(as_csv(rows), *places)
+    assert cells(draft, "place", "body", "helping") == [("An, Ưu Lộc", "Sở Y tế", "BHXH tỉnh")]
+    assert draft.faulty
+    assert [it.key for it in draft.review.questions] == ["office.ask.place"]

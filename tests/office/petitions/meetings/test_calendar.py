@@ -95,3 +95,23 @@ def test_a_commune_confirms_its_own_meeting_and_again_when_it_is_moved(backoffic
     asked, confirmed = "meetings.notice_host", "meetings.notice_confirmed"
     told = [(SON, asked), (HA, asked), (CLERK, confirmed), (SON, asked)]
     assert backoffice.rows(notice, "person", "key") == told
+
+
+def test_a_commune_declines_until_the_meeting_is_moved(backoffice, clerk):
+    host = official(backoffice, SON, "UBND xã Ưu Lộc")
+    plan(clerk, day="ngày mai")
+    host.open(HOSTING)
+    host.follow(host.send(HOSTING, decline="1"))
+    assert "Xã xin đổi lịch" in host.text()
+    assert (CLERK, "meetings.notice_declined") in backoffice.rows(notice, "person", "key")
+    assert all("Xã xin đổi lịch" in clerk.open(it).text for it in ("/office", ONE))
+    clerk.open(f"{ONE}/edit")
+    clerk.fill_in(f"{ONE}/edit", hour="15h")
+    assert backoffice.rows(meetings, "state") == [("planned",)]
+
+
+def test_a_meeting_is_not_planned_twice_in_one_venue(backoffice, clerk):
+    plan(clerk)
+    assert "đã có một buổi" in plan(clerk, place="Ưu Điềm (cũ)").text
+    plan(clerk, venue="Thôn 2")
+    assert len(backoffice.rows(meetings, "state")) == 2

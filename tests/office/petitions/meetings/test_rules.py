@@ -20,7 +20,7 @@ def test_a_step_may_be_repeated_but_a_held_meeting_is_not_called_off():
 
 def test_a_meeting_lacks_its_typing_only_after_its_day():
     looks = [rules.look_of(it, SUNDAY, MONDAY) for it in Stage]
-    assert looks == ["untyped", "untyped", "held", "cancelled"]
+    assert looks == ["untyped", "untyped", "untyped", "held", "cancelled"]
     assert rules.look_of("planned", SUNDAY, SUNDAY) == "planned"
 
 

@@ -18,7 +18,9 @@ from office.kit.rights.tables import post
 from office.letters.tables import letters
 from office.petitions import records
 from office.petitions.answering.tables import declined
+from office.petitions.directory import Directory
 from office.petitions.likeness import lineage
+from office.petitions.likeness.sweeping import sweep
 from office.petitions.likeness.tables import compared
 from office.petitions.tables import petitions
 from office.places.tables import communes
@@ -165,3 +167,20 @@ def test_a_complaint_keeps_its_words_without_the_name(backoffice):
     assert clerk.fill_in(path).status_code == 400
     clerk.fill_in(path, kind="complaint", name="Lê Văn Tám")
     assert backoffice.rows(petitions, "state", "text") == [("moved", "Ông […] khiếu nại giá đất.")]
+
+
+def test_an_open_pair_and_a_telephone_number_are_pointed_out(backoffice):
+    clerk = given(backoffice, BRIDGE, f"{BRIDGE} Gọi 0912 345 678.", "Cấp 1.000.000.000 đồng.")
+    sweep(backoffice.office)
+    assert "/1/compare/2" in clerk.open(FIRST).text
+    assert "số điện thoại" in clerk.open(SECOND).text
+    third = clerk.open("/office/petitions/3/triage").text
+    assert not any(it in third for it in ("số điện thoại", "/compare/"))
+
+
+def test_a_department_is_known_by_initials_that_no_other_has(office_db):
+    with change(office_db, THE_HUB, 0) as c:
+        for name in ("Sở Giáo dục và Đào tạo", "Sở Nội vụ", "Sở Ngoại vụ"):
+            add_unit(c, "department", name)
+        found = [Directory(c.connection).body(it)["body"] for it in ("Sở GD&ĐT", "Sở NV")]
+    assert found == ["Sở Giáo dục và Đào tạo", "Sở NV"]
