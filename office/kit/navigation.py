@@ -29,7 +29,7 @@ class Link(Struct, frozen=True, kw_only=True):
 
     label: str
     path: str
-    count: int
+    counted: list[str]  # the entries whose `counts` it shows, summed
     current: bool
 
 
@@ -48,9 +48,16 @@ def navigation(ask: Ask) -> list[AreaLink]:
     current = current or next(near, None)
     links: dict[Area, list[Link]] = {area: [] for area in Area}
     for path, entry in entries.items():
-        label, count = text(ask.here.language, entry.label), _count(ask, entry)
-        links[entry.area].append(Link(label=label, path=path, count=count, current=path == current))
+        label, counted = text(ask.here.language, entry.label), [path] if entry.count else []
+        link = Link(label=label, path=path, counted=counted, current=path == current)
+        links[entry.area].append(link)
     return [_area(ask.here.language, area, found) for area, found in links.items() if found]
+
+
+def counts(ask: Ask) -> dict[str, int]:
+    """Return what waits in each entry. Every slice is asked, so no page waits for this."""
+    found = {path: _count(ask, entry) for path, entry in open_entries(ask).items()}
+    return {path: count for path, count in found.items() if count}
 
 
 def open_entries(ask: Ask) -> dict[str, Entry]:
@@ -83,7 +90,7 @@ def _area(language: str, area: Area, entries: list[Link]) -> AreaLink:
     return AreaLink(
         label=text(language, f"areas.{area}"),
         path=entries[0].path,
-        count=sum(entry.count for entry in entries),
+        counted=[path for entry in entries for path in entry.counted],
         current=any(entry.current for entry in entries),
         group=next((text(language, key) for key, areas in GROUPS.items() if area in areas), ""),
         entries=entries,

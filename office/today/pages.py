@@ -8,9 +8,11 @@ from typing import TYPE_CHECKING
 
 from msgspec import Struct
 from sqlalchemy.exc import SQLAlchemyError
+from starlette.responses import JSONResponse
 
 from hub.clock import hall_time
-from hub.web.rendering import may_see
+from hub.web.rendering import dressed, may_see
+from office.kit.navigation import counts
 from office.kit.registry import slices
 from office.kit.rendering import show
 from office.kit.today import Panel, Todo
@@ -43,6 +45,11 @@ def front(ask: Ask) -> Response:
         todos=by_heading(found.todos, now.date()),
         when=partial(when, ask.here.language, now),
     )
+
+
+def waiting(ask: Ask) -> Response:
+    """Answer with the counts of the navigation, which each page fetches once it is shown."""
+    return dressed(ask.site, ask.here, JSONResponse(counts(ask)))
 
 
 def count(ask: Ask) -> int:

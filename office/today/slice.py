@@ -6,6 +6,9 @@ from office.kit.slice import Area, Entry, Page, Slice
 from office.today import pages
 
 SLICE = Slice(
-    pages=[Page("/office", TRYING | POST_HOLDERS, get=pages.front)],
+    pages=[
+        Page("/office", TRYING | POST_HOLDERS, get=pages.front),
+        Page("/office/counts", TRYING | POST_HOLDERS, get=pages.waiting),
+    ],
     entries=[Entry(Area.TODAY, "areas.today", "/office", count=pages.count)],
 )

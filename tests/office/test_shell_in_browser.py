@@ -8,6 +8,7 @@ from playwright.sync_api import BrowserContext, expect
 from tests.hub.meeting.sentences import CLERK
 from tests.office.secretariat import ONE, Secretariat, read_pdf
 from tests.office.test_in_browser import context, counting, signed_in
+from tests.pace import PATIENCE_MS
 
 __all__ = ["context"]
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(180)]
@@ -28,6 +29,15 @@ def test_the_shell_is_worked_by_keyboard(context: BrowserContext, office: Secret
     page.keyboard.press("Enter")
     expect(page.locator(".gold")).to_be_focused()
     expect(page.locator("[data-sent]")).to_be_hidden()
+
+
+def test_the_navigation_counts_what_waits(context: BrowserContext, office: Secretariat) -> None:
+    counting(office)
+    page = signed_in(context, office, CLERK)
+    waiting = office.visitor(CLERK).browser.get("/office/counts").json()["/office"]
+    page.goto(f"{ONE}/details")
+    figure = page.locator('.areas [href="/office"] b')
+    expect(figure).to_have_text(re.compile(rf"^\s*{waiting} \D+$"), timeout=PATIENCE_MS)
 
 
 def test_shortcuts_and_the_gold_key_lose_nothing_typed(

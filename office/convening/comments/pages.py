@@ -72,12 +72,6 @@ def today(ask: Ask) -> Iterator[Todo]:
         )
 
 
-def badge(ask: Ask) -> int:
-    """On another session's pages the menu leads to that session's comments."""
-    looked_at = id_in(ask.path.get("session", ""))
-    return unread(ask) if looked_at in (0, ask.site.sessions.current()) else 0
-
-
 def unread(ask: Ask) -> int:
     """Count the new comments of the current session that the page would show."""
     found = current(ask)

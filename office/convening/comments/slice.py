@@ -17,7 +17,7 @@ SLICE = Slice(
         Page(OWN, DELEGATES, get=own_pages.every, doors=SEAT_DOOR),
         Page(f"{OWN}/write", DELEGATES, get=own_pages.one, post=own_pages.save, doors=SEAT_DOOR),
     ],
-    entries=[Entry(Area.PREPARE, "comments.title", COLLECTED, count=pages.badge)],
+    entries=[Entry(Area.PREPARE, "comments.title", COLLECTED, count=pages.unread)],
     today=pages.today,
     manual="convening",
     demo=add_demo_comments,

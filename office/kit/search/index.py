@@ -70,6 +70,12 @@ def matching(
     return list(found.values())
 
 
+def tables_with(connection: Connection, query: Query) -> set[str]:
+    """Return the tables that have a match at all: asking each would walk all matches each time."""
+    names = with_terms(connection, sa.select(search_terms.c.table_name), query, query.words, ROWS)
+    return set(connection.scalars(names.order_by(None).distinct()))
+
+
 def with_terms(
     connection: Connection, rows: Select[Any], query: Query, wanted: list[str], among: Indexed
 ) -> Select[Any]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import logging
 from collections import Counter
 from datetime import date
-from functools import lru_cache, partial
+from functools import cache, lru_cache, partial
 from typing import TYPE_CHECKING
 
 from msgspec import Struct
@@ -17,9 +17,9 @@ from office.kit.forms.fields import phone_number
 from office.kit.navigation import open_entries
 from office.kit.registry import slices
 from office.kit.rendering import show
-from office.kit.search.index import MOST, matching
+from office.kit.search.index import MOST, matching, tables_with
 from office.kit.search.rules import Query, marked, parse, snippet, terms_of, tidy_query
-from office.kit.search.sources import Hit, ListSearch, OwnSearch, Source
+from office.kit.search.sources import Hit, ListSearch, OwnSearch, Source, TableSearch
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -75,11 +75,13 @@ def results(ask: Ask) -> Response:
 
 def search(ask: Ask, query: Query) -> Results:
     """Ask every source. Sessions and people are still found while the office's tables are not."""
-    found = Results()
+    found, tables = Results(), cache(partial(_tables, ask, query))
     for source in (source for one in slices() for source in one.search):
         if found.failed and not isinstance(source, ListSearch):
             continue  # each would wait for the same database again
         try:
+            if isinstance(source, TableSearch) and source.table.name not in tables():
+                continue
             hits, capped = _hits(ask, source, query)
         except SQLAlchemyError:
             log.warning("a table of the office could not be searched", exc_info=True)
@@ -96,6 +98,11 @@ def page_hits(ask: Ask) -> Iterator[Hit]:
     say = partial(text, ask.here.language)
     for path, entry in open_entries(ask).items():
         yield Hit(say(entry.label), path, say(f"areas.{entry.area}"))
+
+
+def _tables(ask: Ask, query: Query) -> set[str]:
+    with ask.site.office.connect() as connection:
+        return tables_with(connection, query)
 
 
 def _hits(ask: Ask, source: Source, query: Query) -> tuple[list[tuple[Hit, str]], bool]:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, NamedTuple
 
-from sqlalchemy import case, literal, or_, select
+from sqlalchemy import case, func, literal, or_, select
 
 from office.kit.tables.words import plain
 from office.petitions.likeness.places import Place, Places
@@ -20,6 +20,7 @@ if TYPE_CHECKING:
 SHOWN = 5
 NEAR, FAR = 60, 15  # how many the interpreter reads; the database chooses them
 CLUES = 6
+LATEST = 1500  # about a term: so far back are other places searched; its own place always is
 
 
 class Likeness(NamedTuple):
@@ -65,7 +66,8 @@ def _candidates(
     best = best.order_by(clues(typed).desc(), petitions.c.id.desc())
     ids = set(connection.scalars((best.where(_from(here)) if here.key else best).limit(NEAR)))
     if here.key and not typed.local:
-        ids |= set(connection.scalars(best.limit(FAR)))
+        newest = select(func.max(petitions.c.id)).correlate(None).scalar_subquery()
+        ids |= set(connection.scalars(best.where(petitions.c.id > newest - LATEST).limit(FAR)))
     return list(connection.execute(select(petitions).where(petitions.c.id.in_(ids))).mappings())
 
 

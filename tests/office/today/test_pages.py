@@ -28,12 +28,12 @@ def test_open_steps_are_due_before_the_opening_and_go_when_done(office: Secretar
     assert (gold(clerk), gold(technician)) == (f"{ONE}/seats", "/office/displays")
     assert "Review the settings" not in technician.text()
     assert re.search("Coming up.*Review the settings.*sitting: B2.*[89] days to go", clerk.text())
-    before = int(re.findall(r"(\d+) to do", clerk.text())[0])
+    before = clerk.browser.get("/office/counts").json()["/office"]
     clerk.open(f"{ONE}/settings")
     clerk.fill_in(f"{ONE}/settings/change")
     clerk.open("/office")
     assert "Review the settings" not in clerk.text()
-    assert f'aria-current="page">Today <b>{before - 1}<' in clerk.page
+    assert clerk.browser.get("/office/counts").json()["/office"] == before - 1
 
 
 def test_what_holds_up_the_hall_comes_first(office: Secretariat) -> None:

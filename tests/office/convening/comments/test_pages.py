@@ -70,5 +70,6 @@ def test_the_menu_counts_no_comments_of_another_session(office):
     clerk = opened(office, ("C1", here), ("A1", OpenSitting(sitting="B1")))
     comment(office.visitor("A4", Door.SEAT), "item=2", "Nên họp sớm")
     later = office.hub.prepare(council())
-    assert "Góp ý của đại biểu 1 việc chờ" in page(clerk, COLLECTED)
-    assert "Góp ý của đại biểu 1" not in page(clerk, f"/office/sessions/{later}/comments")
+    counts = clerk.browser.get("/office/counts").json()
+    assert counts[COLLECTED] == 1
+    assert f"/office/sessions/{later}/comments" not in counts

@@ -1,0 +1,82 @@
+"""Times the office's pages as people reach them: by following links, filters included."""
+
+from __future__ import annotations
+
+import re
+import time
+from collections import Counter, deque
+from html import unescape
+from statistics import median
+from typing import TYPE_CHECKING
+from urllib.parse import parse_qsl, urljoin, urlsplit
+
+import httpx
+
+from bench.rounds import Unable
+from hub.auth.doors import Door
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Mapping, Sequence
+
+    from tests.hub.served import Hub
+
+WAIT_SECONDS = 120
+OF_A_KIND = 2  # addresses; the page of a row differs with its state
+BARS = {"slowest_ms": 200}
+
+
+def timed(
+    hub: Hub, starts: Mapping[str, Sequence[str]], followed: re.Pattern[str], rounds: int
+) -> dict[str, object]:
+    """Return the median time of each page that a person reaches from their `starts`."""
+    took = dict[str, int]()
+    for person, first in starts.items():
+        cookies = hub.cookies(person, Door.DESK)
+        with httpx.Client(base_url=hub.url, cookies=cookies, timeout=WAIT_SECONDS) as browser:
+            for path in list(_reached(browser, first, followed)):
+                took[f"{person} {path}"] = round(median(_ms(browser, path) for _ in range(rounds)))
+    slowest = dict(sorted(took.items(), key=lambda page: -page[1]))
+    figures = {"slowest_ms": max(took.values()), "median_ms": median(took.values())}
+    return {**figures, "pages": len(took), "bars": BARS, "each_ms": slowest}
+
+
+def _reached(
+    browser: httpx.Client, starts: Sequence[str], followed: re.Pattern[str]
+) -> Iterator[str]:
+    waiting, met, kinds = deque(starts), set(starts), Counter[object]()
+    while waiting:
+        path = waiting.popleft()
+        answer = browser.get(path)
+        if answer.is_error:
+            raise Unable(f"{path} is linked, but answers {answer.status_code}")
+        if answer.is_success and "content-disposition" not in answer.headers:
+            yield path
+        for link in filter(followed.match, _links(path, answer)):
+            if link not in met and kinds[_kind(link)] < OF_A_KIND:
+                met.add(link)
+                kinds[_kind(link)] += 1
+                waiting.append(link)
+
+
+def _links(path: str, answer: httpx.Response) -> list[str]:
+    """Those that narrow a filtered list further are left out: they multiply without end."""
+    if answer.is_redirect:
+        return [answer.headers["location"]]
+    if "html" not in answer.headers["content-type"]:
+        return []
+    found = (urljoin(path, unescape(it)) for it in re.findall(r'href="([^"#]+)', answer.text))
+    here, filtered, _ = path.partition("?")
+    return [it for it in found if not (filtered and it.startswith(f"{here}?"))]
+
+
+def _kind(address: str) -> tuple[str, frozenset[str]]:
+    """Addresses that differ in numbers and in the values of their filters are one kind."""
+    parts = urlsplit(address)
+    names = frozenset(name.partition(".")[0] for name, _ in parse_qsl(parts.query))
+    return re.sub(r"\d+", "0", parts.path), names
+
+
+def _ms(browser: httpx.Client, path: str) -> float:
+    began = time.perf_counter()
+    browser.get(path).raise_for_status()
+    return (time.perf_counter() - began) * 1000

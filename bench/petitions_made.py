@@ -1,0 +1,103 @@
+"""Five years of petitions and letters, written through the product's own records."""
+
+from __future__ import annotations
+
+import csv
+import random
+from datetime import date, timedelta
+from importlib.resources import files
+from typing import TYPE_CHECKING, Any
+
+from office.kit.changes import change
+from office.kit.derived_columns import keys_of
+from office.letters import records as letters
+from office.letters import rules as letter_rules
+from office.letters.identity import Writer
+from office.petitions import records
+from office.petitions.directory import Directory
+from office.petitions.rules import Result, Source, State
+from office.places.tables import communes
+from office.registers.demo import CLERK
+
+if TYPE_CHECKING:
+    from sqlalchemy import Engine
+
+    from hub.settings import Settings
+    from office.kit.changes import Change
+
+
+DAYS, COMMUNES, BATCH, RECENT = 5 * 365, 130, 500, 90
+DAY = timedelta(days=1)
+SYLLABLES = "An Bình Cát Diên Đông Hải Hòa Khánh Lộc Minh Nam Phú Quảng Sơn Tân Thủy Vinh Xuân"
+FAMILIES = "Nguyễn Trần Lê Phạm Hoàng Võ Đặng Bùi"
+WORDS = SYLLABLES.split()
+LINES = list(
+    csv.DictReader((files("office.petitions") / "demo.csv").read_text("utf-8").splitlines())
+)
+CLASSIFIED = [line for line in LINES if line["field"]]
+
+
+def add_petitions(office: Engine, count: int, today: date, now: int) -> None:
+    chance = random.Random(19)
+    with change(office, CLERK, now) as c:
+        places = _add_communes(c, chance)
+        directory = Directory(c.connection)
+    for first in range(0, count, BATCH):
+        with change(office, CLERK, now) as c:
+            for number in range(first, min(count, first + BATCH)):
+                day = today - DAYS * (count - number) // count * DAY
+                place = directory.place(chance.choice(places), day)
+                records.add(c, **place, **_petition(chance, directory, day, today))
+
+
+def _add_communes(c: Change, chance: random.Random) -> list[str]:
+    names = chance.sample([f"{one} {other}" for one in WORDS for other in WORDS], COMMUNES)
+    for name in names:
+        row = {"kind": "commune", "name": name, "district": "", "group_name": "", "first_day": None}
+        c.insert(communes, **row, **keys_of(communes, row))
+    return names
+
+
+def _petition(
+    chance: random.Random, directory: Directory, day: date, today: date
+) -> dict[str, Any]:
+    """The newest are at every step; the older ones have their result."""
+    line, recent = chance.choice(CLASSIFIED), (today - day).days < RECENT
+    state = chance.choice(list(State)[:6]) if recent else State.EVALUATED
+    said: dict[str, Any] = {"text": _text(chance), "received": day, "source": Source.MEETING}
+    said |= {"state": state, "round": f"Kỳ họp {1 + day.month // 7} năm {day.year}"}
+    if state is State.RECEIVED:
+        return said
+    said |= directory.field(line["field"]) | directory.body(line["body"]) | {"level": line["level"]}
+    if state is not State.CLASSIFIED:
+        said |= {"sent_on": day, "due": day + 30 * DAY}
+    if state is State.EVALUATED:
+        said |= {"result": chance.choice(list(Result)), "answered_on": day + 28 * DAY}
+    return said
+
+
+def _text(chance: random.Random) -> str:
+    return f"Thôn {' '.join(chance.sample(WORDS, 2))}: {chance.choice(LINES)['text']}"
+
+
+def add_letters(office: Engine, settings: Settings, count: int, today: date, now: int) -> None:
+    chance = random.Random(7)
+    for first in range(0, count, BATCH):
+        with change(office, CLERK, now) as c:
+            for number in range(first, min(count, first + BATCH)):
+                day = today - DAYS * (count - number) // count * DAY
+                _add_letter(c, settings, _letter(chance, day), today)
+
+
+def _add_letter(c: Change, settings: Settings, new: letters.NewLetter, today: date) -> None:
+    made = letters.receive(c, settings, new)
+    if (today - new.received).days > RECENT:
+        closed = {"state": letter_rules.State.CLOSED, "outcome": letter_rules.Act.GUIDE}
+        letters.amend(c, made, due=None, **closed)
+
+
+def _letter(chance: random.Random, day: date) -> letters.NewLetter:
+    name = " ".join((chance.choice(FAMILIES.split()), *chance.sample(WORDS, 2)))
+    writer = Writer(name=name, address="Thôn 3", phone=f"09{chance.randrange(10**8):08}")
+    kind = chance.choice(list(letter_rules.Kind))
+    return letters.NewLetter(writer=writer, kind=kind, summary=_text(chance), received=day)
