@@ -7,6 +7,8 @@ from collections.abc import Iterator
 from msgspec import Struct
 
 MASK = "[…]"
+_MAIL = re.compile(r"://\S*|(?<![\w.+-])([\w.+-]+)@(?:[\w-]+\.)+[A-Za-z]{2,}")
+_HOUSE = re.compile(r"(?i)^(?:(?:số|so|nhà|nha|sn)\W+)+(?=\d.* .* )")
 SHORTEST_NUMBER = 6
 _TITLES = "(?i:ông|bà|anh|chị|cụ|cô|chú|bác|em|cháu|tên là|tôi là|đ/c|đồng chí)"
 _NUMBER = re.compile(r"[0-9](?:[ .-]?[0-9]){8,}")
@@ -30,12 +32,12 @@ FIELDS = Writer.__struct_fields__
 
 def masked(writer: Writer, text: str) -> str:
     """Return a text without the writer's names, numbers and address, however they are accented."""
-    text = unicodedata.normalize("NFC", text)
+    text = _without_mail(writer, unicodedata.normalize("NFC", text))
     for pattern in _patterns(writer):
         for found in reversed(list(re.finditer(pattern, _folded(text)))):
             text = text[: found.start()] + MASK + text[found.end() :]
     for name in names_of(writer):
-        text = _without_given_name(name.split()[-1], text)
+        text = _without_given_name(name.split()[-1], _without_short_name(name, text))
     return text
 
 
@@ -52,6 +54,7 @@ def _patterns(writer: Writer) -> Iterator[str]:
     # A commune or hamlet alone is what most letters are about, and names nobody.
     places = [writer.address] if "," in writer.address else []
     places += [street] if re.search(r"\d.* .* ", street) else []
+    places += [it for one in places if (it := _HOUSE.sub("", one)) != one]
     for phrase in (*places, *names_of(writer)):
         if len(words := re.findall(r"\w+", _folded(phrase))) > 1:
             yield r"(?<![^\W_])" + r"[\W_]*".join(words) + r"(?![^\W_])"
@@ -59,6 +62,34 @@ def _patterns(writer: Writer) -> Iterator[str]:
         figures = re.sub(r"\W", "", _folded(number)).lstrip("0")
         if len(figures) >= SHORTEST_NUMBER:
             yield r"(?:\+?84[ .-]?)?(?:0[ .-]?)*" + r"[\s.()-]{0,2}".join(figures)
+
+
+def _without_mail(writer: Writer, text: str) -> str:
+    """Mask e-mail addresses, but no link, and no authority's unless it has the writer's name."""
+    given = [_folded(it.split()[-1]) for it in names_of(writer)]
+
+    def replace(found: re.Match[str]) -> str:
+        if not found[1]:
+            return found[0]
+        official = found[0].lower().endswith(".gov.vn")
+        return found[0] if official and not found[1].lower().startswith(tuple(given)) else MASK
+
+    return _MAIL.sub(replace, text)
+
+
+def _without_short_name(name: str, text: str) -> str:
+    """Mask `L.T. Hoa` and `Lê Hoa` for Lê Thị Hoa, but neither `lễ hoa` nor `Lê Hoa Mai`."""
+    words = re.findall(r"\w+", _folded(name))
+    if not words[1:]:
+        return text
+    first, *middle = (rf"(?:{it}\s+|{it[0]}[.\s]+)" for it in words[:-1])
+    pattern = rf"\b{first}{''.join(f'{it}?' for it in middle)}({words[-1]})\b"
+    for found in reversed(list(re.finditer(pattern, _folded(text)))):
+        start, end = found.span()
+        goes_on = text[end : end + 1] == " " and text[end + 1 : end + 2].isupper()
+        if text[start].isupper() and text[found.start(1)].isupper() and not goes_on:
+            text = text[:start] + MASK + text[end:]
+    return text
 
 
 def _without_given_name(given: str, text: str) -> str:

@@ -64,6 +64,9 @@ def test_urging_gives_no_new_time_and_a_closed_letter_has_no_limit():
         ("Bà Hoà và ông Hưởng (Do Van Huong)", "Bà […] và ông […] ([…])"),
         ("gọi +84 912.345.678 hoặc 0987000111", "gọi […] hoặc […]"),
         ("CCCD 001 234 567 890, ở số 12 Lê Lợi", "CCCD […], ở […]"),
+        ("Chị N.T. Hoà, tức Nguyễn Hòa, ở 12 Lê Lợi", "Chị […], tức […], ở […]"),
+        ("email:meo77@gmail.com, hoant@tinh.gov.vn.", "email:[…], […]."),
+        ("thanhtra@tinh.gov.vn, https://hop.test/a@b.vn, Nguyễn Hòa Bình, nguyên hóa", None),
         ("Ông Hòa Văn Tám ở xã Ưu Lộc gây ảnh hưởng, đã hòa giải", None),
     ],
 )
