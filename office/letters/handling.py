@@ -97,7 +97,9 @@ def _form(ask: Ask, connection: Connection) -> StepForm:
 def _offered(connection: Connection, row: RowMapping, act: Act) -> dict[str, Any]:
     """Return who signed last, the body that has the matter, and the answer to pass on."""
     latest = select(steps).order_by(steps.c.id.desc()).limit(1)
-    signed = connection.execute(latest.where(steps.c.signer != "")).first()
+    as_host = text(LANGUAGES[0], "reception.capacity")  # who signs for one day of reception only
+    usual = steps.c.signer != "", steps.c.capacity != as_host
+    signed = connection.execute(latest.where(*usual)).first()
     answer = connection.execute(latest.filter_by(letter=row["id"], act=Act.ANSWER)).first()
     return {
         "capacity": signed.capacity if signed else text(LANGUAGES[0], "letters.usual_capacity"),

@@ -29,6 +29,7 @@ if TYPE_CHECKING:
 
 __all__ = ["FIELDS", "Identities", "Shown", "Writer", "masked"]
 
+PURPOSE = "letters"
 BLOCK = 512  # bytes; the length of a row must not tell the length of a name
 REASON = range(10, 301)
 
@@ -148,7 +149,7 @@ class Identities:
 def key_of(settings: Settings) -> Key:
     if is_lost(settings.keys_dir):  # loading would make another
         raise Refused("letters.other_key")
-    return Key(load_key(settings.keys_dir).digest("letters", b""))
+    return Key(load_key(settings.keys_dir).digest(PURPOSE, b""))
 
 
 def _record(c: Change, writer: int, field: str, reason: str) -> None:

@@ -1,8 +1,9 @@
-"""A letter's scans. The kit's uploads keep names and parts in the open, so these come by a form."""
+"""A letter's scans, sealed with their names."""
 
 from __future__ import annotations
 
 from io import BytesIO
+from itertools import chain
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from sqlalchemy import select
@@ -12,9 +13,11 @@ from hub.meeting.base import Refused
 from hub.web.download import safe_name
 from office.kit.changes import change
 from office.kit.download import download
+from office.kit.files import content as kept
 from office.kit.files.attachments import MOST, Panel
-from office.kit.files.content import read_kept, save_file
+from office.kit.files.sealing import unsealed
 from office.kit.files.sniffing import name_for, type_of
+from office.kit.files.store import open_store, store_errors
 from office.kit.rights import actor_of, require
 from office.kit.written import id_in
 from office.letters import records
@@ -34,6 +37,7 @@ if TYPE_CHECKING:
     from hub.auth.keys import Key
     from hub.web.asking import Ask
     from hub.web.visit import Site
+    from office.kit.changes import Change
     from office.kit.rights import Policy
 
 NAME_BYTES = 256  # every sealed name is as long as the longest
@@ -88,16 +92,22 @@ def keep(site: Site, by: By, id: int, name: str, content: bytes, holder: Holder 
     """Seal a file and attach it, unless the letter has it: a form may be sent twice."""
     key, type = key_of(site.doors.settings), type_of(BytesIO(content))
     name, now = safe_name(name_for(name, type)), site.now()
-    digest = save_file(site.office, site.doors.settings, BytesIO(key.seal(content)), now)
+    digest = kept.save_file(site.office, site.doors.settings, BytesIO(key.seal(content)), now)
     with change(site.office, by, now) as c:
         there = c.connection.execute(holder.files(id).filter_by(removed=False)).all()
         if any((it.size, _name(key, it)) == (len(content), name) for it in there):
             return
-        if len(there) >= MOST:
-            raise Refused("files.too_many_attached", limit=MOST)
-        facts = {"type": type, "size": len(content), "added_at": now, "removed": False}
-        sealed = key.seal(name.encode().ljust(NAME_BYTES))
-        c.insert(holder.table, **{holder.column: id}, file=digest, name=sealed, **facts)
+        enter(c, holder, id, file=digest, name=sealed_name(key, name), type=type, size=len(content))
+
+
+def sealed_name(key: Key, name: str) -> bytes:
+    return key.seal(name.encode().ljust(NAME_BYTES))
+
+
+def enter(c: Change, holder: Holder, id: int, **facts: object) -> None:
+    if len(c.connection.execute(holder.files(id).filter_by(removed=False)).all()) >= MOST:
+        raise Refused("files.too_many_attached", limit=MOST)
+    c.insert(holder.table, **{holder.column: id}, added_at=c.now, removed=False, **facts)
 
 
 def one(ask: Ask, holder: Holder = LETTER) -> Response:
@@ -124,10 +134,14 @@ def one(ask: Ask, holder: Holder = LETTER) -> Response:
 
 def _send(ask: Ask, key: Key, scan: Row[Any], name: str) -> Response:
     try:
-        return download(ask, key.unseal(read_kept(ask.site.doors.settings, scan.file)), name)
+        with store_errors():  # the first piece now, while a page can still say what is wrong
+            pieces = unsealed(key, open_store(ask.site.doors.settings).read(kept.key_of(scan.file)))
+            return download(ask, chain([next(pieces)], pieces), name)
     except ValueError:
         raise Refused("letters.other_key") from None
 
 
 def _name(key: Key, scan: Row[Any]) -> str:
-    return key.unseal(scan.name).decode().rstrip() if key.opens(scan.name) else ""
+    if not key.opens(scan.name):
+        return ""
+    return name_for(key.unseal(scan.name).decode().rstrip(), scan.type)

@@ -49,7 +49,9 @@ if TYPE_CHECKING:
     from office.kit.changes import Change, Revision
 
 RECEIVE = upload_job("outgoing.attach", keep_attached, refuse_unfit)
-FILES = Attachments(outgoing, OUT, OVERSEE, KEEP, RECEIVE, lambda ask: ~hidden(ask))
+# The scan of a paper about a citizen's letter may name a denouncer: the letter's page seals it.
+IN_THE_OPEN = ~outgoing.c.subject.startswith("letter:")
+FILES = Attachments(outgoing, OUT, OVERSEE, KEEP, RECEIVE, lambda ask: ~hidden(ask), IN_THE_OPEN)
 DEEDS = (State.SIGNED, State.NUMBERED, State.ISSUED, State.RETURNED, State.ANNULLED)
 TOLD = (
     ListColumn("state", "registers.state", {it: f"outgoing.state_{it}" for it in State}),

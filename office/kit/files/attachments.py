@@ -7,7 +7,7 @@ from collections.abc import Callable, Sequence
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct
-from sqlalchemy import Table, select
+from sqlalchemy import ColumnElement, Table, select
 
 from hub.meeting.base import Refused
 from office.kit.changes import change, history
@@ -23,7 +23,7 @@ from office.kit.rights import Policy, actor_of, may, permitted
 from office.kit.slice import Page
 
 if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement, Connection, Row, RowMapping
+    from sqlalchemy import Connection, Row, RowMapping
     from starlette.responses import Response
 
     from hub.web.asking import Ask
@@ -40,6 +40,7 @@ class Panel(Struct, frozen=True, kw_only=True):
 
     page: str
     may_change: bool
+    may_add: bool
     files: Sequence[AnyRow]
     removed: Sequence[AnyRow]
     unfinished: Sequence[AnyRow]
@@ -59,6 +60,7 @@ class Attachments(Struct, frozen=True):
     write: Policy
     receive: JobKind | None = None  # an `upload_job` whose `keep` calls `keep_attached`
     narrow: Narrow | None = None  # what no policy can say
+    takes: ColumnElement[bool] | None = None  # the rows that take new files, if not all
 
     def pages(self) -> list[Page]:
         path = f"{self.path}/{{id}}/files"
@@ -71,25 +73,31 @@ class Attachments(Struct, frozen=True):
         """Return what to show of a row that the visitor may read."""
         id = getattr(row, "_mapping", row)[key_of(self.table).name]
         page, may_change = f"{self.path}/{id}", may(actor_of(ask), self.write, row)
-        mine = uploads.c.owner == ask.session.person, uploads.c.page == f"{page}/files"
-        pending = select(jobs).where(*mine, jobs.c.id == uploads.c.job, jobs.c.state != State.DONE)
+        # Jobs first: one that ends meanwhile is then shown twice for a moment, not never.
+        unfinished, arriving = on_the_way(ask, f"{page}/files")
         attached = select(attachments, files).join(files).where(_of(self.table.name, id))
         with ask.site.office.connect() as connection:
-            # Jobs first: one that ends meanwhile is then shown twice for a moment, not never.
-            arriving = connection.execute(pending.order_by(jobs.c.id)).all()
-            unfinished = connection.execute(select(uploads).where(*mine).filter_by(job=None)).all()
             found = connection.execute(attached.order_by(attachments.c.id)).all()
         return Panel(
             page=page,
             may_change=may_change,
+            may_add=may_change and self._takes(ask, id),
             files=[one for one in found if not one.removed_at],
             removed=[one for one in found if one.removed_at and may_change],
             unfinished=unfinished,
-            jobs=[describe(ask, job) for job in arriving],
+            jobs=arriving,
         )
+
+    def _takes(self, ask: Ask, id: object) -> bool:
+        if self.takes is None:
+            return True
+        with ask.site.office.connect() as connection:
+            return bool(connection.scalar(select(self.takes).where(key_of(self.table) == id)))
 
     def _start(self, ask: Ask) -> Response:
         id = self._record(ask, self.write)
+        if not self._takes(ask, id):
+            raise Refused("doors.no_page")
         args = {"table": self.table.name, "id": id, "page": f"{self.path}/{id}"}
         return start_upload(ask, self.receive or ATTACH, args)
 
@@ -114,6 +122,16 @@ class Attachments(Struct, frozen=True):
     def _attachment(self, ask: Ask, policy: Policy) -> AnyRow:
         of_record = _of(self.table.name, self._record(ask, policy))
         return _row(ask, attachments, ask.path["file"], of_record)
+
+
+def on_the_way(ask: Ask, action: str) -> tuple[Sequence[AnyRow], list[ShownJob]]:
+    """Return the visitor's unfinished uploads to a page, and the jobs of those that came whole."""
+    mine = uploads.c.owner == ask.session.person, uploads.c.page == action
+    pending = select(jobs).where(*mine, jobs.c.id == uploads.c.job, jobs.c.state != State.DONE)
+    with ask.site.office.connect() as connection:
+        arriving = connection.execute(pending.order_by(jobs.c.id)).all()
+        unfinished = connection.execute(select(uploads).where(*mine).filter_by(job=None)).all()
+    return unfinished, [describe(ask, job) for job in arriving]
 
 
 def attach(c: Change, table: str, id: object, digest: str, name: str) -> None:

@@ -16,6 +16,7 @@ from hub.meeting.base import Refused
 from hub.web.download import safe_name
 from office.kit.changes import Change, change
 from office.kit.files.content import save_file
+from office.kit.files.sealing import SEALED, key_for, sealed
 from office.kit.files.sniffing import name_for, type_of
 from office.kit.files.store import open_store, require_room, store_errors
 from office.kit.files.tables import uploads
@@ -33,6 +34,7 @@ class Received(Struct, frozen=True):
     name: str
     type: str
     args: dict[str, Any]
+    size: int
 
 
 Keep = Callable[[Change, Received], Outcome | None]
@@ -73,8 +75,26 @@ def _join(job: Job, upload: UploadRow, screen: Screen | None) -> Received:
             raise Refused("files.unknown_type")
         if screen:
             screen(job, upload, whole, type)
-        digest = save_file(job.office, job.settings, whole, job.now)
-    return Received(digest, safe_name(name_for(upload.name, type)), type, upload.args)
+        digest = _save(job, upload, whole)
+    return Received(digest, safe_name(name_for(upload.name, type)), type, upload.args, upload.size)
+
+
+def _save(job: Job, upload: UploadRow, whole: IO[bytes]) -> str:
+    if SEALED not in upload.args:
+        return save_file(job.office, job.settings, whole, job.now)
+    require_room(job.settings, job.settings.data_dir, 2 * upload.size)
+    with TemporaryFile(dir=job.settings.data_dir) as shut:
+        shut.writelines(sealed(key_for(job.settings, upload.args[SEALED]), whole))
+        return save_file(job.office, job.settings, shut, job.now)
+
+
+def _opened(job: Job, upload: UploadRow, part: Iterator[bytes]) -> Iterator[bytes]:
+    if SEALED not in upload.args:
+        return part
+    try:
+        return iter([key_for(job.settings, upload.args[SEALED]).unseal(b"".join(part))])
+    except ValueError:
+        raise Refused("files.upload_gone") from None
 
 
 @contextmanager
@@ -85,7 +105,7 @@ def joined(job: Job, upload: UploadRow) -> Iterator[IO[bytes]]:
     with store_errors(), TemporaryFile(dir=scratch) as whole:
         for number, part in enumerate(upload.parts):
             job.progress(number, len(upload.parts))
-            whole.writelines(store.read(part_key(upload.id, part)))
+            whole.writelines(_opened(job, upload, store.read(part_key(upload.id, part))))
         if whole.tell() != upload.size:
             raise Refused("files.upload_gone")
         yield whole

@@ -13,6 +13,7 @@ from db.engine import write
 from hub.catalogue import text
 from hub.meeting.base import Refused
 from hub.web.download import safe_name
+from office.kit.files.sealing import SEALED, key_for
 from office.kit.files.store import CHUNK, PARTS, open_store, require_room, store_errors
 from office.kit.files.tables import uploads
 from office.kit.jobs import enqueue
@@ -90,6 +91,8 @@ def append(ask: Ask, offset: int, content: bytes) -> int:
     if content:
         _require_room(settings, len(content))
         part = secrets.token_hex(4)  # two hubs that get the same offset never share a key
+        if purpose := upload.args.get(SEALED):
+            content = key_for(settings, purpose).seal(content)
         with store_errors():
             open_store(settings).put(part_key(upload.id, part), BytesIO(content))
         _advance(ask, upload, part, end)

@@ -62,6 +62,7 @@ SLICE = Slice(
         Entry(Area.LETTERS, "reception.register", REGISTER),
         Entry(Area.LETTERS, "reception.schedule", SCHEDULE),
     ],
+    jobs=[recording.RECEIVE],
     search=[TableSearch("reception.title", entries, _hit, _standing)],
     today=today,
     manual="reception",

@@ -165,3 +165,14 @@ def test_another_key_opens_nothing_and_the_old_one_brings_it_back(backoffice):
     clerk.fill_in(f"{PATH}/1/scans/1", act="remove")
     assert clerk.open(f"{PATH}/1/scans/1").status_code == 400
     assert backoffice.rows(letters, "state") == [("received",)]
+
+
+def test_the_outgoing_register_takes_no_scan_of_a_letters_paper(backoffice):
+    clerk, paper = backoffice.clerk, "/office/outgoing/1"
+    receive(clerk, "denunciation")
+    did(clerk, 1, "transfer", body="Thanh tra tỉnh", signer="Hồ Viết Lực")
+    page = clerk.open(paper).text
+    token = re.search(r'name="token" value="(.*?)"', page)[1]
+    told = {"token": token, "name": "a.pdf", "size": 9, "modified": "1"}
+    assert f"{paper}/files" not in page
+    assert clerk.browser.post(f"{paper}/files", data=told).status_code == 400

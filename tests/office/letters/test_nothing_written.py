@@ -4,6 +4,7 @@ import io
 import json
 import os
 import re
+import shutil
 import subprocess
 import sys
 import time
@@ -27,9 +28,10 @@ from office.kit.rights.tables import post, unit
 from office.letters.reception.paths import DAYS, REGISTER, SCHEDULE, VISITS
 from office.letters.records import PATH
 from tests.days import day_ahead
+from tests.office.kit.files.sending import patch
 from tests.office.letters.searching import Somebody, files_of, found
 from tests.office.members.council import Postbox, give_addresses
-from tests.office.secretariat import Secretariat, Visitor
+from tests.office.secretariat import Secretariat, Visitor, secretariat
 from tests.office.test_pages import ROLES, filled
 from tests.pace import PATIENCE
 
@@ -83,6 +85,22 @@ def test_a_denouncer_is_in_nothing_that_is_written(tmp_path: Path, bundled: None
     kept = " ".join(where for where, trace in found((planted,), stored) if trace)
     assert all(it in kept for it in ("data/files/", "data/office", "copies/"))
     assert log.stat().st_size
+    restore_and_open(tmp_path)
+
+
+def restore_and_open(folder: Path) -> None:
+    """Follow docs/backup.md on a new machine: the record, then the key."""
+    restore = "restore", folder / "copies", "--data", folder / "new"
+    subprocess.run([sys.executable, "-m", "hub", *restore], check=True, timeout=PATIENCE * 2)
+    (folder / "new" / "keys").mkdir(mode=0o700, exist_ok=True)
+    shutil.copy(folder / "data" / "keys" / "installation.key", folder / "new" / "keys")
+    with secretariat(folder / "new") as office:
+        office.hub.start()
+        clerk, writer = office.visitor("C1"), f"{PATH}/writers/1"
+        assert ORDINARY.name in clerk.open(f"{PATH}/3").text
+        assert clerk.browser.get(f"{PATH}/3/scans/3").text == told_by(ORDINARY)
+        clerk.open(writer)
+        assert BY_LETTER.name in clerk.send(writer, field="name", reason="Thử bản khôi phục").text
 
 
 def served(data: Path, log: Path, postbox: Postbox) -> Secretariat:
@@ -176,9 +194,14 @@ def receive_visitors(clerk: Visitor, written: Written) -> None:
         heard = {"said": told_by(one), "papers": f"Căn cước {one.id_number}", "body": BODY}
         result = "guided" if one is CORRECTED else "onward"
         fill(clerk, f"{VISITS}/{id}/hearing", **heard, consent="given", result=result)
-        clerk.open(f"{VISITS}/{id}")
-        recording = f"{one.name}.mp3", b"ID3\x03" + told_by(one).encode()
-        assert clerk.hand_in(f"{VISITS}/{id}/scans", *recording).status_code == 303
+        record(clerk, f"{VISITS}/{id}", f"{one.name}.mp3", b"ID3\x03" + told_by(one).encode())
+
+
+def record(clerk: Visitor, visit: str, name: str, sound: bytes) -> None:
+    token = re.findall(r'data-token="(.*?)"', clerk.open(visit).text)[0]
+    told = {"token": token, "name": name, "size": len(sound), "modified": "1"}
+    address = clerk.browser.post(f"{visit}/recordings", data=told).headers["location"]
+    assert patch(clerk, address, 0, sound).status_code == 204
 
 
 def look(office: Secretariat, clerk: Visitor) -> None:

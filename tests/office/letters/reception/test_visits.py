@@ -18,6 +18,8 @@ from office.petitions import records as petitions
 from tests.hub.auth.hall import CLERK, HA, SON, THE_HUB
 from tests.office.backoffice import BackOffice
 from tests.office.forms import filled
+from tests.office.kit.files.sending import patch
+from tests.office.letters.test_identity import written
 from tests.office.secretariat import Visitor, read_pdf
 
 FILE = f"{REGISTER}/year/2026/file"
@@ -190,12 +192,12 @@ def test_online_needs_consent_and_a_denouncers_recording_a_reason(backoffice, cl
     assert "Tôi là […]" in clerk.page
     assert hear(clerk, 1, result="taken", consent="given") == 303
     assert backoffice.rows(visits, "consent", "consent_at") == [("given", backoffice.now)]
-    attach_and_open(backoffice, clerk, files)
+    attach_and_open(backoffice, clerk, files, token)
 
 
-def attach_and_open(backoffice: BackOffice, clerk: Visitor, files: str) -> None:
-    clerk.open(f"{VISITS}/1")
-    clerk.follow(clerk.hand_in(files, "Trương Đình Lực.mp3", MP3))
+def attach_and_open(backoffice: BackOffice, clerk: Visitor, files: str, token: str) -> None:
+    sent = {"token": token}, {"file": ("Trương Đình Lực.mp3", MP3)}
+    clerk.follow(clerk.browser.post(files, data=sent[0], files=sent[1]))
     assert (f"{files}/1" in clerk.page, "Lực" in clerk.page) == (True, False)
     assert "cần quyền riêng" in shown(clerk, f"{files}/1")
     with change(backoffice.office, THE_HUB, backoffice.now) as c:
@@ -203,6 +205,23 @@ def attach_and_open(backoffice: BackOffice, clerk: Visitor, files: str) -> None:
     clerk.open(f"{files}/1")
     assert clerk.send(f"{files}/1", reason="Đối chiếu lời trình bày").content == MP3
     assert backoffice.rows(looks, "person", "field")[-1] == (CLERK, "scan")
+
+
+def test_a_long_recording_is_sealed_on_its_way_and_when_kept(backoffice, clerk):
+    arrive(clerk, point="Trụ sở xã")
+    turn(clerk, 1, "called")
+    token = filled(clerk.open(PATH).text, f"{VISITS}/1/hearing")["token"]
+    sound, start = MP3 + b"denouncing" * 250_000, f"{VISITS}/1/recordings"
+    told = {"token": token, "name": "denouncing", "size": len(sound), "modified": "1"}
+    assert clerk.browser.post(start, data=told).status_code == 400
+    assert hear(clerk, 1, result="taken", consent="given") == 303
+    address = clerk.browser.post(start, data=told).headers["location"]
+    assert patch(clerk, address, 0, sound).status_code == 204
+    assert "denouncing" not in written(backoffice)
+    backoffice.work()
+    assert "denouncing" not in written(backoffice)
+    assert "denouncing.mp3" in shown(clerk, f"{VISITS}/1")
+    assert clerk.browser.get(f"{VISITS}/1/scans/1").content == sound
 
 
 def test_a_day_with_visitors_is_not_cancelled_under_them(backoffice, clerk):
