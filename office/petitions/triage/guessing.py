@@ -21,6 +21,7 @@ if TYPE_CHECKING:
     from sqlalchemy import Connection
 
 DELEGATION = "Đoàn đại biểu Quốc hội tỉnh"
+PRACTICE = 3  # so many similar petitions at least
 
 
 class Grounds(Struct, frozen=True, kw_only=True):
@@ -144,20 +145,21 @@ def _used(grounds: Grounds, field: str, level: str) -> list[Found]:
 
 
 def _level(grounds: Grounds) -> str:
+    """Most petitions are the province's. Whose a thing usually is makes only a doubt."""
     return (
         commonest((it.meaning, 1) for it in grounds.addressed)
         or (Level.PROVINCE if grounds.named else "")
         or _settled_level(grounds.precedents)
-        or commonest((it.meaning, 1) for it in grounds.kept_by)
         or Level.PROVINCE
     )
 
 
 def _settled_level(precedents: list[Precedent]) -> str:
-    """One subject often goes to several levels: only two thirds of the weight make a practice."""
+    """One subject often goes to several levels: a practice has four fifths of the weight."""
     level = commonest((it.level, it.score**2) for it in precedents)
-    weight = sum(it.score**2 for it in precedents if it.level == level)
-    return level if 3 * weight >= 2 * sum(it.score**2 for it in precedents) else ""
+    weights = [it.score**2 for it in precedents if it.level == level]
+    agreed = 5 * sum(weights) >= 4 * sum(it.score**2 for it in precedents)
+    return level if agreed and len(weights) >= PRACTICE else ""
 
 
 def _practice(grounds: Grounds, level: str) -> str:

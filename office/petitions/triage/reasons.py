@@ -23,7 +23,11 @@ class Reason(NamedTuple):
 
 def reasons(language: str, guess: Guess, usual_body: str) -> list[Reason]:
     found = [*_for(language, guess, usual_body), *_practice(language, guess)]
-    nothing = [] if found else [Reason(text(language, "triage.why_nothing"), True)]
+    nothing = (
+        []
+        if found or guess.grounds.kept_by
+        else [Reason(text(language, "triage.why_nothing"), True)]
+    )
     return [*found, *nothing, *_doubts(language, guess)]
 
 
@@ -58,6 +62,9 @@ def _practice(language: str, guess: Guess) -> Iterator[Reason]:
 
 def _doubts(language: str, guess: Guess) -> Iterator[Reason]:
     say, grounds = partial(text, language), guess.grounds
+    for level in dict.fromkeys(it.meaning for it in grounds.kept_by if it.meaning != guess.level):
+        words, named = _quoted(grounds.kept_by, level), say(f"petitions.level_{level}")
+        yield Reason(say("triage.why_kept_by", words=words, level=named), True)
     for body in dict.fromkeys(it.meaning for it in grounds.helping if it.meaning != guess.body):
         yield Reason(say("triage.why_help", words=_quoted(grounds.helping, body), body=body), True)
     for field in dict.fromkeys(it.meaning for it in grounds.fields if it.meaning != guess.field):

@@ -26,7 +26,8 @@ BY_WORDS = {
     "Trạm y tế xã không có bác sĩ.": ("province", "Y tế", "Sở Y tế"),
     "tram y te khong co bac si cho dan": ("province", "Y tế", "Sở Y tế"),
     normalize("NFD", "Thuỷ lợi xuống cấp"): ("province", FARMS, "Sở Nông nghiệp và Môi trường"),
-    "Đèn đường đoạn chợ hỏng.": ("commune", ROADS, "UBND xã Ưu Lộc"),
+    "Đèn đường đoạn chợ hỏng.": ("province", ROADS, "Sở Xây dựng"),
+    "Đề nghị UBND xã sửa đèn đường.": ("commune", ROADS, "UBND xã Ưu Lộc"),
     "Đề nghị Chính phủ mở rộng quốc lộ 1.": ("central", ROADS, "Đoàn đại biểu Quốc hội tỉnh"),
     "Đề nghị cho dân xã Chợ Chu biết kế hoạch.": ("province", "", ""),
     "": ("province", "", ""),
@@ -74,6 +75,21 @@ def test_practice_comes_before_keywords_and_the_voters_word_before_both(office_d
         assert Guesser(c.connection).guess(said.format("4"), PLACE).body == "Sở Xây dựng"
 
 
+def test_weak_signs_of_a_level_are_doubts_until_there_is_a_practice(office_db: Engine) -> None:
+    said = "Đèn đường đoạn chợ hỏng."
+    doubt = ("“Đèn đường” thường thuộc thẩm quyền: Cấp xã", True)
+    with change(office_db, THE_HUB, 0) as c:
+        for went, then in (
+            *[("commune", "province")] * 2,
+            ("commune", "commune"),
+            ("province", "province"),
+        ):
+            records.add(c, text=said, **SAID, state="sent", level=went, field=ROADS, body="UBND")
+            guess = Guesser(c.connection).guess(said, PLACE)
+            assert guess.level == then
+            assert (doubt in reasons("vi", guess, "")) is (then == "province")
+
+
 # The set's departments are those of 2022, and its fields are another council's.
 MERGED = {
     "Sở Giao thông vận tải": "Sở Xây dựng",
@@ -114,6 +130,8 @@ def test_the_shared_petitions_are_guessed_from_words_and_from_practice(office_db
             decided = {"level": LEVELS[it["cap_tham_quyen"]], "field": it["linh_vuc"]}
             records.add(c, text=it["noi_dung"], **SAID, **decided, body=body_of(it), state="sent")
         warm = scores(Guesser(c.connection), later)
+    for right in (cold, warm):
+        assert right["level"] >= right["province"]  # what always saying "province" gets right
     assert cold["body"] >= 0.6 * cold["province"]
     assert warm["body"] >= 0.8 * warm["province"]
     assert warm["field"] >= 0.8 * warm["all"]
