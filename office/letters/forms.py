@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select
 
+from hub.catalogue import text
 from office.kit.forms import (
     ChoiceField,
     DateField,
@@ -100,10 +101,12 @@ class LetterForm(_Start, _Dated):
 
 
 class NewLetterForm(LetterForm, WriterForm):
-    def validate_people(self, field: Field) -> None:
-        super().validate_people(field)
-        if field.data >= CROWD and not self.representatives.data:
-            raise Invalid(field, "letters.representatives_needed", least=CROWD)
+    def accepted(self) -> bool:
+        accepted, named = super().accepted(), self.fields.get("representatives")
+        if named is not None and not named.data and (self.people.data or 0) >= CROWD:
+            named.errors = [text(self.language, "letters.representatives_needed", least=CROWD)]
+            return False
+        return accepted
 
     def validate_eligibility(self, field: Field) -> None:
         if field.data == Eligibility.ELIGIBLE and not (self.name.data or self.representatives.data):

@@ -62,10 +62,19 @@ def step(ask: Ask) -> Response:
         return ask.go(f"{PATH}/{letter}?done={act_key(ask)}")
     with ask.site.office.connect() as connection:
         row, form = records.asked(connection, ask, KEEP), _form(ask, connection)
+        answer = (
+            _last(connection, row["id"], Act.ANSWER) if row["state"] == State.ANSWERED else None
+        )
     if ask.form:
         form.accepted()
     scrub_form(ask, form, row["writer"], TYPED)
-    return show_filled(ask, form, "step", f"{PATH}/{row['id']}", letter=row, act=_act(ask))
+    values = {"letter": row, "act": _act(ask), "answer": answer}
+    return show_filled(ask, form, "step", f"{PATH}/{row['id']}", **values)
+
+
+def _last(connection: Connection, letter: int, act: Act) -> Row[Any] | None:
+    found = select(steps).filter_by(letter=letter, act=act).order_by(steps.c.id.desc())
+    return connection.execute(found).first()
 
 
 def _act(ask: Ask) -> Act:
@@ -81,6 +90,8 @@ def _form(ask: Ask, connection: Connection) -> StepForm:
         raise Refused("letters.moved_on")
     form = StepForm(ask.here.language, ask.form or None)
     form.first, form.today = row["received"], hall_time(ask.now).date()
+    if act == Act.ANSWER:
+        form.first = row["due_from"]  # no answer comes before it was asked for
     if not ask.form:
         form.process(None, data=_offered(connection, row, act) | {"day": form.today})
     form.body.required = act != Act.GUIDE
@@ -100,7 +111,7 @@ def _offered(connection: Connection, row: RowMapping, act: Act) -> dict[str, Any
     as_host = text(LANGUAGES[0], "reception.capacity")  # who signs for one day of reception only
     usual = steps.c.signer != "", steps.c.capacity != as_host
     signed = connection.execute(latest.where(*usual)).first()
-    answer = connection.execute(latest.filter_by(letter=row["id"], act=Act.ANSWER)).first()
+    answer = _last(connection, row["id"], Act.ANSWER)
     return {
         "capacity": signed.capacity if signed else text(LANGUAGES[0], "letters.usual_capacity"),
         "signer": signed.signer if signed else "",
@@ -153,7 +164,10 @@ def paper(ask: Ask) -> Response:
 def _send(
     ask: Ask, row: RowMapping, step: Row[Any], protected: bool, writer: Writer | None
 ) -> Response:
-    official = official_of(row, step, writer, ask.site.council(), protected=protected)
+    with ask.site.office.connect() as connection:
+        before = WITH_PAPERS.where(steps.c.letter == row["id"], steps.c.id < step.id)
+        course = [*connection.execute(before.order_by(steps.c.id)), step]
+    official = official_of(row, course, writer, ask.site.council(), protected=protected)
     mark = paper_mark(ask.site.at_hand(), LANGUAGES[0])
     if step.paper_state in ("returned", "annulled"):
         mark = text(LANGUAGES[0], f"outgoing.state_{step.paper_state}")

@@ -11,6 +11,7 @@ _MAIL = re.compile(r"://\S*|(?<![\w.+-])([\w.+-]+)@(?:[\w-]+\.)+[A-Za-z]{2,}")
 _HOUSE = re.compile(r"(?i)^(?:(?:số|so|nhà|nha|sn)\W+)+(?=\d.* .* )")
 SHORTEST_NUMBER = 6
 _TITLES = "(?i:ông|bà|anh|chị|cụ|cô|chú|bác|em|cháu|tên là|tôi là|đ/c|đồng chí)"
+_NO_PERSON = re.compile("xã|phường|thôn|bản|tỉnh|đường|sông|núi|cầu|chợ|miền|phía|tháng|thứ")
 _NUMBER = re.compile(r"[0-9](?:[ .-]?[0-9]){8,}")
 
 
@@ -38,7 +39,15 @@ def masked(writer: Writer, text: str) -> str:
             text = text[: found.start()] + MASK + text[found.end() :]
     for name in names_of(writer):
         text = _without_given_name(name.split()[-1], _without_short_name(name, text))
+        text = _without_lone_name(name.split()[-1], text)
     return text
+
+
+def named(writer: Writer | None, text: str) -> str:
+    """Return `ông […]` with the name again, where only one person can be meant."""
+    if writer is None or len(names := names_of(writer)) != 1:
+        return text
+    return re.sub(rf"\b({_TITLES} ){re.escape(MASK)}", lambda it: it[1] + names[0], text)
 
 
 def names_of(writer: Writer) -> list[str]:
@@ -100,6 +109,23 @@ def _without_given_name(given: str, text: str) -> str:
         return found[1] + MASK if same and not (found[3] or "").isupper() else found[0]
 
     return re.sub(rf"\b({_TITLES} )(?!{_TITLES} )(\w+)(?=(?: (\w))?)", replace, text)
+
+
+def _without_lone_name(given: str, text: str) -> str:
+    """Mask the `Hương` of `do Hương nộp`, but not that of `sông Hương` or `tỉnh Hương Giang`."""
+    letters = sorted(unicodedata.normalize("NFD", given.lower()))  # Hòa is also written Hoà
+
+    def replace(found: re.Match[str]) -> str:
+        before, word, following = found[1], found[2], found[3] or ""
+        same = sorted(unicodedata.normalize("NFD", word.lower())) == letters
+        alone = before.islower() and not _NO_PERSON.fullmatch(before) and not following.isupper()
+        hidden = same and alone and word.istitle() and _folded(word) == _folded(given)
+        return MASK if hidden else word
+
+    pairs = re.finditer(r"\b(?=(\w+)[,:]? (\w+)(?: (\w))?)", text)
+    for found in reversed(list(pairs)):
+        text = text[: found.start(2)] + replace(found) + text[found.end(2) :]
+    return text
 
 
 def _folded(text: str) -> str:

@@ -7,12 +7,13 @@ from typing import TYPE_CHECKING, Any
 
 from hub.catalogue import LANGUAGES, text
 from office.kit.tables.cells import written
+from office.letters.masking import named
 from office.letters.rules import TO_BODY, TO_WRITER, Act, Originals
 from office.official.document import Official, Paragraph, Signer, Style
 from office.outgoing.series import LETTER, NOTICE
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
+    from collections.abc import Iterator, Sequence
 
     from sqlalchemy import Row, RowMapping
 
@@ -27,6 +28,7 @@ SERIES: dict[str, str] = {
     Act.OBJECT: LETTER,
     Act.TELL: NOTICE,
 }
+CITED = {Act.URGE: Act.TRANSFER, Act.OBJECT: Act.ANSWER, Act.TELL: Act.ANSWER}
 say = partial(text, LANGUAGES[0])
 
 
@@ -45,10 +47,18 @@ def recipients_of(act: str, code: str, body: str) -> tuple[str, ...]:
 
 
 def official_of(
-    letter: RowMapping, step: Row[Any], writer: Writer | None, council: str, *, protected: bool
+    letter: RowMapping,
+    course: Sequence[Row[Any]],
+    writer: Writer | None,
+    council: str,
+    *,
+    protected: bool,
 ) -> Official:
-    """Word a step that has its paper's `number` and `dated`. Without `writer` it names nobody."""
-    lines = [Paragraph(it) for it in _lines(letter, step, writer, protected) if it]
+    """Word the last step of a letter's course. Without `writer` it names nobody."""
+    step, ordinary = course[-1], None if protected else writer
+    lines = [
+        Paragraph(named(ordinary, it)) for it in _lines(letter, course, writer, protected) if it
+    ]
     to = step.body if step.act in TO_BODY else _called(letter, writer)
     greeting = Paragraph(say("letters.paper_to", to=to), Style.CENTRED)
     series = SERIES[step.act]
@@ -65,15 +75,21 @@ def official_of(
 
 
 def _lines(
-    letter: RowMapping, step: Row[Any], writer: Writer | None, protected: bool
+    letter: RowMapping, course: Sequence[Row[Any]], writer: Writer | None, protected: bool
 ) -> Iterator[str]:
+    step = course[-1]
+    by_host = step.capacity == say("reception.capacity")
+    speaker = step.capacity if by_host else say("letters.paper_speaker")
     kind, day = say(f"letters.kind_{letter['kind']}").lower(), written(letter["received"])
     whose = say("letters.paper_whose", who=_called(letter, writer)) if writer else ""
-    yield say("letters.paper_received", day=day, kind=kind, code=letter["code"], whose=whose)
+    came = {"day": day, "kind": kind, "code": letter["code"], "whose": whose}
+    yield say("letters.paper_received", speaker=speaker, **came)
     yield from say("letters.paper_summary", summary=letter["summary"]).splitlines()
     if letter["crowd"] == "yes":
         yield say("letters.paper_crowd", people=letter["people"])
-    facts = {"body": step.body, "due": written(step.due), "text": step.text}
+    if step.act in CITED:
+        yield _cited(course)
+    facts = {"speaker": speaker, "body": step.body, "due": written(step.due), "text": step.text}
     yield from say(f"letters.paper_text_{step.act}", **facts).splitlines()
     if step.act == Act.GUIDE and step.body:
         yield say("letters.paper_where", body=step.body)
@@ -81,6 +97,17 @@ def _lines(
         yield say("letters.paper_originals")
     if protected and step.act in TO_BODY:
         yield say("letters.paper_secret")
+
+
+def _cited(course: Sequence[Row[Any]]) -> str:
+    """Name the paper that the last step follows up, by which the reader finds the matter."""
+    step = course[-1]
+    for it in reversed(course):
+        if (it.act, it.body) == (CITED[step.act], step.body):
+            number = it.number if it.paper_state == "issued" else it.notation
+            facts = {"body": it.body, "number": number, "day": written(it.dated or it.day)}
+            return say(f"letters.paper_cites_{it.act}", **facts) if number else ""
+    return ""
 
 
 def _called(letter: RowMapping, writer: Writer | None) -> str:

@@ -118,6 +118,7 @@ def one(ask: Ask, holder: Holder = LETTER) -> Response:
         scan = require(actor_of(ask), READ, connection.execute(own).first())
         identities = Identities(connection, ask.site.doors.settings)
         protected = identities.one(row["writer"]).protected
+        number = connection.scalars(holder.files(row["id"])).all().index(scan.id) + 1
     if "act" in ask.form:
         require(actor_of(ask), KEEP, row)
         with change(ask.site.office, ask.by, ask.now) as c:
@@ -128,7 +129,7 @@ def one(ask: Ask, holder: Holder = LETTER) -> Response:
     if not protected:
         return _send(ask, identities.key, scan, _name(identities.key, scan))
     # Its own name would stay in the browser's list of downloads.
-    name = name_for(text(ask.here.language, "letters.scan_called", number=scan.id), scan.type)
+    name = name_for(text(ask.here.language, "letters.scan_called", number=number), scan.type)
     return after_look(ask, row, "scan", lambda _: _send(ask, identities.key, scan, name))
 
 

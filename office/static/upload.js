@@ -41,7 +41,7 @@ class Upload {
         document.dispatchEvent(new Event("uploaded"));
       } catch (error) {
         if (error instanceof Refusal) return this.fail(error.message);
-        this.say((error instanceof Delay && error.message) || this.words.offline);
+        this.say(error instanceof Delay ? error.message : this.words.offline);
         await pause(Math.min(500 * 2 ** this.failures++, 10_000));
       }
     }
@@ -89,7 +89,7 @@ class Upload {
     const answer = await fetch(address, { ...options, redirect: "manual", signal: request.signal });
     if (answer.ok) return answer;
     const said = answer.headers.get("Content-Type")?.startsWith("text/plain") ? await answer.text() : "";
-    throw PASSING.has(answer.status) ? new Delay(said) : new Refusal(said || this.words.expired);
+    throw PASSING.has(answer.status) ? new Delay(said || this.words.failing) : new Refusal(said || this.words.expired);
   }
 
   show(offset) {

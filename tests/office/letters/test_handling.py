@@ -41,10 +41,13 @@ def follow_to_its_close(backoffice, clerk):
     did(clerk, 1, "urge")
     assert "Quá hạn 5 ngày" in read(clerk, f"{PATH}?flag=late")
     assert do(clerk, 1, "answer", day="05/01/2027", text="Đã cấp.").status_code == 400
-    did(clerk, 1, "answer", text="Đang xem xét.")
+    assert "01/PC-HĐND" in read_pdf(clerk.browser.get(f"{PATH}/1/papers/2/pdf").content)
+    assert "Cấp số văn bản" not in did(clerk, 1, "answer", text="Đang xem xét.")
+    assert "Đang xem xét." in read(clerk, f"{PATH}/1/do?act=object")
     did(clerk, 1, "object", text="Chưa có kết quả.")
     assert backoffice.rows(letters, "state", "due") == [("monitoring", date(2027, 2, 3))]
-    did(clerk, 1, "answer", notation="5/SYT", text="Đã cấp giấy.")
+    assert do(clerk, 1, "answer", day="03/01/2027", text="Đã cấp.").status_code == 400
+    did(clerk, 1, "answer", notation="5/SYT", text="Đã cấp giấy. Mời bà Xuyến nhận.")
     did(clerk, 1, "accept")
     assert do(clerk, 1, "close").status_code == 400
     for act in ("tell", "close", "hand_back"):
@@ -54,7 +57,9 @@ def follow_to_its_close(backoffice, clerk):
     ]
     series = [it for (it,) in backoffice.rows(outgoing, "series")]
     assert series == ["transfer", "letter", "letter", "notice"]
-    assert "Đã cấp giấy." in read_pdf(clerk.browser.get(f"{PATH}/1/papers/7/pdf").content)
+    notice = " ".join(read_pdf(clerk.browser.get(f"{PATH}/1/papers/7/pdf").content).split())
+    assert "văn bản số 5/SYT" in notice
+    assert "Đã cấp giấy. Mời bà Kiều Thị Xuyến nhận." in notice
 
 
 @on_sqlite

@@ -67,6 +67,8 @@ def test_urging_gives_no_new_time_and_a_closed_letter_has_no_limit():
         ("Chị N.T. Hoà, tức Nguyễn Hòa, ở 12 Lê Lợi", "Chị […], tức […], ở […]"),
         ("email:meo77@gmail.com, hoant@tinh.gov.vn.", "email:[…], […]."),
         ("thanhtra@tinh.gov.vn, https://hop.test/a@b.vn, Nguyễn Hòa Bình, nguyên hóa", None),
+        ("Đơn do Hoà nộp, có Hưởng đi cùng", "Đơn do […] nộp, có […] đi cùng"),
+        ("Hòa giải ở thôn Hòa, bên sông Hương, do Hoa và Lê Văn Hòa làm", None),
         ("Ông Hòa Văn Tám ở xã Ưu Lộc gây ảnh hưởng, đã hòa giải", None),
     ],
 )
