@@ -33,6 +33,8 @@ if TYPE_CHECKING:
 OUR_OWN = By(HUB_ACTOR, "")
 SHOWN_DELEGATES = 3
 OFFICIAL = "syt.lam"  # made by `office.units.demo`
+COMMUNE = "uuloc.hanh"  # made by `office.petitions.evaluation.demo`
+COMMITTEE = "Trưởng Ban Kinh tế - Ngân sách"
 
 
 class Way(Struct, frozen=True, kw_only=True):
@@ -92,8 +94,11 @@ def ways_in(house: House, meeting: Meeting) -> Ways:
         Way(name=person.name, role=role, sign_in=link(person.id, purpose))
         for role, purpose, person in shown_people(meeting)
     ]
-    if official := accounts.names(house.doors).get(OFFICIAL):  # not in an earlier version's folder
-        people.append(Way(name=official, role="official", sign_in=link(OFFICIAL, Purpose.DESK)))
+    names = accounts.names(house.doors)
+    head = next((it.id for it in meeting.people.values() if it.title.startswith(COMMITTEE)), "")
+    for role, who in (("official", OFFICIAL), ("committee", head), ("commune", COMMUNE)):
+        if who in names:  # not all are in an earlier version's folder
+            people.append(Way(name=names[who], role=role, sign_in=link(who, Purpose.DESK)))
     known = pairing.displays(house.doors)
     name = text(language, "demo.display")
     wall = known[0] if known else pairing.make_display(house.doors, name, HALL, now)

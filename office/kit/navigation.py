@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import logging
+import re
 from typing import TYPE_CHECKING
 
 from msgspec import Struct
@@ -45,7 +46,8 @@ def navigation(ask: Ask) -> list[AreaLink]:
     entries = open_entries(ask)
     current = max((path for path in entries if _leads_here(ask, path)), key=len, default=None)
     near = (path for path, one in entries.items() if one.also and _leads_here(ask, one.also))
-    current = current or next(near, None)
+    own = (path for path, one in entries.items() if any(_is_at(ask, it) for it in one.pages))
+    current = next(own, None) or current or next(near, None)
     links: dict[Area, list[Link]] = {area: [] for area in Area}
     for path, entry in entries.items():
         label, counted = text(ask.here.language, entry.label), [path] if entry.count else []
@@ -75,6 +77,10 @@ def open_entries(ask: Ask) -> dict[str, Entry]:
 def _leads_here(ask: Ask, path: str) -> bool:
     """Say whether the page asked for is at a path or below it; all are below the first page."""
     return ask.here.path == path or (path != "/office" and ask.here.path.startswith(f"{path}/"))
+
+
+def _is_at(ask: Ask, route: str) -> bool:
+    return bool(re.fullmatch(re.sub(r"\{\w+\}", "[^/]+", route), ask.here.path))
 
 
 def _count(ask: Ask, entry: Entry) -> int:

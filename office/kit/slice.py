@@ -65,6 +65,7 @@ class Entry(Struct, frozen=True):
     path: str  # `{session}` becomes the session being looked at, or else the current one
     count: Callable[[Ask], int] | None = None  # what waits there for the visitor
     also: str = ""  # the pages below this path belong to the entry too
+    pages: Sequence[str] = ()  # routes that belong to it though they lie below another entry
 
 
 class GivenTask(Struct, frozen=True, kw_only=True):

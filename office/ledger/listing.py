@@ -17,6 +17,7 @@ if TYPE_CHECKING:
     from sqlalchemy import ColumnElement, Connection
 
 SIZE = 20
+HAVING = {"question": "question", "promise": "promises", "resolution": "articles", "task": "tasks"}
 
 
 def _voters_say(*words: Confirmation) -> ColumnElement[bool]:
@@ -41,6 +42,7 @@ class Wanted(NamedTuple):
     newest: bool
     start: int
     unheard: bool
+    having: str = ""  # only the threads that have this step, one of `HAVING`
 
 
 class Listed(NamedTuple):
@@ -62,9 +64,10 @@ def listed(connection: Connection, wanted: Wanted) -> Listed:
     order = [
         (at, sign * moved.toordinal(), "", id)
         for id, at, moved in connection.execute(lone)
-        if id not in tied
+        if id not in tied and not wanted.having
     ]
-    order += [(rank(one), sign * one.moved.toordinal(), one.key, 0) for one in spoken]
+    having = (one for one in spoken if not wanted.having or getattr(one, HAVING[wanted.having]))
+    order += [(rank(one), sign * one.moved.toordinal(), one.key, 0) for one in having]
     page = sorted(order)[wanted.start : wanted.start + SIZE]
     alone = with_tasks(connection, lone_threads(connection, [id for *_, id in page if id]))
     by_key = {one.key: one for one in (*spoken, *alone)}

@@ -18,7 +18,7 @@ from office.kit.written import id_in
 from office.ledger import acts
 from office.ledger.articles import OPEN
 from office.ledger.linking import WAITING, Link, count_waiting, ends_of
-from office.ledger.listing import SIZE, Wanted, listed
+from office.ledger.listing import HAVING, SIZE, Wanted, listed
 from office.ledger.rules import STEPS, Thread, marks
 from office.ledger.tables import proposals, questions
 from office.ledger.thread import threads
@@ -36,7 +36,7 @@ if TYPE_CHECKING:
 PATH = "/office/ledger"
 THREAD, LINKS = f"{PATH}/thread", f"{PATH}/links"
 NAMED = ("petition", "question", "promise", "resolution")
-KEPT = (*NAMED, "session", "field", "order", "view", "from", "skip")
+KEPT = (*NAMED, "session", "field", "order", "view", "from", "skip", "having")
 CHOICES = 200  # of questions or resolutions in a menu, the newest first
 
 
@@ -44,14 +44,17 @@ def picture(ask: Ask, refusal: Refused | None = None) -> Response:
     query = _query(ask)
     session, start = (id_in(query.get(name, "")) for name in ("session", "from"))
     newest = query.get("order") == "newest"
-    wanted = Wanted(session, query.get("field", ""), newest, start, _knows_forms(ask))
+    having = query["having"] if query.get("having") in HAVING else ""
+    wanted = Wanted(session, query.get("field", ""), newest, start, _knows_forms(ask), having)
     with ask.site.office.connect() as connection:
         found = listed(connection, wanted)
         waiting = count_waiting(connection) if ask.here.may(KEEP.allowed) else 0
     outlines = sorted(ask.site.sessions.outlines().items(), reverse=True)
     sessions = [(number, one.session.name) for number, one in outlines]
     own = {"listed": found, "wanted": wanted, "size": SIZE, "sessions": sessions}
-    return _show(ask, "ledger/picture.html", refusal, found.threads, waiting=waiting, **own)
+    return _show(
+        ask, "ledger/picture.html", refusal, found.threads, waiting=waiting, narrows=HAVING, **own
+    )
 
 
 def one_thread(ask: Ask, refusal: Refused | None = None) -> Response:

@@ -8,14 +8,18 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 
 from db.engine import write
+from hub.auth.audit import By
 from hub.auth.doors import DAY, MINUTE
 from hub.catalogue import LANGUAGES, text
 from hub.clock import hall_time
-from hub.meeting.base import Refused
+from hub.meeting.base import HUB_ACTOR, Refused
 from hub.web.rendering import reason
+from office.kit.changes import change
 from office.kit.jobs import Job, JobKind, Retry, enqueue
 from office.kit.notices.wording import lines_of
 from office.kit.tables.cells import written
+from office.outgoing.sending import Delivery, deliveries_of, note_delivery
+from office.outgoing.tables import outgoing
 from office.petitions.answering import links as linking
 from office.petitions.answering.tables import links, mails
 
@@ -83,7 +87,7 @@ def _send_annulment(job: Job, mail: Row[Any]) -> None:
         link = connection.execute(select(links).filter_by(id=mail.link)).one()
     news = lines_of(mail, LANGUAGE)[0]
     letter = text(LANGUAGE, "answering.mail_annulled", body=link.body, news=news)
-    send_mail(job.settings, link.address, news, letter)
+    send_mail(job.settings, link.address, news, _signed(job, link.paper, letter))
 
 
 def _send(job: Job, mail: Row[Any]) -> None:
@@ -99,11 +103,28 @@ def _send(job: Job, mail: Row[Any]) -> None:
     news = "\n".join(filter(None, (headline, detail)))
     letter = text(LANGUAGE, "answering.mail_text", news=news, until=until, **facts)
     try:
-        send_mail(job.settings, link.address, headline, letter)
+        send_mail(job.settings, link.address, headline, _signed(job, link.paper, letter))
     except Refused:
         with write(job.office) as connection:
             linking.drop_key(connection, key)
         raise
+    _note_delivered(job, link.paper)
+
+
+def _signed(job: Job, paper: int, letter: str) -> str:
+    """A ministry hears from many councils, so the last line names the place of the paper."""
+    with job.office.connect() as connection:
+        place = connection.scalar(select(outgoing.c.place).filter_by(id=paper))
+    return f"{letter} {place}" if place else letter
+
+
+def _note_delivered(job: Job, paper: int) -> None:
+    """The link opens the letter, so its addressee, the first recipient, has been sent it."""
+    with job.office.connect() as connection:
+        copies = deliveries_of(connection, [paper])[paper]
+    if copies and copies[0].state == Delivery.UNSENT:
+        with change(job.office, By(HUB_ACTOR, ""), job.now) as c:
+            note_delivery(c, copies[0], Delivery.SENT, hall_time(job.now).date(), copies[0].remark)
 
 
 MAIL = JobKind("answering.mailing", send_waiting, quiet=True)

@@ -19,7 +19,7 @@ from office.petitions.answering.tables import links
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
-    from sqlalchemy import ColumnElement, Connection
+    from sqlalchemy import ColumnElement, Connection, Row
 
     from hub.auth.doors import Doors
 
@@ -61,6 +61,12 @@ def facts_of(rows: Sequence[Mapping[Any, Any]]) -> dict[str, Any]:
     return quoted | {"text": gist(first["text"]), "count": len(rows), "day": written(due)}
 
 
+def mailed_links(connection: Connection, rows: Sequence[Mapping[Any, Any]]) -> Sequence[Row[Any]]:
+    """Return the open links with an address that lead to some petitions of one body."""
+    papers = links.c.paper.in_({one["transfer"] for one in rows} - {None})
+    return open_links(connection, papers, links.c.address != "", links.c.body == rows[0]["body"])
+
+
 def tell(
     connection: Connection, rows: Sequence[Mapping[Any, Any]], key: str, now: int, **more: Any
 ) -> bool:
@@ -70,8 +76,7 @@ def tell(
     people, today = people_of(connection, first["unit"], now), hall_time(now).date()
     for person in people:
         notify(connection, person, key, now, link=path, due=today, **facts)
-    papers = links.c.paper.in_({one["transfer"] for one in rows} - {None})
-    mailed = open_links(connection, papers, links.c.address != "", links.c.body == first["body"])
+    mailed = mailed_links(connection, rows)
     for link in mailed:
         own = [one for one in rows if one["transfer"] == link.paper]
         mailing.post(connection, link.id, key, facts_of(own) | more, now)

@@ -7,18 +7,23 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
+from hub.auth import accounts
 from hub.clock import hall_time
 from office.kit.changes import change
+from office.kit.rights.tables import unit
 from office.petitions import records
 from office.petitions.evaluation import voters
 from office.petitions.evaluation.places import places_of
 from office.petitions.rules import Confirmation, Result
 from office.petitions.tables import petitions
 from office.registers.demo import CLERK
+from office.units.appointments import POST, appoint
+from office.units.demo import ADMINISTRATOR
 
 if TYPE_CHECKING:
     from hub.web.visit import Site
 
+COMMUNE = accounts.NewAccount(person="uuloc.hanh", name="Lê Thị Mỹ Hạnh")
 HEARD = {
     Confirmation.DONE: {"way": "phone"},
     Confirmation.NOT_DONE: {
@@ -28,7 +33,17 @@ HEARD = {
 }
 
 
+def _staff_a_commune(site: Site) -> None:
+    days = {"first_day": hall_time(site.now()).date(), "last_day": None}
+    post = {"person": COMMUNE.person, "title": "Chủ tịch", "rank": "head", **days}
+    accounts.enrol(site.doors, (COMMUNE,), ADMINISTRATOR, site.now())
+    with change(site.office, ADMINISTRATOR, site.now()) as c:
+        if commune := c.connection.scalar(select(unit.c.id).filter_by(name="UBND xã Ưu Lộc")):
+            appoint(c, POST, {"unit": commune, **post})
+
+
 def add_demo_voices(site: Site) -> None:
+    _staff_a_commune(site)
     today = hall_time(site.now()).date()
     with change(site.office, CLERK, site.now()) as c:
         asked = select(petitions).where(petitions.c.confirmation != "")

@@ -44,10 +44,16 @@ def judge(
     voters.tell(c, petition, today, asking=result == Result.RESOLVED)
 
 
+def due_again(deadlines: Deadlines, petition: RowMapping, today: date) -> date:
+    """A body that answered early keeps the time it had."""
+    counted = deadlines.due("petition_again", today).day
+    return max(counted, petition["due"] or counted)
+
+
 def give_back(c: Change, petition: int, reason: str, today: date) -> None:
     """Ask the body for another answer. Until it comes, the petition has no result."""
     _refuse_own(c, petition)
-    again = Deadlines(c.connection).due("petition_again", today).day
+    again = due_again(Deadlines(c.connection), records.read(c.connection, petition), today)
     records.move(c, petition, State.RETURNED, due_again=again, result="", result_due=None)
     _mark_answer(c, petition, "returned", reason)
     voters.stop_asking(c, petition, today)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from hub.catalogue import text
 from hub.clock import hall_time
 from hub.meeting.base import Refused
 from hub.web.download import MEDIA_TYPES
@@ -13,6 +14,7 @@ from office.kit.changes import version
 from office.kit.files.content import send_file
 from office.kit.rendering import show
 from office.kit.rights import actor_of, require
+from office.kit.tables.cells import written
 from office.kit.written import id_in
 from office.petitions import records
 from office.petitions.answering.evidence import evidence_of
@@ -126,4 +128,6 @@ def _asked(connection: Connection, ask: Ask) -> RowMapping:
 def _limits(deadlines: Deadlines, row: RowMapping, today: date, language: str) -> dict[str, str]:
     new = row["state"] == State.ANSWERED and row["answered_on"] and not row["due_again"]
     own = told(language, deadlines.due("petition_evaluation", row["answered_on"])) if new else ""
-    return {"limit": own, "again": told(language, deadlines.due("petition_again", today))}
+    usual, day = deadlines.due("petition_again", today), flow.due_again(deadlines, row, today)
+    kept = text(language, "evaluation.due_kept", day=written(day))
+    return {"limit": own, "again": told(language, usual) if day == usual.day else kept}

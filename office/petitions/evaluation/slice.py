@@ -8,17 +8,21 @@ from office.petitions.evaluation.today import to_confirm, to_judge, today
 from office.petitions.records import PATH
 from office.petitions.rights import EVALUATE
 
+JUDGE, CONFIRM = f"{PATH}/{{id}}/evaluate", f"{PATH}/{{id}}/confirm"
+
 SLICE = Slice(
     pages=[
         Page(judging.PATH, EVALUATE.allowed, get=judging.following, post=judging.take_back),
-        Page(f"{PATH}/{{id}}/evaluate", EVALUATE.allowed, get=judging.page, post=judging.decide),
+        Page(JUDGE, EVALUATE.allowed, get=judging.page, post=judging.decide),
         Page(f"{PATH}/{{id}}/evaluate/files/{{file}}", EVALUATE.allowed, get=judging.evidence),
         Page(confirming.PATH, ASKED, get=confirming.every),
-        Page(f"{PATH}/{{id}}/confirm", LISTEN, get=confirming.page, post=confirming.answer),
+        Page(CONFIRM, LISTEN, get=confirming.page, post=confirming.answer),
     ],
     entries=[
-        Entry(Area.PETITIONS, "evaluation.title", judging.PATH, count=to_judge),
-        Entry(Area.PETITIONS, "evaluation.asking", confirming.PATH, count=to_confirm),
+        Entry(Area.PETITIONS, "evaluation.title", judging.PATH, count=to_judge, pages=[JUDGE]),
+        Entry(
+            Area.PETITIONS, "evaluation.asking", confirming.PATH, count=to_confirm, pages=[CONFIRM]
+        ),
     ],
     today=today,
     manual="petition-report",

@@ -17,7 +17,7 @@ SLICE = Slice(
         Page(pages.PAIR, READ.allowed, pages.compare, pages.judge_pair),
         Page(pages.SPLIT, KEEP.allowed, pages.splitting, pages.split),
     ],
-    entries=[Entry(Area.PETITIONS, "likeness.title", pages.PILE)],
+    entries=[Entry(Area.PETITIONS, "likeness.title", pages.PILE, pages=[pages.PAIR])],
     jobs=[SWEEP],
     today=pages.today,
     manual="petition-duplicates",

@@ -101,6 +101,16 @@ def _told(key: str, summary: Mapping[str, int], **more: str) -> str:
     return _say(key, **{name: _figure(count) for name, count in summary.items()}, **more)
 
 
+def _either(sentence: str, summary: Mapping[str, int], *two: str) -> list[str]:
+    """Word a sentence of two figures without the one that is nought."""
+    some = [name for name in two if summary[name]]
+    return (
+        [_told(f"report.paper_{sentence if some[1:] else some[0] + '_only'}", summary)]
+        if some
+        else []
+    )
+
+
 def _intake(summary: Mapping[str, int], levels: Sequence[Line]) -> Iterator[Block]:
     steps = [
         _told(f"report.paper_{it}", summary) for it in ("merged", "split", "moved") if summary[it]
@@ -120,7 +130,7 @@ def _answers(summary: Mapping[str, int], figures: Figures) -> Iterator[Block]:
     said = [
         _told("report.paper_answered", summary, share=share(summary["answered"], summary["total"]))
     ]
-    said += [_told("report.paper_timely", summary)] if undated < summary["answered"] else []
+    said += _either("timely", summary, "on_time", "late")
     said += [_say("report.paper_undated", count=_figure(undated))] if undated else []
     said += [_told("report.paper_unsent", summary)] if summary["unsent"] else []
     yield Paragraph(" ".join(said))
@@ -133,16 +143,16 @@ def _answers(summary: Mapping[str, int], figures: Figures) -> Iterator[Block]:
 
 def _results(summary: Mapping[str, int], fields: Sequence[Line]) -> Iterator[Block]:
     whole = sum_of(fields, OFFICIAL)
-    yield Paragraph(_told("report.paper_results", summary))
-    for result in RESULTS:
+    if whole.total:
+        yield Paragraph(_told("report.paper_results", summary))
+    for result in (it for it in RESULTS if whole.counts[it]):
         count, label = whole.counts[result], result_label(OFFICIAL, result)
         counted = {"count": _figure(count), "share": share(count, whole.total)}
         yield Paragraph(_told("report.paper_result", summary, label=label, **counted))
 
 
 def _voters(summary: Mapping[str, int], figures: Figures) -> Iterator[Block]:
-    if summary["confirmed"] or summary["denied"]:
-        yield Paragraph(_told("report.paper_voters", summary))
+    yield from map(Paragraph, _either("voters", summary, "confirmed", "denied"))
     denied = select(petitions).where(figures.scope, DENIED).order_by(petitions.c.id)
     for row in figures.connection.execute(denied.limit(MOST_QUOTED)).mappings():
         yield Paragraph(

@@ -72,6 +72,14 @@ def batches(connection: Connection, kind: Kind, today: date) -> list[Batch]:
     ]
 
 
+def last_urged(connection: Connection, today: date) -> dict[str, Row[Any]]:
+    """Return by body the latest issued letter that urges a petition which is still overdue."""
+    named = select(lines.c.transfer).join(petitions).where(overdue(today))
+    issued = letters().where(transfers.c.kind == Kind.URGING, outgoing.c.state == "issued")
+    found = connection.execute(issued.where(transfers.c.id.in_(named)).order_by(transfers.c.id))
+    return {one.body: one for one in found}
+
+
 def rows_of(connection: Connection, kind: Kind, like: int, today: date) -> list[RowMapping]:
     """Return the batch of the body that has the petition `like`."""
     one = connection.execute(select(petitions).filter_by(id=like)).first()

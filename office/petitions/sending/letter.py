@@ -16,11 +16,12 @@ from office.kit.written import id_in
 from office.outgoing import flow as papers
 from office.petitions.answering import links as linking
 from office.petitions.answering import mailing
-from office.petitions.answering.tables import links, mails
-from office.petitions.answering.telling import locked_out, people_of
+from office.petitions.answering.tables import declined, links, mails
+from office.petitions.answering.telling import locked_out, mailed_links, people_of
 from office.petitions.sending import batches, flow
 from office.petitions.sending.batches import PATH, Kind
 from office.petitions.sending.pages import AddressForm
+from office.petitions.tables import petitions
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -49,6 +50,10 @@ def page(ask: Ask, form: AddressForm | None = None, **more: Any) -> Response:
             "accounts": len(people := people_of(connection, letter.unit, ask.now)),
             "locked_out": locked_out(ask.site.doors, people),
             "signer": papers.next_signer(connection, letter.id),
+            "mailed": bool(
+                rows and ask.site.doors.settings.sends_mail and mailed_links(connection, rows)
+            ),
+            "declined": _declined(connection, letter),
         }
         known = {"address": batches.address_of(connection, letter.addressee)}
     unissued = letter.state in papers.UNISSUED
@@ -58,6 +63,15 @@ def page(ask: Ask, form: AddressForm | None = None, **more: Any) -> Response:
     form.fields["address"].required = True
     status = 400 if more.get("refusal") or form.errors else 200
     return show(ask, "sending/letter.html", status, form=form, outdated=outdated, **values | more)
+
+
+def _declined(connection: Connection, letter: Row[Any]) -> dict[int, Row[Any]]:
+    """Return by petition why the body handed it back after this letter."""
+    if letter.day is None:
+        return {}
+    since = select(declined).filter_by(body=letter.body).where(declined.c.day >= letter.day)
+    own = since.join(petitions).where(petitions.c.transfer.is_distinct_from(letter.id))
+    return {one.petition: one for one in connection.execute(own.order_by(declined.c.id.desc()))}
 
 
 def file(ask: Ask) -> Response:

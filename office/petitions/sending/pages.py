@@ -59,6 +59,7 @@ def every(ask: Ask) -> Response:
         signing = connection.execute(letters.where(ON_ITS_WAY)).all()
         values: dict[str, object] = {
             "reach": _reach(connection, waiting, ask.now),
+            "urged": batches.last_urged(connection, today),
             "bodiless": connection.scalar(select(func.count()).where(batches.BODILESS)),
             "past": connection.execute(past).all(),
             "outdated": {one.id for one in signing if _is_outdated(connection, one.id, one.kind)},

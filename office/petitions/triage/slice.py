@@ -16,7 +16,11 @@ SLICE = Slice(
         Page(f"{ONE}/ask-back", KEEPERS, asking.question, asking.question),
         Page(f"{ONE}/reply", asking.REPLYING, asking.reply, asking.reply),
     ],
-    entries=[Entry(Area.PETITIONS, "triage.entry", pile.PILE, count=pile.waiting)],
+    entries=[
+        Entry(
+            Area.PETITIONS, "triage.entry", pile.PILE, count=pile.waiting, pages=[f"{ONE}/triage"]
+        )
+    ],
     jobs=[moving.OVERWRITE],
     today=pile.today,
     manual="petition-triage",

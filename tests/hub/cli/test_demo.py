@@ -27,6 +27,8 @@ ROLES = [
     "operator",
     "observer",
     "official",
+    "committee",
+    "commune",
 ]
 
 

@@ -116,6 +116,7 @@ def test_a_body_hands_back_what_is_not_its_own(desk) -> None:
     official.follow(official.fill_in(path, reason="Của Sở Xây dựng"))
     assert desk.read(own, "state", "unit", "transfer", "due") == ("received", None, None, None)
     assert desk.house.rows(notice, "person", "key")[-1] == ("thuky", "answering.notice_declined")
+    assert "Của Sở Xây dựng" in desk.clerk.open(f"/office/petitions/sending/{paper}").text
     strip = official.page
     assert official.fill_in(HOME, undo="1").status_code == 400
     official.page = strip
@@ -125,6 +126,15 @@ def test_a_body_hands_back_what_is_not_its_own(desk) -> None:
         official.page = form
         assert where(official.fill_in(path, reason="Của xã")).startswith(HOME)
     assert desk.house.rows(declined, "body", "reason") == [("Sở Y tế", "Của xã")]
+
+
+def test_an_early_answer_that_is_returned_keeps_its_deadline(desk) -> None:
+    due = desk.today + timedelta(days=50)
+    own = desk.add("Sửa cầu.", state="answered", due=due, answered_on=desk.today)
+    page = desk.clerk.open(path := f"/office/petitions/{own}/evaluate").text
+    assert f"giữ hạn ban đầu, hết ngày {written(due)}" in page
+    desk.clerk.fill_in(path, act="back", remark="Chưa rõ.")
+    assert desk.read(own, "state", "due_again") == ("returned", due)
 
 
 def test_the_office_enters_a_paper_under_its_own_date(desk) -> None:

@@ -16,6 +16,8 @@ from hub.meeting.rules.day_count import HALL_ZONE
 from office.kit.jobs import Job
 from office.kit.notices.tables import notice
 from office.outgoing import flow
+from office.outgoing.sending import add_recipients
+from office.outgoing.tables import deliveries, outgoing
 from office.petitions.answering.reminding import REMIND, choose_days, remind
 from office.petitions.answering.tables import keys, mails
 from office.petitions.sending.batches import PATH
@@ -46,7 +48,10 @@ def mailed(desk, smtp) -> tuple[int, str]:
     house, own = desk.house, desk.add("Sửa cầu.", ROADS)
     with desk.change() as c:
         remember_address(c, ROADS, ADDRESS)
-    desk.send(own)
+    paper = desk.send(own)
+    with desk.change() as c:
+        c.update(outgoing, paper, place="Hương Giang")
+        add_recipients(c, paper, [ROADS])
     run(desk, smtp, house.now)
     assert house.rows(mails, "sent_at") == [(None,)]
     smtp.start()
@@ -104,12 +109,14 @@ def test_revoking_or_annulling_closes_a_link(desk, smtp) -> None:
 def test_an_annulment_is_mailed_without_a_link(desk, smtp) -> None:
     own, _ = mailed(desk, smtp)
     (paper,) = desk.read(own, "transfer")
+    assert desk.house.rows(deliveries, "state") == [("sent",)]
     with desk.change() as c:
         flow.annul(c, paper, "Nhầm")
     run(desk, smtp, desk.house.now + DAY)
     said = smtp.mails[1].get_content()
     assert "đã bị hủy; không cần trả lời 1 kiến nghị" in said
     assert "/answer/" not in said
+    assert said.strip().endswith("Hương Giang")
 
 
 def test_each_reminder_comes_once_and_none_without_a_letter(desk) -> None:

@@ -149,5 +149,7 @@ def test_an_overdue_body_is_urged_in_writing(desk) -> None:
     desk.issue(paper)
     assert desk.read(late, "state", "due") == ("sent", past)
     assert desk.house.rows(notice, "person", "key") == [(SON, "answering.notice_urging")]
+    desk.clerk.open(PATH)
+    assert desk.clerk.text().count("Đã đôn đốc ngày") == 1
     for wrong in ("new/other/1", "99", f"{paper}/file/exe"):
         assert desk.clerk.open(f"{PATH}/{wrong}").status_code == 400
