@@ -23,6 +23,7 @@ class Appointment(Struct, frozen=True, kw_only=True):
     place: str
     link: str
     cancelled: bool = False
+    tentative: bool = False
 
 
 def as_calendar(product: str, appointments: Iterable[Appointment], organizer: str = "") -> bytes:
@@ -46,7 +47,8 @@ def _event(one: Appointment, organizer: str) -> Iterator[str]:
     yield f"LOCATION:{_text(one.place)}"
     if organizer:
         yield f"ORGANIZER:mailto:{organizer}"
-    yield f"STATUS:{'CANCELLED' if one.cancelled else 'CONFIRMED'}"
+    standing = "TENTATIVE" if one.tentative else "CONFIRMED"
+    yield f"STATUS:{'CANCELLED' if one.cancelled else standing}"
 
 
 def _times(starts: str, ends: str) -> Iterator[str]:

@@ -49,6 +49,12 @@ class Directory:
         found = self._bodies.get(short[0] if len(short) == 1 else name)
         return {"unit": found and found.id, "body": found.name if found else typed}
 
+    def whole_field(self, typed: str) -> str:
+        """Return the only field that has this as a part: `Giao thông` of `Giao thông, xây dựng`."""
+        names = (it.name for it in self.fields.values())
+        found = [it for it in names if plain(typed) in map(plain, it.split(","))]
+        return found[0] if typed and len(found) == 1 else typed
+
     def field(self, typed: str) -> Columns:
         """A field brings the committee that supervises it."""
         found = self.fields.get(plain(typed))

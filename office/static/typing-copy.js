@@ -4,6 +4,8 @@ const SCOPE = "/office/voter-meetings/typing/";
 const PREFIX = "nghitruong.typing.";
 const NAME = PREFIX + location.pathname.slice(SCOPE.length);
 const COUNT = `${location.pathname}/count`;
+// No tag names these, and a browser may keep its list of loaded files from the page.
+const MODULES = ["copy", "outbox", "store", "view"].map((name) => new URL(`typing-${name}.js`, import.meta.url).href);
 const PATIENCE_MS = 30_000;
 // Browsers allow a service worker only over HTTPS and on localhost.
 const possible = "serviceWorker" in navigator && "caches" in window;
@@ -19,7 +21,7 @@ async function files() {
   await document.fonts.ready;
   const loaded = performance.getEntriesByType("resource").map((entry) => entry.name);
   const named = [...document.querySelectorAll("link[href], script[src]")].map((one) => one.href ?? one.src);
-  return [...new Set([...loaded, ...named])].filter((address) => address.startsWith(`${location.origin}/static/`));
+  return [...new Set([...loaded, ...named, ...MODULES])].filter((address) => address.startsWith(`${location.origin}/static/`));
 }
 
 async function renew(token) {

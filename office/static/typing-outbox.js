@@ -10,7 +10,7 @@ export class Outbox {
   link = ""; // or why nothing can be sent: "away", "signed_out"
   token = "";
   stored = true; // false: what waits lives only as long as the page
-  savedAt = null;
+  saved = false;
   #running = null;
   #retry;
 
@@ -108,7 +108,7 @@ export class Outbox {
     this.sent.splice(at < 0 ? this.sent.length : at, 1, ...(saved ? [{ ...saved, note }] : []));
     await forget(this.#slot(line.key), line.revision).catch(() => this.#unstored());
     if (this.waiting.get(line.key) === line) this.waiting.delete(line.key);
-    this.savedAt = new Date();
+    this.saved = true;
     this.changed();
   }
 

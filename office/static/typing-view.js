@@ -26,7 +26,7 @@ function itemOf(line, number, stored) {
   const part = (name) => item.querySelector(`[data-part="${name}"]`);
   const twin = !line.waits && line.twin;
   const texts = {
-    number, text: line.text, why: line.refused, label: ` ${say("line_label", { count: number })}`,
+    number, text: line.text, why: line.refused, caution: !line.waits && line.caution, label: ` ${say("line_label", { count: number })}`,
     where: whereIs(line, stored).filter(Boolean).join(" · "),
     body: line.body || guessed(line.guess?.body), field: line.field || line.guess?.field,
     "twin-code": twin && say("twin", twin), "twin-quote": twin && quoted(twin),
@@ -34,6 +34,7 @@ function itemOf(line, number, stored) {
   for (const [name, text] of Object.entries(texts)) part(name).textContent = text || "";
   if (twin) part("twin").querySelector("a").href = `/office/petitions/${line.id}/compare/${twin.id}`;
   else part("twin").remove();
+  if (!texts.caution) part("caution").remove();
   if (!line.refused) part("refused").remove();
   if (line.locked) item.querySelector('[data-do="edit"]').remove();
   item.dataset.key = line.key;
@@ -61,10 +62,10 @@ export function drawLines(lines, editing, before, stored) {
   byId("remove").hidden = byId("leave").hidden = found < 0;
 }
 
-function howOf({ link, waiting, savedAt }) {
+function howOf({ link, waiting, saved }) {
   if (link) return say(link);
   if (waiting.size) return say([...waiting.values()].every((line) => line.refused) ? "not_yet" : "sending");
-  return savedAt ? say("all_sent", { time: savedAt.toLocaleTimeString("en-GB", { timeZone: "Asia/Ho_Chi_Minh" }) }) : say("saves_itself");
+  return say(saved ? "all_sent" : "saves_itself");
 }
 
 export function drawStrip(outbox, count, notice) {

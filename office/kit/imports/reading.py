@@ -67,10 +67,16 @@ class FormReader(Struct, frozen=True, dict=True):
     def records(self, rows: list[Row]) -> dict[str, Record]:
         raise NotImplementedError
 
-    def values(self, row: Row) -> dict[str, Any] | None:
+    def values(
+        self, row: Row, is_there: Callable[[dict[str, Any]], bool] = lambda _: False
+    ) -> dict[str, Any] | None:
+        """A faulty row is not reported if `is_there` knows it by its good cells."""
         blank = _fields(self.form, self.language)
         form = self.form(self.language, {name: _typed(row, it) for name, it in blank.items()})
         form.validate()
+        faulty = [name for name, it in form.fields.items() if it.errors]
+        if faulty and is_there(form.data | dict.fromkeys(faulty, "")):
+            return None
         row.report_formulas()
         for name, field in form.fields.items():
             for error in field.errors:

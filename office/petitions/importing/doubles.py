@@ -82,6 +82,11 @@ class Doubles:
             alike.append(found._replace(traits=fuller))
         return found
 
+    def is_stored(self, traits: Traits) -> bool:
+        return any(
+            "code" in it.values and it.traits.fits(traits) for it in self._by_words[traits.words]
+        )
+
     def reworded(self, traits: Traits) -> Known | None:
         """Return the stored petition that has this code, place and time under other words."""
         for it in self._by_code[traits.code] if traits.code else ():

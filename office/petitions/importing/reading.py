@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import partial
 from typing import TYPE_CHECKING, Any
 
 import msgspec
@@ -19,6 +20,7 @@ from office.petitions.importing.doubles import Doubles, Known, traits_of
 from office.petitions.importing.sections import Sections, is_heading, line_of
 
 if TYPE_CHECKING:
+    from collections.abc import Callable
     from datetime import date
 
     from office.kit.tables.blocks import Block
@@ -67,7 +69,8 @@ class PetitionReader(FormReader, frozen=True, dict=True):
 
     def _read(self, row: Row, doubles: Doubles) -> Known | None:
         """Return the petition that a good row is, whether that is new or not."""
-        if (values := self.values(row)) is None or self._is_ahead(row, values):
+        mended = partial(self._was_mended, row, doubles)
+        if (values := self.values(row, mended)) is None or self._is_ahead(row, values, mended):
             return None
         title, signed = self.letterheads[row.id]
         values["round"] = rules.round_of(values["round"], values["batch"]) or title
@@ -89,10 +92,20 @@ class PetitionReader(FormReader, frozen=True, dict=True):
         doubles.add(known := Known(traits, traits.identity, values))
         return known
 
-    def _is_ahead(self, row: Row, values: Values) -> bool:
+    def _was_mended(self, row: Row, doubles: Doubles, good: Values) -> bool:
+        """Leave out a faulty row that an earlier import has corrected and stored."""
+        batch = rules.round_of(good["round"], good["batch"]) or self.letterheads[row.id][0]
+        there = not row.wanted and doubles.is_stored(traits_of(good | {"round": batch}))
+        if there:
+            row.leave_out(TWICE)
+        return there
+
+    def _is_ahead(self, row: Row, values: Values, mended: Callable[[Values], bool]) -> bool:
         """Report each day of something done that lies after today."""
         days = ("received", "sent_on", "answered_on")
         ahead = [it for it in days if values[it] and values[it] > self.today]
+        if ahead and mended(values | dict.fromkeys(ahead)):
+            return True
         for name in ahead:
             said = text(self.language, "petitions.day_to_come").removesuffix(".")
             row.report("office.import.cell_invalid", name, value=said, suggestion="")

@@ -23,9 +23,12 @@ _STATUSES: dict[str, str] = {
     Result.NOT_RESOLVED: "^(chưa|không) (được |thể |có cơ sở |có nguồn lực )?"
     "(xem xét )?(giải quyết|thực hiện)(?! (xong|dứt điểm))|^not resolved",
     Result.IN_PROGRESS: "^(đã và )?đang (được |tiếp tục |xem xét |chỉ đạo )*"
-    "(giải quyết|thực hiện|xử lý|triển khai)|^đã .*một phần|^chưa (giải quyết )?(xong|dứt điểm)"
+    "(giải quyết|thực hiện|xử lý|triển khai|xem xét|nghiên cứu|rà soát|kiểm tra|xác minh|khảo sát"
+    "|thi công|khắc phục|phối hợp|chỉ đạo)(?! trả lời)|^đã .*một phần"
+    "|^chưa (giải quyết )?(xong|dứt điểm)"
     "|^chưa hoàn thành|^tiếp tục giải quyết|^being resolved",
-    Result.RESOLVED: "^(đã (được )?(giải quyết|hoàn thành|xong|(thực hiện|xử lý) xong)"
+    Result.RESOLVED: "^(đã (được )?(giải quyết|hoàn thành|xong"
+    "|(thực hiện|xử lý|khắc phục|sửa chữa|thi công) xong)"
     "|giải quyết xong|hoàn thành|xong|resolved)",
     Result.EXPLAINED: "^(đã (được )?)?(trả lời )?(giải trình|(cung cấp )?thông tin)|^explained",
     Result.PLANNED: "^(sẽ|(đã )?tiếp thu|ghi nhận|(đã )?có (lộ trình|kế hoạch)|will be)",

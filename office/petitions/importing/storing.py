@@ -51,7 +51,9 @@ def _decoded(line: str) -> Values:
 
 def _names(values: Values, directory: Directory) -> Values:
     columns = directory.place(values["place"], values["received"], values["district"])
-    columns |= directory.body(values["body"]) | directory.field(values["field"])
+    columns |= directory.body(values["body"]) | directory.field(
+        directory.whole_field(values["field"])
+    )
     if values["committee"]:
         found = directory.body(values["committee"])
         columns |= {"committee": found["body"], "committee_unit": found["unit"]}

@@ -2,19 +2,27 @@
 
 from __future__ import annotations
 
+import re
 from textwrap import shorten
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct
 
 from office.kit.search.sources import joined
+from office.kit.tables.names import is_person
 from office.petitions.likeness.finding import similar
+from office.petitions.rules import has_number
+from office.petitions.triage import cues
 from office.petitions.triage.guessing import Guesser
+from office.petitions.triage.phrases import Said
 
 if TYPE_CHECKING:
     from sqlalchemy import Connection, Row
 
 QUOTED = 110
+_SPEAKER = re.compile(
+    r"(?i)\b(?:tôi (?:tên là|tên|là)|cử tri|^ông|^bà) (?:ông |bà )?(?=(\w+ \w+ \w+))"
+)
 
 
 class Twin(Struct, frozen=True):
@@ -45,3 +53,11 @@ def twin_of(connection: Connection, text: str, at: Any, without: int = 0) -> Twi
         about = joined(row["place"], f"{row['received']:%d/%m/%Y}")
         return Twin(row["id"], row["code"], shorten(row["text"], QUOTED, placeholder="…"), about)
     return None
+
+
+def caution_of(text: str) -> str:
+    """Return the key of a warning where a text should not stand in a list or in the minutes."""
+    if any(it.meaning == "denunciation" for it in Said(text).find(cues.LETTER)):
+        return "meetings.caution_denunciation"
+    named = any(it.istitle() and is_person(it) for it in _SPEAKER.findall(text))
+    return "meetings.caution_personal" if named or has_number(text) else ""

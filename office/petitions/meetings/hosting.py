@@ -14,6 +14,7 @@ from office.kit.notices import notify
 from office.kit.rendering import show
 from office.kit.rights.actors import post_in_force
 from office.kit.rights.tables import post, unit
+from office.kit.tables.cells import tidy
 from office.kit.written import id_in
 from office.petitions.directory import Directory
 from office.petitions.meetings import records
@@ -82,5 +83,7 @@ def _confirm(c: Change, ask: Ask) -> bool:
     records.move(c, row, Stage.DECLINED if declines else Stage.CONFIRMED)
     facts = {"place": row.place, "when": records.when_of(row), "link": f"{PATH}/{row.id}"}
     key = "meetings.notice_declined" if declines else "meetings.notice_confirmed"
+    if declines and (why := tidy(ask.form.get("why", "")[:200])):
+        key, facts["why"] = "meetings.notice_declined_why", why
     notify(c.connection, row.owner, key, c.now, **facts)
     return True

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import datetime, timedelta
 from functools import partial
 from typing import TYPE_CHECKING, Any
 from urllib.parse import urlsplit
@@ -37,6 +38,7 @@ if TYPE_CHECKING:
     from office.kit.changes import Change
 
 INVITATION, MINUTES, CALENDAR = "giay-moi", "bien-ban", "lich.ics"
+USUAL_LENGTH = timedelta(hours=3)  # an invitation names no end, but a calendar needs one
 MAKERS = {"pdf": official_pdf, "docx": official_docx}
 
 
@@ -83,10 +85,11 @@ def calendar(
         changed_at=now,
         summary=joined(sender.mark, records.title_of(language, row)),
         starts=f"{row.day}T{row.hour}",
-        ends="",
+        ends=(datetime.fromisoformat(f"{row.day}T{row.hour}") + USUAL_LENGTH).isoformat(),
         place=records.venue_of(language, row),
         link=origin + records.OWN,  # the way into an online meeting stays behind the sign-in
         cancelled=dropped or row.state == Stage.CANCELLED,
+        tentative=bool(row.commune) and row.state in (Stage.PLANNED, Stage.DECLINED),
     )
     return as_calendar("Voter meetings", [event], settings.smtp_from)
 

@@ -9,6 +9,7 @@ from sqlalchemy import select
 from sqlalchemy.exc import IntegrityError
 from starlette.responses import FileResponse
 
+from hub.catalogue import text
 from hub.meeting.base import Refused
 from hub.web.rendering import reason
 from hub.web.visit import form_token
@@ -21,7 +22,7 @@ from office.kit.tables.cells import tidy
 from office.kit.written import id_in
 from office.petitions.likeness.lineage import is_free, same_matter
 from office.petitions.meetings import lines, records
-from office.petitions.meetings.hints import Hints, twin_of
+from office.petitions.meetings.hints import Hints, caution_of, twin_of
 from office.petitions.meetings.week import helpers
 from office.petitions.usual_fields import subjects
 
@@ -40,7 +41,7 @@ def page(ask: Ask, refusal: Refused | None = None) -> Response:
     """With `?kept`, the copy that a laptop keeps: it holds no petition."""
     with ask.site.office.connect() as connection:
         row, kept = records.asked_for(connection, ask), "kept" in ask.query
-        said = [] if kept else _shown(connection, row, lines.spoken_at(connection, row.id))
+        said = [] if kept else _shown(connection, ask, row, lines.spoken_at(connection, row.id))
         choices = _choices(connection, row)
     editing = next((one for one in said if one["key"] == ask.query.get("edit")), None)
     values = {"row": row, "said": said, "kept": kept, "editing": editing, "refusal": refusal}
@@ -62,7 +63,7 @@ def every(ask: Ask) -> Response:
     """Return the lines, and the token of this sign-in: the page may be older than it."""
     with ask.site.office.connect() as connection:
         row = records.asked_for(connection, ask)
-        said = _shown(connection, row, lines.spoken_at(connection, row.id))
+        said = _shown(connection, ask, row, lines.spoken_at(connection, row.id))
     return as_json({"lines": said, "token": form_token(ask.site, ask.here)})
 
 
@@ -72,7 +73,7 @@ def save(ask: Ask) -> Response:
     meeting, trouble = _save(ask, line)
     with ask.site.office.connect() as connection:
         own = [it for it in lines.spoken_at(connection, meeting.id) if lines.key_of(it) == line.key]
-        shown = next(iter(_shown(connection, meeting, own)), None)
+        shown = next(iter(_shown(connection, ask, meeting, own)), None)
         if shown and not shown["joined"]:
             shown["twin"] = twin_of(connection, line.text, meeting, shown["id"])
     return as_json({"line": shown, "note": trouble and reason(ask.here.language, trouble)})
@@ -81,11 +82,11 @@ def save(ask: Ask) -> Response:
 @for_scripts
 def hint(ask: Ask) -> Response:
     """The text comes by POST, so that it stands in no log of addresses."""
-    text, without = ask.form.get("text", "")[: lines.LONGEST], id_in(ask.form.get("without", ""))
+    typed, without = ask.form.get("text", "")[: lines.LONGEST], id_in(ask.form.get("without", ""))
     with ask.site.office.connect() as connection:
         row = records.asked_for(connection, ask)
-        guess = Hints(connection, row).guess(text, without)
-        twin = twin_of(connection, text, row, without)
+        guess = Hints(connection, row).guess(typed, without)
+        twin = twin_of(connection, typed, row, without)
     return as_json({"guess": guess, "twin": twin})
 
 
@@ -132,7 +133,9 @@ def _merge(ask: Ask, meeting: Row[Any], line: lines.Sending) -> None:
                 same_matter(c, one.id, line.same)
 
 
-def _shown(connection: Connection, meeting: Row[Any], said: list[Row[Any]]) -> list[dict[str, Any]]:
+def _shown(
+    connection: Connection, ask: Ask, meeting: Row[Any], said: list[Row[Any]]
+) -> list[dict[str, Any]]:
     hints, keys = Hints(connection, meeting), [lines.key_of(one) for one in said]
     revisions = lines.revisions(connection, meeting.id, keys)
     guesses = {one.id: hints.guess(one.text, one.id) for one in said[-GUESSED:]}
@@ -140,6 +143,7 @@ def _shown(connection: Connection, meeting: Row[Any], said: list[Row[Any]]) -> l
         {name: one._mapping[name] for name in ("id", "code", "text", "body", "field")}
         | {"key": key, "revision": revisions.get(key, 0), "locked": not is_free(one._mapping)}
         | {"joined": bool(one.merged_into or one.repeat_of)}
+        | {"caution": (caution := caution_of(one.text)) and text(ask.here.language, caution)}
         | ({"guess": guesses[one.id]} if one.id in guesses else {})
         for key, one in zip(keys, said, strict=True)
     ]

@@ -96,3 +96,20 @@ def test_the_published_totals_are_reproduced(tmp_path: Path, capsys) -> None:
         "resolved": 127, "in_progress": 54, "explained": 37, "not_resolved": 14, "sent": 32,
     }  # fmt: skip
     assert sum(bool(it.repeat_of) for it in rows) == 6
+
+
+def test_a_row_that_was_corrected_is_known_when_its_file_comes_again(backoffice) -> None:
+    clerk, head = backoffice.clerk, ("Nội dung", "Ngày nhận", "Lĩnh vực", "Kết quả")
+    good = ((BRIDGE, "1/2/2022", "Giao thông", "Đang xem xét"), (DOCTOR, "1/2/2022", "", ""))
+    clerk.open(IMPORT)
+    preview = clerk.follow(clerk.hand_in(IMPORT, "a.csv", as_csv((head, *good))))
+    clerk.follow(clerk.fill_in(preview))
+    assert backoffice.rows(petitions, "field", "result")[0] == (
+        "Giao thông, xây dựng",
+        "in_progress",
+    )
+    assert "Máy đoán: Sở Y tế" in clerk.text()
+    faulty = ((BRIDGE, "31/2/2022", "", "?!"), (DOCTOR, "1/2/2099", "", ""))
+    clerk.open(IMPORT)
+    clerk.follow(clerk.hand_in(IMPORT, "b.csv", as_csv((head, *faulty))))
+    assert "2 dòng trùng" in clerk.text()

@@ -101,9 +101,10 @@ def test_a_commune_declines_until_the_meeting_is_moved(backoffice, clerk):
     host = official(backoffice, SON, "UBND xã Ưu Lộc")
     plan(clerk, day="ngày mai")
     host.open(HOSTING)
-    host.follow(host.send(HOSTING, decline="1"))
+    host.follow(host.send(HOSTING, decline="1", why="Trùng đại hội"))
     assert "Xã xin đổi lịch" in host.text()
-    assert (CLERK, "meetings.notice_declined") in backoffice.rows(notice, "person", "key")
+    assert (CLERK, "meetings.notice_declined_why") in backoffice.rows(notice, "person", "key")
+    assert "Trùng đại hội" in clerk.open("/office/notices").text
     assert all("Xã xin đổi lịch" in clerk.open(it).text for it in ("/office", ONE))
     clerk.open(f"{ONE}/edit")
     clerk.fill_in(f"{ONE}/edit", hour="15h")

@@ -75,6 +75,6 @@ def test_the_group_is_invited_once_and_told_of_each_change(office, postbox, cler
     moved = postbox.take(1)["A1"]
     act("cancelled", "invite")
     uids, sequences, *rest = zip(*map(event, (first, moved, postbox.take(1)["A1"])), strict=True)
-    assert rest == [("0700", "0800", "0800"), ("CONFIRMED", "CONFIRMED", "CANCELLED")]
+    assert rest == [("0700", "0800", "0800"), ("TENTATIVE", "TENTATIVE", "CANCELLED")]
     assert (len(set(uids)), list(sequences)) == (1, sorted(set(sequences)))
     assert not postbox.take()

@@ -112,3 +112,15 @@ def test_the_counter_reads_place_and_day_as_people_write_them(backoffice, clerk)
     other, known = backoffice.rows(petitions, "place", "commune", "received")
     assert (*other[:2], str(other[2])) == ("Công ty may Hương Giang", None, "2026-03-05")
     assert known == ("xã Ưu Lộc", 1, hall_time(backoffice.now).date() - timedelta(days=1))
+
+
+@on_sqlite
+def test_a_line_that_names_a_voter_or_denounces_is_warned_of(send):
+    warned = {
+        "Tôi tố cáo chủ tịch xã.": "tố cáo",
+        "Sửa cầu, gọi 0912 345 678.": "điện thoại",
+        "Cử tri Trần Văn Bí đề nghị sửa cầu.": "tên cử tri",
+    }
+    for at, (said, warning) in enumerate(warned.items()):
+        assert warning in send(f"a{at}", 1, said)["line"]["caution"]
+    assert not send("b", 1, "Cử tri xã Ưu Lộc đề nghị sửa đường Trần Hưng Đạo.")["line"]["caution"]
