@@ -3,36 +3,30 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
-from hub.catalogue import text
 from hub.clock import hall_time
 from office.kit.acts import Bulk, act_key, changes_of, done_by
 from office.kit.changes import change
 from office.kit.jobs.telling import recent_jobs
 from office.kit.lists import ListPage, change_views, chosen_ids
 from office.kit.rendering import show
-from office.kit.rights import actor_of, may, permitted, require
+from office.kit.rights import actor_of, permitted, require
 from office.petitions.importing.importer import IMPORTER
 from office.petitions.listing import EXPORTER, LISTING, listed, listing_on
 from office.petitions.records import COUNTED, PATH
 from office.petitions.rights import KEEP, READ
 from office.petitions.rules import State
 from office.petitions.tables import answers, petitions
-from office.petitions.triage.guessing import Guesser
 from office.petitions.triage.pile import MOST_CHOSEN, PILE
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from sqlalchemy import ColumnElement, Connection
+    from sqlalchemy import ColumnElement
     from starlette.responses import Response
 
     from hub.web.asking import Ask
     from office.kit.changes import Change
     from office.kit.rights import Actor
-
-GUESSED = 5  # rows of a page: each guess searches the earlier petitions
 
 
 def visible(ask: Ask) -> ColumnElement[bool]:
@@ -46,23 +40,9 @@ def every(ask: Ask) -> Response:
         jobs = recent_jobs(connection, ask, JOBS)
         page = ListPage(connection, ask, listing_on(connection, today, ask.query), visible(ask))
         done, drafts = done_by(connection, ask, petitions), IMPORTER.waiting(connection, ask)
-        guessed = _guessed(connection, ask, page.rows)
-    page.rows = [listed(row, today) | guessed.get(row["id"], {}) for row in page.rows]
+    page.rows = [listed(row, today) for row in page.rows]
     values = {"jobs": jobs, "list": page, "done": done, "drafts": drafts, "importer": IMPORTER}
     return show(ask, "petitions/list.html", 200, **values, unfit=ask.query.get("unfit"))
-
-
-def _guessed(connection: Connection, ask: Ask, rows: Sequence[Any]) -> dict[int, dict[str, str]]:
-    """Return the cell of the likely body for the first rows that wait for triage."""
-    waiting = [it for it in rows if it["state"] == State.RECEIVED and not it["body"]][:GUESSED]
-    if not waiting or not may(actor_of(ask), KEEP, waiting[0]):
-        return {}
-    guesser, cells = Guesser(connection, hall_time(ask.now).date()), {}
-    for row in waiting:
-        guess = guesser.guess(row["text"], row, without=row["id"])
-        if (body := guess.bodies.get(row["level"], guess.body)) and not guess.grounds.letter:
-            cells[row["id"]] = {"body": text(ask.here.language, "petitions.guessed", name=body)}
-    return cells
 
 
 def save_view(ask: Ask) -> Response:

@@ -108,7 +108,6 @@ def test_a_row_that_was_corrected_is_known_when_its_file_comes_again(backoffice)
         "Giao thông, xây dựng",
         "in_progress",
     )
-    assert "Máy đoán: Sở Y tế" in clerk.text()
     faulty = ((BRIDGE, "31/2/2022", "", "?!"), (DOCTOR, "1/2/2099", "", ""))
     clerk.open(IMPORT)
     clerk.follow(clerk.hand_in(IMPORT, "b.csv", as_csv((head, *faulty))))
