@@ -1,6 +1,7 @@
 """What a page of the doors gets and gives: a form that was checked, an answer or a refusal."""
 
 from collections.abc import Awaitable, Callable
+from datetime import date
 from typing import cast
 
 from msgspec import Struct, structs
@@ -11,6 +12,7 @@ from starlette.responses import RedirectResponse, Response
 
 from hub.auth.audit import By
 from hub.auth.sessions import Session
+from hub.clock import hall_time
 from hub.meeting.base import Refused
 from hub.web.rendering import dressed, page
 from hub.web.sessions import StillOpening
@@ -62,6 +64,11 @@ class Ask(Struct, frozen=True, kw_only=True):
     def by(self) -> By:
         """Who does what the form asks for."""
         return By(self.session.person, self.here.address)
+
+    @property
+    def today(self) -> date:
+        """The day in the hall."""
+        return hall_time(self.now).date()
 
     def show(self, template: str, status: int = 200, **values: object) -> Response:
         """Answer with a page; 429 where it refuses what was tried too often."""

@@ -11,7 +11,6 @@ from hub.meeting.conditions import begun
 from hub.meeting.sitting.attendance import quorum_needed, total_delegates
 from office.convening import records, sending
 from office.convening.forms import reply_in
-from office.convening.pages import today_of
 from office.convening.tables import replies
 from office.kit.rendering import show
 from office.members.letters import reminder_of
@@ -28,7 +27,7 @@ if TYPE_CHECKING:
 
 
 def front(ask: Ask) -> Response:
-    found, today = held(ask), today_of(ask)
+    found, today = held(ask), ask.today
     roster, total = roster_of(found.meeting), total_delegates(found.meeting)
     with ask.site.office.connect() as connection:
         issue = records.issue_of(connection, found.number)
@@ -50,7 +49,7 @@ def front(ask: Ask) -> Response:
 
 
 def remind(ask: Ask) -> Response:
-    found, today = held(ask), today_of(ask)
+    found, today = held(ask), ask.today
     if begun(found.meeting):
         raise Refused("convening.begun")
     with write(ask.site.office) as connection:
@@ -94,7 +93,7 @@ def open_issue(connection: Connection, ask: Ask, session: int) -> Issue:
     issue = records.issue_of(connection, session)
     if issue is None:
         raise Refused("doors.no_page")
-    if issue.summons.last_day < today_of(ask):
+    if issue.summons.last_day < ask.today:
         raise Refused("convening.over")
     return issue
 

@@ -10,7 +10,7 @@ from hub.meeting.base import Refused
 from hub.meeting.kinds import Stage
 from office.convening import records, sending
 from office.convening.answers import keep_reply
-from office.convening.pages import shown, today_of
+from office.convening.pages import shown
 from office.convening.paper import FILE_NAME, ingredients, notice_docx
 from office.convening.tables import issues
 from office.documents.access import reader_of
@@ -41,7 +41,7 @@ def notice(ask: Ask, refusal: Refused | None = None) -> Response:
         papers = records.papers_for(connection, reader_of(ask), issue.session)
         reply = records.replies_of(connection, issue.session).get(ask.session.person)
     values = shown(ask, issue.summons, papers) | {"issue": issue, "reply": reply}
-    values |= {"over": issue.summons.last_day < today_of(ask), "typed": ask.form.get("reason")}
+    values |= {"over": issue.summons.last_day < ask.today, "typed": ask.form.get("reason")}
     values |= {"excusing": refusal or "absent" in ask.query, "begun": has_begun(ask, issue)}
     return show(ask, "convening/own.html", 400 if refusal else 200, refusal=refusal, **values)
 
@@ -72,7 +72,7 @@ def calendar(ask: Ask) -> Response:
 
 
 def current_for(connection: Connection, ask: Ask) -> list[Issue]:
-    found = records.issues_where(connection, issues.c.last_day >= today_of(ask))
+    found = records.issues_where(connection, issues.c.last_day >= ask.today)
     return [one for one in found if one.delegate(ask.session.person)]
 
 

@@ -9,7 +9,6 @@ from typing import TYPE_CHECKING, NamedTuple
 from msgspec import to_builtins
 
 from db.engine import write
-from hub.clock import hall_time
 from hub.meeting.base import Refused
 from hub.meeting.conditions import begun
 from office.convening import records, registering, sending
@@ -71,7 +70,7 @@ def front(ask: Ask, refusal: Refused | None = None) -> Response:
 
 def send(ask: Ask) -> Response:
     """Send what the page showed. Pressed again, it reaches only those who have no letter."""
-    found, today = held(ask), today_of(ask)
+    found, today = held(ask), ask.today
     roster = roster_of(found.meeting)
     try:
         with change(ask.site.office, ask.by, ask.now) as c:
@@ -154,13 +153,9 @@ def shown(ask: Ask, summons: Summons, papers: records.Papers) -> dict[str, objec
     return {"summons": summons, "papers": papers, "said": facts, "heading_of": heading}
 
 
-def today_of(ask: Ask) -> date:
-    return hall_time(ask.now).date()
-
-
 def draft(connection: Connection, ask: Ask, found: Held) -> Summons | None:
     language = ask.site.doors.settings.language
-    return records.draft_of(connection, found.number, found.meeting, today_of(ask), language)
+    return records.draft_of(connection, found.number, found.meeting, ask.today, language)
 
 
 def _required(connection: Connection, ask: Ask, found: Held) -> Summons:
@@ -173,7 +168,7 @@ def _required(connection: Connection, ask: Ask, found: Held) -> Summons:
 def _before_sending(
     connection: Connection, ask: Ask, found: Held, summons: Summons
 ) -> dict[str, object]:
-    customs, today = records.customs_of(connection), today_of(ask)
+    customs, today = records.customs_of(connection), ask.today
     language, opening = ask.site.doors.settings.language, summons.first_day
     filling = partial(value_for, values=values_of(summons, language, None))
     late = None if begun(found.meeting) else (today - opening).days + customs.document_days

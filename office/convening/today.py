@@ -11,7 +11,7 @@ from hub.meeting.kinds import Stage
 from hub.web.asking import Ask
 from office.convening import records, sending
 from office.convening.own_pages import current_for, has_begun
-from office.convening.pages import draft, today_of
+from office.convening.pages import draft
 from office.convening.records import Issue
 from office.convening.rules import events_of
 from office.convening.tables import notices
@@ -52,7 +52,7 @@ def _to_answer(connection: Connection, ask: Ask) -> Iterator[Todo]:
 
 def _unsent(connection: Connection, ask: Ask, found: Held) -> Iterator[Todo]:
     """Yield the notice once there is something to send and its day is near."""
-    meeting, today = found.meeting, today_of(ask)
+    meeting, today = found.meeting, ask.today
     events = events_of(meeting)
     if events and meeting.agenda and any(one.mandate for one in meeting.people.values()):
         due = events[0].day - timedelta(days=records.customs_of(connection).notice_days)
@@ -63,7 +63,7 @@ def _unsent(connection: Connection, ask: Ask, found: Held) -> Iterator[Todo]:
 
 
 def _sent(connection: Connection, ask: Ask, found: Held, issue: Issue) -> Iterator[Todo]:
-    today, settings = today_of(ask), ask.site.doors.settings
+    today, settings = ask.today, ask.site.doors.settings
     if issue.summons.last_day < today:
         return
     delivery = sending.mailing(issue).delivery(connection, settings, issue.occasion, issue.roster)

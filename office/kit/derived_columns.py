@@ -37,6 +37,10 @@ def name_key(name: str) -> str:
     return text_key(given(name)) + text_key(name)
 
 
+def text_columns(*names: str) -> list[Column[str]]:
+    return [Column(name, Text, nullable=False) for name in names]
+
+
 def order_column(source: str, *, person: bool = False) -> Column[str]:
     """Return the column `<source>_order`, which a list sorts by in place of `source`."""
     key = name_key if person else text_key

@@ -6,12 +6,8 @@ A question or promise is named `session:id`. The copy is not logged, so that it 
 from sqlalchemy import Boolean, Column, Date, Float, ForeignKey, Integer, Table, Text
 
 from db.tables import office
+from office.kit.derived_columns import text_columns
 from office.petitions.tables import petitions
-
-
-def _texts(*names: str) -> list[Column[str]]:
-    return [Column(name, Text, nullable=False) for name in names]
-
 
 # Either a question and a petition, or a promise and an article of a resolution.
 links = Table(
@@ -20,7 +16,7 @@ links = Table(
     Column("id", Integer, primary_key=True),
     Column("spoken", Text, nullable=False, index=True),  # the question or the promise
     Column("petition", ForeignKey(petitions.c.id), index=True),
-    *_texts("resolution", "article"),  # `session:item`, and the article's number
+    *text_columns("resolution", "article"),  # `session:item`, and the article's number
     Column("agreed", Boolean, nullable=False),  # a refusal is kept, not to be proposed again
     sqlite_autoincrement=True,
 )
@@ -32,7 +28,7 @@ proposals = Table(
     Column("session", Integer, nullable=False),
     Column("spoken", Text, nullable=False),
     Column("petition", Integer),
-    *_texts("resolution", "article"),
+    *text_columns("resolution", "article"),
     Column("score", Float, nullable=False),
     sqlite_autoincrement=True,
 )
@@ -42,7 +38,7 @@ questions = Table(
     office,
     Column("id", Text, primary_key=True),
     Column("session", Integer, nullable=False),
-    *_texts("asker", "respondent", "topic", "text"),
+    *text_columns("asker", "respondent", "topic", "text"),
     Column("heard", Boolean, nullable=False),  # asked in the hall, and so known to all
     Column("day", Date, nullable=False),
     Column("owed_by", Date),  # while an answer in writing is owed
@@ -54,7 +50,7 @@ promises = Table(
     Column("id", Text, primary_key=True),
     Column("session", Integer, nullable=False),
     Column("question", Text),
-    *_texts("body", "text"),
+    *text_columns("body", "text"),
     Column("day", Date, nullable=False),
     Column("due", Date),
 )
@@ -64,5 +60,5 @@ watched = Table(
     office,
     Column("id", Integer, primary_key=True, autoincrement=False),  # the session
     Column("number", Integer, nullable=False),  # of the last event looked at
-    *_texts("secrets", "proposed"),  # marks of what the copy and the proposals rest on
+    *text_columns("secrets", "proposed"),  # marks of what the copy and the proposals rest on
 )

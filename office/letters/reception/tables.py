@@ -14,25 +14,20 @@ from sqlalchemy import (
 )
 
 from db.tables import office
-from office.kit.derived_columns import words_column
+from office.kit.derived_columns import text_columns, words_column
 from office.kit.files.tables import files
 from office.letters.tables import letters, writers
-
-
-def _texts(*names: str) -> list[Column[str]]:
-    return [Column(name, Text, nullable=False) for name in names]
-
 
 days = Table(
     "reception_day",
     office,
     Column("id", Integer, primary_key=True),
     Column("day", Date, nullable=False, index=True),
-    *_texts("starts", "ends", "kind", "place", "points", "note"),
-    *_texts("person", "host"),  # the delegate's account, and their name with their title
+    *text_columns("starts", "ends", "kind", "place", "points", "note"),
+    *text_columns("person", "host"),  # the delegate's account, and their name with their title
     Column("cancelled", Boolean, nullable=False),
     # By these a calendar knows an event again, and that it has changed.
-    *_texts("uid"),
+    *text_columns("uid"),
     Column("sequence", Integer, nullable=False),
     Column("changed_at", BigInteger, nullable=False),
     sqlite_autoincrement=True,
@@ -45,11 +40,11 @@ visits = Table(
     Column("day", ForeignKey(days.c.id), nullable=False),
     Column("ticket", Integer, nullable=False),
     Column("writer", ForeignKey(writers.c.id), nullable=False, index=True),
-    *_texts("hour", "kind", "subject", "said", "papers", "body", "result"),
+    *text_columns("hour", "kind", "subject", "said", "papers", "body", "result"),
     Column("people", Integer, nullable=False),
     Column("state", Text, nullable=False, index=True),
     Column("called_at", BigInteger),
-    *_texts("point", "consent"),  # of a visitor who is received online
+    *text_columns("point", "consent"),  # of a visitor who is received online
     Column("consent_at", BigInteger),
     Column("letter", ForeignKey(letters.c.id), index=True),
     # What the slip promises; the letter's own limit moves on with each step.
@@ -57,7 +52,7 @@ visits = Table(
     Column("due_from", Date),
     Column("due_days", Integer),
     Column("due_working", Boolean),
-    *_texts("due_basis"),
+    *text_columns("due_basis"),
     UniqueConstraint("day", "ticket"),
     sqlite_autoincrement=True,
 )
@@ -72,11 +67,11 @@ entries = Table(
     Column("day", Date, nullable=False),
     Column("visit", ForeignKey(visits.c.id), nullable=False, index=True),
     Column("writer", ForeignKey(writers.c.id), nullable=False),
-    *_texts("owner", "host", "kind", "subject", "result", "body"),
+    *text_columns("owner", "host", "kind", "subject", "result", "body"),
     Column("people", Integer, nullable=False),
     Column("letter", ForeignKey(letters.c.id)),
     Column("corrects", ForeignKey("reception_entry.id"), unique=True),
-    *_texts("reason"),
+    *text_columns("reason"),
     words_column("subject", "body", "host"),
     UniqueConstraint("year", "number"),
     sqlite_autoincrement=True,
@@ -90,7 +85,7 @@ recordings = Table(
     Column("visit", ForeignKey(visits.c.id), nullable=False, index=True),
     Column("file", ForeignKey(files.c.digest), nullable=False, index=True),
     Column("name", LargeBinary, nullable=False),
-    *_texts("type"),
+    *text_columns("type"),
     Column("size", BigInteger, nullable=False),
     Column("added_at", BigInteger, nullable=False),
     Column("removed", Boolean, nullable=False),

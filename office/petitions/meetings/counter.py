@@ -33,7 +33,7 @@ def front(ask: Ask) -> Response:
         made = connection.execute(taken).first() if done else None
         twin = twin_of(connection, made.text, made, made.id) if made else None
         round = made.round if made else records.usual_round(connection, ask)
-        begun = None if ask.form else {"day": records.today_of(ask), "round": round}
+        begun = None if ask.form else {"day": ask.today, "round": round}
         form = CounterForm(connection, ask, begun)
     wrong = bool(ask.form) and not form.accepted() and bool(form.errors)
     values = {"form": form, "done": done, "made": made, "twin": twin}

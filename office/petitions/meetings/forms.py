@@ -77,7 +77,7 @@ class Placed(Form):
     def __init__(
         self, connection: Connection, ask: Ask, stored: Mapping[Any, Any] | None = None
     ) -> None:
-        self.today, self.places = records.today_of(ask), gazetteer(connection)
+        self.today, self.places = ask.today, gazetteer(connection)
         super().__init__(ask.here.language, ask.form or None, stored)
 
     def validate_place(self, field: Field) -> None:

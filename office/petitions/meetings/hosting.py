@@ -47,7 +47,7 @@ def ask_commune(c: Change, row: Row[Any]) -> None:
 def hosted(connection: Connection, ask: Ask) -> list[Row[Any]]:
     """Return the meetings to come in the communes where the visitor holds a post."""
     own = {one.unit for one in ask.here.posts() if one.role in HOSTS}
-    coming = records.where(connection, meetings.c.day >= records.today_of(ask)) if own else []
+    coming = records.where(connection, meetings.c.day >= ask.today) if own else []
     if not coming:
         return []
     directory = Directory(connection)

@@ -74,7 +74,7 @@ def delegates_of(connection: Connection, site: Site, row: Row[Any]) -> list[Dele
 def invite(c: Change, ask: Ask, row: Row[Any]) -> None:
     """Mail whoever lacks the present edition."""
     sent, settings = publish(c, ask.site, row), ask.site.doors.settings
-    to, today = [*sent.roster, *sent.dropped], records.today_of(ask)
+    to, today = [*sent.roster, *sent.dropped], ask.today
     Mailing(LETTERS, row.id).send(c.connection, settings, str(sent.edition), to, today)
 
 
@@ -107,7 +107,7 @@ def _last(connection: Connection, meeting: int) -> Invitation | None:
 def invited_to(connection: Connection, ask: Ask) -> list[Row[Any]]:
     """Return the meetings to come that the visitor is invited to."""
     coming = select(invitations.c.id, invitations.c.roster).join(meetings)
-    sent = connection.execute(coming.where(meetings.c.day >= records.today_of(ask)))
+    sent = connection.execute(coming.where(meetings.c.day >= ask.today))
     own = [one.id for one in sent if any(it["id"] == ask.session.person for it in one.roster)]
     return records.where(connection, meetings.c.id.in_(own)) if own else []
 

@@ -68,7 +68,7 @@ def one(ask: Ask) -> Response:
             "paper": papers.registered(connection, row.id),
             "keeps": may(actor_of(ask), KEEP, row),
         }
-    today = records.today_of(ask)
+    today = ask.today
     return show(ask, "meetings/one.html", row=row, today=today, **values, **helpers(ask))
 
 

@@ -36,10 +36,6 @@ MOST = 500  # meetings on one page; a province has about 130 a round
 ROUND_LASTS = timedelta(days=60)
 
 
-def today_of(ask: Ask) -> date:
-    return hall_time(ask.now).date()
-
-
 def where(connection: Connection, *which: ColumnElement[bool]) -> list[Row[Any]]:
     """Return meetings in the order of time, each with its `group`'s name."""
     named = select(meetings, unit.c.name.label("group")).outerjoin(unit).where(*which)
@@ -117,7 +113,7 @@ def undo(ask: Ask) -> None:
 
 def groups(connection: Connection, ask: Ask) -> list[str]:
     """Return the names of the delegates' groups: those among the units, and the session's."""
-    alive = unit.c.last_day.is_(None) | (unit.c.last_day >= today_of(ask))
+    alive = unit.c.last_day.is_(None) | (unit.c.last_day >= ask.today)
     units = connection.scalars(select(unit.c.name).filter_by(kind="group").where(alive))
     return sorted({*units, *(one.name for one in ask.site.at_hand().groups.values())}, key=natural)
 
@@ -133,7 +129,7 @@ def group_unit(c: Change, name: str) -> int | None:
 
 def usual_round(connection: Connection, ask: Ask) -> str:
     """Return the round under way, or else the one before the session at hand."""
-    since = today_of(ask) - ROUND_LASTS
+    since = ask.today - ROUND_LASTS
     for table, day in ((meetings, meetings.c.day), (petitions, petitions.c.received)):
         recent = select(table.c.round).where(day >= since, table.c.round != "")
         if found := connection.scalar(recent.order_by(day.desc()).limit(1)):

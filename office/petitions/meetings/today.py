@@ -27,7 +27,7 @@ AHEAD, BEHIND = timedelta(days=7), timedelta(days=90)
 
 
 def today(ask: Ask) -> list[Todo]:
-    todos, soon = list[Todo](), records.today_of(ask) + AHEAD
+    todos, soon = list[Todo](), ask.today + AHEAD
     with ask.site.office.connect() as connection:
         if may(actor_of(ask), KEEP, {}):
             todos += _for_office(connection, ask)
@@ -40,7 +40,7 @@ def today(ask: Ask) -> list[Todo]:
 
 
 def _for_office(connection: Connection, ask: Ask) -> Iterator[Todo]:
-    say, day = partial(text, ask.here.language), records.today_of(ask)
+    say, day = partial(text, ask.here.language), ask.today
     near = meetings.c.day.between(day - BEHIND, day + AHEAD)
     found = records.where(connection, near, meetings.c.state.in_(OPEN))
     act = say("meetings.see_calendar")

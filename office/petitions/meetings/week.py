@@ -40,7 +40,7 @@ WEEK = timedelta(days=7)
 
 
 def front(ask: Ask) -> Response:
-    today = records.today_of(ask)
+    today = ask.today
     days, view = week_of(_asked_day(ask, today)), ask.query.get("view", "")
     with ask.site.office.connect() as connection:
         found = _read(connection, ask, days)
@@ -67,7 +67,7 @@ def front(ask: Ask) -> Response:
 
 def helpers(ask: Ask) -> dict[str, Any]:
     """Return what `meetings/parts.html` calls."""
-    language, today = ask.here.language, records.today_of(ask)
+    language, today = ask.here.language, ask.today
     return {
         "look_of": lambda row: look_of(row.state, row.day, today),
         "short_hour": short_hour,
@@ -86,7 +86,7 @@ def _asked_day(ask: Ask, today: date) -> date:
 
 
 def _read(connection: Connection, ask: Ask, days: list[date]) -> dict[str, Any]:
-    today, places = records.today_of(ask), gazetteer(connection)
+    today, places = ask.today, gazetteer(connection)
     week = records.where(connection, meetings.c.day.between(days[0], days[-1]))
     latest = select(meetings.c.round).where(meetings.c.day <= days[-1])
     round = connection.scalar(latest.order_by(meetings.c.day.desc()).limit(1))

@@ -145,7 +145,14 @@ def _show(
 
 
 def _begun(row: RowMapping, guess: Guess) -> dict[str, str]:
-    """What a person or a file has said already comes before the guess."""
+    """What a person or a file has said already comes before the guess.
+
+    One Enter must not hand what may be a denunciation, name and all, to a department.
+    """
+    denounces = any(it.meaning == "denunciation" for it in guess.grounds.letter)
+    if denounces and row["state"] == State.RECEIVED:
+        field = row["field"] or guess.field
+        return {"level": LETTER, "field": field, "body": "", "helping": row["helping"]}
     level = row["level"] if row["level"] in LEVELS else guess.level
     helping = row["helping"] if row["body"] else row["helping"] or guess.helping
     body = row["body"] or guess.bodies[level]

@@ -131,7 +131,7 @@ def test_a_denunciation_leaves_no_word_with_the_petitions(backoffice, tmp_path):
         c.connection.execute(compared.insert().values(petition=part, text=said, place=""))
     own = f"/office/petitions/{part}"
     assert "có thể là đơn thư" in clerk.open(f"{own}/triage").text
-    assert clerk.follow(clerk.fill_in(f"{own}/triage", level="letter")) == f"{own}/letter"
+    assert clerk.follow(clerk.fill_in(f"{own}/triage")) == f"{own}/letter"  # as proposed
     typed = {"kind": "denunciation", "name": "Lý Thị Quyên", "summary": "Lý Thị Quyên tố cáo."}
     for _ in range(2):
         assert where(clerk.fill_in(f"{own}/letter", **typed)) == "/office/letters/1"
