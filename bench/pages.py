@@ -5,7 +5,9 @@ from __future__ import annotations
 import re
 import time
 from collections import Counter, deque
+from concurrent.futures import ProcessPoolExecutor
 from html import unescape
+from multiprocessing import get_context
 from statistics import median
 from typing import TYPE_CHECKING
 from urllib.parse import parse_qsl, urljoin, urlsplit
@@ -16,13 +18,20 @@ from bench.rounds import Unable
 from hub.auth.doors import Door
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping, Sequence
+    from collections.abc import Callable, Iterator, Mapping, Sequence
 
     from tests.hub.served import Hub
 
-WAIT_SECONDS = 120
+WAIT_SECONDS, FILL_SECONDS = 120, 3600
 OF_A_KIND = 2  # addresses; the page of a row differs with its state
 BARS = {"slowest_ms": 200}
+
+
+def filled(hub: Hub, fill: Callable[..., None], *counts: int) -> Hub:
+    """Start a hub on a filled folder. Whoever opens one holds it until their process ends."""
+    with ProcessPoolExecutor(1, get_context("spawn")) as apart:
+        apart.submit(fill, hub.doors.settings, *counts).result(FILL_SECONDS)
+    return hub.start()
 
 
 def timed(

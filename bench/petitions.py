@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING
 
-from bench.pages import timed
+from bench.pages import filled, timed
 from bench.petitions_made import add_letters, add_petitions
 from hub.cli.demo import open_demonstration
 from hub.clock import hall_time
@@ -39,8 +39,7 @@ def measure(folder: Path, *, quick: bool) -> dict[str, object]:
     share, rounds = (10, QUICK_ROUNDS) if quick else (1, ROUNDS)
     counts = {"petitions": PETITIONS // share, "letters": LETTERS // share}
     with a_hub(folder / "data", NGHITRUONG_LANGUAGE="vi") as hub:
-        fill(hub.doors.settings, **counts)
-        return counts | timed(hub.start(), STARTS, FOLLOWED, rounds)
+        return counts | timed(filled(hub, fill, *counts.values()), STARTS, FOLLOWED, rounds)
 
 
 def fill(settings: Settings, petitions: int, letters: int) -> None:
