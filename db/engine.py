@@ -32,6 +32,7 @@ _PRAGMAS = (
     "PRAGMA secure_delete = ON",  # what is deleted is overwritten: sealed ballots, ended sessions
     f"PRAGMA busy_timeout = {BUSY_SECONDS * 1000}",
 )
+_OFFICE_CACHE = "PRAGMA cache_size = -24000"  # KiB at most; a list reads its table several times
 
 
 def live_engine(data_dir: Path, database: str = "") -> Engine:
@@ -49,6 +50,7 @@ def office_engine(data_dir: Path, database: str = "") -> Engine:
         event.listen(engine, "do_connect", lambda *_: _log_ahead(data_dir / OFFICE_FILE))
         patience = f"PRAGMA busy_timeout = {postgres.OFFICE_WAIT_MS}"
         event.listen(engine, "connect", lambda connection, _: connection.execute(patience))
+        event.listen(engine, "connect", lambda connection, _: connection.execute(_OFFICE_CACHE))
         return engine
     return postgres.office_engine_of(_connector(data_dir, database))
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass, replace
 from datetime import date
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from msgspec import structs
 from sqlalchemy import and_, select, true
@@ -65,6 +65,10 @@ class Letters(Listing):
         if selection.words and self.identities:
             found |= letters.c.writer.in_(self.identities.named(selection.words))
         return and_(found, super().where(replace(selection, words="")))
+
+    def _key(self, name: str) -> ColumnElement[Any]:
+        """No code is empty, so the usual order can follow its index."""
+        return letters.c.code_order if name == "code" else super()._key(name)
 
 
 LISTING = Letters(

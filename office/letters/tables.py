@@ -68,6 +68,8 @@ letters = Table(
     words_column("code", "summary", "body"),
     UniqueConstraint("year", "number"),
     Index("ix_letter_state_due", "state", "due"),
+    Index("ix_letter_body", "body", "body_order"),
+    Index("ix_letter_code_order", "code_order"),
     sqlite_autoincrement=True,
 )
 

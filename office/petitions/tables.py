@@ -82,6 +82,12 @@ petitions = Table(
     order_column("body"),
     words_column("code", "reference", "text", "place", "body"),
     Index("ix_petition_unit_state", "unit", "state"),
+    # The list's filters find their choices in these without reading the texts.
+    Index("ix_petition_place", "place", "place_order"),
+    Index("ix_petition_body", "body", "body_order"),
+    Index("ix_petition_field", "field"),
+    Index("ix_petition_committee", "committee"),
+    Index("ix_petition_received", "received"),
     sqlite_autoincrement=True,
 )
 

@@ -63,7 +63,8 @@ class ListPage:
         """Sorting whole rows to keep a page of them takes five times as long as sorting ids."""
         key, selection = self.listing.table.c.id, self.selection
         ids = self.listing.rows(selection).with_only_columns(key).where(visible)
-        shown = connection.scalars(ids.limit(selection.size).offset(self.skipped)).all()
+        most = min(selection.size, self.total - self.skipped)  # then it stops at the last match
+        shown = connection.scalars(ids.limit(most).offset(self.skipped)).all()
         rows = self.listing.rows(replace(selection, words="")).where(key.in_(shown))
         return connection.execute(rows).mappings().all()
 

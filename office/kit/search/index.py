@@ -52,9 +52,17 @@ def keep_terms(connection: Connection, table: Table, id: object, terms: str | No
 
 
 def matching(
-    connection: Connection, source: TableSearch, query: Query, visible: ColumnElement[bool]
+    connection: Connection,
+    source: TableSearch,
+    query: Query,
+    visible: ColumnElement[bool],
+    *,
+    few: bool = False,
 ) -> list[tuple[Hit, str]]:
-    """Return up to `MOST` of the visible rows that match, each with its terms."""
+    """Return up to `MOST` of the visible rows that match, each with its terms.
+
+    Where `few` match, none is cut off, and the better ones need not be asked for first.
+    """
     table = source.table
     rows = (
         sa.select(table, search_terms.c.terms.label("search_terms"))
@@ -62,7 +70,9 @@ def matching(
         .where(search_terms.c.table_name == table.name, visible)
     )
     found: dict[int, tuple[Hit, str]] = {}
-    for wanted in query.tiers():
+    for wanted in [query.words] if few else query.tiers():
+        if len(found) == MOST:
+            break
         more = rows.where(table.c.id.not_in(list(found))).limit(MOST - len(found))
         narrowed = with_terms(connection, more, query, wanted, ROWS)
         for row in connection.execute(narrowed):
@@ -70,10 +80,13 @@ def matching(
     return list(found.values())
 
 
-def tables_with(connection: Connection, query: Query) -> set[str]:
-    """Return the tables that have a match at all: asking each would walk all matches each time."""
-    names = with_terms(connection, sa.select(search_terms.c.table_name), query, query.words, ROWS)
-    return set(connection.scalars(names.order_by(None).distinct()))
+def matches_by_table(connection: Connection, query: Query) -> dict[str, int]:
+    """Count the matches of all tables at once: asking one table walks the matches of all."""
+    counts = sa.select(search_terms.c.table_name, sa.func.count()).group_by("table_name")
+    found = connection.execute(
+        with_terms(connection, counts, query, query.words, ROWS).order_by(None)
+    )
+    return dict(found.tuples().all())
 
 
 def with_terms(

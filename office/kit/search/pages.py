@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import logging
+import re
 from collections import Counter
 from datetime import date
 from functools import cache, lru_cache, partial
@@ -17,18 +18,19 @@ from office.kit.forms.fields import phone_number
 from office.kit.navigation import open_entries
 from office.kit.registry import slices
 from office.kit.rendering import show
-from office.kit.search.index import MOST, matching, tables_with
+from office.kit.search.index import MOST, matches_by_table, matching
 from office.kit.search.rules import Query, marked, parse, snippet, terms_of, tidy_query
-from office.kit.search.sources import Hit, ListSearch, OwnSearch, Source, TableSearch
+from office.kit.search.sources import Hit, ListSearch, OwnSearch, Source
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
+    from collections.abc import Callable, Iterator
 
     from starlette.responses import Response
 
     from hub.web.asking import Ask
 
 PAGE = 20
+_NUMBER = re.compile(r"(?<=/)\d+")  # the guard judges the pages of all rows alike
 _listed_terms = lru_cache(maxsize=8192)(terms_of)  # lists bring the same texts at every search
 log = logging.getLogger(__name__)
 
@@ -75,19 +77,18 @@ def results(ask: Ask) -> Response:
 
 def search(ask: Ask, query: Query) -> Results:
     """Ask every source. Sessions and people are still found while the office's tables are not."""
-    found, tables = Results(), cache(partial(_tables, ask, query))
+    found, counted = Results(), cache(partial(_counted, ask, query))
+    may_open = cache(partial(may_see, ask.site, ask.here))
     for source in (source for one in slices() for source in one.search):
         if found.failed and not isinstance(source, ListSearch):
             continue  # each would wait for the same database again
         try:
-            if isinstance(source, TableSearch) and source.table.name not in tables():
-                continue
-            hits, capped = _hits(ask, source, query)
+            hits, capped = _hits(ask, source, query, counted)
         except SQLAlchemyError:
             log.warning("a table of the office could not be searched", exc_info=True)
             found.failed = True
             continue
-        hits = [one for one in hits if _may_open(ask, one[0])]
+        hits = [one for one in hits if may_open(_NUMBER.sub("0", one[0].path))]
         found.capped |= capped and bool(hits)
         found.rows += [Result(source.label, hit, query.rank(terms)) for hit, terms in hits]
     return found
@@ -100,12 +101,14 @@ def page_hits(ask: Ask) -> Iterator[Hit]:
         yield Hit(say(entry.label), path, say(f"areas.{entry.area}"))
 
 
-def _tables(ask: Ask, query: Query) -> set[str]:
+def _counted(ask: Ask, query: Query) -> dict[str, int]:
     with ask.site.office.connect() as connection:
-        return tables_with(connection, query)
+        return matches_by_table(connection, query)
 
 
-def _hits(ask: Ask, source: Source, query: Query) -> tuple[list[tuple[Hit, str]], bool]:
+def _hits(
+    ask: Ask, source: Source, query: Query, counted: Callable[[], dict[str, int]]
+) -> tuple[list[tuple[Hit, str]], bool]:
     """Return a source's hits with their terms, and whether it may have more."""
     if isinstance(source, ListSearch):
         listed = ((hit, _listed_terms(hit.title, hit.text)) for hit in source.hits(ask))
@@ -113,14 +116,12 @@ def _hits(ask: Ask, source: Source, query: Query) -> tuple[list[tuple[Hit, str]]
     if isinstance(source, OwnSearch):
         own, capped = source.find(ask, query)
         return [(hit, terms_of(hit.title, hit.text)) for hit in own], capped
+    if not (count := counted().get(source.table.name)):
+        return [], False
     visible = source.visible(ask)
     with ask.site.office.connect() as connection:
-        hits = matching(connection, source, query, visible)
+        hits = matching(connection, source, query, visible, few=count <= MOST)
     return hits, len(hits) == MOST
-
-
-def _may_open(ask: Ask, hit: Hit) -> bool:
-    return may_see(ask.site, ask.here, hit.path)
 
 
 def _order(newest: bool, row: Result) -> tuple[int, ...]:
