@@ -82,11 +82,12 @@ def matching(
 
 def matches_by_table(connection: Connection, query: Query) -> dict[str, int]:
     """Count the matches of all tables at once: asking one table walks the matches of all."""
-    counts = sa.select(search_terms.c.table_name, sa.func.count()).group_by("table_name")
+    counts = sa.select(search_terms.c.table_name, sa.func.count().label("matches"))
+    counts = counts.group_by(search_terms.c.table_name)
     found = connection.execute(
         with_terms(connection, counts, query, query.words, ROWS).order_by(None)
     )
-    return dict(found.tuples().all())
+    return {row.table_name: row.matches for row in found}
 
 
 def with_terms(
