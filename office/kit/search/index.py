@@ -18,7 +18,7 @@ if TYPE_CHECKING:
 
     _Matches = tuple[FromClause, ColumnElement[Any], ColumnElement[bool]]  # with their ids, if true
 
-MOST = 500  # of one kind: ranking all matches of a common word would take seconds
+MOST = 200  # of one kind: ranking all matches of a common word would take seconds
 
 
 class Indexed(Struct, frozen=True):
