@@ -31,6 +31,7 @@ COMMANDS = {  # and the module of each
     "archive": "archive",
     "questions": "questions",
     "petitions": "petitions",
+    "due": "due",
     "backup": "backup",
     "restore": "restore",
     "copy": "copy",

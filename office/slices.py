@@ -58,6 +58,7 @@ SLICES = (
     "office.petitions.report",
     "office.letters",
     "office.letters.reception",
+    "office.tasks",
     "office.ledger",
     "office.kit.notices",
     "office.kit.jobs",

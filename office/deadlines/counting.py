@@ -25,17 +25,21 @@ ANY_OTHER_YEAR = 0
 class Deadlines:
     """The rules and the calendar as they stand; read them once for many deadlines."""
 
-    def __init__(self, connection: Connection) -> None:
-        entered = connection.execute(select(rules).order_by(rules.c.id))
+    def __init__(self, connection: Connection | None) -> None:
+        """Without a connection they are the usual rules and the national calendar."""
+        entered = connection.execute(select(rules).order_by(rules.c.id)) if connection else ()
         own = (Rule(it.code, it.days, it.working, it.basis, it.first_day) for it in entered)
         self.rules = (*USUAL, *own)
-        self._days = {it.day: bool(it.works) for it in connection.execute(select(days))}
+        changed = connection.execute(select(days)) if connection else ()
+        self._days = {it.day: bool(it.works) for it in changed}
 
     def works(self, day: date) -> bool:
         return self._days[day] if day in self._days else national(day.year).is_working_day(day)
 
     def due(self, code: str, start: date) -> Due:
-        rule = rule_on(self.rules, code, start)
+        return self.by(rule_on(self.rules, code, start), start)
+
+    def by(self, rule: Rule, start: date) -> Due:
         return Due(last_day(start, rule.days, working=rule.working, works=self.works), rule)
 
 

@@ -64,3 +64,8 @@ def identity_column(*sources: str) -> Column[str]:
 def keys_of(table: Table, row: Mapping[Any, Any]) -> dict[str, str]:
     """Return the values of these columns for a whole row; write them with every change of it."""
     return {it.name: it.info["derive"](row) for it in table.c if "derive" in it.info}
+
+
+def blank(table: Table) -> dict[str, Any]:
+    """Return the texts of a new row, all empty."""
+    return {it.name: "" for it in table.c if not it.nullable and it.type.python_type is str}

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import func, select
 
 from hub.meeting.base import Refused
-from office.kit.derived_columns import keys_of
+from office.kit.derived_columns import blank, keys_of
 from office.kit.rights import permitted
 from office.petitions.rights import ANSWER
 from office.petitions.rules import (
@@ -33,14 +33,13 @@ PATH = "/office/petitions"
 COUNTED = petitions.c.state.not_in(UNCOUNTED)
 LIVE = petitions.c.source != Source.ARCHIVE  # what today's lists, counters and reminders may name
 OWED_BY = func.coalesce(petitions.c.due_again, petitions.c.due)
-_BLANK = {it.name: "" for it in petitions.c if not it.nullable and it.type.python_type is str}
 
 
 def add(c: Change, *, text: str, received: date, source: str, **more: Any) -> int:
     """Give a petition the next number; `more` are further columns."""
     number = (c.connection.scalar(select(func.max(petitions.c.number))) or 0) + 1
     said = {"text": text, "received": received, "source": source}
-    row = _BLANK | {"owner": c.by.actor, "state": State.RECEIVED, **said, **more}
+    row = blank(petitions) | {"owner": c.by.actor, "state": State.RECEIVED, **said, **more}
     row |= {"number": number, "code": code_of(number)}
     return int(c.insert(petitions, **row | keys_of(petitions, row)))
 

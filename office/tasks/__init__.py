@@ -1,0 +1,1 @@
+"""Work that was decided: who does what by when, and how far it is."""

@@ -1,0 +1,71 @@
+"""What the Standing Committee of the made-up council has asked for, and how far each is."""
+
+from __future__ import annotations
+
+import csv
+from datetime import timedelta
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from hub.auth import doors
+from hub.clock import hall_time
+from office.kit.changes import change
+from office.petitions.directory import Directory
+from office.registers.demo import CLERK
+from office.tasks import extending, reporting
+from office.tasks.assigning import Body, NewTask, Origin, give
+from office.tasks.rules import Source
+
+if TYPE_CHECKING:
+    from datetime import date
+
+    from hub.web.visit import Site
+    from office.kit.changes import Change
+
+Line = dict[str, str]
+DAY = timedelta(days=1)
+RETURNED = "Cử tri thôn 5 cho biết ván mặt cầu vẫn mục."
+MORE_TIME = "Còn 360 m qua tổ dân phố 3, 6 hộ chưa giao mặt bằng. Đã có phương án vận động."
+
+
+def add_demo_tasks(site: Site) -> None:
+    today = hall_time(site.now()).date()
+    lines = csv.DictReader(Path(__file__).with_name("demo.csv").read_text("utf-8").splitlines())
+    with change(site.office, CLERK, site.now() - doors.DAY) as c:
+        directory = Directory(c.connection)
+        for line in lines:
+            new = _task(line, directory, today)
+            task = give(c, _origin(line, today), new)
+            if line["claim"]:
+                _report(c, task, new.lead, line, today - int(line["reported"]) * DAY)
+            if "mặt bằng" in line["report"]:
+                extending.ask(c, task, new.due + 55 * DAY, MORE_TIME)
+
+
+def _origin(line: Line, today: date) -> Origin:
+    title = f"Kết luận phiên họp Thường trực ngày {today - int(line['ago']) * DAY:%d/%m/%Y}"
+    quote = f"Giao {line['body']}: {line['title'][0].lower()}{line['title'][1:]}."
+    return Origin(source=Source.INSTRUCTION, subject="", source_title=title, quote=quote)
+
+
+def _task(line: Line, directory: Directory, today: date) -> NewTask:
+    return NewTask(
+        title=line["title"],
+        lead=Body(**directory.body(line["body"])),
+        helping=(Body(**directory.body(line["helping"])),),
+        given_on=today - int(line["ago"]) * DAY,
+        due=today + int(line["due"]) * DAY,
+        product=line["product"],
+        amount=int(line["amount"]) if line["amount"] else None,
+        amount_of=line["amount_of"],
+    )
+
+
+def _report(c: Change, task: int, lead: Body, line: Line, day: date) -> None:
+    said = {"claim": line["claim"], "text": line["report"], "notation": f"{870 + 37 * task}/BC"}
+    done = int(line["done"]) if line["done"] else None
+    report = reporting.draft(c, task, lead, on_paper=True, day=day, amount_done=done, **said)
+    reporting.send(c, report)
+    if line["verdict"] != "sent":
+        accepted = line["verdict"] == "accepted"
+        reporting.judge(c, report, accepted=accepted, verdict="" if accepted else RETURNED)

@@ -1,0 +1,90 @@
+"""How far a task is. A body claims, whoever assigned it decides, and the calendar says overdue."""
+
+from datetime import date
+from enum import StrEnum, auto
+
+from hub.meeting.base import Refused
+
+
+class Status(StrEnum):
+    """The six official statuses, and that of a task which counts nowhere."""
+
+    OVERDUE = auto()  # never stored
+    NOT_DONE = auto()
+    PARTLY_DONE = auto()
+    UNSATISFACTORY = auto()
+    DONE = auto()
+    NOT_IMPLEMENTED = auto()
+    WITHDRAWN = auto()
+
+
+class Source(StrEnum):
+    RESOLUTION = auto()
+    PROMISE = auto()
+    CONCLUSION = auto()
+    DOCUMENT = auto()
+    INSTRUCTION = auto()
+    PETITION = auto()
+
+
+class ReportState(StrEnum):
+    DRAFT = auto()
+    SENT = auto()
+    ACCEPTED = auto()
+    RETURNED = auto()
+
+
+class ExtensionState(StrEnum):
+    ASKED = auto()
+    REFERRED = auto()  # to the Standing Committee
+    GRANTED = auto()
+    REFUSED = auto()
+    LAPSED = auto()  # the task has ended, or has another lead
+
+
+S = Status
+OFFICIAL = tuple(it for it in S if it is not S.WITHDRAWN)
+OPEN = (S.NOT_DONE, S.PARTLY_DONE, S.UNSATISFACTORY)
+ENDING = (S.DONE, S.NOT_IMPLEMENTED)
+CLAIMS = (S.NOT_DONE, S.PARTLY_DONE, *ENDING)
+UNDECIDED = (ExtensionState.ASKED, ExtensionState.REFERRED)
+
+
+def code_of(number: int) -> str:
+    return f"NV-{number:04}"
+
+
+def days_late(status: str, due: date, today: date) -> int:
+    return max(0, (today - due).days) if status in OPEN else 0
+
+
+def status_on(status: str, due: date, today: date) -> Status:
+    return S.OVERDUE if days_late(status, due, today) else S(status)
+
+
+def check_open(status: str) -> None:
+    if status not in OPEN:
+        raise Refused("tasks.ended")
+
+
+def check_report(claim: str, *, has_text: bool, has_evidence: bool) -> None:
+    if claim not in CLAIMS:
+        raise Refused("tasks.claim_needed")
+    if not has_text:
+        raise Refused("tasks.text_needed")
+    if claim == S.DONE and not has_evidence:
+        raise Refused("tasks.evidence_needed")
+
+
+def status_after(status: str, claim: str, *, accepted: bool, of_lead: bool) -> Status:
+    """Only the lead's word moves an open task. "Done" that is returned is unsatisfactory."""
+    if not of_lead or status not in OPEN:
+        return S(status)
+    if accepted:
+        return S(status if claim == S.NOT_DONE else claim)
+    return S.UNSATISFACTORY if claim == S.DONE else S(status)
+
+
+def check_later(wanted: date, due: date, today: date) -> None:
+    if wanted <= due or wanted < today:
+        raise Refused("tasks.due_not_later")

@@ -1,0 +1,6 @@
+"""Registers the words of tasks and their demonstration. Their pages are in the packages below."""
+
+from office.kit.slice import Slice
+from office.tasks.demo import add_demo_tasks
+
+SLICE = Slice(demo=add_demo_tasks)
