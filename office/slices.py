@@ -59,6 +59,7 @@ SLICES = (
     "office.letters",
     "office.letters.reception",
     "office.tasks",
+    "office.tasks.views",
     "office.ledger",
     "office.kit.notices",
     "office.kit.jobs",

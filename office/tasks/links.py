@@ -1,0 +1,45 @@
+"""The address of the list behind a figure, and what "on time" and "extended" mean for both."""
+
+from __future__ import annotations
+
+from datetime import date
+from typing import TYPE_CHECKING
+from urllib.parse import urlencode
+
+from sqlalchemy import func
+
+from office.kit.tables.cells import written
+from office.tasks.records import ON_TIME, PATH
+from office.tasks.tables import tasks
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+
+    from sqlalchemy import ColumnElement
+
+EXTENDED = tasks.c.due > tasks.c.first_due
+
+
+def list_link(**filters: str | Sequence[str | date | None]) -> str:
+    """Return the list of the counted tasks that have these values, or one of several.
+
+    `first_due`, `due`, `given_on` and `done_on` take a first and a last day; None leaves an end
+    open. `timely` takes the keys of `timeliness`, and `open="yes"` those that have not ended.
+    """
+    pairs = {
+        f"{name}.{at}": written(value) if isinstance(value, date) else value
+        for name, values in filters.items()
+        for at, value in enumerate([values] if isinstance(values, str) else values)
+        if value
+    }
+    return f"{PATH}?{urlencode(pairs)}".removesuffix("?")
+
+
+def body_link(body: str) -> str:
+    """Return the record of one body, by its name."""
+    return f"{PATH}/bodies/record?{urlencode({'body': body})}"
+
+
+def timeliness(today: date) -> dict[str, ColumnElement[bool]]:
+    """A task that is not done is neither yes nor no until its first deadline has passed."""
+    return {"yes": ON_TIME, "no": func.coalesce(tasks.c.done_on, today) > tasks.c.first_due}

@@ -1,0 +1,1 @@
+"""Tasks seen together: table, board, calendar and the record of one body."""
