@@ -9,15 +9,15 @@ from sqlalchemy import select
 from hub.catalogue import text
 from hub.clock import hall_time
 from hub.meeting.base import Refused
-from hub.web.download import MEDIA_TYPES
 from office.deadlines.counting import Deadlines
 from office.deadlines.rules import rule_on
 from office.kit.changes import change
-from office.kit.files.attachments import attach
 from office.kit.files.content import send_file
+from office.kit.files.evidence import PICTURES
 from office.kit.written import id_in
 from office.outgoing.tables import outgoing
-from office.petitions.answering import evidence, flow
+from office.petitions.answering import flow
+from office.petitions.answering.evidence import EVIDENCE
 from office.petitions.answering.form import AnswerForm, PaperForm
 from office.petitions.answering.rules import NEEDS, takes_answer
 from office.petitions.answering.telling import gist
@@ -34,7 +34,6 @@ if TYPE_CHECKING:
     from office.kit.changes import Change
 
 GONE = ("doors.no_page", "answering.not_here")
-PICTURES = tuple(name for name, kind in MEDIA_TYPES.items() if kind.startswith("image/"))
 
 
 def page(ask: Ask) -> Response:
@@ -54,7 +53,7 @@ def _shown(
     with who.ask.site.office.connect() as connection:
         row = who.petition(connection)
         given = flow.answers_to(connection, row)
-        files = evidence.evidence_of(connection, (one["id"] for one in given))
+        files = EVIDENCE.of(connection, (one["id"] for one in given))
         values = _about(connection, row)
         values["judged"] = rule_on(Deadlines(connection).rules, "petition_evaluation", today)
     start = flow.at_hand(given, row)
@@ -89,7 +88,7 @@ def save(ask: Ask) -> Response:
         return ask.go(_after(who, row))
     try:
         start = flow.at_hand(given, row)
-        uploads = evidence.keep_uploads(ask, start["id"] if start else 0)
+        uploads = EVIDENCE.keep_uploads(ask, start["id"] if start else 0)
         with change(ask.site.office, who.by, ask.now) as c:
             form, draft = _draft(c, who, uploads)
         if form is not None:
@@ -126,11 +125,9 @@ def _draft(
     """Return the form if it must be shown again. Its files are kept in any case."""
     row, typed = _answerable(c, who), who.ask.form
     draft = flow.open_draft(c, row)
-    evidence.remove(c, draft, typed.get("remove", ""))
-    for digest, name in uploads:
-        attach(c, answers.name, draft, digest, name)
+    EVIDENCE.amend(c, draft, uploads, typed.get("remove", ""))
     form = _form(who, flow.at_hand(flow.answers_to(c.connection, row), row))
-    proofs, today = len(evidence.evidence_of(c.connection, [draft])), hall_time(c.now).date()
+    proofs, today = len(EVIDENCE.of(c.connection, [draft])), hall_time(c.now).date()
     if not form.accepted() or (
         typed.get("act") == "send" and not form.complete(row, proofs, today)
     ):
@@ -148,7 +145,7 @@ def _unmended(c: Change, row: RowMapping, draft: int, form: AnswerForm) -> bool:
     if last is None or row["state"] != State.RETURNED:
         return False
     now, then = (
-        {one.file for one in evidence.evidence_of(c.connection, [it])} for it in (draft, last["id"])
+        {one.file for one in EVIDENCE.of(c.connection, [it])} for it in (draft, last["id"])
     )
     said = ("text", "claim", NEEDS.get(last["claim"], "text"))
     return now <= then and all(form.data[name] == last[name] for name in said if name in last)
@@ -158,11 +155,7 @@ def file(ask: Ask) -> Response:
     who = answerer(ask)
     with ask.site.office.connect() as connection:
         given = flow.answers_to(connection, who.petition(connection))
-        files = evidence.evidence_of(connection, (one["id"] for one in given))
-    for one in files:
-        if one.id == id_in(ask.path["file"]):
-            return send_file(ask, one.file, one.name, inline=one.type in PICTURES)
-    raise Refused("doors.no_page")
+    return EVIDENCE.send(ask, (one["id"] for one in given))
 
 
 def letter(ask: Ask) -> Response:

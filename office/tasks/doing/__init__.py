@@ -1,0 +1,1 @@
+"""Whoever does the work sees it, reports on it and asks for more time."""
