@@ -60,6 +60,7 @@ SLICES = (
     "office.letters.reception",
     "office.tasks",
     "office.tasks.views",
+    "office.tasks.escalation",
     "office.ledger",
     "office.kit.notices",
     "office.kit.jobs",

@@ -1,0 +1,40 @@
+"""The seven steps in their order, and which of them is due."""
+
+from collections.abc import Iterable
+from datetime import date
+from enum import StrEnum, auto
+
+from office.tasks.rules import Status, status_on
+
+
+class Rung(StrEnum):
+    URGE = auto()
+    URGE_AGAIN = auto()
+    SUPERIOR = auto()
+    HEARING = auto()
+    QUESTIONING = auto()
+    SUPERVISION = auto()
+    COUNCIL = auto()
+
+
+class Explained(StrEnum):
+    ASKED = auto()
+    GIVEN = auto()
+    ACCEPTED = auto()
+    REFUSED = auto()
+    WITHDRAWN = auto()
+
+
+RUNGS = tuple(Rung)
+FAILING = (Status.OVERDUE, Status.UNSATISFACTORY, Status.NOT_IMPLEMENTED)
+SETTLED = (Status.DONE, Status.WITHDRAWN)  # nothing is left to urge or to explain
+
+
+def is_failing(status: str, due: date, today: date) -> bool:
+    return status_on(status, due, today) in FAILING
+
+
+def rung_after(taken: Iterable[str]) -> Rung | None:
+    """Return the step above the highest that was taken. Those below it may have been left out."""
+    above = max((RUNGS.index(Rung(one)) + 1 for one in taken), default=0)
+    return RUNGS[above] if above < len(RUNGS) else None

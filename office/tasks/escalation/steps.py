@@ -1,0 +1,107 @@
+"""Reads a task's ladder, and says what is to be done next about a task that is late."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from msgspec import Struct
+from sqlalchemy import select
+
+from office.outgoing.flow import STANDING, UNISSUED
+from office.outgoing.tables import outgoing
+from office.tasks.escalation.rules import SETTLED, Explained, Rung, is_failing, rung_after
+from office.tasks.escalation.tables import explanations, steps
+from office.tasks.records import PATH
+from office.tasks.rules import OPEN
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping, Sequence
+    from datetime import date
+
+    from sqlalchemy import Connection, Row
+
+    Task = Mapping[Any, Any]
+
+WITH_PAPERS = select(steps, outgoing.c["state", "reason", "pdf", "docx"]).outerjoin(outgoing)
+
+
+def path_of(task: int) -> str:
+    return f"{PATH}/{task}/escalate"
+
+
+class Ladder(Struct, frozen=True):
+    """`taken` count; `dropped` had their paper returned or annulled. Explanations: newest first."""
+
+    task: Task
+    today: date
+    taken: Sequence[Row[Any]]
+    dropped: Sequence[Row[Any]]
+    explanations: Sequence[Row[Any]]
+
+    @property
+    def path(self) -> str:
+        return path_of(self.task["id"])
+
+    @property
+    def settled(self) -> bool:
+        return self.task["status"] in SETTLED
+
+    @property
+    def failing(self) -> bool:
+        return is_failing(self.task["status"], self.task["due"], self.today)
+
+    @property
+    def of_lead(self) -> list[Row[Any]]:
+        """A new lead begins at the foot of the ladder."""
+        return [one for one in self.taken if one.body == self.task["body"]]
+
+    @property
+    def rung(self) -> Rung | None:
+        return rung_after(one.rung for one in self.of_lead)
+
+    @property
+    def unissued(self) -> Row[Any] | None:
+        return next((one for one in self.taken if one.state in UNISSUED), None)
+
+    @property
+    def asked(self) -> Row[Any] | None:
+        """The explanation that the lead still owes."""
+        return next((one for one in self.explanations if self.is_owed(one)), None)
+
+    @property
+    def given(self) -> Row[Any] | None:
+        return next((one for one in self.explanations if one.state == Explained.GIVEN), None)
+
+    @property
+    def waits_until(self) -> date | None:
+        """The last day that the body was given to answer, while it has not passed."""
+        days = [one.wait_until for one in self.of_lead if one.wait_until]
+        days += [self.asked.due] if self.asked else []
+        return max((day for day in days if day >= self.today), default=None)
+
+    def is_owed(self, one: Row[Any]) -> bool:
+        return (one.state, one.body) == (Explained.ASKED, self.task["body"]) and not self.settled
+
+    @property
+    def next(self) -> tuple[str, str] | None:
+        if self.given:
+            return "escalation.to_judge", self.path
+        if self.unissued:
+            return "escalation.to_paper", f"{self.path}/papers/{self.unissued.id}"
+        if self.failing and self.task["status"] in OPEN and self.rung and not self.waits_until:
+            return f"escalation.do_{self.rung}", f"{self.path}/steps/{self.rung}"
+        return None
+
+
+def ladder_of(connection: Connection, task: Task, today: date) -> Ladder:
+    own = WITH_PAPERS.where(steps.c.task == task["id"]).order_by(steps.c.id)
+    every = connection.execute(own).all()
+    taken = [one for one in every if one.paper is None or one.state in STANDING]
+    asked = select(explanations).filter_by(task=task["id"]).order_by(explanations.c.id.desc())
+    dropped = [one for one in every if one not in taken]
+    return Ladder(task, today, taken, dropped, connection.execute(asked).all())
+
+
+def next_step(connection: Connection, task_row: Task, today: date) -> tuple[str, str] | None:
+    """Return the key of a label and its page; None while the body has time, or all is well."""
+    return ladder_of(connection, task_row, today).next
