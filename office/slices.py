@@ -61,6 +61,7 @@ SLICES = (
     "office.tasks",
     "office.tasks.views",
     "office.tasks.escalation",
+    "office.supervision",
     "office.ledger",
     "office.kit.notices",
     "office.kit.jobs",

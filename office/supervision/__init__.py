@@ -1,0 +1,1 @@
+"""The yearly programme of supervision, each from its delegation to its closed tasks."""

@@ -1,0 +1,63 @@
+"""Supervisions, with their delegations, the supervised bodies and the texts of their papers."""
+
+from sqlalchemy import Column, Date, ForeignKey, Integer, Table, Text, UniqueConstraint
+
+from db.tables import office
+from office.kit.derived_columns import text_columns
+from office.kit.rights.tables import unit
+
+# The resolution that adopts a year's programme. `id` is the year.
+programmes = Table(
+    "supervision_programme",
+    office,
+    Column("id", Integer, primary_key=True, autoincrement=False),
+    *text_columns("basis"),
+)
+
+supervisions = Table(
+    "supervision",
+    office,
+    Column("id", Integer, primary_key=True),
+    *text_columns("owner", "title", "scope", "basis"),
+    *text_columns("kind", "overseer"),  # a committee or a group is named in `overseer`
+    Column("unit", ForeignKey(unit.c.id)),
+    Column("formed_on", Date),
+    Column("first_day", Date, nullable=False),  # the notice goes out before it
+    Column("answers_due", Date),  # the bodies' reports
+    Column("report_due", Date),  # the delegation's
+    Column("last_day", Date, nullable=False),  # the conclusion
+    Column("closed_on", Date, index=True),
+    *text_columns("remark"),  # why it was closed with something undone
+    sqlite_autoincrement=True,
+)
+
+members = Table(
+    "supervision_member",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("supervision", ForeignKey(supervisions.c.id), nullable=False, index=True),
+    Column("person", Text, nullable=False, index=True),  # empty for a guest without an account
+    *text_columns("name", "title", "rank"),  # head, deputy or member
+    sqlite_autoincrement=True,
+)
+
+bodies = Table(
+    "supervision_body",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("supervision", ForeignKey(supervisions.c.id), nullable=False, index=True),
+    *text_columns("body"),
+    Column("unit", ForeignKey(unit.c.id)),
+    sqlite_autoincrement=True,
+)
+
+# Number, signature and state are those of the outgoing paper made from the text.
+papers = Table(
+    "supervision_paper",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("supervision", ForeignKey(supervisions.c.id), nullable=False),
+    *text_columns("kind", "text"),
+    UniqueConstraint("supervision", "kind"),
+    sqlite_autoincrement=True,
+)
