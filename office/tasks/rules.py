@@ -25,6 +25,7 @@ class Source(StrEnum):
     DOCUMENT = auto()
     INSTRUCTION = auto()
     PETITION = auto()
+    OUTLINE = auto()  # a report that a supervised body owes: no recommendation
 
 
 class ReportState(StrEnum):
