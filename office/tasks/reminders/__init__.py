@@ -1,0 +1,1 @@
+"""Nobody has to remember: reminders, absences, and deadlines on a telephone."""

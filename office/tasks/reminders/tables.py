@@ -1,0 +1,54 @@
+"""The days of reminders, those that were given, absences, and who has a calendar feed."""
+
+from sqlalchemy import BigInteger, Boolean, Column, Date, ForeignKey, Integer, Table, Text
+
+from db.tables import office
+from office.kit.rights.tables import unit
+
+schedules = Table(
+    "task_reminder_days",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("unit", ForeignKey(unit.c.id), unique=True),  # none for the council's own
+    Column("before", Text, nullable=False),  # "15, 7, 3"
+    Column("after", Text, nullable=False),
+    sqlite_autoincrement=True,
+)
+
+# Not in the change log, and without a key that would keep a task from being taken back.
+reminded = Table(
+    "task_reminder",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("task", Integer, nullable=False, index=True),
+    Column("due", Date, nullable=False),
+    Column("step", Integer),  # days after `due`; none for a reminder by hand
+    Column("day", Date, nullable=False),
+    Column("body", Text, nullable=False),
+    Column("reached", Boolean, nullable=False),  # the body had an account or an address
+    sqlite_autoincrement=True,
+)
+
+# Rights come from the rows of `deputy` with the same days. No reason is asked for or kept.
+absences = Table(
+    "absence",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("person", Text, nullable=False, index=True),
+    Column("name", Text, nullable=False),
+    Column("first_day", Date, nullable=False),
+    Column("last_day", Date, nullable=False),
+    Column("deputy", Text, nullable=False),
+    Column("deputy_name", Text, nullable=False),
+    sqlite_autoincrement=True,
+)
+
+# Not in the change log: an undo must not bring a revoked address back.
+feeds = Table(
+    "task_feed",
+    office,
+    Column("person", Text, primary_key=True),
+    Column("seed", Text, nullable=False),  # gives the key only together with the hub's secret
+    Column("digest", Text, nullable=False, unique=True),
+    Column("made_at", BigInteger, nullable=False),
+)

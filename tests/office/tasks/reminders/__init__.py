@@ -1,0 +1,1 @@
+"""Reminders, absences and the calendar feed."""
