@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import io
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct, convert
@@ -13,10 +12,9 @@ from hub.clock import hall_time
 from hub.meeting.base import Refused
 from office.deadlines.counting import Deadlines
 from office.kit.changes import change
-from office.kit.files.content import save_file
 from office.kit.jobs import Job, JobKind, Outcome
-from office.official.files import official_docx, official_pdf
 from office.outgoing.flow import Submission, submit
+from office.outgoing.letters import Sender, typeset
 from office.outgoing.series import LETTER
 from office.petitions import records
 from office.petitions.answering import links, mailing
@@ -25,18 +23,16 @@ from office.petitions.answering.telling import people_of, tell
 from office.petitions.rules import Level, State, deadline_code
 from office.petitions.sending import batches
 from office.petitions.sending.batches import PATH, Kind
-from office.petitions.sending.paper import Sender, addressee_of, official_of
+from office.petitions.sending.paper import addressee_of, official_of
 from office.petitions.sending.tables import contacts, lines, transfers
 from office.petitions.tables import petitions
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Sequence
+    from collections.abc import Sequence
 
-    from sqlalchemy import Engine, Row, RowMapping
+    from sqlalchemy import Row, RowMapping
 
-    from hub.settings import Settings
     from office.kit.changes import Change
-    from office.official.document import Official
 
 SERIES = {Kind.TRANSFER: "transfer", Kind.URGING: LETTER}
 
@@ -49,15 +45,6 @@ class Typeset(Struct, frozen=True):
     official: Any
     pdf: str
     docx: str
-
-
-def typeset(
-    office: Engine, settings: Settings, official: Official, make: Callable[..., bytes]
-) -> tuple[str, str]:
-    """Return the digests of PDF and DOCX; `make` calls a function here or in a child process."""
-    made = (io.BytesIO(make(kind, official)) for kind in (official_pdf, official_docx))
-    pdf, docx = (save_file(office, settings, content, official.made_at) for content in made)
-    return pdf, docx
 
 
 def hand_in(c: Change, letter: Typeset) -> int:

@@ -22,6 +22,7 @@ from office.kit.rendering import show
 from office.kit.rights import actor_of, may
 from office.kit.today import Todo
 from office.kit.written import id_in
+from office.outgoing.letters import typeset
 from office.petitions.answering.reminding import choose_days, chosen_days
 from office.petitions.answering.telling import people_of, with_accounts
 from office.petitions.links import list_link
@@ -30,7 +31,7 @@ from office.petitions.sending import batches, flow
 from office.petitions.sending.batches import ON_ITS_WAY, PATH, Kind
 from office.petitions.sending.paper import addressee_of, official_of, sender_of
 from office.petitions.sending.tables import contacts, transfers
-from office.petitions.sending.wording import WordingForm, reword, spelled, wording_of
+from office.petitions.sending.wording import WORDING, WordingForm
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -77,7 +78,7 @@ def _is_outdated(connection: Connection, letter: int, kind: str) -> bool:
 def _reach(connection: Connection, waiting: list[batches.Batch], now: int) -> dict[int, str | None]:
     """Return each batch's e-mail address; None where the body has accounts."""
     known = {one.name: one.address for one in connection.execute(select(contacts))}
-    delegation, staffed = wording_of(connection)["delegation"], with_accounts(connection, now)
+    delegation, staffed = WORDING.read(connection)["delegation"], with_accounts(connection, now)
     return {
         one.first: None
         if one.unit in staffed
@@ -133,7 +134,7 @@ def _submit(ask: Ask, kind: Kind, shown: list[RowMapping], form: AddressForm | N
         raise Refused("sending.changed_meanwhile" if ticked else "sending.tick_first")
     with ask.site.office.connect() as connection:
         official = official_of(connection, kind, rows, sender_of(ask, connection), ask.now)
-    files = flow.typeset(ask.site.office, ask.site.doors.settings, official, make_file)
+    files = typeset(ask.site.office, ask.site.doors.settings, official, make_file)
 
     def work(c: Change) -> int:
         if form is not None:
@@ -147,16 +148,16 @@ def wording(ask: Ask) -> Response:
     language = ask.here.language
     with ask.site.office.connect() as connection:
         stored, sender = (
-            wording_of(connection) | chosen_days(connection),
+            WORDING.read(connection) | chosen_days(connection),
             sender_of(ask, connection),
         )
     form = WordingForm(language, ask.form or None, stored)
     if ask.form and form.accepted():
         with change(ask.site.office, ask.by, ask.now) as c:
-            reword(c, form.data)
+            WORDING.save(c, form.data)
             choose_days(c, form.data["before"], form.data["after"])
         return ask.go(PATH)
-    values = {"form": form, "slots": spelled(language).values(), "sender": sender}
+    values = {"form": form, "slots": WORDING.spelled(language).values(), "sender": sender}
     return show(ask, "sending/wording.html", 400 if form.errors else 200, **values)
 
 

@@ -6,25 +6,21 @@ from collections import defaultdict
 from functools import partial
 from typing import TYPE_CHECKING
 
-from msgspec import Struct
 from sqlalchemy import select
 
 from hub.catalogue import LANGUAGES, text
 from hub.clock import hall_time
-from hub.meeting.base import HALL
-from hub.meeting.people import Role
 from office.deadlines.counting import Deadlines
 from office.deadlines.rules import rule_on
 from office.kit.tables.cells import written
-from office.kit.tables.words import plain
 from office.official.document import Annex, Official, Paragraph, Signer, Style, Table
 from office.official.files import place_of
+from office.outgoing.letters import Sender, sender_named
 from office.outgoing.tables import outgoing
 from office.petitions.rules import Level, deadline_code
 from office.petitions.sending.batches import Kind
-from office.petitions.sending.wording import filled, wording_of
+from office.petitions.sending.wording import WORDING
 from office.petitions.tables import petitions
-from office.registers.books import paper_mark
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -36,39 +32,23 @@ if TYPE_CHECKING:
 say = partial(text, LANGUAGES[0])  # it is sent in Vietnamese, whoever makes it
 
 
-class Sender(Struct, frozen=True):
-    """What a letter needs of the session at hand, which a job cannot read by itself."""
-
-    council: str
-    mark: str
-    name: str
-    person: str  # none: the letter can be signed in ink only
-
-
 def sender_of(ask: Ask, connection: Connection) -> Sender:
-    """The signer is whom the office has named, or else the chair."""
-    meeting, named = ask.site.at_hand(), wording_of(connection)["signer"]
-    chair = meeting.rooms[HALL].presiding if HALL in meeting.rooms else None
-    leaders = [it for it in meeting.people.values() if it.id == chair or Role.PRESIDIUM in it.roles]
-    leaders.sort(key=lambda one: one.id != chair)
-    signer = next((one for one in leaders if not named or plain(one.name) == plain(named)), None)
-    name, person = (signer.name, signer.id) if signer else (named, "")
-    return Sender(ask.site.council(), paper_mark(ask), name, person)
+    return sender_named(ask, WORDING.read(connection)["signer"])
 
 
 def addressee_of(connection: Connection, row: RowMapping) -> str:
     """A central body is written to through the National Assembly delegation."""
     central = row["level"] == Level.CENTRAL
-    return str(wording_of(connection)["delegation"] if central else row["body"])
+    return str(WORDING.read(connection)["delegation"] if central else row["body"])
 
 
 def official_of(
     connection: Connection, kind: Kind, rows: Sequence[RowMapping], sender: Sender, now: int
 ) -> Official:
-    words, first = wording_of(connection), rows[0]
+    words, first = WORDING.read(connection), rows[0]
     central, to = first["level"] == Level.CENTRAL, addressee_of(connection, first)
     template = words["central" if central and kind is Kind.TRANSFER else kind]
-    body = filled(template, _values(connection, rows, words["delegation"], sender, now))
+    body = WORDING.filled(template, _values(connection, rows, words["delegation"], sender, now))
     greeting = Paragraph(say("sending.dear", body=to), Style.CENTRED)
     helpers = dict.fromkeys(one["helping"] for one in rows if kind is Kind.TRANSFER)
     return Official(

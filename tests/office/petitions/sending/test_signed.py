@@ -2,8 +2,8 @@
 
 import pytest
 
+from office.outgoing.letters import Sender
 from office.petitions.sending import pages
-from office.petitions.sending.paper import Sender
 from office.signing.checking import check_pdf
 from tests.office.petitions.sending.desk import Desk
 from tests.office.signing.authority import Authority
