@@ -60,6 +60,7 @@ SLICES = (
     "office.letters.reception",
     "office.tasks",
     "office.tasks.views",
+    "office.tasks.detail",
     "office.tasks.giving",
     "office.tasks.reminders",
     "office.tasks.escalation",

@@ -47,7 +47,7 @@ def story_of(
         (
             it,
             deed(it) or verb_of(it.before, it.after, it.undoes),
-            list(_differences(it, columns, language)),
+            list(differences(it, columns, language)),
         )
         for it in history(connection, table, id)
     ]
@@ -64,7 +64,7 @@ def _of_attachment(revision: Revision) -> tuple[Revision, str, list[tuple[str, s
     return revision, verb, [("parts.story_file", "", str(file["name"]))]
 
 
-def _differences(
+def differences(
     revision: Revision, columns: Collection[ListColumn], language: str
 ) -> Iterator[tuple[str, str, str]]:
     if revision.before and revision.after:

@@ -1,0 +1,1 @@
+"""The page of one task, and all that is decided there."""

@@ -1,0 +1,75 @@
+"""What is typed to decide about a task, or to correct it."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from office.kit.forms import (
+    DateField,
+    Field,
+    Form,
+    Invalid,
+    LongTextField,
+    NumberField,
+    TextField,
+)
+from office.kit.tables.cells import written
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+    from datetime import date
+
+
+class NameField(Field):
+    """A choice among names, which the page sets before the form is checked."""
+
+    control = "select"
+    choices: Mapping[str, str] = {}
+
+    def format(self, value: Any) -> str:
+        return self.choices.get(value, value or "")
+
+    def post_validate(self, form: Any, validation_stopped: bool) -> None:
+        if self.data and self.data not in self.choices:
+            raise Invalid(self, "detail.not_offered")
+
+
+class RemarkForm(Form):
+    remark = LongTextField("detail.remark")
+
+
+class ReasonForm(Form):
+    remark = LongTextField("detail.reason", required=True)
+
+
+class DayForm(Form):
+    present: date
+
+    due = DateField("detail.new_due", required=True)
+    remark = LongTextField("detail.remark")
+
+    def validate_due(self, field: Field) -> None:
+        if field.data <= self.present:
+            raise Invalid(field, "detail.not_later", day=written(self.present))
+
+
+class LeadForm(Form):
+    lead = NameField("detail.new_lead")
+    stranger = TextField("detail.stranger", longest=300)
+
+    def validate_stranger(self, field: Field) -> None:
+        if self.lead.data:
+            raise Invalid(field, "detail.one_lead")
+
+
+class CorrectionForm(Form):
+    title = LongTextField("detail.title", required=True)
+    product = TextField("detail.product", longest=1000, width=6)
+    amount = NumberField("detail.amount", width=2)
+    amount_of = TextField("detail.amount_of", width=2)
+    person = NameField("detail.person", width=2)
+    helping = LongTextField("detail.helping_lines")
+
+    def validate_amount(self, field: Field) -> None:
+        if not field.data:
+            raise Invalid(field, "detail.amount_zero")

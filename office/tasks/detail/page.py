@@ -1,0 +1,111 @@
+"""The page of a task, and the requests that wait for the Standing Committee."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from sqlalchemy import func, select
+
+from hub.auth import accounts
+from hub.catalogue import text
+from hub.meeting.base import HUB_ACTOR
+from office.kit.files.evidence import PICTURES
+from office.kit.rendering import show
+from office.kit.rights import actor_of, may
+from office.kit.tables.cells import written
+from office.kit.today import Todo
+from office.petitions.answering.telling import gist
+from office.tasks import records
+from office.tasks.detail import origin, rules
+from office.tasks.detail.deciding import just_taken
+from office.tasks.detail.steps import asked_for
+from office.tasks.detail.story import story
+from office.tasks.doing.evidence import evidence_of
+from office.tasks.escalation.steps import next_step
+from office.tasks.links import body_link, list_link
+from office.tasks.reminders.absence import warning
+from office.tasks.rights import DECIDE, DECIDE_REFERRED, given_to
+from office.tasks.rules import OPEN, UNDECIDED, ExtensionState, ReportState
+from office.tasks.tables import extensions, reports, tasks
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+    from sqlalchemy import Connection, RowMapping
+    from starlette.responses import Response
+
+    from hub.web.asking import Ask
+
+
+def one(ask: Ask) -> Response:
+    language, person, done = ask.here.language, ask.session.person, ask.query.get("done", "")
+    names = accounts.names(ask.site.doors) | {HUB_ACTOR: text(language, "parts.the_system")}
+    with ask.site.office.connect() as connection:
+        task = asked_for(connection, ask)
+        own = select(tasks.c.id).where(tasks.c.id == task["id"], given_to(actor_of(ask)))
+        values = _decisions(connection, ask, task) | {
+            "helping": [it["body"] for it in records.helpers_of(connection, task["id"])],
+            "strands": origin.strands(connection, task, language),
+            "story": list(story(connection, task["id"], names, language)),
+            "taken": just_taken(connection, done, person, task["id"]),
+            "urging": next_step(connection, task, ask.today),
+            "away": warning(connection, language, task["unit"], task["person"], task["due"]),
+            "works": connection.scalar(own) is not None,
+        }
+    values |= {"task": task, "is_open": task["status"] in OPEN, "today": ask.today, "names": names}
+    values |= {"heard": origin.in_the_record(task), "done": done, "undone": "undone" in ask.query}
+    values |= {"body_link": body_link, "list_link": list_link, "pictures": PICTURES}
+    return show(ask, "detail/task.html", 200, **values)
+
+
+def _decisions(connection: Connection, ask: Ask, task: RowMapping) -> dict[str, Any]:
+    sent = select(reports).filter_by(task=task["id"]).where(reports.c.state != ReportState.DRAFT)
+    asked = select(extensions).filter_by(task=task["id"]).order_by(extensions.c.id.desc())
+    newest = sent.order_by(reports.c.day.desc(), reports.c.id.desc())
+    told, requests = (connection.execute(it).mappings().all() for it in (newest, asked))
+    request = next((it for it in requests if it["state"] in UNDECIDED), None)
+    decides, leads = (may(actor_of(ask), it, task) for it in (DECIDE, DECIDE_REFERRED))
+    offered: tuple[str, ...] = ()
+    if request:
+        offered = rules.extension_steps(
+            request["state"], task["source"], decides=decides, leads=leads
+        )
+    waiting = [it for it in reversed(told) if decides and _may_judge(it, ask.session.person)]
+    return {
+        "reports": told,
+        "files": evidence_of(connection, [it["id"] for it in told]),
+        "requests": requests,
+        "request": request,
+        "offered": offered,
+        "decides": decides,
+        "waiting": waiting,
+        "first": rules.comes_first(waiting, task["body"], extension=bool(offered)),
+        "line": rules.life_line(task, request["asked_due"] if request else None, ask.today),
+    }
+
+
+def _may_judge(report: RowMapping, person: str) -> bool:
+    return report["state"] == ReportState.SENT and (report["on_paper"] or report["owner"] != person)
+
+
+def today(ask: Ask) -> Iterator[Todo]:
+    """One todo for all referred requests: it leads to the most pressing."""
+    if not may(actor_of(ask), DECIDE_REFERRED, {}):
+        return
+    referred = (
+        select(*tasks.c["id", "title", "body", "due"], extensions.c.asked_due)
+        .add_columns(func.count().over().label("total"))
+        .join_from(extensions, tasks)
+        .where(extensions.c.state == ExtensionState.REFERRED)
+    )
+    with ask.site.office.connect() as connection:
+        row = connection.execute(referred.order_by(tasks.c.due, tasks.c.id).limit(1)).first()
+    if row:
+        language, day = ask.here.language, written(row.asked_due)
+        yield Todo(
+            title=text(language, "detail.todo", count=row.total),
+            detail=f"{text(language, 'detail.asks', body=row.body, day=day)}: {gist(row.title)}",
+            path=f"{records.PATH}/{row.id}",
+            act=text(language, "detail.todo_act"),
+            due=row.due,
+        )

@@ -1,0 +1,133 @@
+"""What people see on the page of a task, decide there and take back."""
+
+import re
+
+from hub.auth.doors import Door
+from office.tasks import extending
+from office.tasks.assigning import Origin
+from office.tasks.tables import extensions, helpers, reports
+from tests.hub.auth.hall import CLERK, HA, SON
+from tests.office.tasks.workshop import DAY, ROADS_OFFICIAL
+
+ONE = "/office/tasks/1"
+PROMISED = Origin(source="promise", subject="promise:1:7", source_title="Lời hứa")
+
+
+def gold(visitor) -> list[str]:
+    return re.findall(r'class="key gold"[^>]*>([^<]*)', visitor.page)
+
+
+def press(visitor, step: str) -> None:
+    visitor.follow(visitor.send(f"{ONE}/decide/{step}"))
+
+
+def fill(visitor, step: str, **typed):
+    visitor.open(f"{ONE}/decide/{step}")
+    answer = visitor.fill_in(f"{ONE}/decide/{step}", **typed)
+    if answer.status_code == 303:
+        visitor.follow(answer)
+    return answer.status_code
+
+
+def ask_for(shop, days: int) -> None:
+    with shop.change(SON) as c:
+        extending.ask(c, 1, shop.today + days * DAY, "Chờ <i>tuyển dụng.")
+
+
+def test_a_report_is_returned_accepted_once_and_that_is_undone(shop):
+    clerk, task = shop.house.clerk, shop.give(amount=19, amount_of="trạm")
+    shop.report(task)
+    clerk.open(ONE)
+    assert gold(clerk) == ["Chấp nhận báo cáo"]
+    assert "bien-ban.pdf" in clerk.text() and "Làm &lt;b&gt;" in clerk.page
+    assert fill(clerk, "return?of=1", remark=" ") == 400
+    assert fill(clerk, "return?of=1", remark="Thiếu ảnh.") == 303
+    assert (shop.read(task, "status"), gold(clerk)) == (("unsatisfactory",), [])
+    assert fill(clerk, "return?of=1", remark="Gõ muộn.") == 400
+    assert "Gõ muộn." in clerk.page and "người khác xử lý" in clerk.refusal()
+    shop.report(task, amount_done=19)
+    shop.house.now += 1
+    clerk.open(ONE)
+    twice = [clerk.send(f"{ONE}/decide/accept?of=2") for _ in range(2)]
+    assert clerk.follow(twice[0]) == clerk.follow(twice[1])
+    assert "19 trong 19 trạm" in clerk.text() and shop.read(task, "status") == ("done",)
+    clerk.follow(clerk.send(f"{ONE}/undo"))
+    assert shop.read(task, "status", "done_on") == ("unsatisfactory", None)
+    assert shop.notices(SON) == ["given", "report_returned", "undone"]
+    deeds = re.findall(r"(hoàn tác|chấp nhận báo cáo|trả lại báo cáo|giao việc)", clerk.text())
+    assert deeds[-4:] == ["hoàn tác", "chấp nhận báo cáo", "trả lại báo cáo", "giao việc"]
+    press(clerk, "accept?of=2")
+    assert fill(clerk, "reopen", remark="Cử tri phản ánh.") == 303
+    assert shop.read(task, "status", "done_on") == ("unsatisfactory", None)
+    assert fill(clerk, "reopen", remark="Lần nữa.") == 400
+
+
+def test_a_referred_request_is_the_standing_committees_to_decide(shop):
+    clerk, chair = shop.house.clerk, shop.house.signed_in(HA, Door.DESK)
+    task = shop.give(origin=PROMISED)
+    ask_for(shop, 90)
+    clerk.open(ONE)
+    assert gold(clerk) == ["Trình Thường trực"] and "Chờ &lt;i&gt;" in clerk.page
+    before = clerk.page
+    press(clerk, "refer?of=1")
+    assert gold(clerk) == [] and "Chờ Thường trực quyết định" in clerk.text()
+    clerk.page = before
+    assert clerk.send(f"{ONE}/decide/grant?of=1").status_code == 400
+    chair.open("/office")
+    assert "1 đề nghị gia hạn chờ Thường trực" in chair.text()
+    assert fill(chair, "other_day?of=1", due=f"{shop.today:%d/%m/%Y}") == 400
+    assert fill(chair, "other_day?of=1", due=f"{shop.today + 50 * DAY:%d/%m/%Y}") == 303
+    assert shop.read(task, "first_due", "due") == (shop.today + 30 * DAY, shop.today + 50 * DAY)
+    assert "Hạn ban đầu" in chair.text() and shop.notices(CLERK)[-1] == "extension_granted"
+    ask_for(shop, 70)
+    assert fill(clerk, "refuse?of=2", remark="Đã gia hạn một lần.") == 303
+    ask_for(shop, 60)
+    assert clerk.send(f"{ONE}/undo").status_code == 400  # else two requests would wait
+    clerk.open(ONE)
+    press(clerk, "grant?of=3")
+    assert shop.house.rows(extensions, "state") == [("granted",), ("refused",), ("granted",)]
+    assert shop.read(task, "due") == (shop.today + 60 * DAY,)
+
+
+def test_a_task_is_corrected_handed_over_ended_and_opened_again(shop):
+    clerk, task = shop.house.clerk, shop.give(helping=(shop.roads,))
+    shop.judge(shop.report(task, "partly_done"))
+    for wrong in ({"amount": "0"}, {"person": ROADS_OFFICIAL}, {"helping": "x;" * 41}):
+        assert fill(clerk, "correct", **wrong) == 400
+    typed = {"title": "Bố trí\nbác sĩ", "amount": "2.150", "person": SON, "helping": "Sở Lạ"}
+    assert fill(clerk, "correct", **typed) == 303
+    assert shop.read(task, "title", "amount", "person") == ("Bố trí bác sĩ", 2150, SON)
+    assert "Sở Xây dựng → Sở Lạ" in clerk.text()
+    roads = str(shop.roads.unit)
+    for wrong in ({}, {"stranger": "so y te"}, {"lead": roads, "stranger": "Sở Lạ"}):
+        assert fill(clerk, "reassign", **wrong) == 400
+    assert fill(clerk, "reassign", lead=roads) == 303
+    assert shop.read(task, "body", "unit", "person") == (*shop.roads, "")
+    assert shop.house.rows(helpers, "body") == [("Sở Lạ",)]
+    for step, status in (("withdraw", "withdrawn"), ("give_up", "not_implemented")):
+        assert fill(clerk, step, remark="Đổi quy hoạch.") == 303
+        assert shop.read(task, "status") == (status,)
+        assert fill(clerk, step, remark="Lần nữa.") == 400
+        assert fill(clerk, "reopen", remark="Nhầm.") == 303
+        assert shop.read(task, "status") == ("partly_done",)
+
+
+def test_only_whoever_gave_a_task_decides_and_only_about_its_own_reports(shop):
+    clerk, task, other = shop.house.clerk, shop.give(days=-3), shop.give()
+    clerk.open(ONE)
+    assert "Hôm nay, quá hạn 3 ngày" in clerk.text()
+    shop.report(other)
+    shop.report(task)
+    for address in ("decide/accept?of=1", "decide/accept?of=x", "decide/erase", "moment"):
+        assert clerk.open(f"{ONE}/{address}").status_code == 400
+    assert shop.official().open(ONE).status_code == 403
+    member = shop.house.committee(SON)[0]
+    member.open(ONE)
+    assert gold(member) == [] and "/decide/" not in member.page
+    assert member.open(f"{ONE}/decide/accept?of=2").status_code == 400
+    clerk.open("/office/tasks/2")
+    elsewhere = clerk.follow(clerk.send("/office/tasks/2/decide/accept?of=1")).partition("=")[2]
+    clerk.open(ONE)
+    press(clerk, "accept?of=2")
+    assert clerk.send(f"{ONE}/undo", undo=elsewhere).status_code == 400
+    assert shop.house.rows(reports, "state") == [("accepted",), ("accepted",)]

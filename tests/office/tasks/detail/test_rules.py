@@ -1,0 +1,48 @@
+"""The life line, and the order of decisions."""
+
+from datetime import date
+
+from office.tasks.detail.rules import comes_first, extension_steps, life_line, reopened
+
+
+def march(day: int) -> date:
+    return date(2027, 3, day)
+
+
+def line(today, asked=None, **more):
+    task = {"given_on": march(1), "first_due": march(11), "due": march(11), "done_on": None}
+    made = life_line(task | {"status": "not_done"} | more, asked and march(asked), march(today))
+    return [(it.stop, it.share, it.passed, it.late) for it in made]
+
+
+def test_the_line_is_filled_up_to_today_or_to_the_day_it_was_done():
+    assert line(6, asked=21) == [("due", 5, 50, False), ("asked", 5, 0, True)]
+    assert line(26, due=march(21)) == [
+        ("first_due", 4, 100, False),
+        ("due", 4, 100, False),
+        ("today", 2, 100, True),
+    ]
+    done = line(30, status="done", done_on=march(9))
+    assert done == [("done", 8, 100, False), ("due", 2, 0, False)]
+    assert line(11, given_on=march(20)) == [("due", 1, 100, False)]
+
+
+def test_a_report_that_ends_the_task_comes_before_more_time():
+    partly, done = {"claim": "partly_done", "body": "A"}, {"claim": "done", "body": "A"}
+    assert comes_first([partly, done], "A", extension=True) is done
+    assert comes_first([partly, done], "B", extension=True) is None
+    assert comes_first([partly], "A", extension=False) is partly
+
+
+def test_the_councils_own_deadlines_are_proposed_to_its_leaders():
+    assert extension_steps("asked", "resolution", decides=True, leads=False)[-1] == "refer"
+    assert extension_steps("asked", "document", decides=True, leads=False)[-1] == "grant"
+    assert extension_steps("asked", "document", decides=False, leads=False) == ()
+    assert extension_steps("referred", "promise", decides=True, leads=False) == ()
+    assert "refer" not in extension_steps("referred", "promise", decides=True, leads=True)
+
+
+def test_a_task_opens_again_where_it_stood():
+    assert reopened(["not_done", "partly_done", "withdrawn"]) == "partly_done"
+    assert reopened(["not_done", "done"]) == "unsatisfactory"
+    assert reopened(["withdrawn"]) == "not_done"
