@@ -14,8 +14,9 @@ from office.kit.acts import act_key, act_once, changes_of
 from office.kit.changes import revisions
 from office.kit.rights import actor_of, require
 from office.kit.written import id_in
+from office.ledger import hearing
 from office.ledger.linking import Link, judge
-from office.ledger.tables import links
+from office.ledger.tables import links, words
 from office.ledger.thread import lone_threads
 from office.petitions import records
 from office.petitions.evaluation.flow import give_back
@@ -24,12 +25,14 @@ from office.petitions.evaluation.undoing import undo_verdict
 from office.petitions.rights import EVALUATE, KEEP
 from office.petitions.rules import Confirmation
 from office.petitions.tables import petitions
+from office.tasks.tables import tasks
 
 if TYPE_CHECKING:
     from hub.web.asking import Ask
     from office.kit.changes import Change
 
-DONE = ("tied", "untied", "returned", "undone")
+DONE = ("tied", "untied", "returned", "heard", "reopened", "undone")
+_OF_TASKS = {"heard": hearing.write_down, "reopened": hearing.reopen}
 _NUMBER = re.compile(r"\D{0,10}?0*(\d{1,9})\.?", re.ASCII)  # `KN-0012`, `Điều 2` or the figure
 
 
@@ -44,6 +47,8 @@ def act(ask: Ask) -> dict[str, str]:
     def work(c: Change) -> str:
         if wish == "returned":
             _give_back(c, ask)
+        elif wish in _OF_TASKS:
+            _OF_TASKS[wish](c, ask)
         elif wish == "undone":
             _undo(c, ask)
         else:
@@ -88,7 +93,10 @@ def _undo(c: Change, ask: Ask) -> None:
     made = changes_of(c.connection, ask.form["undo"], ask.session.person)
     if not made:
         raise Refused("data.undone")
-    if any(done.table != links.name for done in revisions(c.connection, made[0])):
+    tables = {done.table for done in revisions(c.connection, made[0])}
+    if tables <= {words.name, tasks.name}:
+        c.undo(made[0])
+    elif tables != {links.name}:
         undo_verdict(c, made[0])
     elif ask.here.may(KEEP.allowed):
         c.undo(made[0])

@@ -1,4 +1,4 @@
-"""One page of the picture: the threads of the hall, and the petitions whose voters were asked."""
+"""One page of the picture: the threads of the hall, and petitions with tasks or asked voters."""
 
 from __future__ import annotations
 
@@ -6,12 +6,14 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import case, func, select, true
 
+from office.ledger import work
 from office.ledger.rules import Rank, Thread, rank
 from office.ledger.thread import HEAD, lone_threads, spoken_threads, with_tasks
 from office.petitions.links import list_link
 from office.petitions.records import COUNTED
 from office.petitions.rules import Confirmation, Result, State
 from office.petitions.tables import petitions
+from office.tasks.tables import tasks
 
 if TYPE_CHECKING:
     from sqlalchemy import ColumnElement, Connection
@@ -30,8 +32,17 @@ _CONFIRMED = _voters_say(Confirmation.DONE) & ~_DENIED
 _DISPUTED = (
     _DENIED & (petitions.c.state == State.EVALUATED) & (petitions.c.result == Result.RESOLVED)
 )
+
+
+def _having_tasks(*which: ColumnElement[bool]) -> ColumnElement[bool]:
+    named = select(work.PETITION).where(work.OF_PETITIONS, *which)
+    return petitions.c.id.in_(select(HEAD).where(petitions.c.id.in_(named)).correlate(None))
+
+
 _RANK = case(
-    (_DISPUTED, int(Rank.DISPUTED)), (_CONFIRMED, int(Rank.OVER)), else_=int(Rank.PETITION)
+    (_DISPUTED | _having_tasks(work.DISPUTED), int(Rank.DISPUTED)),
+    (_CONFIRMED, int(Rank.OVER)),
+    else_=int(Rank.PETITION),
 )
 _MOVED = func.coalesce(petitions.c.confirmed_on, petitions.c.answered_on, petitions.c.received)
 
@@ -58,13 +69,14 @@ def listed(connection: Connection, wanted: Wanted) -> Listed:
     spoken = with_tasks(connection, [one for one in every if _is_wanted(one, wanted)])
     chosen = _chosen(wanted)
     tied = {row.id for one in spoken for row in one.counted}
-    lone = select(petitions.c.id, _RANK, _MOVED).where(chosen, _voters_say(*Confirmation))
+    shown_alone = _having_tasks() if wanted.having else _voters_say(*Confirmation) | _having_tasks()
+    lone = select(petitions.c.id, _RANK, _MOVED).where(chosen, shown_alone)
     sign = -1 if wanted.newest else 1
     # Three numbers a row: only those of the page are read in full.
     order = [
         (at, sign * moved.toordinal(), "", id)
         for id, at, moved in connection.execute(lone)
-        if id not in tied and not wanted.having
+        if id not in tied and wanted.having in ("", "task")
     ]
     having = (one for one in spoken if not wanted.having or getattr(one, HAVING[wanted.having]))
     order += [(rank(one), sign * one.moved.toordinal(), one.key, 0) for one in having]
@@ -108,11 +120,17 @@ def _counts(
 ) -> dict[str, int]:
     counted = select(func.count(), func.count().filter(_CONFIRMED)).select_from(petitions)
     total, confirmed = connection.execute(counted.where(chosen)).one()
+    own = select(petitions.c.id).where(
+        HEAD.in_(select(petitions.c.id).where(chosen).correlate(None))
+    )
+    named = connection.execute(select(tasks.c.id, work.PETITION).where(work.OF_PETITIONS)).all()
+    known = set(connection.scalars(own)) if named else set()
+    given = {id for id, petition in named if petition in known}
     return {
         "petition": total,
         "question": sum(bool(one.question) for one in spoken),
         "promise": sum(len(one.promises) for one in spoken),
         "resolution": len({it.promise for one in spoken for it in one.articles}),
-        "task": len({it.path for one in spoken for it in one.tasks}),
+        "task": len(given | {it.id for one in spoken for it in one.tasks}),
         "voters": confirmed,
     }

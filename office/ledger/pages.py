@@ -17,13 +17,17 @@ from office.kit.today import Todo
 from office.kit.written import id_in
 from office.ledger import acts
 from office.ledger.articles import OPEN
+from office.ledger.hearing import HEAR
 from office.ledger.linking import WAITING, Link, count_waiting, ends_of
 from office.ledger.listing import HAVING, SIZE, Wanted, listed
-from office.ledger.rules import STEPS, Thread, marks
+from office.ledger.rules import STEPS, Thread, Work, marks
+from office.ledger.sides import sides_of
 from office.ledger.tables import proposals, questions
 from office.ledger.thread import threads
 from office.petitions.rights import EVALUATE, KEEP, LEADERS, OFFICE
 from office.record.resolutions.tables import resolutions
+from office.tasks import records
+from office.tasks.rights import DECIDE
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
@@ -72,8 +76,9 @@ def one_thread(ask: Ask, refusal: Refused | None = None) -> Response:
         asked = select(questions).order_by(questions.c.day.desc(), questions.c.id).limit(CHOICES)
         keeps = ask.here.may(KEEP.allowed)
         menus = [connection.execute(it).all() if keeps else [] for it in (newest, asked)]
+        sides = sides_of(connection, found) | {"hears": ask.here.may(HEAR.allowed)}
     own = {"keeps": keeps, "resolutions": menus[0], "questions": menus[1], "typed": ask.form}
-    return _show(ask, "ledger/thread.html", refusal, found, **own)
+    return _show(ask, "ledger/thread.html", refusal, found, **own, **sides)
 
 
 def pile(ask: Ask, refusal: Refused | None = None) -> Response:
@@ -123,6 +128,14 @@ def _dispute(ask: Ask, found: list[Thread]) -> Record | None:
     return next((row for row in disputed if may(actor, EVALUATE, row._mapping)), None)
 
 
+def _disputed_task(ask: Ask, found: list[Thread]) -> Work | None:
+    """Return the first task here that voters deny and this visitor can open again."""
+    actor, disputed = actor_of(ask), (it for one in found for it in one.tasks if it.disputed)
+    with ask.site.office.connect() as connection:
+        own = (it for it in disputed if may(actor, DECIDE, records.read(connection, it.id)))
+        return next(own, None)
+
+
 def _show(
     ask: Ask, template: str, refusal: Refused | None, found: list[Thread], **values: object
 ) -> Response:
@@ -130,7 +143,8 @@ def _show(
     values |= {"did": did if did in acts.DONE else "", "done": ask.query.get("done", "")}
     values |= {"today": today, "steps": STEPS, "marks": partial(marks, today=today)}
     values |= {"address": partial(_address, ask), "path_of": _path_of, "asked": _query(ask)}
-    values |= {"threads": found, "dispute": _dispute(ask, found), "refusal": refusal}
+    values |= {"threads": found, "refusal": refusal}
+    values["dispute"] = _dispute(ask, found) or _disputed_task(ask, found)
     return show(ask, template, 400 if refusal else 200, **values)
 
 

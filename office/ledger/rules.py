@@ -6,8 +6,8 @@ from typing import Any, NamedTuple
 
 from msgspec import Struct
 
-from office.kit.slice import GivenTask
 from office.petitions.rules import Confirmation, Result, State
+from office.tasks.rules import OPEN, Status
 
 Record = Any  # a row with the columns that `thread.py` reads
 STEPS = ("petition", "question", "promise", "resolution", "task", "voters")
@@ -37,13 +37,44 @@ class Article(NamedTuple):
     number: str
 
 
+class Work(Struct, frozen=True, kw_only=True):
+    """A task that was given because of a petition, a promise or a resolution."""
+
+    id: int
+    subject: str
+    title: str
+    path: str
+    body: str
+    status: str
+    due: date
+    first_due: date
+    done: date | None = None
+    amount: int | None = None
+    amount_done: int | None = None
+    amount_of: str = ""
+    asks_time: bool = False
+    words: list[Record] = []
+
+    def saying(self, word: str) -> list[Record]:
+        """What was said before the work was done no longer stands."""
+        return [it for it in self.words if it.word == word and it.day >= (self.done or date.min)]
+
+    @property
+    def disputed(self) -> bool:
+        return self.status == Status.DONE and bool(self.saying(Confirmation.NOT_DONE))
+
+    @property
+    def confirmed(self) -> bool:
+        return bool(self.done and self.saying(Confirmation.DONE)) and not self.disputed
+
+
 class Thread(Struct):
     key: str
     question: Record | None = None
     petitions: list[Record] = []  # those merged into another too
     promises: list[Record] = []
     articles: list[Article] = []
-    tasks: list[GivenTask] = []
+    tasks: list[Work] = []
 
     @property
     def subjects(self) -> set[str]:
@@ -77,9 +108,15 @@ class Thread(Struct):
 
     @property
     def confirmed(self) -> bool:
-        """Whether the voters of every petition say that it is done."""
+        """Whether the voters of every petition say that it is done; with none, of every task."""
+        if not self.petitions:
+            return bool(self.tasks) and all(one.confirmed for one in self.tasks)
         done = {row.merged_into or row.id for row in self.saying(Confirmation.DONE)}
-        return 0 < len(done) == len(self.counted) and not self.saying(Confirmation.NOT_DONE)
+        return 0 < len(done) == len(self.counted) and not self.denied
+
+    @property
+    def denied(self) -> bool:
+        return any(it.saying(Confirmation.NOT_DONE) for it in (self, *self.tasks))
 
     @property
     def moved(self) -> date:
@@ -98,7 +135,7 @@ class Thread(Struct):
         dues = {
             "question": [self.question.owed_by] if self.question else [],
             "promise": [] if kept else [row.due for row in self.promises],
-            "task": [one.due for one in self.tasks if not one.done],
+            "task": [one.due for one in self.tasks if one.status in OPEN],
         }
         past = {step: [day for day in days if day and day < today] for step, days in dues.items()}
         return {step: (today - min(days)).days for step, days in past.items() if days}
@@ -106,16 +143,18 @@ class Thread(Struct):
 
 def marks(thread: Thread, today: date) -> list[Mark]:
     """Return a mark for each of `STEPS`. The line is solid only where something happened."""
-    asked = any(row.confirmation for row in thread.petitions)
+    asked = any(row.confirmation for row in thread.petitions) or any(
+        one.saying(word) for one in thread.tasks for word in Confirmation
+    )
     has = (thread.petitions, thread.question, thread.promises, thread.articles, thread.tasks, asked)
     last = max(at for at, reached in enumerate(has) if reached)
     found = [Mark.DONE if it else Mark.SKIP if at < last else Mark.NOT for at, it in enumerate(has)]
     found[last] = Mark.DONE if is_over(thread) else Mark.NOW
-    if not thread.petitions:
+    if not (thread.petitions or asked):
         found[-1] = Mark.SKIP
     for step in thread.days_late(today):
         found[STEPS.index(step)] = Mark.BAD
-    if thread.saying(Confirmation.NOT_DONE):
+    if thread.denied:
         found[-1] = Mark.BAD
     return found
 
@@ -123,11 +162,11 @@ def marks(thread: Thread, today: date) -> list[Mark]:
 def is_over(thread: Thread) -> bool:
     if thread.petitions:
         return thread.confirmed
-    return bool(thread.tasks) and all(one.done for one in thread.tasks)
+    return bool(thread.tasks) and all(one.done for one in thread.tasks) and not thread.denied
 
 
 def rank(thread: Thread) -> Rank:
-    if thread.disputed:
+    if thread.disputed or any(one.disputed for one in thread.tasks):
         return Rank.DISPUTED
     if is_over(thread):
         return Rank.OVER

@@ -8,6 +8,7 @@ from sqlalchemy import Boolean, Column, Date, Float, ForeignKey, Integer, Table,
 from db.tables import office
 from office.kit.derived_columns import text_columns
 from office.petitions.tables import petitions
+from office.tasks.tables import tasks
 
 # Either a question and a petition, or a promise and an article of a resolution.
 links = Table(
@@ -18,6 +19,17 @@ links = Table(
     Column("petition", ForeignKey(petitions.c.id), index=True),
     *text_columns("resolution", "article"),  # `session:item`, and the article's number
     Column("agreed", Boolean, nullable=False),  # a refusal is kept, not to be proposed again
+    sqlite_autoincrement=True,
+)
+
+# What the voters of a place say of a task. It holds no voter's name.
+words = Table(
+    "ledger_word",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("task", ForeignKey(tasks.c.id), nullable=False, index=True),
+    *text_columns("place", "word", "remark"),
+    Column("day", Date, nullable=False),
     sqlite_autoincrement=True,
 )
 

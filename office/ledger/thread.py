@@ -11,21 +11,17 @@ from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import func, select
 
-from office.kit.registry import slices
 from office.ledger.articles import OPEN
 from office.ledger.rules import Article, Thread
 from office.ledger.tables import links, promises, questions
+from office.ledger.work import work_for
 from office.petitions.rules import State
 from office.petitions.tables import petitions
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Collection, Iterable
+    from collections.abc import Collection
 
     from sqlalchemy import Connection, Row
-
-    from office.kit.slice import GivenTask
-
-    Source = Callable[[Connection, Collection[str]], Iterable[GivenTask]]
 
 HEAD = func.coalesce(petitions.c.merged_into, petitions.c.id)
 _WHERE = ("id", "code", "text", "place", "field", "received", "merged_into", "committee_unit")
@@ -83,18 +79,15 @@ def lone_threads(connection: Connection, heads: Collection[int]) -> list[Thread]
     return [Thread(f"petition:{head}", petitions=rows) for head, rows in families.items()]
 
 
-def with_tasks(
-    connection: Connection, found: list[Thread], sources: Iterable[Source] | None = None
-) -> list[Thread]:
-    """Ask each slice that gives tasks, once for all these threads."""
+def with_tasks(connection: Connection, found: list[Thread]) -> list[Thread]:
+    """Read the tasks of all these threads at once."""
     wanted: dict[str, list[Thread]] = defaultdict(list)
     for one in found:
         for subject in one.subjects:
             wanted[subject].append(one)
-    for source in [one.tasks for one in slices() if one.tasks] if sources is None else sources:
-        for task in source(connection, wanted.keys()):
-            for one in wanted.get(task.subject, ()):
-                one.tasks.append(task)
+    for task in work_for(connection, list(wanted)):
+        for one in wanted[task.subject]:
+            one.tasks.append(task)
     return found
 
 

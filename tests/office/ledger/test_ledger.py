@@ -8,11 +8,10 @@ from sqlalchemy import select
 
 from office.documents.filing import mark_paper_item
 from office.kit.changes import change
-from office.kit.slice import GivenTask
 from office.ledger.following import follow
 from office.ledger.listing import SIZE
 from office.ledger.tables import promises, questions
-from office.ledger.thread import threads, with_tasks
+from office.ledger.thread import threads
 from office.petitions import records
 from office.petitions.likeness import lineage
 from office.petitions.rules import State
@@ -78,7 +77,6 @@ def test_links_are_proposed_with_a_reason_and_made_by_a_person(backoffice, held)
     assert "Cặp 1 trong 1" in clerk.text()
     clerk.fill_in(LINKS, act="tied")
     tie_and_untie_by_hand(backoffice, dyke, resolution)
-    a_slice_fills_the_task_step(office, thread)
 
 
 def tie_and_untie_by_hand(backoffice, dyke, resolution):
@@ -101,14 +99,6 @@ def tie_and_untie_by_hand(backoffice, dyke, resolution):
     assert [it.id for it in asked(backoffice, petition=other)[0].counted] == [dyke, head]
     clerk.fill_in(f"{page}&untie", code="3")
     assert asked(backoffice, petition=other)[0].question is None
-
-
-def a_slice_fills_the_task_step(office, thread):
-    def given(connection, subjects):
-        return [GivenTask(subject=it, title="Làm kè", path="/t") for it in subjects if "prom" in it]
-
-    with office.connect() as connection:
-        assert len(with_tasks(connection, [thread], [given])[0].tasks) == 1
 
 
 def test_what_the_voters_deny_comes_first_and_is_given_back(backoffice):

@@ -5,8 +5,7 @@ from types import SimpleNamespace as Row
 
 import pytest
 
-from office.kit.slice import GivenTask
-from office.ledger.rules import Thread, marks, rank
+from office.ledger.rules import Thread, Work, marks, rank
 
 BEFORE, TODAY, AFTER = date(2027, 1, 1), date(2027, 1, 11), date(2027, 2, 1)
 
@@ -20,8 +19,13 @@ def hall(due=AFTER, owed_by=None):
     return {"question": Row(owed_by=owed_by), "promises": [Row(due=due)]}
 
 
-def task(**days):
-    return [GivenTask(subject="", title="", path="", **days)]
+def task(due, done=None, said="", on=TODAY):
+    blank = dict.fromkeys(("subject", "title", "path", "body"), "")
+    fate = {
+        "status": "done" if done else "not_done",
+        "words": [Row(word=said, day=on)] * bool(said),
+    }
+    return [Work(id=1, due=due, first_due=due, done=done, **blank, **fate)]
 
 
 @pytest.mark.parametrize(
@@ -55,8 +59,18 @@ def task(**days):
             "skip done done skip done skip",
             4,
         ),
+        (hall() | {"tasks": task(AFTER, TODAY, "done")}, "skip done done skip done done", 4),
+        (hall() | {"tasks": task(AFTER, TODAY, "not_done")}, "skip done done skip done bad", 0),
+        (hall() | {"tasks": task(AFTER, None, "not_done")}, "skip done done skip done bad", 1),
     ],
 )
 def test_marks_and_order(parts, line, place):
     thread = Thread("", **parts)
     assert (" ".join(marks(thread, TODAY)), rank(thread)) == (line, place)
+
+
+def test_what_was_said_before_the_work_was_done_no_longer_stands():
+    for said in ("done", "not_done"):
+        thread = Thread("", **hall(), tasks=task(AFTER, TODAY, said, on=BEFORE))
+        assert not thread.denied
+        assert not thread.confirmed

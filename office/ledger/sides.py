@@ -1,0 +1,36 @@
+"""What the bodies of some threads report, and what their voters say, to be read side by side."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from typing import TYPE_CHECKING, Any
+
+from sqlalchemy import select
+
+from office.ledger.work import last_reports
+from office.petitions.evaluation.places import STILL_MERGED
+from office.petitions.evaluation.tables import voices
+from office.petitions.tables import answers
+from office.tasks.doing.evidence import evidence_of
+
+if TYPE_CHECKING:
+    from sqlalchemy import Connection, Row
+
+    from office.ledger.rules import Thread
+
+
+def sides_of(connection: Connection, threads: list[Thread]) -> dict[str, object]:
+    """Return reports by task, evidence by report, and answers and voices by petition."""
+    heads = [row.id for one in threads for row in one.counted]
+    reports = last_reports(connection, [it.id for one in threads for it in one.tasks])
+    evidence: dict[int, list[Row[Any]]] = defaultdict(list)
+    for file in evidence_of(connection, [it.id for it in reports.values()]):
+        evidence[int(file.row_id)].append(file)
+    sent = select(answers).where(answers.c.petition.in_(heads), answers.c.state != "draft")
+    answered = {it.petition: it for it in connection.execute(sent.order_by(answers.c.id))}
+    said: dict[int, list[Row[Any]]] = defaultdict(list)
+    spoken = select(*voices.c["petition", "place", "word", "day", "remark"]).distinct()
+    spoken = spoken.where(voices.c.petition.in_(heads), voices.c.word != "", STILL_MERGED)
+    for voice in connection.execute(spoken.order_by(voices.c.place)):
+        said[voice.petition].append(voice)
+    return {"reports": reports, "evidence": evidence, "answered": answered, "said": said}

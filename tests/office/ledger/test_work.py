@@ -1,0 +1,71 @@
+"""From a promise's task to the voters' word, and back to the body when they deny it."""
+
+import pytest
+
+from office.ledger.following import follow
+from office.ledger.tables import promises, words
+from office.tasks.assigning import Origin
+from tests.hub.auth.hall import HA, SON
+from tests.office.ledger import hall
+from tests.office.petitions.likeness.said import raised
+from tests.office.tasks.workshop import Workshop
+
+LEDGER = "/office/ledger"
+
+
+@pytest.fixture
+def shop(backoffice) -> Workshop:
+    return Workshop(backoffice)
+
+
+def done_for(shop, subject: str) -> int:
+    origin = Origin(source=subject.partition(":")[0], subject=subject, source_title="Nguồn")
+    task = shop.give(origin=origin, amount=2150, amount_of="m kè")
+    shop.judge(shop.report(task, text="Đã làm <i>xong", amount_done=2150))
+    return task
+
+
+def test_a_promise_is_reported_done_denied_by_voters_and_returned(shop):
+    house, clerk = shop.house, shop.house.clerk
+    hall.hold(house.doors.engine)
+    follow(house.office, house.doors.settings)
+    [(promise,)] = house.rows(promises, "id")
+    task, page = done_for(shop, f"promise:{promise}"), f"{LEDGER}/thread?promise={promise}"
+    clerk.open(page)
+    for said in ("Đã làm <i>xong", "bien-ban.pdf", "2.150 trong 2.150 m kè", "Chưa hỏi"):
+        assert said in clerk.text()
+    form = f"{page.replace(':', '%3A')}&heard={task}"
+    for remark, refusal in (("", "còn thiếu gì"), ("Gọi 0912345678", "số điện thoại")):
+        clerk.fill_in(form, place="xã Ưu Lộc", word="not_done", remark=remark)
+        assert refusal in clerk.refusal()
+    clerk.follow(clerk.fill_in(form, word="done", remark=""))
+    assert "Trả lại Sở Y tế" not in clerk.text()
+    clerk.follow(clerk.fill_in(form, place="xa uu loc", word="not_done", remark="Còn 360 m."))
+    assert house.rows(words, "word") == [("not_done",)]
+
+    member = house.committee(HA)[0]
+    member.open(page)
+    assert "Còn 360 m." in member.text()
+    assert "Ghi ý kiến cử tri" not in member.text()
+    clerk.open(LEDGER)
+    clerk.follow(clerk.fill_in(LEDGER))
+    status, remark = shop.read(task, "status", "remark")
+    assert (status, "Còn 360 m." in remark) == ("unsatisfactory", True)
+    assert shop.notices(SON)[-1] == "changed"
+    clerk.follow(clerk.fill_in(f"{LEDGER}?undo"))
+    assert shop.read(task, "status", "done_on") == ("done", shop.today)
+
+
+def test_a_petition_with_a_task_is_in_the_picture_and_first_when_denied(shop):
+    office, clerk = shop.house.office, shop.house.clerk
+    raised(office, "Trạm bơm hỏng.", confirmation="asked")
+    raised(office, "Chưa ai hỏi.")
+    task = done_for(shop, f"petition:{(bridge := raised(office, 'Cầu treo mục ván.'))}")
+    clerk.open(page := f"{LEDGER}/thread?petition={bridge}")
+    clerk.fill_in(f"{page}&heard={task}", place="thôn 5", word="not_done", remark="Vẫn mục.")
+    clerk.open(LEDGER)
+    assert clerk.text().index("Cầu treo") < clerk.text().index("Trạm bơm")
+    assert "Chưa ai hỏi" not in clerk.text()
+    assert "Việc được giao: 1" in clerk.page
+    clerk.open(f"{LEDGER}?having=task")
+    assert ("Cầu treo" in clerk.text(), "Trạm bơm" in clerk.text()) == (True, False)
