@@ -116,7 +116,8 @@ class Thread(Struct):
 
     @property
     def denied(self) -> bool:
-        return any(it.saying(Confirmation.NOT_DONE) for it in (self, *self.tasks))
+        of_tasks = any(it.saying(Confirmation.NOT_DONE) for it in self.tasks)
+        return of_tasks or bool(self.saying(Confirmation.NOT_DONE))
 
     @property
     def moved(self) -> date:

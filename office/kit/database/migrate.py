@@ -48,9 +48,10 @@ def known(root: Path = ROOT) -> Mapping[str, Path]:
     return {name: found[name] for name in sorted(found, key=_rank)}
 
 
-def _rank(migration: str) -> tuple[bool, bool, str]:
-    """The log of changes comes first, then the rest of the kit."""
-    return package_of(migration) != "kit.database", not migration.startswith("kit."), migration
+def _rank(migration: str) -> tuple[bool, bool, str, str]:
+    """The log of changes comes first, then the rest of the kit; a package before those below it."""
+    package = package_of(migration)
+    return package != "kit.database", not package.startswith("kit."), package, migration
 
 
 @cache

@@ -5,7 +5,7 @@ import pytest
 from office.ledger.following import follow
 from office.ledger.tables import promises, words
 from office.tasks.assigning import Origin
-from tests.hub.auth.hall import HA, SON
+from tests.hub.auth.hall import SON
 from tests.office.ledger import hall
 from tests.office.petitions.likeness.said import raised
 from tests.office.tasks.workshop import Workshop
@@ -42,11 +42,16 @@ def test_a_promise_is_reported_done_denied_by_voters_and_returned(shop):
     assert "Trả lại Sở Y tế" not in clerk.text()
     clerk.follow(clerk.fill_in(form, place="xa uu loc", word="not_done", remark="Còn 360 m."))
     assert house.rows(words, "word") == [("not_done",)]
+    only_whoever_assigned_it_returns_it(shop, task, page)
 
-    member = house.committee(HA)[0]
+
+def only_whoever_assigned_it_returns_it(shop, task: int, page: str):
+    house, clerk = shop.house, shop.house.clerk
+    member = house.committee(SON)[0]
     member.open(page)
     assert "Còn 360 m." in member.text()
     assert "Ghi ý kiến cử tri" not in member.text()
+    assert "Trả lại" not in member.text()
     clerk.open(LEDGER)
     clerk.follow(clerk.fill_in(LEDGER))
     status, remark = shop.read(task, "status", "remark")
