@@ -51,17 +51,22 @@ class NewTask(Struct, frozen=True, kw_only=True):
 
 
 def give(c: Change, origin: Origin, new: NewTask) -> int:
-    """Give a task the next number, and tell the bodies."""
+    """Enter a task, and tell the bodies."""
+    task = enter(c, origin, new)
+    telling.tell_lead(c.connection, records.read(c.connection, task), "tasks.notice_given", c.now)
+    set_helpers(c, task, new.helping)
+    return task
+
+
+def enter(c: Change, origin: Origin, new: NewTask, **more: object) -> int:
+    """Give a task the next number; `more` are further columns."""
     number = (c.connection.scalar(select(func.max(tasks.c.number))) or 0) + 1
     row = blank(tasks) | structs.asdict(origin) | structs.asdict(new) | new.lead._asdict()
     del row["lead"], row["helping"]
     row |= {"number": number, "code": code_of(number), "status": Status.NOT_DONE}
     row |= {"owner": c.by.actor, "owner_unit": _own_unit(c), "first_due": new.due}
     row["given_on"] = new.given_on or hall_time(c.now).date()
-    task = int(c.insert(tasks, **row | keys_of(tasks, row)))
-    telling.tell_lead(c.connection, records.read(c.connection, task), "tasks.notice_given", c.now)
-    set_helpers(c, task, new.helping)
-    return task
+    return int(c.insert(tasks, **row | more | keys_of(tasks, row)))
 
 
 def set_helpers(c: Change, task: int, bodies: Iterable[Body]) -> None:

@@ -1,4 +1,4 @@
-"""`nghitruong due`, and the counting against NumPy's calendar with a list of days off of its own."""
+"""`nghitruong due`, and the counting against NumPy's calendar with its own list of days off."""
 
 import json
 import random
