@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from starlette.exceptions import HTTPException
-from starlette.routing import Mount, Route
+from starlette.routing import Mount, Route, WebSocketRoute
 from starlette.staticfiles import StaticFiles
 
 from hub.web.asking import posted, shown
@@ -35,7 +35,8 @@ def upload_paths() -> tuple[str, ...]:
 
 def office_routes() -> list[BaseRoute]:
     """Return the routes; they need `app.state.site`, and `guard.protection` before them."""
-    return [Mount("/static/office", StaticFiles(directory=STATIC)), *routes_of(pages())]
+    sockets = [WebSocketRoute(page.path, page.socket) for page in pages() if page.socket]
+    return [Mount("/static/office", StaticFiles(directory=STATIC)), *routes_of(pages()), *sockets]
 
 
 def routes_of(some: Iterable[Page]) -> list[Route]:

@@ -11,7 +11,9 @@ from starlette.middleware import Middleware
 from starlette.requests import HTTPConnection
 from starlette.responses import PlainTextResponse, RedirectResponse, Response
 from starlette.routing import Route, WebSocketRoute
+from starlette.status import WS_1008_POLICY_VIOLATION
 from starlette.types import ASGIApp, Receive, Scope, Send
+from starlette.websockets import WebSocketClose
 
 from db.engine import write
 from hub.auth import desks, rights
@@ -70,6 +72,9 @@ class Guard:
         self._site = site
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        if scope["type"] == "websocket":
+            await self._socket(scope, receive, send)
+            return
         rule = self._site.pages.rule_for(scope["path"]) if scope["type"] == "http" else None
         if scope["type"] != "http" or (rule and rule.allowed is FILES):
             await self._app(scope, receive, send)
@@ -85,6 +90,17 @@ class Guard:
             return
         scope.setdefault("state", {})["here"] = here
         await self._app(scope, receive, send)
+
+    async def _socket(self, scope: Scope, receive: Receive, send: Send) -> None:
+        """A socket has a row in the table like a page, but no door to be sent to."""
+        if rule := self._site.pages.rule_for(scope["path"]):
+            asked = HTTPConnection(scope)
+            here = await run_in_threadpool(look, self._site, asked, rule.doors, rule.allowed)
+            if here.session and await run_in_threadpool(here.may, rule.allowed):
+                scope.setdefault("state", {})["here"] = here
+                await self._app(scope, receive, send)
+                return
+        await WebSocketClose(WS_1008_POLICY_VIOLATION)(scope, receive, send)
 
     def _judge(self, rule: Rule | None, asked: HTTPConnection) -> tuple[Here, Response | None]:
         """Return who asks, and the answer instead of the page if it is not for them."""

@@ -3,7 +3,7 @@
 Its `templates/`, `words/` and `migrations/` are found in its folder.
 """
 
-from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Collection, Iterable, Mapping, Sequence
 from datetime import date
 from enum import StrEnum, auto
 from typing import Any
@@ -11,6 +11,7 @@ from typing import Any
 from msgspec import Struct
 from sqlalchemy import Connection, Row
 from starlette.responses import Response
+from starlette.websockets import WebSocket
 
 from hub.auth.doors import Door
 from hub.web.asking import FIELDS, Ask, Endpoint
@@ -55,6 +56,7 @@ class Page(Struct, frozen=True):
     file: bool = False  # the form may bring files, up to the upload limit
     doors: tuple[Door, ...] = STAFF_DOOR
     raw: Mapping[str, Endpoint] = {}  # by method, for what is no form; behind the guard as well
+    socket: Callable[[WebSocket], Awaitable[None]] | None = None  # see `office/kit/live/`
 
 
 class Entry(Struct, frozen=True):

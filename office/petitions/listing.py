@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, replace
 from datetime import date
 from typing import TYPE_CHECKING, Any
 from urllib.parse import urlencode
@@ -10,6 +10,7 @@ from urllib.parse import urlencode
 from sqlalchemy import false, or_, select
 
 from office.kit.lists import Exporter, ListColumn, Listing
+from office.kit.lists.listing import TitledColumn
 from office.kit.written import id_in
 from office.petitions.columns import COLUMNS, RESULTS, SHAPES, STATES
 from office.petitions.links import NONE, PARTS, timeliness
@@ -33,16 +34,6 @@ _STANDING = STATES | RESULTS | {LATE: "petitions.timely_overdue"}
 
 _PARTS = {it: f"petitions.part_{it}" for it in PARTS}
 _OF_FIGURES = ("commune", "part")  # filters that are shown only where a figure's link sets them
-
-
-@dataclass(frozen=True)
-class CommuneColumn(ListColumn):
-    """Two communes can have had one name, so an address holds their ids."""
-
-    titles: Mapping[str, str] = field(default_factory=dict)
-
-    def show(self, value: Any, language: str) -> str:
-        return self.titles.get(value, str(value))
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -86,7 +77,7 @@ LISTING = PetitionListing(
         *(COLUMNS[it] for it in (*_FILTERED, "confirmation")),
         ListColumn("timely", "petitions.timely", _TIMELY),
         ListColumn("counted", "petitions.counted", _COUNTED),
-        CommuneColumn("commune", "petitions.commune_listed"),
+        TitledColumn("commune", "petitions.commune_listed"),  # two can have had one name
         ListColumn("part", "petitions.part", _PARTS),
     ),
     views={
@@ -111,7 +102,7 @@ def listing_on(connection: Connection, today: date, query: Mapping[str, str]) ->
     if "commune" in picked:
         titles = {str(id): it.title for id, it in gazetteer(connection).by_id.items()}
         shown = [
-            replace(it, titles=titles) if isinstance(it, CommuneColumn) else it for it in shown
+            replace(it, titles=titles) if isinstance(it, TitledColumn) else it for it in shown
         ]
     return replace(LISTING, today=today, named_views=views, filters=tuple(shown))
 

@@ -2,7 +2,10 @@
 
 const UNFOLDED = "nt-unfolded";
 
-function showChosen(form, boxes) {
+const boxesOf = (form) => [...form.querySelectorAll('[name="row"]')];
+
+function showChosen(form) {
+  const boxes = boxesOf(form);
   const page = form.querySelector("[data-page]");
   const all = form.elements.all;
   const ticked = boxes.filter((box) => box.checked).length;
@@ -21,24 +24,23 @@ function showChosen(form, boxes) {
 }
 
 function setUpChoosing(form) {
-  const boxes = [...form.querySelectorAll('[name="row"]')];
-  const tickAll = (checked) => boxes.forEach((box) => { box.checked = checked; });
+  const tickAll = (checked) => boxesOf(form).forEach((box) => { box.checked = checked; });
   form.addEventListener("change", ({ target }) => {
     if (target.matches("[data-page]")) tickAll(target.checked);
-    showChosen(form, boxes);
+    showChosen(form);
   });
   form.addEventListener("reset", (event) => {
     event.preventDefault();
     tickAll(false);
-    showChosen(form, boxes);
+    showChosen(form);
   });
   form.querySelector("tbody").addEventListener("click", ({ target }) => {
     if (target.closest("a, td:first-child") || String(getSelection())) return;
     target.closest("tr")?.querySelector("a").click();
   });
   // Going back, the browser ticks the boxes again by itself.
-  addEventListener("pageshow", () => showChosen(form, boxes));
-  showChosen(form, boxes);
+  addEventListener("pageshow", () => showChosen(form));
+  showChosen(form);
 }
 
 function setUpMenu(menu) {
@@ -68,7 +70,22 @@ function setUpUnfolding(box) {
   show();
 }
 
-document.querySelectorAll("form#chosen").forEach(setUpChoosing);
-document.querySelectorAll("details.drop").forEach(setUpMenu);
-document.querySelectorAll("[data-filters]").forEach(setUpFolding);
-document.querySelectorAll("[data-unfold]").forEach(setUpUnfolding);
+const ready = new WeakSet();
+
+function setUp() {
+  const parts = { "form#chosen": setUpChoosing, "details.drop": setUpMenu, "[data-filters]": setUpFolding, "[data-unfold]": setUpUnfolding };
+  for (const [selector, prepare] of Object.entries(parts)) {
+    for (const part of document.querySelectorAll(selector)) {
+      if (!ready.has(part)) prepare(part);
+      ready.add(part);
+    }
+  }
+}
+
+// live.js may have brought other rows, or a list where there was none.
+document.addEventListener("redrawn", () => {
+  for (const strip of document.querySelectorAll(".next")) strip.hidden = false;
+  setUp();
+  document.querySelectorAll("form#chosen").forEach(showChosen);
+});
+setUp();

@@ -9,6 +9,7 @@ from urllib.parse import urlencode
 from sqlalchemy import func
 
 from office.kit.tables.cells import written
+from office.petitions.links import NONE
 from office.tasks.records import ON_TIME, PATH
 from office.tasks.tables import tasks
 
@@ -27,10 +28,10 @@ def list_link(**filters: str | Sequence[str | date | None]) -> str:
     open. `timely` takes the keys of `timeliness`, and `open="yes"` those that have not ended.
     """
     pairs = {
-        f"{name}.{at}": written(value) if isinstance(value, date) else value
+        f"{name}.{at}": written(value) if isinstance(value, date) else value or NONE
         for name, values in filters.items()
-        for at, value in enumerate([values] if isinstance(values, str) else values)
-        if value
+        for at, value in enumerate([values] if isinstance(values, str) else values or [""])
+        if value is not None
     }
     return f"{PATH}?{urlencode(pairs)}".removesuffix("?")
 

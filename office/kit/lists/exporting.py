@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import io
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select
 
@@ -21,7 +21,8 @@ from office.kit.slice import Page
 from office.kit.written import number
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
+    from collections.abc import Callable, Iterator, Mapping
+    from datetime import date
 
     from starlette.responses import Response
 
@@ -41,6 +42,8 @@ class Exporter:
     listing: Listing
     columns: tuple[ListColumn, ...]
     read: Policy
+    # A row as it stands on a day, where a cell is computed.
+    on_day: Callable[[Mapping[Any, Any], date], Mapping[Any, Any]] = lambda row, _: row
 
     @property
     def job(self) -> JobKind:
@@ -91,12 +94,13 @@ class Exporter:
 
     def _rows(self, job: Job) -> Iterator[list[Value]]:
         table, ids, language = self.listing.table, job.args["ids"], job.args["language"]
+        today = hall_time(job.now).date()
         for at in range(0, len(ids), AT_ONCE):
             job.progress(at, 2 * len(ids))  # writing the file is the other half
             some = ids[at : at + AT_ONCE]
             with job.office.connect() as connection:
                 found = connection.execute(select(table).where(table.c.id.in_(some))).mappings()
-                rows = {row["id"]: row for row in found}
+                rows = {row["id"]: self.on_day(row, today) for row in found}
             for row in filter(None, map(rows.get, some)):
                 cells = ((it, row[it.name]) for it in self.columns)
                 yield [it.show(value, language) if it.choices else value for it, value in cells]

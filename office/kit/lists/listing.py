@@ -42,6 +42,16 @@ class ListColumn:
 
 
 @dataclass(frozen=True)
+class TitledColumn(ListColumn):
+    """A filter whose address holds ids, shown by their `titles`."""
+
+    titles: Mapping[str, str] = field(default_factory=dict)
+
+    def show(self, value: Any, language: str) -> str:
+        return self.titles.get(value, str(value))
+
+
+@dataclass(frozen=True)
 class Selection:
     """Search, filters, order and page. A filter of dates holds the first and last day, as typed."""
 

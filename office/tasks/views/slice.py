@@ -1,5 +1,42 @@
-"""Registers the table, the board, the calendar and the records of bodies."""
+"""Registers the table, the board, the calendar, the records of bodies, and their socket."""
 
-from office.kit.slice import Slice
+from typing import Any
 
-SLICE = Slice()
+from msgspec.structs import replace
+
+from office.kit.live.listening import changes_page
+from office.kit.search.sources import Hit, TableSearch, joined
+from office.kit.slice import Area, Entry, Page, Slice
+from office.tasks.records import PATH
+from office.tasks.rights import DECIDE, READ
+from office.tasks.tables import tasks
+from office.tasks.views import board, bodies, calendar, nudging, table, todos
+from office.tasks.views.conditions import visible
+from office.tasks.views.listing import EXPORTER
+
+
+def _hit(row: Any) -> Hit:
+    said = joined(row.body, row.source_title, row.product, row.quote)
+    return Hit(joined(row.code, row.title), f"{PATH}/{row.id}", said, day=row.given_on)
+
+
+SLICE = Slice(
+    pages=[
+        Page(PATH, READ.allowed, table.every, table.save_view),
+        replace(EXPORTER.page, post=table.export),
+        Page(f"{PATH}/board", READ.allowed, board.board),
+        Page(nudging.CALENDAR, READ.allowed, calendar.calendar),
+        Page(f"{nudging.CALENDAR}/remind", DECIDE.allowed, post=nudging.nudge),
+        Page(f"{PATH}/bodies", READ.allowed, bodies.every),
+        Page(f"{PATH}/bodies/record", READ.allowed, bodies.record),
+        changes_page(f"{PATH}/changes", READ.allowed, tables=tasks.name),
+    ],
+    entries=[
+        Entry(Area.TASKS, "views.title", f"{PATH}/board", count=todos.count, also=PATH),
+        Entry(Area.TASKS, "views.bodies", f"{PATH}/bodies"),
+    ],
+    jobs=[EXPORTER.job],
+    search=[TableSearch("views.task", tasks, _hit, visible)],
+    today=todos.today,
+    manual="tasks",
+)

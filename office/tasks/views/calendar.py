@@ -1,0 +1,84 @@
+"""Five weeks of deadlines, at most three a day."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from datetime import date, timedelta
+from functools import partial
+from typing import TYPE_CHECKING, NamedTuple
+
+from sqlalchemy import func, select
+
+from office.deadlines.counting import Deadlines
+from office.kit.lists.listing import day_of
+from office.kit.rendering import show
+from office.kit.tables.cells import written
+from office.kit.written import id_in, weekday
+from office.tasks.records import IS_OPEN, overdue
+from office.tasks.tables import tasks
+from office.tasks.views.conditions import calendar_day
+from office.tasks.views.nudging import first_silent
+from office.tasks.views.scope import Scope
+
+if TYPE_CHECKING:
+    from sqlalchemy import Connection, RowMapping
+    from starlette.responses import Response
+
+    from hub.web.asking import Ask
+
+WEEK = timedelta(days=7)
+DAYS, IN_A_DAY = 35, 3
+YEARS = range(2000, 2100)
+
+
+class Day(NamedTuple):
+    day: date
+    works: bool
+    tasks: list[RowMapping]
+    more: int
+    link: str
+
+
+def calendar(ask: Ask) -> Response:
+    first = monday_of(ask.query.get("week", ""), ask.today)
+    dates = [first + timedelta(days=at) for at in range(DAYS)]
+    with ask.site.office.connect() as connection:
+        scope, works = Scope(connection, ask, ask.query), Deadlines(connection).works
+        found = _by_day(connection, scope, first, dates[-1], ask.today)
+        silent = first_silent(connection, ask, scope, first, dates[-1])
+    days = [_day(scope, it, found[it], works=works(it)) for it in dates]
+    values = {"scope": scope, "days": days, "silent": silent, "today": ask.today, "week": WEEK}
+    values["nudged"] = id_in(ask.query["nudged"]) if "nudged" in ask.query else None
+    values["spoken"] = partial(weekday, ask.here.language, this_year=ask.today.year)
+    return show(ask, "views/calendar.html", 200, **values)
+
+
+def monday_of(typed: str, today: date) -> date:
+    day = day_of(typed)
+    day = day if day and day.year in YEARS else today
+    return day - timedelta(days=day.weekday())
+
+
+def _day(scope: Scope, day: date, rows: list[RowMapping], *, works: bool) -> Day:
+    more = rows[0]["total"] - len(rows) if rows else 0
+    return Day(day, works, rows, more, scope.link(day=(written(day), written(day))))
+
+
+def _by_day(
+    connection: Connection, scope: Scope, first: date, last: date, today: date
+) -> dict[date, list[RowMapping]]:
+    """Open tasks come first, and today's own before those that are overdue."""
+    within = tasks.c.due.between(first, last)
+    within = within | overdue(today) if first <= today <= last else within & ~overdue(today)
+    facts = tasks.c.id, tasks.c.due, IS_OPEN.label("open"), calendar_day(today).label("day")
+    shown = select(*facts).where(scope.where, within).subquery()
+    order = shown.c.open.desc(), shown.c.due.desc(), shown.c.id
+    place = func.row_number().over(partition_by=shown.c.day, order_by=order).label("place")
+    total = func.count().over(partition_by=shown.c.day).label("total")
+    ranked = select(shown.c.id, shown.c.day, place, total).subquery()
+    rows = select(tasks, ranked.c.day, ranked.c.total).join(ranked, ranked.c.id == tasks.c.id)
+    rows = rows.where(ranked.c.place <= IN_A_DAY).order_by(ranked.c.place)
+    found = defaultdict(list)
+    for row in connection.execute(rows).mappings():
+        found[row["day"]].append(row)
+    return found

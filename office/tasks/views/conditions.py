@@ -1,0 +1,52 @@
+"""Whose a task is and what it waits for, in SQL, alike for every view."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from sqlalchemy import case, select
+
+from office.kit.rights import Policy, actor_of, permitted
+from office.tasks.records import TO_JUDGE, overdue
+from office.tasks.rights import READ, given_to
+from office.tasks.rules import ExtensionState
+from office.tasks.tables import extensions, tasks
+
+if TYPE_CHECKING:
+    from datetime import date
+
+    from sqlalchemy import ColumnElement
+
+    from hub.web.asking import Ask
+    from office.kit.rights import Actor
+
+_FOLLOW = Policy(mine=READ.all, unit_column="owner_unit")
+
+
+def _extension(state: ExtensionState) -> ColumnElement[bool]:
+    return tasks.c.id.in_(select(extensions.c.task).where(extensions.c.state == state))
+
+
+WAITING: dict[str, ColumnElement[bool]] = {
+    "report": TO_JUDGE,
+    "extension": _extension(ExtensionState.ASKED),
+    "referred": _extension(ExtensionState.REFERRED),
+}
+
+
+def visible(ask: Ask) -> ColumnElement[bool]:
+    return permitted(actor_of(ask), READ, tasks)
+
+
+def followed_by(actor: Actor) -> ColumnElement[bool]:
+    """What somebody has assigned, or the person for whom they stand in."""
+    return permitted(actor, _FOLLOW, tasks)
+
+
+def whose(actor: Actor) -> dict[str, ColumnElement[bool]]:
+    return {"mine": given_to(actor), "followed": followed_by(actor)}
+
+
+def calendar_day(today: date) -> ColumnElement[date]:
+    """Overdue tasks stand on today."""
+    return case((overdue(today), today), else_=tasks.c.due)

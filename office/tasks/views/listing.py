@@ -1,0 +1,168 @@
+"""What the table of tasks shows and filters by. Board and calendar take the same filters."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+from datetime import date
+from typing import TYPE_CHECKING, Any
+
+from sqlalchemy import case, false, func, or_, select
+
+from hub.auth import accounts
+from office.kit.lists import Exporter, ListColumn, Listing
+from office.kit.lists.listing import Selection, TitledColumn, day_of
+from office.kit.rights import Actor, actor_of
+from office.petitions.links import NONE
+from office.tasks import rules
+from office.tasks.links import EXTENDED, timeliness
+from office.tasks.records import COUNTED, IS_OPEN, PATH, overdue, status_on
+from office.tasks.rights import READ
+from office.tasks.rules import Source, Status
+from office.tasks.tables import helpers, tasks
+from office.tasks.views.conditions import WAITING, calendar_day, whose
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from sqlalchemy import ColumnElement, Connection, Select
+
+    from hub.web.asking import Ask
+
+SHAPES = dict(zip(Status, ("late", "todo", "part", "back", "done", "stop", "stop"), strict=True))
+_STATUS = ListColumn(
+    "status",
+    "views.status",
+    {it.value: f"tasks.status_{it}" for it in Status},
+    {it.value: shape for it, shape in SHAPES.items()},
+)
+_SOURCE = ListColumn("source", "views.source", {it.value: f"tasks.source_{it}" for it in Source})
+_BODY, _DUE = ListColumn("body", "views.body"), ListColumn("due", "views.due")
+_FIRST_DUE = ListColumn("first_due", "views.first_due")
+_GIVEN, _DONE = ListColumn("given_on", "views.given_on"), ListColumn("done_on", "views.done_on")
+_ORIGIN = ListColumn("source_title", "views.source_title")
+_YES_NO = {it: f"views.answer_{it}" for it in ("yes", "no")}
+# Filters that are shown only where a link sets them.
+_OF_LINKS = (
+    TitledColumn("subject", "views.source_title"),
+    TitledColumn("subject_begins", "views.source_title"),
+    ListColumn("helping", "views.helping"),
+    ListColumn("day", "views.day"),
+)
+
+
+@dataclass(frozen=True, kw_only=True)
+class TaskListing(Listing):
+    """The list of one person on one day. Withdrawn tasks appear only when they are asked for."""
+
+    today: date = date.min
+    actor: Actor = Actor("")  # noqa: RUF009 (frozen)
+
+    def where(self, selection: Selection) -> ColumnElement[bool]:
+        asked = Status.WITHDRAWN in selection.filters.get("status", ())
+        return super().where(selection) if asked else super().where(selection) & COUNTED
+
+    def is_dated(self, name: str) -> bool:
+        return name == "day" or (name in tasks.c and super().is_dated(name))
+
+    def condition(self, name: str, values: tuple[str, ...]) -> ColumnElement[bool]:
+        if name == "day":
+            first, last = map(day_of, values)
+            return calendar_day(self.today).between(first or date.min, last or date.max)
+        if name == "subject_begins":
+            return or_(*(tasks.c.subject.startswith(it, autoescape=True) for it in values))
+        if name == "helping":
+            return tasks.c.id.in_(select(helpers.c.task).where(helpers.c.body.in_(values)))
+        if made := self._made(name):
+            return or_(false(), *(made[it] for it in values if it in made))
+        return super().condition(name, tuple("" if it == NONE else it for it in values))
+
+    def _made(self, name: str) -> Mapping[str, ColumnElement[bool]]:
+        if name == "status":
+            return {it: has_status(it, self.today) for it in Status}
+        if name == "whose":
+            return whose(self.actor)
+        if name == "timely":
+            return timeliness(self.today)
+        either = {"extended": EXTENDED, "open": IS_OPEN}.get(name)
+        if either is not None:
+            return {"yes": either, "no": ~either}
+        return WAITING if name == "waiting" else {}
+
+    def options(self, connection: Connection, name: str, visible: ColumnElement[bool]) -> list[str]:
+        return super().options(connection, name, visible) if name in ("body", "owner") else []
+
+    def rows(self, selection: Selection) -> Select[Any]:
+        """Within a status, what is due first comes first."""
+        found = super().rows(selection)
+        if (selection.sort or self.sort) != "status":
+            return found
+        return found.order_by(None).order_by(self._key("status"), tasks.c.due, tasks.c.id)
+
+    def _key(self, name: str) -> ColumnElement[Any]:
+        if name == "status":
+            return case({it.value: at for at, it in enumerate(Status)}, value=status_on(self.today))
+        return tasks.c.number if name == "code" else super()._key(name)
+
+
+def has_status(status: Status, today: date) -> ColumnElement[bool]:
+    """Say what `status_on` says, in a way that the index of status and deadline serves."""
+    if status is Status.OVERDUE:
+        return overdue(today)
+    stored = tasks.c.status == status
+    return stored & (tasks.c.due >= today) if status in rules.OPEN else stored
+
+
+def on_day(row: Mapping[Any, Any], today: date) -> dict[str, Any]:
+    return {**row, "status": rules.status_on(row["status"], row["due"], today)}
+
+
+LISTING = TaskListing(
+    path=PATH,
+    table=tasks,
+    columns=(ListColumn("code", "views.task"), _BODY, _ORIGIN, _DUE, _STATUS),
+    filters=(
+        *(_STATUS, _BODY, _DUE, _SOURCE),
+        ListColumn("whose", "views.whose", {it: f"views.whose_{it}" for it in whose(Actor(""))}),
+        ListColumn("waiting", "views.waiting", {it: f"views.waiting_{it}" for it in WAITING}),
+        TitledColumn("owner", "views.owner"),
+        ListColumn("open", "views.open", _YES_NO),
+        ListColumn("timely", "views.timely", _YES_NO),
+        ListColumn("extended", "views.extended", _YES_NO),
+        *(_FIRST_DUE, _GIVEN, _DONE, *_OF_LINKS),
+    ),
+    views={
+        "views.whose_mine": "whose=mine",
+        "views.whose_followed": "whose=followed",
+        "tasks.status_overdue": "status=overdue",
+        "views.waiting": "&".join(f"waiting.{at}={it}" for at, it in enumerate(WAITING)),
+    },
+    sort="status",
+)
+_EXPORTED = (
+    *(ListColumn("code", "views.code"), ListColumn("title", "views.task"), _BODY),
+    *(ListColumn("product", "views.product"), _SOURCE, _ORIGIN, _GIVEN, _FIRST_DUE, _DUE, _STATUS),
+    *(ListColumn("reported_on", "views.reported_on"), _DONE, ListColumn("remark", "views.remark")),
+)
+EXPORTER = Exporter("views.exporting", "views.title", LISTING, _EXPORTED, READ, on_day)
+
+
+def listing_for(connection: Connection, ask: Ask, query: Mapping[str, str] | str) -> TaskListing:
+    """Return the visitor's list of today, with names in place of the ids in its filters."""
+    picked = LISTING.selection(query).filters
+    listing = replace(LISTING, today=ask.today, actor=actor_of(ask))
+    titles = {"owner": accounts.names(ask.site.doors)}
+    for name in {"subject", "subject_begins"} & picked.keys():
+        titles[name] = {it: _origin(connection, listing, name, it) for it in picked[name]}
+    shown = (it for it in LISTING.filters if it.name in picked or it not in _OF_LINKS)
+    named = (
+        TitledColumn(it.name, it.label, titles=titles[it.name]) if it.name in titles else it
+        for it in shown
+    )
+    return replace(listing, filters=tuple(named))
+
+
+def _origin(connection: Connection, listing: Listing, name: str, value: str) -> str:
+    """Name a subject as its tasks do."""
+    ends = select(func.min(tasks.c.source_title), func.max(tasks.c.source_title))
+    first, last = connection.execute(ends.where(listing.condition(name, (value,)))).one()
+    return str(first or NONE) if first == last else f"{first}, …"
