@@ -13,7 +13,7 @@ def upgrade() -> None:
         sa.Column("task", sa.Integer(), nullable=False),
         sa.Column("body", sa.Text(), nullable=False),
         sa.Column("day", sa.Date(), nullable=False),
-        sa.ForeignKeyConstraint(["task"], ["task.id"], name=op.f("fk_task_nudge_task_task")),
+        sa.ForeignKeyConstraint(["task"], ["task.id"], name=op.f("fk_task_nudge_task")),
         sa.PrimaryKeyConstraint("id", name=op.f("pk_task_nudge")),
         sqlite_autoincrement=True,
     )
