@@ -96,7 +96,8 @@ class Guard:
         if rule := self._site.pages.rule_for(scope["path"]):
             asked = HTTPConnection(scope)
             here = await run_in_threadpool(look, self._site, asked, rule.doors, rule.allowed)
-            if here.session and await run_in_threadpool(here.may, rule.allowed):
+            allowed = await run_in_threadpool(here.may, rule.allowed)
+            if allowed and here.session:
                 scope.setdefault("state", {})["here"] = here
                 await self._app(scope, receive, send)
                 return

@@ -101,9 +101,7 @@ def listing_on(connection: Connection, today: date, query: Mapping[str, str]) ->
     shown = [it for it in LISTING.filters if it.name in picked or it.name not in _OF_FIGURES]
     if "commune" in picked:
         titles = {str(id): it.title for id, it in gazetteer(connection).by_id.items()}
-        shown = [
-            replace(it, titles=titles) if isinstance(it, TitledColumn) else it for it in shown
-        ]
+        shown = [replace(it, titles=titles) if isinstance(it, TitledColumn) else it for it in shown]
     return replace(LISTING, today=today, named_views=views, filters=tuple(shown))
 
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import func, or_, select
 
@@ -25,7 +25,7 @@ if TYPE_CHECKING:
     from collections.abc import Sequence
     from datetime import date
 
-    from sqlalchemy import Connection, RowMapping
+    from sqlalchemy import ColumnElement, Connection, RowMapping
     from starlette.responses import Response
 
     from hub.web.asking import Ask
@@ -59,10 +59,11 @@ def board(ask: Ask) -> Response:
         columns = [_column(connection, scope, it, totals[it], ask.today) for it in OFFICIAL]
         step = _urging(connection, ask, columns[0].cards) or _deciding(connection, ask, scope)
     values = {"scope": scope, "columns": columns, "step": step, "today": ask.today}
-    return show(ask, "views/board.html", 200, **values, date=weekday(ask.here.language, ask.today, 0))
+    values["date"] = weekday(ask.here.language, ask.today, this_year=0)
+    return show(ask, "views/board.html", 200, **values)
 
 
-def count_statuses(connection: Connection, today: date, where: Any) -> dict[Status, int]:
+def count_statuses(connection: Connection, today: date, where: ColumnElement[bool]) -> dict[Status, int]:
     shown = select(status_on(today).label("status")).where(where).subquery()
     found = connection.execute(select(shown.c.status, func.count()).group_by(shown.c.status))
     return dict.fromkeys(OFFICIAL, 0) | {Status(status): total for status, total in found}
@@ -76,7 +77,7 @@ def _column(
         return Column(status, total, (), link)
     order = tasks.c.due, tasks.c.id
     first = select(tasks.c.id).where(scope.where, has_status(status, today)).order_by(*order)
-    marks = {"to_judge": TO_JUDGE, "to_extend": TO_EXTEND}
+    marks: dict[str, ColumnElement[bool]] = {"to_judge": TO_JUDGE, "to_extend": TO_EXTEND}
     marks |= {"unexplained": _OWED.exists(), "nudged": lately_nudged(today)}
     cards = select(tasks, *(it.label(name) for name, it in marks.items())).order_by(*order)
     cards = cards.where(tasks.c.id.in_(first.limit(CARDS).correlate(None)))

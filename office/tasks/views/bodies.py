@@ -28,7 +28,7 @@ BODIES, OPEN_ROWS, ENDED_ROWS = 50, 20, 10
 _LINKS = {"list_link": list_link, "body_link": body_link}
 
 
-def _figures(today: date) -> Select[Any]:
+def _figures(today: date) -> Select[*tuple[Any, ...]]:
     timely = timeliness(today)
     parts = {"open": IS_OPEN, "overdue": overdue(today), "extended": EXTENDED}
     parts |= {"timely": timely["yes"], "late": timely["no"]}
@@ -57,7 +57,7 @@ def record(ask: Ask) -> Response:
     by_source = _figures(ask.today).add_columns(tasks.c.source).where(led).group_by(tasks.c.source)
     with ask.site.office.connect() as connection:
         sources = connection.execute(by_source.order_by(tasks.c.source)).mappings().all()
-        values = {
+        values: dict[str, object] = {
             "statuses": count_statuses(connection, ask.today, led),
             "helping": connection.scalar(select(func.count(tasks.c.id)).where(counted, helped)),
             "soonest": connection.execute(soonest.limit(OPEN_ROWS)).mappings().all(),

@@ -68,8 +68,8 @@ def _by_day(
     connection: Connection, scope: Scope, first: date, last: date, today: date
 ) -> dict[date, list[RowMapping]]:
     """Open tasks come first, and today's own before those that are overdue."""
-    within = tasks.c.due.between(first, last)
-    within = within | overdue(today) if first <= today <= last else within & ~overdue(today)
+    due = tasks.c.due.between(first, last)
+    within = due | overdue(today) if first <= today <= last else due & ~overdue(today)
     facts = tasks.c.id, tasks.c.due, IS_OPEN.label("open"), calendar_day(today).label("day")
     shown = select(*facts).where(scope.where, within).subquery()
     order = shown.c.open.desc(), shown.c.due.desc(), shown.c.id

@@ -34,19 +34,24 @@ def socket_of(client, house, visitor, path=PATH, **headers):
 
 
 @on_sqlite
-def test_only_readers_listen_within_bounds_and_hear_one_word(shop, monkeypatch):
+def test_only_readers_listen_and_only_from_our_own_pages(shop):
+    house, client = shop.house, TestClient(shop.house.app)
+    for who, more in [
+        (house.guest(), {}),
+        (shop.official(), {}),
+        (house.clerk, {"origin": "http://elsewhere.invalid"}),
+        (house.clerk, {"path": "/office/tasks/1/nothing"}),
+    ]:
+        with pytest.raises(WebSocketDisconnect) as no, socket_of(client, house, who, **more):
+            pass
+        assert no.value.code == 1008
+
+
+@on_sqlite
+def test_listeners_are_bounded_in_number_and_time_and_hear_one_word(shop, monkeypatch):
     house, clerk = shop.house, shop.house.clerk
     monkeypatch.setattr(watching, "MOST_OF_ONE", 1)
     with TestClient(house.app) as client:
-        for visitor, more in [
-            (house.guest(), {}),
-            (shop.official(), {}),
-            (clerk, {"origin": "http://elsewhere.invalid"}),
-            (clerk, {"path": "/office/tasks/1/nothing"}),
-        ]:
-            with pytest.raises(WebSocketDisconnect) as no, socket_of(client, house, visitor, **more):
-                pass
-            assert no.value.code == 1008
         with socket_of(client, house, clerk, f"{PATH}?since=x") as socket:
             assert socket.receive_text() == "changed"
             with socket_of(client, house, clerk) as second:

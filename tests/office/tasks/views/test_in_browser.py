@@ -1,6 +1,7 @@
 """Two people in two browsers see each other's changes, and those of another process."""
 
 import time
+from contextlib import contextmanager
 from datetime import timedelta
 
 import pytest
@@ -36,45 +37,57 @@ def shows(locator, words: str) -> None:
     expect(locator).to_contain_text(words, timeout=PATIENCE_MS)
 
 
+@contextmanager
+def elsewhere(office):
+    """Change the office's tables as another hub or the worker does."""
+    with office.tables() as engine, change(engine, By("C1", ""), office.hub.clock.now()) as c:
+        yield c
+
+
+def report_and_give_more(office) -> None:
+    with elsewhere(office) as c:
+        said = {"claim": "partly_done", "text": "Đã có 7 bác sĩ.", "on_paper": True}
+        reporting.send(c, reporting.draft(c, 1, HEALTH, **said))
+        give(c, "Kè sông", 1)
+        records.amend(c, 2, title="Lấy mẫu <b>giếng")
+
+
+def accept_while_watched(one, board) -> None:
+    board.focus('.card[href$="/1"]')
+    one.click(".next .gold")
+    pressed = time.monotonic()
+    board.wait_for_selector('[data-key=partly_done] .card[href$="/1"]')
+    print(f"the other browser showed it after {time.monotonic() - pressed:.2f} s")
+    expect(board.locator('.card[href$="/1"]')).to_be_focused()
+
+
+def go_on_choosing(table) -> None:
+    shows(table.locator("tr.chosen"), "Hoàn thành một phần")
+    expect(table.locator("tbody tr")).to_have_count(2)
+    expect(table.locator(".sifting [name=q]")).to_have_value("đang gõ")
+    expect(table.locator(".sifting [name=q]")).to_be_focused()
+    table.click(".next [type=reset]")
+    shows(table.locator("tbody tr").first, "Kè sông")
+    table.check("[data-page]")
+    shows(table.locator(".next:visible"), "3 việc")
+
+
 def test_changes_arrive_and_leave_typing_ticks_and_focus_alone(chromium, context, office):
     office.opens()
-    with office.tables() as engine, chromium.new_context(base_url=office.hub.url) as other:
-
-        def elsewhere():
-            return change(engine, By("C1", ""), office.hub.clock.now())
-
-        with elsewhere() as c:
-            give(c, "Bố trí bác sĩ", 5), give(c, "Lấy mẫu nước", 6)
-        one = opened(other, office, "C1", "/1")
-        paths = "/board", "", "/calendar"
+    with elsewhere(office) as c:
+        give(c, "Bố trí bác sĩ", 5)
+        give(c, "Lấy mẫu nước", 6)
+    with chromium.new_context(base_url=office.hub.url) as other:
+        one, paths = opened(other, office, "C1", "/1"), ("/board", "", "/calendar")
         board, table, calendar = (opened(context, office, "A1", it) for it in paths)
-        board.focus('.card[href$="/1"]')
         table.check('[name=row][value="1"]')
         table.fill(".sifting [name=q]", "đang gõ")
-
-        with elsewhere() as c:
-            said = {"claim": "partly_done", "text": "Đã có 7 bác sĩ.", "on_paper": True}
-            reporting.send(c, reporting.draft(c, 1, HEALTH, **said))
-            give(c, "Kè sông", 1)
-            records.amend(c, 2, title="Lấy mẫu <b>giếng")
+        report_and_give_more(office)
         shows(one.locator("main"), "Đã có 7 bác sĩ.")
         shows(calendar.locator(".month"), "Kè sông")
         shows(table.locator("tbody"), "Lấy mẫu <b>giếng")
-        one.click(".next .gold")
-        pressed = time.monotonic()
-        board.wait_for_selector('[data-key=partly_done] .card[href$="/1"]')
-        print(f"the other browser showed it after {time.monotonic() - pressed:.2f} s")  # noqa: T201
-        expect(board.locator('.card[href$="/1"]')).to_be_focused()
-
-        shows(table.locator("tr.chosen"), "Hoàn thành một phần")
-        expect(table.locator("tbody tr")).to_have_count(2)
-        expect(table.locator(".sifting [name=q]")).to_have_value("đang gõ")
-        expect(table.locator(".sifting [name=q]")).to_be_focused()
-        table.click(".next [type=reset]")
-        shows(table.locator("tbody tr").first, "Kè sông")
-        table.check("[data-page]")
-        shows(table.locator(".next:visible"), "3 việc")
-
+        accept_while_watched(one, board)
+        go_on_choosing(table)
         for page in (board, table, calendar):
             page.close()
         office.hub.stop()

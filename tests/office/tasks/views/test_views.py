@@ -59,7 +59,7 @@ def eight(shop):
     return shop
 
 
-def test_a_link_lists_exactly_its_tasks_and_the_export_says_the_same(eight):
+def test_a_link_lists_exactly_its_tasks(eight):
     clerk, today = eight.house.clerk, eight.today
     for filters, wanted in [
         ({}, [1, 7, 2, 3, 8, 5, 4]),
@@ -82,6 +82,11 @@ def test_a_link_lists_exactly_its_tasks_and_the_export_says_the_same(eight):
     assert "<b>y tế" not in clerk.page
     assert listed(clerk, "/office/tasks?q=ke+song") == [3]
     assert listed(clerk, "/office/tasks?sort=-code") == [8, 7, 5, 4, 3, 2, 1]
+
+
+@on_sqlite
+def test_a_view_is_saved_and_its_export_says_what_is_overdue(eight):
+    clerk = eight.house.clerk
     clerk.open(list_link(whose="followed", timely="no"))
     clerk.follow(clerk.send("/office/tasks", name="Trễ"))
     assert "Trễ 2" in clerk.text()
