@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from sqlalchemy import select
 
 from hub.catalogue import text
-from office.deadlines.rules import Due, Rule, last_day, rule_on
+from office.deadlines.rules import Due, Rule, last_day, last_day_before, rule_on
 from office.deadlines.tables import days, rules
 from office.deadlines.usual import USUAL
 from office.kit.written import weekday
@@ -38,6 +38,10 @@ class Deadlines:
 
     def due(self, code: str, start: date) -> Due:
         return self.by(rule_on(self.rules, code, start), start)
+
+    def before(self, code: str, event: date) -> Due:
+        rule = rule_on(self.rules, code, event)
+        return Due(last_day_before(event, rule.days, working=rule.working, works=self.works), rule)
 
     def by(self, rule: Rule, start: date) -> Due:
         return Due(last_day(start, rule.days, working=rule.working, works=self.works), rule)

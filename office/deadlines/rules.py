@@ -41,6 +41,15 @@ def last_day(start: date, days: int, *, working: bool, works: Works) -> date:
     return start
 
 
+def last_day_before(event: date, days: int, *, working: bool, works: Works) -> date:
+    """Count back from an event: the last working day that still gives so much notice."""
+    for step in [1] * days if working else [days]:
+        event -= step * DAY
+        while not works(event):
+            event -= DAY
+    return event
+
+
 def _working_from(day: date, works: Works) -> date:
     while not works(day):
         day += DAY

@@ -18,6 +18,8 @@ USUAL = (
     Rule("denunciation_answer", 20, False, _DENUNCIATIONS),
     Rule("feedback_handling", 10, True, f"{_RECEPTION}, Điều 28"),
     Rule("feedback_answer", 30, False, _OWN),
+    Rule("supervision_notice", 7, False, "Luật Hoạt động giám sát 87/2015/QH13"),
+    Rule("supervision_answer", 20, False, _OWN),
     Rule("result_to_citizen", 5, True, _RECEPTION),
 )
 # The others are customary values, or stand as the laws had them before Law 136/2025/QH15.

@@ -5,6 +5,7 @@ from sqlalchemy import Column, Date, ForeignKey, Integer, Table, Text, UniqueCon
 from db.tables import office
 from office.kit.derived_columns import text_columns
 from office.kit.rights.tables import unit
+from office.outgoing.tables import outgoing
 
 # The resolution that adopts a year's programme. `id` is the year.
 programmes = Table(
@@ -51,13 +52,16 @@ bodies = Table(
     sqlite_autoincrement=True,
 )
 
-# Number, signature and state are those of the outgoing paper made from the text.
 papers = Table(
     "supervision_paper",
     office,
     Column("id", Integer, primary_key=True),
     Column("supervision", ForeignKey(supervisions.c.id), nullable=False),
     *text_columns("kind", "text"),
+    *text_columns("fixed"),  # all its words, as they were last submitted or issued
+    Column("outgoing", ForeignKey(outgoing.c.id), index=True),  # none: it was issued elsewhere
+    *text_columns("notation"),
+    Column("day", Date),  # none until it is issued
     UniqueConstraint("supervision", "kind"),
     sqlite_autoincrement=True,
 )

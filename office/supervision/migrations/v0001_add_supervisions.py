@@ -3,6 +3,8 @@
 import sqlalchemy as sa
 from alembic import op
 
+depends_on = ["outgoing/0002_keep_the_register"]
+
 
 def upgrade() -> None:
     _migrate_supervision_programme()
@@ -98,6 +100,13 @@ def _migrate_supervision_paper() -> None:
         sa.Column("supervision", sa.Integer(), nullable=False),
         sa.Column("kind", sa.Text(), nullable=False),
         sa.Column("text", sa.Text(), nullable=False),
+        sa.Column("fixed", sa.Text(), nullable=False),
+        sa.Column("outgoing", sa.Integer(), nullable=True),
+        sa.Column("notation", sa.Text(), nullable=False),
+        sa.Column("day", sa.Date(), nullable=True),
+        sa.ForeignKeyConstraint(
+            ["outgoing"], ["outgoing_paper.id"], name=op.f("fk_supervision_paper_outgoing")
+        ),
         sa.ForeignKeyConstraint(
             ["supervision"], ["supervision.id"], name=op.f("fk_supervision_paper_supervision")
         ),
@@ -106,4 +115,7 @@ def _migrate_supervision_paper() -> None:
             "supervision", "kind", name=op.f("uq_supervision_paper_supervision_kind")
         ),
         sqlite_autoincrement=True,
+    )
+    op.create_index(
+        op.f("ix_supervision_paper_outgoing"), "supervision_paper", ["outgoing"], unique=False
     )

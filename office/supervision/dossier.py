@@ -1,0 +1,109 @@
+"""The words of a supervision's papers. Plan and notice begin with its facts as they stand."""
+
+from __future__ import annotations
+
+from functools import partial
+from typing import TYPE_CHECKING, Any
+
+from msgspec import Struct
+
+from hub.catalogue import LANGUAGES, text
+from office.deadlines.counting import Deadlines
+from office.kit.tables.cells import written
+from office.official.document import Annex, Official
+from office.official.files import place_of
+from office.supervision import records
+from office.supervision.prose import blocks_of
+from office.supervision.rights import delegation_of
+from office.supervision.rules import Kind
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Mapping, Sequence
+    from datetime import date
+
+    from sqlalchemy import Connection, Row, RowMapping
+
+say = partial(text, LANGUAGES[0])  # papers are in Vietnamese, whoever makes them
+WITH_FACTS = (Kind.PLAN, Kind.NOTICE)
+
+
+def overseer_of(language: str, row: Mapping[Any, Any]) -> str:
+    return str(row["overseer"] or text(language, f"supervision.by_{row['kind']}"))
+
+
+class Dossier(Struct, frozen=True):
+    row: RowMapping
+    people: Sequence[RowMapping]
+    bodies: list[str]
+    papers: Mapping[str, Row[Any]]
+    answer_by: str
+
+    def is_locked(self, kind: Kind) -> bool:
+        return records.is_locked(self.papers.get(issued_as(kind)))
+
+    def own_words(self, kind: Kind) -> str:
+        """What people write of a paper; the usual wording until they do."""
+        paper = self.papers.get(kind)
+        return str(paper.text if paper and paper.text else say(f"supervision.usual_{kind}"))
+
+    def words(self, kind: Kind) -> str:
+        if self.is_locked(kind):
+            return str(self.papers[kind].fixed)
+        facts = self._facts() if kind in WITH_FACTS else ()
+        return "\n".join(filter(None, (*facts, self.own_words(kind))))
+
+    def lacks(self, kind: Kind) -> str:
+        """Return the key of what must be done before a paper can be issued."""
+        if not self.people:
+            return "supervision.lacks_delegation"
+        if kind in WITH_FACTS:
+            return "" if self.bodies else "supervision.lacks_bodies"
+        return "supervision.lacks_text" if self.is_unwritten(kind) else ""
+
+    def is_unwritten(self, kind: Kind) -> bool:
+        bare = kind in (Kind.REPORT, Kind.CONCLUSION)
+        return bare and self.own_words(kind) == say(f"supervision.usual_{kind}")
+
+    def official(self, kind: Kind, council: str) -> Official:
+        outline = Annex(say("supervision.annex"), blocks_of(self.words(Kind.OUTLINE)))
+        return Official(
+            kind=say(f"supervision.kind_{kind}").upper(),
+            title=say(f"supervision.heading_{kind}", title=self.row["title"]),
+            council=council,
+            place=place_of(council),
+            blocks=blocks_of(self.words(kind)),
+            annexes=(outline,) if kind is Kind.NOTICE else (),
+            recipients=(*self.bodies, *say("supervision.recipients").splitlines()),
+            numbered=kind is not Kind.OUTLINE,
+        )
+
+    def _facts(self) -> Iterator[str]:
+        row = self.row
+        yield row["basis"] and say("supervision.paper_basis", basis=row["basis"].rstrip(".;,"))
+        yield say("supervision.paper_subject", by=overseer_of("vi", row), title=row["title"])
+        yield row["scope"]
+        yield say("supervision.paper_bodies", bodies="; ".join(self.bodies))
+        for at, one in enumerate(self.people, 1):
+            who = ", ".join(filter(None, (one["name"], one["title"])))
+            yield f"{at}. {who}: {say('supervision.rank_' + one['rank'])}."
+        first, last = written(row["first_day"]), written(row["last_day"])
+        yield say("supervision.paper_time", first=first, last=last, by=self.answer_by)
+
+
+def issued_as(kind: Kind) -> Kind:
+    return Kind.NOTICE if kind is Kind.OUTLINE else kind
+
+
+def dossier_of(connection: Connection, row: RowMapping, today: date) -> Dossier:
+    id = row["id"]
+    names = [one["body"] for one in records.bodies_of(connection, id)]
+    by = _answer_by(connection, row["answers_due"], today)
+    return Dossier(row, delegation_of(connection, id), names, records.papers_of(connection, id), by)
+
+
+def _answer_by(connection: Connection, due: date | None, today: date) -> str:
+    if due:
+        return say("supervision.paper_by_day", day=written(due))
+    rule = Deadlines(connection).due("supervision_answer", today).rule
+    key = "supervision.paper_by_working_days" if rule.working else "supervision.paper_by_days"
+    return say(key, count=rule.days)

@@ -1,0 +1,85 @@
+"""What is typed of a supervision and of its papers."""
+
+from collections.abc import Mapping
+from typing import Any
+
+from office.kit.forms import ChoiceField, DateField, Field, Form, Invalid, LongTextField, TextField
+
+MOST_BODIES, LONGEST_NAME = 150, 200
+LONGEST_TEXT = 120_000
+DAYS = ("formed_on", "first_day", "answers_due", "report_due", "last_day")
+
+
+class OverseerField(ChoiceField):
+    """Its choices are units, and so are words already."""
+
+    def parse(self, typed: str) -> str:
+        if typed not in self.choices:
+            raise Invalid(self, "parts.required")
+        return typed
+
+    def format(self, value: Any) -> str:
+        return self.choices.get(value, "")
+
+
+class SupervisionForm(Form):
+    title = TextField("supervision.subject", required=True, width=6, longest=300)
+    by = OverseerField("supervision.overseer", {}, required=True)
+    basis = TextField("supervision.basis")
+    first_day = DateField("supervision.first_day", required=True)
+    last_day = DateField("supervision.last_day", required=True)
+    formed_on = DateField("supervision.formed_on", width=2)
+    answers_due = DateField("supervision.answers_due", width=2)
+    report_due = DateField("supervision.report_due", width=2)
+    bodies = LongTextField("supervision.bodies_typed", longest=12_000)
+    scope = LongTextField("supervision.scope")
+
+    def __init__(
+        self,
+        language: str,
+        sent: Mapping[str, str] | None,
+        stored: Mapping[Any, Any] | None,
+        overseers: Mapping[str, str],
+    ) -> None:
+        self._overseers = overseers
+        super().__init__(language, sent, stored)
+
+    def process(self, *args: Any, **values: Any) -> None:
+        self.by.choices = self._overseers
+        super().process(*args, **values)
+
+    def validate_last_day(self, field: Field) -> None:
+        if (first := self.fields["first_day"].data) and field.data < first:
+            raise Invalid(field, "supervision.before_first")
+
+    def validate_answers_due(self, field: Field) -> None:
+        if (last := self.fields["last_day"].data) and field.data > last:
+            raise Invalid(field, "supervision.after_last")
+
+    def validate_report_due(self, field: Field) -> None:
+        self.validate_last_day(field)
+        self.validate_answers_due(field)
+
+    def validate_bodies(self, field: Field) -> None:
+        names = names_in(field.data)
+        if len(names) > MOST_BODIES or any(len(it) > LONGEST_NAME for it in names):
+            raise Invalid(field, "supervision.too_many_lines", most=MOST_BODIES)
+
+
+class ProgrammeForm(Form):
+    basis = TextField("supervision.programme_basis", width=6)
+
+
+class TextForm(Form):
+    text = LongTextField("supervision.text", required=True, longest=LONGEST_TEXT)
+
+
+class IssuedForm(Form):
+    notation = TextField("supervision.notation", required=True, longest=60)
+    day = DateField("supervision.issued_on", required=True)
+
+
+def names_in(typed: str) -> list[str]:
+    """Return the lines of a list that may be pasted from "Nơi nhận"."""
+    lines = (it.strip("-–•,. ") for it in typed.replace(";", "\n").splitlines())
+    return list(dict.fromkeys(filter(None, lines)))

@@ -1,0 +1,118 @@
+"""How far a supervision is, what it owes next, and where it lies on the line of a year."""
+
+from calendar import monthrange
+from collections.abc import Mapping
+from datetime import date
+from enum import StrEnum, auto
+from typing import Any, NamedTuple
+
+from msgspec import Struct
+
+COUNCIL, STANDING_COMMITTEE = "council", "standing"
+
+
+class Step(StrEnum):
+    DELEGATION = auto()
+    NOTICE = auto()
+    OUTLINE = auto()
+    VISITS = auto()
+    REPORT = auto()
+    CONCLUSION = auto()
+    TASKS = auto()
+    CLOSED = auto()
+
+
+class Kind(StrEnum):
+    """The papers. The outline is the annex of the notice, and is issued with it."""
+
+    PLAN = auto()
+    OUTLINE = auto()
+    NOTICE = auto()
+    REPORT = auto()
+    CONCLUSION = auto()
+
+
+class Tally(NamedTuple):
+    done: int = 0
+    total: int = 0
+    open: int = 0
+    overdue: int = 0
+
+
+class Standing(Struct, frozen=True, kw_only=True):
+    """A supervision on one day. `issued` gives the day of each issued paper."""
+
+    row: Mapping[Any, Any]
+    today: date
+    notice_by: date
+    people: int = 0
+    issued: Mapping[str, date] = {}
+    signing: frozenset[str] = frozenset()
+    answers: Tally = Tally()
+    visits: Tally = Tally()
+    tasks: Tally = Tally()
+
+    @property
+    def step(self) -> Step:
+        """A later paper passes over what was left out before it."""
+        reached = (
+            (Step.CLOSED, self.row["closed_on"]),
+            (Step.TASKS, Kind.CONCLUSION in self.issued),
+            (Step.CONCLUSION, Kind.REPORT in self.issued),
+            (Step.DELEGATION, not self.people),
+            (Step.NOTICE, Kind.NOTICE not in self.issued),
+            (Step.VISITS, self.visits.open and (self.visits.done or not self._awaits_answers)),
+            (Step.OUTLINE, self._awaits_answers),
+        )
+        return next((step for step, holds in reached if holds), Step.REPORT)
+
+    @property
+    def _awaits_answers(self) -> bool:
+        return self.answers.open > self.answers.overdue
+
+    @property
+    def owed(self) -> tuple[Kind, date] | None:
+        """The next paper and its last day."""
+        if self.step in (Step.DELEGATION, Step.NOTICE):
+            return Kind.NOTICE, self.notice_by
+        if self.step in (Step.TASKS, Step.CLOSED):
+            return None
+        if self.step is Step.CONCLUSION:
+            return Kind.CONCLUSION, self.row["last_day"]
+        return Kind.REPORT, self.row["report_due"] or self.row["last_day"]
+
+    @property
+    def days_late(self) -> int:
+        return max(0, (self.today - self.owed[1]).days) if self.owed else 0
+
+    @property
+    def running(self) -> bool:
+        """It has begun, or should have, and has no conclusion yet."""
+        return bool(self.owed and (self.issued or self.today > self.notice_by))
+
+    @property
+    def all_ended(self) -> bool:
+        return bool(self.tasks.total) and not self.tasks.open
+
+    @property
+    def bar(self) -> tuple[date, date, date]:
+        """First day, the day up to which it has run, and last day."""
+        first, ended = self.row["first_day"], self.issued.get(Kind.CONCLUSION)
+        if ended := ended or self.row["closed_on"]:
+            return min(first, ended), ended, ended
+        reached = max(first, self.today) if self.issued else first
+        return first, reached, max(reached, self.row["last_day"])
+
+
+def share_of_year(day: date, year: int) -> float:
+    """Return where a day ends on twelve equal months, in percent."""
+    months = (day.year - year) * 12 + day.month - 1 + day.day / monthrange(day.year, day.month)[1]
+    return round(min(100, max(0, months * 100 / 12)), 2)
+
+
+def outline_subject(id: int) -> str:
+    return f"outline:{id}"
+
+
+def conclusion_subject(id: int) -> str:
+    return f"conclusion:{id}"
