@@ -59,10 +59,19 @@ def remind(ask: Ask) -> Response:
         owed = records.standing_of(c.connection, ask.today, row["id"]).owed
         if owed is None:
             raise Refused("supervision.nothing_owed")
-        leading = {it["person"] for it in delegation_of(c.connection, row["id"]) if it["rank"] != "member"}
+        leading = {
+            it["person"] for it in delegation_of(c.connection, row["id"]) if it["rank"] != "member"
+        }
         told = {"link": f"{PATH}/{row['id']}", "title": row["title"], "day": written(owed[1])}
         for person in sorted(leading or {row["owner"]}):
-            notify(c.connection, person, f"supervision.notice_late_{owed[0]}", c.now, due=owed[1], **told)
+            notify(
+                c.connection,
+                person,
+                f"supervision.notice_late_{owed[0]}",
+                c.now,
+                due=owed[1],
+                **told,
+            )
         return int(row["id"])
 
     return ask.go(f"{PATH}/{act_once(ask, do)}?reminded")

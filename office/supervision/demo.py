@@ -77,7 +77,9 @@ def _answer(c: Change, id: int, told: dict[str, Any]) -> None:
     owing = told.get("owing", [])
     for one in c.connection.execute(select(tasks).filter_by(subject=outline_subject(id))).all():
         if one.body not in owing:
-            _finish(c, one.id, Body(one.body, one.unit), one.due - 2 * DAY, "Gửi báo cáo theo đề cương.")
+            _finish(
+                c, one.id, Body(one.body, one.unit), one.due - 2 * DAY, "Gửi báo cáo theo đề cương."
+            )
         elif one.body == owing[0]:
             extending.ask(c, one.id, one.due + 14 * DAY, told["more_time"])
 

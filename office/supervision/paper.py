@@ -113,7 +113,9 @@ def _signers(ask: Ask, dossier: Dossier) -> dict[str, Signer]:
     for one in (it for it in dossier.people if it["rank"] != "member"):
         # Others can't open the page for signing, and sign in ink.
         person = one["person"] if one["person"] in presidium else ""
-        own[one["person"]] = Signer("chair", say(f"supervision.as_{one['rank']}"), one["name"], person)
+        own[one["person"]] = Signer(
+            "chair", say(f"supervision.as_{one['rank']}"), one["name"], person
+        )
     return own | {f"standing:{id}": it for id, it in presidium.items()}
 
 

@@ -2,7 +2,17 @@
 
 from office.kit.slice import Area, Entry, Page, Slice
 from office.petitions.rights import LEADERS, OFFICE
-from office.supervision import acts, delegation, detail, issuing, paper, planning, programme, today, writing
+from office.supervision import (
+    acts,
+    delegation,
+    detail,
+    issuing,
+    paper,
+    planning,
+    programme,
+    today,
+    writing,
+)
 from office.supervision.demo import add_demo_supervisions
 from office.supervision.rights import KEEP, PATH, READ
 

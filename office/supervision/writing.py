@@ -61,7 +61,9 @@ def read_word(ask: Ask) -> Response:
         found = own_draft(connection, ask)
     form = _form(ask, found)
     try:
-        blocks: list[Block] = apart(list[Block], read_blocks, ask.upload.content if ask.upload else b"")
+        blocks: list[Block] = apart(
+            list[Block], read_blocks, ask.upload.content if ask.upload else b""
+        )
         if not (words := words_of(blocks)):
             raise Refused("supervision.file_empty")
     except Refused as refusal:

@@ -21,6 +21,7 @@ from office.petitions.rules import State
 from office.petitions.tables import petitions
 from office.record.resolutions.records import ISSUED, path_of
 from office.registers.books import IN
+from office.supervision import conclusion
 from office.tasks.assigning import Origin
 from office.tasks.giving.passage import Passage
 from office.tasks.rules import Source
@@ -112,4 +113,5 @@ SOURCES: dict[str, Reader] = {
     "promise": _promise,
     "petition": _petition,
     "document": _document,
+    "conclusion": conclusion.passages,
 }

@@ -1,0 +1,164 @@
+"""A supervision from the programme to its closed tasks, and who may touch it."""
+
+import pytest
+from sqlalchemy import select
+
+from hub.auth.doors import Door
+from office.kit.tables.cells import written
+from office.official.document import Official
+from office.official.files import official_docx
+from office.outgoing import flow
+from office.outgoing.series import next_number
+from office.outgoing.tables import outgoing
+from office.supervision.demo import add_demo_supervisions
+from office.supervision.prose import blocks_of
+from office.supervision.tables import bodies, members, supervisions
+from office.tasks.giving.sources import passages_of
+from office.tasks.tables import tasks
+from tests.hub.auth.hall import ADMIN, CLERK, HA, SON
+from tests.office.secretariat import read_pdf
+from tests.office.tasks.workshop import DAY, Workshop
+
+PATH = "/office/supervision"
+ONE = f"{PATH}/1"
+NOTICE, CONCLUSION = f"{ONE}/papers/notice", f"{ONE}/papers/conclusion"
+CONCLUDED = "I. ĐÁNH GIÁ\nCòn thiếu thuốc.\nII. KIẾN NGHỊ\n1. Sở Y tế mua đủ thuốc trong 30 ngày."
+
+
+@pytest.fixture
+def shop(backoffice) -> Workshop:
+    return Workshop(backoffice)
+
+
+def send(visitor, path: str, **fields):
+    visitor.open(path)
+    return visitor.fill_in(path, **fields)
+
+
+def said(visitor, path: str) -> str:
+    visitor.open(path)
+    return visitor.text()
+
+
+def plan(shop: Workshop, **more):
+    days = {"first_day": written(shop.today), "last_day": written(shop.today + 90 * DAY)}
+    typed = {"title": "Thuốc <b>ở xã", "by": "council", "bodies": "- so y te;\nHội Đông y\nSở Y tế"}
+    return send(shop.house.clerk, f"{PATH}/new", **days | typed | more)
+
+
+def form_delegation(shop: Workshop):
+    shop.found("Ban Dân tộc", HA, "committee")
+    return send(shop.house.clerk, f"{ONE}/delegation", head=HA, guests="Lê An, bác sĩ")
+
+
+def record(shop: Workshop, paper: str):
+    return send(shop.house.clerk, f"{paper}/issued", notation="07/ĐGS", day=written(shop.today))
+
+
+def test_a_notice_goes_through_the_register_and_makes_the_bodies_report(shop):
+    house, clerk = shop.house, shop.house.clerk
+    plan(shop)
+    assert house.rows(bodies, "body", "unit") == [shop.health, ("Hội Đông y", None)]
+    assert "Chưa thành lập đoàn" in said(clerk, NOTICE)
+    form_delegation(shop)
+    clerk.open(ONE)
+    clerk.follow(clerk.fill_in(f"{ONE}/remind"))
+    assert shop.notices(HA) == ["joined", "late_notice"]
+    send(clerk, f"{ONE}/papers/outline/text", text="I. SỐ THUỐC CÒN THIẾU")
+    clerk.open(NOTICE)
+    assert clerk.fill_in(f"{NOTICE}/submit", seen="old").status_code == 400
+    shown = clerk.page
+    for _ in range(2):
+        clerk.page = shown
+        assert clerk.fill_in(f"{NOTICE}/submit").status_code == 303
+    printed = read_pdf(clerk.open(f"{NOTICE}/file").content)
+    assert all(it in printed for it in ("SỐ THUỐC CÒN THIẾU", "Lê An, bác sĩ", "trong 20 ngày"))
+    assert clerk.open(f"{ONE}/papers/outline/text").status_code == 400
+    assert send(clerk, f"{ONE}/edit", bodies="Sở Xây dựng").status_code == 400
+    with shop.change(ADMIN) as c:
+        flow.number_on_paper(c, 1, next_number(c.connection, "notice", shop.today))
+        flow.issue_scan(c, 1, c.connection.scalar(select(outgoing.c.pdf)))
+    owed = ("outline", "outline:1", CLERK, "I. SỐ THUỐC CÒN THIẾU")
+    assert house.rows(tasks, "source", "subject", "owner", "quote") == [owed, owed]
+    shop.report(1)
+    assert "1 trong 2 đã nộp" in said(clerk, ONE)
+    assert send(clerk, f"{ONE}/edit", answers_due=written(shop.today)).status_code == 400
+    send(clerk, f"{ONE}/edit", bodies="Sở Y tế\nSở Xây dựng")
+    assert house.rows(tasks, "status") == [("not_done",), ("withdrawn",), ("not_done",)]
+    with shop.change() as c:
+        flow.annul(c, 1, "Sai ngày")
+    assert house.rows(tasks, "status") == [("not_done",), ("withdrawn",), ("withdrawn",)]
+    assert "Đã hủy số: Sai ngày" in said(clerk, ONE)
+
+
+def test_a_conclusion_becomes_tasks_and_is_followed_until_closed(shop):
+    clerk = shop.house.clerk
+    plan(shop)
+    form_delegation(shop)
+    assert clerk.open(f"{CONCLUSION}/issued").status_code == 400
+    clerk.open(f"{CONCLUSION}/text")
+    assert clerk.hand_in(f"{CONCLUSION}/word", "a.docx", b"no").status_code == 400
+    word = Official(kind="KẾT LUẬN", title="Về thuốc", council="HĐND", blocks=blocks_of(CONCLUDED))
+    clerk.hand_in(f"{CONCLUSION}/word", "a.docx", official_docx(word))
+    clerk.follow(clerk.fill_in(f"{CONCLUSION}/text"))
+    assert clerk.open(f"{CONCLUSION}/file?as=docx").content.startswith(b"PK")
+    assert "/papers/conclusion" not in clerk.open("/office/search?q=thiếu+thuốc").text
+    with shop.house.office.connect() as connection:
+        assert passages_of(connection, "conclusion:1", None) == []
+    assert send(clerk, f"{CONCLUSION}/issued", notation="7", day="1/1/2099").status_code == 400
+    record(shop, CONCLUSION)
+    assert "/papers/conclusion" in clerk.open("/office/search?q=thiếu+thuốc").text
+    assert "Tách kết luận thành việc" in said(clerk, PATH)
+    assert "chưa việc nào được giao" in said(clerk, "/office")
+    with shop.house.office.connect() as connection:
+        (passage,) = passages_of(connection, "conclusion:1", None)
+    assert passage.text == "1. Sở Y tế mua đủ thuốc trong 30 ngày."
+    first, second = (shop.give(days=-1, origin=passage.origin) for _ in range(2))
+    shop.judge(shop.report(first))
+    assert "1 trong 2 việc hoàn thành, 1 việc quá hạn" in said(clerk, ONE)
+    assert send(clerk, f"{ONE}/close").status_code == 400
+    shop.judge(shop.report(second))
+    send(clerk, f"{ONE}/close")
+    assert "Đã xong, 2 trong 2 việc hoàn thành" in said(clerk, f"{PATH}?view=list")
+    assert clerk.open(f"{ONE}/edit").status_code == 400
+    clerk.open(ONE)
+    clerk.fill_in(f"{ONE}/reopen")
+    send(clerk, f"{CONCLUSION}/unrecord")
+    assert "Đang soạn" in said(clerk, ONE)
+
+
+def test_mistakes_are_named_and_undone_and_others_only_read(shop):
+    house, clerk = shop.house, shop.house.clerk
+    assert "chưa có cuộc giám sát nào" in said(clerk, PATH)
+    assert plan(shop, last_day="1/1/2020", report_due="1/1/2099", by="9").status_code == 400
+    assert all(it in clerk.text() for it in ("trước ngày bắt đầu", "đúng hạn kết luận"))
+    clerk.follow(plan(shop))
+    assert "Thuốc &lt;b&gt;ở xã" in clerk.page
+    form_delegation(shop)
+    assert send(clerk, f"{ONE}/delegation", head=SON).status_code == 400  # of a supervised body
+    assert send(clerk, f"{ONE}/delegation", seen="old").status_code == 400
+    clerk.follow(send(clerk, f"{ONE}/delegation", head=CLERK, guests=""))
+    head = house.signed_in(HA, Door.DESK)
+    assert head.open(ONE).status_code == 200
+    for path in (f"{ONE}/edit", f"{ONE}/close", f"{ONE}/delegation", NOTICE, f"{NOTICE}/file"):
+        assert head.open(path).status_code == 400
+    assert "Hội đồng nhân dân</option>" not in head.open(f"{PATH}/new").text
+    clerk.fill_in(f"{ONE}/undo?undo")
+    assert sorted(house.rows(members, "person", "rank")) == [("", "member"), (HA, "head")]
+    record(shop, NOTICE)
+    assert head.open(f"{ONE}/edit").status_code == 200
+    assert shop.official().open(ONE).status_code == 403
+    clerk.follow(plan(shop, title="Nhầm", by="3"))
+    assert clerk.follow(clerk.fill_in(f"{PATH}/2/undo?undo")) == PATH
+    assert len(house.rows(supervisions, "id")) == 1
+    for basis in ("Nghị quyết 1", "Nghị quyết 2"):
+        clerk.follow(send(clerk, f"{PATH}/programme?year=2020", basis=basis))
+        assert basis in clerk.text()
+        assert "Thuốc" not in clerk.text()
+
+
+def test_the_demonstration_has_a_supervision_at_each_stage(shop):
+    add_demo_supervisions(shop.house.site)
+    clerk = shop.house.clerk
+    assert "4 trong 5 việc hoàn thành" in said(clerk, f"{PATH}?year={(shop.today - 60 * DAY).year}")
+    assert "xin lùi đến" in said(clerk, f"{PATH}/2")
