@@ -62,6 +62,7 @@ SLICES = (
     "office.tasks.views",
     "office.tasks.detail",
     "office.tasks.giving",
+    "office.tasks.doing",
     "office.tasks.reminders",
     "office.tasks.escalation",
     "office.supervision",

@@ -6,8 +6,9 @@ import logging
 import re
 from typing import TYPE_CHECKING
 
-from msgspec import Struct
+from msgspec import Struct, structs
 
+from hub.auth.posts import OUTSIDE
 from hub.catalogue import text
 from hub.web.rendering import may_see
 from office.kit.registry import slices
@@ -53,7 +54,26 @@ def navigation(ask: Ask) -> list[AreaLink]:
         label, counted = text(ask.here.language, entry.label), [path] if entry.count else []
         link = Link(label=label, path=path, counted=counted, current=path == current)
         links[entry.area].append(link)
+    if is_outside(ask):
+        return _flat([link for found in links.values() for link in found], entries)
     return [_area(ask.here.language, area, found) for area, found in links.items() if found]
+
+
+def is_outside(ask: Ask) -> bool:
+    """Say that the visitor works for a department or commune, and has no other role here."""
+    return not ask.here.roles and {one.role for one in ask.here.posts()} <= OUTSIDE
+
+
+def lesser_pages(ask: Ask) -> dict[str, str]:
+    """Return the labels of what else an outside body may open, for the menu of its account."""
+    entries = open_entries(ask) if is_outside(ask) else {}
+    return {path: one.label for path, one in entries.items() if not one.outside}
+
+
+def _flat(links: list[Link], entries: dict[str, Entry]) -> list[AreaLink]:
+    own = [one for one in links if entries[one.path].outside]
+    own.sort(key=lambda one: entries[one.path].outside)
+    return [AreaLink(**structs.asdict(one), group="", entries=[one]) for one in own]
 
 
 def counts(ask: Ask) -> dict[str, int]:

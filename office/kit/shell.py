@@ -14,7 +14,7 @@ from hub.meeting.base import HALL
 from hub.meeting.kinds import Stage
 from hub.web.manual import INDEX
 from hub.web.rendering import named
-from office.kit.navigation import AreaLink, navigation
+from office.kit.navigation import AreaLink, is_outside, lesser_pages, navigation
 from office.kit.notices import unread
 from office.kit.registry import manuals
 
@@ -29,6 +29,8 @@ class Shell(Struct, frozen=True, kw_only=True):
     name: str
     position: str
     areas: list[AreaLink]
+    outside: bool
+    lesser_pages: dict[str, str]
     sitting: str
     unread: int
     manual: str
@@ -43,6 +45,8 @@ def shell_of(ask: Ask) -> Shell:
         name=accounts.find(ask.site.doors, ask.session.person).name,
         position=_position(ask),
         areas=navigation(ask),
+        outside=is_outside(ask),
+        lesser_pages=lesser_pages(ask),
         sitting=sitting_line(ask.site.at_hand(), here.language) if here.roles else "",
         unread=_unread(ask),
         manual=_manual(ask),

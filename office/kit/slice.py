@@ -68,6 +68,7 @@ class Entry(Struct, frozen=True):
     count: Callable[[Ask], int] | None = None  # what waits there for the visitor
     also: str = ""  # the pages below this path belong to the entry too
     pages: Sequence[str] = ()  # routes that belong to it though they lie below another entry
+    outside: int = 0  # its place among the only areas that a department or commune has
 
 
 class GivenTask(Struct, frozen=True, kw_only=True):

@@ -32,11 +32,12 @@ def draft(c: Change, task: int, body: Body, *, on_paper: bool = False, **said: A
     return int(c.insert(reports, **blank(reports) | whose | values, unit=body.unit))
 
 
-def send(c: Change, report: int) -> None:
+def send(c: Change, report: int, *, as_it_is: bool = False) -> None:
     """Hand in a draft. It is taken even if the task has meanwhile ended or changed hands."""
     row = _in_state(c.connection, report, ReportState.DRAFT)
     evidence = bool(row["notation"] and row["on_paper"]) or _has_files(c.connection, report)
-    check_report(row["claim"], has_text=bool(row["text"].strip()), has_evidence=evidence)
+    if not as_it_is:  # else its writer can no longer mend it
+        check_report(row["claim"], has_text=bool(row["text"].strip()), has_evidence=evidence)
     day = row["day"] if row["on_paper"] else hall_time(c.now).date()
     c.update(reports, report, state=ReportState.SENT, day=day)
     task = records.read(c.connection, row["task"])

@@ -12,6 +12,7 @@ from office.kit.rights.actors import deputy_in_force, people_of
 from office.kit.rights.tables import deputy, post, unit
 from office.kit.tables.cells import written
 from office.petitions.answering.telling import gist
+from office.tasks.doing.mailing import mail_lead
 from office.tasks.records import PATH, WORK
 
 if TYPE_CHECKING:
@@ -25,11 +26,16 @@ if TYPE_CHECKING:
 
 
 def tell_lead(connection: Connection, task: Task, key: str, now: int, **more: Any) -> None:
-    """Tell the person who is named, or else everybody in the lead body."""
-    if not task["person"]:
-        tell_unit(connection, task["unit"], task, key, now, **more)
-        return
-    _tell(connection, with_deputies(connection, task["person"], now), WORK, task, key, now, more)
+    """Tell the person who is named, or else everybody in the lead body; and mail its links."""
+    people = people_of_lead(connection, task, now)
+    _tell(connection, people, WORK, task, key, now, more)
+    mail_lead(connection, task, key, facts_of(task) | more, now, has_accounts=bool(people))
+
+
+def people_of_lead(connection: Connection, task: Task, now: int) -> list[str]:
+    if task["person"]:
+        return with_deputies(connection, task["person"], now)
+    return people_of(connection, unit.c.id == task["unit"], now)
 
 
 def tell_unit(

@@ -38,7 +38,7 @@ SLICE = Slice(
         *_of_one(PAPER, KEEP.allowed, STAFF_DOOR),
         Page(f"{PAPER}/undo", KEEP.allowed, post=answer.undo),
     ],
-    entries=[Entry(Area.PETITIONS, "answering.title", PATH, listing.count)],
+    entries=[Entry(Area.PETITIONS, "answering.title", PATH, listing.count, outside=2)],
     jobs=[MAIL, REMIND],
     search=[ListSearch("answering.title", listing.hits)],
     today=listing.today,

@@ -1,8 +1,10 @@
 """How bodies are reached, and what they hand back. The answers are in `office.petitions.tables`."""
 
-from sqlalchemy import JSON, BigInteger, Column, Date, ForeignKey, Integer, Table, Text
+from sqlalchemy import BigInteger, Column, Date, ForeignKey, Integer, Table, Text
 
 from db.tables import office
+from office.kit.link_keys import key_table
+from office.kit.notices.outbox import mail_table
 from office.outgoing.tables import outgoing
 from office.petitions.tables import petitions
 
@@ -18,28 +20,8 @@ links = Table(
     sqlite_autoincrement=True,
 )
 
-# Each mail brings a key of its own, since none can be read back. Not in the change log.
-keys = Table(
-    "petition_link_key",
-    office,
-    Column("digest", Text, primary_key=True),
-    Column("link", ForeignKey(links.c.id), nullable=False, index=True),
-    Column("expires_at", BigInteger, nullable=False),
-)
-
-mails = Table(
-    "petition_mail",
-    office,
-    Column("id", Integer, primary_key=True),
-    Column("link", ForeignKey(links.c.id), nullable=False, index=True),
-    Column("key", Text, nullable=False),  # with `facts`, as in a notice
-    Column("facts", JSON, nullable=False),
-    Column("at", BigInteger, nullable=False),
-    Column("next_at", BigInteger, index=True),  # none once it is sent or given up
-    Column("sent_at", BigInteger),
-    Column("failure", Text, nullable=False, default=""),
-    sqlite_autoincrement=True,
-)
+keys = key_table("petition_link_key", links)
+mails = mail_table("petition_mail", links)
 
 # A reminder that was given, `step` days after the deadline `due`.
 reminded = Table(

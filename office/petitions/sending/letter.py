@@ -11,6 +11,7 @@ from hub.meeting.base import Refused
 from office.kit.acts import act_once
 from office.kit.changes import change
 from office.kit.files.content import send_file
+from office.kit.link_keys import DAYS
 from office.kit.rendering import show
 from office.kit.written import id_in
 from office.outgoing import flow as papers
@@ -134,8 +135,8 @@ def _copy(ask: Ask) -> Response:
     """Show a link once, for an office without a mail server. It is in no address and no log."""
     with change(ask.site.office, ask.by, ask.now) as c:
         letter = _issued(c, ask)
-        key = linking.new_key(c.connection, linking.grant(c, letter.id, letter.body, ""), c.now)
-    return page(ask, url=linking.url_of(ask.site.doors.settings, key), days=linking.DAYS)
+        key = linking.KEYS.new(c.connection, linking.grant(c, letter.id, letter.body, ""), c.now)
+    return page(ask, url=linking.KEYS.url(ask.site.doors.settings, key), days=DAYS)
 
 
 def _revoke(ask: Ask) -> Response:

@@ -1,0 +1,53 @@
+"""A report and a request for more time as they are typed. A draft may lack anything."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from hub.catalogue import text
+from hub.meeting.base import Refused
+from office.kit.forms import ChoiceField, DateField, Form, LongTextField, NumberField, TextField
+from office.kit.tables.cells import written
+from office.petitions.answering.form import PromisedDay
+from office.tasks.rules import CLAIMS, check_report
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+    from datetime import date
+
+LONGEST = 10_000
+
+
+class ReportForm(Form):
+    text = LongTextField("doing.text", longest=LONGEST)
+    claim = ChoiceField("doing.claim", {it.value: f"doing.claim_{it}" for it in CLAIMS})
+    amount_done = NumberField("doing.amount")
+    notation = TextField("doing.notation", longest=60)
+    day = DateField("doing.day")
+
+    def complete(self, task: Mapping[Any, Any], today: date, *, has_files: bool) -> bool:
+        """Say that an accepted form may be sent, or put what it lacks beside its fields."""
+        said = self.data
+        proven = has_files or ("day" in said and bool(said["notation"]))
+        try:
+            check_report(said["claim"], has_text=bool(said["text"]), has_evidence=proven)
+        except Refused as refusal:
+            name = "text" if refusal.reason == "tasks.text_needed" else "claim"
+            self[name].errors = [text(self.language, refusal.reason)]
+        return well_dated(self, task, today) and not self.errors
+
+
+class ExtensionForm(Form):
+    asked_due = PromisedDay("doing.asked_due", required=True)
+    reason = LongTextField("doing.reason", required=True, longest=2000)
+    notation = TextField("doing.notation", longest=60)
+    day = DateField("doing.day", required=True)
+
+
+def well_dated(form: Form, task: Mapping[Any, Any], today: date) -> bool:
+    """Only a paper has a day of its own, which counts instead of the day of typing."""
+    day, first = form.data.get("day", today), min(task["given_on"], today)
+    if not (day and first <= day <= today):
+        form["day"].errors = [text(form.language, "answering.needs_day", first=written(first))]
+        return False
+    return True

@@ -1,0 +1,23 @@
+"""Links to a task for a body without an account, and their mails. None is in the change log."""
+
+from sqlalchemy import BigInteger, Column, Integer, Table, Text
+
+from db.tables import office
+from office.kit.link_keys import key_table
+from office.kit.notices.outbox import mail_table
+
+links = Table(
+    "task_link",
+    office,
+    Column("id", Integer, primary_key=True),
+    # No foreign key: it would keep the giving of a task from being undone.
+    Column("task", Integer, nullable=False, index=True),
+    Column("body", Text, nullable=False),
+    Column("address", Text, nullable=False),  # none for a link that a clerk has copied
+    Column("owner", Text, nullable=False),  # who asked for it; none if it came with the task
+    Column("taken_at", BigInteger),  # when the task went to another body
+    Column("revoked_at", BigInteger),
+    sqlite_autoincrement=True,
+)
+keys = key_table("task_link_key", links)
+mails = mail_table("task_mail", links)

@@ -1,0 +1,102 @@
+"""A body without an account works on a link, with a real mail server on this machine."""
+
+import re
+
+import pytest
+from msgspec.structs import replace
+
+from hub.auth.doors import DAY
+from office.kit.jobs import Job
+from office.petitions.sending.flow import remember_address
+from office.tasks import assigning
+from office.tasks.assigning import Body
+from office.tasks.doing.mailing import MAIL_AGAIN
+from office.tasks.doing.tables import mails
+from office.tasks.tables import reports, tasks
+from tests.office.kit.files.sending import PDF
+from tests.office.kit.notices.test_mail import ADDRESS, MailServer
+
+POWER = Body("Công ty Điện lực")
+
+
+@pytest.fixture
+def smtp(shop):
+    with shop.change() as c:
+        remember_address(c, POWER.body, ADDRESS)
+    with MailServer() as server:
+        yield server
+
+
+def deliver(shop, smtp, days: int = 0) -> list[str]:
+    settings = replace(smtp.settings, origins=(shop.house.origin,), tls=False)
+    blank = {"id": 0, "args": {}, "owner": None, "done": 0, "progress": lambda *_: None}
+    now = shop.house.now + days * DAY
+    MAIL_AGAIN.run(Job(**blank, now=now, office=shop.house.office, settings=settings))
+    return [one.get_content() for one in smtp.mails]
+
+
+def link_in(words: str) -> str:
+    return re.search(r"/task/[\w-]{43}", words)[0]
+
+
+def test_a_mail_server_that_is_away_loses_nothing(shop, smtp):
+    task, moved = shop.give("Thay cột điện", lead=POWER), shop.give(lead=POWER)
+    shop.judge(shop.report(task, body=POWER), accepted=False)
+    with shop.change() as c:
+        assigning.reassign(c, moved, shop.roads)
+        undone = assigning.NewTask(title="Nhầm", lead=POWER, due=shop.today)
+    with shop.change() as c:
+        assigning.give(c, assigning.Origin(source="", subject="", source_title=""), undone)
+    with shop.change() as again:
+        again.undo(c.id)
+    assert deliver(shop, smtp) == deliver(shop, smtp, 1) == []
+    assert len(shop.house.rows(tasks, "id")) == 2
+    smtp.start()
+    deliver(shop, smtp, 2)
+    given, returned = deliver(shop, smtp, 3)
+    assert "Thay cột điện" in given
+    assert "Chưa đủ." in returned
+    assert shop.house.rows(mails, "next_at") == [(None,)] * 5
+    stranger = shop.house.guest()
+    assert [stranger.open(link_in(one)).status_code for one in (given, returned)] == [200, 200]
+    assert stranger.open(f"{link_in(given)}x").status_code == 400
+    stranger.open(link := link_in(given))
+    stranger.follow(stranger.hand_in(link, "a.pdf", PDF, text="Xong.", claim="done", act="send"))
+    assert shop.house.rows(reports, "body", "state")[1:] == [(POWER.body, "sent")]
+    shop.house.now += 93 * DAY
+    assert stranger.open(link).status_code == 400
+
+
+def test_a_link_ends_when_the_task_changes_hands_but_takes_what_was_typed(shop, smtp):
+    task, stranger = shop.give(lead=POWER), shop.house.guest()
+    smtp.start()
+    stranger.open(link := link_in(deliver(shop, smtp)[0]))
+    with shop.change() as c:
+        assigning.reassign(c, task, shop.roads)
+    assert stranger.hand_in(link, "a.pdf", PDF, text="Đã thay 3 cột.", act="send").is_success
+    assert "đã được giữ lại và chuyển đến Văn phòng" in stranger.text()
+    assert shop.house.rows(reports, "body", "text") == [(POWER.body, "Đã thay 3 cột.")]
+    assert shop.house.clerk.open(f"/office/tasks/{task}/files/1").content == PDF
+    for below in ("", "/files/1", "/extension"):
+        assert stranger.open(link + below).status_code == 400
+    assert "Đường dẫn của việc này đã đóng" in deliver(shop, smtp)[1]
+    with shop.change() as c:
+        assigning.reassign(c, task, POWER)
+    new = link_in(deliver(shop, smtp)[2])
+    assert [stranger.open(one).status_code for one in (link, new)] == [400, 200]
+
+
+def test_the_office_mails_copies_and_revokes_links(shop, smtp):
+    task, clerk, stranger = shop.give(lead=Body("Bưu điện")), shop.house.clerk, shop.house.guest()
+    clerk.open(page := f"/office/tasks/{task}/link")
+    clerk.fill_in(f"{page}?copy")
+    copied = link_in(clerk.page)
+    assert clerk.fill_in(f"{page}?mail", address="sai").status_code == 400
+    clerk.follow(clerk.fill_in(f"{page}?mail", address=ADDRESS))
+    assert "Thư đang chờ gửi" in clerk.text()
+    smtp.start()
+    (mail,) = deliver(shop, smtp)
+    clerk.fill_in(f"{page}?revoke2")
+    assert [stranger.open(one).status_code for one in (link_in(mail), copied)] == [400, 200]
+    shop.give(lead=Body("Bưu điện"))
+    assert deliver(shop, smtp) == [mail]  # the address went with its link
