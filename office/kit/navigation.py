@@ -12,6 +12,7 @@ from hub.auth.posts import OUTSIDE
 from hub.catalogue import text
 from hub.web.rendering import may_see
 from office.kit.registry import slices
+from office.kit.roles import TRYING
 from office.kit.slice import Area, Entry
 
 if TYPE_CHECKING:
@@ -60,8 +61,10 @@ def navigation(ask: Ask) -> list[AreaLink]:
 
 
 def is_outside(ask: Ask) -> bool:
-    """Say that the visitor works for a department or commune, and has no other role here."""
-    return not ask.here.roles and {one.role for one in ask.here.posts()} <= OUTSIDE
+    """Say that the visitor works for a department or commune, and runs nothing of the council."""
+    if ask.here.roles & TRYING:
+        return False
+    return (held := {one.role for one in ask.here.posts()}) <= OUTSIDE and bool(held)
 
 
 def lesser_pages(ask: Ask) -> dict[str, str]:

@@ -115,13 +115,14 @@ def test_what_is_typed_while_the_task_changes_hands_reaches_the_office(shop):
 
 def test_nor_is_typing_lost_to_a_withdrawal_or_a_change_of_helpers(shop):
     own, helped = shop.give(), shop.give(lead=shop.roads, helping=(shop.health,))
+    tabs_open = {own: shop.official(), helped: shop.official()}
+    for task, official in tabs_open.items():
+        official.open(f"/office/work/{task}")
     with shop.change() as c:
         assigning.set_status(c, own, Status.WITHDRAWN, "Giao trùng.")
         assigning.set_helpers(c, helped, ())
-    official = shop.official()
-    for task in (own, helped):
-        official.open(path := f"/office/work/{task}")
-        official.fill_in(path, text="Đã làm.", claim="done", act="send")
+    for task, official in tabs_open.items():
+        official.fill_in(f"/office/work/{task}", text="Đã làm.", claim="done", act="send")
     assert shop.house.rows(reports, "task", "state") == [(own, "sent"), (helped, "sent")]
 
 
