@@ -97,8 +97,9 @@ def as_typed(written: Written) -> dict[str, Any]:
     """Return a form that nobody can mend any more. What no field understands joins the text."""
     form, ask = written.form(merged=False), written.who.ask
     form.validate()
-    unread = [f"{it.label.text}: {it.typed}" for it in form if it.errors and it.name != "text"]
-    said = "\n".join([form["text"].typed, *unread]).replace("\0", "").strip()[: 10 * LONGEST]
+    words, *others = form.fields.values()
+    unread = [f"{it.label.text}: {it.typed}" for it in others if it.errors]
+    said = "\n".join([words.typed, *unread]).replace("\0", "").strip()[: 10 * LONGEST]
     values = form.data | {"claim": form.data["claim"] or Status.NOT_DONE}
     values["text"] = said or text(ask.here.language, "doing.files_only")
     return values | ({"day": min(values["day"] or ask.today, ask.today)} if "day" in values else {})

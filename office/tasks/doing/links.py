@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from sqlalchemy import select
+from sqlalchemy import and_, select
 
 from hub.meeting.base import Refused
 from office.kit.link_keys import Keys
@@ -27,7 +27,7 @@ def unrevoked(connection: Connection, *which: ColumnElement[bool]) -> list[Row[A
 
 
 def of_lead(task: Task) -> ColumnElement[bool]:
-    return (links.c.task == task["id"]) & (links.c.body == task["body"])
+    return and_(links.c.task == task["id"], links.c.body == task["body"])
 
 
 def grant(connection: Connection, task: Task, address: str, owner: str = "") -> int:

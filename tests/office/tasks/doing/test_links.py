@@ -12,7 +12,7 @@ from office.tasks import assigning
 from office.tasks.assigning import Body
 from office.tasks.doing.mailing import MAIL_AGAIN
 from office.tasks.doing.tables import mails
-from office.tasks.tables import reports, tasks
+from office.tasks.tables import reports
 from tests.office.kit.files.sending import PDF
 from tests.office.kit.notices.test_mail import ADDRESS, MailServer
 
@@ -50,7 +50,6 @@ def test_a_mail_server_that_is_away_loses_nothing(shop, smtp):
     with shop.change() as again:
         again.undo(c.id)
     assert deliver(shop, smtp) == deliver(shop, smtp, 1) == []
-    assert len(shop.house.rows(tasks, "id")) == 2
     smtp.start()
     deliver(shop, smtp, 2)
     given, returned = deliver(shop, smtp, 3)

@@ -18,7 +18,7 @@ def tabs(visitor) -> list[int]:
     return [int(it) for it in re.findall(r"\?view=\w+[^>]*>[^<]*<b>(\d+)", visitor.page)]
 
 
-def test_a_report_from_draft_to_verdict(shop):
+def test_a_report_is_drafted_sent_once_and_taken_back(shop):
     task, official = shop.give(amount=2150, amount_of="m"), shop.official()
     official.open(path := f"/office/work/{task}")
     said = {"text": "Xong <i>kè.", "claim": "done", "amount_done": "2.150"}
@@ -36,8 +36,12 @@ def test_a_report_from_draft_to_verdict(shop):
     official.follow(first)
     official.follow(official.fill_in(f"{path}/undo"))
     assert shop.house.rows(reports, "state") == [("draft",)]
-    official.fill_in(path, **said, act="send")
-    shop.judge(1, accepted=False)
+
+
+def test_a_returned_report_is_mended_with_its_files(shop):
+    task, official = shop.give(amount=2150), shop.official()
+    path, said = f"/office/work/{task}", {"text": "Xong.", "claim": "done"}
+    shop.judge(shop.report(task, **said, amount_done=2150), accepted=False)
     assert tabs(official) == [1, 0, 1, 0]
     official.open(path)
     assert "Bị trả lại: Chưa đủ." in official.text()
