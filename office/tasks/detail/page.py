@@ -21,6 +21,7 @@ from office.tasks.detail.deciding import just_taken
 from office.tasks.detail.steps import asked_for
 from office.tasks.detail.story import story
 from office.tasks.doing.evidence import evidence_of
+from office.tasks.doing.reaching import reach_of
 from office.tasks.escalation.steps import next_step
 from office.tasks.links import body_link, list_link
 from office.tasks.reminders.absence import warning
@@ -50,6 +51,7 @@ def one(ask: Ask) -> Response:
             "taken": just_taken(connection, done, person, task["id"]),
             "urging": next_step(connection, task, ask.today),
             "away": warning(connection, language, task["unit"], task["person"], task["due"]),
+            "reach": reach_of(connection, task, ask.now),
             "works": connection.scalar(own) is not None,
         }
     values |= {"task": task, "is_open": task["status"] in OPEN, "today": ask.today, "names": names}

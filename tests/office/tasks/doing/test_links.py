@@ -87,12 +87,14 @@ def test_a_link_ends_when_the_task_changes_hands_but_takes_what_was_typed(shop, 
 
 def test_the_office_mails_copies_and_revokes_links(shop, smtp):
     task, clerk, stranger = shop.give(lead=Body("Bưu điện")), shop.house.clerk, shop.house.guest()
+    assert "chưa được báo" in clerk.open(f"/office/tasks/{task}").text
     clerk.open(page := f"/office/tasks/{task}/link")
     clerk.fill_in(f"{page}?copy")
     copied = link_in(clerk.page)
     assert clerk.fill_in(f"{page}?mail", address="sai").status_code == 400
     clerk.follow(clerk.fill_in(f"{page}?mail", address=ADDRESS))
-    assert "Thư đang chờ gửi" in clerk.text()
+    assert "Thư đang chờ gửi" in clerk.open(f"/office/tasks/{task}").text
+    clerk.open(page)
     smtp.start()
     (mail,) = deliver(shop, smtp)
     clerk.fill_in(f"{page}?revoke2")
