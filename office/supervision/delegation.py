@@ -57,6 +57,7 @@ def edit(ask: Ask) -> Response:
         refusal = refused
     ticked = {rank: [it.person for it in present if it.rank == rank] for rank in RANKS}
     guests = "\n".join(_line(it) for it in present if not it.person)
+    values: dict[str, object]
     values = {"ticked": ask.ticked or ticked, "guests": ask.form.get("guests", guests)}
     values |= {"row": row, "offered": offered.values(), "seen": mark_of(present)}
     status = 400 if refusal else 200

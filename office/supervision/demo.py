@@ -13,9 +13,9 @@ from sqlalchemy import select
 from hub.clock import hall_time
 from office.kit.changes import change
 from office.kit.derived_columns import blank
+from office.outgoing.series import TYPE_CODES
 from office.petitions.directory import Directory
 from office.registers.demo import CLERK
-from office.outgoing.series import TYPE_CODES
 from office.supervision import conclusion, issuing, records
 from office.supervision.dossier import WITH_FACTS, dossier_of
 from office.supervision.rules import Kind, outline_subject

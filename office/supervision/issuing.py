@@ -90,7 +90,7 @@ def ask_latecomers(c: Change, id: int, names: Names) -> None:
 
 def release(c: Change, id: int, why: str, only: Names = None) -> None:
     """Withdraw the reports that are still owed. What was handed in stays."""
-    owed = select(tasks.c["id", "body"]).filter_by(subject=outline_subject(id))
+    owed = select(*tasks.c["id", "body"]).filter_by(subject=outline_subject(id))
     for task, body in c.connection.execute(owed.where(IS_OPEN, ~records.HANDED_IN)).all():
         if only is None or body in only:
             assigning.set_status(c, task, Status.WITHDRAWN, why)

@@ -17,7 +17,7 @@ from office.official.document import Signer
 from office.official.files import official_docx, official_pdf
 from office.outgoing.flow import Submission, submit
 from office.petitions.report.submitting import signers_in
-from office.petitions.sending.flow import typeset
+from office.outgoing.letters import typeset
 from office.registers.books import paper_mark
 from office.supervision import issuing, records
 from office.supervision.acts import done_in

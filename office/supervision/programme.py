@@ -47,7 +47,7 @@ def page(ask: Ask) -> Response:
         "listed": ask.query.get("view") == "list",
     }
     known = {"year": year, "basis": basis, "every": every, "today": ask.today}
-    return show(ask, "supervision/year.html", **values | known)
+    return show(ask, "supervision/year.html", 200, **values | known)
 
 
 def _year(ask: Ask) -> int:

@@ -35,7 +35,7 @@ _WAITING = select(reports.c.id).where(
     reports.c.claim == Status.DONE,
 )
 HANDED_IN = (tasks.c.status == Status.DONE) | _WAITING.exists()
-_PAPERS = select(papers, outgoing.c["state", "reason", "pdf", "docx"]).outerjoin(outgoing)
+_PAPERS = select(papers, *outgoing.c["state", "reason", "pdf", "docx"]).outerjoin(outgoing)
 
 
 def standings(connection: Connection, today: date, *which: ColumnElement[bool]) -> list[Standing]:
@@ -60,7 +60,7 @@ def _figures(connection: Connection, ids: list[int], today: date) -> dict[str, M
     sizes = select(members.c.supervision, func.count()).where(members.c.supervision.in_(ids))
     issued: dict[int, dict[str, date]] = defaultdict(dict)
     signing: dict[int, frozenset[str]] = defaultdict(frozenset)
-    states = _PAPERS.with_only_columns(papers.c["supervision", "kind", "day"], outgoing.c.state)
+    states = _PAPERS.with_only_columns(*papers.c["supervision", "kind", "day"], outgoing.c.state)
     for one in connection.execute(states.where(papers.c.supervision.in_(ids))):
         if one.day:
             issued[one.supervision][one.kind] = one.day

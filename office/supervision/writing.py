@@ -39,7 +39,8 @@ def edit(ask: Ask) -> Response:
         records.set_paper(c, found.dossier.row["id"], found.kind, **form.data)
         return True
 
-    if ask.form and act_once(ask, save):
+    saved = act_once(ask, save) if ask.form else None
+    if saved:
         return ask.go(f"{found.path}?done={act_key(ask)}")
     return _editor(ask, found, form)
 

@@ -3,6 +3,7 @@
 import pytest
 from sqlalchemy import select
 
+from hub.auth import accounts
 from hub.auth.doors import Door
 from office.kit.tables.cells import written
 from office.official.document import Official
@@ -15,10 +16,11 @@ from office.supervision.prose import blocks_of
 from office.supervision.tables import bodies, members, supervisions
 from office.tasks.giving.sources import passages_of
 from office.tasks.tables import tasks
-from tests.hub.auth.hall import ADMIN, CLERK, HA, SON
+from tests.hub.auth.hall import ADMIN, CLERK, SON, THE_HUB
 from tests.office.secretariat import read_pdf
 from tests.office.tasks.workshop import DAY, Workshop
 
+HEAD = "ban.mai"
 PATH = "/office/supervision"
 ONE = f"{PATH}/1"
 NOTICE, CONCLUSION = f"{ONE}/papers/notice", f"{ONE}/papers/conclusion"
@@ -47,8 +49,10 @@ def plan(shop: Workshop, **more):
 
 
 def form_delegation(shop: Workshop):
-    shop.found("Ban Dân tộc", HA, "committee")
-    return send(shop.house.clerk, f"{ONE}/delegation", head=HA, guests="Lê An, bác sĩ")
+    new = accounts.NewAccount(person=HEAD, name="Hồ Thị Mai")
+    accounts.enrol(shop.house.doors, [new], THE_HUB, shop.house.now)
+    shop.found("Ban Dân tộc", HEAD, "committee")
+    return send(shop.house.clerk, f"{ONE}/delegation", head=HEAD, guests="Lê An, bác sĩ")
 
 
 def record(shop: Workshop, paper: str):
@@ -63,7 +67,7 @@ def test_a_notice_goes_through_the_register_and_makes_the_bodies_report(shop):
     form_delegation(shop)
     clerk.open(ONE)
     clerk.follow(clerk.fill_in(f"{ONE}/remind"))
-    assert shop.notices(HA) == ["joined", "late_notice"]
+    assert shop.notices(HEAD) == ["joined", "late_notice"]
     send(clerk, f"{ONE}/papers/outline/text", text="I. SỐ THUỐC CÒN THIẾU")
     clerk.open(NOTICE)
     assert clerk.fill_in(f"{NOTICE}/submit", seen="old").status_code == 400
@@ -138,13 +142,13 @@ def test_mistakes_are_named_and_undone_and_others_only_read(shop):
     assert send(clerk, f"{ONE}/delegation", head=SON).status_code == 400  # of a supervised body
     assert send(clerk, f"{ONE}/delegation", seen="old").status_code == 400
     clerk.follow(send(clerk, f"{ONE}/delegation", head=CLERK, guests=""))
-    head = house.signed_in(HA, Door.DESK)
+    head = house.signed_in(HEAD, Door.DESK)
     assert head.open(ONE).status_code == 200
     for path in (f"{ONE}/edit", f"{ONE}/close", f"{ONE}/delegation", NOTICE, f"{NOTICE}/file"):
         assert head.open(path).status_code == 400
     assert "Hội đồng nhân dân</option>" not in head.open(f"{PATH}/new").text
     clerk.fill_in(f"{ONE}/undo?undo")
-    assert sorted(house.rows(members, "person", "rank")) == [("", "member"), (HA, "head")]
+    assert sorted(house.rows(members, "person", "rank")) == [("", "member"), (HEAD, "head")]
     record(shop, NOTICE)
     assert head.open(f"{ONE}/edit").status_code == 200
     assert shop.official().open(ONE).status_code == 403
