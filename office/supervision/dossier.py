@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator, Mapping, Sequence
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct
+from sqlalchemy import Connection, Row, RowMapping
 
 from hub.catalogue import LANGUAGES, text
 from office.deadlines.counting import Deadlines
@@ -18,10 +20,8 @@ from office.supervision.rights import delegation_of
 from office.supervision.rules import Kind
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping, Sequence
     from datetime import date
 
-    from sqlalchemy import Connection, Row, RowMapping
 
 say = partial(text, LANGUAGES[0])  # papers are in Vietnamese, whoever makes them
 WITH_FACTS = (Kind.PLAN, Kind.NOTICE)
@@ -85,7 +85,8 @@ class Dossier(Struct, frozen=True):
         yield say("supervision.paper_bodies", bodies="; ".join(self.bodies))
         for at, one in enumerate(self.people, 1):
             who = ", ".join(filter(None, (one["name"], one["title"])))
-            yield f"{at}. {who}: {say('supervision.rank_' + one['rank'])}."
+            rank = say(f"supervision.rank_{one['rank']}")
+            yield f"{at}. {who}: {rank}."
         first, last = written(row["first_day"]), written(row["last_day"])
         yield say("supervision.paper_time", first=first, last=last, by=self.answer_by)
 

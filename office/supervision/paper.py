@@ -16,8 +16,8 @@ from office.kit.rights import actor_of
 from office.official.document import Signer
 from office.official.files import official_docx, official_pdf
 from office.outgoing.flow import Submission, submit
-from office.petitions.report.submitting import signers_in
 from office.outgoing.letters import typeset
+from office.petitions.report.submitting import signers_in
 from office.registers.books import paper_mark
 from office.supervision import issuing, records
 from office.supervision.acts import done_in

@@ -4,6 +4,7 @@ import sqlalchemy as sa
 from alembic import op
 
 depends_on = ["outgoing/0002_keep_the_register"]
+PARENT = "supervision"  # with its column it would look like a key of the words
 
 
 def upgrade() -> None:
@@ -56,7 +57,7 @@ def _migrate_supervision_body() -> None:
         sa.Column("body", sa.Text(), nullable=False),
         sa.Column("unit", sa.Integer(), nullable=True),
         sa.ForeignKeyConstraint(
-            ["supervision"], ["supervision.id"], name=op.f("fk_supervision_body_supervision")
+            ["supervision"], [f"{PARENT}.id"], name=op.f("fk_supervision_body_supervision")
         ),
         sa.ForeignKeyConstraint(["unit"], ["unit.id"], name=op.f("fk_supervision_body_unit")),
         sa.PrimaryKeyConstraint("id", name=op.f("pk_supervision_body")),
@@ -77,7 +78,7 @@ def _migrate_supervision_member() -> None:
         sa.Column("title", sa.Text(), nullable=False),
         sa.Column("rank", sa.Text(), nullable=False),
         sa.ForeignKeyConstraint(
-            ["supervision"], ["supervision.id"], name=op.f("fk_supervision_member_supervision")
+            ["supervision"], [f"{PARENT}.id"], name=op.f("fk_supervision_member_supervision")
         ),
         sa.PrimaryKeyConstraint("id", name=op.f("pk_supervision_member")),
         sqlite_autoincrement=True,
@@ -108,7 +109,7 @@ def _migrate_supervision_paper() -> None:
             ["outgoing"], ["outgoing_paper.id"], name=op.f("fk_supervision_paper_outgoing")
         ),
         sa.ForeignKeyConstraint(
-            ["supervision"], ["supervision.id"], name=op.f("fk_supervision_paper_supervision")
+            ["supervision"], [f"{PARENT}.id"], name=op.f("fk_supervision_paper_supervision")
         ),
         sa.PrimaryKeyConstraint("id", name=op.f("pk_supervision_paper")),
         sa.UniqueConstraint(

@@ -79,6 +79,11 @@ def test_a_notice_goes_through_the_register_and_makes_the_bodies_report(shop):
     assert all(it in printed for it in ("SỐ THUỐC CÒN THIẾU", "Lê An, bác sĩ", "trong 20 ngày"))
     assert clerk.open(f"{ONE}/papers/outline/text").status_code == 400
     assert send(clerk, f"{ONE}/edit", bodies="Sở Xây dựng").status_code == 400
+    follow_the_notice(shop)
+
+
+def follow_the_notice(shop: Workshop) -> None:
+    house, clerk = shop.house, shop.house.clerk
     with shop.change(ADMIN) as c:
         flow.number_on_paper(c, 1, next_number(c.connection, "notice", shop.today))
         flow.issue_scan(c, 1, c.connection.scalar(select(outgoing.c.pdf)))
@@ -112,6 +117,11 @@ def test_a_conclusion_becomes_tasks_and_is_followed_until_closed(shop):
     assert send(clerk, f"{CONCLUSION}/issued", notation="7", day="1/1/2099").status_code == 400
     record(shop, CONCLUSION)
     assert "/papers/conclusion" in clerk.open("/office/search?q=thiếu+thuốc").text
+    follow_the_conclusion(shop)
+
+
+def follow_the_conclusion(shop: Workshop) -> None:
+    clerk = shop.house.clerk
     assert "Tách kết luận thành việc" in said(clerk, PATH)
     assert "chưa việc nào được giao" in said(clerk, "/office")
     with shop.house.office.connect() as connection:
@@ -152,9 +162,15 @@ def test_mistakes_are_named_and_undone_and_others_only_read(shop):
     record(shop, NOTICE)
     assert head.open(f"{ONE}/edit").status_code == 200
     assert shop.official().open(ONE).status_code == 403
-    clerk.follow(plan(shop, title="Nhầm", by="3"))
-    assert clerk.follow(clerk.fill_in(f"{PATH}/2/undo?undo")) == PATH
-    assert len(house.rows(supervisions, "id")) == 1
+
+
+def test_a_wrong_entry_is_undone_and_each_year_has_its_own_programme(shop):
+    clerk, committee = shop.house.clerk, shop.found("Ban Pháp chế", HEAD, "committee")
+    clerk.follow(plan(shop, by=str(committee.unit)))
+    assert shop.house.rows(supervisions, "overseer", "unit") == [committee]
+    assert clerk.follow(clerk.fill_in(f"{ONE}/undo?undo")) == PATH
+    assert shop.house.rows(supervisions, "id") == []
+    plan(shop)
     for basis in ("Nghị quyết 1", "Nghị quyết 2"):
         clerk.follow(send(clerk, f"{PATH}/programme?year=2020", basis=basis))
         assert basis in clerk.text()
