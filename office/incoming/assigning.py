@@ -5,7 +5,7 @@ from __future__ import annotations
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
-from sqlalchemy import func, select
+from sqlalchemy import Text, cast, exists, func, literal, select
 
 from hub.auth import accounts
 from hub.catalogue import text
@@ -22,6 +22,8 @@ from office.kit.today import Todo
 from office.registers.books import IN
 from office.registers.filling import saved, show_form
 from office.registers.rights import KEEP, OVERSEE
+from office.tasks.records import IS_OPEN
+from office.tasks.tables import tasks
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
@@ -31,6 +33,11 @@ if TYPE_CHECKING:
 
     from hub.web.asking import Ask
     from office.kit.changes import Change
+
+# Its open tasks are the to-do; the paper comes back to be closed when they have ended.
+IN_TASKS = exists().where(
+    tasks.c.subject == literal("document:") + cast(incoming.c.id, Text), IS_OPEN
+)
 
 
 def assign(c: Change, row: RowMapping, order: Mapping[str, Any]) -> int:
@@ -84,7 +91,7 @@ def _readers(connection: Connection, ask: Ask) -> dict[str, str]:
 
 def today(ask: Ask) -> Iterator[Todo]:
     actor, state = actor_of(ask), incoming.c.state
-    given = state == State.ASSIGNED
+    given = (state == State.ASSIGNED) & ~IN_TASKS
     chores: dict[str, ColumnElement[bool]] = {"mine": given & (incoming.c.assignee == actor.person)}
     if may(actor, OVERSEE, None):
         chores["new"] = state == State.NEW

@@ -22,6 +22,8 @@ from office.registers.asking import ask_first, remark_in
 from office.registers.books import IN
 from office.registers.rights import KEEP
 from office.registers.secrecy import erase_entry
+from office.tasks.giving.given import given_for
+from office.tasks.giving.secrecy import forget
 
 if TYPE_CHECKING:
     from sqlalchemy import RowMapping
@@ -46,6 +48,7 @@ def page(ask: Ask, refusal: Refused | None = None) -> Response:
     files = FILES.panel(ask, row)
     values = {"paper": row, "story": story, "files": files, "today": hall_time(ask.now).date()}
     values |= {"checked": signatures.checked(ask, files.files), "refusal": refusal}
+    values["given"] = given_for(ask, f"document:{row['id']}")
     mine = row["assignee"] == ask.session.person
     return show(ask, "incoming/paper.html", 400 if refusal else 200, mine=mine, **values)
 
@@ -91,6 +94,7 @@ def erase(ask: Ask) -> Response:
     def do(c: Change, _: str) -> None:
         blank = dict.fromkeys(("notation", "note", "instruction", "outcome", "identity"), "")
         digests = erase_entry(c, incoming, row["id"], title=NO_NAME, **blank)
+        forget(c, [f"document:{row['id']}"])
         c.connection.execute(checks.delete().where(checks.c.digest.in_(digests)))
         book.amend(c, book.asked_paper(c.connection, ask), state=State.RETURNED)
 

@@ -25,6 +25,7 @@ from office.petitions.progress import life_of, step_of
 from office.petitions.rights import EVALUATE, KEEP, READ
 from office.petitions.rules import deadline_code
 from office.petitions.tables import answers, petitions
+from office.tasks.giving.given import given_for
 
 if TYPE_CHECKING:
     from sqlalchemy import Connection, RowMapping
@@ -60,6 +61,7 @@ def one(ask: Ask) -> Response:
     values |= {"life": life_of(fate), "late": late_by(fate, hall_time(ask.now).date())}
     values |= {"step": step_of(row), "own": _may_take(ask, row, step_of(row)), "free": is_free(row)}
     values |= {"files": FILES.panel(ask, row), "columns": COLUMNS, "written": written}
+    values["given"] = given_for(ask, f"petition:{row['id']}")
     return show(ask, "petitions/one.html", 200, row=row, fate=fate, kin=kin, **values)
 
 

@@ -33,6 +33,7 @@ from office.petitions.triage import pile
 from office.petitions.triage.forms import LetterForm
 from office.petitions.triage.tables import questions
 from office.registers.secrecy import erase_entry
+from office.tasks.giving.secrecy import forget
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -83,6 +84,7 @@ def _move(ask: Ask, said: dict[str, Any], c: Change) -> int | None:
         eligibility=Eligibility.ELIGIBLE if writer.name else Eligibility.ANONYMOUS,
     )
     letter = letters.receive(c, ask.site.doors.settings, new)
+    forget(c, [f"petition:{it}" for it in {row["id"], *erased}])
     if erased:
         _erase(c, erased)
     else:

@@ -22,6 +22,7 @@ from office.record.resolutions.effect import NUMBERED, Effects
 from office.record.resolutions.records import ISSUED, path_of, rows_where
 from office.record.resolutions.tables import resolutions, texts
 from office.record.resolutions.text.pieces import Piece
+from office.tasks.giving.given import given_for
 
 if TYPE_CHECKING:
     from sqlalchemy import ColumnElement, Connection, Row
@@ -60,6 +61,7 @@ def front(ask: Ask) -> Response:
     day, refusal = _day(ask)
     values = {"row": row, "one": effects.issued[row.id], "effects": effects, "on": day}
     own = {"pieces": _pieces(row), "work": path_of(row.session, row.item), "refusal": refusal}
+    own["given"] = given_for(ask, f"resolution:{row.session}:{row.item}", in_parts=True)
     return show(ask, "resolutions/one_issued.html", 400 if refusal else 200, **values, **own)
 
 

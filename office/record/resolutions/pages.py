@@ -28,6 +28,7 @@ from office.record.resolutions.records import list_path
 from office.record.resolutions.signer import CAPACITIES, may_certify
 from office.record.resolutions.submitting import SUBMIT, full_title
 from office.record.resolutions.visiting import visit
+from office.tasks.giving.given import given_for
 
 if TYPE_CHECKING:
     from starlette.responses import Response
@@ -75,6 +76,7 @@ def front(ask: Ask, refusal: Refused | None = None) -> Response:
         "capacities": CAPACITIES,
         "dossier": item_path(found.held.number, one.item),
         "kinds": KINDS,
+        "given": given_for(ask, f"resolution:{found.held.number}:{one.item}", in_parts=True),
         "words": _changed_words(one),
         "typed": ask.form,
         "asked": ask.form or ask.query,

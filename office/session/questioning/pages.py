@@ -23,6 +23,7 @@ from office.session.paper.sheets import Asked
 from office.session.questioning.paper import FIGURES, KEY, form_day, name_of, paper, result, who
 from office.session.questioning.rules import wished
 from office.session.visiting import Held, do, held
+from office.tasks.giving.given import given_for_promises
 
 if TYPE_CHECKING:
     from starlette.responses import Response
@@ -99,6 +100,7 @@ def _front(ask: Ask, found: Held, refusal: Refused | None = None, refused: str =
         saved="saved" in ask.query,
         form=ask.form,
         report=told,
+        given=given_for_promises(ask, found.number),
         figures=FIGURES,
         people=[(person.id, person.name) for person in people],
         delegates=[(person.id, person.name) for person in people if person.mandate],

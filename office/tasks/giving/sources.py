@@ -13,6 +13,7 @@ from sqlalchemy import select
 from hub.catalogue import text
 from office.incoming import tables as arrivals
 from office.kit.rights import may
+from office.kit.rights.tables import post, unit
 from office.kit.tables.cells import written
 from office.kit.written import id_in
 from office.ledger.articles import articles_of, resolution_of
@@ -24,6 +25,7 @@ from office.registers.books import IN
 from office.supervision import conclusion
 from office.tasks.assigning import Origin
 from office.tasks.giving.passage import Passage
+from office.tasks.giving.tables import instructions
 from office.tasks.rules import Source
 
 if TYPE_CHECKING:
@@ -93,12 +95,28 @@ def _document(connection: Connection, key: str, actor: Actor | None) -> list[Pas
         return []
     title = text("vi", "giving.of_document", serial=row["serial"], sender=row["sender"])
     origin = _origin(Source.DOCUMENT, row["id"], title, f"{IN}/{row['id']}", None)
-    known = {"lead": row["handler"], "person": row["assignee"], "due": row["due"]}
+    lead = _own_unit(connection, row["assignee"]) or row["handler"]
+    known = {"lead": lead, "person": row["assignee"], "due": row["due"]}
     if row["instruction"]:
         known |= {"text": row["instruction"], "whole": row["title"]}
     else:
         known |= {"text": row["title"], "single": True}
     return [Passage(origin=origin, day=row["arrived"], **known)]
+
+
+def _instruction(connection: Connection, key: str, actor: Actor | None) -> list[Passage]:
+    row = connection.execute(select(instructions).filter_by(id=id_in(key))).first()
+    if row is None:
+        return []
+    title = text("vi", "giving.of_instruction", name=row.title, day=written(row.day))
+    origin = _origin(Source.INSTRUCTION, row.id, title, "", None)
+    return [Passage(origin=origin, text=row.text, day=row.day)]
+
+
+def _own_unit(connection: Connection, person: str) -> str:
+    held = select(unit.c.name).join_from(post, unit).order_by(post.c.id.desc())
+    held = held.where(post.c.person == person, post.c.last_day.is_(None), unit.c.last_day.is_(None))
+    return connection.scalar(held.where(unit.c.kind.in_(("office", "committee")))) or ""
 
 
 def _origin(source: Source, key: object, title: str, path: str, session: int | None) -> Origin:
@@ -114,4 +132,5 @@ SOURCES: dict[str, Reader] = {
     "petition": _petition,
     "document": _document,
     "conclusion": conclusion.passages,
+    "instruction": _instruction,
 }

@@ -1,0 +1,70 @@
+"""What is typed of one task, and of a leader's instruction."""
+
+from datetime import date
+
+from office.incoming.forms import PersonField
+from office.kit.forms import DateField, Field, Form, Invalid, LongTextField, NumberField, TextField
+from office.kit.tables.cells import written
+from office.petitions.directory import Directory
+from office.tasks.giving.acts import bodies_in
+from office.tasks.giving.wording import LONGEST_TITLE
+
+MOST_HELPERS = 20
+
+
+class TitleField(TextField):
+    control, longest, width = "textarea", LONGEST_TITLE, 6
+
+
+class LineForm(Form):
+    piece = PersonField("giving.piece", required=True, width=6)
+    title = TitleField("giving.task", required=True)
+    lead = TextField("giving.lead", width=4, longest=500)
+    due = DateField("giving.due", width=2)
+    helping = TextField("giving.helping", width=6, longest=1000)
+    person = PersonField("giving.person", width=6)
+    product = TextField("giving.product", width=6)
+    amount = NumberField("giving.amount")
+    amount_of = TextField("giving.amount_of", longest=40)
+    directory: Directory
+    today = since = date.min
+
+    def validate_piece(self, field: PersonField) -> None:
+        if field.data not in field.choices:
+            raise Invalid(field, "giving.changed_meanwhile")
+
+    def validate_person(self, field: PersonField) -> None:
+        self.validate_piece(field)
+
+    def validate_lead(self, field: Field) -> None:
+        field.data = self._in_force(field, field.data)
+
+    def validate_helping(self, field: Field) -> None:
+        if len(names := bodies_in(field.data)) > MOST_HELPERS:
+            raise Invalid(field, "giving.too_many_helpers", most=MOST_HELPERS)
+        field.data = "; ".join(self._in_force(field, it) for it in names)
+
+    def validate_due(self, field: Field) -> None:
+        if field.data < self.since and field.data != field.object_data:
+            raise Invalid(field, "giving.due_before_source", day=written(self.since))
+
+    def validate_amount(self, field: Field) -> None:
+        field.data = field.data or None
+
+    def _in_force(self, field: Field, typed: str) -> str:
+        found = self.directory.body(typed)
+        last = found["unit"] and self.directory.units[found["unit"]].last_day
+        if last and last < self.today:
+            raise Invalid(field, "giving.body_ended", body=found["body"], day=written(last))
+        return str(found["body"])
+
+
+class InstructionForm(Form):
+    title = TextField("giving.instruction_title", required=True, width=4)
+    day = DateField("giving.instruction_day", required=True, width=2)
+    text = LongTextField("giving.instruction_text", required=True, longest=8000)
+    today = date.max
+
+    def validate_day(self, field: Field) -> None:
+        if field.data > self.today:
+            raise Invalid(field, "giving.day_to_come")

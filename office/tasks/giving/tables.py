@@ -1,0 +1,32 @@
+"""Tasks that are not given yet, and the instructions of leaders as they were typed."""
+
+from sqlalchemy import BigInteger, Column, Date, ForeignKey, Index, Integer, Table, Text
+
+from db.tables import office
+from office.kit.derived_columns import text_columns
+from office.tasks.tables import tasks
+
+# A line that somebody has changed, held back, left out or given. The others are proposed anew.
+drafts = Table(
+    "task_draft",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("key", Text, nullable=False, unique=True),
+    Column("subject", Text, nullable=False, index=True),
+    Column("task", ForeignKey(tasks.c.id), index=True),
+    *text_columns("owner", "state", "piece", "quote"),
+    *text_columns("title", "lead", "helping", "person", "product", "amount_of", "due_basis"),
+    Column("amount", BigInteger),
+    Column("due", Date),
+    Index("ix_task_draft_owner_state", "owner", "state"),
+    sqlite_autoincrement=True,
+)
+
+instructions = Table(
+    "task_instruction",
+    office,
+    Column("id", Integer, primary_key=True),
+    *text_columns("owner", "title", "text"),
+    Column("day", Date, nullable=False),
+    sqlite_autoincrement=True,
+)

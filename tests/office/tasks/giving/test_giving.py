@@ -1,0 +1,230 @@
+"""From each kind of source to its tasks, through the pages."""
+
+import re
+from datetime import date
+from html import unescape
+
+from sqlalchemy import select
+
+from office.deadlines.counting import Deadlines
+from office.documents.filing import mark_paper_item
+from office.incoming import book
+from office.incoming.assigning import assign
+from office.incoming.tables import incoming
+from office.kit.database.tables import changed_rows
+from office.kit.rights.tables import unit
+from office.ledger.following import follow
+from office.ledger.tables import promises
+from office.ledger.thread import threads
+from office.petitions import records as petitions
+from office.tasks.assigning import Origin, set_status
+from office.tasks.giving import demo
+from office.tasks.giving.tables import drafts
+from office.tasks.rules import Status
+from office.tasks.tables import helpers, tasks
+from tests.hub.auth.hall import CLERK, SON
+from tests.office.ledger import hall
+from tests.office.petitions.likeness.said import raised
+from tests.office.tasks.workshop import DAY
+
+NEW, UNDO = "/office/tasks/new", "/office/tasks/new/undo?undo"
+SAID = """I. KẾT LUẬN
+Thống nhất với báo cáo của Sở Y tế.
+1. Giao Sở Y tế chủ trì, phối hợp với Sở XD và các cơ quan liên quan rà soát 19 trạm <b> \
+trong quý II năm 2098; báo cáo Ủy ban nhân dân tỉnh.
+2. Đối với Uỷ ban nhân dân tỉnh:
+a) Công khai danh sách trước ngày 30/9/2020.
+3. Sửa mặt đường tỉnh lộ 9."""
+
+
+def instruct(clerk, text=SAID):
+    clerk.open(NEW)
+    return clerk.follow(clerk.fill_in(NEW, title="Giao ban", day="1/9/2020", text=text))
+
+
+def edit(clerk, address, words, **typed):
+    """Open the line whose title begins with these words, and send its form."""
+    clerk.open(address)
+    link = unescape(re.search(rf'href="([^"]+)" title="Sửa">{words}', clerk.page)[1])
+    clerk.open(link.partition("#")[0])
+    return clerk.fill_in(link, **typed) if typed else link.partition("#")[0]
+
+
+def give(clerk, address):
+    clerk.open(address)
+    return clerk.follow(clerk.fill_in(address))
+
+
+def test_an_instruction_is_split_given_once_and_the_rest_is_kept(shop):
+    house, clerk = shop.house, shop.house.clerk
+    address = instruct(clerk)
+    assert "thành 4 việc, còn 1 việc chưa rõ ai làm" in clerk.text()
+    assert "Việc 3, 4 giữ lại" in clerk.text()
+    assert "Hạn 30/09/2020 đã qua" in clerk.text()
+    assert "trạm <b>" not in clerk.page
+    page = clerk.page
+    for _ in range(2):
+        clerk.page = page
+        done = clerk.fill_in(address)
+    clerk.page = page
+    assert clerk.fill_in(address, ask="another tab").status_code == 400
+    by_rule = Deadlines(None).due("task_instruction", shop.today).day
+    assert house.rows(tasks, "title", "unit", "due", "amount", "product") == [
+        ("Rà soát 19 trạm <b>", shop.health.unit, date(2098, 6, 30), 19, "Báo cáo kết quả"),
+        ("Báo cáo Ủy ban nhân dân tỉnh", shop.health.unit, by_rule, None, "Báo cáo"),
+    ]
+    assert shop.read(1, "due_basis") == ("Theo lời văn: “trong quý II năm 2098”",)
+    assert shop.read(2, "quote") == ("báo cáo Ủy ban nhân dân tỉnh.",)
+    assert house.rows(helpers, "task", "unit") == [(1, shop.roads.unit)]
+    assert shop.notices(SON) == ["given", "given"]
+    clerk.open("/office")
+    assert "2 việc đang giữ" in clerk.text()
+    assert clerk.open(f"{NEW}?instruction=1").status_code == 400
+
+    clerk.follow(done)
+    clerk.follow(clerk.fill_in(UNDO))
+    assert (house.rows(tasks, "id"), shop.notices(SON)) == ([], [])
+    assert "Giao 2 việc cho 1 cơ quan" in clerk.text()
+
+    assert edit(clerk, address, "Công khai", due="31/9/2020", product="Bảng").status_code == 400
+    assert 'value="Bảng"' in clerk.page
+    assert edit(clerk, address, "Công khai", due="1/1/2020").status_code == 400
+    edit(clerk, address, "Công khai", due="30/9/2020")
+    clerk.open(address)
+    choose = unescape(re.search(r'action="([^"]+choose)"', clerk.page)[1])
+    assert 'value="Sở Xây dựng"' in clerk.page
+    clerk.fill_in(choose, lead="Sở Xây dựng")
+    give(clerk, address)
+    late, road = house.rows(tasks, "body", "given_on", "due_basis")[2:]
+    assert late == ("UBND tỉnh", date(2020, 9, 1), "Hạn do người giao ấn định")
+    assert road[:2] == ("Sở Xây dựng", shop.today)
+    clerk.open("/office")
+    assert "đang giữ" not in clerk.text()
+
+
+def test_a_person_corrects_adds_and_leaves_out(shop):
+    house, clerk = shop.house, shop.house.clerk
+    address, again = instruct(clerk, "Sở Y tế mua xe"), f"{NEW}?instruction=1"
+    clerk.open(again)
+    assert clerk.fill_in(again, day="1/1/2099").status_code == 400
+    clerk.follow(clerk.fill_in(again, day="1/9/2020", text="Sở Y tế mua thuốc. Lập kế hoạch."))
+    unseen = clerk.page
+    leave = edit(clerk, address, "Lập") + "&leave"
+    clerk.fill_in(leave)
+    clerk.page = unseen
+    assert clerk.fill_in(address).status_code == 400
+    assert "vừa được sửa" in clerk.refusal()
+    with shop.change() as c:
+        c.update(unit, shop.roads.unit, last_day=shop.today - DAY)
+    assert edit(clerk, address, "Mua", helping="so xay dung").status_code == 400
+    assert edit(clerk, address, "Mua", person="nobody").status_code == 400
+    edit(clerk, address, "Mua", person=SON)
+    clerk.open(f"{address}&line=new")
+    first = re.search(r'<option value="(\w+)">Sở Y tế mua', clerk.page)[1]
+    clerk.fill_in(f"{address}&line=new#editor", title="Phát thuốc", piece=first, lead="so y te")
+    give(clerk, address)
+    assert house.rows(tasks, "title", "body", "person", "quote") == [
+        ("Mua thuốc", "Sở Y tế", SON, "Sở Y tế mua thuốc."),
+        ("Phát thuốc", "Sở Y tế", "", "Sở Y tế mua thuốc."),
+    ]
+    shop.report(1)
+    assert clerk.fill_in(UNDO).status_code == 400
+    assert len(house.rows(tasks, "id")) == 2
+    assert shop.official().open(address).status_code == 403
+
+
+def test_articles_and_promises_reach_the_ledger_and_leave_with_a_secret(shop):
+    house, clerk = shop.house, shop.house.clerk
+    held, resolution = hall.hold(house.doors.engine), hall.issue(house.office, "q")
+    hall.issue(house.office, "b", closed=True)
+    follow(house.office, house.doors.settings)
+    for subject in ("resolution:1:b", "resolution:1:q:9", "promise:1:0", "x", "petition:%00"):
+        assert clerk.open(f"{NEW}?subject={subject}").status_code == 400
+    whole = f"{NEW}?subject=resolution:1:q"
+    edit(clerk, whole, "Hoàn thành kè", lead="Sở Xây dựng")
+    give(clerk, whole)
+    clerk.open(f"{whole}:2")
+    assert "Điều này đã giao thành 1 việc" in clerk.text()
+    ((promise,),) = house.rows(promises, "id")
+    edit(clerk, f"{NEW}?subject=promise:{promise}", "Hoàn thành kè", due="1/1/2099")
+    give(clerk, f"{NEW}?subject=promise:{promise}")
+    assert house.rows(tasks, "subject", "unit", "session") == [
+        ("resolution:1:q:2", shop.roads.unit, 1),
+        (f"promise:{promise}", shop.roads.unit, 1),
+    ]
+    assert shop.read(1, "source_title") == (f"Điều 2, Nghị quyết {resolution}/NQ-HĐND",)
+    with house.office.connect() as connection:
+        assert [it.path for it in threads(connection, promise=promise)[0].tasks] == [
+            "/office/tasks/2"
+        ]
+    with shop.change() as c:
+        mark_paper_item(c, 1, held.meeting, "q")
+    house.work()
+    assert house.rows(tasks, "status") == [("withdrawn",)] * 2
+    with house.office.connect() as connection:
+        assert "sông Trầm" not in str(connection.execute(select(changed_rows)).all())
+
+
+def test_a_paper_with_tasks_is_no_second_todo(shop):
+    house, clerk = shop.house, shop.house.clerk
+    own = shop.found("Phòng Tổng hợp", CLERK, "office")
+    with shop.change() as c:
+        paper = {"sender": "Sở Tài chính", "title": "Về kho đạn", "arrived": shop.today}
+        first, _ = (book.enter(c, book.BLANK | paper | {"due": None}, CLERK) for _ in range(2))
+        row = c.connection.execute(select(incoming).filter_by(id=first)).mappings().one()
+        order = {"assignee": CLERK, "handler": "Chị Lan", "due": shop.today + 3 * DAY}
+        assign(c, row, order | {"instruction": "Dự thảo trả lời."})
+
+    def is_todo():
+        clerk.open("/office")
+        return 'href="/office/incoming/1"' in clerk.page
+
+    assert is_todo()
+    assert house.committee(SON)[0].open(f"{NEW}?subject=document:1").status_code == 400
+    give(clerk, f"{NEW}?subject=document:1")
+    assert shop.read(1, "unit", "person", "due") == (own.unit, CLERK, order["due"])
+    assert not is_todo()
+    clerk.open("/office/incoming/1")
+    assert "NV-0001" in clerk.text()
+    assert "/assign" not in clerk.page
+    with shop.change() as c:
+        set_status(c, 1, Status.WITHDRAWN, "Nhầm")
+    assert is_todo()
+
+    edit(clerk, f"{NEW}?subject=document:2", "Về kho", lead="Sở Y tế")
+    give(clerk, f"{NEW}?subject=document:2")
+    assert house.rows(incoming, "state", "handler")[1] == ("assigned", "Sở Y tế")
+    clerk.open("/office/incoming/2/secret")
+    clerk.fill_in("/office/incoming/2/secret")
+    assert "kho đạn" not in str(house.rows(tasks, "title", "quote") + house.rows(drafts, "quote"))
+
+
+def test_a_petition_is_not_given_twice_and_what_is_held_can_be_dropped(shop):
+    house, clerk = shop.house, shop.house.clerk
+    petition = raised(house.office, "Đề nghị sửa cầu; xây kè.", body="Sở Xây dựng")
+    address = f"{NEW}?subject=petition:{petition}"
+    clerk.open(f"/office/petitions/{petition}")
+    assert f'href="{address}"' in clerk.page
+    give(clerk, address)
+    shop.give(origin=Origin(source="petition", subject=f"petition:{petition}", source_title=""))
+    with shop.change() as c:
+        petitions.amend(c, petition, text="Đề nghị sửa cầu treo.")
+    clerk.open(address)
+    assert "đã giao thành 2 việc" in clerk.text()
+    assert shop.read(1, "title") == ("Sửa cầu; xây kè",)
+    clerk.open(f"{address}&line=new")
+    clerk.fill_in(f"{address}&line=new#editor", title="Cắm biển", lead="")
+    with shop.change() as c:
+        petitions.amend(c, petition, state="split")
+    assert clerk.open(address).status_code == 400
+    clerk.follow(clerk.fill_in(address))
+    assert "đang giữ" not in clerk.text()
+
+
+def test_the_demonstration_gives_once(shop):
+    raised(shop.house.office, f"{demo.PETITIONED[0]}.", body="Sở Y tế")
+    for _ in range(2):
+        with shop.change() as c:
+            demo.enqueue(c.connection, demo.MAKE, {"session": 1})
+        shop.house.work()
+    assert shop.house.rows(tasks, "subject") == [("petition:1",)]

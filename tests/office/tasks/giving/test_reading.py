@@ -1,0 +1,85 @@
+"""How a text is cut, and what is read from its words."""
+
+from datetime import date
+
+import pytest
+
+from office.deadlines.rules import is_weekend
+from office.tasks.giving.cutting import cut
+from office.tasks.giving.dates import deadline_in
+from office.tasks.giving.wording import amount_in, product_of, title_of
+
+SINCE = date(2027, 7, 28)  # a Wednesday
+DEADLINES = {
+    "xong trong quý II năm 2028": "2028-06-30",
+    "trước ngày 30/9": "2027-09-30",
+    "trước ngày 15/3": "2028-03-15",
+    "TRƯỚC NGÀY 30 THÁNG 6 NĂM 2027": "2027-06-30",
+    "truoc 5.11.2027": "2027-11-05",
+    "Thời hạn: 29/2": "2028-02-29",
+    "chậm nhất là ngày 01/10/2027.": "2027-10-01",
+    "trong Quý 4/2027": "2027-12-31",
+    "trước quý I": "2027-12-31",
+    "bắt đầu từ quý III": "2027-09-30",
+    "trong tháng 2/2028": "2028-02-29",
+    "trong tháng 9, 10 xã": "2027-09-30",
+    "trước tháng 10": "2027-09-30",
+    "trước cuối năm 2028": "2028-12-31",
+    "đến năm 2030": "2030-12-31",
+    "trong 6 tháng đầu năm 2028": "2028-06-30",
+    "tại kỳ họp giữa năm 2028": "2028-06-30",
+    "trong tuần này": "2027-07-30",
+    "trong tháng tới": "2027-08-31",
+    "trong quý sau": "2027-12-31",
+    "trong năm nay": "2027-12-31",
+    "trong thời hạn 10 ngày": "2027-08-09",
+    "trong 5 ngày làm việc": "2027-08-04",
+    "trong vòng 2 tuần": "2027-08-11",
+    "trong 3 tháng": "2027-10-28",
+    "trình trước 30/8, xong trong tháng 11": "2027-11-30",
+    "trước ngày 31/9": None,
+    "trước ngày 30/9/27": None,
+    "theo Công văn số 12/UBND ngày 3/9/2027": None,
+    "dự toán năm 2028, trong 12/19 trạm": None,
+    "vào 3/4 số hộ": None,
+}
+
+
+def test_deadlines_are_read_as_texts_write_them():
+    found = {it: deadline_in(it, SINCE, lambda day: not is_weekend(day)) for it in DEADLINES}
+    assert {words: it and it.day.isoformat() for words, it in found.items()} == DEADLINES
+
+
+def test_a_text_is_cut_only_where_other_work_begins():
+    text = (
+        "III. KIẾN NGHỊ\n\n1. Đối với Sở Y tế:\n"
+        "a) Mua thuốc gồm: huyết áp; tiểu đường; rà soát 7 trạm. Hoàn thành trước ngày 30/9.\n"
+        "| a | b |"
+    )
+    assert [(it.marker, it.heading, it.pieces) for it in cut(text)] == [
+        ("III.", True, ["KIẾN NGHỊ"]),
+        ("1.", True, ["Đối với Sở Y tế:"]),
+        (
+            "a)",
+            False,
+            ["Mua thuốc gồm: huyết áp; tiểu đường;", "rà soát 7 trạm. Hoàn thành trước ngày 30/9."],
+        ),
+        ("", True, ["| a | b |"]),
+    ]
+
+
+@pytest.mark.parametrize(
+    ("title", "product", "amount"),
+    [
+        ("Nâng cấp 2.150 m cống", "Biên bản nghiệm thu", (2150, "m")),
+        ("Xử lý bảy cơ sở xả thải", "Báo cáo kết quả", (7, "cơ sở")),
+        ("Công khai 1,5 km đường thôn 3 xã Ưu Lộc", "Thông tin đã công khai", (None, "")),
+    ],
+)
+def test_product_and_amount(title, product, amount):
+    assert (product_of(title), amount_in(title)) == (product, amount)
+
+
+def test_a_title_is_short_and_leaves_the_deadline_out():
+    assert title_of(" rà soát thuốc trước 30/9;", "trước 30/9") == "Rà soát thuốc"
+    assert len(title_of("rất " * 200)) <= 300
