@@ -117,6 +117,4 @@ def _migrate_supervision_paper() -> None:
         ),
         sqlite_autoincrement=True,
     )
-    op.create_index(
-        op.f("ix_supervision_paper_outgoing"), "supervision_paper", ["outgoing"], unique=False
-    )
+    op.create_index(op.f("ix_supervision_paper_outgoing"), "supervision_paper", ["outgoing"])
