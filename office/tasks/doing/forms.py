@@ -21,9 +21,9 @@ LONGEST = 10_000
 class ReportForm(Form):
     text = LongTextField("doing.text", longest=LONGEST)
     claim = ChoiceField("doing.claim", {it.value: f"doing.claim_{it}" for it in CLAIMS})
+    day = DateField("doing.day")
     amount_done = NumberField("doing.amount")
     notation = TextField("doing.notation", longest=60)
-    day = DateField("doing.day")
 
     def complete(self, task: Mapping[Any, Any], today: date, *, has_files: bool) -> bool:
         """Say that an accepted form may be sent, or put what it lacks beside its fields."""

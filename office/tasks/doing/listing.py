@@ -115,7 +115,9 @@ def today(ask: Ask) -> Iterator[Todo]:
         rows = connection.execute(owed).all()
     for row in rows[:NAMED_TODAY]:
         path, detail = f"{WORK}/{row.id}", joined(say("doing.title"), row.code)
-        yield Todo(title=gist(row.title), detail=detail, path=path, act=say("doing.report"), due=row.due)
+        yield Todo(
+            title=gist(row.title), detail=detail, path=path, act=say("doing.report"), due=row.due
+        )
     for row in rows[NAMED_TODAY:]:
         title = say("doing.todo_more", count=row.total - NAMED_TODAY)
         yield Todo(title=title, path=WORK, act=say("doing.open_list"), due=row.due)

@@ -72,6 +72,8 @@ def test_a_link_ends_when_the_task_changes_hands_but_takes_what_was_typed(shop, 
     stranger.open(link := link_in(deliver(shop, smtp)[0]))
     with shop.change() as c:
         assigning.reassign(c, task, shop.roads)
+    assert stranger.hand_in(link, "a.exe", b"MZ\0\1", text="Đã thay").status_code == 400
+    assert "Đã thay</textarea>" in stranger.page
     assert stranger.hand_in(link, "a.pdf", PDF, text="Đã thay 3 cột.", act="send").is_success
     assert "đã được giữ lại và chuyển đến Văn phòng" in stranger.text()
     assert shop.house.rows(reports, "body", "text") == [(POWER.body, "Đã thay 3 cột.")]

@@ -150,3 +150,14 @@ def test_an_outside_body_has_two_areas_and_finds_only_its_own(shop):
             assert answer.status_code < 500, page.path
             assert answer.content != PDF, page.path
             assert not re.search("Zeta|Sở Xây dựng", answer.text), page.path
+
+
+def test_the_office_cannot_pass_off_its_own_report_as_a_paper(shop):
+    task, clerk = shop.give(lead=shop.found("Văn phòng", CLERK, "office")), shop.house.clerk
+    clerk.open(f"/office/tasks/{task}/report")
+    said = {"text": "Đang soạn.", "claim": "not_done", "act": "send"}
+    clerk.follow(clerk.fill_in(path := f"/office/work/{task}", **said))
+    assert shop.house.rows(reports, "on_paper", "state") == [(False, "sent")]
+    with shop.change() as c:
+        assigning.set_helpers(c, task, (shop.roads,))
+    assert clerk.fill_in(f"{path}/undo", undo=str(c.id)).status_code == 400  # only a sending
