@@ -66,6 +66,7 @@ SLICES = (
     "office.tasks.reminders",
     "office.tasks.escalation",
     "office.supervision",
+    "office.supervision.visits",
     "office.ledger",
     "office.kit.notices",
     "office.kit.jobs",

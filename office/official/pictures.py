@@ -59,6 +59,26 @@ def opaque(content: bytes) -> bytes | None:
     return _saved(_on_white(seen), "PNG")
 
 
+def bare_photos(content: bytes, sides: tuple[int, ...]) -> list[bytes]:
+    """Return a JPEG for each longest side, falling: upright, without what the camera noted.
+
+    The list is empty for what is no picture.
+    """
+    try:
+        with Image.open(io.BytesIO(content), formats=FORMATS) as picture:
+            if picture.width * picture.height > PIXELS_LIMIT:
+                return []
+            picture.thumbnail((sides[0], sides[0]))
+            white = _on_white(ImageOps.exif_transpose(picture).convert("RGBA"))
+    except UNREADABLE:
+        return []
+    made = []
+    for side in sides:
+        white.thumbnail((side, side))
+        made.append(_saved(white, "JPEG"))
+    return made
+
+
 def _on_white(seen: Image.Image) -> Image.Image:
     white = Image.new("RGB", seen.size, "white")
     white.paste(seen, mask=seen)

@@ -1,7 +1,7 @@
-// The copy of a typing page that opens without a network. It holds no petition and no token.
+// The copy of a typing page that opens without a network. It holds no petition, no note and no token.
 
-const SCOPE = "/office/voter-meetings/typing/";
-const PREFIX = "nghitruong.typing.";
+const SCOPE = location.pathname.replace(/[^/]*$/, "");
+const PREFIX = `nghitruong.${document.getElementById("typing").dataset.copies ?? "typing"}.`;
 const NAME = PREFIX + location.pathname.slice(SCOPE.length);
 const COUNT = `${location.pathname}/count`;
 // No tag names these, and a browser may keep its list of loaded files from the page.
@@ -16,17 +16,17 @@ async function fetched(address) {
   return answer;
 }
 
-async function files() {
+async function files(modules) {
   if (document.readyState !== "complete") await new Promise((resolve) => addEventListener("load", resolve));
   await document.fonts.ready;
   const loaded = performance.getEntriesByType("resource").map((entry) => entry.name);
   const named = [...document.querySelectorAll("link[href], script[src]")].map((one) => one.href ?? one.src);
-  return [...new Set([...loaded, ...named, ...MODULES])].filter((address) => address.startsWith(`${location.origin}/static/`));
+  return [...new Set([...loaded, ...named, ...MODULES, ...modules])].filter((address) => address.startsWith(`${location.origin}/static/`));
 }
 
-async function renew(token) {
+async function renew(token, modules) {
   await navigator.serviceWorker.register(`${SCOPE}worker.js`);
-  const addresses = await files();
+  const addresses = await files(modules);
   const [page, ...others] = await Promise.all([`${location.pathname}?kept`, ...addresses].map(fetched));
   const bare = new Response((await page.text()).replaceAll(token, ""), { headers: page.headers });
   const cache = await caches.open(NAME);
@@ -43,9 +43,9 @@ async function active() {
 }
 
 /** Resolves to "ready", "failed", or "none" where the browser allows no copy. Without a token it only looks. */
-export async function keepCopy(token) {
+export async function keepCopy(token, modules = []) {
   if (!possible) return "none";
-  if (token) await renew(token).catch(() => {});
+  if (token) await renew(token, modules).catch(() => {});
   const there = await caches.match(location.pathname, { cacheName: NAME }).catch(() => {});
   return there && (await active().catch(() => false)) ? "ready" : "failed";
 }

@@ -1,11 +1,14 @@
-// The lines of one meeting: those the hub has, and those that wait here until it says that it has them.
+// The lines of one meeting or field visit: those the hub has, and those that wait here until it says that it has them.
 import { everything, forget, write } from "./typing-store.js";
 
 const PATIENCE_MS = 15_000;
 const RETRY_MS = 3000;
-const FIELDS = ["key", "revision", "text", "body", "field", "same", "removed"];
+
+export const newKey = () => [...crypto.getRandomValues(new Uint8Array(12))].map((byte) => byte.toString(16).padStart(2, "0")).join("");
 
 export class Outbox {
+  fields = ["key", "revision", "text", "body", "field", "same", "removed"];
+  path = location.pathname;
   waiting = new Map();
   link = ""; // or why nothing can be sent: "away", "signed_out"
   token = "";
@@ -42,8 +45,9 @@ export class Outbox {
     const revision = Math.max(now, (line.revision ?? 0) + 1);
     const last = Math.max(now, ...[...this.waiting.values()].map((one) => one.order + 1));
     const order = this.waiting.get(line.key)?.order ?? last;
-    const { key, text, body, field, same, removed, guess } = line;
-    const record = { meeting: this.meeting, key, revision, order, text, body, field, same, removed, guess, known: Boolean(line.id || line.known) };
+    const { key, guess } = line;
+    const said = Object.fromEntries(this.fields.map((name) => [name, line[name]]));
+    const record = { ...said, meeting: this.meeting, page: this.path, revision, order, guess, known: Boolean(line.id || line.known) };
     this.waiting.set(key, record);
     this.#write({ [this.#slot(key)]: record, ...this.#draft(draft) });
     this.flush();
@@ -68,11 +72,16 @@ export class Outbox {
     return this.#running;
   }
 
+  /** Returns how a question travels; without fields it only reads. */
+  packed(what, fields) {
+    return { address: `${this.path}/${what}`, body: fields && new URLSearchParams(fields), patience: PATIENCE_MS };
+  }
+
   /** Resolves to the hub's JSON; rejects with the `link` where the hub was not reached. */
   async ask(what, fields) {
-    const body = fields && new URLSearchParams({ ...fields, token: this.token });
-    const options = { method: body ? "POST" : "GET", body, redirect: "manual", signal: AbortSignal.timeout(PATIENCE_MS) };
-    const answer = await fetch(`${location.pathname}/${what}`, options);
+    const { address, body, patience } = this.packed(what, fields && { ...fields, token: this.token });
+    const options = { method: body ? "POST" : "GET", body, redirect: "manual", signal: AbortSignal.timeout(patience) };
+    const answer = await fetch(address, options);
     if (answer.status < 500 && answer.headers.get("content-type") === "application/json") return answer.json();
     throw answer.type === "opaqueredirect" || [400, 403].includes(answer.status) ? "signed_out" : "away";
   }
@@ -102,7 +111,7 @@ export class Outbox {
   }
 
   async #send(line) {
-    const { line: saved, refused, note } = await this.ask("lines", Object.fromEntries(FIELDS.map((name) => [name, line[name] || ""])));
+    const { line: saved, refused, note } = await this.ask("lines", Object.fromEntries(this.fields.map((name) => [name, line[name] || ""])));
     if (refused) return void Object.assign(line, { refused });
     const at = this.sent.findIndex((one) => one.key === line.key);
     this.sent.splice(at < 0 ? this.sent.length : at, 1, ...(saved ? [{ ...saved, note }] : []));
@@ -117,7 +126,7 @@ export class Outbox {
   }
 
   #draft(draft) {
-    return { [this.#slot("")]: draft && { ...draft, meeting: this.meeting } };
+    return { [this.#slot("")]: draft && { ...draft, meeting: this.meeting, page: this.path } };
   }
 
   #write(slots) {

@@ -1,4 +1,4 @@
-// What is typed and not yet on the hub. Each record names its `meeting`; a line has a `key`, a draft has none.
+// What is typed and not yet on the hub. Each record names its `meeting` or visit; a line has a `key`, a draft has none.
 // IndexedDB, because browsers may hold back localStorage for a minute, and a battery can end sooner.
 
 const STORE = "lines";

@@ -4,6 +4,7 @@ import { everything } from "./typing-store.js";
 const place = document.querySelector("[data-unsent-lines]");
 const counts = new Map();
 for (const record of await everything().catch(() => [])) {
+  if (record.page?.startsWith("/office/voter-meetings/") === false) continue; // a field visit's
   if (record.key || record.fresh?.text) counts.set(record.meeting, (counts.get(record.meeting) ?? 0) + 1);
 }
 for (const [meeting, count] of counts) {

@@ -43,7 +43,7 @@ function itemOf(line, number, stored) {
 }
 
 /** Leaves alone what has not changed, so that a key in it keeps the focus. */
-function fill(list, items) {
+export function fill(list, items) {
   for (const old of [...list.children]) if (!items.includes(old)) old.remove();
   items.forEach((item, at) => list.children[at] === item || list.insertBefore(item, list.children[at] ?? null));
 }

@@ -1,6 +1,6 @@
 // Types a meeting line after line. No key ever waits for the hub; without this script the form sends each line.
 import { dropCopy, keepCopy, keepCount, keptCount } from "./typing-copy.js";
-import { Outbox } from "./typing-outbox.js";
+import { newKey, Outbox } from "./typing-outbox.js";
 import { drawCopy, drawLines, drawStrip, guessed, quoted, say } from "./typing-view.js";
 
 const PAUSE_MS = 350;
@@ -22,7 +22,6 @@ let finished = false;
 
 const lineOf = (key) => outbox.lines.find((line) => line.key === key);
 const inHand = () => ({ text: box.value.trim(), body: picks[0].value, field: picks[1].value, same: hint.same, guess: hint.guess });
-const newKey = () => [...crypto.getRandomValues(new Uint8Array(12))].map((byte) => byte.toString(16).padStart(2, "0")).join("");
 
 function corrected() {
   const [held, old] = [inHand(), lineOf(editing)];

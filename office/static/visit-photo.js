@@ -1,0 +1,30 @@
+// Makes a photo small. Drawing it anew turns it upright and leaves out all the camera noted, the place included.
+
+const LONGEST = 1600;
+const QUALITY = 0.8;
+
+async function drawn(address) {
+  const picture = new Image();
+  await new Promise((onload, onerror) => Object.assign(picture, { onload, onerror, src: address }));
+  const scale = Math.min(1, LONGEST / Math.max(picture.naturalWidth, picture.naturalHeight));
+  const [width, height] = [picture.naturalWidth, picture.naturalHeight].map((side) => Math.max(1, Math.round(side * scale)));
+  const canvas = Object.assign(document.createElement("canvas"), { width, height });
+  const pen = canvas.getContext("2d");
+  pen.fillStyle = "white";
+  pen.fillRect(0, 0, width, height);
+  pen.drawImage(picture, 0, 0, width, height);
+  return canvas;
+}
+
+/** Resolves to the bytes of a JPEG, which Safari stores more surely than a Blob. Rejects what is no picture. */
+export async function madeSmall(file) {
+  const address = URL.createObjectURL(file);
+  try {
+    const canvas = await drawn(address);
+    const jpeg = await new Promise((resolve) => canvas.toBlob(resolve, "image/jpeg", QUALITY));
+    canvas.width = 0; // a phone has memory for only a few
+    return await jpeg.arrayBuffer();
+  } finally {
+    URL.revokeObjectURL(address);
+  }
+}

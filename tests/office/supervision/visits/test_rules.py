@@ -1,0 +1,44 @@
+"""The steps of a visit, and what a device's last word means."""
+
+from datetime import date
+
+import pytest
+
+from hub.meeting.base import Refused
+from office.supervision.visits.rules import State, hold_of, look_of, require_step, sites_in
+
+BEFORE, DAY, AFTER = (date(2027, 8, day) for day in (4, 5, 6))
+
+
+@pytest.mark.parametrize(
+    ("waiting", "seen", "today", "finished", "hold"),
+    [
+        (2, AFTER, AFTER, True, "holds"),
+        (0, BEFORE, BEFORE, False, "ready"),
+        (0, BEFORE, AFTER, True, "unheard"),
+        (0, DAY, AFTER, False, "unheard"),
+        (0, DAY, DAY, True, "clear"),
+        (0, AFTER, AFTER, False, "clear"),
+    ],
+)
+def test_only_a_word_after_the_visit_clears_a_device(waiting, seen, today, finished, hold):
+    assert hold_of(waiting, seen, DAY, today, finished=finished) == hold
+
+
+def test_a_visit_looks_by_its_day_until_the_office_decides():
+    looks = [look_of("open", DAY, today, awaited=True) for today in (BEFORE, DAY, AFTER)]
+    assert looks == ["coming", "today", "awaited"]
+    assert look_of("open", DAY, AFTER, awaited=False) == "drafting"
+    assert look_of("closed", DAY, AFTER, awaited=True) == "closed"
+
+
+def test_a_record_is_closed_after_the_visit_and_signed_after_that():
+    require_step("open", State.CLOSED, DAY, DAY)
+    for to, reason in ((State.CLOSED, "visits.not_yet_made"), (State.SIGNED, "visits.moved_on")):
+        with pytest.raises(Refused) as refusal:
+            require_step("open", to, DAY, BEFORE)
+        assert refusal.value.reason == reason
+
+
+def test_sites_lose_their_dashes_and_repeats():
+    assert sites_in("- Chợ;\n\n• Kho\nChợ") == ["Chợ", "Kho"]

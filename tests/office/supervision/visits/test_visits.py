@@ -1,0 +1,193 @@
+"""A visit from its plan to its signed record, through the pages."""
+
+import io
+from zipfile import ZipFile
+
+import pytest
+
+from hub.auth.doors import DAY, Door
+from office.kit.changes import change
+from office.kit.files.attachments import attach
+from office.kit.files.content import save_file
+from office.kit.form_marks import new_ask
+from office.kit.notices.tables import notice
+from office.supervision.tables import members
+from office.supervision.visits import noting
+from office.supervision.visits.tables import entries, visits
+from tests.hub.auth.hall import ADMIN, HA, SON, THE_HUB
+from tests.office.kit.files.sending import PDF
+from tests.office.supervision.visits.travelling import (
+    ACT,
+    ONE,
+    OWN,
+    add_supervision,
+    camera_photo,
+    plan,
+    upright_size,
+)
+from tests.office.tasks.workshop import Workshop
+
+
+@pytest.fixture
+def house(backoffice):
+    """Hà sits on a committee and in the delegation. Sơn works at the place that is visited."""
+    Workshop(backoffice).found("Ban Pháp chế", HA, "committee")
+    add_supervision(backoffice.office, **{HA: "Kim Hà"})
+    return backoffice
+
+
+class Phone:
+    def __init__(self, house, person=HA):
+        self.visitor, self.person = house.signed_in(person, Door.DESK), person
+        self.token = self.visitor.open(f"{OWN}/lines").json().get("token", "")
+
+    def post(self, path, photo=None, **said):
+        files = photo and {"photo": ("anh.jpg", photo)}
+        data = {"token": self.token, **said}
+        return self.visitor.browser.post(path, data=data, files=files)
+
+    def send(self, key, text="", revision=1, photo=None, **said):
+        said = {"kind": "photo" if photo else "note", "site": "Trạm cũ", "at": "5"} | said
+        path = f"{OWN}/lines?person={self.person}"
+        return self.post(path, photo, key=key, text=text, revision=revision, **said).json()
+
+
+def press(visitor, **said):
+    token = visitor.open(f"{OWN}/lines").json()["token"]
+    answer = visitor.browser.post(ACT, data={"token": token, "ask": new_ask(), **said})
+    if answer.status_code == 303:
+        visitor.follow(answer)
+    return answer.status_code
+
+
+def told(house):
+    return [(who, key.split("_")[-1]) for who, key in house.rows(notice, "person", "key")]
+
+
+def page_of(visitor, path=ONE):
+    assert visitor.open(path).status_code == 200
+    return visitor.page
+
+
+def test_a_refused_plan_keeps_its_ticks_and_a_saved_one_is_undone(house):
+    clerk = house.clerk
+    assert plan(clerk, [HA], day="31/2/2027").status_code == 400
+    assert f'value="{HA}" checked' in clerk.page
+    assert 'value="Khách Mời" checked' not in clerk.page
+    clerk.follow(plan(clerk, [HA, "Khách Mời", SON], day="ngày mai"))
+    assert clerk.follow(clerk.fill_in(f"{ACT}?undo")) == "/office/supervision/1"
+    assert house.rows(visits, "id") == []
+
+
+def test_those_who_go_and_the_host_hear_of_each_change_once(house):
+    clerk = house.clerk
+    plan(clerk, [HA, "Khách Mời", SON], day="ngày mai")
+    assert plan(clerk, [], day="ngày mai").status_code == 400
+    assert "Gửi tài liệu cho 2 người đi" in page_of(clerk)
+    assert "Kho &lt;b&gt;" in clerk.page
+    assert "còn phải báo cho người đi" in page_of(clerk, "/office")
+    for audience in ("going", "going", "host"):
+        press(clerk, act=audience)
+    assert told(house) == [(HA, "going"), (SON, "host")]
+    assert f'href="{OWN}"' in page_of(house.signed_in(HA, Door.DESK), "/office")
+    assert "2 người đi, xe 07:00" in page_of(clerk, "/office/supervision/1")
+    assert press(clerk, act="closed") == 400
+    plan(clerk, [], f"{ONE}/edit", day="ngày mai")
+    assert "Báo thay đổi cho người đi" in page_of(clerk)
+    for act in ("going", "host", "cancelled", "host"):
+        press(clerk, act=act)
+    assert told(house)[2:] == [(HA, "off"), (SON, "off")]
+    assert clerk.open(f"{ONE}/edit").status_code == 400
+
+
+def test_each_sending_counts_once_and_a_late_copy_changes_nothing(house, monkeypatch):
+    plan(house.clerk, [HA])
+    phone = Phone(house)
+    for text, revision in (("Mái dột", 1), ("Mái dột", 1), ("Mái  <i>dột", 3), ("Cũ", 2)):
+        line = phone.send("a", text, revision)["line"]
+    assert line["text"] == "Mái <i>dột"
+    assert phone.send("b", "Nhầm", 2, removed="true") == phone.send("b", "Nhầm") == {"line": None}
+    for _ in range(2):
+        line = phone.send("c", photo=camera_photo())["line"]
+    assert upright_size(phone.visitor.browser.get(line["photo"]).content) == (200, 400)
+    assert phone.send("c", "Cổng", 2, kind="photo")["line"]["photo"] == line["photo"]
+    assert "JPEG" in phone.send("d", photo=b"<svg/>")["refused"]
+    for wrong in (("d", ""), ("d", "x" * 4001), ("../", "x")):
+        assert "refused" in phone.send(*wrong)
+    monkeypatch.setitem(noting.MOST, "note", 1)
+    assert "tối đa 1" in phone.send("e", "Thừa")["refused"]
+    assert house.rows(entries, "text") == [("Mái <i>dột",), ("",), ("Cổng",)]
+    assert "dột" in page_of(phone.visitor, OWN)
+    assert "dột" not in page_of(phone.visitor, f"{OWN}?kept")
+    assert "Mái &lt;i&gt;dột" in page_of(house.clerk)
+    assert ONE in page_of(house.clerk, "/office/search?q=dột")
+
+
+def test_a_form_without_scripts_and_the_papers_of_those_who_go(house):
+    plan(house.clerk, [HA])
+    member = house.signed_in(HA, Door.DESK)
+    file = save_file(house.office, house.doors.settings, io.BytesIO(PDF), house.now)
+    with change(house.office, THE_HUB, house.now) as c:
+        attach(c, visits.name, 1, file, "de-cuong.pdf")
+    assert "de-cuong.pdf" in page_of(member, OWN)
+    assert member.fill_in(OWN, text=" ").status_code == 400
+    assert [member.fill_in(OWN, text="Cửa hỏng").status_code for _ in range(2)] == [303, 303]
+    assert house.rows(entries, "text", "site") == [("Cửa hỏng", "Kho <b>")]
+    assert member.browser.get(f"{OWN}/files/1").content == PDF
+    assert member.browser.get(f"{OWN}/papers/chuong-trinh.pdf").content.startswith(b"%PDF")
+    assert member.browser.get(f"{OWN}/papers/bien-ban.pdf").status_code == 400
+    assert Phone(house).post(f"{ONE}/files/1", act="remove").status_code == 400
+    assert press(member, act="cancelled") == 400
+
+
+def test_the_office_sees_who_holds_notes_and_nobody_sends_another_persons(house):
+    plan(house.clerk, [HA])
+    phone, other = Phone(house), Phone(house, ADMIN)
+    assert "Chưa mở trang ghi chép" in page_of(house.clerk)
+    for device, waiting in (("a", 2), ("b", 1), ("a", 3), ("?", 9)):
+        phone.post(f"{OWN}/device", device=device, waiting=waiting)
+    assert "Còn 4 mục trong máy" in page_of(house.clerk)
+    assert other.post(f"{OWN}/lines?person={HA}", key="a").status_code == 403
+    with change(house.office, THE_HUB, house.now) as c:
+        c.delete(members, 1)
+        c.update(visits, 1, going=[])
+        c.insert(visits, **dict(c.connection.execute(visits.select()).mappings().one(), id=2))
+    assert phone.send("a", "Vẫn nhận")["line"]
+    assert phone.visitor.open("/my/visits/2/lines").status_code == 404
+    house.now += DAY
+    clerk = house.signed_in(ADMIN, Door.DESK)
+    assert "còn trong máy của 1 người" in page_of(clerk, "/office/supervision/1")
+    assert "Chờ có mạng" in clerk.page
+
+
+def record_of(clerk):
+    with ZipFile(io.BytesIO(clerk.browser.get(f"{ONE}/papers/bien-ban.docx").content)) as paper:
+        photos = [name for name in paper.namelist() if "media/" in name]
+        return paper.read("word/document.xml").decode(), len(photos)
+
+
+def test_a_closed_record_stays_as_it_is_and_keeps_what_comes_late(house):
+    plan(clerk := house.clerk, [HA], gathering="Sân trụ sở")
+    phone = Phone(house)
+    phone.send("a", "Mái dột")
+    phone.send("b", "Chuyện riêng", site="")
+    phone.send("c", "Cổng", photo=camera_photo())
+    assert [press(clerk, omit=id) for id in ("2", "9")] == [303, 400]
+    clerk.open(words := f"{ONE}/record")
+    clerk.fill_in(words, findings="Sửa mái ngay")
+    press(clerk, act="closed")
+    assert "Chờ ký biên bản" in clerk.page
+    assert "đã chốt" in phone.send("a", "Mái tốt", 2)["refused"]
+    assert phone.send("d", "Về muộn")["line"]["late"]
+    assert press(clerk, keep="2") == press(clerk, act="going") == 400
+    assert phone.post(words, findings="x").status_code == clerk.open(words).status_code == 400
+    press(clerk, act="signed")
+    assert all(said in clerk.page for said in ("Biên bản đã ký", "1 mục về sau khi chốt"))
+    paper, photos = record_of(clerk)
+    for said in ("Mái dột (Nguyễn Minh Kim Hà)", "Sửa mái ngay", "Ảnh 1. Cổng"):
+        assert said in paper
+    assert (photos, "Về muộn" in paper, "Chuyện riêng" in paper) == (1, False, False)
+    assert b"/DCTDecode" in clerk.browser.get(f"{ONE}/papers/bien-ban.pdf").content
+    clerk.follow(clerk.fill_in(f"{ACT}?undo"))
+    press(clerk, act="open")
+    assert "Về muộn" in record_of(clerk)[0]
