@@ -17,6 +17,7 @@ from office.supervision.rights import KEEP, PATH, READ, asked, holds, kept_by, w
 from office.supervision.rules import conclusion_subject, outline_subject
 from office.supervision.tables import supervisions
 from office.supervision.telling import Told
+from office.supervision.visits.overview import overview
 from office.tasks.escalation.tables import steps
 from office.tasks.links import list_link
 from office.tasks.records import COUNTED, IS_OPEN
@@ -45,6 +46,7 @@ def page(ask: Ask) -> Response:
             "keeps": holds(connection, id, kept_by(actor)),
             "works": holds(connection, id, worked_on_by(actor)),
             "answers": _answers(connection, id),
+            "visits": overview(connection, ask, id),
             "given": _given(connection, id),
             "done": done_in(connection, ask),
             "reminded": "reminded" in ask.query,

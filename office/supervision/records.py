@@ -14,6 +14,7 @@ from office.outgoing.flow import UNISSUED
 from office.outgoing.tables import outgoing
 from office.supervision.rules import Kind, Standing, Tally, conclusion_subject, outline_subject
 from office.supervision.tables import bodies, members, papers, supervisions
+from office.supervision.visits.tally import visits_made
 from office.tasks.records import COUNTED, IS_OPEN
 from office.tasks.rules import ReportState, Status
 from office.tasks.tables import reports, tasks
@@ -73,6 +74,7 @@ def _figures(connection: Connection, ids: list[int], today: date) -> dict[str, M
         "issued": issued,
         "signing": signing,
         "answers": _tallies(connection, outlines, HANDED_IN, today),
+        "visits": visits_made(connection, ids, today),
         "tasks": _tallies(connection, conclusions, tasks.c.status == Status.DONE, today),
     }
 

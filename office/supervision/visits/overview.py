@@ -12,7 +12,7 @@ from office.kit.written import weekday
 from office.supervision.visits import records, telling
 from office.supervision.visits.holding import Holder, holders
 from office.supervision.visits.noting import NOTE, PHOTO
-from office.supervision.visits.rules import NOTICE_DAYS, Hold, State, look_of, sites_in
+from office.supervision.visits.rules import NOTICE_DAYS, Hold, look_of, sites_in
 from office.supervision.visits.tables import entries, visits
 
 if TYPE_CHECKING:
@@ -72,14 +72,6 @@ class Overview(Struct, frozen=True):
     @property
     def next(self) -> Shown | None:
         return next((one for one in self.every if one.look in ("today", "coming")), None)
-
-    @property
-    def planned(self) -> int:
-        return sum(one.row.state != State.CANCELLED for one in self.every)
-
-    @property
-    def made(self) -> int:
-        return sum(one.row.state != State.CANCELLED and not one.ahead for one in self.every)
 
 
 def overview(connection: Connection, ask: Ask, supervision: int) -> Overview:

@@ -16,6 +16,7 @@ from office.kit.rights import actor_of
 from office.kit.written import id_in
 from office.petitions.meetings.records import undo
 from office.supervision import rights
+from office.supervision.records import check_open
 from office.supervision.visits import noting, papers, records, telling
 from office.supervision.visits.forms import PlanForm, RecordForm
 from office.supervision.visits.overview import shown
@@ -60,6 +61,7 @@ def _planning(connection: Connection, ask: Ask) -> tuple[dict[str, Any], Row[Any
         subject = {"id": row.supervision, "title": row.title}
     else:
         subject = dict(rights.asked(connection, ask, rights.kept_by(actor_of(ask))))
+        check_open(subject)
     return subject, row, PlanForm(connection, ask, subject["id"], row)
 
 

@@ -30,14 +30,16 @@ from tests.office.tasks.workshop import Workshop
 
 @pytest.fixture
 def house(backoffice):
-    """Hà sits on a committee and in the delegation. Sơn works at the place that is visited."""
-    Workshop(backoffice).found("Ban Pháp chế", HA, "committee")
-    add_supervision(backoffice.office, **{HA: "Kim Hà"})
+    """Sơn sits on a committee and in the delegation. Hà works at the place that is visited."""
+    shop = Workshop(backoffice)
+    shop.found("Ban Pháp chế", SON, "committee")
+    shop.found("Sở Tài chính", HA)
+    add_supervision(backoffice.office, **{SON: "Quốc Sơn"})
     return backoffice
 
 
 class Phone:
-    def __init__(self, house, person=HA):
+    def __init__(self, house, person=SON):
         self.visitor, self.person = house.signed_in(person, Door.DESK), person
         self.token = self.visitor.open(f"{OWN}/lines").json().get("token", "")
 
@@ -71,37 +73,37 @@ def page_of(visitor, path=ONE):
 
 def test_a_refused_plan_keeps_its_ticks_and_a_saved_one_is_undone(house):
     clerk = house.clerk
-    assert plan(clerk, [HA], day="31/2/2027").status_code == 400
-    assert f'value="{HA}" checked' in clerk.page
+    assert plan(clerk, [SON], day="31/2/2027").status_code == 400
+    assert f'value="{SON}" checked' in clerk.page
     assert 'value="Khách Mời" checked' not in clerk.page
-    clerk.follow(plan(clerk, [HA, "Khách Mời", SON], day="ngày mai"))
+    clerk.follow(plan(clerk, [SON, "Khách Mời", HA], day="ngày mai"))
     assert clerk.follow(clerk.fill_in(f"{ACT}?undo")) == "/office/supervision/1"
     assert house.rows(visits, "id") == []
 
 
 def test_those_who_go_and_the_host_hear_of_each_change_once(house):
     clerk = house.clerk
-    plan(clerk, [HA, "Khách Mời", SON], day="ngày mai")
+    plan(clerk, [SON, "Khách Mời", HA], day="ngày mai")
     assert plan(clerk, [], day="ngày mai").status_code == 400
     assert "Gửi tài liệu cho 2 người đi" in page_of(clerk)
     assert "Kho &lt;b&gt;" in clerk.page
     assert "còn phải báo cho người đi" in page_of(clerk, "/office")
     for audience in ("going", "going", "host"):
         press(clerk, act=audience)
-    assert told(house) == [(HA, "going"), (SON, "host")]
-    assert f'href="{OWN}"' in page_of(house.signed_in(HA, Door.DESK), "/office")
+    assert told(house) == [(SON, "going"), (HA, "host")]
+    assert f'href="{OWN}"' in page_of(house.signed_in(SON, Door.DESK), "/office")
     assert "2 người đi, xe 07:00" in page_of(clerk, "/office/supervision/1")
     assert press(clerk, act="closed") == 400
     plan(clerk, [], f"{ONE}/edit", day="ngày mai")
     assert "Báo thay đổi cho người đi" in page_of(clerk)
     for act in ("going", "host", "cancelled", "host"):
         press(clerk, act=act)
-    assert told(house)[2:] == [(HA, "off"), (SON, "off")]
+    assert told(house)[2:] == [(SON, "off"), (HA, "off")]
     assert clerk.open(f"{ONE}/edit").status_code == 400
 
 
 def test_each_sending_counts_once_and_a_late_copy_changes_nothing(house, monkeypatch):
-    plan(house.clerk, [HA])
+    plan(house.clerk, [SON])
     phone = Phone(house)
     for text, revision in (("Mái dột", 1), ("Mái dột", 1), ("Mái  <i>dột", 3), ("Cũ", 2)):
         line = phone.send("a", text, revision)["line"]
@@ -124,8 +126,8 @@ def test_each_sending_counts_once_and_a_late_copy_changes_nothing(house, monkeyp
 
 
 def test_a_form_without_scripts_and_the_papers_of_those_who_go(house):
-    plan(house.clerk, [HA])
-    member = house.signed_in(HA, Door.DESK)
+    plan(house.clerk, [SON])
+    member = house.signed_in(SON, Door.DESK)
     file = save_file(house.office, house.doors.settings, io.BytesIO(PDF), house.now)
     with change(house.office, THE_HUB, house.now) as c:
         attach(c, visits.name, 1, file, "de-cuong.pdf")
@@ -141,13 +143,13 @@ def test_a_form_without_scripts_and_the_papers_of_those_who_go(house):
 
 
 def test_the_office_sees_who_holds_notes_and_nobody_sends_another_persons(house):
-    plan(house.clerk, [HA])
+    plan(house.clerk, [SON])
     phone, other = Phone(house), Phone(house, ADMIN)
     assert "Chưa mở trang ghi chép" in page_of(house.clerk)
     for device, waiting in (("a", 2), ("b", 1), ("a", 3), ("?", 9)):
         phone.post(f"{OWN}/device", device=device, waiting=waiting)
     assert "Còn 4 mục trong máy" in page_of(house.clerk)
-    assert other.post(f"{OWN}/lines?person={HA}", key="a").status_code == 403
+    assert other.post(f"{OWN}/lines?person={SON}", key="a").status_code == 403
     with change(house.office, THE_HUB, house.now) as c:
         c.delete(members, 1)
         c.update(visits, 1, going=[])
@@ -158,6 +160,7 @@ def test_the_office_sees_who_holds_notes_and_nobody_sends_another_persons(house)
     clerk = house.signed_in(ADMIN, Door.DESK)
     assert "còn trong máy của 1 người" in page_of(clerk, "/office/supervision/1")
     assert "Chờ có mạng" in clerk.page
+    assert "2 trong 2 nơi" in clerk.page
 
 
 def record_of(clerk):
@@ -167,7 +170,7 @@ def record_of(clerk):
 
 
 def test_a_closed_record_stays_as_it_is_and_keeps_what_comes_late(house):
-    plan(clerk := house.clerk, [HA], gathering="Sân trụ sở")
+    plan(clerk := house.clerk, [SON], gathering="Sân trụ sở")
     phone = Phone(house)
     phone.send("a", "Mái dột")
     phone.send("b", "Chuyện riêng", site="")
@@ -184,7 +187,7 @@ def test_a_closed_record_stays_as_it_is_and_keeps_what_comes_late(house):
     press(clerk, act="signed")
     assert all(said in clerk.page for said in ("Biên bản đã ký", "1 mục về sau khi chốt"))
     paper, photos = record_of(clerk)
-    for said in ("Mái dột (Nguyễn Minh Kim Hà)", "Sửa mái ngay", "Ảnh 1. Cổng"):
+    for said in ("Mái dột (Cao Đình Quốc Sơn)", "Sửa mái ngay", "Ảnh 1. Cổng"):
         assert said in paper
     assert (photos, "Về muộn" in paper, "Chuyện riêng" in paper) == (1, False, False)
     assert b"/DCTDecode" in clerk.browser.get(f"{ONE}/papers/bien-ban.pdf").content
