@@ -65,6 +65,7 @@ SLICES = (
     "office.tasks.doing",
     "office.tasks.reminders",
     "office.tasks.escalation",
+    "office.tasks.kpi",
     "office.supervision",
     "office.supervision.visits",
     "office.ledger",

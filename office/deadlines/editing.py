@@ -4,9 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from hub.meeting.base import Refused
 from office.deadlines.tables import days, rules
-from office.kit.acts import act_key, act_once, changes_of
+from office.kit.acts import act_key, act_once, undo_within
 from office.kit.rendering import show
 from office.kit.written import id_in
 
@@ -41,14 +40,7 @@ def edit(
 
 def undo(ask: Ask) -> Response:
     """`query` is the year of the calendar, or empty on the page of the limits."""
-
-    def take_back(c: Change) -> bool:
-        for made in changes_of(c.connection, ask.form.get("undo", ""), ask.session.person):
-            if {it.table for it in c.undo(made)} - {rules.name, days.name}:
-                raise Refused("data.not_yours")
-        return True
-
-    act_once(ask, take_back)
+    undo_within(ask, rules, days)
     year = id_in(ask.form.get("query", ""))
     back = f"{CALENDAR_PATH}?year={year}&" if year else f"{LIMITS_PATH}?"
     return ask.go(f"{back}done={act_key(ask)}")

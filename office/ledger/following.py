@@ -44,7 +44,7 @@ def follow(office: Engine, settings: Settings) -> None:
     try:
         with live.connect() as journals, office.connect() as connection:
             heads = {it: journal.head(journals, it).number for it in journal.meetings(journals)}
-            secrets = {it: _secrets(connection, it) for it in heads}
+            secrets = {it: secrets_of(connection, it) for it in heads}
             since = {it: row.number for it, row in seen.items() if row.secrets == secrets.get(it)}
             changed = {it for it in heads if _has_news(journals, connection, it, since.get(it, 0))}
     finally:
@@ -58,7 +58,7 @@ def follow(office: Engine, settings: Settings) -> None:
     propose(office)
 
 
-def _secrets(connection: Connection, session: int) -> str:
+def secrets_of(connection: Connection, session: int) -> str:
     marked = select(paper_items.c.id).filter_by(session=session).order_by(paper_items.c.id)
     return " ".join(map(str, connection.scalars(marked)))
 
@@ -84,7 +84,7 @@ def _copy(office: Engine, settings: Settings, session: int, head: int, secrets: 
         return
     asked = list(_questions(session, export))
     with write(office) as connection:
-        if _secrets(connection, session) != secrets:  # marked while the journal was read
+        if secrets_of(connection, session) != secrets:  # marked while the journal was read
             return
         _forget(connection, session)
         for table, rows in ((questions, asked), (promises, list(_promises(session, export)))):

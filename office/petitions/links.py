@@ -42,4 +42,6 @@ def whole_link(**filters: str | Sequence[str]) -> str:
 def timeliness(today: date) -> dict[str, ColumnElement[bool]]:
     """An answer is judged by the first deadline. Without both days it is neither yes nor no."""
     answered, due = petitions.c.answered_on, petitions.c.due
-    return {"yes": answered <= due, "no": answered > due, "overdue": overdue(today)}
+    judged = {"yes": answered <= due, "no": answered > due, "overdue": overdue(today)}
+    # A returned answer that came in time can be overdue again, and has not missed the first.
+    return judged | {"missed": judged["no"] | (judged["overdue"] & answered.is_(None))}

@@ -33,7 +33,7 @@ _STANDING = STATES | RESULTS | {LATE: "petitions.timely_overdue"}
 
 
 _PARTS = {it: f"petitions.part_{it}" for it in PARTS}
-_OF_FIGURES = ("commune", "part")  # filters that are shown only where a figure's link sets them
+_OF_FIGURES = ("commune", "part", "due")  # filters shown only where a figure's link sets them
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -79,6 +79,7 @@ LISTING = PetitionListing(
         ListColumn("counted", "petitions.counted", _COUNTED),
         TitledColumn("commune", "petitions.commune_listed"),  # two can have had one name
         ListColumn("part", "petitions.part", _PARTS),
+        COLUMNS["due"],
     ),
     views={
         "petitions.state_received": "state=received",

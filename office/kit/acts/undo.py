@@ -6,6 +6,8 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import func, select
 
+from hub.meeting.base import Refused
+from office.kit.acts.once import act_once
 from office.kit.acts.tables import portions
 from office.kit.database.tables import changed_rows, changes
 
@@ -13,6 +15,7 @@ if TYPE_CHECKING:
     from sqlalchemy import Connection, Table
 
     from hub.web.asking import Ask
+    from office.kit.changes import Change
 
 
 class Done(NamedTuple):
@@ -27,6 +30,18 @@ def changes_of(connection: Connection, act: str, person: str) -> list[int]:
     made = select(changes.c.id).join(portions, portions.c.change == changes.c.id)
     own = made.where(portions.c.act == act, changes.c.actor == person, changes.c.id.not_in(undone))
     return list(connection.scalars(own.order_by(changes.c.id.desc()))) if act.isalnum() else []
+
+
+def undo_within(ask: Ask, *tables: Table) -> None:
+    """Take back the act that the form names, unless it touched other tables than these."""
+
+    def take_back(c: Change) -> bool:
+        for made in changes_of(c.connection, ask.form.get("undo", ""), ask.session.person):
+            if {it.table for it in c.undo(made)} - {table.name for table in tables}:
+                raise Refused("data.not_yours")
+        return True
+
+    act_once(ask, take_back)
 
 
 def done_by(connection: Connection, ask: Ask, table: Table) -> Done | None:

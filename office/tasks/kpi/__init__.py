@@ -1,0 +1,1 @@
+"""The KPI sheet: each figure of a year or quarter beside its target."""

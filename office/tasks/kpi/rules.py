@@ -1,0 +1,58 @@
+"""What is measured, for which period, and whether a figure reaches its target."""
+
+import re
+from datetime import date, timedelta
+from typing import NamedTuple
+
+from hub.meeting.base import Refused
+
+EXTENSIBLE = ("tasks", "recommendations")
+OF_WORK = (*EXTENSIBLE, "petitions")
+OF_SESSIONS = ("discussion", "evoting", "questioning", "attendance", "spoke", "answered", "adopted")
+MEASURES = (*OF_WORK, *OF_SESSIONS)
+# KPI sheets ask for these too, and nothing in the record tells them.
+UNMEASURED = ("digital", "published", "verified", "hearings")
+USUAL = {
+    "recommendations": 85,
+    "petitions": 90,
+    "discussion": 40,
+    "evoting": 100,
+    "questioning": 100,
+}
+QUARTERS = (1, 2, 3, 4)
+
+
+class Period(NamedTuple):
+    year: int
+    quarter: int = 0  # 0 for the whole year
+
+    @property
+    def days(self) -> tuple[date, date]:
+        first, last = self.quarter or 1, self.quarter or 4
+        after = date(self.year + last // 4, last % 4 * 3 + 1, 1)
+        return date(self.year, first * 3 - 2, 1), after - timedelta(days=1)
+
+    def __str__(self) -> str:
+        return f"{self.year}-{self.quarter}" if self.quarter else str(self.year)
+
+
+class Target(NamedTuple):
+    percent: int | None
+    basis: str
+
+
+def period_in(typed: str, today: date) -> Period:
+    """Read `2027` or `2027-3`; nothing is this year."""
+    found = re.fullmatch(r"(20[0-9]{2})(?:-([1-4]))?", typed or str(today.year))
+    if found is None:
+        raise Refused("kpi.no_period")
+    return Period(int(found[1]), int(found[2] or 0))
+
+
+def verdict(part: int, whole: int, percent: int | None) -> str:
+    """Compare unrounded: 84.996 % does not reach 85."""
+    if not whole:
+        return "empty"
+    if percent is None:
+        return "watched"
+    return "reached" if 100 * part >= percent * whole else "short"

@@ -1,0 +1,30 @@
+"""The targets that a council sets itself, and what a job has counted in each session's journal."""
+
+from sqlalchemy import JSON, Boolean, Column, Date, Integer, Table, Text, UniqueConstraint
+
+from db.tables import office
+
+targets = Table(
+    "kpi_target",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("measure", Text, nullable=False),
+    Column("year", Integer, nullable=False),  # the first, so that past sheets keep their targets
+    Column("percent", Integer),  # none: the figure is only watched
+    Column("basis", Text, nullable=False),
+    UniqueConstraint("measure", "year"),
+    sqlite_autoincrement=True,
+)
+
+# Not logged: it is counted again whenever the journal has more to tell.
+sessions = Table(
+    "kpi_session",
+    office,
+    Column("id", Integer, primary_key=True, autoincrement=False),
+    Column("number", Integer, nullable=False),  # of the last event counted
+    Column("secrets", Text, nullable=False),  # the items that were state secrets then
+    Column("name", Text, nullable=False),
+    Column("day", Date),  # of its first sitting; none for a rehearsal
+    Column("closed", Boolean, nullable=False),
+    Column("counts", JSON(none_as_null=True)),  # part and whole by measure; none if it is unfit
+)

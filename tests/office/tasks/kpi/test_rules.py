@@ -1,0 +1,28 @@
+"""Periods and verdicts."""
+
+from datetime import date
+
+import pytest
+
+from hub.meeting.base import Refused
+from office.tasks.kpi.rules import period_in, verdict
+
+TODAY = date(2028, 5, 6)
+
+
+def test_a_period_has_both_its_ends():
+    assert period_in("", TODAY).days == (date(2028, 1, 1), date(2028, 12, 31))
+    assert period_in("2027-1", TODAY).days == (date(2027, 1, 1), date(2027, 3, 31))
+    assert period_in("2027-4", TODAY).days == (date(2027, 10, 1), date(2027, 12, 31))
+    assert [str(period_in(it, TODAY)) for it in ("2027", "2027-3")] == ["2027", "2027-3"]
+
+
+@pytest.mark.parametrize("typed", ["2027-5", "0000", "9999", "２０２７", "quý 1"])
+def test_another_period_is_refused(typed):
+    with pytest.raises(Refused, match="no_period"):
+        period_in(typed, TODAY)
+
+
+def test_rounding_reaches_no_target_and_nothing_is_no_result():
+    assert [verdict(17, 20, 85), verdict(84_999, 100_000, 85)] == ["reached", "short"]
+    assert [verdict(0, 0, 85), verdict(1, 2, None)] == ["empty", "watched"]
