@@ -1,10 +1,10 @@
-"""The page of a task, and the requests that wait for the Standing Committee."""
+"""The page of a task."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from sqlalchemy import func, select
+from sqlalchemy import select
 
 from hub.auth import accounts
 from hub.catalogue import text
@@ -12,9 +12,6 @@ from hub.meeting.base import HUB_ACTOR
 from office.kit.files.evidence import PICTURES
 from office.kit.rendering import show
 from office.kit.rights import actor_of, may
-from office.kit.tables.cells import written
-from office.kit.today import Todo
-from office.petitions.answering.telling import gist
 from office.tasks import records
 from office.tasks.detail import origin, rules
 from office.tasks.detail.deciding import just_taken
@@ -26,11 +23,10 @@ from office.tasks.escalation.steps import next_step
 from office.tasks.links import body_link, list_link
 from office.tasks.reminders.absence import warning
 from office.tasks.rights import DECIDE, DECIDE_REFERRED, given_to
-from office.tasks.rules import OPEN, UNDECIDED, ExtensionState, ReportState
+from office.tasks.rules import OPEN, UNDECIDED, ReportState
 from office.tasks.tables import extensions, reports, tasks
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
 
     from sqlalchemy import Connection, RowMapping
     from starlette.responses import Response
@@ -88,26 +84,3 @@ def _decisions(connection: Connection, ask: Ask, task: RowMapping) -> dict[str, 
 
 def _may_judge(report: RowMapping, person: str) -> bool:
     return report["state"] == ReportState.SENT and (report["on_paper"] or report["owner"] != person)
-
-
-def today(ask: Ask) -> Iterator[Todo]:
-    """One todo for all referred requests: it leads to the most pressing."""
-    if not may(actor_of(ask), DECIDE_REFERRED, {}):
-        return
-    referred = (
-        select(*tasks.c["id", "title", "body", "due"], extensions.c.asked_due)
-        .add_columns(func.count().over().label("total"))
-        .join_from(extensions, tasks)
-        .where(extensions.c.state == ExtensionState.REFERRED)
-    )
-    with ask.site.office.connect() as connection:
-        row = connection.execute(referred.order_by(tasks.c.due, tasks.c.id).limit(1)).first()
-    if row:
-        language, day = ask.here.language, written(row.asked_due)
-        yield Todo(
-            title=text(language, "detail.todo", count=row.total),
-            detail=f"{text(language, 'detail.asks', body=row.body, day=day)}: {gist(row.title)}",
-            path=f"{records.PATH}/{row.id}",
-            act=text(language, "detail.todo_act"),
-            due=row.due,
-        )

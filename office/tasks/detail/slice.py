@@ -15,6 +15,5 @@ SLICE = Slice(
         Page(f"{ONE}/undo", DECIDE.allowed, post=deciding.undo),
         Page(f"{ONE}/moment", HEARING, get=origin.look_back),
     ],
-    today=page.today,
     manual="task-decisions",
 )

@@ -74,7 +74,7 @@ def test_a_referred_request_is_the_standing_committees_to_decide(shop):
     clerk.page = before
     assert clerk.send(f"{ONE}/decide/grant?of=1").status_code == 400
     chair.open("/office")
-    assert "1 đề nghị gia hạn chờ Thường trực" in chair.text()
+    assert f'href="{ONE}"' in chair.page
     assert fill(chair, "other_day?of=1", due=f"{shop.today:%d/%m/%Y}") == 400
     assert fill(chair, "other_day?of=1", due=f"{shop.today + 50 * DAY:%d/%m/%Y}") == 303
     assert shop.read(task, "first_due", "due") == (shop.today + 30 * DAY, shop.today + 50 * DAY)
