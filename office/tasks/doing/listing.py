@@ -18,6 +18,7 @@ from office.kit.tables.words import plain
 from office.kit.today import Todo
 from office.kit.written import id_in
 from office.petitions.answering.telling import gist
+from office.tasks.escalation.steps import ladder_of
 from office.tasks.records import IS_OPEN, TO_EXTEND, WORK
 from office.tasks.rights import LEAD, READ, given_to
 from office.tasks.rules import ENDING, ReportState
@@ -77,6 +78,8 @@ def every(ask: Ask) -> Response:
         found = select(tasks, *marks).where(T.id.in_(shown)).order_by(*order)
         rows = connection.execute(found).mappings().all()
         values = _beside(connection, actor, rows)
+        led = (one for one in rows[:1] if one["leads"])
+        values["explain"] = next((ladder_of(connection, it, ask.today).asked for it in led), None)
     paging = {"view": view, "counts": counts, "start": start, "size": PAGE}
     return show(ask, "doing/list.html", rows=rows, today=ask.today, gist=gist, **paging, **values)
 

@@ -3,9 +3,11 @@
 import re
 
 from hub.auth.doors import DAY as A_DAY
+from office.kit.derived_columns import blank
 from office.kit.registry import pages
 from office.kit.rights import OUTSIDE
 from office.tasks import assigning, extending
+from office.tasks.escalation.tables import explanations
 from office.tasks.rules import Status
 from office.tasks.tables import extensions, reports
 from tests.hub.auth.hall import CLERK, SON
@@ -161,3 +163,11 @@ def test_the_office_cannot_pass_off_its_own_report_as_a_paper(shop):
     with shop.change() as c:
         assigning.set_helpers(c, task, (shop.roads,))
     assert clerk.fill_in(f"{path}/undo", undo=str(c.id)).status_code == 400  # only a sending
+
+
+def test_the_list_says_by_when_a_delay_is_to_be_explained(shop):
+    task, due = shop.give(days=-6), shop.today + 9 * DAY
+    asked = {"task": task, "body": shop.health.body, "state": "asked", "on_paper": False}
+    with shop.change() as c:
+        c.insert(explanations, **blank(explanations) | asked, asked_on=shop.today, due=due)
+    assert f"giải trình chậm nhất ngày {due:%d/%m/%Y}" in shop.official().open("/office/work").text
