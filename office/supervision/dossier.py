@@ -92,7 +92,7 @@ class Dossier(Struct, frozen=True):
 
 
 def issued_as(kind: Kind) -> Kind:
-    return Kind.NOTICE if kind is Kind.OUTLINE else kind
+    return Kind.NOTICE if kind == Kind.OUTLINE else kind
 
 
 def dossier_of(connection: Connection, row: RowMapping, today: date) -> Dossier:

@@ -60,7 +60,8 @@ def _of_year(year: int, today: date) -> ColumnElement[bool]:
     it, first = supervisions.c, date(year, 1, 1)
     lasting = (it.last_day >= first) | (it.closed_on >= first)
     lasting = lasting | it.closed_on.is_(None) if year <= today.year else lasting
-    return (it.first_day <= date(year, 12, 31)) & lasting
+    last = date(year, 12, 31)
+    return ((it.first_day <= last) | (it.formed_on <= last)) & lasting
 
 
 def _part(one: Told) -> str:

@@ -15,6 +15,8 @@ from office.outgoing.tables import outgoing
 from office.supervision.rules import Kind, Standing, Tally, conclusion_subject, outline_subject
 from office.supervision.tables import bodies, members, papers, supervisions
 from office.supervision.visits.tally import visits_made
+from office.tasks.giving.sheet import State
+from office.tasks.giving.tables import drafts
 from office.tasks.records import COUNTED, IS_OPEN
 from office.tasks.rules import ReportState, Status
 from office.tasks.tables import reports, tasks
@@ -71,12 +73,19 @@ def _figures(connection: Connection, ids: list[int], today: date) -> dict[str, M
     conclusions = {conclusion_subject(id): id for id in ids}
     return {
         "people": dict(map(tuple, connection.execute(sizes.group_by(members.c.supervision)))),
+        "held": _held(connection, conclusions),
         "issued": issued,
         "signing": signing,
         "answers": _tallies(connection, outlines, HANDED_IN, today),
         "visits": visits_made(connection, ids, today),
         "tasks": _tallies(connection, conclusions, tasks.c.status == Status.DONE, today),
     }
+
+
+def _held(connection: Connection, subjects: dict[str, int]) -> dict[int, int]:
+    own = drafts.c.subject.in_(subjects), drafts.c.state == State.OPEN
+    counted = select(drafts.c.subject, func.count()).where(*own).group_by(drafts.c.subject)
+    return {subjects[subject]: count for subject, count in connection.execute(counted)}
 
 
 def _tallies(

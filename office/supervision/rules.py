@@ -51,6 +51,7 @@ class Standing(Struct, frozen=True, kw_only=True):
     answers: Tally = Tally()
     visits: Tally = Tally()
     tasks: Tally = Tally()
+    held: int = 0  # recommendations that still lack a body or a day
 
     @property
     def step(self) -> Step:
@@ -92,7 +93,7 @@ class Standing(Struct, frozen=True, kw_only=True):
 
     @property
     def all_ended(self) -> bool:
-        return bool(self.tasks.total) and not self.tasks.open
+        return bool(self.tasks.total) and not (self.tasks.open or self.held)
 
     @property
     def bar(self) -> tuple[date, date, date]:

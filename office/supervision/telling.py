@@ -66,7 +66,8 @@ class Told:
         if not tasks.total:
             return self.say("at_closed_bare" if closed else "at_splitting")
         key = "at_closed" if closed else "at_tasks_late" if tasks.overdue else "at_tasks"
-        return self.say(key, **tasks._asdict())
+        held = self.say("held", count=self.it.held) if self.it.held and not closed else ""
+        return self.say(key, **tasks._asdict()) + held
 
     @property
     def next(self) -> Next | None:
@@ -84,7 +85,7 @@ class Told:
     @property
     def _after_conclusion(self) -> Next:
         subject = conclusion_subject(self.row["id"])
-        if not self.it.tasks.total:
+        if not self.it.tasks.total or self.it.held:
             return Next(self.say("do_split"), f"{TASKS}/new?subject={subject}")
         if self.it.all_ended:
             return Next(self.say("close"), f"{self.path}/close")

@@ -26,7 +26,7 @@ AHEAD = timedelta(days=14)
 
 
 def today(ask: Ask) -> Iterator[Todo]:
-    """For whoever entered a supervision or leads it. Late tasks have todos of their own."""
+    """For whoever entered a supervision or leads it. Late and held tasks have todos of their own."""
     actor = actor_of(ask)
     own = (supervisions.c.owner == actor.person) | in_delegation(actor, "head", "deputy")
     which = own, kept_by(actor), supervisions.c.closed_on.is_(None)
@@ -34,7 +34,7 @@ def today(ask: Ask) -> Iterator[Todo]:
         found = records.standings(connection, ask.today, *which)
     for told in (Told(ask.here.language, one) for one in found):
         step, due = told.next, told.it.owed[1] if told.it.owed else None
-        if step and (due <= ask.today + AHEAD if due else not step.waiting):
+        if step and not told.it.held and (due <= ask.today + AHEAD if due else not step.waiting):
             yield Todo(
                 title=told.say("todo", title=told.row["title"]),
                 detail=told.phrase,

@@ -91,6 +91,7 @@ def follow_the_notice(shop: Workshop) -> None:
     assert house.rows(tasks, "source", "subject", "owner", "quote") == [owed, owed]
     shop.report(1)
     assert "1 trong 2 đã nộp" in said(clerk, ONE)
+    assert "Đề cương báo cáo Số 01/TB-HĐND" in clerk.text()
     assert send(clerk, f"{ONE}/edit", answers_due=written(shop.today)).status_code == 400
     send(clerk, f"{ONE}/edit", bodies="Sở Y tế\nSở Xây dựng")
     assert house.rows(tasks, "status") == [("not_done",), ("withdrawn",), ("not_done",)]
@@ -182,3 +183,15 @@ def test_the_demonstration_has_a_supervision_at_each_stage(shop):
     clerk = shop.house.clerk
     assert "4 trong 5 việc hoàn thành" in said(clerk, f"{PATH}?year={(shop.today - 60 * DAY).year}")
     assert "xin lùi đến" in said(clerk, f"{PATH}/2")
+
+
+def test_a_recommendation_that_is_held_back_keeps_the_supervision_open(shop):
+    clerk, split = shop.house.clerk, "/office/tasks/new?subject=conclusion:1"
+    plan(shop)
+    form_delegation(shop)
+    send(clerk, f"{CONCLUSION}/text", text=f"{CONCLUDED}\n2. Công khai danh mục thuốc.")
+    record(shop, CONCLUSION)
+    send(clerk, split, act="give")
+    shop.judge(shop.report(1))
+    assert "1 trong 1 việc hoàn thành, còn 1 việc chưa giao" in said(clerk, PATH)
+    assert send(clerk, f"{ONE}/close").status_code == 400

@@ -27,7 +27,12 @@ def add_supervision(office: Engine, **people: str) -> None:
 
 def plan(clerk: Visitor, going: list[str], path: str = NEW, **typed: str):
     clerk.open(path)
-    usual = {"place": "Sở Tài chính", "day": "hôm nay", "departure": "7", "sites": "- Kho <b>\nTrạm cũ"}
+    usual = {
+        "place": "Sở Tài chính",
+        "day": "hôm nay",
+        "departure": "7",
+        "sites": "- Kho <b>\nTrạm cũ",
+    }
     return clerk.fill_in(path, going=going, **usual | typed)
 
 
