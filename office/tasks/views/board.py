@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import func, or_, select
 
+from hub.web.rendering import may_see
 from office.kit.rendering import show
 from office.kit.rights import actor_of, may, permitted
 from office.kit.written import weekday
@@ -63,7 +64,9 @@ def board(ask: Ask) -> Response:
     return show(ask, "views/board.html", 200, **values)
 
 
-def count_statuses(connection: Connection, today: date, where: ColumnElement[bool]) -> dict[Status, int]:
+def count_statuses(
+    connection: Connection, today: date, where: ColumnElement[bool]
+) -> dict[Status, int]:
     shown = select(status_on(today).label("status")).where(where).subquery()
     found = connection.execute(select(shown.c.status, func.count()).group_by(shown.c.status))
     return dict.fromkeys(OFFICIAL, 0) | {Status(status): total for status, total in found}
@@ -88,7 +91,8 @@ def _urging(connection: Connection, ask: Ask, late: Sequence[RowMapping]) -> Ste
     """Nobody is urged while their report or their request waits for us."""
     own = (it for it in late if may(actor_of(ask), DECIDE, it))
     for task in [it for it in own if not (it["to_judge"] or it["to_extend"])][:LADDERS]:
-        if found := next_step(connection, task, ask.today):
+        found = next_step(connection, task, ask.today)
+        if found and may_see(ask.site, ask.here, found[1]):
             return Step(task, *found)
     return None
 

@@ -10,7 +10,7 @@ from sqlalchemy import case, false, func, or_, select
 
 from hub.auth import accounts
 from office.kit.lists import Exporter, ListColumn, Listing
-from office.kit.lists.listing import Selection, TitledColumn, day_of
+from office.kit.lists.listing import MOST_OPTIONS, Selection, TitledColumn, day_of
 from office.kit.rights import Actor, actor_of
 from office.petitions.links import NONE
 from office.tasks import rules
@@ -89,7 +89,10 @@ class TaskListing(Listing):
         return WAITING if name == "waiting" else {}
 
     def options(self, connection: Connection, name: str, visible: ColumnElement[bool]) -> list[str]:
-        return super().options(connection, name, visible) if name in ("body", "owner") else []
+        if name == "owner":  # its index answers this
+            owners = select(tasks.c.owner).where(visible).distinct().order_by(tasks.c.owner)
+            return list(connection.scalars(owners.limit(MOST_OPTIONS)))
+        return super().options(connection, name, visible) if name == "body" else []
 
     def rows(self, selection: Selection) -> Select[Any]:
         """Within a status, what is due first comes first."""

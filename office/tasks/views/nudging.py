@@ -10,7 +10,10 @@ from sqlalchemy import func, select
 from office.kit.acts import act_once
 from office.kit.lists.listing import day_of
 from office.kit.rights import actor_of, permitted
+from office.kit.rights.actors import post_in_force
+from office.kit.rights.tables import post, unit
 from office.tasks import telling
+from office.tasks.doing.tables import links
 from office.tasks.records import IS_OPEN, PATH
 from office.tasks.rights import DECIDE
 from office.tasks.tables import tasks
@@ -44,9 +47,12 @@ def lately_nudged(today: date) -> ColumnElement[bool]:
 
 
 def _to_nudge(ask: Ask) -> ColumnElement[bool]:
-    """Overdue tasks are urged by letter, and a body that is no unit has no address."""
+    """Overdue tasks are urged by letter, and not every body has an account or an address."""
     silent = tasks.c.reported_on.is_(None) & (tasks.c.due >= ask.today)
-    known = tasks.c.unit.is_not(None) | (tasks.c.person != "")
+    staffed = select(post.c.unit).join(unit).where(post_in_force(ask.today))
+    theirs = links.c.task == tasks.c.id, links.c.body == tasks.c.body
+    mailed = select(links.c.id).where(*theirs, links.c.address != "", links.c.revoked_at.is_(None))
+    known = (tasks.c.person != "") | tasks.c.unit.in_(staffed) | mailed.exists()
     return silent & known & permitted(actor_of(ask), DECIDE, tasks) & ~lately_nudged(ask.today)
 
 

@@ -1,6 +1,6 @@
 """Which tasks' leads were reminded from the calendar, so that colleagues don't do it again."""
 
-from sqlalchemy import Column, Date, ForeignKey, Integer, Table, Text
+from sqlalchemy import Column, Date, ForeignKey, Index, Integer, Table, Text
 
 from db.tables import office
 from office.tasks.tables import tasks
@@ -14,3 +14,6 @@ nudges = Table(
     Column("day", Date, nullable=False),
     sqlite_autoincrement=True,
 )
+
+# The figures of bodies are counted from this index alone, without sorting the tasks.
+Index("ix_task_body", *tasks.c["body", "body_order", "status", "due", "first_due", "done_on"])

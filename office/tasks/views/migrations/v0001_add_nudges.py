@@ -1,4 +1,4 @@
-"""Add nudges."""
+"""Add nudges, and index the tasks by body."""
 
 import sqlalchemy as sa
 from alembic import op
@@ -18,3 +18,5 @@ def upgrade() -> None:
         sqlite_autoincrement=True,
     )
     op.create_index(op.f("ix_task_nudge_task"), "task_nudge", ["task"], unique=False)
+    figures = ["body", "body_order", "status", "due", "first_due", "done_on"]
+    op.create_index("ix_task_body", "task", figures, unique=False)
