@@ -6,6 +6,7 @@ _OWN = "Quy chế của Hội đồng nhân dân"
 _COMPLAINTS = "Luật Khiếu nại 02/2011/QH13"
 _DENUNCIATIONS = "Luật Tố cáo 25/2018/QH14"
 _RECEPTION = "Luật Tiếp công dân 42/2013/QH13"
+_EXPLAINING = "Luật Hoạt động giám sát 121/2025/QH15, Điều 40"
 
 USUAL = (
     Rule("petition_central", 60, False, "Quyết định 33/2017/QĐ-TTg, 30/2020/QĐ-TTg"),
@@ -27,6 +28,9 @@ USUAL = (
     Rule("supervision_notice", 7, False, "Luật Hoạt động giám sát 87/2015/QH13"),
     Rule("supervision_answer", 20, False, _OWN),
     Rule("result_to_citizen", 5, True, _RECEPTION),
+    Rule("task_step", 10, False, _OWN),
+    Rule("task_explanation", 15, False, _EXPLAINING),
+    Rule("task_explanation_complex", 30, False, _EXPLAINING),
 )
 # The others are customary values, or stand as the laws had them before Law 136/2025/QH15.
 VERIFIED = frozenset({"petition_central"})

@@ -26,6 +26,9 @@ class Explained(StrEnum):
 
 
 RUNGS = tuple(Rung)
+# Codes of the rule table.
+ANSWER_LIMIT = "task_step"
+EXPLAINING_LIMITS = ("task_explanation", "task_explanation_complex")
 FAILING = (Status.OVERDUE, Status.UNSATISFACTORY, Status.NOT_IMPLEMENTED)
 SETTLED = (Status.DONE, Status.WITHDRAWN)  # nothing is left to urge or to explain
 

@@ -2,14 +2,15 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct
-from sqlalchemy import select
+from sqlalchemy import Row, select
 
 from office.outgoing.flow import STANDING, UNISSUED
 from office.outgoing.tables import outgoing
-from office.tasks.escalation.rules import SETTLED, Explained, Rung, is_failing, rung_after
+from office.tasks.escalation.rules import RUNGS, SETTLED, Explained, Rung, is_failing, rung_after
 from office.tasks.escalation.tables import explanations, steps
 from office.tasks.records import PATH
 from office.tasks.rules import OPEN
@@ -18,7 +19,7 @@ if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
     from datetime import date
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
     Task = Mapping[Any, Any]
 
@@ -60,6 +61,11 @@ class Ladder(Struct, frozen=True):
         return rung_after(one.rung for one in self.of_lead)
 
     @property
+    def rungs(self) -> dict[Rung, list[Row[Any]]]:
+        """Every step with its papers, those to a former lead included."""
+        return {rung: [one for one in self.taken if one.rung == rung] for rung in RUNGS}
+
+    @property
     def unissued(self) -> Row[Any] | None:
         return next((one for one in self.taken if one.state in UNISSUED), None)
 
@@ -79,6 +85,10 @@ class Ladder(Struct, frozen=True):
         days += [self.asked.due] if self.asked else []
         return max((day for day in days if day >= self.today), default=None)
 
+    def is_outdated(self, step: Row[Any]) -> bool:
+        """Say that a step's paper would no longer tell the truth."""
+        return not self.failing or step.body != self.task["body"]
+
     def is_owed(self, one: Row[Any]) -> bool:
         return (one.state, one.body) == (Explained.ASKED, self.task["body"]) and not self.settled
 
@@ -93,13 +103,23 @@ class Ladder(Struct, frozen=True):
         return None
 
 
+def ladders_of(connection: Connection, rows: Sequence[Task], today: date) -> list[Ladder]:
+    ids = [row["id"] for row in rows]
+    stepped = WITH_PAPERS.where(steps.c.task.in_(ids)).order_by(steps.c.id)
+    asked = select(explanations).where(explanations.c.task.in_(ids))
+    taken, dropped, explained = (defaultdict[int, list[Row[Any]]](list) for _ in range(3))
+    for one in connection.execute(stepped):
+        (taken if one.paper is None or one.state in STANDING else dropped)[one.task].append(one)
+    for one in connection.execute(asked.order_by(explanations.c.id.desc())):
+        explained[one.task].append(one)
+    return [
+        Ladder(row, today, taken[id], dropped[id], explained[id])
+        for id, row in zip(ids, rows, strict=True)
+    ]
+
+
 def ladder_of(connection: Connection, task: Task, today: date) -> Ladder:
-    own = WITH_PAPERS.where(steps.c.task == task["id"]).order_by(steps.c.id)
-    every = connection.execute(own).all()
-    taken = [one for one in every if one.paper is None or one.state in STANDING]
-    asked = select(explanations).filter_by(task=task["id"]).order_by(explanations.c.id.desc())
-    dropped = [one for one in every if one not in taken]
-    return Ladder(task, today, taken, dropped, connection.execute(asked).all())
+    return ladders_of(connection, [task], today)[0]
 
 
 def next_step(connection: Connection, task_row: Task, today: date) -> tuple[str, str] | None:

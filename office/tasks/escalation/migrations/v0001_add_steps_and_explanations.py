@@ -3,6 +3,8 @@
 import sqlalchemy as sa
 from alembic import op
 
+depends_on = ["tasks/0001_add_tasks", "outgoing/0001_add_outgoing_papers"]
+
 
 def upgrade() -> None:
     _migrate_task_step_wording()

@@ -1,0 +1,56 @@
+"""What is typed about a step and about an explanation."""
+
+from __future__ import annotations
+
+import re
+from datetime import date
+
+from office.kit.forms import ChoiceField, DateField, Field, Form, Invalid, LongTextField, TextField
+from office.kit.tables.cells import written
+from office.tasks.escalation.rules import EXPLAINING_LIMITS
+
+LIMITS = {code: f"escalation.limit_{code}" for code in EXPLAINING_LIMITS}
+
+
+class PastForm(Form):
+    """Its `day` lies between two days that the page sets."""
+
+    first, last = date.min, date.max
+
+    def validate_day(self, field: Field) -> None:
+        if not self.first <= field.data <= self.last:
+            span = {"first": written(self.first), "last": written(self.last)}
+            raise Invalid(field, "escalation.day_outside", "", **span)
+
+
+class LetterForm(Form):
+    to = TextField("escalation.field_to", required=True, width=6)
+    text = LongTextField("escalation.field_text", required=True, longest=12000)
+
+    def validate_text(self, field: Field) -> None:
+        if re.search(r"……|\.{6}", field.data):
+            raise Invalid(field, "escalation.blanks_left")
+
+
+class EnteredForm(PastForm):
+    notation = TextField("escalation.field_notation", required=True, longest=60)
+    day = DateField("escalation.field_day", required=True)
+
+
+class AskForm(PastForm):
+    question = LongTextField("escalation.field_question", required=True, longest=1000)
+    limit = ChoiceField("escalation.field_limit", LIMITS, default=EXPLAINING_LIMITS[0])
+    day = DateField("escalation.field_asked_on", required=True)
+
+
+class ExplainForm(Form):
+    explanation = LongTextField("escalation.field_explanation", required=True, longest=8000)
+    notation = TextField("escalation.field_notation", longest=60)
+
+
+class PaperForm(ExplainForm, PastForm):
+    day = DateField("escalation.field_day", required=True)
+
+
+class VerdictForm(Form):
+    verdict = LongTextField("escalation.field_verdict", longest=1000)
