@@ -68,6 +68,7 @@ SLICES = (
     "office.tasks.kpi",
     "office.supervision",
     "office.supervision.visits",
+    "office.record.life",
     "office.ledger",
     "office.kit.notices",
     "office.kit.jobs",

@@ -53,5 +53,6 @@ def show_form(
     """Show a form; one that was sent comes back with its errors."""
     if ask.form:
         form.accepted()
-    unsaved = (form.errors or values.get("double")) and "check" not in ask.form
+    hindered = form.errors or values.get("double") or values.get("refusal")
+    unsaved = hindered and "check" not in ask.form
     return show(ask, template, 400 if unsaved else 200, form=form, **values)

@@ -3,26 +3,32 @@
 from __future__ import annotations
 
 import re
-from datetime import date
+from datetime import date, timedelta
 from typing import TYPE_CHECKING
 
 from msgspec import Struct
+from msgspec.structs import replace
 from sqlalchemy import select
 
 from hub.meeting.base import Refused
 from office.outgoing.flow import State
 from office.outgoing.tables import outgoing
-from office.record.resolutions.records import KEPT
+from office.record.life.rules import BASED_ON, LIFE, Stage, entered_key
+from office.record.life.tables import entered, links, stages
+from office.record.resolutions.records import ISSUED, KEPT
 from office.record.resolutions.tables import relations, resolutions, texts
 from office.record.resolutions.text.pieces import tidy
 
 if TYPE_CHECKING:
+    from collections.abc import Iterator
+
     from sqlalchemy import Connection
 
 KINDS = {"amends": "amended", "replaces": "replaced", "annuls": "annulled"}  # the weakest first
 # What a closed sitting has adopted has its number in the register alone.
 NUMBERED = outgoing.c.state.in_((State.ISSUED, State.ANNULLED)) & ~resolutions.c.withheld
 _NOTATION = re.compile(r"(?:NGHỊQUYẾT)?(?:SỐ:?)?(\d{1,4})/(?:(\d{4})/)?NQ[-–/]H[ĐÐD]ND(\d{0,2})")
+_DAY = timedelta(days=1)
 
 Name = tuple[str, int]  # notation and year
 
@@ -38,6 +44,15 @@ class Issued(Struct, frozen=True):
     effective: date
     expires: date | None
     state: str
+    kept: bool = True  # else it was entered by its number, and `id` counts among those
+
+    @property
+    def key(self) -> str:
+        return str(self.id) if self.kept else entered_key(self.id)
+
+    @property
+    def path(self) -> str:
+        return f"{ISSUED if self.kept else LIFE}/{self.key}"
 
     @property
     def name(self) -> Name:
@@ -48,35 +63,46 @@ class Relation(Struct, frozen=True):
     """`by` and `to` are None while the one is not issued, or the other is not kept here."""
 
     id: int
-    resolution: int
+    source: str  # the key of the one that acts
     kind: str
     name: Name
     by: Issued | None
     to: Issued | None
+    recorded: bool = True  # with the session's resolution; else entered afterwards
+    day: date | None = None  # if it acts on another day than `by` takes effect
+
+    @property
+    def since(self) -> date:
+        return self.day or (self.by.effective if self.by else date.max)
 
 
 class Effects:
-    """All issued resolutions and their relations."""
+    """All issued resolutions, those that were entered by number, and their relations."""
 
     def __init__(self, connection: Connection) -> None:
-        facts = outgoing.c.notation, outgoing.c.day, texts.c.title
-        dates = resolutions.c["normative", "effective", "expires"]
-        rows = select(resolutions.c.id, *facts, *dates, outgoing.c.state).select_from(KEPT)
-        newest = outgoing.c.day.desc(), outgoing.c.number.desc()
-        numbered = connection.execute(rows.where(NUMBERED).order_by(*newest))
-        self.issued = {row.id: Issued(**row._asdict()) for row in numbered}
-        named = {one.name: one for one in self.issued.values()}
-        self.relations: list[Relation] = []
+        self.known = {one.key: one for one in _with_days(connection)}
+        self.issued = {one.id: one for one in self.known.values() if one.kept}
+        self.named = {one.name: one for one in self.known.values()}
+        self.relations = list(self._relations(connection))
         self._upon: dict[Name, list[Relation]] = {}
-        for id, by, kind, *name in connection.execute(select(relations).order_by(relations.c.id)):
-            key = (name[0], name[1])
-            one = Relation(id, by, kind, key, self.issued.get(by), named.get(key))
-            self.relations.append(one)
+        for one in self.relations:
             if one.by and one.by.state == State.ISSUED:
-                self._upon.setdefault(key, []).append(one)
+                self._upon.setdefault(one.name, []).append(one)
+
+    def _relations(self, connection: Connection) -> Iterator[Relation]:
+        for table in (relations, links):
+            for row in connection.execute(select(table).order_by(table.c.id)).mappings():
+                source, name = str(row["resolution"]), (row["notation"], row["year"])
+                ends = self.known.get(source), self.named.get(name)
+                recorded = table is relations
+                yield Relation(row["id"], source, row["kind"], name, *ends, recorded, row.get("day"))
 
     def of(self, resolution: int) -> list[Relation]:
-        return [one for one in self.relations if one.resolution == resolution]
+        """Return those that were recorded with a session's resolution."""
+        return [one for one in self.made_by(str(resolution)) if one.recorded]
+
+    def made_by(self, key: str) -> list[Relation]:
+        return [one for one in self.relations if one.source == key]
 
     def upon(self, name: Name) -> list[Relation]:
         """Return what issued resolutions do to this one."""
@@ -84,11 +110,13 @@ class Effects:
 
     def older(self) -> list[Name]:
         """Return those that are acted on but not kept here."""
-        return sorted(name for name, found in self._upon.items() if not found[0].to)
+        kept = {one.name for one in self.issued.values()}
+        acting = (one for found in self._upon.values() for one in found if one.kind != BASED_ON)
+        return sorted({one.name for one in acting} - kept)
 
     def done_to(self, name: Name, day: date) -> str:
         """Return the strongest thing done to a resolution by a day, or nothing."""
-        kinds = {one.kind for one in self.upon(name) if one.by and one.by.effective <= day}
+        kinds = {one.kind for one in self.upon(name) if one.since <= day}
         return next((KINDS[kind] for kind in reversed(KINDS) if kind in kinds), "")
 
     def state(self, one: Issued, day: date) -> str:
@@ -100,6 +128,32 @@ class Effects:
         if day < one.effective:
             return "not_yet"
         return "expired" if one.expires and one.expires < day else done or "in_force"
+
+
+def _with_days(connection: Connection) -> Iterator[Issued]:
+    """Yield them with the days that were entered where the record has none."""
+    dated = select(stages).where(stages.c.stage.in_((Stage.IN_FORCE, Stage.EXPIRED)))
+    days = {(row.resolution, row.stage): row.day for row in connection.execute(dated)}
+    for one in (*_entered(connection), *_kept(connection)):
+        begins, ends = days.get((one.key, Stage.IN_FORCE)), days.get((one.key, Stage.EXPIRED))
+        effective = one.effective if one.kept else begins or one.effective
+        yield replace(one, effective=effective, expires=one.expires or (ends and ends - _DAY))
+
+
+def _kept(connection: Connection) -> Iterator[Issued]:
+    facts = outgoing.c.notation, outgoing.c.day, texts.c.title
+    dates = resolutions.c["normative", "effective", "expires"]
+    rows = select(resolutions.c.id, *facts, *dates, outgoing.c.state).select_from(KEPT)
+    newest = outgoing.c.day.desc(), outgoing.c.number.desc()
+    for row in connection.execute(rows.where(NUMBERED).order_by(*newest)):
+        yield Issued(**row._asdict())
+
+
+def _entered(connection: Connection) -> Iterator[Issued]:
+    rows = select(*entered.c["id", "notation", "day", "title"]).where(entered.c.notation != "")
+    for id, notation, day, title in connection.execute(rows):
+        normative = notation.count("/") > 1  # only those have the year in their number
+        yield Issued(id, notation, day, title, normative, day, None, State.ISSUED, kept=False)
 
 
 def name_in(typed: str, year: str) -> Name:

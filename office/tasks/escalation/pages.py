@@ -57,7 +57,7 @@ def front(ask: Ask, refusal: Refused | None = None) -> Response:
 def act(ask: Ask) -> Response:
     try:
         if "undo" in ask.form:
-            take_back(ask)
+            take_back(ask, steps, explanations)
         else:
             act_once(ask, lambda c: _act(c, ask, asked_ladder(c.connection, ask)))
     except Refused as refusal:

@@ -1,0 +1,69 @@
+"""The stages of a resolution's life, and the key by which one is known in all of them."""
+
+from collections.abc import Mapping
+from datetime import date
+from enum import StrEnum, auto
+
+LIFE = "/office/resolution-life"
+BASED_ON = "based_on"  # the one relation that changes nothing in the other
+
+
+class Stage(StrEnum):
+    PROPOSED = auto()
+    DRAFTED = auto()
+    APPRAISED = auto()
+    SUBMITTED = auto()
+    VERIFIED = auto()
+    CIRCULATED = auto()
+    DISCUSSED = auto()
+    REVISED = auto()
+    PASSED = auto()
+    REJECTED = auto()
+    POSTPONED = auto()
+    CERTIFIED = auto()
+    ISSUED = auto()
+    SENT = auto()
+    PUBLISHED = auto()
+    IN_FORCE = auto()
+    FOLLOWED = auto()
+    EXPIRED = auto()
+
+
+S = Stage
+STAGES = tuple(Stage)
+BEFORE_ISSUE = STAGES[: STAGES.index(S.ISSUED)]
+UNADOPTED = (S.REJECTED, S.POSTPONED)
+AHEAD = (S.IN_FORCE, S.EXPIRED)  # these may be entered before their day
+
+
+def entered_key(id: int) -> str:
+    """A resolution of the record has its bare id as its key."""
+    return f"n{id}"
+
+
+def enterable(*, numbered: bool, kept: bool) -> list[Stage]:
+    """Issue comes with the number, and following with the first task."""
+    if not numbered:
+        return [it for it in BEFORE_ISSUE if not (kept and it in UNADOPTED)]
+    return [it for it in STAGES if it not in (*UNADOPTED, S.ISSUED, S.FOLLOWED)]
+
+
+def reached(days: Mapping[Stage, date], today: date) -> Stage | None:
+    """Return the stage of the latest day: a postponed draft may be taken up again."""
+    past = [(day, STAGES.index(stage)) for stage, day in days.items() if day <= today]
+    return STAGES[max(past)[1]] if past else None
+
+
+def objection(stage: Stage, day: date, days: Mapping[Stage, date], today: date) -> str:
+    """Return why a stage cannot have this day, as the end of a key; nothing if it can."""
+    issued = days.get(S.ISSUED, day)
+    if day > today and stage not in AHEAD:
+        return "future"
+    if stage in BEFORE_ISSUE and day > issued:
+        return "after_issue"
+    if stage in (S.SENT, S.PUBLISHED, S.EXPIRED) and day < issued:
+        return "before_issue"
+    both = {**days, stage: day}
+    if stage in AHEAD and both.get(S.EXPIRED, date.max) <= both.get(S.IN_FORCE, date.min):
+        return "never_in_force"
+    return ""
