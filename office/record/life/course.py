@@ -67,9 +67,7 @@ def course_of(connection: Connection, life: Life, reader: Reader) -> dict[Stage,
 
 
 def of_articles(life: Life) -> ColumnElement[bool]:
-    """Return the condition that a task was given for the resolution or one of its articles."""
-    below = tasks.c.subject.startswith(f"{life.subject}:", autoescape=True)
-    return COUNTED & (below | (tasks.c.subject == life.subject))
+    return COUNTED & tasks.c.subject.startswith(f"{life.subject}:", autoescape=True)
 
 
 def _dossier(connection: Connection, row: Row[Any], reader: Reader) -> Marks:

@@ -45,7 +45,7 @@ def resolution(ask: Ask) -> Response:
         day = life.issued.day if life and life.issued else None
         stored = {"title": life.title, "notation": life.notation, "day": day} if life else None
         form = EnteredForm(ask.here.language, ask.form or None, stored)
-        form.today = hall_time(ask.now).date()
+        form.today = ask.today
         return form
 
     def save(c: Change, effects: Effects, life: Life | None, form: Form) -> str:
@@ -62,7 +62,7 @@ def stage(ask: Ask) -> Response:
         known = marks.get(Stage(name))
         stored = {"day": known.day, "paper": known.paper} if known else None
         form = StageForm(ask.here.language, ask.form or None, stored)
-        form.stage, form.today = Stage(name), hall_time(ask.now).date()
+        form.stage, form.today = Stage(name), ask.today
         form.days = {it: mark.day for it, mark in marks.items()}
         return form
 

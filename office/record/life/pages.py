@@ -51,11 +51,11 @@ def _tallies(connection: Connection, which: ColumnElement[bool], today: date) ->
     return list(connection.execute(counted.group_by(tasks.c.subject)))
 
 
-def _summed(rows: list[Row[Any]], parts: int) -> dict[str, list[int]]:
-    """Add them up by the first parts of their subjects."""
+def _summed(rows: list[Row[Any]]) -> dict[str, list[int]]:
+    """Add them up by resolution."""
     sums: dict[str, list[int]] = defaultdict(lambda: [0, 0, 0])
     for subject, *counts in rows:
-        key = ":".join(subject.split(":")[:parts])
+        key = ":".join(subject.split(":")[:3])
         sums[key] = [a + b for a, b in zip(sums[key], counts, strict=True)]
     return sums
 
@@ -66,7 +66,7 @@ def _done(connection: Connection, ask: Ask) -> tuple[Done, str] | None:
 
 
 def every(ask: Ask) -> Response:
-    today, page = hall_time(ask.now).date(), id_in(ask.query.get("page", ""))
+    today, page = ask.today, id_in(ask.query.get("page", ""))
     words, state = set(plain(ask.query.get("q", "")[:200]).split()), ask.query.get("state")
     with ask.site.office.connect() as connection:
         effects, done = Effects(connection), _done(connection, ask)
@@ -80,7 +80,7 @@ def every(ask: Ask) -> Response:
         and (not words or words <= set(plain(f"{one.notation} {one.title}").split()))
     ]
     values = {"listed": listed[page * PAGE :][:PAGE], "count": len(listed), "any": bool(lives)}
-    values |= {"states": states, "choices": (COMING, *STATES), "sums": _summed(tallies, 3)}
+    values |= {"states": states, "choices": (COMING, *STATES), "sums": _summed(tallies)}
     values |= {"effects": effects, "page": page, "size": PAGE, "asked": ask.query, "done": done}
     return show(ask, "life/every.html", 200, list_link=list_link, **values)
 
@@ -92,7 +92,7 @@ def open_stages(life: Life, marks: Mapping[Stage, Mark]) -> list[Stage]:
 
 
 def front(ask: Ask) -> Response:
-    today = hall_time(ask.now).date()
+    today = ask.today
     with ask.site.office.connect() as connection:
         effects, done = Effects(connection), _done(connection, ask)
         life = life_of(connection, effects, ask.path["id"])
@@ -101,12 +101,12 @@ def front(ask: Ask) -> Response:
     days = {it: mark.day for it, mark in marks.items()}
     values = {"life": life, "effects": effects, "marks": marks, "now_at": reached(days, today)}
     values |= {"open": open_stages(life, marks), "stages": STAGES, "today": today, "done": done}
-    values |= {"may_keep": may(actor_of(ask), KEEP, None), "sums": _summed(tallies, 3)}
+    values |= {"may_keep": may(actor_of(ask), KEEP, None), "sums": _summed(tallies)}
     return show(ask, "life/front.html", 200, list_link=list_link, **values)
 
 
 def articles(ask: Ask) -> Response:
-    today = hall_time(ask.now).date()
+    today = ask.today
     with ask.site.office.connect() as connection:
         life = life_of(connection, Effects(connection), ask.path["id"])
         if not life.subject:
@@ -117,7 +117,7 @@ def articles(ask: Ask) -> Response:
     own = {f"{life.subject}:{number}": (number, lines) for number, lines in words.items()}
     # An article may have lost its number since, when the text was returned and changed.
     own |= {it: (it[len(life.subject) + 1 :], []) for it in rows if it not in own}
-    sums = _summed(tallies, 3) | {one[0]: list(one[1:]) for one in tallies if one[0] != life.subject}
+    sums = _summed(tallies) | {one[0]: list(one[1:]) for one in tallies}
     values = {"life": life, "articles": own, "rows": rows, "sums": sums, "today": today}
     values["standing"] = not life.issued or life.issued.state == State.ISSUED
     return show(ask, "life/articles.html", 200, list_link=list_link, **values)

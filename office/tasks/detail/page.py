@@ -19,7 +19,7 @@ from office.tasks.detail.steps import asked_for
 from office.tasks.detail.story import story
 from office.tasks.doing.evidence import evidence_of
 from office.tasks.doing.reaching import reach_of
-from office.tasks.escalation.steps import next_step
+from office.tasks.escalation.steps import ladder_of
 from office.tasks.links import body_link, list_link
 from office.tasks.reminders.absence import warning
 from office.tasks.rights import DECIDE, DECIDE_REFERRED, given_to
@@ -45,7 +45,8 @@ def one(ask: Ask) -> Response:
             "strands": origin.strands(connection, task, language),
             "story": list(story(connection, task["id"], names, language)),
             "taken": just_taken(connection, done, person, task["id"]),
-            "urging": next_step(connection, task, ask.today),
+            "ladder": (ladder := ladder_of(connection, task, ask.today)),
+            "urging": ladder.next,
             "away": warning(connection, language, task["unit"], task["person"], task["due"]),
             "reach": reach_of(connection, task, ask.now),
             "works": connection.scalar(own) is not None,

@@ -75,7 +75,7 @@ def _counts(
 
 
 def every(ask: Ask) -> Response:
-    day, page = hall_time(ask.now).date(), id_in(ask.query.get("page", ""))
+    day, page = ask.today, id_in(ask.query.get("page", ""))
     among, mine = views(day), ask.query.get("mine") == "yes"
     view = ask.query.get("view", "") if ask.query.get("view") in among else "due"
     whose = permitted(actor_of(ask), DECIDE, tasks) if mine else true()
@@ -89,14 +89,14 @@ def every(ask: Ask) -> Response:
 
 def today(ask: Ask) -> Iterator[Todo]:
     actor, language = actor_of(ask), ask.here.language
-    among = {it: one for it, one in views(hall_time(ask.now).date()).items() if it != "all"}
+    among = {it: one for it, one in views(ask.today).items() if it != "all"}
     with ask.site.office.connect() as connection:
         owed = connection.execute(_own_owed(permitted(actor, LEAD, tasks))).all()
         giving = may(actor, GIVE, None)
         counts = _counts(connection, among, permitted(actor, DECIDE, tasks)) if giving else {}
     for one in owed:
         title, act = text(language, "escalation.todo_explain", code=one.code), "escalation.explain"
-        path = f"{WORK}/{one.id}"
+        path = f"{WORK}/{one.id}/explain"
         yield Todo(title=title, detail=one.title, path=path, act=text(language, act), due=one.due)
     for view, count in counts.items():
         if count:

@@ -19,7 +19,7 @@ from office.tasks.escalation.forms import AskForm, EnteredForm, PaperForm, PastF
 from office.tasks.escalation.rules import EXPLAINING_LIMITS, RUNGS, Rung
 from office.tasks.escalation.steps import Ladder, ladder_of, path_of
 from office.tasks.escalation.tables import explanations, steps
-from office.tasks.rights import DECIDE, GIVE
+from office.tasks.rights import DECIDE, GIVE, LEAD
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
@@ -35,7 +35,7 @@ if TYPE_CHECKING:
 
 def asked_ladder(connection: Connection, ask: Ask) -> Ladder:
     task = records.read(connection, id_in(ask.path["id"]))
-    return ladder_of(connection, task, hall_time(ask.now).date())
+    return ladder_of(connection, task, ask.today)
 
 
 def asked_rung(ask: Ask) -> Rung:
@@ -97,7 +97,7 @@ def enter_step(ask: Ask) -> Response:
 
 
 def ask_why(ask: Ask) -> Response:
-    language, today = ask.here.language, hall_time(ask.now).date()
+    language, today = ask.here.language, ask.today
     with ask.site.office.connect() as connection:
         deadlines = Deadlines(connection)
     about = [
@@ -114,7 +114,9 @@ def ask_why(ask: Ask) -> Response:
 
 def enter_explanation(ask: Ask) -> Response:
     def save(c: Change, ladder: Ladder, typed: Mapping[str, Any]) -> int:
-        return explaining.give(c, ladder, typed["explanation"], typed["notation"], typed["day"])
+        # As a paper, the lead's own people could accept what they have written.
+        day = None if may(actor_of(ask), LEAD, ladder.task) else typed["day"]
+        return explaining.give(c, ladder, typed["explanation"], typed["notation"], day)
 
     return _fill(ask, PaperForm, save, "copy", [])
 

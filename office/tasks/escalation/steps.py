@@ -122,6 +122,13 @@ def ladder_of(connection: Connection, task: Task, today: date) -> Ladder:
     return ladders_of(connection, [task], today)[0]
 
 
+def as_lead_sees(connection: Connection, task: Task, today: date) -> Ladder:
+    """Leave out what is not issued, and all that concerned a former lead."""
+    whole = ladder_of(connection, task, today)
+    own = [one for one in whole.explanations if one.body == task["body"]]
+    return Ladder(task, today, [one for one in whole.of_lead if one.day], (), own)
+
+
 def next_step(connection: Connection, task_row: Task, today: date) -> tuple[str, str] | None:
     """Return the key of a label and its page; None while the body has time, or all is well."""
     return ladder_of(connection, task_row, today).next
