@@ -32,6 +32,8 @@ if TYPE_CHECKING:
     from office.documents.access import Reader
     from office.record.life.reading import Life
 
+    Marks = Iterator[tuple[Stage, "Mark"]]
+
 OF_KIND = {
     Kind.DRAFT_RESOLUTION: Stage.DRAFTED,
     Kind.APPRAISAL: Stage.APPRAISED,
@@ -51,9 +53,6 @@ class Mark(Struct, frozen=True):
     id: int = 0
 
 
-Marks = Iterator[tuple[Stage, Mark]]
-
-
 def course_of(connection: Connection, life: Life, reader: Reader) -> dict[Stage, Mark]:
     typed = connection.execute(select(stages).filter_by(resolution=life.key))
     marks = {Stage(row.stage): Mark(row.day, row.paper, id=row.id) for row in typed}
@@ -62,7 +61,9 @@ def course_of(connection: Connection, life: Life, reader: Reader) -> dict[Stage,
         marks |= dict(_dossier(connection, row, reader)) | dict(_enacted(row))
         marks |= dict(_afterwards(connection, life, row))
     if life.issued:
-        marks[Stage.ISSUED] = Mark(life.issued.day, life.notation, life.issued.path * life.issued.kept)
+        marks[Stage.ISSUED] = Mark(
+            life.issued.day, life.notation, life.issued.path * life.issued.kept
+        )
     return marks
 
 
@@ -71,7 +72,7 @@ def of_articles(life: Life) -> ColumnElement[bool]:
 
 
 def _dossier(connection: Connection, row: Row[Any], reader: Reader) -> Marks:
-    """Only what all delegates got counts. Of several papers of a kind, the first is yielded last."""
+    """Only what all delegates got counts. The first paper of a kind is yielded last."""
     if row.closed:
         return
     drafted_in = select(documents.c.item).join_from(versions, documents)
@@ -98,9 +99,13 @@ def _enacted(row: Row[Any]) -> Marks:
 
 
 def _afterwards(connection: Connection, life: Life, row: Row[Any]) -> Marks:
-    if signed := connection.scalar(select(func.max(signers.c.signed_at)).filter_by(outgoing=row.paper)):
+    if signed := connection.scalar(
+        select(func.max(signers.c.signed_at)).filter_by(outgoing=row.paper)
+    ):
         yield Stage.CERTIFIED, Mark(hall_time(signed).date())
-    if sent := connection.scalar(select(func.min(deliveries.c.sent_on)).filter_by(outgoing=row.paper)):
+    if sent := connection.scalar(
+        select(func.min(deliveries.c.sent_on)).filter_by(outgoing=row.paper)
+    ):
         yield Stage.SENT, Mark(sent)
     if given := connection.scalar(select(func.min(tasks.c.given_on)).where(of_articles(life))):
         yield Stage.FOLLOWED, Mark(given)

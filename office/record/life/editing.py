@@ -5,7 +5,6 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from hub.catalogue import text
-from hub.clock import hall_time
 from hub.meeting.base import Refused
 from office.documents.access import reader_of
 from office.kit.acts import act_key, act_once, take_back

@@ -7,7 +7,6 @@ from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import func, select
 
-from hub.clock import hall_time
 from office.documents.access import reader_of
 from office.kit.acts import done_by
 from office.kit.rendering import show
@@ -19,7 +18,7 @@ from office.ledger.articles import articles_of
 from office.outgoing.flow import State
 from office.record.life.course import Mark, course_of, of_articles
 from office.record.life.reading import KEEP, Life, life_of, lives_of
-from office.record.life.rules import LIFE, STAGES, Stage, entered_key, enterable, reached
+from office.record.life.rules import LIFE, STAGES, Stage, enterable, entered_key, reached
 from office.record.life.tables import entered, links, stages
 from office.record.resolutions.effect import Effects
 from office.record.resolutions.issued_pages import STATES
@@ -46,7 +45,10 @@ COMING = "coming"  # the state of one without a number
 
 def _tallies(connection: Connection, which: ColumnElement[bool], today: date) -> list[Row[Any]]:
     """Return by subject how many tasks there are, how many are done and how many overdue."""
-    done, late = func.count().filter(tasks.c.status == Status.DONE), func.count().filter(overdue(today))
+    done, late = (
+        func.count().filter(tasks.c.status == Status.DONE),
+        func.count().filter(overdue(today)),
+    )
     counted = select(tasks.c.subject, func.count(), done, late).where(which)
     return list(connection.execute(counted.group_by(tasks.c.subject)))
 
@@ -54,9 +56,9 @@ def _tallies(connection: Connection, which: ColumnElement[bool], today: date) ->
 def _summed(rows: list[Row[Any]]) -> dict[str, list[int]]:
     """Add them up by resolution."""
     sums: dict[str, list[int]] = defaultdict(lambda: [0, 0, 0])
-    for subject, *counts in rows:
-        key = ":".join(subject.split(":")[:3])
-        sums[key] = [a + b for a, b in zip(sums[key], counts, strict=True)]
+    for row in rows:
+        key = ":".join(row.subject.split(":")[:3])
+        sums[key] = [a + b for a, b in zip(sums[key], row[1:], strict=True)]
     return sums
 
 

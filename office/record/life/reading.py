@@ -51,9 +51,11 @@ def lives_of(connection: Connection, effects: Effects) -> list[Life]:
     shown = rows.select_from(KEPT).where(NUMBERED | _ON_ITS_WAY)
     found = [
         (str(id), id, title or filed_as, subject_of(session, item))
-        for id, session, item, title, filed_as in connection.execute(shown)
+        for id, session, item, title, filed_as, *_ in connection.execute(shown)
     ]
-    found += [(entered_key(it.id), it.id, it.title, "") for it in connection.execute(select(entered))]
+    found += [
+        (entered_key(it.id), it.id, it.title, "") for it in connection.execute(select(entered))
+    ]
     lives = [Life(*one, effects.known.get(one[0])) for one in found]
     return sorted(lives, key=lambda it: (it.issued.day if it.issued else date.max, it.id))[::-1]
 

@@ -95,7 +95,9 @@ class Effects:
                 source, name = str(row["resolution"]), (row["notation"], row["year"])
                 ends = self.known.get(source), self.named.get(name)
                 recorded = table is relations
-                yield Relation(row["id"], source, row["kind"], name, *ends, recorded, row.get("day"))
+                yield Relation(
+                    row["id"], source, row["kind"], name, *ends, recorded, row.get("day")
+                )
 
     def of(self, resolution: int) -> list[Relation]:
         """Return those that were recorded with a session's resolution."""

@@ -18,6 +18,7 @@ from office.tasks.doing.drafting import Written
 from office.tasks.doing.evidence import EVIDENCE
 from office.tasks.doing.holding import just_ended
 from office.tasks.doing.visiting import doer
+from office.tasks.escalation.steps import as_lead_sees
 from office.tasks.rights import READ
 from office.tasks.rules import ReportState, Status
 from office.tasks.tables import extensions, reports
@@ -48,9 +49,11 @@ def page(
         written = admitted(ask, connection)
         hold, task = written.who.hold, written.who.hold.task
         asked = select(extensions).filter_by(task=task["id"], body=hold.body.body)
+        urged = hold.leads and not (hold.lost or written.who.on_paper)
         values = {
             "asked": connection.execute(asked.order_by(extensions.c.id.desc())).all(),
             "helping": () if hold.lost else records.helpers_of(connection, task["id"]),
+            "ladder": as_lead_sees(connection, task, ask.today) if urged else None,
         }
     form, language = form or written.form(), ask.here.language
     for name, field in form.fields.items():  # a draft needs none, yet none is "optional"

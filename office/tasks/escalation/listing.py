@@ -7,7 +7,6 @@ from typing import TYPE_CHECKING
 from sqlalchemy import func, select, true
 
 from hub.catalogue import text
-from hub.clock import hall_time
 from office.kit.rendering import show
 from office.kit.rights import actor_of, may, permitted
 from office.kit.today import Todo

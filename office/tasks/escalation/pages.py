@@ -5,7 +5,6 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from hub.catalogue import text
-from hub.clock import hall_time
 from hub.meeting.base import Refused
 from office.deadlines.counting import Deadlines, told
 from office.kit.acts import act_key, act_once, done_by, take_back
@@ -49,7 +48,10 @@ def front(ask: Ask, refusal: Refused | None = None) -> Response:
     with ask.site.office.connect() as connection:
         ladder = asked_ladder(connection, ask)
         done = done_by(connection, ask, steps), done_by(connection, ask, explanations)
-    rights = {"may_give": may(actor, GIVE, ladder.task), "may_judge": may(actor, DECIDE, ladder.task)}
+    rights = {
+        "may_give": may(actor, GIVE, ladder.task),
+        "may_judge": may(actor, DECIDE, ladder.task),
+    }
     values = {"ladder": ladder, "form": form, "done": done, "refusal": refusal}
     return show(ask, "escalation/front.html", 400 if refusal else 200, **values, **rights)
 

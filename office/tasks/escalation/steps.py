@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 from collections import defaultdict
+from collections.abc import Sequence
+from datetime import date
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct
@@ -16,14 +18,13 @@ from office.tasks.records import PATH
 from office.tasks.rules import OPEN
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
-    from datetime import date
+    from collections.abc import Mapping
 
     from sqlalchemy import Connection
 
     Task = Mapping[Any, Any]
 
-WITH_PAPERS = select(steps, outgoing.c["state", "reason", "pdf", "docx"]).outerjoin(outgoing)
+WITH_PAPERS = select(steps, *outgoing.c["state", "reason", "pdf", "docx"]).outerjoin(outgoing)
 
 
 def path_of(task: int) -> str:

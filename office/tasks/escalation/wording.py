@@ -54,7 +54,7 @@ def drafted(connection: Connection, ladder: Ladder, rung: Rung, sender: Sender) 
     """Return the addressee and the text that the clerk begins with."""
     task, words = ladder.task, WORDING.read(connection)
     council = sender.council or say("escalation.the_council")
-    to = {Rung.SUPERIOR: words["above"], Rung.COUNCIL: council}.get(rung, task["body"])
+    to = {Rung.SUPERIOR: words["above"], Rung.COUNCIL: council}.get(rung) or str(task["body"])
     rule = Deadlines(connection).due(ANSWER_LIMIT, ladder.today).rule
     unit = say("deadlines.unit_working" if rule.working else "deadlines.unit_calendar")
     status = status_on(task["status"], task["due"], ladder.today)

@@ -9,6 +9,8 @@ depends_on = ["tasks/0001_add_tasks", "outgoing/0001_add_outgoing_papers"]
 def upgrade() -> None:
     _migrate_task_step_wording()
     _migrate_task_explanation()
+    op.create_index(op.f("ix_task_explanation_state"), "task_explanation", ["state"], unique=False)
+    op.create_index(op.f("ix_task_explanation_task"), "task_explanation", ["task"], unique=False)
     _migrate_task_step()
 
 
@@ -45,8 +47,6 @@ def _migrate_task_explanation() -> None:
         sa.PrimaryKeyConstraint("id", name=op.f("pk_task_explanation")),
         sqlite_autoincrement=True,
     )
-    op.create_index(op.f("ix_task_explanation_state"), "task_explanation", ["state"], unique=False)
-    op.create_index(op.f("ix_task_explanation_task"), "task_explanation", ["task"], unique=False)
 
 
 def _migrate_task_step() -> None:

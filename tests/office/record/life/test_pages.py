@@ -47,7 +47,10 @@ def state(shop, key, day):
 def recorded(shop, item="aid", notation="30/2025/NQ-HĐND", **more):
     official = Official(kind="", title="", council="", blocks=tuple(map(Paragraph, TEXT)))
     with shop.change() as c:
-        row, paper = made_row(c, 1, item), flow.enter(c, {"series": "normative", "title": "x"}, CLERK)
+        row, paper = (
+            made_row(c, 1, item),
+            flow.enter(c, {"series": "normative", "title": "x"}, CLERK),
+        )
         flow.issue_as_written(c, paper, notation, date(2025, 7, 10))
         facts = {"normative": True, "effective": date(2025, 7, 20), "submitted_on": "v"}
         c.update(resolutions, row.id, paper=paper, **facts, **more)
@@ -94,7 +97,10 @@ def test_older_resolutions_change_each_other_on_their_day(shop):
     assert "Phí &lt;i&gt;" in clerk.page
     assert "Phí mới" not in clerk.page
     send(clerk, f"{later}/stages/expired", day="1/1/2025")
-    assert [state(shop, "n2", date(2025, 1, 1) - it * DAY) for it in (1, 0)] == ["in_force", "expired"]
+    assert [state(shop, "n2", date(2025, 1, 1) - it * DAY) for it in (1, 0)] == [
+        "in_force",
+        "expired",
+    ]
     clerk.follow(clerk.send(f"{LIFE}/acts?relation3"))
     assert state(shop, "n1", shop.today) == "amended"
     clerk.follow(clerk.send(f"{LIFE}/acts?resolution"))
@@ -123,7 +129,10 @@ def test_a_proposal_joins_the_record_whose_articles_show_their_tasks(shop):
     origin = Origin(source="resolution", subject="resolution:1:aid:2", source_title="Điều 2")
     shop.judge(shop.report(shop.give("Xong rồi", origin=origin)))
     shop.give("Trễ hạn", days=-2, origin=origin)
-    shop.give("Của văn bản khác", origin=Origin(source="resolution", subject="resolution:1:aid2:2", source_title=""))
+    shop.give(
+        "Của văn bản khác",
+        origin=Origin(source="resolution", subject="resolution:1:aid2:2", source_title=""),
+    )
     assert f"{life}/articles" in clerk.open("/office/resolutions/1").text
     assert "Thay thế 09/2021/NQ-HĐND" in clerk.text()
     clerk.open(f"{life}/articles")
@@ -137,4 +146,8 @@ def test_a_proposal_joins_the_record_whose_articles_show_their_tasks(shop):
 
 def test_the_demonstration_has_resolutions_in_several_states(shop):
     add_demo_lives(shop.house.site)
-    assert [state(shop, f"n{it}", shop.today) for it in (1, 2, 3)] == ["replaced", "in_force", "amended"]
+    assert [state(shop, f"n{it}", shop.today) for it in (1, 2, 3)] == [
+        "replaced",
+        "in_force",
+        "amended",
+    ]

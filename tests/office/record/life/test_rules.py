@@ -20,7 +20,12 @@ def test_only_a_draft_can_be_rejected_and_only_a_numbered_one_published():
 
 def test_the_latest_day_that_has_come_is_the_stage():
     days = {S.POSTPONED: on(2), S.REVISED: on(5), S.PASSED: on(5), S.IN_FORCE: on(20)}
-    assert [reached(days, on(it)) for it in (1, 3, 5, 20)] == [None, S.POSTPONED, S.PASSED, S.IN_FORCE]
+    assert [reached(days, on(it)) for it in (1, 3, 5, 20)] == [
+        None,
+        S.POSTPONED,
+        S.PASSED,
+        S.IN_FORCE,
+    ]
 
 
 @pytest.mark.parametrize(

@@ -3,9 +3,10 @@
 import io
 from zipfile import ZipFile
 
+import pytest
 from sqlalchemy import select
 
-from hub.auth.doors import Door
+from hub.meeting.base import Refused
 from office.deadlines.counting import Deadlines
 from office.kit.tables.cells import written
 from office.outgoing import flow as papers
@@ -22,9 +23,6 @@ from office.tasks.escalation.tables import explanations, steps
 from office.tasks.tables import tasks
 from tests.hub.auth.hall import CLERK, HA, SON
 from tests.office.tasks.workshop import DAY
-
-import pytest
-from hub.meeting.base import Refused
 
 
 def late(shop, **more):
@@ -62,12 +60,14 @@ def test_a_reworded_paper_is_a_step_from_its_issue_until_its_annulment(shop):
     assert clerk.fill_in(urge, seen="stale").status_code == 400
     assert clerk.fill_in(urge, preview="yes").status_code == 200
     first, again = clerk.fill_in(urge), clerk.fill_in(urge)
-    assert (page := clerk.follow(first)) == clerk.follow(again)
+    page = clerk.follow(first)
+    assert page == clerk.follow(again)
     words = ZipFile(io.BytesIO(clerk.open(f"{page}/docx").content)).read("word/document.xml")
     assert "Sở Y tế chậm “Bố trí &lt;b&gt;bác sĩ” (NV-0001), đáp trong 10 ngày." in words.decode()
     assert upcoming(shop, task) == "to_paper"
     assert clerk.open(hearing).status_code == 400
-    assert official.open(sent := f"/office/work/{task}/papers/1").status_code != 200
+    sent = f"/office/work/{task}/papers/1"
+    assert official.open(sent).status_code != 200
     with shop.change() as c:
         records.amend(c, task, due=shop.today)
     with pytest.raises(Refused, match=r"escalation\.outdated"):
@@ -93,7 +93,9 @@ def test_a_paper_is_withdrawn_and_papers_from_elsewhere_climb_to_the_council(sho
     task, clerk = late(shop), shop.house.clerk
     with shop.change() as c:
         paper = papers.enter(c, {"series": "letter", "title": "V/v đôn đốc"}, CLERK)
-        c.insert(steps, task=task, rung="urge", owner=CLERK, body="Sở Y tế", paper=paper, notation="")
+        c.insert(
+            steps, task=task, rung="urge", owner=CLERK, body="Sở Y tế", paper=paper, notation=""
+        )
     clerk.open(page := f"{path_of(task)}/papers/1")
     clerk.follow(clerk.send(page))
     clerk.open(form := f"{path_of(task)}/steps/urge/entered")
@@ -114,7 +116,8 @@ def test_a_paper_is_withdrawn_and_papers_from_elsewhere_climb_to_the_council(sho
             flow.enter(c, flow.ladder_in(c, task), Rung.COUNCIL, shop.today - 35 * DAY, "8/HĐND")
         assigning.reassign(c, task, shop.roads)
     assert upcoming(shop, task) == "do_urge"
-    assert upcoming(shop, timely := shop.give()) == ""
+    timely = shop.give()
+    assert upcoming(shop, timely) == ""
     assert clerk.open(f"{path_of(timely)}/steps/urge").status_code == 400
 
 
@@ -133,7 +136,9 @@ def test_an_explanation_is_asked_given_refused_and_then_accepted_from_paper(shop
     assert official.open(f"/office/work/{late(shop, lead=shop.roads)}/explain").status_code != 200
     official.open(explain)
     assert official.fill_in(explain).status_code == 400
-    assert [official.fill_in(explain, explanation="Thiếu <i>").status_code for _ in "12"] == [303] * 2
+    assert [official.fill_in(explain, explanation="Thiếu <i>").status_code for _ in "12"] == [
+        303
+    ] * 2
     assert official.fill_in(explain, explanation="Lý do khác").status_code == 400
     assert "Lý do khác" in official.page
     assert (upcoming(shop, task), shop.notices(CLERK)) == ("to_judge", ["given"])
@@ -161,7 +166,11 @@ def test_an_explanation_is_asked_given_refused_and_then_accepted_from_paper(shop
 
 
 def test_a_body_explains_on_its_link_and_a_request_can_be_withdrawn(shop):
-    task, clerk, guest = late(shop, lead=assigning.Body("Bộ Xây dựng")), shop.house.clerk, shop.house.guest()
+    task, clerk, guest = (
+        late(shop, lead=assigning.Body("Bộ Xây dựng")),
+        shop.house.clerk,
+        shop.house.guest(),
+    )
     with shop.change() as c:
         explaining.ask(c, flow.ladder_in(c, task), "Vì sao?", "task_explanation", shop.today)
         link = links.grant(c.connection, records.read(c.connection, task), "")
