@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 from hub.catalogue import text
 from hub.meeting.base import Refused
 from office.documents.access import reader_of
-from office.kit.acts import act_key, act_once, take_back
+from office.kit.acts import act_key, act_once, undo_within
 from office.kit.written import id_in
 from office.record.life import writing
 from office.record.life.course import course_of
@@ -110,7 +110,7 @@ def act(ask: Ask) -> Response:
     """Remove something that was entered, or undo. `query` is the key to return to."""
     key = ask.form.get("query", "")
     if "undo" in ask.form:
-        take_back(ask, *TABLES)
+        undo_within(ask, *TABLES)
     else:
         act_once(ask, lambda c: _remove(c, ask, key))
     with ask.site.office.connect() as connection:

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 from hub.catalogue import text
 from hub.meeting.base import Refused
 from office.deadlines.counting import Deadlines, told
-from office.kit.acts import act_key, act_once, done_by, take_back
+from office.kit.acts import act_key, act_once, done_by, undo_within
 from office.kit.rendering import show
 from office.kit.rights import actor_of, may, require
 from office.kit.written import id_in
@@ -59,7 +59,7 @@ def front(ask: Ask, refusal: Refused | None = None) -> Response:
 def act(ask: Ask) -> Response:
     try:
         if "undo" in ask.form:
-            take_back(ask, steps, explanations)
+            undo_within(ask, steps, explanations)
         else:
             act_once(ask, lambda c: _act(c, ask, asked_ladder(c.connection, ask)))
     except Refused as refusal:
