@@ -4,4 +4,14 @@ from office.kit.acts.bulk import Bulk, Step
 from office.kit.acts.once import act_key, act_once, was_sent
 from office.kit.acts.undo import Done, changes_of, done_by, undo_within
 
-__all__ = ("Bulk", "Done", "Step", "act_key", "act_once", "changes_of", "done_by", "undo_within", "was_sent")
+__all__ = (
+    "Bulk",
+    "Done",
+    "Step",
+    "act_key",
+    "act_once",
+    "changes_of",
+    "done_by",
+    "undo_within",
+    "was_sent",
+)

@@ -27,7 +27,6 @@ from office.tasks.rules import OPEN, UNDECIDED, ReportState
 from office.tasks.tables import extensions, reports, tasks
 
 if TYPE_CHECKING:
-
     from sqlalchemy import Connection, RowMapping
     from starlette.responses import Response
 

@@ -1,4 +1,4 @@
-"""The history of a task with its reports and requests, one entry for each change."""
+"""The history of a task with its reports and requests."""
 
 from __future__ import annotations
 
@@ -49,10 +49,10 @@ def story(
     for _, group in groupby(revisions_of(connection, task), lambda one: one.change):
         made = list(group)
         told = [line for one in made for line in _lines(one, names, language)]
-        deeds = [deed for one in made if (deed := _deed(one))]
-        if deeds or told:
-            when, who = f"{hall_time(made[0].at):%H:%M %d/%m/%Y}", made[0].actor
-            yield Event(when, names.get(who, who), deeds[-1] if deeds else "changed", told)
+        deeds = dict.fromkeys(filter(None, map(_deed, reversed(made))))
+        when, who = f"{hall_time(made[0].at):%H:%M %d/%m/%Y}", made[0].actor
+        for at, deed in enumerate(deeds or (["changed"] if told else [])):
+            yield Event(when, names.get(who, who), deed, [] if at else told)
 
 
 def _state(one: Revision) -> object:

@@ -67,14 +67,14 @@ def _tasks(today: date) -> Work:
 
 def _recommendations(today: date) -> Work:
     every, done = _tasks(today), tasks.c.status == Status.DONE
-    missed = {"timely": "no", "status": [it for it in OFFICIAL if it is not Status.DONE]}
-    filters = {"part": {"status": Status.DONE}, "extended": missed | {"extended": "yes"}}
+    missed: Filters = {"timely": "no", "status": [it for it in OFFICIAL if it is not Status.DONE]}
+    filters: dict[str, Filters] = {"missed": missed, "extended": missed | {"extended": "yes"}}
     return every._replace(
         whole=every.whole & (tasks.c.source == Source.CONCLUSION),
         part=done,
         extended=~done & links.EXTENDED,
         list_link=partial(links.list_link, source=Source.CONCLUSION),
-        filters=every.filters | filters | {"missed": missed},
+        filters=every.filters | filters | {"part": {"status": Status.DONE}},
     )
 
 
@@ -108,8 +108,8 @@ class Figures:
     def total(self, measure: str) -> Line:
         if measure not in WORK:
             return _sum(self.lines(measure))
-        ((*counts,),) = self._count(measure, self.period)
-        return Line("", *counts, link=self._link(measure, self.period))
+        ((part, whole, extended),) = self._count(measure, self.period)
+        return Line("", part, whole, extended, self._link(measure, self.period))
 
     def lines(self, measure: str) -> list[Line]:
         """Return the sessions in their order, or the bodies with the most misses first."""
@@ -154,7 +154,7 @@ class Figures:
     def _of_sessions(self, measure: str, period: Period) -> list[Line]:
         first, last = period.days
         return [
-            Line(row.name, *row.counts[measure], session=row.id, running=not row.closed)
+            Line(row.name, *row.counts[measure])._replace(session=row.id, running=not row.closed)
             for row in self._sessions
             if first <= row.day <= last and row.counts[measure][1]
         ]

@@ -70,7 +70,7 @@ def one(ask: Ask) -> Response:
         quarters, done = figures.quarters(measure), done_by(connection, ask, targets)
         target = targets_of(connection, figures.period.year, ask.here.language)[measure]
     own = {"measure": measure, "target": target, "done": done, "most": MOST_LINES}
-    return _show(ask, "kpi/measure.html", by_quarter=quarters, **counted, **own)
+    return _show(ask, "kpi/measure.html", 200, by_quarter=quarters, **counted, **own)
 
 
 def set_target(ask: Ask) -> Response:

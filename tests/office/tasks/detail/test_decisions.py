@@ -34,23 +34,31 @@ def ask_for(shop, days: int) -> None:
         extending.ask(c, 1, shop.today + days * DAY, "Chờ <i>tuyển dụng.")
 
 
-def test_a_report_is_returned_accepted_once_and_that_is_undone(shop):
-    clerk, task = shop.house.clerk, shop.give(amount=19, amount_of="trạm")
+def return_one(shop, task: int) -> None:
+    clerk = shop.house.clerk
     shop.report(task)
     clerk.open(ONE)
     assert gold(clerk) == ["Chấp nhận báo cáo"]
-    assert "bien-ban.pdf" in clerk.text() and "Làm &lt;b&gt;" in clerk.page
+    assert "bien-ban.pdf" in clerk.text()
+    assert "Làm &lt;b&gt;" in clerk.page
     assert fill(clerk, "return?of=1", remark=" ") == 400
     assert fill(clerk, "return?of=1", remark="Thiếu ảnh.") == 303
     assert (shop.read(task, "status"), gold(clerk)) == (("unsatisfactory",), [])
     assert fill(clerk, "return?of=1", remark="Gõ muộn.") == 400
-    assert "Gõ muộn." in clerk.page and "người khác xử lý" in clerk.refusal()
+    assert "Gõ muộn." in clerk.page
+    assert "người khác xử lý" in clerk.refusal()
+
+
+def test_a_report_is_returned_accepted_once_and_that_is_undone(shop):
+    clerk, task = shop.house.clerk, shop.give(amount=19, amount_of="trạm")
+    return_one(shop, task)
     shop.report(task, amount_done=19)
     shop.house.now += 1
     clerk.open(ONE)
     twice = [clerk.send(f"{ONE}/decide/accept?of=2") for _ in range(2)]
     assert clerk.follow(twice[0]) == clerk.follow(twice[1])
-    assert "19 trong 19 trạm" in clerk.text() and shop.read(task, "status") == ("done",)
+    assert "19 trong 19 trạm" in clerk.text()
+    assert shop.read(task, "status") == ("done",)
     clerk.follow(clerk.send(f"{ONE}/undo"))
     assert shop.read(task, "status", "done_on") == ("unsatisfactory", None)
     assert shop.notices(SON) == ["given", "report_returned", "undone"]
@@ -67,10 +75,12 @@ def test_a_referred_request_is_the_standing_committees_to_decide(shop):
     task = shop.give(origin=PROMISED)
     ask_for(shop, 90)
     clerk.open(ONE)
-    assert gold(clerk) == ["Trình Thường trực"] and "Chờ &lt;i&gt;" in clerk.page
+    assert gold(clerk) == ["Trình Thường trực"]
+    assert "Chờ &lt;i&gt;" in clerk.page
     before = clerk.page
     press(clerk, "refer?of=1")
-    assert gold(clerk) == [] and "Chờ Thường trực quyết định" in clerk.text()
+    assert gold(clerk) == []
+    assert "Chờ Thường trực quyết định" in clerk.text()
     clerk.page = before
     assert clerk.send(f"{ONE}/decide/grant?of=1").status_code == 400
     chair.open("/office")
@@ -78,14 +88,19 @@ def test_a_referred_request_is_the_standing_committees_to_decide(shop):
     assert fill(chair, "other_day?of=1", due=f"{shop.today:%d/%m/%Y}") == 400
     assert fill(chair, "other_day?of=1", due=f"{shop.today + 50 * DAY:%d/%m/%Y}") == 303
     assert shop.read(task, "first_due", "due") == (shop.today + 30 * DAY, shop.today + 50 * DAY)
-    assert "Hạn ban đầu" in chair.text() and shop.notices(CLERK)[-1] == "extension_granted"
+    assert "Hạn ban đầu" in chair.text()
+    assert shop.notices(CLERK)[-1] == "extension_granted"
+
+
+def test_a_refusal_is_not_undone_once_the_body_has_asked_again(shop):
+    clerk, task = shop.house.clerk, shop.give()
     ask_for(shop, 70)
-    assert fill(clerk, "refuse?of=2", remark="Đã gia hạn một lần.") == 303
+    assert fill(clerk, "refuse?of=1", remark="Quá lâu.") == 303
     ask_for(shop, 60)
     assert clerk.send(f"{ONE}/undo").status_code == 400  # else two requests would wait
     clerk.open(ONE)
-    press(clerk, "grant?of=3")
-    assert shop.house.rows(extensions, "state") == [("granted",), ("refused",), ("granted",)]
+    press(clerk, "grant?of=2")
+    assert shop.house.rows(extensions, "state") == [("refused",), ("granted",)]
     assert shop.read(task, "due") == (shop.today + 60 * DAY,)
 
 
@@ -123,7 +138,8 @@ def test_only_whoever_gave_a_task_decides_and_only_about_its_own_reports(shop):
     assert shop.official().open(ONE).status_code == 403
     member = shop.house.committee(SON)[0]
     member.open(ONE)
-    assert gold(member) == [] and "/decide/" not in member.page
+    assert gold(member) == []
+    assert "/decide/" not in member.page
     assert member.open(f"{ONE}/decide/accept?of=2").status_code == 400
     clerk.open("/office/tasks/2")
     elsewhere = clerk.follow(clerk.send("/office/tasks/2/decide/accept?of=1")).partition("=")[2]

@@ -17,7 +17,7 @@ def test_a_period_has_both_its_ends():
     assert [str(period_in(it, TODAY)) for it in ("2027", "2027-3")] == ["2027", "2027-3"]
 
 
-@pytest.mark.parametrize("typed", ["2027-5", "0000", "9999", "２０２７", "quý 1"])
+@pytest.mark.parametrize("typed", ["2027-5", "0000", "9999", "2027\n", "quý 1"])
 def test_another_period_is_refused(typed):
     with pytest.raises(Refused, match="no_period"):
         period_in(typed, TODAY)

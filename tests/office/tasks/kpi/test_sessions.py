@@ -1,7 +1,6 @@
 """What the job counts in a journal, and what it leaves out."""
 
 from hub.app.making import new_session
-from hub.meeting.agenda.agenda import FinishItem, StartItem
 from hub.meeting.base import SECOND, Asked
 from hub.meeting.sitting.session import PlanSession
 from hub.meeting.sitting.sittings import CloseSitting

@@ -20,8 +20,7 @@ DUE = date(2025, 3, 31)
 CONCLUDED = Origin(source="conclusion", subject="conclusion:1", source_title="Kết luận")
 
 
-@pytest.fixture
-def clerk(shop):
+def give_tasks(shop) -> None:
     def give(done: date | None = None, **more) -> int:
         task = shop.give(**{"due": DUE, "given_on": date(2025, 1, 2)} | more)
         if done:
@@ -37,6 +36,11 @@ def clerk(shop):
         later = shop.today + 9 * DAY
         extending.decide(c, extending.ask(c, extended, later, "Chờ vốn."), later)
         assigning.set_status(c, withdrawn, Status.WITHDRAWN, "Giao trùng.")
+
+
+@pytest.fixture
+def clerk(shop):
+    give_tasks(shop)
     for more in (
         {"state": "answered", "answered_on": DUE},
         {"state": "returned", "answered_on": DUE, "due_again": DUE + 15 * DAY},
@@ -60,14 +64,15 @@ def counts(visitor, address: str) -> list[int]:
 
 
 def test_an_extension_explains_and_each_count_opens_its_list(shop, clerk):
-    # Extended of the rest, then part and whole: tasks, recommendations; then petitions.
+    # Extended of the missed, then part and whole: tasks, recommendations; then petitions.
     assert counts(clerk, f"{KPI}?period=2025-1") == [1, 2, 1, 3, 1, 1, 2, 3, 2, 4]
     # The year, its two quarters, the body with the most misses, and the other one.
     assert counts(clerk, f"{KPI}/tasks?period=2025") == [2, 4, 1, 3, 1, 1, 2, 3, 1, 1, 1, 1]
     assert counts(clerk, f"{KPI}/petitions?period=2025-1")[-2:] == [1, 1]
     shop.give(days=0)
     assert counts(clerk, KPI) == []
-    assert clerk.text().count("Không đo") == 4 and "%</b>" not in clerk.page
+    assert clerk.text().count("Không đo") == 4
+    assert "%</b>" not in clerk.page
     for address in ("?period=x", "/secrets", "/file?kind=exe"):
         assert clerk.open(KPI + address).status_code == 400
 
