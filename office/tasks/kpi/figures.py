@@ -111,6 +111,11 @@ class Figures:
         ((part, whole, extended),) = self._count(measure, self.period)
         return Line("", part, whole, extended, self._link(measure, self.period))
 
+    def sum_of(self, measure: str, lines: list[Line]) -> Line:
+        """Return the total without reading the rows again."""
+        link = self._link(measure, self.period) if measure in WORK else None
+        return _sum(lines)._replace(link=link)
+
     def lines(self, measure: str) -> list[Line]:
         """Return the sessions in their order, or the bodies with the most misses first."""
         if measure not in WORK:

@@ -27,7 +27,7 @@ if TYPE_CHECKING:
     from office.kit.changes import Change
 
 PATH = "/office/kpi"
-MOST_LINES = 200  # on a page; the files have all
+MOST_LINES = 100  # on a page; the files have all
 
 
 class TargetForm(Form):
@@ -66,7 +66,8 @@ def one(ask: Ask) -> Response:
     measure = _measure(ask)
     with ask.site.office.connect() as connection:
         figures = figures_of(connection, ask)
-        counted = {"total": figures.total(measure), "lines": figures.lines(measure)}
+        lines = figures.lines(measure)
+        counted = {"total": figures.sum_of(measure, lines), "lines": lines}
         quarters, done = figures.quarters(measure), done_by(connection, ask, targets)
         target = targets_of(connection, figures.period.year, ask.here.language)[measure]
     own = {"measure": measure, "target": target, "done": done, "most": MOST_LINES}
