@@ -92,9 +92,8 @@ class Proposer:
         charge, deadline = self.bodies.charge(piece), self._deadline(passage, piece)
         known = self.bodies.name_of(passage.lead)
         lead = (passage.single and known) or charge.lead or above.lead or known
-        title = title_of(charge.work, deadline.words if deadline else "") or title_of(piece)
+        title, amount, amount_of = _worded(passage, charge.work or piece, deadline)
         helping = dict.fromkeys([*charge.helping, *map(self.bodies.name_of, passage.helping)])
-        amount, amount_of = amount_in(title)
         due, basis = self._due(passage, deadline or above.deadline)
         draft = Draft(
             title=title,
@@ -124,6 +123,14 @@ class Proposer:
         if day < self.today:
             return None, say("giving.by_passed", day=written(day), basis=basis)
         return day, basis
+
+
+def _worded(passage: Passage, work: str, deadline: Deadline | None) -> tuple[str, int | None, str]:
+    """A complaint or a paper's title describes: "xa 27 km" is no amount to be done."""
+    title = title_of(work, deadline.words if deadline else "")
+    if passage.single and not asks_for_work(title):
+        return title_of(say("giving.deal_with", title=title)), None, ""
+    return title or work, *amount_in(title)
 
 
 def _is_work(passage: Passage, piece: str, charged: bool) -> bool:

@@ -20,6 +20,7 @@ _PRODUCTS = {
     "Biên bản nghiệm thu": "^(?:nâng cấp|sửa chữa|nạo vét)|thi công|"
     "(?:hoàn thành|xây|xây dựng) (?:kè|cầu|trạm|đường|cống|công trình|trường|nhà)",
 }
+_DANGLING = r"(?i)[,;.] (?:hoàn thành|thực hiện) $"
 _AMOUNT = re.compile(
     r"(?<![\w.,/])(?<!năm )(?<!số )(?<!thôn )(?<!tổ )(?<!tháng )"
     r"(\d{1,3}(?:\.\d{3}){1,4}|\d{1,9}|hai|ba|bốn|sáu|bảy|tám|chín) "
@@ -32,7 +33,8 @@ def title_of(work: str, deadline: str = "") -> str:
     """The words of the deadline go if they stand at either end."""
     title = work.strip(" ,;:./")
     if deadline and not re.match("hoàn thành|xong", deadline, re.I):
-        title = title.removesuffix(deadline).removeprefix(deadline).strip(" ,;:.") or title
+        rest = title.removesuffix(deadline).removeprefix(deadline)
+        title = re.sub(_DANGLING, "", rest).strip(" ,;:.") or title
     if len(title) > LONGEST_TITLE:
         title = title[: LONGEST_TITLE - 1].rsplit(" ", 1)[0] + "…"
     return title[:1].upper() + title[1:]

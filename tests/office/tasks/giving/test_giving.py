@@ -191,7 +191,7 @@ def test_a_paper_with_tasks_is_no_second_todo(shop):
         set_status(c, 1, Status.WITHDRAWN, "Nhầm")
     assert is_todo()
 
-    edit(clerk, f"{NEW}?subject=document:2", "Về kho", lead="Sở Y tế")
+    edit(clerk, f"{NEW}?subject=document:2", "Giải quyết: Về kho", lead="Sở Y tế")
     give(clerk, f"{NEW}?subject=document:2")
     assert house.rows(incoming, "state", "handler")[1] == ("assigned", "Sở Y tế")
     clerk.open("/office/incoming/2/secret")

@@ -81,5 +81,5 @@ def test_product_and_amount(title, product, amount):
 
 
 def test_a_title_is_short_and_leaves_the_deadline_out():
-    assert title_of(" rà soát thuốc trước 30/9;", "trước 30/9") == "Rà soát thuốc"
+    assert title_of(" rà soát thuốc, hoàn thành trước 30/9;", "trước 30/9") == "Rà soát thuốc"
     assert len(title_of("rất " * 200)) <= 300
