@@ -61,7 +61,7 @@ def front(ask: Ask) -> Response:
     day, refusal = _day(ask)
     values = {"row": row, "one": effects.issued[row.id], "effects": effects, "on": day}
     own = {"pieces": _pieces(row), "work": path_of(row.session, row.item), "refusal": refusal}
-    own["given"] = given_for(ask, f"resolution:{row.session}:{row.item}", in_parts=True)
+    values["given"] = given_for(ask, f"resolution:{row.session}:{row.item}", in_parts=True)
     return show(ask, "resolutions/one_issued.html", 400 if refusal else 200, **values, **own)
 
 

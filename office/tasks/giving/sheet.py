@@ -4,18 +4,20 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping
 from datetime import date
 from enum import StrEnum, auto
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct, structs
 from sqlalchemy import Connection, RowMapping, select
 
 from office.kit.form_marks import mark_of
-from office.tasks.giving.cutting import Paragraph
 from office.tasks.giving.passage import Passage
 from office.tasks.giving.proposing import Draft, Proposer
 from office.tasks.giving.tables import drafts
 from office.tasks.records import COUNTED
 from office.tasks.tables import tasks
+
+if TYPE_CHECKING:
+    from office.tasks.giving.cutting import Paragraph
 
 AT_ONCE = 100  # tasks that one press gives
 

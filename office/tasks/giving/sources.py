@@ -55,7 +55,8 @@ def _resolution(connection: Connection, key: str, actor: Actor | None) -> list[P
         row = resolution_of(connection, key)
     if row is None:
         return []
-    name = text("vi", "giving.of_resolution", name=row.notation or row.title[:1].lower() + row.title[1:])
+    about = row.title[:1].lower() + row.title[1:]
+    name = text("vi", "giving.of_resolution", name=row.notation or about)
     path = f"{ISSUED}/{row.id}" if row.notation else path_of(row.session, row.item)
     found = []
     for number, lines in articles_of(connection, row.id).items():

@@ -4,6 +4,10 @@ import sqlalchemy as sa
 from alembic import op
 
 depends_on = ["tasks/0001_add_tasks"]
+_TEXTS = (
+    *("owner", "state", "piece", "quote"),
+    *("title", "lead", "helping", "person", "product", "amount_of", "due_basis"),
+)
 
 
 def upgrade() -> None:
@@ -31,17 +35,7 @@ def _migrate_task_draft() -> None:
         sa.Column("key", sa.Text(), nullable=False),
         sa.Column("subject", sa.Text(), nullable=False),
         sa.Column("task", sa.Integer(), nullable=True),
-        sa.Column("owner", sa.Text(), nullable=False),
-        sa.Column("state", sa.Text(), nullable=False),
-        sa.Column("piece", sa.Text(), nullable=False),
-        sa.Column("quote", sa.Text(), nullable=False),
-        sa.Column("title", sa.Text(), nullable=False),
-        sa.Column("lead", sa.Text(), nullable=False),
-        sa.Column("helping", sa.Text(), nullable=False),
-        sa.Column("person", sa.Text(), nullable=False),
-        sa.Column("product", sa.Text(), nullable=False),
-        sa.Column("amount_of", sa.Text(), nullable=False),
-        sa.Column("due_basis", sa.Text(), nullable=False),
+        *(sa.Column(name, sa.Text(), nullable=False) for name in _TEXTS),
         sa.Column("amount", sa.BigInteger(), nullable=True),
         sa.Column("due", sa.Date(), nullable=True),
         sa.ForeignKeyConstraint(["task"], ["task.id"], name=op.f("fk_task_draft_task")),

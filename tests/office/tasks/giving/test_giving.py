@@ -56,7 +56,7 @@ def give(clerk, address):
 
 
 def test_an_instruction_is_split_given_once_and_the_rest_is_kept(shop):
-    house, clerk = shop.house, shop.house.clerk
+    clerk = shop.house.clerk
     address = instruct(clerk)
     assert "thành 4 việc, còn 1 việc chưa rõ ai làm" in clerk.text()
     assert "Việc 3, 4 giữ lại" in clerk.text()
@@ -68,6 +68,11 @@ def test_an_instruction_is_split_given_once_and_the_rest_is_kept(shop):
         done = clerk.fill_in(address)
     clerk.page = page
     assert clerk.fill_in(address, ask="another tab").status_code == 400
+    the_ready_ones_went(shop, address, done)
+
+
+def the_ready_ones_went(shop, address, done):
+    house, clerk = shop.house, shop.house.clerk
     by_rule = Deadlines(None).due("task_instruction", shop.today).day
     assert house.rows(tasks, "title", "unit", "due", "amount", "product") == [
         ("Rà soát 19 trạm <b>", shop.health.unit, date(2098, 6, 30), 19, "Báo cáo kết quả"),
@@ -85,7 +90,11 @@ def test_an_instruction_is_split_given_once_and_the_rest_is_kept(shop):
     clerk.follow(clerk.fill_in(UNDO))
     assert (house.rows(tasks, "id"), shop.notices(SON)) == ([], [])
     assert "Giao 2 việc cho 1 cơ quan" in clerk.text()
+    the_held_ones_follow(shop, address)
 
+
+def the_held_ones_follow(shop, address):
+    house, clerk = shop.house, shop.house.clerk
     assert edit(clerk, address, "Công khai", due="31/9/2020", product="Bảng").status_code == 400
     assert 'value="Bảng"' in clerk.page
     assert edit(clerk, address, "Công khai", due="1/1/2020").status_code == 400
@@ -103,7 +112,7 @@ def test_an_instruction_is_split_given_once_and_the_rest_is_kept(shop):
 
 
 def test_a_person_corrects_adds_and_leaves_out(shop):
-    house, clerk = shop.house, shop.house.clerk
+    clerk = shop.house.clerk
     address, again = instruct(clerk, "Sở Y tế mua xe"), f"{NEW}?instruction=1"
     clerk.open(again)
     assert clerk.fill_in(again, day="1/1/2099").status_code == 400
@@ -114,6 +123,11 @@ def test_a_person_corrects_adds_and_leaves_out(shop):
     clerk.page = unseen
     assert clerk.fill_in(address).status_code == 400
     assert "vừa được sửa" in clerk.refusal()
+    only_sound_lines_go(shop, address)
+
+
+def only_sound_lines_go(shop, address):
+    house, clerk = shop.house, shop.house.clerk
     with shop.change() as c:
         c.update(unit, shop.roads.unit, last_day=shop.today - DAY)
     assert edit(clerk, address, "Mua", helping="so xay dung").status_code == 400
@@ -152,6 +166,11 @@ def test_articles_and_promises_reach_the_ledger_and_leave_with_a_secret(shop):
         ("resolution:1:q:2", shop.roads.unit, 1),
         (f"promise:{promise}", shop.roads.unit, 1),
     ]
+    a_secret_takes_them(shop, held, resolution, promise)
+
+
+def a_secret_takes_them(shop, held, resolution, promise):
+    house = shop.house
     assert shop.read(1, "source_title") == (f"Điều 2, Nghị quyết {resolution}/NQ-HĐND",)
     with house.office.connect() as connection:
         assert [it.path for it in threads(connection, promise=promise)[0].tasks] == [
@@ -165,15 +184,20 @@ def test_articles_and_promises_reach_the_ledger_and_leave_with_a_secret(shop):
         assert "sông Trầm" not in str(connection.execute(select(changed_rows)).all())
 
 
-def test_a_paper_with_tasks_is_no_second_todo(shop):
-    house, clerk = shop.house, shop.house.clerk
-    own = shop.found("Phòng Tổng hợp", CLERK, "office")
+def two_papers(shop):
     with shop.change() as c:
         paper = {"sender": "Sở Tài chính", "title": "Về kho đạn", "arrived": shop.today}
         first, _ = (book.enter(c, book.BLANK | paper | {"due": None}, CLERK) for _ in range(2))
         row = c.connection.execute(select(incoming).filter_by(id=first)).mappings().one()
         order = {"assignee": CLERK, "handler": "Chị Lan", "due": shop.today + 3 * DAY}
         assign(c, row, order | {"instruction": "Dự thảo trả lời."})
+    return order
+
+
+def test_a_paper_with_tasks_is_no_second_todo(shop):
+    house, clerk = shop.house, shop.house.clerk
+    own = shop.found("Phòng Tổng hợp", CLERK, "office")
+    order = two_papers(shop)
 
     def is_todo():
         clerk.open("/office")
@@ -190,7 +214,11 @@ def test_a_paper_with_tasks_is_no_second_todo(shop):
     with shop.change() as c:
         set_status(c, 1, Status.WITHDRAWN, "Nhầm")
     assert is_todo()
+    a_new_paper_follows_its_task(shop)
 
+
+def a_new_paper_follows_its_task(shop):
+    house, clerk = shop.house, shop.house.clerk
     edit(clerk, f"{NEW}?subject=document:2", "Giải quyết: Về kho", lead="Sở Y tế")
     give(clerk, f"{NEW}?subject=document:2")
     assert house.rows(incoming, "state", "handler")[1] == ("assigned", "Sở Y tế")
