@@ -58,7 +58,8 @@ def course_of(connection: Connection, life: Life, reader: Reader) -> dict[Stage,
     marks = {Stage(row.stage): Mark(row.day, row.paper, id=row.id) for row in typed}
     if life.subject:
         row = rows_where(connection, resolutions.c.id == life.id)[0]
-        marks |= dict(_dossier(connection, row, reader)) | dict(_enacted(row))
+        marks |= dict(_dossier(connection, row, reader))
+        marks |= dict(_enacted(row, issued=life.issued is not None))
         marks |= dict(_afterwards(connection, life, row))
     if life.issued:
         marks[Stage.ISSUED] = Mark(
@@ -86,15 +87,15 @@ def _dossier(connection: Connection, row: Row[Any], reader: Reader) -> Marks:
         yield Stage.CIRCULATED, Mark(hall_time(one.issued_at).date())
 
 
-def _enacted(row: Row[Any]) -> Marks:
+def _enacted(row: Row[Any], *, issued: bool) -> Marks:
     """The enacting clause has the day of the vote, so no journal needs to be read."""
     for block in (row.locked or {}).get("blocks", ()):
         if found := _PASSED.search(block.get("text", "")):
             with suppress(ValueError):  # a hand may have changed the clause
                 yield Stage.PASSED, Mark(date(*map(int, reversed(found.groups()))))
-    if row.effective:
+    if row.effective and issued:  # nothing is in force before its issue
         yield Stage.IN_FORCE, Mark(row.effective)
-    if row.expires:
+    if row.expires and issued:
         yield Stage.EXPIRED, Mark(row.expires + timedelta(days=1))
 
 
