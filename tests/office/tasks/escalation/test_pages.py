@@ -21,7 +21,7 @@ from office.tasks.escalation.rules import RUNGS, Rung
 from office.tasks.escalation.steps import next_step, path_of
 from office.tasks.escalation.tables import explanations, steps
 from office.tasks.tables import tasks
-from tests.hub.auth.hall import CLERK, HA, SON
+from tests.hub.auth.hall import CLERK, SON
 from tests.office.tasks.workshop import DAY
 
 
@@ -144,8 +144,9 @@ def test_an_explanation_is_asked_given_refused_and_then_accepted_from_paper(shop
     assert (upcoming(shop, task), shop.notices(CLERK)) == ("to_judge", ["given"])
     assert "1 giải trình chờ xem xét" in clerk.open("/office").text
     assert front in clerk.open(f"{LIST}?view=given&mine=yes").text
-    (member,) = shop.house.committee(HA)
-    assert 'id="judge"' not in member.open(front).text
+    shop.found("Ban Pháp chế", SON, "committee")  # may read it, but did not give it
+    assert official.open(front).status_code == 200
+    assert 'id="judge"' not in official.page
     assert "Thiếu &lt;i&gt;" in clerk.open(front).text
     assert clerk.fill_in(front, act="refuse").status_code == 400
     clerk.follow(clerk.fill_in(front, act="refuse", verdict="Chưa nêu ngày xong."))
