@@ -83,4 +83,5 @@ def _decisions(connection: Connection, ask: Ask, task: RowMapping) -> dict[str, 
 
 
 def _may_judge(report: RowMapping, person: str) -> bool:
-    return report["state"] == ReportState.SENT and (report["on_paper"] or report["owner"] != person)
+    own = report["owner"] == person and not report["on_paper"]
+    return bool(report["state"] == ReportState.SENT and not own)
