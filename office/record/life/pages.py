@@ -58,7 +58,7 @@ def _summed(rows: list[Row[Any]]) -> dict[str, list[int]]:
     sums: dict[str, list[int]] = defaultdict(lambda: [0, 0, 0])
     for row in rows:
         key = ":".join(row.subject.split(":")[:3])
-        sums[key] = [a + b for a, b in zip(sums[key], row[1:], strict=True)]
+        sums[key] = [so_far + row[at] for at, so_far in enumerate(sums[key], 1)]
     return sums
 
 
