@@ -26,11 +26,14 @@ class Appointment(Struct, frozen=True, kw_only=True):
     tentative: bool = False
 
 
-def as_calendar(product: str, appointments: Iterable[Appointment], organizer: str = "") -> bytes:
+def as_calendar(
+    product: str, appointments: Iterable[Appointment], organizer: str = "", *, name: str = ""
+) -> bytes:
     """Return the file. Calendars are copied to their makers' clouds: say nothing confidential."""
     lines = ["BEGIN:VCALENDAR", "VERSION:2.0", f"PRODID:-//Nghi Truong//{product}//VI"]
     # Publishing needs an organizer (RFC 5546, 3.2.1).
     lines += ["METHOD:PUBLISH"] if organizer else []
+    lines += [f"X-WR-CALNAME:{_text(name)}"] if name else []  # what a subscription is called
     for one in appointments:
         lines += ["BEGIN:VEVENT", *_event(one, organizer), "END:VEVENT"]
     return b"".join(map(_folded, [*lines, "END:VCALENDAR"]))

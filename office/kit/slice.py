@@ -99,5 +99,8 @@ class Slice(Struct, frozen=True, kw_only=True):
     erased: Callable[[Change], None] | None = None
     # Called with a session, an item and its parts, inside the change that marks it a state secret.
     made_secret: Callable[[Change, int, Collection[str]], None] | None = None
+    # Called with a unit and its heir, inside the change that merges them, which may be undone.
+    # Hands over what is still owed, and returns how many by the key of the words for them.
+    merged: Callable[[Change, Row[Any], Row[Any]], Mapping[str, int]] | None = None
     # Returns the tasks given for any of these subjects, which `office/ledger/thread.py` names.
     tasks: Callable[[Connection, Collection[str]], Iterable[GivenTask]] | None = None

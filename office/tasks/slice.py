@@ -2,5 +2,6 @@
 
 from office.kit.slice import Slice
 from office.tasks.demo import add_demo_tasks
+from office.tasks.inheriting import merged
 
-SLICE = Slice(demo=add_demo_tasks)
+SLICE = Slice(demo=add_demo_tasks, merged=merged)

@@ -2,7 +2,7 @@
 
 from typing import NamedTuple
 
-from sqlalchemy import Connection, func, select
+from sqlalchemy import Connection
 from starlette.responses import Response
 
 from hub.auth import accounts
@@ -15,12 +15,11 @@ from office.kit.lists import ListColumn
 from office.kit.register.history import story_of
 from office.kit.rendering import show
 from office.kit.rights import require
-from office.kit.rights.tables import post
 from office.units import appointments
 from office.units.appointments import DEPUTY, POST, Kind, Values
 from office.units.forms import AppointmentForm
 from office.units.policies import in_own_right
-from office.units.queries import accounts_by_name, row_of
+from office.units.queries import accounts_by_name, colleagues, row_of
 
 
 class Opened(NamedTuple):
@@ -102,7 +101,7 @@ def _open(connection: Connection, kind: Kind, ask: Ask) -> Opened:
         del form["person"]  # a successor gets an appointment of their own, with their own days
     else:
         form.person.choices = (
-            _everybody(ask) if kind is POST else _colleagues(connection, ask, parent)
+            _everybody(ask) if kind is POST else colleagues(connection, ask, parent)
         )
     if not row and not ask.form:
         form.fields["first_day"].data = hall_time(ask.now).date()
@@ -112,12 +111,3 @@ def _open(connection: Connection, kind: Kind, ask: Ask) -> Opened:
 def _everybody(ask: Ask) -> dict[str, str]:
     people = accounts_by_name(ask).values()
     return {one.person: f"{one.name} ({one.login})" for one in people if not one.closed}
-
-
-def _colleagues(connection: Connection, ask: Ask, held: Values) -> dict[str, str]:
-    today = hall_time(ask.now).date()
-    others = select(post).where(post.c.unit == held["unit"], post.c.person != held["person"])
-    staying = others.where(func.coalesce(post.c.last_day, today) >= today)
-    titles = {row.person: row.title for row in connection.execute(staying)}
-    people = (one for one in accounts_by_name(ask).values() if one.person in titles)
-    return {one.person: f"{one.name}, {titles[one.person]}" for one in people if not one.closed}

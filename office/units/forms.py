@@ -13,13 +13,13 @@ KINDS_IN_FILES = {
 }
 
 
-class PersonField(Field):
-    """One of the people whom the page offers."""
+class OfferedField(Field):
+    """One of the people or units that the page offers."""
 
     control, width = "select", 6
 
-    def __init__(self, label: str, **more: Any) -> None:
-        super().__init__(label, required=True, **more)
+    def __init__(self, label: str, *, required: bool = True, **more: Any) -> None:
+        super().__init__(label, required=required, **more)
         self.choices: dict[str, str] = {}
 
     def format(self, value: Any) -> str:
@@ -43,9 +43,9 @@ class UnitForm(DatedForm):
 
 
 class AppointmentForm(DatedForm):
-    person = PersonField("units.person")
+    person = OfferedField("units.person")
 
-    def validate_person(self, field: PersonField) -> None:
+    def validate_person(self, field: OfferedField) -> None:
         if field.data not in field.choices:
             raise Invalid(field, "units.not_offered")
 
@@ -60,3 +60,15 @@ class PostForm(AppointmentForm):
 class DeputyForm(AppointmentForm):
     first_day = DateField("units.first_day", required=True)
     last_day = DateField("units.last_day", required=True)
+
+
+class MergerForm(Form):
+    heir = OfferedField("units.heir")
+    day = DateField("units.merger_day", required=True)
+    people = ChoiceField(
+        "units.people", {it: f"units.people_{it}" for it in ("stay", "follow")}, default="stay"
+    )
+
+    def validate_heir(self, field: OfferedField) -> None:
+        if field.data not in field.choices:
+            raise Invalid(field, "units.heir_not_offered")

@@ -15,6 +15,7 @@ from office.kit.rights import actor_of, may, require
 from office.kit.rights.actors import deputy_in_force, post_in_force
 from office.kit.rights.tables import deputy, post, unit
 from office.units.forms import UnitForm
+from office.units.merging import mergers_of
 from office.units.policies import KEEP, NAME_DEPUTY, SEE_UNIT, in_own_right
 from office.units.queries import accounts_by_name, row_of
 
@@ -50,6 +51,7 @@ def detail(ask: Ask) -> Response:
             "story": story_of(connection, ask, unit, row["id"], UNITS.fields.values()),
             "keeps": may(actor_of(ask), KEEP, row),
             "names_deputy": partial(may, in_own_right(ask), NAME_DEPUTY),
+            "mergers": mergers_of(connection, row["id"]),
             "people": accounts_by_name(ask),
         }
     return show(ask, "units/unit.html", 200, unit=row, today=today, **values)

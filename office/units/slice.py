@@ -6,10 +6,12 @@ from msgspec.structs import replace
 
 from office.kit.register import register_slice
 from office.kit.slice import Area, Page
+from office.units import merger_pages
 from office.units.appointment_pages import edit, save, undo
 from office.units.appointments import DEPUTY, POST, Kind
 from office.units.demo import add_demo_units
 from office.units.pages import UNITS, detail
+from office.units.policies import KEEP
 
 
 def _form_page(path: str, kind: Kind) -> Page:
@@ -30,6 +32,7 @@ SLICE = replace(
         _form_page("/office/units/posts/{post}/deputies/new", DEPUTY),
         _form_page("/office/units/deputies/{row}", DEPUTY),
         Page("/office/units/undo", DEPUTY.policy.allowed, post=undo),
+        Page("/office/units/{id}/merge", KEEP.allowed, merger_pages.page, merger_pages.save),
     ],
     demo=add_demo_units,
 )

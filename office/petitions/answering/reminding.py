@@ -10,12 +10,13 @@ from sqlalchemy import func, select
 
 from db.engine import write
 from hub.clock import hall_time
+from office.deadlines.reminding import step_due, steps_of
 from office.kit.jobs import Job, JobKind
 from office.kit.notices.rules import DIGEST_HOUR
 from office.kit.tables.cells import written
 from office.petitions.answering.listing import DUE, JUDGED, OWED
 from office.petitions.answering.mailing import send_waiting
-from office.petitions.answering.rules import DATED, days_in, step_due
+from office.petitions.answering.rules import DATED
 from office.petitions.answering.tables import reminded, schedule
 from office.petitions.answering.telling import tell
 from office.petitions.rules import State
@@ -59,8 +60,7 @@ def remind(connection: Connection, now: int) -> None:
 
 def _due(connection: Connection, today: date) -> list[tuple[RowMapping, int]]:
     """A row that was imported has no letter, and its body is not reminded years later."""
-    days = {name: days_in(typed) or [] for name, typed in chosen_days(connection).items()}
-    steps = [*(-day for day in days["before"]), *days["after"]]
+    steps = steps_of(chosen_days(connection))
     if not steps:
         return []
     given = reminded.c.petition == petitions.c.id, reminded.c.due == DUE
@@ -72,12 +72,8 @@ def _due(connection: Connection, today: date) -> list[tuple[RowMapping, int]]:
         func.coalesce(last, min(steps) - 1) < max(steps),
     )
     rows = connection.execute(waiting.order_by(petitions.c.id)).mappings().all()
-    come = ((row, step_due(steps, row["next_day"], row["sent_on"], today)) for row in rows)
-    return [
-        (row, step)
-        for row, step in come
-        if step is not None and (row["last_step"] is None or step > row["last_step"])
-    ]
+    come = (step_due(steps, it["next_day"], it["sent_on"], today, it["last_step"]) for it in rows)
+    return [(row, step) for row, step in zip(rows, come, strict=True) if step is not None]
 
 
 def _run(job: Job) -> None:

@@ -1,9 +1,8 @@
-"""What an answer must bring for what it claims, and which reminder is due."""
+"""What an answer must bring for what it claims."""
 
 import re
 from calendar import monthrange
-from collections.abc import Iterable
-from datetime import date, timedelta
+from datetime import date
 
 from office.petitions.rules import WITH_BODY, Result, State
 
@@ -15,7 +14,6 @@ NEEDS = {
     Result.PLANNED: "claim_due",
     Result.NOT_RESOLVED: "claim_reason",
 }
-MOST_STEPS, FURTHEST_STEP = 10, 365
 _QUARTERS = ("i", "ii", "iii", "iv", "1", "2", "3", "4")
 _PERIOD = re.compile(
     rf"(?:(?:trong|het|cuoi) )?(?:quy ({'|'.join(_QUARTERS)})|(?:thang )?(0?[1-9]|1[0-2]))"
@@ -35,18 +33,3 @@ def end_of_period(typed: str) -> date | None:
     quarter, month, year = found.groups()
     last = int(month) if month else 3 * (_QUARTERS.index(quarter) % 4 + 1)
     return date(int(year), last, monthrange(int(year), last)[1])
-
-
-def days_in(typed: str) -> list[int] | None:
-    """Return the numbers in `5, 1`; None if they are no days for reminders."""
-    words = re.findall(r"[^\s,;]+", typed)
-    if not all(re.fullmatch("[0-9]{1,3}", word) for word in words):
-        return None
-    days = sorted(set(map(int, words)))
-    return days if len(days) <= MOST_STEPS and max(days, default=0) <= FURTHEST_STEP else None
-
-
-def step_due(steps: Iterable[int], due: date, told_on: date, today: date) -> int | None:
-    """Return the latest step that has come since the body was told; missed ones are not made up."""
-    come = (step for step in steps if told_on < due + timedelta(days=step) <= today)
-    return max(come, default=None)

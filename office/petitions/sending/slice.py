@@ -2,7 +2,7 @@
 
 from office.kit.slice import Area, Entry, Page, Slice
 from office.petitions.rights import KEEP
-from office.petitions.sending import flow, letter, pages
+from office.petitions.sending import flow, inheriting, letter, pages
 from office.petitions.sending.batches import MOST, PATH
 from office.petitions.sending.demo import add_demo_letters
 
@@ -23,4 +23,5 @@ SLICE = Slice(
     demo=add_demo_letters,
     issued=flow.issued,
     annulled=flow.annulled,
+    merged=inheriting.merged,
 )

@@ -1,20 +1,13 @@
 """The office's own words for its letters, with placeholders in square brackets."""
 
-from office.kit.forms import Field, Form, Invalid, LongTextField, TextField
+from office.deadlines.reminding import DaysField
+from office.kit.forms import Form, LongTextField, TextField
 from office.outgoing.wording import TemplateField, Wording
-from office.petitions.answering.rules import days_in
 from office.petitions.sending.tables import wordings
 
 SLOTS = ("body", "delegation", "council", "count", "limit", "round")
 WORDED = ("transfer", "central", "urging", "delegation", "capacity", "recipients")
 WORDING = Wording("sending", wordings, SLOTS, WORDED)
-
-
-class DaysField(Field):
-    def parse(self, typed: str) -> str:
-        if (days := days_in(typed)) is None:
-            raise Invalid(self, "sending.days_unreadable")
-        return typed if days else ""
 
 
 class WordingForm(Form):

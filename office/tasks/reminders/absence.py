@@ -4,29 +4,42 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from sqlalchemy import exists, select
+from sqlalchemy import literal, select
 
 from hub.catalogue import text
 from office.kit.rights.actors import deputy_in_force, post_in_force
 from office.kit.rights.tables import deputy, post
 from office.kit.rights.tables import unit as units
 from office.kit.tables.cells import written
+from office.tasks.records import IS_OPEN
 from office.tasks.reminders.tables import absences
+from office.tasks.tables import tasks
+from office.units.merging import merger_of
 
 if TYPE_CHECKING:
     from datetime import date
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import ColumnElement, Connection, Row, Select
 
-A = absences.c
+A, T = absences.c, tasks.c
 
 
 def warning(connection: Connection, language: str, unit: int | None, person: str, due: date) -> str:
-    """Say who of those that answer for a task is away on its deadline; "" if nobody is."""
-    people = [person] if person else _answering(connection, unit, due)
-    away = select(absences).where(A.person.in_(people), A.first_day <= due, A.last_day >= due)
+    """Say who of those that answer for a task is away on its deadline, or gone; "" if nobody."""
+    if merger := merger_of(connection, unit):
+        names = {"old": merger.old_name, "heir": merger.heir_name}
+        return text(language, "units.merged", day=written(merger.day), **names)
+    away = select(absences).where(_missed(unit, literal(person), due))
     found = connection.execute(away.order_by(A.id)).all()
     return " ".join(_said(connection, language, one, due) for one in found)
+
+
+def clashes(person: str, first: date, last: date) -> Select[Any]:
+    """Select open tasks due while this person is away, or somebody to whom they gave one."""
+    found = select(T.id, T.code, T.title, T.due, A.person.label("absent"), A.name)
+    found = found.join_from(absences, tasks, _missed(T.unit, T.person, T.due))
+    concerned = (A.person == person) | (T.owner == person)
+    return found.where(IS_OPEN, T.due.between(first, last), A.last_day >= first, concerned)
 
 
 def stands_in(connection: Connection, absence: Row[Any], day: date) -> bool:
@@ -36,13 +49,17 @@ def stands_in(connection: Connection, absence: Row[Any], day: date) -> bool:
     return connection.scalar(found.limit(1)) is not None
 
 
-def _answering(connection: Connection, unit: int | None, day: date) -> list[str]:
-    """Return a body's heads, or all its people if none of them is there."""
-    away = exists().where(A.person == post.c.person, A.first_day <= day, A.last_day >= day)
-    held = select(post.c.person, post.c.rank, away.label("away")).join_from(post, units)
-    rows = connection.execute(held.where(post.c.unit == unit, post_in_force(day))).all()
-    deserted = all(one.away for one in rows)
-    return [one.person for one in rows if deserted or one.rank == "head"]
+def _missed(unit: Any, person: ColumnElement[str], due: Any) -> ColumnElement[bool]:
+    """Say of an absence that it is the named person's, a head's, or that of all in the body."""
+    other = absences.alias()
+    away = select(other.c.id).where(other.c.person == post.c.person).correlate_except(other)
+    away = away.where(other.c.first_day <= due, other.c.last_day >= due)
+    posts = select(post.c.id).join_from(post, units).correlate_except(post, units)
+    posts = posts.where(post.c.unit == unit, post_in_force(due))
+    theirs = posts.where(post.c.person == A.person)
+    deserted = theirs.exists() & ~posts.where(~away.exists()).exists()
+    of_body = (person == "") & (theirs.where(post.c.rank == "head").exists() | deserted)
+    return (A.first_day <= due) & (A.last_day >= due) & ((A.person == person) | of_body)
 
 
 def _said(connection: Connection, language: str, absence: Row[Any], due: date) -> str:

@@ -4,7 +4,8 @@ from datetime import date
 
 import pytest
 
-from office.petitions.answering.rules import days_in, end_of_period, step_due, takes_answer
+from office.deadlines.reminding import days_in, step_due
+from office.petitions.answering.rules import end_of_period, takes_answer
 
 
 def test_a_body_answers_what_it_owes_or_has_not_finished() -> None:

@@ -1,0 +1,48 @@
+"""Enters and removes an absence, together with the deputy's rights."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from sqlalchemy import func, select
+
+from office.kit.rights.tables import deputy, post, unit
+from office.tasks.reminders.tables import absences
+from office.units import appointments
+from office.units.queries import row_of
+
+if TYPE_CHECKING:
+    from datetime import date
+
+    from sqlalchemy import Connection, Row
+
+    from office.kit.changes import Change
+
+
+def overlapping(connection: Connection, person: str, first: date, last: date) -> Row[Any] | None:
+    during = absences.c.first_day <= last, absences.c.last_day >= first
+    return connection.execute(select(absences).filter_by(person=person).where(*during)).first()
+
+
+def enter(c: Change, **absence: Any) -> int:
+    """The deputy stands in for every post that the absent person holds in a unit they share."""
+    days = {name: absence[name] for name in ("first_day", "last_day")}
+    lasting = func.coalesce(post.c.last_day, days["first_day"]) >= days["first_day"]
+    shared = select(post.c.unit).where(post.c.person == absence["deputy"], lasting).correlate(None)
+    held = select(post.c.id).where(post.c.person == absence["person"], lasting)
+    for one in c.connection.scalars(held.where(post.c.unit.in_(shared))).all():
+        named = {"post": one, "person": absence["deputy"], **days}
+        if not c.connection.scalar(select(deputy.c.id).filter_by(**named).limit(1)):
+            appointments.appoint(c, appointments.DEPUTY, named)
+    return int(c.insert(absences, **absence))
+
+
+def remove(c: Change, absence: Any) -> None:
+    days = {name: absence[name] for name in ("first_day", "last_day")}
+    named = select(deputy.c.id, post.c.unit).select_from(deputy)
+    named = named.filter_by(person=absence["deputy"], **days)
+    found = named.join(post).where(post.c.person == absence["person"])
+    for one in c.connection.execute(found).all():
+        c.delete(deputy, one.id)
+        appointments.tell_of_change(c, absence["deputy"], row_of(c.connection, unit, one.unit))
+    c.delete(absences, absence["id"])

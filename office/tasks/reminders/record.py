@@ -1,0 +1,18 @@
+"""What a task's page says of its reminders."""
+
+from datetime import date
+from typing import Any
+
+from sqlalchemy import Connection, select
+
+from office.tasks.reminders.reminding import R, next_day
+from office.tasks.reminders.tables import reminded
+
+SHOWN = 12
+
+
+def reminders_of(connection: Connection, task: int, today: date) -> dict[str, Any]:
+    """Return the values of `reminders/panel.html`: the latest reminders, and the next one's day."""
+    given = select(reminded).where(R.task == task, R.day <= today).order_by(R.id.desc())
+    rows = connection.execute(given.limit(SHOWN)).all()
+    return {"given": rows, "next": next_day(connection, task, today)}

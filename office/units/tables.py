@@ -1,0 +1,17 @@
+"""Which unit was merged into which. Units, posts and deputies are in `office.kit.rights.tables`."""
+
+from sqlalchemy import Column, Date, ForeignKey, Integer, Table, Text
+
+from db.tables import office
+from office.kit.rights.tables import unit
+
+mergers = Table(
+    "unit_merger",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("unit", ForeignKey(unit.c.id), nullable=False, unique=True),
+    Column("heir", ForeignKey(unit.c.id), nullable=False),
+    Column("day", Date, nullable=False),  # the first without the old unit
+    Column("moved", Text, nullable=False),  # JSON: how many went over, by the key of their words
+    sqlite_autoincrement=True,
+)
