@@ -77,9 +77,8 @@ def _carry_over(c: Change, old: Row[Any], heir: int) -> int:
     last = min(today, old.last_day or today)
     there = people_of(c.connection, unit.c.id == heir, c.now)
     held = select(post).join(unit).where(unit.c.id == old.id, post_in_force(last))
-    staying = held.where(
-        post.c.person.not_in(there), func.coalesce(post.c.last_day, today) >= today
-    )
+    lasting = func.coalesce(post.c.last_day, today) >= today
+    staying = held.where(post.c.person.not_in(there), lasting)
     posts = {one.person: one for one in c.connection.execute(staying)}
     for one in posts.values():
         kept = {"person": one.person, "title": one.title, "last_day": one.last_day}

@@ -72,7 +72,7 @@ def own_file(ask: Ask) -> Response:
 
 
 def subscribed(ask: Ask) -> Response:
-    """Rights are read anew each time. A wrong key, a revoked one and a closed account look alike."""
+    """Rights are read each time. A wrong key, a revoked one and a closed account look alike."""
     owner = select(feeds.c.person).filter_by(digest=_digest(ask.path["key"]))
     with ask.site.office.connect() as connection:
         person = connection.scalar(owner)

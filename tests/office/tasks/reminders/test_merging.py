@@ -1,0 +1,90 @@
+"""A body is merged into another, and nothing is lost."""
+
+from hub.auth.doors import Door
+from office.kit.rights.tables import post, unit
+from office.kit.tables.cells import written
+from office.petitions import records
+from office.petitions.sending.tables import contacts
+from office.petitions.tables import answers, petitions
+from office.kit.derived_columns import blank
+from office.tasks import extending, reporting
+from office.tasks.reminders.absence import warning
+from office.tasks.tables import extensions, helpers, reports, tasks
+from tests.hub.auth.hall import ADMIN, SON
+from tests.office.tasks.workshop import DAY, ROADS_OFFICIAL, Workshop
+
+OLD, HEIR = "Sở Y tế", "Sở Xây dựng"
+
+
+def everything(shop: Workshop) -> list[list[tuple]]:
+    kept = tasks, helpers, reports, extensions, petitions, answers, contacts, unit, post
+    return [shop.house.rows(table, *table.c.keys()) for table in kept]
+
+
+def owe(shop: Workshop) -> int:
+    """Give the health department work of every kind; return a report that awaits its verdict."""
+    health, roads = shop.health, shop.roads
+    busy = shop.give(person=SON, helping=(roads,))
+    shop.judge(shop.report(busy, "partly_done"))
+    shop.judge(shop.report(shop.give()))
+    waiting = shop.report(shop.give())
+    shop.give(lead=roads, helping=(health,))
+    shop.give(lead=shop.found("Sở Nội vụ", "snv"), helping=(health,))
+    with shop.change() as c:
+        reporting.draft(c, busy, health, text="Đang viết")
+        extending.ask(c, busy, shop.today + 60 * DAY, "Mưa")
+        c.insert(contacts, name=OLD, address="syt@example.test")
+        said = {"text": "Thiếu thuốc", "received": shop.today, "source": "counter"}
+        for state, result in (("sent", ""), ("evaluated", "planned"), ("evaluated", "resolved")):
+            records.add(c, **said, **health._asdict(), state=state, result=result)
+        c.insert(answers, **blank(answers) | health._asdict() | {"petition": 1, "state": "draft"})
+    return waiting
+
+
+def merge(shop: Workshop, admin, **fields: str):
+    admin.open(path := f"/office/units/{shop.health.unit}/merge")
+    return admin.fill_in(path, **{"heir": str(shop.roads.unit)} | fields)
+
+
+def test_what_is_owed_goes_to_the_heir_and_undo_brings_all_back(shop: Workshop) -> None:
+    waiting, rows = owe(shop), shop.house.rows
+    before, admin = everything(shop), shop.house.signed_in(ADMIN, Door.DESK)
+    path = admin.follow(merge(shop, admin))
+    assert [it[0] for it in rows(tasks, "body")] == [HEIR, OLD, HEIR, HEIR, "Sở Nội vụ"]
+    assert shop.read(1, "unit", "person", "due") == (shop.roads.unit, "", shop.today + 30 * DAY)
+    assert rows(helpers, "task", "body") == [(5, HEIR)]
+    assert [it[0] for it in rows(reports, "body")] == [OLD, OLD, HEIR, HEIR]
+    assert rows(extensions, "state", "body") == [("asked", HEIR)]
+    assert rows(petitions, "body") == [(HEIR,), (HEIR,), (OLD,)]
+    assert rows(answers, "body", "unit") == [tuple(shop.roads)]
+    assert (HEIR, "syt@example.test") in rows(contacts, "name", "address")
+    assert rows(unit, "last_day")[0] == (shop.today - DAY,)
+    assert "merged" in shop.notices(ROADS_OFFICIAL)
+    with shop.house.office.connect() as connection:
+        assert f"sáp nhập vào {HEIR}" in warning(connection, "vi", shop.health.unit, "", shop.today)
+
+    admin.follow(admin.fill_in(f"{path}?undo"))
+    assert everything(shop) == before
+
+    admin.follow(merge(shop, admin, people="follow"))
+    assert rows(post, "person", "unit")[-1] == (SON, shop.roads.unit)
+    assert shop.read(1, "person") == (SON,)
+    shop.judge(waiting)
+    assert shop.read(3, "status") == ("done",)
+    assert admin.fill_in(f"{path}?undo").status_code == 400  # somebody has worked on since
+    assert f"{OLD} đã sáp nhập vào" in admin.open(f"/office/units/{shop.roads.unit}").text
+
+
+def test_only_a_like_unit_inherits_and_only_on_a_day_that_has_come(shop: Workshop) -> None:
+    committee = shop.found("Ban Pháp chế", "ban", "committee")
+    with shop.change() as c:
+        c.update(unit, shop.health.unit, first_day=shop.today - 9 * DAY)
+    before, admin = everything(shop), shop.house.signed_in(ADMIN, Door.DESK)
+    for fields, why in (
+        ({"heir": str(committee.unit)}, "trong danh sách"),
+        ({"heir": str(shop.health.unit)}, "trong danh sách"),
+        ({"day": written(shop.today + DAY)}, "chưa đến"),
+        ({"day": written(shop.today - 9 * DAY)}, "bắt đầu hoạt động"),
+    ):
+        assert why in merge(shop, admin, **fields).text
+    assert everything(shop) == before
