@@ -8,7 +8,9 @@ from sqlalchemy import select
 
 from office.kit.rights.actors import people_of
 from office.kit.rights.tables import unit
-from office.tasks import records
+from office.tasks import records, telling
+from office.tasks.escalation.rules import Explained
+from office.tasks.escalation.tables import explanations
 from office.tasks.rules import UNDECIDED, ReportState
 from office.tasks.tables import extensions, helpers, reports, tasks
 
@@ -18,6 +20,8 @@ if TYPE_CHECKING:
     from office.kit.changes import Change
 
 OPEN_TASKS = select(tasks.c.id).where(records.IS_OPEN)
+WAITING = {extensions: UNDECIDED, explanations: (Explained.ASKED, Explained.GIVEN)}
+GIVEN = "tasks.notice_given"
 
 
 def merged(c: Change, old: Row[Any], heir: Row[Any]) -> dict[str, int]:
@@ -28,9 +32,11 @@ def merged(c: Change, old: Row[Any], heir: Row[Any]) -> dict[str, int]:
     for task in led:
         person = task.person if task.person in people else ""
         records.amend(c, task.id, body=heir.name, unit=heir.id, person=person)
-        for one in _rows(c, extensions, extensions.c.task == task.id):
-            if one.state in UNDECIDED:
-                c.update(extensions, one.id, body=heir.name)
+        for table, states in WAITING.items():
+            for one in _rows(c, table, table.c.task == task.id, table.c.state.in_(states)):
+                c.update(table, one.id, body=heir.name)
+        if not people:  # the old links close with the old name, so the heir needs its own
+            telling.tell_lead(c.connection, records.read(c.connection, task.id), GIVEN, c.now)
     for task in _rows(c, tasks, tasks.c.owner_unit == old.id, records.IS_OPEN):
         records.amend(c, task.id, owner_unit=heir.id)
     return {"tasks.moved_led": len(led), "tasks.moved_helped": _pass_help(c, old, heir)}

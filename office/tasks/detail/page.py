@@ -22,6 +22,7 @@ from office.tasks.doing.reaching import reach_of
 from office.tasks.escalation.steps import ladder_of
 from office.tasks.links import body_link, list_link
 from office.tasks.reminders.absence import warning
+from office.tasks.reminders.record import reminders_of
 from office.tasks.rights import DECIDE, DECIDE_REFERRED, given_to
 from office.tasks.rules import OPEN, UNDECIDED, ReportState
 from office.tasks.tables import extensions, reports, tasks
@@ -48,6 +49,7 @@ def one(ask: Ask) -> Response:
             "urging": ladder.next,
             "away": warning(connection, language, task["unit"], task["person"], task["due"]),
             "reach": reach_of(connection, task, ask.now),
+            "reminders": reminders_of(connection, task["id"], ask.today),
             "works": connection.scalar(own) is not None,
         }
     values |= {"task": task, "is_open": task["status"] in OPEN, "today": ask.today, "names": names}

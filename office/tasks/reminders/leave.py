@@ -38,10 +38,9 @@ def enter(c: Change, **absence: Any) -> int:
 
 
 def remove(c: Change, absence: Any) -> None:
-    days = {name: absence[name] for name in ("first_day", "last_day")}
-    named = select(deputy.c.id, post.c.unit).select_from(deputy)
-    named = named.filter_by(person=absence["deputy"], **days)
-    found = named.join(post).where(post.c.person == absence["person"])
+    days = (deputy.c[name] == absence[name] for name in ("first_day", "last_day"))
+    people = deputy.c.person == absence["deputy"], post.c.person == absence["person"]
+    found = select(deputy.c.id, post.c.unit).join_from(deputy, post).where(*people, *days)
     for one in c.connection.execute(found).all():
         c.delete(deputy, one.id)
         appointments.tell_of_change(c, absence["deputy"], row_of(c.connection, unit, one.unit))

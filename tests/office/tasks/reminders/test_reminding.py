@@ -5,6 +5,7 @@ from datetime import datetime, time
 from db.engine import write
 from hub.meeting.base import SECOND
 from hub.meeting.rules.day_count import HALL_ZONE
+from office.kit.jobs import enqueue
 from office.kit.jobs.worker import Worker
 from office.kit.notices.tables import mailbox, notice
 from office.kit.rights.tables import post
@@ -57,6 +58,10 @@ def test_each_step_comes_once_through_extension_reassignment_and_downtime(shop: 
     assert shop.notices(ROADS_OFFICIAL) == ["given", "late", "late"]
     assert shop.notices(SON).count("soon") == 3
     assert next_of(shop, task, 41) is None
+    shop.house.now = moment(shop, 41)
+    page = shop.house.clerk.open(f"/office/tasks/{task}").text
+    assert "Nhắc trước hạn 15 ngày · Sở Y tế" in page
+    assert "Nhắc quá hạn 10 ngày" in page
 
 
 def test_a_wrong_clock_neither_silences_nor_repeats(shop: Workshop) -> None:
@@ -80,6 +85,8 @@ def test_the_days_reminders_wait_for_one_mail(shop: Workshop) -> None:
         shop.give(title, days=1, given_on=shop.today - 30 * DAY)
     with shop.change() as c:
         c.insert(mailbox, person=SON, address="son@example.test", language="vi", muted="")
+    with write(shop.house.office) as connection:
+        enqueue(connection, REMIND)
     Worker(shop.house.office, shop.house.doors.settings, [REMIND]).run_due()
     waiting = [at for key, at in shop.house.rows(notice, "key", "mail_at") if "reminders" in key]
     assert len(waiting) == 3
