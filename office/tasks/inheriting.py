@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from sqlalchemy import select
+from sqlalchemy import or_, select
 
 from office.kit.rights.actors import people_of
 from office.kit.rights.tables import unit
@@ -44,7 +44,7 @@ def merged(c: Change, old: Row[Any], heir: Row[Any]) -> dict[str, int]:
 
 def of_body(table: Table, body: Row[Any]) -> ColumnElement[bool]:
     """A body may have been named before it became a unit."""
-    return (table.c.unit == body.id) | (table.c.unit.is_(None) & (table.c.body == body.name))
+    return or_(table.c.unit == body.id, table.c.unit.is_(None) & (table.c.body == body.name))
 
 
 def _pass_reports(c: Change, old: Row[Any], heir: Row[Any]) -> None:

@@ -34,17 +34,21 @@ GIVEN, TAKEN, WITHDRAWN = "tasks.notice_given", "tasks.notice_taken", "tasks.not
 def mail_lead(
     connection: Connection, task: Values, key: str, facts: Values, now: int, *, has_accounts: bool
 ) -> None:
-    """A body without accounts gets its first link at the address that the office has for it."""
     theirs = linking.of_lead(task)
     if key == TAKEN:
         linking.mark(connection, theirs, taken_at=now)
     elif key == GIVEN:  # a task that comes back does not open its old links again
         linking.mark(connection, theirs, links.c.taken_at.is_not(None), revoked_at=now)
+    for link in mailed_links(connection, task, has_accounts=has_accounts):
+        OUTBOX.post(connection, link.id, key, facts, now)
+
+
+def mailed_links(connection: Connection, task: Values, *, has_accounts: bool) -> list[Row[Any]]:
+    """A body without accounts gets its first link at the address that the office has for it."""
     if not has_accounts and (address := address_of(connection, task["body"])):
         with suppress(Refused):  # it has links enough
             linking.grant(connection, task, address)
-    for link in linking.unrevoked(connection, theirs, links.c.address != ""):
-        OUTBOX.post(connection, link.id, key, facts, now)
+    return linking.unrevoked(connection, linking.of_lead(task), links.c.address != "")
 
 
 def _send(job: Job, mail: Row[Any]) -> None:
@@ -66,17 +70,21 @@ def _send(job: Job, mail: Row[Any]) -> None:
 
 
 def _deliver(job: Job, link: Row[Any], mail: Row[Any], wording: str, **facts: str) -> None:
-    """A ministry hears from many councils, so the last line names the place of this one."""
     from office.kit.notices.smtp import send_mail  # only the worker needs the mail libraries
 
-    with job.office.connect() as connection:
-        named = select(outgoing.c.place).where(outgoing.c.place != "")
-        place = connection.scalar(named.order_by(outgoing.c.id.desc()).limit(1)) or ""
     headline, detail = lines_of(mail, LANGUAGE)
     repeated = "title" in facts and detail == mail.facts.get("title")
     news = headline if repeated else f"{headline}\n{detail}".strip()
     letter = text(LANGUAGE, wording, body=link.body, news=news, **facts)
-    send_mail(job.settings, link.address, headline, f"{letter} {place}".strip())
+    send_mail(job.settings, link.address, headline, signed(job, letter))
+
+
+def signed(job: Job, letter: str) -> str:
+    """A ministry hears from many councils, so the last line names the place of this one."""
+    with job.office.connect() as connection:
+        named = select(outgoing.c.place).where(outgoing.c.place != "")
+        place = connection.scalar(named.order_by(outgoing.c.id.desc()).limit(1)) or ""
+    return f"{letter} {place}".strip()
 
 
 OUTBOX = Outbox(mails, "doing.mailing", _send)

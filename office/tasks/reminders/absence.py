@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from sqlalchemy import literal, select
+from sqlalchemy import and_, literal, select
 
 from hub.catalogue import text
 from office.kit.rights.actors import deputy_in_force, post_in_force
@@ -59,7 +59,7 @@ def _missed(unit: Any, person: ColumnElement[str], due: Any) -> ColumnElement[bo
     theirs = posts.where(post.c.person == A.person)
     deserted = theirs.exists() & ~posts.where(~away.exists()).exists()
     of_body = (person == "") & (theirs.where(post.c.rank == "head").exists() | deserted)
-    return (A.first_day <= due) & (A.last_day >= due) & ((A.person == person) | of_body)
+    return and_(A.first_day <= due, A.last_day >= due, (A.person == person) | of_body)
 
 
 def _said(connection: Connection, language: str, absence: Row[Any], due: date) -> str:

@@ -48,7 +48,7 @@ def page(ask: Ask) -> Response:
         url = _origin(ask) + SECRET_PATH.format(key=key)
     webcal = urlsplit(url)._replace(scheme="webcal").geturl()
     shown = {"url": url, "webcal": webcal, "picture": url and picture(webcal)}
-    return show(ask, "reminders/feed.html", revoked="revoked" in ask.query, **shown)
+    return show(ask, "reminders/feed.html", 200, revoked="revoked" in ask.query, **shown)
 
 
 def save(ask: Ask) -> Response:

@@ -14,8 +14,11 @@ from db.engine import write
 from hub.clock import hall_time
 from office.deadlines.reminding import FURTHEST_STEP, step_due, steps_of
 from office.kit.jobs import Job, JobKind
+from office.kit.notices import notify
 from office.tasks import telling
-from office.tasks.records import IS_OPEN
+from office.tasks.doing.mailing import mailed_links
+from office.tasks.records import IS_OPEN, WORK
+from office.tasks.reminders import digest
 from office.tasks.reminders.tables import reminded, schedules
 from office.tasks.rules import ENDING, ExtensionState, ReportState
 from office.tasks.tables import extensions, reports, tasks
@@ -90,10 +93,21 @@ def give(connection: Connection, task: RowMapping, step: int | None, now: int) -
     """Remind of one task, by hand if there is no step."""
     today = hall_time(now).date()
     kind = "by_hand" if step is None else "late" if task["due"] < today else "soon"
-    reached = telling.tell_lead(connection, task, f"reminders.notice_{kind}", now)
+    reached = _tell(connection, task, f"reminders.notice_{kind}", now)
     connection.execute(reminded.delete().where(R.task == task["id"], R.day > today))
     mark = {"task": task["id"], "due": task["due"], "body": task["body"], "step": step}
-    connection.execute(reminded.insert().values(**mark, day=today, reached=bool(reached)))
+    connection.execute(reminded.insert().values(**mark, day=today, reached=reached))
+
+
+def _tell(connection: Connection, task: RowMapping, key: str, now: int) -> bool:
+    """Unlike other news of a task, a reminder waits for the morning on a link too."""
+    people, facts = telling.people_of_lead(connection, task, now), telling.facts_of(task)
+    for person in people:
+        notify(connection, person, key, now, link=f"{WORK}/{task['id']}", **facts)
+    links = mailed_links(connection, task, has_accounts=bool(people))
+    for link in links:
+        digest.post(connection, link.id, key, facts, now)
+    return bool(people or links)
 
 
 def _last_step(today: date) -> ColumnElement[int]:
@@ -120,6 +134,7 @@ def _run(job: Job) -> None:
         job.progress(start, len(due))
         with write(job.office) as connection:
             remind(connection, job.now, T.id.in_(due[start : start + AT_ONCE]))
+    digest.OUTBOX.send_waiting(job)
 
 
 REMIND = JobKind("reminders.reminding", _run, every=timedelta(minutes=15))

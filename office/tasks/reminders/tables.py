@@ -3,7 +3,9 @@
 from sqlalchemy import BigInteger, Boolean, Column, Date, ForeignKey, Integer, Table, Text
 
 from db.tables import office
+from office.kit.notices.outbox import mail_table
 from office.kit.rights.tables import unit
+from office.tasks.doing.tables import links
 
 schedules = Table(
     "task_reminder_days",
@@ -28,6 +30,8 @@ reminded = Table(
     Column("reached", Boolean, nullable=False),  # the body had an account or an address
     sqlite_autoincrement=True,
 )
+
+mails = mail_table("task_reminder_mail", links)
 
 # Rights come from the rows of `deputy` with the same days. No reason is asked for or kept.
 absences = Table(

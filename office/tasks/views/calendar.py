@@ -13,7 +13,7 @@ from office.deadlines.counting import Deadlines
 from office.kit.lists.listing import day_of
 from office.kit.rendering import show
 from office.kit.tables.cells import written
-from office.kit.written import id_in, weekday
+from office.kit.written import weekday
 from office.tasks.records import IS_OPEN, overdue
 from office.tasks.tables import tasks
 from office.tasks.views.conditions import calendar_day
@@ -48,7 +48,6 @@ def calendar(ask: Ask) -> Response:
         silent = first_silent(connection, ask, scope, first, dates[-1])
     days = [_day(scope, it, found[it], works=works(it)) for it in dates]
     values = {"scope": scope, "days": days, "silent": silent, "today": ask.today, "week": WEEK}
-    values["nudged"] = id_in(ask.query["nudged"]) if "nudged" in ask.query else None
     values["spoken"] = partial(weekday, ask.here.language, this_year=ask.today.year)
     return show(ask, "views/calendar.html", 200, **values)
 

@@ -1,4 +1,4 @@
-"""Reminds the leads of one day's tasks who have not reported yet."""
+"""Finds the day whose leads have not reported yet, for the key that reminds them."""
 
 from __future__ import annotations
 
@@ -7,25 +7,20 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import func, select
 
-from office.kit.acts import act_once
-from office.kit.lists.listing import day_of
 from office.kit.rights import actor_of, permitted
 from office.kit.rights.actors import post_in_force
 from office.kit.rights.tables import post, unit
-from office.tasks import telling
 from office.tasks.doing.tables import links
 from office.tasks.records import IS_OPEN, PATH
+from office.tasks.reminders.tables import reminded
 from office.tasks.rights import DECIDE
 from office.tasks.tables import tasks
 from office.tasks.views.scope import Scope
-from office.tasks.views.tables import nudges
 
 if TYPE_CHECKING:
     from sqlalchemy import ColumnElement, Connection
-    from starlette.responses import Response
 
     from hub.web.asking import Ask
-    from office.kit.changes import Change
 
 CALENDAR = f"{PATH}/calendar"
 REST = timedelta(days=7)  # before the same task is offered again
@@ -39,11 +34,12 @@ class Silent(NamedTuple):
     due: int
     tasks: int
     bodies: int
+    ids: list[int]
 
 
 def lately_nudged(today: date) -> ColumnElement[bool]:
-    own = nudges.c.task == tasks.c.id, nudges.c.body == tasks.c.body
-    return select(nudges.c.id).where(*own, nudges.c.day > today - REST).exists()
+    own = reminded.c.task == tasks.c.id, reminded.c.body == tasks.c.body, reminded.c.step.is_(None)
+    return select(reminded.c.id).where(*own, reminded.c.day > today - REST).exists()
 
 
 def _to_nudge(ask: Ask) -> ColumnElement[bool]:
@@ -65,21 +61,6 @@ def first_silent(
         return None
     bodies = func.count(tasks.c.body.distinct()).filter(fit)
     counts = select(func.count(), func.count().filter(fit), bodies).select_from(tasks)
-    return Silent(day, *connection.execute(counts.where(*shown, tasks.c.due == day)).one())
-
-
-def nudge(ask: Ask) -> Response:
-    day = day_of(ask.form.get("day", "")) or date.min
-    with ask.site.office.connect() as connection:
-        scope = Scope(connection, ask, ask.form.get("query", ""))
-    found = select(tasks).where(scope.where, IS_OPEN, tasks.c.due == day, _to_nudge(ask))
-
-    def remind(c: Change) -> int:
-        rows = c.connection.execute(found.order_by(tasks.c.id).limit(AT_ONCE)).mappings().all()
-        for task in rows:
-            c.insert(nudges, task=task["id"], body=task["body"], day=ask.today)
-            telling.tell_lead(c.connection, task, "views.notice_nudged", c.now)
-        return len(rows)
-
-    count, week = act_once(ask, remind), day_of(ask.form.get("week", "")) or ask.today
-    return ask.go(f"{CALENDAR}?week={week}&nudged={count}&{scope.selection.query()}")
+    due, silent, leads = connection.execute(counts.where(*shown, tasks.c.due == day)).one()
+    ids = select(tasks.c.id).where(*shown, fit, tasks.c.due == day).order_by(tasks.c.id)
+    return Silent(day, due, silent, leads, list(connection.scalars(ids.limit(AT_ONCE))))

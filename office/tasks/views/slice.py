@@ -8,7 +8,7 @@ from office.kit.live.listening import changes_page
 from office.kit.search.sources import Hit, TableSearch, joined
 from office.kit.slice import Area, Entry, Page, Slice
 from office.tasks.records import PATH
-from office.tasks.rights import DECIDE, READ
+from office.tasks.rights import READ
 from office.tasks.tables import tasks
 from office.tasks.views import board, bodies, calendar, nudging, table, todos
 from office.tasks.views.conditions import visible
@@ -26,7 +26,6 @@ SLICE = Slice(
         replace(EXPORTER.page, post=table.export),
         Page(f"{PATH}/board", READ.allowed, board.board),
         Page(nudging.CALENDAR, READ.allowed, calendar.calendar),
-        Page(f"{nudging.CALENDAR}/remind", DECIDE.allowed, post=nudging.nudge),
         Page(f"{PATH}/bodies", READ.allowed, bodies.every),
         Page(f"{PATH}/bodies/record", READ.allowed, bodies.record),
         changes_page(f"{PATH}/changes", READ.allowed, tables=tasks.name),

@@ -1,12 +1,12 @@
 """A body is merged into another, and nothing is lost."""
 
 from hub.auth.doors import Door
+from office.kit.derived_columns import blank
 from office.kit.rights.tables import post, unit
 from office.kit.tables.cells import written
 from office.petitions import records
 from office.petitions.sending.tables import contacts
 from office.petitions.tables import answers, petitions
-from office.kit.derived_columns import blank
 from office.tasks import extending, reporting
 from office.tasks.reminders.absence import warning
 from office.tasks.tables import extensions, helpers, reports, tasks

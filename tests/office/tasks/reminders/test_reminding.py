@@ -1,22 +1,28 @@
 """Which reminders come on which day, and how they reach a body."""
 
+import re
 from datetime import datetime, time
+
+from msgspec.structs import replace
 
 from db.engine import write
 from hub.meeting.base import SECOND
 from hub.meeting.rules.day_count import HALL_ZONE
-from office.kit.jobs import enqueue
+from office.kit.jobs import Job, enqueue
 from office.kit.jobs.worker import Worker
 from office.kit.notices.tables import mailbox, notice
 from office.kit.rights.tables import post
+from office.petitions.sending.flow import remember_address
 from office.tasks import assigning, extending
 from office.tasks.assigning import Body
 from office.tasks.reminders import by_hand, days
 from office.tasks.reminders.record import reminders_of
 from office.tasks.reminders.reminding import REMIND, remind
 from office.tasks.reminders.tables import reminded
+from office.tasks.rules import Status
 from tests.hub.auth.hall import SON
 from tests.office.forms import filled
+from tests.office.kit.notices.test_mail import ADDRESS, MailServer
 from tests.office.tasks.workshop import DAY, ROADS_OFFICIAL, Workshop
 
 
@@ -50,7 +56,9 @@ def test_each_step_comes_once_through_extension_reassignment_and_downtime(shop: 
     assert next_of(shop, task, 13) == 17
     shop.house.now = moment(shop, 14, 9)
     with shop.change() as c:
-        extending.decide(c, extending.ask(c, task, shop.today + 25 * DAY, "Mưa"), shop.today + 25 * DAY)
+        extending.decide(
+            c, extending.ask(c, task, shop.today + 25 * DAY, "Mưa"), shop.today + 25 * DAY
+        )
     assert live(shop, 14, 17, 18) == [18]  # the new deadline's 15th day before is past
     with shop.change() as c:
         assigning.reassign(c, task, shop.roads)
@@ -134,3 +142,29 @@ def test_by_hand_each_body_is_reminded_once_a_day(shop: Workshop) -> None:
     assert "Điện lực &lt;b&gt;" in clerk.page
     assert shop.house.rows(reminded, "task", "reached") == [(1, True), (2, True), (3, False)]
     assert shop.notices(SON).count("by_hand") == 1
+
+
+def test_a_body_with_links_only_gets_one_mail_even_if_the_server_is_away(shop: Workshop) -> None:
+    power = Body("Công ty Điện lực")
+    with shop.change() as c:
+        remember_address(c, power.body, ADDRESS)
+    *_, dropped = (shop.give(title, days=4, lead=power) for title in ("Một", "Hai", "Rút lại"))
+    with MailServer() as smtp:
+        settings = replace(smtp.settings, origins=(shop.house.origin,), tls=False)
+        blank = {"id": 0, "args": {}, "owner": None, "done": 0, "progress": lambda *_: None}
+
+        def run(day: int, hour: int) -> int:
+            now = moment(shop, day, hour)
+            REMIND.run(Job(**blank, now=now, office=shop.house.office, settings=settings))
+            return len(smtp.mails)
+
+        assert [run(1, 0), run(1, 7)] == [0, 0]
+        with shop.change() as c:
+            assigning.set_status(c, dropped, Status.WITHDRAWN, "Nhầm")
+        smtp.start()
+        assert [run(1, 8), run(1, 9), run(2, 7), run(5, 0), run(5, 7)] == [1, 1, 1, 1, 2]
+    first, second = (one.get_content() for one in smtp.mails)
+    assert re.findall(r"Đến hạn .*: (\w+)", first) == ["Một", "Hai"]
+    assert second.count("Quá hạn") == 2
+    opened = [shop.house.guest().open(it) for it in re.findall(r"/task/[\w-]{43}", first)]
+    assert [it.status_code for it in opened] == [200, 200]

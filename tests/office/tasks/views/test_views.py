@@ -22,7 +22,7 @@ from tests.office.tasks.workshop import DAY, SAID
 
 ARTICLE = replace(SAID, source="resolution", subject="resolution:1:i_5:2", source_title="Điều 2")
 BOARD, CALENDAR = "/office/tasks/board", "/office/tasks/calendar"
-REMIND = f"{CALENDAR}/remind"
+REMIND = "/office/tasks/remind"
 
 
 def tasks_in(html: str) -> list[int]:
@@ -134,9 +134,9 @@ def test_the_calendar_shows_three_a_day_and_reminds_the_silent_once(shop):
     for more in ({}, {}, {"ask": "a colleague's"}):
         clerk.page = page
         clerk.follow(clerk.send(REMIND, **more))
-        assert ("Đã nhắc 1 việc" in clerk.text()) == (not more)
-    assert shop.notices(SON).count("nudged") == 1
-    assert REMIND not in clerk.page
+        assert "Đã nhắc 1 trong 1 cơ quan" in clerk.text()
+    assert shop.notices(SON).count("by_hand") == 1
+    assert f'action="{REMIND}"' not in clerk.open(CALENDAR).text
     assert sorted(listed(clerk, rest)) == [*late, due]
     assert listed(clerk, f"{CALENDAR}?week={today + 14 * DAY}") == [far]
     assert listed(clerk, f"{CALENDAR}?week={today - 300 * DAY}") == []
