@@ -3,7 +3,7 @@
 import sqlalchemy as sa
 from alembic import op
 
-depends_on = ["tasks/doing/0001_add_links_to_tasks"]
+depends_on = ["tasks.doing/0001_add_links_to_tasks"]
 
 
 def upgrade() -> None:
