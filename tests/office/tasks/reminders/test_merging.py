@@ -47,7 +47,8 @@ def merge(shop: Workshop, admin, **fields: str):
 
 
 def test_what_is_owed_goes_to_the_heir_and_undo_brings_all_back(shop: Workshop) -> None:
-    waiting, rows = owe(shop), shop.house.rows
+    owe(shop)
+    rows = shop.house.rows
     before, admin = everything(shop), shop.house.signed_in(ADMIN, Door.DESK)
     path = admin.follow(merge(shop, admin))
     assert [it[0] for it in rows(tasks, "body")] == [HEIR, OLD, HEIR, HEIR, "Sở Nội vụ"]
@@ -66,7 +67,10 @@ def test_what_is_owed_goes_to_the_heir_and_undo_brings_all_back(shop: Workshop) 
     admin.follow(admin.fill_in(f"{path}?undo"))
     assert everything(shop) == before
 
-    admin.follow(merge(shop, admin, people="follow"))
+
+def test_people_can_follow_and_a_waiting_report_still_ends_its_task(shop: Workshop) -> None:
+    waiting, rows, admin = owe(shop), shop.house.rows, shop.house.signed_in(ADMIN, Door.DESK)
+    path = admin.follow(merge(shop, admin, people="follow"))
     assert rows(post, "person", "unit")[-1] == (SON, shop.roads.unit)
     assert shop.read(1, "person") == (SON,)
     shop.judge(waiting)
