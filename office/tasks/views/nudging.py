@@ -15,12 +15,12 @@ from office.tasks.records import IS_OPEN, PATH
 from office.tasks.reminders.tables import reminded
 from office.tasks.rights import DECIDE
 from office.tasks.tables import tasks
-from office.tasks.views.scope import Scope
 
 if TYPE_CHECKING:
     from sqlalchemy import ColumnElement, Connection
 
     from hub.web.asking import Ask
+    from office.tasks.views.scope import Scope
 
 CALENDAR = f"{PATH}/calendar"
 REST = timedelta(days=7)  # before the same task is offered again
