@@ -43,7 +43,7 @@ def return_one(shop, task: int) -> None:
     assert "Làm &lt;b&gt;" in clerk.page
     assert fill(clerk, "return?of=1", remark=" ") == 400
     assert fill(clerk, "return?of=1", remark="Thiếu ảnh.") == 303
-    assert (shop.read(task, "status"), gold(clerk)) == (("unsatisfactory",), [])
+    assert (shop.read(task, "status"), gold(clerk)) == (("unsatisfactory",), ["Đôn đốc"])
     assert fill(clerk, "return?of=1", remark="Gõ muộn.") == 400
     assert "Gõ muộn." in clerk.page
     assert "người khác xử lý" in clerk.refusal()
@@ -130,6 +130,7 @@ def test_a_task_is_corrected_handed_over_ended_and_opened_again(shop):
 def test_only_whoever_gave_a_task_decides_and_only_about_its_own_reports(shop):
     clerk, task, other = shop.house.clerk, shop.give(days=-3), shop.give()
     clerk.open(ONE)
+    assert gold(clerk) == ["Đôn đốc"]
     assert "Hôm nay, quá hạn 3 ngày" in clerk.text()
     shop.report(other)
     shop.report(task)
