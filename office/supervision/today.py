@@ -26,7 +26,7 @@ AHEAD = timedelta(days=14)
 
 
 def today(ask: Ask) -> Iterator[Todo]:
-    """For whoever entered a supervision or leads it. Late and held tasks have todos of their own."""
+    """For whoever entered or leads one. Late and held tasks have todos of their own."""
     actor = actor_of(ask)
     own = (supervisions.c.owner == actor.person) | in_delegation(actor, "head", "deputy")
     which = own, kept_by(actor), supervisions.c.closed_on.is_(None)
