@@ -72,8 +72,9 @@ def _note(
             text=text,
         )
         noting.save(c, row, sent, photos[drawing[0]] if drawing else {})
-    for one, waiting in zip(row.going[2:], told.get("holding", ()), strict=False):
-        said = {"name": one["name"], "waiting": waiting, "finished": False, "seen_at": morning}
+    for one, waiting in zip(row.going, told.get("holding", [0] * len(row.going)), strict=False):
+        said = {"name": one["name"], "waiting": waiting, "finished": not waiting}
+        said["seen_at"] = min(c.now, morning + HOUR)
         note_device(c.connection, row.id, one["person"], "0", **said)
 
 

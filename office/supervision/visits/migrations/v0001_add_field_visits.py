@@ -4,6 +4,7 @@ import sqlalchemy as sa
 from alembic import op
 
 depends_on = ["supervision/0001_add_supervisions"]
+PARENT = "supervision"
 
 
 def upgrade() -> None:
@@ -25,7 +26,7 @@ def _migrate_field_visit() -> None:
         sa.Column("closed_at", sa.Integer(), nullable=True),
         sa.Column("signed_on", sa.Date(), nullable=True),
         sa.ForeignKeyConstraint(
-            ["supervision"], ["supervision.id"], name=op.f("fk_field_visit_supervision")
+            ["supervision"], [f"{PARENT}.id"], name=op.f("fk_field_visit_supervision")
         ),
         sa.PrimaryKeyConstraint("id", name=op.f("pk_field_visit")),
         sqlite_autoincrement=True,
@@ -68,12 +69,8 @@ def _migrate_field_visit_entry() -> None:
         sa.Column("small", sa.Text(), nullable=True),
         sa.Column("removed", sa.Boolean(), nullable=False),
         sa.Column("omitted", sa.Boolean(), nullable=False),
-        sa.ForeignKeyConstraint(
-            ["photo"], ["file.digest"], name=op.f("fk_field_visit_entry_photo")
-        ),
-        sa.ForeignKeyConstraint(
-            ["small"], ["file.digest"], name=op.f("fk_field_visit_entry_small")
-        ),
+        _file("photo"),
+        _file("small"),
         sa.ForeignKeyConstraint(
             ["visit"], ["field_visit.id"], name=op.f("fk_field_visit_entry_visit")
         ),
@@ -87,3 +84,8 @@ def _migrate_field_visit_entry() -> None:
 
 def _texts(*names: str) -> list[sa.Column[str]]:
     return [sa.Column(name, sa.Text(), nullable=False) for name in names]
+
+
+def _file(name: str) -> sa.ForeignKeyConstraint:
+    key = op.f(f"fk_field_visit_entry_{name}")
+    return sa.ForeignKeyConstraint([name], ["file.digest"], name=key)

@@ -13,6 +13,7 @@ from office.kit.form_marks import new_ask
 from office.kit.notices.tables import notice
 from office.supervision.tables import members
 from office.supervision.visits import noting
+from office.supervision.visits.demo import add_demo_visits
 from office.supervision.visits.tables import entries, visits
 from tests.hub.auth.hall import ADMIN, HA, SON, THE_HUB
 from tests.office.kit.files.sending import PDF
@@ -194,3 +195,16 @@ def test_a_closed_record_stays_as_it_is_and_keeps_what_comes_late(house):
     clerk.follow(clerk.fill_in(f"{ACT}?undo"))
     press(clerk, act="open")
     assert "Về muộn" in record_of(clerk)[0]
+
+
+def test_the_demonstration_shows_every_state_and_today_says_what_is_left(house):
+    add_supervision(house.office, P1="Một", P2="Hai", **{SON: "Sơn"})
+    with change(house.office, THE_HUB, house.now) as c:
+        for at in range(4):
+            c.insert(members, supervision=2, person=f"Q{at}", name="Khác", title="", rank="member")
+    add_demo_visits(house.site)
+    page = page_of(house.clerk, "/office/supervision/2")
+    for said in ("Biên bản đã ký", "Chờ ký biên bản", "trong máy của 2 người", "4 trong 5 nơi"):
+        assert said in page
+    assert "biên bản đang chờ ký" in page_of(house.clerk, "/office")
+    assert "để gửi những gì còn lại" in page_of(house.signed_in(SON, Door.DESK), "/office")

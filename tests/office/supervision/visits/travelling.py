@@ -19,10 +19,11 @@ ACT = f"{ONE}/act"
 def add_supervision(office: Engine, **people: str) -> None:
     with change(office, THE_HUB, 0) as c:
         row = blank(supervisions) | {"title": "Đất công", "kind": "council", "owner": CLERK}
-        c.insert(supervisions, **row, first_day=date(2026, 1, 1), last_day=date(2099, 1, 1))
+        days = {"first_day": date(2026, 1, 1), "last_day": date(2099, 1, 1)}
+        made = c.insert(supervisions, **row, **days)
         for person, name in (*people.items(), ("", "Khách Mời")):
             own = blank(members) | {"person": person, "name": name, "rank": "member"}
-            c.insert(members, supervision=1, **own)
+            c.insert(members, supervision=made, **own)
 
 
 def plan(clerk: Visitor, going: list[str], path: str = NEW, **typed: str):
