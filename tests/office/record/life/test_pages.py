@@ -83,6 +83,10 @@ def test_older_resolutions_change_each_other_on_their_day(shop):
         assert why in clerk.text()
         assert "Vẫn còn" in clerk.page
     later = send(clerk, new, title="Phí mới", notation="21/NQ-HĐND", day="8/12/2023")
+    then_they_are_related(shop, clerk, old, later)
+
+
+def then_they_are_related(shop, clerk, old, later):
     assert not send(clerk, f"{later}/stages/published", day="1/12/2023")
     send(clerk, f"{later}/stages/in_force", day="1/2/2024")
     send(clerk, f"{later}/stages/in_force", day="1/1/2024")
@@ -96,6 +100,10 @@ def test_older_resolutions_change_each_other_on_their_day(shop):
     clerk.open(f"{LIFE}?state=annulled&q=phi")
     assert "Phí &lt;i&gt;" in clerk.page
     assert "Phí mới" not in clerk.page
+    then_it_expires_and_is_removed(shop, clerk, old, later)
+
+
+def then_it_expires_and_is_removed(shop, clerk, old, later):
     send(clerk, f"{later}/stages/expired", day="1/1/2025")
     assert [state(shop, "n2", date(2025, 1, 1) - it * DAY) for it in (1, 0)] == [
         "in_force",
@@ -126,6 +134,10 @@ def test_a_proposal_joins_the_record_whose_articles_show_their_tasks(shop):
     assert "66/BC-STP" not in clerk.page
     for path in (f"{life}/stages/verified", f"{life}/edit", secret, f"{secret}/articles"):
         assert clerk.open(path).status_code != 200
+    then_tasks_are_given(shop, clerk, life)
+
+
+def then_tasks_are_given(shop, clerk, life):
     origin = Origin(source="resolution", subject="resolution:1:aid:2", source_title="Điều 2")
     shop.judge(shop.report(shop.give("Xong rồi", origin=origin)))
     shop.give("Trễ hạn", days=-2, origin=origin)

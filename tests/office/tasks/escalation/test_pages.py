@@ -66,6 +66,10 @@ def test_a_reworded_paper_is_a_step_from_its_issue_until_its_annulment(shop):
     assert "Sở Y tế chậm “Bố trí &lt;b&gt;bác sĩ” (NV-0001), đáp trong 10 ngày." in words.decode()
     assert upcoming(shop, task) == "to_paper"
     assert clerk.open(hearing).status_code == 400
+    then_it_is_issued_and_annulled(shop, task, clerk, official)
+
+
+def then_it_is_issued_and_annulled(shop, task, clerk, official):
     sent = f"/office/work/{task}/papers/1"
     assert official.open(sent).status_code != 200
     with shop.change() as c:
@@ -105,6 +109,10 @@ def test_a_paper_is_withdrawn_and_papers_from_elsewhere_climb_to_the_council(sho
     clerk.follow(clerk.send(f"{path_of(task)}?remove2"))
     assert upcoming(shop, task) == "do_urge"
     clerk.follow(clerk.send(f"{path_of(task)}?undo"))
+    then_it_climbs(shop, task, clerk)
+
+
+def then_it_climbs(shop, task, clerk):
     for rung in RUNGS[1:]:
         assert upcoming(shop, task) == f"do_{rung}"
         assert "[" not in clerk.open(f"{path_of(task)}/steps/{rung}").text.partition("<main")[2]
@@ -142,6 +150,10 @@ def test_an_explanation_is_asked_given_refused_and_then_accepted_from_paper(shop
     assert official.fill_in(explain, explanation="Lý do khác").status_code == 400
     assert "Lý do khác" in official.page
     assert (upcoming(shop, task), shop.notices(CLERK)) == ("to_judge", ["given"])
+    then_it_is_judged(shop, clerk, official, task, front, explain, ask)
+
+
+def then_it_is_judged(shop, clerk, official, task, front, explain, ask):
     assert "1 giải trình chờ xem xét" in clerk.open("/office").text
     assert front in clerk.open(f"{LIST}?view=given&mine=yes").text
     shop.found("Ban Pháp chế", SON, "committee")  # may read it, but did not give it
