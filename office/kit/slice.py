@@ -4,12 +4,11 @@ Its `templates/`, `words/` and `migrations/` are found in its folder.
 """
 
 from collections.abc import Awaitable, Callable, Collection, Iterable, Mapping, Sequence
-from datetime import date
 from enum import StrEnum, auto
 from typing import Any
 
 from msgspec import Struct
-from sqlalchemy import Connection, Row
+from sqlalchemy import Row
 from starlette.responses import Response
 from starlette.websockets import WebSocket
 
@@ -71,16 +70,6 @@ class Entry(Struct, frozen=True):
     outside: int = 0  # its place among the only areas that a department or commune has
 
 
-class GivenTask(Struct, frozen=True, kw_only=True):
-    """Work that somebody was given because of a petition, a promise or a resolution."""
-
-    subject: str
-    title: str
-    path: str
-    due: date | None = None
-    done: date | None = None
-
-
 class Slice(Struct, frozen=True, kw_only=True):
     """One subject of the office."""
 
@@ -102,5 +91,3 @@ class Slice(Struct, frozen=True, kw_only=True):
     # Called with a unit and its heir, inside the change that merges them, which may be undone.
     # Hands over what is still owed, and returns how many by the key of the words for them.
     merged: Callable[[Change, Row[Any], Row[Any]], Mapping[str, int]] | None = None
-    # Returns the tasks given for any of these subjects, which `office/ledger/thread.py` names.
-    tasks: Callable[[Connection, Collection[str]], Iterable[GivenTask]] | None = None

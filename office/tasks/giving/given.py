@@ -1,4 +1,4 @@
-"""What a source has led to, for its own page, the ledger and "Việc hôm nay"."""
+"""What a source has led to, for its own page and "Việc hôm nay"."""
 
 from __future__ import annotations
 
@@ -9,7 +9,6 @@ from sqlalchemy import func, select
 
 from hub.catalogue import text
 from office.kit.rights import actor_of
-from office.kit.slice import GivenTask
 from office.kit.today import Todo
 from office.ledger.tables import promises
 from office.tasks.giving.sheet import State
@@ -20,14 +19,13 @@ from office.tasks.rights import GIVE, READ
 from office.tasks.tables import tasks
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Iterator
+    from collections.abc import Iterator
     from datetime import date
 
     from sqlalchemy import ColumnElement, Connection, RowMapping
 
     from hub.web.asking import Ask
 
-AT_ONCE = 500  # subjects in one query
 MOST_TODOS = 5
 NEW = f"{PATH}/new"
 
@@ -100,12 +98,3 @@ def today(ask: Ask) -> Iterator[Todo]:
             text(ask.here.language, f"giving.todo_{it}", count=count) for it in ("title", "act")
         )
         yield Todo(title=title, path=address_of(subject), act=act, detail=detail)
-
-
-def for_ledger(connection: Connection, subjects: Collection[str]) -> Iterator[GivenTask]:
-    wanted = sorted(subjects)
-    own = select(*tasks.c["id", "subject", "title", "due", "done_on"]).where(COUNTED)
-    for start in range(0, len(wanted), AT_ONCE):
-        some = own.where(tasks.c.subject.in_(wanted[start : start + AT_ONCE]))
-        for id, subject, title, due, done in connection.execute(some.order_by(tasks.c.id)):
-            yield GivenTask(subject=subject, title=title, path=f"{PATH}/{id}", due=due, done=done)

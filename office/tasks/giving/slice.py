@@ -15,5 +15,4 @@ SLICE = Slice(
     demo=demo.add_demo_giving,
     erased=secrecy.forget_resolutions,
     made_secret=secrecy.made_secret,
-    tasks=given.for_ledger,
 )
