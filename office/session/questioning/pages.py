@@ -87,7 +87,6 @@ def _made(ask: Ask, found: Held) -> Sheet:
 
 def _front(ask: Ask, found: Held, refusal: Refused | None = None, refused: str = "") -> Response:
     meeting, asked = found.meeting, _asked(ask, found)
-    told = report(meeting, day_of(asked.now))
     people = sorted(told_apart(meeting).values(), key=lambda person: sort_key(person.name))
     return show(
         ask,
@@ -99,7 +98,7 @@ def _front(ask: Ask, found: Held, refusal: Refused | None = None, refused: str =
         refused=refused,
         saved="saved" in ask.query,
         form=ask.form,
-        report=told,
+        report=report(meeting, day_of(asked.now)),
         given=given_for_promises(ask, found.number),
         figures=FIGURES,
         people=[(person.id, person.name) for person in people],
