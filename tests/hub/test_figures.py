@@ -24,6 +24,7 @@ from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import ADMIN, CHAIR, CLERK, TECHNICIAN
 from tests.hub.rude import Rude, never_reading, text
 from tests.hub.served import DOORS, Hub, a_hub
+from tests.pace import PATIENCE
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
@@ -47,7 +48,7 @@ def hub(tmp_path: Path) -> Iterator[Hub]:
 async def asked(hub: Hub, path: str, person: str = "", **headers: str) -> Any:
     """Return the answer to whoever asks for a page."""
     cookies = hub.cookies(person, Door.DESK) if person else {}
-    async with AsyncClient(base_url=hub.url, cookies=cookies) as browser:
+    async with AsyncClient(base_url=hub.url, cookies=cookies, timeout=PATIENCE) as browser:
         return await browser.get(path, headers=headers)
 
 
@@ -74,7 +75,10 @@ def of(found: Series, name: str, **labels: str) -> float:
 async def until(hub: Hub, true: Callable[[Any], bool], person: str = TECHNICIAN) -> Any:
     """Ask as the technician's page does until it shows what is wanted."""
     cookies = hub.cookies(person, Door.DESK)
-    async with asyncio.timeout(SECONDS), AsyncClient(base_url=hub.url, cookies=cookies) as browser:
+    async with (
+        asyncio.timeout(SECONDS),
+        AsyncClient(base_url=hub.url, cookies=cookies, timeout=PATIENCE) as browser,
+    ):
         while not true(now := (await browser.get("/watch/now")).json()):  # noqa: ASYNC110
             await asyncio.sleep(EVERY_SECONDS)  # as the page does
     return now
@@ -207,7 +211,7 @@ async def test_whoever_signed_out_is_not_lost(hub: Hub) -> None:
     async with hub.screen("A7") as a7, hub.screen("A8"):
         await until(hub, lambda now: one(now, "A7") and one(now, "A8"))
         cookies = hub.cookies("A7", Door.SEAT, "another")
-        async with AsyncClient(base_url=hub.url, cookies=cookies) as browser:
+        async with AsyncClient(base_url=hub.url, cookies=cookies, timeout=PATIENCE) as browser:
             page = (await browser.get("/account")).text
             token = re.search(r'name="token" value="([^"]+)"', page)
             assert token is not None

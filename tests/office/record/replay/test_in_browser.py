@@ -113,5 +113,6 @@ def test_the_past_is_drawn_stepped_through_and_touches_nothing(
     page.get_by_role("link", name="Bàn chủ tọa").click()
     shows(page, "mức hỗ trợ sau bão")
     look_at(page, "replay-desk")
-    assert page.evaluate("localStorage.length + sessionStorage.length") == 0
+    kept = page.evaluate("Object.keys({...localStorage, ...sessionStorage})")
+    assert set(kept) <= {f"nt-counts {SECRETARY}"}  # the navigation's, as on every page
     assert (sockets, office.meeting().number) == ([], last)
