@@ -24,7 +24,7 @@ if TYPE_CHECKING:
 
 Line = dict[str, str]
 DAY = timedelta(days=1)
-RETURNED = "Cử tri thôn 5 cho biết ván mặt cầu vẫn mục."
+RETURNED = "Cử tri thôn 3 cho biết nước vẫn chưa về cuối kênh."
 MORE_TIME = "Còn 360 m qua tổ dân phố 3, 6 hộ chưa giao mặt bằng. Đã có phương án vận động."
 
 
