@@ -1,6 +1,5 @@
 """A clerk keeps the outgoing register."""
 
-import re
 from datetime import date
 from hashlib import sha256
 
@@ -187,8 +186,8 @@ def _job(clerk) -> str:
 
 @on_sqlite
 def test_the_menu_counts_no_paper_that_the_clerk_cannot_open(backoffice):
-    for session, counted in ((5, False), (0, True)):
+    for session, counted in ((5, 0), (0, 1)):
         with on(backoffice.office, TODAY) as c:
             submitted(c, f"resolution:{session}:1", session=session)
-        menu = " ".join(read(backoffice.clerk, "/office").split())
-        assert bool(re.search(r"văn bản đi\D{0,3}1\b", menu)) is counted
+        counts = backoffice.clerk.browser.get("/office/counts").json()
+        assert counts.get("/office/outgoing", 0) == counted
