@@ -8,7 +8,6 @@ the application adds those of whatever else it serves.
 
 from collections.abc import Iterable
 from enum import Enum
-from functools import cache
 from re import Pattern
 
 from msgspec import Struct
@@ -120,20 +119,7 @@ class PageTable:
             if path in self.rules:
                 raise ValueError(f"the page {path} is registered twice")
             self.rules[path] = Rule(path, compile_path(path)[0], allowed, doors)
-        # A search asks for the row of each of a thousand hits.
-        self._below = cache(self._candidates)
-        self._heads = {_head(path) for path in self.rules}
 
     def rule_for(self, path: str) -> Rule | None:
         """Return the row a path falls under; without one the page does not exist."""
-        near = self._below(_head(path)) if _head(path) in self._heads else self.rules.values()
-        return next((rule for rule in near if rule.pattern.match(path)), None)
-
-    def _candidates(self, head: tuple[str, ...]) -> list[Rule]:
-        """Return, in their order, the rows that begin so or with a placeholder."""
-        heads = ((_head(path), rule) for path, rule in self.rules.items())
-        return [rule for its, rule in heads if its == head or "{" in "".join(its)]
-
-
-def _head(path: str) -> tuple[str, ...]:
-    return tuple(path.split("/")[:3])
+        return next((rule for rule in self.rules.values() if rule.pattern.match(path)), None)
