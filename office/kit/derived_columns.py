@@ -37,8 +37,12 @@ def name_key(name: str) -> str:
     return text_key(given(name)) + text_key(name)
 
 
+def text_column(name: str, *, index: bool = False) -> Column[str]:
+    return Column(name, Text, nullable=False, index=index)
+
+
 def text_columns(*names: str) -> list[Column[str]]:
-    return [Column(name, Text, nullable=False) for name in names]
+    return [text_column(name) for name in names]
 
 
 def order_column(source: str, *, person: bool = False) -> Column[str]:

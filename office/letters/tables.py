@@ -15,14 +15,9 @@ from sqlalchemy import (
 )
 
 from db.tables import office
-from office.kit.derived_columns import order_column, words_column
+from office.kit.derived_columns import order_column, text_column, words_column
 from office.kit.files.tables import files
 from office.outgoing.tables import outgoing
-
-
-def _text(name: str) -> Column[str]:
-    return Column(name, Text, nullable=False)
-
 
 # Never logged, so that protecting a writer leaves no past. Only `identity.py` touches it.
 writers = Table(
@@ -31,7 +26,7 @@ writers = Table(
     Column("id", Integer, primary_key=True),
     Column("sealed", LargeBinary, nullable=False),
     Column("protected", Boolean, nullable=False),
-    _text("marks"),  # keyed digests by which an ordinary writer is found
+    text_column("marks"),  # keyed digests by which an ordinary writer is found
     sqlite_autoincrement=True,
 )
 
@@ -41,29 +36,29 @@ letters = Table(
     Column("id", Integer, primary_key=True),
     Column("year", Integer, nullable=False),
     Column("number", Integer, nullable=False),
-    _text("code"),  # "214/2026"
-    _text("code_order"),
-    _text("owner"),
+    text_column("code"),  # "214/2026"
+    text_column("code_order"),
+    text_column("owner"),
     Column("received", Date, nullable=False),
-    _text("source"),
+    text_column("source"),
     Column("writer", ForeignKey(writers.c.id), nullable=False, index=True),
-    _text("kind"),
-    _text("summary"),
+    text_column("kind"),
+    text_column("summary"),
     Column("people", Integer, nullable=False),
-    _text("crowd"),  # "yes" for five people and more
-    _text("eligibility"),
+    text_column("crowd"),  # "yes" for five people and more
+    text_column("eligibility"),
     Column("earlier", ForeignKey("letter.id"), index=True),
-    _text("relation"),  # to `earlier`
-    _text("originals"),
-    _text("state"),
-    _text("outcome"),
-    _text("body"),
+    text_column("relation"),  # to `earlier`
+    text_column("originals"),
+    text_column("state"),
+    text_column("outcome"),
+    text_column("body"),
     # The limit that runs now, with its rule as it stood when it began.
     Column("due", Date),
     Column("due_from", Date),
     Column("due_days", Integer),
     Column("due_working", Boolean),
-    _text("due_basis"),
+    text_column("due_basis"),
     order_column("body"),
     words_column("code", "summary", "body"),
     UniqueConstraint("year", "number"),
@@ -78,15 +73,15 @@ steps = Table(
     office,
     Column("id", Integer, primary_key=True),
     Column("letter", ForeignKey(letters.c.id), nullable=False, index=True),
-    _text("owner"),
-    _text("act"),
+    text_column("owner"),
+    text_column("act"),
     Column("day", Date, nullable=False),
-    _text("body"),
-    _text("notation"),  # of the body's answer
-    _text("text"),
+    text_column("body"),
+    text_column("notation"),  # of the body's answer
+    text_column("text"),
     Column("due", Date),
-    _text("capacity"),  # with `signer`, who signs its paper
-    _text("signer"),
+    text_column("capacity"),  # with `signer`, who signs its paper
+    text_column("signer"),
     Column("paper", ForeignKey(outgoing.c.id), index=True),
     sqlite_autoincrement=True,
 )
@@ -99,7 +94,7 @@ scans = Table(
     Column("letter", ForeignKey(letters.c.id), nullable=False, index=True),
     Column("file", ForeignKey(files.c.digest), nullable=False, index=True),
     Column("name", LargeBinary, nullable=False),
-    _text("type"),
+    text_column("type"),
     Column("size", BigInteger, nullable=False),
     Column("added_at", BigInteger, nullable=False),
     Column("removed", Boolean, nullable=False),
@@ -110,7 +105,7 @@ permits = Table(
     "letter_permit",
     office,
     Column("id", Text, primary_key=True),  # the person
-    _text("granted_by"),
+    text_column("granted_by"),
     Column("at", BigInteger, nullable=False),
 )
 
@@ -120,9 +115,9 @@ looks = Table(
     office,
     Column("id", Integer, primary_key=True),
     Column("writer", ForeignKey(writers.c.id), nullable=False, index=True),
-    _text("person"),
+    text_column("person"),
     Column("at", BigInteger, nullable=False),
-    _text("field"),
-    _text("reason"),
+    text_column("field"),
+    text_column("reason"),
     sqlite_autoincrement=True,
 )

@@ -7,35 +7,30 @@ their time, which reports add up; the key beside each gives rights and is empty 
 from sqlalchemy import Boolean, Column, Date, ForeignKey, Index, Integer, Table, Text
 
 from db.tables import office
-from office.kit.derived_columns import identity_column, order_column, words_column
+from office.kit.derived_columns import identity_column, order_column, text_column, words_column
 from office.kit.rights.tables import unit
 from office.outgoing.tables import outgoing
 from office.places.tables import communes
-
-
-def _text(name: str, *, index: bool = False) -> Column[str]:
-    return Column(name, Text, nullable=False, index=index)
-
 
 meetings = Table(
     "voter_meeting",
     office,
     Column("id", Integer, primary_key=True),
-    _text("owner"),
+    text_column("owner"),
     Column("unit", ForeignKey(unit.c.id)),  # the group of delegates
-    _text("round", index=True),
+    text_column("round", index=True),
     Column("session", Integer),
     Column("day", Date, nullable=False, index=True),
-    _text("hour"),
+    text_column("hour"),
     Column("commune", ForeignKey(communes.c.id)),
-    _text("place"),
-    _text("venue"),
+    text_column("place"),
+    text_column("venue"),
     Column("online", Boolean, nullable=False),
-    _text("link"),
-    _text("delegates"),
+    text_column("link"),
+    text_column("delegates"),
     Column("voters", Integer),
-    _text("state"),
-    _text("note"),
+    text_column("state"),
+    text_column("note"),
     sqlite_autoincrement=True,
 )
 
@@ -44,35 +39,35 @@ petitions = Table(
     office,
     Column("id", Integer, primary_key=True),
     Column("number", Integer, nullable=False, unique=True),
-    _text("code"),
-    _text("reference"),  # what it was called in the file it came from
-    _text("identity", index=True),  # by which its file or its typed line is known again
-    _text("owner"),
-    _text("source"),
+    text_column("code"),
+    text_column("reference"),  # what it was called in the file it came from
+    text_column("identity", index=True),  # by which its file or its typed line is known again
+    text_column("owner"),
+    text_column("source"),
     Column("meeting", ForeignKey(meetings.c.id), index=True),
-    _text("round", index=True),  # "Trước Kỳ họp thứ 3"
+    text_column("round", index=True),  # "Trước Kỳ họp thứ 3"
     Column("session", Integer),
     Column("received", Date, nullable=False),
     Column("commune", ForeignKey(communes.c.id), index=True),
-    _text("place"),
-    _text("district"),
-    _text("text"),
-    _text("field"),
-    _text("level"),
-    _text("body"),
+    text_column("place"),
+    text_column("district"),
+    text_column("text"),
+    text_column("field"),
+    text_column("level"),
+    text_column("body"),
     Column("unit", ForeignKey(unit.c.id)),
-    _text("helping"),  # the co-operating bodies
-    _text("committee"),
+    text_column("helping"),  # the co-operating bodies
+    text_column("committee"),
     Column("committee_unit", ForeignKey(unit.c.id), index=True),
-    _text("state", index=True),
+    text_column("state", index=True),
     Column("transfer", ForeignKey(outgoing.c.id), index=True),
     Column("sent_on", Date),
     Column("due", Date),  # the first deadline, by which "on time" is judged
     Column("due_again", Date),  # for an answer that was returned
     Column("answered_on", Date),
-    _text("result"),  # the committee's word, not the body's
+    text_column("result"),  # the committee's word, not the body's
     Column("result_due", Date),
-    _text("confirmation"),
+    text_column("confirmation"),
     Column("confirmed_on", Date),
     Column("parent", ForeignKey("petition.id"), index=True),
     Column("merged_into", ForeignKey("petition.id"), index=True),
@@ -96,17 +91,17 @@ answers = Table(
     office,
     Column("id", Integer, primary_key=True),
     Column("petition", ForeignKey(petitions.c.id), nullable=False, index=True),
-    _text("owner"),
+    text_column("owner"),
     Column("unit", ForeignKey(unit.c.id)),
-    _text("body"),
-    _text("state"),  # draft, sent, accepted, returned
-    _text("notation"),
+    text_column("body"),
+    text_column("state"),  # draft, sent, accepted, returned
+    text_column("notation"),
     Column("day", Date),
-    _text("text"),
-    _text("claim"),  # the result as the body sees it
+    text_column("text"),
+    text_column("claim"),  # the result as the body sees it
     Column("claim_due", Date),
-    _text("claim_reason"),
-    _text("verdict"),  # the committee's remark, or why it was returned
+    text_column("claim_reason"),
+    text_column("verdict"),  # the committee's remark, or why it was returned
     sqlite_autoincrement=True,
 )
 
@@ -114,9 +109,9 @@ fields = Table(
     "petition_field",
     office,
     Column("id", Integer, primary_key=True),
-    _text("name"),
-    _text("keywords"),
-    _text("body"),  # who usually answers
+    text_column("name"),
+    text_column("keywords"),
+    text_column("body"),  # who usually answers
     Column("committee", Text, nullable=False, server_default=""),
     Column("committee_unit", ForeignKey(unit.c.id)),
     order_column("name"),

@@ -3,47 +3,42 @@
 A body stands as the words of its time; the key beside it gives rights and is empty for a stranger.
 """
 
-from sqlalchemy import BigInteger, Boolean, Column, Date, ForeignKey, Index, Integer, Table, Text
+from sqlalchemy import BigInteger, Boolean, Column, Date, ForeignKey, Index, Integer, Table
 
 from db.tables import office
-from office.kit.derived_columns import order_column, words_column
+from office.kit.derived_columns import order_column, text_column, words_column
 from office.kit.rights.tables import unit
-
-
-def _text(name: str, *, index: bool = False) -> Column[str]:
-    return Column(name, Text, nullable=False, index=index)
-
 
 tasks = Table(
     "task",
     office,
     Column("id", Integer, primary_key=True),
     Column("number", Integer, nullable=False, unique=True),
-    _text("code"),
-    _text("owner", index=True),  # who assigned it, and so approves it
+    text_column("code"),
+    text_column("owner", index=True),  # who assigned it, and so approves it
     Column("owner_unit", ForeignKey(unit.c.id)),  # in which their deputy stands in
-    _text("source"),
-    _text("subject", index=True),  # what it came from: `resolution:3:i53:2`, `petition:12`
-    _text("source_title"),  # "Điều 2, Nghị quyết 131/NQ-HĐND"
-    _text("source_path"),
-    _text("quote"),
+    text_column("source"),
+    text_column("subject", index=True),  # what it came from: `resolution:3:i53:2`, `petition:12`
+    text_column("source_title"),  # "Điều 2, Nghị quyết 131/NQ-HĐND"
+    text_column("source_path"),
+    text_column("quote"),
     Column("session", Integer),
-    _text("title"),
-    _text("product"),
-    _text("body"),  # the lead
+    text_column("title"),
+    text_column("product"),
+    text_column("body"),  # the lead
     Column("unit", ForeignKey(unit.c.id)),
-    _text("person", index=True),  # the account that answers for it, if one is named
+    text_column("person", index=True),  # the account that answers for it, if one is named
     Column("given_on", Date, nullable=False),
     Column("first_due", Date, nullable=False),  # by which "on time" is judged, for ever
     Column("due", Date, nullable=False),
-    _text("due_basis"),
-    _text("status"),
-    _text("remark"),  # why it is not implemented, or withdrawn
+    text_column("due_basis"),
+    text_column("status"),
+    text_column("remark"),  # why it is not implemented, or withdrawn
     Column("reported_on", Date),
     Column("done_on", Date),  # the day of the report that was accepted
     Column("amount", BigInteger),  # 2150
     Column("amount_done", BigInteger),
-    _text("amount_of"),  # "m kè"
+    text_column("amount_of"),  # "m kè"
     order_column("body"),
     words_column("code", "title", "body", "source_title"),
     Index("ix_task_status_due", "status", "due"),
@@ -56,7 +51,7 @@ helpers = Table(
     office,
     Column("id", Integer, primary_key=True),
     Column("task", ForeignKey(tasks.c.id), nullable=False, index=True),
-    _text("body"),
+    text_column("body"),
     Column("unit", ForeignKey(unit.c.id), index=True),
     sqlite_autoincrement=True,
 )
@@ -67,18 +62,18 @@ reports = Table(
     office,
     Column("id", Integer, primary_key=True),
     Column("task", ForeignKey(tasks.c.id), nullable=False, index=True),
-    _text("owner"),
-    _text("body"),
+    text_column("owner"),
+    text_column("body"),
     Column("unit", ForeignKey(unit.c.id)),
     Column("on_paper", Boolean, nullable=False),  # the office has copied it for the body
-    _text("state", index=True),
+    text_column("state", index=True),
     Column("day", Date, nullable=False),
-    _text("claim"),  # the status as the body sees it
-    _text("notation"),
-    _text("text"),
+    text_column("claim"),  # the status as the body sees it
+    text_column("notation"),
+    text_column("text"),
     Column("amount_done", BigInteger),
-    _text("verdict"),
-    _text("judged_by"),
+    text_column("verdict"),
+    text_column("judged_by"),
     Column("judged_on", Date),
     sqlite_autoincrement=True,
 )
@@ -88,15 +83,15 @@ extensions = Table(
     office,
     Column("id", Integer, primary_key=True),
     Column("task", ForeignKey(tasks.c.id), nullable=False, index=True),
-    _text("owner"),
-    _text("body"),
-    _text("state", index=True),
+    text_column("owner"),
+    text_column("body"),
+    text_column("state", index=True),
     Column("day", Date, nullable=False),
     Column("asked_due", Date, nullable=False),
-    _text("reason"),
+    text_column("reason"),
     Column("granted_due", Date),
-    _text("verdict"),
-    _text("decided_by"),
+    text_column("verdict"),
+    text_column("decided_by"),
     Column("decided_on", Date),
     sqlite_autoincrement=True,
 )
