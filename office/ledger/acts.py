@@ -25,6 +25,7 @@ from office.petitions.evaluation.undoing import undo_verdict
 from office.petitions.rights import EVALUATE, KEEP
 from office.petitions.rules import Confirmation
 from office.petitions.tables import petitions
+from office.tasks.rights import DECIDE
 from office.tasks.tables import tasks
 
 if TYPE_CHECKING:
@@ -33,6 +34,7 @@ if TYPE_CHECKING:
 
 DONE = ("tied", "untied", "returned", "heard", "reopened", "undone")
 _OF_TASKS = {"heard": hearing.write_down, "reopened": hearing.reopen}
+_UNDONE_BY = {links.name: KEEP, words.name: hearing.HEAR, tasks.name: DECIDE}
 _NUMBER = re.compile(r"\D{0,10}?0*(\d{1,9})\.?", re.ASCII)  # `KN-0012`, `Điều 2` or the figure
 
 
@@ -93,12 +95,10 @@ def _undo(c: Change, ask: Ask) -> None:
     made = changes_of(c.connection, ask.form["undo"], ask.session.person)
     if not made:
         raise Refused("data.undone")
-    tables = {done.table for done in revisions(c.connection, made[0])}
-    if tables <= {words.name, tasks.name}:
-        c.undo(made[0])
-    elif tables != {links.name}:
+    done = revisions(c.connection, made[0])
+    if any(one.table not in _UNDONE_BY for one in done):
         undo_verdict(c, made[0])
-    elif ask.here.may(KEEP.allowed):
-        c.undo(made[0])
-    else:
-        raise Refused("doors.not_allowed")
+        return
+    for one in done:
+        require(actor_of(ask), _UNDONE_BY[one.table], one.after or one.before)
+    c.undo(made[0])
