@@ -22,43 +22,73 @@ from hub.app.watch_pages import watch_routes
 from hub.web.bundle import BundleFiles, bundle_of, folder_of
 from hub.web.doors import doors_routes
 from hub.web.guard import protection
+from office.kit.registry import each_slice
 
 if TYPE_CHECKING:
     from collections.abc import AsyncIterator, Callable
 
     from starlette.requests import Request
     from starlette.routing import BaseRoute
+    from starlette.types import Receive, Scope, Send
 
     from hub.app.house import House
 
 log = logging.getLogger(__name__)
 
 SCREENS = ("chair_console", "delegate_ui", "room_display")
+BETWEEN_SLICES = 0.001  # seconds, in which the screens are served
 
 
-def application(house: House, stop: Callable[[], None]) -> Starlette:
-    """Return the application; `stop` ends the process when the house itself fails."""
+class Application:
+    """Serves the hall's screens at once, and the pages as soon as the office is loaded.
+
+    Loading the office takes as long as the rest of a start, and a vote need not wait for it.
+    `stop` ends the process when the house itself fails.
+    """
+
+    def __init__(self, house: House, stop: Callable[[], None]) -> None:
+        self._house, self._stop = house, stop
+        live = LiveEndpoint(house, bundle_of(SCREENS[0]).build)
+        self._short = (Route("/healthz", healthz), WebSocketRoute("/live", live.serve))
+        self._app = self._with([], ())
+        self._loading: asyncio.Task[None] | None = None
+
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        if scope["type"] != "lifespan" and all(scope["path"] != it.path for it in self._short):
+            await self.pages_loaded()
+        await self._app(scope, receive, send)
+
+    async def pages_loaded(self) -> None:
+        """Load the pages, or wait for whoever has begun to."""
+        self._loading = self._loading or asyncio.create_task(self._load(), name="pages")
+        await asyncio.shield(self._loading)
+
+    async def _load(self) -> None:
+        # On the loop and not in a thread: two threads that import can deadlock.
+        for _ in each_slice():
+            await asyncio.sleep(BETWEEN_SLICES)
+        self._house.site = replace(self._house.site, pages=office.pages.page_table())
+        self._app = self._with(_routes(self._house), office.pages.upload_paths())
+
+    def _with(self, routes: list[BaseRoute], uploads: tuple[str, ...]) -> Starlette:
+        house = self._house
+        made = Starlette(
+            routes=[*self._short, *routes],
+            lifespan=self._open_house,
+            middleware=protection(house.site, uploads, self._short),
+        )
+        made.state.house, made.state.site = house, house.site
+        return made
 
     @asynccontextmanager
-    async def open_house(_: Starlette) -> AsyncIterator[None]:
+    async def _open_house(self, _: Starlette) -> AsyncIterator[None]:
         ready = asyncio.Event()
-        task = asyncio.create_task(house.run(ready), name="house")
-        task.add_done_callback(lambda done: _on_over(done, stop))
+        task = asyncio.create_task(self._house.run(ready), name="house")
+        task.add_done_callback(lambda done: _on_over(done, self._stop))
         await ready.wait()
         yield
         task.cancel()
         await asyncio.gather(task, return_exceptions=True)
-
-    live = LiveEndpoint(house, bundle_of(SCREENS[0]).build)
-    short = (Route("/healthz", healthz), WebSocketRoute("/live", live.serve))
-    house.site = replace(house.site, pages=office.pages.page_table())
-    made = Starlette(
-        routes=[*short, *_routes(house)],
-        lifespan=open_house,
-        middleware=protection(house.site, office.pages.upload_paths(), short),
-    )
-    made.state.house, made.state.site = house, house.site
-    return made
 
 
 def _on_over(done: asyncio.Task[None], stop: Callable[[], None]) -> None:

@@ -15,7 +15,7 @@ import uvicorn
 from uvicorn.config import STARTUP_FAILURE
 
 from hub.addresses import LISTENS_TO_IPV6
-from hub.app.application import application
+from hub.app.application import Application
 from hub.app.arrivals import MOST_FROM_ONE_ADDRESS, Arrivals
 from hub.app.reachable import Reachable
 from hub.settings import raise_descriptor_limit
@@ -80,6 +80,8 @@ class Server(uvicorn.Server):
             log.error("nobody can be served there: %s", failure.strerror)
             sys.exit(STARTUP_FAILURE)
         if self.started:
+            if isinstance(self.config.app, Application):  # an edge has no office
+                await self.config.app.pages_loaded()
             keeping = self._reachable.keep(self.config.ssl, self._moved)
             self._keeping = asyncio.create_task(keeping, name="reachable")
             self._ready()
@@ -134,7 +136,7 @@ def server(
     """Return a server for the house; its certificate is of this authority, else of its own."""
     raise_descriptor_limit()
     made: Server | None = None
-    app = application(house, lambda: made.fail() if made else None)
+    app = Application(house, lambda: made.fail() if made else None)
     held = (live.keeper.meeting for live in house.meetings.values())
     recorded = max((one.hours.of(one.at) for one in held), default=0)
     reachable = Reachable(house.settings, authority, recorded)

@@ -10,6 +10,8 @@ from typing import TYPE_CHECKING
 from office.slices import SLICES
 
 if TYPE_CHECKING:
+    from collections.abc import Iterator
+
     from office.kit.jobs import JobKind
     from office.kit.slice import Page, Slice
 
@@ -19,7 +21,12 @@ KIT = Path(__file__).parent
 @cache
 def slices() -> tuple[Slice, ...]:
     """Return every slice, in the order of the list. Not to be called while one is imported."""
-    return tuple(import_module(f"{package}.slice").SLICE for package in SLICES)
+    return tuple(each_slice())
+
+
+def each_slice() -> Iterator[Slice]:
+    """Import the slices one by one."""
+    return (import_module(f"{package}.slice").SLICE for package in SLICES)
 
 
 def pages() -> list[Page]:

@@ -14,7 +14,7 @@ import urllib.request
 from collections.abc import Callable
 from contextlib import contextmanager, suppress
 from typing import TYPE_CHECKING, Any, Protocol, TypeVar
-from urllib.error import URLError
+from urllib.error import HTTPError
 
 from sqlalchemy.exc import InternalError, OperationalError
 
@@ -228,11 +228,15 @@ class Hub:
         return ssl.create_default_context(cafile=authority_file(self.data / "keys"))
 
     def _answers(self) -> bool:
+        """Pages answer a moment after the socket, and so does `/readyz`, whatever it says."""
         try:
-            asked = f"{self.url}/healthz"
+            asked = f"{self.url}/readyz"
             with urllib.request.urlopen(asked, timeout=2, context=self.trust()) as answer:
                 return bool(answer.status == 200)
-        except (URLError, OSError):
+        except HTTPError as answer:
+            answer.close()
+            return answer.code == 503
+        except OSError:
             return False
 
 

@@ -16,7 +16,7 @@ from db import journal
 from db.box_keys import BoxName, KeyFolder
 from hub import settings
 from hub.app import opened, opening
-from hub.app.application import application
+from hub.app.application import Application
 from hub.app.house import House
 from hub.app.opened import TooManyOpen
 from hub.auth.doors import DAY, Door
@@ -159,7 +159,7 @@ async def test_a_page_shows_how_far_the_reading_is_and_then_the_session(
     monkeypatch.setattr(opening, "AT_A_TIME", 1)
     monkeypatch.setattr(opening, "PAUSE_SECONDS", 0.25)
     async with a_house(hub) as house:
-        way = ASGITransport(application(house, lambda: None))
+        way = ASGITransport(Application(house, lambda: None))
         cookies = await asyncio.to_thread(hub.cookies, CLERK, Door.DESK)
         async with AsyncClient(transport=way, base_url=hub.url, cookies=cookies) as guest:
             first = await guest.get(path)
@@ -170,6 +170,16 @@ async def test_a_page_shows_how_far_the_reading_is_and_then_the_session(
                 pass  # each answer takes its second
             assert told.status_code == 200
             assert 5 in house.meetings
+
+
+async def test_the_hall_is_answered_before_the_office_is_loaded(hub: Hub, bundled: None) -> None:
+    async with a_house(hub) as house:
+        way = ASGITransport(Application(house, lambda: None))
+        async with AsyncClient(transport=way, base_url=hub.url) as guest:
+            assert (await guest.get("/healthz")).json()["sessions"] == NOW
+            assert house.site.pages.rule_for("/office") is None
+            early = await asyncio.gather(*(guest.get("/office") for _ in range(3)))
+            assert {it.headers["location"] for it in early} == {"/sign-in/staff"}
 
 
 def test_a_wish_sent_twice_makes_one_session(hub: Hub) -> None:
