@@ -39,8 +39,11 @@ def visible(ask: Ask) -> ColumnElement[bool]:
 
 
 def followed_by(actor: Actor) -> ColumnElement[bool]:
-    """What somebody has assigned, or the person for whom they stand in."""
-    return permitted(actor, _FOLLOW, tasks)
+    """What somebody has assigned, or the person for whom they stand in.
+
+    The CASE keeps SQLite from the owner's index: one clerk may have assigned nearly all tasks.
+    """
+    return case((permitted(actor, _FOLLOW, tasks), 1), else_=0) == 1
 
 
 def whose(actor: Actor) -> dict[str, ColumnElement[bool]]:
