@@ -66,6 +66,11 @@ class Ask(Struct, frozen=True, kw_only=True):
         return By(self.session.person, self.here.address)
 
     @property
+    def origin(self) -> str:
+        """Where links lead: as the settings say, never as the request claims."""
+        return self.site.doors.settings.public_origins[0]
+
+    @property
     def today(self) -> date:
         """The day in the hall."""
         return hall_time(self.now).date()

@@ -117,14 +117,14 @@ def _new_card(ask: Ask, who: str) -> Response:
 
 def _set_up(ask: Ask, who: str) -> Response:
     token = links.issue(ask.site.doors, who, Purpose.SET_UP, ask.by, ask.now)
-    return _issued(ask, who, "doors.new_set_up", link=f"{_origin(ask)}/set-up/{token}")
+    return _issued(ask, who, "doors.new_set_up", link=f"{ask.origin}/set-up/{token}")
 
 
 def _sign_in_link(ask: Ask, who: str) -> Response:
     """Issue a link to a seat, or to an operator's room; all other duties need the password."""
     purpose = Purpose.ROOM if rights.only_operates(roles_held(ask.site, who)) else Purpose.SEAT
     token = links.issue(ask.site.doors, who, purpose, ask.by, ask.now)
-    return _issued(ask, who, "doors.new_link", link=f"{_origin(ask)}/in/{token}")
+    return _issued(ask, who, "doors.new_link", link=f"{ask.origin}/in/{token}")
 
 
 def _close(ask: Ask, who: str) -> Response:
@@ -171,11 +171,6 @@ def _issued(
         picture=picture(card or link) if card or link else "",
         link_hours=ask.site.doors.settings.set_up_link_hours,
     )
-
-
-def _origin(ask: Ask) -> str:
-    """Return where links lead: as the settings say, never as the request claims."""
-    return ask.site.doors.settings.public_origins[0]
 
 
 _ACTS: dict[str, Callable[[Ask, str], Response]] = {

@@ -80,7 +80,10 @@ def one(ask: Ask) -> Response:
 
 def pdf(ask: Ask) -> Response:
     """Hand out one sheet as a PDF."""
-    made = _made(ask, held(ask))
+    return send_pdf(ask, _made(ask, held(ask)))
+
+
+def send_pdf(ask: Ask, made: Sheet) -> Response:
     return download(ask, make_file(sheet_pdf, made), f"{made.key}.pdf", inline=True)
 
 

@@ -16,9 +16,8 @@ from hub.meeting.rules.day_count import day_of
 from hub.meeting.sitting.names import sort_key
 from hub.meeting.sitting.namesakes import told_apart
 from hub.meeting.state.question_state import GroupStage, InWriting, QuestionStage
-from office.kit.download import download, make_file
 from office.kit.rendering import show
-from office.session.paper.files import sheet_pdf
+from office.session.paper.pages import send_pdf
 from office.session.paper.sheets import Asked
 from office.session.questioning.paper import FIGURES, KEY, form_day, name_of, paper, result, who
 from office.session.questioning.rules import wished
@@ -66,8 +65,7 @@ def one(ask: Ask) -> Response:
 
 def pdf(ask: Ask) -> Response:
     """Hand out the report as a PDF."""
-    made = _made(ask, held(ask))
-    return download(ask, make_file(sheet_pdf, made), f"{made.key}.pdf", inline=True)
+    return send_pdf(ask, _made(ask, held(ask)))
 
 
 def _asked(ask: Ask, found: Held) -> Asked:

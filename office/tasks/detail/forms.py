@@ -14,10 +14,13 @@ from office.kit.forms import (
     TextField,
 )
 from office.kit.tables.cells import written
+from office.tasks.giving.forms import in_force
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
     from datetime import date
+
+    from office.petitions.directory import Directory
 
 
 class NameField(Field):
@@ -53,13 +56,28 @@ class DayForm(Form):
             raise Invalid(field, "detail.not_later", day=written(self.present))
 
 
+class RedatingForm(Form):
+    today: date
+
+    due = DateField("detail.right_due", required=True)
+    remark = LongTextField("detail.reason", required=True)
+
+    def validate_due(self, field: Field) -> None:
+        if field.data < self.today:
+            raise Invalid(field, "detail.day_passed")
+
+
 class LeadForm(Form):
+    directory: Directory
+    today: date
+
     lead = NameField("detail.new_lead")
     stranger = TextField("detail.stranger", longest=300)
 
     def validate_stranger(self, field: Field) -> None:
         if self.lead.data:
             raise Invalid(field, "detail.one_lead")
+        in_force(field, field.data, self.directory, self.today)
 
 
 class CorrectionForm(Form):

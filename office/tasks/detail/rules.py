@@ -9,6 +9,7 @@ from office.tasks.rules import ENDING, OPEN, ExtensionState, Source, Status
 
 Record = Mapping[Any, Any]
 SHARES = 10  # into which the line's width is divided
+DAYS_TO_REDATE = 7
 # The council itself heard or set these deadlines, so moving one is proposed to its leaders.
 OF_THE_COUNCIL = (Source.RESOLUTION, Source.PROMISE, Source.CONCLUSION)
 
@@ -41,7 +42,7 @@ def life_line(task: Record, asked: date | None, today: date) -> list[Stretch]:
 
 
 def _stops(task: Record, asked: date | None, today: date) -> Iterator[tuple[str, date]]:
-    if task["done_on"]:
+    if task["done_on"] not in (None, task["given_on"]):
         yield "done", task["done_on"]
     if task["first_due"] != task["due"]:
         yield "first_due", task["first_due"]
@@ -72,6 +73,13 @@ def extension_steps(state: str, source: str, *, decides: bool, leads: bool) -> t
         return ()
     last = ("grant", "refer") if source in OF_THE_COUNCIL else ("refer", "grant")
     return "refuse", "other_day", *last
+
+
+def may_redate(task: Record, today: date, *, asked: bool) -> bool:
+    """A slip is mended early. Once time is asked for or has run out, it would hide a delay."""
+    age = (today - task["given_on"]).days
+    early = age == 0 or (age <= DAYS_TO_REDATE and today <= task["first_due"])
+    return early and task["status"] in OPEN and not asked
 
 
 def reopened(statuses: Sequence[str]) -> Status:

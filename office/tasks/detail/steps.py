@@ -9,6 +9,8 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from sqlalchemy import select
 
 from hub.auth import accounts
+from hub.catalogue import text
+from hub.clock import hall_time
 from hub.meeting.base import Refused
 from office.kit.changes import history
 from office.kit.forms import Form
@@ -19,8 +21,15 @@ from office.kit.written import id_in
 from office.petitions.directory import Directory
 from office.tasks import assigning, extending, records, reporting, telling
 from office.tasks.assigning import Body
-from office.tasks.detail.forms import CorrectionForm, DayForm, LeadForm, ReasonForm, RemarkForm
-from office.tasks.detail.rules import reopened
+from office.tasks.detail.forms import (
+    CorrectionForm,
+    DayForm,
+    LeadForm,
+    ReasonForm,
+    RedatingForm,
+    RemarkForm,
+)
+from office.tasks.detail.rules import DAYS_TO_REDATE, may_redate, reopened
 from office.tasks.detail.tables import helper_changes
 from office.tasks.rights import DECIDE, DECIDE_REFERRED, READ
 from office.tasks.rules import OPEN, ExtensionState, Status, check_open
@@ -79,8 +88,15 @@ def _day_form(connection: Connection, ask: Ask, matter: Matter) -> Form:
     return form
 
 
+def _redating_form(connection: Connection, ask: Ask, matter: Matter) -> Form:
+    form = RedatingForm(ask.here.language, ask.form or None)
+    form.today = ask.today
+    return form
+
+
 def _lead_form(connection: Connection, ask: Ask, matter: Matter) -> Form:
     form = LeadForm(ask.here.language, ask.form or None)
+    form.directory, form.today = Directory(connection), ask.today
     standing = unit.c.last_day.is_(None) | (unit.c.last_day >= ask.today)
     others = select(*unit.c["id", "name"]).where(standing, unit.c.id != (matter.task["unit"] or 0))
     found = connection.execute(others.order_by(unit.c.name_order))
@@ -155,6 +171,19 @@ def _correct(c: Change, matter: Matter, typed: Typed) -> None:
         _set_helpers(c, task["id"], typed["helping"], former)
 
 
+def _redate(c: Change, matter: Matter, typed: Typed) -> None:
+    id, due, reason = matter.task["id"], typed["due"], " ".join(typed["remark"].split())
+    asked = c.connection.scalar(select(extensions.c.id).filter_by(task=id).limit(1))
+    if not may_redate(matter.task, hall_time(c.now).date(), asked=bool(asked)):
+        raise Refused("detail.too_late_to_redate", days=DAYS_TO_REDATE)
+    basis = text("vi", "detail.by_redating", reason=reason)  # it is stored with the task
+    records.amend(c, id, due=due, first_due=due, due_basis=basis)
+    task, key = records.read(c.connection, id), "tasks.notice_redated"
+    telling.tell_lead(c.connection, task, key, c.now, reason=reason)
+    for one in records.helpers_of(c.connection, id):
+        telling.tell_unit(c.connection, one["unit"], task, key, c.now, reason=reason)
+
+
 def _set_helpers(c: Change, task: int, typed: str, former: list[str]) -> None:
     names = [name for it in re.split(r"[\n;]", typed) if (name := it.strip())]
     if len(names) > MOST_HELPERS:
@@ -174,6 +203,7 @@ STEPS = {
     "refuse": Step(_REASON, _decide, extensions),
     "refer": Step(_plain(Form), _refer, extensions),
     "correct": Step(_correction_form, _correct),
+    "redate": Step(_redating_form, _redate),
     "reassign": Step(_lead_form, _reassign),
     "withdraw": Step(_REASON, partial(_end, status=Status.WITHDRAWN)),
     "give_up": Step(_REASON, partial(_end, status=Status.NOT_IMPLEMENTED)),

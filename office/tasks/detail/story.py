@@ -25,6 +25,7 @@ if TYPE_CHECKING:
 COLUMNS = (
     ListColumn("status", "detail.status", {it: f"tasks.status_{it}" for it in Status}),
     ListColumn("due", "detail.due"),
+    ListColumn("due_basis", "detail.due_basis"),
     ListColumn("body", "detail.lead"),
     *(ListColumn(it, f"detail.{it}") for it in ("person", "title", "product", "amount")),
     ListColumn("amount_of", "detail.amount_of"),

@@ -106,4 +106,8 @@ def _spellings(name: str) -> set[str]:
     short = long = name
     for letters, words in _SHORT.items():
         short, long = short.replace(words, letters), long.replace(letters, words)
+    kind, _, fields = name.partition(" ")
+    if kind == "Ban" and " - " in fields:  # Ban KT-NS
+        initials = ["".join(it[0] for it in one.split()).upper() for one in fields.split(" - ")]
+        return {name, short, long, *(f"Ban {it.join(initials)}" for it in ("-", " - ", ""))}
     return {name, short, long}

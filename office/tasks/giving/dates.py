@@ -28,10 +28,18 @@ _WITHIN = re.compile(
     r"\b(?:trong(?: thoi han| vong| thoi gian)?|sau|cham nhat(?: la)?|thoi han:?) "
     r"(?P<count>\d{1,3}) (?P<of>ngay lam viec|ngay|tuan|thang(?! dau| cuoi| \d| nam \d))\b"
 )
+# Words that set a time limit, but from which no day follows without a person.
+_UNREAD = re.compile(
+    r"\b(?:(?:truoc|cham nhat(?: la)?|thoi han:)(?: vao)? (?:"
+    r"(?:ngay )?\d\d?(?:[/.-]\d+){1,2}|ngay \d\d?(?: thang \d+)?|"
+    r"thu (?:hai|ba|tu|nam|sau|bay|[2-7])|chu nhat|cuoi (?:tuan|thang|quy|nam)|"
+    r"mua (?:mua|kho|lu|bao)|(?:ngay )?khai giang|nam hoc|(?:ky|phien) hop (?:toi|sau))|"
+    r"(?:truoc|trong|sau|cham nhat) (?:(?:dip )?tet|(?:ngay )?hom nay|(?:ngay|sang|chieu) mai))\b"
+)
 
 
 class Deadline(NamedTuple):
-    day: date
+    day: date | None  # None: a person must read it
     words: str  # as the text has them
 
 
@@ -39,10 +47,13 @@ def deadline_in(words: str, since: date, works: Works) -> Deadline | None:
     """Return the latest deadline of a text. One without a year is the next after `since`."""
     bare = "".join((fold(sign) or " ")[0] for sign in words)  # as long as the text
     found = [
-        Deadline(day, words[match.start() : match.end()])
+        (day, words[match.start() : match.end()])
         for match, day in (*_named(bare, since), *_counted(bare, since, works))
     ]
-    return max(found, default=None)
+    if found:
+        return Deadline(*max(found))
+    unread = _UNREAD.search(bare)
+    return Deadline(None, words[unread.start() : unread.end()]) if unread else None
 
 
 def _named(bare: str, since: date) -> Iterator[tuple[re.Match[str], date]]:

@@ -16,6 +16,15 @@ class TitleField(TextField):
     control, longest, width = "textarea", LONGEST_TITLE, 6
 
 
+def in_force(field: Field, typed: str, directory: Directory, today: date) -> str:
+    """Return the name of a body that is typed. One that has ended gets no work."""
+    found = directory.body(typed)
+    last = found["unit"] and directory.units[found["unit"]].last_day
+    if last and last < today:
+        raise Invalid(field, "giving.body_ended", body=found["body"], day=written(last))
+    return str(found["body"])
+
+
 class LineForm(Form):
     piece = PersonField("giving.piece", required=True, width=6)
     title = TitleField("giving.task", required=True)
@@ -52,11 +61,7 @@ class LineForm(Form):
         field.data = field.data or None
 
     def _in_force(self, field: Field, typed: str) -> str:
-        found = self.directory.body(typed)
-        last = found["unit"] and self.directory.units[found["unit"]].last_day
-        if last and last < self.today:
-            raise Invalid(field, "giving.body_ended", body=found["body"], day=written(last))
-        return str(found["body"])
+        return in_force(field, typed, self.directory, self.today)
 
 
 class InstructionForm(Form):

@@ -86,7 +86,9 @@ class Proposer:
         return Above(level, lead, self._deadline(passage, words) or above.deadline)
 
     def _deadline(self, passage: Passage, words: str) -> Deadline | None:
-        return deadline_in(words, passage.day or self.today, self._deadlines.works)
+        """In a complaint or a paper's title, "trước Tết" tells when something happened."""
+        found = deadline_in(words, passage.day or self.today, self._deadlines.works)
+        return found if found and (found.day or not passage.single) else None
 
     def _propose(self, passage: Passage, piece: str, above: Above) -> Proposal:
         charge, deadline = self.bodies.charge(piece), self._deadline(passage, piece)
@@ -109,11 +111,13 @@ class Proposer:
         return Proposal(piece, draft, _is_work(passage, piece, bool(lead or deadline)))
 
     def _due(self, passage: Passage, deadline: Deadline | None) -> tuple[date | None, str]:
-        """A day that has passed is left to a person: nobody is made late by a machine."""
+        """A day that is unclear or has passed is left to a person: no machine makes one late."""
         recorded = passage.single or passage.origin.source == Source.PROMISE
-        if passage.due and (recorded or not deadline):
+        if passage.due and (recorded or not (deadline and deadline.day)):
             day, basis = passage.due, say("giving.by_source", name=passage.origin.source_title)
         elif deadline:
+            if deadline.day is None:
+                return None, say("giving.by_unread", words=deadline.words)
             day, basis = deadline.day, say("giving.by_words", words=deadline.words)
         else:
             due = self._deadlines.due(f"task_{passage.origin.source}", self.today)
@@ -127,7 +131,7 @@ class Proposer:
 
 def _worded(passage: Passage, work: str, deadline: Deadline | None) -> tuple[str, int | None, str]:
     """A complaint or a paper's title describes: "xa 27 km" is no amount to be done."""
-    title = title_of(work, deadline.words if deadline else "")
+    title = title_of(work, deadline.words if deadline and deadline.day else "")
     if passage.single and not asks_for_work(title):
         return title_of(say("giving.deal_with", title=title)), None, ""
     return title or work, *amount_in(title)

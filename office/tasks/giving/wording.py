@@ -20,7 +20,7 @@ _PRODUCTS = {
     "Biên bản nghiệm thu": "^(?:nâng cấp|sửa chữa|nạo vét)|thi công|"
     "(?:hoàn thành|xây|xây dựng) (?:kè|cầu|trạm|đường|cống|công trình|trường|nhà)",
 }
-_DANGLING = r"(?i)[,;.] (?:hoàn thành|thực hiện) $"
+_DANGLING = r"(?i)(?:[,;.]| và) (?:phải |bảo đảm |đảm bảo )?(?:hoàn thành|thực hiện|xong)\s*$"
 _AMOUNT = re.compile(
     r"(?<![\w.,/])(?<!năm )(?<!số )(?<!thôn )(?<!tổ )(?<!tháng )"
     r"(\d{1,3}(?:\.\d{3}){1,4}|\d{1,9}|hai|ba|bốn|sáu|bảy|tám|chín) "

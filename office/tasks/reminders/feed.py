@@ -45,7 +45,7 @@ def page(ask: Ask) -> Response:
         row = connection.execute(select(feeds).filter_by(person=ask.session.person)).first()
     url = ""
     if row and _digest(key := _key(ask, row.seed)) == row.digest:  # unless the hub's key was lost
-        url = _origin(ask) + SECRET_PATH.format(key=key)
+        url = ask.origin + SECRET_PATH.format(key=key)
     webcal = urlsplit(url)._replace(scheme="webcal").geturl()
     shown = {"url": url, "webcal": webcal, "picture": url and picture(webcal)}
     return show(ask, "reminders/feed.html", 200, revoked="revoked" in ask.query, **shown)
@@ -90,7 +90,7 @@ def _calendar(ask: Ask, who: Actor, language: str) -> Response:
     found = found.where(tasks.c.due >= ask.today - OVERDUE_FOR).order_by(tasks.c.due, tasks.c.id)
     with ask.site.office.connect() as connection:
         rows = connection.execute(found.limit(MOST)).mappings().all()
-    home = _origin(ask) + task_home(who)
+    home = ask.origin + task_home(who)
     events = (_event(row, home, language, ask.now) for row in rows)
     name = text(language, "reminders.calendar_name")
     return download(ask, as_calendar("Tasks", events, name=name), "han-viec.ics")
@@ -108,10 +108,6 @@ def _event(task: RowMapping, home: str, language: str, now: int) -> Appointment:
         place=task["body"],
         link=f"{home}/{task['id']}",
     )
-
-
-def _origin(ask: Ask) -> str:
-    return ask.site.doors.settings.public_origins[0]
 
 
 def _key(ask: Ask, seed: str) -> str:

@@ -104,6 +104,17 @@ def test_a_refusal_is_not_undone_once_the_body_has_asked_again(shop):
     assert shop.read(task, "due") == (shop.today + 60 * DAY,)
 
 
+def test_a_slip_in_the_deadline_is_corrected_until_more_time_is_asked_for(shop):
+    clerk, task, right = shop.house.clerk, shop.give(helping=(shop.roads,)), shop.today + 3 * DAY
+    assert fill(clerk, "redate", due=f"{shop.today - DAY:%d/%m/%Y}", remark="Gõ nhầm.") == 400
+    assert fill(clerk, "redate", due=f"{right:%d/%m/%Y}", remark="Gõ nhầm.") == 303
+    assert shop.read(task, "due", "first_due") == (right, right)
+    assert "decide/redate" in clerk.page
+    ask_for(shop, 60)
+    assert "decide/redate" not in clerk.open(ONE).text
+    assert fill(clerk, "redate", due=f"{right + DAY:%d/%m/%Y}", remark="Che đi.") == 400
+
+
 def test_a_task_is_corrected_handed_over_ended_and_opened_again(shop):
     clerk, task = shop.house.clerk, shop.give(helping=(shop.roads,))
     shop.judge(shop.report(task, "partly_done"))

@@ -2,7 +2,7 @@
 
 from datetime import date
 
-from office.tasks.detail.rules import comes_first, extension_steps, life_line, reopened
+from office.tasks.detail.rules import comes_first, extension_steps, life_line, may_redate, reopened
 
 
 def march(day: int) -> date:
@@ -25,6 +25,15 @@ def test_the_line_is_filled_up_to_today_or_to_the_day_it_was_done():
     done = line(30, status="done", done_on=march(9))
     assert done == [("done", 8, 100, False), ("due", 2, 0, False)]
     assert line(11, given_on=march(20)) == [("due", 1, 100, False)]
+    assert line(30, status="done", done_on=march(1)) == [("due", 10, 0, False)]
+
+
+def test_a_deadline_is_corrected_only_early_and_never_once_it_has_run_out():
+    def days(due):
+        task = {"given_on": march(2), "first_due": march(due), "status": "not_done"}
+        return [it for it in range(2, 31) if may_redate(task, march(it), asked=False)]
+
+    assert (days(1), days(4), days(30)[-1]) == ([2], [2, 3, 4], 9)
 
 
 def test_a_report_that_ends_the_task_comes_before_more_time():

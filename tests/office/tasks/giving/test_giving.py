@@ -71,6 +71,11 @@ def test_an_instruction_is_split_given_once_and_the_rest_is_kept(shop):
     the_ready_ones_went(shop, address, done)
 
 
+def test_a_deadline_that_is_not_understood_is_left_to_a_person(shop):
+    instruct(shop.house.clerk, "Sở Y tế sửa trạm trước Tết.")
+    assert "còn 1 việc chưa có hạn" in shop.house.clerk.text()
+
+
 def the_ready_ones_went(shop, address, done):
     house, clerk = shop.house, shop.house.clerk
     by_rule = Deadlines(None).due("task_instruction", shop.today).day
@@ -155,7 +160,7 @@ def test_articles_and_promises_reach_the_ledger_and_leave_with_a_secret(shop):
     for subject in ("resolution:1:b", "resolution:1:q:9", "promise:1:0", "x", "petition:%00"):
         assert clerk.open(f"{NEW}?subject={subject}").status_code == 400
     whole = f"{NEW}?subject=resolution:1:q"
-    edit(clerk, whole, "Hoàn thành kè", lead="Sở Xây dựng")
+    edit(clerk, whole, "Hoàn thành kè", lead="Sở Xây dựng", due="1/1/2099")
     give(clerk, whole)
     clerk.open(f"{whole}:2")
     assert "Điều này đã giao thành 1 việc" in clerk.text()

@@ -37,8 +37,12 @@ DEADLINES = {
     "trong vòng 2 tuần": "2027-08-11",
     "trong 3 tháng": "2027-10-28",
     "trình trước 30/8, xong trong tháng 11": "2027-11-30",
-    "trước ngày 31/9": None,
-    "trước ngày 30/9/27": None,
+    "trước ngày 31/9": "trước ngày 31/9",
+    "trước ngày 30/9/27": "trước ngày 30/9/27",
+    "xong trước Tết Nguyên đán": "trước Tết",
+    "báo cáo tôi trước thứ Sáu": "trước thứ Sáu",
+    "trước mùa mưa, chậm nhất 30/9": "2027-09-30",
+    "trước hết, trong thứ tự ưu tiên": None,
     "theo Công văn số 12/UBND ngày 3/9/2027": None,
     "dự toán năm 2028, trong 12/19 trạm": None,
     "vào 3/4 số hộ": None,
@@ -47,7 +51,7 @@ DEADLINES = {
 
 def test_deadlines_are_read_as_texts_write_them():
     found = {it: deadline_in(it, SINCE, lambda day: not is_weekend(day)) for it in DEADLINES}
-    assert {words: it and it.day.isoformat() for words, it in found.items()} == DEADLINES
+    assert {words: it and str(it.day or it.words) for words, it in found.items()} == DEADLINES
 
 
 def test_a_text_is_cut_only_where_other_work_begins():
