@@ -8,18 +8,19 @@ from typing import Any
 from office.kit.forms import Field, Invalid
 
 MOST_STEPS, FURTHEST_STEP = 10, 365
+FILLERS = ("ngày", "và", "day", "days", "and")
 
 
 class DaysField(Field):
     def parse(self, typed: str) -> str:
-        if (days := days_in(typed)) is None:
+        if days_in(typed) is None:
             raise Invalid(self, "deadlines.reminder_days_unreadable")
-        return typed if days else ""
+        return ", ".join(dict.fromkeys(str(int(it)) for it in re.findall("[0-9]+", typed)))
 
 
 def days_in(typed: str) -> list[int] | None:
     """Return the numbers in `5, 1`; None if they are no days for reminders."""
-    words = re.findall(r"[^\s,;]+", typed)
+    words = [it for it in re.findall(r"[^\s,;]+", typed.lower()) if it not in FILLERS]
     if not all(re.fullmatch("[0-9]{1,3}", word) for word in words):
         return None
     days = sorted(set(map(int, words)))

@@ -1,9 +1,15 @@
 """The office keeps all guests; a committee or a group of delegates keeps those it invites."""
 
 from pathlib import Path
+from typing import Any
+
+from msgspec.structs import replace
+from sqlalchemy import Row
 
 from office.guests.form import GuestForm
 from office.guests.tables import guests
+from office.kit.changes import Change
+from office.kit.handing_over import hand_over
 from office.kit.register import Register, register_slice
 from office.kit.rights import HEADS, INSIDE, Policy
 from office.kit.roles import SET_UP
@@ -29,4 +35,11 @@ GUESTS = Register(
         "reply": ["Xác nhận", "Phản hồi"],
     },
 )
-SLICE = register_slice(GUESTS, Area.PREPARE, demo=Path(__file__).with_name("demo.csv"))
+
+
+def merged(c: Change, old: Row[Any], heir: Row[Any]) -> dict[str, int]:
+    return {"units.moved_guests": hand_over(c, guests, {"unit": heir.id}, guests.c.unit == old.id)}
+
+
+DEMO = Path(__file__).with_name("demo.csv")
+SLICE = replace(register_slice(GUESTS, Area.PREPARE, demo=DEMO), merged=merged)

@@ -53,6 +53,8 @@ def _form(connection: Connection, ask: Ask) -> tuple[RowMapping | None, Supervis
         choices[by] = row["overseer"] or text(ask.here.language, f"supervision.by_{by}")
         names = "\n".join(one["body"] for one in records.bodies_of(connection, row["id"]))
         stored = {**row, "by": by, "bodies": names}
+    elif not ask.form:  # a late task leads here with its subject and body
+        stored = {name: ask.query.get(name, "") for name in ("title", "bodies")}
     return row, SupervisionForm(ask.here.language, ask.form or None, stored, choices)
 
 

@@ -6,6 +6,7 @@ from office.supervision import (
     acts,
     delegation,
     detail,
+    inheriting,
     issuing,
     paper,
     planning,
@@ -47,6 +48,7 @@ SLICE = Slice(
     today=today.today,
     manual="supervision",
     demo=add_demo_supervisions,
+    merged=inheriting.merged,
     issued=issuing.issued,
     annulled=issuing.annulled,
 )

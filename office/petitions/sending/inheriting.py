@@ -4,19 +4,20 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from sqlalchemy import or_, select
+from sqlalchemy import select
 
-from office.kit.derived_columns import keys_of
+from hub.clock import hall_time
+from office.kit.handing_over import hand_over, of_body
 from office.petitions import records
 from office.petitions.answering.rules import UNFINISHED
 from office.petitions.answering.tables import links
 from office.petitions.evaluation.tables import voices
 from office.petitions.rules import Confirmation, State
 from office.petitions.sending.tables import contacts
-from office.petitions.tables import answers, fields, petitions
+from office.petitions.tables import answers, fields, meetings, petitions
 
 if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement, Row, Table
+    from sqlalchemy import Row
 
     from office.kit.changes import Change
 
@@ -25,31 +26,26 @@ UNSETTLED = records.COUNTED & ((P.state != State.EVALUATED) | P.result.in_(UNFIN
 
 
 def merged(c: Change, old: Row[Any], heir: Row[Any]) -> dict[str, int]:
-    theirs = or_(P.unit == old.id, P.unit.is_(None) & (P.body == old.name)) & UNSETTLED
+    theirs = of_body(petitions, old) & UNSETTLED
     to_heir = {"unit": heir.id, "body": heir.name}
     unjudged = answers.c.body == old.name, answers.c.state.in_(("draft", "sent"))
-    _set(c, answers, to_heir, answers.c.petition.in_(select(P.id).where(theirs)), *unjudged)
+    hand_over(c, answers, to_heir, answers.c.petition.in_(select(P.id).where(theirs)), *unjudged)
     letters = links.c.paper.in_(select(P.transfer).where(theirs))
-    _set(c, links, {"body": heir.name}, letters, links.c.body == old.name)
-    owed = _set(c, petitions, to_heir, theirs)
+    hand_over(c, links, {"body": heir.name}, letters, links.c.body == old.name)
+    owed = hand_over(c, petitions, to_heir, theirs)
     committee = {"committee_unit": heir.id, "committee": heir.name}
-    watched = _set(c, petitions, committee, P.committee_unit == old.id, UNSETTLED)
-    _set(c, fields, committee, fields.c.committee_unit == old.id)
-    _set(c, fields, {"body": heir.name}, fields.c.body == old.name)
+    watched = hand_over(c, petitions, committee, P.committee_unit == old.id, UNSETTLED)
+    hand_over(c, fields, committee, fields.c.committee_unit == old.id)
+    hand_over(c, fields, {"body": heir.name}, fields.c.body == old.name)
     asked = voices.c.word == Confirmation.ASKED
     for column in voices.c["commune_unit", "group_unit"]:
-        _set(c, voices, {column.name: heir.id}, column == old.id, asked)
+        hand_over(c, voices, {column.name: heir.id}, column == old.id, asked)
+    coming = meetings.c.unit == old.id, meetings.c.day >= hall_time(c.now).date()
     return {
+        "units.moved_meetings": hand_over(c, meetings, {"unit": heir.id}, *coming),
         "sending.moved_petitions": owed + watched,
         "sending.moved_address": _pass_address(c, old.name, heir.name),
     }
-
-
-def _set(c: Change, table: Table, values: dict[str, Any], *which: ColumnElement[bool]) -> int:
-    rows = c.connection.execute(select(table).where(*which)).mappings().all()
-    for row in rows:
-        c.update(table, row["id"], **values, **keys_of(table, {**row, **values}))
-    return len(rows)
 
 
 def _pass_address(c: Change, old: str, heir: str) -> int:

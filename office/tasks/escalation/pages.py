@@ -15,6 +15,7 @@ from office.registers.filling import saved, show_form
 from office.tasks import records
 from office.tasks.escalation import explaining, flow
 from office.tasks.escalation.forms import AskForm, EnteredForm, PaperForm, PastForm, VerdictForm
+from office.tasks.escalation.onwards import ways_on
 from office.tasks.escalation.rules import EXPLAINING_LIMITS, RUNGS, Rung
 from office.tasks.escalation.steps import Ladder, ladder_of, path_of
 from office.tasks.escalation.tables import explanations, steps
@@ -53,6 +54,7 @@ def front(ask: Ask, refusal: Refused | None = None) -> Response:
         "may_judge": may(actor, DECIDE, ladder.task),
     }
     values = {"ladder": ladder, "form": form, "done": done, "refusal": refusal}
+    values |= {"ways": ways_on(ask, ladder)}
     return show(ask, "escalation/front.html", 400 if refusal else 200, **values, **rights)
 
 

@@ -19,6 +19,7 @@ from office.registers.filling import show_form
 from office.tasks.escalation import flow
 from office.tasks.escalation.forms import LetterForm
 from office.tasks.escalation.listing import LIST
+from office.tasks.escalation.onwards import ways_on
 from office.tasks.escalation.pages import asked_ladder, asked_rung
 from office.tasks.escalation.wording import WORDING, WordingForm, drafted, official_of, say
 from office.tasks.rights import GIVE
@@ -82,6 +83,7 @@ def paper(ask: Ask, refusal: Refused | None = None) -> Response:
     unissued = step.state in UNISSUED
     values = {"ladder": ladder, "step": step, "signer": signer, "unissued": unissued}
     values |= {"outdated": unissued and ladder.is_outdated(step), "refusal": refusal}
+    values |= {"way": ways_on(ask, ladder).get(step.rung)}
     return show(ask, "escalation/paper.html", 400 if refusal else 200, **values)
 
 

@@ -12,6 +12,8 @@ from office.tasks.records import PATH, WORK
 from office.tasks.rights import GIVE, LEAD, READ
 
 ONE = f"{PATH}/{{id}}/escalate"
+_BELOW = ("", "/{form}", "/steps/{rung}", "/steps/{rung}/entered", "/papers/{step}")
+OWN_PAGES = tuple(ONE + it for it in _BELOW)
 
 
 def _of_lead(home: str, allowed: Allowed, doors: tuple[Door, ...]) -> list[Page]:
@@ -35,7 +37,7 @@ SLICE = Slice(
         *_of_lead(f"{WORK}/{{id}}", LEAD.allowed, STAFF_DOOR),
         *_of_lead(f"{KEYS.path}/{{key}}", ANYBODY, ()),  # the handlers check the key
     ],
-    entries=[Entry(Area.TASKS, "escalation.title", LIST)],
+    entries=[Entry(Area.TASKS, "escalation.title", LIST, pages=OWN_PAGES)],
     today=listing.today,
     manual="escalation",
     demo=add_demo_steps,

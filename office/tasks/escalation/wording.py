@@ -59,7 +59,8 @@ def drafted(connection: Connection, ladder: Ladder, rung: Rung, sender: Sender) 
     unit = say("deadlines.unit_working" if rule.working else "deadlines.unit_calendar")
     status = status_on(task["status"], task["due"], ladder.today)
     values = {"body": task["body"], "to": to, "council": council, "source": task["source_title"]}
-    values |= {"task": f"“{task['title'].rstrip('.')}” ({task['code']})", "due": _due(ladder)}
+    title = task["title"].rstrip(".").replace("“", "\u2018").replace("”", "\u2019")
+    values |= {"task": f"“{title}” ({task['code']})", "due": _due(ladder)}
     values |= {"status": say(f"tasks.status_{status}").lower(), "limit": f"{rule.days} {unit}"}
     return {"to": to, "text": WORDING.filled(words[rung], values | {"earlier": _earlier(ladder)})}
 

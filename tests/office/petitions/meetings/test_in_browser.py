@@ -3,13 +3,14 @@
 import statistics
 
 import pytest
-from playwright.sync_api import expect, sync_playwright
+from playwright.sync_api import sync_playwright
 from sqlalchemy import select
 
 from hub.auth.doors import Door
 from office.petitions.tables import petitions
 from tests.browsing import QUICK, faults
 from tests.office.petitions.meetings.planning import BRIDGE, ONE, TYPING, add_communes, plan
+from tests.office.typing_page import says
 from tests.pace import PATIENCE_MS
 
 pytestmark = [pytest.mark.long, pytest.mark.browser, pytest.mark.timeout(240)]
@@ -64,10 +65,6 @@ def enter(page, *texts):
     for text in texts:
         page.keyboard.insert_text(text)
         page.keyboard.press("Enter")
-
-
-def says(page, text):
-    expect(page.locator("#count")).to_have_text(text, timeout=PATIENCE_MS)
 
 
 def lose_the_hub_and_reload(page, hub):

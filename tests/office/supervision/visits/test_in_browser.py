@@ -3,7 +3,7 @@
 import base64
 
 import pytest
-from playwright.sync_api import expect, sync_playwright
+from playwright.sync_api import sync_playwright
 from sqlalchemy import select
 
 from hub.auth.doors import Door
@@ -17,6 +17,7 @@ from tests.office.supervision.visits.travelling import (
     plan,
     upright_size,
 )
+from tests.office.typing_page import says
 from tests.pace import PATIENCE_MS
 
 pytestmark = [pytest.mark.long, pytest.mark.browser, pytest.mark.timeout(240)]
@@ -50,10 +51,6 @@ def opened(phone, hub, errors):
 def note(page, text):
     page.get_by_label("Ghi chú").fill(text)
     page.get_by_role("button", name="Lưu ghi chú").click()
-
-
-def says(page, text):
-    expect(page.locator("#count")).to_have_text(text, timeout=PATIENCE_MS)
 
 
 def note_without_a_network(page, hub):

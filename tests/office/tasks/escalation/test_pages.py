@@ -1,6 +1,8 @@
 """A late task goes up the ladder, and its delay is explained."""
 
 import io
+import re
+from html import unescape
 from zipfile import ZipFile
 
 import pytest
@@ -119,6 +121,8 @@ def then_it_climbs(shop, task, clerk):
         with shop.change() as c:
             flow.enter(c, flow.ladder_in(c, task), rung, shop.today - 35 * DAY, "8/HĐND")
     assert upcoming(shop, task) == ""
+    way = re.search(r'href="(/office/supervision/new[^"]+)', clerk.open(path_of(task)).text)
+    assert "Giám sát lại nhiệm vụ NV-0001" in clerk.open(unescape(way[1])).text
     with shop.change() as c:
         with pytest.raises(Refused, match="entered_already"):
             flow.enter(c, flow.ladder_in(c, task), Rung.COUNCIL, shop.today - 35 * DAY, "8/HĐND")

@@ -1,13 +1,21 @@
 """A body is merged into another, and nothing is lost."""
 
 from hub.auth.doors import Door
+from office.guests.tables import guests
 from office.kit.derived_columns import blank
 from office.kit.rights.tables import post, unit
 from office.kit.tables.cells import written
 from office.petitions import records
 from office.petitions.sending.tables import contacts
-from office.petitions.tables import answers, petitions
+from office.petitions.tables import answers, meetings, petitions
+from office.supervision.tables import bodies, supervisions
 from office.tasks import extending, reporting
+from office.tasks.assigning import Body
+from office.tasks.doing.tables import links
+from office.tasks.escalation import explaining, flow
+from office.tasks.escalation.rules import Rung
+from office.tasks.escalation.tables import explanations, steps
+from office.tasks.giving.tables import drafts
 from office.tasks.reminders.absence import warning
 from office.tasks.tables import extensions, helpers, reports, tasks
 from tests.hub.auth.hall import ADMIN, SON
@@ -18,6 +26,7 @@ OLD, HEIR = "Sở Y tế", "Sở Xây dựng"
 
 def everything(shop: Workshop) -> list[list[tuple]]:
     kept = tasks, helpers, reports, extensions, petitions, answers, contacts, unit, post
+    kept += steps, explanations, drafts, supervisions, bodies, guests, meetings
     return [shop.house.rows(table, *table.c.keys()) for table in kept]
 
 
@@ -77,6 +86,43 @@ def test_people_can_follow_and_a_waiting_report_still_ends_its_task(shop: Worksh
     assert shop.read(3, "status") == ("done",)
     assert admin.fill_in(f"{path}?undo").status_code == 400  # somebody has worked on since
     assert f"{OLD} đã sáp nhập vào" in admin.open(f"/office/units/{shop.roads.unit}").text
+
+
+def be_urged_and_supervised(shop: Workshop, heir: Body) -> None:
+    task, health = shop.give(days=-40, given_on=shop.today - 99 * DAY), shop.health
+    with shop.change() as c:
+        c.insert(contacts, name=OLD, address="syt@example.test")
+        flow.enter(c, flow.ladder_in(c, task), Rung.URGE, shop.today, "7/HĐND")
+        explaining.ask(c, flow.ladder_in(c, task), "Vì sao?", "task_explanation", shop.today)
+        held = {"key": "1", "state": "open", "lead": OLD, "helping": f"{heir.body}; Công an"}
+        c.insert(drafts, **blank(drafts) | held)
+        c.insert(guests, **blank(guests), unit=health.unit)
+        for day in (shop.today - DAY, shop.today):
+            c.insert(meetings, **blank(meetings), unit=health.unit, day=day, online=False)
+        row = blank(supervisions) | {"first_day": shop.today, "last_day": shop.today}
+        row |= {"kind": "committee", "overseer": OLD}
+        for closed, named in ((None, [health]), (None, [health, heir]), (shop.today, [health])):
+            made = c.insert(supervisions, **row, unit=health.unit, closed_on=closed)
+            for one in named:
+                c.insert(bodies, supervision=made, **one._asdict())
+
+
+def test_the_ladder_and_supervisions_go_to_an_heir_without_accounts(shop: Workshop) -> None:
+    with shop.change() as c:
+        named = blank(unit) | {"name": "Sở Mới", "kind": "department"}
+        heir = Body("Sở Mới", c.insert(unit, **named))
+    be_urged_and_supervised(shop, heir)
+    rows, admin, old = shop.house.rows, shop.house.signed_in(ADMIN, Door.DESK), shop.health.unit
+    before = everything(shop)
+    path = admin.follow(merge(shop, admin, heir=str(heir.unit)))
+    assert rows(steps, "body") == rows(explanations, "body") == [(heir.body,)]
+    assert rows(links, "body", "address")[-1] == (heir.body, "syt@example.test")
+    assert rows(drafts, "lead", "helping") == [(heir.body, "Công an")]
+    assert rows(bodies, "supervision", "unit") == [(1, heir.unit), (2, heir.unit), (3, old)]
+    assert rows(supervisions, "unit") == [(heir.unit,), (heir.unit,), (old,)]
+    assert rows(meetings, "unit") + rows(guests, "unit") == [(old,), (heir.unit,), (heir.unit,)]
+    admin.follow(admin.fill_in(f"{path}?undo"))
+    assert everything(shop) == before
 
 
 def test_only_a_like_unit_inherits_and_only_on_a_day_that_has_come(shop: Workshop) -> None:

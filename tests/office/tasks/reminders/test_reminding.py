@@ -108,7 +108,7 @@ def test_the_office_sets_the_councils_days_and_a_head_their_own(shop: Workshop) 
     clerk.open(days.PATH)
     assert clerk.fill_in(days.PATH, before="mười").status_code == 400
     assert "mười" in clerk.page
-    clerk.follow(clerk.fill_in(days.PATH, before="10", after=""))
+    clerk.follow(clerk.fill_in(days.PATH, before="10 ngày và 10", after=""))
     assert shop.official().open(days.PATH).status_code == 403
     with shop.change() as c:
         c.update(post, 1, rank="head")

@@ -1,0 +1,9 @@
+"""What the pages that keep lines without a network have in common."""
+
+from playwright.sync_api import expect
+
+from tests.pace import PATIENCE_MS
+
+
+def says(page, text):
+    expect(page.locator("#count")).to_have_text(text, timeout=PATIENCE_MS)
