@@ -28,6 +28,8 @@ USUAL = (
     Rule("supervision_notice", 7, False, "Luật Hoạt động giám sát 87/2015/QH13"),
     Rule("supervision_answer", 20, False, _OWN),
     Rule("result_to_citizen", 5, True, _RECEPTION),
+    Rule("resolution_publication", 5, True, _OWN),
+    Rule("verification_report", 5, False, _OWN),
     Rule("task_step", 10, False, _OWN),
     Rule("task_explanation", 15, False, _EXPLAINING),
     Rule("task_explanation_complex", 30, False, _EXPLAINING),

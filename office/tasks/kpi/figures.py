@@ -14,7 +14,8 @@ from office.petitions import links as petition_links
 from office.petitions import records as petition_records
 from office.petitions.tables import petitions
 from office.tasks import links, records
-from office.tasks.kpi.rules import MEASURES, OF_WORK, QUARTERS, USUAL, Period, Target
+from office.tasks.kpi.papers import Papers
+from office.tasks.kpi.rules import MEASURES, OF_PAPERS, OF_WORK, QUARTERS, USUAL, Period, Target
 from office.tasks.kpi.tables import sessions, targets
 from office.tasks.rules import OFFICIAL, Source, Status
 from office.tasks.tables import tasks
@@ -38,6 +39,8 @@ class Line(NamedTuple):
     link: Callable[[str], str] | None = None  # by "part", "whole", "missed" or "extended"
     session: int = 0
     running: bool = False
+    note: str = ""
+    path: str = ""
 
     @property
     def missed(self) -> int:
@@ -119,7 +122,7 @@ class Figures:
     def lines(self, measure: str) -> list[Line]:
         """Return the sessions in their order, or the bodies with the most misses first."""
         if measure not in WORK:
-            return self._of_sessions(measure, self.period)
+            return self._listed(measure, self.period)
         unknown, link = text(self.language, "kpi.no_body"), partial(self._link, measure)
         body = _work(measure, self.today).day.table.c.body
         found = (
@@ -131,12 +134,19 @@ class Figures:
     def quarters(self, measure: str) -> dict[Period, Line]:
         each = [Period(self.period.year, it) for it in QUARTERS]
         if measure not in WORK:
-            return {it: _sum(self._of_sessions(measure, it)) for it in each}
+            return {it: _sum(self._listed(measure, it)) for it in each}
         month = extract("month", _work(measure, self.today).day)
         months: dict[int, list[Line]] = {it: [] for it in QUARTERS}
         for number, *counts in self._count(measure, Period(self.period.year), month):
             months[(int(number) + 2) // 3].append(Line("", *counts))
         return {it: _sum(months[it.quarter])._replace(link=self._link(measure, it)) for it in each}
+
+    def missed_tasks(self, visible: ColumnElement[bool]) -> list[list[Any]]:
+        work = _work("tasks", self.today)
+        named = select(*tasks.c["code", "title", "body", "first_due", "due", "done_on"])
+        named = named.where(work.day.between(*self.period.days), work.whole, visible)
+        late = named.where(links.timeliness(self.today)["no"]).order_by(work.day, tasks.c.id)
+        return [list(row) for row in self.connection.execute(late)]
 
     def unfit(self) -> int:
         """Return how many sessions count nowhere because their journal can't be proven."""
@@ -156,7 +166,11 @@ class Figures:
 
         return link
 
-    def _of_sessions(self, measure: str, period: Period) -> list[Line]:
+    def _listed(self, measure: str, period: Period) -> list[Line]:
+        if measure in OF_PAPERS:
+            papers = Papers(self.connection, self.today, self.language, self._sessions)
+            found = papers.of(measure, period)
+            return [Line(it.label, it.part, it.whole, note=it.note, path=it.path) for it in found]
         first, last = period.days
         return [
             Line(row.name, *row.counts[measure])._replace(session=row.id, running=not row.closed)

@@ -21,7 +21,8 @@ from office.record.annexes.contents import Chart
 from office.record.annexes.files import drawn
 from office.tasks.kpi.figures import targets_of
 from office.tasks.kpi.pages import figures_of, note_of, period_told
-from office.tasks.kpi.rules import EXTENSIBLE, MEASURES, OF_WORK, UNMEASURED, verdict
+from office.tasks.kpi.rules import EXTENSIBLE, MEASURES, line_of, verdict
+from office.tasks.views.conditions import visible
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -44,6 +45,7 @@ def as_file(ask: Ask) -> Response:
         totals = {it: figures.total(it) for it in MEASURES}
         sheets = _sheets(figures, totals, targets_of(connection, figures.period.year, language))
         unfit = figures.unfit()
+        sheets |= _missed(ask, figures) if kind == "xlsx" else {}
     note = note_of(ask) + (f". {text(language, 'kpi.unfit', count=unfit)}" if unfit else "")
     if kind == "xlsx":
         note = f"{note} {paper_mark(ask.site.at_hand(), language)}".strip()
@@ -60,12 +62,23 @@ def _sheets(figures: Figures, totals: dict[str, Line], targets: dict[str, Target
     sheets: Sheets = {say("kpi.summary"): ([*heads, say("kpi.how"), say("kpi.basis")], rows)}
     for measure in (it for it in MEASURES if totals[it].whole):
         more = [say("kpi.extended")] if measure in EXTENSIBLE else []
-        first = say("kpi.body" if measure in OF_WORK else "kpi.session")
+        first = say(f"kpi.{line_of(measure)}")
         heads = [first, say(f"kpi.part_{measure}"), say(f"kpi.whole_{measure}"), say("kpi.share")]
         lines = [*figures.lines(measure), totals[measure]._replace(label=say("kpi.sum"))]
-        cells = [[*it[:3], share(it.part, it.whole), *[it.extended] * len(more)] for it in lines]
+        cells = [[*_cells(it), *[it.extended] * len(more)] for it in lines]
         sheets[say(f"kpi.tab_{measure}")] = [*heads, *more], cells
     return sheets
+
+
+def _cells(line: Line) -> list[Any]:
+    label = f"{line.label}: {line.note}" if line.note else line.label
+    return [label, line.part, line.whole, share(line.part, line.whole)]
+
+
+def _missed(ask: Ask, figures: Figures) -> Sheets:
+    say, rows = partial(text, figures.language), figures.missed_tasks(visible(ask))
+    heads = [say(f"kpi.{it}") for it in ("code", "task", "body", "first_due", "due", "done_on")]
+    return {say("kpi.tab_missed"): (heads, rows)} if rows else {}
 
 
 def _summary(
@@ -79,9 +92,6 @@ def _summary(
         target = say("kpi.at_least", percent=percent) if percent else ""
         how = say(f"kpi.how_{measure}")
         yield [say(f"kpi.name_{measure}"), *counts, target, judged, how, basis]
-    for it in UNMEASURED:
-        judged = say("kpi.unmeasured")
-        yield [say(f"kpi.name_{it}"), "", "", "", "", judged, say(f"kpi.how_{it}"), ""]
 
 
 def _paper(ask: Ask, figures: Figures, note: str, sheets: Sheets) -> Official:

@@ -11,15 +11,19 @@ from hub.catalogue import text
 from hub.clock import hall_time
 from hub.meeting.base import Refused
 from office.kit.acts import act_key, act_once, done_by, undo_within
-from office.kit.forms import Field, Form, Invalid, NumberField, TextField
+from office.kit.forms import DateField, Field, Form, Invalid, NumberField, TextField
 from office.kit.rendering import show
+from office.kit.written import id_in
 from office.petitions.report.paper import share
 from office.tasks.kpi import rules
 from office.tasks.kpi.figures import Figures, targets_of
-from office.tasks.kpi.rules import MEASURES, QUARTERS, Period, period_in
-from office.tasks.kpi.tables import targets
+from office.tasks.kpi.papers import entered
+from office.tasks.kpi.rules import ENTERED, MEASURES, QUARTERS, Period, period_in
+from office.tasks.kpi.tables import entries, targets
 
 if TYPE_CHECKING:
+    from datetime import date
+
     from sqlalchemy import Connection
     from starlette.responses import Response
 
@@ -37,6 +41,16 @@ class TargetForm(Form):
     def validate_percent(self, field: Field) -> None:
         if not 0 < field.data <= 100:
             raise Invalid(field, "kpi.percent_range")
+
+
+class EntryForm(Form):
+    title = TextField("kpi.entry_title", required=True, longest=300, width=6)
+    day = DateField("kpi.entry_day", required=True, width=2)
+    today: date
+
+    def validate_day(self, field: Field) -> None:
+        if field.data > self.today:
+            raise Invalid(field, "kpi.entry_future")
 
 
 def figures_of(connection: Connection, ask: Ask) -> Figures:
@@ -67,9 +81,11 @@ def one(ask: Ask) -> Response:
     with ask.site.office.connect() as connection:
         figures = figures_of(connection, ask)
         lines = figures.lines(measure)
-        counted = {"total": figures.sum_of(measure, lines), "lines": lines}
+        counted: dict[str, object] = {"total": figures.sum_of(measure, lines), "lines": lines}
         quarters, done = figures.quarters(measure), done_by(connection, ask, targets)
         target = targets_of(connection, figures.period.year, ask.here.language)[measure]
+        typed = entered(connection, measure, figures.period) if measure in ENTERED else ()
+        counted |= {"entered": typed, "done_entry": done_by(connection, ask, entries)}
     own = {"measure": measure, "target": target, "done": done, "most": MOST_LINES}
     return _show(ask, "kpi/measure.html", 200, by_quarter=quarters, **counted, **own)
 
@@ -77,7 +93,7 @@ def one(ask: Ask) -> Response:
 def set_target(ask: Ask) -> Response:
     measure, period, language = _measure(ask), _period(ask), ask.here.language
     if "undo" in ask.form:
-        undo_within(ask, targets)
+        undo_within(ask, targets, entries)
         return ask.go(f"{PATH}/{measure}?period={period}&done={act_key(ask)}")
     with ask.site.office.connect() as connection:
         stored = targets_of(connection, period.year, language)[measure]._asdict()
@@ -96,6 +112,31 @@ def set_target(ask: Ask) -> Response:
         return ask.go(f"{PATH}/{measure}?period={period}&done={act_key(ask)}")
     status = 400 if form.errors and "check" not in ask.form else 200
     return _show(ask, "kpi/target.html", status, form=form, measure=measure)
+
+
+def enter(ask: Ask) -> Response:
+    """Add a line by hand, or remove one."""
+    measure, period = _measure(ask), _period(ask)
+    if measure not in ENTERED:
+        raise Refused("doors.no_page")
+    form = EntryForm(ask.here.language, ask.form or None)
+    form.today = ask.today
+    if "drop" in ask.form:
+        act_once(ask, partial(_drop, measure, id_in(ask.form["drop"])))
+    elif ask.form and form.accepted():
+        act_once(ask, lambda c: c.insert(entries, measure=measure, **form.data))
+        period = Period(min(max(form.data["day"].year, 2000), ask.today.year))
+    else:
+        status = 400 if form.errors and "check" not in ask.form else 200
+        return _show(ask, "kpi/entry.html", status, form=form, measure=measure)
+    return ask.go(f"{PATH}/{measure}?period={period}&done={act_key(ask)}")
+
+
+def _drop(measure: str, id: int, c: Change) -> bool:
+    if not c.connection.scalar(select(entries.c.id).filter_by(id=id, measure=measure)):
+        raise Refused("doors.no_page")
+    c.delete(entries, id)
+    return True
 
 
 def _show(ask: Ask, template: str, status: int = 200, **values: object) -> Response:

@@ -9,15 +9,16 @@ from hub.meeting.base import Refused
 EXTENSIBLE = ("tasks", "recommendations")
 OF_WORK = (*EXTENSIBLE, "petitions")
 OF_SESSIONS = ("discussion", "evoting", "questioning", "attendance", "spoke", "answered", "adopted")
-MEASURES = (*OF_WORK, *OF_SESSIONS)
-# KPI sheets ask for these too, and nothing in the record tells them.
-UNMEASURED = ("digital", "published", "verified", "hearings")
+OF_PAPERS = ("digital", "published", "verified", "hearings")
+MEASURES = (*OF_WORK, *OF_SESSIONS, *OF_PAPERS)
+ENTERED = ("digital", "hearings")  # the office enters what no record tells
 USUAL = {
     "recommendations": 85,
     "petitions": 90,
     "discussion": 40,
     "evoting": 100,
     "questioning": 100,
+    **dict.fromkeys(OF_PAPERS, 100),
 }
 QUARTERS = (1, 2, 3, 4)
 
@@ -47,6 +48,16 @@ def period_in(typed: str, today: date) -> Period:
     if found is None:
         raise Refused("kpi.no_period")
     return Period(int(found[1]), int(found[2] or 0))
+
+
+def line_of(measure: str) -> str:
+    """Return what a line of a measure's table stands for."""
+    return "body" if measure in OF_WORK else "session" if measure in OF_SESSIONS else "paper"
+
+
+def in_time(due: date, done: date | None, today: date) -> tuple[int, int]:
+    """Return part and whole. What is not done counts once its deadline has passed."""
+    return int(done is not None and done <= due), int(done is not None or due < today)
 
 
 def verdict(part: int, whole: int, percent: int | None) -> str:

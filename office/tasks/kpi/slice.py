@@ -13,6 +13,7 @@ SLICE = Slice(
         Page(f"{PATH}/file", READ.allowed, get=files.as_file),
         Page(f"{PATH}/{{measure}}", READ.allowed, get=pages.one),
         Page(f"{PATH}/{{measure}}/target", KEEP.allowed, pages.set_target, pages.set_target),
+        Page(f"{PATH}/{{measure}}/entries", KEEP.allowed, pages.enter, pages.enter),
     ],
     entries=[Entry(Area.REPORTS, "kpi.title", PATH)],
     jobs=[COUNT, WATCH],

@@ -16,6 +16,17 @@ targets = Table(
     sqlite_autoincrement=True,
 )
 
+# A document that went out on paper only, or an explanation session.
+entries = Table(
+    "kpi_entry",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("measure", Text, nullable=False),
+    Column("day", Date, nullable=False),
+    Column("title", Text, nullable=False),
+    sqlite_autoincrement=True,
+)
+
 # Not logged: it is counted again whenever the journal has more to tell.
 sessions = Table(
     "kpi_session",

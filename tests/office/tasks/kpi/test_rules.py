@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 
 from hub.meeting.base import Refused
-from office.tasks.kpi.rules import period_in, verdict
+from office.tasks.kpi.rules import in_time, line_of, period_in, verdict
 
 TODAY = date(2028, 5, 6)
 
@@ -26,3 +26,10 @@ def test_another_period_is_refused(typed):
 def test_rounding_reaches_no_target_and_nothing_is_no_result():
     assert [verdict(17, 20, 85), verdict(84_999, 100_000, 85)] == ["reached", "short"]
     assert [verdict(0, 0, 85), verdict(1, 2, None)] == ["empty", "watched"]
+
+
+def test_what_is_not_done_counts_only_after_its_deadline():
+    before = date(2028, 5, 5)
+    assert [in_time(TODAY, it, TODAY) for it in (None, TODAY)] == [(0, 0), (1, 1)]
+    assert [in_time(before, it, TODAY) for it in (None, TODAY)] == [(0, 1), (0, 1)]
+    assert [line_of(it) for it in ("tasks", "spoke", "digital")] == ["body", "session", "paper"]

@@ -65,13 +65,12 @@ def counts(visitor, address: str) -> list[int]:
 
 def test_an_extension_explains_and_each_count_opens_its_list(shop, clerk):
     # Extended of the missed, then part and whole: tasks, recommendations; then petitions.
-    assert counts(clerk, f"{KPI}?period=2025-1") == [1, 2, 1, 3, 1, 1, 2, 3, 2, 4]
+    assert counts(clerk, f"{KPI}?period=2025-1") == [1, 2, 1, 3, 1, 1, 2, 3, 2, 2, 4]
     # The year, its two quarters, the body with the most misses, and the other one.
     assert counts(clerk, f"{KPI}/tasks?period=2025") == [2, 4, 1, 3, 1, 1, 2, 3, 1, 1, 1, 1]
     assert counts(clerk, f"{KPI}/petitions?period=2025-1")[-2:] == [1, 1]
     shop.give(days=0)
     assert counts(clerk, KPI) == []
-    assert clerk.text().count("Không đo") == 4
     assert "%</b>" not in clerk.page
     for address in ("?period=x", "/secrets", "/file?kind=exe"):
         assert clerk.open(KPI + address).status_code == 400
@@ -83,11 +82,12 @@ def test_the_files_hold_the_same_figures(clerk):
     book = load_workbook(io.BytesIO(clerk.open(f"{KPI}/file?kind=xlsx&period=2025-1").content))
     summary = [row[1:6] for row in book["Tổng hợp"].iter_rows(min_row=4, values_only=True)]
     assert summary[1] == (2, 3, "66,67\u00a0%", "≥ 85 %", "Chưa đạt")
-    assert summary[-1][-1] == "Không đo"
+    missed = [it[3:] for it in book["Việc không đúng hạn"].iter_rows(min_row=4, values_only=True)]
+    assert [(due > first, bool(done)) for first, due, done in missed] == [(0, 1), (1, 0)]
     stranger = book["Việc đúng hạn"]["A5"]
     assert (stranger.value, stranger.data_type) == ("=Sở <b>Lạ", "s")
     paper = read_pdf(clerk.open(f"{KPI}/file?kind=pdf&period=2025-1").content)
-    assert all(it in paper for it in ("66,67", "=Sở <b>Lạ", "Không đo", "≥ 85"))
+    assert all(it in paper for it in ("66,67", "=Sở <b>Lạ", "≥ 85"))
 
 
 def test_a_target_holds_from_its_year_on_and_can_be_undone(shop):
