@@ -102,3 +102,5 @@ def _undo(c: Change, ask: Ask) -> None:
     for one in done:
         require(actor_of(ask), _UNDONE_BY[one.table], one.after or one.before)
     c.undo(made[0])
+    for task in {one.id for one in done if one.table == tasks.name}:
+        hearing.tell_undone(c, task)

@@ -12,7 +12,7 @@ from office.ledger.work import hear, work_for
 from office.petitions.evaluation.forms import Word
 from office.petitions.rights import GROUPS, OFFICE
 from office.petitions.rules import has_number
-from office.tasks import assigning, records
+from office.tasks import assigning, records, telling
 from office.tasks.rights import DECIDE
 from office.tasks.rules import Status
 
@@ -50,3 +50,9 @@ def reopen(c: Change, ask: Ask) -> None:
     reason = text("vi", "ledger.voters_deny_task", places=", ".join(it.place for it in denials))
     quoted = (f"“{it.remark}”" for it in denials)
     assigning.set_status(c, work.id, Status.UNSATISFACTORY, " ".join((reason, *quoted)))
+
+
+def tell_undone(c: Change, task: int) -> None:
+    """The body was told that the task is returned, and would start on it again."""
+    row, reason = records.read(c.connection, task), text("vi", "ledger.return_undone")
+    telling.tell_lead(c.connection, row, "tasks.notice_changed", c.now, reason=reason)

@@ -1,14 +1,20 @@
 """From a promise's task to the voters' word, and back to the body when they deny it."""
 
+import re
+from html import unescape
+
 import pytest
 
+from office.kit.rights import Policy
+from office.ledger import acts
 from office.ledger.following import follow
 from office.ledger.tables import promises, words
 from office.tasks.assigning import Origin
+from office.tasks.tables import tasks
 from tests.hub.auth.hall import SON
 from tests.office.ledger import hall
 from tests.office.petitions.likeness.said import raised
-from tests.office.tasks.workshop import Workshop
+from tests.office.tasks.workshop import DAY, Workshop
 
 LEDGER = "/office/ledger"
 
@@ -57,7 +63,9 @@ def only_whoever_assigned_it_returns_it(shop, task: int, page: str):
     status, remark = shop.read(task, "status", "remark")
     assert (status, "Còn 360 m." in remark) == ("unsatisfactory", True)
     assert shop.notices(SON)[-1] == "changed"
+    told = len(shop.notices(SON))
     clerk.follow(clerk.fill_in(f"{LEDGER}?undo"))
+    assert shop.notices(SON)[told:] == ["changed"]
     assert shop.read(task, "status", "done_on") == ("done", shop.today)
 
 
@@ -74,3 +82,18 @@ def test_a_petition_with_a_task_is_in_the_picture_and_first_when_denied(shop):
     assert "Việc được giao: 1" in clerk.page
     clerk.open(f"{LEDGER}?having=task")
     assert ("Cầu treo" in clerk.text(), "Trạm bơm" in clerk.text()) == (True, False)
+
+
+def test_an_extension_hides_nothing_and_an_undo_needs_the_right_of_its_act(shop, monkeypatch):
+    clerk, bridge = shop.house.clerk, raised(shop.house.office, "Cầu treo mục ván.")
+    task = done_for(shop, f"petition:{bridge}")
+    with shop.change() as c:
+        c.update(tasks, task, first_due=shop.today - 3 * DAY)
+    clerk.open(LEDGER)
+    assert ("đã gia hạn đến" in clerk.text(), "trễ 3 ngày" in clerk.text()) == (True, True)
+    clerk.open(page := f"{LEDGER}/thread?petition={bridge}")
+    clerk.follow(clerk.fill_in(f"{page}&heard={task}", place="thôn 5", word="done", remark=""))
+    monkeypatch.setitem(acts._UNDONE_BY, words.name, Policy())
+    [undo] = re.findall(r'action="([^"]*undo)"', clerk.page)
+    assert clerk.fill_in(unescape(undo)).status_code >= 400
+    assert shop.house.rows(words, "word") == [("done",)]
