@@ -1,6 +1,7 @@
 """Days, hours and lengths of time as an office writes them: `08/12/2026`, `7h30`, `5 phút`."""
 
 import re
+from collections.abc import Iterable
 from datetime import date
 
 from hub.catalogue import text
@@ -8,6 +9,7 @@ from hub.meeting.base import Refused
 
 _DAY = re.compile(r"(\d{1,2})[/.-](\d{1,2})(?:[/.-](\d{4}))?", re.ASCII)
 _HOUR = re.compile(r"([01]?\d|2[0-3])(?:(?:[:.hg]|giờ)([0-5]\d)?)?", re.ASCII)
+_MARK = re.compile(r"^[-–•*+\s]*(?:(?:\d{1,3}[.)/]|[a-zđ]\))\s+|\d{1,3}[.)](?=[^\W\d]))?")
 
 
 def iso_day(typed: str) -> str:
@@ -62,6 +64,12 @@ def number(language: str, count: int) -> str:
 def id_in(typed: str) -> int:
     """Return the number in an address; 0, which nothing has, for anything else."""
     return int(typed) if typed.isascii() and typed.isdecimal() and len(typed) < 10 else 0
+
+
+def listed(lines: Iterable[str]) -> list[str]:
+    """Return the entries of a pasted list, each once, without its dash, number or full stop."""
+    bare = (" ".join(_MARK.sub("", line).split()).strip("-–•;,. ") for line in lines)
+    return list(dict.fromkeys(filter(None, bare)))
 
 
 def _turned(typed: str) -> str:

@@ -6,7 +6,7 @@ from office.kit.apart import apart
 from office.official.document import Block, Official, Returned
 from office.official.wording import place_of
 
-__all__ = ["official_docx", "official_pdf", "place_of", "read_blocks", "read_returned"]
+__all__ = ["MAKERS", "official_docx", "official_pdf", "place_of", "read_blocks", "read_returned"]
 
 
 def official_pdf(official: Official) -> bytes:
@@ -20,6 +20,9 @@ def official_docx(official: Official) -> bytes:
     from office.official.word.writing import as_docx
 
     return as_docx(official)
+
+
+MAKERS = {"pdf": official_pdf, "docx": official_docx}
 
 
 def read_blocks(docx: bytes) -> list[Block]:

@@ -10,6 +10,7 @@ from sqlalchemy import select
 
 from hub.meeting.base import Refused
 from office.kit.tables.cells import tidy, written
+from office.kit.written import listed
 from office.outgoing.tables import deliveries, outgoing
 
 if TYPE_CHECKING:
@@ -33,9 +34,9 @@ class Delivery(StrEnum):
 
 def addressees(lines: Iterable[str]) -> tuple[list[str], str]:
     """Return the names under "Nơi nhận", and what its line "Lưu: VT, KTNS" says."""
-    names = [name for line in lines if (name := tidy(line).strip("-–•;,. "))]
+    names = listed(map(tidy, lines))
     kept = [found[1] for name in names if (found := _KEPT.fullmatch(name))]
-    return [name for name in dict.fromkeys(names) if not _KEPT.fullmatch(name)], ", ".join(kept)
+    return [name for name in names if not _KEPT.fullmatch(name)], ", ".join(kept)
 
 
 def add_recipients(c: Change, paper: int, names: Iterable[str]) -> None:

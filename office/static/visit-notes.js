@@ -6,6 +6,7 @@ import { VisitOutbox } from "./visit-outbox.js";
 import { madeSmall } from "./visit-photo.js";
 
 const MODULES = ["outbox", "photo"].map((name) => new URL(`visit-${name}.js`, import.meta.url).href);
+const HOUR = { hour: "2-digit", minute: "2-digit", timeZone: "Asia/Ho_Chi_Minh" }; // as the office sees it
 const byId = (id) => document.getElementById(id);
 const [root, form] = ["typing", "note"].map(byId);
 const { text: box, site } = form.elements;
@@ -43,7 +44,7 @@ function drawPhoto(picture, line) {
 function itemOf(line) {
   const item = byId("pattern").content.firstElementChild.cloneNode(true);
   const part = (name) => item.querySelector(`[data-part="${name}"]`);
-  const hour = new Date(Number(line.at)).toLocaleTimeString("vi", { hour: "2-digit", minute: "2-digit" });
+  const hour = new Date(Number(line.at)).toLocaleTimeString("vi", HOUR);
   const where = line.waits ? (outbox.stored ? "line_here" : "line_in_page") : line.late ? "line_late" : "line_sent";
   part("text").textContent = line.text;
   part("about").textContent = [hour, line.site, say(where)].filter(Boolean).join(" · ");
@@ -70,7 +71,7 @@ function draw() {
   const corrected = [...outbox.waiting.values()].filter((line) => line.known).length;
   const before = outbox.sent ? 0 : Math.max(0, earlier - corrected);
   Object.assign(byId("before"), { hidden: !before, textContent: say("before", { count: before }) });
-  drawStrip(outbox, before + drawList(), shrinking ? "shrinking" : notice);
+  drawStrip(outbox, before + drawList(), shrinking ? "shrinking" : notice || (outbox.drafted && "drafted"));
   byId("restore").hidden = !removed;
   byId("leave").hidden = !editing;
   if (finished || !outbox.token) return;
@@ -153,7 +154,11 @@ async function finish() {
 }
 
 function listen() {
-  form.addEventListener("input", () => outbox.keepDraft(draft()));
+  form.addEventListener("input", () => {
+    const drafted = outbox.drafted;
+    outbox.keepDraft(draft());
+    if (drafted !== outbox.drafted) draw();
+  });
   form.addEventListener("submit", (event) => {
     event.preventDefault();
     save();

@@ -45,12 +45,15 @@ def close(ask: Ask) -> Response:
 
 
 def reopen(ask: Ask) -> Response:
-    def do(c: Change) -> int:
-        id = int(asked(c.connection, ask, kept_by(actor_of(ask)))["id"])
-        c.update(supervisions, id, closed_on=None, remark="")
-        return id
+    """No undo takes back that bodies were told."""
 
-    return ask.go(f"{PATH}/{act_once(ask, do)}?done={act_key(ask)}")
+    def do(c: Change) -> str:
+        row = asked(c.connection, ask, kept_by(actor_of(ask)))
+        c.update(supervisions, row["id"], closed_on=None, remark="")
+        told = row["closed_on"] and issuing.ask_again(c, row["id"], row["remark"])
+        return f"{PATH}/{row['id']}" + ("" if told else f"?done={act_key(ask)}")
+
+    return ask.go(str(act_once(ask, do)))
 
 
 def remind(ask: Ask) -> Response:

@@ -15,6 +15,7 @@ from office.kit.rights import actor_of
 from office.kit.rights.actors import post_in_force
 from office.kit.rights.tables import post, unit
 from office.kit.tables.cells import tidy
+from office.kit.written import listed
 from office.petitions.rights import OFFICE
 from office.supervision import records
 from office.supervision.forms import LONGEST_NAME
@@ -91,7 +92,7 @@ def _chosen(ask: Ask, offered: dict[str, Member]) -> list[Member]:
     ranks = {it: rank for rank in RANKS for it in ask.ticked.get(rank, ()) if it in offered}
     if list(ranks.values()).count("head") != 1:
         raise Refused("supervision.head_needed")
-    lines = list(dict.fromkeys(filter(None, map(tidy, ask.form.get("guests", "").splitlines()))))
+    lines = listed(map(tidy, ask.form.get("guests", "").splitlines()))
     if len(lines) > MOST_GUESTS or any(len(it) > LONGEST_NAME for it in lines):
         raise Refused("supervision.too_many_lines", most=MOST_GUESTS)
     guests = (Member("", *map(str.strip, it.partition(",")[::2])) for it in lines)

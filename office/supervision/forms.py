@@ -4,6 +4,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from office.kit.forms import ChoiceField, DateField, Field, Form, Invalid, LongTextField, TextField
+from office.kit.written import listed
 
 MOST_BODIES, LONGEST_NAME = 150, 200
 LONGEST_TEXT = 120_000
@@ -78,8 +79,11 @@ class IssuedForm(Form):
     notation = TextField("supervision.notation", required=True, longest=60)
     day = DateField("supervision.issued_on", required=True)
 
+    def validate_notation(self, field: Field) -> None:
+        if field.data.islower():
+            field.data = field.data.upper()
+
 
 def names_in(typed: str) -> list[str]:
     """Return the lines of a list that may be pasted from "Nơi nhận"."""
-    lines = (it.strip("-–•,. ") for it in typed.replace(";", "\n").splitlines())
-    return list(dict.fromkeys(filter(None, lines)))
+    return listed(typed.replace(";", "\n").splitlines())

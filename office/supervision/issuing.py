@@ -96,6 +96,21 @@ def release(c: Change, id: int, why: str, only: Names = None) -> None:
             assigning.set_status(c, task, Status.WITHDRAWN, why)
 
 
+def ask_again(c: Change, id: int, why: str) -> bool:
+    """Restore the reports that the closing withdrew for this reason. Say whether there were any."""
+    notice = records.papers_of(c.connection, id).get(Kind.NOTICE)
+    if not (notice and notice.day):
+        return False
+    own = select(*tasks.c["body", "id"]).filter_by(subject=outline_subject(id))
+    names = {one["body"] for one in records.bodies_of(c.connection, id)}
+    names -= set(c.connection.scalars(own.where(COUNTED)))
+    gone = own.filter_by(status=Status.WITHDRAWN, remark=why).order_by(tasks.c.id)
+    last = {body: task for body, task in c.connection.execute(gone) if body in names}
+    for task in last.values():
+        assigning.set_status(c, task, Status.NOT_DONE, say("supervision.why_reopened"))
+    return bool(last)
+
+
 def annulled(c: Change, paper: Row[Any]) -> None:
     if own := c.connection.execute(select(papers).filter_by(outgoing=paper.id)).first():
         note_annulment(c, own.supervision, Kind(own.kind), paper.notation)

@@ -14,7 +14,7 @@ from office.kit.form_marks import mark_of
 from office.kit.rendering import show
 from office.kit.rights import actor_of
 from office.official.document import Signer
-from office.official.files import official_docx, official_pdf
+from office.official.files import MAKERS
 from office.outgoing.flow import Submission, submit
 from office.outgoing.letters import typeset
 from office.petitions.report.submitting import signers_in
@@ -33,8 +33,6 @@ if TYPE_CHECKING:
     from office.kit.changes import Change
     from office.official.document import Official
     from office.supervision.dossier import Dossier
-
-MAKERS = {"pdf": official_pdf, "docx": official_docx}
 
 
 class Asked(NamedTuple):
@@ -90,6 +88,8 @@ def file(ask: Ask) -> Response:
         return send_file(ask, kept, name)
     mark = say("supervision.copy" if dossier.is_locked(kind) else "supervision.draft")
     made = replace(dossier.official(kind, ask.site.council()), mark=mark, made_at=ask.now)
+    if paper and paper.day:
+        made = replace(made, number=paper.notation, day=paper.day.isoformat())
     return download(ask, make_file(MAKERS[type], made), name)
 
 

@@ -83,6 +83,13 @@ class Standing(Struct, frozen=True, kw_only=True):
         return Kind.REPORT, self.row["report_due"] or self.row["last_day"]
 
     @property
+    def at_signer(self) -> Kind | None:
+        """The furthest paper that waits to be signed, unless the work has gone past it."""
+        line = (Kind.NOTICE, Kind.REPORT, Kind.CONCLUSION)
+        ahead = line[line.index(self.owed[0]) :] if self.owed else ()
+        return next((kind for kind in reversed(ahead) if kind in self.signing), None)
+
+    @property
     def days_late(self) -> int:
         return max(0, (self.today - self.owed[1]).days) if self.owed else 0
 

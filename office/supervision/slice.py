@@ -1,5 +1,6 @@
 """Registers the programme of supervision and the pages of each."""
 
+from office.kit.live.listening import changes_page
 from office.kit.slice import Area, Entry, Page, Slice
 from office.petitions.rights import LEADERS, OFFICE
 from office.supervision import (
@@ -20,12 +21,14 @@ from office.supervision.rights import KEEP, PATH, READ
 READERS, KEEPERS = READ.allowed, KEEP.allowed
 ONE = f"{PATH}/{{id}}"
 PAPER = f"{ONE}/papers/{{kind}}"
+SHOWN = ("supervision", "field_visit", "task")  # how the names of their tables begin
 
 SLICE = Slice(
     pages=[
         Page(PATH, READERS, programme.page),
         Page(f"{PATH}/programme", OFFICE | LEADERS, programme.edit, programme.edit),
         Page(f"{PATH}/new", KEEPERS, planning.edit, planning.edit),
+        changes_page(f"{PATH}/changes", READERS, SHOWN),
         Page(ONE, READERS, detail.page),
         Page(f"{ONE}/edit", KEEPERS, planning.edit, planning.edit),
         Page(f"{ONE}/delegation", KEEPERS, delegation.edit, delegation.edit, delegation.FIELDS),

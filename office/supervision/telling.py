@@ -53,8 +53,8 @@ class Told:
         kind, due = it.owed
         if it.days_late:
             return self.say(f"late_{kind}", count=it.days_late)
-        if kind in it.signing:
-            return self.say(f"signing_{kind}")
+        if it.at_signer:
+            return self.say(f"signing_{it.at_signer}")
         tally = {Step.OUTLINE: it.answers, Step.VISITS: it.visits}.get(it.step)
         if tally:
             return self.say(f"at_{it.step}", **tally._asdict())
@@ -77,8 +77,8 @@ class Told:
         kind = it.owed[0]
         if it.step is Step.DELEGATION:
             return Next(self.say("do_delegation"), f"{self.path}/delegation")
-        if kind in it.signing:
-            return Next(self.say("do_see_paper"), f"{self.path}/papers/{kind}", waiting=True)
+        if sent := it.at_signer:
+            return Next(self.say("do_see_paper"), f"{self.path}/papers/{sent}", waiting=True)
         early = it.step in (Step.OUTLINE, Step.VISITS) and not it.days_late
         return Next(self.say(f"do_{kind}"), f"{self.path}/papers/{kind}", waiting=early)
 

@@ -19,12 +19,12 @@ if TYPE_CHECKING:
 LIFE_SECONDS = 600  # then the page comes through the guard again
 
 
-def changes_page(path: str, allowed: Allowed, tables: str) -> Page:
+def changes_page(path: str, allowed: Allowed, tables: str | tuple[str, ...]) -> Page:
     """Return the socket for changes to the logged tables whose names begin with `tables`."""
     return Page(path, allowed, socket=partial(_listen, tables))
 
 
-async def _listen(tables: str, socket: WebSocket) -> None:
+async def _listen(tables: str | tuple[str, ...], socket: WebSocket) -> None:
     state, person = socket.app.state, socket.state.here.session.person
     if not hasattr(state, "watcher"):
         state.watcher = Watcher(state.site)

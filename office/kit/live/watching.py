@@ -54,7 +54,7 @@ class News(NamedTuple):
 class Listener:
     socket: WebSocket
     person: str
-    tables: str  # how their names begin
+    tables: str | tuple[str, ...]  # how their names begin
     drawn_at: int | None  # of its page, until the watcher has looked once
 
 

@@ -18,7 +18,7 @@ from office.kit.download import download, make_file
 from office.kit.rendering import paper_mark
 from office.kit.search.sources import joined
 from office.official.document import Official, Paragraph, Signer, Style
-from office.official.files import official_docx, official_pdf
+from office.official.files import MAKERS
 from office.official.wording import dated
 from office.outgoing import flow
 from office.outgoing.tables import outgoing
@@ -39,7 +39,6 @@ if TYPE_CHECKING:
 
 INVITATION, MINUTES, CALENDAR = "giay-moi", "bien-ban", "lich.ics"
 USUAL_LENGTH = timedelta(hours=3)  # an invitation names no end, but a calendar needs one
-MAKERS = {"pdf": official_pdf, "docx": official_docx}
 
 
 class Sender(Struct, frozen=True):

@@ -15,7 +15,7 @@ from office.kit.download import download, make_file
 from office.kit.rendering import paper_mark, show
 from office.kit.rights import actor_of, may
 from office.official.document import Official, Signer
-from office.official.files import official_docx, official_pdf
+from office.official.files import MAKERS
 from office.petitions import records
 from office.petitions.links import NONE, list_link, whole_link
 from office.petitions.report import figures, paper, wording, workbook
@@ -30,7 +30,6 @@ if TYPE_CHECKING:
     from hub.web.asking import Ask
 
 PATH = f"{records.PATH}/report"
-MAKERS = {"pdf": official_pdf, "docx": official_docx}
 
 
 def asked_round(connection: Connection, ask: Ask) -> str | None:

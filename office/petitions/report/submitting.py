@@ -21,9 +21,10 @@ from office.kit.jobs import JobKind, Outcome, enqueue
 from office.kit.jobs.telling import recent_jobs
 from office.kit.rendering import paper_mark, show
 from office.official.document import Signer
+from office.official.files import MAKERS
 from office.outgoing.flow import Submission, submit
 from office.petitions.report import paper, wording
-from office.petitions.report.pages import MAKERS, PATH, asked_round, query_of, round_told
+from office.petitions.report.pages import PATH, asked_round, query_of, round_told
 from office.petitions.report.wording import OFFICIAL, WordingForm
 from office.record.resolutions.signer import CAPACITIES, capacity_by_post
 from office.registers.asking import remark_in

@@ -12,7 +12,7 @@ from sqlalchemy import select
 from hub.catalogue import text
 from hub.clock import machine_time
 from office.official.document import Official, Paragraph
-from office.official.files import read_blocks
+from office.official.files import MAKERS, read_blocks
 from office.outgoing.flow import State
 from office.outgoing.tables import outgoing, signers
 from office.record.account import Part
@@ -20,7 +20,7 @@ from office.record.annexes.files import PRESS, annex_files, subjects_of
 from office.record.archive.akoma import act_xml
 from office.record.archive.holdings import Group, Holding, slug
 from office.record.minutes.files import NAME, minutes_files, name_of
-from office.record.minutes.paper import MAKERS, marked, official_of
+from office.record.minutes.paper import marked, official_of
 from office.record.minutes.records import course_of, minutes_of
 from office.record.resolutions.adopted import adopted_in
 from office.record.resolutions.text.pieces import Piece

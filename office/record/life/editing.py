@@ -44,7 +44,8 @@ def resolution(ask: Ask) -> Response:
         day = life.issued.day if life and life.issued else None
         stored = {"title": life.title, "notation": life.notation, "day": day} if life else None
         form = EnteredForm(ask.here.language, ask.form or None, stored)
-        form.today = ask.today
+        marks = course_of(connection, life, reader_of(ask)) if life else {}
+        form.today, form.days = ask.today, {it: mark.day for it, mark in marks.items()}
         return form
 
     def save(c: Change, effects: Effects, life: Life | None, form: Form) -> str:

@@ -5,9 +5,11 @@ from __future__ import annotations
 from datetime import date
 from typing import TYPE_CHECKING
 
+from hub.catalogue import text
 from hub.meeting.base import Refused
 from office.kit.forms import ChoiceField, DateField, Field, Form, Invalid, LongTextField, TextField
-from office.record.life.rules import BASED_ON, Stage, objection
+from office.kit.tables.cells import written
+from office.record.life.rules import BASED_ON, Stage, clash, objection
 from office.record.resolutions.effect import KINDS, name_in
 
 if TYPE_CHECKING:
@@ -25,7 +27,19 @@ def _name(field: Field, year: str) -> Name:
         raise Invalid(field, refusal.reason, "", **refusal.values) from refusal
 
 
-class EnteredForm(Form):
+class Dated(Form):
+    """Its day must fit the days of the other stages."""
+
+    days: Mapping[Stage, date]
+
+    def require_order(self, field: Field, stage: Stage) -> None:
+        if other := clash(stage, field.data, self.days):
+            name, day = text(self.language, f"life.stage_{other}"), self.days[other]
+            side = "before" if field.data < day else "after"
+            raise Invalid(field, f"life.day_not_{side}", stage=name, day=written(day))
+
+
+class EnteredForm(Dated):
     title = LongTextField("life.field_title", required=True, longest=600)
     notation = TextField("life.field_notation", longest=60)
     day = DateField("life.field_issued")
@@ -43,17 +57,18 @@ class EnteredForm(Form):
             raise Invalid(field, "life.number_needed")
         if field.data > self.today:
             raise Invalid(field, "life.day_future")
+        self.require_order(field, Stage.ISSUED)
 
 
-class StageForm(Form):
+class StageForm(Dated):
     day = DateField("life.field_day", required=True, width=2)
     paper = TextField("life.field_paper", width=4)
     stage, today = Stage.PROPOSED, date.max
-    days: Mapping[Stage, date]
 
     def validate_day(self, field: Field) -> None:
         if why := objection(self.stage, field.data, self.days, self.today):
             raise Invalid(field, f"life.day_{why}")
+        self.require_order(field, self.stage)
 
 
 class LinkForm(Form):

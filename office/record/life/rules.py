@@ -32,6 +32,7 @@ class Stage(StrEnum):
 S = Stage
 STAGES = tuple(Stage)
 BEFORE_ISSUE = STAGES[: STAGES.index(S.ISSUED)]
+AFTER_ISSUE = (S.SENT, S.PUBLISHED, S.EXPIRED)
 UNADOPTED = (S.REJECTED, S.POSTPONED)
 AHEAD = (S.IN_FORCE, S.EXPIRED)  # these may be entered before their day
 
@@ -61,9 +62,27 @@ def objection(stage: Stage, day: date, days: Mapping[Stage, date], today: date) 
         return "future"
     if stage in BEFORE_ISSUE and day > issued:
         return "after_issue"
-    if stage in (S.SENT, S.PUBLISHED, S.EXPIRED) and day < issued:
+    if stage in AFTER_ISSUE and day < issued:
         return "before_issue"
     both = {**days, stage: day}
     if stage in AHEAD and both.get(S.EXPIRED, date.max) <= both.get(S.IN_FORCE, date.min):
         return "never_in_force"
     return ""
+
+
+def clash(stage: Stage, day: date, days: Mapping[Stage, date]) -> Stage | None:
+    """Return a stage that would stand on the wrong side of this day."""
+    for other, known in days.items():
+        if (_precedes(other, stage) and known > day) or (_precedes(stage, other) and day > known):
+            return other
+    return None
+
+
+def _precedes(first: Stage, then: Stage) -> bool:
+    """Between proposal and vote, papers go back and forth in any order."""
+    if first is S.ISSUED:
+        return then in AFTER_ISSUE
+    in_line = first in BEFORE_ISSUE and STAGES.index(first) < STAGES.index(then) <= len(
+        BEFORE_ISSUE
+    )
+    return in_line and (first is S.PROPOSED or then in (S.PASSED, S.CERTIFIED, S.ISSUED))

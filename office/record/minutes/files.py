@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from hub.clock import machine_time
 from office.kit.files.content import read_kept
+from office.official.files import MAKERS
 from office.record.minutes import paper
 from office.record.minutes.records import course_of, customs_of, minutes_of
 from office.record.minutes.rules import lines_of
@@ -43,7 +44,7 @@ def minutes_files(
     return {
         f"{name_of(one.subject)}.{kind}": read_kept(settings, getattr(one, kind))
         for one in papers
-        for kind in paper.MAKERS
+        for kind in MAKERS
     }
 
 
@@ -59,4 +60,4 @@ def _draft(settings: Settings, office: Engine, account: Account) -> dict[str, by
         recipients = customs_of(connection, language).recipients
     made = paper.marked(minutes, paper.official_of(minutes, minutes.valid, recipients, now))
     made = paper.with_annexes(hand_out(office, account, made, now), account, language)
-    return {f"{NAME}-du-thao.{kind}": make(made) for kind, make in paper.MAKERS.items()}
+    return {f"{NAME}-du-thao.{kind}": make(made) for kind, make in MAKERS.items()}

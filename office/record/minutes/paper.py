@@ -10,7 +10,7 @@ from msgspec.structs import replace
 from hub.catalogue import text
 from hub.meeting.people import Role
 from office.official.document import Official, Paragraph, Signer, Style
-from office.official.files import official_docx, official_pdf, place_of
+from office.official.files import official_pdf, place_of
 from office.record.annexes import annexes_of
 from office.record.minutes.rules import lines_of, tidy
 
@@ -21,8 +21,6 @@ if TYPE_CHECKING:
     from office.record.account import Account
     from office.record.minutes.records import Minutes
     from office.record.minutes.rules import Entry
-
-MAKERS = {"pdf": official_pdf, "docx": official_docx}
 
 
 def candidates(account: Account) -> dict[str, list[PersonRecord]]:

@@ -16,6 +16,7 @@ from office.kit.changes import change
 from office.kit.files.content import save_file
 from office.kit.jobs import Job, JobKind, Outcome, enqueue
 from office.kit.rendering import show
+from office.official.files import MAKERS
 from office.outgoing.flow import Submission, submit
 from office.outgoing.series import MINUTES
 from office.record.minutes import paper
@@ -110,8 +111,8 @@ def _submit(job: Job) -> Outcome:
         return done  # by an earlier attempt, or by a colleague
     _require_approved(minutes, job.args["seen"])
     made, digests = _official(job, minutes), {}
-    for step, (kind, make) in enumerate(paper.MAKERS.items(), 1):
-        job.progress(step, len(paper.MAKERS) + 1)
+    for step, (kind, make) in enumerate(MAKERS.items(), 1):
+        job.progress(step, len(MAKERS) + 1)
         digests[kind] = save_file(job.office, job.settings, io.BytesIO(make(made)), job.now)
     try:
         with change(job.office, By(job.owner or "", ""), job.now) as c:

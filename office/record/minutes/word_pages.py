@@ -14,7 +14,7 @@ from office.kit.changes import change
 from office.kit.download import download, make_file
 from office.kit.files.content import send_file
 from office.kit.rendering import show
-from office.official.files import read_returned
+from office.official.files import MAKERS, read_returned
 from office.record.minutes import beside, editing, paper, word
 from office.record.minutes.files import NAME, name_of
 from office.record.minutes.records import customs_of
@@ -54,7 +54,7 @@ def _made(ask: Ask, found: Visit, kind: str) -> Response:
         content = make_file(paper.pdf_with_annexes, made, found.account, found.language)
     else:
         made = word.hand_out(ask.site.office, found.account, made, ask.now)
-        content = make_file(paper.MAKERS[kind], made)
+        content = make_file(MAKERS[kind], made)
     return download(ask, content, f"{name}.{kind}")
 
 

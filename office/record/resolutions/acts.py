@@ -11,7 +11,7 @@ from hub.meeting.base import Refused
 from office.documents.access import findable, reader_of
 from office.kit.acts import act_once
 from office.kit.jobs import enqueue
-from office.kit.written import id_in, iso_day
+from office.kit.written import id_in, iso_day, listed
 from office.outgoing.sending import MOST_RECIPIENTS
 from office.record.resolutions import pages
 from office.record.resolutions.attached import Attached, offered
@@ -154,8 +154,8 @@ def _day(typed: str) -> date | None:
 
 def _recipients(c: Change, ask: Ask, one: Resolution, normative: bool) -> list[str] | None:
     """Return None for the usual ones, so that they follow the series and the office's custom."""
-    lines = (tidy(line).strip("-–•;. ") for line in ask.form.get("recipients", "").splitlines())
-    names = [line[:LONGEST_REASON] for line in lines if line]
+    lines = listed(map(tidy, ask.form.get("recipients", "").splitlines()))
+    names = [line[:LONGEST_REASON] for line in lines]
     if len(names) > MOST_RECIPIENTS:
         raise Refused("outgoing.too_many_recipients", limit=MOST_RECIPIENTS)
     if one.withheld or not (names and ask.form.get("usual")):

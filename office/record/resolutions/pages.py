@@ -19,7 +19,7 @@ from office.kit.download import download, make_file
 from office.kit.jobs import enqueue
 from office.kit.jobs.telling import recent_jobs
 from office.kit.rendering import show
-from office.official.files import official_docx, official_pdf
+from office.official.files import MAKERS
 from office.record.resolutions import sources
 from office.record.resolutions.adopted import previewed
 from office.record.resolutions.attached import offered
@@ -36,7 +36,6 @@ if TYPE_CHECKING:
     from hub.web.asking import Ask
     from office.record.resolutions.resolution import Resolution
 
-MAKERS = {"pdf": official_pdf, "docx": official_docx}
 LONGEST_MARKED = 3000  # letters; a longer paragraph is marked as a whole, which takes no time
 
 

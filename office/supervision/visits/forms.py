@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 
 from office.kit.forms import Field, Form, Invalid, LongTextField, TextField
-from office.petitions.meetings.forms import DayField, HourField, Placed
+from office.places.outings import DayField, HourField, Placed
 from office.supervision.rights import delegation_of
 from office.supervision.visits.rules import State
 from office.supervision.visits.tables import visits

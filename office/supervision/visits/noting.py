@@ -8,11 +8,13 @@ from typing import TYPE_CHECKING, Any
 from msgspec import Struct
 from sqlalchemy import func, select
 
+from hub.clock import hall_time
 from hub.meeting.base import Refused
 from office.kit.apart import apart
 from office.kit.files.content import save_file
 from office.kit.files.store import require_room
 from office.kit.jobs import Retry
+from office.supervision.visits.rules import is_credible
 from office.supervision.visits.tables import entries
 
 if TYPE_CHECKING:
@@ -76,6 +78,8 @@ def save(c: Change, visit: Row[Any], sent: Sending, files: dict[str, str]) -> No
         c.update(entries, old.id, **said)
         return
     whose = {name: getattr(sent, name) for name in ("person", "name", "key", "kind", "at")}
+    if sent.kind == NOTE and not is_credible(hall_time(sent.at).date(), visit.day):
+        whose["at"] = c.now
     said |= {"text": ""} if sent.removed else {}  # taken back before it was ever sent
     c.insert(entries, visit=visit.id, omitted=False, **whose, **said)
 

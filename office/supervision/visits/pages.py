@@ -8,13 +8,12 @@ from msgspec.structs import replace
 from sqlalchemy import true
 
 from hub.meeting.base import Refused
-from office.kit.acts import act_key, act_once, done_by
+from office.kit.acts import act_key, act_once, done_by, undo_within
 from office.kit.changes import change
 from office.kit.files.attachments import Attachments
 from office.kit.rendering import show
 from office.kit.rights import actor_of
 from office.kit.written import id_in
-from office.petitions.meetings.records import undo
 from office.supervision import rights
 from office.supervision.records import check_open
 from office.supervision.visits import noting, papers, records, telling
@@ -148,7 +147,7 @@ def _omit(c: Change, ask: Ask) -> int:
 
 
 def _undo(ask: Ask, row: Row[Any]) -> Response:
-    undo(ask)
+    undo_within(ask, visits, entries)
     try:
         with ask.site.office.connect() as connection:
             records.read(connection, row.id)

@@ -11,8 +11,9 @@ from office.kit.download import download, make_file
 from office.kit.files.content import read_kept
 from office.kit.search.sources import joined
 from office.official.document import Annex, Block, Official, Paragraph, Picture, Signer, Style
+from office.official.files import MAKERS
 from office.official.wording import dated
-from office.petitions.meetings.papers import MAKERS, sender_of
+from office.petitions.meetings.papers import sender_of
 from office.supervision.visits import noting
 from office.supervision.visits.rules import State, sites_in
 

@@ -6,11 +6,13 @@ from enum import StrEnum, auto
 from typing import TYPE_CHECKING
 
 from hub.meeting.base import Refused
+from office.kit.written import listed
 
 if TYPE_CHECKING:
     from datetime import date
 
 NOTICE_DAYS = 7  # the host hears of a visit this long before it
+EARLIEST_DAYS = 30  # a device that dates a note earlier before the visit has a wrong clock
 
 
 class State(StrEnum):
@@ -66,5 +68,9 @@ def look_of(state: str, day: date, today: date, *, awaited: bool) -> str:
     return "awaited" if awaited else "drafting"
 
 
+def is_credible(written: date, day: date) -> bool:
+    return (day - written).days <= EARLIEST_DAYS
+
+
 def sites_in(typed: str) -> list[str]:
-    return list(dict.fromkeys(filter(None, (line.strip("-–•; ") for line in typed.splitlines()))))
+    return listed(typed.splitlines())

@@ -44,7 +44,11 @@ def said(visitor, path: str) -> str:
 
 def plan(shop: Workshop, **more):
     days = {"first_day": written(shop.today), "last_day": written(shop.today + 90 * DAY)}
-    typed = {"title": "Thuốc <b>ở xã", "by": "council", "bodies": "- so y te;\nHội Đông y\nSở Y tế"}
+    typed = {
+        "title": "Thuốc <b>ở xã",
+        "by": "council",
+        "bodies": "1. so y te;\n- Hội Đông y\nSở Y tế",
+    }
     return send(shop.house.clerk, f"{PATH}/new", **days | typed | more)
 
 
@@ -94,6 +98,10 @@ def follow_the_notice(shop: Workshop) -> None:
     assert "Đề cương báo cáo Số 01/TB-HĐND" in clerk.text()
     assert send(clerk, f"{ONE}/edit", answers_due=written(shop.today)).status_code == 400
     send(clerk, f"{ONE}/edit", bodies="Sở Y tế\nSở Xây dựng")
+    assert house.rows(tasks, "status") == [("not_done",), ("withdrawn",), ("not_done",)]
+    send(clerk, f"{ONE}/close", reason="Nhầm")
+    clerk.open(ONE)
+    clerk.fill_in(f"{ONE}/reopen")
     assert house.rows(tasks, "status") == [("not_done",), ("withdrawn",), ("not_done",)]
     with shop.change() as c:
         flow.annul(c, 1, "Sai ngày")

@@ -40,6 +40,7 @@ def standing(report_due=None, closed_on=None, **more) -> Standing:
             "Khảo sát 4 trong 9 nơi",
         ),
         ({"answers": Tally(13, 15, 2, 2), "report_due": TODAY}, "report", "Báo cáo trước 30/7"),
+        ({"signing": {"plan", "conclusion"}}, "report", "Kết luận chờ ký, cấp số"),
         ({"report_due": date(2027, 7, 18)}, "report", "Báo cáo chậm 12 ngày"),
         ({"issued": {"report": TODAY}}, "conclusion", "Kết luận trước 30/11"),
         ({"issued": CONCLUDED}, "tasks", "Kết luận đã ký, chưa việc nào được giao"),

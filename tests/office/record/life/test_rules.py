@@ -4,7 +4,7 @@ from datetime import date
 
 import pytest
 
-from office.record.life.rules import S, enterable, objection, reached
+from office.record.life.rules import S, clash, enterable, objection, reached
 
 
 def on(day):
@@ -42,3 +42,11 @@ def test_the_latest_day_that_has_come_is_the_stage():
 )
 def test_a_day_must_fit_the_others(stage, day, why):
     assert objection(stage, on(day), {S.ISSUED: on(10), S.IN_FORCE: on(20)}, on(15)) == why
+
+
+def test_proposal_vote_and_issue_keep_their_order():
+    days = {S.PROPOSED: on(5), S.VERIFIED: on(10), S.PASSED: on(15), S.PUBLISHED: on(20)}
+    assert clash(S.DRAFTED, on(12), days) is None
+    assert clash(S.DRAFTED, on(4), days) is S.PROPOSED
+    assert clash(S.DRAFTED, on(16), days) is S.PASSED
+    assert [clash(S.ISSUED, on(it), days) for it in (14, 15, 21)] == [S.PASSED, None, S.PUBLISHED]

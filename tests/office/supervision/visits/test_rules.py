@@ -5,7 +5,14 @@ from datetime import date
 import pytest
 
 from hub.meeting.base import Refused
-from office.supervision.visits.rules import State, hold_of, look_of, require_step, sites_in
+from office.supervision.visits.rules import (
+    State,
+    hold_of,
+    is_credible,
+    look_of,
+    require_step,
+    sites_in,
+)
 
 BEFORE, DAY, AFTER = (date(2027, 8, day) for day in (4, 5, 6))
 
@@ -42,3 +49,9 @@ def test_a_record_is_closed_after_the_visit_and_signed_after_that():
 
 def test_sites_lose_their_dashes_and_repeats():
     assert sites_in("- Chợ;\n\n• Kho\nChợ") == ["Chợ", "Kho"]
+    assert sites_in("1. Chợ\n2)Kho\nđ) Bến.\n30/4 cũ") == ["Chợ", "Kho", "Bến", "30/4 cũ"]
+
+
+def test_a_note_long_before_its_visit_comes_from_a_wrong_clock():
+    day = date(2027, 3, 1)
+    assert [is_credible(date(year, 2, 27), day) for year in (2026, 2027)] == [False, True]

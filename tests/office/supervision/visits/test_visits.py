@@ -86,7 +86,7 @@ def test_those_who_go_and_the_host_hear_of_each_change_once(house):
     clerk = house.clerk
     plan(clerk, [SON, "Khách Mời", HA], day="ngày mai")
     assert plan(clerk, [], day="ngày mai").status_code == 400
-    assert "Gửi tài liệu cho 2 người đi" in page_of(clerk)
+    assert "Gửi tài liệu cho 1 người đi" in page_of(clerk)
     assert "Kho &lt;b&gt;" in clerk.page
     assert "còn phải báo cho người đi" in page_of(clerk, "/office")
     for audience in ("going", "going", "host"):
