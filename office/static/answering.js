@@ -3,6 +3,7 @@
 
 const form = document.querySelector("form.answering");
 const chooser = form.querySelector("[type=file]");
+const hasDraft = !chooser?.hasAttribute("data-no-draft");
 const ROOM_FOR_WORDS = 256 * 1024;
 const warn = (event) => event.preventDefault();
 
@@ -11,14 +12,14 @@ function sendFiles() {
   const tooLarge = size + ROOM_FOR_WORDS > Number(chooser.dataset.limit);
   form.querySelector("[data-too-large]").hidden = !tooLarge;
   if (tooLarge) chooser.value = "";
-  else if (chooser.files.length > 0) form.querySelector("button").click();
+  else if (hasDraft && chooser.files.length > 0) form.querySelector("button").click();
 }
 
-if (chooser) {
+if (chooser && hasDraft) {
   // The label becomes the key: a browser's own control speaks the browser's language.
   chooser.classList.add("sr");
   chooser.labels[0].classList.add("key");
-  chooser.addEventListener("change", sendFiles);
 }
+chooser?.addEventListener("change", sendFiles);
 form.addEventListener("input", () => addEventListener("beforeunload", warn));
 form.addEventListener("submit", () => removeEventListener("beforeunload", warn));

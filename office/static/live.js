@@ -18,7 +18,8 @@
   }
 
   const isElement = (node) => node.nodeType === Node.ELEMENT_NODE;
-  const holdsTyping = (node) => [...typedIn].some((form) => node.contains(form));
+  // A form's keys may stand outside it, and without them the typing could not be sent.
+  const holdsTyping = (node) => [...typedIn].some((form) => [form, ...(form.elements ?? [])].some((one) => node.contains(one)));
 
   /** What makes a node this very thing, wherever it stands. */
   function identity(node) {
@@ -89,7 +90,7 @@
     const shown = shownAs.get(old);
     if (!isElement(old)) {
       if (old.data !== fresh.data) shown.data = old.data = fresh.data;
-    } else if (!typedIn.has(shown) && !old.matches('[data-live], [name="ask"]') && !old.isEqualNode(fresh)) {
+    } else if (!typedIn.has(shown.form ?? shown) && !old.matches('[data-live], [name="ask"]') && !old.isEqualNode(fresh)) {
       updateAttributes(old, fresh, shown);
       updateChildren(old, fresh, shown);
     }

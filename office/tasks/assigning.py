@@ -78,7 +78,7 @@ def set_helpers(c: Change, task: int, bodies: Iterable[Body]) -> None:
             c.delete(helpers, one["id"])
     for body in wanted.values():
         c.insert(helpers, task=task, **body._asdict())
-        telling.tell_unit(c.connection, body.unit, row, "tasks.notice_helping", c.now)
+        telling.tell_body(c.connection, body._asdict(), row, "tasks.notice_helping", c.now)
 
 
 def reassign(c: Change, task: int, lead: Body, person: str = "") -> None:

@@ -60,7 +60,7 @@ def judge(c: Change, report: int, *, accepted: bool, verdict: str = "") -> None:
     if row["body"] == task["body"]:
         telling.tell_lead(c.connection, task, key, c.now, reason=verdict)
     else:
-        telling.tell_unit(c.connection, row["unit"], task, key, c.now, reason=verdict)
+        telling.tell_body(c.connection, row, task, key, c.now, reason=verdict)
 
 
 def _follow(c: Change, report: Any, *, accepted: bool) -> None:

@@ -12,8 +12,9 @@ from office.kit.rights.actors import deputy_in_force, people_of
 from office.kit.rights.tables import deputy, post, unit
 from office.kit.tables.cells import written
 from office.petitions.answering.telling import gist
+from office.tasks.doing.links import as_helper
 from office.tasks.doing.mailing import mail_lead
-from office.tasks.records import PATH, WORK
+from office.tasks.records import PATH, WORK, helpers_of
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
@@ -38,10 +39,15 @@ def people_of_lead(connection: Connection, task: Task, now: int) -> list[str]:
     return people_of(connection, unit.c.id == task["unit"], now)
 
 
-def tell_unit(
-    connection: Connection, body: int | None, task: Task, key: str, now: int, **more: Any
+def tell_body(
+    connection: Connection, body: Task, task: Task, key: str, now: int, **more: Any
 ) -> None:
-    _tell(connection, people_of(connection, unit.c.id == body, now), WORK, task, key, now, more)
+    """Tell a body that does not lead; if it co-operates, mail its links too."""
+    people = people_of(connection, unit.c.id == body["unit"], now)
+    _tell(connection, people, WORK, task, key, now, more)
+    if any(one["body"] == body["body"] for one in helpers_of(connection, task["id"])):
+        theirs, facts = as_helper(task, body), facts_of(task) | more
+        mail_lead(connection, theirs, key, facts, now, has_accounts=bool(people))
 
 
 def tell_owner(c: Change, task: Task, key: str, **more: Any) -> None:

@@ -41,26 +41,26 @@ class Evidence(Struct, frozen=True):
         found = select(attachments, files).join(files).filter(attachments.c.removed_at.is_(None))
         return list(connection.execute(found.where(self._of(ids)).order_by(attachments.c.id)))
 
-    def keep_uploads(self, ask: Ask, id: int) -> Kept:
-        """Store the files of a form, outside any change."""
-        chosen, settings = [one for one in ask.uploads if one.name], ask.site.doors.settings
+    def keep_uploads(self, ask: Ask, id: int) -> tuple[Kept, Refused | None]:
+        """Store the fit files of a form, outside any change. The refusal names the others."""
+        chosen = [(one, type_of(io.BytesIO(one.content))) for one in ask.uploads if one.name]
         if not chosen:
-            return []
+            return [], None
+        fit, settings = [(one, type) for one, type in chosen if type], ask.site.doors.settings
         with ask.site.office.connect() as connection:
             held = connection.execute(select(func.count()).where(self._of([id]))).scalar_one()
-        if held + len(chosen) > MOST:
+        if held + len(fit) > MOST:
             raise Refused("files.too_many_attached", limit=MOST)
-        types = [type_of(io.BytesIO(one.content)) for one in chosen]
-        if "" in types:
-            raise Refused("files.unfit_file", name=safe_name(chosen[types.index("")].name))
-        require_room(settings, settings.data_dir, sum(len(one.content) for one in chosen))
-        return [
+        require_room(settings, settings.data_dir, sum(len(one.content) for one, _ in fit))
+        kept = [
             (
                 save_file(ask.site.office, settings, io.BytesIO(one.content), ask.now),
                 safe_name(name_for(one.name, type)),
             )
-            for one, type in zip(chosen, types, strict=True)
+            for one, type in fit
         ]
+        unfit = "”, “".join([safe_name(one.name) for one, type in chosen if not type][:MOST])
+        return kept, Refused("files.unfit_file", name=unfit) if unfit else None
 
     def amend(self, c: Change, id: int, added: Kept, removed: str) -> None:
         """Take the file with the digest `removed` from a row, and attach the new ones."""
@@ -74,11 +74,16 @@ class Evidence(Struct, frozen=True):
         """Answer with the `{file}` of the address, if it belongs to one of these rows."""
         with ask.site.office.connect() as connection:
             found = self.of(connection, ids)
-        for one in found:
-            if one.id == id_in(ask.path["file"]):
-                return send_file(ask, one.file, one.name, inline=one.type in PICTURES)
-        raise Refused("doors.no_page")
+        return send_among(ask, found)
 
     def _of(self, ids: Iterable[int]) -> ColumnElement[bool]:
         own = attachments.c.table_name == self.table.name
         return own & attachments.c.row_id.in_(map(str, ids))
+
+
+def send_among(ask: Ask, found: Iterable[Row[Any]]) -> Response:
+    """Answer with the `{file}` of the address, if it is one of these attachments."""
+    for one in found:
+        if one.id == id_in(ask.path["file"]):
+            return send_file(ask, one.file, one.name, inline=one.type in PICTURES)
+    raise Refused("doors.no_page")

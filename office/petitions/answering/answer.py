@@ -88,11 +88,11 @@ def save(ask: Ask) -> Response:
         return ask.go(_after(who, row))
     try:
         start = flow.at_hand(given, row)
-        uploads = EVIDENCE.keep_uploads(ask, start["id"] if start else 0)
+        uploads, unfit = EVIDENCE.keep_uploads(ask, start["id"] if start else 0)
         with change(ask.site.office, who.by, ask.now) as c:
             form, draft = _draft(c, who, uploads)
-        if form is not None:
-            return _shown(who, form)
+        if form is not None or unfit:
+            return _shown(who, form, refusal=unfit)
         if ask.form.get("act") != "send":
             return ask.go(f"{who.path(row['id'])}?saved=1")
         with change(ask.site.office, who.by, ask.now) as c:

@@ -17,7 +17,7 @@ from office.tasks.detail import origin, rules
 from office.tasks.detail.deciding import just_taken
 from office.tasks.detail.steps import asked_for
 from office.tasks.detail.story import story
-from office.tasks.doing.evidence import evidence_of
+from office.tasks.doing.evidence import LETTERS, evidence_of
 from office.tasks.doing.reaching import reach_of
 from office.tasks.escalation.steps import ladder_of
 from office.tasks.links import body_link, list_link
@@ -75,6 +75,7 @@ def _decisions(connection: Connection, ask: Ask, task: RowMapping) -> dict[str, 
         "reports": told,
         "files": evidence_of(connection, [it["id"] for it in told]),
         "requests": requests,
+        "letters": LETTERS.of(connection, [it["id"] for it in requests]),
         "request": request,
         "offered": offered,
         "redates": rules.may_redate(task, ask.today, asked=bool(requests)),

@@ -181,7 +181,7 @@ def _redate(c: Change, matter: Matter, typed: Typed) -> None:
     task, key = records.read(c.connection, id), "tasks.notice_redated"
     telling.tell_lead(c.connection, task, key, c.now, reason=reason)
     for one in records.helpers_of(c.connection, id):
-        telling.tell_unit(c.connection, one["unit"], task, key, c.now, reason=reason)
+        telling.tell_body(c.connection, one, task, key, c.now, reason=reason)
 
 
 def _set_helpers(c: Change, task: int, typed: str, former: list[str]) -> None:

@@ -8,12 +8,13 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 
 from hub.catalogue import text
+from office.kit.tables.cells import tidy
 from office.tasks import reporting
-from office.tasks.doing.evidence import EVIDENCE
+from office.tasks.doing.evidence import EVIDENCE, LETTERS
 from office.tasks.doing.forms import LONGEST, ReportForm
 from office.tasks.records import helpers_of
 from office.tasks.rules import ReportState, Status
-from office.tasks.tables import reports
+from office.tasks.tables import extensions, reports
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -46,8 +47,11 @@ class Written:
         self.returned = self.last if self.last and self.last["state"] == "returned" else None
         # The next report starts from its draft, or mends the one that was returned.
         self.start = self.draft or (self.returned if hold.open and not who.on_paper else None)
-        self.ids = [one["id"] for one in (*self.given, self.draft) if one]
-        self.files = EVIDENCE.of(connection, self.ids)
+        self.files = EVIDENCE.of(connection, [it["id"] for it in (*self.given, self.draft) if it])
+        asked = select(extensions).filter_by(task=hold.task["id"], body=hold.body.body)
+        self.asked = connection.execute(asked.order_by(extensions.c.id.desc())).all()
+        own_letters = not hold.lost or who.on_paper
+        self.letters = LETTERS.of(connection, [one.id for one in self.asked if own_letters])
 
     def _still_theirs(self, report: RowMapping) -> bool:
         """Somebody who was named for another body's task reads no more of it afterwards."""
@@ -62,7 +66,10 @@ class Written:
     def form(self, *, merged: bool = True) -> ReportForm:
         ask, hold, start = self.who.ask, self.who.hold, self.start
         stored = start and {**start, "day": None if start["day"] == UNDATED else start["day"]}
-        form = ReportForm(ask.here.language, ask.form or None, stored if merged else None)
+        sent = dict(ask.form)
+        if "amount_done" in sent:  # people type the unit too: "12 trạm"
+            sent["amount_done"] = tidy(sent["amount_done"]).removesuffix(hold.task["amount_of"])
+        form = ReportForm(ask.here.language, sent or None, stored if merged else None)
         if not self.who.on_paper:
             del form["day"]
         if not (hold.leads and hold.task["amount"]):

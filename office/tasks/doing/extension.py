@@ -8,6 +8,7 @@ from hub.catalogue import text
 from hub.meeting.base import Refused
 from office.kit.changes import change
 from office.tasks import extending
+from office.tasks.doing.evidence import LETTERS
 from office.tasks.doing.forms import ExtensionForm, well_dated
 from office.tasks.doing.report import admitted
 from office.tasks.doing.visiting import Doer, doer
@@ -18,6 +19,7 @@ if TYPE_CHECKING:
 
     from hub.web.asking import Ask
     from office.kit.changes import Change
+    from office.kit.files.evidence import Kept
 
 
 def page(ask: Ask) -> Response:
@@ -30,9 +32,7 @@ def page(ask: Ask) -> Response:
     try:
         _check(who)
         if ask.form and form.accepted() and well_dated(form, who.hold.task, ask.today):
-            with change(ask.site.office, who.by, ask.now) as c:
-                _ask(c, doer(ask, c.connection), form)
-            return ask.go(who.address(who.report, done=c.id, asked=1))
+            return _send(who, form)
         if waiting and not ask.form:
             raise Refused("tasks.asked_already")
     except Refused as refused:
@@ -51,7 +51,17 @@ def _check(who: Doer) -> None:
         raise Refused("doing.lead_asks")
 
 
-def _ask(c: Change, who: Doer, form: ExtensionForm) -> None:
+def _send(who: Doer, form: ExtensionForm) -> Response:
+    ask = who.ask
+    letters, unfit = LETTERS.keep_uploads(ask, 0)
+    if unfit:
+        raise unfit
+    with change(ask.site.office, who.by, ask.now) as c:
+        _ask(c, doer(ask, c.connection), form, letters)
+    return ask.go(who.address(who.report, done=c.id, asked=1))
+
+
+def _ask(c: Change, who: Doer, form: ExtensionForm, letters: Kept) -> None:
     _check(who)
     said, task = form.data, who.hold.task["id"]
     reason = f"{said['reason']} ({said['notation']})" if said["notation"] else said["reason"]
@@ -59,5 +69,6 @@ def _ask(c: Change, who: Doer, form: ExtensionForm) -> None:
     if waiting and (waiting["asked_due"], waiting["reason"]) == (said["asked_due"], reason):
         return  # the form came twice
     asked = extending.ask(c, task, said["asked_due"], reason)
+    LETTERS.amend(c, asked, letters, "")
     if who.on_paper:
         c.update(extensions, asked, day=said["day"])

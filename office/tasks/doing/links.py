@@ -1,4 +1,4 @@
-"""Links on which a body without an account works on one task, as long as it leads that task."""
+"""Links on which a body without an account works on one task, as long as it has a part in it."""
 
 from __future__ import annotations
 
@@ -24,6 +24,11 @@ MOST = 20  # for one task and body
 def unrevoked(connection: Connection, *which: ColumnElement[bool]) -> list[Row[Any]]:
     found = select(links).where(links.c.revoked_at.is_(None), *which)
     return list(connection.execute(found.order_by(links.c.id)))
+
+
+def as_helper(task: Task, helper: Task) -> Task:
+    """Return the task with a co-operating body in the lead's place, for its links and notices."""
+    return {**task, "body": helper["body"], "unit": helper["unit"], "person": ""}
 
 
 def of_lead(task: Task) -> ColumnElement[bool]:

@@ -85,7 +85,7 @@ def every(ask: Ask) -> Response:
 
 
 def _beside(connection: Connection, actor: Actor, rows: Sequence[RowMapping]) -> dict[str, Any]:
-    """Return each task's helpers, and the last report of the actor's side."""
+    """Return each task's helpers, and the drafts and last reports of the actor's side."""
     ids, helping = [one["id"] for one in rows], defaultdict[int, list[str]](list)
     for one in connection.execute(select(helpers).where(helpers.c.task.in_(ids)).order_by("id")):
         helping[one.task].append(one.body)
@@ -95,8 +95,10 @@ def _beside(connection: Connection, actor: Actor, rows: Sequence[RowMapping]) ->
     )
     written = select(*R["task", "body", "unit", "state", "verdict"]).where(R.task.in_(ids))
     readable = written.where(~R.on_paper | (R.state != ReportState.DRAFT)).order_by(R.id)
-    own = (it for it in connection.execute(readable) if it.unit in units or it[:2] in led)
-    return {"helping": helping, "latest": {one.task: one for one in own}}
+    own = [it for it in connection.execute(readable) if it.unit in units or it[:2] in led]
+    latest = {one.task: one for one in own if one.state != ReportState.DRAFT}
+    drafts = {one.task for one in own if one.state == ReportState.DRAFT}
+    return {"helping": helping, "latest": latest, "drafts": drafts}
 
 
 def _owed(actor: Actor) -> ColumnElement[bool]:

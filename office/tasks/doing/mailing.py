@@ -1,4 +1,4 @@
-"""Mails what the lead of a task is told to the holders of its links."""
+"""Mails what a body is told about a task to the holders of its links."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from contextlib import suppress
 from datetime import timedelta
 from typing import TYPE_CHECKING, Any
 
-from sqlalchemy import select
+from sqlalchemy import exists, select
 
 from hub.catalogue import text
 from hub.meeting.base import Refused
@@ -19,7 +19,7 @@ from office.petitions.sending.batches import address_of
 from office.tasks.doing import links as linking
 from office.tasks.doing.tables import keys, links, mails
 from office.tasks.records import COUNTED
-from office.tasks.tables import tasks
+from office.tasks.tables import helpers, tasks
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -55,7 +55,10 @@ def _send(job: Job, mail: Row[Any]) -> None:
     """What has become untrue while it waited is not sent."""
     with job.office.connect() as connection:
         link = connection.execute(select(links).filter_by(id=mail.link)).one()
-        held = select(tasks).filter_by(id=link.task, body=link.body).where(COUNTED)
+        theirs = tasks.c.body == link.body
+        if mail.at > (link.taken_at or 0):  # what waited for a lead is not for a helper
+            theirs |= exists().where(helpers.c.task == link.task, helpers.c.body == link.body)
+        held = select(tasks).filter_by(id=link.task).where(theirs, COUNTED)
         task = connection.execute(held).first()
         reached = connection.scalar(select(keys.c.link).filter_by(link=link.id).limit(1))
     last = mail.key in (TAKEN, WITHDRAWN)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
+from urllib.parse import urlencode
 
 from sqlalchemy import select
 
@@ -24,18 +25,19 @@ from office.tasks.doing.visiting import ENTER
 from office.tasks.rules import check_open
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, RowMapping
+    from sqlalchemy import Connection
     from starlette.responses import Response
 
     from hub.web.asking import Ask
     from office.kit.changes import Change
+    from office.tasks.doing.holding import Values
 
 
 class AddressForm(Form):
     address = EmailField("doing.address", width=6, required=True)
 
 
-def reach_of(connection: Connection, task: RowMapping, now: int) -> dict[str, Any]:
+def reach_of(connection: Connection, task: Values, now: int) -> dict[str, Any]:
     """Return how the lead hears of a task: its accounts, its links and the last mail to each."""
     held = linking.unrevoked(connection, linking.of_lead(task))
     sent = select(mails).where(mails.c.link.in_([one.id for one in held])).order_by(mails.c.id)
@@ -48,6 +50,8 @@ def page(ask: Ask, form: AddressForm | None = None, url: str = "") -> Response:
     with ask.site.office.connect() as connection:
         task = _task(connection, ask)
         reach, known = reach_of(connection, task, ask.now), address_of(connection, task["body"])
+        helping = [one["body"] for one in records.helpers_of(connection, task["id"])]
+        reach["bodies"] = [records.read(connection, task["id"])["body"], *helping]
     form = form or AddressForm(ask.here.language, None, {"address": known})
     status = 400 if form.errors else 200
     return show(ask, "doing/link.html", status, task=task, form=form, url=url, days=DAYS, **reach)
@@ -59,11 +63,23 @@ def act(ask: Ask) -> Response:
     raise Refused("doors.no_page")
 
 
-def _task(connection: Connection, ask: Ask) -> RowMapping:
-    return require(actor_of(ask), ENTER, records.read(connection, id_in(ask.path["id"])))
+def _task(connection: Connection, ask: Ask) -> Values:
+    """Return the task as the lead's, or as that of the co-operating body which is asked for."""
+    task = require(actor_of(ask), ENTER, records.read(connection, id_in(ask.path["id"])))
+    if (name := ask.query.get("body") or task["body"]) == task["body"]:
+        return task
+    for one in records.helpers_of(connection, task["id"]):
+        if one["body"] == name:
+            return linking.as_helper(task, one)
+    raise Refused("tasks.moved_on")
 
 
-def _grant(c: Change, task: RowMapping, address: str) -> int:
+def _back(ask: Ask) -> Response:
+    whose = urlencode({"body": ask.query["body"]}) if "body" in ask.query else ""
+    return ask.go(f"{ask.here.path}?{whose}".removesuffix("?"))
+
+
+def _grant(c: Change, task: Values, address: str) -> int:
     check_open(task["status"])
     return linking.grant(c.connection, task, address, c.by.actor)
 
@@ -81,7 +97,7 @@ def _mail(ask: Ask) -> Response:
     if not (form := AddressForm(ask.here.language, ask.form)).accepted():
         return page(ask, form)
     act_once(ask, work)
-    return ask.go(ask.here.path)
+    return _back(ask)
 
 
 def _copy(ask: Ask) -> Response:
@@ -99,4 +115,4 @@ def _revoke(ask: Ask) -> Response:
             linking.mark(c.connection, wanted, revoked_at=c.now)
             if link.address == address_of(c.connection, link.body):
                 remember_address(c, link.body, "")
-    return ask.go(ask.here.path)
+    return _back(ask)

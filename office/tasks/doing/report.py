@@ -9,15 +9,15 @@ from sqlalchemy import select
 from hub.catalogue import text
 from hub.meeting.base import Refused
 from office.kit.changes import change, revisions
-from office.kit.files.evidence import PICTURES
+from office.kit.files.evidence import PICTURES, send_among
 from office.kit.rights import actor_of, require
 from office.kit.written import id_in, number
 from office.tasks import records, reporting
 from office.tasks.doing import drafting
 from office.tasks.doing.drafting import Written
-from office.tasks.doing.evidence import EVIDENCE
+from office.tasks.doing.evidence import EVIDENCE, LETTERS
 from office.tasks.doing.holding import just_ended
-from office.tasks.doing.visiting import doer
+from office.tasks.doing.visiting import Doer, doer
 from office.tasks.escalation.steps import as_lead_sees
 from office.tasks.rights import READ
 from office.tasks.rules import ReportState, Status
@@ -48,14 +48,15 @@ def page(
     with ask.site.office.connect() as connection:
         written = admitted(ask, connection)
         hold, task = written.who.hold, written.who.hold.task
-        asked = select(extensions).filter_by(task=task["id"], body=hold.body.body)
         urged = hold.leads and not (hold.lost or written.who.on_paper)
         values = {
-            "asked": connection.execute(asked.order_by(extensions.c.id.desc())).all(),
+            "in_grace": hold.lost and just_ended(connection, hold, ask.now),
             "helping": () if hold.lost else records.helpers_of(connection, task["id"]),
             "ladder": as_lead_sees(connection, task, ask.today) if urged else None,
         }
     form, language = form or written.form(), ask.here.language
+    if refusal and not form.errors:
+        form.validate()  # or what no field can read would be shown as empty
     for name, field in form.fields.items():  # a draft needs none, yet none is "optional"
         field.required = name not in ("notation", "amount_done")
     if "amount_done" in form:
@@ -72,17 +73,24 @@ def save(ask: Ask) -> Response:
     with ask.site.office.connect() as connection:
         before = admitted(ask, connection)
     try:
-        uploads = EVIDENCE.keep_uploads(ask, before.draft["id"] if before.draft else 0)
+        uploads, unfit = EVIDENCE.keep_uploads(ask, before.draft["id"] if before.draft else 0)
         with change(ask.site.office, before.who.by, ask.now) as c:
             written = admitted(ask, c.connection)
-            who = written.who
+            if not (who := written.who).hold.open and unfit:
+                raise unfit  # what is handed in cannot be mended afterwards
             form, report = (_draft if who.hold.open else _hand_in)(c, written, uploads)
     except Refused as refusal:
         return page(ask, refusal=refusal)
-    if form is not None or not who.hold.open:
-        return page(ask, form, late=not who.hold.open)
-    if ask.form.get("act") != "send":
-        return ask.go(who.address(who.report, saved=1))
+    if form is not None or unfit or not who.hold.open:
+        return page(ask, form, unfit, late=not who.hold.open)
+    if ask.form.get("act") == "send":
+        return _send(who, report)
+    place = "#evidence" if uploads or "remove" in ask.form else ""
+    return ask.go(who.address(who.report, saved=1) + place)
+
+
+def _send(who: Doer, report: int) -> Response:
+    ask = who.ask
     with change(ask.site.office, who.by, ask.now) as c:
         if records.read(c.connection, report, reports)["state"] == ReportState.DRAFT:
             reporting.send(c, report)  # a change of its own, so that undoing leaves the draft
@@ -148,13 +156,15 @@ def _sends(one: Revision, task: int) -> bool:
 def file(ask: Ask) -> Response:
     with ask.site.office.connect() as connection:
         written = admitted(ask, connection)
-    return EVIDENCE.send(ask, written.ids)
+    return send_among(ask, [*written.files, *written.letters])
 
 
 def sent_file(ask: Ask) -> Response:
-    """Hand the council the evidence of any report that was sent."""
+    """Hand the council the evidence of any report or request that was sent."""
     with ask.site.office.connect() as connection:
         task = require(actor_of(ask), READ, records.read(connection, id_in(ask.path["id"])))
         sent = select(reports.c.id).filter_by(task=task["id"])
         ids = connection.scalars(sent.where(reports.c.state != ReportState.DRAFT)).all()
-    return EVIDENCE.send(ask, ids)
+        asked = connection.scalars(select(extensions.c.id).filter_by(task=task["id"])).all()
+        found = [*EVIDENCE.of(connection, ids), *LETTERS.of(connection, asked)]
+    return send_among(ask, found)

@@ -2,6 +2,7 @@
 
 from hub.auth.doors import Door
 from hub.web.pages import ANYBODY, STAFF_DOOR, Allowed
+from office.kit.live.listening import changes_page
 from office.kit.search.sources import OwnSearch
 from office.kit.slice import Area, Entry, Page, Slice
 from office.tasks.doing import extension, listing, reaching, report
@@ -11,6 +12,7 @@ from office.tasks.doing.mailing import MAIL_AGAIN, OUTBOX
 from office.tasks.doing.visiting import ENTER
 from office.tasks.records import PATH, WORK
 from office.tasks.rights import LEAD, READ
+from office.tasks.tables import tasks
 
 TASK = f"{PATH}/{{id}}"
 
@@ -20,13 +22,14 @@ def _of_one(home: str, path: str, allowed: Allowed, doors: tuple[Door, ...]) -> 
         Page(path, allowed, report.page, report.save, file=True, doors=doors),
         Page(f"{path}/files/{{file}}", allowed, report.file, doors=doors),
         Page(f"{path}/undo", allowed, post=report.undo, doors=doors),
-        Page(f"{home}/extension", allowed, extension.page, extension.page, doors=doors),
+        Page(f"{home}/extension", allowed, extension.page, extension.page, file=True, doors=doors),
     ]
 
 
 SLICE = Slice(
     pages=[
         Page(WORK, LEAD.allowed, listing.every),
+        changes_page(f"{WORK}/changes", LEAD.allowed, tables=tasks.name),
         *_of_one(f"{WORK}/{{id}}", f"{WORK}/{{id}}", LEAD.allowed, STAFF_DOOR),
         # The key is checked by every handler.
         *_of_one(f"{KEYS.path}/{{key}}", f"{KEYS.path}/{{key}}", ANYBODY, ()),

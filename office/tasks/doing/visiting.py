@@ -76,15 +76,19 @@ def _on_paper(ask: Ask, connection: Connection, task: RowMapping) -> Doer:
     name = ask.query.get("body") or task["body"]
     if name == task["body"] and may(actor_of(ask), LEAD, task):
         return _signed_in(ask, connection, task)  # as a paper, they could accept their own report
-    if hold := hold_of(connection, task, *[lambda row: row["body"] == name] * 2):
+    if hold := _hold_by_name(connection, task, name):
         return Doer(ask=ask, by=ask.by, hold=hold, home=f"{PATH}/{task['id']}", on_paper=True)
     raise Refused("doors.no_page")
+
+
+def _hold_by_name(connection: Connection, task: RowMapping, name: str) -> Hold | None:
+    return hold_of(connection, task, *[lambda row: row["body"] == name] * 2)
 
 
 def _by_link(ask: Ask, connection: Connection) -> Doer:
     link = links.opened_by(connection, ask.path["key"], ask.now)
     task = connection.execute(select(tasks).filter_by(id=link.task)).mappings().first()
-    hold = task and hold_of(connection, task, lambda row: row["body"] == link.body, lambda _: False)
+    hold = task and _hold_by_name(connection, task, link.body)
     if not isinstance(hold, Hold):
         raise Refused("answering.link_closed")
     by = By(f"{link.address or link.body} (#{link.id})", ask.here.address)

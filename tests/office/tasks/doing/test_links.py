@@ -1,6 +1,7 @@
 """A body without an account works on a link, with a real mail server on this machine."""
 
 import re
+from urllib.parse import urlencode
 
 import pytest
 from msgspec.structs import replace
@@ -103,3 +104,22 @@ def test_the_office_mails_copies_and_revokes_links(shop, smtp):
     assert [stranger.open(one).status_code for one in (link_in(mail), copied)] == [400, 200]
     shop.give(lead=Body("Bưu điện"))
     assert deliver(shop, smtp) == [mail]  # the address went with its link
+
+
+def test_a_body_that_co_operates_reports_on_its_own_link(shop, smtp):
+    task, stranger, clerk = shop.give(helping=(POWER,)), shop.house.guest(), shop.house.clerk
+    shop.report(task, text="Của Sở Y tế.")
+    smtp.start()
+    stranger.open(link := link_in(deliver(shop, smtp)[0]))
+    assert "Của Sở Y tế." not in stranger.text()
+    stranger.follow(stranger.fill_in(link, text="Đã kéo điện.", claim="partly_done", act="send"))
+    for below in ("/extension", "/explain"):
+        assert stranger.open(link + below).status_code == 400
+    shop.judge(2, accepted=False)
+    assert "Chưa đủ." in deliver(shop, smtp)[1]
+    page, whose = f"/office/tasks/{task}/link", urlencode({"body": POWER.body})
+    assert ADDRESS not in clerk.open(page).text
+    assert ADDRESS in clerk.open(f"{page}?{whose}").text
+    with shop.change() as c:
+        assigning.set_helpers(c, task, ())
+    assert stranger.open(link).status_code == 400

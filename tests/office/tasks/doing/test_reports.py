@@ -11,6 +11,7 @@ from office.tasks.escalation.tables import explanations
 from office.tasks.rules import Status
 from office.tasks.tables import extensions, reports
 from tests.hub.auth.hall import CLERK, SON
+from tests.office.forms import filled
 from tests.office.kit.files.sending import PDF
 from tests.office.tasks.workshop import DAY, ROADS_OFFICIAL
 
@@ -40,6 +41,18 @@ def test_a_report_is_drafted_sent_once_and_taken_back(shop):
     assert shop.house.rows(reports, "state") == [("draft",)]
 
 
+def test_an_unfit_file_costs_neither_the_others_nor_the_words(shop):
+    task, official = shop.give(amount=19, amount_of="trạm"), shop.official()
+    official.open(path := f"/office/work/{task}")
+    said = {"text": "Xong.", "claim": "done", "amount_done": "12 trạm", "act": "send"}
+    files = [("file", one) for one in (("a.pdf", b""), ("b.pdf", PDF), ("c.exe", b"MZ\0\1"))]
+    data, headers = filled(official.page, path) | said, {"origin": official.origin}
+    answer = official.browser.post(path, data=data, files=files, headers=headers)
+    assert "“a.pdf”, “c.exe”" in answer.text
+    assert shop.house.rows(reports, "state", "amount_done") == [("draft", 12)]
+    assert official.open(f"{path}/files/1").content == PDF
+
+
 def test_a_returned_report_is_mended_with_its_files(shop):
     task, official = shop.give(amount=2150), shop.official()
     path, said = f"/office/work/{task}", {"text": "Xong.", "claim": "done"}
@@ -64,7 +77,13 @@ def test_more_time_is_asked_once_and_only_by_the_lead(shop):
     form = official.page
     for _ in range(2):
         official.page = form
-        assert official.fill_in(path, asked_due=f"{later:%d/%m/%Y}").status_code == 303
+        said = {"asked_due": f"{later:%d/%m/%Y}", "reason": "Mưa lũ."}
+        assert official.hand_in(path, "xin.pdf", PDF, **said).is_redirect
+    for reader, home in ((official, "work"), (shop.house.clerk, "tasks")):
+        page = f"/office/{home}/{task}"
+        assert f"{page}/files/1" in reader.open(page).text
+        assert reader.open(f"{page}/files/1").content == PDF
+        assert reader.open(f"/office/{home}/{helped}/files/1").status_code == 400
     assert shop.house.rows(extensions, "asked_due", "reason") == [(later, "Mưa lũ.")]
     assert official.open(path).status_code == 400
     with shop.change() as c:
