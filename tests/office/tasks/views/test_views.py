@@ -179,3 +179,9 @@ def test_an_empty_office_says_how_to_begin_and_a_long_column_ends_after_twenty(s
     for path in (BOARD, body_link("Sở Y tế")):
         assert listed(clerk, path) == made[:1:-1]
         assert "Xem 2 việc nữa" in clerk.text()
+
+
+def test_a_task_that_was_done_late_says_so(shop):
+    task = shop.give(days=-3)
+    shop.judge(shop.report(task))
+    assert "trễ 3 ngày" in shop.house.clerk.open(body_link(shop.health.body)).text
