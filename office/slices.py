@@ -70,6 +70,7 @@ SLICES = (
     "office.supervision.visits",
     "office.record.life",
     "office.ledger",
+    "office.feedback",
     "office.kit.notices",
     "office.kit.jobs",
     "office.kit.files",

@@ -15,7 +15,12 @@ if TYPE_CHECKING:
 LANGUAGES = ("vi", "en")
 ROOT = Path(__file__).parents[2]
 # A slice of the office keeps its words in its own folder.
-WORD_FILES = ("hub/catalogue/{}/*.json", "office/*/words/{}.json", "office/*/*/words/{}.json")
+WORD_FILES = (
+    "hub/catalogue/{}/*.json",
+    "office/*/words/{}.json",
+    "office/*/*/words/{}.json",
+    "portal/*/words/{}.json",
+)
 
 
 @cache

@@ -20,9 +20,9 @@ if TYPE_CHECKING:
 
 GROUPS = {
     "areas.group_session": (Area.PREPARE, Area.DOCUMENTS, Area.MINUTES, Area.ARCHIVE),
-    "areas.group_citizens": (Area.PETITIONS, Area.LETTERS),
+    "areas.group_citizens": (Area.PETITIONS, Area.LETTERS, Area.FEEDBACK),
     "areas.group_follow_up": (Area.TASKS, Area.SUPERVISION, Area.PROMISES),
-    "areas.group_office": (Area.REGISTERS, Area.REPORTS, Area.SETTINGS),
+    "areas.group_office": (Area.REGISTERS, Area.CENTRE, Area.REPORTS, Area.SETTINGS),
 }
 log = logging.getLogger(__name__)
 

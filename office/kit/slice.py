@@ -36,10 +36,12 @@ class Area(StrEnum):
     ARCHIVE = auto()
     PETITIONS = auto()
     LETTERS = auto()
+    FEEDBACK = auto()
     TASKS = auto()
     SUPERVISION = auto()
     PROMISES = auto()
     REGISTERS = auto()
+    CENTRE = auto()
     REPORTS = auto()
     SETTINGS = auto()
 

@@ -1,0 +1,112 @@
+"""Takes a report in, by whichever way it came. The caller has checked it and stored its photos."""
+
+from __future__ import annotations
+
+import secrets
+from itertools import count
+from typing import TYPE_CHECKING
+
+from msgspec import Struct
+from sqlalchemy import select
+
+from hub.auth.audit import By
+from office.feedback import identity, records
+from office.feedback.identity import Contact
+from office.feedback.rules import OPEN, Channel, Point, State, Step, check_state, with_check_digit
+from office.feedback.tables import cases, photos, reporters, steps
+from office.feedback.timing import Timing
+from office.kit.derived_columns import blank, keys_of
+
+if TYPE_CHECKING:
+    from sqlalchemy import Connection, RowMapping
+
+    from hub.auth.keys import Key
+    from office.kit.changes import Change
+
+CITIZEN = By("citizen", "")  # the log keeps no reporter's address
+KINDS = ("road", "power", "waste", "water", "land", "other")
+MOST_PHOTOS, LONGEST_WORDS = 3, 2000
+SHORT_TRIES = 8  # then seven digits are crowded, and the code gets eight
+
+
+class Report(Struct, frozen=True, kw_only=True):
+    key: str  # random, made by the phone: sent again, it gives the same case
+    kind: str = "other"
+    channel: Channel = Channel.PHONE
+    commune: int | None = None
+    place: str = ""  # the commune's name
+    village: str = ""
+    at: Point | None = None
+    said: str = ""
+    landmark: str = ""
+    contact: Contact = Contact()
+    consents: bool | None = None
+    language: str = "vi"
+    photos: tuple[str, ...] = ()  # digests
+    code: str = ""  # from a counter's block
+
+
+def receive(c: Change, seal: Key, report: Report, timing: Timing | None = None) -> RowMapping:
+    """Return the case of a report, a new one unless its key has come before."""
+    if known := identity.reporter_by(c.connection, report.key):
+        return records.read(c.connection, known["feedback"])
+    today = records.today_of(c)
+    due = (timing or Timing(c.connection)).due(today, report.kind).day
+    lat, lon = report.at or (None, None)
+    row = new_case(report.code or new_code(c.connection)) | {"lat": lat, "lon": lon}
+    row |= {it: getattr(report, it) for it in ("kind", "channel", "commune", "place", "village")}
+    row |= {"received_at": c.now, "received_on": today, "moved_on": today}
+    case = c.insert(cases, **row | keys_of(cases, row), first_due=due, due=due)
+    told = {"step": Step.RECEIVED, "actor": c.by.actor}
+    c.insert(steps, **blank(steps) | told, feedback=case, at=c.now)
+    _add_reporter(c, seal, case, report, decides=True)
+    return records.read(c.connection, case)
+
+
+def join(c: Change, seal: Key, case: int, report: Report) -> RowMapping:
+    """Add a person who has seen the same thing."""
+    if known := identity.reporter_by(c.connection, report.key):
+        return records.read(c.connection, known["feedback"])
+    row = records.read(c.connection, case)
+    check_state(row, *OPEN)
+    _add_reporter(c, seal, case, report, decides=False)
+    records.amend(c, case, people=row["people"] + 1)
+    return records.read(c.connection, case)
+
+
+def new_case(code: str) -> dict[str, object]:
+    """Return the columns that are alike in every new case."""
+    flags = dict.fromkeys(("public", "urgent", "extended", "proven"), False)
+    begun = {"code": code, "state": State.RECEIVED, "last_step": Step.RECEIVED, "people": 1}
+    return blank(cases) | flags | begun
+
+
+def new_code(connection: Connection) -> str:
+    """Codes are random: one does not tell the next. Those that begin with 9 are the counters'."""
+    for tries in count():
+        least = 10**5 if tries < SHORT_TRIES else 10**6
+        code = with_check_digit(str(least + secrets.randbelow(8 * least)))
+        if not connection.scalar(select(cases.c.id).filter_by(code=code)):
+            break
+    return code
+
+
+def add_photos(c: Change, case: int, digests: tuple[str, ...], **more: object) -> None:
+    for digest in digests:
+        c.connection.execute(
+            photos.insert(), {"feedback": case, "at": c.now, "file": digest} | more
+        )
+
+
+def typed(words: str) -> str:
+    """PostgreSQL refuses NUL."""
+    return words.replace("\0", "")[:LONGEST_WORDS]
+
+
+def _add_reporter(c: Change, seal: Key, case: int, report: Report, *, decides: bool) -> None:
+    row = blank(reporters) | {"feedback": case, "decides": decides, "at": c.now}
+    row |= {"key": identity.digest_of(report.key), "contact": identity.sealed(seal, report.contact)}
+    row |= {"said": typed(report.said), "landmark": typed(report.landmark)}
+    row |= {"consents": report.consents, "language": report.language}
+    c.connection.execute(reporters.insert(), row)
+    add_photos(c, case, report.photos[:MOST_PHOTOS])

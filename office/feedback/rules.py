@@ -1,0 +1,168 @@
+"""The states of a report, how it stands on a day, and its look-up code."""
+
+from __future__ import annotations
+
+import re
+from datetime import timedelta
+from enum import StrEnum, auto
+from math import cos, hypot, radians
+from typing import TYPE_CHECKING, Any
+
+from hub.meeting.base import Refused
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+    from datetime import date
+
+    Case = Mapping[Any, Any]
+
+Point = tuple[float, float]  # latitude, longitude
+WAITS_FOR_WORD = timedelta(days=7)
+METRES_A_DEGREE = 111_195
+# Damm's table: it notices every wrong digit and every two neighbours that changed places.
+_DAMM = (
+    *("0317598642", "7092154863", "4206871359", "1750983426", "6123045978"),
+    *("3674209581", "5869720134", "8945362017", "9438617205", "2581436790"),
+)
+
+
+class State(StrEnum):
+    RECEIVED = auto()
+    HANDLING = auto()
+    ASKING = auto()  # the reporter was asked a question
+    REVIEWING = auto()  # the centre checks the body's answer
+    ANSWERED = auto()
+    DECLINED = auto()  # the answer is that it will not be done
+    REJECTED = auto()
+    DUPLICATE = auto()
+
+
+class Reason(StrEnum):
+    """Why a report is not handled here."""
+
+    SPAM = auto()
+    OUT_OF_SCOPE = auto()
+    EMERGENCY = auto()
+    COMPLAINT = auto()
+    DENUNCIATION = auto()
+    SECRET = auto()
+
+
+class Channel(StrEnum):
+    PHONE = auto()
+    COUNTER = auto()
+    TELEPHONE = auto()
+    OPEN311 = auto()
+    IMPORT = auto()
+
+
+class Verdict(StrEnum):
+    """The reporter's word. Silence is stored as an empty text."""
+
+    SOLVED = auto()
+    UNSOLVED = auto()
+
+
+class AnswerState(StrEnum):
+    DRAFT = auto()
+    SENT = auto()
+    RETURNED = auto()
+    PUBLISHED = auto()
+
+
+class Step(StrEnum):
+    """What has happened to a case."""
+
+    RECEIVED = auto()
+    ROUTED = auto()
+    PASSED_ON = auto()
+    REJECTED = auto()
+    MERGED = auto()
+    ASKED = auto()
+    RESUMED = auto()
+    EXTENSION_ASKED = auto()
+    EXTENDED = auto()
+    EXTENSION_REFUSED = auto()
+    ANSWERED = auto()
+    RETURNED = auto()
+    PUBLISHED = auto()
+    CONFIRMED = auto()
+    REOPENED = auto()
+    DISPUTED = auto()
+    REMINDED = auto()
+
+
+class Mark(StrEnum):
+    """How a case stands, alike on every screen."""
+
+    RECEIVED = auto()
+    HANDLING = auto()
+    ASKING = auto()
+    REVIEWING = auto()
+    REOPENED = auto()
+    OVERDUE = auto()
+    WAITING = auto()
+    PROVEN = auto()
+    CONFIRMED = auto()
+    UNPROVEN = auto()
+    DISPUTED = auto()
+    DECLINED = auto()
+    REJECTED = auto()
+    DUPLICATE = auto()
+
+
+OPEN = (State.RECEIVED, State.HANDLING, State.ASKING, State.REVIEWING)
+UNCOUNTED = (State.REJECTED, State.DUPLICATE)
+
+
+def days_late(case: Case, today: date) -> int:
+    """Count from the original deadline to the day when it was done or its clock stopped."""
+    if case["state"] in UNCOUNTED:
+        return 0
+    return max(0, int(((case["done_on"] or case["stopped_on"] or today) - case["first_due"]).days))
+
+
+def mark_of(case: Case, today: date) -> Mark:
+    if case["state"] == State.ANSWERED:
+        return _answered(case, today)
+    if case["state"] in OPEN and days_late(case, today):
+        return Mark.OVERDUE
+    if case["state"] == State.HANDLING and case["reopened_on"]:
+        return Mark.REOPENED
+    return Mark(case["state"])
+
+
+def _answered(case: Case, today: date) -> Mark:
+    if case["verdict"]:
+        return Mark.CONFIRMED if case["verdict"] == Verdict.SOLVED else Mark.DISPUTED
+    if today <= case["published_on"] + WAITS_FOR_WORD:
+        return Mark.WAITING
+    return Mark.PROVEN if case["proven"] else Mark.UNPROVEN
+
+
+def check_state(case: Case, *states: State) -> None:
+    if case["state"] not in states:
+        raise Refused("feedback.moved_on")
+
+
+def with_check_digit(digits: str) -> str:
+    row = 0
+    for digit in digits:
+        row = int(_DAMM[row][int(digit)])
+    return f"{digits}{row}"
+
+
+def code_in(typed: str) -> str:
+    """Return the code in `48 21-93 7`; nothing if it is none or a digit is wrong."""
+    digits = re.sub(r"[^0-9]", "", typed[:100])
+    return digits if len(digits) in (7, 8) and with_check_digit(digits[:-1]) == digits else ""
+
+
+def in_pairs(code: str) -> str:
+    return " ".join(re.findall("..?", code))
+
+
+def metres(one: Point, other: Point) -> float:
+    """Good for the distances within a province."""
+    east = (one[1] - other[1]) * cos(radians(one[0]))
+    return hypot(one[0] - other[0], east) * METRES_A_DEGREE

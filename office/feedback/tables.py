@@ -1,0 +1,142 @@
+"""Cases, their steps, answers and photos, and who reported them.
+
+The change log keeps everything for ever. So what a reporter typed is in `reporters` alone, which is
+not logged, and a case holds only the words that the centre has passed.
+"""
+
+from sqlalchemy import (
+    JSON,
+    BigInteger,
+    Boolean,
+    Column,
+    Date,
+    Double,
+    ForeignKey,
+    Index,
+    Integer,
+    LargeBinary,
+    Table,
+)
+
+from db.tables import office
+from office.kit.derived_columns import text_column, text_columns, words_column
+from office.kit.files.tables import files
+from office.kit.rights.tables import unit
+from office.places.tables import communes
+
+cases = Table(
+    "feedback_case",
+    office,
+    Column("id", Integer, primary_key=True),
+    text_column("code"),
+    *text_columns("channel", "kind", "title", "text"),
+    Column("public", Boolean, nullable=False),  # title, text, position and photos may be shown
+    Column("commune", ForeignKey(communes.c.id)),
+    *text_columns("place", "village"),
+    Column("lat", Double),
+    Column("lon", Double),
+    Column("people", Integer, nullable=False),  # who have reported it
+    Column("received_at", BigInteger, nullable=False),
+    Column("received_on", Date, nullable=False, index=True),
+    *text_columns("state", "reason", "remark"),  # the remark tells the reporter where to go
+    Column("same_as", ForeignKey("feedback_case.id"), index=True),
+    Column("urgent", Boolean, nullable=False),
+    text_column("body"),  # the lead
+    Column("unit", ForeignKey(unit.c.id)),
+    text_column("person"),  # the account that answers for it, if one is named
+    Column("first_due", Date, nullable=False),  # only a question to the reporter moves it
+    Column("due", Date, nullable=False),
+    Column("asked_due", Date),  # an extension that waits for its decision
+    Column("stopped_on", Date),  # while the body waits for the reporter or the centre
+    Column("done_on", Date),  # the day of the answer that was published
+    Column("published_on", Date),
+    Column("extended", Boolean, nullable=False),
+    Column("proven", Boolean, nullable=False),  # by evidence or the reporter, and not disputed
+    text_column("verdict"),
+    Column("rating", Integer),
+    Column("reopened_on", Date),
+    text_column("last_step"),
+    Column("moved_on", Date, nullable=False),
+    words_column("code", "title", "place", "village"),
+    Index("ix_feedback_code", "code", unique=True),
+    Index("ix_feedback_state", "state", "first_due"),
+    Index("ix_feedback_unit", "unit", "state"),
+    Index("ix_feedback_commune", "commune", "received_on"),
+    # The figures of a period are counted from this index alone.
+    Index("ix_feedback_due", "first_due", "state", "done_on", "proven", "extended", "stopped_on"),
+    sqlite_autoincrement=True,
+)
+
+steps = Table(
+    "feedback_step",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("feedback", ForeignKey(cases.c.id), nullable=False, index=True),
+    Column("at", BigInteger, nullable=False),
+    *text_columns("step", "actor", "body", "text"),  # never a reporter's own words
+    Column("day", Date),  # the deadline that was set or asked for
+    sqlite_autoincrement=True,
+)
+
+answers = Table(
+    "feedback_answer",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("feedback", ForeignKey(cases.c.id), nullable=False, index=True),
+    *text_columns("owner", "body", "team", "text", "state"),
+    Column("unit", ForeignKey(unit.c.id)),
+    Column("declines", Boolean, nullable=False),
+    Column("day", Date, nullable=False),
+    sqlite_autoincrement=True,
+)
+
+# Not logged, so that a photo can be erased.
+photos = Table(
+    "feedback_photo",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("feedback", ForeignKey(cases.c.id), nullable=False, index=True),
+    Column("answer", ForeignKey(answers.c.id), index=True),  # none: from a reporter
+    Column("at", BigInteger, nullable=False),
+    Column("file", ForeignKey(files.c.digest), nullable=False, index=True),  # never public
+    Column("boxes", JSON),  # what to cover: x, y, width and height as shares of the picture
+    Column("covered", ForeignKey(files.c.digest), index=True),  # once the centre has passed it
+    Column("metres", Integer),  # from the case's place, if the answering phone told its own
+    sqlite_autoincrement=True,
+)
+
+reporters = Table(
+    "feedback_reporter",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("feedback", ForeignKey(cases.c.id), nullable=False, index=True),
+    Column("decides", Boolean, nullable=False),  # whoever joins later only follows
+    text_column("key"),  # the digest of the key on their phone
+    Column("at", BigInteger, nullable=False),
+    *text_columns("said", "landmark", "reply", "objection", "language"),
+    Column("consents", Boolean),  # to publishing the words; none: was not asked
+    Column("contact", LargeBinary),  # sealed
+    Index("ix_feedback_reporter_key", "key", unique=True),
+    sqlite_autoincrement=True,
+)
+
+looks = Table(
+    "feedback_look",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("feedback", ForeignKey(cases.c.id), nullable=False, index=True),
+    *text_columns("person", "reason"),
+    Column("at", BigInteger, nullable=False),
+    sqlite_autoincrement=True,
+)
+
+# The days to answer. The most exact row counts: both, the body, the kind, neither.
+limits = Table(
+    "feedback_limit",
+    office,
+    Column("id", Integer, primary_key=True),
+    text_column("kind"),
+    Column("unit", ForeignKey(unit.c.id)),
+    Column("days", Integer, nullable=False),  # working days
+    sqlite_autoincrement=True,
+)

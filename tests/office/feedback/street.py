@@ -1,0 +1,67 @@
+"""Citizens who report, the centre's clerk, and two departments with an official each."""
+
+import secrets
+from datetime import date
+
+from hub.auth import doors
+from hub.auth.keys import load_key
+from hub.clock import hall_time
+from office.feedback import identity, records, resolving, routing
+from office.feedback.demo_pictures import picture
+from office.feedback.receiving import CITIZEN, Report, add_photos, receive
+from office.feedback.rules import Mark, mark_of
+from office.kit.files.content import save_file
+from tests.hub.auth.hall import SON
+from tests.office.backoffice import BackOffice
+from tests.office.tasks.workshop import Workshop
+
+SCHOOL = (16.41, 107.3)
+
+
+class Street(Workshop):
+    def __init__(self, house: BackOffice) -> None:
+        super().__init__(house)
+        load_key(house.doors.settings.keys_dir)
+        self.seal = identity.key_of(house.doors.settings)
+
+    def pass_days(self, days: int) -> date:
+        self.house.now += days * doors.DAY
+        self.today = hall_time(self.house.now).date()
+        return self.today
+
+    def photo(self, *, mended: bool = False) -> str:
+        house = self.house
+        return save_file(
+            house.office, house.doors.settings, picture("road", mended=mended), house.now
+        )
+
+    def reported(self, **more) -> int:
+        values = {"key": secrets.token_hex(16), "kind": "road", "at": SCHOOL, "said": "Hố <b>sâu"}
+        with self.change(CITIZEN.actor) as c:
+            return receive(c, self.seal, Report(**values | more))["id"]
+
+    def routed(self, **more) -> int:
+        case = self.reported(**more)
+        with self.change() as c:
+            records.amend(c, case, title="Ổ gà <i>", public=True)
+            routing.route(c, case, self.health)
+        return case
+
+    def answer(self, case: int, person: str = SON, *, proof: bool = True, **more) -> None:
+        """Send an answer, with a photo that counts as passed."""
+        photo = self.photo(mended=True)
+        with self.change(person) as c:
+            answer = resolving.draft(c, case, "Đã vá.", **more)
+            add_photos(c, case, (photo,) if proof else (), answer=answer, covered=photo)
+            resolving.send(c, answer)
+
+    def do(self, act, case: int, *args, **more) -> None:
+        with self.change() as c:
+            act(c, case, *args, **more)
+
+    def case(self, case: int):
+        with self.house.office.connect() as connection:
+            return records.read(connection, case)
+
+    def mark(self, case: int) -> Mark:
+        return mark_of(self.case(case), self.today)

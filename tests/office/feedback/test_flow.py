@@ -1,0 +1,112 @@
+"""A case from its report to the reporter's word."""
+
+from datetime import timedelta
+
+import pytest
+from sqlalchemy import select
+
+from hub.meeting.base import Refused
+from office.feedback import identity, records, resolving, routing, rules
+from office.feedback.identity import Contact
+from office.feedback.receiving import Report, join
+from office.feedback.rules import Mark, Reason
+from office.feedback.tables import cases, limits, looks
+from office.kit.database.tables import changed_rows
+from tests.hub.auth.hall import CLERK, SON
+from tests.office.feedback.street import SCHOOL
+
+
+def overdue(street) -> list[int]:
+    with street.house.office.connect() as connection:
+        return list(connection.scalars(select(cases.c.id).where(records.overdue(street.today))))
+
+
+def test_a_report_sent_twice_is_one_case_and_the_log_has_nothing_of_its_reporter(street):
+    sent = {"key": "k" * 32, "said": "Nhà bà Lụa\0", "contact": Contact(phone="0905123456")}
+    case = street.reported(**sent)
+    assert street.reported(**sent) == case
+    with street.change() as c:
+        for _ in range(2):
+            assert join(c, street.seal, case, Report(key="other"))["people"] == 2
+        assert identity.look(c, street.seal, case, "Gọi lại") == [sent["contact"]]
+        logged = "".join(c.connection.scalars(select(changed_rows.c.after)))
+        near = records.near(c.connection, (SCHOOL[0] + 0.001, SCHOOL[1]), street.today)
+        assert records.near(c.connection, (SCHOOL[0] + 0.002, SCHOOL[1]), street.today) == []
+    assert [(metres, it["id"]) for metres, it in near] == [(111, case)]
+    assert street.case(case)["code"] in logged
+    assert "Lụa" not in logged
+    assert "0905123456" not in logged
+    assert street.house.rows(looks, "person", "reason") == [(CLERK, "Gọi lại")]
+
+
+def test_a_question_stops_the_clock_once_and_an_extension_never(street):
+    with street.change() as c:
+        c.insert(limits, kind="road", unit=street.health.unit, days=2)
+    case, sooner = street.routed(), street.case(street.reported())["first_due"]
+    first = street.case(case)["first_due"]
+    assert first < sooner
+    street.do(routing.ask, case, "Ở cột số mấy?")
+    street.pass_days(21)
+    assert (street.mark(case), case in overdue(street)) == (Mark.ASKING, False)
+    street.do(routing.resume, case, "Cột 12")
+    assert street.case(case)["first_due"] > street.today
+    with pytest.raises(Refused, match="asked_already"):
+        street.do(routing.ask, case, "Và?")
+    street.do(resolving.ask_extension, case, street.today + timedelta(days=60), "Mưa")
+    street.do(resolving.decide_extension, case, granted=True)
+    street.pass_days(30)
+    assert (street.mark(case), case in overdue(street)) == (Mark.OVERDUE, True)
+
+
+def test_a_case_is_reopened_once_and_another_person_answers(street):
+    case = street.routed()
+    street.answer(case)
+    street.do(resolving.send_back, case, "Ảnh mờ")
+    street.answer(case)
+    street.do(resolving.publish, case)
+    assert (street.mark(case), street.case(case)["proven"]) == (Mark.WAITING, True)
+    street.do(resolving.object_to, case, "partly", "Còn hố")
+    assert (street.mark(case), street.case(case)["done_on"]) == (Mark.REOPENED, None)
+    with pytest.raises(Refused, match="another_person"):
+        street.answer(case, SON)
+    street.answer(case, "syt.head")
+    street.do(resolving.publish, case)
+    street.do(resolving.object_to, case, "partly", "")
+    assert (street.mark(case), street.case(case)["proven"]) == (Mark.DISPUTED, False)
+    with pytest.raises(Refused, match="moved_on"):
+        street.do(resolving.confirm, case)
+    assert street.notices(SON) == ["given", "returned", "reopened"]
+
+
+def test_silence_is_no_confirmation_and_closed_without_proof_stands_apart(street):
+    shown, bare, confirmed = street.routed(), street.routed(), street.routed()
+    for case in (shown, bare, confirmed):
+        street.answer(case, proof=case == shown)
+        street.do(resolving.publish, case)
+    street.do(resolving.confirm, confirmed)
+    street.pass_days(8)
+    marks = [street.mark(it) for it in (shown, bare, confirmed)]
+    assert marks == [Mark.PROVEN, Mark.UNPROVEN, Mark.CONFIRMED]
+
+
+def test_what_is_merged_or_rejected_is_never_late(street):
+    main, twin, spam = street.routed(), street.reported(), street.reported()
+    with pytest.raises(Refused, match="merge_into_earlier"):
+        street.do(routing.merge, main, main)
+    street.do(routing.merge, twin, main)
+    street.do(routing.reject, spam, Reason.SPAM, "")
+    street.do(routing.pass_on, main, street.roads, "Đường tỉnh")
+    street.pass_days(40)
+    assert (overdue(street), street.case(main)["people"]) == ([main], 2)
+    assert rules.days_late(street.case(twin), street.today) == 0
+    with pytest.raises(Refused, match="moved_on"):
+        street.do(routing.pass_on, spam, street.roads, "")
+
+
+def test_the_check_digit_notices_a_wrong_digit_and_two_that_changed_places():
+    assert rules.with_check_digit("572") == "5724"
+    code = rules.with_check_digit("482193")
+    assert rules.code_in(f" mã {rules.in_pairs(code)}.") == code
+    wrong = {code[:at] + digit + code[at + 1 :] for at in range(7) for digit in "0123456789"}
+    wrong |= {code[:at] + code[at + 1] + code[at] + code[at + 2 :] for at in range(6)}
+    assert {it for it in wrong if rules.code_in(it)} == {code}
