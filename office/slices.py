@@ -71,6 +71,7 @@ SLICES = (
     "office.record.life",
     "office.ledger",
     "office.feedback",
+    "office.feedback.photos",
     "office.kit.notices",
     "office.kit.jobs",
     "office.kit.files",

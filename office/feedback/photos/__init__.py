@@ -1,0 +1,1 @@
+"""Keeps photos without their metadata, and lets the centre cover and pass them."""
