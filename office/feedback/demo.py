@@ -11,7 +11,7 @@ from sqlalchemy import select
 
 from hub.auth.audit import By
 from hub.auth.doors import DAY
-from office.feedback import identity, records, resolving, routing
+from office.feedback import identity, records, resolving, routing, switches
 from office.feedback.demo_past import add_past, centre_of
 from office.feedback.demo_pictures import picture
 from office.feedback.receiving import CITIZEN, Report, add_photos, receive
@@ -35,6 +35,7 @@ ANSWERED = ("reviewing", "answered", "confirmed", "reopened")
 
 def add_demo_feedback(site: Site) -> None:
     with change(site.office, CLERK, site.now()) as c:
+        switches.save(c, switches.Switches(takes_reports=True, text_number="0900001022"))
         add_past(c)
     lines = csv.DictReader(Path(__file__).with_name("demo.csv").read_text("utf-8").splitlines())
     for number, line in enumerate(lines):

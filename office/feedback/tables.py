@@ -140,3 +140,14 @@ limits = Table(
     Column("days", Integer, nullable=False),  # working days
     sqlite_autoincrement=True,
 )
+
+# What the centre has set. It has one row, or none until something is saved.
+switches = Table(
+    "feedback_switch",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("takes_reports", Boolean, nullable=False),
+    *text_columns("hotline", "text_number"),
+    Column("screening_hours", Integer, nullable=False),
+    sqlite_autoincrement=True,
+)

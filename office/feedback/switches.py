@@ -1,0 +1,38 @@
+"""What the centre has set. The public side takes no report until it is switched on."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from msgspec import Struct, convert, structs
+from sqlalchemy import select
+
+from office.feedback.tables import switches
+
+if TYPE_CHECKING:
+    from sqlalchemy import Connection
+
+    from office.kit.changes import Change
+
+
+class Switches(Struct, frozen=True, kw_only=True):
+    takes_reports: bool = False
+    hotline: str = "1022"  # figures alone, or empty if there is none
+    text_number: str = ""  # the same, for text messages
+    screening_hours: int = 4  # office hours in which a report should be screened
+
+
+def read(connection: Connection) -> Switches:
+    row = connection.execute(select(switches)).mappings().first()
+    return convert(dict(row or {}), Switches)
+
+
+def takes_reports(connection: Connection) -> bool:
+    return read(connection).takes_reports
+
+
+def save(c: Change, new: Switches) -> None:
+    if row := c.connection.scalar(select(switches.c.id)):
+        c.update(switches, row, **structs.asdict(new))
+    else:
+        c.insert(switches, **structs.asdict(new))
