@@ -34,7 +34,12 @@ def page(ask: Ask, refusal: Refused | None = None) -> Response:
     wanted = id_in(ask.form.get("photo") or ask.query.get("photo", ""))
     waiting = [it for it in rows if it["boxes"] is None and not it["covered"]]
     chosen = next((it for it in rows if it["id"] == wanted), waiting[0] if waiting else None)
-    values = {"case": case, "code": in_pairs(case["code"]), "rows": rows, "photo": chosen}
+    values: dict[str, object] = {
+        "case": case,
+        "code": in_pairs(case["code"]),
+        "rows": rows,
+        "photo": chosen,
+    }
     values |= {"fields": ROWS * COLUMNS, "refusal": refusal}
     return show(ask, "photos/page.html", 400 if refusal else 200, **values)
 
