@@ -1,0 +1,1 @@
+"""Reporting from a phone: photo, place, kind, send."""
