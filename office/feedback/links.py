@@ -1,0 +1,44 @@
+"""The link by which a reporter acts from any device. Its key is derived and never stored."""
+
+from __future__ import annotations
+
+from base64 import b32encode
+from hmac import compare_digest
+from typing import TYPE_CHECKING
+
+from sqlalchemy import select
+
+from office.feedback import identity
+from office.feedback.tables import reporters
+from office.kit.written import id_in
+
+if TYPE_CHECKING:
+    from sqlalchemy import Connection, RowMapping
+
+    from hub.auth.keys import Key
+    from hub.settings import Settings
+
+LETTERS = 20  # 100 bits, short enough for a text message
+
+
+def link_url(settings: Settings, code: str, reporter: RowMapping) -> str:
+    """The key follows the `#`, which a browser sends to no server, proxy or other site."""
+    return f"{settings.portal_url}/feedback/{code}#k={link_key(identity.key_of(settings), reporter)}"
+
+
+def link_key(seal: Key, reporter: RowMapping) -> str:
+    signed = b32encode(seal.digest("link", reporter["key"].encode())).decode().lower()
+    return f"{reporter['id']}x{signed[:LETTERS]}"
+
+
+def holder(connection: Connection, seal: Key, case: int, typed: str) -> RowMapping | None:
+    """Return the reporter of this case who has a phone's key, a link's key or a whole link."""
+    key = typed.rpartition("#k=")[2].strip()
+    found = identity.reporter_by(connection, key) or _linked(connection, seal, key)
+    return found if found and found["feedback"] == case else None
+
+
+def _linked(connection: Connection, seal: Key, key: str) -> RowMapping | None:
+    named = select(reporters).filter_by(id=id_in(key.partition("x")[0]))
+    row = connection.execute(named).mappings().first()
+    return row if row and key.isascii() and compare_digest(key, link_key(seal, row)) else None

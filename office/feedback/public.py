@@ -1,0 +1,139 @@
+"""Says what of a case is public. The portal and Open311 show a case from here alone."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from datetime import date
+from enum import StrEnum, auto
+from typing import TYPE_CHECKING
+
+from msgspec import Struct
+from sqlalchemy import select
+
+from office.feedback import records
+from office.feedback.rules import UNCOUNTED, AnswerState, Mark, State, days_late, mark_of
+from office.feedback.tables import answers, photos
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable
+
+    from sqlalchemy import Connection, RowMapping
+
+    from office.feedback.rules import Case
+
+
+class Eyes(StrEnum):
+    PUBLIC = auto()
+    REPORTER = auto()  # holds the key, and must see the answer to judge it
+    PREVIEW = auto()  # the clerk, before publishing
+
+
+class Photo(Struct, frozen=True):
+    id: int
+    at: int
+    covered: str  # the digest of the file that the centre has passed
+    metres: int | None
+
+
+class Answer(Struct, frozen=True):
+    body: str
+    team: str
+    text: str
+    day: date
+    declines: bool
+    photos: tuple[Photo, ...]
+
+
+class PublicCase(Struct, frozen=True, kw_only=True):
+    """The fields with a default keep it unless the case is public."""
+
+    code: str
+    kind: str
+    commune: int | None
+    place: str
+    public: bool
+    state: State
+    mark: Mark
+    days_late: int
+    extended: bool
+    received_at: int
+    received_on: date
+    first_due: date
+    due: date
+    stopped_on: date | None
+    done_on: date | None
+    published_on: date | None
+    reopened_on: date | None
+    moved_on: date
+
+    title: str = ""
+    text: str = ""
+    village: str = ""
+    lat: float | None = None
+    lon: float | None = None
+    body: str = ""
+    people: int = 0
+    photos: tuple[Photo, ...] = ()  # from reporters, oldest first
+    answers: tuple[Answer, ...] = ()  # oldest first; a reopened case keeps its first
+
+
+_ALWAYS = ("code", "kind", "commune", "place", "public", "extended", "received_at", "first_due")
+_DAYS = ("received_on", "due", "stopped_on", "done_on", "published_on", "reopened_on", "moved_on")
+_PASSED = ("title", "text", "village", "lat", "lon", "body", "people")
+
+
+def public_cases(
+    connection: Connection, rows: Iterable[Case], today: date, eyes: Eyes = Eyes.PUBLIC
+) -> list[PublicCase]:
+    """Return cases with their published answers and passed photos, in two queries."""
+    rows = list(rows)
+    ids = [it["id"] for it in rows if is_open_to(it, eyes)]
+    taken = _photos(connection, ids)
+    states = [AnswerState.PUBLISHED, *([AnswerState.SENT] if eyes == Eyes.PREVIEW else [])]
+    found = select(answers).where(answers.c.feedback.in_(ids), answers.c.state.in_(states))
+    given = defaultdict(list)
+    for it in connection.execute(found.order_by(answers.c.id)):
+        proof = tuple(taken[it.feedback, it.id])
+        given[it.feedback].append(Answer(it.body, it.team, it.text, it.day, it.declines, proof))
+    return [_case(it, today, eyes, taken[it["id"], None], given[it["id"]]) for it in rows]
+
+
+def public_case(
+    connection: Connection, row: Case, today: date, eyes: Eyes = Eyes.PUBLIC
+) -> PublicCase:
+    return public_cases(connection, [row], today, eyes)[0]
+
+
+def is_open_to(row: Case, eyes: Eyes) -> bool:
+    return row["state"] not in UNCOUNTED and (row["public"] or eyes != Eyes.PUBLIC)
+
+
+def main_case(connection: Connection, row: RowMapping) -> RowMapping:
+    """Follow a duplicate to the case that is handled."""
+    seen = set()
+    while row["same_as"] and row["id"] not in seen:
+        seen.add(row["id"])
+        row = records.read(connection, row["same_as"])
+    return row
+
+
+def _case(
+    row: Case, today: date, eyes: Eyes, before: list[Photo], given: list[Answer]
+) -> PublicCase:
+    names = (*_ALWAYS, *_DAYS, *(_PASSED if is_open_to(row, eyes) else ()))
+    return PublicCase(
+        **{it: row[it] for it in names},
+        state=State(row["state"]),
+        mark=mark_of(row, today),
+        days_late=days_late(row, today),
+        photos=tuple(before),
+        answers=tuple(given),
+    )
+
+
+def _photos(connection: Connection, ids: list[int]) -> dict[tuple[int, int | None], list[Photo]]:
+    passed = select(photos).where(photos.c.feedback.in_(ids), photos.c.covered.is_not(None))
+    found = defaultdict(list)
+    for it in connection.execute(passed.order_by(photos.c.id)):
+        found[it.feedback, it.answer].append(Photo(it.id, it.at, it.covered, it.metres))
+    return found
