@@ -72,6 +72,7 @@ SLICES = (
     "office.ledger",
     "office.feedback",
     "office.feedback.photos",
+    "office.maps",
     "office.kit.notices",
     "office.kit.jobs",
     "office.kit.files",

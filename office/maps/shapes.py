@@ -1,0 +1,50 @@
+"""Plane geometry on longitude and latitude, which is exact enough within a province."""
+
+from collections.abc import Iterable, Sequence
+from itertools import pairwise
+from typing import NamedTuple
+
+Position = tuple[float, float]  # longitude first, as in GeoJSON
+Ring = Sequence[Position]  # ends where it begins
+
+
+class Box(NamedTuple):
+    west: float
+    south: float
+    east: float
+    north: float
+
+    def holds(self, lon: float, lat: float) -> bool:
+        return self.west <= lon <= self.east and self.south <= lat <= self.north
+
+    def meets(self, other: "Box") -> bool:
+        across = self.west < other.east and other.west < self.east
+        return across and self.south < other.north and other.south < self.north
+
+
+def box_of(rings: Iterable[Ring]) -> Box:
+    lons, lats = zip(*(it for ring in rings for it in ring), strict=True)
+    return Box(min(lons), min(lats), max(lons), max(lats))
+
+
+def crossings(rings: Iterable[Ring], lat: float) -> list[float]:
+    """Return the longitudes at which a parallel enters and leaves a shape, from the west."""
+    return sorted(
+        x1 + (lat - y1) / (y2 - y1) * (x2 - x1)
+        for ring in rings
+        for (x1, y1), (x2, y2) in pairwise(ring)
+        if (y1 > lat) != (y2 > lat)
+    )
+
+
+def contains(rings: Iterable[Ring], lon: float, lat: float) -> bool:
+    return sum(it > lon for it in crossings(rings, lat)) % 2 == 1
+
+
+def inner_point(rings: Sequence[Ring]) -> Position:
+    """Return the middle of the widest stretch: the centre of a bent commune lies outside it."""
+    largest = max((box_of([it]) for it in rings), key=lambda it: it.north - it.south)
+    lat = (largest.south + largest.north) / 2
+    found = crossings(rings, lat)
+    west, east = max(zip(found[::2], found[1::2], strict=True), key=lambda it: it[1] - it[0])
+    return (west + east) / 2, lat

@@ -1,0 +1,5 @@
+"""Registers the villages and the page of the maps."""
+
+from office.kit.slice import Slice
+
+SLICE = Slice()
