@@ -71,6 +71,7 @@ SLICES = (
     "office.record.life",
     "office.ledger",
     "office.feedback",
+    "office.feedback.screening",
     "office.feedback.photos",
     "office.maps",
     "office.kit.notices",

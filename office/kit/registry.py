@@ -40,6 +40,12 @@ def manuals() -> dict[str, str]:
     return {page.path: one.manual for one in slices() for page in one.pages}
 
 
+@cache
+def for_macros() -> dict[str, object]:
+    """Return what the slices give every template."""
+    return {name: value for one in slices() for name, value in one.for_macros.items()}
+
+
 def job_kinds() -> dict[str, JobKind]:
     """Return the kinds of job of all slices, by name."""
     return {kind.name: kind for one in slices() for kind in one.jobs}

@@ -14,7 +14,7 @@ from starlette.responses import HTMLResponse
 from hub.catalogue import text
 from hub.web.rendering import drawn, dressed, environment
 from office.kit.form_marks import mark_of, new_ask
-from office.kit.registry import folders
+from office.kit.registry import folders, for_macros
 from office.kit.shell import shell_of
 from office.kit.written import calendar, length, number
 
@@ -34,7 +34,7 @@ def show(ask: Ask, template: str, status: int = 200, **values: object) -> Respon
         template,
         ask.site,
         ask.here,
-        **{"held": None, "refusal": None, **values},
+        **{"held": None, "refusal": None, **for_macros(), **values},
         fresh=new_ask,
         mark_of=mark_of,
         day=day,

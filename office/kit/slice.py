@@ -81,6 +81,7 @@ class Slice(Struct, frozen=True, kw_only=True):
     search: Sequence[Source] = ()
     today: Callable[[Ask], Iterable[Todo | Panel]] | None = None
     manual: str = "office"  # the page of docs/manual that the "?" on its pages opens
+    for_macros: Mapping[str, object] = {}  # what its macros need, on every page that may call them
     demo: Callable[[Site], None] | None = None  # adds made-up data to a new demonstration
     # Called with the row of an outgoing paper, inside the change that issues it.
     issued: Callable[[Change, Row[Any]], None] | None = None
