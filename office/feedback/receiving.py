@@ -18,7 +18,7 @@ from office.feedback.timing import Timing
 from office.kit.derived_columns import blank, keys_of
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, RowMapping
+    from sqlalchemy import Connection, RowMapping, Table
 
     from hub.auth.keys import Key
     from office.kit.changes import Change
@@ -81,12 +81,16 @@ def new_case(code: str) -> dict[str, object]:
     return blank(cases) | flags | begun
 
 
-def new_code(connection: Connection) -> str:
-    """Codes are random: one does not tell the next. Those that begin with 9 are the counters'."""
+def new_code(connection: Connection, counters: Table | None = None) -> str:
+    """Codes are random: one does not tell the next. Those that begin with 9 are the counters'.
+
+    For one of these, pass the table of the codes that counters hold.
+    """
+    first, span, tables = (1, 8, [cases]) if counters is None else (9, 1, [cases, counters])
     for tries in count():
         least = 10**5 if tries < SHORT_TRIES else 10**6
-        code = with_check_digit(str(least + secrets.randbelow(8 * least)))
-        if not connection.scalar(select(cases.c.id).filter_by(code=code)):
+        code = with_check_digit(str(first * least + secrets.randbelow(span * least)))
+        if not any(connection.scalar(select(it.c.code).filter_by(code=code)) for it in tables):
             break
     return code
 

@@ -27,7 +27,10 @@ def route(c: Change, case: int, lead: Body, *, urgent: bool = False, person: str
     due = timing.due(start, row["kind"], lead.unit, urgent=urgent).day
     if records.has_step(c.connection, case, Step.RESUMED) and not urgent:
         due = max(due, row["first_due"])  # the days of a question stay granted
-    values = {"state": State.HANDLING, "first_due": due, "due": due, "urgent": urgent}
+    first = due
+    if records.has_step(c.connection, case, Step.HANDED_BACK):  # which wins no time
+        first, due = (min(due, row[it]) if urgent else row[it] for it in ("first_due", "due"))
+    values = {"state": State.HANDLING, "first_due": first, "due": due, "urgent": urgent}
     row = records.move(c, case, Step.ROUTED, "", due, **values, **lead._asdict(), person=person)
     telling.tell_lead(c, row, "feedback.notice_given")
 
@@ -39,6 +42,16 @@ def pass_on(c: Change, case: int, lead: Body, why: str, person: str = "") -> Non
         c, case, Step.PASSED_ON, why, **lead._asdict(), person=person, asked_due=None
     )
     telling.tell_lead(c, row, "feedback.notice_given")
+
+
+def hand_back(c: Change, case: int, why: str) -> None:
+    """The lead says that it is not theirs. The case is routed anew, and its clock goes on."""
+    row = records.read(c.connection, case)
+    check_state(row, State.HANDLING)
+    if row["reopened_on"]:
+        raise Refused("feedback.answered_before")
+    records.move(c, case, Step.HANDED_BACK, why)  # the step names who gave it back
+    records.amend(c, case, state=State.RECEIVED, body="", unit=None, person="", asked_due=None)
 
 
 def reject(c: Change, case: int, reason: Reason, where_to: str) -> None:

@@ -90,6 +90,11 @@ class Step(StrEnum):
     REOPENED = auto()
     DISPUTED = auto()
     REMINDED = auto()
+    HANDED_BACK = auto()
+    RELAYED = auto()  # the centre tells the lead what the reporter has said
+    PROOF_ASKED = auto()
+    PROOF_SENT = auto()
+    PROOF_ACCEPTED = auto()
 
 
 class Mark(StrEnum):
