@@ -74,6 +74,7 @@ SLICES = (
     "office.feedback.screening",
     "office.feedback.photos",
     "office.maps",
+    "office.centre",
     "office.kit.notices",
     "office.kit.jobs",
     "office.kit.files",

@@ -1,0 +1,1 @@
+"""The command centre: six kinds of work counted by one rule, and the list behind each figure."""

@@ -1,0 +1,103 @@
+"""The one rule by which all work is counted. Desk, lists, wall, report and data API ask here."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from typing import TYPE_CHECKING, Any
+
+from sqlalchemy import func, select
+
+from office.centre.periods import PROVINCE, Period, Scope
+from office.centre.rules import Count, Klass, Work
+from office.centre.works import Shape, shape_of
+
+if TYPE_CHECKING:
+    from datetime import date
+
+    from sqlalchemy import ColumnElement, Connection, Select
+
+
+def classes_of(it: Shape, today: date) -> dict[Klass, ColumnElement[bool]]:
+    """Say which cases with a deadline belong to each figure. An extension changes none."""
+    passed = it.due < func.coalesce(it.stopped_on, today)
+    done = ~it.open & it.proven
+    late = done & (it.done_on > it.due)
+    return {
+        Klass.DUE: ~it.open | passed,
+        Klass.ON_TIME: done & (it.done_on <= it.due),
+        Klass.UNPROVEN: ~it.open & ~it.proven,
+        Klass.LATE: late,
+        Klass.EXTENDED: late & it.extended,
+        Klass.OVERDUE: it.open & passed,
+        Klass.WAITING: it.open & ~passed,
+        Klass.OPEN: it.open,
+    }
+
+
+class Figures:
+    """The figures as they stand today, also those of a past period."""
+
+    def __init__(self, connection: Connection, today: date, scope: Scope = PROVINCE) -> None:
+        self.connection, self.today, self.scope = connection, today, scope
+
+    def total(self, work: Work, period: Period, *, received: bool = True) -> Count:
+        """Without `received` that figure stays 0, which saves a query."""
+        return self._count(work, period.days, received=received)[()]
+
+    def totals(self, period: Period, *, received: bool = True) -> dict[Work, Count]:
+        return {work: self.total(work, period, received=received) for work in Work}
+
+    def by_month(self, work: Work, last: Period, months: int = 12) -> dict[Period, Count]:
+        """Return the months up to the end of a period, the earliest first."""
+        end = Period.around(last.days[1])
+        return {it: self.total(work, it) for it in map(end.moved, range(1 - months, 1))}
+
+    def by_body(self, work: Work, period: Period, *, received: bool = True) -> dict[str, Count]:
+        """Return who owes most first. What no body has yet stands under the empty name."""
+        return self._ranked(work, period, shape_of(work, self.today).body, received=received)
+
+    def by_commune(self, work: Work, period: Period) -> dict[int | None, Count]:
+        """Return the most overdue first. Only feedback and petitions have a commune."""
+        return self._ranked(work, period, shape_of(work, self.today).commune, received=True)
+
+    def backlog(self, work: Work, before: date | None = None) -> int:
+        """Return how many are overdue whatever their period, or with a deadline before a day."""
+        counted = self.cases(work, None, Klass.OVERDUE, func.count())
+        earlier = counted.where(shape_of(work, self.today).due < (before or self.today))
+        return self.connection.scalar(earlier) or 0
+
+    def cases(self, work: Work, period: Period | None, klass: Klass, *what: Any) -> Select[Any]:
+        """Select from exactly the cases behind a figure. Without a period, from those of all."""
+        shape = shape_of(work, self.today)
+        found, day = self._select(shape, *what), shape.received_on
+        if klass is not Klass.RECEIVED:
+            found, day = found.where(classes_of(shape, self.today)[klass]), shape.due
+        return found.where(day.between(*period.days) if period else day.is_not(None))
+
+    def _select(self, shape: Shape, *what: Any) -> Select[Any]:
+        found = select(*what).select_from(shape.source).where(shape.counted)
+        if self.scope.commune:
+            found = found.where(shape.commune == self.scope.commune)
+        return found.where(shape.body == self.scope.body) if self.scope.body else found
+
+    def _ranked(
+        self, work: Work, period: Period, by: ColumnElement[Any], *, received: bool
+    ) -> dict[Any, Count]:
+        found = self._count(work, period.days, by.label("grouped"), received=received).items()
+        ranked = sorted(found, key=lambda it: (-it[1].overdue, -it[1].due, str(it[0])))
+        return {key: count for (key,), count in ranked}
+
+    def _count(
+        self, work: Work, days: tuple[date, date], *by: ColumnElement[Any], received: bool
+    ) -> dict[tuple[Any, ...], Count]:
+        shape, width = shape_of(work, self.today), len(by)
+        rule = classes_of(shape, self.today)
+        classes = (func.count().filter(rule[Klass(it)]) for it in Count._fields[1:])
+        due = self._select(shape, *by, *classes).where(shape.due.between(*days))
+        found: dict[tuple[Any, ...], Count] = defaultdict(Count)
+        for row in self.connection.execute(due.group_by(*by)):
+            found[row[:width]] = Count(0, *row[width:])
+        new = self._select(shape, *by, func.count()).where(shape.received_on.between(*days))
+        for row in self.connection.execute(new.group_by(*by)) if received else ():
+            found[row[:width]] = found[row[:width]]._replace(received=row[width])
+        return found

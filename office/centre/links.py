@@ -1,0 +1,33 @@
+"""The addresses of the centre, and of the list behind a figure."""
+
+from urllib.parse import urlencode
+
+from office.centre.periods import PROVINCE, Period, Scope
+
+DESK = "/office/centre"
+LIST = f"{DESK}/list"
+RATINGS = f"{DESK}/ratings"
+DECISIONS = f"{DESK}/decisions"
+NEW_REPORT = f"{DESK}/reports/new"
+EVER = "all"  # in place of a period
+NONE = "-"  # as a filter: the cases without a body, or without a commune
+
+
+def list_link(work: str, period: Period | None, klass: str, **filters: object) -> str:
+    """Return the list behind a figure; without a period, that of all times.
+
+    The filters are `scope`, `body` (a name), `commune` (an id), `step` and `sort`. An empty
+    body and a commune of None mean "without one", as in `by_body` and `by_commune`.
+    """
+    grouped = {it: filters[it] or NONE for it in ("body", "commune") if it in filters}
+    return link(LIST, work=work, period=period or EVER, klass=klass, **filters | grouped)
+
+
+def desk_link(period: Period, scope: Scope = PROVINCE) -> str:
+    return link(DESK, period=period, scope=scope)
+
+
+def link(path: str, /, **query: object) -> str:
+    """Leave out what is empty."""
+    said = {name: str(value) for name, value in query.items() if value and str(value)}
+    return f"{path}?{urlencode(said)}"

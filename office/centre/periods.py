@@ -1,0 +1,90 @@
+"""A month, a quarter or a year, and the part of the province that is counted."""
+
+import re
+from datetime import date, timedelta
+from typing import NamedTuple, Self
+
+from hub.catalogue import text
+from hub.meeting.base import Refused
+from office.kit.written import id_in
+
+MONTH, QUARTER, YEAR = 1, 3, 12
+_PERIOD = re.compile(r"(20[0-9]{2})(?:-(0[1-9]|1[0-2])|-Q([1-4]))?")
+
+
+class Period(NamedTuple):
+    """Written `2026-11`, `2026-Q4` or `2026`."""
+
+    year: int
+    month: int  # its first
+    months: int = MONTH
+
+    @classmethod
+    def around(cls, day: date, months: int = MONTH) -> Self:
+        return cls(day.year, (day.month - 1) // months * months + 1, months)
+
+    @property
+    def kind(self) -> str:
+        return {MONTH: "month", QUARTER: "quarter", YEAR: "year"}[self.months]
+
+    @property
+    def quarter(self) -> int:
+        return (self.month + 2) // QUARTER
+
+    @property
+    def days(self) -> tuple[date, date]:
+        """Return its first and its last day."""
+        after = self.moved(1)
+        return date(self.year, self.month, 1), date(after.year, after.month, 1) - timedelta(days=1)
+
+    @property
+    def before(self) -> Self:
+        return self.moved(-1)
+
+    @property
+    def year_before(self) -> Self:
+        return self._replace(year=self.year - 1)
+
+    def moved(self, periods: int) -> Self:
+        year, month = divmod(self.year * YEAR + self.month - 1 + periods * self.months, YEAR)
+        return self._replace(year=year, month=month + 1)
+
+    def named(self, language: str) -> str:
+        """Return `tháng 11/2026`, as it stands within a sentence."""
+        return text(language, f"centre.period_{self.kind}", quarter=self.quarter, **self._asdict())
+
+    def __str__(self) -> str:
+        ends = {MONTH: f"-{self.month:02}", QUARTER: f"-Q{self.quarter}", YEAR: ""}
+        return f"{self.year}{ends[self.months]}"
+
+
+class Scope(NamedTuple):
+    """Written `commune:12` or `body:Sở Xây dựng`; nothing is the whole province."""
+
+    commune: int = 0
+    body: str = ""
+
+    def __str__(self) -> str:
+        return f"commune:{self.commune}" if self.commune else self.body and f"body:{self.body}"
+
+
+PROVINCE = Scope()
+
+
+def period_in(typed: str, today: date) -> Period:
+    """Nothing is this month."""
+    if not typed:
+        return Period.around(today)
+    if (found := _PERIOD.fullmatch(typed)) is None:
+        raise Refused("centre.no_period")
+    if found[3]:
+        return Period(int(found[1]), int(found[3]) * QUARTER - 2, QUARTER)
+    return Period(int(found[1]), int(found[2] or 1), MONTH if found[2] else YEAR)
+
+
+def scope_in(typed: str) -> Scope:
+    kind, _, name = typed.partition(":")
+    scope = Scope(commune=id_in(name)) if kind == "commune" else Scope(body=name)
+    if str(scope) != typed or "\0" in typed:
+        raise Refused("centre.no_scope")
+    return scope

@@ -1,0 +1,5 @@
+"""Registers the centre."""
+
+from office.kit.slice import Slice
+
+SLICE = Slice()

@@ -1,0 +1,64 @@
+"""The next step that each case waits for, in SQL, so that lists filter and count by it."""
+
+from __future__ import annotations
+
+from datetime import date, timedelta
+from functools import lru_cache
+from typing import TYPE_CHECKING
+
+from sqlalchemy import case, func, select
+
+from office.centre.rules import Work
+from office.centre.works import Shape, shape_of
+from office.feedback.rules import State as CaseState
+from office.feedback.tables import cases
+from office.incoming.tables import State as PaperState
+from office.letters.rules import State as LetterState
+from office.petitions.rules import State as PetitionState
+from office.tasks.records import TO_EXTEND, TO_JUDGE
+from office.tasks.rules import ExtensionState
+from office.tasks.tables import extensions, tasks
+
+if TYPE_CHECKING:
+    from sqlalchemy import ColumnElement
+
+    Steps = dict[str, ColumnElement[bool]]
+
+LONG_OVERDUE = timedelta(days=30)  # after which a reminder is no longer the next step
+_REFERRED = select(extensions.c.task).where(extensions.c.state == ExtensionState.REFERRED)
+
+
+@lru_cache(maxsize=2 * len(Work))
+def step_of(work: Work, today: date) -> ColumnElement[str]:
+    """The first that holds is the next. A case that is done with proof has none."""
+    it = shape_of(work, today)
+    stands = func.coalesce(it.stopped_on, today)
+    usual = {
+        "prove": ~it.open & ~it.proven,
+        "none": ~it.open,
+        "escalate": it.due < today - LONG_OVERDUE,
+        "remind": it.due < stands,
+    }
+    steps = _own_steps(work, it, today) | usual
+    return case(*((holds, name) for name, holds in steps.items()), else_="wait")
+
+
+def _own_steps(work: Work, it: Shape, today: date) -> Steps:
+    if work is Work.FEEDBACK:
+        return {
+            "route_urgent": (it.state == CaseState.RECEIVED) & (cases.c.urgent | (it.due <= today)),
+            "route": it.state == CaseState.RECEIVED,
+            "extend": it.open & cases.c.asked_due.is_not(None),
+            "review": it.state == CaseState.REVIEWING,
+            "hear": it.state == CaseState.ASKING,
+        }
+    if work is Work.TASKS:
+        waits = {"refer": tasks.c.id.in_(_REFERRED), "extend": TO_EXTEND, "review": TO_JUDGE}
+        return {name: it.open & holds for name, holds in waits.items()}
+    by_state: dict[Work, dict[str, str]] = {
+        Work.PETITIONS: {"review": PetitionState.ANSWERED},
+        Work.LETTERS: {"handle": LetterState.RECEIVED, "review": LetterState.ANSWERED},
+        Work.INCOMING: {"assign": PaperState.NEW},
+        Work.DOCUMENTS: {"issue": "unsent"},
+    }
+    return {name: it.state == state for name, state in by_state[work].items()}
