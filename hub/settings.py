@@ -21,7 +21,7 @@ from hub.settings_variables import said_in
 
 __all__ = ["PREFIX", "BadSettings", "Settings", "load"]
 
-from hub.addresses import EVERYWHERE, LOOPBACK, Origins, lan_addresses
+from hub.addresses import EVERYWHERE, LOOPBACK, Origins, lan_addresses, usual
 
 FILE = "settings.toml"
 DESCRIPTORS = 65_536
@@ -59,6 +59,14 @@ class Settings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, di
     edges: bool = False  # edge hubs are fed with what the public and hall displays see
     edge_screens: Many = 10_000  # the most an edge hub serves
     public_page: bool = False  # an edge hub serves the page that follows the sitting
+
+    # The public side: started by `serve` for its first visitor, run apart, or not there at all.
+    portal: Literal["serve", "apart", "off"] = "serve"
+    portal_port: Port = 8100
+    portal_origin: Annotated[str, Meta(pattern=r"(?i)^$|^https?://[^/\s]+/?$")] = ""
+    portal_work_bits: Annotated[int, Meta(ge=4, le=24)] = 17
+    portal_reports_hour: Many = 120  # from one address; a mobile network puts many behind one
+    portal_plain_reports_hour: Many = 5  # the same without a proof of work
 
     # Sound and picture: started and watched by `serve`, run apart from it, or not there at all.
     media: Literal["serve", "apart", "off"] = "serve"
@@ -135,6 +143,15 @@ class Settings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, di
     def hub(self) -> str:
         """The name by which people and other hubs know this one."""
         return self.hub_name or f"{socket.gethostname().lower()}:{self.port}"
+
+    @property
+    def portal_url(self) -> str:
+        """Where citizens reach the portal, without a slash at the end."""
+        if self.portal_origin:
+            return usual(_origin(self.portal_origin))
+        host = urlsplit(self.public_origins[0]).hostname or ""
+        scheme = "https" if self.own_certificate else "http"
+        return usual(f"{scheme}://{f'[{host}]' if ':' in host else host}:{self.portal_port}")
 
     @property
     def sends_mail(self) -> bool:

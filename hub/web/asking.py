@@ -109,13 +109,13 @@ def posted(
         settings = site.doors.settings
         files, size = (FILES, settings.upload_limit) if file else (0, settings.body_limit)
         async with request.form(max_files=files, max_fields=fields, max_part_size=size) as sent:
-            ask = structs.replace(ask_of(request), **await _filled_in(sent))
+            ask = structs.replace(ask_of(request), **await filled_in(sent))
         return await run_in_threadpool(_answer_form, handler, ask)
 
     return endpoint
 
 
-async def _filled_in(sent: FormData) -> dict[str, object]:
+async def filled_in(sent: FormData) -> dict[str, object]:
     form: dict[str, str] = {}
     ticked: dict[str, list[str]] = {}
     uploads: list[Upload] = []

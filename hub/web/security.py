@@ -111,10 +111,10 @@ class BodyLimit:
             await _refuse(scope, receive, send, 413, "too large")
             return
         with suppress(ClientDisconnect):  # a tablet that left the Wi-Fi mid-form is no fault
-            await self._app(scope, _counted(receive, limit), send)
+            await self._app(scope, counted(receive, limit), send)
 
 
-def _counted(receive: Receive, limit: int) -> Receive:
+def counted(receive: Receive, limit: int) -> Receive:
     """Refuse a body that is sent in pieces as soon as they are more than the limit."""
     total = 0
 

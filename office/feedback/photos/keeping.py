@@ -23,9 +23,13 @@ if TYPE_CHECKING:
 
 def keep(office: Engine, settings: Settings, content: bytes, now: int) -> str:
     """Return the digest of the cleaned photo. Call it outside a change."""
+    return save_file(office, settings, io.BytesIO(plain(settings, content)), now)
+
+
+def plain(settings: Settings, content: bytes) -> bytes:
+    """Return the cleaned photo, if the disk has room for it."""
     require_room(settings, settings.files_dir, len(content))
-    plain = as_it_is(content) or apart(bytes, cleaned, content)
-    return save_file(office, settings, io.BytesIO(plain), now)
+    return as_it_is(content) or apart(bytes, cleaned, content)
 
 
 def photos_of(connection: Connection, case: int) -> Sequence[RowMapping]:

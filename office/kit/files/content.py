@@ -5,6 +5,7 @@ from __future__ import annotations
 import hashlib
 from functools import partial
 from itertools import chain
+from os import SEEK_END
 from typing import IO, TYPE_CHECKING
 
 from db.engine import write
@@ -16,7 +17,7 @@ from office.kit.files.tables import files
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
-    from sqlalchemy import Engine
+    from sqlalchemy import Connection, Engine
     from starlette.responses import Response
 
     from hub.settings import Settings
@@ -26,19 +27,37 @@ if TYPE_CHECKING:
 
 def save_file(office: Engine, settings: Settings, content: IO[bytes], now: int) -> str:
     """Keep a file and return its digest. It reads all of it: for jobs, outside a transaction."""
-    content.seek(0)
-    digest = digest_of(iter(partial(content.read, CHUNK), b""))
-    facts = {"size": content.tell(), "type": type_of(content), "used_at": now}
-    known = files.update().where(files.c.digest == digest)
+    digest = _digest_in(content)  # before the lock: a file may be large
     with write(office) as connection:  # first, so that no clean-up takes what is put next
-        if not connection.execute(known.values(facts)).rowcount:
-            connection.execute(files.insert().values(digest=digest, damaged=True, **facts))
+        announce_file(connection, content, now, digest)
+    put_file(settings, digest, content)
+    with write(office) as connection:
+        vouch_for(connection, digest)
+    return digest
+
+
+def announce_file(connection: Connection, content: IO[bytes], now: int, digest: str = "") -> str:
+    """The first step of `save_file`, for those who keep many files in one transaction."""
+    digest = digest or _digest_in(content)
+    facts = {"size": content.seek(0, SEEK_END), "type": type_of(content), "used_at": now}
+    if not connection.execute(files.update().filter_by(digest=digest), facts).rowcount:
+        connection.execute(files.insert(), {"digest": digest, "damaged": True, **facts})
+    return digest
+
+
+def put_file(settings: Settings, digest: str, content: IO[bytes]) -> None:
     content.seek(0)
     with store_errors():
         open_store(settings).put(key_of(digest), content)  # again if known: that mends it
-    with write(office) as connection:
-        connection.execute(known.values(damaged=False))
-    return digest
+
+
+def vouch_for(connection: Connection, *digests: str) -> None:
+    connection.execute(files.update().where(files.c.digest.in_(digests)), {"damaged": False})
+
+
+def _digest_in(content: IO[bytes]) -> str:
+    content.seek(0)
+    return digest_of(iter(partial(content.read, CHUNK), b""))
 
 
 def send_file(ask: Ask, digest: str, name: str, *, inline: bool = False) -> Response:

@@ -1,0 +1,1 @@
+"""What the parts of the portal share; docs/portal-kit.md describes it."""

@@ -1,0 +1,5 @@
+"""The parts of the portal. Each is a package with `ROUTES` in its `part.py`."""
+
+PARTS = [
+    "portal.home",
+]
