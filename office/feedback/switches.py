@@ -24,7 +24,7 @@ class Switches(Struct, frozen=True, kw_only=True):
 
 def read(connection: Connection) -> Switches:
     row = connection.execute(select(switches)).mappings().first()
-    return convert(dict(row or {}), Switches)
+    return convert({str(name): it for name, it in (row or {}).items()}, Switches)
 
 
 def takes_reports(connection: Connection) -> bool:
