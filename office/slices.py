@@ -75,6 +75,7 @@ SLICES = (
     "office.feedback.photos",
     "office.maps",
     "office.centre",
+    "office.feedback.old_cases",
     "office.kit.notices",
     "office.kit.jobs",
     "office.kit.files",

@@ -17,7 +17,7 @@ from office.kit.changes import change
 from office.kit.database.rows import decode
 from office.kit.download import download
 from office.kit.forms import ChoiceField
-from office.kit.imports.draft import ROWS, Draft
+from office.kit.imports.draft import ROWS, Draft, Record
 from office.kit.imports.reading import FormReader, Reader, workbook
 from office.kit.imports.tables import layouts
 from office.kit.imports.waiting import Drafts
@@ -73,6 +73,8 @@ class Importer:
     write: Policy
     add: Callable[[Change, Actor, dict[str, Any]], object] = _left_to_a_subclass
     headings: Mapping[str, Sequence[str]] = field(default_factory=dict)
+    also_takes: Sequence[str] = ()  # endings of files that only its own reader knows
+    file_label: str = "parts.file"
 
     @property
     def pages(self) -> list[Page]:
@@ -171,13 +173,17 @@ class Importer:
             draft = drafts.load()
             if draft.mark != ask.form.get("seen"):
                 return ask.go(f"{ask.here.path}?again")
-            self._bulk.start(c, ask, "add", list(draft.records.values()))
+            self._bulk.start(c, ask, "add", self.to_store(ask, draft))
             if draft.unfinished:
                 drafts.save(draft.without(draft.stored.union(draft.records)))
             else:
                 drafts.delete()
         self._memory(ask).keep(learnt(draft.review, draft.decisions), ask.now)
         return done
+
+    def to_store(self, ask: Ask, draft: Draft) -> list[Record]:
+        """Return what `add_all` gets, now or in a job."""
+        return list(draft.records.values())
 
     def add_all(self, c: Change, actor: Actor, records: list[Any]) -> None:
         """A colleague may have brought the same rows since the preview was made."""

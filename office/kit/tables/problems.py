@@ -166,7 +166,8 @@ class Problem(Struct, frozen=True, kw_only=True):
 
     @property
     def severity(self) -> Severity:
-        return SEVERITIES[self.key]
+        """A slice's own sentence, whose key begins with its name, is a warning."""
+        return SEVERITIES[self.key] if self.key.startswith("office.") else Severity.WARNING
 
 
 class Unreadable(Exception):

@@ -1,0 +1,55 @@
+"""Turns a dump of Open311 requests, JSON or XML, into a sheet. Row 1 is its first request."""
+
+from __future__ import annotations
+
+import re
+from typing import Any
+
+import msgspec
+
+from office.kit.tables.formats import DAMAGED, is_json
+from office.kit.tables.formats.charsets import beginning, unicode_text
+from office.kit.tables.formats.markup import parse
+from office.kit.tables.grid import Grid, GridRow
+from office.kit.tables.limits import FILE_LIMIT
+from office.kit.tables.problems import Unreadable
+
+MOST_FIELDS = 100
+_XML = re.compile(r"(<[?!][^>]*>\s*)*<(\w+:)?(service_)?requests\b")
+_WRAPPERS = ("service_requests", "requests", "request", "results", "data")
+
+
+def sheet_of(content: bytes, name: str) -> Grid | None:
+    """Return nothing for a file that is no dump."""
+    try:
+        if is_json(content):
+            return _sheet(_from_json(msgspec.json.decode(unicode_text(content))), name)
+        if len(content) <= FILE_LIMIT and _XML.match(beginning(content)):
+            root = parse(content.lstrip())
+            return _sheet([{it.tag: it.text for it in one} for one in root], name)
+    except (*DAMAGED, msgspec.DecodeError) as broken:
+        raise Unreadable("old_cases.dump_damaged") from broken
+    return None
+
+
+def _from_json(dump: Any) -> list[dict[str, Any]]:
+    while isinstance(dump, dict):
+        dump = next((dump[it] for it in _WRAPPERS if it in dump), [dump])
+    if not isinstance(dump, list) or not all(isinstance(it, dict) for it in dump):
+        raise Unreadable("old_cases.no_requests")
+    return dump
+
+
+def _sheet(requests: list[dict[str, Any]], name: str) -> Grid:
+    fields = list(dict.fromkeys(field for it in requests for field in it))[:MOST_FIELDS]
+    if "requested_datetime" not in fields:
+        raise Unreadable("old_cases.no_requests")
+    rows = (
+        GridRow(number=number, values=(number, *(_cell(it.get(field)) for field in fields)))
+        for number, it in enumerate(requests, 1)
+    )
+    return Grid(name=name, rows=(GridRow(number=0, values=("STT", *fields)), *rows))
+
+
+def _cell(value: object) -> str | None:
+    return str(value).strip() if isinstance(value, str | int | float) else None

@@ -1,0 +1,36 @@
+"""A row that was understood, on its way from the reader to the database."""
+
+from datetime import date, datetime
+
+from msgspec import Struct
+
+from office.feedback.identity import Contact
+from office.feedback.old_cases.rules import Standing
+from office.feedback.rules import Point
+
+
+class OldCase(Struct, kw_only=True, omit_defaults=True):
+    identity: str
+    received: datetime
+    file: str
+    line: int
+    reference: str = ""
+    faults: list[str] = []
+    standing: Standing = Standing.NEW
+    kind: str = "other"
+    due: date | None = None
+    closed: datetime | None = None
+    commune: int | None = None
+    place: str = ""
+    at: Point | None = None
+    body: str = ""
+    unit: int | None = None
+    # These three go into the log, so they are masked.
+    title: str = ""
+    text: str = ""
+    answer: str = ""
+    # These go to the reporter's row alone.
+    said: str = ""
+    landmark: str = ""
+    contact: Contact = Contact()
+    sealed: bytes | None = None

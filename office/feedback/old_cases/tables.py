@@ -1,0 +1,21 @@
+"""Where an imported case came from, and what was wrong with its row."""
+
+from sqlalchemy import Column, Date, ForeignKey, Integer, Table
+
+from db.tables import office
+from office.feedback.tables import cases
+from office.kit.derived_columns import text_column, text_columns, words_column
+
+origins = Table(
+    "feedback_origin",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("feedback", ForeignKey(cases.c.id), nullable=False, index=True),
+    text_column("code", index=True),
+    text_column("identity", index=True),  # knows the row when it comes again
+    *text_columns("reference", "file", "soundness", "faults"),
+    Column("line", Integer, nullable=False),
+    Column("received_on", Date, nullable=False),
+    words_column("code", "reference", "file"),
+    sqlite_autoincrement=True,
+)
