@@ -76,6 +76,7 @@ SLICES = (
     "office.maps",
     "office.centre",
     "office.feedback.old_cases",
+    "office.centre.api_keys",
     "office.kit.notices",
     "office.kit.jobs",
     "office.kit.files",

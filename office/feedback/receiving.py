@@ -26,6 +26,7 @@ if TYPE_CHECKING:
 CITIZEN = By("citizen", "")  # the log keeps no reporter's address
 KINDS = ("road", "power", "waste", "water", "land", "other")
 MOST_PHOTOS, LONGEST_WORDS = 3, 2000
+LONGEST_FROM_APPS = 4000  # as Open311 allows
 SHORT_TRIES = 8  # then seven digits are crowded, and the code gets eight
 
 
@@ -102,15 +103,16 @@ def add_photos(c: Change, case: int, digests: tuple[str, ...], **more: object) -
         )
 
 
-def typed(words: str) -> str:
+def typed(words: str, longest: int = LONGEST_WORDS) -> str:
     """PostgreSQL refuses NUL."""
-    return words.replace("\0", "")[:LONGEST_WORDS]
+    return words.replace("\0", "")[:longest]
 
 
 def _add_reporter(c: Change, seal: Key, case: int, report: Report, *, decides: bool) -> None:
     row = blank(reporters) | {"feedback": case, "decides": decides, "at": c.now}
     row |= {"key": identity.digest_of(report.key), "contact": identity.sealed(seal, report.contact)}
-    row |= {"said": typed(report.said), "landmark": typed(report.landmark)}
+    longest = LONGEST_FROM_APPS if report.channel is Channel.OPEN311 else LONGEST_WORDS
+    row |= {"said": typed(report.said, longest), "landmark": typed(report.landmark)}
     row |= {"consents": report.consents, "language": report.language}
     c.connection.execute(reporters.insert(), row)
     add_photos(c, case, report.photos[:MOST_PHOTOS])

@@ -77,6 +77,11 @@ class Gazetteer:
         found = self.candidates(typed, day, district)
         return found[0] if len(found) == 1 else None
 
+    def in_address(self, typed: str, day: date) -> Commune | None:
+        """Return the commune that an address names, alone or between its commas."""
+        parts = (typed, *map(str.strip, typed.split(",")[:8]))
+        return next(filter(None, (self.find(it, day, typed) for it in parts)), None)
+
     def several(self, typed: str, day: date) -> list[Commune]:
         """Return the communes of a list. A commune with its district or its heir is no list."""
         named = [it for part in re.split("[,;]| và ", typed) if (it := self.find(part, day))]

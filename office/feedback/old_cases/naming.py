@@ -54,9 +54,7 @@ class Naming(Struct, frozen=True):
     def commune(self, row: Row, day: date, today: date) -> Commune | None:
         """Return what the commune of that day has become, since figures go by today's."""
         places, typed = self.directory.places, row.written("place")
-        whole = typed or row.written("address")
-        parts = (whole, *map(str.strip, whole.split(",")[:8]))
-        found = next(filter(None, (places.find(it, day, whole) for it in parts)), None)
+        found = places.in_address(typed or row.written("address"), day)
         if not found and typed:
             answer = _asked(row, "place", lambda: self._communes_like(typed, day))
             found = places.by_id[int(answer)] if answer else None

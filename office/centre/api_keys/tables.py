@@ -1,0 +1,18 @@
+"""Only the digest of a key is kept. A revoked key stays, so that the list tells the past."""
+
+from sqlalchemy import Column, Date, Index, Integer, Table
+
+from db.tables import office
+from office.kit.derived_columns import text_columns
+
+api_keys = Table(
+    "api_key",
+    office,
+    Column("id", Integer, primary_key=True),
+    *text_columns("name", "purpose", "digest", "ending"),
+    Column("an_hour", Integer, nullable=False),
+    Column("made_on", Date, nullable=False),
+    Column("revoked_on", Date),
+    Index("ix_api_key_digest", "digest", unique=True),
+    sqlite_autoincrement=True,
+)

@@ -1,0 +1,1 @@
+"""The read-only data API for the province's reporting platform; see docs/data-api.md."""

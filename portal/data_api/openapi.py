@@ -1,0 +1,64 @@
+"""The API's description in OpenAPI 3.1."""
+
+from msgspec import json
+
+from office.centre.rules import Klass, Work
+from portal.data_api.operations import OPERATIONS, PATH, Operation
+from portal.data_api.reading import GROUPS, MOST, USUAL
+from portal.data_api.shapes import Problem
+
+_ARGUMENTS: dict[str, tuple[str, dict[str, object]]] = {
+    "work": ("A kind of work.", {"type": "string", "enum": list(Work)}),
+    "period": ("2026-11, 2026-Q4 or 2026. This month if absent.", {"type": "string"}),
+    "scope": ("commune:ID or body:NAME. The province if absent.", {"type": "string"}),
+    "by": ("What each key names.", {"type": "string", "enum": GROUPS, "default": GROUPS[0]}),
+    "figure": ("Whose cases.", {"type": "string", "enum": list(Klass), "default": "received"}),
+    "after": ("The next_after of the page before.", {"type": "integer", "minimum": 0}),
+    "limit": ("Cases a page.", {"type": "integer", "minimum": 1, "maximum": MOST, "default": USUAL}),
+}
+_REFUSALS = {
+    "400": "An argument is wrong.",
+    "401": "The key is missing, unknown or revoked.",
+    "429": "The key's limit is reached.",
+    "503": "The server is busy.",
+}
+
+
+def description(portal_url: str) -> dict[str, object]:
+    types = [Problem, *(it.answer for it in OPERATIONS)]
+    (problem, *answers), schemas = json.schema_components(
+        types, ref_template="#/components/schemas/{name}"
+    )
+    pairs = zip(OPERATIONS, answers, strict=True)
+    keys = {
+        "bearer": {"type": "http", "scheme": "bearer"},
+        "header": {"type": "apiKey", "in": "header", "name": "X-API-Key"},
+    }
+    return {
+        "openapi": "3.1.0",
+        "info": {"title": "Nghị Trường data API", "version": "1"},
+        "servers": [{"url": f"{portal_url}{PATH}"}],
+        "security": [{it: []} for it in keys],
+        "paths": {it.path: {"get": _operation(it, answer, problem)} for it, answer in pairs},
+        "components": {"schemas": schemas, "securitySchemes": keys},
+    }
+
+
+def _operation(it: Operation, answer: object, problem: object) -> dict[str, object]:
+    refusals = {status: _response(why, problem) for status, why in _REFUSALS.items()}
+    return {
+        "operationId": it.read.__name__,
+        "summary": it.summary,
+        "parameters": [_argument(name, f"{{{name}}}" in it.path) for name in it.arguments],
+        "responses": {"200": _response(f"{it.summary}.", answer), **refusals},
+    }
+
+
+def _argument(name: str, in_path: bool) -> dict[str, object]:
+    about, schema = _ARGUMENTS[name]
+    where = {"in": "path" if in_path else "query", "required": in_path}
+    return {"name": name, **where, "description": about, "schema": schema}
+
+
+def _response(about: str, schema: object) -> dict[str, object]:
+    return {"description": about, "content": {"application/json": {"schema": schema}}}

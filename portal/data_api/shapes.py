@@ -1,0 +1,79 @@
+"""What the API answers. The OpenAPI file is made of these types and their first lines."""
+
+from datetime import date, datetime
+
+from msgspec import Struct
+
+from office.centre.rules import Klass, Work
+
+
+class Figure(Struct):
+    """on_time, unproven, late and overdue add up to due. Below 20 due there is no percentage."""
+
+    key: str
+    received: int
+    due: int
+    on_time: int
+    unproven: int
+    late: int
+    extended: int
+    overdue: int
+    waiting: int
+    on_time_percent: float | None
+
+
+class FigureTable(Struct):
+    """The figures of a period as they stand at taken_at."""
+
+    taken_at: datetime
+    period: str
+    first_day: date
+    last_day: date
+    scope: str
+    figures: list[Figure]
+
+
+class Case(Struct):
+    """A case without any text or person. A citizen's letter has no code either."""
+
+    id: int
+    code: str | None
+    body: str
+    commune: int | None
+    state: str
+    received_on: date | None
+    first_due: date | None
+    stopped_on: date | None
+    done_on: date | None
+    open: bool
+    proven: bool
+    extended: bool
+
+
+class CaseList(Struct):
+    """One page of the cases behind a figure. Pass next_after as after for the next."""
+
+    taken_at: datetime
+    work: Work
+    period: str
+    figure: Klass
+    scope: str
+    total: int
+    cases: list[Case]
+    next_after: int | None
+
+
+class Commune(Struct):
+    """A commune, present or past."""
+
+    id: int
+    name: str
+    last_day: date | None
+    successor: int | None
+
+
+class Problem(Struct):
+    """Why a request is refused. Programs go by reason."""
+
+    reason: str
+    message: str

@@ -1,0 +1,75 @@
+"""One answer as JSON or XML, and errors as the standard has them."""
+
+from __future__ import annotations
+
+import re
+from typing import TYPE_CHECKING
+from xml.sax.saxutils import escape
+
+import msgspec
+from msgspec.structs import replace
+from starlette.responses import Response
+
+from hub.catalogue import LANGUAGES
+from hub.meeting.base import Refused
+from portal.kit.rendering import status_of
+
+if TYPE_CHECKING:
+    from collections.abc import Callable
+
+    from portal.kit.visit import Visit
+
+TYPES = {"json": "application/json", "xml": "text/xml"}
+# What XML calls the items of each list.
+_ITEMS = {
+    "services": "service",
+    "attributes": "attribute",
+    "values": "value",
+    "service_requests": "request",
+    "errors": "error",
+    "endpoints": "endpoint",
+    "formats": "format",
+}
+_STATUS = {"open311.bad_key": 403} | dict.fromkeys(
+    ("open311.no_resource", "open311.no_service", "open311.no_request"), 404
+)
+_NOT_IN_XML = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\ud800-\udfff\ufffe\uffff]")
+
+
+def answering(root: str, read: Callable[[Visit], object]) -> Callable[[Visit], Response]:
+    """Return the handler that sends what `read` returns, in the format that the path names."""
+
+    def handler(visit: Visit) -> Response:
+        locale = (visit.form.get("locale") or visit.query.get("locale", ""))[:2]
+        visit = replace(visit, language=locale) if locale in LANGUAGES else visit
+        form = visit.path.get("format", "xml")
+        try:
+            if form not in TYPES:
+                raise Refused("open311.no_format")
+            return _response(form, root, read(visit), 201 if visit.form else 200)
+        except Refused as refusal:
+            status = _STATUS.get(refusal.reason) or status_of(refusal)
+            error = {"code": status, "description": visit.t(refusal.reason, **refusal.values)}
+            return _response(form if form in TYPES else "xml", "errors", [error], status)
+
+    return handler
+
+
+def _response(form: str, root: str, content: object, status: int) -> Response:
+    if form == "json":
+        body = msgspec.json.encode(content)
+    else:
+        body = f'<?xml version="1.0" encoding="utf-8"?>\n{_element(root, content)}'.encode()
+    return Response(body, status, media_type=f"{TYPES[form]}; charset=utf-8")
+
+
+def _element(name: str, value: object) -> str:
+    if isinstance(value, dict):
+        inner = "".join(_element(*it) for it in value.items())
+    elif isinstance(value, list):
+        inner = "".join(_element(_ITEMS[name], it) for it in value)
+    elif isinstance(value, bool):
+        inner = str(value).lower()
+    else:
+        inner = "" if value is None else escape(_NOT_IN_XML.sub("", str(value)))
+    return f"<{name}>{inner}</{name}>"
