@@ -1,0 +1,1 @@
+"""Tests of `office/centre/api_keys`."""

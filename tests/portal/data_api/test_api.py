@@ -1,0 +1,55 @@
+"""The data API answers as its OpenAPI file says, to a valid key and within its limit."""
+
+from jsonschema import validate
+from openapi_spec_validator import validate as validate_openapi
+
+from office.centre.api_keys import keys
+from office.centre.rules import Work
+from office.feedback import resolving
+
+V1 = "/api/data/v1"
+
+
+def _key(street, purpose: str = "data", **more) -> dict[str, str]:
+    secret = keys.new_secret()
+    with street.change() as c:
+        keys.add(c, secret, "Nền tảng", purpose, **more)
+    return {"authorization": f"Bearer {secret}"}
+
+
+def test_figures_and_their_cases_fit_the_description(public, street) -> None:
+    done, _, _ = street.routed(), street.routed(), street.reported()
+    street.answer(done)
+    street.do(resolving.publish, done)
+    year, key, browser = street.case(done)["first_due"].year, _key(street), public.guest().browser
+    street.pass_days(40)
+    described = browser.get(f"{V1}/openapi.json").json()
+    validate_openapi(described)
+
+    def get(path: str, work: str = "feedback", **query: object):
+        answer = browser.get(V1 + path.format(work=work), params={"period": year} | query, headers=key)
+        said = described["paths"][path]["get"]["responses"][str(answer.status_code)]
+        schema = said["content"]["application/json"]["schema"]
+        validate(answer.json(), schema | {"components": described["components"]})
+        assert "Ổ gà" not in answer.text
+        return answer.json()
+
+    total = get("/figures")["figures"][0]
+    assert [total[it] for it in ("key", "due", "on_time", "overdue")] == ["feedback", 3, 1, 2]
+    for by in ("month", "body", "commune"):
+        assert sum(it["due"] for it in get("/figures/{work}", by=by)["figures"]) == 3
+    first = get("/cases/{work}", figure="due", limit=2)
+    rest = get("/cases/{work}", figure="due", after=first["next_after"])
+    assert [it["open"] for it in first["cases"] + rest["cases"]] == [False, True, True]
+    assert (rest["total"], rest["next_after"]) == (3, None)
+    assert [get("/cases/{work}", it, figure="due")["total"] for it in Work] == [3, 0, 0, 0, 0, 0]
+    assert get("/communes") == []
+    for wrong in ({"period": "x"}, {"scope": "x"}, {"figure": "x"}, {"limit": 1001}, {"work": "x"}):
+        assert get("/cases/{work}", **wrong)["reason"]
+
+
+def test_a_key_opens_its_own_purpose_within_its_limit(public, street) -> None:
+    browser, small = public.guest().browser, _key(street, an_hour=1)
+    tried = ({}, _key(street, "open311"), small, small, _key(street))
+    answers = [browser.get(f"{V1}/communes", headers=it).status_code for it in tried]
+    assert answers == [401, 401, 200, 429, 200]

@@ -1,0 +1,108 @@
+"""GeoReport v2 over a real socket, read by a client that is not ours."""
+
+import socket
+from datetime import timedelta
+
+import pytest
+from georeport import GeoReport
+
+from hub.clock import hall_time
+from office.centre.api_keys import keys
+from office.feedback import identity, resolving, routing
+from office.feedback.receiving import KINDS
+from office.feedback.tables import cases, reporters
+from office.kit.derived_columns import blank
+from office.places.tables import communes
+
+V2 = "/open311/v2"
+HOLE = {"service_code": "road", "lat": "16.41", "long": "107.3"}
+
+
+def test_another_client_reads_only_what_is_public(public, street) -> None:
+    old = street.case(street.reported())["code"]
+    street.pass_days(100)
+    done, private, twice = street.routed(), street.reported(kind="waste"), street.reported()
+    street.do(routing.merge, twice, done)
+    street.do(resolving.ask_extension, done, street.today + timedelta(days=60), "Mưa")
+    street.do(resolving.decide_extension, done, granted=True)
+    street.pass_days(40)
+    street.answer(done)
+    street.do(resolving.publish, done)
+    done, private, twice = (street.case(it)["code"] for it in (done, private, twice))
+    for form in ("xml", "json"):
+        client = GeoReport(f"{public.origin}{V2}", "any.gov.vn", output_format=form)
+        assert tuple(it["service_code"] for it in client.get_service_list()) == KINDS
+        assert client.get_service_definition("road")["attributes"]
+        every = client.get_service_requests()
+        assert [it["service_request_id"] for it in every] == [twice, private, done]
+        assert "Hố" not in str(every)
+        assert done in every[0]["status_notes"]
+        hidden = client.get_service_request(private)
+        assert [hidden[it] for it in ("status", "description", "lat")] == ["open", None, None]
+        shown = client.get_service_request(done)
+        assert (shown["status"], shown["description"]) == ("closed", "Ổ gà <i>")
+        assert shown["status_notes"].startswith("[waiting]")
+        assert all(it in shown["status_notes"] for it in ("Trễ", "Gia hạn", "Đã vá."))
+
+    def found(**query: str) -> list[str]:
+        return [it["service_request_id"] for it in client.get_service_requests(**query)]
+
+    at = hall_time(street.case(1)["received_at"])
+    assert found(status="open") == found(service_code="waste,land") == [private]
+    assert found(status="closed") == [twice, done]
+    assert found(service_request_id=f"{old},1", status="closed") == [old]
+    assert found(start_date=at.isoformat()) == found(end_date=at.isoformat()) == [old]
+    assert found(start_date=(at + timedelta(seconds=1)).isoformat()) == []
+    second = public.guest().open(f"{V2}/requests.json?page_size=2&page=2&locale=en").json()
+    assert [it["service_name"] for it in second] == ["Roads, bridges, drains"]
+
+
+def test_an_app_sends_within_its_limit_and_nothing_is_fetched(public, street) -> None:
+    app, secret = public.guest().browser, keys.new_secret()
+    with street.change() as c:
+        keys.add(c, secret, "App", "open311", an_hour=2)
+        c.insert(communes, **blank(communes) | {"kind": "commune", "name": "Tân An"})
+    public.rebuilt(portal_plain_reports_hour=1)
+
+    def send(**fields: str):
+        return app.post(f"{V2}/requests.json", data=HOLE | fields)
+
+    with socket.create_server(("127.0.0.1", 0)) as pictures:
+        url = f"http://127.0.0.1:{pictures.getsockname()[1]}/a.jpg"
+        whole = {"api_key": secret, "media_url": url, "description": "ố" * 4000}
+        whole |= {"phone": "0912 345 678", "address_string": "Cổng chợ, xã Tân An"}
+        first, again = send(**whole), send(**whole)
+        pictures.setblocking(False)
+        with pytest.raises(BlockingIOError):
+            pictures.accept()
+    assert (first.status_code, first.json()) == (201, again.json())
+    assert street.house.rows(cases, "channel", "place") == [("open311", "Xã Tân An")]
+    ((said, landmark, contact),) = street.house.rows(reporters, "said", "landmark", "contact")
+    assert (len(said), landmark.split()[-1]) == (4000, url)
+    assert identity.unsealed(street.seal, contact).phone == "0912345678"
+    code = first.json()[0]["service_request_id"]
+    assert app.get(f"{V2}/tokens/{code}.json").json()[0]["service_request_id"] == code
+    assert "Xã Tân An" in app.get(f"{V2}/services/road.xml").text
+    assert [send(api_key=secret, description=it).status_code for it in "ab"] == [201, 429]
+    assert [send(description=it).status_code for it in "ab"] == [201, 429]
+
+
+def test_errors_are_the_standards(public) -> None:
+    app = public.guest().browser
+    wrong = {"api_key": ("x", 403), "service_code": ("x", 404), "lat": ("nan", 400)}
+    wrong |= {"long": ("", 400), "description": ("a" * 4001, 400)}
+    sent = [(HOLE | {name: it}, status) for name, (it, status) in wrong.items()]
+    for form, status in (*sent, ({}, 400), (HOLE | {"lat": "0", "long": "0"}, 400)):
+        answer = app.post(f"{V2}/requests.json", data=form)
+        assert (answer.status_code, answer.json()[0]["code"]) == (status, status), form
+    queries = ("status=x", "page=0", "start_date=x", "start_date=0001-01-01")
+    queries += ("start_date=2024-01-01T00:00:00+07:00&end_date=2024-06-01",)
+    asked = {f"requests.xml?{it}": 400 for it in queries} | {"services.csv": 400}
+    asked |= dict.fromkeys(("requests/1.xml", "services/%01<.xml", "tokens/1", "x.xml"), 404)
+    for path, status in asked.items():
+        answer = app.get(f"{V2}/{path}")
+        assert answer.status_code == status, path
+        assert f"<errors><error><code>{status}</code>" in answer.text
+        assert answer.headers["content-type"] == "text/xml; charset=utf-8"
+        assert answer.headers["access-control-allow-origin"] == "*"
+    assert app.get(f"{V2}/discovery.json").json()["endpoints"][0]["url"] == f"{public.origin}{V2}"
