@@ -3,7 +3,6 @@
 from functools import partial
 from typing import Any
 
-from office.feedback import records
 from office.feedback.old_cases import pages
 from office.feedback.old_cases.demo import add_demo_cases
 from office.feedback.old_cases.importer import IMPORTER, PATH
@@ -17,7 +16,7 @@ from office.kit.slice import Area, Entry, Page, Slice
 
 
 def _hit(row: Any) -> Hit:
-    path = f"{records.PATH}/{row.feedback}"
+    path = f"{PATH}/{row.id}"
     return Hit(row.reference or row.file, path, place=in_pairs(row.code), day=row.received_on)
 
 

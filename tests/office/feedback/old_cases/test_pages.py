@@ -34,7 +34,7 @@ def test_a_file_is_stored_once_and_taken_back(street) -> None:
     assert "ngập" in logged
     assert "Hoa" not in logged
     assert clerk.open(f"{PATH}/2").headers["location"] == "/office/feedback/2"
-    assert "/office/feedback/2" in clerk.open("/office/search?q=PA-2").text
+    assert f"{PATH}/2" in clerk.open("/office/search?q=PA-2").text
 
     clerk.open(IMPORT)
     clerk.follow(clerk.hand_in(IMPORT, "lai.csv", FILE))
