@@ -2,4 +2,6 @@
 
 PARTS = [
     "portal.home",
+    "portal.open311",
+    "portal.data_api",
 ]

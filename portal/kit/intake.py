@@ -30,6 +30,8 @@ if TYPE_CHECKING:
     from office.feedback.receiving import Report
     from portal.kit.visit import Visit
 
+    Limited = Sequence[tuple[str, int, str]]  # each limit's name, its tries an hour, and whose
+
 A_DEVICE = 12  # reports an hour
 PLAIN_IN_ALL = 30  # all addresses together send so many times what one may send without proof
 
@@ -42,16 +44,19 @@ class Intake:
         self._together = Together(office)
         self._timing: tuple[object, Timing] | None = None
 
-    def report(self, visit: Visit, report: Report, photos: Sequence[bytes] = ()) -> RowMapping:
-        return self._take(visit, report, photos, None)
+    def report(
+        self, visit: Visit, report: Report, photos: Sequence[bytes] = (), limits: Limited = ()
+    ) -> RowMapping:
+        """An app with a key brings `limits` of its own, in place of an address's."""
+        return self._take(visit, report, photos, None, limits)
 
     def join(
         self, visit: Visit, case: int, report: Report, photos: Sequence[bytes] = ()
     ) -> RowMapping:
-        return self._take(visit, report, photos, case)
+        return self._take(visit, report, photos, case, ())
 
     def _take(
-        self, visit: Visit, report: Report, photos: Sequence[bytes], case: int | None
+        self, visit: Visit, report: Report, photos: Sequence[bytes], case: int | None, own: Limited
     ) -> RowMapping:
         if not KEY.fullmatch(report.key):
             raise Refused("kit.bad_key")
@@ -62,15 +67,15 @@ class Intake:
                 raise Refused("kit.not_taking")
         if len(photos) > receiving.MOST_PHOTOS:
             raise Refused("kit.many_photos", most=receiving.MOST_PHOTOS)
-        self._admit(visit, report.key)
+        self._admit(visit, own or list(self._limits(visit, report.key)))
         kept = replace(report, photos=self._keep(photos, visit.now)) if photos else report
         return self._together.write(lambda it: self._write(it, kept, case, visit.now))
 
-    def _admit(self, visit: Visit, key: str) -> None:
+    def _admit(self, visit: Visit, limited: Limited) -> None:
         """Use up one try of every limit, or of none."""
         limits = visit.portal.limits
         with ExitStack() as taken:
-            for limit in self._limits(visit, key):
+            for limit in limited:
                 limits.take(*limit, visit.now)
                 taken.callback(limits.give_back, *limit)
             taken.pop_all()
