@@ -14,7 +14,10 @@ _ARGUMENTS: dict[str, tuple[str, dict[str, object]]] = {
     "by": ("What each key names.", {"type": "string", "enum": GROUPS, "default": GROUPS[0]}),
     "figure": ("Whose cases.", {"type": "string", "enum": list(Klass), "default": "received"}),
     "after": ("The next_after of the page before.", {"type": "integer", "minimum": 0}),
-    "limit": ("Cases a page.", {"type": "integer", "minimum": 1, "maximum": MOST, "default": USUAL}),
+    "limit": (
+        "Cases a page.",
+        {"type": "integer", "minimum": 1, "maximum": MOST, "default": USUAL},
+    ),
 }
 _REFUSALS = {
     "400": "An argument is wrong.",

@@ -51,7 +51,9 @@ def _named(visit: Visit, connection: Connection) -> RowMapping:
 def _shown(visit: Visit, connection: Connection, rows: Sequence[RowMapping]) -> object:
     mains = {it["code"]: main_case(connection, it)["code"] for it in rows if it["same_as"]}
     shown = public_cases(connection, rows, visit.today)
-    return [_what(visit, it, mains.get(it.code, "")) | _when(it) | _where(visit, it) for it in shown]
+    return [
+        _what(visit, it, mains.get(it.code, "")) | _when(it) | _where(visit, it) for it in shown
+    ]
 
 
 def _what(visit: Visit, case: PublicCase, main: str) -> dict[str, object]:
@@ -69,10 +71,11 @@ def _what(visit: Visit, case: PublicCase, main: str) -> dict[str, object]:
 
 
 def _when(case: PublicCase) -> dict[str, object]:
-    received = hall_time(case.received_at)
+    """A closed request was last updated when it was closed, by the standard."""
+    received, moved = hall_time(case.received_at), case.published_on or case.moved_on
     return {
         "requested_datetime": received.isoformat(),
-        "updated_datetime": max(received, _at(case.moved_on, time())).isoformat(),
+        "updated_datetime": max(received, _at(moved, time())).isoformat(),
         "expected_datetime": _at(case.first_due, time(23, 59, 59)).isoformat(),
     }
 

@@ -65,7 +65,7 @@ def _report(visit: Visit, connection: Connection, sender: str) -> Report:
         key=_key(visit, sender),
         kind=kind,
         channel=Channel.OPEN311,
-        commune=commune and commune.id,
+        commune=commune.id if commune else None,
         place=commune.title if commune else "",
         at=at,
         said=said,

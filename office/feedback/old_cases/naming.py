@@ -15,13 +15,13 @@ from office.kit.tables.cells import shown
 from office.kit.tables.findings import quoted
 from office.kit.tables.review import Choice, Question
 from office.kit.tables.words import plain, says
+from office.petitions.directory import Directory
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable
     from datetime import date
 
     from office.kit.tables.rows import Row
-    from office.petitions.directory import Directory
     from office.places.rules import Commune
 
 MOST_QUESTIONS, MOST_OFFERED = 60, 5

@@ -17,23 +17,31 @@ def _key(street, purpose: str = "data", **more) -> dict[str, str]:
     return {"authorization": f"Bearer {secret}"}
 
 
-def test_figures_and_their_cases_fit_the_description(public, street) -> None:
-    done, _, _ = street.routed(), street.routed(), street.reported()
-    street.answer(done)
-    street.do(resolving.publish, done)
-    year, key, browser = street.case(done)["first_due"].year, _key(street), public.guest().browser
-    street.pass_days(40)
+def _client(browser, key: dict[str, str], year: int):
+    """Return a reader that holds every answer against the description."""
     described = browser.get(f"{V1}/openapi.json").json()
     validate_openapi(described)
 
     def get(path: str, work: str = "feedback", **query: object):
-        answer = browser.get(V1 + path.format(work=work), params={"period": year} | query, headers=key)
+        answer = browser.get(
+            V1 + path.format(work=work), params={"period": year} | query, headers=key
+        )
         said = described["paths"][path]["get"]["responses"][str(answer.status_code)]
         schema = said["content"]["application/json"]["schema"]
         validate(answer.json(), schema | {"components": described["components"]})
         assert "Ổ gà" not in answer.text
         return answer.json()
 
+    return get
+
+
+def test_figures_and_their_cases_fit_the_description(public, street) -> None:
+    done, _, _ = street.routed(), street.routed(), street.reported()
+    street.answer(done)
+    street.do(resolving.publish, done)
+    year, key, browser = street.case(done)["first_due"].year, _key(street), public.guest().browser
+    street.pass_days(40)
+    get = _client(browser, key, year)
     total = get("/figures")["figures"][0]
     assert [total[it] for it in ("key", "due", "on_time", "overdue")] == ["feedback", 3, 1, 2]
     for by in ("month", "body", "commune"):

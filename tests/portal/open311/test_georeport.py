@@ -18,7 +18,9 @@ V2 = "/open311/v2"
 HOLE = {"service_code": "road", "lat": "16.41", "long": "107.3"}
 
 
-def test_another_client_reads_only_what_is_public(public, street) -> None:
+@pytest.fixture
+def codes(street) -> tuple[str, ...]:
+    """An old case, one answered late, one that is not public, and a duplicate."""
     old = street.case(street.reported())["code"]
     street.pass_days(100)
     done, private, twice = street.routed(), street.reported(kind="waste"), street.reported()
@@ -28,7 +30,11 @@ def test_another_client_reads_only_what_is_public(public, street) -> None:
     street.pass_days(40)
     street.answer(done)
     street.do(resolving.publish, done)
-    done, private, twice = (street.case(it)["code"] for it in (done, private, twice))
+    return old, *(street.case(it)["code"] for it in (done, private, twice))
+
+
+def test_another_client_reads_only_what_is_public(public, codes) -> None:
+    _, done, private, twice = codes
     for form in ("xml", "json"):
         client = GeoReport(f"{public.origin}{V2}", "any.gov.vn", output_format=form)
         assert tuple(it["service_code"] for it in client.get_service_list()) == KINDS
@@ -44,6 +50,10 @@ def test_another_client_reads_only_what_is_public(public, street) -> None:
         assert shown["status_notes"].startswith("[waiting]")
         assert all(it in shown["status_notes"] for it in ("Trễ", "Gia hạn", "Đã vá."))
 
+
+def test_requests_are_filtered_and_paged(public, street, codes) -> None:
+    (old, done, private, twice), client = codes, GeoReport(f"{public.origin}{V2}")
+
     def found(**query: str) -> list[str]:
         return [it["service_request_id"] for it in client.get_service_requests(**query)]
 
@@ -57,11 +67,17 @@ def test_another_client_reads_only_what_is_public(public, street) -> None:
     assert [it["service_name"] for it in second] == ["Roads, bridges, drains"]
 
 
-def test_an_app_sends_within_its_limit_and_nothing_is_fetched(public, street) -> None:
-    app, secret = public.guest().browser, keys.new_secret()
+@pytest.fixture
+def secret(street) -> str:
+    secret = keys.new_secret()
     with street.change() as c:
         keys.add(c, secret, "App", "open311", an_hour=2)
         c.insert(communes, **blank(communes) | {"kind": "commune", "name": "Tân An"})
+    return secret
+
+
+def test_an_app_sends_within_its_limit_and_nothing_is_fetched(public, street, secret) -> None:
+    app = public.guest().browser
     public.rebuilt(portal_plain_reports_hour=1)
 
     def send(**fields: str):
@@ -76,13 +92,13 @@ def test_an_app_sends_within_its_limit_and_nothing_is_fetched(public, street) ->
         with pytest.raises(BlockingIOError):
             pictures.accept()
     assert (first.status_code, first.json()) == (201, again.json())
-    assert street.house.rows(cases, "channel", "place") == [("open311", "Xã Tân An")]
+    assert street.house.rows(cases, "channel", "place") == [("open311", "xã Tân An")]
     ((said, landmark, contact),) = street.house.rows(reporters, "said", "landmark", "contact")
     assert (len(said), landmark.split()[-1]) == (4000, url)
     assert identity.unsealed(street.seal, contact).phone == "0912345678"
     code = first.json()[0]["service_request_id"]
     assert app.get(f"{V2}/tokens/{code}.json").json()[0]["service_request_id"] == code
-    assert "Xã Tân An" in app.get(f"{V2}/services/road.xml").text
+    assert "xã Tân An" in app.get(f"{V2}/services/road.xml").text
     assert [send(api_key=secret, description=it).status_code for it in "ab"] == [201, 429]
     assert [send(description=it).status_code for it in "ab"] == [201, 429]
 

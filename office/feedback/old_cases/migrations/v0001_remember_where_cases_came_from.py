@@ -3,6 +3,8 @@
 import sqlalchemy as sa
 from alembic import op
 
+depends_on = ["feedback/0001_add_feedback"]
+
 
 def upgrade() -> None:
     op.create_table(
@@ -24,10 +26,5 @@ def upgrade() -> None:
         sa.PrimaryKeyConstraint("id", name=op.f("pk_feedback_origin")),
         sqlite_autoincrement=True,
     )
-    op.create_index(op.f("ix_feedback_origin_code"), "feedback_origin", ["code"], unique=False)
-    op.create_index(
-        op.f("ix_feedback_origin_feedback"), "feedback_origin", ["feedback"], unique=False
-    )
-    op.create_index(
-        op.f("ix_feedback_origin_identity"), "feedback_origin", ["identity"], unique=False
-    )
+    for name in ("code", "feedback", "identity"):
+        op.create_index(op.f(f"ix_feedback_origin_{name}"), "feedback_origin", [name])

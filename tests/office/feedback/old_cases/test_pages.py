@@ -16,13 +16,8 @@ PA-4;6/3/2024;Quảng cáo;;;;Từ chối;;
 """.encode()
 
 
-def test_a_file_is_stored_once_and_taken_back(street) -> None:
-    house, clerk = street.house, street.house.clerk
-    clerk.open(IMPORT)
-    assert ".json" in clerk.page
-    done = clerk.follow(clerk.fill_in(clerk.follow(clerk.hand_in(IMPORT, "cu.csv", FILE))))
-    assert "Đã thêm 4 phản ánh" in clerk.text()
-    assert "Có thông tin cá nhân" in clerk.text()
+def _check_stored(street) -> None:
+    house = street.house
     assert [street.mark(it) for it in (1, 2, 3, 4)] == ["unproven", *["overdue"] * 2, "rejected"]
     assert set(house.rows(cases, "public", "proven")) == {(False, False)}
     assert street.case(2)["unit"] == street.health.unit
@@ -33,6 +28,16 @@ def test_a_file_is_stored_once_and_taken_back(street) -> None:
         logged = str(connection.execute(changed_rows.select()).all())
     assert "ngập" in logged
     assert "Hoa" not in logged
+
+
+def test_a_file_is_stored_once_and_taken_back(street) -> None:
+    house, clerk = street.house, street.house.clerk
+    clerk.open(IMPORT)
+    assert ".json" in clerk.page
+    done = clerk.follow(clerk.fill_in(clerk.follow(clerk.hand_in(IMPORT, "cu.csv", FILE))))
+    assert "Đã thêm 4 phản ánh" in clerk.text()
+    assert "Có thông tin cá nhân" in clerk.text()
+    _check_stored(street)
     assert clerk.open(f"{PATH}/2").headers["location"] == "/office/feedback/2"
     assert f"{PATH}/2" in clerk.open("/office/search?q=PA-2").text
 

@@ -55,7 +55,9 @@ def read(street):
     def reading(content: bytes, stored=(), **answers: str) -> tuple[Draft, list[OldCase]]:
         reader = CaseReader(schema(), RowForm, "vi", dict(stored), Naming(directory), street.today)
         draft = reader.read(Draft(name="cu", decisions=Decisions(answers=answers)), content)
-        return draft, [msgspec.json.decode(it.values, type=OldCase) for it in draft.records.values()]
+        return draft, [
+            msgspec.json.decode(it.values, type=OldCase) for it in draft.records.values()
+        ]
 
     return reading
 

@@ -11,7 +11,7 @@ MOMENTS = {
         *("2024-03-05T07:30:00Z", "2024-03-04T23:30:00-08:00", "2024/03/05 14:30", "5/3/24 14:30"),
         *("14h30 ngày 05/03/2024", "05.03.2024 2:30:00 PM", "05/03/2024 02:30 CH", 1709623800),
         *("Tue, 05 Mar 2024 07:30:00 GMT", "Tue, 05 Mar 2024 14:30:00 +0700", "1709623800000"),
-        *(45356.6041667, datetime(2024, 3, 5, 14, 30), "2024/3/5 14:30"),  # noqa: DTZ001
+        *(45356.6041667, datetime(2024, 3, 5, 14, 30), "2024/3/5 14:30"),
     ),
     "2024-03-05 00:00": (
         *("ngày 5 tháng 3 năm 2024", "05-Mar-2024", "March 5, 2024", "20240305", 45356),
@@ -59,6 +59,8 @@ def test_states_and_kinds() -> None:
 
 
 def test_people_are_masked_and_places_stay() -> None:
-    said = "Lê Thị Hoa (0912 345 678, hoa@x.vn) báo xe 37A-123.45 của ông Trần Tám ở Km 12 xã Tân An"
+    said = (
+        "Lê Thị Hoa (0912 345 678, hoa@x.vn) báo xe 37A-123.45 của ông Trần Tám ở Km 12 xã Tân An"
+    )
     kept = "[…] ([…], […]) báo xe […] của ông […] ở Km 12 xã Tân An"
     assert rules.without_people(said, "Lê Thị Hoa") == kept
