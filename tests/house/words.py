@@ -24,10 +24,10 @@ WORD_FILES = (
 NOT_SHOWN = ("tests/", "bench/", "scripts/", "docs/", "office/slices.py")
 FILE_NAMES = r"(?:css|csv|db|html|js|json|log|pdf|png|py|sqlite|sqlite3|svg|ts|tsx|txt|xlsx)"
 
-KEY = re.compile(rf"[a-z_]+\.(?!{FILE_NAMES}$)[a-z0-9_]+(?:\.[a-z0-9_]+)*")
+KEY = re.compile(rf"[a-z_]+[0-9]*\.(?!{FILE_NAMES}$)[a-z0-9_]+(?:\.[a-z0-9_]+)*")
 # A key that is finished while running: the part before the first placeholder, or before `~`.
-START = re.compile(r"[a-z_]+\.[a-z0-9_.]*")
-QUOTED = re.compile(r"""(["'`])([a-z_]+\.[a-z0-9_.]*)(\$\{|\1(?: ~)?)""")
+START = re.compile(r"[a-z_]+[0-9]*\.[a-z0-9_.]*")
+QUOTED = re.compile(r"""(["'`])([a-z_]+[0-9]*\.[a-z0-9_.]*)(\$\{|\1(?: ~)?)""")
 
 Texts = dict[str, str]
 
