@@ -23,6 +23,7 @@ COMMANDS = {  # and the module of each
     "demo": "demo",
     "serve": "serve",
     "work": "work",
+    "portal": "portal",
     "import": "import_session",
     "documents": "documents",
     "verify": "verify",

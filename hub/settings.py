@@ -62,7 +62,7 @@ class Settings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, di
 
     # The public side: started by `serve` for its first visitor, run apart, or not there at all.
     portal: Literal["serve", "apart", "off"] = "serve"
-    portal_port: Port = 8100
+    portal_port: Port = 8300
     portal_origin: Annotated[str, Meta(pattern=r"(?i)^$|^https?://[^/\s]+/?$")] = ""
     portal_work_bits: Annotated[int, Meta(ge=4, le=24)] = 17
     portal_reports_hour: Many = 120  # from one address; a mobile network puts many behind one
@@ -152,6 +152,11 @@ class Settings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, di
         host = urlsplit(self.public_origins[0]).hostname or ""
         scheme = "https" if self.own_certificate else "http"
         return usual(f"{scheme}://{f'[{host}]' if ':' in host else host}:{self.portal_port}")
+
+    @property
+    def feeds(self) -> bool:
+        """Whether the public feed goes over Redis: to edges, or to a portal that runs apart."""
+        return bool(self.redis_url) and (self.edges or self.portal == "apart")
 
     @property
     def sends_mail(self) -> bool:

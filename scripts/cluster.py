@@ -108,7 +108,7 @@ class Cluster:
         environment = self._environment()
         self._hub(0, "demo", environment)
         # One process passes on sound and picture for all hubs of a machine.
-        apart = environment | {"NGHITRUONG_MEDIA": "apart"}
+        apart = environment | {"NGHITRUONG_MEDIA": "apart", "NGHITRUONG_PORTAL": "off"}
         for number in range(1, HUBS):
             self._hub(number, "serve", apart)
         self._nginx()

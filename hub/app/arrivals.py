@@ -31,8 +31,12 @@ class Arrivals:
     """
 
     def __init__(
-        self, most: int | None = MOST_FROM_ONE_ADDRESS, refused: Counter[str] | None = None
+        self,
+        most: int | None = MOST_FROM_ONE_ADDRESS,
+        refused: Counter[str] | None = None,
+        body_seconds: float = 0,
     ) -> None:
+        self.patience = PATIENCE | {h11.SEND_BODY: body_seconds} if body_seconds else PATIENCE
         self._most = most
         self._refused: Counter[str] = Counter() if refused is None else refused
         self._from: Counter[str] = Counter()
@@ -104,7 +108,7 @@ class Arrival(H11Protocol):
         self._awaited = part
         if self._timer is not None:
             self._timer.cancel()
-        seconds = PATIENCE.get(part)
+        seconds = self._arrivals.patience.get(part)
         self._timer = self.loop.call_later(seconds, self.transport.abort) if seconds else None
 
     def _leave(self) -> None:

@@ -229,7 +229,7 @@ class House:
 
     async def _feed_edges(self) -> None:
         """Take part in feeding the edge hubs, where there are to be any."""
-        if self.settings.edges and self.settings.redis_url:
+        if self.settings.feeds:
             from hub.app.feeding import Feeder  # a hub that is alone need not load Redis
 
             await Feeder(self).run()

@@ -23,7 +23,7 @@ from hub.socket import LARGEST_FRAME, LiveProtocol
 
 if TYPE_CHECKING:
     from collections import Counter
-    from collections.abc import Callable
+    from collections.abc import Callable, Coroutine, Sequence
 
     from hub.app.house import House
     from hub.auth.certificates import Pair
@@ -56,10 +56,12 @@ OPTIONS: dict[str, Any] = {
 class Server(uvicorn.Server):
     """uvicorn's server; `failed` says that it stopped because the house did.
 
-    `ready` is called once it answers, `moved` when links lead elsewhere from now on.
+    `ready` is called once it answers, `moved` when links lead elsewhere from now on. What is
+    `beside` runs for as long as it serves.
     """
 
     failed = False
+    beside: Sequence[Callable[[], Coroutine[None, None, None]]] = ()
 
     def __init__(
         self,
@@ -70,7 +72,7 @@ class Server(uvicorn.Server):
     ) -> None:
         super().__init__(config)
         self._reachable, self._ready, self._moved = reachable, ready, moved
-        self._keeping: asyncio.Task[None] | None = None
+        self._tasks: list[asyncio.Task[None]] = []
 
     async def startup(self, sockets: list[socket.socket] | None = None) -> None:
         """Listen, and say so once it answers."""
@@ -83,15 +85,17 @@ class Server(uvicorn.Server):
             if isinstance(self.config.app, Application):  # an edge has no office
                 await self.config.app.pages_loaded()
             keeping = self._reachable.keep(self.config.ssl, self._moved)
-            self._keeping = asyncio.create_task(keeping, name="reachable")
+            self._tasks = [asyncio.create_task(keeping, name="reachable")]
+            self._tasks += [asyncio.create_task(work()) for work in self.beside]
             self._ready()
 
     async def shutdown(self, sockets: list[socket.socket] | None = None) -> None:
         """End, whatever still waits: what was acknowledged is on the disk."""
         end_at_last()
-        if self._keeping is not None:
-            self._keeping.cancel()
+        for task in self._tasks:
+            task.cancel()
         await super().shutdown(sockets)
+        await asyncio.gather(*self._tasks, return_exceptions=True)
 
     def fail(self) -> None:
         """Stop serving: a house that can't keep its record must not look alive."""
@@ -123,7 +127,11 @@ def _bound(family: int, address: tuple[Any, ...]) -> socket.socket:
     made.setsockopt(socket.IPPROTO_IP, IP_FREEBIND, 1)  # the address may come later than we
     if family == socket.AF_INET6:
         made.setsockopt(socket.IPPROTO_IPV6, socket.IPV6_V6ONLY, 1)  # IPv4 has a socket of its own
-    made.bind(address)
+    try:
+        made.bind(address)
+    except OSError:
+        made.close()
+        raise
     return made
 
 
@@ -140,20 +148,22 @@ def server(
     held = (live.keeper.meeting for live in house.meetings.values())
     recorded = max((one.hours.of(one.at) for one in held), default=0)
     reachable = Reachable(house.settings, authority, recorded)
-    files: dict[str, Any] = {}
-    if reachable.pair is not None:
-        pair = reachable.pair
-        files = {"ssl_certfile": pair.certificate, "ssl_keyfile": pair.key}
+    files = certificate_of(reachable)
     way = way_in(house.settings, house.figures.refused)
     made = Server(uvicorn.Config(app, **way, **OPTIONS, **files), reachable, ready, moved)
     return made
 
 
-def way_in(settings: Settings, refused: Counter[str]) -> dict[str, Any]:
+def certificate_of(reachable: Reachable) -> dict[str, Any]:
+    pair = reachable.pair
+    return {"ssl_certfile": pair.certificate, "ssl_keyfile": pair.key} if pair else {}
+
+
+def way_in(settings: Settings, refused: Counter[str], body_seconds: float = 0) -> dict[str, Any]:
     """Return where a server listens and how it meets whoever comes."""
     most = None if settings.behind_proxy else MOST_FROM_ONE_ADDRESS
     return {
-        "http": Arrivals(most, refused).meet,
+        "http": Arrivals(most, refused, body_seconds).meet,
         "host": settings.host,
         "port": settings.port,
         "proxy_headers": settings.behind_proxy,

@@ -18,6 +18,8 @@ from office.kit.jobs.tables import jobs
 from office.kit.registry import job_kinds
 
 if TYPE_CHECKING:
+    from collections.abc import Sequence
+
     from sqlalchemy import Engine
 
     from hub.settings import Settings
@@ -43,7 +45,8 @@ class WorkerProcess:
             began = monotonic()
             try:
                 await self._wait_for_a_job()
-                log.warning("the worker has ended with status %d", await self._run_worker())
+                status = await run_watched("work", self._settings)
+                log.warning("the worker has ended with status %d", status)
             except Exception as failure:
                 log.warning("no worker for now: %s", type(failure).__name__)
             steady = monotonic() - began > LONGEST_PAUSE_SECONDS
@@ -73,21 +76,23 @@ class WorkerProcess:
         with office.connect() as connection:
             return queue.is_due(connection, job_kinds(), queue.queue_time(connection))
 
-    async def _run_worker(self) -> int:
-        """The pipe brings it our settings, typed ones too, and closes even if we are killed."""
-        process = await asyncio.create_subprocess_exec(
-            # Deaf to Ctrl-C until it has its own handler, or its imports end in a traceback.
-            *("/bin/sh", "-c", 'trap "" INT; exec "$@"', "sh"),
-            *(sys.executable, "-m", "hub", "work", "--watched"),
-            *("--data", str(self._settings.data_dir)),
-            stdin=asyncio.subprocess.PIPE,
-            stdout=asyncio.subprocess.DEVNULL,
-            # No session of its own: Linux would give that a fair share whatever `nice` says.
-        )
-        try:
-            assert process.stdin is not None
-            process.stdin.write(pickle.dumps(self._settings))
-            return await process.wait()
-        finally:
-            if process.returncode is None:
-                await stopped(process)
+
+async def run_watched(command: str, settings: Settings, sockets: Sequence[int] = ()) -> int:
+    """The pipe brings a child our settings, typed ones too, and closes even if we are killed."""
+    process = await asyncio.create_subprocess_exec(
+        # Deaf to Ctrl-C until it has its own handler, or its imports end in a traceback.
+        *("/bin/sh", "-c", 'trap "" INT; exec "$@"', "sh"),
+        *(sys.executable, "-m", "hub", command, "--watched", *map(str, sockets)),
+        *("--data", str(settings.data_dir)),
+        stdin=asyncio.subprocess.PIPE,
+        stdout=asyncio.subprocess.DEVNULL,
+        pass_fds=sockets,
+        # No session of its own: Linux would give that a fair share whatever `nice` says.
+    )
+    try:
+        assert process.stdin is not None
+        process.stdin.write(pickle.dumps(settings))
+        return await process.wait()
+    finally:
+        if process.returncode is None:
+            await stopped(process)

@@ -15,6 +15,7 @@ import segno
 from hub.addresses import lan_addresses
 from hub.app.house import House
 from hub.app.making import enrol, new_session
+from hub.app.portal_process import hold_any
 from hub.catalogue import text
 from hub.cli import Stopped, command_parser, spoken_language
 from hub.cli.clock import tell_clock
@@ -27,6 +28,7 @@ from office.kit.registry import slices
 if TYPE_CHECKING:
     from argparse import Namespace
     from collections.abc import Iterator
+    from socket import socket
 
     from hub.cli import Subparsers
     from hub.demo.orders import Orders
@@ -42,7 +44,20 @@ def add_parser(subparsers: Subparsers) -> None:
 
 def run(arguments: Namespace) -> int:
     """Make the council at the first start, go on with it at the next, and serve it."""
-    house = open_demonstration(chosen_by(arguments))
+    chosen = chosen_by(arguments)
+    held = hold_any(chosen)
+    port = held[0].getsockname()[1] if held else chosen.portal_port
+    try:
+        return _run(
+            msgspec.structs.replace(chosen, portal="serve", portal_port=port), held, arguments
+        )
+    finally:
+        for one in held:
+            one.close()
+
+
+def _run(chosen: Settings, portal: list[socket], arguments: Namespace) -> int:
+    house = open_demonstration(chosen)
     current = house.current()
     if current is None or not current.keeper.meeting.demonstration:
         raise Stopped("cli.no_demonstration", data=arguments.data)
@@ -58,9 +73,10 @@ def run(arguments: Namespace) -> int:
 
         def moved() -> None:
             known = leading_to(house.settings.public_origins[0], ways)
+            known = msgspec.structs.replace(known, portal=house.settings.portal_url)
             tell(known, as_json=arguments.json)
 
-        return serve(house, ready, moved)
+        return serve(house, ready, moved, portal)
 
 
 def chosen_by(arguments: Namespace) -> Settings:
@@ -129,6 +145,8 @@ def tell(ways: Ways, *, as_json: bool) -> None:
     for wall in ways.displays:
         show(text(language, "cli.wall", name=wall.name))
         show_link(wall.url)
+    show(text(language, "cli.portal_way"))
+    show_link(ways.portal)
     show(text(language, "demo.browsers"))
     show(text(language, "cli.serving", url=ways.url))
     sys.stdout.flush()

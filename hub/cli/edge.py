@@ -27,4 +27,4 @@ def serve_edge(chosen: Settings) -> int:
         raise Stopped("cli.edge_needs_proxy")
     refuse_unusable(chosen.host, chosen.port)
     with logs.kept(chosen.logs, chosen.log_level):
-        return until_told(edge_server(EdgeHouse(chosen)), chosen)
+        return until_told(edge_server(EdgeHouse(chosen)))

@@ -16,6 +16,8 @@ from sqlalchemy.exc import SQLAlchemyError
 from hub import logs
 from hub.addresses import is_absent
 from hub.app.house import House
+from hub.app.portal_feed import tell_portal
+from hub.app.portal_process import keep_portal
 from hub.app.serving import server, unheeded
 from hub.auth import accounts, links
 from hub.auth.keys import FILE, is_lost, is_missing, shut
@@ -28,6 +30,8 @@ from hub.meeting.base import Refused
 
 if TYPE_CHECKING:
     from argparse import ArgumentParser, Namespace
+    from collections.abc import Sequence
+    from socket import socket
 
     from hub.app.serving import Server
     from hub.cli import Subparsers
@@ -107,10 +111,11 @@ def tell_key_lost(chosen: Settings) -> None:
     print(text(spoken_language(), "cli.key_lost", place=chosen.keys_dir / FILE), file=sys.stderr)
 
 
-def serve(house: House, ready: Told, moved: Told = unheeded) -> int:
+def serve(house: House, ready: Told, moved: Told = unheeded, portal: Sequence[socket] = ()) -> int:
     """Serve an open house until told to stop.
 
-    `ready` is called once it answers, `moved` when links lead elsewhere from now on.
+    `ready` is called once it answers, `moved` when links lead elsewhere from now on. `portal`
+    are the portal's sockets, if they are held already.
     """
     try:
         refuse_unusable(house.settings.host, house.settings.port, may_come=True)
@@ -118,31 +123,35 @@ def serve(house: House, ready: Told, moved: Told = unheeded) -> int:
         house.close()
         raise
     with logs.kept(house.settings.logs, house.settings.log_level):
-        return _serve(house, ready, moved)
+        return _serve(house, ready, moved, list(portal))
 
 
-def _serve(house: House, ready: Told, moved: Told) -> int:
+def _serve(house: House, ready: Told, moved: Told, portal: list[socket]) -> int:
     def answers() -> None:
         log.info("the hub is open", extra=about)
         ready()
 
     about = {"hub": house.settings.hub, "count": len(house.meetings)}
     try:
-        return until_told(server(house, answers, moved), house.settings)
+        made, chosen = server(house, answers, moved), house.settings
+        told = [] if chosen.portal == "off" or chosen.feeds else [partial(tell_portal, house)]
+        kept = [partial(keep_portal, chosen, portal)] if chosen.portal == "serve" else []
+        made.beside = [*told, *kept]
+        return until_told(made)
     finally:
         house.close()
         log.info("the hub is closed", extra=about)
 
 
-def until_told(made: Server, chosen: Settings) -> int:
+def until_told(made: Server, sockets: list[socket] | None = None) -> int:
     """Run a server until it is told to stop; 1 when what it serves has failed."""
     for stop in (signal.SIGTERM, signal.SIGINT):
         # The server stops on these, then raises them again; by then everything is in order.
         signal.signal(stop, lambda *_: None)
     try:
-        made.run()
+        made.run(sockets or None)
     except SystemExit as taken:  # that is how the server says that it can't listen there
-        address = f"{chosen.host}:{chosen.port}"
+        address = f"{made.config.host}:{made.config.port}"
         raise Stopped("cli.not_listening", address=address) from taken
     return 1 if made.failed else 0
 

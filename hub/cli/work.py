@@ -16,7 +16,7 @@ from office.kit.priority import lower_priority
 
 if TYPE_CHECKING:
     from argparse import Namespace
-    from threading import Event
+    from collections.abc import Callable
 
     from hub.cli import Subparsers
     from hub.settings import Settings
@@ -48,15 +48,20 @@ def _serve(settings: Settings, watched: bool) -> int:
     for stop in (signal.SIGTERM, signal.SIGINT):
         signal.signal(stop, lambda *_: worker.stopping.set())
     if watched:
-        Thread(target=_stop_with_the_hub, args=(worker.stopping,), daemon=True).start()
+        stop_with_the_hub(worker.stopping.set)
     try:
         return 0 if worker.serve() else 1
     finally:
         office.dispose()
 
 
-def _stop_with_the_hub(stopping: Event) -> None:
-    try:
-        os.read(sys.stdin.fileno(), 1)
-    finally:
-        stopping.set()
+def stop_with_the_hub(stop: Callable[[], None]) -> None:
+    """Call `stop` when the hub's end of our standard input closes."""
+
+    def wait() -> None:
+        try:
+            os.read(sys.stdin.fileno(), 1)
+        finally:
+            stop()
+
+    Thread(target=wait, daemon=True).start()

@@ -58,6 +58,7 @@ class Ways(Struct, frozen=True, kw_only=True):
     url: str
     people: list[Way]
     displays: list[Wall]
+    portal: str
 
 
 def shown_people(meeting: Meeting) -> list[tuple[str, Purpose, Person]]:
@@ -103,7 +104,7 @@ def ways_in(house: House, meeting: Meeting) -> Ways:
     name = text(language, "demo.display")
     wall = known[0] if known else pairing.make_display(house.doors, name, HALL, now)
     displays = [Wall(name=wall.name, url=link(wall.id, Purpose.WALL))]
-    return Ways(url=origin, people=people, displays=displays)
+    return Ways(url=origin, people=people, displays=displays, portal=house.settings.portal_url)
 
 
 def leading_to(origin: str, ways: Ways) -> Ways:

@@ -9,7 +9,7 @@ from __future__ import annotations
 import struct
 from collections import deque
 from functools import partial
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 import msgspec
 
@@ -49,6 +49,11 @@ class Mirror(Gathering):
         self._term, self._count = 0, -1
         self._kept: deque[Told] = deque(maxlen=MOST_KEPT)  # told after what is missing
         self._snapshot: bytes | None = None
+
+    def part(self, name: str) -> dict[str, Any]:
+        """Return a part as it is now."""
+        found = self._parts.get(name)
+        return found if isinstance(found, dict) else {}
 
     def stands_at(self, term: int, count: int) -> bool:
         """Take note of how much was told; say whether all of it is here."""

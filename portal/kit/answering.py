@@ -10,9 +10,11 @@ from typing import TYPE_CHECKING
 from urllib.parse import quote
 
 from msgspec.structs import replace
+from python_multipart.exceptions import FormParserError
 from sqlalchemy.exc import InterfaceError, OperationalError
 from sqlalchemy.exc import TimeoutError as PoolTimeout
 from starlette.exceptions import HTTPException
+from starlette.formparsers import MultiPartException
 
 from hub.meeting.base import Refused
 from hub.web.asking import filled_in
@@ -32,6 +34,7 @@ if TYPE_CHECKING:
 
 log = logging.getLogger(__name__)
 FIELDS, FILES = 60, 8
+A_PLACE = 1 << 18  # bytes of a form that count as one more in the queue
 PHOTOS_BYTES = 24 << 20  # three photos that no script has shrunk
 
 
@@ -52,8 +55,8 @@ class Lane:
         finally:
             self._free += needed
 
-    async def run(self, handler: Handler, visit: Visit, weight: int = 1) -> Response:
-        with self.room(weight):
+    async def run(self, handler: Handler, visit: Visit) -> Response:
+        with self.room():
             loop = asyncio.get_running_loop()
             return await loop.run_in_executor(self._pool, _answer, handler, visit)
 
@@ -92,14 +95,13 @@ async def posted(lane: Lane, page: Page, visit: Visit, request: Request) -> Resp
     bounded = type(request)(request.scope, counted(request.receive, most))
     try:
         async with bounded.form(max_files=FILES * page.photos, max_fields=FIELDS) as sent:
-            size = sum(
-                len(it) if isinstance(it, str) else it.size or 0 for _, it in sent.multi_items()
-            )
-            with lane.room(size >> 18):
+            sizes = (len(it) if isinstance(it, str) else it.size for _, it in sent.multi_items())
+            with lane.room(sum(filter(None, sizes)) // A_PLACE):
                 return await lane.run(page.post, replace(visit, **await filled_in(sent)))
-    except HTTPException as wrong:
-        why = "kit.too_large" if wrong.status_code == 413 else "kit.unreadable"
-        raise Refused(why, megabytes=PHOTOS_BYTES >> 20) from None
+    except HTTPException:
+        raise Refused("kit.too_large", megabytes=PHOTOS_BYTES >> 20) from None
+    except (MultiPartException, FormParserError):
+        raise Refused("kit.unreadable") from None
 
 
 def _is_ours(visit: Visit) -> bool:

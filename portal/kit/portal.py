@@ -9,6 +9,7 @@ from hub.clock import machine_time
 from portal.kit.cache import Cache
 from portal.kit.intake import Intake
 from portal.kit.limits import Limits
+from portal.kit.sitting import Heard
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -30,5 +31,6 @@ class Portal:
     ) -> None:
         self.office, self.settings, self.now = office, settings, now
         self.cache = Cache(seconds)
+        self.heard = Heard(seconds)
         self.limits = Limits()
         self.intake = Intake(office, settings)

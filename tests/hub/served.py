@@ -124,7 +124,7 @@ class Hub:
         self.launch = launch or by_command
         self.port = free_port()
         plain = {"NGHITRUONG_TLS": "false", "NGHITRUONG_LANGUAGE": "en", "NGHITRUONG_MEDIA": "off"}
-        self.environment = plain | environment
+        self.environment = plain | {"NGHITRUONG_PORTAL": "off"} | environment
         scheme = "http" if self.environment["NGHITRUONG_TLS"] == "false" else "https"
         self.url = f"{scheme}://127.0.0.1:{self.port}"
         self.clock = Clock()

@@ -1,24 +1,113 @@
 """Reports come in once, within limits, and are on the disk when they are acknowledged."""
 
+import secrets
+from concurrent.futures import ThreadPoolExecutor
+from threading import Event
 
-def test_first(public):
-    g = public.guest()
-    assert g.open("/").status_code == 200
-    print(g.page)
-    assert g.open("/static/kit/portal.css").status_code == 200
-    assert g.open("/x").status_code == 404
-    from office.feedback.demo_pictures import picture
-    from office.feedback.receiving import Report
-    from portal.kit.front import Front
-    from portal.kit.page import Page
+import pytest
+from sqlalchemy import event, select
+from starlette.responses import PlainTextResponse
 
-    def send(v):
-        return v.go("/" + v.portal.intake.report(v, Report(key=v.form["key"]), v.photos)["code"])
+from hub.meeting.base import Refused
+from office.feedback.demo_pictures import picture
+from office.feedback.receiving import Report
+from office.feedback.tables import cases, looks, photos
+from office.kit.files.content import read_kept
+from office.kit.files.tables import files
+from portal.kit.front import Front
+from portal.kit.intake import A_DEVICE, PLAIN_IN_ALL
+from portal.kit.page import Page
+from portal.kit.together import Together
+from portal.kit.work import proves
+from tests.pace import PATIENCE
+from tests.servers import wait_until
 
-    public.app = Front(public.portal, [Page("/s", post=send, photos=True)])
-    r = g.browser.post(
-        "/s",
-        data={"key": "a" * 20, "proof": public.proof("a" * 20)},
-        files={"p": picture("road", mended=False).getvalue()},
-    )
-    assert r.status_code == 303, r.text
+
+def take(visit):
+    intake, report = visit.portal.intake, Report(key=visit.form["key"])
+    if "case" in visit.form:
+        return PlainTextResponse(intake.join(visit, int(visit.form["case"]), report)["code"])
+    return PlainTextResponse(intake.report(visit, report, visit.photos)["code"])
+
+
+def sender(public, **settings):
+    public.rebuilt(**settings)
+    public.app = Front(public.portal, [Page("/send", post=take, photos=True)])
+    browser = public.guest().browser
+
+    def send(*sent: bytes, proven=True, address="192.0.2.1", **form):
+        key = form.setdefault("key", secrets.token_hex(16))
+        form |= {"proof": public.proof(key)} if proven else {}
+        headers = {"accept": "application/json", "x-forwarded-for": address}
+        files = [("photo", ("a.jpg", it)) for it in sent]
+        return browser.post("/send", data=form, files=files, headers=headers)
+
+    return send
+
+
+def test_a_report_is_kept_once_with_its_clean_photo(public):
+    send, house = sender(public), public.street.house
+    photo, key = picture("road", mended=False).getvalue(), secrets.token_hex(16)
+    code = send(photo + b"at home", b"", key=key).text
+    assert send(*[photo] * 4).json()["reason"] == "kit.many_photos"
+    assert send(key="short", proven=False).json()["reason"] == "kit.bad_key"
+    assert send(case="999").status_code == 404
+    assert send(case="1").text == code
+    public.switch(takes_reports=False)
+    assert send().json()["reason"] == "kit.not_taking"
+    assert send(photo, key=key).text == code
+    assert house.rows(cases, "code", "people") == [(code, 2)]
+    [(digest,)] = house.rows(photos, "file")
+    assert b"at home" not in read_kept(public.portal.settings, digest)
+    with house.office.connect() as connection:
+        assert connection.execute(select(files.c.digest, files.c.damaged)).all() == [
+            (digest, False)
+        ]
+
+
+def test_limits_by_device_and_address_and_tighter_without_proof(public):
+    send = sender(public, portal_reports_hour=A_DEVICE + 1, portal_plain_reports_hour=1)
+    assert [send(device="a").status_code for _ in range(A_DEVICE + 1)][-2:] == [200, 429]
+    assert [send(device="b").status_code for _ in range(2)] == [200, 429]
+    assert send(device="b", address="192.0.2.2").status_code == 200
+    assert [send(proven=False).status_code for _ in range(2)] == [200, 429]
+    for _ in range(PLAIN_IN_ALL - 1):
+        public.portal.limits.take("plain in all", PLAIN_IN_ALL, "", public.portal.now())
+    assert send(proven=False, address="192.0.2.3").headers["retry-after"]
+    public.street.pass_days(1)
+    assert send(device="a").status_code == 200
+
+
+def test_a_proof_fits_one_key_and_one_difficulty():
+    key, proof = "0123456789abcdef", "14816.35474.11220.6950.37801.5621.23834.48352"  # by pow.js
+    assert proves(key, proof, 17)
+    assert not proves(key, proof, 20)
+    assert not proves(key[::-1], proof, 17)
+    assert not proves(key, proof.rpartition(".")[0], 17)
+
+
+def test_those_who_wait_share_a_commit_and_one_failure_harms_no_other(street):
+    case, office = street.reported(), street.house.office
+    together, writing, go, commits = Together(office), Event(), Event(), []
+    event.listen(office, "commit", commits.append)
+
+    def look(who: str):
+        def work(connection) -> None:
+            connection.execute(looks.insert().values(feedback=case, person=who, reason="", at=0))
+            writing.set()
+            assert go.wait(PATIENCE)
+            if who == "bad":
+                raise Refused("kit.bad_key")
+
+        return pool.submit(together.write, work)
+
+    with ThreadPoolExecutor(4) as pool:
+        look("a")
+        assert writing.wait(PATIENCE)
+        _, bad, _ = map(look, ("b", "bad", "c"))
+        wait_until(lambda: len(together._waiting) == 3, PATIENCE)
+        go.set()
+    with pytest.raises(Refused):
+        bad.result()
+    assert sorted(street.house.rows(looks, "person")) == [("a",), ("b",), ("c",)]
+    assert len(commits) == 2

@@ -1,0 +1,112 @@
+"""What holds for every route of the portal: who gets what, the cache, and strict headers."""
+
+import re
+import tomllib
+from pathlib import Path
+
+import pytest
+from starlette.responses import PlainTextResponse
+
+from portal.application import pages
+from portal.kit.cache import OVERHEAD, Asked, Cache, kept_of
+from portal.kit.front import Front
+from portal.kit.page import Page
+from portal.kit.sitting import Heard, Sitting, sitting_of
+
+
+def test_every_route_is_listed_with_its_methods():
+    listed = {}
+    for file in Path(__file__).parent.rglob("access.toml"):
+        listed |= tomllib.loads(file.read_text("utf-8"))
+    declared = {it.path: {"GET": it.get, "POST": it.post} for it in pages()}
+    assert {path: set(it) for path, it in listed.items()} == {
+        path: set(filter(it.get, it)) for path, it in declared.items()
+    }
+
+
+def test_anybody_gets_strict_answers_and_nothing_of_the_office(public):
+    public.street.reported(said="riêng tư")
+    browser = public.guest().browser
+    for page in pages():
+        path = re.sub(r"\{[^}]+\}", "1", page.path)
+        for answer in browser.get(path), browser.post(path):
+            assert answer.status_code < 500, path
+            assert "default-src 'none'" in answer.headers["content-security-policy"]
+            assert "riêng tư" not in answer.text
+        if page.post and not page.for_apps:
+            assert browser.post(path, headers={"origin": "https://a.example"}).status_code == 403
+    for path in ("/office", "/live", "/static/office/office.css", "/static/kit/%2e%2e/cache.py"):
+        assert browser.get(path).status_code == 404
+
+
+def test_a_cached_page_is_drawn_once_for_each_language_and_knows_nobody(public):
+    drawn, clock = [], [0]
+
+    def draw(visit):
+        drawn.append((visit.address, visit.headers))
+        return PlainTextResponse(visit.language * 400)
+
+    public.rebuilt(lambda: clock[0])
+    page = Page("/a", draw, lambda visit: visit.go("/a?done"), cache=5)
+    public.app = Front(public.portal, [Page("/{x}", lambda _: PlainTextResponse("x")), page])
+    browser = public.guest().browser
+    first = browser.get("/a")
+    assert first.headers["content-encoding"] == "gzip"
+    assert browser.get("/a", headers={"accept-encoding": ""}).content == b"vi" * 400
+    assert browser.get("/a", headers={"if-none-match": first.headers["etag"]}).status_code == 304
+    assert browser.get("/a", headers={"cookie": "nt-desk=x; nt-portal=en"}).text == "en" * 400
+    assert drawn == [("", {})] * 2
+    assert browser.post("/a", data={"a": "x" * 70_000}).status_code == 413
+    assert browser.post("/a", files={"a": b"x"}).status_code == 400
+    broken = {"content-type": "multipart/form-data; boundary=b"}
+    assert browser.post("/a", content=b"cut off", headers=broken).status_code == 400
+    browser.post("/a")
+    browser.get("/a")
+    clock[0] = 5
+    browser.get("/a")
+    assert len(drawn) == 4
+
+
+def test_the_cache_is_bounded():
+    cache, kept = Cache(lambda: 0, 2 * OVERHEAD + 100), kept_of(PlainTextResponse("x"))
+    a, b, c = (Asked(it, b"", "vi", False) for it in "abc")
+    for asked in (a, b, c):
+        cache.put(asked, kept, 1)
+        cache.get(a)
+    assert [bool(cache.get(it)) for it in (a, b, c)] == [True, False, True]
+
+
+def test_the_first_page_keeps_a_readers_choices_and_says_when_no_reports_are_taken(public):
+    guest = public.guest()
+    guest.open("/")
+    assert 'href="/feedback"' in guest.page
+    styles = guest.browser.get(re.findall(r"/static/kit/portal.css\?\w+", guest.page)[0])
+    assert "immutable" in styles.headers["cache-control"]
+    assert "prefers-color-scheme: dark" in styles.text
+    assert guest.open("/choose?language=en&back=//a.example").headers["location"] == "/"
+    assert guest.open("/choose?large=1&back=/a?b").headers["location"] == "/a?b"
+    public.switch(takes_reports=False)
+    guest.open("/")
+    assert 'lang="en" class="lg"' in guest.page
+    assert "not taken online" in guest.page
+    assert 'href="/feedback"' not in guest.page
+
+
+@pytest.mark.parametrize(
+    ("stage", "closed", "hidden", "shown"),
+    [
+        ("open", False, False, Sitting("HĐ", "open", "Kỳ 9 · Sáng")),
+        ("open", True, False, Sitting("HĐ", "closed")),
+        ("suspended", False, True, Sitting("HĐ", "closed")),
+        ("closed", True, False, Sitting("HĐ", "none")),
+    ],
+)
+def test_nothing_of_a_closed_sitting_is_kept_and_old_news_is_not_shown(
+    stage, closed, hidden, shown
+):
+    sittings = {"s": {"stage": stage, "closed": closed, "title": "Sáng"}}
+    session = {"council": "HĐ", "name": "Kỳ 9", "sitting": "s", "sittings": sittings}
+    assert sitting_of(session | {"hidden": hidden}) == shown
+    heard = Heard(iter((0, 1, 60)).__next__)
+    heard.take(session | {"hidden": hidden})
+    assert [heard.sitting, heard.sitting] == [shown, Sitting("HĐ")]

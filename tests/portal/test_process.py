@@ -1,0 +1,85 @@
+"""The portal as a process: started by a hub or apart, and fed with what the public may see."""
+
+import os
+import signal
+import socket
+from pathlib import Path
+
+import httpx
+import pytest
+
+from hub.meeting.sitting.session import OpenSitting
+from tests.hub.forked import ForkedHub
+from tests.hub.meeting.sentences import CHAIR, plan
+from tests.hub.served import a_hub, free_port
+from tests.pace import PATIENCE
+from tests.servers import children, wait_until
+
+pytestmark = [pytest.mark.usefixtures("bundled"), pytest.mark.timeout(120)]
+
+
+def first_page(port: int, hub) -> str:
+    url = f"{hub.url.rpartition(':')[0]}:{port}/"
+    try:
+        return httpx.get(url, timeout=PATIENCE, verify=hub.trust() or False).text
+    except httpx.ConnectError:
+        return ""
+
+
+def portals_of(hub) -> list[int]:
+    found = children(hub.process.pid)
+    return [it for it in found if b"\0portal\0" in Path(f"/proc/{it}/cmdline").read_bytes()]
+
+
+def is_free(port: int) -> bool:
+    with socket.socket() as probe:
+        return probe.connect_ex(("127.0.0.1", port)) != 0
+
+
+def served(tmp_path: Path, port: int, how: str = "serve", **more: str):
+    chosen = {"NGHITRUONG_PORTAL": how, "NGHITRUONG_PORTAL_PORT": str(port)}
+    return a_hub(tmp_path / "data", ForkedHub, **chosen, **more)
+
+
+@pytest.mark.long
+def test_a_hub_starts_it_for_a_visitor_and_again_and_takes_it_along(tmp_path):
+    port = free_port()
+    with served(tmp_path, port, NGHITRUONG_TLS="true") as hub:
+        hub.prepare(None, (CHAIR, OpenSitting(sitting=plan().sittings[0].id)))
+        hub.start()
+        assert not portals_of(hub)
+        wait_until(lambda: "Sitting now" in first_page(port, hub), PATIENCE)
+        [first] = portals_of(hub)
+        assert os.getpriority(os.PRIO_PROCESS, first) > os.getpriority(os.PRIO_PROCESS, 0)
+        os.kill(first, signal.SIGKILL)
+        wait_until(lambda: not Path(f"/proc/{first}").exists(), PATIENCE)
+        assert "not taken online" in first_page(port, hub)
+        hub.kill()
+        wait_until(lambda: is_free(port), PATIENCE)
+
+
+def test_a_taken_port_stops_no_hub(tmp_path):
+    with socket.create_server(("127.0.0.1", 0)) as taken:
+        port = taken.getsockname()[1]
+        with served(tmp_path, port) as hub:
+            assert hub.start().stop() == 0
+
+
+@pytest.mark.parametrize("way", ["socket", pytest.param("redis", marks=pytest.mark.long)])
+def test_apart_it_hears_the_hub(tmp_path, request, way):
+    port, more = free_port(), {}
+    if way == "redis":
+        more = {"DATABASE_URL": request.getfixturevalue("postgres").new_database(f"portal_{port}")}
+        more["REDIS_URL"] = request.getfixturevalue("redis").address
+    with served(tmp_path, port, "apart", **more) as hub:
+        hub.prepare(None, (CHAIR, OpenSitting(sitting=plan().sittings[0].id)))
+        hub.start()
+        assert is_free(port)
+        asked = ["portal", "--data", str(hub.data), "--host", "127.0.0.1"]
+        portal = ForkedHub(asked, os.environ | hub.environment)
+        try:
+            wait_until(lambda: "Sitting now" in first_page(port, hub), PATIENCE)
+            assert (hub.data / "portal.sock").exists() == (way == "socket")
+        finally:
+            portal.terminate()
+            assert portal.wait(PATIENCE) == 0
