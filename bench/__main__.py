@@ -24,6 +24,7 @@ BENCHES = {
         *("fanout", "ballots", "ballots_pg", "tally", "dead", "second_hub", "edge", "scale"),
         *("cold", "restart", "reconnect", "growth", "media", "media_many", "media_janus", "clips"),
         *("importing", "media_sitting", "office", "documents", "minutes", "petitions", "tasks"),
+        "portal",
     )
 } | {"peers": "bench.peers.measuring"}
 INVALID, UNABLE = 3, 2

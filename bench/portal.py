@@ -1,0 +1,104 @@
+"""What the portal answers on one core, and what that costs a vote on the same core.
+
+Reports come by Open311, with its limit lifted. The fan-out is measured as in `bench/office.py`.
+"""
+
+from __future__ import annotations
+
+import os
+from concurrent.futures import ProcessPoolExecutor
+from contextlib import ExitStack
+from functools import partial
+from math import inf
+from multiprocessing import get_context
+from typing import TYPE_CHECKING
+
+import httpx
+from sqlalchemy import func, select
+
+from bench.ballots import council, opening
+from bench.machine import pin, places
+from bench.office import VOTERS, WARM, fanout_figures, voting
+from bench.portal_visitors import Done, visit
+from bench.product import started
+from bench.rounds import Invalid, Round, Unable, check, middle
+from hub.auth.audit import By
+from office.feedback import switches
+from office.feedback.tables import photos
+from office.kit.changes import change
+from office.kit.database.engine import open_office
+from office.kit.priority import lower_priority
+from tests.hub.served import START_SECONDS, a_hub, free_port
+
+if TYPE_CHECKING:
+    from collections.abc import Callable
+    from concurrent.futures import Future
+    from pathlib import Path
+
+    from sqlalchemy import Engine
+
+    Visiting = Callable[[float, float], Future[tuple[Done, Done]]]
+
+SECONDS, TURNS, QUICK_TURNS, ROUNDS = 5.0, 10, 2, 50
+PAGES, REPORTS = 2000, 100
+BARS = {"pages_a_second": PAGES, "reports_a_second": REPORTS, "fanout_x": 1.1}
+OPEN = {"NGHITRUONG_PORTAL": "serve", "NGHITRUONG_PORTAL_PLAIN_REPORTS_HOUR": "1000000"}
+
+
+def measure(folder: Path, *, quick: bool) -> dict[str, object]:
+    """Return pages and reports a second, each alone, and the fan-out beside both."""
+    port, turns = free_port(), QUICK_TURNS if quick else TURNS
+    with ExitStack() as stack:
+        hub = stack.enter_context(a_hub(folder / "data", NGHITRUONG_PORTAL_PORT=str(port), **OPEN))
+        hub.prepare(council(VOTERS), *opening(VOTERS))
+        office = open_office(hub.data)
+        stack.callback(office.dispose)
+        with change(office, By("hub", ""), hub.clock.now()) as c:
+            switches.save(c, switches.Switches(takes_reports=True))
+        started(hub)  # the portal is its child, so on its core
+        httpx.get(f"http://127.0.0.1:{port}/", timeout=START_SECONDS).raise_for_status()
+        pool = stack.enter_context(ProcessPoolExecutor(1, get_context("spawn"), _give_way))
+        visiting = partial(pool.submit, visit, port, SECONDS)
+        pages = [visiting(inf, 0).result()[0] for _ in range(turns)]
+        reports = [visiting(0, inf).result()[1] for _ in range(turns)]
+        alone, loaded, (read, sent) = _in_turn(voting(hub, folder, stack), visiting, turns)
+        _require_kept(office, [*reports, *sent])
+    figures = _rates(pages, reports) | fanout_figures(alone, loaded)
+    figures |= {"meanwhile": _rates(read, sent), "bars": BARS}
+    check(alone, middle(loaded).busy, figures)
+    if any(it.refused for it in (*pages, *reports, *read, *sent)):
+        raise Invalid("the portal refused some requests", figures)
+    return figures
+
+
+def _give_way() -> None:
+    """The visitors share their core with the screens, which must not wait for them."""
+    pin(os.getpid(), places()[1])
+    lower_priority()
+
+
+def _in_turn(
+    ballot: Callable[[], Round], visiting: Visiting, turns: int
+) -> tuple[list[Round], list[Round], list[list[Done]]]:
+    alone, loaded, done = list[Round](), list[Round](), list[tuple[Done, Done]]()
+    for _ in range(turns):
+        alone += [ballot() for _ in range(WARM + ROUNDS)][WARM:]
+        load = visiting(PAGES, REPORTS)
+        while not load.done():
+            loaded.append(ballot())
+        done.append(load.result())
+    return alone, loaded, [list(it) for it in zip(*done, strict=True)]
+
+
+def _require_kept(office: Engine, reports: list[Done]) -> None:
+    with office.connect() as connection:
+        kept = connection.scalar(select(func.count(photos.c.file.distinct())))
+    if kept != (taken := sum(it.taken for it in reports)):
+        raise Unable(f"{taken} reports were acknowledged, and {kept} photos are kept")
+
+
+def _rates(pages: list[Done], reports: list[Done]) -> dict[str, object]:
+    return {
+        f"{name}_a_second": round(sum(it.taken for it in done) / sum(it.seconds for it in done), 1)
+        for name, done in (("pages", pages), ("reports", reports))
+    }

@@ -1,0 +1,91 @@
+"""Readers and reporters of the portal, each on a connection of their own."""
+
+from __future__ import annotations
+
+import asyncio
+import io
+import os
+import re
+import secrets
+import time
+from functools import cache
+from typing import TYPE_CHECKING, NamedTuple
+
+import uvloop
+from PIL import Image
+
+if TYPE_CHECKING:
+    from collections.abc import Callable
+
+READERS, REPORTERS, ANSWER_SECONDS = 32, 24, 60
+_LENGTH = re.compile(rb"content-length: (\d+)")
+_PAGE = b"GET / HTTP/1.1\r\nhost: localhost\r\naccept-encoding: gzip\r\n\r\n"
+_SEND = (
+    b"POST /open311/v2/requests.json HTTP/1.1\r\nhost: localhost\r\n"
+    b"content-type: multipart/form-data; boundary=next-part\r\ncontent-length: %d\r\n\r\n%s"
+)
+_FIELD = b'--next-part\r\ncontent-disposition: form-data; name="%s"%s\r\n\r\n%s\r\n'
+
+
+class Done(NamedTuple):
+    taken: int = 0
+    refused: int = 0
+    seconds: float = 1.0
+
+
+def visit(port: int, seconds: float, pages: float, reports: float) -> tuple[Done, Done]:
+    """Ask for so many pages and send so many reports a second, as far as answers come."""
+    _photo()
+
+    async def both() -> tuple[Done, Done]:
+        reading = _crowd(port, seconds, READERS, pages, lambda: _PAGE)
+        return await asyncio.gather(reading, _crowd(port, seconds, REPORTERS, reports, _report))
+
+    return uvloop.run(both())
+
+
+async def _crowd(
+    port: int, seconds: float, many: int, rate: float, request: Callable[[], bytes]
+) -> Done:
+    if not rate:
+        return Done()
+    began = time.monotonic()
+    each = (_one(port, began + it / rate, began + seconds, many / rate, request) for it in range(many))
+    answers = [it for one in await asyncio.gather(*each) for it in one]
+    return Done(sum(answers), answers.count(False), max(seconds, time.monotonic() - began))
+
+
+async def _one(
+    port: int, due: float, end: float, pause: float, request: Callable[[], bytes]
+) -> list[bool]:
+    reader, writer = await asyncio.open_connection("127.0.0.1", port)
+    answers = []
+    while max(due, now := time.monotonic()) < end:
+        if due > now:
+            await asyncio.sleep(due - now)
+        due += pause
+        writer.write(request())
+        async with asyncio.timeout(ANSWER_SECONDS):
+            head = await reader.readuntil(b"\r\n\r\n")
+            await reader.readexactly(int(_LENGTH.findall(head)[0]))
+        answers.append(head.startswith(b"HTTP/1.1 20"))
+    writer.close()
+    return answers
+
+
+def _report() -> bytes:
+    """No two photos are alike, or the store would keep one."""
+    mark = secrets.token_hex(16).encode()
+    fields = {b"service_code": b"road", b"lat": b"16.41", b"long": b"107.3", b"description": mark}
+    body = b"".join(_FIELD % (name, b"", value) for name, value in fields.items())
+    photo = _photo()[:-2] + mark + _photo()[-2:]
+    body += _FIELD % (b"media", b'; filename="a.jpg"', photo) + b"--next-part--\r\n"
+    return _SEND % (len(body), body)
+
+
+@cache
+def _photo() -> bytes:
+    """Noise of this size makes about 180 KB, as a phone's shrunk photo has."""
+    made = io.BytesIO()
+    Image.frombytes("RGB", (640, 480), os.urandom(640 * 480 * 3)).save(made, "JPEG", quality=75)
+    return made.getvalue()
