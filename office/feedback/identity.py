@@ -6,7 +6,7 @@ from hashlib import sha256
 from typing import TYPE_CHECKING
 
 from msgspec import Struct, json
-from sqlalchemy import select
+from sqlalchemy import bindparam, select
 
 from hub.meeting.base import Refused
 from office.feedback.tables import looks, reporters
@@ -20,6 +20,7 @@ if TYPE_CHECKING:
     from office.kit.changes import Change
 
 BLOCK = 256  # bytes; the length of a row must not tell the length of a name
+_BY_KEY = select(reporters).filter_by(key=bindparam("key"))  # built once: a flood asks it often
 
 
 class Contact(Struct, frozen=True, kw_only=True):
@@ -38,7 +39,7 @@ def digest_of(key: str) -> str:
 
 def reporter_by(connection: Connection, key: str) -> RowMapping | None:
     """Return the reporter whose phone holds this key."""
-    return connection.execute(select(reporters).filter_by(key=digest_of(key))).mappings().first()
+    return connection.execute(_BY_KEY, {"key": digest_of(key)}).mappings().first()
 
 
 def sealed(key: Key, contact: Contact) -> bytes | None:

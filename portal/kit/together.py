@@ -29,7 +29,7 @@ class Together:
         self._list, self._pen = Lock(), Lock()
 
     def write(self, work: Callable[[Connection], Result]) -> Result:
-        """Return what `work` returns, once it is committed. Its failure harms nobody else's."""
+        """Return what `work` returns, once it is committed. It may be called twice."""
         mine = Future[Result]()
         with self._list:
             self._waiting.append((work, mine))
@@ -48,7 +48,11 @@ class Together:
             group, self._waiting = self._waiting, []
         try:
             with write(self._office) as connection:
-                outcomes = [_tried(connection, work) for work, _ in group]
+                works = [work for work, _ in group]
+                results, fault = _tried(connection, lambda to: [work(to) for work in works])
+                # A savepoint for each costs time, so only a group that has failed gets them.
+                each = (_tried(connection, it) for it in works)
+                outcomes = list(each) if fault else [(it, None) for it in results]
         except Exception as failure:
             outcomes = [(None, failure)] * len(group)
         for (_, future), (result, fault) in zip(group, outcomes, strict=True):
@@ -60,7 +64,7 @@ class Together:
 
 def _tried(
     connection: Connection, work: Callable[[Connection], object]
-) -> tuple[object, Exception | None]:
+) -> tuple[Any, Exception | None]:
     step = connection.begin_nested()
     try:
         result = work(connection)
