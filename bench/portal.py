@@ -49,7 +49,8 @@ def measure(folder: Path, *, quick: bool) -> dict[str, object]:
     """Return pages and reports a second, each alone, and the fan-out beside both."""
     port, turns = free_port(), QUICK_TURNS if quick else TURNS
     with ExitStack() as stack:
-        hub = stack.enter_context(a_hub(folder / "data", NGHITRUONG_PORTAL_PORT=str(port), **OPEN))
+        chosen = OPEN | {"NGHITRUONG_PORTAL_PORT": str(port)}
+        hub = stack.enter_context(a_hub(folder / "data", None, **chosen))
         hub.prepare(council(VOTERS), *opening(VOTERS))
         office = open_office(hub.data)
         stack.callback(office.dispose)
@@ -58,7 +59,7 @@ def measure(folder: Path, *, quick: bool) -> dict[str, object]:
         started(hub)  # the portal is its child, so on its core
         httpx.get(f"http://127.0.0.1:{port}/", timeout=START_SECONDS).raise_for_status()
         pool = stack.enter_context(ProcessPoolExecutor(1, get_context("spawn"), _give_way))
-        visiting = partial(pool.submit, visit, port, SECONDS)
+        visiting: Visiting = partial(_visiting, pool, port)
         pages = [visiting(inf, 0).result()[0] for _ in range(turns)]
         reports = [visiting(0, inf).result()[1] for _ in range(turns)]
         alone, loaded, (read, sent) = _in_turn(voting(hub, folder, stack), visiting, turns)
@@ -69,6 +70,12 @@ def measure(folder: Path, *, quick: bool) -> dict[str, object]:
     if any(it.refused for it in (*pages, *reports, *read, *sent)):
         raise Invalid("the portal refused some requests", figures)
     return figures
+
+
+def _visiting(
+    pool: ProcessPoolExecutor, port: int, pages: float, reports: float
+) -> Future[tuple[Done, Done]]:
+    return pool.submit(visit, port, SECONDS, pages, reports)
 
 
 def _give_way() -> None:

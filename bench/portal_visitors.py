@@ -50,7 +50,9 @@ async def _crowd(
     if not rate:
         return Done()
     began = time.monotonic()
-    each = (_one(port, began + it / rate, began + seconds, many / rate, request) for it in range(many))
+    each = (
+        _one(port, began + it / rate, began + seconds, many / rate, request) for it in range(many)
+    )
     answers = [it for one in await asyncio.gather(*each) for it in one]
     return Done(sum(answers), answers.count(False), max(seconds, time.monotonic() - began))
 

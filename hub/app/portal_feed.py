@@ -25,7 +25,7 @@ if TYPE_CHECKING:
 
     from hub.app.house import House
 
-NAME = "portal.sock"
+NAME = "portal-feed.sock"
 LARGEST = 1 << 18
 
 
@@ -46,14 +46,13 @@ def _session(house: House) -> object:
 
 async def hear_hub(folder: Path, take: Callable[[dict[str, Any]], None]) -> None:
     """Go on until cancelled."""
+    loop = asyncio.get_running_loop()
     with _line(folder) as (line, address):
         (folder / NAME).unlink(missing_ok=True)
         line.bind(address)
         try:
             while True:
-                told = await asyncio.get_running_loop().sock_recv(line, LARGEST)
-                with suppress(msgspec.DecodeError):
-                    take(msgspec.msgpack.decode(told, type=dict))
+                take(msgspec.msgpack.decode(await loop.sock_recv(line, LARGEST)))
         finally:
             (folder / NAME).unlink(missing_ok=True)
 

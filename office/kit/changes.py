@@ -32,6 +32,7 @@ if TYPE_CHECKING:
     from hub.auth.audit import By
 
 Id = int | str
+_LATEST = select(changes.c.id, changes.c.digest).order_by(changes.c.id.desc()).limit(1)
 
 
 class Stale(Refused):
@@ -55,8 +56,7 @@ class Change:
     """One transaction of one person. If it changes no row it is not logged, and `id` becomes 0."""
 
     def __init__(self, connection: Connection, by: By, now: int) -> None:
-        latest = select(changes.c.id, changes.c.digest).order_by(changes.c.id.desc()).limit(1)
-        last = connection.execute(latest).first()
+        last = connection.execute(_LATEST).first()
         self._previous: str = last.digest if last else ""
         self.connection, self.by, self.now = connection, by, now
         self.id: int = last.id + 1 if last else 1
@@ -139,7 +139,8 @@ class Change:
             return
         head = (self.id, self.now, self.by.actor, self.by.address, self._undoes)
         digest = digest_of(self._previous, head, self._rows)
-        self.connection.execute(changes.insert().values((*head, digest)))
+        logged = dict(zip(changes.c.keys(), (*head, digest), strict=True))
+        self.connection.execute(changes.insert(), logged)
         rows = [dict(zip(changed_rows.c.keys(), row, strict=True)) for row in self._rows]
         self.connection.execute(changed_rows.insert(), rows)
 

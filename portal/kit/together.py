@@ -10,7 +10,7 @@ from db.engine import write
 from hub.meeting.base import Refused
 
 if TYPE_CHECKING:
-    from collections.abc import Callable
+    from collections.abc import Callable, Sequence
 
     from sqlalchemy import Connection, Engine
 
@@ -46,6 +46,7 @@ class Together:
     def _commit(self) -> None:
         with self._list:
             group, self._waiting = self._waiting, []
+        outcomes: Sequence[tuple[Any, Exception | None]]
         try:
             with write(self._office) as connection:
                 works = [work for work, _ in group]

@@ -56,15 +56,20 @@ def test_a_cached_page_is_drawn_once_for_each_language_and_knows_nobody(public):
     assert browser.get("/a", headers={"if-none-match": first.headers["etag"]}).status_code == 304
     assert browser.get("/a", headers={"cookie": "nt-desk=x; nt-portal=en"}).text == "en" * 400
     assert drawn == [("", {})] * 2
-    assert browser.post("/a", data={"a": "x" * 70_000}).status_code == 413
-    assert browser.post("/a", files={"a": b"x"}).status_code == 400
-    broken = {"content-type": "multipart/form-data; boundary=b"}
-    assert browser.post("/a", content=b"cut off", headers=broken).status_code == 400
     browser.post("/a")
     browser.get("/a")
     clock[0] = 5
     browser.get("/a")
     assert len(drawn) == 4
+
+
+def test_a_form_that_is_too_large_or_broken_is_refused(public):
+    public.app = Front(public.portal, [Page("/a", post=lambda visit: visit.go("/"))])
+    browser = public.guest().browser
+    assert browser.post("/a", data={"a": "x" * 70_000}).status_code == 413
+    assert browser.post("/a", files={"a": b"x"}).status_code == 400
+    broken = {"content-type": "multipart/form-data; boundary=b"}
+    assert browser.post("/a", content=b"cut off", headers=broken).status_code == 400
 
 
 def test_the_cache_is_bounded():

@@ -79,7 +79,7 @@ def test_apart_it_hears_the_hub(tmp_path, request, way):
         portal = ForkedHub(asked, os.environ | hub.environment)
         try:
             wait_until(lambda: "Sitting now" in first_page(port, hub), PATIENCE)
-            assert (hub.data / "portal.sock").exists() == (way == "socket")
+            assert (hub.data / "portal-feed.sock").exists() == (way == "socket")
         finally:
             portal.terminate()
             assert portal.wait(PATIENCE) == 0

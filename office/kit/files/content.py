@@ -8,6 +8,8 @@ from itertools import chain
 from os import SEEK_END
 from typing import IO, TYPE_CHECKING
 
+from sqlalchemy import bindparam
+
 from db.engine import write
 from office.kit.download import download
 from office.kit.files.sniffing import type_of
@@ -23,6 +25,8 @@ if TYPE_CHECKING:
     from hub.settings import Settings
     from hub.web.asking import Ask
     from office.kit.files.store import Store
+
+_UPDATE = files.update().filter_by(digest=bindparam("which"))
 
 
 def save_file(office: Engine, settings: Settings, content: IO[bytes], now: int) -> str:
@@ -40,7 +44,7 @@ def announce_file(connection: Connection, content: IO[bytes], now: int, digest: 
     """The first step of `save_file`, for those who keep many files in one transaction."""
     digest = digest or _digest_in(content)
     facts = {"size": content.seek(0, SEEK_END), "type": type_of(content), "used_at": now}
-    if not connection.execute(files.update().filter_by(digest=digest), facts).rowcount:
+    if not connection.execute(_UPDATE, facts | {"which": digest}).rowcount:
         connection.execute(files.insert(), {"digest": digest, "damaged": True, **facts})
     return digest
 
@@ -52,7 +56,7 @@ def put_file(settings: Settings, digest: str, content: IO[bytes]) -> None:
 
 
 def vouch_for(connection: Connection, *digests: str) -> None:
-    connection.execute(files.update().where(files.c.digest.in_(digests)), {"damaged": False})
+    connection.execute(_UPDATE, [{"which": it, "damaged": False} for it in digests])
 
 
 def _digest_in(content: IO[bytes]) -> str:
