@@ -77,6 +77,7 @@ SLICES = (
     "office.centre",
     "office.feedback.old_cases",
     "office.centre.api_keys",
+    "office.centre.periodic",
     "office.kit.notices",
     "office.kit.jobs",
     "office.kit.files",

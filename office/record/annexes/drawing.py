@@ -28,13 +28,13 @@ def png_of(drawing: Drawing) -> bytes:
 
 
 @lru_cache(maxsize=8)
-def _font(size: int) -> ImageFont.FreeTypeFont:
+def font(size: int) -> ImageFont.FreeTypeFont:
     return ImageFont.truetype(letters("official", 400), size)
 
 
 def _cut(words: str, size: int, room: float) -> str:
     words = printable(" ".join(words.split())[:120], "official")
-    while len(words) > 1 and _font(size).getlength(words) > room:
+    while len(words) > 1 and font(size).getlength(words) > room:
         words = words[:-2] + "…"
     return words
 
@@ -44,9 +44,9 @@ def _chart(chart: Chart) -> Image.Image:
     pen, longest = ImageDraw.Draw(picture), max(value for _, value, _ in chart.bars) or 1
     for place, (label, value, words) in enumerate(chart.bars):
         y, end = ROW * (place + 0.5) + 5, LABELS + BAR * value / longest
-        pen.text((LABELS - 15, y), _cut(label, TEXT, LABELS - 20), BLACK, _font(TEXT), "rm")
+        pen.text((LABELS - 15, y), _cut(label, TEXT, LABELS - 20), BLACK, font(TEXT), "rm")
         pen.rectangle((LABELS, y - 16, end + 2, y + 16), 70)
-        pen.text((end + 15, y), words, BLACK, _font(TEXT), "lm")
+        pen.text((end + 15, y), words, BLACK, font(TEXT), "lm")
     return picture
 
 
@@ -70,11 +70,11 @@ def _hall(
     pen, size, left = ImageDraw.Draw(picture), max(8, round(9 * scale)), (WIDTH - wide * scale) / 2
     for x, y, label in seats:
         at = (left + x * scale, (y + 9) * scale)
-        pen.text(at, _cut(label, size, 30 * scale), BLACK, _font(size), "mm")
+        pen.text(at, _cut(label, size, 30 * scale), BLACK, font(size), "mm")
     for place, (mark, words) in enumerate(legend):
         x, y = 120 + 480 * (place % 3), high * scale + ROW * (place // 3 + 0.5)
         _mark(pen, x, y, 18, mark)
-        pen.text((x + 30, y), words, BLACK, _font(TEXT), "lm")
+        pen.text((x + 30, y), words, BLACK, font(TEXT), "lm")
     return picture, left, scale
 
 

@@ -1,0 +1,45 @@
+"""The four classes as bars of black patterns, so that a copy keeps them."""
+
+from __future__ import annotations
+
+import io
+from typing import TYPE_CHECKING
+
+from PIL import Image, ImageDraw
+
+from office.record.annexes.drawing import BLACK, ROW, TEXT, WHITE, WIDTH, font
+
+if TYPE_CHECKING:
+    from office.centre.rules import Count
+
+LABELS, BAR, HIGH, GAP, STEP = 420, 1170, 32, 5, 10
+
+
+def shares_png(bars: list[tuple[str, Count]], legend: list[str]) -> bytes:
+    picture = Image.new("L", (WIDTH, ROW * (len(bars) + 1) + 10), WHITE)
+    pen = ImageDraw.Draw(picture)
+    for place, (label, count) in enumerate(bars):
+        x, y = float(LABELS), ROW * place + 10
+        pen.text((0, y + HIGH / 2), label, BLACK, font(TEXT), "lm")
+        for klass, part in enumerate(count.classes):
+            if wide := BAR * part / count.due:
+                picture.paste(_patch(klass, max(GAP, round(wide) - GAP)), (round(x), y))
+            x += wide
+    for klass, words in enumerate(legend):
+        left, y = klass * WIDTH // len(legend), ROW * len(bars) + 20
+        picture.paste(_patch(klass, 50), (left, y))
+        pen.text((left + 62, y + HIGH / 2), words, BLACK, font(TEXT), "lm")
+    picture.save(made := io.BytesIO(), "PNG")
+    return made.getvalue()
+
+
+def _patch(klass: int, wide: int) -> Image.Image:
+    """Full, dotted frame, diagonal hatch, horizontal stripes."""
+    patch = Image.new("L", (wide, HIGH), WHITE if klass else BLACK)
+    pen = ImageDraw.Draw(patch)
+    pen.rectangle((0, 0, wide - 1, HIGH - 1), outline=BLACK, width=3)
+    diagonal = [(x, HIGH, x + HIGH, 0) for x in range(-HIGH, wide, STEP + 4)]
+    level = [(0, y, wide, y) for y in range(STEP, HIGH, STEP)]
+    for line in ([], diagonal + level, diagonal, level)[klass]:
+        pen.line(line, WHITE if klass == 1 else BLACK, 4)
+    return patch

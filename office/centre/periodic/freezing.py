@@ -1,0 +1,126 @@
+"""Takes the figures of a period once. Every file of a report is drawn from these alone."""
+
+from __future__ import annotations
+
+from datetime import date
+from hashlib import sha256
+from typing import TYPE_CHECKING
+
+from msgspec import Struct, json
+from sqlalchemy import select
+
+from hub.catalogue import text
+from hub.clock import hall_time
+from office.centre.figures import Figures
+from office.centre.periodic.tables import reports
+from office.centre.rules import Count, Klass, Work
+from office.centre.works import shape_of
+from office.petitions.answering.telling import gist
+from office.petitions.report.wording import OFFICIAL
+from office.places.tables import KINDS, communes
+
+if TYPE_CHECKING:
+    from sqlalchemy import Connection
+
+    from office.centre.periods import Period, Scope
+    from office.kit.changes import Change
+
+LISTED = 100  # overdue cases of one kind of work, the oldest first
+
+
+class Overdue(Struct, frozen=True):
+    code: str
+    title: str
+    body: str
+    due: date
+
+
+class Line(Struct, frozen=True, kw_only=True):
+    work: Work
+    count: Count
+    year_before: Count
+    backlog: int  # overdue from earlier periods
+    bodies: dict[str, Count]
+    overdue: list[Overdue]
+
+
+class Letterhead(Struct, frozen=True):
+    council: str
+    mark: str
+
+
+class Frozen(Struct, frozen=True, kw_only=True):
+    period: str
+    scope: str
+    named: str  # the period in words
+    year_before: str
+    where: str  # the scope in words
+    at: int
+    is_over: bool  # else the period was still running
+    head: Letterhead
+    comment: str
+    lines: list[Line]
+
+    @property
+    def title(self) -> str:
+        named = text(OFFICIAL, "periodic.paper_title", period=self.named)
+        return f"{named}, {self.where}" if self.where else named
+
+    @property
+    def code(self) -> str:
+        digest = sha256(json.encode(self)).hexdigest()
+        return f"{digest[:4]} {digest[4:8]}"
+
+
+def take(
+    connection: Connection, period: Period, scope: Scope, now: int, head: Letterhead, comment: str
+) -> Frozen:
+    """Read outside a change: a year's figures take longer than other writers should wait."""
+    figures = Figures(connection, hall_time(now).date(), scope)
+    commune = connection.execute(select(communes).filter_by(id=scope.commune)).first()
+    return Frozen(
+        period=str(period),
+        scope=str(scope),
+        named=period.named(OFFICIAL),
+        year_before=period.year_before.named(OFFICIAL),
+        where=f"{KINDS[commune.kind]} {commune.name}" if commune else scope.body,
+        at=now,
+        is_over=period.days[1] < figures.today,
+        head=head,
+        comment=comment,
+        lines=[_line(figures, work, period) for work in Work],
+    )
+
+
+def keep(c: Change, frozen: Frozen) -> int:
+    named = {it: getattr(frozen, it) for it in ("period", "scope", "title", "code", "at")}
+    return int(c.insert(reports, **named, owner=c.by.actor, frozen=json.encode(frozen).decode()))
+
+
+def thawed(stored: str) -> Frozen:
+    return json.decode(stored, type=Frozen)
+
+
+def _line(figures: Figures, work: Work, period: Period) -> Line:
+    """The bodies' figures are summed, so that table and annex agree whatever is saved meanwhile."""
+    shape, bodies = shape_of(work, figures.today), figures.by_body(work, period)
+    late = figures.cases(
+        work, period, Klass.OVERDUE, shape.code, shape.title, shape.body, shape.due
+    )
+    rows = figures.connection.execute(late.order_by(shape.due, shape.id).limit(LISTED))
+    titled = work is not Work.LETTERS  # a report leaves the building
+    return Line(
+        work=work,
+        count=sum_of(list(bodies.values())),
+        year_before=figures.total(work, period.year_before),
+        backlog=figures.backlog(work, period.days[0]),
+        bodies={body or "": count for body, count in bodies.items()},
+        overdue=[
+            Overdue(str(code or ""), gist(title or "") if titled else "", body or "", due)
+            for code, title, body, due in rows
+        ],
+    )
+
+
+def sum_of(counts: list[Count]) -> Count:
+    return Count(*map(sum, zip(*counts, strict=True)))

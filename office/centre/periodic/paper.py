@@ -1,0 +1,181 @@
+"""A frozen report in the official form and as a workbook. It is always in Vietnamese."""
+
+from __future__ import annotations
+
+from functools import partial
+from typing import TYPE_CHECKING, Any
+
+from msgspec.structs import replace
+
+from hub.catalogue import text
+from hub.clock import hall_time
+from office.centre.periodic.freezing import Frozen, sum_of
+from office.centre.rules import CLASSES, FEWEST, Count
+from office.kit.tables.cells import written
+from office.kit.written import number
+from office.official.document import Annex, Official, Paragraph, Picture, Signer, Style, Table
+from office.official.files import MAKERS, place_of
+from office.petitions.report.wording import OFFICIAL
+from office.petitions.report.workbook import Sheets, as_workbook
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+    from office.official.document import Block
+
+FORMATS = ("pdf", "docx", "xlsx")
+OWING = 3  # bodies named in the text
+_COLUMNS = ("received", "due", *CLASSES)
+_say = partial(text, OFFICIAL)
+_figure = partial(number, OFFICIAL)
+
+
+def file_of(frozen: Frozen, kind: str) -> bytes:
+    """Run in a child process or a job."""
+    if kind == "xlsx":
+        note = f"{_method(frozen)} {frozen.head.mark}".strip()
+        return as_workbook(frozen.title, note, sheets_of(frozen))
+    from office.centre.periodic.chart import shares_png
+
+    made = official_of(frozen)
+    bars = [(_say(f"centre.work_{it.work}"), it.count) for it in frozen.lines if it.count.due]
+    legend = [_say(f"centre.short_{it}") for it in CLASSES]
+    chart = [Picture(shares_png(bars, legend), _say("periodic.chart"))] if bars else []
+    return MAKERS[kind](replace(made, blocks=(*made.blocks[:2], *chart, *made.blocks[2:])))
+
+
+def name_of(frozen: Frozen, kind: str) -> str:
+    return f"bao-cao-{frozen.period}-{frozen.code.replace(' ', '')}.{kind}"
+
+
+def official_of(frozen: Frozen) -> Official:
+    return Official(
+        kind=_say("report.kind"),
+        title=frozen.title,
+        council=frozen.head.council,
+        place=place_of(frozen.head.council),
+        blocks=tuple(_body(frozen)),
+        signers=(Signer("chair", _say("periodic.signer"), ""),),
+        recipients=tuple(_say("periodic.recipients").split("; ")),
+        annexes=tuple(_annexes(frozen)),
+        mark=frozen.head.mark,
+        made_at=frozen.at,
+    )
+
+
+def share(count: Count) -> str:
+    permille = count.permille
+    return "–" if permille is None else f"{permille // 10},{permille % 10}\u00a0%"
+
+
+def _body(frozen: Frozen) -> Iterator[Block]:
+    whole = sum_of([it.count for it in frozen.lines])
+    yield _part(1, "results", _results(frozen, whole))
+    rows = [_row(_say(f"centre.work_{it.work}"), it.count, it.year_before) for it in frozen.lines]
+    before = sum_of([it.year_before for it in frozen.lines])
+    heads = (_say(f"centre.klass_{it}") for it in _COLUMNS)
+    shares = _say("periodic.share"), frozen.year_before.capitalize()
+    rows.append(_row(_say("periodic.sum"), whole, before))
+    yield Table(
+        (_say("periodic.work"), *heads, *shares), tuple(rows), (21, 8, 8, 9, 9, 10, 9, 11, 11)
+    )
+    yield _part(2, "owing", _owing(frozen))
+    if frozen.comment:
+        first, *others = filter(None, frozen.comment.splitlines())
+        yield _part(3, "comment", first)
+        yield from map(Paragraph, others)
+    yield Paragraph(_method(frozen), Style.BASIS)
+
+
+def _part(place: int, name: str, said: str) -> Paragraph:
+    heading = f"{place}. {_say(f'periodic.part_{name}')}."
+    return Paragraph(f"{heading} {said}", bold=(heading,))
+
+
+def _results(frozen: Frozen, whole: Count) -> str:
+    counted = {name: _figure(it) for name, it in whole._asdict().items()}
+    key = "none" if not whole.due else "few" if whole.permille is None else "many"
+    said = [_say(f"periodic.results_{key}", period=frozen.named, share=share(whole), **counted)]
+    if backlog := sum(it.backlog for it in frozen.lines):
+        said.append(_say("periodic.backlog", count=_figure(backlog)))
+    return " ".join(said if frozen.is_over else [*said, _say("periodic.not_over")])
+
+
+def _row(label: str, count: Count, before: Count) -> tuple[str, ...]:
+    cells = {it: _figure(getattr(count, it)) for it in _COLUMNS}
+    cells["late"] += f" ({_figure(count.extended)})"
+    earlier = f"{before.on_time}/{before.due}" if before.permille is None else share(before)
+    return label, *cells.values(), share(count), earlier
+
+
+def _owing(frozen: Frozen) -> str:
+    owed = (
+        (count.overdue, body, it.work) for it in frozen.lines for body, count in it.bodies.items()
+    )
+    most = sorted((it for it in owed if it[0]), key=lambda it: -it[0])[:OWING]
+    if not most:
+        return _say("periodic.none_overdue", period=frozen.named)
+    each = (
+        _say(
+            "periodic.owes",
+            body=_body_named(body),
+            count=_figure(count),
+            noun=_say(f"centre.noun_{work}"),
+        )
+        for count, body, work in most
+    )
+    oldest = min((one.due for it in frozen.lines for one in it.overdue), default=None)
+    days = (hall_time(frozen.at).date() - oldest).days if oldest else 0
+    return f"{'; '.join(each)}. {_say('periodic.oldest', count=days)}"
+
+
+def _body_named(body: str) -> str:
+    return body or _say("periodic.no_body")
+
+
+def _method(frozen: Frozen) -> str:
+    taken = hall_time(frozen.at)
+    told = {"hour": f"{taken:%H:%M}", "day": written(taken.date()), "code": frozen.code}
+    return _say("periodic.method", fewest=FEWEST, **told)
+
+
+def _annexes(frozen: Frozen) -> Iterator[Annex]:
+    heads, blocks = _overdue_heads(), list["Block"]()
+    for line in (it for it in frozen.lines if it.overdue):
+        listed = {"listed": len(line.overdue), "count": _figure(line.count.overdue)}
+        title = _say("periodic.listed", work=_say(f"centre.work_{line.work}"), **listed)
+        rows = tuple(
+            (it.code, it.title, _body_named(it.body), written(it.due)) for it in line.overdue
+        )
+        blocks += [Paragraph(title, Style.HEADING), Table(tuple(heads), rows, (16, 42, 27, 15))]
+    if blocks:
+        yield Annex(_say("periodic.annex"), tuple(blocks))
+
+
+def _overdue_heads() -> list[str]:
+    return [_say(f"periodic.{it}") for it in ("case_code", "case", "body", "first_due")]
+
+
+def sheets_of(frozen: Frozen) -> Sheets:
+    counts = [_say(f"centre.klass_{it}") for it in Count._fields]
+    work, tables = _say("periodic.work"), dict[str, list[list[Any]]]()
+    for line in frozen.lines:
+        name = _say(f"centre.work_{line.work}")
+        rows: dict[str, list[list[Any]]] = {
+            "sums": [[name, *line.count, share(line.count), line.backlog]],
+            "year_before": [[name, *line.year_before, share(line.year_before)]],
+            "bodies": [
+                [name, _body_named(body), *it, share(it)] for body, it in line.bodies.items()
+            ],
+            "overdue": [
+                [name, it.code, it.title, _body_named(it.body), it.due] for it in line.overdue
+            ],
+        }
+        tables = {sheet: tables.get(sheet, []) + more for sheet, more in rows.items()}
+    heads = {
+        "sums": [work, *counts, _say("periodic.share"), _say("periodic.earlier")],
+        "year_before": [work, *counts, _say("periodic.share")],
+        "bodies": [work, _say("periodic.body"), *counts, _say("periodic.share")],
+        "overdue": [work, *_overdue_heads()],
+    }
+    return {_say(f"periodic.sheet_{it}"): (heads[it], tables[it]) for it in heads}
