@@ -72,6 +72,8 @@ SLICES = (
     "office.ledger",
     "office.feedback",
     "office.feedback.screening",
+    "office.feedback.cases",
+    "office.feedback.counter",
     "office.feedback.photos",
     "office.maps",
     "office.centre",

@@ -29,6 +29,10 @@ HEADERS = {
     "cross-origin-resource-policy": "same-origin",
     "permissions-policy": "camera=(self), microphone=(self), geolocation=(), payment=(), usb=()",
 }
+# For the one page that asks where its visitor stands.
+WITH_POSITION = {
+    "permissions-policy": HEADERS["permissions-policy"].replace("location=()", "location=(self)")
+}
 YEAR = 31_536_000
 
 

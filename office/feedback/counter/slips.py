@@ -1,0 +1,85 @@
+"""What stands on a slip: a code from a block, the slip's own number, a deadline and a QR code.
+
+Anybody may know a code, so only the number shows that a slip is somebody's own. The reporter's key
+never leaves the hub: a clerk who has seen a slip cannot act with it on the portal.
+"""
+
+from __future__ import annotations
+
+import re
+from datetime import datetime, time, timedelta
+from hmac import compare_digest
+from typing import TYPE_CHECKING
+
+from sqlalchemy import func, select
+
+from hub.auth.doors import DAY
+from hub.clock import hall_time
+from hub.meeting.base import SECOND
+from hub.web.links import picture
+from office.feedback import identity
+from office.feedback.counter.tables import codes
+from office.feedback.receiving import KINDS, new_code
+from office.feedback.rules import in_pairs
+from office.feedback.timing import Timing
+from office.kit.written import weekday
+
+if TYPE_CHECKING:
+    from datetime import date
+
+    from sqlalchemy import Connection
+
+    from hub.auth.keys import Key
+    from hub.settings import Settings
+    from hub.web.asking import Ask
+
+BLOCK, MOST_UNUSED = 20, 200  # the latter for one person and day
+DAYS_WITHOUT_NETWORK = 14
+
+
+def key_of(seal: Key, code: str) -> str:
+    return seal.digest("counter", code.encode()).hex()
+
+
+def number_of(seal: Key, code: str) -> str:
+    return f"{int.from_bytes(seal.digest('slip', code.encode())) % 10**6:06}"
+
+
+def is_number(seal: Key, code: str, typed: str) -> bool:
+    return compare_digest(re.sub(r"[^0-9]", "", typed), number_of(seal, code))
+
+
+def reserve(connection: Connection, person: str, now: int) -> str:
+    code = new_code(connection, codes)
+    connection.execute(codes.insert().values(code=code, person=person, at=now, sending=""))
+    return code
+
+
+def hand_out(connection: Connection, person: str, now: int) -> list[str]:
+    unused = select(func.count()).where(codes.c.at > now - DAY).filter_by(person=person, sending="")
+    room = MOST_UNUSED - connection.execute(unused).scalar_one()
+    return [reserve(connection, person, now) for _ in range(min(BLOCK, room))]
+
+
+def slip_of(settings: Settings, code: str) -> dict[str, str]:
+    number = number_of(identity.key_of(settings), code)
+    qr = picture(f"{settings.portal_url}/feedback/{code}")
+    return {"code": code, "pairs": in_pairs(code), "number": in_pairs(number), "qr": qr}
+
+
+def spoken(language: str, day: date) -> str:
+    return weekday(language, day, 0)  # always with its year
+
+
+def deadlines(ask: Ask, connection: Connection) -> list[tuple[int, dict[str, str]]]:
+    """Return each coming day's end, in a browser's milliseconds, with its deadlines by kind."""
+    timing, zone, found = Timing(connection), hall_time(ask.now).tzinfo, []
+    for day in (ask.today + timedelta(it) for it in range(DAYS_WITHOUT_NETWORK)):
+        ends = datetime.combine(day + timedelta(1), time(), zone).timestamp()
+        dues = {it: spoken(ask.here.language, timing.due(day, it).day) for it in KINDS}
+        found.append((int(ends) * 1000, dues))
+    return found
+
+
+def milliseconds(now: int) -> int:
+    return now * 1000 // SECOND
