@@ -16,7 +16,6 @@ from office.documents.shelf.answers import as_json, for_scripts
 from office.feedback import records, switches
 from office.feedback.counter import slips, taking
 from office.feedback.counter.rules import kind_in, likeness
-from office.feedback.public import main_case
 from office.feedback.receiving import KINDS, LONGEST_WORDS
 from office.feedback.rules import in_pairs
 from office.feedback.tables import cases
@@ -78,9 +77,7 @@ def greet(ask: Ask) -> Response:
 def save(ask: Ask) -> Response:
     case, trouble = taking.take(ask)
     told = trouble and reason(ask.here.language, trouble)
-    with ask.site.office.connect() as connection:
-        due = slips.spoken(ask.here.language, main_case(connection, case)["due"])
-    saved = {"key": ask.form.get("key"), "code": case["code"], "due": due}
+    saved = {"key": ask.form.get("key"), "code": case["code"]}
     return as_json({"line": saved, "note": told})
 
 

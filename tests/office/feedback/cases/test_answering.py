@@ -1,0 +1,175 @@
+"""A lead answers on its pages, and the centre checks the answer on its own."""
+
+from datetime import timedelta
+
+from db.engine import write
+from hub.auth.doors import Door
+from office.feedback import resolving, routing
+from office.feedback.demo_pictures import picture
+from office.feedback.rules import Reason
+from office.feedback.tables import answers, photos
+from office.kit.tables.cells import written
+from tests.hub.auth.hall import CLERK, SON
+from tests.office.forms import filled
+
+AFTER = picture("road", mended=True).getvalue()
+CASE, REVIEW, ENTER = "/office/cases/1", "/office/feedback/1/review", "/office/feedback/1/answer"
+DONE = {"text": "Đã vá <b>14 m².", "team": "Tổ hạ tầng", "act": "send"}
+
+
+def pass_photos(street) -> None:
+    with write(street.house.office) as connection:
+        connection.execute(photos.update().values(covered=photos.c.file))
+
+
+def test_an_answer_goes_from_the_place_over_the_centre_to_the_reporter(street):
+    street.routed(photos=(street.photo(),), said="Tôi là bà Hoa")
+    lead, clerk, house = street.official(), street.house.clerk, street.house
+    for path in ("/office/cases", "/office", "/office/search?q=ga"):
+        assert "geolocation=()" in lead.open(path).headers["permissions-policy"]
+        assert f'href="{CASE}"' in lead.page
+    assert lead.open("/office/counts").json()["/office/cases"] == 1
+    assert "geolocation=(self)" in lead.open(CASE).headers["permissions-policy"]
+    assert "bà Hoa" not in lead.page
+    assert "/office/feedback/photo/1" not in lead.page
+
+    assert lead.fill_in(CASE, **DONE).status_code == 400
+    assert "Chưa có ảnh sau xử lý" in lead.refusal()
+    lead.hand_in(CASE, "sau.jpg", AFTER, **DONE | {"team": "", "at": "16.412,107.3"})
+    assert filled(lead.page, CASE)["text"] == DONE["text"]
+    sent = lead.fill_in(CASE, **DONE)
+    lead.fill_in(CASE, **DONE)
+    assert house.rows(answers, "state") == [("sent",)]
+    assert house.rows(photos, "answer", "metres") == [(None, None), (1, 222)]
+    lead.follow(sent)
+    lead.follow(lead.send(f"{CASE}?undo", act="undo"))
+    assert street.mark(1) == "handling"
+    lead.fill_in(CASE, **DONE)
+
+    clerk.open("/office")
+    assert f'href="{REVIEW}"' in clerk.page
+    clerk.open(REVIEW)
+    assert "cách chỗ báo 222 m" in clerk.text()
+    clerk.fill_in(REVIEW, act="publish")
+    assert "Duyệt ảnh trước" in clerk.refusal()
+    assert clerk.fill_in(REVIEW, act="return").status_code == 400
+    clerk.fill_in(REVIEW, act="return", why="Ghi rõ diện tích.")
+    lead.open(CASE)
+    assert "Ghi rõ diện tích." in lead.page
+    lead.fill_in(CASE, act="send")  # text and photo of the returned answer come along
+    clerk.open(REVIEW)
+    pass_photos(street)
+    clerk.fill_in(REVIEW, act="publish")
+    assert "vừa thay đổi" in clerk.refusal()
+    clerk.follow(clerk.fill_in(REVIEW, act="publish", text="Đã vá."))
+    assert house.rows(answers, "state", "text")[-1] == ("published", "Đã vá.")
+    assert (street.mark(1), street.case(1)["proven"]) == ("waiting", True)
+
+
+def test_proof_is_asked_for_before_and_after_a_case_is_closed(street):
+    street.answer(street.routed(), proof=False)
+    lead, clerk = street.official(), street.house.clerk
+    clerk.open(REVIEW)
+    assert "không tính là đã xong" in clerk.text()
+    clerk.fill_in(REVIEW, act="proof")
+    lead.open(CASE)
+    lead.fill_in(CASE, **DONE, no_photo="1")
+    clerk.open(REVIEW)
+    clerk.follow(clerk.fill_in(REVIEW, act="publish"))
+    clerk.fill_in(REVIEW, act="accept")
+    assert "Chưa có ảnh" in clerk.refusal()
+    clerk.fill_in(REVIEW, act="proof")
+    assert street.notices(SON) == ["given", "returned", "proof"]
+
+    lead.open("/office/cases?view=unproven")
+    assert f'href="{CASE}"' in lead.page
+    lead.open(CASE)
+    assert lead.send(CASE).status_code == 400
+    lead.hand_in(CASE, "sau.jpg", AFTER, at="nan,1")
+    clerk.open("/office")
+    assert "vừa có thêm ảnh minh chứng" in clerk.text()
+    pass_photos(street)
+    assert not street.case(1)["proven"]
+    clerk.open(REVIEW)
+    clerk.fill_in(REVIEW, act="accept")
+    assert street.case(1)["proven"]
+
+
+def test_nothing_typed_is_lost_when_the_case_goes_elsewhere(street):
+    street.routed(), street.reported()
+    street.do(routing.route, 2, street.roads)
+    lead, clerk = street.official(), street.house.clerk
+    assert lead.open("/office/cases/2").status_code == 400
+    lead.open(CASE)
+    street.do(routing.pass_on, 1, street.roads, "Việc của Sở Xây dựng.")
+    lead.follow(lead.hand_in(CASE, "sau.jpg", AFTER, **DONE))
+    assert "đã chuyển sang Sở Xây dựng" in lead.text()
+    assert DONE["text"] in lead.text()
+    assert "Ổ gà" not in lead.page
+    lead.open(f"{CASE}/question")
+    lead.fill_in(f"{CASE}/question", text="Ở đâu?")
+    assert (street.mark(1), filled(lead.page, f"{CASE}/question")["text"]) == ("handling", "Ở đâu?")
+
+    paper = street.today
+    clerk.open(ENTER)
+    assert DONE["text"] in clerk.text()
+    declined = {"text": "Đất tư nhân.", "claim": "declined", "act": "send"}
+    assert clerk.fill_in(ENTER, **declined, day=written(paper + timedelta(1))).status_code == 400
+    clerk.fill_in(ENTER, **declined, day=written(paper), body="Sở Y tế")
+    assert "vừa chuyển sang" in clerk.refusal()
+    street.pass_days(2)
+    clerk = street.house.signed_in(CLERK, Door.DESK)
+    clerk.open(ENTER)
+    clerk.fill_in(ENTER, act="send", day=written(paper))
+    street.do(resolving.publish, 1)
+    assert (street.mark(1), street.case(1)["done_on"]) == ("declined", paper)
+
+    street.do(routing.reject, street.routed(), Reason.SECRET, "")
+    lead = street.official()
+    lead.open("/office/cases/3")
+    assert "đã rút" in lead.text()
+    assert "Ổ gà" not in lead.page
+
+
+def test_a_lead_asks_for_time_asks_the_reporter_and_hands_back(street):
+    street.routed()
+    lead, clerk, due = street.official(), street.house.clerk, street.case(1)["due"]
+
+    def send(who, path, **typed):
+        who.open(path)
+        return who.fill_in(path, **typed).status_code
+
+    assert send(lead, f"{CASE}/extension", text="Chờ vốn.", until=written(due)) == 400
+    later = due + timedelta(9)
+    assert send(lead, f"{CASE}/extension", text="Chờ vốn.", until=written(later)) == 303
+    street.do(resolving.decide_extension, 1, granted=True)
+    assert send(lead, f"{CASE}/question", text="Cột số mấy?") == 303
+    street.do(routing.resume, 1, "Cột 4, trước nhà tôi")
+    lead.open(CASE)
+    assert "Cột 4" not in lead.page
+    clerk.open("/office")
+    assert (relay := "/office/feedback/1/relay") in clerk.page
+    clerk.open(relay)
+    assert filled(clerk.page, relay)["text"] == "Cột 4, trước nhà tôi"
+    clerk.fill_in(relay, text="Cột 4.")
+    lead.open(CASE)
+    assert "Cột 4." in lead.page
+
+    assert send(lead, f"{CASE}/not-ours", text="Của Sở Xây dựng.") == 303
+    assert (street.mark(1), street.case(1)["unit"]) == ("received", None)
+    street.do(routing.route, 1, street.roads)
+    assert (street.case(1)["first_due"], street.case(1)["due"]) == (due, later)
+
+
+def test_a_draft_keeps_what_fits_and_names_what_does_not(street):
+    street.do(routing.ask, street.routed(), "Ở đâu?")
+    lead, house = street.official(), street.house
+    lead.open(CASE)
+    lead.hand_in(CASE, "sau.jpg", AFTER, text="a" * 4001, act="draft")
+    assert len(filled(lead.page, CASE)["text"]) == 4001
+    lead.fill_in(CASE, text="Nháp", remove="1")
+    assert (house.rows(answers, "text"), house.rows(photos, "id")) == ([("Nháp",)], [])
+    lead.fill_in(CASE, act="undo", undo="1")
+    assert lead.answer.status_code == 400
+    lead.fill_in(CASE, **DONE, no_photo="1")  # solved without the reply
+    assert street.mark(1) == "reviewing"
