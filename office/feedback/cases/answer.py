@@ -47,7 +47,8 @@ def page(ask: Ask, form: AnswerForm | None = None, refusal: Refused | None = Non
     form.team.required = True  # only "will not be done" needs none
     values = {"hold": hold, "case": case, "written": written, "form": form, "refusal": refusal}
     values |= {"steps": story, "pictures": pictures, "own": own, "today": ask.today}
-    values |= {"lacks_proof": not hold.lost and proof.is_missing(case), "ask": ask}
+    values |= {"lacks_proof": not hold.lost and proof.is_missing(case)}
+    values |= {"query": ask.query, "sent": ask.form}
     status = 400 if refusal or form.errors else 200
     response = show(ask, "cases/case.html", status, **values)
     if not hold.on_paper:

@@ -57,7 +57,7 @@ def page(ask: Ask) -> Response:
 
 def _check(ask: Ask, row: RowMapping) -> Refused | None:
     """Every try is recorded, so the refusal is returned: raising it would undo the record."""
-    wrong = select(func.count()).where(visits.c.at > ask.now - DAY)
+    wrong = select(func.count(visits.c.id)).where(visits.c.at > ask.now - DAY)
     with change(ask.site.office, ask.by, ask.now) as c:
         tries = c.connection.execute(wrong.filter_by(feedback=row["id"], act="wrong"))
         if tries.scalar_one() >= MOST_WRONG:
