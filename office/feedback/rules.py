@@ -19,6 +19,7 @@ if TYPE_CHECKING:
 Point = tuple[float, float]  # latitude, longitude
 WAITS_FOR_WORD = timedelta(days=7)
 GROUNDS = ("partly", "nothing", "again", "elsewhere")  # why a reporter says "not solved"
+RATINGS = range(1, 6)
 METRES_A_DEGREE = 111_195
 # Damm's table: it notices every wrong digit and every two neighbours that changed places.
 _DAMM = (

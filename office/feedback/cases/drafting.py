@@ -45,7 +45,7 @@ class Written:
 
     def save(self, c: Change, form: AnswerForm) -> RowMapping:
         """Keep a validated form, and as much as fits of a text that is too long."""
-        said = {it: form[it].typed[: form[it].longest] for it in ("text", "team")}
+        said = {it.name: it.typed[: it.longest] for it in (form.text, form.team)}
         draft = self.draft["id"] if self.draft else self._begin(c)
         c.update(answers, draft, **said, declines=form.claim.data == DECLINED)
         return records.read(c.connection, draft, answers)

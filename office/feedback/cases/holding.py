@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
-from msgspec import Struct
 
 from hub.meeting.base import Refused
 from office.feedback import records
@@ -23,7 +22,7 @@ if TYPE_CHECKING:
     from hub.web.asking import Ask
 
 
-class Hold(Struct, frozen=True):
+class Hold(NamedTuple):
     case: RowMapping
     body: Body
     lost: bool = False  # then the visitor sees only the code and what they wrote themselves

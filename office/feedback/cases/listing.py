@@ -42,14 +42,13 @@ VIEWS = {
 PRESSING = C.urgent.desc(), C.due, C.id
 _OWED = VIEWS["owed"]
 _SAID = exists().where(reporters.c.feedback == C.id, reporters.c.decides)
+_REPLIED, _OBJECTED = (_SAID.where(reporters.c[it] != "") for it in ("reply", "objection"))
 # What waits for the centre, by its words and the page that deals with it.
 AT_CENTRE = {
     ("review", "review"): C.state == State.REVIEWING,
     ("proof", "review"): (C.last_step == Step.PROOF_SENT) & (C.state == State.ANSWERED),
-    ("reply", "relay"): (C.last_step == Step.RESUMED) & _OWED & _SAID.where(reporters.c.reply != ""),
-    ("objection", "relay"): (C.last_step == Step.REOPENED)
-    & _OWED
-    & _SAID.where(reporters.c.objection != ""),
+    ("reply", "relay"): (C.last_step == Step.RESUMED) & _OWED & _REPLIED,
+    ("objection", "relay"): (C.last_step == Step.REOPENED) & _OWED & _OBJECTED,
 }
 
 
@@ -68,8 +67,8 @@ def every(ask: Ask) -> Response:
         shown = connection.scalars(ids.limit(PAGE).offset(start)).all()
         found = select(cases).where(C.id.in_(shown)).order_by(*order)
         rows = connection.execute(found).mappings().all()
-    paging = {"view": view, "counts": counts, "start": start, "size": PAGE}
-    return show(ask, "cases/list.html", rows=rows, today=ask.today, in_pairs=in_pairs, **paging)
+    paging = {"view": view, "counts": counts, "start": start, "size": PAGE, "rows": rows}
+    return show(ask, "cases/list.html", 200, today=ask.today, in_pairs=in_pairs, **paging)
 
 
 def count(ask: Ask) -> int:

@@ -40,17 +40,16 @@ LOOKED_AT, OFFERED = 50, 2
 _AT_COMMUNE = PostRole.COMMUNE_HEAD, PostRole.COMMUNE_MEMBER
 
 
-def page(
-    ask: Ask, slip: dict[str, str] | None = None, refusal: Refused | None = None
-) -> Response:
+def page(ask: Ask, slip: dict[str, str] | None = None, refusal: Refused | None = None) -> Response:
     house = next((it.unit_name for it in ask.here.posts() if it.role in _AT_COMMUNE), "")
     with ask.site.office.connect() as connection:
         places, hotline = gazetteer(connection), switches.read(connection).hotline
         home = places.find(house, ask.today)
         villages = villages_of(connection, home.id) if home else []
     present = (it for it in places.by_id.values() if it.exists(ask.today))
-    values = {"house": house or ask.site.council(), "hotline": hotline, "villages": villages}
-    values |= {"communes": sorted(present, key=lambda it: plain(it.name)), "kinds": KINDS}
+    communes = sorted(present, key=lambda it: plain(it.name))
+    values: dict[str, object] = {"house": house or ask.site.council(), "hotline": hotline}
+    values |= {"kinds": KINDS, "communes": communes, "villages": villages}
     values |= {"typed": ask.form or {"commune": str(home.id) if home else ""}, "slip": slip}
     status = 400 if refusal and not slip else 200
     return show(ask, "counter/page.html", status, refusal=refusal, longest=LONGEST_WORDS, **values)
@@ -108,7 +107,9 @@ def hint(ask: Ask) -> Response:
     return as_json(told | {"villages": villages, "alike": alike})
 
 
-def _alike(ask: Ask, connection: Connection, commune: int, said: str, kind: str) -> list[RowMapping]:
+def _alike(
+    ask: Ask, connection: Connection, commune: int, said: str, kind: str
+) -> list[RowMapping]:
     """Only what is public is offered: a commune's clerk is none of the centre's staff."""
     recent = select(cases).filter_by(commune=commune, public=True).where(records.IS_OPEN)
     recent = recent.where(cases.c.received_on >= ask.today - records.NEAR_DAYS)

@@ -56,7 +56,11 @@ def reserve(connection: Connection, person: str, now: int) -> str:
 
 
 def hand_out(connection: Connection, person: str, now: int) -> list[str]:
-    unused = select(func.count(codes.c.id)).where(codes.c.at > now - DAY).filter_by(person=person, sending="")
+    unused = (
+        select(func.count(codes.c.id))
+        .where(codes.c.at > now - DAY)
+        .filter_by(person=person, sending="")
+    )
     room = MOST_UNUSED - connection.execute(unused).scalar_one()
     return [reserve(connection, person, now) for _ in range(min(BLOCK, room))]
 

@@ -1,4 +1,4 @@
-"""Turns what a clerk has typed into a case. Its slip may be printed already, so little is refused."""
+"""Turns a clerk's form into a case. Its slip may be printed already, so little is refused."""
 
 from __future__ import annotations
 

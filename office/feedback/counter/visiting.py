@@ -15,7 +15,7 @@ from office.feedback.counter import slips
 from office.feedback.counter.tables import visits
 from office.feedback.public import Eyes, PublicCase, main_case, public_case
 from office.feedback.rights import ANSWER, SCREEN
-from office.feedback.rules import GROUNDS, State, Step, in_pairs
+from office.feedback.rules import GROUNDS, RATINGS, State, Step, in_pairs
 from office.feedback.tables import reporters, steps
 from office.kit.acts import act_once
 from office.kit.changes import change
@@ -34,7 +34,6 @@ if TYPE_CHECKING:
 
 MOST_WRONG = 5  # for one case and day
 SHOWN_PHOTOS = 2  # of each side
-RATINGS = range(1, 6)
 
 
 def page(ask: Ask) -> Response:

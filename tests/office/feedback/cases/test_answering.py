@@ -17,14 +17,19 @@ CASE, REVIEW, ENTER = "/office/cases/1", "/office/feedback/1/review", "/office/f
 DONE = {"text": "Đã vá <b>14 m².", "team": "Tổ hạ tầng", "act": "send"}
 
 
+def send(who, path: str, **typed) -> int:
+    who.open(path)
+    return who.fill_in(path, **typed).status_code
+
+
 def pass_photos(street) -> None:
     with write(street.house.office) as connection:
         connection.execute(photos.update().values(covered=photos.c.file))
 
 
-def test_an_answer_goes_from_the_place_over_the_centre_to_the_reporter(street):
+def test_a_lead_finds_its_case_and_answers_once_from_the_place(street):
     street.routed(photos=(street.photo(),), said="Tôi là bà Hoa")
-    lead, clerk, house = street.official(), street.house.clerk, street.house
+    lead, house = street.official(), street.house
     for path in ("/office/cases", "/office", "/office/search?q=ga"):
         assert "geolocation=()" in lead.open(path).headers["permissions-policy"]
         assert f'href="{CASE}"' in lead.page
@@ -44,8 +49,13 @@ def test_an_answer_goes_from_the_place_over_the_centre_to_the_reporter(street):
     lead.follow(sent)
     lead.follow(lead.send(f"{CASE}?undo", act="undo"))
     assert street.mark(1) == "handling"
-    lead.fill_in(CASE, **DONE)
 
+
+def test_the_centre_returns_an_answer_and_publishes_it_after_its_photos(street):
+    street.routed()
+    lead, clerk, house = street.official(), street.house.clerk, street.house
+    lead.open(CASE)
+    lead.hand_in(CASE, "sau.jpg", AFTER, **DONE, at="16.412,107.3")
     clerk.open("/office")
     assert f'href="{REVIEW}"' in clerk.page
     clerk.open(REVIEW)
@@ -81,6 +91,11 @@ def test_proof_is_asked_for_before_and_after_a_case_is_closed(street):
     clerk.fill_in(REVIEW, act="proof")
     assert street.notices(SON) == ["given", "returned", "proof"]
 
+
+def test_late_proof_counts_once_the_centre_accepts_it(street):
+    street.answer(street.routed(), proof=False)
+    street.do(resolving.publish, 1)
+    lead, clerk = street.official(), street.house.clerk
     lead.open("/office/cases?view=unproven")
     assert f'href="{CASE}"' in lead.page
     lead.open(CASE)
@@ -109,10 +124,19 @@ def test_nothing_typed_is_lost_when_the_case_goes_elsewhere(street):
     lead.open(f"{CASE}/question")
     lead.fill_in(f"{CASE}/question", text="Ở đâu?")
     assert (street.mark(1), filled(lead.page, f"{CASE}/question")["text"]) == ("handling", "Ở đâu?")
-
-    paper = street.today
     clerk.open(ENTER)
     assert DONE["text"] in clerk.text()
+
+    street.do(routing.reject, street.routed(), Reason.SECRET, "")
+    lead.open("/office/cases/3")
+    assert "đã rút" in lead.text()
+    assert "Ổ gà" not in lead.page
+
+
+def test_the_centre_enters_an_answer_with_the_day_of_its_paper(street):
+    street.do(routing.route, street.reported(), street.roads)
+    clerk, paper = street.house.clerk, street.today
+    clerk.open(ENTER)
     declined = {"text": "Đất tư nhân.", "claim": "declined", "act": "send"}
     assert clerk.fill_in(ENTER, **declined, day=written(paper + timedelta(1))).status_code == 400
     clerk.fill_in(ENTER, **declined, day=written(paper), body="Sở Y tế")
@@ -124,20 +148,10 @@ def test_nothing_typed_is_lost_when_the_case_goes_elsewhere(street):
     street.do(resolving.publish, 1)
     assert (street.mark(1), street.case(1)["done_on"]) == ("declined", paper)
 
-    street.do(routing.reject, street.routed(), Reason.SECRET, "")
-    lead = street.official()
-    lead.open("/office/cases/3")
-    assert "đã rút" in lead.text()
-    assert "Ổ gà" not in lead.page
-
 
 def test_a_lead_asks_for_time_asks_the_reporter_and_hands_back(street):
     street.routed()
     lead, clerk, due = street.official(), street.house.clerk, street.case(1)["due"]
-
-    def send(who, path, **typed):
-        who.open(path)
-        return who.fill_in(path, **typed).status_code
 
     assert send(lead, f"{CASE}/extension", text="Chờ vốn.", until=written(due)) == 400
     later = due + timedelta(9)
@@ -148,13 +162,13 @@ def test_a_lead_asks_for_time_asks_the_reporter_and_hands_back(street):
     lead.open(CASE)
     assert "Cột 4" not in lead.page
     clerk.open("/office")
-    assert (relay := "/office/feedback/1/relay") in clerk.page
+    relay = "/office/feedback/1/relay"
+    assert relay in clerk.page
     clerk.open(relay)
     assert filled(clerk.page, relay)["text"] == "Cột 4, trước nhà tôi"
     clerk.fill_in(relay, text="Cột 4.")
     lead.open(CASE)
     assert "Cột 4." in lead.page
-
     assert send(lead, f"{CASE}/not-ours", text="Của Sở Xây dựng.") == 303
     assert (street.mark(1), street.case(1)["unit"]) == ("received", None)
     street.do(routing.route, 1, street.roads)

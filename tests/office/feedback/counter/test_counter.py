@@ -61,7 +61,7 @@ def test_one_sign_alone_makes_no_likeness():
 def test_slips_printed_without_network_arrive_once_with_their_own_day(street, home):
     house, printed = street.house, street.today
     block = ask(house.signed_in(HA, Door.DESK), "block", more="1")
-    first, second, third = block["slips"][:3]
+    first = block["slips"][0]
     assert {it["code"][0] for it in block["slips"]} == {"9"}
     assert len({it["code"] for it in block["slips"]}) == slips.BLOCK
     promised = next(dues for ends, dues in block["days"] if block["now"] < ends)["water"]
@@ -79,6 +79,12 @@ def test_slips_printed_without_network_arrive_once_with_their_own_day(street, ho
     ((sealed, consents),) = house.rows(reporters, "contact", "consents")
     assert (identity.unsealed(street.seal, sealed).phone, consents) == ("0912345678", True)
 
+
+def test_a_code_is_used_once_and_leads_to_the_case_that_it_has_joined(street, home):
+    house = street.house
+    clerk = house.signed_in(HA, Door.DESK)
+    first, second, third = ask(clerk, "block", more="1")["slips"][:3]
+    ask(clerk, "lines", **line(first, commune=1))
     for unfit in (line(first), line(second, number="1")):  # used before, and not from a block
         told = ask(clerk, "lines", **unfit)
         assert told["line"]["code"] in told["note"]
@@ -97,21 +103,24 @@ def test_slips_printed_without_network_arrive_once_with_their_own_day(street, ho
     assert "Người báo đầu tiên" in clerk.text()
 
 
-def test_the_slip_replies_reopens_and_confirms_but_not_through_the_lead(street, home):
-    house = street.house
-    own, centre = house.signed_in(HA, Door.DESK), house.clerk
-    own.open(COUNTER)
-    assert own.fill_in(COUNTER, said="").status_code == 400
-    own.fill_in(COUNTER, said=WELL, telephone="1")  # without scripts
-    code, number = (re.search(f'slip="{it}">(.*?)<', own.page)[1] for it in ("pairs", "number"))
-    assert (street.case(1)["channel"], street.case(1)["commune"]) == ("telephone", 1)
+def taken_down(clerk):
+    """Take a report without scripts, and return how its slip is shown at a counter."""
+    clerk.open(COUNTER)
+    assert clerk.fill_in(COUNTER, said="").status_code == 400
+    clerk.fill_in(COUNTER, said=WELL, telephone="1")
+    code, number = (re.search(f'slip="{it}">(.*?)<', clerk.page)[1] for it in ("pairs", "number"))
 
-    def visit(who, **typed):
+    def visit(who, **typed) -> str:
         who.open(SLIP)
         who.send(SLIP, **{"code": code, "number": number} | typed)
         return who.refusal()
 
-    street.do(routing.route, 1, home)
+    return visit
+
+
+def test_only_the_slip_opens_the_question_and_replies(street, home):
+    visit = taken_down(own := street.house.signed_in(HA, Door.DESK))
+    assert (street.case(1)["channel"], street.case(1)["commune"]) == ("telephone", 1)
     street.do(routing.ask, 1, "Giếng nhà ai?")
     assert not visit(own, number="")
     assert "Giếng nhà ai?" not in own.page
@@ -119,19 +128,28 @@ def test_the_slip_replies_reopens_and_confirms_but_not_through_the_lead(street, 
     assert "Giếng nhà ai?" in own.page
     assert "Chưa ghi lời" in visit(own, act="reply")
     visit(own, act="reply", words="Ngõ 4")
+    assert street.house.rows(reporters, "reply") == [("Ngõ 4",)]
+
+
+def test_the_slip_reopens_and_confirms_but_not_through_the_lead(street, home):
+    house, centre = street.house, street.house.clerk
+    visit = taken_down(own := house.signed_in(HA, Door.DESK))
+    street.do(routing.route, 1, home)
     street.answer(1, HA)
     street.do(resolving.publish, 1)
     assert "không được ghi" in visit(own, act="confirm")
     assert "data:image/jpeg" in own.page
     assert "Chọn một mục" in visit(own, act="reopen")
     visit(own, act="reopen", ground="partly", words="Vẫn tanh")
-    assert street.mark(1) == "reopened"
+    own.open("/office/cases/1")
+    assert "Làm rồi nhưng chưa hết" in own.page
+    assert "Vẫn tanh" not in own.page
     street.answer(1)
     street.do(resolving.publish, 1)
     visit(centre, act="confirm", rating="4")
     assert (street.mark(1), street.case(1)["rating"]) == ("confirmed", 4)
     acts = [it for it in house.rows(visits, "person", "act") if it[1] != "shown"]
-    assert acts == [(HA, "reply"), (HA, "reopen"), (CLERK, "confirm")]
+    assert acts == [(HA, "reopen"), (CLERK, "confirm")]
 
 
 def test_only_the_centre_goes_by_a_phone_and_guessing_ends(street, home):
