@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, NamedTuple
 
-
 from hub.meeting.base import Refused
 from office.feedback import records
 from office.feedback.records import PATH, WORK
