@@ -94,6 +94,12 @@ class Settings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, di
     smtp_user: str = ""
     smtp_password: Annotated[str, Meta(pattern=r"^[ -~]*$")] = ""  # smtplib sends only ASCII
 
+    sms_url: Service = ""  # of the gateway for text messages to reporters; none: they wait
+    sms_header: Annotated[str, Meta(pattern=r"(?a)^([\w-]+:[ -~]+)?\Z")] = ""
+    sms_body: Annotated[str, Meta(pattern=r"\{text\}")] = '{"to": "{to}", "text": "{text}"}'
+    sms_accepted: str = ""  # what the gateway's answer holds when it has taken a message
+    sms_per_day: Many = 2000
+
     files_at: str = ""  # the folder of the office's files; none: where the record is
     files_spare_mb: Annotated[int, Meta(ge=0, le=10**12)] = 512  # with less free, none is taken
     file_limit_mb: Annotated[int, Meta(ge=1, le=8192)] = 500

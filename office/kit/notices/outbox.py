@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from contextlib import contextmanager, suppress
+from operator import attrgetter
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct
@@ -24,6 +25,8 @@ if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
 
     from sqlalchemy import Connection
+
+    from hub.settings import Settings
 
 AGAIN_AFTER = 10 * MINUTE
 TRIED_FOR = 30 * DAY
@@ -52,6 +55,8 @@ class Outbox(Struct, frozen=True):
     table: Table
     job_name: str
     send: Callable[[Job, Row[Any]], None]
+    is_set_up: Callable[[Settings], bool] = attrgetter("sends_mail")
+    halts: tuple[str, ...] = ("notices.mail_unreachable",)  # refusals that would meet the next too
 
     @property
     def job(self) -> JobKind:
@@ -74,10 +79,10 @@ class Outbox(Struct, frozen=True):
                 self.send(job, mail)
                 self._note(job, mail, next_at=None, sent_at=job.now, failure="")
             except Refused as refusal:
-                passing = isinstance(refusal, Retry) or not job.settings.sends_mail
+                passing = isinstance(refusal, Retry) or not self.is_set_up(job.settings)
                 again = job.now + AGAIN_AFTER if passing and job.now < mail.at + TRIED_FOR else None
                 self._note(job, mail, next_at=again, failure=reason(LANGUAGE, refusal))
-                if refusal.reason == "notices.mail_unreachable":
+                if refusal.reason in self.halts:
                     return
 
     def _claim(self, job: Job) -> Row[Any] | None:

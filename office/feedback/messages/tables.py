@@ -1,0 +1,27 @@
+"""The messages that wait or have left. They hold no contact and no key, and are not logged."""
+
+from sqlalchemy import BigInteger, Column, Index, Table, Text
+
+from db.tables import office
+from office.feedback.tables import reporters
+from office.kit.derived_columns import text_column
+from office.kit.notices.outbox import mail_table
+
+
+def _messages(name: str) -> Table:
+    table = mail_table(name, reporters)
+    table.append_column(text_column("receiver"))  # a keyed digest, to count one address's messages
+    Index(f"ix_{name}_receiver", table.c.receiver, table.c.at)
+    Index(f"ix_{name}_sent", table.c.sent_at)
+    return table
+
+
+mails, texts = _messages("feedback_mail"), _messages("feedback_text")
+
+# How far the reporters and the steps have been looked through for news.
+swept = Table(
+    "feedback_swept",
+    office,
+    Column("name", Text, primary_key=True),
+    Column("upto", BigInteger, nullable=False),
+)
