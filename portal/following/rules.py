@@ -1,0 +1,34 @@
+"""Reads a code as people type it, and a position as a phone gives it."""
+
+from __future__ import annotations
+
+import re
+import unicodedata
+from typing import TYPE_CHECKING
+
+from hub.meeting.base import Refused
+from office.feedback.rules import code_in
+
+if TYPE_CHECKING:
+    from office.feedback.rules import Point
+
+_LOOK_ALIKE = str.maketrans("OoIl", "0011")
+
+
+def code_of(typed: str) -> str:
+    """Take `mã 48.21 93-7`, `48 2l 93 7` or a link, or say what is wrong with it."""
+    plain = unicodedata.normalize("NFKC", typed[:500])
+    linked = re.search(r"/feedback/([0-9]+)", plain)
+    plain = linked[1] if linked else plain
+    if code := code_in(plain) or code_in(plain.translate(_LOOK_ALIKE)):
+        return code
+    count = len(re.findall("[0-9]", plain))
+    raise Refused("following.wrong_digit" if count in (7, 8) else "following.length", count=count)
+
+
+def point_in(query: dict[str, str]) -> Point | None:
+    try:
+        lat, lon = float(query.get("lat", "")), float(query.get("lon", ""))
+    except ValueError:
+        return None
+    return (lat, lon) if abs(lat) <= 90 and abs(lon) <= 180 else None
