@@ -75,6 +75,7 @@ SLICES = (
     "office.feedback.cases",
     "office.feedback.counter",
     "office.feedback.photos",
+    "office.feedback.messages",
     "office.maps",
     "office.centre",
     "office.feedback.old_cases",

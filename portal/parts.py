@@ -2,6 +2,7 @@
 
 PARTS = [
     "portal.home",
+    "portal.following",
     "portal.open311",
     "portal.data_api",
 ]

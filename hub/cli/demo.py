@@ -73,7 +73,9 @@ def _run(chosen: Settings, portal: list[socket], arguments: Namespace) -> int:
 
         def moved() -> None:
             known = leading_to(house.settings.public_origins[0], ways)
-            known = msgspec.structs.replace(known, portal=house.settings.portal_url)
+            portal = house.settings.portal_url
+            reporter = ways.reporter.replace(ways.portal, portal)
+            known = msgspec.structs.replace(known, portal=portal, reporter=reporter)
             tell(known, as_json=arguments.json)
 
         return serve(house, ready, moved, portal)
@@ -147,6 +149,9 @@ def tell(ways: Ways, *, as_json: bool) -> None:
         show_link(wall.url)
     show(text(language, "cli.portal_way"))
     show_link(ways.portal)
+    if ways.reporter:
+        show(text(language, "cli.reporter_way"))
+        show_link(ways.reporter)
     show(text(language, "demo.browsers"))
     show(text(language, "cli.serving", url=ways.url))
     sys.stdout.flush()

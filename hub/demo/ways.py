@@ -20,6 +20,7 @@ from hub.meeting.base import HALL, HUB_ACTOR
 from hub.meeting.people import Party, Role
 from hub.meeting.sitting.home import HOME
 from hub.web.visit import cookie_name
+from office.feedback.messages.demo import link_to_judge
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
@@ -59,6 +60,7 @@ class Ways(Struct, frozen=True, kw_only=True):
     people: list[Way]
     displays: list[Wall]
     portal: str
+    reporter: str = ""  # the link of a citizen who has an answer to judge, while there is one
 
 
 def shown_people(meeting: Meeting) -> list[tuple[str, Purpose, Person]]:
@@ -104,7 +106,8 @@ def ways_in(house: House, meeting: Meeting) -> Ways:
     name = text(language, "demo.display")
     wall = known[0] if known else pairing.make_display(house.doors, name, HALL, now)
     displays = [Wall(name=wall.name, url=link(wall.id, Purpose.WALL))]
-    return Ways(url=origin, people=people, displays=displays, portal=house.settings.portal_url)
+    portal, reporter = house.settings.portal_url, link_to_judge(house.site)
+    return Ways(url=origin, people=people, displays=displays, portal=portal, reporter=reporter)
 
 
 def leading_to(origin: str, ways: Ways) -> Ways:

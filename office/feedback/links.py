@@ -31,9 +31,14 @@ def link_key(seal: Key, reporter: RowMapping) -> str:
     return f"{reporter['id']}x{signed[:LETTERS]}"
 
 
+def key_in(typed: str) -> str:
+    """A link that is copied from a message may bring the end of its sentence."""
+    return typed.rpartition("#k=")[2].strip(" .\t\r\n")
+
+
 def holder(connection: Connection, seal: Key, case: int, typed: str) -> RowMapping | None:
     """Return the reporter of this case who has a phone's key, a link's key or a whole link."""
-    key = typed.rpartition("#k=")[2].strip()
+    key = key_in(typed)
     found = identity.reporter_by(connection, key) or _linked(connection, seal, key)
     return found if found and found["feedback"] == case else None
 

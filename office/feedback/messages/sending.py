@@ -43,7 +43,8 @@ def _letter(job: Job, message: Row[Any]) -> Letter:
         about = connection.scalar(select(steps.c.feedback).filter_by(id=message.facts.get("step")))
         case = records.read(connection, about) if about else own
     stands = bool(about or not message.facts) and case["reason"] != Reason.SPAM
-    if not (stands and reporter["contact"] and case["state"] in _TRUE_IN.get(message.key, State)):
+    holds = message.key not in _TRUE_IN or case["state"] in _TRUE_IN[message.key]
+    if not (stands and holds and reporter["contact"]):
         raise Refused("messages.outdated")
     contact = identity.unsealed(identity.key_of(job.settings), reporter["contact"])
     language = reporter["language"] if reporter["language"] in LANGUAGES else LANGUAGES[0]

@@ -188,16 +188,22 @@ def phone_number(typed: str) -> str:
     return figures if re.fullmatch(r"\+(?!84)[0-9]{7,15}|0(?:80|69)[0-9]{5,7}", figures) else ""
 
 
+def email_address(typed: str) -> str:
+    """Return an e-mail address as it is kept, or nothing if this is none."""
+    return typed.lower() if _ADDRESS.fullmatch(typed.lower()) else ""
+
+
+_ADDRESS = re.compile(r"[a-z0-9_.+'-]+@[a-z0-9-]+(\.[a-z0-9-]+)+")
+
+
 class EmailField(Field):
     control, nothing = "email", NONE
-    _ADDRESS = re.compile(r"[a-z0-9_.+'-]+@[a-z0-9-]+(\.[a-z0-9-]+)+")
 
     def parse(self, typed: str) -> str:
-        address = typed.lower()
-        if self._ADDRESS.fullmatch(address):
+        if address := email_address(typed):
             return address
-        likely = self._ADDRESS.fullmatch(address.replace(" ", "").replace(",", ".").strip(".;<>"))
-        raise Invalid(self, "parts.email_unreadable", likely[0] if likely else "")
+        likely = email_address(typed.replace(" ", "").replace(",", ".").strip(".;<>"))
+        raise Invalid(self, "parts.email_unreadable", likely)
 
 
 class ChoiceField(Field):

@@ -40,7 +40,8 @@ def test_one_line_tells_a_script_every_way_in_and_each_is_open(tmp_path: Path) -
     data = tmp_path / "data"
     with running(*demo(data, "--json")) as served:
         ways = served.told()
-        assert set(ways) == {"url", "people", "displays", "portal"}
+        assert set(ways) == {"url", "people", "displays", "portal", "reporter"}
+        assert ways["reporter"].startswith(ways["portal"] + "/feedback/")
         assert ways["url"].startswith("http://localhost:")
         assert [person["role"] for person in ways["people"]] == ROLES
         assert all(set(person) == {"name", "role", "sign_in"} for person in ways["people"])
