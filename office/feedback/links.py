@@ -23,7 +23,8 @@ LETTERS = 20  # 100 bits, short enough for a text message
 
 def link_url(settings: Settings, code: str, reporter: RowMapping) -> str:
     """The key follows the `#`, which a browser sends to no server, proxy or other site."""
-    return f"{settings.portal_url}/feedback/{code}#k={link_key(identity.key_of(settings), reporter)}"
+    key = link_key(identity.key_of(settings), reporter)
+    return f"{settings.portal_url}/feedback/{code}#k={key}"
 
 
 def link_key(seal: Key, reporter: RowMapping) -> str:

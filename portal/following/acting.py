@@ -13,8 +13,8 @@ from office.feedback.links import holder, key_in
 from office.feedback.photos.keeping import keep
 from office.feedback.public import Eyes, public_case
 from office.feedback.receiving import CITIZEN, MOST_PHOTOS, add_photos, typed
-from office.feedback.tables import reporters
 from office.feedback.rules import GROUNDS, RATINGS, State, Verdict, check_state
+from office.feedback.tables import reporters
 from office.kit.changes import change
 from office.kit.written import id_in
 from portal.following.showing import case_page, draw, found, may_judge, own_page

@@ -46,7 +46,7 @@ def page(visit: Visit) -> Response:
         part = chosen[start : start + A_PAGE]
         shown = public_cases(connection, (it for _, it in part), visit.today)
         centre = has_map(connection) and (at or middle_of(connection, commune))
-    values = {"names": names, "commune": commune, "at": at, "centre": centre, "start": start}
+    values: dict[str, object] = {"names": names, "commune": commune, "at": at, "centre": centre}
     values |= {"rows": [(it[0], case) for it, case in zip(part, shown, strict=True)]}
     values |= {"marks": [{"lat": it.lat, "lon": it.lon} for it in shown if it.lat is not None]}
     counts = Counter(_group(it, visit) for _, it in found)

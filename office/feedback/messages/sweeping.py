@@ -18,7 +18,7 @@ from office.kit.forms.fields import phone_number
 from office.kit.notices.outbox import TRIED_FOR
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
+    from collections.abc import Callable, Sequence
 
     from sqlalchemy import ColumnElement, Connection, RowMapping, Table
 
@@ -44,13 +44,19 @@ def mobile(typed: str) -> str:
 
 def sweep(job: Job) -> None:
     """Ids are given under the one write lock, so none turns up later below the last one seen."""
-    for table, post in ((reporters, _post_receipt), (steps, _post_news)):
-        while _has_more(job, table):
-            job.progress(0, 1)
-            seal = identity.key_of(job.settings)
-            with write(job.office) as connection:
-                for row in _take(connection, table, job.now):
-                    post(connection, seal, row, job.now)
+    _sweep(job, reporters, _post_receipt)
+    _sweep(job, steps, _post_news)
+
+
+def _sweep(
+    job: Job, table: Table, post: Callable[[Connection, Key, RowMapping, int], None]
+) -> None:
+    while _has_more(job, table):
+        job.progress(0, 1)
+        seal = identity.key_of(job.settings)
+        with write(job.office) as connection:
+            for row in _take(connection, table, job.now):
+                post(connection, seal, row, job.now)
 
 
 def _after_last(table: Table) -> ColumnElement[bool]:

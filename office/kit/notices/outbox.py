@@ -16,6 +16,7 @@ from hub.auth.doors import DAY, MINUTE
 from hub.catalogue import LANGUAGES
 from hub.clock import hall_time
 from hub.meeting.base import Refused
+from hub.settings import Settings
 from hub.web.rendering import reason
 from office.kit.jobs import Job, JobKind, Retry, enqueue
 from office.kit.link_keys import DAYS, Keys
@@ -25,8 +26,6 @@ if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
 
     from sqlalchemy import Connection
-
-    from hub.settings import Settings
 
 AGAIN_AFTER = 10 * MINUTE
 TRIED_FOR = 30 * DAY

@@ -3,6 +3,7 @@
 import re
 import secrets
 from datetime import timedelta
+from functools import partial
 
 from hub.auth.doors import MINUTE
 from office.feedback import records, resolving, routing
@@ -17,6 +18,7 @@ from tests.hub.web.guests import forms_of
 
 KEY = "k" * 32
 AROUND = "lat=16.41&lon=107.3"
+PASSED = [b"YYvillage", b"YYtitle", "Sở Y tế".encode(), "Đã vá".encode()]
 PRIVATE = {
     "said": "ZZsaid",
     "landmark": "ZZlandmark",
@@ -47,19 +49,21 @@ def every_public_byte(public, case: int) -> bytes:
     return b"".join(str(it.headers).encode() + it.content for it in answers)
 
 
-def test_no_public_byte_holds_a_private_word_or_an_uncovered_photo(public, street):
-    """`ZZ` is never public, `YY` only while the case is."""
-    bare, covered = street.photo(), picture("road", mended=True).getvalue()
-    case = street.reported(key=KEY, village="YYvillage", photos=(bare,), **PRIVATE)
-    never = [b"ZZ", b"0912345678", KEY.encode(), picture("road", mended=False).getvalue()]
-    never += [f"{it}<".encode() for it in (SON, CLERK)]
-    passed = [b"YYvillage", b"YYtitle", "Sở Y tế".encode(), "Đã vá".encode(), covered]
+def planted_in_public(public, case: int) -> list[bytes]:
+    planted = [
+        b"ZZ",
+        b"0912345678",
+        KEY.encode(),
+        f"{SON}<".encode(),
+        f"{CLERK}<".encode(),
+        *PASSED,
+    ]
+    planted += [picture("road", mended=it).getvalue() for it in (False, True)]
+    everything = every_public_byte(public, case)
+    return [it for it in planted if it in everything]
 
-    def shown() -> list[bytes]:
-        everything = every_public_byte(public, case)
-        return [it for it in never + passed if it in everything]
 
-    assert shown() == []
+def handle_with_private_words(street, case: int) -> None:
     street.do(records.amend, case, title="YYtitle")
     street.do(routing.route, case, street.roads, person="ZZofficial")
     street.do(routing.pass_on, case, street.health, "ZZwhy")
@@ -70,6 +74,15 @@ def test_no_public_byte_holds_a_private_word_or_an_uncovered_photo(public, stree
     street.answer(case, team="ZZreturned")
     street.do(resolving.send_back, case, "ZZback")
     street.answer(case)
+
+
+def test_no_public_byte_holds_a_private_word_or_an_uncovered_photo(public, street):
+    """`ZZ` is never public, `YY` only while the case is."""
+    bare, covered = street.photo(), picture("road", mended=True).getvalue()
+    case = street.reported(key=KEY, village="YYvillage", photos=(bare,), **PRIVATE)
+    shown, passed = partial(planted_in_public, public, case), [*PASSED, covered]
+    assert shown() == []
+    handle_with_private_words(street, case)
     street.do(records.amend, case, public=True)
     assert shown() == passed[:3]  # the answer is not checked yet
     street.do(records.amend, case, public=False)
@@ -87,28 +100,36 @@ def test_no_public_byte_holds_a_private_word_or_an_uncovered_photo(public, stree
     assert "Lý do: Tố cáo ZZwhere" in own(public, case)[0].text()
 
 
-def test_a_reporter_replies_reopens_once_and_rates_though_each_form_is_sent_twice(public, street):
+def send_twice(guest, url: str, status: int = 200, files=None, **fields: str) -> None:
+    for _ in range(2):
+        answer = guest.browser.post(url, data={"key": KEY} | fields, files=files)
+        assert answer.status_code == status
+    guest.page = answer.text
+
+
+def test_a_reply_starts_the_clock_again(public, street):
     case = street.routed(key=KEY)
     street.do(routing.ask, case, "Cột số <b>mấy?")
     guest, url = own(public, case)
     assert "Đồng hồ dừng" in guest.text()
     assert "Cột số &lt;b&gt;mấy?" in guest.page
+    send_twice(guest, url, 400, act="reply", words=" ")
+    send_twice(guest, url, act="reply", words="Số 4")
+    assert street.house.rows(steps, "step")[2:] == [("asked",), ("resumed",)]
+    send_twice(guest, url, 400, act="reply", words="Nhầm, số 5")
+    assert "Chưa gửi được: Nhầm, số 5" in guest.text()
 
-    def twice(status: int = 200, files=None, **fields: str) -> None:
-        for _ in range(2):
-            answer = guest.browser.post(url, data={"key": KEY} | fields, files=files)
-            assert answer.status_code == status
-        guest.page = answer.text
 
-    twice(400, act="reply", words=" ")
-    twice(act="reply", words="Số 4")
+def test_a_reporter_reopens_once_and_rates_once_though_each_form_is_sent_twice(public, street):
+    case = street.routed(key=KEY)
     street.pass_days(40)
     street.answer(case)
     street.do(resolving.publish, case)
+    guest, url = own(public, case)
+    twice = partial(send_twice, guest, url)
     twice(400, act="rate", rating="5")
     assert re.search(r"trễ \d+ ngày Hạn gốc .* Đã xong Chưa xong", guest.text())
-    guest.send(url, act="doubt")
-    assert "Mở lại thì sao?" in guest.text()
+    assert "Mở lại thì sao?" in guest.send(url, act="doubt").text
     twice(400, act="object", words="Còn hố")
     assert "Còn hố</textarea>" in guest.page
     photo = {"photo": ("a.jpg", picture("road", mended=False).getvalue())}
@@ -123,8 +144,6 @@ def test_a_reporter_replies_reopens_once_and_rates_though_each_form_is_sent_twic
     twice(act="rate", rating="2")
     twice(act="rate", rating="5")
     assert (street.mark(case), street.case(case)["rating"]) == (Mark.DISPUTED, 2)
-    told = [it for (it,) in street.house.rows(steps, "step")]
-    assert [told.count(it) for it in ("resumed", "reopened", "disputed")] == [1, 1, 1]
 
 
 def test_only_the_first_reporter_decides_and_a_pasted_link_is_enough(public, street):

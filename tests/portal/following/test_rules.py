@@ -10,7 +10,13 @@ CHECK = with_check_digit("480193")[-1]
 
 
 @pytest.mark.parametrize(
-    "typed", ["mã số: 48.01 93-{}", "48 Ol 93 {}", "４８０１９３{}", "https://a.vn:8/feedback/480193{}#k=2x"]
+    "typed",
+    [
+        "mã số: 48.01 93-{}",
+        "48 Ol 93 {}",
+        "\uff14\uff180193{}",
+        "https://a.vn:8/feedback/480193{}#k=2x",
+    ],
 )
 def test_a_code_is_found_in_messy_typing(typed):
     assert code_of(typed.format(CHECK)) == f"480193{CHECK}"

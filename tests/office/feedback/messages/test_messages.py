@@ -8,6 +8,7 @@ from threading import Thread
 from urllib.parse import parse_qs
 
 import pytest
+from msgspec.structs import replace
 
 from hub.auth.doors import MINUTE
 from office.feedback import resolving, routing
@@ -131,7 +132,7 @@ def test_what_is_undone_spam_or_too_much_is_not_sent(street, gateway):
     assert sent(street)[5:] == [(3, "rejection")]
     assert parse_qs(gateway.got[-1][1])["n"] == ["0912345678"]
     street.house.now += 61 * MINUTE
-    street.house.site.doors.settings = street.house.doors.settings
+    street.house.app.state.site = replace(street.house.site, doors=street.house.doors)
     street.house.clerk.open("/office")
     assert "đã chờ hơn một giờ" in street.house.clerk.text()
     street.pass_days(1)
