@@ -77,6 +77,7 @@ SLICES = (
     "office.feedback.photos",
     "office.feedback.messages",
     "office.maps",
+    "office.maps.villages",
     "office.centre",
     "office.feedback.old_cases",
     "office.centre.api_keys",

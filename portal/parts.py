@@ -3,6 +3,7 @@
 PARTS = [
     "portal.home",
     "portal.following",
+    "portal.mapping",
     "portal.open311",
     "portal.data_api",
 ]

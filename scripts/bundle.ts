@@ -27,6 +27,12 @@ const PRINTED = {
   "signs-400": "dejavu-fonts-ttf/ttf/DejaVuSans.ttf",
 };
 const PRINTED_LICENCES = [`${NOTO}-sans/LICENSE_FONT`, `${NOTO}-serif/LICENSE_FONT`, `${TINOS}/LICENSE_FONT`, "dejavu-fonts-ttf/LICENSE"];
+// Their makers bundle these. This build of MapLibre needs no script from a blob, which our policy forbids.
+const MAP = {
+  "maplibre.js": "maplibre-gl/dist/maplibre-gl-csp.js",
+  "worker.js": "maplibre-gl/dist/maplibre-gl-csp-worker.js",
+  "pmtiles.js": "pmtiles/dist/pmtiles.js",
+};
 // Tablets of town halls are not new. `make check` proves that nothing is used which they lack.
 const BROWSERS = Object.entries(project.oldestBrowsers).map(([name, version]) => name + version);
 
@@ -115,6 +121,19 @@ function printed(folder: string): string {
   return PRINTED_LICENCES.map((file) => `\n----\n\n${dirname(file)}\n\n${readFileSync(resolve(file), "utf8").trim()}\n`).join("");
 }
 
+/** What the public map loads when somebody asks for it. */
+function map(folder: string): void {
+  // Node's packages may lie in a folder above the project, and these do not export their files.
+  const packages = dirname(dirname(createRequire(join(ROOT, "package.json")).resolve("maplibre-gl/package.json")));
+  const read = (file: string) => readFileSync(join(packages, file), "utf8");
+  mkdirSync(folder, { recursive: true });
+  for (const [name, file] of Object.entries(MAP)) writeFileSync(join(folder, name), read(file).replace(/^\/\/# sourceMappingURL=.*$/m, ""));
+  const pmtiles = "pmtiles\n\nCopyright Protomaps LLC, under the BSD 3-Clause licence, whose terms stand above.\n"; // its package has no such file
+  const texts = [`maplibre-gl\n\n${read("maplibre-gl/LICENSE.txt")}`, pmtiles, `fflate\n\n${read("fflate/LICENSE")}`];
+  writeFileSync(join(folder, "licences.txt"), texts.join("\n----\n\n"));
+}
+
+map(join(ROOT, "portal", "mapping", "static", "bundle"));
 const screens = await Promise.all(SCREENS.map(bundle));
 const built = digest(screens);
 for (const screen of screens) {

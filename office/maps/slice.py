@@ -1,5 +1,18 @@
-"""Registers the villages and the page of the maps."""
+"""Registers the page of the maps."""
 
-from office.kit.slice import Slice
+from office.kit.slice import Area, Entry, Page, Slice
+from office.maps import pages
+from office.maps.demo import MAKE_UP, add_demo_map
+from office.maps.keeping import PATH, TAKE_IN
+from office.petitions.rights import KEEP
 
-SLICE = Slice()
+SLICE = Slice(
+    pages=[
+        Page(PATH, KEEP.allowed, get=pages.front, post=pages.remove),
+        Page(pages.UPLOAD, KEEP.allowed, post=pages.upload),
+    ],
+    entries=[Entry(Area.SETTINGS, "maps.title", PATH)],
+    jobs=[TAKE_IN, MAKE_UP],
+    manual="maps",
+    demo=add_demo_map,
+)

@@ -24,6 +24,7 @@ _SIGNATURES = {
     "mp3": rb"ID3[\x02-\x04]|\xff[\xfb\xf3\xf2]",
     "rar": rb"Rar!\x1a\x07",
     "7z": rb"7z\xbc\xaf\x27\x1c",
+    "pmtiles": rb"PMTiles[\x00-\x09]",
     "odt": rb"PK.{28}mimetypeapplication/vnd.oasis.opendocument.text",
     "ods": rb"PK.{28}mimetypeapplication/vnd.oasis.opendocument.spreadsheet",
     "odp": rb"PK.{28}mimetypeapplication/vnd.oasis.opendocument.presentation",

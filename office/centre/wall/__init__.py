@@ -1,0 +1,1 @@
+"""The command centre's wall: all work at a glance from five metres."""

@@ -1,0 +1,71 @@
+"""When the figures are taken anew, and how the trend and the list beside the map are laid out."""
+
+from collections.abc import Mapping, Sequence
+from itertools import groupby
+from typing import NamedTuple
+
+from hub.meeting.base import SECOND
+
+SOONEST, LATEST, LONGEST_VOTE = 5 * SECOND, 60 * SECOND, 900 * SECOND
+RESTS = 30  # times as long as the figures took
+LEFT, RIGHT, TOP, BOTTOM = 62, 880, 16, 190  # of the trend's drawing
+LABEL = 34  # its height
+NAMED = 4
+
+
+def is_due(age: int, cost: int, changed: bool, voting: bool) -> bool:
+    """Deadlines pass without any change, and a clock may be set back."""
+    rest = LONGEST_VOTE if voting else SOONEST if changed else LATEST
+    return age < 0 or age >= max(rest, RESTS * cost)
+
+
+class Line(NamedTuple):
+    path: str
+    points: list[tuple[int, int]]
+    first: int
+    last: int
+    label: int  # where its name stands, from the top
+
+
+class Trend(NamedTuple):
+    grid: dict[int, int]  # from a percentage to its place
+    lines: dict[str, Line]
+
+
+def trend_of(percents: Mapping[str, Sequence[int | None]]) -> Trend:
+    """A month with too few cases for a percentage is a gap in its line."""
+    known = [it for own in percents.values() for it in own if it is not None]
+    floor = 50 if min(known, default=0) >= 50 else 0
+    lines = {name: line for name, own in percents.items() if (line := _line(own, floor))}
+    below = TOP - LABEL
+    for name, line in sorted(lines.items(), key=lambda it: it[1].label):
+        below = max(line.label, below + LABEL)
+        lines[name] = line._replace(label=below)
+    return Trend({it: _height(it, floor) for it in (floor, (floor + 100) // 2, 100)}, lines)
+
+
+def _height(percent: int, floor: int) -> int:
+    return round(BOTTOM - (percent - floor) / (100 - floor) * (BOTTOM - TOP))
+
+
+def _line(percents: Sequence[int | None], floor: int) -> Line | None:
+    step = (RIGHT - LEFT) / (len(percents) - 1)
+    places = [
+        None if it is None else (round(LEFT + month * step), _height(it, floor))
+        for month, it in enumerate(percents)
+    ]
+    runs = (run for known, run in groupby(places, bool) if known)
+    path = "".join("M" + "L".join(f"{it[0]} {it[1]}" for it in run if it) for run in runs)
+    points, known = [it for it in places if it], [it for it in percents if it is not None]
+    return Line(path, points, known[0], known[-1], points[-1][1]) if known else None
+
+
+class Where(NamedTuple):
+    named: dict[int, int]  # the communes with most
+    others: list[int]  # the counts of the rest
+    unplaced: int
+
+
+def where_of(counts: Mapping[int | None, int]) -> Where:
+    placed = [(commune, count) for commune, count in counts.items() if commune]
+    return Where(dict(placed[:NAMED]), [it for _, it in placed[NAMED:]], counts.get(None, 0))

@@ -1,0 +1,7 @@
+"""The paired displays that may show the wall."""
+
+from sqlalchemy import Column, Table, Text
+
+from db.tables import office
+
+allowed = Table("wall_display", office, Column("display", Text, primary_key=True))

@@ -1,0 +1,110 @@
+"""Takes the wall's figures once for all walls, and seldom enough that the hall never feels it."""
+
+from __future__ import annotations
+
+from threading import Lock
+from time import perf_counter
+from typing import TYPE_CHECKING, NamedTuple
+from weakref import WeakKeyDictionary
+
+from sqlalchemy import func, select
+
+from hub.catalogue import LANGUAGES
+from hub.clock import hall_time
+from hub.meeting.base import SECOND, Refused
+from hub.meeting.conditions import open_vote
+from office.centre.decisions import Decision, decisions
+from office.centre.figures import Figures
+from office.centre.periods import YEAR, Period
+from office.centre.rules import Count, Klass, Work
+from office.centre.wall.rules import is_due
+from office.centre.works import shape_of
+from office.kit.database.tables import changes
+from office.maps.drawing import Sketch, sketch_of
+from office.places.reading import gazetteer
+
+if TYPE_CHECKING:
+    from datetime import date
+
+    from sqlalchemy import Connection, Engine
+
+    from hub.web.visit import Site
+
+TRENDS = (Work.FEEDBACK, Work.PETITIONS)
+FIRST_WAIT_SECONDS = 20
+
+
+class Board(NamedTuple):
+    period: Period
+    totals: dict[Work, Count]
+    older: dict[Work, int]  # overdue since before the period
+    trend: dict[Work, dict[Period, Count]]
+    decisions: dict[str, list[Decision]]  # by language
+    overdue: dict[int | None, int]  # feedback of any month by commune, the most first
+    communes: dict[int, str]
+    sketch: Sketch | None
+
+
+class Taken(NamedTuple):
+    board: Board
+    at: int
+    mark: int | None  # the last change that it knows
+    cost: int  # microseconds
+
+
+def board_of(connection: Connection, today: date) -> Board:
+    figures, period = Figures(connection, today), Period.around(today)
+    totals = figures.totals(period, received=False)
+    earlier = [period.moved(it) for it in range(1 - YEAR, 0)]
+    commune = shape_of(Work.FEEDBACK, today).commune
+    overdue = figures.cases(Work.FEEDBACK, None, Klass.OVERDUE, commune, func.count())
+    ranked = overdue.group_by(commune).order_by(func.count().desc(), commune)
+    return Board(
+        period=period,
+        totals=totals,
+        older={it: figures.backlog(it, period.days[0]) for it in Work},
+        trend={
+            work: {it: figures.total(work, it, received=False) for it in earlier}
+            | {period: totals[work]}
+            for work in TRENDS
+        },
+        decisions={it: decisions(connection, today, it) for it in LANGUAGES},
+        overdue={where: count for where, count in connection.execute(ranked)},
+        communes={id: it.name for id, it in gazetteer(connection).by_id.items()},
+        sketch=sketch_of(connection),
+    )
+
+
+class Taker:
+    """While one wall waits for new figures, the others get the old ones."""
+
+    def __init__(self) -> None:
+        self._lock = Lock()
+        self._last: Taken | None = None
+
+    def latest(self, site: Site) -> Taken:
+        if self._lock.acquire(timeout=0 if self._last else FIRST_WAIT_SECONDS):
+            try:
+                self._renew(site)
+            finally:
+                self._lock.release()
+        if self._last is None:
+            raise Refused("wall.busy")
+        return self._last
+
+    def _renew(self, site: Site) -> None:
+        now, last, voting = site.now(), self._last, open_vote(site.at_hand())
+        with site.office.connect() as connection:
+            mark = connection.scalar(select(func.max(changes.c.id)))
+            if last and not is_due(now - last.at, last.cost, mark != last.mark, voting):
+                return
+            begun = perf_counter()
+            board = board_of(connection, hall_time(now).date())
+        self._last = Taken(board, now, mark, round((perf_counter() - begun) * SECOND))
+
+
+_takers: WeakKeyDictionary[Engine, Taker] = WeakKeyDictionary()
+
+
+def latest(site: Site) -> Taken:
+    return _takers.setdefault(site.office, Taker()).latest(site)

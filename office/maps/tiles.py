@@ -1,0 +1,118 @@
+"""Checks a PMTiles archive and returns what the map must know of it."""
+
+from __future__ import annotations
+
+import re
+import zlib
+from contextlib import suppress
+from functools import lru_cache, partial
+from html import unescape
+from itertools import product
+from math import asinh, pi, radians, tan
+from typing import IO, TYPE_CHECKING, Any
+
+from hub.meeting.base import Refused
+from office.maps.geojson import VIETNAM
+from office.maps.islands import ARCHIPELAGOS
+from office.maps.shapes import Box
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+    from pmtiles.reader import Reader
+
+PIECE = 16 << 20  # bytes of one tile or directory, packed or not
+STREETS = 12  # the zoom from which a place can be pointed at
+# No tile of these zooms holds both an archipelago and the mainland, which has streets of its name.
+AT_SEA = range(7, 11)
+MOST_LAYERS = 60
+_GZIP = b"\x1f\x8b"
+
+
+def facts_of(file: IO[bytes]) -> dict[str, Any]:
+    from pmtiles.reader import Reader
+    from pmtiles.tile import SpecVersionUnsupported
+
+    reader = Reader(lru_cache(64)(partial(_piece, file)))  # type: ignore[no-untyped-call]
+    try:
+        return _facts(reader, file.seek(0, 2))
+    except SpecVersionUnsupported:
+        raise Refused("maps.old_version") from None
+    except Refused:
+        raise
+    except Exception as broken:  # the reader raises all sorts over a broken file
+        raise Refused("maps.damaged") from broken
+
+
+def tile_at(zoom: int, lon: float, lat: float) -> tuple[float, float]:
+    """Return column and row in Web Mercator, with the share of the tile as their fraction."""
+    return (lon + 180) / 360 * 2**zoom, (1 - asinh(tan(radians(lat))) / pi) / 2 * 2**zoom
+
+
+def tiles_over(zoom: int, box: Box) -> Iterator[tuple[int, int]]:
+    (left, top), (right, bottom) = (
+        map(int, tile_at(zoom, *it)) for it in ((box.west, box.north), (box.east, box.south))
+    )
+    return product(range(left, right + 1), range(top, bottom + 1))
+
+
+def _facts(reader: Any, size: int) -> dict[str, Any]:
+    header = reader.header()
+    _require_usable(header, size)
+    corners = ("min_lon", "min_lat", "max_lon", "max_lat")
+    box = Box(*(header[f"{it}_e7"] / 1e7 for it in corners))
+    if not (box.meets(VIETNAM) and box.meets(box)):
+        raise Refused("maps.elsewhere")
+    _require_islands_named(reader, box)
+    said = reader.metadata()
+    layers = [str(it["id"]) for it in said.get("vector_layers", ())][:MOST_LAYERS]
+    if not layers:
+        raise Refused("maps.no_layers")
+    lon, lat = header["center_lon_e7"] / 1e7, header["center_lat_e7"] / 1e7
+    if not box.holds(lon, lat):
+        lon, lat = (box.west + box.east) / 2, (box.south + box.north) / 2
+    reader.get(header["min_zoom"], *map(int, tile_at(header["min_zoom"], lon, lat)))
+    credit = unescape(re.sub(r"<[^>]*>", "", str(said.get("attribution", ""))[:2000]))[:120]
+    zooms = [header["min_zoom"], header["max_zoom"]]
+    return {"box": box, "lon": lon, "lat": lat, "zooms": zooms, "layers": layers, "credit": credit}
+
+
+def _require_usable(header: dict[str, Any], size: int) -> None:
+    if header["tile_data_offset"] + header["tile_data_length"] > size:
+        raise Refused("maps.cut_short")
+    if header["tile_type"].name != "MVT":
+        raise Refused("maps.not_vector")
+    packing = header["internal_compression"].name, header["tile_compression"].name
+    if packing not in (("GZIP", "GZIP"), ("GZIP", "NONE")):
+        raise Refused("maps.not_gzip")
+    if header["max_zoom"] < STREETS:
+        raise Refused("maps.too_coarse", zoom=header["max_zoom"], needed=STREETS)
+
+
+def _require_islands_named(reader: Reader, box: Box) -> None:
+    """The map never shows more than the archive's own bounds, so these say what it reaches."""
+    for one in ARCHIPELAGOS:
+        if box.meets(one.box) and not one.is_named(_texts(reader, one.box)):
+            raise Refused("maps.islands_unnamed", islands=one.name)
+
+
+def _texts(reader: Any, box: Box) -> Iterator[str]:
+    """A vector tile holds its names as plain UTF-8."""
+    for zoom in AT_SEA:
+        for column, row in tiles_over(zoom, box):
+            yield _unpacked(reader.get(zoom, column, row) or b"").decode(errors="replace")
+
+
+def _piece(file: IO[bytes], offset: int, length: int) -> bytes:
+    file.seek(offset)
+    piece = file.read(min(length, PIECE))
+    with suppress(zlib.error):  # whoever uses it says so
+        _unpacked(piece)  # the reader itself would unpack without a bound
+    return piece
+
+
+def _unpacked(piece: bytes) -> bytes:
+    whole = zlib.decompressobj(31).decompress(piece, PIECE) if piece.startswith(_GZIP) else piece
+    if len(whole) >= PIECE:
+        raise Refused("maps.damaged")
+    return whole

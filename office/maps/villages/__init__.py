@@ -1,0 +1,1 @@
+"""The register of villages, for those who report without a position."""

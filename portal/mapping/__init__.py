@@ -1,0 +1,1 @@
+"""The province's own vector map, for whoever asks to see it."""

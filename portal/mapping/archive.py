@@ -1,0 +1,46 @@
+"""Finds the map on this machine's disk. A bucket or a database is read once, into a copy."""
+
+from __future__ import annotations
+
+import secrets
+from threading import Lock
+from typing import TYPE_CHECKING
+
+from hub.meeting.base import Refused
+from office.kit.files.content import key_of
+from office.kit.files.store import FolderStore, open_store, store_errors
+
+if TYPE_CHECKING:
+    from pathlib import Path
+
+    from hub.settings import Settings
+    from office.kit.files.store import Store
+
+_copying = Lock()
+
+
+def path_of(settings: Settings, digest: str) -> Path:
+    store = open_store(settings)
+    with store_errors():
+        if isinstance(store, FolderStore):
+            return (store.root / key_of(digest)).resolve(strict=True)
+        return copy_of(store, digest, settings.data_dir / "map-copy")
+
+
+def copy_of(store: Store, digest: str, folder: Path) -> Path:
+    """While one reader waits for the copy, the others are sent away: pages need the threads."""
+    target = folder / digest
+    if target.exists():
+        return target
+    if not _copying.acquire(blocking=False):
+        raise Refused("kit.busy")
+    try:
+        folder.mkdir(mode=0o700, parents=True, exist_ok=True)
+        for earlier in folder.iterdir():
+            earlier.unlink(missing_ok=True)
+        half = folder / f"half-{secrets.token_hex(8)}"
+        with half.open("xb") as file:
+            file.writelines(store.read(key_of(digest)))
+        return half.replace(target)
+    finally:
+        _copying.release()
