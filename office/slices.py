@@ -80,6 +80,7 @@ SLICES = (
     "office.maps.villages",
     "office.centre",
     "office.feedback.old_cases",
+    "office.centre.wall",
     "office.centre.api_keys",
     "office.centre.periodic",
     "office.kit.notices",

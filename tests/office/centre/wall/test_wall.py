@@ -1,0 +1,80 @@
+"""The wall for staff and for a display."""
+
+import re
+from html import unescape
+
+import pytest
+from starlette.testclient import TestClient
+from starlette.websockets import WebSocketDisconnect
+
+from hub.auth import links, pairing
+from hub.auth.doors import Door
+from hub.meeting.base import HALL, SECOND
+from office.feedback import records
+from tests.hub.auth.hall import ADMIN, THE_HUB
+from tests.office.maps.province import add_communes, collection, square, upload
+
+WALL, ON_DISPLAY, CHOICE = "/office/centre/wall", "/display/centre", "/office/wall-displays"
+
+
+def link_to(page: str, words: str) -> str:
+    return unescape(re.search(rf'href="([^"]+)">(?:<[^>]+>)*{words}', page)[1])
+
+
+def test_each_figure_opens_its_list_and_all_walls_share_one_count(street) -> None:
+    (home,) = add_communes(street, "Ưu Lộc")
+    upload(street, "xa.geojson", collection(square("Ưu Lộc", 107)))
+    cases = [street.routed(commune=home) for _ in range(9)]
+    street.do(records.amend, cases[0], title="Chưa công khai", public=False)
+    street.pass_days(70)
+    clerk = street.house.signed_in(ADMIN, Door.DESK)
+    page = clerk.open(WALL).text
+    assert all(it in page for it in ("9 phản ánh quá hạn, cả cũ", "+9 cũ", "Trường Sa</text>"))
+    listed = clerk.open(link_to(page, "9</b>Ưu Lộc")).text
+    assert "9 phản ánh · quá hạn, chưa xong · xã Ưu Lộc" in listed
+    assert (listed.count("Ổ gà &lt;i&gt;"), "Chưa công khai" in listed) == (7, False)
+    assert clerk.open(link_to(listed, "Trang sau")).text.count("Ổ gà") == 1
+    asked = link_to(clerk.open(f"{WALL}?decisions").text, "9 phản ánh quá hạn trên")
+    assert "9 phản ánh · cần quyết định" in clerk.open(asked).text
+    for work in ("petitions", "letters", "tasks", "incoming", "documents"):
+        assert "Không có việc nào" in clerk.open(f"{WALL}/list?work={work}&klass=due&page=x").text
+    assert clerk.open(f"{WALL}/list?work=none").status_code == 400
+
+    street.do(records.amend, cases[1], commune=None)
+    assert "chưa rõ xã" not in clerk.open(WALL).text
+    street.house.now += 3600 * SECOND
+    assert "1</b>chưa rõ xã" in clerk.open(WALL).text
+
+
+def test_a_display_gets_the_wall_only_while_a_technician_allows_it(street) -> None:
+    house = street.house
+    id = pairing.make_display(house.doors, "Phòng điều hành", HALL, house.now).id
+    display, admin = house.guest(), house.signed_in(ADMIN, Door.DESK)
+    display.open(f"/in/{links.issue(house.doors, id, links.Purpose.WALL, THE_HUB, house.now)}")
+    display.send("/in")
+
+    def answers() -> list[int]:
+        paths = ON_DISPLAY, f"{ON_DISPLAY}/list?work=tasks&klass=due"
+        return [display.open(it).status_code for it in paths]
+
+    def listen():
+        cookies = "; ".join(f"{name}={it}" for name, it in display.browser.cookies.items())
+        address = f"{house.origin.replace('http', 'ws')}{ON_DISPLAY}/changes"
+        return TestClient(house.app).websocket_connect(address, headers={"cookie": cookies})
+
+    assert answers() == [403, 403]
+    with pytest.raises(WebSocketDisconnect), listen():
+        pass
+    admin.open(CHOICE)
+    assert admin.fill_in(CHOICE, allow="nobody").status_code == 400
+    admin.open(CHOICE)
+    admin.fill_in(CHOICE, allow=id)
+    with listen() as socket:
+        assert socket.receive_text() == "changed"
+    street.pass_days(30)
+    assert answers() == [200, 200]
+    assert display.open(WALL).status_code == 303
+    admin = house.signed_in(ADMIN, Door.DESK)
+    admin.open(CHOICE)
+    admin.fill_in(CHOICE, withdraw=id)
+    assert answers() == [403, 403]

@@ -1,0 +1,59 @@
+"""The clerk brings villages, outlines and a map."""
+
+import re
+
+from office.maps import demo, reading
+from office.maps.drawing import sketch_of
+from office.maps.tables import sources, villages
+from office.maps.villages.demo import add_demo_villages
+from tests.office.maps.province import add_communes, archive, collection, square, upload
+
+
+def test_outlines_and_a_map_are_uploaded_replaced_and_removed(street) -> None:
+    home, other, zone, _ = add_communes(street, "Ưu Lộc", "Khe Sến", "Hoàng Sa", "Lộc Khê")
+    upload(street, "cu.geojson", collection(square("Lộc Khê", 107)))
+    shapes = square("Ưu Lộc", 107), square("Khe Sến", 107.1), square("Hoàng Sa", 112)
+    page = upload(street, "xa.geojson", collection(*shapes, square("<b>Lạ", 107.2)))
+    for said in ("3 trong 4 xã", "ranh giới: xã Lộc Khê", "4, &lt;b&gt;Lạ", ">Trường Sa</text>"):
+        assert said in page
+    assert "không ghi tên “Hoàng Sa”" in upload(street, "la.pmtiles", archive("Paracel"))
+    assert "không phải PMTiles hay GeoJSON" in upload(street, "a.pdf", b"%PDF-1.7\n")
+    assert "tinh.pmtiles" in upload(street, "tinh.pmtiles", archive())
+    with street.house.office.connect() as connection:
+        points = (16.45, 107.05), (16.45, 107.15), (16.45, 112.05), (16.6, 107.05)
+        assert [reading.commune_at(connection, it) for it in points] == [home, other, zone, None]
+        assert [it.commune for it in sketch_of(connection).shapes] == [home, other]
+        assert reading.commune_at(connection, reading.middle_of(connection, other)) == other
+        assert reading.middle_of(connection) == (16.41, 107.31)
+    for (id,) in street.house.rows(sources, "id"):
+        street.house.clerk.fill_in("/office/maps", remove=str(id))
+    with street.house.office.connect() as connection:
+        assert not (reading.has_map(connection) or sketch_of(connection))
+
+
+def test_villages_are_imported_and_typed_under_their_commune(street) -> None:
+    (home,), clerk = add_communes(street, "Ưu Lộc"), street.house.clerk
+    lines = "Tên thôn,Xã\nThôn Đông,uu loc\nThôn Đông,Xã Ưu Lộc\nThôn Lạc,Không Có\nThôn Bến,Ưu Lộc"
+    clerk.open("/office/villages/import")
+    preview = clerk.follow(clerk.hand_in("/office/villages/import", "thon.csv", lines.encode()))
+    assert "không có tên này" in clerk.page
+    clerk.fill_in(re.search(rf'action="({preview}[^"]*)"', clerk.page)[1])
+    clerk.open("/office/villages/new")
+    assert clerk.fill_in("/office/villages/new", name="Thôn Hạ", place="Lạ").status_code == 400
+    clerk.fill_in("/office/villages/new", name="Thôn Hạ", place="ưu lộc")
+    clerk.open("/office/villages/3/edit")
+    clerk.fill_in("/office/villages/3/edit", name="Thôn Dâu")
+    assert {*street.house.rows(villages, "place")} == {("xã Ưu Lộc",)}
+    with street.house.office.connect() as connection:
+        assert reading.villages_of(connection, home) == ["Thôn Bến", "Thôn Dâu", "Thôn Đông"]
+
+
+def test_the_demonstration_has_villages_outlines_and_a_map(street) -> None:
+    home, other = add_communes(street, "Ưu Lộc", "Khe Sến")
+    add_demo_villages(street.house.site)
+    demo.add_demo_map(street.house.site)
+    street.house.work()
+    with street.house.office.connect() as connection:
+        assert reading.has_map(connection)
+        assert reading.commune_at(connection, demo.centre_of(other)) == other
+        assert reading.villages_of(connection, home) == ["Thôn Bến Đò", "Thôn Đông", "Thôn Trung"]
