@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from itertools import chain
 from typing import IO, TYPE_CHECKING, Any
 
 from hub.clock import hall_time
@@ -76,7 +77,7 @@ def remove(c: Change, kind: str) -> None:
 def _rows(found: dict[int, Rings]) -> list[dict[str, Any]]:
     """The archipelagos are drawn in the inset: at their distance the communes would be specks."""
     near = {id: [it for it in rings if not archipelago_at(*it[0])] for id, rings in found.items()}
-    frame = Frame(box_of([it for own in near.values() for it in own] or [*found.values()][0]))
+    frame = Frame(box_of([*chain(*near.values())] or chain(*found.values())))
     rows = []
     for commune, rings in found.items():
         lon, lat = inner_point(near[commune] or rings)

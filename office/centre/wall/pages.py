@@ -11,7 +11,6 @@ from starlette.status import WS_1008_POLICY_VIOLATION
 from hub.clock import hall_time
 from hub.web.rendering import drawn, dressed
 from office.centre.links import DESK, LIST, link, list_link
-from office.centre.periods import Period
 from office.centre.wall import rules
 from office.centre.wall.displays import ON_DISPLAY, may_show
 from office.centre.wall.lists import cases_of
@@ -28,6 +27,7 @@ if TYPE_CHECKING:
     from starlette.websockets import WebSocket
 
     from hub.web.asking import Ask
+    from office.centre.periods import Period
 
 FOR_PEOPLE = f"{DESK}/wall"
 

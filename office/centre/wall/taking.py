@@ -69,7 +69,7 @@ def board_of(connection: Connection, today: date) -> Board:
             for work in TRENDS
         },
         decisions={it: decisions(connection, today, it) for it in LANGUAGES},
-        overdue={where: count for where, count in connection.execute(ranked)},
+        overdue={row[0]: row[1] for row in connection.execute(ranked)},
         communes={id: it.name for id, it in gazetteer(connection).by_id.items()},
         sketch=sketch_of(connection),
     )

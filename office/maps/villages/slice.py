@@ -40,7 +40,7 @@ class VillageImporter(Importer):
 class Villages(Register):
     @cached_property
     def importer(self) -> Importer:
-        return VillageImporter(**vars(Register.importer.func(self)))
+        return VillageImporter(**vars(super().importer))
 
     def filled(self, connection: Connection, ask: Ask, row: RowMapping | None) -> Form:
         form = cast("VillageForm", super().filled(connection, ask, row))

@@ -28,7 +28,7 @@ def test_outlines_and_a_map_are_uploaded_replaced_and_removed(street) -> None:
     for (id,) in street.house.rows(sources, "id"):
         street.house.clerk.fill_in("/office/maps", remove=str(id))
     with street.house.office.connect() as connection:
-        assert not (reading.has_map(connection) or sketch_of(connection))
+        assert (reading.has_map(connection), sketch_of(connection)) == (False, None)
 
 
 def test_villages_are_imported_and_typed_under_their_commune(street) -> None:

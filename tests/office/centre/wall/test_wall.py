@@ -46,35 +46,36 @@ def test_each_figure_opens_its_list_and_all_walls_share_one_count(street) -> Non
     assert "1</b>chưa rõ xã" in clerk.open(WALL).text
 
 
-def test_a_display_gets_the_wall_only_while_a_technician_allows_it(street) -> None:
-    house = street.house
-    id = pairing.make_display(house.doors, "Phòng điều hành", HALL, house.now).id
-    display, admin = house.guest(), house.signed_in(ADMIN, Door.DESK)
-    display.open(f"/in/{links.issue(house.doors, id, links.Purpose.WALL, THE_HUB, house.now)}")
-    display.send("/in")
+def answers(display) -> list[int]:
+    paths = ON_DISPLAY, f"{ON_DISPLAY}/list?work=tasks&klass=due"
+    return [display.open(it).status_code for it in paths]
 
-    def answers() -> list[int]:
-        paths = ON_DISPLAY, f"{ON_DISPLAY}/list?work=tasks&klass=due"
-        return [display.open(it).status_code for it in paths]
 
-    def listen():
-        cookies = "; ".join(f"{name}={it}" for name, it in display.browser.cookies.items())
-        address = f"{house.origin.replace('http', 'ws')}{ON_DISPLAY}/changes"
-        return TestClient(house.app).websocket_connect(address, headers={"cookie": cookies})
+def listen(house, display):
+    cookies = "; ".join(f"{name}={it}" for name, it in display.browser.cookies.items())
+    address = f"{house.origin.replace('http', 'ws')}{ON_DISPLAY}/changes"
+    return TestClient(house.app).websocket_connect(address, headers={"cookie": cookies})
 
-    assert answers() == [403, 403]
-    with pytest.raises(WebSocketDisconnect), listen():
-        pass
-    admin.open(CHOICE)
-    assert admin.fill_in(CHOICE, allow="nobody").status_code == 400
-    admin.open(CHOICE)
-    admin.fill_in(CHOICE, allow=id)
-    with listen() as socket:
-        assert socket.receive_text() == "changed"
-    street.pass_days(30)
-    assert answers() == [200, 200]
-    assert display.open(WALL).status_code == 303
+
+def choose(house, **choice: str) -> int:
     admin = house.signed_in(ADMIN, Door.DESK)
     admin.open(CHOICE)
-    admin.fill_in(CHOICE, withdraw=id)
-    assert answers() == [403, 403]
+    return admin.fill_in(CHOICE, **choice).status_code
+
+
+def test_a_display_gets_the_wall_only_while_a_technician_allows_it(street) -> None:
+    house, display = street.house, street.house.guest()
+    id = pairing.make_display(house.doors, "Phòng điều hành", HALL, house.now).id
+    display.open(f"/in/{links.issue(house.doors, id, links.Purpose.WALL, THE_HUB, house.now)}")
+    display.send("/in")
+    assert answers(display) == [403, 403]
+    with pytest.raises(WebSocketDisconnect), listen(house, display):
+        pass
+    assert (choose(house, allow="nobody"), choose(house, allow=id)) == (400, 303)
+    with listen(house, display) as socket:
+        assert socket.receive_text() == "changed"
+    street.pass_days(30)
+    assert answers(display) == [200, 200]
+    assert display.open(WALL).status_code == 303
+    choose(house, withdraw=id)
+    assert answers(display) == [403, 403]
