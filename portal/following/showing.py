@@ -64,7 +64,8 @@ def case_page(
             "joinable": case.public and case.state in OPEN and switches.takes_reports(connection),
         }
     seen = ""
-    if eyes != Eyes.PUBLIC:
+    # The photos of a public case are fetched once, not again for its reporter.
+    if eyes == Eyes.PREVIEW or (eyes == Eyes.REPORTER and not case.public):
         seen = "/" + new_pass(identity.key_of(visit.settings), row["id"], eyes, visit.now)
     values |= {"eyes": eyes, "seen": seen, "own": None, "ratings": RATINGS} | more
     return draw(visit, "case", refusal, **values)
