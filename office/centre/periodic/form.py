@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-from office.kit.forms.fields import EmailField, Invalid, NumberField
+from office.kit.forms.fields import EmailField, Invalid, NumberField, email_address
 from office.kit.forms.form import Form
 
 LATEST_DAY, MOST_ADDRESSES = 28, 20
@@ -24,7 +24,7 @@ class AddressesField(EmailField):
 
     def parse(self, typed: str) -> str:
         each = dict.fromkeys(filter(None, re.split(r"[\s,;<>]+", typed.lower())))
-        if wrong := next((it for it in each if not self._ADDRESS.fullmatch(it)), ""):
+        if wrong := next((it for it in each if not email_address(it)), ""):
             raise Invalid(self, "periodic.address_wrong", address=wrong)
         if len(each) > MOST_ADDRESSES:
             raise Invalid(self, "periodic.many_addresses", most=MOST_ADDRESSES)
