@@ -5,15 +5,11 @@ from __future__ import annotations
 from threading import Lock
 from typing import TYPE_CHECKING
 
-from msgspec import DecodeError
-
 from db.glances import glances, telling, wording_items
-from hub.meeting.base import Stamp
 from hub.meeting.kinds import Stage
-from hub.meeting.registry import decode_event
 from hub.meeting.sitting.outline import Outline, outline_of
 from hub.meeting.state.meeting import Item, Meeting
-from hub.meeting.step import happen
+from hub.record.sketch import sketch_in
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
@@ -89,17 +85,6 @@ def outline_in(rows: Iterable[Row]) -> Outline:
     """
     meeting = sketch_in(rows)
     return Outline() if meeting is None else outline_of(meeting)
-
-
-def sketch_in(rows: Iterable[Row]) -> Meeting | None:
-    """Return a session as far as the telling rows have it, people included; none if damaged."""
-    meeting = Meeting()
-    try:
-        for row in rows:
-            meeting = happen(meeting, decode_event(row.body), Stamp(row.number, row.at, row.actor))
-    except (DecodeError, UnicodeDecodeError, LookupError):
-        return None
-    return meeting
 
 
 def foremost(stages: Mapping[int, Stage]) -> int | None:

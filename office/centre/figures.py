@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
+from functools import lru_cache
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import func, select
@@ -34,6 +35,12 @@ def classes_of(it: Shape, today: date) -> dict[Klass, ColumnElement[bool]]:
     }
 
 
+@lru_cache(maxsize=2 * len(Work))
+def _counts(work: Work, today: date) -> list[ColumnElement[int]]:
+    rule = classes_of(shape_of(work, today), today)
+    return [func.count().filter(rule[Klass(it)]) for it in Count._fields[1:]]
+
+
 class Figures:
     """The figures as they stand today, also those of a past period."""
 
@@ -55,6 +62,16 @@ class Figures:
     def by_body(self, work: Work, period: Period, *, received: bool = True) -> dict[str, Count]:
         """Return who owes most first. What no body has yet stands under the empty name."""
         return self._ranked(work, period, shape_of(work, self.today).body, received=received)
+
+    def owing(self, work: Work, period: Period, most: int) -> dict[str, Count]:
+        """Return the bodies with most overdue cases, without counting the others' work."""
+        body = shape_of(work, self.today).body.label("grouped")
+        counted = self.cases(work, period, Klass.OVERDUE, body).group_by(body)
+        worst = counted.order_by(func.count().desc(), body).limit(most)
+        return {
+            name: self._count(work, period.days, received=False, body=name)[()]
+            for name in self.connection.scalars(worst).all()
+        }
 
     def by_commune(self, work: Work, period: Period) -> dict[int | None, Count]:
         """Return the most overdue first. Only feedback and petitions have a commune."""
@@ -88,12 +105,16 @@ class Figures:
         return {key: count for (key,), count in ranked}
 
     def _count(
-        self, work: Work, days: tuple[date, date], *by: ColumnElement[Any], received: bool
+        self,
+        work: Work,
+        days: tuple[date, date],
+        *by: ColumnElement[Any],
+        received: bool,
+        body: str | None = None,
     ) -> dict[tuple[Any, ...], Count]:
         shape, width = shape_of(work, self.today), len(by)
-        rule = classes_of(shape, self.today)
-        classes = (func.count().filter(rule[Klass(it)]) for it in Count._fields[1:])
-        due = self._select(shape, *by, *classes).where(shape.due.between(*days))
+        due = self._select(shape, *by, *_counts(work, self.today)).where(shape.due.between(*days))
+        due = due if body is None else due.where(shape.body == body)
         found: dict[tuple[Any, ...], Count] = defaultdict(Count)
         for row in self.connection.execute(due.group_by(*by)):
             found[row[:width]] = Count(0, *row[width:])

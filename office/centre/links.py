@@ -14,10 +14,10 @@ NONE = "-"  # as a filter: the cases without a body, or without a commune
 
 
 def list_link(work: str, period: Period | None, klass: str, **filters: object) -> str:
-    """Return the list behind a figure; without a period, that of all times.
+    """Return the list behind a figure; without a period, the open cases of all times.
 
-    The filters are `scope`, `body` (a name), `commune` (an id), `step` and `sort`. An empty
-    body and a commune of None mean "without one", as in `by_body` and `by_commune`.
+    The filters are `scope`, `body` (a name), `commune` (an id), `step`, `word` and `sort`.
+    An empty body and a commune of None mean "without one", as in `by_body` and `by_commune`.
     """
     grouped = {it: filters[it] or NONE for it in ("body", "commune") if it in filters}
     return link(LIST, work=work, period=period or EVER, klass=klass, **filters | grouped)

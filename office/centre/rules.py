@@ -1,5 +1,6 @@
 """The kinds of work, the classes into which their cases fall, and what a count may claim."""
 
+from datetime import date
 from enum import StrEnum, auto
 from typing import NamedTuple
 
@@ -75,3 +76,47 @@ class Count(NamedTuple):
             return None
         rounded = (2 * whole * self.on_time + self.due) // (2 * self.due)
         return min(rounded, whole - (self.on_time < self.due))
+
+
+class Kept(NamedTuple):
+    """What is remembered of a row whose deadline can be overwritten."""
+
+    first_due: date | None = None
+    set_on: date | None = None
+    done_on: date | None = None
+
+    def with_deadline(self, due: date | None, day: date) -> "Kept":
+        """A deadline can be corrected on the day it is set. After that it only comes earlier."""
+        if self.first_due is None or self.set_on == day:
+            return self._replace(first_due=due, set_on=day)
+        return self._replace(first_due=min(self.first_due, due or self.first_due))
+
+
+class Stars(NamedTuple):
+    """A body's cases that are due, and what their reporters said."""
+
+    due: int
+    reopened: int
+    given: tuple[int, ...]  # how many gave one star, two, and so on
+
+    @property
+    def rated(self) -> int:
+        return sum(self.given)
+
+    @property
+    def tenths(self) -> int | None:
+        """Return the mean as it is shown. A few ratings have none."""
+        if self.rated < FEWEST:
+            return None
+        total = sum(stars * count for stars, count in enumerate(self.given, 1))
+        return (20 * total + self.rated) // (2 * self.rated)
+
+
+def ranked(bodies: dict[str, Stars]) -> list[tuple[int | None, str, Stars]]:
+    """Equal means share a rank. Bodies without a mean follow unranked, in the order given."""
+    means = [it.tenths for it in bodies.values() if it.tenths]
+    lines = [
+        (it.tenths and 1 + sum(mean > it.tenths for mean in means), name, it)
+        for name, it in bodies.items()
+    ]
+    return sorted(lines, key=lambda line: line[0] or len(lines) + 1)

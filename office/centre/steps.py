@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 from sqlalchemy import case, func, select
 
 from office.centre.rules import Work
+from office.centre.tables import days
 from office.centre.works import Shape, shape_of
 from office.feedback.rules import State as CaseState
 from office.feedback.tables import cases
@@ -24,6 +25,10 @@ if TYPE_CHECKING:
 
     Steps = dict[str, ColumnElement[bool]]
 
+STEPS = (
+    *("route_urgent", "route", "handle", "assign", "issue", "refer", "extend", "review"),
+    *("escalate", "remind", "prove", "hear", "wait", "none"),
+)
 LONG_OVERDUE = timedelta(days=30)  # after which a reminder is no longer the next step
 _REFERRED = select(extensions.c.task).where(extensions.c.state == ExtensionState.REFERRED)
 
@@ -39,8 +44,8 @@ def step_of(work: Work, today: date) -> ColumnElement[str]:
         "escalate": it.due < today - LONG_OVERDUE,
         "remind": it.due < stands,
     }
-    steps = _own_steps(work, it, today) | usual
-    return case(*((holds, name) for name, holds in steps.items()), else_="wait")
+    steps = (*_own_steps(work, it, today).items(), *usual.items())
+    return case(*((holds, name) for name, holds in steps), else_="wait")
 
 
 def _own_steps(work: Work, it: Shape, today: date) -> Steps:
@@ -55,10 +60,11 @@ def _own_steps(work: Work, it: Shape, today: date) -> Steps:
     if work is Work.TASKS:
         waits = {"refer": tasks.c.id.in_(_REFERRED), "extend": TO_EXTEND, "review": TO_JUDGE}
         return {name: it.open & holds for name, holds in waits.items()}
+    if work is Work.DOCUMENTS:
+        return {"none": ~it.open | days.c.done_on.is_not(None), "issue": it.open}
     by_state: dict[Work, dict[str, str]] = {
         Work.PETITIONS: {"review": PetitionState.ANSWERED},
         Work.LETTERS: {"handle": LetterState.RECEIVED, "review": LetterState.ANSWERED},
         Work.INCOMING: {"assign": PaperState.NEW},
-        Work.DOCUMENTS: {"issue": "unsent"},
     }
     return {name: it.state == state for name, state in by_state[work].items()}

@@ -71,7 +71,8 @@ def _feedback() -> Shape:
     same = ("id", "code", "title", "body", "received_on", "done_on", "proven", "state")
     more = ("extended", "stopped_on", "commune", "rating")
     columns = {name: cases.c[name] for name in (*same, *more)}
-    return Shape(cases, feedback.COUNTED, due=cases.c.first_due, open=feedback.IS_OPEN, **columns)
+    open = cases.c.done_on.is_(None) & feedback.IS_OPEN  # the first test is the cheaper by far
+    return Shape(cases, feedback.COUNTED, due=cases.c.first_due, open=open, **columns)
 
 
 def _petitions() -> Shape:

@@ -21,6 +21,8 @@ from office.places.tables import KINDS, communes
 if TYPE_CHECKING:
     from datetime import date
 
+    from sqlalchemy import Connection
+
     from office.kit.changes import Change
 
 DAY = timedelta(days=1)
@@ -43,9 +45,7 @@ def centre_of(commune: int) -> Point:
 
 def add_past(c: Change) -> None:
     chance, today, timing = random.Random(21), records.today_of(c), Timing(c.connection)
-    places = c.connection.execute(select(communes).filter_by(last_day=None)).all()
-    outside = select(unit).where(unit.c.kind.in_(("department", "commune"))).order_by(unit.c.id)
-    bodies = c.connection.execute(outside).all()
+    places, bodies = places_and_bodies(c.connection)
     for ago in range(FIRST_AGO, LAST_AGO, -1):
         day = today - ago * DAY
         row = new_case(new_code(c.connection)) | made_up(chance, places, bodies)
@@ -53,6 +53,12 @@ def add_past(c: Change) -> None:
         row |= {"received_at": c.now - ago * doors.DAY, "received_on": day}
         row |= {"first_due": due, "due": due} | outcome(chance, day, due, today)
         c.insert(cases, **row | keys_of(cases, row))
+
+
+def places_and_bodies(connection: Connection) -> tuple[Any, Any]:
+    places = connection.execute(select(communes).filter_by(last_day=None)).all()
+    outside = select(unit).where(unit.c.kind.in_(("department", "commune"))).order_by(unit.c.id)
+    return places, connection.execute(outside).all()
 
 
 def made_up(chance: random.Random, places: Any, bodies: Any) -> dict[str, Any]:

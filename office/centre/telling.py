@@ -1,0 +1,71 @@
+"""A case of any kind as a line of a list: its name, its news and the page that has the rest."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+from hub.catalogue import text
+from office.centre.rules import Work
+from office.documents.dossiers.paths import item_path
+from office.documents.tables import documents
+from office.feedback import records as feedback
+from office.feedback.rules import in_pairs
+from office.feedback.tables import cases
+from office.kit.rights import may
+from office.kit.tables.cells import written
+from office.letters import records as letters
+from office.petitions import records as petitions
+from office.registers.books import IN
+from office.registers.rights import OVERSEE
+from office.tasks import records as tasks
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from sqlalchemy import ColumnElement
+
+    from office.kit.rights import Actor
+
+LONGEST_TITLE = 200
+# What a line needs beyond the common shape.
+MORE: dict[Work, tuple[ColumnElement[Any], ...]] = {
+    Work.FEEDBACK: (cases.c.kind, cases.c.last_step, cases.c.moved_on),
+    Work.DOCUMENTS: (documents.c.session, documents.c.item),
+}
+
+
+class Told(NamedTuple):
+    code: str
+    title: str
+    news: str
+    path: str  # none, if the reader may not open it
+
+
+def reads_titles(actor: Actor, work: Work) -> bool:
+    """Not everybody in the office may read the incoming register."""
+    return work is not Work.INCOMING or may(actor, OVERSEE, None)
+
+
+def told(language: str, work: Work, row: Mapping[Any, Any], *, titled: bool) -> Told:
+    code, title, state, id = row["code"], row["title"], row["state"], row["id"]
+    title = title if len(title) <= LONGEST_TITLE else f"{title[:LONGEST_TITLE]}…"
+    match work:
+        case Work.FEEDBACK:
+            news = text(language, f"feedback.step_{row['last_step']}")
+            title = title or text(language, f"feedback.kind_{row['kind']}")
+            path = f"{feedback.PATH}/{id}"
+            return Told(in_pairs(code), title, f"{news}, {written(row['moved_on'])}", path)
+        case Work.PETITIONS:
+            news, path = f"petitions.state_{state}", f"{petitions.PATH}/{id}"
+        case Work.LETTERS:
+            title = text(language, f"letters.kind_{title}")
+            news, path = f"letters.state_{state}", f"{letters.PATH}/{id}"
+        case Work.TASKS:
+            news, path = f"tasks.status_{state}", f"{tasks.PATH}/{id}"
+        case Work.INCOMING:
+            title = title if titled else text(language, "centre.withheld")
+            news, path = f"incoming.state_{state}", f"{IN}/{id}" if titled else ""
+        case _:
+            title = text(language, f"documents.kind_{title}")
+            news, path = f"centre.state_{state}", item_path(row["session"], row["item"])
+    return Told(code, title, text(language, news), path)

@@ -1,0 +1,238 @@
+"""Each kind of work falls into the four classes, and every way of counting it agrees."""
+
+import json
+import re
+import subprocess
+import sys
+from datetime import date, timedelta
+from html import unescape
+from io import BytesIO
+from pathlib import Path
+
+import pytest
+from msgspec.structs import replace
+from openpyxl import load_workbook
+from sqlalchemy import select
+
+from hub.auth.doors import Door
+from hub.meeting.state.meeting import Sitting
+from office.centre.decisions import decisions
+from office.centre.figures import Figures
+from office.centre.links import DECISIONS, DESK, LIST, RATINGS, list_link
+from office.centre.periods import YEAR, Period, Scope
+from office.centre.remembering import REMEMBER, remember
+from office.centre.rules import Count, Work
+from office.documents.rules import Kind
+from office.documents.tables import paper_items
+from office.feedback import records, resolving, routing
+from office.feedback.rules import Reason
+from office.incoming import assigning, book
+from office.incoming.tables import incoming
+from office.kit.jobs import enqueue
+from office.kit.jobs.worker import Worker
+from office.letters import flow
+from office.letters import records as letters
+from office.letters.identity import Writer
+from office.letters.rules import Act
+from office.petitions import records as petitions
+from office.tasks import extending
+from office.tasks.kpi import figures as kpi
+from tests.hub.auth.hall import SON
+from tests.hub.meeting.sentences import plan
+from tests.office.documents.papers import Papers
+from tests.office.registers.desk import read
+from tests.office.secretariat import secretariat
+
+DAY = timedelta(days=1)
+RECOUNT = Path(__file__).parents[3] / "scripts" / "recount.py"
+
+
+@pytest.fixture
+def year(street) -> Period:
+    """Begin on the next first of March, so that all happens within one year."""
+    start = date(street.today.year + 1, 3, 1)
+    street.pass_days((start - street.today).days)
+    return Period.around(start, YEAR)
+
+
+def counted(street, work: Work, period: Period) -> Count:
+    remember(street.house.office, street.house.engine)
+    with street.house.office.connect() as connection:
+        return Figures(connection, street.today).total(work, period)
+
+
+def kpi_of(street, measure: str) -> tuple[int, int]:
+    with street.house.office.connect() as connection:
+        sheet = kpi.Figures(connection, kpi.Period(street.today.year), street.today, "vi")
+        return sheet.total(measure)[1:3]
+
+
+def agrees(street, work: Work, year: Period, expected: Count) -> None:
+    """The count, a script that knows only the export, and the title of each list say the same."""
+    assert counted(street, work, year) == expected
+    clerk, file = street.house.clerk, street.house.doors.settings.data_dir / "export.csv"
+    file.write_bytes(clerk.open(f"{LIST}/file?work={work}&period={year}&klass=received").content)
+    command = [sys.executable, "-I", "-S", RECOUNT, *map(str, year.days), file]
+    told = subprocess.run(command, capture_output=True, check=True, timeout=60).stdout
+    assert json.loads(told) == expected._asdict()
+    for klass, count in expected._asdict().items():
+        page = clerk.open(list_link(work, year, klass)).text
+        assert re.search(rf"<h1[^>]*>{count} ", page)
+        assert page.count('<th scope="row">') == count
+
+
+def test_feedback(street, year):
+    good, bare, late, extended, owed, stopped, spam = (street.routed() for _ in range(7))
+    street.do(routing.reject, spam, Reason.SPAM, "")
+    street.do(routing.ask, stopped, "Ở đâu?")
+    street.do(records.amend, owed, title="=1+1")
+    street.do(resolving.ask_extension, extended, street.today + 60 * DAY, "Chờ vốn")
+    street.do(resolving.decide_extension, extended, granted=True)
+    for case, wait in ((good, 0), (bare, 0), (late, 45), (extended, 0)):
+        street.pass_days(wait)
+        street.answer(case, proof=case != bare)
+        street.do(resolving.publish, case)
+    street.do(resolving.confirm, good, 5)
+    street.reported(), street.routed()
+    agrees(street, Work.FEEDBACK, year, Count(8, 5, 1, 1, 2, 1, 1, 3))
+
+    clerk, days = street.house.clerk, (street.today - street.case(owed)["first_due"]).days
+    overdue = read(clerk, list_link("feedback", year, "overdue", body="Sở Y tế", commune=None))
+    assert f"trong 5 phản ánh đến hạn năm {year}" in overdue
+    assert f"lâu nhất {days} ngày" in overdue
+    assert "'=1+1" in clerk.open(f"{LIST}/file").text
+    cell = load_workbook(BytesIO(clerk.open(f"{LIST}/file?kind=xlsx").content)).active["B4"]
+    assert (cell.value, cell.data_type) == ("=1+1", "s")
+    assert "Hố" not in read(clerk, list_link("feedback", year, "received", sort="body"))
+    assert "Sở Y tế dưới 20 đánh giá 1 5 1 0 0 0 0 0" in read(clerk, RATINGS)
+    assert "1 phản ánh đến hạn" in read(clerk, list_link("feedback", year, "due", word=5))
+    assert "1 phản ánh quá hạn trên 30 ngày" in read(clerk, DECISIONS)
+    decided = unescape(re.findall(r'href="([^"]+step=escalate)', clerk.page)[0])
+    assert "1 phản ánh chưa xong" in read(clerk, decided)
+
+    assert "1 việc của các kỳ trước còn quá hạn" in read(clerk, DESK)
+    older = unescape(re.findall(r'href="([^"]+before=[^"]+)', clerk.page)[0])
+    assert "1 phản ánh quá hạn, chưa xong" in read(clerk, older)
+    desk = read(clerk, f"{DESK}?period={year}&scope=body:Sở Y tế")
+    assert "Phản ánh hiện trường 7 5 1 1 2 1 1 2 1/5" in desk
+    assert "Sở Y tế 1 / 5 1" in desk
+    assert "Bốn nhóm cộng lại đủ" in desk
+    assert f"{year},feedback,8,5,1,1,2,1,1,3," in clerk.open(f"{DESK}/file?period={year}").text
+    sheets = load_workbook(BytesIO(clerk.open(f"{DESK}/file?period={year}&kind=xlsx").content))
+    assert [it.value for it in sheets["Phản ánh hiện trường"][4]][:3] == ["Sở Y tế", 7, 5]
+    with street.house.office.connect() as connection:
+        figures = Figures(connection, street.today)
+        assert [it.due for it in figures.by_month(Work.FEEDBACK, year).values()][2:4] == [5, 0]
+        assert figures.by_commune(Work.FEEDBACK, year)[None].overdue == 1
+        elsewhere = Figures(connection, street.today, Scope(commune=1))
+        assert set(elsewhere.totals(year).values()) == {Count()}
+
+
+def test_tasks_and_petitions_beside_the_kpi_sheet(street, year):
+    good, dropped, extended, owed = (street.give(days=5) for _ in range(4))
+    street.give(days=90)
+    street.judge(street.report(good))
+    street.judge(street.report(dropped, "not_implemented"))
+    sent = {"text": "Nước", "received": street.today, "source": "file", "due": street.today}
+    timely = {"state": "evaluated", "answered_on": street.today}
+    with street.change() as c:
+        extending.decide(c, extending.ask(c, extended, later := street.today + 60 * DAY, "Mưa"), later)
+        extending.ask(c, owed, later, "Mưa")
+        for fate in (
+            timely,
+            timely | {"confirmation": "not_done"},
+            timely | {"answered_on": street.today + DAY},
+            {"state": "sent"},
+            {"state": "sent", "source": "archive"},
+            {"state": "merged"},
+        ):
+            petitions.add(c, **sent | fate)
+    street.pass_days(10)
+    street.judge(street.report(extended))
+    agrees(street, Work.TASKS, year, Count(5, 4, 1, 1, 1, 1, 1, 1))
+    agrees(street, Work.PETITIONS, year, Count(5, 4, 1, 1, 1, 0, 1, 0))
+    assert (kpi_of(street, "tasks"), kpi_of(street, "petitions")) == ((1, 4), (2, 4))
+    with street.house.office.connect() as connection:
+        (one,) = decisions(connection, street.today, "en")
+    assert (one.who, one.when) == ("Whoever assigned the task", "up to 5 days late")
+
+
+def test_letters_keep_their_first_limit_and_their_secrets(street, year):
+    def take(letter: int, *acts: Act) -> None:
+        for act in acts:
+            street.do(flow.take, letter, flow.Step(act=act, day=street.today, body="Thanh tra"))
+
+    said = {"writer": Writer(name="Kiều Thị Xuyến"), "summary": "Nhận hối lộ"}
+    new = letters.NewLetter(kind="denunciation", received=street.today, **said)
+    with street.change() as c:
+        made = [letters.receive(c, street.house.doors.settings, new) for _ in range(6)]
+    guided, accepted, unchecked, filed, passed_on_late, _ = made
+    take(guided, Act.GUIDE)
+    take(filed, Act.FILE)
+    take(accepted, Act.TRANSFER)
+    take(unchecked, Act.TRANSFER, Act.ANSWER)
+    street.pass_days(15)
+    take(accepted, Act.ANSWER, Act.ACCEPT)
+    take(passed_on_late, Act.TRANSFER)
+    agrees(street, Work.LETTERS, year, Count(5, 5, 2, 1, 0, 0, 2, 0))
+    for path in (LIST, f"{LIST}/file"):
+        shown = street.house.clerk.open(f"{path}?work=letters&klass=received&period={year}").text
+        assert "Tố cáo" in shown
+        assert not re.search("Xuyến|hối lộ", shown)
+
+
+def test_an_incoming_paper_keeps_its_first_deadline(street, year):
+    def amend(paper: int, act=book.amend, *more, **values) -> None:
+        with street.change() as c:
+            row = c.connection.execute(select(incoming).filter_by(id=paper)).mappings().one()
+            act(c, row, *more, **values)
+
+    paper = {"sender": "Sở", "title": "Ngân sách", "arrived": street.today}
+    with street.change() as c:
+        days = (street.today + DAY,) * 3 + (None,)
+        good, moved, _, _ = (book.enter(c, paper | {"due": it}, "thuky") for it in days)
+    amend(good, state="done", outcome="Đã trả lời")
+    assert counted(street, Work.INCOMING, year) == Count(3, 1, 1, waiting=2)
+    street.pass_days(3)
+    amend(moved, assigning.assign, {"assignee": "", "handler": "Hoa", "due": street.today + DAY})
+    amend(moved, state="done", outcome="Đã trả lời")
+    amend(good, note="Sửa sau")
+    agrees(street, Work.INCOMING, year, Count(3, 3, 1, 0, 1, 1, 1, 0))
+    street.found("Văn phòng", SON, "office")
+    member = street.house.signed_in(SON, Door.DESK)
+    for path in (f"{LIST}?work=incoming", f"{LIST}/file?work=incoming"):
+        assert "Ngân sách" in street.house.clerk.open(path).text
+        assert "Ngân sách" not in member.open(path).raise_for_status().text
+
+
+def test_documents_are_due_before_the_opening_and_show_no_title(street, year, tmp_path):
+    house, opening = street.house, street.today + 10 * DAY
+    papers = Papers(house.office, house.doors.settings)
+    papers.change = street.change
+    papers.add(["a"], kind=Kind.VERIFICATION)
+    papers.add(["b"], issued=False)
+    papers.add(["c"], kind=Kind.RESOLUTION)
+    papers.add(["d"], item="secret")
+    papers.withdraw(papers.add(["e"]))
+    street.pass_days(6)
+    papers.add(["f"])
+    with street.change() as c:
+        c.insert(paper_items, session=1, item="secret")
+    (folder := tmp_path / "hall").mkdir()
+    with secretariat(folder) as hall:
+        sitting = Sitting(id="B1", title="Sáng", starts=f"{opening}T08:00", ends="")
+        hall.hub.prepare(plan(sittings=(sitting, replace(sitting, id="B2"))))
+        with street.change() as c:
+            enqueue(c.connection, REMEMBER)
+        Worker(house.office, hall.hub.doors.settings, [REMEMBER]).run_due()
+    agrees(street, Work.DOCUMENTS, year, Count(3, 3, 1, 0, 1, 0, 1, 0))
+    assert "sau bão" not in read(house.clerk, list_link("documents", year, "due"))
+    assert "1 tài liệu kỳ họp chưa gửi đại biểu" in read(house.clerk, DECISIONS)
+
+
+def test_an_address_that_names_nothing_is_refused_in_words(backoffice):
+    for query in ("work=x", "klass=x", "step=x", "commune=9", "work=tasks&word=5", "body=%00"):
+        assert "Không có danh sách này" in backoffice.clerk.open(f"{LIST}?{query}").text
+    assert "Không có phạm vi này" in backoffice.clerk.open(f"{DESK}?scope=commune:9").text
+    assert backoffice.clerk.open(f"{DESK}/file?kind=exe").status_code == 400
+    assert "Không có việc nào" in read(backoffice.clerk, f"{LIST}?page=99&print=1&klass=late")
