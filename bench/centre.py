@@ -84,7 +84,10 @@ def words(title: str, place: str) -> str:
 
 def _made_up(connection: Connection, count: int, now: int) -> Iterator[dict[str, Any]]:
     chance, today = random.Random(21), hall_time(now).date()
-    (places, bodies), taken = places_and_bodies(connection), {*connection.scalars(select(cases.c.code))}
+    (places, bodies), taken = (
+        places_and_bodies(connection),
+        {*connection.scalars(select(cases.c.code))},
+    )
     codes = (with_check_digit(str(it)) for it in chance.sample(range(10**5, 9 * 10**5), 2 * count))
     empty = dict.fromkeys(it.name for it in cases.c if it.nullable)
     for number, code in enumerate(islice((it for it in codes if it not in taken), count)):

@@ -36,7 +36,9 @@ def main(first: str, last: str, *files: str) -> None:
     counts = dict.fromkeys(FIGURES, 0)
     for file in files:
         with Path(file).open(encoding="utf-8-sig", newline="") as lines:
-            for name in (it for row in csv.DictReader(lines) for it in figures_of(row, first, last)):
+            for name in (
+                it for row in csv.DictReader(lines) for it in figures_of(row, first, last)
+            ):
                 counts[name] += 1
     print(json.dumps(counts))
 

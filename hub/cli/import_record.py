@@ -9,7 +9,7 @@ from db import journal
 from db.engine import live_engine
 from db.glances import telling
 from db.migrate import upgrade
-from hub.app.listing import Listing, sketch_in
+from hub.app.listing import Listing
 from hub.app.making import change_session, enrol, new_session
 from hub.auth import accounts
 from hub.auth.doors import Doors
@@ -21,6 +21,7 @@ from hub.meeting.base import HUB_ACTOR, Asked
 from hub.meeting.people import Role
 from hub.meeting.sitting.comparing import resumed
 from hub.meeting.sitting.session import PlanSession
+from hub.record.sketch import sketch_in
 from office.kit.preview.memory import Memory
 from office.session.importing.labels import KIND
 from office.session.matching.rules import known_people

@@ -1,4 +1,4 @@
-"""What waits for a decision today, and whose it is. The words are fit for a wall: no case's text."""
+"""What waits for a decision today, and whose it is. Fit for a wall: no case's own text."""
 
 from __future__ import annotations
 

@@ -89,8 +89,14 @@ def page(ask: Ask) -> Response:
         choice = Choice(connection, ask)
         sheet = Sheet(choice, period, against)
         owing = list(choice.figures.owing(work, period, OWING).items())
-        values = {"checks": list(sheet.checks()), "scopes": choice.scopes(), "owing": owing}
-    values |= {"period": period, "against": against, "work": work, "columns": COLUMNS}
+        values: dict[str, object] = {"checks": list(sheet.checks()), "scopes": choice.scopes()}
+    values |= {
+        "owing": owing,
+        "period": period,
+        "against": against,
+        "work": work,
+        "columns": COLUMNS,
+    }
     return show(
         ask, "centre/desk.html", 200, sheet=sheet, choice=choice, links=links, few=FEWEST, **values
     )

@@ -53,7 +53,10 @@ def page(ask: Ask) -> Response:
 
 def title_of(chosen: Selection, count: int) -> str:
     say = partial(text, chosen.choice.language)
-    some = {"count": number(chosen.choice.language, count), "noun": say(f"centre.noun_{chosen.work}")}
+    some = {
+        "count": number(chosen.choice.language, count),
+        "noun": say(f"centre.noun_{chosen.work}"),
+    }
     return say(f"centre.title_{chosen.klass}", **some)
 
 

@@ -46,5 +46,12 @@ def page(ask: Ask) -> Response:
         values = {"lines": ranked(ratings(choice.figures, period)), "scopes": choice.scopes()}
     link = partial(list_link, Work.FEEDBACK, period, Klass.DUE, scope=choice.scope)
     return show(
-        ask, "centre/ratings.html", 200, choice=choice, period=period, link=link, few=FEWEST, **values
+        ask,
+        "centre/ratings.html",
+        200,
+        choice=choice,
+        period=period,
+        link=link,
+        few=FEWEST,
+        **values,
     )

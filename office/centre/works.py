@@ -28,6 +28,7 @@ from office.tasks.rules import Status
 from office.tasks.tables import tasks
 
 if TYPE_CHECKING:
+    from collections.abc import Callable
     from datetime import date
 
     from sqlalchemy import ColumnElement, FromClause, Table
@@ -63,6 +64,7 @@ class Shape(NamedTuple):
 
 @lru_cache(maxsize=2 * len(Work))
 def shape_of(work: Work, today: date) -> Shape:
+    shapes: tuple[Callable[[], Shape], ...]
     shapes = (_feedback, _petitions, _letters, _tasks, lambda: _incoming(today), _documents)
     return dict(zip(Work, shapes, strict=True))[work]()
 

@@ -95,8 +95,11 @@ def test_feedback(street, year):
     street.do(resolving.confirm, good, 5)
     street.reported(), street.routed()
     agrees(street, Work.FEEDBACK, year, Count(8, 5, 1, 1, 2, 1, 1, 3))
+    lists_tell(street.house.clerk, year, (street.today - street.case(owed)["first_due"]).days)
+    desk_tells(street, year)
 
-    clerk, days = street.house.clerk, (street.today - street.case(owed)["first_due"]).days
+
+def lists_tell(clerk, year: Period, days: int) -> None:
     overdue = read(clerk, list_link("feedback", year, "overdue", body="Sở Y tế", commune=None))
     assert f"trong 5 phản ánh đến hạn năm {year}" in overdue
     assert f"lâu nhất {days} ngày" in overdue
@@ -110,6 +113,9 @@ def test_feedback(street, year):
     decided = unescape(re.findall(r'href="([^"]+step=escalate)', clerk.page)[0])
     assert "1 phản ánh chưa xong" in read(clerk, decided)
 
+
+def desk_tells(street, year: Period) -> None:
+    clerk = street.house.clerk
     assert "1 việc của các kỳ trước còn quá hạn" in read(clerk, DESK)
     older = unescape(re.findall(r'href="([^"]+before=[^"]+)', clerk.page)[0])
     assert "1 phản ánh quá hạn, chưa xong" in read(clerk, older)
@@ -128,25 +134,29 @@ def test_feedback(street, year):
         assert set(elsewhere.totals(year).values()) == {Count()}
 
 
+def add_petitions(c, today: date) -> None:
+    timely = {"state": "evaluated", "answered_on": today}
+    for fate in (
+        timely,
+        timely | {"confirmation": "not_done"},
+        timely | {"answered_on": today + DAY},
+        {"state": "sent"},
+        {"state": "sent", "source": "archive"},
+        {"state": "merged"},
+    ):
+        petitions.add(c, **{"text": "Nước", "received": today, "source": "file"} | fate, due=today)
+
+
 def test_tasks_and_petitions_beside_the_kpi_sheet(street, year):
     good, dropped, extended, owed = (street.give(days=5) for _ in range(4))
     street.give(days=90)
     street.judge(street.report(good))
     street.judge(street.report(dropped, "not_implemented"))
-    sent = {"text": "Nước", "received": street.today, "source": "file", "due": street.today}
-    timely = {"state": "evaluated", "answered_on": street.today}
+    later = street.today + 60 * DAY
     with street.change() as c:
-        extending.decide(c, extending.ask(c, extended, later := street.today + 60 * DAY, "Mưa"), later)
+        extending.decide(c, extending.ask(c, extended, later, "Mưa"), later)
         extending.ask(c, owed, later, "Mưa")
-        for fate in (
-            timely,
-            timely | {"confirmation": "not_done"},
-            timely | {"answered_on": street.today + DAY},
-            {"state": "sent"},
-            {"state": "sent", "source": "archive"},
-            {"state": "merged"},
-        ):
-            petitions.add(c, **sent | fate)
+        add_petitions(c, street.today)
     street.pass_days(10)
     street.judge(street.report(extended))
     agrees(street, Work.TASKS, year, Count(5, 4, 1, 1, 1, 1, 1, 1))
