@@ -29,7 +29,7 @@ def test_each_figure_opens_its_list_and_all_walls_share_one_count(street) -> Non
     street.pass_days(70)
     clerk = street.house.signed_in(ADMIN, Door.DESK)
     page = clerk.open(WALL).text
-    assert all(it in page for it in ("9 phản ánh quá hạn, cả cũ", "+9 cũ", "Trường Sa</text>"))
+    assert all(it in page for it in ("Tất cả 9 phản ánh quá hạn", "+9 cũ", "Trường Sa</text>"))
     listed = clerk.open(link_to(page, "9</b>Ưu Lộc")).text
     assert "9 phản ánh · quá hạn, chưa xong · xã Ưu Lộc" in listed
     assert (listed.count("Ổ gà &lt;i&gt;"), "Chưa công khai" in listed) == (7, False)
