@@ -11,6 +11,7 @@ from sqlalchemy import select
 
 from hub.auth.audit import By
 from office.feedback import identity, records
+from office.feedback.cues import is_emergency
 from office.feedback.identity import Contact
 from office.feedback.rules import OPEN, Channel, Point, State, Step, check_state, with_check_digit
 from office.feedback.tables import cases, photos, reporters, steps
@@ -57,6 +58,7 @@ def receive(c: Change, seal: Key, report: Report, timing: Timing | None = None) 
     row = new_case(report.code or new_code(c.connection)) | {"lat": lat, "lon": lon}
     row |= {it: getattr(report, it) for it in ("kind", "channel", "commune", "place", "village")}
     row |= {"received_at": c.now, "received_on": today, "moved_on": today}
+    row["urgent"] = is_emergency(report.said)  # a proposal, until the report is screened
     case = c.insert(cases, **row | keys_of(cases, row), first_due=due, due=due)
     told = {"step": Step.RECEIVED, "actor": c.by.actor}
     c.insert(steps, **blank(steps) | told, feedback=case, at=c.now)

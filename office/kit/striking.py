@@ -31,7 +31,10 @@ def strike(c: Change, column: Column[int], among: Collection[int], /, **blank: o
     table, connection = column.table, c.connection
     if "words" in table.c and "derive" in table.c.words.info:  # a list's search repeats them
         blank = {"words": "", **blank}
-    logged = connection.execute(select(changed_rows).filter_by(table_name=table.name)).all()
+    past = select(changed_rows).filter_by(table_name=table.name)
+    if column.primary_key:  # then the rest of a large table's past need not be read
+        past = past.where(changed_rows.c.row_id.in_([*map(str, among)]))
+    logged = connection.execute(past).all()
     ids = {one.row_id for one in logged if _values(one.after or one.before)[column.name] in among}
     struck = set()
     for one in (one for one in logged if one.row_id in ids):

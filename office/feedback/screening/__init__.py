@@ -1,1 +1,1 @@
-"""The centre's list of reports, their screening, and all that it does to a case but check answers."""
+"""The centre's list of reports, their screening, and what it does to a case."""

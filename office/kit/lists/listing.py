@@ -134,6 +134,13 @@ class Listing:
         ties = self._key(self.columns[0].name), self.table.c.id
         return select(self.table).where(self.where(selection)).order_by(order, *ties)
 
+    def counts(
+        self, connection: Connection, selections: list[Selection], visible: ColumnElement[bool]
+    ) -> list[int]:
+        """Count all selections in one pass. Override this where indexes are faster."""
+        counts = select(*(func.count().filter(self.where(it)) for it in selections))
+        return list(connection.execute(counts.select_from(self.table).where(visible)).one())
+
     def options(self, connection: Connection, name: str, visible: ColumnElement[bool]) -> list[str]:
         """Return the commonest texts of a column, in the order of the alphabet."""
         column = self.table.c[name]

@@ -7,8 +7,6 @@ from dataclasses import replace
 from math import ceil
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from sqlalchemy import func, select
-
 from hub.catalogue import text
 from hub.meeting.base import Refused
 from office.kit.lists.listing import SIZES, day_of
@@ -43,9 +41,7 @@ class ListPage:
         self.listing, self.selection = listing, listing.selection(ask.query)
         self.tabs, self.shares = _tabs(connection, ask, listing), shares_views(ask)
         selections = [self.selection, *(listing.selection(it.query) for it in self.tabs)]
-        counts = select(*(func.count().filter(listing.where(it)) for it in selections))
-        counts = counts.select_from(listing.table).where(visible)
-        self.total, *self.counts = connection.execute(counts).one()
+        self.total, *self.counts = listing.counts(connection, selections, visible)
         self.empty = not self.counts[0]
         self.pages = max(1, ceil(self.total / self.selection.size))
         self.page = min(self.selection.page, self.pages)

@@ -1,0 +1,25 @@
+"""Words in a report that point to an emergency, a complaint or a denunciation. They only warn."""
+
+from office.petitions.triage.cues import LETTER
+from office.petitions.triage.phrases import Found, Said, listed
+
+_WORDS = {
+    "113": "đánh nhau, chém nhau, đâm chém, cướp giật, bị cướp, bắt cóc, bạo hành, hành hung, "
+    "dọa giết, đe dọa giết, bom mìn, quả bom, quả mìn",
+    "114": "đang cháy, cháy nhà, cháy rừng, cháy lớn, bốc cháy, hỏa hoạn, rò rỉ gas, rò khí gas, "
+    "nổ bình gas, mắc kẹt, sập nhà, nhà sập, sập cầu, cầu sập, vùi lấp, vỡ đê, vỡ đập, "
+    "lũ cuốn, đuối nước, dây điện đứt, đứt dây điện",
+    "115": "cấp cứu, bất tỉnh, ngất xỉu, bị thương, chảy máu, điện giật, ngộ độc, tự tử, cứu với",
+    "denunciation": "nhận tiền, vòi tiền, hối lộ, tham nhũng, nhũng nhiễu, biển thủ",
+    "complaint": "hủy quyết định, quyết định sai",
+}
+CUES = (*LETTER, *((one, meaning) for meaning, words in _WORDS.items() for one in listed(words)))
+NUMBERS = ("113", "114", "115")
+
+
+def cues_in(said: Said) -> list[Found]:
+    return said.find(CUES)
+
+
+def is_emergency(words: str) -> bool:
+    return bool(words) and any(it.meaning in NUMBERS for it in cues_in(Said(words)))

@@ -1,0 +1,141 @@
+"""What the centre's staff type about a case."""
+
+from __future__ import annotations
+
+from difflib import get_close_matches
+from typing import TYPE_CHECKING, Any
+
+from office.feedback import records
+from office.feedback.receiving import KINDS
+from office.feedback.rules import Reason
+from office.feedback.screening.reading import Leads
+from office.feedback.screening.rules import numbers_in
+from office.kit.derived_columns import text_key
+from office.kit.forms import ChoiceField, Field, Form, Invalid, LongTextField, TextField
+from office.kit.written import id_in
+from office.letters.rules import Kind
+from office.petitions.directory import Directory
+from office.tasks.assigning import Body
+from office.tasks.detail.forms import NameField
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping, Sequence
+
+    from sqlalchemy import Connection
+
+    from hub.web.asking import Ask
+
+KIND_WORDS = {it: f"feedback.kind_{it}" for it in KINDS}
+YES_NO = {"no": "screening.no", "yes": "screening.yes"}
+ELSEWHERE = {str(it): f"feedback.reason_{it}" for it in (Reason.OUT_OF_SCOPE, Reason.EMERGENCY)}
+LETTERS = {str(it): f"letters.kind_{it}" for it in (Kind.COMPLAINT, Kind.DENUNCIATION, Kind.MIXED)}
+DECISIONS = {"granted": "feedback.step_extended", "refused": "feedback.step_extension_refused"}
+
+
+class CaseForm(Form):
+    """It starts with `begun`, and checks what was sent against the office's rows."""
+
+    def __init__(
+        self, connection: Connection, ask: Ask, begun: Mapping[Any, Any] | None = None
+    ) -> None:
+        super().__init__(ask.here.language, ask.form or None, None if ask.form else begun)
+        self.connection, self.ask = connection, ask
+
+    def body_in(self, field: Field) -> Body:
+        """Only a unit has people who can answer."""
+        units = Leads(self.connection, self.ask.today).units
+        found = Body(**Directory(self.connection).body(field.data))
+        if found.unit not in units:
+            close = get_close_matches(field.data, [it.name for it in units.values()], 1)
+            raise Invalid(field, "screening.no_such_body", close[0] if close else "")
+        return found
+
+
+def _impersonal(_: Form, field: Field) -> None:
+    if found := numbers_in(field.data):
+        raise Invalid(field, "screening.has_number", number=found[0])
+
+
+class WordsForm(CaseForm):
+    """What the lead reads, and the public if the centre says so."""
+
+    title = TextField("screening.field_title", required=True, width=6, validators=[_impersonal])
+    text = LongTextField("screening.field_text", longest=6100, validators=[_impersonal])
+    kind = ChoiceField("screening.kind", KIND_WORDS, required=True)
+    commune = NameField("screening.commune")
+    village = TextField("screening.village", validators=[_impersonal])
+    public = ChoiceField("screening.public", YES_NO, default="no")
+
+    def offer(self, leads: Leads, had: int | None) -> None:
+        """A case keeps a commune that has been merged since."""
+        places = (it for it in leads.places.values() if it.exists(leads.today) or it.id == had)
+        ordered = sorted(places, key=lambda it: text_key(it.name))
+        self.commune.choices = {str(it.id): it.title for it in ordered}
+
+    def columns(self, case: Mapping[Any, Any]) -> dict[str, Any]:
+        commune = id_in(self.commune.data) or None
+        same = commune == case["commune"]
+        place = case["place"] if same else self.commune.choices.get(self.commune.data, "")
+        words = {it: self[it].data for it in ("title", "text", "kind", "village")}
+        return words | {"commune": commune, "place": place, "public": self.public.data == "yes"}
+
+
+class ScreenForm(WordsForm):
+    body = TextField("screening.body", required=True)
+    urgent = ChoiceField("screening.urgent", YES_NO, default="no")
+    lead = Body("")
+
+    def validate_body(self, field: Field) -> None:
+        self.lead = self.body_in(field)
+
+
+class PassForm(CaseForm):
+    body = TextField("screening.body", required=True, width=6)
+    why = LongTextField("screening.why", required=True, longest=1000, validators=[_impersonal])
+
+    def validate_body(self, field: Field) -> None:
+        self.lead = self.body_in(field)
+
+
+class PersonForm(CaseForm):
+    person = NameField("screening.person", required=True, width=6)
+
+
+class ElsewhereForm(CaseForm):
+    reason = ChoiceField("screening.why", ELSEWHERE, default=Reason.OUT_OF_SCOPE)
+    where_to = LongTextField("screening.where_to", required=True, longest=1000)
+
+
+class MergeForm(CaseForm):
+    code = TextField("screening.other_code", required=True)
+
+    def validate_code(self, field: Field) -> None:
+        if (found := records.by_code(self.connection, field.data)) is None:
+            raise Invalid(field, "screening.no_such_code")
+        self.into = found
+
+
+class QuestionForm(CaseForm):
+    question = LongTextField("screening.question", required=True, longest=500)
+
+
+class ReplyForm(CaseForm):
+    reply = LongTextField("screening.voice_reply", longest=2000)
+
+
+class ExtensionForm(CaseForm):
+    decision = ChoiceField("screening.decision", DECISIONS, required=True)
+    why = LongTextField("screening.why", required=True, longest=1000)
+
+
+class RemindForm(CaseForm):
+    note = LongTextField("screening.note", longest=500)
+
+
+class LetterForm(CaseForm):
+    kind = ChoiceField("triage.kind", LETTERS, required=True)
+    scans: Sequence[Mapping[str, object]] = ()  # the photos, sealed before the change begins
+
+
+class SecretForm(CaseForm):
+    sure = ChoiceField("screening.sure", {"yes": "screening.yes"}, required=True)

@@ -1,0 +1,22 @@
+"""The reports that became letters, and an index for the centre's list."""
+
+from sqlalchemy import Column, ForeignKey, Index, Integer, Table
+
+from db.tables import office
+from office.feedback.tables import cases
+from office.letters.tables import letters
+
+# The case itself does not say so: only the centre's staff learn that it became a letter.
+moved = Table(
+    "feedback_letter",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("feedback", ForeignKey(cases.c.id), nullable=False, index=True),
+    Column("letter", ForeignKey(letters.c.id), nullable=False, index=True),
+    sqlite_autoincrement=True,
+)
+
+# The list is filtered, searched and counted in its usual order without reading a case.
+LISTED = ("received_on", "id", "kind", "channel", "commune", "unit", "state", "reason", "due")
+MARKED = ("verdict", "published_on", "proven", "words")
+Index("ix_feedback_listed", *cases.c[(*LISTED, *MARKED)])

@@ -1,0 +1,181 @@
+"""The centre's clerk at the real pages."""
+
+from datetime import date, timedelta
+
+from sqlalchemy import select
+
+from hub.auth.doors import DAY
+from office.feedback import resolving, routing, switches
+from office.feedback.identity import Contact
+from office.feedback.rules import mark_of
+from office.feedback.screening.conditions import marks
+from office.feedback.screening.inheriting import merged
+from office.feedback.screening.waiting import end_waits
+from office.feedback.tables import cases, limits, looks, photos, reporters
+from office.kit.database.tables import changed_rows
+from office.kit.files.tables import files
+from office.kit.rights.tables import post, unit
+from office.letters.tables import letters, scans, writers
+from tests.hub.auth.hall import CLERK, SON
+from tests.hub.web.guests import forms_of
+
+PATH = "/office/feedback"
+HOA = Contact(name="Lê Thị Hoa", phone="0912345678")
+
+
+def press(clerk, part: str, **fields) -> int:
+    """Send the form whose action holds `part`, and follow where it leads."""
+    answer = clerk.fill_in(next(it for it in forms_of(clerk.page) if part in it), **fields)
+    if answer.status_code == 303:
+        clerk.follow(answer)
+    return answer.status_code
+
+
+def act(street, case: int, name: str, **fields) -> int:
+    clerk = street.house.clerk
+    assert clerk.open(f"{PATH}/{case}/{name}").status_code == 200
+    return press(clerk, f"/{case}/{name}", **fields)
+
+
+def of(street, case: int, *columns: str) -> tuple:
+    return tuple(street.case(case)[it] for it in columns)
+
+
+def test_reports_are_screened_one_after_the_other(street):
+    clerk, main = street.house.clerk, street.routed()
+    hole = street.reported(said="Hố <b>sâu. Lê Thị Hoa, 0987 654 321", contact=HOA, consents=False)
+    fire = street.reported(said="Nhà đang cháy", at=None)
+    assert "1 phản ánh có dấu hiệu khẩn cấp" in clerk.open("/office").text
+    assert 'href="tel:114"' in clerk.open(f"{PATH}/screen").text
+    assert press(clerk, "/screen", body="Sở Y tê", public="yes", urgent="yes") == 303
+    assert of(street, fire, "state", "public", "urgent") == ("handling", True, True)
+    press(clerk, "/undo")
+    assert of(street, fire, "state", "public") == ("received", False)
+    assert street.notices(SON) == ["given"]
+
+    assert "Hố <b>" not in clerk.open(f"{PATH}/screen?skip={fire}").text
+    for wrong in ({"public": "yes"}, {"body": "Sở Lạ"}, {"title": "Gọi 0987654321"}):
+        assert press(clerk, "/screen", **wrong) == 400
+    assert press(clerk, "/screen", title="Hố", body="", save="yes") == 303
+    assert of(street, hole, "state", "text") == ("received", "Hố <b>sâu. […], […]")
+    press(clerk, f"into={main}")
+    assert "Còn 1 phản ánh để sau" in clerk.page
+    assert of(street, main, "people") == (2,)
+    act(street, hole, "restore")
+    assert of(street, main, "people") + of(street, hole, "state") == (1, "received")
+    act(street, hole, "elsewhere", where_to="Gọi điện lực.")
+    assert of(street, hole, "reason", "remark") == ("out_of_scope", "Gọi điện lực.")
+
+
+def test_letters_and_secrets_leave_nothing_here(street):
+    house, photo = street.house, street.photo()
+    denounced = street.reported(said="Tôi tố cáo ông Ba.", contact=HOA, photos=(photo,))
+    complained, secret = street.reported(said="Khiếu nại, 0987654321"), street.routed(village="Kho")
+    for case in (denounced, complained):
+        house.clerk.open(f"{PATH}/{case}/screen")
+        assert press(house.clerk, "/letter") == 303
+    assert act(street, secret, "secret") == 400
+    assert act(street, secret, "secret", sure="yes") == 303
+    house.work()
+
+    told = [("denunciation", "Tôi tố cáo ông Ba."), ("complaint", "Khiếu nại, […]")]
+    assert house.rows(letters, "kind", "summary") == told
+    assert house.rows(writers, "protected") == [(True,), (False,)]
+    assert house.rows(scans, "letter") == [(1,)]
+    assert of(street, denounced, "reason", "remark") == of(street, complained, "reason", "remark")
+    assert set(house.rows(reporters, "said", "contact")) == {("", None)}
+    assert house.rows(photos, "id") == street.notices(SON) == []
+    with house.office.connect() as connection:
+        assert photo not in connection.scalars(select(files.c.digest)).all()
+        log = str(connection.execute(select(changed_rows)).all())
+    assert not any(it in log for it in ("Ổ gà", '"Kho"', "16.41", "Thị Hoa"))
+    assert house.clerk.open(f"{PATH}/{denounced}/restore").status_code == 400
+
+
+def test_the_centre_steers_a_case(street):
+    house, case = street.house, street.routed()
+    assert [act(street, case, "remind") for _ in range(2)] == [303, 400]
+    act(street, case, "ask", question="Cột số mấy?")
+    end_waits(house.office, house.now)
+    assert street.mark(case) == "asking"
+    end_waits(house.office, house.now + 30 * DAY)
+    assert of(street, case, "state") == ("handling",)
+    until = street.case(case)["due"] + timedelta(days=9)
+    street.do(resolving.ask_extension, case, until, "Mưa.")
+    act(street, case, "extension", decision="granted", why="Đồng ý.")
+    act(street, case, "words", title="Mới", public="no")
+    assert of(street, case, "due", "title", "public") == (until, "Mới", False)
+
+
+def test_a_reopened_case_gets_another_person_or_body(street):
+    house, case = street.house, street.routed()
+    street.answer(case)
+    street.do(resolving.publish, case)
+    street.do(resolving.object_to, case, "partly", "Vẫn còn.")
+    assert "cần chọn người" in house.clerk.open("/office").text
+    with street.change() as c:
+        held = {"rank": "member", "title": "", "first_day": date(2020, 1, 1)}
+        c.insert(post, unit=street.health.unit, person="yt.lan", **held)
+    assert [act(street, case, "person", person=it) for it in (SON, "yt.lan")] == [400, 303]
+    assert "cần chọn người" not in house.clerk.open("/office").text
+    bodies = street.health, street.roads
+    assert [act(street, case, "pass", body=it.body, why="Đường.") for it in bodies] == [400, 303]
+    with street.change() as c:
+        heir, old = c.connection.execute(select(unit).order_by(unit.c.id))
+        merged(c, old, heir)
+    assert of(street, case, "body", "unit") == street.health
+
+
+def test_the_list_agrees_with_the_marks(street):
+    house, clerk = street.house, street.house.clerk
+    junk, case, answered = street.reported(), street.routed(contact=HOA), street.routed()
+    street.answer(answered)
+    street.do(resolving.publish, answered)
+    street.do(routing.ask, street.routed(), "Ở đâu?")
+    with house.office.connect() as connection:
+        for day in (street.today, street.today + timedelta(days=40)):
+            found = {
+                id: mark
+                for mark, holds in marks(day).items()
+                for id in connection.scalars(select(cases.c.id).where(holds))
+            }
+            assert found == {it: mark_of(street.case(it), day) for it in range(1, 5)}
+    found = clerk.open(f"{PATH}?q={street.case(case)['code']}&unit={street.health.unit}").text
+    assert [f'href="{PATH}/{it}"' in found for it in (case, answered)] == [True, False]
+    clerk.open(PATH)
+    press(clerk, "/acts", row=[str(junk), str(case)])
+    assert of(street, junk, "reason") + of(street, case, "reason") == ("spam", "")
+    press(clerk, "/acts?undo")
+    assert street.mark(junk) == "received"
+    press(clerk, "/export")
+    house.work()
+    assert "export?job=" in clerk.open(PATH).text
+
+
+def test_the_staff_alone_learn_who_reported(street):
+    house, clerk, case = street.house, street.house.clerk, street.routed(contact=HOA)
+    assert act(street, case, "contact", reason="xem") == 400
+    act(street, case, "contact", reason="Gọi lại bà Lê Thị Hoa")
+    assert HOA.phone in clerk.page
+    assert house.rows(looks, "person", "reason") == [(CLERK, "Gọi lại bà […]")]
+    (reader,) = house.committee(SON)
+    assert "sâu" in clerk.open(f"{PATH}/{case}").text
+    assert "Ổ gà" in reader.open(f"{PATH}/{case}").text
+    assert "sâu" not in reader.page
+
+
+def test_settings_switch_reports_on_and_set_deadlines(street):
+    house, clerk = street.house, street.house.clerk
+    clerk.open(f"{PATH}/settings")
+    assert press(clerk, "/settings", hotline="gọi", screening_hours="0") == 400
+    press(clerk, "/settings", takes_reports="yes", hotline="1900 1022", screening_hours="8")
+    with house.office.connect() as connection:
+        assert switches.read(connection) == switches.Switches(
+            takes_reports=True, hotline="19001022", screening_hours=8
+        )
+    for days in ("3", "12"):
+        clerk.open(f"{PATH}/settings/limit")
+        press(clerk, "/limit", unit=str(street.health.unit), kind="road", days=days)
+    assert house.rows(limits, "kind", "days") == [("road", 12)]
+    press(clerk, "/limit")
+    assert house.rows(limits, "id") == []
