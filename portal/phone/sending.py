@@ -1,0 +1,133 @@
+"""Takes a report from the script or the plain form, and answers with its receipt."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from starlette.responses import JSONResponse
+
+from hub.clock import hall_time
+from hub.meeting.base import Refused
+from office.feedback import identity, records, switches
+from office.feedback.public import Eyes, main_case, public_case
+from office.feedback.receiving import KINDS, LONGEST_WORDS, Report
+from office.feedback.rules import OPEN, State, in_pairs
+from office.kit.forms.fields import phone_number
+from office.kit.written import id_in, weekday
+from office.maps.reading import commune_at, villages_of
+from office.places.reading import gazetteer
+from portal.following.rules import point_in
+from portal.kit.rendering import show
+from portal.phone.pages import plain
+
+if TYPE_CHECKING:
+    from sqlalchemy import Connection, RowMapping
+    from starlette.responses import Response
+
+    from portal.kit.visit import Visit
+
+
+def send(visit: Visit) -> Response:
+    """A key that has come before gets its receipt, whatever the form says now."""
+    scripted = "application/json" in visit.headers.get("accept", "")
+    known = _reporter(visit)
+    try:
+        if not known:
+            _take(visit)
+    except Refused as refusal:
+        if scripted:
+            raise
+        return plain(visit, refusal)
+    values = _receipt(visit)
+    values["came_before"] = known and (not scripted or visit.form.get("edited"))
+    if not scripted:
+        return show(visit, "phone/receipt.html", 200, **values)
+    html = bytes(show(visit, "phone/slip.html", 200, **values).body).decode()
+    return JSONResponse({"code": values["code"], "title": values["title"], "html": html})
+
+
+def _reporter(visit: Visit) -> RowMapping | None:
+    with visit.office.connect() as connection:
+        return identity.reporter_by(connection, visit.form.get("key", ""))
+
+
+def _take(visit: Visit) -> None:
+    with visit.office.connect() as connection:
+        report = _report(connection, visit)
+        same = _joined(connection, visit.form["same"]) if visit.form.get("same") else None
+    if same:
+        visit.portal.intake.join(visit, same["id"], report, visit.photos)
+        visit.portal.cache.forget(f"/feedback/{same['code']}")
+    else:
+        visit.portal.intake.report(visit, report, visit.photos)
+
+
+def _joined(connection: Connection, code: str) -> RowMapping:
+    """A report that waited on the phone may name a case that was merged or closed since."""
+    named = records.by_code(connection, code)
+    row = main_case(connection, named) if named else None
+    if row is None or not row["public"] or row["state"] not in OPEN:
+        raise Refused("phone.over")
+    return row
+
+
+def _report(connection: Connection, visit: Visit) -> Report:
+    """Only a listed village is kept: a case holds no reporter's own words."""
+    form, at = visit.form, point_in(visit.form)
+    landmark, village = form.get("landmark", "").strip(), form.get("village", "")
+    named = id_in(form.get("commune", "")) or (at and commune_at(connection, at))
+    places = gazetteer(connection)
+    commune = places.on(places.by_id[named], visit.today) if named in places.by_id else None
+    if not (at or commune or landmark):
+        raise Refused("phone.need_place")
+    if form.get("kind") not in KINDS:
+        raise Refused("phone.need_kind")
+    return Report(
+        key=form.get("key", ""),
+        kind=form["kind"],
+        commune=commune.id if commune else None,
+        place=commune.title if commune else "",
+        village=village if commune and village in villages_of(connection, commune.id) else "",
+        at=at,
+        said=_said(form.get("said", "")),
+        landmark=landmark,
+        contact=_contact(form.get("telephone", "").strip()),
+        language=visit.language,
+    )
+
+
+def _said(typed: str) -> str:
+    """A browser counts a line's end as one letter and sends two."""
+    said = typed.replace("\r\n", "\n").strip()
+    if len(said) > LONGEST_WORDS:
+        raise Refused("phone.too_long", count=LONGEST_WORDS)
+    return said
+
+
+def _contact(typed: str) -> identity.Contact:
+    phone = phone_number(typed[:100])
+    if typed and not phone:
+        raise Refused("phone.bad_telephone")
+    return identity.Contact(phone=phone)
+
+
+def _receipt(visit: Visit) -> dict[str, object]:
+    reporter, year = _reporter(visit), visit.today.year
+    assert reporter is not None
+    with visit.office.connect() as connection:
+        row = records.read(connection, reporter["feedback"])
+        eyes = Eyes.REPORTER if reporter["decides"] else Eyes.PUBLIC
+        case, settings = public_case(connection, row, visit.today, eyes), switches.read(connection)
+    what, at = case.title or visit.t(f"feedback.kind_{case.kind}"), hall_time(reporter["at"])
+    return {
+        "code": case.code,
+        "pairs": in_pairs(case.code),
+        "key": visit.form["key"],
+        "address": f"{visit.settings.portal_url}/feedback/{case.code}",
+        "title": " · ".join(filter(None, (what, case.village or case.place))),
+        "received": f"{at:%H:%M}, {weekday(visit.language, at.date(), year)}",
+        "due": weekday(visit.language, case.due, year),
+        "decides": reporter["decides"],
+        "unscreened": case.state == State.RECEIVED,
+        "switches": settings,
+    }
