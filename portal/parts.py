@@ -4,6 +4,7 @@ PARTS = [
     "portal.home",
     "portal.following",
     "portal.mapping",
+    "portal.phone",
     "portal.open311",
     "portal.data_api",
 ]

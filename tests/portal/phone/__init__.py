@@ -1,0 +1,1 @@
+"""Tests of reporting from a phone."""

@@ -1,0 +1,146 @@
+"""A report goes from a phone to its receipt, though the network is lost twice."""
+
+import io
+import re
+import subprocess
+from pathlib import Path
+
+import pytest
+from PIL import Image
+from playwright.sync_api import expect
+
+from office.feedback.tables import cases, photos
+from office.kit.files.content import read_kept
+from tests.office.feedback.street import SCHOOL
+from tests.pace import PATIENCE, PATIENCE_MS
+from tests.portal.phone.land import RED, from_camera, rows, settled
+
+pytestmark = [pytest.mark.browser, pytest.mark.long, pytest.mark.timeout(240)]
+ROOT = Path(__file__).parents[3]
+COVER = (0xD9, 0xCF, 0xBD)
+FORM_IS_KEPT = """async () => {
+  await navigator.serviceWorker.ready;
+  while (!await caches.match("/feedback", {ignoreVary: true})) await new Promise(requestAnimationFrame);
+}"""
+
+
+class Line:
+    """Stands before the portal, so that it fails for the service worker too."""
+
+    def __init__(self, app) -> None:
+        self.app, self.close, self.state = app, app.close, "up"
+
+    async def __call__(self, scope, receive, send) -> None:
+        async def lose(_message) -> None:
+            pass
+
+        if self.state == "up":
+            return await self.app(scope, receive, send)
+        if self.state == "deaf":
+            await self.app(scope, receive, lose)
+        # An answer that breaks off.
+        await send({"type": "http.response.start", "status": 502, "headers": []})
+        return await send({"type": "http.response.body", "body": b""})
+
+
+def press(page, name: str) -> None:
+    page.get_by_role("link", name=name).or_(page.get_by_role("button", name=name)).click()
+
+
+def sees(page, words: str) -> None:
+    expect(page.locator("main:visible")).to_contain_text(words, timeout=PATIENCE_MS)
+
+
+def is_about(colour, wanted) -> bool:
+    return all(abs(a - b) < 30 for a, b in zip(colour, wanted, strict=True))
+
+
+@pytest.fixture
+def page(chromium, public):
+    where = {"latitude": SCHOOL[0], "longitude": SCHOOL[1], "accuracy": 12}
+    with chromium.new_context(viewport={"width": 390, "height": 844}, geolocation=where) as phone:
+        phone.set_default_timeout(PATIENCE_MS)
+        opened, errors = phone.new_page(), []
+        opened.on("pageerror", lambda error: errors.append(error))
+        yield opened
+        assert not errors
+
+
+def test_a_report_through_two_losses_makes_one_case(page, public, street):
+    settled(street)
+    public.switch(text_number="8022")
+    line = public.app = Line(public.app)
+    page.context.grant_permissions(["geolocation"])
+    page.goto(f"{public.origin}/feedback")
+    page.evaluate(FORM_IS_KEPT)
+
+    line.state = "down"
+    page.context.set_offline(True)
+    page.reload()
+    with page.expect_file_chooser() as chooser:
+        press(page, "Chụp ảnh")
+    chooser.value.set_files({"name": "a.jpg", "mimeType": "image/jpeg", "buffer": from_camera()})
+    page.locator("canvas").click()
+    sees(page, "Đã che 1 chỗ")
+    press(page, "Tiếp: chỗ nào")
+    sees(page, "12 m")
+    press(page, "Tiếp: việc gì")
+    page.get_by_text("Đường, cầu, cống").click()
+    press(page, "Gửi phản ánh")
+    sees(page, "CHƯA được gửi")
+    page.reload()
+    sees(page, "CHƯA được gửi")
+    assert re.match(r"sms:8022\?body=.*16\.41", page.get_attribute("#text", "href"))
+    assert not rows(street, cases)
+
+    line.state = "deaf"
+    with page.expect_response("**/feedback/new"):
+        page.context.set_offline(False)
+        page.evaluate("NtSent.flush()")
+    sees(page, "CHƯA được gửi")
+    assert len(rows(street, cases)) == 1
+
+    line.state = "up"
+    sees(page, "Máy này đã nhớ mã")
+    (case,), (photo,) = rows(street, cases), rows(street, photos)
+    assert page.inner_text(".code").replace(" ", "") == case["code"]
+    assert case["place"] == "xã Phúc Lĩnh"
+    assert page.evaluate("JSON.parse(localStorage['nt-reports'])[0].code") == case["code"]
+    sent = read_kept(public.portal.settings, photo["file"])
+    image = Image.open(io.BytesIO(sent))
+    assert len(sent) <= 190_000
+    assert b"Galaxy" not in sent
+    assert image.height > image.width
+    assert is_about(image.getpixel((image.width - 20, 20)), RED)
+    assert is_about(image.getpixel((image.width // 2, image.height // 2)), COVER)
+
+
+def test_without_a_position_names_do_and_a_refused_report_is_changed(page, public, street):
+    settled(street)
+    page.goto(f"{public.origin}/feedback")
+    press(page, "Không có ảnh")
+    sees(page, "Việc ở xóm nào?")
+    press(page, "Tiếp: việc gì")
+    sees(page, "Chọn xã, phường hoặc")
+    page.select_option("[name=commune]", label="xã Phúc Lĩnh")
+    page.get_by_text("Bến Đò").click()
+    press(page, "Tiếp: việc gì")
+    page.get_by_text("Việc khác").click()
+    page.fill("[name=telephone]", "1234567890")
+    press(page, "Gửi phản ánh")
+    expect(page.locator("#kept-why")).to_contain_text("chưa đúng", timeout=PATIENCE_MS)
+    press(page, "Sửa")
+    page.fill("[name=telephone]", "")
+    press(page, "Gửi phản ánh")
+    sees(page, "Đã nhận phản ánh")
+    assert [(it["kind"], it["village"]) for it in rows(street, cases)] == [("other", "Bến Đò")]
+
+
+def test_the_scripts_need_no_syntax_after_es2017():
+    def written_for(target: str, script: Path) -> bytes:
+        command = [ROOT / "node_modules/.bin/esbuild", script, f"--target={target}"]
+        return subprocess.run(command, capture_output=True, check=True, timeout=PATIENCE).stdout
+
+    for script in (ROOT / "portal/phone/static").glob("*.js"):
+        if script.name != "importing.js":
+            assert written_for("es2017", script) == written_for("esnext", script), script.name
