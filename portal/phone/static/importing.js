@@ -1,2 +1,2 @@
-// In a file of its own: a browser before Chrome 63 cannot read it, and reports without map and proof of work.
+// In a file of its own: a browser before Chrome 63 cannot read it, and reports without a proof of work.
 self.NtImport = (path) => import(path);

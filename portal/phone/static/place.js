@@ -43,7 +43,7 @@ self.NtPlace = (() => {
   function forget() {
     at = null;
     $("map").hidden = true;
-    $("show-map").hidden = !(form.dataset.map && self.NtImport);
+    $("show-map").hidden = !form.dataset.map;
     offer([]);
     return ++turn;
   }
@@ -84,7 +84,9 @@ self.NtPlace = (() => {
     const element = $("map").cloneNode(false), onMove = (point) => settle(point, say("on_map"), say("map_how"));
     $("map").replaceWith(Object.assign(element, { hidden: false }));
     try {
-      const { showMap } = await NtImport(form.dataset.map);
+      if (!self.showMap) await new Promise((onload, onerror) => {
+        document.head.appendChild(Object.assign(document.createElement("script"), { onload, onerror, src: form.dataset.map }));
+      });
       await showMap(element, { centre: at ? at.map(Number) : null, marks: near, onMove });
       tell("place-about", say("map_how"));
     } catch (failed) {
