@@ -10,6 +10,7 @@
     const asked = location.hash.slice(1), name = draft && STEPS.includes(asked) ? asked : NtSent.draw(asked);
     if (name === shown) return;
     shown = name;
+    document.body.classList.toggle("writing", STEPS.includes(name));
     document.querySelectorAll("[data-screen]").forEach((it) => { it.hidden = it.dataset.screen !== name; });
     if (name === "place") NtPlace.enter();
     if (name === "what") NtPictures.bytes().then((photos) => tell("load", [NtSent.load(photos), NtPlace.name()].filter(Boolean).join(" · ")));
