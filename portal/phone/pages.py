@@ -14,7 +14,7 @@ from office.feedback.receiving import KINDS, LONGEST_WORDS
 from office.kit.written import id_in
 from office.maps.reading import commune_at, has_map, villages_of
 from office.places.reading import commune_names
-from portal.kit.position import point_in
+from portal.following.rules import point_in
 from portal.kit.rendering import show, status_of
 from portal.kit.work import KEY
 

@@ -16,7 +16,7 @@ from office.kit.forms.fields import phone_number
 from office.kit.written import id_in, weekday
 from office.maps.reading import commune_at, villages_of
 from office.places.reading import gazetteer
-from portal.kit.position import point_in
+from portal.following.rules import point_in
 from portal.kit.rendering import show
 from portal.phone.pages import plain
 

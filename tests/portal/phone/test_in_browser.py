@@ -9,6 +9,8 @@ import pytest
 from PIL import Image
 from playwright.sync_api import expect
 
+from office.feedback import resolving, routing
+from office.feedback.rules import Mark
 from office.feedback.tables import cases, photos
 from office.kit.files.content import read_kept
 from tests.office.feedback.street import SCHOOL
@@ -20,7 +22,8 @@ ROOT = Path(__file__).parents[3]
 COVER = (0xD9, 0xCF, 0xBD)
 FORM_IS_KEPT = """async () => {
   await navigator.serviceWorker.ready;
-  while (!await caches.match("/feedback", {ignoreVary: true})) await new Promise(requestAnimationFrame);
+  while (!await caches.match("/feedback", {ignoreVary: true}))
+    await new Promise(requestAnimationFrame);
 }"""
 
 
@@ -38,7 +41,6 @@ class Line:
             return await self.app(scope, receive, send)
         if self.state == "deaf":
             await self.app(scope, receive, lose)
-        # An answer that breaks off.
         await send({"type": "http.response.start", "status": 502, "headers": []})
         return await send({"type": "http.response.body", "body": b""})
 
@@ -66,17 +68,7 @@ def page(chromium, public):
         assert not errors
 
 
-def test_a_report_through_two_losses_makes_one_case(page, public, street):
-    settled(street)
-    public.switch(text_number="8022")
-    line = public.app = Line(public.app)
-    page.context.grant_permissions(["geolocation"])
-    page.goto(f"{public.origin}/feedback")
-    page.evaluate(FORM_IS_KEPT)
-
-    line.state = "down"
-    page.context.set_offline(True)
-    page.reload()
+def reports_with_a_photo(page) -> None:
     with page.expect_file_chooser() as chooser:
         press(page, "Chụp ảnh")
     chooser.value.set_files({"name": "a.jpg", "mimeType": "image/jpeg", "buffer": from_camera()})
@@ -87,32 +79,72 @@ def test_a_report_through_two_losses_makes_one_case(page, public, street):
     press(page, "Tiếp: việc gì")
     page.get_by_text("Đường, cầu, cống").click()
     press(page, "Gửi phản ánh")
+
+
+def waits_without_a_network(page, line: Line) -> None:
+    line.state = "down"
+    page.context.set_offline(True)
+    page.reload()
+    reports_with_a_photo(page)
     sees(page, "CHƯA được gửi")
     page.reload()
     sees(page, "CHƯA được gửi")
     assert re.match(r"sms:8022\?body=.*16\.41", page.get_attribute("#text", "href"))
-    assert not rows(street, cases)
 
-    line.state = "deaf"
-    with page.expect_response("**/feedback/new"):
-        page.context.set_offline(False)
-        page.evaluate("NtSent.flush()")
-    sees(page, "CHƯA được gửi")
-    assert len(rows(street, cases)) == 1
 
-    line.state = "up"
-    sees(page, "Máy này đã nhớ mã")
-    (case,), (photo,) = rows(street, cases), rows(street, photos)
-    assert page.inner_text(".code").replace(" ", "") == case["code"]
-    assert case["place"] == "xã Phúc Lĩnh"
-    assert page.evaluate("JSON.parse(localStorage['nt-reports'])[0].code") == case["code"]
-    sent = read_kept(public.portal.settings, photo["file"])
+def is_small_upright_and_covered(sent: bytes) -> None:
     image = Image.open(io.BytesIO(sent))
     assert len(sent) <= 190_000
     assert b"Galaxy" not in sent
     assert image.height > image.width
     assert is_about(image.getpixel((image.width - 20, 20)), RED)
     assert is_about(image.getpixel((image.width // 2, image.height // 2)), COVER)
+
+
+def confirms(page, street, case: int) -> None:
+    street.do(routing.route, case, street.health)
+    street.answer(case)
+    street.do(resolving.publish, case)
+    press(page, "Báo thêm")
+    sees(page, "Đã trả lời, chờ xác nhận")
+    page.click("#mine a")
+    press(page, "Đã xong")
+    sees(page, "Đã xong, người báo xác nhận")
+    assert street.mark(case) == Mark.CONFIRMED
+
+
+def test_a_report_through_two_losses_makes_one_case(page, public, street):
+    settled(street)
+    public.switch(text_number="8022")
+    line = public.app = Line(public.app)
+    page.context.grant_permissions(["geolocation"])
+    page.goto(f"{public.origin}/feedback")
+    page.evaluate(FORM_IS_KEPT)
+    waits_without_a_network(page, line)
+    assert not rows(street, cases)
+    line.state = "deaf"
+    with page.expect_response("**/feedback/new"):
+        page.context.set_offline(False)
+    sees(page, "CHƯA được gửi")
+    assert len(rows(street, cases)) == 1
+    line.state = "up"
+    sees(page, "Đã nhận phản ánh")
+    (case,), (photo,) = rows(street, cases), rows(street, photos)
+    assert page.inner_text(".code").replace(" ", "") == case["code"]
+    assert case["place"] == "xã Phúc Lĩnh"
+    is_small_upright_and_covered(read_kept(public.portal.settings, photo["file"]))
+    confirms(page, street, case["id"])
+
+
+def test_the_same_thing_near_by_is_joined(page, public, street):
+    case = street.routed()
+    page.context.grant_permissions(["geolocation"])
+    page.goto(f"{public.origin}/feedback")
+    press(page, "Không có ảnh")
+    sees(page, "Ổ gà <i>")
+    press(page, "Đúng việc này")
+    sees(page, "Đã ghi thêm một người")
+    assert [(it["id"], it["people"]) for it in rows(street, cases)] == [(case, 2)]
 
 
 def test_without_a_position_names_do_and_a_refused_report_is_changed(page, public, street):

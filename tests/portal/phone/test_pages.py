@@ -30,12 +30,10 @@ def test_the_plain_form_keeps_what_was_typed_and_makes_one_case(public, street):
     assert key not in browser.get(f"{NEW}?commune={home}").text
     typed = {"key": key, "commune": home, "village": "Bến Đò", "kind": "road", "said": "Hố <b>"}
     files = {"photo": ("a.jpg", from_camera(80))}
-
     refused = browser.post(NEW, data=typed | {"telephone": "12"}, files=files)
     assert refused.status_code == 400
     for kept in (key, "Hố &lt;b&gt;", '"Bến Đò" checked', "chưa đúng", "Cần chọn lại ảnh"):
         assert kept in refused.text
-
     typed["telephone"] = "0912 345 678"
     receipt, again = (browser.post(NEW, data=typed, files=files) for _ in range(2))
     (case,), (reporter,) = rows(street, cases), rows(street, reporters)
@@ -64,9 +62,7 @@ def test_the_script_reports_by_position_and_joins_what_is_public_and_open(public
     mine = send(village="nhà ông Ba", said="a\r\n" * 1000)
     assert mine["title"] == "Rác, ô nhiễm · xã Phúc Lĩnh"
     assert send("n" * 32, same=mine["code"])["reason"] == "phone.over"
-
-    other = street.routed()
-    code = street.case(other)["code"]
+    code = street.case(other := street.routed())["code"]
     joined = send("j" * 32, same=code)
     assert (joined["code"], street.case(other)["people"]) == (code, 2)
     assert html.escape("Ổ gà <i>") in joined["html"]
