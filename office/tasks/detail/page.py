@@ -65,11 +65,8 @@ def _decisions(connection: Connection, ask: Ask, task: RowMapping) -> dict[str, 
     told, requests = (connection.execute(it).mappings().all() for it in (newest, asked))
     request = next((it for it in requests if it["state"] in UNDECIDED), None)
     decides, leads = (may(actor_of(ask), it, task) for it in (DECIDE, DECIDE_REFERRED))
-    offered: tuple[str, ...] = ()
-    if request:
-        offered = rules.extension_steps(
-            request["state"], task["source"], decides=decides, leads=leads
-        )
+    rights = {"decides": decides, "leads": leads}
+    offered = rules.extension_steps(request["state"], task["source"], **rights) if request else ()
     waiting = [it for it in reversed(told) if decides and _may_judge(it, ask.session.person)]
     return {
         "reports": told,
