@@ -47,6 +47,8 @@ const needed = computed(() => cameras.offered.value && needsSound(picture.value,
 const warning = createWarning(picture, needed, loudspeaker);
 const caption = createCaption(live.media.caption, computed(() => live.parts.floor.value?.speech?.id));
 followTheDoor(live);
+// A browser fetches a font when it is first used: a new scene would stand in other letters until then.
+document.fonts.forEach((face) => void face.load().catch(() => undefined));
 if (past === undefined) keepAwake();
 
 render(<Display stage={stage} now={live.now} cameras={cameras} loudspeaker={loudspeaker} warning={warning} room={ownRoom} caption={caption} recording={live.media.recording} />, document.getElementById("screen") ?? document.body);

@@ -62,6 +62,8 @@ async def test_scenes_in_which_nothing_happens(
 ) -> None:
     await chamber.open(lambda past: past.opened(REPORT), council(demonstration=True))
     wall = await chamber.wall(size, query=query)
+    fonts = await wall.evaluate("[...document.fonts].map((face) => face.status)")
+    assert set(fonts) == {"loaded"}  # before a scene needs them
     for kind, main in [
         (SceneKind.WELCOME, ("h1", "h2")),
         (SceneKind.ATTENDANCE, (".w-big",)),
