@@ -65,10 +65,11 @@ class Application:
 
     async def _load(self) -> None:
         # On the loop and not in a thread: two threads that import can deadlock.
-        for _ in each_slice():
-            await asyncio.sleep(BETWEEN_SLICES)
-        self._house.site = replace(self._house.site, pages=office.pages.page_table())
-        self._app = self._with(_routes(self._house), office.pages.upload_paths())
+        with self._house.watch.excusing():
+            for _ in each_slice():
+                await asyncio.sleep(BETWEEN_SLICES)
+            self._house.site = replace(self._house.site, pages=office.pages.page_table())
+            self._app = self._with(_routes(self._house), office.pages.upload_paths())
 
     def _with(self, routes: list[BaseRoute], uploads: tuple[str, ...]) -> Starlette:
         house = self._house

@@ -10,7 +10,8 @@ import logging
 import os
 import time
 from collections import deque
-from contextlib import suppress
+from contextlib import contextmanager, suppress
+from math import inf
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -28,7 +29,7 @@ from hub.meeting.base import SECOND
 from hub.meeting.sitting.namesakes import told_apart
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping
+    from collections.abc import Iterable, Iterator, Mapping
 
     from hub.app.devices import Place
     from hub.app.house import House
@@ -96,6 +97,7 @@ class Watch:
         self.backups = Backups()
         self._commands = 0
         self._spent = time.process_time(), time.monotonic()
+        self._excused_until = -inf
         house.bus.listen(Topic.WATCH, self._on_message)
 
     async def run(self) -> None:
@@ -108,6 +110,15 @@ class Watch:
                 await asyncio.sleep(LOOK_SECONDS)
                 self.look()
                 self._say()
+
+    @contextmanager
+    def excusing(self) -> Iterator[None]:
+        """Measure, but do not warn of, a loop that the hub's own start holds up."""
+        self._excused_until = inf
+        try:
+            yield
+        finally:
+            self._excused_until = time.monotonic() + FEEL_SECONDS
 
     def hear(self, report: Report) -> None:
         """Take in what another hub tells of itself."""
@@ -168,7 +179,7 @@ class Watch:
         """Keep how the hub does at this moment."""
         now = self._house.clock.now()
         self._losses.look(self._house.meetings, now, hearing=self._house.bus.carries)
-        figures = self._figures
+        figures, excused = self._figures, self._spent[1] < self._excused_until
         fanout = [_ms(buckets.take_largest()) for buckets in figures.fanout.values()]
         look = Look(
             hub=self.hub,
@@ -185,7 +196,7 @@ class Watch:
             **outboxes(self.screens()),
         )
         self._keep(look)
-        self._warn(look)
+        self._warn(look, excused=excused)
 
     def screens(self) -> list[Screen]:
         """Return every screen of every session."""
@@ -218,10 +229,10 @@ class Watch:
         self._spent = time.process_time(), time.monotonic()
         return round(100 * (self._spent[0] - spent) / max(self._spent[1] - at, 1e-3), 1)
 
-    def _warn(self, look: Look) -> None:
+    def _warn(self, look: Look, *, excused: bool) -> None:
         if look.commit_ms is not None and look.commit_ms > SLOW_COMMIT_MS:
             log.warning("a commit was slow", extra={"seconds": look.commit_ms / 1000})
-        if look.loop_ms > SLOW_LOOP_MS:
+        if look.loop_ms > SLOW_LOOP_MS and not excused:
             log.warning("the loop was held up", extra={"seconds": look.loop_ms / 1000})
 
     async def _feel(self) -> None:

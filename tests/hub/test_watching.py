@@ -68,6 +68,16 @@ def report(house: House, *devices: Device, session: int = 1, **more: object) -> 
     return msgspec.json.decode(msgspec.json.encode(told), type=Report)
 
 
+async def test_a_slow_start_is_no_warning(house: House, caplog: pytest.LogCaptureFixture) -> None:
+    house.figures.loop.put(0.4)
+    house.watch.look()
+    with house.watch.excusing():
+        house.figures.loop.put(0.5)
+    house.watch.look()
+    assert [it.loop_ms for it in house.watch.looks()[house.watch.hub]] == [400, 500]
+    assert [vars(it)["seconds"] for it in caplog.records if "held up" in it.message] == [0.4]
+
+
 async def test_ten_minutes_are_kept(house: House) -> None:
     for _ in range(KEPT + 5):
         house.watch.look()
