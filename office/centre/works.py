@@ -66,7 +66,7 @@ class Shape(NamedTuple):
 def shape_of(work: Work, today: date) -> Shape:
     shapes: tuple[Callable[[], Shape], ...]
     shapes = (_feedback, _petitions, _letters, _tasks, lambda: _incoming(today), _documents)
-    return dict(zip(Work, shapes, strict=True))[work]()
+    return shapes[list(Work).index(work)]()
 
 
 def _feedback() -> Shape:

@@ -47,8 +47,10 @@ function draw(page) {
 /** Fetches, never navigates: a browser's page of error would stay on the wall for good. */
 async function look(address = location.href) {
   [busy, askedAt, owed] = [true, Date.now(), Math.max(0, owed - 1)];
+  const patience = new AbortController();
+  setTimeout(() => patience.abort(), PATIENCE);
   try {
-    const answer = await fetch(address, { signal: AbortSignal.timeout(PATIENCE) });
+    const answer = await fetch(address, { signal: patience.signal });
     const page = new DOMParser().parseFromString(await answer.text(), "text/html");
     const isWall = page.getElementById("board");
     const signedOut = !isWall && (answer.redirected || answer.status === 403);

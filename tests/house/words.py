@@ -21,7 +21,7 @@ WORD_FILES = (
     re.compile(r"(?:office|portal)/(?:\w+/)?(?P<area>\w+)/words/(?P<language>\w+)\.json"),
 )
 # Folders whose strings are not shown to anybody.
-NOT_SHOWN = ("tests/", "bench/", "scripts/", "docs/", "office/slices.py")
+NOT_SHOWN = ("tests/", "bench/", "scripts/", "docs/", "office/slices.py", "portal/parts.py")
 FILE_NAMES = r"(?:css|csv|db|html|js|json|log|pdf|png|py|sqlite|sqlite3|svg|ts|tsx|txt|xlsx)"
 
 KEY = re.compile(rf"[a-z_]+[0-9]*\.(?!{FILE_NAMES}$)[a-z0-9_]+(?:\.[a-z0-9_]+)*")

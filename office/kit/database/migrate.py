@@ -51,7 +51,9 @@ def known(root: Path = ROOT) -> Mapping[str, Path]:
 def _rank(migration: str) -> tuple[bool, bool, str, str]:
     """The log of changes comes first, then the rest of the kit; a package before those below it."""
     package = package_of(migration)
-    return package != "kit.database", not package.startswith("kit."), package, migration
+    top, _, below = package.partition(".")
+    of_kit = top == "kit" and bool(below)
+    return not (of_kit and below == "database"), not of_kit, package, migration
 
 
 @cache

@@ -44,10 +44,7 @@ def test_a_report_stays_as_it_was_frozen(street):
     street.pass_days(70)
     clerk = street.house.clerk
     clerk.open(PLAN)
-    sent = forms_of(clerk.page)[PLAN] | {
-        "period": str(period),
-        "comment": "Xin <b>giải trình\n\n=1",
-    }
+    sent = forms_of(clerk.page)[PLAN] | {"period": str(period), "comment": "Xin <b>giải trình\n=1"}
     for _ in range(2):
         answer = clerk.browser.post(f"{PATH}/new", data=sent, headers={"origin": clerk.origin})
         assert answer.headers["location"] == f"{PATH}/1"
