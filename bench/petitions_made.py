@@ -40,7 +40,7 @@ CLASSIFIED = [line for line in LINES if line["field"]]
 def add_petitions(office: Engine, count: int, today: date, now: int) -> None:
     chance = random.Random(19)
     with change(office, CLERK, now) as c:
-        places = _add_communes(c, chance)
+        places = add_communes(c, chance)
         directory = Directory(c.connection)
     for first in range(0, count, BATCH):
         with change(office, CLERK, now) as c:
@@ -50,7 +50,7 @@ def add_petitions(office: Engine, count: int, today: date, now: int) -> None:
                 records.add(c, **place, **_petition(chance, directory, day, today))
 
 
-def _add_communes(c: Change, chance: random.Random) -> list[str]:
+def add_communes(c: Change, chance: random.Random) -> list[str]:
     names = chance.sample([f"{one} {other}" for one in WORDS for other in WORDS], COMMUNES)
     for name in names:
         row = {"kind": "commune", "name": name, "district": "", "group_name": "", "first_day": None}

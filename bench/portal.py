@@ -1,11 +1,13 @@
 """What the portal answers on one core, and what that costs a vote on the same core.
 
-Reports come by Open311, with its limit lifted. The fan-out is measured as in `bench/office.py`.
+Reports come as a phone sends them, with the limit of an address lifted. The fan-out is measured as
+in `bench/office.py`.
 """
 
 from __future__ import annotations
 
 import os
+import random
 from concurrent.futures import ProcessPoolExecutor
 from contextlib import ExitStack
 from functools import partial
@@ -19,7 +21,8 @@ from sqlalchemy import func, select
 from bench.ballots import council, opening
 from bench.machine import pin, places
 from bench.office import VOTERS, WARM, fanout_figures, voting
-from bench.portal_visitors import Done, visit
+from bench.petitions_made import add_communes
+from bench.portal_visitors import WORK_BITS, Done, visit
 from bench.product import started
 from bench.rounds import Invalid, Round, Unable, check, middle
 from hub.auth.audit import By
@@ -27,7 +30,6 @@ from office.feedback import switches
 from office.feedback.tables import photos
 from office.kit.changes import change
 from office.kit.database.engine import open_office
-from office.kit.priority import lower_priority
 from tests.hub.served import START_SECONDS, a_hub, free_port
 
 if TYPE_CHECKING:
@@ -42,7 +44,11 @@ if TYPE_CHECKING:
 SECONDS, TURNS, QUICK_TURNS, ROUNDS = 5.0, 10, 2, 50
 PAGES, REPORTS = 2000, 100
 BARS = {"pages_a_second": PAGES, "reports_a_second": REPORTS, "fanout_x": 1.1}
-OPEN = {"NGHITRUONG_PORTAL": "serve", "NGHITRUONG_PORTAL_PLAIN_REPORTS_HOUR": "1000000"}
+OPEN = {
+    "NGHITRUONG_PORTAL": "serve",
+    "NGHITRUONG_PORTAL_REPORTS_HOUR": "1000000",
+    "NGHITRUONG_PORTAL_WORK_BITS": str(WORK_BITS),
+}
 
 
 def measure(folder: Path, *, quick: bool) -> dict[str, object]:
@@ -56,6 +62,7 @@ def measure(folder: Path, *, quick: bool) -> dict[str, object]:
         stack.callback(office.dispose)
         with change(office, By("hub", ""), hub.clock.now()) as c:
             switches.save(c, switches.Switches(takes_reports=True))
+            add_communes(c, random.Random(0))
         started(hub)  # the portal is its child, so on its core
         httpx.get(f"http://127.0.0.1:{port}/", timeout=START_SECONDS).raise_for_status()
         pool = stack.enter_context(ProcessPoolExecutor(1, get_context("spawn"), _give_way))
@@ -81,7 +88,7 @@ def _visiting(
 def _give_way() -> None:
     """The visitors share their core with the screens, which must not wait for them."""
     pin(os.getpid(), places()[1])
-    lower_priority()
+    os.sched_setscheduler(0, os.SCHED_IDLE, os.sched_param(0))
 
 
 def _in_turn(

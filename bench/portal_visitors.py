@@ -14,14 +14,17 @@ from typing import TYPE_CHECKING, NamedTuple
 import uvloop
 from PIL import Image
 
+from bench.portal_proof import solved
+
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-READERS, REPORTERS, ANSWER_SECONDS = 32, 24, 60
+READERS, REPORTERS, ANSWER_SECONDS = 32, 48, 60
+WORK_BITS = 4  # checking a proof costs the same at any size; making it would fill this core
 _LENGTH = re.compile(rb"content-length: (\d+)")
 _PAGE = b"GET / HTTP/1.1\r\nhost: localhost\r\naccept-encoding: gzip\r\n\r\n"
 _SEND = (
-    b"POST /open311/v2/requests.json HTTP/1.1\r\nhost: localhost\r\n"
+    b"POST /feedback/new HTTP/1.1\r\nhost: localhost\r\naccept: application/json\r\n"
     b"content-type: multipart/form-data; boundary=next-part\r\ncontent-length: %d\r\n\r\n%s"
 )
 _FIELD = b'--next-part\r\ncontent-disposition: form-data; name="%s"%s\r\n\r\n%s\r\n'
@@ -77,11 +80,14 @@ async def _one(
 
 def _report() -> bytes:
     """No two photos are alike, or the store would keep one."""
-    mark = secrets.token_hex(16).encode()
-    fields = {b"service_code": b"road", b"lat": b"16.41", b"long": b"107.3", b"description": mark}
+    key = secrets.token_hex(16)
+    mark = key.encode()
+    fields = {b"key": mark, b"device": mark, b"proof": solved(key, WORK_BITS).encode()}
+    fields |= {b"kind": b"road", b"lat": b"16.41", b"lon": b"107.3", b"commune": b"7"}
+    fields |= {b"said": "Ổ gà lớn trước cổng trường".encode(), b"telephone": b"0912 345 678"}
     body = b"".join(_FIELD % (name, b"", value) for name, value in fields.items())
     photo = _photo()[:-2] + mark + _photo()[-2:]
-    body += _FIELD % (b"media", b'; filename="a.jpg"', photo) + b"--next-part--\r\n"
+    body += _FIELD % (b"photo", b'; filename="a.jpg"', photo) + b"--next-part--\r\n"
     return _SEND % (len(body), body)
 
 

@@ -104,6 +104,11 @@ def public_case(
     return public_cases(connection, [row], today, eyes)[0]
 
 
+def public_head(row: Case, today: date, eyes: Eyes) -> PublicCase:
+    """Return a case without its photos and answers, which needs no query."""
+    return _case(row, today, eyes, [], [])
+
+
 def is_open_to(row: Case, eyes: Eyes) -> bool:
     return row["state"] not in UNCOUNTED and (row["public"] or eyes != Eyes.PUBLIC)
 

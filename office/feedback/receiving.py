@@ -3,11 +3,10 @@
 from __future__ import annotations
 
 import secrets
-from itertools import count
 from typing import TYPE_CHECKING
 
 from msgspec import Struct
-from sqlalchemy import select
+from sqlalchemy import bindparam, select
 
 from hub.auth.audit import By
 from office.feedback import identity, records
@@ -19,6 +18,8 @@ from office.feedback.timing import Timing
 from office.kit.derived_columns import blank, keys_of
 
 if TYPE_CHECKING:
+    from collections.abc import Sequence
+
     from sqlalchemy import Connection, RowMapping, Table
 
     from hub.auth.keys import Key
@@ -29,6 +30,9 @@ KINDS = ("road", "power", "waste", "water", "land", "other")
 MOST_PHOTOS, LONGEST_WORDS = 3, 2000
 LONGEST_FROM_APPS = 4000  # as Open311 allows
 SHORT_TRIES = 8  # then seven digits are crowded, and the code gets eight
+_BY_KEYS = select(reporters.c.key, reporters.c.feedback).where(
+    reporters.c.key.in_(bindparam("keys", expanding=True))
+)
 
 
 class Report(Struct, frozen=True, kw_only=True):
@@ -50,20 +54,48 @@ class Report(Struct, frozen=True, kw_only=True):
 
 def receive(c: Change, seal: Key, report: Report, timing: Timing | None = None) -> RowMapping:
     """Return the case of a report, a new one unless its key has come before."""
-    if known := identity.reporter_by(c.connection, report.key):
-        return records.read(c.connection, known["feedback"])
-    today = records.today_of(c)
-    due = (timing or Timing(c.connection)).due(today, report.kind).day
+    return receive_all(c, seal, [report], timing)[0]
+
+
+def receive_all(
+    c: Change, seal: Key, reports: Sequence[Report], timing: Timing | None = None
+) -> list[RowMapping]:
+    """Return the case of each report. Many take no more statements than one."""
+    keys = [identity.digest_of(it.key) for it in reports]
+    known = c.connection.execute(_BY_KEYS, {"keys": keys}).all()
+    found = {key: records.read(c.connection, case) for key, case in known}
+    new: dict[str, Report] = {}
+    for key, report in zip(keys, reports, strict=True):
+        if key not in found:
+            new.setdefault(key, report)
+    if new:
+        made = _open_cases(c, list(new.values()), timing or Timing(c.connection))
+        found |= zip(new, made, strict=True)
+        _add_reporters(c, seal, [(found[key]["id"], it) for key, it in new.items()], decides=True)
+    return [found[key] for key in keys]
+
+
+def _open_cases(c: Change, reports: list[Report], timing: Timing) -> list[RowMapping]:
+    drawn = new_codes(c.connection, sum(not it.code for it in reports))
+    codes, today = [it.code or drawn.pop() for it in reports], records.today_of(c)
+    due = {kind: timing.due(today, kind).day for kind in {it.kind for it in reports}}
+    came = {"received_at": c.now, "received_on": today, "moved_on": today}
+    rows = [
+        _case_of(it, code) | came | {"first_due": due[it.kind], "due": due[it.kind]}
+        for it, code in zip(reports, codes, strict=True)
+    ]
+    made = {it["code"]: it for it in c.insert_all(cases, rows)}
+    told = blank(steps) | {"step": Step.RECEIVED, "actor": c.by.actor, "at": c.now}
+    c.insert_all(steps, [told | {"feedback": it["id"]} for it in made.values()])
+    return [made[code] for code in codes]
+
+
+def _case_of(report: Report, code: str) -> dict[str, object]:
     lat, lon = report.at or (None, None)
-    row = new_case(report.code or new_code(c.connection)) | {"lat": lat, "lon": lon}
+    row = new_case(code) | {"lat": lat, "lon": lon}
     row |= {it: getattr(report, it) for it in ("kind", "channel", "commune", "place", "village")}
-    row |= {"received_at": c.now, "received_on": today, "moved_on": today}
     row["urgent"] = is_emergency(report.said)  # a proposal, until the report is screened
-    case = c.insert(cases, **row | keys_of(cases, row), first_due=due, due=due)
-    told = {"step": Step.RECEIVED, "actor": c.by.actor}
-    c.insert(steps, **blank(steps) | told, feedback=case, at=c.now)
-    _add_reporter(c, seal, case, report, decides=True)
-    return records.read(c.connection, case)
+    return row | keys_of(cases, row)
 
 
 def join(c: Change, seal: Key, case: int, report: Report) -> RowMapping:
@@ -72,7 +104,7 @@ def join(c: Change, seal: Key, case: int, report: Report) -> RowMapping:
         return records.read(c.connection, known["feedback"])
     row = records.read(c.connection, case)
     check_state(row, *OPEN)
-    _add_reporter(c, seal, case, report, decides=False)
+    _add_reporters(c, seal, [(case, report)], decides=False)
     records.amend(c, case, people=row["people"] + 1)
     return records.read(c.connection, case)
 
@@ -85,17 +117,24 @@ def new_case(code: str) -> dict[str, object]:
 
 
 def new_code(connection: Connection, counters: Table | None = None) -> str:
+    return new_codes(connection, 1, counters)[0]
+
+
+def new_codes(connection: Connection, many: int, counters: Table | None = None) -> list[str]:
     """Codes are random: one does not tell the next. Those that begin with 9 are the counters'.
 
-    For one of these, pass the table of the codes that counters hold.
+    For these, pass the table of the codes that counters hold.
     """
     first, span, tables = (1, 8, [cases]) if counters is None else (9, 1, [cases, counters])
-    for tries in count():
+    free, tries = set[str](), 0
+    while missing := many - len(free):
         least = 10**5 if tries < SHORT_TRIES else 10**6
-        code = with_check_digit(str(first * least + secrets.randbelow(span * least)))
-        if not any(connection.scalar(select(it.c.code).filter_by(code=code)) for it in tables):
-            break
-    return code
+        numbers = (first * least + secrets.randbelow(span * least) for _ in range(missing))
+        drawn = {with_check_digit(str(it)) for it in numbers}
+        for table in tables:
+            drawn -= set(connection.scalars(select(table.c.code).where(table.c.code.in_(drawn))))
+        free, tries = free | drawn, tries + 1
+    return list(free)
 
 
 def add_photos(c: Change, case: int, digests: tuple[str, ...], **more: object) -> None:
@@ -110,11 +149,16 @@ def typed(words: str, longest: int = LONGEST_WORDS) -> str:
     return words.replace("\0", "")[:longest]
 
 
-def _add_reporter(c: Change, seal: Key, case: int, report: Report, *, decides: bool) -> None:
-    row = blank(reporters) | {"feedback": case, "decides": decides, "at": c.now}
+def _add_reporters(c: Change, seal: Key, whose: list[tuple[int, Report]], *, decides: bool) -> None:
+    came = [({"feedback": case, "at": c.now}, report) for case, report in whose]
+    rows = [_reporter_of(seal, report) | it | {"decides": decides} for it, report in came]
+    c.connection.execute(reporters.insert(), rows)
+    if sent := [it | {"file": file} for it, report in came for file in report.photos[:MOST_PHOTOS]]:
+        c.connection.execute(photos.insert(), sent)
+
+
+def _reporter_of(seal: Key, report: Report) -> dict[str, object]:
+    row = blank(reporters) | {"consents": report.consents, "language": report.language}
     row |= {"key": identity.digest_of(report.key), "contact": identity.sealed(seal, report.contact)}
     longest = LONGEST_FROM_APPS if report.channel is Channel.OPEN311 else LONGEST_WORDS
-    row |= {"said": typed(report.said, longest), "landmark": typed(report.landmark)}
-    row |= {"consents": report.consents, "language": report.language}
-    c.connection.execute(reporters.insert(), row)
-    add_photos(c, case, report.photos[:MOST_PHOTOS])
+    return row | {"said": typed(report.said, longest), "landmark": typed(report.landmark)}

@@ -14,6 +14,8 @@ if TYPE_CHECKING:
 
     from office.kit.changes import Change
 
+_ALL = select(switches)
+
 
 class Switches(Struct, frozen=True, kw_only=True):
     takes_reports: bool = False
@@ -23,7 +25,7 @@ class Switches(Struct, frozen=True, kw_only=True):
 
 
 def read(connection: Connection) -> Switches:
-    row = connection.execute(select(switches)).mappings().first()
+    row = connection.execute(_ALL).mappings().first()
     return convert({str(name): it for name, it in (row or {}).items()}, Switches)
 
 

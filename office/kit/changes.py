@@ -22,12 +22,12 @@ from hub.meeting.base import Refused
 from office.kit.database.migrate import declared
 from office.kit.database.rows import Values, decode, digest_of, encode, key_of
 from office.kit.database.tables import changed_rows, changes
-from office.kit.search.index import index
+from office.kit.search.index import index, index_new
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
+    from collections.abc import Iterator, Sequence
 
-    from sqlalchemy import ColumnElement, Connection, Engine, Table
+    from sqlalchemy import ColumnElement, Connection, Engine, RowMapping, Table
 
     from hub.auth.audit import By
 
@@ -74,6 +74,18 @@ class Change:
         row = self.connection.execute(statement, _storable(values)).mappings().one()
         self._note(table, row[key_of(table)], None, encode(row))
         return row[key_of(table)]
+
+    def insert_all(self, table: Table, rows: Sequence[Values]) -> list[RowMapping]:
+        """Add rows with the same columns in one statement, and return them in the order of ids."""
+        if not rows:
+            return []
+        key, statement = key_of(table), table.insert().returning(table)
+        made = self.connection.execute(statement, [_storable(it) for it in rows]).all()
+        added = sorted((it._mapping for it in made), key=lambda it: it[key])
+        for row in added:
+            self._log(table, row[key], None, encode(row))
+        index_new(self.connection, table, made)
+        return added
 
     def update(self, table: Table, id: Id, /, **values: object) -> None:
         """Set some columns of a row; Stale if it is gone."""
@@ -130,8 +142,11 @@ class Change:
 
     def _note(self, table: Table, id: Id, before: str | None, after: str | None) -> None:
         if before != after:
-            self._rows.append((self.id, len(self._rows), table.name, str(id), before, after))
+            self._log(table, id, before, after)
             index(self.connection, table, id)
+
+    def _log(self, table: Table, id: Id, before: str | None, after: str | None) -> None:
+        self._rows.append((self.id, len(self._rows), table.name, str(id), before, after))
 
     def _write_log(self) -> None:
         if not self._rows:

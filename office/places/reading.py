@@ -1,14 +1,23 @@
 """Reads the communes from the database."""
 
-from sqlalchemy import Connection, select
+from functools import lru_cache
+from typing import Any
+
+from sqlalchemy import Connection, Row, select
 
 from office.places.rules import Commune, Gazetteer
 from office.places.tables import KINDS, communes
 
+_ALL = select(*(communes.c[name] for name in Commune.__struct_fields__))
+
 
 def gazetteer(connection: Connection) -> Gazetteer:
-    columns = select(*(communes.c[name] for name in Commune.__struct_fields__))
-    return Gazetteer(Commune(**row._asdict()) for row in connection.execute(columns))
+    return _gazetteer_of(tuple(connection.execute(_ALL).all()))
+
+
+@lru_cache(maxsize=1)  # every report asks, and communes seldom change
+def _gazetteer_of(rows: tuple[Row[Any], ...]) -> Gazetteer:
+    return Gazetteer(Commune(**row._asdict()) for row in rows)
 
 
 def commune_names(connection: Connection) -> dict[int, str]:

@@ -27,6 +27,7 @@ if TYPE_CHECKING:
 
     from starlette.requests import Request
     from starlette.responses import Response
+    from starlette.types import Message, Receive
 
     from portal.kit.cache import Asked
     from portal.kit.page import Handler, Page
@@ -34,8 +35,9 @@ if TYPE_CHECKING:
 
 log = logging.getLogger(__name__)
 FIELDS, FILES = 60, 8
-A_PLACE = 1 << 18  # bytes of a form that count as one more in the queue
 PHOTOS_BYTES = 24 << 20  # three photos that no script has shrunk
+ALL_FORMS_BYTES = 256 << 20
+SMALL_FORM_BYTES = 1 << 20
 
 
 class Lane:
@@ -45,23 +47,43 @@ class Lane:
         self._pool = ThreadPoolExecutor(threads, "portal")
         self._free = most
 
-    @contextmanager
-    def room(self, needed: int = 1) -> Iterator[None]:
-        if needed > self._free:
-            raise Refused("kit.busy")
-        self._free -= needed
-        try:
-            yield
-        finally:
-            self._free += needed
-
     async def run(self, handler: Handler, visit: Visit) -> Response:
-        with self.room():
+        if not self._free:
+            raise Refused("kit.busy")
+        self._free -= 1
+        try:
             loop = asyncio.get_running_loop()
             return await loop.run_in_executor(self._pool, _answer, handler, visit)
+        finally:
+            self._free += 1
 
     def close(self) -> None:
         self._pool.shutdown(wait=False, cancel_futures=True)
+
+
+class Forms:
+    """Bounds the bytes of all forms that are arriving or waiting. Large ones may fill half."""
+
+    def __init__(self, room: int = ALL_FORMS_BYTES) -> None:
+        self._room, self._held = room, 0
+
+    @contextmanager
+    def holding(self, receive: Receive) -> Iterator[Receive]:
+        own = 0
+
+        async def next_part() -> Message:
+            nonlocal own
+            message = await receive()
+            size = len(message.get("body", b""))
+            own, self._held = own + size, self._held + size
+            if self._held > (self._room if own <= SMALL_FORM_BYTES else self._room // 2):
+                raise Refused("kit.busy")
+            return message
+
+        try:
+            yield next_part
+        finally:
+            self._held -= own
 
 
 def visit_of(portal: Portal, request: Request, asked: Asked) -> Visit:
@@ -83,8 +105,7 @@ def personal(visit: Visit, request: Request) -> Visit:
     return replace(visit, headers=headers, address=request.client.host if request.client else "")
 
 
-async def posted(lane: Lane, page: Page, visit: Visit, request: Request) -> Response:
-    """A form waits in memory, so it takes room in the lane by its size."""
+async def posted(lane: Lane, forms: Forms, page: Page, visit: Visit, request: Request) -> Response:
     assert page.post
     if not (page.for_apps or _is_ours(visit)):
         raise Refused("kit.other_site")
@@ -92,11 +113,10 @@ async def posted(lane: Lane, page: Page, visit: Visit, request: Request) -> Resp
     declared = visit.headers.get("content-length", "")
     if declared.isdecimal() and int(declared) > most:
         raise Refused("kit.too_large", megabytes=PHOTOS_BYTES >> 20)
-    bounded = type(request)(request.scope, counted(request.receive, most))
     try:
-        async with bounded.form(max_files=FILES * page.photos, max_fields=FIELDS) as sent:
-            sizes = (len(it) if isinstance(it, str) else it.size for _, it in sent.multi_items())
-            with lane.room(sum(filter(None, sizes)) // A_PLACE):
+        with forms.holding(counted(request.receive, most)) as receive:
+            bounded = type(request)(request.scope, receive)
+            async with bounded.form(max_files=FILES * page.photos, max_fields=FIELDS) as sent:
                 return await lane.run(page.post, replace(visit, **await filled_in(sent)))
     except HTTPException:
         raise Refused("kit.too_large", megabytes=PHOTOS_BYTES >> 20) from None

@@ -12,7 +12,7 @@ from starlette.routing import compile_path
 
 from hub.meeting.base import Refused
 from hub.web.security import HEADERS, POLICY, YEAR
-from portal.kit.answering import Lane, personal, posted, visit_of
+from portal.kit.answering import Forms, Lane, personal, posted, visit_of
 from portal.kit.cache import Asked, Kept, kept_of
 from portal.kit.choices import chosen
 from portal.kit.rendering import refused
@@ -43,6 +43,7 @@ class Front:
         ranked = sorted(pages, key=lambda it: [_rank(part) for part in it.path.split("/")])
         self._pages = [(compile_path(it.path)[0], it) for it in ranked]
         self._reading, self._writing = Lane(4, 512), Lane(32, 512)
+        self._forms = Forms()
         self._drawing: dict[Asked, asyncio.Task[Response | Kept]] = {}
         self._strict = dict(STRICT)
         url = portal.settings.portal_url
@@ -74,7 +75,8 @@ class Front:
         visit = personal(shared, request)
         try:
             if page and page.post and request.method == "POST":
-                return self._ready(await posted(self._writing, page, visit, request), page)
+                answer = await posted(self._writing, self._forms, page, visit, request)
+                return self._ready(answer, page)
             if not (page and page.get and request.method in READS):
                 raise Refused("doors.no_page")
             if page.cache:

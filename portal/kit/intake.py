@@ -5,7 +5,8 @@ from __future__ import annotations
 import io
 from contextlib import ExitStack
 from functools import cached_property
-from typing import TYPE_CHECKING
+from itertools import chain
+from typing import TYPE_CHECKING, NamedTuple
 
 from msgspec.structs import replace
 
@@ -14,20 +15,21 @@ from hub.meeting.base import Refused
 from office.feedback import identity, receiving, records
 from office.feedback.photos.keeping import plain
 from office.feedback.switches import takes_reports
-from office.feedback.timing import Timing
 from office.kit.changes import change_within
-from office.kit.files.content import announce_file, put_file, vouch_for
+from office.kit.files.content import Facts, announce_files, facts_of, put_file, vouch_for
 from portal.kit.together import Together
 from portal.kit.work import KEY, proves
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
+    from contextlib import AbstractContextManager
 
     from sqlalchemy import Connection, Engine, RowMapping
 
     from hub.auth.keys import Key
     from hub.settings import Settings
     from office.feedback.receiving import Report
+    from office.kit.changes import Change
     from portal.kit.visit import Visit
 
     Limited = Sequence[tuple[str, int, str]]  # each limit's name, its tries an hour, and whose
@@ -36,13 +38,18 @@ A_DEVICE = 12  # reports an hour
 PLAIN_IN_ALL = 30  # all addresses together send so many times what one may send without proof
 
 
+class Arrival(NamedTuple):
+    report: Report
+    case: int  # that it joins
+    now: int
+
+
 class Intake:
     """Both ways return the case after its commit. A key that has come before costs nothing."""
 
     def __init__(self, office: Engine, settings: Settings) -> None:
         self._office, self._settings = office, settings
         self._together = Together(office)
-        self._timing: tuple[object, Timing] | None = None
 
     def report(
         self, visit: Visit, report: Report, photos: Sequence[bytes] = (), limits: Limited = ()
@@ -69,7 +76,8 @@ class Intake:
             raise Refused("kit.many_photos", most=receiving.MOST_PHOTOS)
         self._admit(visit, own or list(self._limits(visit, report.key)))
         kept = replace(report, photos=self._keep(photos, visit.now)) if photos else report
-        return self._together.write(lambda it: self._write(it, kept, case, visit.now))
+        work = self._receive if case is None else self._join
+        return self._together.write(work, Arrival(kept, case or 0, visit.now))
 
     def _admit(self, visit: Visit, limited: Limited) -> None:
         """Use up one try of every limit, or of none."""
@@ -92,28 +100,31 @@ class Intake:
     def _keep(self, photos: Sequence[bytes], now: int) -> tuple[str, ...]:
         """The rows come first, so that the clean-up finds the files of a report that failed."""
         files = [io.BytesIO(plain(self._settings, it)) for it in photos]
-        digests = self._together.write(lambda to: [announce_file(to, it, now) for it in files])
-        for digest, file in zip(digests, files, strict=True):
-            put_file(self._settings, digest, file)
-        return tuple(dict.fromkeys(digests))
+        facts = [facts_of(it, now) for it in files]
+        self._together.write(_announce, facts)
+        for one, file in zip(facts, files, strict=True):
+            put_file(self._settings, one.digest, file)
+        return tuple(dict.fromkeys(it.digest for it in facts))
 
-    def _write(
-        self, connection: Connection, report: Report, case: int | None, now: int
-    ) -> RowMapping:
-        if report.photos:
-            vouch_for(connection, *report.photos)
-        with change_within(connection, receiving.CITIZEN, now) as c:
-            if case is None:
-                return receiving.receive(c, self._seal, report, self._timing_in(connection))
-            return receiving.join(c, self._seal, case, report)
+    def _receive(self, connection: Connection, group: list[Arrival]) -> list[RowMapping]:
+        with _change_for(connection, group) as c:
+            return receiving.receive_all(c, self.seal, [it.report for it in group])
 
-    def _timing_in(self, connection: Connection) -> Timing:
-        """The calendar is read once for a group."""
-        group = connection.get_transaction()
-        if self._timing is None or self._timing[0] is not group:
-            self._timing = group, Timing(connection)
-        return self._timing[1]
+    def _join(self, connection: Connection, group: list[Arrival]) -> list[RowMapping]:
+        with _change_for(connection, group) as c:
+            return [receiving.join(c, self.seal, it.case, it.report) for it in group]
 
     @cached_property
-    def _seal(self) -> Key:
+    def seal(self) -> Key:
         return identity.key_of(self._settings)
+
+
+def _announce(connection: Connection, group: list[list[Facts]]) -> list[None]:
+    announce_files(connection, chain(*group))
+    return [None] * len(group)
+
+
+def _change_for(connection: Connection, group: list[Arrival]) -> AbstractContextManager[Change]:
+    if digests := [digest for it in group for digest in it.report.photos]:
+        vouch_for(connection, *digests)
+    return change_within(connection, receiving.CITIZEN, max(it.now for it in group))

@@ -1,10 +1,11 @@
-"""Commits the writes of many threads at once, so that they share one wait for the disk."""
+"""Commits the writes of many threads at once: they share statements and one wait for the disk."""
 
 from __future__ import annotations
 
+import time
 from concurrent.futures import Future
 from threading import Lock
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar
 
 from db.engine import write
 from hub.meeting.base import Refused
@@ -14,10 +15,17 @@ if TYPE_CHECKING:
 
     from sqlalchemy import Connection, Engine
 
-    Waiting = tuple[Callable[[Connection], Any], Future[Any]]
-
+Item = TypeVar("Item")
 Result = TypeVar("Result")
+Outcome = tuple[Any, Exception | None]
 WAIT_SECONDS = 30
+PAUSE_SECONDS = 0.03  # between two commits: a group gathers, and the office's clerks get the lock
+
+
+class Waiting(NamedTuple):
+    work: Callable[[Connection, list[Any]], Sequence[Any]]
+    item: Any
+    future: Future[Any]
 
 
 class Together:
@@ -27,12 +35,18 @@ class Together:
         self._office = office
         self._waiting: list[Waiting] = []
         self._list, self._pen = Lock(), Lock()
+        self._next = 0.0
 
-    def write(self, work: Callable[[Connection], Result]) -> Result:
-        """Return what `work` returns, once it is committed. It may be called twice."""
+    def write(
+        self, work: Callable[[Connection, list[Item]], Sequence[Result]], item: Item
+    ) -> Result:
+        """Return an item's result once it is committed.
+
+        `work` gets all items that wait for it and returns a result for each. It may be repeated.
+        """
         mine = Future[Result]()
         with self._list:
-            self._waiting.append((work, mine))
+            self._waiting.append(Waiting(work, item, mine))
         if self._pen.acquire(timeout=WAIT_SECONDS):
             try:
                 if not mine.done():
@@ -44,33 +58,34 @@ class Together:
         return mine.result()
 
     def _commit(self) -> None:
+        time.sleep(max(0.0, self._next - time.monotonic()))
         with self._list:
-            group, self._waiting = self._waiting, []
-        outcomes: Sequence[tuple[Any, Exception | None]]
+            waiting, self._waiting = self._waiting, []
+        works = dict.fromkeys(it.work for it in waiting)
+        groups = [[it for it in waiting if it.work == work] for work in works]
         try:
             with write(self._office) as connection:
-                works = [work for work, _ in group]
-                results, fault = _tried(connection, lambda to: [work(to) for work in works])
-                # A savepoint for each costs time, so only a group that has failed gets them.
-                each = (_tried(connection, it) for it in works)
-                outcomes = list(each) if fault else [(it, None) for it in results]
+                outcomes = [it for group in groups for it in _outcomes(connection, group)]
         except Exception as failure:
-            outcomes = [(None, failure)] * len(group)
-        for (_, future), (result, fault) in zip(group, outcomes, strict=True):
+            outcomes = [(None, failure)] * len(waiting)
+        self._next = time.monotonic() + PAUSE_SECONDS
+        ordered = (it.future for group in groups for it in group)
+        for future, (result, fault) in zip(ordered, outcomes, strict=True):
             if fault:
                 future.set_exception(fault)
             else:
                 future.set_result(result)
 
 
-def _tried(
-    connection: Connection, work: Callable[[Connection], object]
-) -> tuple[Any, Exception | None]:
+def _outcomes(connection: Connection, group: list[Waiting]) -> list[Outcome]:
+    """A group that fails is written again one by one."""
     step = connection.begin_nested()
     try:
-        result = work(connection)
+        results = group[0].work(connection, [it.item for it in group])
     except Exception as fault:
-        step.rollback()  # fails if the whole transaction is lost, and the group with it
-        return None, fault
+        step.rollback()  # fails if the whole transaction is lost, and all groups with it
+        if len(group) == 1:
+            return [(None, fault)]
+        return [_outcomes(connection, [it])[0] for it in group]
     step.commit()
-    return result, None
+    return [(it, None) for it in results]

@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from typing import TYPE_CHECKING
+from zlib import crc32
 
 import msgspec
 
 from hub.auth.limits import network
 from hub.meeting.base import Refused
 from office.centre.api_keys import keys
-from office.feedback import identity
 from office.feedback.identity import Contact
 from office.feedback.receiving import Report
 from office.feedback.rules import Channel, Point
@@ -78,8 +78,9 @@ def _report(visit: Visit, connection: Connection, sender: str) -> Report:
 
 def _key(visit: Visit, sender: str) -> str:
     """The standard gives a request no id of its own, so the same words on one day are one case."""
-    said = msgspec.msgpack.encode((sender, visit.today, sorted(visit.form.items()), visit.photos))
-    return identity.key_of(visit.settings).digest("open311", said).hex()[:48]
+    photos = [(len(it), crc32(it)) for it in visit.photos]
+    said = msgspec.msgpack.encode((sender, visit.today, sorted(visit.form.items()), photos))
+    return visit.portal.intake.seal.digest("open311", said).hex()[:48]
 
 
 def _position(visit: Visit) -> Point | None:

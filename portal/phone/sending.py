@@ -9,7 +9,7 @@ from starlette.responses import JSONResponse
 from hub.clock import hall_time
 from hub.meeting.base import Refused
 from office.feedback import identity, records, switches
-from office.feedback.public import Eyes, main_case, public_case
+from office.feedback.public import Eyes, main_case, public_head
 from office.feedback.receiving import KINDS, LONGEST_WORDS, Report
 from office.feedback.rules import OPEN, State, in_pairs
 from office.kit.forms.fields import phone_number
@@ -112,12 +112,12 @@ def _contact(typed: str) -> identity.Contact:
 
 
 def _receipt(visit: Visit) -> dict[str, object]:
-    reporter, year = _reporter(visit), visit.today.year
-    assert reporter is not None
     with visit.office.connect() as connection:
-        row = records.read(connection, reporter["feedback"])
-        eyes = Eyes.REPORTER if reporter["decides"] else Eyes.PUBLIC
-        case, settings = public_case(connection, row, visit.today, eyes), switches.read(connection)
+        reporter = identity.reporter_by(connection, visit.form["key"])
+        assert reporter is not None
+        row, settings = records.read(connection, reporter["feedback"]), switches.read(connection)
+    case = public_head(row, visit.today, Eyes.REPORTER if reporter["decides"] else Eyes.PUBLIC)
+    year = visit.today.year
     what, at = case.title or visit.t(f"feedback.kind_{case.kind}"), hall_time(reporter["at"])
     return {
         "code": case.code,

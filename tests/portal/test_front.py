@@ -7,7 +7,9 @@ from pathlib import Path
 import pytest
 from starlette.responses import PlainTextResponse
 
+from hub.meeting.base import Refused
 from portal.application import pages
+from portal.kit.answering import SMALL_FORM_BYTES, Forms
 from portal.kit.cache import OVERHEAD, Asked, Cache, kept_of
 from portal.kit.front import Front
 from portal.kit.page import Page
@@ -70,6 +72,22 @@ def test_a_form_that_is_too_large_or_broken_is_refused(public):
     assert browser.post("/a", files={"a": b"x"}).status_code == 400
     broken = {"content-type": "multipart/form-data; boundary=b"}
     assert browser.post("/a", content=b"cut off", headers=broken).status_code == 400
+
+
+async def test_forms_on_their_way_are_bounded_and_large_ones_leave_room_for_small_ones():
+    async def part():
+        return {"body": bytes(SMALL_FORM_BYTES)}
+
+    forms = Forms(4 * SMALL_FORM_BYTES)
+    for _ in range(2):  # what is over gives its room back
+        with forms.holding(part) as large, forms.holding(part) as a, forms.holding(part) as b:
+            await large()
+            await large()
+            with pytest.raises(Refused):
+                await large()
+            await a()
+            with pytest.raises(Refused):
+                await b()
 
 
 def test_the_cache_is_bounded():

@@ -10,10 +10,12 @@ from starlette.responses import PlainTextResponse
 
 from hub.meeting.base import Refused
 from office.feedback.demo_pictures import picture
-from office.feedback.receiving import Report
-from office.feedback.tables import cases, looks, photos
+from office.feedback.receiving import Report, receive_all
+from office.feedback.tables import cases, looks, photos, reporters
+from office.kit.changes import history
 from office.kit.files.content import read_kept
 from office.kit.files.tables import files
+from office.kit.search.tables import search_terms
 from portal.kit.front import Front
 from portal.kit.intake import A_DEVICE, PLAIN_IN_ALL
 from portal.kit.page import Page
@@ -91,23 +93,41 @@ def test_those_who_wait_share_a_commit_and_one_failure_harms_no_other(street):
     together, writing, go, commits = Together(office), Event(), Event(), []
     event.listen(office, "commit", commits.append)
 
-    def look(who: str):
-        def work(connection) -> None:
-            connection.execute(looks.insert().values(feedback=case, person=who, reason="", at=0))
-            writing.set()
-            assert go.wait(PATIENCE)
-            if who == "bad":
-                raise Refused("kit.bad_key")
+    def work(connection, people: list[str]) -> list[str]:
+        seen = {"feedback": case, "reason": "", "at": 0}
+        connection.execute(looks.insert(), [seen | {"person": it} for it in people])
+        writing.set()
+        assert go.wait(PATIENCE)
+        if "bad" in people:
+            raise Refused("kit.bad_key")
+        return [it.upper() for it in people]
 
-        return pool.submit(together.write, work)
+    def look(who: str):
+        return pool.submit(together.write, work, who)
 
     with ThreadPoolExecutor(4) as pool:
         look("a")
         assert writing.wait(PATIENCE)
-        _, bad, _ = map(look, ("b", "bad", "c"))
+        _, bad, last = map(look, ("b", "bad", "c"))
         wait_until(lambda: len(together._waiting) == 3, PATIENCE)
         go.set()
     with pytest.raises(Refused):
         bad.result()
     assert sorted(street.house.rows(looks, "person")) == [("a",), ("b",), ("c",)]
-    assert len(commits) == 2
+    assert (len(commits), last.result()) == (2, "C")
+
+
+def test_a_group_of_reports_makes_each_case_once_and_each_can_be_found(street):
+    street.reported(key="a" * 16)
+    [(before,)] = street.house.rows(cases, "code")
+    group = [Report(key=it * 16, village=f"Thôn {it}", said=it) for it in "bacb"]
+    with street.change() as c:
+        made = receive_all(c, street.seal, group)
+        found = set(c.connection.scalars(select(search_terms.c.row_id)))
+    assert [it["village"] for it in made][::2] == ["Thôn b", "Thôn c"]
+    assert (made[1]["code"], made[3]) == (before, made[0])
+    assert found >= {it["id"] for it in made}
+    said = dict(street.house.rows(reporters, "feedback", "said"))
+    assert (len(said), said[made[0]["id"]], said[made[2]["id"]]) == (3, "b", "c")
+    with street.house.office.connect() as connection:
+        assert history(connection, cases, made[2]["id"])[0].after == dict(made[2])

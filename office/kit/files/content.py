@@ -6,9 +6,9 @@ import hashlib
 from functools import partial
 from itertools import chain
 from os import SEEK_END
-from typing import IO, TYPE_CHECKING
+from typing import IO, TYPE_CHECKING, NamedTuple
 
-from sqlalchemy import bindparam
+from sqlalchemy import bindparam, select
 
 from db.engine import write
 from office.kit.download import download
@@ -27,26 +27,41 @@ if TYPE_CHECKING:
     from office.kit.files.store import Store
 
 _UPDATE = files.update().filter_by(digest=bindparam("which"))
+_KNOWN = select(files.c.digest).where(files.c.digest.in_(bindparam("which", expanding=True)))
+
+
+class Facts(NamedTuple):
+    digest: str
+    size: int
+    type: str
+    used_at: int
 
 
 def save_file(office: Engine, settings: Settings, content: IO[bytes], now: int) -> str:
     """Keep a file and return its digest. It reads all of it: for jobs, outside a transaction."""
-    digest = _digest_in(content)  # before the lock: a file may be large
+    facts = facts_of(content, now)  # before the lock: a file may be large
     with write(office) as connection:  # first, so that no clean-up takes what is put next
-        announce_file(connection, content, now, digest)
-    put_file(settings, digest, content)
+        announce_files(connection, [facts])
+    put_file(settings, facts.digest, content)
     with write(office) as connection:
-        vouch_for(connection, digest)
-    return digest
+        vouch_for(connection, facts.digest)
+    return facts.digest
 
 
-def announce_file(connection: Connection, content: IO[bytes], now: int, digest: str = "") -> str:
+def facts_of(content: IO[bytes], now: int) -> Facts:
+    content.seek(0)
+    digest = digest_of(iter(partial(content.read, CHUNK), b""))
+    return Facts(digest, content.seek(0, SEEK_END), type_of(content), now)
+
+
+def announce_files(connection: Connection, coming: Iterable[Facts]) -> None:
     """The first step of `save_file`, for those who keep many files in one transaction."""
-    digest = digest or _digest_in(content)
-    facts = {"size": content.seek(0, SEEK_END), "type": type_of(content), "used_at": now}
-    if not connection.execute(_UPDATE, facts | {"which": digest}).rowcount:
-        connection.execute(files.insert(), {"digest": digest, "damaged": True, **facts})
-    return digest
+    rows = {it.digest: it._asdict() for it in coming}
+    known = connection.scalars(_KNOWN, {"which": list(rows)}).all()
+    if again := [rows.pop(it) for it in known]:
+        connection.execute(_UPDATE, [{"which": it.pop("digest"), **it} for it in again])
+    if rows:
+        connection.execute(files.insert(), [it | {"damaged": True} for it in rows.values()])
 
 
 def put_file(settings: Settings, digest: str, content: IO[bytes]) -> None:
@@ -57,11 +72,6 @@ def put_file(settings: Settings, digest: str, content: IO[bytes]) -> None:
 
 def vouch_for(connection: Connection, *digests: str) -> None:
     connection.execute(_UPDATE, [{"which": it, "damaged": False} for it in digests])
-
-
-def _digest_in(content: IO[bytes]) -> str:
-    content.seek(0)
-    return digest_of(iter(partial(content.read, CHUNK), b""))
 
 
 def send_file(ask: Ask, digest: str, name: str, *, inline: bool = False) -> Response:

@@ -14,7 +14,9 @@ from office.kit.search.sources import Hit, OwnSearch, TableSearch
 from office.kit.search.tables import FULL_TEXT, search_terms
 
 if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement, Connection, FromClause, Select
+    from collections.abc import Iterator, Sequence
+
+    from sqlalchemy import ColumnElement, Connection, FromClause, Row, Select
 
     _Matches = tuple[FromClause, ColumnElement[Any], ColumnElement[bool]]  # with their ids, if true
 
@@ -34,13 +36,39 @@ ROWS = Indexed(search_terms, FULL_TEXT)
 
 def index(connection: Connection, table: Table, id: object) -> None:
     """Let a row be found as it is now, or no longer if it is gone. `change` calls this itself."""
+    for source in _sources_of(table):
+        if isinstance(source, OwnSearch):
+            source.indexers[table](connection, id)
+        else:
+            row = connection.execute(sa.select(table).where(table.c.id == id)).first()
+            keep_terms(connection, table, id, _terms(source, row) if row else None)
+
+
+def index_new(connection: Connection, table: Table, rows: Sequence[Row[Any]]) -> None:
+    """Do the same for whole rows that have just been inserted, in one statement where it can."""
+    for source in _sources_of(table):
+        if isinstance(source, OwnSearch):
+            for row in rows:
+                source.indexers[table](connection, row.id)
+        elif found := [
+            {"table_name": table.name, "row_id": row.id, "terms": terms}
+            for row in rows
+            if (terms := _terms(source, row)) is not None
+        ]:
+            connection.execute(search_terms.insert(), found)
+
+
+def _sources_of(table: Table) -> Iterator[OwnSearch | TableSearch]:
     for source in (source for one in slices() for source in one.search):
         if isinstance(source, OwnSearch) and table in source.indexers:
-            source.indexers[table](connection, id)
-        elif isinstance(source, TableSearch) and source.table is table:
-            row = connection.execute(sa.select(table).where(table.c.id == id)).first()
-            hit = source.hit(row) if row else None
-            keep_terms(connection, table, id, terms_of(hit.title, hit.text) if hit else None)
+            yield source
+        if isinstance(source, TableSearch) and source.table is table:
+            yield source
+
+
+def _terms(source: TableSearch, row: Row[Any]) -> str | None:
+    hit = source.hit(row)
+    return terms_of(hit.title, hit.text) if hit else None
 
 
 def keep_terms(connection: Connection, table: Table, id: object, terms: str | None) -> None:
