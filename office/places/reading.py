@@ -1,23 +1,25 @@
 """Reads the communes from the database."""
 
-from functools import lru_cache
-from typing import Any
+from datetime import date
 
-from sqlalchemy import Connection, Row, select
+from sqlalchemy import Connection, bindparam, select
 
 from office.places.rules import Commune, Gazetteer
 from office.places.tables import KINDS, communes
 
 _ALL = select(*(communes.c[name] for name in Commune.__struct_fields__))
+_ONE = _ALL.where(communes.c.id == bindparam("which"))
 
 
 def gazetteer(connection: Connection) -> Gazetteer:
-    return _gazetteer_of(tuple(connection.execute(_ALL).all()))
+    return Gazetteer(Commune(**row._asdict()) for row in connection.execute(_ALL))
 
 
-@lru_cache(maxsize=1)  # every report asks, and communes seldom change
-def _gazetteer_of(rows: tuple[Row[Any], ...]) -> Gazetteer:
-    return Gazetteer(Commune(**row._asdict()) for row in rows)
+def commune_on(connection: Connection, id: int | None, day: date) -> Commune | None:
+    """Return what a commune has become by a day. A present one costs a single row."""
+    row = connection.execute(_ONE, {"which": id}).first() if id else None
+    found = Commune(**row._asdict()) if row else None
+    return gazetteer(connection).on(found, day) if found and not found.exists(day) else found
 
 
 def commune_names(connection: Connection) -> dict[int, str]:

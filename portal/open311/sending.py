@@ -17,7 +17,7 @@ from office.kit.forms.fields import phone_number
 from office.kit.tables.cells import tidy
 from office.kit.written import id_in
 from office.maps.reading import commune_at
-from office.places.reading import gazetteer
+from office.places.reading import commune_on, gazetteer
 from portal.open311.reading import LONGEST, notice
 from portal.open311.services import PATH, known_kind
 
@@ -97,11 +97,14 @@ def _position(visit: Visit) -> Point | None:
 
 
 def _commune(visit: Visit, connection: Connection, at: Point | None) -> Commune | None:
-    places = gazetteer(connection)
     chosen = id_in(_line(visit, "attribute[commune]") or _line(visit, "address_id"))
-    found = places.by_id.get(chosen) or places.by_id.get((at and commune_at(connection, at)) or 0)
-    found = found or places.in_address(_line(visit, "address_string"), visit.today)
-    return found and places.on(found, visit.today)
+    found = commune_on(connection, chosen, visit.today)
+    found = found or commune_on(connection, at and commune_at(connection, at), visit.today)
+    if found or not (address := _line(visit, "address_string")):
+        return found
+    places = gazetteer(connection)
+    named = places.in_address(address, visit.today)
+    return named and places.on(named, visit.today)
 
 
 def _contact(visit: Visit) -> Contact:

@@ -15,7 +15,7 @@ from office.feedback.rules import OPEN, State, in_pairs
 from office.kit.forms.fields import phone_number
 from office.kit.written import id_in, weekday
 from office.maps.reading import commune_at, villages_of
-from office.places.reading import gazetteer
+from office.places.reading import commune_on
 from portal.following.rules import point_in
 from portal.kit.rendering import show
 from portal.phone.pages import plain
@@ -76,8 +76,8 @@ def _report(connection: Connection, visit: Visit) -> Report:
     form, at = visit.form, point_in(visit.form)
     landmark, village = form.get("landmark", "").strip(), form.get("village", "")
     named = id_in(form.get("commune", "")) or (at and commune_at(connection, at))
-    places = gazetteer(connection)
-    commune = places.on(places.by_id[named], visit.today) if named in places.by_id else None
+    commune = commune_on(connection, named, visit.today)
+    listed = villages_of(connection, commune.id) if commune and village else []
     if not (at or commune or landmark):
         raise Refused("phone.need_place")
     if form.get("kind") not in KINDS:
@@ -87,7 +87,7 @@ def _report(connection: Connection, visit: Visit) -> Report:
         kind=form["kind"],
         commune=commune.id if commune else None,
         place=commune.title if commune else "",
-        village=village if commune and village in villages_of(connection, commune.id) else "",
+        village=village if village in listed else "",
         at=at,
         said=_said(form.get("said", "")),
         landmark=landmark,
