@@ -9,7 +9,11 @@ from portal.data_api.shapes import Problem
 
 _ARGUMENTS: dict[str, tuple[str, dict[str, object]]] = {
     "work": ("A kind of work.", {"type": "string", "enum": list(Work)}),
-    "period": ("2026-11, 2026-Q4 or 2026. This month if absent.", {"type": "string"}),
+    "period": (
+        "2026-11, 2026-Q4 or 2026. Else this month, or all reports.",
+        {"type": "string"},
+    ),
+    "id": ("A report's id.", {"type": "integer", "minimum": 1}),
     "scope": ("commune:ID or body:NAME. The province if absent.", {"type": "string"}),
     "by": ("What each key names.", {"type": "string", "enum": GROUPS, "default": GROUPS[0]}),
     "figure": ("Whose cases.", {"type": "string", "enum": list(Klass), "default": "received"}),
@@ -20,9 +24,10 @@ _ARGUMENTS: dict[str, tuple[str, dict[str, object]]] = {
     ),
 }
 _REFUSALS = {
-    "400": "An argument is wrong.",
+    "400": "An argument is wrong or unknown.",
     "401": "The key is missing, unknown or revoked.",
-    "429": "The key's limit is reached.",
+    "404": "There is no such address or report.",
+    "429": "The key's limit is reached. Retry-After gives the seconds to wait.",
     "503": "The server is busy.",
 }
 

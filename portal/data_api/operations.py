@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, NamedTuple
 
-from portal.data_api import reading, shapes
+from portal.data_api import frozen, reading, shapes
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -46,5 +46,13 @@ OPERATIONS = (
         "The cases behind a figure",
         ("work", "period", "scope", "figure", "after", "limit"),
     ),
+    Operation(
+        "/reports",
+        frozen.reports,
+        list[shapes.ReportHead],
+        "The frozen reports, the newest first",
+        ("period",),
+    ),
+    Operation("/reports/{id}", frozen.report, shapes.Report, "One frozen report", ("id",)),
     Operation("/communes", reading.communes, list[shapes.Commune], "The names of the communes"),
 )

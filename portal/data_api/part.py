@@ -1,6 +1,7 @@
 """The addresses of the data API, each behind a key and its limit."""
 
 from functools import partial
+from math import ceil
 
 from msgspec import json
 from sqlalchemy import Connection
@@ -17,15 +18,28 @@ from portal.kit.visit import Visit
 
 
 def _answer(operation: Operation, visit: Visit) -> Response:
-    try:
-        with visit.office.connect() as connection:
-            _admit(visit, connection)
-            return _json(operation.read(visit, connection))
-    except Refused as refusal:
-        problem = Problem(refusal.reason, visit.t(refusal.reason, **refusal.values))
-        if refusal.reason == "data_api.no_key":
-            return _json(problem, 401, {"www-authenticate": "Bearer"})
-        return _json(problem, status_of(refusal))
+    with visit.office.connect() as connection:
+        _admit(visit, connection)
+        # A misspelt argument would give the figures of another period.
+        known = [it for it in operation.arguments if f"{{{it}}}" not in operation.path]
+        for name in visit.query.keys() - known:
+            raise Refused(
+                "data_api.unknown_argument", name=name[:40], known=", ".join(known) or "–"
+            )
+        return _json(operation.read(visit, connection))
+
+
+def _refusing(visit: Visit, refusal: Refused) -> Response:
+    problem = Problem(refusal.reason, visit.t(refusal.reason, **refusal.values))
+    if refusal.reason == "data_api.no_key":
+        return _json(problem, 401, {"www-authenticate": "Bearer"})
+    if refusal.reason == "data_api.too_many":
+        return _json(problem, 429, {"retry-after": str(refusal.values["seconds"])})
+    return _json(problem, 404 if refusal.reason == "data_api.not_found" else status_of(refusal))
+
+
+def _nothing(_: Visit) -> Response:
+    raise Refused("data_api.not_found")
 
 
 def _admit(visit: Visit, connection: Connection) -> None:
@@ -34,7 +48,11 @@ def _admit(visit: Visit, connection: Connection) -> None:
     key = keys.valid(connection, visit.headers.get("x-api-key") or bearer, keys.Purpose.DATA)
     if key is None:
         raise Refused("data_api.no_key")
-    visit.portal.limits.take("data", key["an_hour"], str(key["id"]), visit.now)
+    try:
+        visit.portal.limits.take("data", key["an_hour"], str(key["id"]), visit.now)
+    except Refused:
+        seconds = ceil(3600 / key["an_hour"])
+        raise Refused("data_api.too_many", limit=key["an_hour"], seconds=seconds) from None
 
 
 def _described(visit: Visit) -> Response:
@@ -47,5 +65,6 @@ def _json(content: object, status: int = 200, headers: dict[str, str] | None = N
 
 ROUTES = [
     Page(f"{PATH}/openapi.json", _described, cache=3600, for_apps=True),
-    *(Page(f"{PATH}{it.path}", partial(_answer, it)) for it in OPERATIONS),
+    *(Page(f"{PATH}{it.path}", partial(_answer, it), refusing=_refusing) for it in OPERATIONS),
+    *(Page(f"{PATH}{it}", _nothing, refusing=_refusing) for it in ("", "/", "/{other}")),
 ]

@@ -77,7 +77,10 @@ def figure_of(key: object, count: Count) -> Figure:
 
 
 def _asked(visit: Visit, connection: Connection) -> tuple[Figures, Period]:
-    figures = Figures(connection, visit.today, scope_in(visit.query.get("scope", "")))
+    scope = scope_in(visit.query.get("scope", ""))
+    if scope.commune and scope.commune not in gazetteer(connection).by_id:
+        raise Refused("data_api.no_commune", id=scope.commune)
+    figures = Figures(connection, visit.today, scope)
     return figures, period_in(visit.query.get("period", ""), visit.today)
 
 

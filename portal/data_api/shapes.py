@@ -63,6 +63,34 @@ class CaseList(Struct):
     next_after: int | None
 
 
+class ReportHead(Struct):
+    """A frozen report. Its code is printed on each of its files."""
+
+    id: int
+    code: str
+    title: str
+    period: str
+    scope: str
+    taken_at: datetime
+
+
+class ReportLine(Struct):
+    """One kind of work. backlog is overdue from earlier periods."""
+
+    work: Work
+    total: Figure
+    year_before: Figure
+    backlog: int
+    bodies: list[Figure]
+
+
+class Report(ReportHead):
+    """A report's figures, which never change. Without is_over its period was still running."""
+
+    is_over: bool
+    lines: list[ReportLine]
+
+
 class Commune(Struct):
     """A commune, present or past."""
 

@@ -6,6 +6,7 @@ import asyncio
 from contextlib import suppress
 from typing import TYPE_CHECKING
 
+from msgspec.structs import replace
 from starlette.requests import ClientDisconnect, Request
 from starlette.responses import Response
 from starlette.routing import compile_path
@@ -32,6 +33,7 @@ STRICT = HEADERS | {
     "cache-control": "no-store",
 }
 FOR_APPS = {"access-control-allow-origin": "*", "cross-origin-resource-policy": "cross-origin"}
+PREFLIGHT = {"access-control-allow-headers": "content-type, x-api-key"}
 READS = ("GET", "HEAD")
 
 
@@ -71,12 +73,14 @@ class Front:
 
     async def _answer(self, request: Request, asked: Asked) -> Response | Kept:
         page = self._find(request)
-        shared = visit_of(self._portal, request, asked)
+        shared = replace(visit_of(self._portal, request, asked), refusing=page and page.refusing)
         visit = personal(shared, request)
         try:
             if page and page.post and request.method == "POST":
                 answer = await posted(self._writing, self._forms, page, visit, request)
                 return self._ready(answer, page)
+            if page and page.for_apps and request.method == "OPTIONS":
+                return self._ready(Response(headers=PREFLIGHT), page)
             if not (page and page.get and request.method in READS):
                 raise Refused("doors.no_page")
             if page.cache:

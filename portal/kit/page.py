@@ -11,9 +11,11 @@ if TYPE_CHECKING:
 
     from starlette.responses import Response
 
+    from hub.meeting.base import Refused
     from portal.kit.visit import Visit
 
     Handler = Callable[[Visit], Response]
+    Refusing = Callable[[Visit, Refused], Response]
 
 
 class Page(Struct, frozen=True):
@@ -25,3 +27,4 @@ class Page(Struct, frozen=True):
     cache: int = 0  # seconds for which everybody gets the same answer to a GET
     photos: bool = False  # the form may bring files
     for_apps: bool = False  # pages of other sites may read it and post to it
+    refusing: Refusing | None = None  # an API's own form of every error

@@ -53,13 +53,15 @@ def status_of(refusal: Refused) -> int:
 
 def refused(visit: Visit, refusal: Refused) -> Response:
     status = status_of(refusal)
-    if "application/json" in visit.headers.get("accept", ""):
+    if visit.refusing:
+        answer = visit.refusing(visit, refusal)
+    elif "application/json" in visit.headers.get("accept", ""):
         told = {"reason": refusal.reason, "message": reason(visit.language, refusal)}
-        answer: Response = JSONResponse(told, status)
+        answer = JSONResponse(told, status)
     else:
         answer = show(visit, "kit/refused.html", status, refusal=refusal)
     if status in AGAIN_SECONDS:
-        answer.headers["retry-after"] = AGAIN_SECONDS[status]
+        answer.headers.setdefault("retry-after", AGAIN_SECONDS[status])
     return answer
 
 

@@ -20,6 +20,7 @@ if TYPE_CHECKING:
     from starlette.responses import Response
 
     from hub.settings import Settings
+    from portal.kit.page import Refusing
 
 
 class Visit(Struct, frozen=True, kw_only=True):
@@ -37,6 +38,7 @@ class Visit(Struct, frozen=True, kw_only=True):
     form: dict[str, str] = {}
     ticked: dict[str, list[str]] = {}  # all values of each field
     uploads: tuple[Upload, ...] = ()
+    refusing: Refusing | None = None
 
     @property
     def office(self) -> Engine:

@@ -26,24 +26,39 @@ if TYPE_CHECKING:
     from portal.kit.visit import Visit
 
 SPAN, MOST = timedelta(days=90), 1000
+RECEIVED, UPDATED = ("start_date", "end_date"), ("updated_after", "updated_before")
 _DAY_ALONE = len("2026-01-31")
 
 
 def asked_for(visit: Visit) -> Select[Any]:
     """The newest come first. Ids override every other argument, as the standard says."""
     order = cases.c.received_on.desc(), cases.c.received_at.desc(), cases.c.id.desc()
-    found = select(cases).order_by(*order)
     if ids := _listed(visit, "service_request_id"):
-        return found.where(cases.c.code.in_([code_in(it) for it in ids[:MOST]]))
+        codes = [code_in(it) for it in ids[:MOST]]
+        return select(cases).where(cases.c.code.in_(codes)).order_by(*order)
+    moved = cases.c.moved_on.desc(), cases.c.id.desc()
+    found = select(cases).order_by(*(moved if _asks(visit, UPDATED) else order))
     size, page = min(_number(visit, "page_size", MOST), MOST), _number(visit, "page", 1)
-    return found.where(*_conditions(visit)).limit(size).offset(min((page - 1) * size, 10**9))
+    found = found.where(*_days(visit), *_conditions(visit))
+    return found.limit(size).offset(min((page - 1) * size, 10**9))
+
+
+def _days(visit: Visit) -> Iterator[ColumnElement[bool]]:
+    """An app that asks what has changed gets cases of any age. A change is known by its day."""
+    if _asks(visit, UPDATED):
+        yield cases.c.moved_on.between(*(it.date() for it in _span(visit, UPDATED)))
+    if _asks(visit, RECEIVED) or not _asks(visit, UPDATED):
+        start, end = _span(visit, RECEIVED)
+        yield cases.c.received_on.between(start.date(), end.date())  # this one has an index
+        first, last = int(start.timestamp()) * SECOND, int(end.timestamp() + 1) * SECOND - 1
+        yield cases.c.received_at.between(first, last)
+
+
+def _asks(visit: Visit, names: tuple[str, str]) -> bool:
+    return any(visit.query.get(it, "").strip() for it in names)
 
 
 def _conditions(visit: Visit) -> Iterator[ColumnElement[bool]]:
-    start, end = _span(visit)
-    yield cases.c.received_on.between(start.date(), end.date())  # this one has an index
-    first, last = int(start.timestamp()) * SECOND, int(end.timestamp() + 1) * SECOND - 1
-    yield cases.c.received_at.between(first, last)
     if kinds := _listed(visit, "service_code"):
         yield cases.c.kind.in_([known_kind(it) for it in kinds])
     states = {it.lower() for it in _listed(visit, "status")}
@@ -54,12 +69,12 @@ def _conditions(visit: Visit) -> Iterator[ColumnElement[bool]]:
         yield IS_OPEN.is_("open" in states)
 
 
-def _span(visit: Visit) -> tuple[datetime, datetime]:
-    start, end = _moment(visit, "start_date", "00:00:00"), _moment(visit, "end_date", "23:59:59")
+def _span(visit: Visit, names: tuple[str, str]) -> tuple[datetime, datetime]:
+    start, end = _moment(visit, names[0], "00:00:00"), _moment(visit, names[1], "23:59:59")
     end = end or (start + SPAN if start else hall_time(visit.now))
     start = start or end - SPAN
     if start > end or (end - start).days > SPAN.days:
-        raise Refused("open311.bad_span", days=SPAN.days)
+        raise Refused("open311.bad_span", first=names[0], last=names[1], days=SPAN.days)
     return start, end
 
 

@@ -40,19 +40,24 @@ def answering(root: str, read: Callable[[Visit], object]) -> Callable[[Visit], R
     """Return the handler that sends what `read` returns, in the format that the path names."""
 
     def handler(visit: Visit) -> Response:
-        locale = (visit.form.get("locale") or visit.query.get("locale", ""))[:2]
-        visit = replace(visit, language=locale) if locale in LANGUAGES else visit
         form = visit.path.get("format", "xml")
-        try:
-            if form not in TYPES:
-                raise Refused("open311.no_format")
-            return _response(form, root, read(visit), 201 if visit.form else 200)
-        except Refused as refusal:
-            status = _STATUS.get(refusal.reason) or status_of(refusal)
-            error = {"code": status, "description": visit.t(refusal.reason, **refusal.values)}
-            return _response(form if form in TYPES else "xml", "errors", [error], status)
+        if form not in TYPES:
+            raise Refused("open311.no_format")
+        return _response(form, root, read(_localised(visit)), 201 if visit.form else 200)
 
     return handler
+
+
+def refusing(visit: Visit, refusal: Refused) -> Response:
+    status, form = _STATUS.get(refusal.reason) or status_of(refusal), visit.path.get("format", "")
+    said = _localised(visit).t(refusal.reason, **refusal.values)
+    error = {"code": status, "description": said}
+    return _response(form if form in TYPES else "xml", "errors", [error], status)
+
+
+def _localised(visit: Visit) -> Visit:
+    locale = (visit.form.get("locale") or visit.query.get("locale", ""))[:2]
+    return replace(visit, language=locale) if locale in LANGUAGES else visit
 
 
 def _response(form: str, root: str, content: object, status: int) -> Response:

@@ -4,8 +4,11 @@ from jsonschema import validate
 from openapi_spec_validator import validate as validate_openapi
 
 from office.centre.api_keys import keys
+from office.centre.periodic import freezing
+from office.centre.periods import PROVINCE, YEAR, Period
 from office.centre.rules import Work
-from office.feedback import resolving
+from office.feedback import resolving, routing
+from office.feedback.rules import Reason
 
 V1 = "/api/data/v1"
 
@@ -23,9 +26,8 @@ def _client(browser, key: dict[str, str], year: int):
     validate_openapi(described)
 
     def get(path: str, work: str = "feedback", **query: object):
-        answer = browser.get(
-            V1 + path.format(work=work), params={"period": year} | query, headers=key
-        )
+        usual = {"period": year} if path.startswith(("/figures", "/cases")) else {}
+        answer = browser.get(V1 + path.format(work=work, id=1), params=usual | query, headers=key)
         said = described["paths"][path]["get"]["responses"][str(answer.status_code)]
         schema = said["content"]["application/json"]["schema"]
         validate(answer.json(), schema | {"components": described["components"]})
@@ -54,6 +56,18 @@ def test_figures_and_their_cases_fit_the_description(public, street) -> None:
     assert get("/communes") == []
     for wrong in ({"period": "x"}, {"scope": "x"}, {"figure": "x"}, {"limit": 1001}, {"work": "x"}):
         assert get("/cases/{work}", **wrong)["reason"]
+    assert get("/figures", perod=year)["reason"] == "data_api.unknown_argument"
+    assert get("/figures", scope="commune:9")["reason"] == "data_api.no_commune"
+
+    assert get("/reports/{id}")["reason"] == "data_api.not_found"
+    with street.change() as c:
+        head = freezing.Letterhead("HĐND", "")
+        frozen = freezing.take(c.connection, Period(year, 1, YEAR), PROVINCE, c.now, head, "")
+        freezing.keep(c, frozen)
+    street.do(routing.reject, 3, Reason.SPAM, "")
+    assert [it["code"] for it in get("/reports", period=year)] == [frozen.code]
+    assert get("/reports", period=year - 1) == []
+    assert get("/reports/{id}")["lines"][0]["total"] == total
 
 
 def test_a_key_opens_its_own_purpose_within_its_limit(public, street) -> None:
@@ -61,3 +75,5 @@ def test_a_key_opens_its_own_purpose_within_its_limit(public, street) -> None:
     tried = ({}, _key(street, "open311"), small, small, _key(street))
     answers = [browser.get(f"{V1}/communes", headers=it).status_code for it in tried]
     assert answers == [401, 401, 200, 429, 200]
+    assert browser.get(f"{V1}/communes", headers=small).headers["retry-after"] == "3600"
+    assert browser.get(f"{V1}/nothing").json()["reason"] == "data_api.not_found"

@@ -63,6 +63,9 @@ def test_requests_are_filtered_and_paged(public, street, codes) -> None:
     assert found(service_request_id=f"{old},1", status="closed") == [old]
     assert found(start_date=at.isoformat()) == found(end_date=at.isoformat()) == [old]
     assert found(start_date=(at + timedelta(seconds=1)).isoformat()) == []
+    street.do(routing.route, 1, street.roads)
+    changed = public.guest().open(f"{V2}/requests.json?updated_after={street.today}").json()
+    assert [it["service_request_id"] for it in changed] == [done, old]
     second = public.guest().open(f"{V2}/requests.json?page_size=2&page=2&locale=en").json()
     assert [it["service_name"] for it in second] == ["Roads, bridges, drains"]
 
@@ -122,3 +125,6 @@ def test_errors_are_the_standards(public) -> None:
         assert answer.headers["content-type"] == "text/xml; charset=utf-8"
         assert answer.headers["access-control-allow-origin"] == "*"
     assert app.get(f"{V2}/discovery.json").json()["endpoints"][0]["url"] == f"{public.origin}{V2}"
+    unread = app.post(f"{V2}/requests.json", headers={"content-type": "multipart/form-data"})
+    assert unread.json()[0]["code"] == unread.status_code  # refused before any handler runs
+    assert "x-api-key" in app.options(f"{V2}/requests").headers["access-control-allow-headers"]
