@@ -6,12 +6,14 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
+from hub.clock import hall_time
 from hub.meeting.base import Refused
 from office.deadlines.counting import Deadlines
 from office.feedback import records, telling
 from office.feedback.receiving import typed
 from office.feedback.rules import AnswerState, State, Step, Verdict, check_state
 from office.feedback.tables import answers, photos, reporters
+from office.tasks.telling import with_deputies
 
 if TYPE_CHECKING:
     from datetime import date
@@ -50,16 +52,28 @@ def draft(c: Change, case: int, text: str, *, team: str = "", declines: bool = F
     return int(c.insert(answers, feedback=case, state=AnswerState.DRAFT, **said, **whose))
 
 
-def send(c: Change, answer: int) -> None:
-    """After a reopening, another person must answer."""
+def barred(connection: Connection, case: RowMapping, person: str, now: int) -> str:
+    """Return why a person may not answer: a reopened case goes one level up, to another person."""
+    if not case["reopened_on"]:
+        return ""
+    earlier = last_answer(connection, case["id"], AnswerState.PUBLISHED)
+    if earlier and earlier["owner"] == person:
+        return "feedback.another_person"
+    if not case["person"] or person in with_deputies(connection, case["person"], now):
+        return ""
+    heads = telling.heads_of(connection, case, hall_time(now).date())
+    return "" if person in heads else "feedback.one_level_up"
+
+
+def send(c: Change, answer: int, *, on_paper: bool = False) -> None:
+    """A clerk who types a body's paper is not the one who answers."""
     own, today = records.read(c.connection, answer, answers), records.today_of(c)
     row = records.read(c.connection, own["feedback"])
     check_state(row, State.HANDLING)
     if (own["state"], own["body"]) != (AnswerState.DRAFT, row["body"]):
         raise Refused("feedback.moved_on")
-    earlier = last_answer(c.connection, row["id"], AnswerState.PUBLISHED)
-    if earlier and earlier["owner"] == c.by.actor:
-        raise Refused("feedback.another_person")
+    if not on_paper and (why := barred(c.connection, row, c.by.actor, c.now)):
+        raise Refused(why)
     c.update(answers, answer, state=AnswerState.SENT, day=today, owner=c.by.actor)
     waits = {"state": State.REVIEWING, "stopped_on": today, "asked_due": None}
     records.move(c, row["id"], Step.ANSWERED, **waits)

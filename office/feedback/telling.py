@@ -16,7 +16,9 @@ from office.petitions.answering.telling import gist
 from office.tasks.telling import people_of_lead
 
 if TYPE_CHECKING:
-    from sqlalchemy import RowMapping
+    from datetime import date
+
+    from sqlalchemy import Connection, RowMapping
 
     from office.kit.changes import Change
 
@@ -35,9 +37,11 @@ def tell_lead(c: Change, case: RowMapping, key: str, **more: str) -> None:
 
 def next_up(c: Change, case: RowMapping, answer: RowMapping | None) -> str:
     """Return a head of the lead who did not give the answer. It may have none."""
+    heads = heads_of(c.connection, case, today_of(c))
+    return next((it for it in heads if not answer or it != answer["owner"]), "")
+
+
+def heads_of(connection: Connection, case: RowMapping, today: date) -> list[str]:
     heads = select(post.c.person).join_from(post, unit).order_by(post.c.id)
-    heads = heads.where(
-        post.c.unit == case["unit"], post.c.rank == "head", post_in_force(today_of(c))
-    )
-    others = (it for it in c.connection.scalars(heads).all() if not answer or it != answer["owner"])
-    return str(next(others, ""))
+    heads = heads.where(post.c.unit == case["unit"], post.c.rank == "head", post_in_force(today))
+    return list(connection.scalars(heads))

@@ -19,6 +19,7 @@ if TYPE_CHECKING:
     from sqlalchemy import Connection
 
 Columns = dict[str, Any]
+_SHORT_KINDS = {"p": "phuong", "x": "xa"}  # UBND P. Phú Trầm
 
 
 class Directory:
@@ -68,4 +69,5 @@ class Directory:
 
 
 def _key(name: str) -> str:
-    return re.sub(r"\buy ban nhan dan\b", "ubnd", plain(name))
+    name = re.sub(r"\buy ban nhan dan\b", "ubnd", plain(name))
+    return re.sub(r"(?<=^ubnd )[px](?= )", lambda it: _SHORT_KINDS[it[0]], name)

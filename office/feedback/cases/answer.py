@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
+from hub.auth import accounts
 from hub.catalogue import text
 from hub.meeting.base import Refused
 from hub.web.security import WITH_POSITION
@@ -41,6 +42,7 @@ def page(ask: Ask, form: AnswerForm | None = None, refusal: Refused | None = Non
         story = () if hold.lost else connection.execute(told).mappings().all()
         pictures = () if hold.lost else photos_of(connection, case["id"])
         own = proof.of(connection, written.start)
+        barred = resolving.barred(connection, case, ask.session.person, ask.now)
     form = form or written.form()
     if "text" in ask.form and not form.errors:
         form.validate()  # or what no field can read would be shown as empty
@@ -48,7 +50,8 @@ def page(ask: Ask, form: AnswerForm | None = None, refusal: Refused | None = Non
     values = {"hold": hold, "case": case, "written": written, "form": form, "refusal": refusal}
     values |= {"steps": story, "pictures": pictures, "own": own, "today": ask.today}
     values |= {"lacks_proof": not hold.lost and proof.is_missing(case)}
-    values |= {"query": ask.query, "sent": ask.form}
+    values |= {"query": ask.query, "sent": ask.form, "barred": "" if hold.on_paper else barred}
+    values["named"] = barred and accounts.names(ask.site.doors).get(case["person"])
     status = 400 if refusal or form.errors else 200
     response = show(ask, "cases/case.html", status, **values)
     if not hold.on_paper:
@@ -105,7 +108,7 @@ def _send(c: Change, ask: Ask, draft: RowMapping, form: AnswerForm) -> int:
         raise Refused("cases.other_lead", body=hold.body.body)
     if hold.case["state"] == State.ASKING:  # it was solved without the reply
         routing.resume(c, case, "")
-    resolving.send(c, draft["id"])
+    resolving.send(c, draft["id"], on_paper=hold.on_paper)
     if hold.on_paper and form.day.data:
         c.update(answers, draft["id"], day=form.day.data)
         records.amend(c, case, stopped_on=form.day.data)

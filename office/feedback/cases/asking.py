@@ -11,6 +11,7 @@ from office.feedback import records, resolving, routing, telling
 from office.feedback.cases.forms import ExtensionForm, NotOursForm, QuestionForm, RelayForm
 from office.feedback.cases.holding import hold_of
 from office.feedback.rules import State, Step, check_state, days_late
+from office.feedback.strangers import without_people
 from office.feedback.tables import reporters
 from office.kit.acts import act_once
 from office.kit.rendering import show
@@ -71,7 +72,8 @@ def _do(c: Change, ask: Ask, name: str, form: Form) -> str:
 
 
 def _last_word(connection: Connection, case: RowMapping) -> str:
-    """Return the reporter's own words, which no body reads until the centre has worded them."""
+    """Propose the reporter's words, which no body reads until the centre has passed them."""
     objects = case["reopened_on"] and case["last_step"] != Step.RESUMED
     said = select(reporters.c["objection" if objects else "reply"])
-    return connection.scalar(said.filter_by(feedback=case["id"], decides=True)) or ""
+    words = connection.scalar(said.filter_by(feedback=case["id"], decides=True))
+    return without_people(words or "")

@@ -46,16 +46,20 @@ class Written:
     def save(self, c: Change, form: AnswerForm) -> RowMapping:
         """Keep a validated form, and as much as fits of a text that is too long."""
         said = {it.name: it.typed[: it.longest] for it in (form.text, form.team)}
-        draft = self.draft["id"] if self.draft else self._begin(c)
+        # Answers follow each other by their ids, so a draft that one has overtaken begins anew.
+        is_last = self.draft and all(it["id"] < self.draft["id"] for it in self.given)
+        draft = self.draft["id"] if self.draft and is_last else self._begin(c)
         c.update(answers, draft, **said, declines=form.claim.data == DECLINED)
         return records.read(c.connection, draft, answers)
 
     def _begin(self, c: Change) -> int:
-        """A returned answer hands its photos on."""
+        """A returned answer or an older draft hands its photos on."""
         draft = resolving.draft(c, self.hold.case["id"], "")
         c.update(answers, draft, **self.hold.body._asdict())
         if self.start:
             c.connection.execute(
                 photos.update().filter_by(answer=self.start["id"]).values(answer=draft)
             )
+        if self.draft:
+            c.delete(answers, self.draft["id"])
         return draft

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from sqlalchemy import select
+from sqlalchemy import exists, select
 
 from hub.meeting.base import Refused
 from office.feedback import records, resolving, telling
@@ -39,6 +39,17 @@ def of(connection: Connection, answer: RowMapping | None) -> Sequence[RowMapping
 
 def is_unjudged(photo: RowMapping) -> bool:
     return photo["boxes"] is None and not photo["covered"]
+
+
+def seen_before(connection: Connection, answer: RowMapping | None) -> set[str]:
+    """Return the files of an answer that an earlier report or answer has shown already."""
+    if answer is None:
+        return set()
+    earlier = photos.alias()
+    same = (earlier.c.file == photos.c.file) & (earlier.c.id < photos.c.id)
+    found = select(photos.c.file).filter_by(answer=answer["id"]).join(earlier, same)
+    sent = exists().where(answers.c.id == earlier.c.answer, answers.c.state != AnswerState.DRAFT)
+    return set(connection.scalars(found.where(earlier.c.answer.is_(None) | sent)))
 
 
 def keep_uploads(ask: Ask) -> tuple[list[str], Refused | None]:

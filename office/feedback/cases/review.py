@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from typing import TYPE_CHECKING
+from unicodedata import normalize
 
 from sqlalchemy import select
 
@@ -14,6 +15,7 @@ from office.feedback.cases.forms import ReviewForm
 from office.feedback.photos.keeping import photos_of
 from office.feedback.previews import preview_url
 from office.feedback.rules import AnswerState, State, in_pairs
+from office.feedback.strangers import without_people
 from office.feedback.tables import answers, cases
 from office.kit.acts import act_once
 from office.kit.form_marks import mark_of
@@ -53,11 +55,20 @@ def page(ask: Ask, form: ReviewForm | None = None, refusal: Refused | None = Non
     with ask.site.office.connect() as connection:
         review = Review(connection, id)
         following = connection.scalar(others.order_by(cases.c.first_due).limit(1))
+        reused = proof.seen_before(connection, review.answer)
     form = form or _form(ask, review)
+    form.why.required = True  # to return an answer, as its label says
     values = {"review": review, "case": review.case, "form": form, "following": following}
     values |= {"code": in_pairs(review.case["code"]), "today": ask.today, "refusal": refusal}
+    values |= {"reused": reused, "personal": review.waits and _names_somebody(form)}
     values["preview"] = settings.portal_url and preview_url(settings, id, ask.now)
     return show(ask, "cases/review.html", 400 if refusal or form.errors else 200, **values)
+
+
+def _names_somebody(form: ReviewForm) -> bool:
+    """It only warns: a body may well give its own telephone number."""
+    said = normalize("NFC", f"{form.text.typed}\n{form.team.typed}")
+    return without_people(said) != said
 
 
 def _form(ask: Ask, review: Review) -> ReviewForm:
@@ -80,7 +91,8 @@ def decide(ask: Ask) -> Response:
         act_once(ask, lambda c: _act(c, ask, form))
     except Refused as refusal:
         return page(ask, form, refusal)
-    return ask.go(f"{records.PATH}/{review.case['id']}/review")
+    following = "photos" if ask.form.get("act") == "photos" else "review"
+    return ask.go(f"{records.PATH}/{review.case['id']}/{following}")
 
 
 def _act(c: Change, ask: Ask, form: ReviewForm) -> str:

@@ -10,6 +10,7 @@ from msgspec import Struct
 from office.feedback.old_cases import rules
 from office.feedback.old_cases.rules import Standing
 from office.feedback.receiving import KINDS
+from office.feedback.strangers import without_people
 from office.kit.form_marks import mark_of
 from office.kit.tables.cells import shown
 from office.kit.tables.findings import quoted
@@ -88,7 +89,7 @@ def _asked(row: Row, about: str, offered: Callable[[], Iterable[Choice]], field:
     """Return what the clerk has chosen for this word; without a choice, name the row's fault."""
     field = field or about
     typed, findings = row.written(field), row.findings
-    value, id = shown(rules.without_people(typed)), f"{about}.{mark_of(plain(typed))}"
+    value, id = shown(without_people(typed)), f"{about}.{mark_of(plain(typed))}"
     question = findings.questions.get(id)
     if not question and len(findings.questions) < MOST_QUESTIONS and (others := (*offered(),)):
         question = Question(

@@ -12,6 +12,7 @@ from office.feedback.old_cases.importer import IMPORTER, PATH
 from office.feedback.old_cases.storing import take_back
 from office.feedback.old_cases.tables import origins
 from office.feedback.rights import SCREEN
+from office.feedback.rules import in_pairs
 from office.kit.acts import act_key, act_once, changes_of, done_by
 from office.kit.changes import revisions
 from office.kit.jobs.telling import recent_jobs
@@ -25,10 +26,16 @@ if TYPE_CHECKING:
     from hub.web.asking import Ask
     from office.kit.changes import Change
 
+
+class _CodeColumn(ListColumn):
+    def show(self, value: str, language: str) -> str:
+        return in_pairs(value)
+
+
 _SOUNDNESS = {it: f"old_cases.{it}" for it in ("sound", "faulty")}
 _RECEIVED = ListColumn("received_on", "old_cases.received")
 COLUMNS = (
-    ListColumn("code", "old_cases.code"),
+    _CodeColumn("code", "old_cases.code"),
     ListColumn("reference", "old_cases.reference"),
     _RECEIVED,
     ListColumn("file", "old_cases.file"),

@@ -15,6 +15,7 @@ from office.feedback.old_cases import dump, rules
 from office.feedback.old_cases.old_case import OldCase
 from office.feedback.old_cases.rules import Standing
 from office.feedback.receiving import LONGEST_WORDS
+from office.feedback.strangers import without_people
 from office.kit.form_marks import mark_of
 from office.kit.forms.fields import NONE, phone_number
 from office.kit.imports.draft import TWICE, Draft, Record
@@ -168,7 +169,7 @@ def _set_words(row: Row, case: OldCase) -> None:
     case.said = "\n".join([*row.lines("title"), *row.lines("text")])
     for field in ("title", "text", "answer"):
         whole = "\n".join(row.lines(field))
-        kept = rules.without_people(whole[: 2 * LONGEST_WORDS], name, phone)
+        kept = without_people(whole[: 2 * LONGEST_WORDS], name, phone)
         if kept != whole[: 2 * LONGEST_WORDS]:
             row.report("old_cases.personal", field)
             row.put(field, kept)

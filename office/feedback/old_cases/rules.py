@@ -11,7 +11,6 @@ from hub.meeting.rules.day_count import HALL_ZONE
 from office.feedback.receiving import KINDS
 from office.kit.tables.cells import as_date
 from office.kit.tables.words import first_said
-from office.letters.masking import MASK, Writer, masked
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -58,14 +57,6 @@ _ZONE = re.compile(r"\s(?:gmt|utc|(?:gmt|utc)?([+-])(\d\d):?(\d\d))$")
 _THREE = re.compile(r"(\d\d?)[/.-](\d\d?)[/.-](\d{4}|\d\d)\b")
 _DEGREES = re.compile(r"-?\d{1,3}(?:[.,]\d+)?")
 _NORTH, _EAST = (6, 24), (102, 118)  # with Hoàng Sa and Trường Sa
-_UPPER = "A-ZĐÁÀÂĂÔƠƯÚÝẢẤẨẾỨ"
-_PERSONAL = re.compile(
-    r"(?<![\d.,])(?:\+84|0)(?:[ .-]?\d){8,11}(?!\d)|\b\d{9}(?:\d{3})?\b"  # phones and cards
-    r"|\b\d\d-?[A-Z]{1,2}\d?[ -]?\d{3}\.?\d\d?\b"  # number plates
-)
-_NAMED = re.compile(
-    rf"\b((?i:ông|bà|anh|chị|cụ|cô|chú|bác|tên là|tôi là|mrs?\.?)) [{_UPPER}]\w*(?: [{_UPPER}]\w*)*"
-)
 
 
 def standing_in(typed: str) -> Standing | None:
@@ -142,9 +133,3 @@ def position_in(lat: str, lon: str) -> tuple[Point | None, str]:
         if _NORTH[0] <= north <= _NORTH[1] and _EAST[0] <= east <= _EAST[1]:
             return (north, east), fault
     return None, "position_abroad"
-
-
-def without_people(text: str, name: str = "", phone: str = "") -> str:
-    """Mask the reporter, e-mail addresses, numbers, plates, and names that follow a title."""
-    text = _PERSONAL.sub(MASK, masked(Writer(name=name, phone=phone), text))
-    return _NAMED.sub(rf"\1 {MASK}", text)

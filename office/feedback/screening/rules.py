@@ -18,7 +18,8 @@ LONGEST_TITLE = 90
 OFFICE_HOURS = ((time(7, 30), time(11, 30)), (time(13), time(17)))
 # A telephone or identity number. A sum has its unit or its thousands marked, and no leading zero.
 _NUMBER = re.compile(
-    r"(?<!\d)(?<!\d[.,/])(?:\(?(?:0|\+?84[ .)-]*)\d(?:[ .)-]{0,2}\d){7,10}|\d{9}|\d{12})"
+    r"(?<!\d)(?<!\d[.,/])(?:(?:\((?=[+\d]{2,5}\)))?"
+    r"(?:0|\+?84[ .)-]*)\d(?:[ .)-]{0,2}\d){7,10}|\d{9}|\d{12})"
     r"(?![\d/]| ?(?:đồng|đ|vn[dđ])\b)",
     re.IGNORECASE,
 )

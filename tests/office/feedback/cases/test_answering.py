@@ -2,9 +2,12 @@
 
 from datetime import timedelta
 
+import pytest
+
 from db.engine import write
 from hub.auth.doors import Door
-from office.feedback import resolving, routing
+from hub.meeting.base import Refused
+from office.feedback import records, resolving, routing
 from office.feedback.demo_pictures import picture
 from office.feedback.rules import Reason
 from office.feedback.tables import answers, photos
@@ -187,3 +190,50 @@ def test_a_draft_keeps_what_fits_and_names_what_does_not(street):
     assert lead.answer.status_code == 400
     lead.fill_in(CASE, **DONE, no_photo="1")  # solved without the reply
     assert street.mark(1) == "reviewing"
+
+
+def test_a_reopened_case_is_answered_one_level_up_and_that_answer_comes_last(street):
+    case, lead = street.routed(), street.official()
+    lead.open(CASE)
+    lead.fill_in(CASE, text="Nháp cũ", act="draft")
+    street.answer(case, "syt.head")
+    street.do(resolving.publish, case)
+    street.do(resolving.object_to, case, "partly", "Tôi là Lê Thị Hoa, 0912345678, còn hố")
+    street.do(records.amend, case, person="another.head")
+    lead.open(CASE)
+    assert "do lãnh đạo cơ quan" in lead.text()
+    assert 'value="send"' not in lead.page
+    with pytest.raises(Refused, match="one_level_up"):
+        street.answer(case)
+    clerk, relay = street.house.clerk, "/office/feedback/1/relay"
+    clerk.open(relay)
+    assert filled(clerk.page, relay)["text"] == "Tôi là […], […], còn hố"
+
+    street.do(records.amend, case, person=SON)
+    lead.open(CASE)
+    lead.fill_in(CASE, **DONE, no_photo="1")
+    assert sorted(street.house.rows(answers, "id", "state")) == [(2, "published"), (3, "sent")]
+
+
+def test_one_clerk_may_enter_both_papers_of_a_reopened_case(street):
+    street.do(routing.route, street.reported(), street.roads)
+    for _ in range(2):
+        assert send(street.house.clerk, ENTER, **DONE, no_photo="1") == 303
+        street.do(resolving.publish, 1)
+        street.do(resolving.object_to, 1, "partly", "")
+    assert street.mark(1) == "disputed"
+
+
+def test_the_review_warns_and_keeps_its_wording_on_the_way_to_the_photos(street):
+    street.answer(street.routed())
+    street.answer(street.routed())
+    clerk, second = street.house.clerk, "/office/feedback/2/review"
+    clerk.open(second)
+    assert "trùng với ảnh" in clerk.text()
+    clerk.open(REVIEW)
+    assert "trùng với ảnh" not in clerk.text()
+    assert "có tên người" not in clerk.text()
+    sent = clerk.fill_in(REVIEW, act="photos", text="Anh Tèo đã vá.")
+    assert sent.headers["location"] == "/office/feedback/1/photos"
+    clerk.open(REVIEW)
+    assert "có tên người" in clerk.text()

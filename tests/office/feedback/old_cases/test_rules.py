@@ -5,6 +5,7 @@ from datetime import date, datetime
 import pytest
 
 from office.feedback.old_cases import rules
+from office.feedback.strangers import without_people
 
 MOMENTS = {
     "2024-03-05 14:30": (
@@ -63,4 +64,4 @@ def test_people_are_masked_and_places_stay() -> None:
         "Lê Thị Hoa (0912 345 678, hoa@x.vn) báo xe 37A-123.45 của ông Trần Tám ở Km 12 xã Tân An"
     )
     kept = "[…] ([…], […]) báo xe […] của ông […] ở Km 12 xã Tân An"
-    assert rules.without_people(said, "Lê Thị Hoa") == kept
+    assert without_people(said, "Lê Thị Hoa") == kept
