@@ -12,6 +12,10 @@ from hatchling.builders.hooks.plugin.interface import BuildHookInterface
 
 SCREENS = ("chair_console", "delegate_ui", "room_display", "portal")
 BUNDLES = (*SCREENS, "office")
+MADE = (
+    *(f"{folder}/static/bundle/manifest.json" for folder in BUNDLES),
+    "portal/mapping/static/bundle/licences.txt",
+)
 SINGLE_SOURCES = (
     "package.json",
     "package-lock.json",
@@ -44,7 +48,7 @@ def bundle_when_stale(root: Path) -> bool:
 
 def stale(root: Path) -> bool:
     """Whether a bundle is missing or older than something it is made of."""
-    made = min(_date(root / folder / "static/bundle/manifest.json") for folder in BUNDLES)
+    made = min(_date(root / name) for name in MADE)
     return made <= max(_date(path) for path in _sources(root))
 
 

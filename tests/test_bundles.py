@@ -70,7 +70,7 @@ def test_licences_of_what_is_packed_are_packed_too(screen: str) -> None:
 
 def a_house(root: Path) -> None:
     screens = [f"{screen}/src/main.tsx" for screen in hatch_build.SCREENS]
-    made = [f"{folder}/static/bundle/manifest.json" for folder in hatch_build.BUNDLES]
+    made = hatch_build.MADE
     for path in (*screens, *hatch_build.SINGLE_SOURCES, *made):
         (root / path).parent.mkdir(parents=True, exist_ok=True)
         (root / path).touch()
@@ -106,4 +106,7 @@ def test_a_missing_bundle_and_a_removed_source_are_noticed(tmp_path: Path) -> No
     assert hatch_build.stale(tmp_path)
     a_house(tmp_path)
     (tmp_path / "delegate_ui/static/bundle/manifest.json").unlink()
+    assert hatch_build.stale(tmp_path)
+    a_house(tmp_path)
+    (tmp_path / "portal/mapping/static/bundle/licences.txt").unlink()
     assert hatch_build.stale(tmp_path)
