@@ -15,7 +15,7 @@ from office.feedback.rules import OPEN, Mark, mark_of
 from office.feedback.tables import cases
 from office.kit.written import id_in
 from office.maps.reading import commune_at, has_map, middle_of
-from office.places.tables import KINDS, communes
+from office.places.reading import commune_names
 from portal.following.rules import point_in
 from portal.following.showing import draw
 
@@ -39,7 +39,7 @@ def page(visit: Visit) -> Response:
     at, only = point_in(visit.query), visit.query.get("only", "")
     start = id_in(visit.query.get("from", ""))
     with visit.office.connect() as connection:
-        names = _names(connection)
+        names = commune_names(connection)
         commune = commune_at(connection, at) if at else id_in(visit.query.get("commune", ""))
         found = _found(connection, visit, at, commune)
         chosen = [it for it in found if only not in GROUPS or _group(it[1], visit) == only]
@@ -86,8 +86,3 @@ def _found(connection: Connection, visit: Visit, at: Point | None, commune: int 
 def _group(row: RowMapping, visit: Visit) -> str:
     """Answered is not solved."""
     return _GROUP.get(mark_of(row, visit.today), "open" if row["state"] in OPEN else "answered")
-
-
-def _names(connection: Connection) -> dict[int, str]:
-    current = select(communes).filter_by(last_day=None).order_by(communes.c.name_order)
-    return {it.id: f"{KINDS[it.kind]} {it.name}" for it in connection.execute(current)}

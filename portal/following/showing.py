@@ -11,16 +11,18 @@ from office.feedback.previews import new_pass
 from office.feedback.public import Eyes, main_case, public_case
 from office.feedback.public_story import story_of
 from office.feedback.rules import OPEN, RATINGS, State, in_pairs
+from office.feedback.screening.timing import due_by
 from office.kit.written import weekday
 from portal.following.rules import code_of
 from portal.kit.rendering import show, status_of
 
 if TYPE_CHECKING:
-    from datetime import date
+    from datetime import date, datetime
 
     from sqlalchemy import Connection, RowMapping
     from starlette.responses import Response
 
+    from office.feedback.public import PublicCase
     from office.feedback.rules import Case
     from portal.kit.visit import Visit
 
@@ -60,6 +62,7 @@ def case_page(
         values = {
             "case": case,
             "story": story_of(connection, row, eyes),
+            "screening": _screening(connection, case, visit.now),
             "main": main and public_case(connection, main, visit.today),
             "joinable": case.public and case.state in OPEN and switches.takes_reports(connection),
         }
@@ -69,6 +72,12 @@ def case_page(
         seen = "/" + new_pass(identity.key_of(visit.settings), row["id"], eyes, visit.now)
     values |= {"eyes": eyes, "seen": seen, "own": None, "ratings": RATINGS} | more
     return draw(visit, "case", refusal, **values)
+
+
+def _screening(connection: Connection, case: PublicCase, now: int) -> datetime | None:
+    """A time that has passed is no promise."""
+    due = due_by(connection, case.received_at) if case.state == State.RECEIVED else None
+    return due if due and due >= hall_time(now) else None
 
 
 def own_page(

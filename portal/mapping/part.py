@@ -8,8 +8,9 @@ from starlette.responses import FileResponse, JSONResponse, Response
 
 from hub.meeting.base import Refused
 from hub.web.security import YEAR
+from office.kit.written import id_in
 from office.maps.islands import INSET_HEIGHT, INSET_WIDTH, inset
-from office.maps.reading import TILES, source_of
+from office.maps.reading import TILES, middle_of, source_of
 from portal.kit.files import versioned
 from portal.kit.page import Page
 from portal.mapping.archive import path_of
@@ -27,7 +28,7 @@ WORDS = ("title", "title_to_choose", "islands", "closer", "farther")
 def setup(visit: Visit) -> Response:
     source = _source(visit)
     facts = source.facts
-    about = {
+    about: dict[str, object] = {
         "scripts": [versioned(f"mapping/bundle/{it}.js") for it in ("maplibre", "pmtiles")],
         "worker": versioned("mapping/bundle/worker.js"),
         "sheet": versioned("mapping/map.css"),
@@ -35,7 +36,9 @@ def setup(visit: Visit) -> Response:
         "words": {it: visit.t(f"mapping.{it}") for it in WORDS},
         "style": style_of(facts, f"/map/{source.file}.pmtiles"),
     }
-    return JSONResponse(about | {it: facts[it] for it in ("box", "lon", "lat", "zooms", "credit")})
+    with visit.office.connect() as connection:
+        about["middle"] = middle_of(connection, id_in(visit.query.get("commune", "")))
+    return JSONResponse(about | {it: facts[it] for it in ("box", "zooms", "credit")})
 
 
 def islands(_: Visit) -> Response:

@@ -29,7 +29,8 @@ SPOKEN = (  # by the scripts
     *("no_picture", "covered", "uncovered", "small", "photo_label", "shrinking", "near_facts"),
     *("list_question", "list_about", "locating", "here", "accuracy", "on_map", "map_how", "no_map"),
     *("need_place", "need_kind", "bad_telephone", "load", "sending", "not_sent", "written_at"),
-    *("kept", "not_kept", "discard_sure", "full"),
+    *("kept", "not_kept", "discard_sure", "full", "map_coming", "no_position"),
+    *("no_photo", "map_touch"),
 )
 FIELD_OF = {
     "phone.need_place": "landmark",

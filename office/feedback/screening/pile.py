@@ -10,8 +10,8 @@ from sqlalchemy import func, select
 from hub.catalogue import LANGUAGES, text
 from hub.clock import hall_time
 from hub.meeting.base import Refused
-from office.deadlines.counting import Deadlines, told
-from office.feedback import identity, records, routing, switches
+from office.deadlines.counting import told
+from office.feedback import identity, records, routing
 from office.feedback.photos.keeping import photos_of
 from office.feedback.receiving import KINDS
 from office.feedback.records import PATH
@@ -21,7 +21,7 @@ from office.feedback.screening import acting, acts
 from office.feedback.screening.conditions import UNSCREENED
 from office.feedback.screening.forms import ScreenForm
 from office.feedback.screening.reading import Leads, Voices, alike, asked, preview_of, steps_of
-from office.feedback.screening.rules import screen_by
+from office.feedback.screening.timing import due_by
 from office.feedback.tables import cases, limits
 from office.feedback.timing import Timing
 from office.kit.acts import act_once
@@ -29,8 +29,6 @@ from office.kit.rendering import show
 from office.kit.written import id_in
 
 if TYPE_CHECKING:
-    from datetime import datetime
-
     from sqlalchemy import Connection, RowMapping
     from starlette.responses import Response
 
@@ -40,11 +38,6 @@ if TYPE_CHECKING:
 
 def left(connection: Connection) -> int:
     return connection.scalar(select(func.count()).where(UNSCREENED)) or 0
-
-
-def due_by(connection: Connection, received_at: int) -> datetime:
-    hours = switches.read(connection).screening_hours
-    return screen_by(hall_time(received_at), hours, Deadlines(connection).works)
 
 
 def next_one(ask: Ask) -> Response:

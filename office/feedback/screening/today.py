@@ -12,6 +12,7 @@ from office.feedback.rights import SCREEN
 from office.feedback.screening import pile
 from office.feedback.screening.acting import PILE
 from office.feedback.screening.conditions import NEEDS, UNSCREENED
+from office.feedback.screening.timing import due_by
 from office.feedback.tables import cases
 from office.kit.rights import actor_of, permitted
 from office.kit.today import Todo
@@ -35,7 +36,7 @@ def today(ask: Ask) -> Iterator[Todo]:
     with ask.site.office.connect() as connection:
         ours = waits.where(IS_OPEN, permitted(actor_of(ask), SCREEN, cases))
         since, *counts = connection.execute(ours).one()
-        by = pile.due_by(connection, since) if since else None
+        by = due_by(connection, since) if since else None
     for need, count in zip(OURS, counts, strict=True):
         timed = by if need == "screening" else None
         if count:

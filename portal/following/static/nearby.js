@@ -2,7 +2,7 @@
 "use strict";
 (() => {
   const $ = (id) => document.getElementById(id), locate = $("locate"), show = $("show-map");
-  const fail = (key) => Object.assign($("failed"), { hidden: false, textContent: key.dataset.failed }).scrollIntoView(false);
+  const fail = (key) => Object.assign($("failed"), { hidden: false, textContent: key.dataset.failed }).scrollIntoView({ block: "center" });
 
   locate.hidden = !navigator.geolocation;
   // Three decimals are a hundred metres: an address may reach a log, and must not name a house.

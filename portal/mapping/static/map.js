@@ -1,10 +1,12 @@
-// showMap(element, {centre: [lat, lon], marks: [{lat, lon}], onMove([lat, lon])}) draws the province's map.
-// It rejects where there can be none, and the page then keeps its list. Marks are numbered from 1.
+// showMap(element, {centre: [lat, lon], commune, marks: [{lat, lon}], onMove([lat, lon])}) draws the province's map.
+// It rejects where there can be none, and the page then keeps its list. Marks are numbered from 1;
+// `mark(marks)` of the result replaces them. Without a centre it opens in the commune, or else in the province's middle.
 "use strict";
 (() => {
   const PATIENCE = 90000; // the library weighs 400 KB, and lines are slow
-  const STREETS = 15.5, TOWNS = 12;
+  const STREETS = 15.5, VILLAGES = 13.5, TOWNS = 12;
   const loads = {};
+  const pins = [];
   let shown;
 
   const make = (tag, values) => Object.assign(document.createElement(tag), values);
@@ -26,8 +28,8 @@
   }
 
   /** The inset is waited for like the library: without Hoàng Sa and Trường Sa there is no map. */
-  async function fetchAll() {
-    const answer = await fetch("/map/setup.json");
+  async function fetchAll(commune) {
+    const answer = await fetch(`/map/setup.json?commune=${commune || ""}`, { credentials: "same-origin" });
     if (!answer.ok) throw new Error("no map");
     const setup = await answer.json();
     const [inset] = await Promise.all([
@@ -40,10 +42,11 @@
     return [setup, inset];
   }
 
-  function open(container, setup, { centre, onMove }) {
+  function open(container, setup, { centre, commune, onMove }) {
+    const [lat, lon] = centre || setup.middle;
     const map = new maplibregl.Map({
       container, style: setup.style, maxBounds: setup.box, minZoom: setup.zooms[0], maxZoom: 18,
-      center: centre ? [centre[1], centre[0]] : [setup.lon, setup.lat], zoom: centre ? STREETS : TOWNS,
+      center: [lon, lat], zoom: centre ? STREETS : commune ? VILLAGES : TOWNS,
       attributionControl: false, dragRotate: false, maxPitch: 0, renderWorldCopies: false,
       locale: { "Map.Title": onMove ? setup.words.title_to_choose : setup.words.title },
     });
@@ -61,9 +64,10 @@
 
   function number(map, marks, fit) {
     const box = new maplibregl.LngLatBounds();
+    pins.splice(0).forEach((it) => it.remove());
     marks.forEach(({ lat, lon }, at) => {
       if (typeof lat !== "number") return;
-      pin("map-mark", at + 1).setLngLat([lon, lat]).addTo(map);
+      pins.push(pin("map-mark", at + 1).setLngLat([lon, lat]).addTo(map));
       box.extend([lon, lat]);
     });
     if (fit && !box.isEmpty()) map.fitBounds(box, { padding: { top: 30, bottom: 40, left: 80, right: 110 }, maxZoom: 16, animate: false });
@@ -91,7 +95,7 @@
   self.showMap = async (element, asked) => {
     if (!canDraw()) throw new Error("no WebGL");
     const tooLate = new Promise((_, reject) => setTimeout(reject, PATIENCE, new Error("too slow")));
-    const [setup, inset] = await Promise.race([fetchAll(), tooLate]);
+    const [setup, inset] = await Promise.race([fetchAll(asked.commune), tooLate]);
     if (shown) shown.remove(); // an old phone has room for one
     shown = null;
     element.textContent = "";
@@ -101,6 +105,6 @@
     number(map, asked.marks || [], !asked.onMove);
     if (asked.onMove) letChoose(map, asked);
     await Promise.race([new Promise((resolve, reject) => map.once("load", resolve).once("error", reject)), tooLate]);
-    return map;
+    return { mark: (marks) => number(map, marks, false) };
   };
 })();

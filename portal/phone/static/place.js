@@ -4,7 +4,7 @@ self.NtPlace = (() => {
   const { $, form, say, tell, list, ask, stored } = NtView;
   const FINDING_MS = 15000, VAGUE_METRES = 300, MOST_NEAR = 2;
   const { commune, landmark } = form.elements;
-  let at = null, near = [], turn = 0, begun = false; // an answer to an earlier `turn` is dropped
+  let at = null, opened = null, near = [], turn = 0, begun = false; // an answer to an earlier `turn` is dropped
 
   const communeName = () => (commune.value ? commune.options[commune.selectedIndex].text : "");
   const village = () => (form.querySelector("[name=village]:checked") || { value: "" }).value;
@@ -15,12 +15,13 @@ self.NtPlace = (() => {
     $("names").hidden = !names;
     $("by-name").hidden = names && !at;
     $("by-position").hidden = !names || Boolean(at) || !navigator.geolocation;
-    tell("place-wrong", "");
+    ["place-wrong", "map-wrong"].forEach((id) => tell(id, ""));
   }
 
   function offer(found) {
     near = found.slice(0, MOST_NEAR);
     $("not-same").hidden = !near.length;
+    if (opened) opened.mark(near);
     list("near", near, (part, it, index) => {
       part(".no").textContent = index + 1;
       part("b").textContent = it.title;
@@ -41,7 +42,7 @@ self.NtPlace = (() => {
   }
 
   function forget() {
-    at = null;
+    at = opened = null;
     $("map").hidden = true;
     $("show-map").hidden = !form.dataset.map;
     offer([]);
@@ -64,13 +65,15 @@ self.NtPlace = (() => {
     const [within, found] = await Promise.all([ask(`/feedback/places/at${query}`), ask(`/feedback/nearby.json${query}`)]);
     if (mine !== turn) return;
     commune.value = (within && within.commune) || "";
+    if (commune.value) stored("nt-commune", commune.value);
     draw(commune.value ? `${heading}: ${communeName()}` : heading, about, !commune.value);
     offer(found || []);
   }
 
-  function locate() {
+  /** Only somebody who has pressed for the position is told that there is none. */
+  function locate(pressed) {
     if (!navigator.geolocation) return byName();
-    const mine = forget(), without = () => mine === turn && byName();
+    const mine = forget(), without = () => mine === turn && byName() && tell("map-wrong", pressed && say("no_position"));
     draw(say("locating"), "", false);
     setTimeout(without, FINDING_MS); // the browser's own limit does not run while it asks for permission
     navigator.geolocation.getCurrentPosition(({ coords }) => {
@@ -81,18 +84,19 @@ self.NtPlace = (() => {
 
   async function openMap() {
     $("show-map").hidden = true;
+    tell("map-wrong", "");
     const element = $("map").cloneNode(false), onMove = (point) => settle(point, say("on_map"), say("map_how"));
-    $("map").replaceWith(Object.assign(element, { hidden: false }));
+    $("map").replaceWith(Object.assign(element, { hidden: false, className: "", textContent: say("map_coming") }));
     try {
       if (!self.showMap) await new Promise((onload, onerror) => {
         document.head.appendChild(Object.assign(document.createElement("script"), { onload, onerror, src: form.dataset.map }));
       });
-      await showMap(element, { centre: at ? at.map(Number) : null, marks: near, onMove });
-      tell("place-about", say("map_how"));
+      opened = await showMap(element, { centre: at ? at.map(Number) : null, commune: commune.value, marks: near, onMove });
+      if (!element.hidden) tell("place-about", say(at ? "map_how" : "map_touch"));
     } catch (failed) {
       element.hidden = true;
       $("show-map").hidden = false;
-      tell("place-wrong", say("no_map"));
+      tell("map-wrong", say("no_map"));
     }
   }
 
@@ -116,10 +120,12 @@ self.NtPlace = (() => {
     if ($("names").hidden) byName();
     else tell("place-wrong", say("need_place"));
     commune.focus();
+    $("place-wrong").scrollIntoView({ block: "center" });
     return false;
   }
 
-  commune.onchange = () => { stored("nt-commune", commune.value); villages(); };
+  commune.onchange = () => { stored("nt-commune", commune.value); tell("place-wrong", ""); villages(); };
+  landmark.oninput = () => tell("place-wrong", "");
   $("by-name").onclick = () => byName();
   $("by-position").onclick = locate;
   $("show-map").onclick = openMap;

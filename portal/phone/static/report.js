@@ -57,8 +57,9 @@
     const figures = telephone.value.replace(/\D/g, "").length, wrong = telephone.value.trim() && (figures < 8 || figures > 15);
     tell("kind-wrong", !kind.value && say("need_kind"));
     tell("telephone-wrong", wrong && say("bad_telephone"));
-    if (!kind.value || wrong) (kind.value ? telephone : kind[0]).focus();
-    else send(form.querySelector("[name=kind]:checked").parentNode.textContent.trim(), { kind: kind.value });
+    if (kind.value && !wrong) return send(form.querySelector("[name=kind]:checked").parentNode.textContent.trim(), { kind: kind.value });
+    (kind.value ? telephone : kind[0]).focus();
+    $(kind.value ? "telephone-wrong" : "kind-wrong").scrollIntoView({ block: "center" });
   }
 
   function start(input) {
@@ -92,6 +93,8 @@
   };
   $("to-what").onclick = () => { if (NtPlace.told()) location.hash = "what"; };
   form.onsubmit = submit;
+  form.addEventListener("change", () => kind.value && tell("kind-wrong", ""));
+  telephone.oninput = () => tell("telephone-wrong", "");
   NtPlace.onjoin = (it) => send(it.title, { same: it.code, kind: it.kind });
   NtSent.onchange = show;
   NtSent.onedit = (record) => { begin(record); location.hash = "what"; };
@@ -100,5 +103,6 @@
   addEventListener("online", NtSent.flush);
   document.addEventListener("visibilitychange", () => document.hidden || NtSent.flush());
   NtSent.flush();
+  NtSent.drawAround();
   keepForm().catch(() => {}); // only over HTTPS
 })();

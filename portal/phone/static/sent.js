@@ -3,11 +3,11 @@
 self.NtSent = (() => {
   const { $, say, tell, list, stored } = NtView;
   const WITH_STATE = 5, FIRST_PAUSE_MS = 5000, LONGEST_PAUSE_MS = 120000, RECEIPT_MS = 86400000;
-  const states = new Map();
+  const parts = new Map();
   let records = [], sending = null, busy = false, again = false, why = "", pause = FIRST_PAUSE_MS, timer;
 
   const reports = () => [].concat(stored("nt-reports")).filter((it) => it && it.code);
-  const load = (photos) => say("load", { count: photos.length, size: Math.ceil(photos.reduce((sum, it) => sum + it.byteLength, 1) / 1000) });
+  const load = (photos) => say(photos.length ? "load" : "no_photo", { count: photos.length, size: Math.ceil(photos.reduce((sum, it) => sum + it.byteLength, 1) / 1000) });
 
   /** A receipt is dropped only once its code and key are on the phone's list. */
   async function read() {
@@ -20,12 +20,21 @@ self.NtSent = (() => {
     NtSent.onchange();
   }
 
-  /** The mark is taken from the case's own page, so the two agree. */
-  function stateOf(code) {
-    if (!states.has(code)) states.set(code, fetch(`/feedback/${code}`, { credentials: "same-origin" })
-      .then((it) => it.text()).then((html) => new DOMParser().parseFromString(html, "text/html").querySelector(".st"))
-      .catch(() => void states.delete(code)));
-    return states.get(code);
+  /** A mark or a figure is taken from the page that its link opens, so the two agree. */
+  function partOf(path, selector) {
+    if (!parts.has(path)) parts.set(path, fetch(path, { credentials: "same-origin" })
+      .then((it) => it.text()).then((html) => new DOMParser().parseFromString(html, "text/html").querySelector(selector))
+      .catch(() => void parts.delete(path)));
+    return parts.get(path);
+  }
+
+  /** Counts the cases of the commune that this phone last reported from. */
+  async function drawAround() {
+    const commune = stored("nt-commune"), link = $("ways").querySelector("a"), path = `/feedback/nearby?commune=${commune}`;
+    const sum = commune && await partOf(path, "[data-brief]");
+    if (!sum) return;
+    link.href = path;
+    link.querySelector("small").textContent = sum.dataset.brief;
   }
 
   function drawList() {
@@ -35,7 +44,7 @@ self.NtSent = (() => {
       part("b").textContent = it.title;
       note.textContent = it.code ? it.code.replace(/../g, "$& ") : say("not_sent");
       note.classList.toggle("red", !it.code);
-      if (it.code && at < WITH_STATE) stateOf(it.code).then((mark) => mark && note.replaceWith(document.importNode(mark, true)));
+      if (it.code && at < WITH_STATE) partOf(`/feedback/${it.code}`, ".st").then((mark) => mark && note.replaceWith(document.importNode(mark, true)));
     });
   }
 
@@ -97,5 +106,5 @@ self.NtSent = (() => {
     if (!done && navigator.serviceWorker) navigator.serviceWorker.ready.then((it) => it.sync.register("reports")).catch(() => {});
   }
 
-  return { read, flush, draw, load, unsent: () => records.filter((it) => !it.receipt).length };
+  return { read, flush, draw, drawAround, load, unsent: () => records.filter((it) => !it.receipt).length };
 })();

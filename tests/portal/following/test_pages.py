@@ -107,6 +107,13 @@ def send_twice(guest, url: str, status: int = 200, files=None, **fields: str) ->
     guest.page = answer.text
 
 
+def test_a_new_report_says_when_it_is_read_until_that_time_has_passed(public, street):
+    case = street.reported(key=KEY)
+    assert re.search(r"giao người làm trước \d\d:\d\d, ", own(public, case)[0].text())
+    street.pass_days(20)
+    assert "giao người làm trước" not in own(public, case)[0].text()
+
+
 def test_a_reply_starts_the_clock_again(public, street):
     case = street.routed(key=KEY)
     street.do(routing.ask, case, "Cột số <b>mấy?")
@@ -186,6 +193,7 @@ def test_look_up_near_by_merged_and_preview(public, street):
     guest.open(f"/feedback/nearby?{AROUND}&only=late")
     assert re.search("2 việc trong 30 ngày. 1 đang làm , 1 quá hạn.*Quá hạn 2 ngày", guest.text())
     assert url not in guest.page
+    assert re.search('data-brief="[^"]*2 việc trong 30 ngày."', guest.page)
     assert "Xem ở chỗ nào?" in guest.open("/feedback/nearby?lat=nan&commune=x").text
     street.answer(case, declines=True)
     preview = preview_url(public.portal.settings, case, street.house.now)

@@ -21,6 +21,7 @@ def test_the_map_is_served_by_ranges_and_nothing_else_of_the_store(public, bundl
     assert get(address, headers={"range": "bytes=999999-"}).status_code == 416
     assert get(f"/map/{public.street.photo()}.pmtiles").status_code == 404
     assert all(it in get(setup["inset"]).text for it in ("Hoàng Sa", "Trường Sa"))
+    assert len(setup["middle"]) == 2
     assert get(setup["sheet"]).status_code == 200
     assert "http" not in json.dumps(setup)
 
