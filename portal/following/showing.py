@@ -6,11 +6,12 @@ from typing import TYPE_CHECKING
 
 from hub.clock import hall_time
 from hub.meeting.base import Refused
+from office.deadlines.counting import Deadlines
 from office.feedback import identity, records, switches
 from office.feedback.previews import new_pass
 from office.feedback.public import Eyes, main_case, public_case
 from office.feedback.public_story import story_of
-from office.feedback.rules import OPEN, RATINGS, State, in_pairs
+from office.feedback.rules import OPEN, RATINGS, State, Step, in_pairs
 from office.feedback.screening.timing import due_by
 from office.kit.written import weekday
 from portal.following.rules import code_of
@@ -23,6 +24,7 @@ if TYPE_CHECKING:
     from starlette.responses import Response
 
     from office.feedback.public import PublicCase
+    from office.feedback.public_story import Told
     from office.feedback.rules import Case
     from portal.kit.visit import Visit
 
@@ -58,10 +60,12 @@ def case_page(
 ) -> Response:
     with visit.office.connect() as connection:
         case = public_case(connection, row, visit.today, eyes)
+        story = story_of(connection, row, eyes)
         main = row["same_as"] and main_case(connection, records.read(connection, row["same_as"]))
         values = {
             "case": case,
-            "story": story_of(connection, row, eyes),
+            "story": story,
+            "reply_by": _reply_by(connection, case, story),
             "screening": _screening(connection, case, visit.now),
             "main": main and public_case(connection, main, visit.today),
             "joinable": case.public and case.state in OPEN and switches.takes_reports(connection),
@@ -78,6 +82,11 @@ def _screening(connection: Connection, case: PublicCase, now: int) -> datetime |
     """A time that has passed is no promise."""
     due = due_by(connection, case.received_at) if case.state == State.RECEIVED else None
     return due if due and due >= hall_time(now) else None
+
+
+def _reply_by(connection: Connection, case: PublicCase, story: list[Told]) -> date | None:
+    asked = [it.on for it in story if it.step == Step.ASKED and case.state == State.ASKING]
+    return Deadlines(connection).due("case_question", asked[-1]).day if asked else None
 
 
 def own_page(

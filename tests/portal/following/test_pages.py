@@ -118,7 +118,7 @@ def test_a_reply_starts_the_clock_again(public, street):
     case = street.routed(key=KEY)
     street.do(routing.ask, case, "Cột số <b>mấy?")
     guest, url = own(public, case)
-    assert "Đồng hồ dừng" in guest.text()
+    assert re.search(r"Đồng hồ dừng.* Hết .*\d+ chưa có trả lời", guest.text())
     assert "Cột số &lt;b&gt;mấy?" in guest.page
     send_twice(guest, url, 400, act="reply", words=" ")
     send_twice(guest, url, act="reply", words="Số 4")
