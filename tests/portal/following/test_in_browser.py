@@ -57,3 +57,17 @@ def test_from_the_link_to_the_rating(public, street, chromium):
     expect(page.get_by_text("Đã chấm 4")).to_be_visible(timeout=PATIENCE_MS)
     assert street.mark(case) == Mark.CONFIRMED
     assert not any(key in it for it in asked)
+
+
+def test_in_large_text_on_a_narrow_phone_both_answers_are_whole_and_equal(public, street, chromium):
+    case = street.routed(key="k" * 32)
+    street.answer(case)
+    street.do(resolving.publish, case)
+    with chromium.new_context(viewport={"width": 320, "height": 568}) as phone:
+        phone.set_default_timeout(PATIENCE_MS)
+        page = phone.new_page()
+        page.goto(f"{public.origin}/choose?large=1&back=/feedback")
+        page.goto(f"{public.origin}/feedback/{street.case(case)['code']}#k={'k' * 32}")
+        yes, no = (page.locator(f"[value={it}]").bounding_box() for it in ("confirm", "doubt"))
+        assert (yes["width"], yes["height"]) == pytest.approx((no["width"], no["height"]), abs=1)
+        assert page.evaluate("document.documentElement.scrollWidth") == 320
