@@ -1,34 +1,49 @@
 """How long each list of the centre and of feedback takes with 200,000 reports of five years.
 
 They are added to the demonstration's in bulk, past the change log and the search's index. A clerk
-and a department's official each start at their first page.
+and a department's official follow every link; the portal is asked past its cache. At the end
+`scripts/recount.py` counts a year and a month again from the exports.
 """
 
 from __future__ import annotations
 
+import csv
+import json
 import random
 import re
+import subprocess
+import sys
 from functools import cache
 from itertools import islice
+from statistics import median
 from typing import TYPE_CHECKING, Any
 
+import httpx
 from sqlalchemy import select
 
-from bench.pages import filled, timed
+from bench import centre_lists
+from bench.machine import ROOT, processor_ns
+from bench.pages import WAIT_SECONDS, filled, ms_of, reached
+from bench.rounds import Unable
 from db.engine import write
 from hub.auth import doors
+from hub.auth.audit import By
 from hub.cli.demo import open_demonstration
 from hub.clock import hall_time
-from office.centre.links import DESK, RATINGS, link, list_link
+from office.centre.api_keys import keys
+from office.centre.links import DESK, LIST, link
 from office.centre.periods import YEAR, Period
 from office.centre.rules import Klass, Work
-from office.centre.selection import SORTS
 from office.feedback.demo_past import DAY, made_up, outcome, places_and_bodies
 from office.feedback.receiving import new_case
 from office.feedback.rules import with_check_digit
 from office.feedback.tables import cases
+from office.kit.changes import change
+from office.kit.database.engine import open_office
 from office.kit.derived_columns import keys_of
-from tests.hub.served import a_hub
+from office.kit.rights.tables import unit
+from tests.hub.served import a_hub, free_port
+from tests.servers import children
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -37,34 +52,82 @@ if TYPE_CHECKING:
     from sqlalchemy import Connection
 
     from hub.settings import Settings
+    from tests.hub.served import Hub
 
 CASES, DAYS, BATCH = 200_000, 5 * 365, 5000
-ROUNDS, QUICK_ROUNDS = 5, 1
+ROUNDS, QUICK_ROUNDS = 3, 1
 BARS = {"slowest_ms": 300}
+CLERK, OFFICIAL = "VP01", "syt.lam"
 FOLLOWED = re.compile(r"/office/(centre|feedback|cases)(?!.*(/file|/export|/photo/|print=))")
 
 
 def measure(folder: Path, *, quick: bool) -> dict[str, object]:
-    """Return the time of each page, the slowest first. A quick run has a tenth of the reports."""
+    """Return the time of each list, the slowest first. A quick run has a tenth of the reports."""
     count, rounds = (CASES // 10, QUICK_ROUNDS) if quick else (CASES, ROUNDS)
-    with a_hub(folder / "data", NGHITRUONG_LANGUAGE="vi") as hub:
+    portal = {"NGHITRUONG_PORTAL": "serve", "NGHITRUONG_PORTAL_PORT": str(free_port())}
+    with a_hub(folder / "data", None, NGHITRUONG_LANGUAGE="vi", **portal) as hub:
         filled(hub, fill, count)
-        last_year = Period.around(hall_time(hub.clock.now()).date(), YEAR).before
-        starts = {
-            "VP01": ("/office", "/office/counts", *hardest(last_year)),
-            "syt.lam": ("/office", "/office/counts"),
-        }
-        return {"cases": count} | timed(hub, starts, FOLLOWED, rounds) | {"bars": BARS}
+        year = Period.around(hall_time(hub.clock.now()).date(), YEAR).before
+        took = {name: _timed(hub, *asked, rounds) for name, *asked in _lists(hub, year)}
+        with _browser(hub, CLERK) as clerk:
+            recounted = _recounted(clerk, year, folder)
+    each = dict(sorted(took.items(), key=lambda it: -it[1][0]))
+    waited, worked = zip(*each.values(), strict=True)
+    figures = {"slowest_ms": waited[0], "median_ms": median(waited), "most_cpu_ms": max(worked)}
+    counted = {"cases": count, "pages": len(each), "recounted": recounted}
+    return counted | figures | {"bars": BARS, "each_ms_and_cpu_ms": each}
 
 
-def hardest(year: Period) -> Iterator[str]:
-    """Yield what only a form leads to: a whole year, every class and order, a late page."""
-    for path in (DESK, RATINGS):
-        yield from (link(path, period=year, scope=it) for it in ("", "commune:1", "body:Sở Y tế"))
-    yield from (list_link(Work.FEEDBACK, year, it) for it in Klass)
-    yield list_link(Work.FEEDBACK, None, Klass.OVERDUE)
-    yield from (list_link(Work.FEEDBACK, year, Klass.DUE, sort=it, page=300) for it in SORTS)
-    yield list_link(Work.FEEDBACK, year, Klass.DUE, step="prove")
+def _browser(hub: Hub, person: str) -> httpx.Client:
+    cookies = hub.cookies(person, doors.Door.DESK)
+    return httpx.Client(base_url=hub.url, cookies=cookies, timeout=WAIT_SECONDS)
+
+
+def _lists(hub: Hub, year: Period) -> Iterator[tuple[str, httpx.Client, str]]:
+    office, secret = open_office(hub.data), keys.new_secret()
+    with change(office, By("hub", ""), hub.clock.now()) as c:
+        keys.add(c, secret, "bench", keys.Purpose.DATA)
+        body = c.connection.scalar(select(unit.c.id).filter_by(name=centre_lists.BODY)) or 0
+    office.dispose()
+    clerks = *centre_lists.of_centre(year), *centre_lists.of_screening(year, body)
+    for person, own in ((CLERK, clerks), (OFFICIAL, centre_lists.of_body())):
+        with _browser(hub, person) as browser:
+            linked = reached(browser, ("/office", "/office/counts"), FOLLOWED)
+            for path in dict.fromkeys((*linked, *own, *centre_lists.SEARCHES)):
+                yield f"{person} {path}", browser, path
+    address = f"http://127.0.0.1:{hub.doors.settings.portal_port}"
+    with httpx.Client(base_url=address, headers={"x-api-key": secret}, timeout=WAIT_SECONDS) as app:
+        yield from ((f"portal {path}", app, path) for path in centre_lists.of_portal(year))
+
+
+def _timed(hub: Hub, browser: httpx.Client, path: str, rounds: int) -> tuple[int, int]:
+    """Return the wait and the processor's time, which a busy machine changes less."""
+    took = []
+    for round in range(rounds):
+        before = _cpu_ms(hub)
+        waited = ms_of(browser, f"{path}{'&' if '?' in path else '?'}uncached={round}")
+        took.append((int(waited), int(_cpu_ms(hub) - before)))
+    return sorted(took)[rounds // 2]
+
+
+def _cpu_ms(hub: Hub) -> float:
+    assert hub.process is not None
+    return sum(map(processor_ns, (hub.process.pid, *children(hub.process.pid)))) / 1e6
+
+
+def _recounted(clerk: httpx.Client, year: Period, folder: Path) -> dict[str, object]:
+    files, found = [folder / f"{it}.csv" for it in (year.before, year)], dict[str, object]()
+    for file in files:
+        export = link(f"{LIST}/file", work=Work.FEEDBACK, klass=Klass.RECEIVED, period=file.stem)
+        file.write_bytes(clerk.get(export).raise_for_status().content)
+    for period in (year, Period.around(year.days[1])):
+        script = [sys.executable, ROOT / "scripts" / "recount.py", *period.days, *files]
+        again = json.loads(subprocess.check_output(list(map(str, script)), timeout=WAIT_SECONDS))
+        shown = next(csv.DictReader(clerk.get(link(f"{DESK}/file", period=period)).iter_lines()))
+        if any(int(shown[name]) != count for name, count in again.items()):
+            raise Unable(f"the desk says {shown}, and the script {again}")
+        found[str(period)] = again
+    return found
 
 
 def fill(settings: Settings, count: int) -> None:

@@ -42,14 +42,16 @@ def timed(
     for person, first in starts.items():
         cookies = hub.cookies(person, Door.DESK)
         with httpx.Client(base_url=hub.url, cookies=cookies, timeout=WAIT_SECONDS) as browser:
-            for path in list(_reached(browser, first, followed)):
-                took[f"{person} {path}"] = round(median(_ms(browser, path) for _ in range(rounds)))
+            for path in list(reached(browser, first, followed)):
+                took[f"{person} {path}"] = round(
+                    median(ms_of(browser, path) for _ in range(rounds))
+                )
     slowest = dict(sorted(took.items(), key=lambda page: -page[1]))
     figures = {"slowest_ms": max(took.values()), "median_ms": median(took.values())}
     return {**figures, "pages": len(took), "bars": BARS, "each_ms": slowest}
 
 
-def _reached(
+def reached(
     browser: httpx.Client, starts: Sequence[str], followed: re.Pattern[str]
 ) -> Iterator[str]:
     waiting, met, kinds = deque(starts), set(starts), Counter[object]()
@@ -85,7 +87,7 @@ def _kind(address: str) -> tuple[str, frozenset[str]]:
     return re.sub(r"\d+", "0", parts.path), names
 
 
-def _ms(browser: httpx.Client, path: str) -> float:
+def ms_of(browser: httpx.Client, path: str) -> float:
     began = time.perf_counter()
     browser.get(path).raise_for_status()
     return (time.perf_counter() - began) * 1000

@@ -1,8 +1,9 @@
-"""What waits for a decision today, and whose it is. Fit for a wall: no case's own text."""
+"""What waits for a decision today, and whose it is. Questions are fit for a wall."""
 
 from __future__ import annotations
 
 from datetime import date, timedelta
+from textwrap import shorten
 from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import func
@@ -10,15 +11,17 @@ from sqlalchemy import func
 from hub.catalogue import text
 from office.centre.figures import Figures
 from office.centre.links import list_link
+from office.centre.rows import oldest
 from office.centre.rules import Klass, Work
 from office.centre.steps import step_of
+from office.centre.telling import openly
 from office.centre.works import shape_of
 from office.kit.written import number
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-    from sqlalchemy import Connection
+    from sqlalchemy import Connection, RowMapping
 
 # The next steps that are decisions, the most pressing first, each with the post that takes it.
 DECIDED_BY = {
@@ -36,38 +39,53 @@ DECIDED_BY = {
 # These can wait until their deadline is near.
 _ONLY_WHEN_DUE = ("issue", "handle", "assign")
 NEAR = timedelta(days=1)
+_NAMED = (Work.FEEDBACK, Work.PETITIONS, Work.TASKS)
+FIRST, TITLE = 3, 44  # cases named under a question; letters of a name within one
 
 
 class Decision(NamedTuple):
-    question: str
-    who: str  # a post, never a person
-    when: str
-    path: str  # of the list of exactly these cases
-    cases: int
     work: Work
+    step: str
+    cases: int
+    late: int  # days, of the oldest
+    first: list[RowMapping]  # the oldest
+
+    @property
+    def path(self) -> str:
+        """Return the list of exactly these cases."""
+        return list_link(self.work, None, Klass.OPEN, step=self.step)
+
+    def question(self, language: str) -> str:
+        count = number(language, self.cases)
+        return text(language, f"centre.decide_{self.work}_{self.step}", count=count)
+
+    def named(self, language: str) -> str:
+        """A single case goes by its name, if it has one that anybody may read."""
+        if self.cases > 1 or not self.first or self.work not in _NAMED:
+            return self.question(language)
+        title = shorten(openly(language, self.work, self.first[0]).title, TITLE, placeholder="…")
+        return text(language, f"centre.ask_{self.step}", title=title)
+
+    def who(self, language: str) -> str:
+        """Return a post, never a person."""
+        return text(language, f"centre.who_{DECIDED_BY[self.work, self.step]}")
+
+    def when(self, language: str) -> str:
+        key = "today" if self.late <= 0 else "late" if self.cases > 1 else "late_one"
+        return text(language, f"centre.when_{key}", count=self.late)
 
 
-def decisions(connection: Connection, today: date, language: str) -> list[Decision]:
+def decisions(connection: Connection, today: date) -> list[Decision]:
     figures = Figures(connection, today)
-    found = {key: (count, due) for work in Work for key, count, due in _waiting(figures, work)}
-    return [_decision(language, today, *key, *found[key]) for key in DECIDED_BY if key in found]
+    found = {(work, it.step): it for work in Work for it in _waiting(figures, work)}
+    return [found[key] for key in DECIDED_BY if key in found]
 
 
-def _waiting(figures: Figures, work: Work) -> Iterator[tuple[tuple[Work, str], int, date]]:
-    shape, step = shape_of(work, figures.today), step_of(work, figures.today).label("step")
+def _waiting(figures: Figures, work: Work) -> Iterator[Decision]:
+    today = figures.today
+    shape, step = shape_of(work, today), step_of(work, today).label("step")
     counted = figures.cases(work, None, Klass.OPEN, step, func.count(), func.min(shape.due))
-    for name, count, due in figures.connection.execute(counted.group_by(step)):
-        if name not in _ONLY_WHEN_DUE or due <= figures.today + NEAR:
-            yield (work, name), count, due
-
-
-def _decision(language: str, today: date, work: Work, step: str, count: int, due: date) -> Decision:
-    late = (today - due).days
-    return Decision(
-        question=text(language, f"centre.decide_{work}_{step}", count=number(language, count)),
-        who=text(language, f"centre.who_{DECIDED_BY[work, step]}"),
-        when=text(language, "centre.when_late" if late > 0 else "centre.when_today", count=late),
-        path=list_link(work, None, Klass.OPEN, step=step),
-        cases=count,
-        work=work,
-    )
+    for name, count, due in figures.connection.execute(counted.group_by(step)).all():
+        if (work, name) in DECIDED_BY and (name not in _ONLY_WHEN_DUE or due <= today + NEAR):
+            first = oldest(figures, work, counted.where(step_of(work, today) == name), FIRST)
+            yield Decision(work, name, count, (today - due).days, first)

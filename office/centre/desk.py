@@ -5,18 +5,27 @@ from __future__ import annotations
 from functools import partial
 from typing import TYPE_CHECKING, NamedTuple
 
+from sqlalchemy import func
+
 from hub.catalogue import text
 from office.centre import links
 from office.centre.choosing import Choice, capital
-from office.centre.decisions import decisions
+from office.centre.decisions import Decision, decisions
+from office.centre.figures import Figures
 from office.centre.periods import Period, period_in
 from office.centre.rules import FEWEST, Count, Klass, Work
+from office.centre.steps import step_of
+from office.centre.telling import Told, reads_titles, told
 from office.kit.rendering import show
+from office.kit.rights import actor_of
+from office.kit.today import Todo
 from office.kit.written import number
+from office.petitions.rights import LEADERS
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
+    from sqlalchemy import RowMapping
     from starlette.responses import Response
 
     from hub.web.asking import Ask
@@ -104,5 +113,24 @@ def page(ask: Ask) -> Response:
 
 def to_decide(ask: Ask) -> Response:
     with ask.site.office.connect() as connection:
-        choice, found = Choice(connection, ask), decisions(connection, ask.today, ask.here.language)
-    return show(ask, "centre/decisions.html", decisions=found, choice=choice)
+        choice, found = Choice(connection, ask), decisions(connection, ask.today)
+
+    def tell(work: Work, row: RowMapping) -> Told:
+        return told(choice.language, work, row, titled=reads_titles(actor_of(ask), work))
+
+    return show(ask, "centre/decisions.html", decisions=found, choice=choice, tell=tell)
+
+
+def today(ask: Ask) -> Iterator[Todo]:
+    """Of the leaders' decisions, this one has no other module that asks them for it."""
+    if not ask.here.may(LEADERS):
+        return
+    with ask.site.office.connect() as connection:
+        counted = Figures(connection, ask.today).cases(
+            Work.FEEDBACK, None, Klass.OPEN, func.count()
+        )
+        count = connection.scalar(counted.where(step_of(Work.FEEDBACK, ask.today) == "escalate"))
+    if count:
+        one, language = Decision(Work.FEEDBACK, "escalate", count, 0, []), ask.here.language
+        act = text(language, "centre.decide_now")
+        yield Todo(title=one.question(language), path=one.path, act=act, due=ask.today)

@@ -5,8 +5,6 @@ from __future__ import annotations
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
-from sqlalchemy import func
-
 from hub.catalogue import text
 from hub.meeting.base import Refused
 from office.centre.choosing import Choice
@@ -43,7 +41,7 @@ def of_list(ask: Ask) -> Response:
     kind, language = _kind(ask), ask.here.language
     with ask.site.office.connect() as connection:
         chosen = Selection(Choice(connection, ask), ask.query)
-        if (connection.scalar(chosen.filtered(func.count())) or 0) > MOST:
+        if chosen.count() > MOST:
             raise Refused("centre.too_many", limit=number(language, MOST))
         found, note = chosen.rows(0, MOST), _note(ask, chosen.choice, *about(chosen))
     titled = reads_titles(actor_of(ask), chosen.work)

@@ -8,7 +8,8 @@ DESK = "/office/centre"
 LIST = f"{DESK}/list"
 RATINGS = f"{DESK}/ratings"
 DECISIONS = f"{DESK}/decisions"
-NEW_REPORT = f"{DESK}/reports/new"
+REPORTS = f"{DESK}/reports"
+NEW_REPORT = f"{REPORTS}/new"
 EVER = "all"  # in place of a period
 NONE = "-"  # as a filter: the cases without a body, or without a commune
 

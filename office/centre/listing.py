@@ -12,6 +12,7 @@ from hub.catalogue import text
 from office.centre import links
 from office.centre.choosing import Choice
 from office.centre.links import NONE
+from office.centre.rows import days_late
 from office.centre.rules import CLASSES, Klass, Work
 from office.centre.selection import SORTS, Selection
 from office.centre.steps import STEPS
@@ -39,10 +40,8 @@ def page(ask: Ask) -> Response:
     most = PRINTED if printing else A_PAGE
     with ask.site.office.connect() as connection:
         chosen = Selection(Choice(connection, ask), ask.query)
-        count = connection.scalar(chosen.filtered(func.count())) or 0
-        at = max(1, min(id_in(ask.query.get("page", "")), -(-count // most)))
+        count, at, _, rows = chosen.page(ask.query.get("page", ""), most)
         first, titled = (at - 1) * most, reads_titles(actor_of(ask), chosen.work)
-        rows = chosen.rows(first, most)
         values: dict[str, Any] = {"about": list(about(chosen)), "offered": _offered(chosen)}
     lines = [(it, told(ask.here.language, chosen.work, it, titled=titled)) for it in rows]
     values |= {"count": count, "at": at, "first": first, "lines": lines, "printing": printing}
@@ -73,7 +72,8 @@ def about(chosen: Selection) -> Iterator[str]:
         yield choice.where
     yield from (_label(chosen, *it) for it in chosen.filters.items())
     if chosen.klass is Klass.OVERDUE:
-        longest = chosen.figures.connection.scalar(chosen.filtered(func.max(chosen.days_late)))
+        most = func.max(days_late(chosen.shape, choice.today))
+        longest = chosen.figures.connection.scalar(chosen.filtered(most))
         yield from [say("centre.longest", count=longest)] if longest else ()
 
 

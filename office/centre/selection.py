@@ -3,24 +3,22 @@
 from __future__ import annotations
 
 from datetime import date
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, NamedTuple
 
-from sqlalchemy import case, func
+from sqlalchemy import func
 
 from hub.meeting.base import Refused
-from office.centre.figures import classes_of
 from office.centre.links import EVER, NONE, link
 from office.centre.periods import YEAR, Period, period_in
 from office.centre.ratings import WORDS
-from office.centre.rules import CLASSES, Klass, Work
-from office.centre.sql_days import DayNumber
+from office.centre.rows import days_late, rows_of
+from office.centre.rules import Klass, Work
 from office.centre.steps import STEPS, step_of
-from office.centre.telling import MORE
 from office.centre.works import shape_of
 from office.kit.written import id_in, iso_day
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping, Sequence
+    from collections.abc import Mapping, Sequence
 
     from sqlalchemy import ColumnElement, RowMapping, Select
 
@@ -33,6 +31,13 @@ _OPEN = (Klass.OVERDUE, Klass.WAITING, Klass.OPEN)
 _USUAL_SORTS = {Klass.RECEIVED: "newest"} | dict.fromkeys(
     (Klass.LATE, Klass.EXTENDED, Klass.OVERDUE, Klass.OPEN), "late"
 )
+
+
+class Leaf(NamedTuple):
+    total: int
+    at: int
+    pages: int
+    rows: Sequence[RowMapping]
 
 
 class Selection:
@@ -57,12 +62,6 @@ class Selection:
     def order(self) -> str:
         return self.sort or _USUAL_SORTS.get(self.klass, "due")
 
-    @property
-    def days_late(self) -> ColumnElement[int]:
-        it = self.shape
-        end = case((it.open, func.coalesce(it.stopped_on, self.choice.today)), else_=it.done_on)
-        return case((end > it.due, DayNumber(end) - DayNumber(it.due)), else_=0)
-
     def link(self, path: str, **changed: object) -> str:
         own = {"work": self.work, "period": self.period or EVER, "klass": self.klass}
         narrowed = {"scope": self.choice.scope, **self.filters, "sort": self.sort}
@@ -81,26 +80,23 @@ class Selection:
         same = (it for name, it in self._conditions.items() if name in ("body", "commune"))
         return self.figures.connection.scalar(due.where(*same)) or 0
 
-    def rows(self, first: int, most: int) -> Sequence[RowMapping]:
-        """The ids come first, so that only the rows of one page are worked out."""
-        it, connection = self.shape, self.figures.connection
-        ids = self.filtered(it.id).order_by(*self._ordered()).offset(first).limit(most)
-        found = self.figures.cases(self.work, None, Klass.RECEIVED, *self._columns())
-        found = found.where(it.id.in_(ids.correlate(None))).order_by(*self._ordered())
-        return connection.execute(found).mappings().all()
+    def count(self) -> int:
+        return self.figures.connection.scalar(self.filtered(func.count())) or 0
 
-    def _columns(self) -> Iterator[ColumnElement[Any]]:
-        it, rule = self.shape, classes_of(self.shape, self.choice.today)
-        yield from (getattr(it, name).label(name) for name in it._fields[2:])
-        classes = ((it.due.is_not(None) & rule[name], name.value) for name in CLASSES)
-        yield case(*classes, (rule[Klass.WAITING], Klass.WAITING.value), else_="").label("klass")
-        yield from (self.days_late.label("days_late"), self.step.label("step"))
-        yield from MORE.get(self.work, ())
+    def rows(self, first: int, most: int) -> Sequence[RowMapping]:
+        ids = self.filtered(self.shape.id).order_by(*self._ordered()).offset(first).limit(most)
+        return rows_of(self.figures, self.work, ids)
+
+    def page(self, typed: str, size: int) -> Leaf:
+        """A page beyond the end is the last one."""
+        pages = max(1, -(-(count := self.count()) // size))
+        at = max(1, min(id_in(typed), pages))
+        return Leaf(count, at, pages, self.rows((at - 1) * size, size))
 
     def _ordered(self) -> Sequence[ColumnElement[Any]]:
         it = self.shape
         orders: dict[str, Sequence[ColumnElement[Any]]] = {
-            "late": (self.days_late.desc(), it.due.nulls_last(), it.id),
+            "late": (days_late(it, self.choice.today).desc(), it.due.nulls_last(), it.id),
             "due": (it.due.nulls_last(), it.id),
             "newest": (it.received_on.desc(), it.id.desc()),
             "body": (it.body + "", it.due.nulls_last(), it.id),

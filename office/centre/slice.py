@@ -22,6 +22,7 @@ SLICE = Slice(
         Entry(Area.CENTRE, "centre.ratings", RATINGS),
     ],
     jobs=[REMEMBER],
+    today=desk.today,
     demo=remember_demo,
     manual="centre",
 )

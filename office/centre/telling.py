@@ -29,7 +29,7 @@ if TYPE_CHECKING:
 LONGEST_TITLE = 200
 # What a line needs beyond the common shape.
 MORE: dict[Work, tuple[ColumnElement[Any], ...]] = {
-    Work.FEEDBACK: (cases.c.kind, cases.c.last_step, cases.c.moved_on),
+    Work.FEEDBACK: tuple(cases.c["kind", "last_step", "moved_on", "public", "place"]),
     Work.DOCUMENTS: (documents.c.session, documents.c.item),
 }
 
@@ -44,6 +44,17 @@ class Told(NamedTuple):
 def reads_titles(actor: Actor, work: Work) -> bool:
     """Not everybody in the office may read the incoming register."""
     return work is not Work.INCOMING or may(actor, OVERSEE, None)
+
+
+def openly(language: str, work: Work, row: Mapping[Any, Any]) -> Told:
+    """Tell it where outsiders read along: on the wall and in a report."""
+    said = told(language, work, row, titled=False)
+    if work is Work.FEEDBACK and not (row["public"] and row["title"]):
+        kind = text(language, f"feedback.kind_{row['kind']}")
+        return said._replace(title=", ".join(filter(None, (kind, row["place"]))))
+    if work is Work.LETTERS:
+        return said._replace(title=text(language, "centre.work_letters"))
+    return said
 
 
 def told(language: str, work: Work, row: Mapping[Any, Any], *, titled: bool) -> Told:

@@ -12,21 +12,23 @@ from office.record.annexes.drawing import BLACK, ROW, TEXT, WHITE, WIDTH, font
 if TYPE_CHECKING:
     from office.centre.rules import Count
 
-LABELS, BAR, HIGH, GAP, STEP = 420, 1170, 32, 5, 10
+LABELS, BAR, HIGH, GAP, STEP = 420, 1030, 32, 5, 10
 
 
-def shares_png(bars: list[tuple[str, Count]], legend: list[str]) -> bytes:
-    picture = Image.new("L", (WIDTH, ROW * (len(bars) + 1) + 10), WHITE)
+def shares_png(caption: str, bars: list[tuple[str, Count, str]], legend: list[str]) -> bytes:
+    picture = Image.new("L", (WIDTH, ROW * (len(bars) + 2) + 10), WHITE)
     pen = ImageDraw.Draw(picture)
-    for place, (label, count) in enumerate(bars):
+    pen.text((0, HIGH), caption, BLACK, font(TEXT), "ls")
+    for place, (label, count, share) in enumerate(bars, 1):
         x, y = float(LABELS), ROW * place + 10
+        pen.text((WIDTH, y + HIGH / 2), share, BLACK, font(TEXT), "rm")
         pen.text((0, y + HIGH / 2), label, BLACK, font(TEXT), "lm")
         for klass, part in enumerate(count.classes):
             if wide := BAR * part / count.due:
                 picture.paste(_patch(klass, max(GAP, round(wide) - GAP)), (round(x), y))
             x += wide
     for klass, words in enumerate(legend):
-        left, y = klass * WIDTH // len(legend), ROW * len(bars) + 20
+        left, y = klass * WIDTH // len(legend), ROW * (len(bars) + 1) + 20
         picture.paste(_patch(klass, 50), (left, y))
         pen.text((left + 62, y + HIGH / 2), words, BLACK, font(TEXT), "lm")
     picture.save(made := io.BytesIO(), "PNG")

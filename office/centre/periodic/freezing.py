@@ -13,8 +13,9 @@ from hub.catalogue import text
 from hub.clock import hall_time
 from office.centre.figures import Figures
 from office.centre.periodic.tables import reports
+from office.centre.rows import oldest
 from office.centre.rules import Count, Klass, Work
-from office.centre.works import shape_of
+from office.centre.telling import openly
 from office.petitions.answering.telling import gist
 from office.petitions.report.wording import OFFICIAL
 from office.places.tables import KINDS, communes
@@ -28,11 +29,12 @@ if TYPE_CHECKING:
 LISTED = 100  # overdue cases of one kind of work, the oldest first
 
 
-class Overdue(Struct, frozen=True):
+class Overdue(Struct, frozen=True, omit_defaults=True):
     code: str
     title: str
     body: str
     due: date
+    late: int = 0  # days; fewer than the calendar says if its clock stands still
 
 
 class Line(Struct, frozen=True, kw_only=True):
@@ -103,12 +105,9 @@ def thawed(stored: str) -> Frozen:
 
 def _line(figures: Figures, work: Work, period: Period) -> Line:
     """The bodies' figures are summed, so that table and annex agree whatever is saved meanwhile."""
-    shape, bodies = shape_of(work, figures.today), figures.by_body(work, period)
-    late = figures.cases(
-        work, period, Klass.OVERDUE, shape.code, shape.title, shape.body, shape.due
-    )
-    rows = figures.connection.execute(late.order_by(shape.due, shape.id).limit(LISTED))
-    titled = work is not Work.LETTERS  # a report leaves the building
+    bodies = figures.by_body(work, period)
+    rows = oldest(figures, work, figures.cases(work, period, Klass.OVERDUE), LISTED)
+    told = ((openly(OFFICIAL, work, it), it) for it in rows)
     return Line(
         work=work,
         count=sum_of(list(bodies.values())),
@@ -116,8 +115,8 @@ def _line(figures: Figures, work: Work, period: Period) -> Line:
         backlog=figures.backlog(work, period.days[0]),
         bodies={body or "": count for body, count in bodies.items()},
         overdue=[
-            Overdue(str(code or ""), gist(title or "") if titled else "", body or "", due)
-            for code, title, body, due in rows
+            Overdue(it.code, gist(it.title), row["body"], row["due"], row["days_late"])
+            for it, row in told
         ],
     )
 

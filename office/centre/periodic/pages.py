@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from sqlalchemy import select
+from sqlalchemy import func, select
 
 from hub.auth import accounts
 from hub.meeting.base import Refused
 from office.centre.figures import Figures
-from office.centre.links import DESK, desk_link
-from office.centre.periodic import freezing, paper, sending
+from office.centre.links import DESK, REPORTS, desk_link
+from office.centre.periodic import freezing, paper, sending, submitting
 from office.centre.periodic.form import PlanForm
 from office.centre.periodic.tables import mails, plans, reports
 from office.centre.periods import period_in, scope_in
@@ -21,7 +21,9 @@ from office.kit.download import download, make_file
 from office.kit.rendering import paper_mark, show
 from office.kit.tables.cells import tidy
 from office.kit.written import id_in
+from office.outgoing.flow import STANDING
 from office.petitions.report.wording import OFFICIAL
+from office.petitions.rights import OFFICE
 
 if TYPE_CHECKING:
     from starlette.responses import Response
@@ -29,8 +31,11 @@ if TYPE_CHECKING:
     from hub.web.asking import Ask
     from hub.web.visit import Site
 
-PATH = f"{DESK}/reports"
 ROWS, LONGEST_COMMENT = 30, 4000
+_other = reports.alias()
+_same = _other.c.period == reports.c.period, _other.c.scope == reports.c.scope
+# The latest report of the same period and scope, if that is another.
+LATER = select(func.max(_other.c.id)).where(*_same, _other.c.id > reports.c.id).scalar_subquery()
 
 
 def letterhead(site: Site) -> freezing.Letterhead:
@@ -39,7 +44,8 @@ def letterhead(site: Site) -> freezing.Letterhead:
 
 def every(ask: Ask) -> Response:
     page = max(1, id_in(ask.query.get("page", "")))
-    found = select(*reports.c["id", "title", "owner", "code", "at"]).order_by(reports.c.id.desc())
+    found = select(*reports.c["id", "title", "owner", "code", "at"], LATER.label("later"))
+    found = found.order_by(reports.c.id.desc())
     with ask.site.office.connect() as connection:
         rows = connection.execute(found.offset((page - 1) * ROWS).limit(ROWS + 1)).all()
         plan = sending.plan_of(connection)
@@ -61,7 +67,7 @@ def freeze(ask: Ask) -> Response:
         raise Refused("parts.too_long", count=len(comment), limit=LONGEST_COMMENT)
     with ask.site.office.connect() as connection:
         frozen = freezing.take(connection, period, scope, ask.now, letterhead(ask.site), comment)
-    return ask.go(f"{PATH}/{act_once(ask, lambda c: freezing.keep(c, frozen))}")
+    return ask.go(f"{REPORTS}/{act_once(ask, lambda c: freezing.keep(c, frozen))}")
 
 
 def one(ask: Ask) -> Response:
@@ -71,7 +77,12 @@ def one(ask: Ask) -> Response:
         period, scope = period_in(frozen.period, ask.today), scope_in(frozen.scope)
         now = Figures(connection, ask.today, scope).totals(period)
         sent = connection.execute(select(mails).filter_by(report=row["id"]).order_by("id")).all()
-    values: dict[str, Any] = {"row": row, "official": paper.official_of(frozen), "sent": sent}
+        later = connection.scalar(select(LATER).select_from(reports).filter_by(id=row["id"]))
+        last = submitting.last_paper(connection, row["id"])
+        values: dict[str, Any] = {"signers": submitting.signers(connection, ask), "later": later}
+    values |= {"row": row, "official": paper.official_of(frozen), "sent": sent, "paper": last}
+    values |= {"period": period, "bars": paper.bars_of(frozen), "frozen": frozen}
+    values |= {"submits": ask.here.may(OFFICE) and not (last and last.state in STANDING)}
     values |= {"moved": any(now[it.work] != it.count for it in frozen.lines)}
     return show(ask, "periodic/one.html", 200, desk=desk_link(period, scope), **values)
 
@@ -95,5 +106,5 @@ def set_plan(ask: Ask) -> Response:
         with change(ask.site.office, ask.by, ask.now) as c:
             own = {"owner": ask.by.actor, "council": head.council, "mark": head.mark}
             c.insert(plans, **form.data, **own, since=ask.today)
-        return ask.go(PATH)
+        return ask.go(REPORTS)
     return show(ask, "periodic/plan.html", 400 if form.errors else 200, form=form)

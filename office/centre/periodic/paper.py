@@ -5,15 +5,13 @@ from __future__ import annotations
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
-from msgspec.structs import replace
-
 from hub.catalogue import text
 from hub.clock import hall_time
 from office.centre.periodic.freezing import Frozen, sum_of
 from office.centre.rules import CLASSES, FEWEST, Count
 from office.kit.tables.cells import written
 from office.kit.written import number
-from office.official.document import Annex, Official, Paragraph, Picture, Signer, Style, Table
+from office.official.document import Annex, Cell, Official, Paragraph, Picture, Signer, Style, Table
 from office.official.files import MAKERS, place_of
 from office.petitions.report.wording import OFFICIAL
 from office.petitions.report.workbook import Sheets, as_workbook
@@ -26,6 +24,7 @@ if TYPE_CHECKING:
 FORMATS = ("pdf", "docx", "xlsx")
 OWING = 3  # bodies named in the text
 _COLUMNS = ("received", "due", *CLASSES)
+_WIDTHS = (4.5, 20.5, 8, 8, 8.5, 8.5, 8.5, 8, 10, 10)
 _say = partial(text, OFFICIAL)
 _figure = partial(number, OFFICIAL)
 
@@ -35,26 +34,33 @@ def file_of(frozen: Frozen, kind: str) -> bytes:
     if kind == "xlsx":
         note = f"{_method(frozen)} {frozen.head.mark}".strip()
         return as_workbook(frozen.title, note, sheets_of(frozen))
+    return MAKERS[kind](with_chart(frozen))
+
+
+def bars_of(frozen: Frozen) -> list[tuple[str, Count, str]]:
+    drawn = (it for it in frozen.lines if it.count.due)
+    return [(_say(f"centre.work_{it.work}"), it.count, _stated(it.count)) for it in drawn]
+
+
+def with_chart(frozen: Frozen) -> Official:
     from office.centre.periodic.chart import shares_png
 
-    made = official_of(frozen)
-    bars = [(_say(f"centre.work_{it.work}"), it.count) for it in frozen.lines if it.count.due]
     legend = [_say(f"centre.short_{it}") for it in CLASSES]
-    chart = [Picture(shares_png(bars, legend), _say("periodic.chart"))] if bars else []
-    return MAKERS[kind](replace(made, blocks=(*made.blocks[:2], *chart, *made.blocks[2:])))
+    return official_of(frozen, shares_png(_say("periodic.chart"), bars_of(frozen), legend))
 
 
 def name_of(frozen: Frozen, kind: str) -> str:
     return f"bao-cao-{frozen.period}-{frozen.code.replace(' ', '')}.{kind}"
 
 
-def official_of(frozen: Frozen) -> Official:
+def official_of(frozen: Frozen, chart: bytes = b"") -> Official:
+    """A page draws the chart itself."""
     return Official(
         kind=_say("report.kind"),
         title=frozen.title,
         council=frozen.head.council,
         place=place_of(frozen.head.council),
-        blocks=tuple(_body(frozen)),
+        blocks=tuple(_body(frozen, chart)),
         signers=(Signer("chair", _say("periodic.signer"), ""),),
         recipients=tuple(_say("periodic.recipients").split("; ")),
         annexes=tuple(_annexes(frozen)),
@@ -65,20 +71,35 @@ def official_of(frozen: Frozen) -> Official:
 
 def share(count: Count) -> str:
     permille = count.permille
-    return "–" if permille is None else f"{permille // 10},{permille % 10}\u00a0%"
+    return "–" if permille is None else f"{_tenths(permille)}\u00a0%"
 
 
-def _body(frozen: Frozen) -> Iterator[Block]:
+def _stated(count: Count) -> str:
+    """Too few cases for a share are given as numbers."""
+    few = count.due and count.permille is None
+    return f"{count.on_time}/{count.due}" if few else share(count)
+
+
+def _table(frozen: Frozen, whole: Count, before: Count) -> Table:
+    rows = [
+        (str(place), *_row(_say(f"centre.work_{it.work}"), it.count, it.year_before))
+        for place, it in enumerate(frozen.lines, 1)
+    ]
+    total = "", *_row(_say("periodic.sum"), whole, before)
+    named = (_say("periodic.late" if it == "late" else f"centre.klass_{it}") for it in _COLUMNS)
+    earlier = _say("periodic.share_of", period=frozen.year_before)
+    heads = _say("periodic.place"), _say("periodic.work"), *named, _say("periodic.share"), earlier
+    bold = (Cell(len(rows) + 1, at, 1, 1, ((it, "b"),)) for at, it in enumerate(total) if it)
+    return Table(heads, (*rows, total), _WIDTHS, tuple(bold))
+
+
+def _body(frozen: Frozen, chart: bytes) -> Iterator[Block]:
     whole = sum_of([it.count for it in frozen.lines])
-    yield _part(1, "results", _results(frozen, whole))
-    rows = [_row(_say(f"centre.work_{it.work}"), it.count, it.year_before) for it in frozen.lines]
     before = sum_of([it.year_before for it in frozen.lines])
-    heads = (_say(f"centre.klass_{it}") for it in _COLUMNS)
-    shares = _say("periodic.share"), frozen.year_before.capitalize()
-    rows.append(_row(_say("periodic.sum"), whole, before))
-    yield Table(
-        (_say("periodic.work"), *heads, *shares), tuple(rows), (21, 8, 8, 9, 9, 10, 9, 11, 11)
-    )
+    yield _part(1, "results", _results(frozen, whole, before))
+    yield _table(frozen, whole, before)
+    if whole.due:
+        yield Picture(chart, _say("periodic.chart"))
     yield _part(2, "owing", _owing(frozen))
     if frozen.comment:
         first, *others = filter(None, frozen.comment.splitlines())
@@ -92,20 +113,33 @@ def _part(place: int, name: str, said: str) -> Paragraph:
     return Paragraph(f"{heading} {said}", bold=(heading,))
 
 
-def _results(frozen: Frozen, whole: Count) -> str:
+def _results(frozen: Frozen, whole: Count, before: Count) -> str:
     counted = {name: _figure(it) for name, it in whole._asdict().items()}
     key = "none" if not whole.due else "few" if whole.permille is None else "many"
     said = [_say(f"periodic.results_{key}", period=frozen.named, share=share(whole), **counted)]
+    said += compared(whole, before, frozen.year_before)
     if backlog := sum(it.backlog for it in frozen.lines):
         said.append(_say("periodic.backlog", count=_figure(backlog)))
     return " ".join(said if frozen.is_over else [*said, _say("periodic.not_over")])
 
 
+def compared(count: Count, before: Count, period: str) -> list[str]:
+    """Subtract the shares as they are printed, so that a reader gets the same."""
+    if count.permille is None or before.permille is None:
+        return []
+    more = count.permille - before.permille
+    key = "higher" if more > 0 else "lower" if more else "equal"
+    return [_say(f"periodic.{key}", points=_tenths(abs(more)), period=period, share=share(before))]
+
+
+def _tenths(count: int) -> str:
+    return f"{count // 10},{count % 10}"
+
+
 def _row(label: str, count: Count, before: Count) -> tuple[str, ...]:
     cells = {it: _figure(getattr(count, it)) for it in _COLUMNS}
-    cells["late"] += f" ({_figure(count.extended)})"
-    earlier = f"{before.on_time}/{before.due}" if before.permille is None else share(before)
-    return label, *cells.values(), share(count), earlier
+    cells["late"] += f" ({_figure(count.extended)})" if count.late else ""
+    return label, *cells.values(), _stated(count), _stated(before)
 
 
 def _owing(frozen: Frozen) -> str:
@@ -124,9 +158,11 @@ def _owing(frozen: Frozen) -> str:
         )
         for count, body, work in most
     )
-    oldest = min((one.due for it in frozen.lines for one in it.overdue), default=None)
-    days = (hall_time(frozen.at).date() - oldest).days if oldest else 0
-    return f"{'; '.join(each)}. {_say('periodic.oldest', count=days)}"
+    listed = sorted((one for it in frozen.lines for one in it.overdue), key=lambda it: -it.late)
+    oldest = (
+        _say("periodic.oldest", count=it.late, title=it.title.rstrip(".")) for it in listed[:1]
+    )
+    return " ".join((f"{'; '.join(each)}.", *oldest))
 
 
 def _body_named(body: str) -> str:
@@ -145,15 +181,17 @@ def _annexes(frozen: Frozen) -> Iterator[Annex]:
         listed = {"listed": len(line.overdue), "count": _figure(line.count.overdue)}
         title = _say("periodic.listed", work=_say(f"centre.work_{line.work}"), **listed)
         rows = tuple(
-            (it.code, it.title, _body_named(it.body), written(it.due)) for it in line.overdue
+            (it.code, it.title, _body_named(it.body), written(it.due), _figure(it.late))
+            for it in line.overdue
         )
-        blocks += [Paragraph(title, Style.HEADING), Table(tuple(heads), rows, (16, 42, 27, 15))]
+        blocks += [Paragraph(title, Style.HEADING), Table(tuple(heads), rows, (15, 35, 26, 15, 9))]
     if blocks:
         yield Annex(_say("periodic.annex"), tuple(blocks))
 
 
 def _overdue_heads() -> list[str]:
-    return [_say(f"periodic.{it}") for it in ("case_code", "case", "body", "first_due")]
+    named = ("code", "title", "body", "first_due", "days_late")
+    return [_say(f"centre.head_{it}") for it in named]
 
 
 def sheets_of(frozen: Frozen) -> Sheets:
@@ -168,7 +206,8 @@ def sheets_of(frozen: Frozen) -> Sheets:
                 [name, _body_named(body), *it, share(it)] for body, it in line.bodies.items()
             ],
             "overdue": [
-                [name, it.code, it.title, _body_named(it.body), it.due] for it in line.overdue
+                [name, it.code, it.title, _body_named(it.body), it.due, it.late]
+                for it in line.overdue
             ],
         }
         tables = {sheet: tables.get(sheet, []) + more for sheet, more in rows.items()}

@@ -2,10 +2,10 @@
 
 from hub.clock import hall_time
 from hub.web.visit import Site
-from office.centre.links import NEW_REPORT
-from office.centre.periodic import freezing, pages
-from office.centre.periodic.pages import PATH
+from office.centre.links import NEW_REPORT, REPORTS
+from office.centre.periodic import freezing, pages, submitting
 from office.centre.periodic.sending import SEND, WATCH
+from office.centre.periodic.today import today
 from office.centre.periods import PROVINCE, Period
 from office.centre.rights import READ
 from office.kit.changes import change
@@ -25,14 +25,16 @@ def add_demo_report(site: Site) -> None:
 
 SLICE = Slice(
     pages=[
-        Page(PATH, READ.allowed, pages.every),
+        Page(REPORTS, READ.allowed, pages.every),
         Page(NEW_REPORT, READ.allowed, pages.freeze, pages.freeze),
-        Page(f"{PATH}/plan", OFFICE, pages.set_plan, pages.set_plan),
-        Page(f"{PATH}/{{id}}", READ.allowed, pages.one),
-        Page(f"{PATH}/{{id}}/file", READ.allowed, pages.as_file),
+        Page(f"{REPORTS}/plan", OFFICE, pages.set_plan, pages.set_plan),
+        Page(f"{REPORTS}/{{id}}", READ.allowed, pages.one),
+        Page(f"{REPORTS}/{{id}}/file", READ.allowed, pages.as_file),
+        Page(f"{REPORTS}/{{id}}/submit", OFFICE, post=submitting.hand_in),
     ],
-    entries=[Entry(Area.CENTRE, "periodic.title", PATH)],
+    entries=[Entry(Area.CENTRE, "periodic.title", REPORTS)],
     jobs=[WATCH, SEND],
+    today=today,
     demo=add_demo_report,
     manual="centre-reports",
 )

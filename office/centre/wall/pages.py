@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import partial
 from typing import TYPE_CHECKING
 
 from starlette.concurrency import run_in_threadpool
@@ -10,15 +11,18 @@ from starlette.status import WS_1008_POLICY_VIOLATION
 
 from hub.clock import hall_time
 from hub.web.rendering import drawn, dressed
-from office.centre.links import DESK, LIST, link, list_link
+from office.centre.choosing import Choice
+from office.centre.links import DESK, LIST, list_link
+from office.centre.listing import about, title_of
+from office.centre.selection import Selection
+from office.centre.telling import openly
 from office.centre.wall import rules
 from office.centre.wall.displays import ON_DISPLAY, may_show
-from office.centre.wall.lists import cases_of
 from office.centre.wall.taking import latest
 from office.kit.rendering import templates, versioned
 from office.kit.shell import sitting_line
-from office.kit.written import id_in, number
-from office.places.reading import gazetteer
+from office.kit.written import number
+from office.official.wording import place_of
 
 if TYPE_CHECKING:
     from collections.abc import Awaitable, Callable
@@ -30,6 +34,7 @@ if TYPE_CHECKING:
     from office.centre.periods import Period
 
 FOR_PEOPLE = f"{DESK}/wall"
+ROWS = 8
 
 
 def wall(ask: Ask) -> Response:
@@ -41,14 +46,14 @@ def wall(ask: Ask) -> Response:
         return _on_wall(ask, list_link(work, period, klass, **filters))
 
     percents = {str(work): [it.percent for it in own.values()] for work, own in board.trend.items()}
-    waiting = board.decisions[ask.here.language]
     values = {
         "board": board,
         "list_of": behind,
         "trend": rules.trend_of(percents),
         "where": rules.where_of(board.overdue),
         "links": {it: behind("feedback", None, "overdue", commune=it) for it in board.overdue},
-        "decisions": [it._replace(path=_on_wall(ask, it.path)) for it in waiting],
+        "decisions": board.decisions,
+        "on_wall": partial(_on_wall, ask),
     }
     return _show(ask, "decisions" if "decisions" in ask.query else "wall", 200, at, **values)
 
@@ -56,12 +61,11 @@ def wall(ask: Ask) -> Response:
 def cases(ask: Ask) -> Response:
     if not may_show(ask.site, ask.session):
         return _show(ask, "refused", 403)
-    asked = {it: ask.query.get(it) for it in ("work", "period", "klass", "commune", "step")}
     with ask.site.office.connect() as connection:
-        shown = cases_of(connection, ask.today, ask.query)
-        commune = gazetteer(connection).by_id.get(id_in(asked["commune"] or ""))
-    values = {"shown": shown, "commune": commune, "today": ask.today, "asked": asked}
-    return _show(ask, "list", 200, ask.now, at_desk=link(LIST, **asked), link=link, **values)
+        chosen = Selection(Choice(connection, ask), ask.query)
+        leaf = chosen.page(ask.query.get("page", ""), ROWS)
+        values = {"heading": title_of(chosen, leaf.total), "about": list(about(chosen))}
+    return _show(ask, "list", 200, ask.now, chosen=chosen, leaf=leaf, at_desk=LIST, **values)
 
 
 async def listen(usual: Callable[[WebSocket], Awaitable[None]], socket: WebSocket) -> None:
@@ -84,6 +88,8 @@ def _show(ask: Ask, name: str, status: int, at: int = 0, /, **values: object) ->
     language = ask.here.language
     values |= {
         "home": _home(ask),
+        "place": place_of(ask.site.council()),
+        "tell": partial(openly, language),
         "now": ask.now,
         "clock": hall_time(ask.now),
         "taken": at and hall_time(at),

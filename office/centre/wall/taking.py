@@ -9,7 +9,6 @@ from weakref import WeakKeyDictionary
 
 from sqlalchemy import func, select
 
-from hub.catalogue import LANGUAGES
 from hub.clock import hall_time
 from hub.meeting.base import SECOND, Refused
 from hub.meeting.conditions import open_vote
@@ -39,7 +38,7 @@ class Board(NamedTuple):
     totals: dict[Work, Count]
     older: dict[Work, int]  # overdue since before the period
     trend: dict[Work, dict[Period, Count]]
-    decisions: dict[str, list[Decision]]  # by language
+    decisions: list[Decision]
     overdue: dict[int | None, int]  # feedback of any month by commune, the most first
     communes: dict[int, str]
     sketch: Sketch | None
@@ -68,7 +67,7 @@ def board_of(connection: Connection, today: date) -> Board:
             | {period: totals[work]}
             for work in TRENDS
         },
-        decisions={it: decisions(connection, today, it) for it in LANGUAGES},
+        decisions=decisions(connection, today),
         overdue={row[0]: row[1] for row in connection.execute(ranked)},
         communes={id: it.name for id, it in gazetteer(connection).by_id.items()},
         sketch=sketch_of(connection),

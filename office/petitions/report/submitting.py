@@ -82,7 +82,7 @@ def approve(ask: Ask) -> Response:
 
     def work(c: Change) -> str:
         round = asked_round(c.connection, ask)
-        signer = _chosen(ask, signers_in(meeting))
+        signer = chosen_signer(ask, signers_in(meeting))
         args: dict[str, Any] = {"round": round, "council": ask.site.council()}
         args |= {"seen": ask.form.get("seen", ""), "now": ask.now}
         _approved(c.connection, **args)
@@ -96,7 +96,7 @@ def approve(ask: Ask) -> Response:
         return front(ask, refusal)
 
 
-def _chosen(ask: Ask, signers: dict[str, Signer]) -> Signer:
+def chosen_signer(ask: Ask, signers: dict[str, Signer]) -> Signer:
     """Without a session nobody has an account to sign with: a name is typed, and signs in ink."""
     typed = remark_in(ask, "signer")
     if not typed or (signers and typed not in signers):
@@ -148,22 +148,27 @@ def _submit(job: Job) -> Outcome:
     return Outcome("report.submitted", link=link)
 
 
-def _lock(job: Job, made: Official, subject: str, link: str) -> None:
-    round, owner = job.args["paper"]["round"], job.owner or ""
-    made = replace(made, signers=(convert(job.args["signer"], Signer),), mark=job.args["mark"])
-    files = {kind: io.BytesIO(make(made)) for kind, make in MAKERS.items()}
-    pdf, docx = (save_file(job.office, job.settings, files[it], job.now) for it in ("pdf", "docx"))
-    locked = Submission(
+def as_submission(made: Official, files: tuple[str, str], subject: str, link: str) -> Submission:
+    """`files` are the digests of its PDF and DOCX."""
+    return Submission(
         subject=subject,
         series=SERIES,
         title=f"{made.kind.capitalize()} {made.title[0].lower()}{made.title[1:]}",
         place=made.place,
         link=link,
-        pdf=pdf,
-        docx=docx,
+        pdf=files[0],
+        docx=files[1],
         signers=made.signers,
         recipients=made.recipients,
     )
+
+
+def _lock(job: Job, made: Official, subject: str, link: str) -> None:
+    round, owner = job.args["paper"]["round"], job.owner or ""
+    made = replace(made, signers=(convert(job.args["signer"], Signer),), mark=job.args["mark"])
+    files = {kind: io.BytesIO(make(made)) for kind, make in MAKERS.items()}
+    pdf, docx = (save_file(job.office, job.settings, files[it], job.now) for it in ("pdf", "docx"))
+    locked = as_submission(made, (pdf, docx), subject, link)
     with change(job.office, By(owner, ""), job.now) as c:
         job.require_lease(c.connection)
         _require_none_under_way(c.connection, round)
