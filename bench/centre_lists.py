@@ -26,7 +26,7 @@ if TYPE_CHECKING:
 BODY, COMMUNE = "Sở Y tế", 1
 SCOPES = ("", f"commune:{COMMUNE}", f"body:{BODY}")
 LAST = 99_999  # a page beyond the end shows the last one
-WORDS = ("rac", "cong ho nap cho", "khongcogi")  # common, several, and found nowhere
+WORDS = ("rac", "cong ho nap cho", "cau tran", "khongcogi")  # common, several, rare, and nowhere
 SEARCHES = tuple(link("/office/search", q=it) for it in WORDS)
 
 
@@ -53,6 +53,7 @@ def of_screening(year: Period, unit: int) -> Iterator[str]:
         *({"commune.0": COMMUNE}, {"unit.0": unit}, {"kind.0": "road"}, {"channel.0": "import"}),
         *({"reason.0": "spam"}, {"state.0": Mark.CONFIRMED, "kind.0": "road", "q": WORDS[0]}),
         *({"q": it} for it in WORDS),
+        *({"q": WORDS[1], "sort": "first_due"}, {"kind.0": "road", "sort": "body"}),
         *({"sort": f"{way}{it.name}"} for it in LISTING.columns for way in ("", "-")),
     ]
     for query in ({}, *filters):
@@ -67,7 +68,11 @@ def of_portal(year: Period) -> Iterator[str]:
     lat, lon = centre_of(COMMUNE)
     yield from (link(f"/feedback/nearby{it}", lat=lat, lon=lon) for it in ("", ".json"))
     yield link("/feedback/nearby", commune=COMMUNE)
-    asked: tuple[dict[str, object], ...] = ({}, {"status": "open"}, {"service_code": "road"})
+    asked: tuple[dict[str, object], ...] = (
+        {"page": 1},
+        {"status": "open"},
+        {"service_code": "road"},
+    )
     for query in (*asked, {"page": 9}, {"start_date": year.days[0]}):
         yield from (link(f"{OPEN311}/requests.{it}", **query) for it in ("json", "xml"))
     yield from (link(f"{DATA}/figures", period=year, scope=it) for it in SCOPES)

@@ -42,7 +42,7 @@ def page(ask: Ask) -> Response:
         chosen = Selection(Choice(connection, ask), ask.query)
         count, at, _, rows = chosen.page(ask.query.get("page", ""), most)
         first, titled = (at - 1) * most, reads_titles(actor_of(ask), chosen.work)
-        values: dict[str, Any] = {"about": list(about(chosen)), "offered": _offered(chosen)}
+        values: dict[str, Any] = {"about": list(about(chosen)), "offered": _offered(chosen, count)}
     lines = [(it, told(ask.here.language, chosen.work, it, titled=titled)) for it in rows]
     values |= {"count": count, "at": at, "first": first, "lines": lines, "printing": printing}
     values |= {"heading": title_of(chosen, count), "placed": chosen.work in PLACED}
@@ -77,12 +77,12 @@ def about(chosen: Selection) -> Iterator[str]:
         yield from [say("centre.longest", count=longest)] if longest else ()
 
 
-def _offered(chosen: Selection) -> dict[str, list[tuple[str, str]]]:
+def _offered(chosen: Selection, count: int) -> dict[str, list[tuple[str, str]]]:
     it, choice, connection = chosen.shape, chosen.choice, chosen.figures.connection
     some = chosen.unfiltered(it.body, it.commune, chosen.step).limit(SURVEYED + 1)
-    rows = connection.execute(some).all()
+    rows = connection.execute(some.limit(A_PAGE) if count > SURVEYED else some).all()
     bodies, communes, steps = ({row[at] for row in rows} for at in range(3))
-    if len(rows) > SURVEYED:
+    if max(count, len(rows)) > SURVEYED:
         bodies, communes, steps = {*bodies, *choice.bodies()}, {None, *choice.places}, set(STEPS)
     found: dict[str, list[Any]] = {
         "body": sorted(bodies, key=text_key),

@@ -22,7 +22,7 @@ days = Table(
 )
 
 # A year's reports are counted from these alone: those received, and those of one body.
-Index("ix_centre_received", *cases.c["received_on", "state"])
+Index("ix_centre_received", *cases.c["received_on", "state", "commune", "body"])
 Index(
     "ix_centre_body",
     *cases.c["body", "first_due", "state", "done_on", "proven", "extended", "stopped_on"],

@@ -5,7 +5,20 @@ from __future__ import annotations
 from functools import lru_cache
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from sqlalchemy import Date, Integer, Text, case, cast, exists, false, func, literal, null, select
+from sqlalchemy import (
+    Date,
+    Integer,
+    Text,
+    case,
+    cast,
+    exists,
+    false,
+    func,
+    literal,
+    literal_column,
+    null,
+    select,
+)
 
 from office.centre.rules import Work
 from office.centre.sql_days import DayOf
@@ -71,8 +84,10 @@ def shape_of(work: Work, today: date) -> Shape:
 
 def _feedback() -> Shape:
     same = ("id", "code", "title", "body", "received_on", "done_on", "proven", "state")
-    more = ("extended", "stopped_on", "commune", "rating")
-    columns = {name: cases.c[name] for name in (*same, *more)}
+    more = ("extended", "stopped_on", "rating")
+    columns: dict[str, Value] = {name: cases.c[name] for name in (*same, *more)}
+    # "+ 0" keeps the database on the period's index, instead of reading a commune's every case.
+    columns["commune"] = cases.c.commune + literal_column("0")
     open = cases.c.done_on.is_(None) & feedback.IS_OPEN  # the first test is the cheaper by far
     return Shape(cases, feedback.COUNTED, due=cases.c.first_due, open=open, **columns)
 

@@ -63,7 +63,11 @@ cases = Table(
     Index("ix_feedback_unit", "unit", "state"),
     Index("ix_feedback_commune", "commune", "received_on"),
     # The figures of a period are counted from this index alone.
-    Index("ix_feedback_due", "first_due", "state", "done_on", "proven", "extended", "stopped_on"),
+    Index(
+        "ix_feedback_due",
+        *("first_due", "state", "done_on", "proven", "extended", "stopped_on"),
+        *("commune", "body", "received_on", "rating", "reopened_on"),
+    ),
     sqlite_autoincrement=True,
 )
 

@@ -10,7 +10,8 @@ depends_on = ["places/0001_add_communes"]
 CASE_TEXTS = "code channel kind title text place village state reason remark body person verdict"
 INDEXES = {
     "ix_feedback_commune": "commune received_on",
-    "ix_feedback_due": "first_due state done_on proven extended stopped_on",
+    "ix_feedback_due": "first_due state done_on proven extended stopped_on"
+    " commune body received_on rating reopened_on",
     "ix_feedback_state": "state first_due",
     "ix_feedback_unit": "unit state",
 }

@@ -33,7 +33,8 @@ NEEDS = {
 
 def marks(today: date) -> dict[str, ColumnElement[bool]]:
     """Return for each mark the cases of which `rules.mark_of` gives it."""
-    in_time, answered = ~overdue(today), it.state == State.ANSWERED
+    # Nearly all are answered: as a truth value, it keeps the database on the list's own index.
+    in_time, answered = ~overdue(today), (it.state == State.ANSWERED).is_(True)
     silent, recent = answered & (it.verdict == ""), it.published_on >= today - WAITS_FOR_WORD
     return {
         Mark.RECEIVED: UNSCREENED & in_time,

@@ -11,11 +11,12 @@ from office.feedback.rights import READ, SCREEN
 from office.feedback.rules import Reason, State
 from office.feedback.screening.conditions import UNSCREENED
 from office.feedback.screening.listing import EXPORTER, LISTING, listed, listing_on
+from office.feedback.screening.paging import CasePage
 from office.feedback.tables import cases, steps
 from office.kit.acts import Bulk, act_key, changes_of, done_by, was_sent
 from office.kit.changes import change
 from office.kit.jobs.telling import recent_jobs
-from office.kit.lists import ListPage, change_views, chosen_ids
+from office.kit.lists import change_views, chosen_ids
 from office.kit.rendering import show
 from office.kit.rights import actor_of, permitted, require
 
@@ -35,7 +36,7 @@ def visible(ask: Ask) -> ColumnElement[bool]:
 def every(ask: Ask) -> Response:
     with ask.site.office.connect() as connection:
         jobs = recent_jobs(connection, ask, JOBS)
-        page = ListPage(connection, ask, listing_on(connection, ask.today), visible(ask))
+        page = CasePage(connection, ask, listing_on(connection, ask.today), visible(ask))
         done, is_on = done_by(connection, ask, cases), switches.takes_reports(connection)
     page.rows = [listed(row, ask.today, ask.here.language) for row in page.rows]
     values = {"jobs": jobs, "list": page, "done": done, "is_on": is_on}

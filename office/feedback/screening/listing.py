@@ -78,7 +78,11 @@ class CaseListing(Listing):
 
     def rows(self, selection: Selection) -> Select[Any]:
         sort = selection.sort or self.sort
-        keys = cases.c[sort.removeprefix("-")], cases.c.id
+        key: ColumnElement[Any] = cases.c[name := sort.removeprefix("-")]
+        ties = [cases.c.first_due] if name in ("state", "body") else []  # as their indexes go on
+        if selection.conditions and name != RECEIVED.name:
+            key = func.coalesce(key, key)  # walking its index would read case after case
+        keys = key, *ties, cases.c.id
         order = (it.desc() if sort.startswith("-") else it for it in keys)
         return select(cases).where(self.where(selection)).order_by(*order)
 

@@ -18,7 +18,7 @@ if TYPE_CHECKING:
     from sqlalchemy import ColumnElement, Connection
 
     from hub.web.asking import Ask
-    from office.kit.lists.listing import ListColumn, Listing
+    from office.kit.lists.listing import ListColumn, Listing, Selection
 
 FIELDS = max(SIZES) + 10  # of the form with the chosen rows
 MOST_CHOSEN = 20_000
@@ -40,8 +40,8 @@ class ListPage:
     ) -> None:
         self.listing, self.selection = listing, listing.selection(ask.query)
         self.tabs, self.shares = _tabs(connection, ask, listing), shares_views(ask)
-        selections = [self.selection, *(listing.selection(it.query) for it in self.tabs)]
-        self.total, *self.counts = listing.counts(connection, selections, visible)
+        views = [listing.selection(it.query) for it in self.tabs]
+        self.total, *self.counts = self.count(connection, views, visible)
         self.empty = not self.counts[0]
         self.pages = max(1, ceil(self.total / self.selection.size))
         self.page = min(self.selection.page, self.pages)
@@ -53,16 +53,25 @@ class ListPage:
             if not listing.is_dated(it.name)
         }
 
+    def count(
+        self, connection: Connection, tabs: list[Selection], visible: ColumnElement[bool]
+    ) -> list[int]:
+        """Return how many rows are selected, then how many each tab has."""
+        return self.listing.counts(connection, [self.selection, *tabs], visible)
+
+    def ids(self, connection: Connection, visible: ColumnElement[bool]) -> Sequence[Any]:
+        """Return the ids of this page, in any order."""
+        ids = self.listing.rows(self.selection).with_only_columns(self.listing.table.c.id)
+        most = min(self.selection.size, self.total - self.skipped)  # it stops at the last match
+        return connection.scalars(ids.where(visible).limit(most).offset(self.skipped)).all()
+
     def _read(
         self, connection: Connection, visible: ColumnElement[bool]
     ) -> Sequence[Mapping[Any, Any]]:
         """Sorting whole rows to keep a page of them takes five times as long as sorting ids."""
-        key, selection = self.listing.table.c.id, self.selection
-        ids = self.listing.rows(selection).with_only_columns(key).where(visible)
-        most = min(selection.size, self.total - self.skipped)  # then it stops at the last match
-        shown = connection.scalars(ids.limit(most).offset(self.skipped)).all()
-        rows = self.listing.rows(replace(selection, words="")).where(key.in_(shown))
-        return connection.execute(rows).mappings().all()
+        rows = self.listing.rows(replace(self.selection, words="", filters={}))
+        shown = self.listing.table.c.id.in_(self.ids(connection, visible))
+        return connection.execute(rows.where(shown)).mappings().all()
 
     @property
     def tab(self) -> Tab | None:

@@ -163,8 +163,9 @@ def test_tasks_and_petitions_beside_the_kpi_sheet(street, year):
     agrees(street, Work.PETITIONS, year, Count(5, 4, 1, 1, 1, 0, 1, 0))
     assert (kpi_of(street, "tasks"), kpi_of(street, "petitions")) == ((1, 4), (2, 4))
     with street.house.office.connect() as connection:
-        (one,) = decisions(connection, street.today, "en")
-    assert (one.who, one.when) == ("Whoever assigned the task", "up to 5 days late")
+        (one,) = decisions(connection, street.today)
+    assert (one.who("en"), one.when("en")) == ("Whoever assigned the task", "days late: 5")
+    assert one.named("en").endswith(": grant more time?")
 
 
 def test_letters_keep_their_first_limit_and_their_secrets(street, year):

@@ -1,6 +1,7 @@
 """A report keeps its figures, and goes out once on its day."""
 
 import io
+import re
 from datetime import datetime, time, timedelta
 
 import pytest
@@ -13,8 +14,9 @@ from office.centre.periodic.sending import SEND, WATCH
 from office.centre.periodic.tables import mails, reports
 from office.centre.periods import Period
 from office.centre.rules import Count
-from office.feedback import resolving
+from office.feedback import records, resolving
 from office.kit.jobs import Job, Retry
+from office.outgoing.tables import outgoing
 from tests.hub.web.guests import forms_of
 from tests.office.feedback.street import Street
 from tests.office.kit.notices.test_mail import ADDRESS, MailServer
@@ -38,6 +40,7 @@ def run(street, kind, settings, day, hour: int = 8, **args) -> None:
 
 def test_a_report_stays_as_it_was_frozen(street):
     done, owed = street.routed(), street.routed()
+    street.do(records.amend, owed, public=True)
     street.answer(done)
     street.do(resolving.publish, done)
     period = Period.around(street.case(owed)["first_due"])
@@ -60,6 +63,21 @@ def test_a_report_stays_as_it_was_frozen(street):
     book = load_workbook(io.BytesIO(clerk.open(f"{PATH}/1/file?kind=xlsx").content))
     assert [it.value for it in book["Tổng hợp"][4][2:8]] == [2, 1, 0, 0, 0, 1]
     assert code in clerk.open(PATH).text
+    signed_once(street, code)
+
+
+def signed_once(street, code: str) -> None:
+    clerk, path = street.house.clerk, f"{PATH}/1/submit"
+    clerk.open(f"{PATH}/1")
+    sent = forms_of(clerk.page)[path]
+    assert clerk.fill_in(path, signer="").status_code == 400
+    signer = re.search(r'<option value="([^"]+)', clerk.open(f"{PATH}/1").text)
+    sent |= {"signer": signer[1] if signer else "Hoàng Đức Thịnh"}
+    for _ in range(2):
+        assert clerk.browser.post(path, data=sent, headers={"origin": clerk.origin}).is_redirect
+    assert street.house.rows(outgoing, "state", "link") == [("signing", f"{PATH}/1")]
+    assert path not in clerk.open(f"{PATH}/1").text
+    assert code in " ".join(read_pdf(clerk.open("/office/signing/1/pdf").content).split())
 
 
 def test_the_report_goes_once_on_its_day_also_if_the_mail_server_was_away(street):
@@ -69,6 +87,9 @@ def test_the_report_goes_once_on_its_day_also_if_the_mail_server_was_away(street
     assert "không phải địa chỉ" in clerk.fill_in(PLAN, month="31", addresses="vp@").text
     clerk.fill_in(PLAN, month="5", addresses=f"<{ADDRESS.upper()}>; {ADDRESS}")
     assert ADDRESS in clerk.open(PATH).text
+    assert "Lập báo cáo" not in clerk.open("/office").text
+    street.pass_days((day - street.today).days)
+    assert "Lập báo cáo tháng" in street.house.clerk.open("/office").text
     with MailServer() as smtp:
         run(street, WATCH, smtp.settings, day, hour=6)
         assert street.house.rows(mails, "address") == []
@@ -89,3 +110,10 @@ def test_the_report_goes_once_on_its_day_also_if_the_mail_server_was_away(street
 def test_a_share_has_one_decimal_and_needs_twenty_cases():
     assert paper.share(Count(due=412, on_time=318)) == "77,2\u00a0%"
     assert paper.share(Count(due=19, on_time=19)) == "–"
+
+
+def test_the_year_before_is_compared_by_the_printed_shares():
+    now, before = Count(due=412, on_time=318), Count(due=30, on_time=20)
+    assert "tăng 10,5 điểm so với 2025 (66,7" in paper.compared(now, before, "2025")[0]
+    assert "giảm 10,5 điểm" in paper.compared(before, now, "2025")[0]
+    assert paper.compared(now, Count(due=19), "2025") == []

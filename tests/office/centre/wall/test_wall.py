@@ -29,13 +29,15 @@ def test_each_figure_opens_its_list_and_all_walls_share_one_count(street) -> Non
     street.pass_days(70)
     clerk = street.house.signed_in(ADMIN, Door.DESK)
     page = clerk.open(WALL).text
-    assert all(it in page for it in ("Tất cả 9 phản ánh quá hạn", "+9 cũ", "Trường Sa</text>"))
-    listed = clerk.open(link_to(page, "9</b>Ưu Lộc")).text
-    assert "9 phản ánh · quá hạn, chưa xong · xã Ưu Lộc" in listed
+    assert all(it in page for it in ("9 phản ánh quá hạn ở đâu", "+9 nợ cũ", "Trường Sa</text>"))
+    listed = clerk.open(link_to(page, "9</b><span>Ưu Lộc")).text
+    assert "9 phản ánh quá hạn, chưa xong</h2>" in listed
+    assert "trong 9 phản ánh chưa xong, mọi kỳ · xã Ưu Lộc" in listed
+    assert "before=" in link_to(page, r"\+9")
     assert (listed.count("Ổ gà &lt;i&gt;"), "Chưa công khai" in listed) == (7, False)
     assert clerk.open(link_to(listed, "Trang sau")).text.count("Ổ gà") == 1
     asked = link_to(clerk.open(f"{WALL}?decisions").text, "9 phản ánh quá hạn trên")
-    assert "9 phản ánh · cần quyết định" in clerk.open(asked).text
+    assert "Gọi giải trình" in clerk.open(asked).text
     for work in ("petitions", "letters", "tasks", "incoming", "documents"):
         assert "Không có việc nào" in clerk.open(f"{WALL}/list?work={work}&klass=due&page=x").text
     assert clerk.open(f"{WALL}/list?work=none").status_code == 400

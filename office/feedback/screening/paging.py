@@ -1,0 +1,44 @@
+"""Finds a page among years of cases, with at most one pass over them."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import TYPE_CHECKING
+
+from office.feedback.tables import cases
+from office.kit.lists import ListPage
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+
+    from sqlalchemy import ColumnElement, Connection
+
+    from office.kit.lists.listing import Selection
+
+NEAR_START = 2000  # rows; a few recent cases would be the last that the other end reaches
+
+
+class CasePage(ListPage):
+    _found: Sequence[int] = ()
+
+    def count(
+        self, connection: Connection, tabs: list[Selection], visible: ColumnElement[bool]
+    ) -> list[int]:
+        """No index finds words, so the pass that counts them keeps what it has found."""
+        if not self.selection.words:
+            return super().count(connection, tabs, visible)
+        ids = self.listing.rows(self.selection).with_only_columns(cases.c.id).where(visible)
+        self._found = connection.scalars(ids).all()
+        return [len(self._found), *self.listing.counts(connection, tabs, visible)]
+
+    def ids(self, connection: Connection, visible: ColumnElement[bool]) -> Sequence[int]:
+        """A late page is read from the other end."""
+        end = min(self.skipped + self.selection.size, self.total)
+        if self.selection.words:
+            return self._found[self.skipped : end]
+        if self.skipped <= max(self.total - end, NEAR_START):
+            return super().ids(connection, visible)
+        sort = self.selection.sort or self.listing.sort
+        turned = replace(self.selection, sort=f"-{sort}".removeprefix("--"))
+        ids = self.listing.rows(turned).with_only_columns(cases.c.id).where(visible)
+        return connection.scalars(ids.offset(self.total - end).limit(end - self.skipped)).all()
