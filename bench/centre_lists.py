@@ -51,7 +51,7 @@ def of_screening(year: Period, unit: int) -> Iterator[str]:
         *({"needs.0": it} for it in NEEDS),
         *({f"{it}.0": first, f"{it}.1": last} for it in ("received_on", "first_due")),
         *({"commune.0": COMMUNE}, {"unit.0": unit}, {"kind.0": "road"}, {"channel.0": "import"}),
-        *({"reason.0": "spam"}, {"state.0": Mark.CONFIRMED, "kind.0": "road", "q": WORDS[0]}),
+        *({"reason.0": "spam"}, {"state.0": Mark.CONFIRMED, "kind.0": "waste", "q": WORDS[0]}),
         *({"q": it} for it in WORDS),
         *({"q": WORDS[1], "sort": "first_due"}, {"kind.0": "road", "sort": "body"}),
         *({"sort": f"{way}{it.name}"} for it in LISTING.columns for way in ("", "-")),

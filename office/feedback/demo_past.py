@@ -34,6 +34,14 @@ TITLES = {
     "water": ("Nước máy đục", "Ngập sau mưa lớn"),
     "land": ("Vỉa hè bị chiếm làm bãi xe", "Vật liệu đổ tràn ra đường"),
 }
+# The department that leads, by how a title begins or else by its kind.
+LEADS = {
+    "Nước máy": "Sở Y tế",
+    "power": "Sở Công Thương",
+    "waste": "Sở Nông nghiệp và Môi trường",
+    "land": "Công an tỉnh",
+    **dict.fromkeys(("road", "water"), "Sở Xây dựng"),
+}
 SPOTS = ("trước chợ", "cạnh trường mầm non", "gần trạm y tế", "ở ngã ba", "sau nhà văn hóa")
 
 
@@ -67,6 +75,9 @@ def made_up(chance: random.Random, places: Any, bodies: Any) -> dict[str, Any]:
         place = next((it for it in places if body.name.endswith(it.name)), place)
     lat, lon = (it + chance.uniform(-0.012, 0.012) for it in centre_of(place.id))
     title = f"{chance.choice(TITLES[kind])} {chance.choice(SPOTS)}"
+    if body.kind != "commune":
+        lead = next(it for key, it in LEADS.items() if key == kind or title.startswith(key))
+        body = next((it for it in bodies if it.name == lead), body)
     where = {
         "commune": place.id,
         "place": f"{KINDS[place.kind]} {place.name}",

@@ -7,16 +7,16 @@ from typing import TYPE_CHECKING
 
 from PIL import Image, ImageDraw
 
-from office.record.annexes.drawing import BLACK, ROW, TEXT, WHITE, WIDTH, font
+from office.record.annexes.drawing import BLACK, TEXT, WHITE, WIDTH, font
 
 if TYPE_CHECKING:
     from office.centre.rules import Count
 
-LABELS, BAR, HIGH, GAP, STEP = 420, 1030, 32, 5, 10
+LABELS, BAR, ROW, HIGH, GAP, STEP = 420, 1030, 44, 32, 5, 10
 
 
 def shares_png(caption: str, bars: list[tuple[str, Count, str]], legend: list[str]) -> bytes:
-    picture = Image.new("L", (WIDTH, ROW * (len(bars) + 2) + 10), WHITE)
+    picture = Image.new("L", (WIDTH, ROW * (len(bars) + 2) + 14), WHITE)
     pen = ImageDraw.Draw(picture)
     pen.text((0, HIGH), caption, BLACK, font(TEXT), "ls")
     for place, (label, count, share) in enumerate(bars, 1):
@@ -42,6 +42,7 @@ def _patch(klass: int, wide: int) -> Image.Image:
     pen.rectangle((0, 0, wide - 1, HIGH - 1), outline=BLACK, width=3)
     diagonal = [(x, HIGH, x + HIGH, 0) for x in range(-HIGH, wide, STEP + 4)]
     level = [(0, y, wide, y) for y in range(STEP, HIGH, STEP)]
-    for line in ([], diagonal + level, diagonal, level)[klass]:
+    gaps = [(x, 0, x, HIGH) for x in range(STEP // 2, wide - 3, STEP)]
+    for line in ([], gaps + level[:2], diagonal, level)[klass]:
         pen.line(line, WHITE if klass == 1 else BLACK, 4)
     return patch

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 from hub.catalogue import text
 from hub.clock import hall_time
 from office.centre.periodic.freezing import Frozen, sum_of
-from office.centre.rules import CLASSES, FEWEST, Count
+from office.centre.rules import CLASSES, Count
 from office.kit.tables.cells import written
 from office.kit.written import number
 from office.official.document import Annex, Cell, Official, Paragraph, Picture, Signer, Style, Table
@@ -80,7 +80,8 @@ def _stated(count: Count) -> str:
     return f"{count.on_time}/{count.due}" if few else share(count)
 
 
-def _table(frozen: Frozen, whole: Count, before: Count) -> Table:
+def _table(frozen: Frozen, whole: Count) -> Table:
+    before = sum_of([it.year_before for it in frozen.lines])
     rows = [
         (str(place), *_row(_say(f"centre.work_{it.work}"), it.count, it.year_before))
         for place, it in enumerate(frozen.lines, 1)
@@ -95,9 +96,8 @@ def _table(frozen: Frozen, whole: Count, before: Count) -> Table:
 
 def _body(frozen: Frozen, chart: bytes) -> Iterator[Block]:
     whole = sum_of([it.count for it in frozen.lines])
-    before = sum_of([it.year_before for it in frozen.lines])
-    yield _part(1, "results", _results(frozen, whole, before))
-    yield _table(frozen, whole, before)
+    yield _part(1, "results", _results(frozen, whole))
+    yield _table(frozen, whole)
     if whole.due:
         yield Picture(chart, _say("periodic.chart"))
     yield _part(2, "owing", _owing(frozen))
@@ -113,23 +113,30 @@ def _part(place: int, name: str, said: str) -> Paragraph:
     return Paragraph(f"{heading} {said}", bold=(heading,))
 
 
-def _results(frozen: Frozen, whole: Count, before: Count) -> str:
+def _results(frozen: Frozen, whole: Count) -> str:
     counted = {name: _figure(it) for name, it in whole._asdict().items()}
     key = "none" if not whole.due else "few" if whole.permille is None else "many"
     said = [_say(f"periodic.results_{key}", period=frozen.named, share=share(whole), **counted)]
-    said += compared(whole, before, frozen.year_before)
+    said += _comparison(frozen)
     if backlog := sum(it.backlog for it in frozen.lines):
         said.append(_say("periodic.backlog", count=_figure(backlog)))
     return " ".join(said if frozen.is_over else [*said, _say("periodic.not_over")])
 
 
-def compared(count: Count, before: Count, period: str) -> list[str]:
+def compared(count: Count, before: Count) -> str:
     """Subtract the shares as they are printed, so that a reader gets the same."""
     if count.permille is None or before.permille is None:
-        return []
+        return ""
     more = count.permille - before.permille
     key = "higher" if more > 0 else "lower" if more else "equal"
-    return [_say(f"periodic.{key}", points=_tenths(abs(more)), period=period, share=share(before))]
+    return _say(f"periodic.{key}", points=_tenths(abs(more)))
+
+
+def _comparison(frozen: Frozen) -> list[str]:
+    """Kind by kind: the total also moves when a kind of work is newly counted."""
+    each = ((it.work, compared(it.count, it.year_before)) for it in frozen.lines)
+    said = ", ".join(f"{_say(f'centre.noun_{work}')} {moved}" for work, moved in each if moved)
+    return [_say("periodic.compared", period=frozen.year_before, each=said)] if said else []
 
 
 def _tenths(count: int) -> str:
@@ -172,7 +179,7 @@ def _body_named(body: str) -> str:
 def _method(frozen: Frozen) -> str:
     taken = hall_time(frozen.at)
     told = {"hour": f"{taken:%H:%M}", "day": written(taken.date()), "code": frozen.code}
-    return _say("periodic.method", fewest=FEWEST, **told)
+    return _say("periodic.method", **told)
 
 
 def _annexes(frozen: Frozen) -> Iterator[Annex]:

@@ -7,6 +7,7 @@ from datetime import datetime, time, timedelta
 import pytest
 from openpyxl import load_workbook
 
+from hub.auth.doors import Door
 from hub.clock import hall_time
 from hub.meeting.base import SECOND
 from office.centre.periodic import paper
@@ -17,6 +18,7 @@ from office.centre.rules import Count
 from office.feedback import records, resolving
 from office.kit.jobs import Job, Retry
 from office.outgoing.tables import outgoing
+from tests.hub.auth.hall import ADMIN
 from tests.hub.web.guests import forms_of
 from tests.office.feedback.street import Street
 from tests.office.kit.notices.test_mail import ADDRESS, MailServer
@@ -87,9 +89,9 @@ def test_the_report_goes_once_on_its_day_also_if_the_mail_server_was_away(street
     assert "không phải địa chỉ" in clerk.fill_in(PLAN, month="31", addresses="vp@").text
     clerk.fill_in(PLAN, month="5", addresses=f"<{ADDRESS.upper()}>; {ADDRESS}")
     assert ADDRESS in clerk.open(PATH).text
-    assert "Lập báo cáo" not in clerk.open("/office").text
     street.pass_days((day - street.today).days)
-    assert "Lập báo cáo tháng" in street.house.clerk.open("/office").text
+    clerk = street.house.signed_in(ADMIN, Door.DESK)
+    assert "Lập báo cáo tháng" in clerk.open("/office").text
     with MailServer() as smtp:
         run(street, WATCH, smtp.settings, day, hour=6)
         assert street.house.rows(mails, "address") == []
@@ -100,11 +102,12 @@ def test_the_report_goes_once_on_its_day_also_if_the_mail_server_was_away(street
         smtp.start()
         for _ in range(2):
             run(street, SEND, smtp.settings, day, mail=1)
+    assert "Lập báo cáo tháng" not in clerk.open("/office").text
     [mail] = smtp.mails
     assert [it.get_filename().rpartition(".")[2] for it in mail.iter_attachments()] == [
         *paper.FORMATS
     ]
-    assert street.house.rows(reports, "period") == [(str(Period.around(street.today)),)]
+    assert street.house.rows(reports, "period") == [(str(Period.around(day).before),)]
 
 
 def test_a_share_has_one_decimal_and_needs_twenty_cases():
@@ -114,6 +117,6 @@ def test_a_share_has_one_decimal_and_needs_twenty_cases():
 
 def test_the_year_before_is_compared_by_the_printed_shares():
     now, before = Count(due=412, on_time=318), Count(due=30, on_time=20)
-    assert "tăng 10,5 điểm so với 2025 (66,7" in paper.compared(now, before, "2025")[0]
-    assert "giảm 10,5 điểm" in paper.compared(before, now, "2025")[0]
-    assert paper.compared(now, Count(due=19), "2025") == []
+    assert paper.compared(now, before) == "tăng 10,5 điểm"
+    assert paper.compared(before, now) == "giảm 10,5 điểm"
+    assert paper.compared(now, Count(due=19)) == ""
