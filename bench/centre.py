@@ -69,7 +69,7 @@ def measure(folder: Path, *, quick: bool) -> dict[str, object]:
     with a_hub(folder / "data", None, NGHITRUONG_LANGUAGE="vi", **portal) as hub:
         filled(hub, fill, count)
         year = Period.around(hall_time(hub.clock.now()).date(), YEAR).before
-        took = {name: _timed(hub, *asked, rounds) for name, *asked in _lists(hub, year)}
+        took = {name: _timed(hub, by, path, rounds) for name, by, path in _lists(hub, year)}
         with _browser(hub, CLERK) as clerk:
             recounted = _recounted(clerk, year, folder)
     each = dict(sorted(took.items(), key=lambda it: -it[1][0]))

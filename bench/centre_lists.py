@@ -19,7 +19,7 @@ from portal.data_api.reading import GROUPS
 from portal.open311.services import PATH as OPEN311
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
+    from collections.abc import Iterator, Mapping
 
     from office.centre.periods import Period
 
@@ -46,7 +46,7 @@ def of_centre(year: Period) -> Iterator[str]:
 
 def of_screening(year: Period, unit: int) -> Iterator[str]:
     first, last = (f"{it:%d/%m/%Y}" for it in year.days)
-    filters: list[dict[str, object]] = [
+    filters: list[Mapping[str, object]] = [
         *({"state.0": it} for it in Mark),
         *({"needs.0": it} for it in NEEDS),
         *({f"{it}.0": first, f"{it}.1": last} for it in ("received_on", "first_due")),
@@ -73,7 +73,8 @@ def of_portal(year: Period) -> Iterator[str]:
         {"status": "open"},
         {"service_code": "road"},
     )
-    for query in (*asked, {"page": 9}, {"start_date": year.days[0]}):
+    asked += {"page": 9}, {"start_date": year.days[0]}, {"updated_after": year.days[0]}
+    for query in asked:
         yield from (link(f"{OPEN311}/requests.{it}", **query) for it in ("json", "xml"))
     yield from (link(f"{DATA}/figures", period=year, scope=it) for it in SCOPES)
     yield from (link(f"{DATA}/figures/feedback", period=year, by=it) for it in GROUPS)

@@ -32,7 +32,7 @@ def days_late(it: Shape, today: date) -> ColumnElement[int]:
 def rows_of(figures: Figures, work: Work, ids: Select[Any]) -> list[RowMapping]:
     """The ids come first, in their order, so that only the rows of one page are worked out."""
     it, connection = shape_of(work, figures.today), figures.connection
-    wanted, found = connection.scalars(ids).all(), {}
+    wanted, found = connection.scalars(ids).all(), dict[int, "RowMapping"]()
     lines = select(*_columns(work, figures.today)).select_from(it.source)
     for start in range(0, len(wanted), AT_ONCE):
         some = lines.where(it.id.in_(wanted[start : start + AT_ONCE]))

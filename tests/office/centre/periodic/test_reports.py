@@ -64,12 +64,12 @@ def test_a_report_stays_as_it_was_frozen(street):
         assert said in printed
     book = load_workbook(io.BytesIO(clerk.open(f"{PATH}/1/file?kind=xlsx").content))
     assert [it.value for it in book["Tổng hợp"][4][2:8]] == [2, 1, 0, 0, 0, 1]
-    assert code in clerk.open(PATH).text
     signed_once(street, code)
 
 
 def signed_once(street, code: str) -> None:
     clerk, path = street.house.clerk, f"{PATH}/1/submit"
+    assert code in clerk.open(PATH).text
     clerk.open(f"{PATH}/1")
     sent = forms_of(clerk.page)[path]
     assert clerk.fill_in(path, signer="").status_code == 400
@@ -104,9 +104,8 @@ def test_the_report_goes_once_on_its_day_also_if_the_mail_server_was_away(street
             run(street, SEND, smtp.settings, day, mail=1)
     assert "Lập báo cáo tháng" not in clerk.open("/office").text
     [mail] = smtp.mails
-    assert [it.get_filename().rpartition(".")[2] for it in mail.iter_attachments()] == [
-        *paper.FORMATS
-    ]
+    endings = tuple(it.get_filename().rpartition(".")[2] for it in mail.iter_attachments())
+    assert endings == paper.FORMATS
     assert street.house.rows(reports, "period") == [(str(Period.around(day).before),)]
 
 
