@@ -27,4 +27,4 @@ class Page(Struct, frozen=True):
     cache: int = 0  # seconds for which everybody gets the same answer to a GET
     photos: bool = False  # the form may bring files
     for_apps: bool = False  # pages of other sites may read it and post to it
-    refusing: Refusing | None = None  # an API's own form of every error
+    refusing: Refusing | None = None  # an API's own form of errors

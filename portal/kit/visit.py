@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from typing import TYPE_CHECKING
 
 from msgspec import Struct
-from starlette.responses import RedirectResponse
+from starlette.responses import RedirectResponse, Response
 
 from hub.auth.limits import network
 from hub.catalogue import text
 from hub.clock import hall_time
+from hub.meeting.base import Refused
 from hub.web.asking import Upload
 from portal.kit.portal import Portal
 
@@ -17,10 +19,8 @@ if TYPE_CHECKING:
     from datetime import date
 
     from sqlalchemy import Engine
-    from starlette.responses import Response
 
     from hub.settings import Settings
-    from portal.kit.page import Refusing
 
 
 class Visit(Struct, frozen=True, kw_only=True):
@@ -38,7 +38,7 @@ class Visit(Struct, frozen=True, kw_only=True):
     form: dict[str, str] = {}
     ticked: dict[str, list[str]] = {}  # all values of each field
     uploads: tuple[Upload, ...] = ()
-    refusing: Refusing | None = None
+    refusing: Callable[[Visit, Refused], Response] | None = None
 
     @property
     def office(self) -> Engine:

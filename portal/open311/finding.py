@@ -46,7 +46,8 @@ def asked_for(visit: Visit) -> Select[Any]:
 def _days(visit: Visit) -> Iterator[ColumnElement[bool]]:
     """An app that asks what has changed gets cases of any age. A change is known by its day."""
     if _asks(visit, UPDATED):
-        yield cases.c.moved_on.between(*(it.date() for it in _span(visit, UPDATED)))
+        start, end = _span(visit, UPDATED)
+        yield cases.c.moved_on.between(start.date(), end.date())
     if _asks(visit, RECEIVED) or not _asks(visit, UPDATED):
         start, end = _span(visit, RECEIVED)
         yield cases.c.received_on.between(start.date(), end.date())  # this one has an index

@@ -59,15 +59,20 @@ def test_figures_and_their_cases_fit_the_description(public, street) -> None:
     assert get("/figures", perod=year)["reason"] == "data_api.unknown_argument"
     assert get("/figures", scope="commune:9")["reason"] == "data_api.no_commune"
 
+
+def test_a_frozen_report_keeps_its_figures(public, street) -> None:
+    case, year = street.reported(), street.today.year
+    get = _client(public.guest().browser, _key(street), year)
+    total = get("/figures")["figures"][0]
     assert get("/reports/{id}")["reason"] == "data_api.not_found"
     with street.change() as c:
         head = freezing.Letterhead("HĐND", "")
         frozen = freezing.take(c.connection, Period(year, 1, YEAR), PROVINCE, c.now, head, "")
         freezing.keep(c, frozen)
-    street.do(routing.reject, 3, Reason.SPAM, "")
+    street.do(routing.reject, case, Reason.SPAM, "")
     assert [it["code"] for it in get("/reports", period=year)] == [frozen.code]
     assert get("/reports", period=year - 1) == []
-    assert get("/reports/{id}")["lines"][0]["total"] == total
+    assert get("/reports/{id}")["lines"][0]["total"] == total != get("/figures")["figures"][0]
 
 
 def test_a_key_opens_its_own_purpose_within_its_limit(public, street) -> None:

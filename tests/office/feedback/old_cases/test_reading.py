@@ -105,3 +105,9 @@ def test_dumps_are_read_alike_and_known_again(read) -> None:
     for broken, key in {b'[{"a": 1': "damaged", b"[1, 2]": "requests", b"[]": "requests"}.items():
         with pytest.raises(Unreadable, match=key):
             read(broken)
+
+
+def test_a_ward_is_known_by_its_short_name(street) -> None:
+    ward = street.found("UBND phường Phú Trầm", "pt.lan")
+    with street.house.office.connect() as connection:
+        assert Directory(connection).body("UBND P. Phú Trầm")["unit"] == ward.unit
