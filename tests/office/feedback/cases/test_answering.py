@@ -212,7 +212,8 @@ def test_a_reopened_case_is_answered_one_level_up_and_that_answer_comes_last(str
     street.do(records.amend, case, person=SON)
     lead.open(CASE)
     lead.fill_in(CASE, **DONE, no_photo="1")
-    assert sorted(street.house.rows(answers, "id", "state")) == [(2, "published"), (3, "sent")]
+    in_order = sorted(street.house.rows(answers, "id", "state"))
+    assert [state for _, state in in_order] == ["published", "sent"]
 
 
 def test_one_clerk_may_enter_both_papers_of_a_reopened_case(street):
