@@ -8,8 +8,9 @@ _WORDS = {
     "dọa giết, đe dọa giết, bom mìn, quả bom, quả mìn",
     "114": "đang cháy, cháy nhà, cháy rừng, cháy lớn, bốc cháy, hỏa hoạn, rò rỉ gas, rò khí gas, "
     "nổ bình gas, mắc kẹt, sập nhà, nhà sập, sập cầu, cầu sập, vùi lấp, vỡ đê, vỡ đập, "
-    "lũ cuốn, đuối nước, dây điện đứt, đứt dây điện",
-    "115": "cấp cứu, bất tỉnh, ngất xỉu, bị thương, chảy máu, điện giật, ngộ độc, tự tử, cứu với",
+    "lũ cuốn, đuối nước, dây điện đứt, đứt dây điện, tóe lửa, chập cháy",
+    "115": "cấp cứu, bất tỉnh, ngất xỉu, bị thương, chảy máu, điện giật, người bị giật, ngộ độc, "
+    "tự tử, cứu với",
     "denunciation": "nhận tiền, vòi tiền, hối lộ, tham nhũng, nhũng nhiễu, biển thủ",
     "complaint": "hủy quyết định, quyết định sai",
 }
@@ -21,5 +22,9 @@ def cues_in(said: Said) -> list[Found]:
     return said.find(CUES)
 
 
+def warnings_in(words: str) -> set[str]:
+    return {it.meaning for it in cues_in(Said(words))}
+
+
 def is_emergency(words: str) -> bool:
-    return bool(words) and any(it.meaning in NUMBERS for it in cues_in(Said(words)))
+    return bool(words) and not warnings_in(words).isdisjoint(NUMBERS)

@@ -1,18 +1,25 @@
-"""Masks everybody whom a text names, where screening masks the reporter alone."""
+"""Masks everybody whom a text names, and not the reporter alone."""
 
 import re
 
-from office.feedback.screening.rules import without_person
-from office.letters.masking import MASK, Writer, masked
+from office.feedback.masking import name_at, without_person
+from office.letters.masking import MASK
 
-_UPPER = "A-ZĐÁÀÂĂÔƠƯÚÝẢẤẨẾỨ"
-_PLATE = re.compile(r"\b\d\d-?[A-Z]{1,2}\d?[ -]?\d{3}\.?\d\d?\b")
-_NAMED = re.compile(
-    rf"\b((?i:ông|bà|anh|chị|cụ|cô|chú|bác|tên là|tôi là|mrs?\.?)) [{_UPPER}]\w*(?: [{_UPPER}]\w*)*"
+_TITLE = re.compile(r"(?i)\b(?:ông|bà|anh|chị|cụ|cô|chú|bác|tên là|tôi là|mrs?\.?) ")
+_PLATE = re.compile(r"(?i)\b\d\d-?(?!km)[A-Z]{1,2}\d?[ -]?\d{3}\.?\d\d?\b")
+_DOOR = r"\d+[a-z]?(?:/\d+[a-z]?)*\b"
+_HOUSE = re.compile(
+    rf"(?i)\b(s[ốo] nh[àa]:? |sn ?|nh[àa] (?:t[ôo]i |em |ch[áa]u )?(?:[ởo] )?s[ốo] "
+    rf"|s[ốo] (?={_DOOR},? (?:đường|duong|ph[ốo]|ng[õo]|h[ẻe]m|ki[ệe]t)\b)){_DOOR}"
 )
 
 
-def without_people(text: str, name: str = "", phone: str = "") -> str:
-    """Mask the reporter, e-mail addresses, numbers, plates, and names that follow a title."""
-    text = without_person(masked(Writer(name=name, phone=phone), text))
-    return _NAMED.sub(rf"\1 {MASK}", _PLATE.sub(MASK, text))
+def without_people(words: str, name: str = "", phone: str = "") -> str:
+    """Take out plates, house numbers and the names that follow a title too."""
+    words = _HOUSE.sub(rf"\1{MASK}", _PLATE.sub(MASK, without_person(words, name, phone)))
+    for title in reversed(list(_TITLE.finditer(words))):
+        # A capital within a sentence belongs to a place: `chợ Bà Chiểu`, `xã Anh Sơn`.
+        place = title[0][0].isupper() and words[: title.start()].rstrip(" ")[-1:].isalpha()
+        if (named := name_at(words, title.end())) and (title[0][0] == "M" or not place):
+            words = words[: title.end()] + MASK + words[title.end() + len(named) :]
+    return words

@@ -124,6 +124,8 @@ reporters = Table(
     sqlite_autoincrement=True,
 )
 
+TYPED = ("said", "landmark", "reply", "objection")  # a reporter's own words
+
 looks = Table(
     "feedback_look",
     office,

@@ -89,10 +89,10 @@ def open_entries(ask: Ask) -> dict[str, Entry]:
     """Return the entries that the visitor may follow, by their addresses."""
     typed = ask.path.get("session", "")
     session = typed if typed.isdecimal() else ask.site.sessions.current()
+    every = (entry for one in slices() for entry in one.entries)
     return {
         entry.path.format(session=session): entry
-        for one in slices()
-        for entry in one.entries
+        for entry in sorted(every, key=lambda it: it.last)
         if may_see(ask.site, ask.here, entry.path) and (session or "{session}" not in entry.path)
     }
 

@@ -70,6 +70,7 @@ class Entry(Struct, frozen=True):
     also: str = ""  # the pages below this path belong to the entry too
     pages: Sequence[str] = ()  # routes that belong to it though they lie below another entry
     outside: int = 0  # its place among the only areas that a department or commune has
+    last: bool = False  # seldom needed, so it stands below the daily work of its area
 
 
 class Slice(Struct, frozen=True, kw_only=True):

@@ -24,14 +24,16 @@ const typed = () => Object.fromEntries([...new FormData(form)].filter(([, value]
 function gist() {
   const [sentence] = fields.said.value.trim().split(/[.!?]\s|[.!?]$|\n/);
   const short = sentence.length > GIST ? `${sentence.slice(0, GIST).replace(/\s\S*$/, "")}…` : sentence;
-  return [short, fields.landmark.value.trim(), fields.village.value.trim()].filter(Boolean).join(", ");
+  const commune = fields.commune.value && fields.commune.selectedOptions[0].text;
+  const village = person.village?.typed === fields.village.value ? person.village.known : fields.village.value.trim();
+  return short && [short, fields.landmark.value.trim(), village, commune].filter(Boolean).join(", ");
 }
 
 function draw() {
   const slip = person.slip ?? outbox.block.slips[0] ?? {};
   const unknown = document.querySelector('[data-slip="due"]').dataset.unknown;
   const due = person.due ?? ((person.same ? person.same.due : outbox.due(fields.kind.value)) || unknown);
-  const shown = { gist: gist(), pairs: slip.pairs ?? "– – –", number: slip.number, due, same: person.same?.pairs };
+  const shown = { gist: gist(), pairs: slip.pairs ?? "– – –", number: slip.number ?? "– – –", day: person.day ?? outbox.due("day"), due, same: person.same?.pairs };
   for (const part of document.querySelectorAll("[data-slip]")) part.textContent = shown[part.dataset.slip] ?? "";
   if (slip.qr) $("qr").src = slip.qr;
   const hidden = { qr: !slip.qr, "own-slip": person.same, "joined-slip": !person.same, previewed: person.slip, before: person.slip, after: !person.slip };
@@ -46,7 +48,7 @@ function draw() {
 function drawStanding() {
   const words = $("standing").dataset;
   const left = outbox.block.slips.length;
-  const parts = [words[outbox.link || "ready"].replace("#", left), outbox.waiting.size && words.waiting.replace("#", outbox.waiting.size), !outbox.stored && words.unstored];
+  const parts = [(left || outbox.link) && words[outbox.link || "ready"].replace("#", left), outbox.waiting.size && words.waiting.replace("#", outbox.waiting.size), !outbox.stored && words.unstored];
   $("standing").textContent = parts.filter(Boolean).join(" ");
   $("standing").classList.toggle("red", Boolean(outbox.link) || !outbox.stored);
   for (const line of outbox.lines.filter((one) => one.note || one.refused)) troubles.add(`${line.code}: ${line.note || line.refused}`);
@@ -89,6 +91,11 @@ function offer(alike) {
   $("alike").hidden = items.length === 0;
 }
 
+function warnOf(warnings) {
+  $("warnings").hidden = warnings.length === 0;
+  for (const one of document.querySelectorAll("[data-warns]")) one.hidden = !one.dataset.warns.split(" ").some((cue) => warnings.includes(cue));
+}
+
 async function hint() {
   const [asked, about] = [typed(), person];
   const told = await outbox.ask("hint", { ...asked, kind: person.chose ? asked.kind : "" });
@@ -97,6 +104,8 @@ async function hint() {
   $("why").textContent = person.chose ? "" : told.why;
   $("odd-phone").hidden = !told.odd_phone;
   $("villages").replaceChildren(...told.villages.map((value) => made("option", { value })));
+  person.village = { typed: asked.village, known: told.village };
+  warnOf(told.warnings);
   offer(told.alike);
   draw();
 }
@@ -116,6 +125,7 @@ async function take() {
   drawStanding();
   if (!slip) return;
   person.slip = slip;
+  person.day = outbox.due("day");
   person.due = draw();
   form.querySelector("fieldset").disabled = true;
   $("alike").hidden = true;
@@ -133,6 +143,8 @@ form.addEventListener("submit", (event) => {
   const own = Object.assign(person, { taking: true });
   take().finally(() => { own.taking = Boolean(own.slip); });
 });
+// A browser's own message speaks the browser's language.
+form.addEventListener("invalid", ({ target }) => target.setCustomValidity(target.dataset.missing ?? ""), true);
 // A stray Enter in a field must not print a slip.
 form.addEventListener("keydown", (event) => {
   if (event.key !== "Enter" || !event.target.matches("input:not([type=file]), select")) return;
@@ -140,6 +152,7 @@ form.addEventListener("keydown", (event) => {
   $("take").focus();
 });
 form.addEventListener("input", ({ target }) => {
+  target.setCustomValidity("");
   if (target === fields.kind) person.chose = Boolean(target.value);
   addEventListener("beforeunload", warn);
   draw();
@@ -148,8 +161,10 @@ form.addEventListener("input", ({ target }) => {
 });
 form.addEventListener("reset", () => {
   person = {};
+  for (const field of fields) field.setCustomValidity("");
   form.querySelector("fieldset").disabled = false;
   $("why").textContent = "";
+  warnOf([]);
   for (const id of ["odd-phone", "unread", "no-photo", "alike"]) $(id).hidden = true;
   removeEventListener("beforeunload", warn);
   fields.said.focus();

@@ -44,4 +44,5 @@ function begin(down) {
 if (frame) {
   draw(JSON.parse(kept.value));
   frame.addEventListener("pointerdown", begin);
+  document.getElementById("zoom").addEventListener("change", ({ target }) => frame.classList.toggle("large", target.checked));
 }

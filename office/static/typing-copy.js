@@ -1,7 +1,9 @@
 // The copy of a typing page that opens without a network. It holds no petition, no note and no token.
 
 const SCOPE = location.pathname.replace(/[^/]*$/, "");
-const PREFIX = `nghitruong.${document.getElementById("typing").dataset.copies ?? "typing"}.`;
+const { copies = "typing", alone } = document.getElementById("typing").dataset;
+const RULED = alone === undefined ? SCOPE : location.pathname; // a page may share its folder with others
+const PREFIX = `nghitruong.${copies}.`;
 const NAME = PREFIX + location.pathname.slice(SCOPE.length);
 const COUNT = `${location.pathname}/count`;
 // No tag names these, and a browser may keep its list of loaded files from the page.
@@ -25,7 +27,7 @@ async function files(modules) {
 }
 
 async function renew(token, modules) {
-  await navigator.serviceWorker.register(`${SCOPE}worker.js`);
+  await navigator.serviceWorker.register(`${SCOPE}worker.js`, { scope: RULED });
   const addresses = await files(modules);
   const [page, ...others] = await Promise.all([`${location.pathname}?kept`, ...addresses].map(fetched));
   const bare = new Response((await page.text()).replaceAll(token, ""), { headers: page.headers });
@@ -35,7 +37,7 @@ async function renew(token, modules) {
 }
 
 async function active() {
-  const worker = await navigator.serviceWorker.getRegistration(SCOPE);
+  const worker = await navigator.serviceWorker.getRegistration(RULED);
   const coming = worker?.installing ?? worker?.waiting;
   if (!coming || worker.active) return Boolean(worker?.active);
   await new Promise((resolve) => coming.addEventListener("statechange", resolve, { once: true }));
@@ -63,6 +65,6 @@ export async function dropCopy() {
   if (!possible) return;
   await caches.delete(NAME);
   if ((await caches.keys()).some((name) => name.startsWith(PREFIX))) return;
-  const worker = await navigator.serviceWorker.getRegistration(SCOPE);
-  if (worker?.scope.endsWith(SCOPE)) await worker.unregister(); // and not the tablet's
+  const worker = await navigator.serviceWorker.getRegistration(RULED);
+  if (worker?.scope.endsWith(RULED)) await worker.unregister(); // and not the tablet's
 }

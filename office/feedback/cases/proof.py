@@ -8,7 +8,7 @@ from sqlalchemy import exists, select
 
 from hub.meeting.base import Refused
 from office.feedback import records, resolving, telling
-from office.feedback.photos.keeping import keep
+from office.feedback.photos.keeping import is_unjudged, keep
 from office.feedback.receiving import add_photos
 from office.feedback.rules import AnswerState, State, Step, metres
 from office.feedback.tables import answers, cases, photos
@@ -35,10 +35,6 @@ def of(connection: Connection, answer: RowMapping | None) -> Sequence[RowMapping
         return ()
     found = select(photos).filter_by(answer=answer["id"]).order_by(photos.c.id)
     return connection.execute(found).mappings().all()
-
-
-def is_unjudged(photo: RowMapping) -> bool:
-    return photo["boxes"] is None and not photo["covered"]
 
 
 def seen_before(connection: Connection, answer: RowMapping | None) -> set[str]:

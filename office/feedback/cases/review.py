@@ -12,7 +12,7 @@ from hub.meeting.base import Refused
 from office.feedback import records, resolving
 from office.feedback.cases import proof
 from office.feedback.cases.forms import ReviewForm
-from office.feedback.photos.keeping import photos_of
+from office.feedback.photos.keeping import is_unjudged, photos_of
 from office.feedback.previews import preview_url
 from office.feedback.rules import AnswerState, State, in_pairs
 from office.feedback.strangers import without_people
@@ -42,7 +42,7 @@ class Review:
         self.answer = resolving.last_answer(connection, id, state)
         self.before = [it for it in photos_of(connection, id) if it["answer"] is None]
         self.after = proof.of(connection, self.answer)
-        self.unjudged = [it for it in (*self.after, *self.before) if proof.is_unjudged(it)]
+        self.unjudged = [it for it in (*self.after, *self.before) if is_unjudged(it)]
         self.passed = any(it["covered"] for it in self.after)
         self.lacks_proof = proof.is_missing(self.case)
         # What the clerk decides on: the key that they press says whether it counts as proof.

@@ -15,7 +15,8 @@ from hub.web.visit import form_token
 from office.documents.shelf.answers import as_json, for_scripts
 from office.feedback import records, switches
 from office.feedback.counter import slips, taking
-from office.feedback.counter.rules import kind_in, likeness
+from office.feedback.counter.rules import kind_in, likeness, village_in
+from office.feedback.cues import warnings_in
 from office.feedback.receiving import KINDS, LONGEST_WORDS
 from office.feedback.rules import in_pairs
 from office.feedback.tables import cases
@@ -50,6 +51,7 @@ def page(ask: Ask, slip: dict[str, str] | None = None, refusal: Refused | None =
     communes = sorted(present, key=lambda it: plain(it.name))
     values: dict[str, object] = {"house": house or ask.site.council(), "hotline": hotline}
     values |= {"kinds": KINDS, "communes": communes, "villages": villages}
+    values["portal"] = ask.site.doors.settings.portal_url.partition("//")[2]
     values |= {"typed": ask.form or {"commune": str(home.id) if home else ""}, "slip": slip}
     status = 400 if refusal and not slip else 200
     return show(ask, "counter/page.html", status, refusal=refusal, longest=LONGEST_WORDS, **values)
@@ -63,6 +65,7 @@ def plain_save(ask: Ask) -> Response:
         return page(ask, refusal=refusal)
     due = slips.spoken(ask.here.language, case["due"])
     slip = slips.slip_of(ask.site.doors.settings, case["code"])
+    slip["day"] = written(case["received_on"])
     return page(ask, slip | {"due": due, "gist": gist(ask.form.get("said", ""))}, trouble)
 
 
@@ -104,7 +107,8 @@ def hint(ask: Ask) -> Response:
     why = text(ask.here.language, "counter.kind_from", words=cue.words) if cue else ""
     odd = sum(map(str.isdigit, reach)) > 4 and not phone_number(reach)
     told = {"kind": cue and cue.meaning, "why": why, "odd_phone": odd}
-    return as_json(told | {"villages": villages, "alike": alike})
+    more = {"villages": villages, "village": village_in(taking.line(ask, "village"), villages)}
+    return as_json({**told, **more, "alike": alike, "warnings": sorted(warnings_in(said))})
 
 
 def _alike(

@@ -1,7 +1,10 @@
-"""The kind that a person's words suggest, and how like an earlier report they are."""
+"""The kind and village that a person's words suggest, and how like an earlier report they are."""
 
+import re
 from collections import Counter
+from collections.abc import Iterable
 
+from office.kit.tables.words import plain
 from office.petitions.triage.phrases import Found, Said, listed
 
 _WORDS = {
@@ -23,8 +26,18 @@ def kind_in(words: str) -> Found | None:
     return max(found, key=lambda it: votes[it.meaning], default=None)
 
 
+def village_in(typed: str, names: Iterable[str]) -> str:
+    """Return `Thôn Bến Đò` for `xom ben do`, or what was typed unless just one village fits."""
+    found = [it for it in names if _bare(it) == _bare(typed)]
+    return found[0] if len(found) == 1 else typed
+
+
+def _bare(village: str) -> str:
+    return re.sub(r"^(?:thon|xom|ban|ap|to dan pho|tdp|to) ", "", plain(village))
+
+
 def likeness(words: str, other: str, *, same_kind: bool, same_village: bool) -> int:
     """Return 0 unless two signs agree: a kind alone is shared by too many."""
     shared = min(3, len(Said(words).pairs() & Said(other).pairs()))
     signs = shared + same_kind + same_village
-    return signs if signs > 1 and (shared or same_kind) else 0
+    return signs if signs > 1 and (shared > 1 or same_kind) else 0

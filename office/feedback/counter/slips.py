@@ -22,6 +22,7 @@ from office.feedback.counter.tables import codes
 from office.feedback.receiving import KINDS, new_code
 from office.feedback.rules import in_pairs
 from office.feedback.timing import Timing
+from office.kit.tables.cells import written
 from office.kit.written import weekday
 
 if TYPE_CHECKING:
@@ -76,12 +77,12 @@ def spoken(language: str, day: date) -> str:
 
 
 def deadlines(ask: Ask, connection: Connection) -> list[tuple[int, dict[str, str]]]:
-    """Return each coming day's end, in a browser's milliseconds, with its deadlines by kind."""
+    """Return each coming day's end, in a browser's milliseconds, its date and its deadlines."""
     timing, zone, found = Timing(connection), hall_time(ask.now).tzinfo, []
     for day in (ask.today + timedelta(it) for it in range(DAYS_WITHOUT_NETWORK)):
         ends = datetime.combine(day + timedelta(1), time(), zone).timestamp()
         dues = {it: spoken(ask.here.language, timing.due(day, it).day) for it in KINDS}
-        found.append((int(ends) * 1000, dues))
+        found.append((int(ends) * 1000, dues | {"day": written(day)}))
     return found
 
 

@@ -13,7 +13,7 @@ from hub.clock import hall_time
 from hub.meeting.base import SECOND, Refused
 from office.feedback import identity, records, routing
 from office.feedback.counter import slips
-from office.feedback.counter.rules import kind_in
+from office.feedback.counter.rules import kind_in, village_in
 from office.feedback.counter.tables import codes
 from office.feedback.photos.keeping import keep
 from office.feedback.receiving import KINDS, Report, receive, typed
@@ -24,6 +24,7 @@ from office.kit.changes import change
 from office.kit.forms.fields import phone_number
 from office.kit.tables.cells import tidy
 from office.kit.written import id_in
+from office.maps.reading import villages_of
 from office.places.reading import gazetteer
 
 if TYPE_CHECKING:
@@ -86,13 +87,14 @@ def _report(ask: Ask, connection: Connection) -> Report:
         raise Refused("counter.no_words")
     cue, reach = kind_in(said), line(ask, "phone")
     phone = phone_number(reach)
+    villages = villages_of(connection, commune.id) if commune else []
     return Report(
         key="",
         kind=kind if kind in KINDS else cue.meaning if cue else "other",
         channel=Channel.TELEPHONE if ask.form.get("telephone") else Channel.COUNTER,
         commune=commune.id if commune else None,
         place=commune.title if commune else "",
-        village=line(ask, "village"),
+        village=village_in(line(ask, "village"), villages),
         said=said,
         landmark=line(ask, "landmark"),
         # "Through the head of the village" is sealed like a name.

@@ -32,6 +32,10 @@ def plain(settings: Settings, content: bytes) -> bytes:
     return as_it_is(content) or apart(bytes, cleaned, content)
 
 
+def is_unjudged(photo: RowMapping) -> bool:
+    return photo["boxes"] is None and not photo["covered"]
+
+
 def photos_of(connection: Connection, case: int) -> Sequence[RowMapping]:
     found = select(photos).filter_by(feedback=case).order_by(photos.c.id)
     return connection.execute(found).mappings().all()

@@ -4,12 +4,14 @@ from __future__ import annotations
 
 import io
 from typing import TYPE_CHECKING
+from urllib.parse import urlencode
 
 from db.engine import write
 from hub.meeting.base import Refused
 from office.feedback import records
 from office.feedback.photos.covering import COLUMNS, ROWS, Box, boxes_in, covered
-from office.feedback.photos.keeping import photos_of
+from office.feedback.photos.keeping import is_unjudged, photos_of
+from office.feedback.previews import preview_url
 from office.feedback.rights import ANSWER, READ, SCREEN
 from office.feedback.rules import in_pairs
 from office.feedback.tables import photos
@@ -32,7 +34,7 @@ def page(ask: Ask, refusal: Refused | None = None) -> Response:
         case = records.read(connection, id_in(ask.path["id"]))
         rows = photos_of(connection, case["id"])
     wanted = id_in(ask.form.get("photo") or ask.query.get("photo", ""))
-    waiting = [it for it in rows if it["boxes"] is None and not it["covered"]]
+    waiting = list(filter(is_unjudged, rows))
     chosen = next((it for it in rows if it["id"] == wanted), waiting[0] if waiting else None)
     values: dict[str, object] = {
         "case": case,
@@ -40,8 +42,15 @@ def page(ask: Ask, refusal: Refused | None = None) -> Response:
         "rows": rows,
         "photo": chosen,
     }
-    values |= {"fields": ROWS * COLUMNS, "refusal": refusal}
+    values |= {"fields": ROWS * COLUMNS, "refusal": refusal, "way": _way(ask)}
+    values["preview"] = preview_url(ask.site.doors.settings, case["id"], ask.now)
     return show(ask, "photos/page.html", 400 if refusal else 200, **values)
+
+
+def _way(ask: Ask) -> str:
+    """Return the place in the pile of reports from which the clerk has come."""
+    kept = [(it, ask.query[it]) for it in ("skip", "done") if it in ask.query]
+    return f"?{urlencode(kept)}" if kept else ""
 
 
 def judge(ask: Ask) -> Response:
@@ -59,7 +68,7 @@ def judge(ask: Ask) -> Response:
         connection.execute(
             photos.update().filter_by(id=photo["id"]).values(boxes=boxes, covered=public)
         )
-    return ask.go(f"{records.PATH}/{photo['feedback']}/photos")
+    return ask.go(f"{records.PATH}/{photo['feedback']}/photos{_way(ask)}")
 
 
 def _drawn(ask: Ask, photo: RowMapping, boxes: list[Box]) -> str:

@@ -39,8 +39,8 @@ def skipping(*ids: int) -> str:
     return f"skip={'-'.join(map(str, ids))}"
 
 
-def onwards(ask: Ask) -> str:
-    return f"{PILE}?{skipping(*skipped(ask))}&done={act_key(ask)}"
+def onwards(ask: Ask, page: str = PILE) -> str:
+    return f"{page}?{skipping(*skipped(ask))}&done={act_key(ask)}"
 
 
 def last_step(connection: Connection, case: RowMapping) -> int:
@@ -61,7 +61,7 @@ def page(name: str, ask: Ask) -> Response:
         if not ACTS[name].fits(connection, case):
             raise Refused("feedback.moved_on")
         values = {
-            "voices": Voices(connection, case["id"]),
+            "voices": Voices(connection, ask, case["id"]),
             "steps": steps_of(connection, case["id"]),
             "units": Leads(connection, ask.today).units.values() if name == "pass" else (),
             "seen": last_step(connection, case),

@@ -7,11 +7,13 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from sqlalchemy import select
 
 from hub.auth import accounts
+from hub.catalogue import LANGUAGES, text
 from hub.meeting.base import Refused
 from office.feedback import public, records, resolving, routing, telling
+from office.feedback.cues import NUMBERS
 from office.feedback.rules import OPEN, UNCOUNTED, AnswerState, Reason, State, Step, in_pairs
 from office.feedback.screening import erasing, forms
-from office.feedback.screening.reading import Leads, Voices
+from office.feedback.screening.reading import Leads, Voices, refuses, reporters_of
 from office.feedback.screening.tables import moved
 from office.kit.rights.actors import people_of
 from office.kit.rights.tables import unit
@@ -49,7 +51,7 @@ def has_words(connection: Connection, case: RowMapping) -> bool:
 
 def set_words(c: Change, case: RowMapping, form: forms.WordsForm) -> None:
     columns = form.columns(case)
-    if columns["public"] and Voices(c.connection, case["id"]).refuses:
+    if columns["public"] and refuses(reporters_of(c.connection, case["id"])):
         raise Refused("screening.no_consent")
     records.amend(c, case["id"], **columns)
 
@@ -72,6 +74,14 @@ def _person_form(connection: Connection, ask: Ask, case: RowMapping) -> forms.Pe
     people = people_of(connection, unit.c.id == case["unit"], ask.now)
     form.person.choices = {it: names.get(it, it) for it in people if it not in taken}
     return form
+
+
+def _elsewhere_form(connection: Connection, ask: Ask, case: RowMapping) -> forms.ElsewhereForm:
+    """Words of an emergency propose the numbers to call."""
+    numbers = sorted(Voices(connection, ask, case["id"]).warnings.intersection(NUMBERS))
+    told = text(LANGUAGES[0], "screening.told_emergency", numbers=", ".join(numbers))
+    begun = {"reason": Reason.EMERGENCY, "where_to": told} if numbers else None
+    return forms.ElsewhereForm(connection, ask, begun)
 
 
 def _empty(form: type[forms.CaseForm]) -> Callable[[Connection, Ask, RowMapping], forms.CaseForm]:
@@ -146,7 +156,7 @@ ACTS = {
     ),
     "merge": Act(_empty(forms.MergeForm), _merge, OPEN),
     "elsewhere": Act(
-        _empty(forms.ElsewhereForm),
+        _elsewhere_form,
         lambda c, case, form: routing.reject(c, case["id"], form.reason.data, form.where_to.data),
         OPEN,
     ),

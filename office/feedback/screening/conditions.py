@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from sqlalchemy import exists
+from sqlalchemy import exists, func
 
 from office.feedback.records import overdue
 from office.feedback.rules import WAITS_FOR_WORD, AnswerState, Mark, State, Verdict
-from office.feedback.tables import answers, cases
+from office.feedback.tables import answers, cases, photos
 
 if TYPE_CHECKING:
     from datetime import date
@@ -21,6 +21,13 @@ _HANDLING = it.state == State.HANDLING
 _SAME_BODY = exists().where(
     answers.c.feedback == it.id, answers.c.state == AnswerState.PUBLISHED, answers.c.unit == it.unit
 )
+# From a reporter and not judged. The functions keep the planner on the index by case.
+_NEW_PHOTO = exists().where(
+    photos.c.feedback == it.id,
+    func.coalesce(photos.c.answer, 0) == 0,
+    func.coalesce(photos.c.covered, "") == "",
+    photos.c.boxes.is_(None),
+)
 NEEDS = {
     "screening": UNSCREENED,
     "urgent": UNSCREENED & it.urgent,
@@ -28,6 +35,7 @@ NEEDS = {
     "extension": it.state.in_((State.HANDLING, State.ASKING)) & it.asked_due.is_not(None),
     # Reopened, still with the body that answered, and that has no other head.
     "person": _HANDLING & it.reopened_on.is_not(None) & (it.person == "") & _SAME_BODY,
+    "photos": _HANDLING & _NEW_PHOTO,
 }
 
 

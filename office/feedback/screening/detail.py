@@ -10,7 +10,7 @@ from hub.auth import accounts
 from office.feedback import public
 from office.feedback.photos.keeping import photos_of
 from office.feedback.rights import READ, SCREEN
-from office.feedback.rules import OPEN, AnswerState
+from office.feedback.rules import AnswerState
 from office.feedback.screening import acting, acts, pile
 from office.feedback.screening.conditions import NEEDS
 from office.feedback.screening.reading import Voices, alike, asked, preview_of, steps_of
@@ -46,11 +46,12 @@ def one(ask: Ask) -> Response:
 
 def _for_staff(connection: Connection, ask: Ask, case: RowMapping) -> dict[str, Any]:
     needs = connection.execute(select(*NEEDS.values()).where(cases.c.id == case["id"])).one()
+    voices = Voices(connection, ask, case["id"])
     return {
-        "voices": Voices(connection, case["id"]),
+        "voices": voices,
         "acts": acts.fitting(connection, case),
         "needs": [name for name, holds in zip(NEEDS, needs, strict=True) if holds],
-        "alike": alike(connection, case, ask.today) if case["state"] in OPEN else [],
+        "alike": alike(connection, case, voices, ask.today),
         "letter": acts.letter_of(connection, case),
         "preview": preview_of(ask, case),
         "done": acting.done(connection, ask),

@@ -11,11 +11,11 @@ from hub.catalogue import LANGUAGES, text
 from office.documents.pipeline.erasing import discard
 from office.documents.pipeline.traces import overwrite_deleted
 from office.feedback import identity, records
+from office.feedback.masking import numbers_in, own_name, without_person
 from office.feedback.records import PATH, WORK
 from office.feedback.rules import Channel, Reason, State, Step
-from office.feedback.screening.rules import numbers_in, own_name, without_person
 from office.feedback.screening.tables import moved
-from office.feedback.tables import answers, cases, photos, reporters, steps
+from office.feedback.tables import TYPED, answers, cases, photos, reporters, steps
 from office.kit.changes import history, revisions
 from office.kit.files.attachments import MOST
 from office.kit.files.content import read_kept, save_file
@@ -39,8 +39,6 @@ if TYPE_CHECKING:
     from office.kit.changes import Change
 
     Scans = Sequence[Mapping[str, object]]
-
-TYPED = ("said", "landmark", "reply", "objection")
 
 
 def _finish(job: Job) -> None:

@@ -6,10 +6,10 @@ from difflib import get_close_matches
 from typing import TYPE_CHECKING, Any
 
 from office.feedback import records
+from office.feedback.masking import numbers_in
 from office.feedback.receiving import KINDS
 from office.feedback.rules import Reason
 from office.feedback.screening.reading import Leads
-from office.feedback.screening.rules import numbers_in
 from office.kit.derived_columns import text_key
 from office.kit.forms import ChoiceField, Field, Form, Invalid, LongTextField, TextField
 from office.kit.written import id_in

@@ -10,9 +10,9 @@ from hub.auth import accounts
 from hub.auth.posts import PostRole
 from hub.meeting.base import Refused
 from office.feedback import identity
+from office.feedback.masking import own_name, without_person
 from office.feedback.rights import SCREEN
-from office.feedback.screening.reading import asked
-from office.feedback.screening.rules import without_person
+from office.feedback.screening.reading import Voices, asked
 from office.feedback.tables import cases, looks, reporters
 from office.kit.changes import change
 from office.kit.rendering import show
@@ -43,7 +43,8 @@ def contact(ask: Ask) -> Response:
     with ask.site.office.connect() as connection:
         case = asked(connection, ask, SCREEN)
         seen = _looks(connection, looks.c.feedback == case["id"])
-    values: dict[str, object] = {"case": case, "looks": seen}
+        voices = None if contacts is None else Voices(connection, ask, case["id"], whole=True)
+    values: dict[str, object] = {"case": case, "looks": seen, "voices": voices}
     values |= {"contacts": contacts, "typed": ask.form.get("reason", ""), "refusal": refusal}
     names = accounts.names(ask.site.doors)
     return show(ask, "screening/contact.html", 400 if refusal else 200, names=names, **values)
@@ -56,8 +57,9 @@ def _look(ask: Ask) -> list[identity.Contact]:
     seal = identity.key_of(ask.site.doors.settings)
     with change(ask.site.office, ask.by, ask.now) as c:
         case = asked(c.connection, ask, SCREEN)["id"]
-        given = c.connection.scalars(select(reporters.c.contact).filter_by(feedback=case))
-        names = "\n".join(identity.unsealed(seal, it).name for it in given if it)
+        given = c.connection.execute(select(reporters).filter_by(feedback=case))
+        told = ((identity.unsealed(seal, it.contact).name, own_name(it.said)) for it in given)
+        names = "\n".join(name for both in told for name in both if name)
         return identity.look(c, seal, case, without_person(reason, names))
 
 

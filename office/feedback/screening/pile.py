@@ -6,13 +6,14 @@ from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import func, select
+from starlette.responses import HTMLResponse
 
 from hub.catalogue import LANGUAGES, text
 from hub.clock import hall_time
 from hub.meeting.base import Refused
 from office.deadlines.counting import told
-from office.feedback import identity, records, routing
-from office.feedback.photos.keeping import photos_of
+from office.feedback import records, routing
+from office.feedback.photos.keeping import is_unjudged, photos_of
 from office.feedback.receiving import KINDS
 from office.feedback.records import PATH
 from office.feedback.rights import SCREEN
@@ -25,6 +26,7 @@ from office.feedback.screening.timing import due_by
 from office.feedback.tables import cases, limits
 from office.feedback.timing import Timing
 from office.kit.acts import act_once
+from office.kit.changes import change
 from office.kit.rendering import show
 from office.kit.written import id_in
 
@@ -54,7 +56,10 @@ def next_one(ask: Ask) -> Response:
 def one(ask: Ask) -> Response:
     refusal = None
     try:
-        if ask.form and (leads_to := act_once(ask, partial(_decide, ask))):
+        if ask.form.get("save") == "preview":
+            if shown := _preview(ask):
+                return shown
+        elif ask.form and (leads_to := act_once(ask, partial(_decide, ask))):
             return ask.go(leads_to)
     except Refused as refused:
         refusal = refused
@@ -65,8 +70,18 @@ def one(ask: Ask) -> Response:
     return ask.go(f"{PATH}/{case['id']}{'?undone' if 'undone' in ask.query else ''}")
 
 
+def _preview(ask: Ask) -> Response | None:
+    """Save, and lead a new tab to the portal. The form stays open, so this uses up no act."""
+    with change(ask.site.office, ask.by, ask.now) as c:
+        if not _decide(ask, c):
+            return None
+        address = preview_of(ask, asked(c.connection, ask, SCREEN))
+    # A browser follows no redirect of a form to another site.
+    return HTMLResponse("", headers={"Refresh": f"0; url={address}"})
+
+
 def _decide(ask: Ask, c: Change) -> str | None:
-    """Saving alone publishes nothing: it is for the preview and the photos."""
+    """Saving alone publishes nothing. The lead gets no photo before it is passed."""
     case = asked(c.connection, ask, SCREEN)
     check_state(case, State.RECEIVED)
     if not (form := _form(c.connection, ask, case, Leads(c.connection, ask.today))).accepted():
@@ -78,7 +93,8 @@ def _decide(ask: Ask, c: Change) -> str | None:
         return f"{PATH}/{case['id']}/screen?{way}&saved={form.lead.unit or 0}"
     acts.set_words(c, case, form)
     routing.route(c, case["id"], form.lead, urgent=form.urgent.data == "yes")
-    return acting.onwards(ask)
+    waiting = any(map(is_unjudged, photos_of(c.connection, case["id"])))
+    return acting.onwards(ask, f"{PATH}/{case['id']}/photos" if waiting else acting.PILE)
 
 
 def _form(
@@ -95,11 +111,11 @@ def _form(
     return form
 
 
-def _begun(ask: Ask, case: RowMapping, voices: Voices) -> dict[str, Any]:
+def _begun(case: RowMapping, voices: Voices) -> dict[str, Any]:
     words = acts.words_of(case) | {"urgent": "yes" if case["urgent"] else "no"}
     if case["title"]:
         return words
-    words |= voices.proposed(identity.key_of(ask.site.doors.settings))
+    words |= voices.proposed()
     kind = text(LANGUAGES[0], f"feedback.kind_{case['kind']}")
     plain = ", ".join(filter(None, (kind, case["village"] or case["place"])))
     return words | {"title": words["title"] or ("" if "denunciation" in voices.warnings else plain)}
@@ -132,15 +148,16 @@ def _deadlines(connection: Connection, ask: Ask, case: RowMapping, leads: Leads)
 def _show(
     connection: Connection, ask: Ask, case: RowMapping, refusal: Refused | None = None
 ) -> Response:
-    leads, voices = Leads(connection, ask.today), Voices(connection, case["id"])
+    leads, voices = Leads(connection, ask.today), Voices(connection, ask, case["id"])
     back = [it for it in steps_of(connection, case["id"]) if it.step == Step.HANDED_BACK]
     body, ground = _lead(connection, ask, case, leads, {it.body for it in back})
-    form = _form(connection, ask, case, leads, _begun(ask, case, voices) | {"body": body})
+    form = _form(connection, ask, case, leads, _begun(case, voices) | {"body": body})
     if ask.form:
         form.accepted()
     values = {"case": case, "form": form, "voices": voices, "leads": leads, "ground": ground}
     values |= {"back": back[-1] if back else None, "refusal": refusal}
     values |= _around(connection, ask, case, leads)
+    values |= {"alike": alike(connection, case, voices, ask.today)}
     return show(ask, "screening/screen.html", 400 if ask.form else 200, **values)
 
 
@@ -148,7 +165,6 @@ def _around(connection: Connection, ask: Ask, case: RowMapping, leads: Leads) ->
     skipped, by = acting.skipped(ask), due_by(connection, case["received_at"])
     values: dict[str, Any] = {
         "commune_leads": {id: it for id in leads.places if (it := leads.of_commune(id))},
-        "alike": alike(connection, case, ask.today),
         "photos": photos_of(connection, case["id"]),
         "deadlines": _deadlines(connection, ask, case, leads),
         "preview": preview_of(ask, case),

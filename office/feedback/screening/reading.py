@@ -7,16 +7,22 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from sqlalchemy import select
 
+from hub.catalogue import LANGUAGES, text
+from hub.meeting.base import Refused
 from office.feedback import identity, records
-from office.feedback.cues import cues_in
+from office.feedback.cues import cues_in, warnings_in
+from office.feedback.masking import own_name, without_person
 from office.feedback.previews import preview_url
 from office.feedback.records import COUNTED, IS_OPEN, NEAR_DAYS
-from office.feedback.screening.rules import title_from, without_person
-from office.feedback.tables import cases, reporters, steps
+from office.feedback.rules import OPEN
+from office.feedback.screening.rules import title_from, without_empty
+from office.feedback.strangers import without_people
+from office.feedback.tables import TYPED, cases, reporters, steps
 from office.kit.rights import actor_of, require
 from office.kit.rights.tables import unit
 from office.kit.tables.words import plain
 from office.kit.written import id_in
+from office.letters.masking import MASK
 from office.petitions.triage.phrases import Said
 from office.places.reading import gazetteer
 
@@ -26,11 +32,11 @@ if TYPE_CHECKING:
 
     from sqlalchemy import Connection, Row, RowMapping
 
-    from hub.auth.keys import Key
     from hub.web.asking import Ask
     from office.kit.rights import Policy
 
 MOST_VOICES, MOST_ALIKE, PRECEDENTS = 20, 4, 30
+SAME_SPOT = 30  # metres, within which two people may have called one thing by two kinds
 
 
 def asked(connection: Connection, ask: Ask, action: Policy) -> RowMapping:
@@ -48,30 +54,55 @@ def steps_of(connection: Connection, case: int) -> Sequence[Row[Any]]:
     return connection.execute(select(steps).filter_by(feedback=case).order_by(steps.c.id)).all()
 
 
-class Voices:
-    """What the reporters of a case have typed. For the centre's staff alone."""
+def reporters_of(connection: Connection, case: int) -> Sequence[Row[Any]]:
+    own = select(reporters).filter_by(feedback=case).order_by(reporters.c.id)
+    return connection.execute(own.limit(MOST_VOICES)).all()
 
-    def __init__(self, connection: Connection, case: int) -> None:
-        own = select(reporters).filter_by(feedback=case).order_by(reporters.c.id)
-        self.rows = connection.execute(own.limit(MOST_VOICES)).all()
-        self.refuses = any(it.decides and it.consents is False for it in self.rows)
+
+def refuses(rows: Sequence[Row[Any]]) -> bool:
+    return any(it.decides and it.consents is False for it in rows)
+
+
+class Voices:
+    """What the reporters of a case have typed, for the centre's staff alone.
+
+    A name or number in the words is a contact too, so it is shown only `whole`, after a look.
+    """
+
+    def __init__(self, connection: Connection, ask: Ask, case: int, *, whole: bool = False) -> None:
+        self.rows = reporters_of(connection, case)
+        self.refuses = refuses(self.rows)
         self.has_contact = any(it.contact for it in self.rows)
         self.marked: list[tuple[str, list[tuple[str, bool]]]] = []
         self.warnings: set[str] = set()
+        self._seal = identity.key_of(ask.site.doors.settings)
         for row in self.rows:
-            for part in filter(row._mapping.get, ("said", "landmark", "reply", "objection")):
-                found = cues_in(said := Said(row._mapping[part]))
-                self.marked.append((part if row.decides else "joined", list(said.marked(found))))
-                self.warnings |= {it.meaning for it in found}
+            for part in filter(row._mapping.get, TYPED):
+                typed = row._mapping[part]
+                said = Said(typed if whole else without_person(typed, self._name_of(row)))
+                marked = list(said.marked(cues_in(said)))
+                self.marked.append((part if row.decides else "joined", marked))
+                self.warnings |= warnings_in(typed)
+                self.has_contact |= MASK in said.text
 
-    def proposed(self, seal: Key) -> dict[str, str]:
+    def _name_of(self, row: Row[Any]) -> str:
+        """A contact that was sealed with another key must not close the case's pages."""
+        try:
+            return identity.unsealed(self._seal, row.contact).name or own_name(row.said)
+        except Refused:
+            return ""
+
+    def proposed(self) -> dict[str, str]:
         """Nothing is proposed from what may be a denunciation: one Enter would send it on."""
         if not self.rows or "denunciation" in self.warnings:
             return {"title": "", "text": ""}
         first = self.rows[0]
-        words = "\n".join(filter(None, (first.said, first.landmark, first.reply)))
-        text = without_person(words, identity.unsealed(seal, first.contact).name)
-        return {"title": title_from(text) if first.said else "", "text": text}
+        said, landmark, reply = (
+            without_empty(without_people(it, self._name_of(first)))
+            for it in (first.said, first.landmark, first.reply)
+        )
+        near = landmark and f"{text(LANGUAGES[0], 'screening.voice_landmark')}: {landmark}"
+        return {"title": title_from(said), "text": "\n".join(filter(None, (said, near, reply)))}
 
 
 class Alike(NamedTuple):
@@ -79,20 +110,25 @@ class Alike(NamedTuple):
     case: RowMapping
 
 
-def alike(connection: Connection, case: RowMapping, today: date) -> list[Alike]:
-    """Return open cases near by, then those of the same village and kind."""
+def alike(connection: Connection, case: RowMapping, voices: Voices, today: date) -> list[Alike]:
+    """Return open cases of the kind near by or in the village, then others at the same spot."""
+    if case["state"] not in OPEN or "denunciation" in voices.warnings:
+        return []
     others, found = (IS_OPEN, cases.c.id != case["id"]), {}
     if case["lat"] is not None:
         near = records.near(connection, (case["lat"], case["lon"]), today, *others)
-        near.sort(key=lambda it: it[1]["kind"] != case["kind"])
-        found = {row["id"]: Alike(metres, row) for metres, row in near}
+        found = {row["id"]: Alike(far, row) for far, row in near if _may_be(case, row, far)}
     if case["commune"] and case["village"]:
         same = select(cases).filter_by(commune=case["commune"], kind=case["kind"]).where(*others)
         recent = same.where(cases.c.received_on >= today - NEAR_DAYS).limit(records.MOST_NEAR)
         for row in connection.execute(recent).mappings():
             if plain(row["village"]) == plain(case["village"]):
                 found.setdefault(row["id"], Alike(None, row))
-    return list(found.values())[:MOST_ALIKE]
+    return sorted(found.values(), key=lambda it: it.case["kind"] != case["kind"])[:MOST_ALIKE]
+
+
+def _may_be(case: RowMapping, other: RowMapping, metres: int) -> bool:
+    return metres <= SAME_SPOT or len({case["kind"], other["kind"]} - {"other"}) < 2
 
 
 class Leads:
@@ -119,10 +155,10 @@ class Leads:
         return str(max(named, key=lambda it: bool(place and it.endswith(place.name)), default=""))
 
     def usual(self, connection: Connection, kind: str) -> str:
-        """Return the department that led most of the latest cases of this kind."""
-        departments = [id for id, it in self.units.items() if it.kind == "department"]
+        """Return the department that led more than half of the latest cases of this kind."""
         led = select(cases.c.unit).filter_by(kind=kind).where(COUNTED)
         # `+ 0` keeps the planner on the index by day, where it stops after a few.
-        led = led.where((cases.c.unit + 0).in_(departments)).order_by(cases.c.received_on.desc())
-        commonest = Counter(connection.scalars(led.limit(PRECEDENTS))).most_common(1)
-        return str(self.units[commonest[0][0]].name) if commonest else ""
+        led = led.where((cases.c.unit + 0).is_not(None)).order_by(cases.c.received_on.desc())
+        latest = Counter(connection.scalars(led.limit(PRECEDENTS)))
+        most = (self.units.get(id) for id, count in latest.items() if 2 * count > latest.total())
+        return next((str(it.name) for it in most if it and it.kind == "department"), "")

@@ -1,4 +1,4 @@
-"""What is taken out of a reporter's words, the title they suggest, and when screening is due."""
+"""The text and title that a reporter's words suggest, and when screening is due."""
 
 from __future__ import annotations
 
@@ -8,7 +8,8 @@ from itertools import count
 from textwrap import shorten
 from typing import TYPE_CHECKING
 
-from office.letters.masking import MASK, Writer, masked
+from office.kit.tables.words import plain
+from office.letters.masking import MASK
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -16,34 +17,15 @@ if TYPE_CHECKING:
 
 LONGEST_TITLE = 90
 OFFICE_HOURS = ((time(7, 30), time(11, 30)), (time(13), time(17)))
-# A telephone or identity number. A sum has its unit or its thousands marked, and no leading zero.
-_NUMBER = re.compile(
-    r"(?<!\d)(?<!\d[.,/])(?:(?:\((?=[+\d]{2,5}\)))?"
-    r"(?:0|\+?84[ .)-]*)\d(?:[ .)-]{0,2}\d){7,10}|\d{9}|\d{12})"
-    r"(?![\d/]| ?(?:đồng|đ|vn[dđ])\b)",
-    re.IGNORECASE,
-)
-_NAMED = re.compile(r"(?i)\b(?:t[ôo]i|em|ch[áa]u|t[êe]n)(?: t[êe]n| t[ôo]i)? (?:l[àa]|t[êe]n):? ")
+_SENTENCE = re.compile(r"(?<=[.!?]\s)|(?<=\n)")
+_OF_PERSON = "toi em chau ten la goi cho lien he lh so sdt dt dien thoai cua email zalo hoac va"
 
 
-def numbers_in(words: str) -> list[str]:
-    return _NUMBER.findall(words)
-
-
-def own_name(words: str) -> str:
-    """Return the name in `Tôi là Lê Thị Hoa, ở thôn Đông`."""
-    for found in _NAMED.finditer(words):
-        following = re.split(r"[^\w ]", words[found.end() :])[0].split()[:5]
-        end = next((at for at, it in enumerate(following) if not it.istitle()), None)
-        if following[:end]:
-            return " ".join(following[:end])
-    return ""
-
-
-def without_person(words: str, name: str = "") -> str:
-    """Take out numbers, e-mail addresses and the reporter's name, given or told in the words."""
-    writer = Writer(name=name, representatives=own_name(words))
-    return _NUMBER.sub(MASK, masked(writer, words))
+def without_empty(words: str) -> str:
+    """Drop the sentences of which masking has left nothing, such as `Tôi là […], gọi […].`"""
+    sentences, idle = _SENTENCE.split(words), set(_OF_PERSON.split())
+    kept = (it for it in sentences if MASK not in it or set(plain(it).split()) - idle)
+    return "".join(kept).strip()
 
 
 def title_from(words: str) -> str:

@@ -12,6 +12,7 @@ from sqlalchemy import select
 from hub.auth.posts import PostRole
 from office.deadlines.counting import Deadlines
 from office.feedback import switches
+from office.feedback.messages.sending import MAILS, TEXTS
 from office.feedback.records import PATH
 from office.feedback.screening.forms import KIND_WORDS, YES_NO, CaseForm
 from office.feedback.screening.reading import Leads
@@ -21,6 +22,7 @@ from office.kit.forms import ChoiceField, Field, Form, Invalid, NumberField, Tex
 from office.kit.rights.tables import unit
 from office.kit.roles import SET_UP
 from office.kit.written import id_in
+from office.maps.reading import has_map
 from office.registers.filling import saved, show_form
 from office.tasks.detail.forms import NameField
 
@@ -77,8 +79,23 @@ def page(ask: Ask) -> Response:
         values = {
             "limits": rows.all(),
             "usual": {it: deadlines.due(it, ask.today).rule for it in RULES},
+            "lacking": _lacking(ask, connection),
+            "address": f"{ask.site.doors.settings.portal_url}/feedback",
         }
     return show_form(ask, form, "screening/settings.html", is_saved="saved" in ask.query, **values)
+
+
+def _lacking(ask: Ask, connection: Connection) -> list[tuple[str, str]]:
+    """Return what an installation lacks for reports, each with the page that mends it."""
+    settings, leads = ask.site.doors.settings, Leads(connection, ask.today)
+    there = {
+        ("communes", "/office/places"): leads.places,
+        ("bodies", "/office/units"): leads.units,
+        ("origin", "/help/portal"): settings.portal_origin,
+        ("map", "/office/maps"): has_map(connection),
+        ("messages", f"{PATH}/messages"): any(it.is_set_up(settings) for it in (MAILS, TEXTS)),
+    }
+    return [one for one, has in there.items() if not has]
 
 
 def _switches(ask: Ask, connection: Connection) -> SwitchesForm:

@@ -22,7 +22,7 @@ if TYPE_CHECKING:
 
     from hub.web.asking import Ask
 
-OURS = ("urgent", "screening", "extension", "person")  # answers to check have their own slice
+OURS = ("urgent", "screening", "extension", "person", "photos")  # answers have their own slice
 
 
 def unscreened(ask: Ask) -> int:

@@ -3,7 +3,9 @@
 import re
 import unicodedata
 from collections.abc import Iterable, Iterator
+from functools import lru_cache
 from itertools import pairwise
+from operator import contains
 from typing import NamedTuple
 
 from office.kit.tables.words import plain, spoken
@@ -20,12 +22,13 @@ class Found(NamedTuple):
 
 
 class Said:
-    """A text in words. Marks count where it has any: `chợ` is not `cho`."""
+    """A text in words. Marks count where it has them throughout: `chợ` is not `cho`."""
 
     def __init__(self, text: str) -> None:
         self.text = unicodedata.normalize("NFC", text)
         self._words = list(_WORD.finditer(self.text[:_READ]))
-        self._bare = all(one[0].isascii() for one in self._words)
+        # A name, or a word that the phone has corrected, may have marks in a text that has none.
+        self._bare = 3 * sum(not one[0].isascii() for one in self._words) < len(self._words)
         self._keys = [spoken(one[0]) for one in self._words]
         self._places: dict[str, list[int]] = {}
         for at, key in enumerate(self._keys):
@@ -54,11 +57,11 @@ class Said:
         yield self.text[at:], False
 
     def _each(self, phrase: str, meaning: str) -> Iterator[Found]:
-        keys = spoken(phrase).split()
-        if self._bare and len(keys) > 1:  # one syllable without its marks could be any word
-            keys = plain(phrase).split()
-        for at in self._places.get(keys[0], ()) if keys else ():
-            if self._keys[at : at + len(keys)] == keys and (keys[1:] or not self._is_name(at)):
+        keys = _spellings(phrase, bare=self._bare)
+        for at in (at for first in keys[:1] for it in first for at in self._places.get(it, ())):
+            there = self._keys[at : at + len(keys)]
+            same = len(there) == len(keys) and all(map(contains, keys, there))
+            if same and (keys[1:] or not self._is_name(at)):
                 start, end = self._words[at].start(), self._words[at + len(keys) - 1].end()
                 yield Found(start, end, self.text[start:end], meaning)
 
@@ -67,6 +70,13 @@ class Said:
         word = self._words[at]
         before = self.text[self._words[at - 1].end() : word.start()] if at else "."
         return word[0].istitle() and not set(before) & set(".!?:\n")
+
+
+@lru_cache(maxsize=4096)
+def _spellings(phrase: str, *, bare: bool) -> list[set[str]]:
+    """Return how each word may be written. One syllable without its marks could be any word."""
+    keys = spoken(phrase).split()
+    return [{it, plain(it)} if bare and keys[1:] else {it} for it in keys]
 
 
 def _apart(found: Iterable[Found]) -> list[Found]:

@@ -8,7 +8,7 @@ import pytest
 from hub.auth.doors import Door
 from office.feedback import identity, records, resolving, routing
 from office.feedback.counter import slips
-from office.feedback.counter.rules import kind_in, likeness
+from office.feedback.counter.rules import kind_in, likeness, village_in
 from office.feedback.counter.tables import visits
 from office.feedback.demo_pictures import picture
 from office.feedback.tables import cases, looks, photos, reporters
@@ -58,6 +58,11 @@ def test_one_sign_alone_makes_no_likeness():
     assert likeness("nước giếng tanh", "nuoc gieng duc", same_kind=True, same_village=False)
 
 
+def test_a_village_is_known_however_it_is_typed():
+    names = ("Thôn Bến Đò", "Thôn Đông", "Xóm Đồng")
+    assert [village_in(it, names) for it in ("xom ben do", "dong")] == ["Thôn Bến Đò", "dong"]
+
+
 def test_slips_printed_without_network_arrive_once_with_their_own_day(street, home):
     house, printed = street.house, street.today
     block = ask(house.signed_in(HA, Door.DESK), "block", more="1")
@@ -94,6 +99,7 @@ def test_a_code_is_used_once_and_leads_to_the_case_that_it_has_joined(street, ho
     typed = {"said": "nuoc gieng duc", "commune": 1, "phone": "0912 345"}
     assert ask(clerk, "hint", **typed)["alike"] == []  # nothing is public yet
     street.do(records.amend, 1, title="Nước giếng có mùi", public=True)
+    assert ask(clerk, "hint", said="Cháy nhà")["warnings"] == ["114"]
     hint = ask(clerk, "hint", **typed)
     assert (hint["kind"], hint["odd_phone"]) == ("water", True)
     ask(clerk, "lines", **line(third, same=hint["alike"][0]["code"]))

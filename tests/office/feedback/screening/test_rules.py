@@ -5,7 +5,9 @@ from datetime import datetime
 import pytest
 
 from office.feedback.cues import is_emergency
-from office.feedback.screening.rules import screen_by, title_from, without_person
+from office.feedback.masking import without_person
+from office.feedback.screening.rules import screen_by, title_from, without_empty
+from office.feedback.strangers import without_people
 
 
 @pytest.mark.parametrize(
@@ -28,8 +30,21 @@ def test_a_title_is_the_first_sentence_without_a_person():
     )
 
 
+@pytest.mark.parametrize(
+    ("said", "left"),
+    [
+        ("Cụ Lò Thị Mây và chị Ếch thấy xe 37a-123.45", "Cụ […] và chị […] thấy xe […]"),
+        ("nhà tôi số 12/3b, số 45 đường Lê Lợi", "nhà tôi số […], số […] đường Lê Lợi"),
+        ("Hố sâu. Tôi là Lê Tám, gọi 0900 000 099. Sửa đi", "Hố sâu. Sửa đi"),
+        ("Cột số 5, chợ Bà Chiểu, xã Anh Sơn, ngõ 4", None),
+    ],
+)
+def test_a_proposal_names_nobody(said, left):
+    assert without_empty(without_people(said)) == (left or said)
+
+
 def test_an_emergency_is_read_with_or_without_marks():
-    said = ("Nhà ĐANG CHÁY", "co nguoi bat tinh", "Nước đang chảy", "")
+    said = ("Nhà ĐANG CHÁY", "co nguoi bat tinh o nha ba Tèo", "Nước đang chảy", "")
     assert [*map(is_emergency, said)] == [True, True, False, False]
 
 

@@ -57,7 +57,7 @@ def test_reports_are_screened_one_after_the_other(street):
     for wrong in ({"public": "yes"}, {"body": "Sở Lạ"}, {"title": "Gọi 0987654321"}):
         assert press(clerk, "/screen", **wrong) == 400
     assert press(clerk, "/screen", title="Hố", body="", save="yes") == 303
-    assert of(street, hole, "state", "text") == ("received", "Hố <b>sâu. […], […]")
+    assert of(street, hole, "state", "text") == ("received", "Hố <b>sâu.")
     press(clerk, f"into={main}")
     assert "Còn 1 phản ánh để sau" in clerk.page
     assert of(street, main, "people") == (2,)
@@ -65,6 +65,35 @@ def test_reports_are_screened_one_after_the_other(street):
     assert of(street, main, "people") + of(street, hole, "state") == (1, "received")
     act(street, hole, "elsewhere", where_to="Gọi điện lực.")
     assert of(street, hole, "reason", "remark") == ("out_of_scope", "Gọi điện lực.")
+
+
+def test_photos_follow_the_routing_and_the_preview_uses_up_no_form(street):
+    clerk, case = street.house.clerk, street.reported(photos=(street.photo(),))
+    street.reported(kind="power", at=(16.411, 107.3), said="Đèn tắt")
+    assert "Có thể trùng" not in clerk.open(f"{PATH}/screen").text
+    form, page = next(it for it in forms_of(clerk.page) if "/screen" in it), clerk.page
+    shown = clerk.fill_in(form, save="preview")
+    assert f"/feedback/preview/{case}?pass=" in shown.headers["refresh"]
+    clerk.page = page
+    press(clerk, "/screen", body=street.health.body)
+    assert "Đã giao cho" in clerk.page
+    covering = clerk.page
+    assert "có ảnh chưa duyệt" in clerk.open("/office").text
+    clerk.page = covering
+    press(clerk, "/photos", act="hold")
+    assert f'href="{PATH}/screen?skip=&amp;done=' in clerk.page
+    assert "có ảnh chưa duyệt" not in clerk.open("/office").text
+
+
+def test_a_name_in_the_words_takes_a_recorded_look(street):
+    clerk, case = street.house.clerk, street.reported(said="Cháy nhà! Tôi là Lê Tám, 0987654321")
+    for page in ("", "/screen", "/elsewhere"):
+        shown = clerk.open(f"{PATH}/{case}{page}").text
+        assert not any(it in shown for it in ("Lê Tám", "0987654321"))
+    assert "Gọi ngay 114" in shown
+    act(street, case, "contact", reason="Gọi lại cho Lê Tám")
+    assert "Lê Tám, 0987654321" in clerk.page
+    assert street.house.rows(looks, "reason") == [("Gọi lại cho […]",)]
 
 
 def test_letters_and_secrets_leave_nothing_here(street):
@@ -166,7 +195,7 @@ def test_the_staff_alone_learn_who_reported(street):
 
 def test_settings_switch_reports_on_and_set_deadlines(street):
     house, clerk = street.house, street.house.clerk
-    clerk.open(f"{PATH}/settings")
+    assert "Chưa có xã, phường" in clerk.open(f"{PATH}/settings").text
     assert press(clerk, "/settings", hotline="gọi", screening_hours="0") == 400
     press(clerk, "/settings", takes_reports="yes", hotline="1900 1022", screening_hours="8")
     with house.office.connect() as connection:
