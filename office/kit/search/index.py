@@ -50,12 +50,9 @@ def index_new(connection: Connection, table: Table, rows: Sequence[Row[Any]]) ->
         if isinstance(source, OwnSearch):
             for row in rows:
                 source.indexers[table](connection, row.id)
-        elif found := [
-            {"table_name": table.name, "row_id": row.id, "terms": terms}
-            for row in rows
-            if (terms := _terms(source, row)) is not None
-        ]:
-            connection.execute(search_terms.insert(), found)
+        else:
+            terms = [{"row_id": row.id, "terms": _terms(source, row)} for row in rows]
+            connection.execute(search_terms.insert().values(table_name=table.name), terms)
 
 
 def _sources_of(table: Table) -> Iterator[OwnSearch | TableSearch]:
@@ -66,9 +63,9 @@ def _sources_of(table: Table) -> Iterator[OwnSearch | TableSearch]:
             yield source
 
 
-def _terms(source: TableSearch, row: Row[Any]) -> str | None:
+def _terms(source: TableSearch, row: Row[Any]) -> str:
     hit = source.hit(row)
-    return terms_of(hit.title, hit.text) if hit else None
+    return terms_of(hit.title, hit.text)
 
 
 def keep_terms(connection: Connection, table: Table, id: object, terms: str | None) -> None:
