@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import cache
 from typing import TYPE_CHECKING
 
 from starlette.exceptions import HTTPException
@@ -23,6 +24,7 @@ if TYPE_CHECKING:
     from office.kit.slice import Page
 
 
+@cache
 def page_table() -> PageTable:
     """Return the guard's table with the office's pages in it."""
     return PageTable((page.path, page.allowed, page.doors) for page in pages())
@@ -35,8 +37,13 @@ def upload_paths() -> tuple[str, ...]:
 
 def office_routes() -> list[BaseRoute]:
     """Return the routes; they need `app.state.site`, and `guard.protection` before them."""
+    return list(_routes())
+
+
+@cache  # each path is a pattern to compile, and there are more of them than `re` keeps
+def _routes() -> tuple[BaseRoute, ...]:
     sockets = [WebSocketRoute(page.path, page.socket) for page in pages() if page.socket]
-    return [Mount("/static/office", StaticFiles(directory=STATIC)), *routes_of(pages()), *sockets]
+    return (Mount("/static/office", StaticFiles(directory=STATIC)), *routes_of(pages()), *sockets)
 
 
 def routes_of(some: Iterable[Page]) -> list[Route]:

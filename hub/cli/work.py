@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import gc
 import os
 import pickle
 import signal
@@ -38,13 +39,17 @@ def run(arguments: Namespace) -> int:
 
 
 def _serve(settings: Settings, watched: bool) -> int:
+    gc.disable()  # what is loaded stays, and to look for garbage in it takes a sixth of the start
     from office.kit.database.engine import open_office
     from office.kit.jobs.worker import Worker
     from office.kit.registry import job_kinds
 
+    kinds = job_kinds().values()
+    gc.freeze()
+    gc.enable()
     office = open_office(settings.data_dir, settings.database_url)
     office.connect().close()  # a database that can't be used is said at once, as by any command
-    worker = Worker(office, settings, job_kinds().values())
+    worker = Worker(office, settings, kinds)
     for stop in (signal.SIGTERM, signal.SIGINT):
         signal.signal(stop, lambda *_: worker.stopping.set())
     if watched:

@@ -130,6 +130,7 @@ def environment(loader: BaseLoader) -> Environment:
         undefined=StrictUndefined,
         trim_blocks=True,
         lstrip_blocks=True,
+        cache_size=-1,  # the office has nearly as many templates as Jinja would keep
     )
 
 
