@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import gc
 import os
 import secrets
 from typing import TYPE_CHECKING
@@ -15,6 +16,7 @@ import hatch_build
 from db.engine import OFFICE_FILE
 from office.kit.database.engine import open_office
 from tests.browsing import QUICK, ROOT, started
+from tests.compiled import shared_templates, sharing_statements
 from tests.hub.forked import ForkedHub
 from tests.hub.served import Hub, a_hub
 from tests.migrated import lay_out
@@ -22,7 +24,7 @@ from tests.pace import Pace
 from tests.servers import Postgres, RedisServer, running
 
 if TYPE_CHECKING:
-    from collections.abc import AsyncIterator, Iterator
+    from collections.abc import AsyncIterator, Generator, Iterator
     from pathlib import Path
 
     from playwright.async_api import Browser
@@ -44,6 +46,27 @@ settings.register_profile(
 settings.load_profile("exploring" if "EXPLORE" in os.environ else "repeatable")
 
 BUSY = 4  # a test's time limit ends what hangs: a busy machine may take so many times as long
+
+
+def pytest_sessionstart(session: pytest.Session) -> None:
+    shared_templates()
+    if session.config.getoption("cov_source", None):
+        from tests.libraries import leave_untraced  # slow to load, and of no use otherwise
+
+        session.config.add_cleanup(leave_untraced().undo)
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_collection() -> Generator[None, object, object]:
+    """Modules and tests stay to the end: looking for garbage among them only takes time."""
+    gc.disable()
+    try:
+        return (yield)
+    finally:
+        gc.collect()
+        gc.freeze()
+        gc.set_threshold(5000)  # most of what a page makes is gone by itself before then
+        gc.enable()
 
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
@@ -148,7 +171,7 @@ def office_db(tmp_path: Path, office_url: str) -> Iterator[Engine]:
     """An empty office database with all tables; the test runs on SQLite and on PostgreSQL."""
     if not office_url:
         lay_out(tmp_path / OFFICE_FILE)
-    engine = open_office(tmp_path, office_url)
+    engine = sharing_statements(open_office(tmp_path, office_url))
     yield engine
     engine.dispose()
 

@@ -4,18 +4,41 @@ from __future__ import annotations
 
 import sys
 from contextlib import contextmanager
-from typing import TYPE_CHECKING
+from functools import wraps
+from typing import TYPE_CHECKING, ParamSpec, TypeVar
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
+    from collections.abc import Callable, Iterator
+
+Given = ParamSpec("Given")
+Result = TypeVar("Result")
 
 
 @contextmanager
 def without_coverage() -> Iterator[None]:
-    """Stop tracing this thread for the block."""
+    """Stop tracing this thread for the block; not where the product is among the callers."""
     tracing = sys.gettrace()
     sys.settrace(None)
     try:
         yield
     finally:
         sys.settrace(tracing)
+
+
+def untraced(function: Callable[Given, Result]) -> Callable[Given, Result]:
+    """Return a function whose calls are not traced, whoever makes them.
+
+    Tracing stops and goes on in one frame. With a context manager the tracer misses a return,
+    and counts the lines of each caller for another file.
+    """
+
+    @wraps(function)
+    def call(*args: Given.args, **named: Given.kwargs) -> Result:
+        tracing = sys.gettrace()
+        sys.settrace(None)
+        try:
+            return function(*args, **named)
+        finally:
+            sys.settrace(tracing)
+
+    return call

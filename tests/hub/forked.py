@@ -9,7 +9,7 @@ import subprocess
 import sys
 from typing import TYPE_CHECKING
 
-import coverage
+from tests.hub.measuring import measured
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
@@ -57,12 +57,7 @@ def _run(arguments: Sequence[str], environment: Mapping[str, str]) -> None:
     os.environ.clear()
     os.environ.update(environment)
     os.dup2(os.open(os.devnull, os.O_WRONLY), 1)
-    measured = coverage.process_startup(force=True)  # None where nothing is measured
-    # Its children load the product anew, which takes twice as long when it is traced.
-    os.environ.pop("COVERAGE_PROCESS_CONFIG", None)
-    try:
+    with measured():
+        # Its children load the product anew, which takes twice as long when it is traced.
+        os.environ.pop("COVERAGE_PROCESS_CONFIG", None)
         sys.exit(main(arguments))
-    finally:
-        if measured is not None:
-            measured.stop()
-            measured.save()

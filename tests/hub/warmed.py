@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import encodings.idna  # noqa: F401
 import gc
-import inspect
 
 import alembic.command  # noqa: F401
 import anyio._backends._asyncio  # noqa: F401
@@ -14,22 +13,27 @@ import uvicorn.loops.uvloop  # noqa: F401
 
 import hub.__main__
 import hub.cli.demo
-import hub.cli.serve
-import hub.web.rendering
-import office.kit.rendering
-import office.session.reading.template
+import hub.cli.serve  # noqa: F401
+import office.session.reading.template  # noqa: F401
 from hub.catalogue import LANGUAGES, catalogue
 from office.kit.letters import known
 from office.pages import office_routes, page_table
+from tests.compiled import shared_templates
+from tests.hub import forked, measuring  # noqa: F401
+from tests.tracing import without_coverage
 
 for family in ("sans", "serif"):
     known(family)
-for templates in (hub.web.rendering.templates(), office.kit.rendering.templates()):
-    for name in templates.list_templates(("html", "txt")):
-        templates.get_template(name)
 for language in LANGUAGES:
     catalogue(language)
 page_table()
 office_routes()
-inspect.stack()  # coverage asks for it at its start, and the first time it looks up every module
+environments = shared_templates()
+with without_coverage():
+    templates = [
+        one.get_template(name)
+        for one in environments
+        for name in one.list_templates(("html", "txt"))
+    ]
+    measuring.prepare(str(template.filename) for template in templates)
 gc.freeze()  # a hub's collector would write to all of this, and so copy it

@@ -20,6 +20,7 @@ from hub.meeting.base import HUB_ACTOR, SECOND, Refused
 from hub.meeting.people import Role
 from hub.settings import Settings
 from office.kit.database.engine import open_office
+from tests.compiled import sharing_statements
 from tests.migrated import lay_out
 
 if TYPE_CHECKING:
@@ -47,7 +48,7 @@ class Hall:
     def __init__(self, folder: Path) -> None:
         self.now = START
         lay_out(folder / LIVE_FILE)
-        self.engine = live_engine(folder)
+        self.engine = sharing_statements(live_engine(folder))
         upgrade(self.engine)
         self.office = open_office(folder)
         self.key = keys.load_key(folder / "keys")

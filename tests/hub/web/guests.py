@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 import socket
+from functools import cache
 from html import unescape
 from html.parser import HTMLParser
 from threading import Event, Thread
@@ -27,6 +28,7 @@ from office.kit.rendering import STATIC
 from office.pages import page_table, routes_of
 from tests.hub.auth.hall import ADMIN, CLERK, HA, SON, Hall
 from tests.pace import PATIENCE
+from tests.tracing import untraced
 
 if TYPE_CHECKING:
     from pathlib import Path
@@ -94,9 +96,8 @@ class House(Hall):
             posts_of=lambda person: self.posts.get(person, ()),
             council=lambda: "Hội đồng nhân dân tỉnh Nghệ An",
         )
-        rooms = [Route(path, _room) for path in PLAIN]
         self.app = Starlette(
-            routes=[*rooms, *doors_routes(), *ACCOUNTS, STYLES],
+            routes=[*_rooms(), *doors_routes(), *ACCOUNTS, STYLES],
             middleware=protection(site),
         )
         self.app.state.site = site
@@ -178,7 +179,7 @@ class _Forms(HTMLParser):
 def forms_of(page: str) -> dict[str, dict[str, str]]:
     """Return the hidden fields of each form by its action."""
     parser = _Forms()
-    parser.feed(page)
+    untraced(parser.feed)(page)
     return parser.found
 
 
@@ -195,6 +196,11 @@ def every_path() -> list[str]:
 
 def with_x(path: str) -> str:
     return re.sub(r"\{[^}]+\}", "x", path)
+
+
+@cache
+def _rooms() -> tuple[Route, ...]:
+    return tuple(Route(path, _room) for path in PLAIN)
 
 
 def _room(request: Request) -> Response:

@@ -1,0 +1,28 @@
+"""Libraries run at half their speed when traced. These parts never call the product back."""
+
+from __future__ import annotations
+
+import pytest
+from fontTools.subset import Subsetter
+from fontTools.ttLib import TTFont
+from fpdf.fonts import TTFFont
+from httpx import HTTPTransport
+from psycopg import Cursor
+
+from tests.tracing import untraced
+
+SELF_CONTAINED = (
+    (TTFFont, "__init__"),
+    (Subsetter, "subset"),
+    (TTFont, "save"),
+    (HTTPTransport, "handle_request"),
+    (Cursor, "execute"),  # but for a notice, which the product only heeds at COMMIT
+)
+
+
+def leave_untraced() -> pytest.MonkeyPatch:
+    """Let coverage pass over them until what is returned is undone."""
+    patch = pytest.MonkeyPatch()
+    for owner, name in SELF_CONTAINED:
+        patch.setattr(owner, name, untraced(getattr(owner, name)))
+    return patch
