@@ -70,4 +70,4 @@ def test_a_slice_that_cannot_read_its_tables_takes_no_other_with_it(
     assert re.search("Giao việc.*có thể thiếu việc.*Nhập kỳ họp đầu tiên", guest.text())
     assert guest.browser.get("/office/counts").json() == {"/office": 1}
     guest.open("/office/search?q=viec+hom+nay")
-    assert re.search("[1-9] kết quả.*kết quả có thể thiếu", guest.text())
+    assert re.search("1 kết quả.*kết quả có thể thiếu", guest.text())
