@@ -21,7 +21,7 @@ def shares_png(caption: str, bars: list[tuple[str, Count, str]], legend: list[st
     pen.text((0, HIGH), caption, BLACK, font(TEXT), "ls")
     for place, (label, count, share) in enumerate(bars, 1):
         x, y = float(LABELS), ROW * place + 10
-        pen.text((WIDTH, y + HIGH / 2), share, BLACK, font(TEXT), "rm")
+        pen.text((WIDTH - STEP, y + HIGH / 2), share, BLACK, font(TEXT), "rm")
         pen.text((0, y + HIGH / 2), label, BLACK, font(TEXT), "lm")
         for klass, part in enumerate(count.classes):
             if wide := BAR * part / count.due:

@@ -24,7 +24,7 @@ if TYPE_CHECKING:
 FORMATS = ("pdf", "docx", "xlsx")
 OWING = 3  # bodies named in the text
 _COLUMNS = ("received", "due", *CLASSES)
-_WIDTHS = (4.5, 20.5, 8, 8, 8.5, 8.5, 8.5, 8, 10, 10)
+_WIDTHS = (5.5, 23.5, 8, 8, 9, 8.5, 9.5, 8, 10, 10)
 _say = partial(text, OFFICIAL)
 _figure = partial(number, OFFICIAL)
 
