@@ -24,8 +24,9 @@ from hub.web.sessions import NoSessions, Sessions
 
 THEMES = ("light", "dark")
 DEVICE_DAYS = 400  # the longest a browser keeps a cookie
-# The delegates' own pages, which e-mails link to: whoever signs in on the way is led on to them.
-MAILED = re.compile(r"/my(?:/[a-z0-9.]{1,20}){0,5}")
+# Whoever signs in on the way is led on to these: the delegates' own pages, which e-mails link to,
+# and a display's other start page.
+LED_ON = re.compile(r"/my(?:/[a-z0-9.]{1,20}){0,5}|/display/centre")
 WANTED_SECONDS = 15 * 60
 SEAT_FIRST = (Door.SEAT, Door.DESK)
 SCREEN_DOORS = {"desk": (Door.DESK,), "tablet": SEAT_FIRST, "hall": (Door.WALL, Door.DESK)}
@@ -177,14 +178,14 @@ def set_copies(site: Site, here: Here, value: str) -> None:
 
 def remember_wanted(site: Site, here: Here) -> None:
     """Let the browser keep the page that was asked for while its owner signs in."""
-    if MAILED.fullmatch(here.path):
+    if LED_ON.fullmatch(here.path):
         name = cookie_name(site, "wanted")
         here.cookies.append(Cookie(name=name, value=here.path, seconds=WANTED_SECONDS))
 
 
 def take_wanted(site: Site, here: Here) -> str:
     """Return that page once, if it is for whoever came in."""
-    if not MAILED.fullmatch(here.wanted):
+    if not LED_ON.fullmatch(here.wanted):
         return ""
     here.cookies.append(Cookie(name=cookie_name(site, "wanted"), value="", seconds=0))
     rule = site.pages.rule_for(here.wanted)

@@ -68,8 +68,9 @@ def choose(house, **choice: str) -> int:
 def test_a_display_gets_the_wall_only_while_a_technician_allows_it(street) -> None:
     house, display = street.house, street.house.guest()
     id = pairing.make_display(house.doors, "Phòng điều hành", HALL, house.now).id
+    assert display.open(ON_DISPLAY).headers["location"] == "/pair"
     display.open(f"/in/{links.issue(house.doors, id, links.Purpose.WALL, THE_HUB, house.now)}")
-    display.send("/in")
+    assert display.send("/in").headers["location"] == ON_DISPLAY
     assert answers(display) == [403, 403]
     with pytest.raises(WebSocketDisconnect), listen(house, display):
         pass
