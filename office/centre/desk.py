@@ -51,7 +51,9 @@ class Sheet:
         others = {"before": period.before, "year": period.year_before}
         compared = dict.fromkeys([others[against]] if against in others else others.values())
         self.totals = self.figures.totals(period)
-        self.earlier = {it: self.figures.totals(it, received=False) for it in compared}
+        self.earlier = {
+            it: {work: self.figures.share(work, it) for work in Work} for it in compared
+        }
 
     def link(self, work: Work, klass: str, **filters: object) -> str:
         return links.list_link(work, self.period, klass, scope=self.choice.scope, **filters)

@@ -54,6 +54,13 @@ class Figures:
     def totals(self, period: Period, *, received: bool = True) -> dict[Work, Count]:
         return {work: self.total(work, period, received=received) for work in Work}
 
+    def share(self, work: Work, period: Period) -> Count:
+        """Count only what a percentage needs, in half the time; the other figures stay 0."""
+        shape = shape_of(work, self.today)
+        counted = self._select(shape, *_counts(work, self.today)[:2])
+        due, on_time = self.connection.execute(counted.where(shape.due.between(*period.days))).one()
+        return Count(due=due, on_time=on_time)
+
     def by_month(self, work: Work, last: Period, months: int = 12) -> dict[Period, Count]:
         """Return the months up to the end of a period, the earliest first."""
         end = Period.around(last.days[1])

@@ -63,8 +63,7 @@ def board_of(connection: Connection, today: date) -> Board:
         totals=totals,
         older={it: figures.backlog(it, period.days[0]) for it in Work},
         trend={
-            work: {it: figures.total(work, it, received=False) for it in earlier}
-            | {period: totals[work]}
+            work: {it: figures.share(work, it) for it in earlier} | {period: totals[work]}
             for work in TRENDS
         },
         decisions=decisions(connection, today),

@@ -80,11 +80,14 @@ class CaseListing(Listing):
         sort = selection.sort or self.sort
         key: ColumnElement[Any] = cases.c[name := sort.removeprefix("-")]
         ties = [cases.c.first_due] if name in ("state", "body") else []  # as their indexes go on
+        wanted = self.where(selection)
+        if selection.words and name != RECEIVED.name:
+            wanted = cases.c.id.in_(select(cases.c.id).where(wanted).correlate(None))
         if selection.conditions and name != RECEIVED.name:
             key = func.coalesce(key, key)  # walking its index would read case after case
         keys = key, *ties, cases.c.id
         order = (it.desc() if sort.startswith("-") else it for it in keys)
-        return select(cases).where(self.where(selection)).order_by(*order)
+        return select(cases).where(wanted).order_by(*order)
 
     def options(self, connection: Connection, name: str, visible: ColumnElement[bool]) -> list[str]:
         own = (it for it in self.filters if it.name == name and isinstance(it, TitledColumn))

@@ -1,6 +1,7 @@
 """Every way to a page of the centre's list gives the same rows."""
 
 import re
+from itertools import product
 
 from office.feedback.records import PATH
 from office.feedback.screening import paging
@@ -11,6 +12,7 @@ def test_a_late_page_and_a_searched_one_are_those_of_the_plain_list(street, monk
     made = [street.routed() for _ in range(SIZES[0] + 2)]
     monkeypatch.setattr(paging, "NEAR_START", 0)
     word = street.case(made[0])["words"].split()[1]
-    for query, last in (("", made[1::-1]), ("sort=body", made[-2:]), (f"q={word}", made[1::-1])):
+    for words, sort in product(("", word), ("", "body")):
+        query, last = f"q={words}&sort={sort}", made[-2:] if sort else made[1::-1]
         page = street.house.clerk.open(f"{PATH}?size={SIZES[0]}&page=2&{query}").text
         assert list(dict.fromkeys(map(int, re.findall(rf'href="{PATH}/(\d+)', page)))) == last
