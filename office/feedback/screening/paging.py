@@ -42,3 +42,7 @@ class CasePage(ListPage):
         turned = replace(self.selection, sort=f"-{sort}".removeprefix("--"))
         ids = self.listing.rows(turned).with_only_columns(cases.c.id).where(visible)
         return connection.scalars(ids.offset(self.total - end).limit(end - self.skipped)).all()
+
+    def around_ids(self) -> Selection:
+        """With a filter the database would prefer its index to the ids."""
+        return replace(self.selection, words="", filters={})

@@ -65,11 +65,15 @@ class ListPage:
         most = min(self.selection.size, self.total - self.skipped)  # it stops at the last match
         return connection.scalars(ids.where(visible).limit(most).offset(self.skipped)).all()
 
+    def around_ids(self) -> Selection:
+        """Return where the page's ids are looked up. A filter may show what is otherwise hidden."""
+        return replace(self.selection, words="")
+
     def _read(
         self, connection: Connection, visible: ColumnElement[bool]
     ) -> Sequence[Mapping[Any, Any]]:
         """Sorting whole rows to keep a page of them takes five times as long as sorting ids."""
-        rows = self.listing.rows(replace(self.selection, words="", filters={}))
+        rows = self.listing.rows(self.around_ids())
         shown = self.listing.table.c.id.in_(self.ids(connection, visible))
         return connection.execute(rows.where(shown)).mappings().all()
 
