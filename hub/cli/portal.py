@@ -14,7 +14,7 @@ from hub.catalogue import text
 from hub.cli import Stopped, command_parser, filled, has_record, settings_in, spoken_language
 from hub.cli.listening import refuse_unusable
 from hub.cli.work import stop_with_the_hub
-from office.kit.priority import lower_priority
+from office.kit.priority import lower_priority, wake_quietly
 
 if TYPE_CHECKING:
     from argparse import Namespace
@@ -34,6 +34,7 @@ def add_parser(subparsers: Subparsers) -> None:
 def run(arguments: Namespace) -> int:
     """Serve until told to stop."""
     lower_priority()
+    wake_quietly()
     settings = pickle.load(sys.stdin.buffer) if arguments.watched else _settings(arguments)
     with logs.kept(settings.logs, settings.log_level):
         return _serve(settings, [socket.socket(fileno=it) for it in arguments.watched or ()])
@@ -57,6 +58,7 @@ def _serve(settings: Settings, held: list[socket.socket]) -> int:
 
     def ready() -> None:
         gc.freeze()
+        gc.set_threshold(20_000)  # what a request makes is mostly gone by itself before then
         print(text(spoken_language(), "cli.serving", url=settings.portal_url), flush=True)
 
     portal = Portal(open_office(settings.data_dir, settings.database_url), settings)

@@ -11,3 +11,10 @@ def lower_priority() -> None:
     os.nice(NICE)
     with suppress(OSError), open("/proc/self/oom_score_adj", "wb") as score:
         score.write(b"1000")
+
+
+def wake_quietly() -> None:
+    """A thread that wakes waits for its turn: it interrupts neither the hub nor its siblings."""
+    if hasattr(os, "SCHED_BATCH"):
+        with suppress(OSError):
+            os.sched_setscheduler(0, os.SCHED_BATCH, os.sched_param(0))
