@@ -12,9 +12,8 @@ from msgspec.structs import replace
 
 from hub.auth.limits import network
 from hub.meeting.base import Refused
-from office.feedback import identity, receiving, records
+from office.feedback import identity, receiving, records, switches
 from office.feedback.photos.keeping import plain
-from office.feedback.switches import takes_reports
 from office.kit.changes import change_within
 from office.kit.files.content import Facts, announce_files, facts_of, put_file, vouch_for
 from portal.kit.together import Together
@@ -29,6 +28,7 @@ if TYPE_CHECKING:
     from hub.auth.keys import Key
     from hub.settings import Settings
     from office.feedback.receiving import Report
+    from office.feedback.switches import Switches
     from office.kit.changes import Change
     from portal.kit.visit import Visit
 
@@ -44,6 +44,26 @@ class Arrival(NamedTuple):
     now: int
 
 
+class Sent(NamedTuple):
+    case: RowMapping
+    at: int
+    decides: bool  # false for somebody who has joined the case
+
+
+class Standing(NamedTuple):
+    """What a key has sent before, and whether reports are taken."""
+
+    sent: Sent | None
+    switches: Switches
+
+
+def standing(connection: Connection, key: str) -> Standing:
+    sent = None
+    if who := identity.reporter_by(connection, key):
+        sent = Sent(records.read(connection, who["feedback"]), who["at"], who["decides"])
+    return Standing(sent, switches.read(connection))
+
+
 class Intake:
     """Both ways return the case after its commit. A key that has come before costs nothing."""
 
@@ -52,26 +72,38 @@ class Intake:
         self._together = Together(office)
 
     def report(
-        self, visit: Visit, report: Report, photos: Sequence[bytes] = (), limits: Limited = ()
+        self,
+        visit: Visit,
+        report: Report,
+        photos: Sequence[bytes] = (),
+        limits: Limited = (),
+        found: Standing | None = None,
     ) -> RowMapping:
-        """An app with a key brings `limits` of its own, in place of an address's."""
-        return self._take(visit, report, photos, None, limits)
+        """An app with a key brings `limits` of its own, in place of an address's.
+
+        A page that has asked for the key's `standing` passes it on: a flood pays for each query.
+        """
+        known = self._known(report.key, found)
+        return known or self._take(visit, report, photos, None, limits)
 
     def join(
         self, visit: Visit, case: int, report: Report, photos: Sequence[bytes] = ()
     ) -> RowMapping:
-        return self._take(visit, report, photos, case, ())
+        return self._known(report.key, None) or self._take(visit, report, photos, case, ())
+
+    def _known(self, key: str, found: Standing | None) -> RowMapping | None:
+        if not KEY.fullmatch(key):
+            raise Refused("kit.bad_key")
+        if found is None:
+            with self._office.connect() as connection:
+                found = standing(connection, key)
+        if not (found.sent or found.switches.takes_reports):
+            raise Refused("kit.not_taking")
+        return found.sent.case if found.sent else None
 
     def _take(
         self, visit: Visit, report: Report, photos: Sequence[bytes], case: int | None, own: Limited
     ) -> RowMapping:
-        if not KEY.fullmatch(report.key):
-            raise Refused("kit.bad_key")
-        with self._office.connect() as connection:
-            if known := identity.reporter_by(connection, report.key):
-                return records.read(connection, known["feedback"])
-            if not takes_reports(connection):
-                raise Refused("kit.not_taking")
         if len(photos) > receiving.MOST_PHOTOS:
             raise Refused("kit.many_photos", most=receiving.MOST_PHOTOS)
         self._admit(visit, own or list(self._limits(visit, report.key)))

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 import time
-from concurrent.futures import Future
-from threading import Lock
+from concurrent.futures import Future, wait
+from threading import Lock, Thread
 from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar
 
 from db.engine import write
@@ -19,7 +19,7 @@ Item = TypeVar("Item")
 Result = TypeVar("Result")
 Outcome = tuple[Any, Exception | None]
 WAIT_SECONDS = 30
-PAUSE_SECONDS = 0.03  # between two commits: a group gathers, and the office's clerks get the lock
+PAUSE_SECONDS = 0.05  # between two commits: a group gathers, and the office's clerks get the lock
 
 
 class Waiting(NamedTuple):
@@ -29,13 +29,12 @@ class Waiting(NamedTuple):
 
 
 class Together:
-    """Whoever finds the pen free writes for all who wait. The threads bound the queue."""
+    """One thread writes for all who wait, and ends when nobody does. Their number bounds it."""
 
     def __init__(self, office: Engine) -> None:
         self._office = office
         self._waiting: list[Waiting] = []
-        self._list, self._pen = Lock(), Lock()
-        self._next = 0.0
+        self._list, self._writing = Lock(), False
 
     def write(
         self, work: Callable[[Connection, list[Item]], Sequence[Result]], item: Item
@@ -46,21 +45,25 @@ class Together:
         """
         mine = Future[Result]()
         with self._list:
+            if not self._writing:
+                Thread(target=self._write_all, name="portal-commits", daemon=True).start()
             self._waiting.append(Waiting(work, item, mine))
-        if self._pen.acquire(timeout=WAIT_SECONDS):
-            try:
-                if not mine.done():
-                    self._commit()
-            finally:
-                self._pen.release()
-        if not mine.done():  # it may still be written: the key makes a second try harmless
-            raise Refused("kit.busy")
+            self._writing = True
+        if not wait([mine], WAIT_SECONDS).done:
+            raise Refused("kit.busy")  # it may still be written: its key makes a retry harmless
         return mine.result()
 
-    def _commit(self) -> None:
-        time.sleep(max(0.0, self._next - time.monotonic()))
-        with self._list:
-            waiting, self._waiting = self._waiting, []
+    def _write_all(self) -> None:
+        while True:
+            with self._list:
+                waiting, self._waiting = self._waiting, []
+                self._writing = bool(waiting)
+            if not waiting:
+                return
+            self._commit(waiting)
+            time.sleep(PAUSE_SECONDS)
+
+    def _commit(self, waiting: list[Waiting]) -> None:
         works = dict.fromkeys(it.work for it in waiting)
         groups = [[it for it in waiting if it.work == work] for work in works]
         try:
@@ -68,7 +71,6 @@ class Together:
                 outcomes = [it for group in groups for it in _outcomes(connection, group)]
         except Exception as failure:
             outcomes = [(None, failure)] * len(waiting)
-        self._next = time.monotonic() + PAUSE_SECONDS
         ordered = (it.future for group in groups for it in group)
         for future, (result, fault) in zip(ordered, outcomes, strict=True):
             if fault:
@@ -82,10 +84,11 @@ def _outcomes(connection: Connection, group: list[Waiting]) -> list[Outcome]:
     step = connection.begin_nested()
     try:
         results = group[0].work(connection, [it.item for it in group])
+        outcomes: list[Outcome] = [(it, None) for it, _ in zip(results, group, strict=True)]
     except Exception as fault:
         step.rollback()  # fails if the whole transaction is lost, and all groups with it
         if len(group) == 1:
             return [(None, fault)]
         return [_outcomes(connection, [it])[0] for it in group]
     step.commit()
-    return [(it, None) for it in results]
+    return outcomes

@@ -8,7 +8,7 @@ from starlette.responses import JSONResponse
 
 from hub.clock import hall_time
 from hub.meeting.base import Refused
-from office.feedback import identity, records, switches
+from office.feedback import identity, records
 from office.feedback.public import Eyes, main_case, public_head
 from office.feedback.receiving import KINDS, LONGEST_WORDS, Report
 from office.feedback.rules import OPEN, State, in_pairs
@@ -17,6 +17,7 @@ from office.kit.written import id_in, weekday
 from office.maps.reading import commune_at, villages_of
 from office.places.reading import commune_on
 from portal.following.rules import point_in
+from portal.kit.intake import Sent, Standing, standing
 from portal.kit.rendering import show
 from portal.phone.pages import plain
 
@@ -30,36 +31,34 @@ if TYPE_CHECKING:
 def send(visit: Visit) -> Response:
     """A key that has come before gets its receipt, whatever the form says now."""
     scripted = "application/json" in visit.headers.get("accept", "")
-    known = _reporter(visit)
     try:
-        if not known:
-            _take(visit)
+        found, sent = _taken(visit)
     except Refused as refusal:
         if scripted:
             raise
         return plain(visit, refusal)
-    values = _receipt(visit)
-    values["came_before"] = known and (not scripted or visit.form.get("edited"))
+    values = _receipt(visit, sent) | {"switches": found.switches}
+    values["came_before"] = found.sent and (not scripted or visit.form.get("edited"))
     if not scripted:
         return show(visit, "phone/receipt.html", 200, **values)
     html = bytes(show(visit, "phone/slip.html", 200, **values).body).decode()
     return JSONResponse({"code": values["code"], "title": values["title"], "html": html})
 
 
-def _reporter(visit: Visit) -> RowMapping | None:
+def _taken(visit: Visit) -> tuple[Standing, Sent]:
+    intake = visit.portal.intake
     with visit.office.connect() as connection:
-        return identity.reporter_by(connection, visit.form.get("key", ""))
-
-
-def _take(visit: Visit) -> None:
-    with visit.office.connect() as connection:
+        found = standing(connection, visit.form.get("key", ""))
+        if found.sent:
+            return found, found.sent
         report = _report(connection, visit)
         same = _joined(connection, visit.form["same"]) if visit.form.get("same") else None
-    if same:
-        visit.portal.intake.join(visit, same["id"], report, visit.photos)
-        visit.portal.cache.forget(f"/feedback/{same['code']}")
-    else:
-        visit.portal.intake.report(visit, report, visit.photos)
+    if not same:
+        case = intake.report(visit, report, visit.photos, found=found)
+        return found, Sent(case, case["received_at"], decides=True)
+    case = intake.join(visit, same["id"], report, visit.photos)
+    visit.portal.cache.forget(f"/feedback/{same['code']}")
+    return found, Sent(case, visit.now, decides=False)
 
 
 def _joined(connection: Connection, code: str) -> RowMapping:
@@ -111,14 +110,10 @@ def _contact(typed: str) -> identity.Contact:
     return identity.Contact(phone=phone)
 
 
-def _receipt(visit: Visit) -> dict[str, object]:
-    with visit.office.connect() as connection:
-        reporter = identity.reporter_by(connection, visit.form["key"])
-        assert reporter is not None
-        row, settings = records.read(connection, reporter["feedback"]), switches.read(connection)
-    case = public_head(row, visit.today, Eyes.REPORTER if reporter["decides"] else Eyes.PUBLIC)
+def _receipt(visit: Visit, sent: Sent) -> dict[str, object]:
+    case = public_head(sent.case, visit.today, Eyes.REPORTER if sent.decides else Eyes.PUBLIC)
     year = visit.today.year
-    what, at = case.title or visit.t(f"feedback.kind_{case.kind}"), hall_time(reporter["at"])
+    what, at = case.title or visit.t(f"feedback.kind_{case.kind}"), hall_time(sent.at)
     return {
         "code": case.code,
         "pairs": in_pairs(case.code),
@@ -127,7 +122,6 @@ def _receipt(visit: Visit) -> dict[str, object]:
         "title": " · ".join(filter(None, (what, case.village or case.place))),
         "received": f"{at:%H:%M}, {weekday(visit.language, at.date(), year)}",
         "due": weekday(visit.language, case.due, year),
-        "decides": reporter["decides"],
+        "decides": sent.decides,
         "unscreened": case.state == State.RECEIVED,
-        "switches": settings,
     }
