@@ -19,7 +19,7 @@ from bench.portal_proof import solved
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-READERS, REPORTERS, ANSWER_SECONDS = 32, 64, 60
+READERS, REPORTERS, ANSWER_SECONDS = 32, 100, 60
 WORK_BITS = 4  # checking a proof costs the same at any size; making it would fill this core
 _LENGTH = re.compile(rb"content-length: (\d+)")
 _PAGE = b"GET / HTTP/1.1\r\nhost: localhost\r\naccept-encoding: gzip\r\n\r\n"

@@ -44,7 +44,7 @@ class Front:
         self._portal = portal
         ranked = sorted(pages, key=lambda it: [_rank(part) for part in it.path.split("/")])
         self._pages = [(compile_path(it.path)[0], it) for it in ranked]
-        self._reading, self._writing = Lane(4, 512), Lane(48, 512)
+        self._reading, self._writing = Lane(4, 512), Lane(80, 512)
         self._forms = Forms()
         self._drawing: dict[Asked, asyncio.Task[Response | Kept]] = {}
         self._strict = dict(STRICT)

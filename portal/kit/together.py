@@ -19,7 +19,7 @@ Item = TypeVar("Item")
 Result = TypeVar("Result")
 Outcome = tuple[Any, Exception | None]
 WAIT_SECONDS = 30
-PAUSE_SECONDS = 0.05  # between two commits: a group gathers, and the office's clerks get the lock
+PAUSE_SECONDS = 0.1  # between two commits: a group gathers, and the office's clerks get the lock
 
 
 class Waiting(NamedTuple):
