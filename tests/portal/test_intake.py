@@ -102,13 +102,10 @@ def test_those_who_wait_share_a_commit_and_one_failure_harms_no_other(street):
             raise Refused("kit.bad_key")
         return [it.upper() for it in people]
 
-    def look(who: str):
-        return pool.submit(together.write, work, who)
-
     with ThreadPoolExecutor(4) as pool:
-        look("a")
+        pool.submit(together.write, work, "a")
         assert writing.wait(PATIENCE)
-        _, bad, last = map(look, ("b", "bad", "c"))
+        _, bad, last = (pool.submit(together.write, work, it) for it in ("b", "bad", "c"))
         wait_until(lambda: len(together._waiting) == 3, PATIENCE)
         go.set()
     with pytest.raises(Refused):

@@ -5,6 +5,8 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
+from sqlalchemy import Text, cast, func, select
+
 from office.feedback.tables import cases
 from office.kit.lists import ListPage
 
@@ -19,7 +21,7 @@ NEAR_START = 2000  # rows; a few recent cases would be the last that the other e
 
 
 class CasePage(ListPage):
-    _found: Sequence[int] = ()
+    _found: Sequence[str] = ()
 
     def count(
         self, connection: Connection, tabs: list[Selection], visible: ColumnElement[bool]
@@ -28,14 +30,16 @@ class CasePage(ListPage):
         if not self.selection.words:
             return super().count(connection, tabs, visible)
         ids = self.listing.rows(self.selection).with_only_columns(cases.c.id).where(visible)
-        self._found = connection.scalars(ids).all()
+        # As one text: 50,000 rows of one id would take longer to fetch than to find.
+        joined = func.aggregate_strings(cast(ids.subquery().c.id, Text), " ")
+        self._found = (connection.scalar(select(joined)) or "").split()
         return [len(self._found), *self.listing.counts(connection, tabs, visible)]
 
     def ids(self, connection: Connection, visible: ColumnElement[bool]) -> Sequence[int]:
         """A late page is read from the other end."""
         end = min(self.skipped + self.selection.size, self.total)
         if self.selection.words:
-            return self._found[self.skipped : end]
+            return [*map(int, self._found[self.skipped : end])]
         if self.skipped <= max(self.total - end, NEAR_START):
             return super().ids(connection, visible)
         sort = self.selection.sort or self.listing.sort

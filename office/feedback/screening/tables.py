@@ -22,3 +22,4 @@ MARKED = ("verdict", "published_on", "proven", "words")
 Index("ix_feedback_listed", *cases.c[(*LISTED, *MARKED)])
 # Words alone are sought in this one, which is small enough to stay in the cache.
 Index("ix_feedback_words", *cases.c["received_on", "id", "words"])
+Index("ix_feedback_place", cases.c.place)

@@ -10,6 +10,7 @@ from urllib.parse import parse_qsl, urlencode
 from sqlalchemy import Date, and_, func, select, true
 
 from hub.catalogue import text
+from office.kit.lists.position import Position
 from office.kit.tables.cells import as_date, tidy, written
 from office.kit.tables.words import plain
 from office.kit.written import number
@@ -161,7 +162,7 @@ class Listing:
     def _conditions(self, selection: Selection) -> Iterator[ColumnElement[bool]]:
         for word in plain(selection.words).split()[:MOST_WORDS]:
             # Words are found by their beginning, a number also by its last figures.
-            yield self.table.c.words.contains(word if word.isdecimal() else f" {word}")
+            yield Position(self.table.c.words, word if word.isdecimal() else f" {word}") > 0
         for name, values in selection.filters.items():
             yield self.condition(name, values)
 

@@ -26,3 +26,4 @@ def upgrade() -> None:
         op.create_index(op.f(f"ix_feedback_letter_{column}"), "feedback_letter", [column])
     op.create_index("ix_feedback_listed", "feedback_case", f"{LISTED} {MARKED}".split())
     op.create_index("ix_feedback_words", "feedback_case", ["received_on", "id", "words"])
+    op.create_index("ix_feedback_place", "feedback_case", ["place"])
