@@ -29,12 +29,13 @@ if TYPE_CHECKING:
     from sqlalchemy import ColumnElement, Connection, Select
 
 SHAPES = {
-    **dict.fromkeys((Mark.HANDLING, Mark.REOPENED), "doing"),
     **dict.fromkeys((Mark.ASKING, Mark.WAITING), "wait"),
     **dict.fromkeys((Mark.PROVEN, Mark.CONFIRMED), "done"),
     **dict.fromkeys((Mark.UNPROVEN, Mark.DUPLICATE), "stop"),
     **dict.fromkeys((Mark.DISPUTED, Mark.DECLINED, Mark.REJECTED), "back"),
     Mark.RECEIVED: "todo",
+    Mark.HANDLING: "doing",
+    Mark.REOPENED: "again",
     Mark.REVIEWING: "part",
     Mark.OVERDUE: "late",
 }
