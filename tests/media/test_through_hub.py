@@ -18,6 +18,7 @@ from hub.meeting.speaking.floor import EndSpeech, GiveFloorTo
 from hub.meeting.speaking.microphones import CutMicrophone
 from tests.hub.meeting.media.test_gates import without_operator
 from tests.hub.meeting.sentences import CHAIR, SECRETARY, TECHNICIAN, plan
+from tests.hub.served import DOORS
 from tests.media.devices import Grey, Tone
 from tests.media.servers import reachable
 from tests.media.through_hub import Hall, HybridScreen, TurnedAway, a_hall, reached
@@ -248,10 +249,11 @@ async def test_a_page_back_by_another_way_keeps_its_connection(hall: Hall) -> No
     """A socket over a network that was left ends late: its page is back long since."""
     desk = await hall.screen(CHAIR, "desk")
     await reached(desk)
-    a82 = await hall.screen("A82")
+    cookies = hall.cookies("A82", DOORS["tablet"], "A82")  # signing in anew would end the first
+    a82 = await hall.opened(cookies)
     await speaking(a82, A82, 440, 90)
     await desk.until(lambda parts: parts["link"]["connected"] == ["person/A82"])
-    again = await hall.screen("A82")
+    again = await hall.opened(cookies)
     again.tab = a82.tab
     await again.says("publish", tracks=NAMED, sdp=a82.devices[0].pc.localDescription.sdp)
     await a82.leave()

@@ -142,7 +142,10 @@ class Hall:
         self, person: str, kind: str = "tablet", device: str = "", door: Door | None = None
     ) -> HybridScreen:
         """Return a screen of somebody."""
-        cookies = self.cookies(person, door or DOORS[kind], device or person)
+        return await self.opened(self.cookies(person, door or DOORS[kind], device or person), kind)
+
+    async def opened(self, cookies: dict[str, str], kind: str = "tablet") -> HybridScreen:
+        """Return a screen of whoever is signed in with these cookies."""
         url = f"{self.hub.url.replace('http', 'ws')}/live?screen={kind}"
         made = HybridScreen(url, cookies, self.hub.url, ssl=self.hub.trust())
         screen = await self._stack.enter_async_context(made)
