@@ -55,7 +55,7 @@ if TYPE_CHECKING:
     from tests.hub.served import Hub
 
 CASES, DAYS, BATCH = 200_000, 5 * 365, 5000
-ROUNDS, QUICK_ROUNDS = 3, 1
+ROUNDS, QUICK_ROUNDS = 5, 1
 BARS = {"slowest_ms": 300}
 CLERK, OFFICIAL = "VP01", "syt.lam"
 CACHED = re.compile(r"/(feedback|open311)/")
