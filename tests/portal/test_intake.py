@@ -120,10 +120,11 @@ def test_a_group_of_reports_makes_each_case_once_and_each_can_be_found(street):
     group = [Report(key=it * 16, village=f"Thôn {it}", said=it) for it in "bacb"]
     with street.change() as c:
         made = receive_all(c, street.seal, group)
-        found = set(c.connection.scalars(select(search_terms.c.row_id)))
+        indexed = select(*search_terms.c["row_id", "terms"]).filter_by(table_name=cases.name)
+        terms = dict(c.connection.execute(indexed).all())
     assert [it["village"] for it in made][::2] == ["Thôn b", "Thôn c"]
     assert (made[1]["code"], made[3]) == (before, made[0])
-    assert found >= {it["id"] for it in made}
+    assert all(it["code"] in terms[it["id"]] for it in made)
     said = dict(street.house.rows(reporters, "feedback", "said"))
     assert (len(said), said[made[0]["id"]], said[made[2]["id"]]) == (3, "b", "c")
     with street.house.office.connect() as connection:
