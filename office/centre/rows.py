@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import case, func, select
 
+from db.engine import portions
 from office.centre.figures import classes_of
 from office.centre.rules import CLASSES, Klass, Work
 from office.centre.sql_days import DayNumber
@@ -21,8 +22,6 @@ if TYPE_CHECKING:
 
     from office.centre.figures import Figures
 
-AT_ONCE = 5000  # ids in a query
-
 
 def days_late(it: Shape, today: date) -> ColumnElement[int]:
     end = case((it.open, func.coalesce(it.stopped_on, today)), else_=it.done_on)
@@ -34,8 +33,8 @@ def rows_of(figures: Figures, work: Work, ids: Select[Any]) -> list[RowMapping]:
     it, connection = shape_of(work, figures.today), figures.connection
     wanted, found = connection.scalars(ids).all(), dict[int, "RowMapping"]()
     lines = select(*_columns(work, figures.today)).select_from(it.source)
-    for start in range(0, len(wanted), AT_ONCE):
-        some = lines.where(it.id.in_(wanted[start : start + AT_ONCE]))
+    for portion in portions(wanted):
+        some = lines.where(it.id.in_(portion))
         found |= {row["id"]: row for row in connection.execute(some).mappings()}
     return [found[id] for id in wanted if id in found]
 
