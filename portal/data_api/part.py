@@ -22,10 +22,9 @@ def _answer(operation: Operation, visit: Visit) -> Response:
         _admit(visit, connection)
         # A misspelt argument would give the figures of another period.
         known = [it for it in operation.arguments if f"{{{it}}}" not in operation.path]
-        for name in visit.query.keys() - known:
-            raise Refused(
-                "data_api.unknown_argument", name=name[:40], known=", ".join(known) or "–"
-            )
+        if unknown := visit.query.keys() - known:
+            named = {"name": min(unknown)[:40], "known": ", ".join(known) or "–"}
+            raise Refused("data_api.unknown_argument", **named)
         return _json(operation.read(visit, connection))
 
 

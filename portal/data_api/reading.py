@@ -13,7 +13,7 @@ from office.centre.periods import period_in, scope_in
 from office.centre.rules import Count, Klass, Work
 from office.centre.works import shape_of
 from office.kit.written import id_in
-from office.places.reading import gazetteer
+from office.places.reading import commune_on, gazetteer
 from portal.data_api.shapes import Case, CaseList, Commune, Figure, FigureTable
 
 if TYPE_CHECKING:
@@ -78,7 +78,7 @@ def figure_of(key: object, count: Count) -> Figure:
 
 def _asked(visit: Visit, connection: Connection) -> tuple[Figures, Period]:
     scope = scope_in(visit.query.get("scope", ""))
-    if scope.commune and scope.commune not in gazetteer(connection).by_id:
+    if scope.commune and not commune_on(connection, scope.commune, visit.today):
         raise Refused("data_api.no_commune", id=scope.commune)
     figures = Figures(connection, visit.today, scope)
     return figures, period_in(visit.query.get("period", ""), visit.today)
