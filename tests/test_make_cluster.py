@@ -15,6 +15,7 @@ import pytest
 from hub.demo.screen import SocketScreen
 from tests.browsing import ROOT
 from tests.hub.served import free_port
+from tests.pace import PATIENCE
 from tests.servers import children, wait_until
 
 if TYPE_CHECKING:
@@ -70,7 +71,7 @@ def cluster(tmp_path: Path) -> Iterator[Started]:
 
 def signed_in(cluster: Started, link: str) -> dict[str, str]:
     """Sign in by a link as a browser does; return its cookies."""
-    with httpx.Client(headers={"Origin": cluster.url}) as browser:
+    with httpx.Client(headers={"Origin": cluster.url}, timeout=PATIENCE) as browser:
         page = browser.get(link)
         fields = dict(re.findall(r'name="(token|link)" value="([^"]+)"', page.text))
         came = browser.post(f"{cluster.url}/in", data=fields)

@@ -6,7 +6,7 @@ import sys
 from itertools import chain
 from pathlib import Path
 
-from tests.house import flags, folders, generated, links, locks, manual, sizes, words
+from tests.house import flags, folders, generated, links, locks, manual, patience, sizes, words
 from tests.house.sources import tracked
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -26,6 +26,7 @@ def main(arguments: list[str]) -> int:
             locks.problems(ROOT),
             folders.problems(ROOT, sources),
             flags.problems(ROOT, sources),
+            patience.problems(ROOT, sources),
             generated.problems(ROOT),
             links.problems(ROOT, sources),
             manual.problems(ROOT, sources),

@@ -171,7 +171,7 @@ async def test_who_came_in_by_a_flat_battery_stays_when_it_is_put_right(tmp_path
             await shows(desk, None, 0)
             await asyncio.sleep(2)  # the doors look twice a second
             assert not desk.closed.is_set()
-        async with AsyncClient(base_url=hub.url, cookies=cookies) as browser:
+        async with AsyncClient(base_url=hub.url, cookies=cookies, timeout=PATIENCE) as browser:
             assert (await browser.get("/desk")).status_code == 200
 
 
@@ -225,5 +225,5 @@ async def test_who_came_in_by_a_slow_clock_stays_over_a_start_with_the_right_one
         hub.stop()
         clock.set(0)
         await asyncio.to_thread(hub.start)
-        async with AsyncClient(base_url=hub.url, cookies=cookies) as browser:
+        async with AsyncClient(base_url=hub.url, cookies=cookies, timeout=PATIENCE) as browser:
             assert (await browser.get("/desk")).status_code == 200

@@ -22,6 +22,7 @@ from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import ADMIN, CHAIR
 from tests.hub.served import a_hub
 from tests.hub.web.guests import Guest
+from tests.pace import PATIENCE
 from tests.servers import AS_ROOT, Disk, Postgres, running, wait_until
 
 if TYPE_CHECKING:
@@ -77,7 +78,7 @@ async def outcome(desk: SocketScreen) -> str:
 
 
 def ready(hub: Hub) -> int:
-    return httpx.get(f"{hub.url}/readyz").status_code
+    return httpx.get(f"{hub.url}/readyz", timeout=PATIENCE).status_code
 
 
 async def turn(hub: Hub, desk: SocketScreen) -> Turn:
@@ -141,8 +142,11 @@ def test_pages_are_read_on_a_full_disk_and_say_why_nothing_is_kept(
     technician = hub.cookies(ADMIN, Door.DESK)
     disk.fill()
     wait_until(lambda: ready(hub) == 503, pace.within(NOTICED_SECONDS))
-    assert httpx.get(f"{hub.url}/desk", cookies=chair).status_code == 200
-    assert httpx.get(f"{hub.url}/watch/now", cookies=technician).json()["disk"] == "disk_full"
+    assert httpx.get(f"{hub.url}/desk", cookies=chair, timeout=PATIENCE).status_code == 200
+    assert (
+        httpx.get(f"{hub.url}/watch/now", cookies=technician, timeout=PATIENCE).json()["disk"]
+        == "disk_full"
+    )
 
 
 def test_whoever_signs_in_on_a_full_disk_is_told_why_and_is_not_led_to_a_dead_end(

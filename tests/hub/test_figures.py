@@ -294,5 +294,7 @@ async def test_no_page_that_changes_by_itself_may_be_translated(hub: Hub, bundle
         ("/display", "W1", Door.WALL),
         ("/watch", TECHNICIAN, Door.DESK),
     ):
-        async with AsyncClient(base_url=hub.url, cookies=hub.cookies(who, door)) as browser:
+        async with AsyncClient(
+            base_url=hub.url, cookies=hub.cookies(who, door), timeout=PATIENCE
+        ) as browser:
             assert ' translate="no">\n<head>' in (await browser.get(path)).text, path

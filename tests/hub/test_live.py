@@ -104,9 +104,11 @@ async def test_a_session_brought_in_while_the_hub_serves_is_served(hub: Hub) -> 
 async def test_a_card_read_at_the_desk_names_its_person(hub: Hub) -> None:
     card = accounts.new_card(hub.doors, "A9", By("admin", ""), hub.clock.now())
     cookies = hub.cookies("C1", Door.DESK)
-    async with AsyncClient(base_url=hub.url, headers={"Origin": hub.url}, cookies=cookies) as desk:
+    async with AsyncClient(
+        base_url=hub.url, headers={"Origin": hub.url}, cookies=cookies, timeout=PATIENCE
+    ) as desk:
         assert (await desk.post("/card", data={"digits": card})).json() == {"person": "A9"}
         wrong = await desk.post("/card", data={"digits": card[::-1]})
         assert (wrong.status_code, wrong.json()) == (400, {"reason": "doors.no_such_number"})
-    async with AsyncClient(base_url=hub.url, cookies=hub.cookies("A9")) as tablet:
+    async with AsyncClient(base_url=hub.url, cookies=hub.cookies("A9"), timeout=PATIENCE) as tablet:
         assert (await tablet.post("/card", data={"digits": card})).status_code != 200

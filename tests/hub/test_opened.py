@@ -161,7 +161,9 @@ async def test_a_page_shows_how_far_the_reading_is_and_then_the_session(
     async with a_house(hub) as house:
         way = ASGITransport(Application(house, lambda: None))
         cookies = await asyncio.to_thread(hub.cookies, CLERK, Door.DESK)
-        async with AsyncClient(transport=way, base_url=hub.url, cookies=cookies) as guest:
+        async with AsyncClient(
+            transport=way, base_url=hub.url, cookies=cookies, timeout=PATIENCE
+        ) as guest:
             first = await guest.get(path)
             assert first.status_code == 202
             assert "% read" in first.text
@@ -175,7 +177,7 @@ async def test_a_page_shows_how_far_the_reading_is_and_then_the_session(
 async def test_the_hall_is_answered_before_the_office_is_loaded(hub: Hub, bundled: None) -> None:
     async with a_house(hub) as house:
         way = ASGITransport(Application(house, lambda: None))
-        async with AsyncClient(transport=way, base_url=hub.url) as guest:
+        async with AsyncClient(transport=way, base_url=hub.url, timeout=PATIENCE) as guest:
             assert (await guest.get("/healthz")).json()["sessions"] == NOW
             assert house.site.pages.rule_for("/office") is None
             early = await asyncio.gather(*(guest.get("/office") for _ in range(3)))

@@ -19,6 +19,7 @@ from tests.cluster import a_cluster
 from tests.hub.crowd import open_vote, prepare_vote
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR
+from tests.pace import PATIENCE
 from tests.servers import Postgres, running, wait_until
 
 if TYPE_CHECKING:
@@ -115,11 +116,15 @@ def test_a_page_says_that_the_record_is_away(hub: Hub, postgres: Postgres, pace:
     assert told.status_code == 503
     assert "Hồ sơ tạm thời không truy cập được" in told.text
     wait_until(
-        lambda: httpx.get(f"{hub.url}/readyz").status_code == 503, pace.within(NOTICED_SECONDS)
+        lambda: httpx.get(f"{hub.url}/readyz", timeout=PATIENCE).status_code == 503,
+        pace.within(NOTICED_SECONDS),
     )
     postgres.start()
-    wait_until(lambda: httpx.get(f"{hub.url}/readyz").status_code == 200, pace.within(BACK_SECONDS))
-    assert httpx.get(page, cookies=cookies).status_code == 200
+    wait_until(
+        lambda: httpx.get(f"{hub.url}/readyz", timeout=PATIENCE).status_code == 200,
+        pace.within(BACK_SECONDS),
+    )
+    assert httpx.get(page, cookies=cookies, timeout=PATIENCE).status_code == 200
 
 
 async def test_a_hub_told_to_stop_ends_though_its_record_never_answers(

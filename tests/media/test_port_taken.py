@@ -37,7 +37,7 @@ async def test_it_is_told_and_begins_once_the_port_is_free(tmp_path: Path) -> No
             with pytest.raises(ValueError, match="not enough values"):
                 media_process(tmp_path)  # none is started that could only end again
             technician = hall.hub.cookies(ADMIN, Door.DESK)
-            async with httpx.AsyncClient(cookies=technician) as browser:
+            async with httpx.AsyncClient(cookies=technician, timeout=PATIENCE) as browser:
                 watched = await browser.get(f"{hall.hub.url}/watch/now")
             assert watched.json()["media_port_taken"] == hall.port
         await reached(desk)

@@ -15,6 +15,7 @@ from office.kit.files.sniffing import name_for, type_of
 from office.kit.files.store import open_store, store_errors
 from office.kit.jobs import Retry
 from tests.hub.served import closed_port
+from tests.pace import PATIENCE
 
 
 def s3(port):
@@ -36,7 +37,9 @@ def store(request, tmp_path, monkeypatch):
     settings = Settings(**s3(server.get_host_and_port()[1]))
     with pytest.raises(Retry, match="store_away"), store_errors():  # no bucket yet
         open_store(settings).put("a/b", io.BytesIO(b"1"))
-    httpx.put(f"{settings.s3_endpoint}/council", trust_env=False).raise_for_status()
+    httpx.put(
+        f"{settings.s3_endpoint}/council", trust_env=False, timeout=PATIENCE
+    ).raise_for_status()
     with closed_port() as port:  # what other programs were told must not lead ours elsewhere
         for name in ("AWS_ENDPOINT_URL", "AWS_ENDPOINT_URL_S3"):
             monkeypatch.setenv(name, f"http://127.0.0.1:{port}")

@@ -1,0 +1,21 @@
+"""A request without a time limit of its own is found."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+import pytest
+
+from tests.house import patience
+
+if TYPE_CHECKING:
+    from pathlib import Path
+
+
+@pytest.mark.parametrize(
+    ("call", "found"),
+    [("httpx.get(url)", 1), ("AsyncClient()", 1), ("httpx.get(url, timeout=60)", 0)],
+)
+def test_a_hasty_request_is_found(tmp_path: Path, call: str, found: int) -> None:
+    (tmp_path / "ask.py").write_text(f"import httpx\n{call}", encoding="utf-8")
+    assert len(list(patience.problems(tmp_path, ["ask.py"]))) == found
