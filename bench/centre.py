@@ -1,8 +1,9 @@
 """How long each list of the centre and of feedback takes with 200,000 reports of five years.
 
-They are added to the demonstration's in bulk, past the change log and the search's index. A clerk
-and a department's official follow every link; the portal is asked past its cache. At the end
-`scripts/recount.py` counts a year and a month again from the exports.
+They are added to the demonstration's in bulk, with reporters, photos and answers, past the change
+log and the search's index. A clerk and a department's official follow every link; the portal is
+asked past its cache. At the end `scripts/recount.py` counts a year and a month again from the
+exports.
 """
 
 from __future__ import annotations
@@ -19,7 +20,7 @@ from statistics import median
 from typing import TYPE_CHECKING, Any
 
 import httpx
-from sqlalchemy import select
+from sqlalchemy import func, select
 
 from bench import centre_lists
 from bench.machine import ROOT, processor_ns
@@ -36,8 +37,8 @@ from office.centre.periods import YEAR, Period
 from office.centre.rules import Klass, Work
 from office.feedback.demo_past import DAY, made_up, outcome, places_and_bodies
 from office.feedback.receiving import new_case
-from office.feedback.rules import with_check_digit
-from office.feedback.tables import cases
+from office.feedback.rules import AnswerState, with_check_digit
+from office.feedback.tables import answers, cases, photos, reporters
 from office.kit.changes import change
 from office.kit.database.engine import open_office
 from office.kit.derived_columns import keys_of
@@ -49,7 +50,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterator
     from pathlib import Path
 
-    from sqlalchemy import Connection
+    from sqlalchemy import ColumnElement, Connection, Table
 
     from hub.settings import Settings
     from tests.hub.served import Hub
@@ -134,10 +135,30 @@ def _recounted(clerk: httpx.Client, year: Period, folder: Path) -> dict[str, obj
 def fill(settings: Settings, count: int) -> None:
     site = open_demonstration(settings).site
     with write(site.office) as connection:
+        added = cases.c.id > connection.scalar(select(func.max(cases.c.id)))
         rows = _made_up(connection, count, site.now())
         while batch := list(islice(rows, BATCH)):
             connection.execute(cases.insert(), batch)
+        _copy(connection, reporters, reporters.c.decides, added, key=cases.c.code)
+        _copy(connection, photos, photos.c.answer.is_(None) & (photos.c.covered != ""), added)
+        answered = added & cases.c.published_on.is_not(None)
+        _copy(connection, answers, answers.c.state == AnswerState.PUBLISHED, answered)
     site.office.dispose()
+
+
+def _copy(
+    connection: Connection,
+    table: Table,
+    sample: ColumnElement[bool],
+    takers: ColumnElement[bool],
+    **own: ColumnElement[Any],
+) -> None:
+    """Give each of these cases a copy of one of the demonstration's rows."""
+    one = select(table).where(sample).limit(1).subquery()
+    values = {**{it.name: it for it in one.c if it.name != "id"}, "feedback": cases.c.id, **own}
+    copies = select(*values.values()).select_from(cases.join(one, takers))
+    if not connection.execute(table.insert().from_select(list(values), copies)).rowcount:
+        raise Unable(f"the demonstration has no {table.name} to copy")
 
 
 @cache

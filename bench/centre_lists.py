@@ -54,7 +54,8 @@ def of_screening(year: Period, unit: int) -> Iterator[str]:
         *({"reason.0": "spam"}, {"state.0": Mark.CONFIRMED, "kind.0": "waste", "q": WORDS[0]}),
         *({"q": it} for it in WORDS),
         *({"q": WORDS[1], "sort": "first_due"}, {"kind.0": "road", "sort": "body"}),
-        {"q": WORDS[0], "sort": "body"},
+        *({"q": WORDS[0], "sort": it.name} for it in LISTING.columns),
+        {"q": WORDS[0], "kind.0": "waste", "sort": "body"},
         *({"sort": f"{way}{it.name}"} for it in LISTING.columns for way in ("", "-")),
     ]
     for query in ({}, *filters):

@@ -82,7 +82,7 @@ class CaseListing(Listing):
         key: ColumnElement[Any] = cases.c[name := sort.removeprefix("-")]
         ties = [cases.c.first_due] if name in ("state", "body") else []  # as their indexes go on
         wanted = self.where(selection)
-        if selection.words and name != RECEIVED.name:
+        if selection.words and selection.filters and name != RECEIVED.name:
             wanted = cases.c.id.in_(select(cases.c.id).where(wanted).correlate(None))
         if selection.conditions and name != RECEIVED.name:
             key = func.coalesce(key, key)  # walking its index would read case after case
