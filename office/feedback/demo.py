@@ -100,7 +100,7 @@ def _answer(site: Site, case: int, line: Line, at: int) -> None:
         if line["upto"] == "confirmed":
             resolving.confirm(c, case, 5)
         if line["upto"] == "reopened":
-            resolving.object_to(c, case, "partly", "Đoạn phía cổng phụ vẫn còn võng.")
+            resolving.object_to(c, case, "partly", "Đoạn phía cổng phụ vẫn như cũ.")
 
 
 def _pass_photos(c: Change, case: int) -> None:
