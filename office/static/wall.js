@@ -1,7 +1,8 @@
 // Keeps the command centre's wall current, says when it has lost touch, and returns to it from a list.
 
 const BEAT = 15_000; // the sitting and passing deadlines wake no socket, and silence must be noticed
-const SOON = 5500; // the hub takes figures no oftener
+const SOON = 2000; // the hub takes figures no oftener
+const RETRY = 5500; // while the hub is away, or puts off counting
 const PATIENCE = 12_000;
 const IDLE = 60_000;
 
@@ -13,7 +14,8 @@ const files = (page) => [...page.querySelectorAll("link[href], script[src]")].ma
 let ahead = 0; // of the hall's clock, read as if it were UTC
 let heardAt = 0;
 let askedAt = Date.now();
-let owed = 0; // looks that the last change is still worth: the first may come before the hub counts again
+let changed = false; // since the last look
+let wait = 0; // until the hub counts a change that the figures lack
 let busy = false;
 let touchedAt = Date.now();
 let socket;
@@ -24,6 +26,7 @@ function heard(page) {
   heardAt = Date.now();
   ahead = Date.parse(page.body.dataset.clock) - heardAt;
   document.body.dataset.now = page.body.dataset.now;
+  wait = page.body.dataset.wait / 1000;
   document.body.classList.remove("old");
   $("lost").textContent = "";
 }
@@ -46,7 +49,7 @@ function draw(page) {
 
 /** Fetches, never navigates: a browser's page of error would stay on the wall for good. */
 async function look(address = location.href) {
-  [busy, askedAt, owed] = [true, Date.now(), Math.max(0, owed - 1)];
+  [busy, askedAt, changed] = [true, Date.now(), false];
   const patience = new AbortController();
   setTimeout(() => patience.abort(), PATIENCE);
   try {
@@ -69,8 +72,8 @@ async function look(address = location.href) {
 function listen() {
   if (socket && socket.readyState !== WebSocket.CLOSED) return;
   socket = new WebSocket(`${location.origin.replace("http", "ws")}${home}/changes?since=${document.body.dataset.now}`);
-  socket.addEventListener("message", () => { owed = 2; });
-  socket.addEventListener("open", ({ target }) => target.addEventListener("close", () => { owed = 1; }));
+  socket.addEventListener("message", () => { changed = true; });
+  socket.addEventListener("open", ({ target }) => target.addEventListener("close", () => { changed = true; }));
 }
 
 function tick() {
@@ -79,8 +82,9 @@ function tick() {
   if (busy || document.hidden) return;
   const lost = document.body.classList.contains("old");
   const back = !isHome() && now - touchedAt >= IDLE;
+  const soon = wait ? Math.min(RETRY, heardAt - askedAt + wait) : SOON;
   // A list is counted anew for each look, so it waits for the beat.
-  const rest = lost ? SOON : back ? 0 : owed && isHome() ? SOON : BEAT;
+  const rest = lost ? RETRY : back ? 0 : (changed || wait) && isHome() ? soon : BEAT;
   if (Math.abs(now - askedAt) >= rest) void look(back ? home : location.href);
 }
 

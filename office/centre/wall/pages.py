@@ -40,7 +40,7 @@ ROWS = 8
 def wall(ask: Ask) -> Response:
     if not may_show(ask.site, ask.session):
         return _show(ask, "refused", 403)
-    board, at, *_ = latest(ask.site)
+    board, at, *_, wait = latest(ask.site)
 
     def behind(work: str, period: Period | None, klass: str, **filters: object) -> str:
         return _on_wall(ask, list_link(work, period, klass, **filters))
@@ -48,6 +48,7 @@ def wall(ask: Ask) -> Response:
     percents = {str(work): [it.percent for it in own.values()] for work, own in board.trend.items()}
     values = {
         "board": board,
+        "wait": wait,
         "list_of": behind,
         "trend": rules.trend_of(percents),
         "where": rules.where_of(board.overdue),

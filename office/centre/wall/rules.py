@@ -6,17 +6,26 @@ from typing import NamedTuple
 
 from hub.meeting.base import SECOND
 
-SOONEST, LATEST, LONGEST_VOTE = 5 * SECOND, 60 * SECOND, 900 * SECOND
+SOONEST, LATEST, LONGEST_VOTE = 2 * SECOND, 60 * SECOND, 900 * SECOND
 RESTS = 30  # times as long as the figures took
+CREDIT = 120 * SECOND  # of rest that may be put off, so that a lone change need not wait
 LEFT, RIGHT, TOP, BOTTOM = 62, 880, 16, 190  # of the trend's drawing
 LABEL = 34  # its height
 NAMED = 4
 
 
-def is_due(age: int, cost: int, changed: bool, voting: bool) -> bool:
-    """Deadlines pass without any change, and a clock may be set back."""
-    rest = LONGEST_VOTE if voting else SOONEST if changed else LATEST
-    return age < 0 or age >= max(rest, RESTS * cost)
+def wait_for(age: int, owed: int, changed: bool, voting: bool) -> int:
+    """Return the time to the next count. Deadlines pass unchanged, and a clock may be set back."""
+    if changed and not voting:
+        rest = max(SOONEST, owed - CREDIT)
+    else:
+        rest = max(LONGEST_VOTE if voting else LATEST, owed)
+    return 0 if age < 0 else max(0, rest - age)
+
+
+def owed_after(age: int, owed: int, cost: int) -> int:
+    """Return the rest that is owed after one more count."""
+    return max(0, owed - max(0, age)) + RESTS * cost
 
 
 class Line(NamedTuple):

@@ -16,7 +16,7 @@ from office.centre.decisions import Decision, decisions
 from office.centre.figures import Figures
 from office.centre.periods import YEAR, Period
 from office.centre.rules import Count, Klass, Work
-from office.centre.wall.rules import is_due
+from office.centre.wall.rules import SOONEST, owed_after, wait_for
 from office.centre.works import shape_of
 from office.kit.database.tables import changes
 from office.maps.drawing import Sketch, sketch_of
@@ -48,7 +48,8 @@ class Taken(NamedTuple):
     board: Board
     at: int
     mark: int | None  # the last change that it knows
-    cost: int  # microseconds
+    owed: int  # microseconds of rest, for this count and those before
+    wait: int = 0  # until a change that it may lack can be counted
 
 
 def board_of(connection: Connection, today: date) -> Board:
@@ -81,24 +82,29 @@ class Taker:
         self._last: Taken | None = None
 
     def latest(self, site: Site) -> Taken:
+        wait = SOONEST
         if self._lock.acquire(timeout=0 if self._last else FIRST_WAIT_SECONDS):
             try:
-                self._renew(site)
+                wait = self._renew(site)
             finally:
                 self._lock.release()
         if self._last is None:
             raise Refused("wall.busy")
-        return self._last
+        return self._last._replace(wait=wait)
 
-    def _renew(self, site: Site) -> None:
+    def _renew(self, site: Site) -> int:
+        """Return how long a change must still wait; 0 if none does."""
         now, last, voting = site.now(), self._last, open_vote(site.at_hand())
+        age, owed = (now - last.at, last.owed) if last else (0, 0)
         with site.office.connect() as connection:
             mark = connection.scalar(select(func.max(changes.c.id)))
-            if last and not is_due(now - last.at, last.cost, mark != last.mark, voting):
-                return
+            if last and (wait := wait_for(age, owed, mark != last.mark, voting)):
+                return wait if mark != last.mark else 0
             begun = perf_counter()
             board = board_of(connection, hall_time(now).date())
-        self._last = Taken(board, now, mark, round((perf_counter() - begun) * SECOND))
+        cost = round((perf_counter() - begun) * SECOND)
+        self._last = Taken(board, now, mark, owed_after(age, owed, cost))
+        return 0
 
 
 _takers: WeakKeyDictionary[Engine, Taker] = WeakKeyDictionary()

@@ -21,7 +21,7 @@ def link_to(page: str, words: str) -> str:
     return unescape(re.search(rf'href="([^"]+)">(?:<[^>]+>)*{words}', page)[1])
 
 
-def test_each_figure_opens_its_list_and_all_walls_share_one_count(street) -> None:
+def test_each_figure_opens_its_list(street) -> None:
     (home,) = add_communes(street, "Ưu Lộc")
     upload(street, "xa.geojson", collection(square("Ưu Lộc", 107)))
     cases = [street.routed(commune=home) for _ in range(9)]
@@ -42,10 +42,18 @@ def test_each_figure_opens_its_list_and_all_walls_share_one_count(street) -> Non
         assert "Không có việc nào" in clerk.open(f"{WALL}/list?work={work}&klass=due&page=x").text
     assert clerk.open(f"{WALL}/list?work=none").status_code == 400
 
-    street.do(records.amend, cases[1], commune=None)
+
+def test_all_walls_share_one_count_and_learn_that_a_change_waits(street) -> None:
+    case = street.routed(commune=add_communes(street, "Ưu Lộc")[0])
+    street.pass_days(70)
+    clerk = street.house.signed_in(ADMIN, Door.DESK)
+    clerk.open(WALL)
+    street.do(records.amend, case, commune=None)
     assert "chưa rõ xã" not in clerk.open(WALL).text
+    assert 'data-wait="0"' not in clerk.page
     street.house.now += 3600 * SECOND
     assert "1</b>chưa rõ xã" in clerk.open(WALL).text
+    assert 'data-wait="0"' in clerk.page
 
 
 def answers(display) -> list[int]:
