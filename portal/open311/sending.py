@@ -16,6 +16,7 @@ from office.feedback.rules import Channel, Point
 from office.kit.forms.fields import phone_number
 from office.kit.tables.cells import tidy
 from office.kit.written import id_in
+from office.maps.geojson import VIETNAM
 from office.maps.reading import commune_at
 from office.places.reading import commune_on, gazetteer
 from portal.open311.reading import LONGEST, notice
@@ -91,9 +92,11 @@ def _position(visit: Visit) -> Point | None:
         lat, lon = (float(it.replace(",", ".")) for it in typed)
     except ValueError:
         raise Refused("open311.bad_position") from None
+    if VIETNAM.holds(lat, lon):  # swapped, and put right as in the import
+        lat, lon = lon, lat
     if not (abs(lat) <= 90 and abs(lon) <= 180):
         raise Refused("open311.bad_position")
-    return (lat, lon) if lat or lon else None  # an app without a fix sends zeros
+    return (lat, lon) if VIETNAM.holds(lon, lat) else None  # an app without a fix sends zeros
 
 
 def _commune(visit: Visit, connection: Connection, at: Point | None) -> Commune | None:

@@ -128,3 +128,13 @@ def test_errors_are_the_standards(public) -> None:
     unread = app.post(f"{V2}/requests.json", headers={"content-type": "multipart/form-data"})
     assert unread.json()[0]["code"] == unread.status_code  # refused before any handler runs
     assert "x-api-key" in app.options(f"{V2}/requests").headers["access-control-allow-headers"]
+
+
+def test_a_swapped_position_is_put_right_and_one_abroad_is_dropped(public, street) -> None:
+    app, paris = public.guest().browser, {"lat": "48.85", "long": "2.35"}
+    swapped, truong_sa = {"lat": "107.3", "long": "16.41"}, {"lat": "8.64", "long": "111.92"}
+    places = paris, paris | {"address_string": "Cổng chợ"}, swapped, truong_sa
+    answers = [app.post(f"{V2}/requests.json", data=HOLE | it).status_code for it in places]
+    assert answers == [400, 201, 201, 201]
+    kept = set(street.house.rows(cases, "lat", "lon"))
+    assert kept == {(None, None), (16.41, 107.3), (8.64, 111.92)}
