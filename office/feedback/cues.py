@@ -1,5 +1,6 @@
-"""Words in a report that point to an emergency, a complaint or a denunciation. They only warn."""
+"""Words in a report that point to an emergency, a complaint or a denunciation. Staff decide."""
 
+from office.kit.tables.words import COMMON, plain, spoken
 from office.petitions.triage.cues import LETTER
 from office.petitions.triage.phrases import Found, Said, listed
 
@@ -16,6 +17,11 @@ _WORDS = {
 }
 CUES = (*LETTER, *((one, meaning) for meaning, words in _WORDS.items() for one in listed(words)))
 NUMBERS = ("113", "114", "115")
+FOR_BROWSER = {  # see static/counter-cues.js
+    "cues": [(spoken(it).split(), plain(it).split(), meaning) for it, meaning in CUES],
+    "spellings": COMMON.spellings,
+    "numbers": NUMBERS,
+}
 
 
 def cues_in(said: Said) -> list[Found]:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import secrets
+from functools import cache, partial
 from typing import TYPE_CHECKING
 
 from msgspec import Struct
@@ -78,12 +79,11 @@ def receive_all(
 def _open_cases(c: Change, reports: list[Report], timing: Timing) -> list[RowMapping]:
     drawn = new_codes(c.connection, sum(not it.code for it in reports))
     codes, today = [it.code or drawn.pop() for it in reports], records.today_of(c)
-    due = {kind: timing.due(today, kind).day for kind in {it.kind for it in reports}}
     came = {"received_at": c.now, "received_on": today, "moved_on": today}
-    rows = [
-        _case_of(it, code) | came | {"first_due": due[it.kind], "due": due[it.kind]}
-        for it, code in zip(reports, codes, strict=True)
-    ]
+    rows = [_case_of(it, code) | came for it, code in zip(reports, codes, strict=True)]
+    due = cache(partial(timing.due, today))
+    for row in rows:
+        row["first_due"] = row["due"] = due(row["kind"], urgent=row["urgent"]).day
     made = {it["code"]: it for it in c.insert_all(cases, rows)}
     told = blank(steps) | {"step": Step.RECEIVED, "actor": c.by.actor, "at": c.now}
     c.insert_all(steps, [told | {"feedback": it["id"]} for it in made.values()])

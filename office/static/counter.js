@@ -1,10 +1,11 @@
 // The counter: the slip is drawn while the clerk types, and printed at once, with or without a network.
 // Without this script the hub takes the form and answers with the slip.
+import { isEmergency, warningsIn } from "./counter-cues.js";
 import { CounterOutbox } from "./counter-outbox.js";
 import { keepCopy } from "./typing-copy.js";
 import { madeSmall } from "./visit-photo.js";
 
-const MODULES = ["counter-outbox", "visit-outbox", "visit-photo"].map((name) => new URL(`${name}.js`, import.meta.url).href);
+const MODULES = ["counter-cues", "counter-outbox", "visit-outbox", "visit-photo"].map((name) => new URL(`${name}.js`, import.meta.url).href);
 const PAUSE_MS = 400;
 const GIST = 90;
 const $ = (id) => document.getElementById(id);
@@ -30,9 +31,11 @@ function gist() {
 }
 
 function draw() {
+  const warnings = warningsIn(fields.said.value);
+  warnOf(warnings);
   const slip = person.slip ?? outbox.block.slips[0] ?? {};
   const unknown = document.querySelector('[data-slip="due"]').dataset.unknown;
-  const due = person.due ?? ((person.same ? person.same.due : outbox.due(fields.kind.value)) || unknown);
+  const due = person.due ?? ((person.same ? person.same.due : outbox.due(isEmergency(warnings) ? "urgent" : fields.kind.value)) || unknown);
   const shown = { gist: gist(), pairs: slip.pairs ?? "– – –", number: slip.number ?? "– – –", day: person.day ?? outbox.due("day"), due, same: person.same?.pairs };
   for (const part of document.querySelectorAll("[data-slip]")) part.textContent = shown[part.dataset.slip] ?? "";
   if (slip.qr) $("qr").src = slip.qr;
@@ -105,7 +108,6 @@ async function hint() {
   $("odd-phone").hidden = !told.odd_phone;
   $("villages").replaceChildren(...told.villages.map((value) => made("option", { value })));
   person.village = { typed: asked.village, known: told.village };
-  warnOf(told.warnings);
   offer(told.alike);
   draw();
 }
@@ -164,7 +166,6 @@ form.addEventListener("reset", () => {
   for (const field of fields) field.setCustomValidity("");
   form.querySelector("fieldset").disabled = false;
   $("why").textContent = "";
-  warnOf([]);
   for (const id of ["odd-phone", "unread", "no-photo", "alike"]) $(id).hidden = true;
   removeEventListener("beforeunload", warn);
   fields.said.focus();

@@ -16,7 +16,7 @@ from office.documents.shelf.answers import as_json, for_scripts
 from office.feedback import records, switches
 from office.feedback.counter import slips, taking
 from office.feedback.counter.rules import kind_in, likeness, village_in
-from office.feedback.cues import warnings_in
+from office.feedback.cues import FOR_BROWSER
 from office.feedback.receiving import KINDS, LONGEST_WORDS
 from office.feedback.rules import in_pairs
 from office.feedback.tables import cases
@@ -50,7 +50,7 @@ def page(ask: Ask, slip: dict[str, str] | None = None, refusal: Refused | None =
     present = (it for it in places.by_id.values() if it.exists(ask.today))
     communes = sorted(present, key=lambda it: plain(it.name))
     values: dict[str, object] = {"house": house or ask.site.council(), "hotline": hotline}
-    values |= {"kinds": KINDS, "communes": communes, "villages": villages}
+    values |= {"kinds": KINDS, "communes": communes, "villages": villages, "cues": FOR_BROWSER}
     values["portal"] = ask.site.doors.settings.portal_url.partition("//")[2]
     values |= {"typed": ask.form or {"commune": str(home.id) if home else ""}, "slip": slip}
     status = 400 if refusal and not slip else 200
@@ -108,7 +108,7 @@ def hint(ask: Ask) -> Response:
     odd = sum(map(str.isdigit, reach)) > 4 and not phone_number(reach)
     told = {"kind": cue and cue.meaning, "why": why, "odd_phone": odd}
     more = {"villages": villages, "village": village_in(taking.line(ask, "village"), villages)}
-    return as_json({**told, **more, "alike": alike, "warnings": sorted(warnings_in(said))})
+    return as_json({**told, **more, "alike": alike})
 
 
 def _alike(

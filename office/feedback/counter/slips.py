@@ -82,6 +82,7 @@ def deadlines(ask: Ask, connection: Connection) -> list[tuple[int, dict[str, str
     for day in (ask.today + timedelta(it) for it in range(DAYS_WITHOUT_NETWORK)):
         ends = datetime.combine(day + timedelta(1), time(), zone).timestamp()
         dues = {it: spoken(ask.here.language, timing.due(day, it).day) for it in KINDS}
+        dues["urgent"] = spoken(ask.here.language, timing.due(day, "", urgent=True).day)
         found.append((int(ends) * 1000, dues | {"day": written(day)}))
     return found
 

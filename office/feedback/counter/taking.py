@@ -111,7 +111,7 @@ def _date_back(c: Change, case: RowMapping, taken: str) -> None:
     earliest = max(handed, c.now - slips.DAYS_WITHOUT_NETWORK * DAY)
     at = min(c.now, max(earliest, int(taken) * SECOND // 1000))
     if (day := hall_time(at).date()) != case["received_on"]:
-        due = Timing(c.connection).due(day, case["kind"]).day
+        due = Timing(c.connection).due(day, case["kind"], urgent=case["urgent"]).day
         records.amend(c, case["id"], received_at=at, received_on=day, first_due=due, due=due)
 
 

@@ -105,7 +105,7 @@ def _merge(c: Change, case: RowMapping, form: forms.MergeForm) -> None:
         raise Refused("screening.merge_closed", code=in_pairs(into["code"]))
     routing.merge(c, case["id"], into["id"])
     if case["urgent"] and into["state"] == State.RECEIVED:
-        records.amend(c, into["id"], urgent=True)
+        routing.set_urgent(c, into["id"], urgent=True)
 
 
 def _decide(c: Change, case: RowMapping, form: forms.ExtensionForm) -> None:

@@ -88,7 +88,7 @@ def _decide(ask: Ask, c: Change) -> str | None:
         return None
     if "save" in ask.form:
         records.amend(c, case["id"], **form.columns(case) | {"public": False})
-        records.amend(c, case["id"], urgent=form.urgent.data == "yes")
+        routing.set_urgent(c, case["id"], urgent=form.urgent.data == "yes")
         way = acting.skipping(*acting.skipped(ask))
         return f"{PATH}/{case['id']}/screen?{way}&saved={form.lead.unit or 0}"
     acts.set_words(c, case, form)

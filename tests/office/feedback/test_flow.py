@@ -110,3 +110,23 @@ def test_the_check_digit_notices_a_wrong_digit_and_two_that_changed_places():
     wrong = {code[:at] + digit + code[at + 1 :] for at in range(7) for digit in "0123456789"}
     wrong |= {code[:at] + code[at + 1] + code[at] + code[at + 2 :] for at in range(6)}
     assert {it for it in wrong if rules.code_in(it)} == {code}
+
+
+def test_a_false_alarm_keeps_the_days_of_its_question(street):
+    both = street.reported(), street.reported(said="Nhà đang cháy")
+    for case in both:
+        street.do(routing.ask, case, "Ở đâu?")
+    street.pass_days(14)
+    for case in both:
+        street.do(routing.resume, case, "Cột 12")
+        street.do(routing.route, case, street.health)
+    assert len(set(street.house.rows(cases, "urgent", "first_due", "due"))) == 1
+
+
+def test_a_case_handed_back_wins_no_time_by_losing_its_mark(street):
+    case = street.reported()
+    street.do(routing.route, case, street.health, urgent=True)
+    due = street.case(case)["due"]
+    street.do(routing.hand_back, case, "Việc của xã")
+    street.do(routing.set_urgent, case, urgent=False)
+    assert street.house.rows(cases, "urgent", "first_due", "due") == [(False, due, due)]

@@ -83,6 +83,8 @@ def test_slips_printed_without_network_arrive_once_with_their_own_day(street, ho
     assert len(house.rows(photos, "id")) == 1
     ((sealed, consents),) = house.rows(reporters, "contact", "consents")
     assert (identity.unsealed(street.seal, sealed).phone, consents) == ("0912345678", True)
+    ask(clerk, "lines", **line(block["slips"][1], at=block["now"], said="Cháy nhà"))
+    assert slips.spoken("vi", street.case(2)["due"]) == block["days"][0][1]["urgent"] != promised
 
 
 def test_a_code_is_used_once_and_leads_to_the_case_that_it_has_joined(street, home):
@@ -99,7 +101,6 @@ def test_a_code_is_used_once_and_leads_to_the_case_that_it_has_joined(street, ho
     typed = {"said": "nuoc gieng duc", "commune": 1, "phone": "0912 345"}
     assert ask(clerk, "hint", **typed)["alike"] == []  # nothing is public yet
     street.do(records.amend, 1, title="Nước giếng có mùi", public=True)
-    assert ask(clerk, "hint", said="Cháy nhà")["warnings"] == ["114"]
     hint = ask(clerk, "hint", **typed)
     assert (hint["kind"], hint["odd_phone"]) == ("water", True)
     ask(clerk, "lines", **line(third, same=hint["alike"][0]["code"]))

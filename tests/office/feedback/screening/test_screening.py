@@ -208,3 +208,14 @@ def test_settings_switch_reports_on_and_set_deadlines(street):
     assert house.rows(limits, "kind", "days") == [("road", 12)]
     press(clerk, "/limit")
     assert house.rows(limits, "id") == []
+
+
+def test_the_deadline_follows_the_urgent_mark_before_routing(street):
+    hole, fire = street.reported(), street.reported(said="Nhà đang cháy")
+    usual, urgent = (of(street, it, "first_due", "due") for it in (hole, fire))
+    assert max(urgent) < min(usual)
+    for mark, dues in (("yes", urgent), ("no", usual)):
+        assert act(street, hole, "screen", title="Hố", body="", save="yes", urgent=mark) == 303
+        assert of(street, hole, "first_due", "due") == dues
+    assert act(street, fire, "merge", code=street.case(hole)["code"]) == 303
+    assert of(street, hole, "first_due", "due") == urgent
