@@ -38,6 +38,7 @@ Redis = Annotated[str, Meta(pattern=r"^$|^(rediss?|unix)://")]
 Relay = Annotated[str, Meta(pattern=r"^(turn|stun)s?:\S+$")]
 # Passwords go there, so without TLS it must be on this machine.
 Service = Annotated[str, Meta(pattern=r"^$|^https://\S+$|^http://127\.0\.0\.1(:\d+)?(/\S*)?$")]
+OrganId = Annotated[str, Meta(pattern=r"^([0-9A-Z]+(\.[0-9A-Z]+)*)?\Z", max_length=35)]
 Token = Annotated[str, Meta(pattern="^$|^.{32,}$")]  # what nobody guesses, or nothing
 
 
@@ -99,6 +100,13 @@ class Settings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, di
     sms_body: Annotated[str, Meta(pattern=r"\{text\}")] = '{"to": "{to}", "text": "{text}"}'
     sms_accepted: str = ""  # what the gateway's answer holds when it has taken a message
     sms_per_day: Many = 2000
+
+    exchange_organ_id: OrganId = ""  # the council's identifier, which the province gives
+    exchange_url: Service = ""  # of the axis; with neither this nor a folder, nothing is exchanged
+    exchange_token: Annotated[str, Meta(pattern=r"^[!-~]*\Z")] = ""
+    exchange_folder: str = ""
+    exchange_limit_mb: Annotated[int, Meta(ge=1, le=2048)] = 100  # of one package
+    exchange_poll_seconds: Annotated[int, Meta(ge=1, le=3600)] = 60
 
     files_at: str = ""  # the folder of the office's files; none: where the record is
     files_spare_mb: Annotated[int, Meta(ge=0, le=10**12)] = 512  # with less free, none is taken
@@ -168,6 +176,16 @@ class Settings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, di
     def sends_mail(self) -> bool:
         """Whether notices also go out by e-mail."""
         return bool(self.smtp_host and self.smtp_from)
+
+    @property
+    def exchanges(self) -> bool:
+        """Whether documents are exchanged with other bodies."""
+        return bool(self.exchange_organ_id and (self.exchange_url or self.exchange_folder))
+
+    @property
+    def exchange_limit(self) -> int:
+        """How many bytes one package may have."""
+        return self.exchange_limit_mb << 20
 
     @property
     def keys_dir(self) -> Path:

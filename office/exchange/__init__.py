@@ -1,0 +1,1 @@
+"""The exchange of documents with other bodies."""

@@ -1,0 +1,1 @@
+"""The ways by which packages leave and arrive, behind one port."""

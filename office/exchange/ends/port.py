@@ -1,0 +1,50 @@
+"""What the mailbox asks of the other end, whichever it is."""
+
+from typing import IO, Literal, Protocol
+
+from msgspec import Struct
+
+from hub.meeting.base import Refused
+
+Kind = Literal["edoc", "status"]
+Progress = Literal["processing", "done", "fail"]
+LISTED = 200  # packages in one answer; the others follow once these are settled
+
+
+class Away(Refused):
+    """The end cannot be used now. Keep the package and its place in the queue."""
+
+
+class Rejected(Refused):
+    """The end will never take or give this one package. Go on with the next."""
+
+
+class Agency(Struct, frozen=True, kw_only=True):
+    code: str
+    name: str = ""
+    pcode: str = ""  # of its superior
+    mail: str = ""
+    mobile: str = ""
+    fax: str = ""
+
+
+class End(Protocol):
+    """Each call may raise Away or Rejected, which `text(language, reason, **values)` words.
+
+    A package may come twice, under one id or two, and out of order.
+    """
+
+    def send(self, package: IO[bytes], kind: Kind) -> str:
+        """Hand over a seekable package for the recipients it names; return the end's id of it."""
+
+    def waiting(self) -> list[str]:
+        """Return the ids of the packages for us that are not settled."""
+
+    def fetch(self, package: str, target: IO[bytes]) -> None:
+        """Write a package's raw bytes. If it is Rejected as too large, settle it as failed."""
+
+    def settle(self, package: str, progress: Progress = "done") -> None:
+        """Take a package off the list, once its bytes are committed."""
+
+    def agencies(self) -> list[Agency]:
+        """Return the bodies that the end knows."""

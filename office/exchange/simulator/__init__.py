@@ -1,0 +1,1 @@
+"""A simulator of the axis, on which made-up bodies answer."""
