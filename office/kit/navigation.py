@@ -22,7 +22,7 @@ GROUPS = {
     "areas.group_session": (Area.PREPARE, Area.DOCUMENTS, Area.MINUTES, Area.ARCHIVE),
     "areas.group_citizens": (Area.PETITIONS, Area.LETTERS, Area.FEEDBACK),
     "areas.group_follow_up": (Area.TASKS, Area.SUPERVISION, Area.PROMISES),
-    "areas.group_office": (Area.REGISTERS, Area.CENTRE, Area.REPORTS, Area.SETTINGS),
+    "areas.group_office": (Area.REGISTERS, Area.PORTAL, Area.CENTRE, Area.REPORTS, Area.SETTINGS),
 }
 log = logging.getLogger(__name__)
 

@@ -41,6 +41,7 @@ class Area(StrEnum):
     SUPERVISION = auto()
     PROMISES = auto()
     REGISTERS = auto()
+    PORTAL = auto()
     CENTRE = auto()
     REPORTS = auto()
     SETTINGS = auto()

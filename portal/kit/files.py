@@ -19,8 +19,11 @@ if TYPE_CHECKING:
     from portal.kit.visit import Visit
 
 ROOT = Path(__file__).parents[1]
-STYLES = "kit/portal.css"
-_SHEETS = [STYLE / "tokens.css", *(ROOT / f"kit/static/{it}.css" for it in ("public", "feedback"))]
+# Each is served as one sheet, after the tokens.
+SHEETS = {
+    "kit/portal.css": ("kit/public.css", "kit/feedback.css"),
+    "council/portal.css": ("kit/public.css", "council/frame.css", "council/teasers.css"),
+}
 
 
 def folders(name: str) -> dict[str, Path]:
@@ -35,7 +38,7 @@ def versioned(name: str) -> str:
 
 def static(visit: Visit) -> Response:
     name = f"{visit.path['part']}/{visit.path['file']}"
-    if name != STYLES and name not in _files():
+    if name not in SHEETS and name not in _files():
         raise Refused("doors.no_page")
     lasting = f"max-age={YEAR}, immutable" if visit.url == versioned(name) else "no-cache"
     headers = {"cache-control": lasting, "service-worker-allowed": "/"}
@@ -43,7 +46,7 @@ def static(visit: Visit) -> Response:
 
 
 def content_of(name: str) -> bytes:
-    return _styles() if name == STYLES else _files()[name].read_bytes()
+    return _styles(name) if name in SHEETS else _files()[name].read_bytes()
 
 
 @cache
@@ -56,9 +59,10 @@ def _files() -> dict[str, Path]:
 
 
 @cache
-def _styles() -> bytes:
+def _styles(name: str) -> bytes:
     """One sheet saves a slow line two requests, and the dark theme needs no script in it."""
-    whole = re.sub(r"(?s)/\*.*?\*/", "", "".join(it.read_text("utf-8") for it in _SHEETS))
+    sheets = STYLE / "tokens.css", *(_files()[it] for it in SHEETS[name])
+    whole = re.sub(r"(?s)/\*.*?\*/", "", "".join(it.read_text("utf-8") for it in sheets))
     whole = re.sub(r'\[data-theme="hall"\] \{[^}]*\}', "", whole)
     dark = r"@media screen and (prefers-color-scheme: dark){:root\1}"
     whole = re.sub(r'\[data-theme="dark"\] (\{[^}]*\})', dark, whole)

@@ -1,0 +1,1 @@
+"""What the office makes public on the portal."""

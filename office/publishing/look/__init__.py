@@ -1,0 +1,1 @@
+"""A council's own look on the portal: name, emblem, address, statement of accessibility."""

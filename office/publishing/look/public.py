@@ -1,0 +1,40 @@
+"""The council's look, all of which is public."""
+
+from __future__ import annotations
+
+from datetime import date
+from typing import TYPE_CHECKING
+
+from msgspec import Struct, convert
+from sqlalchemy import select
+
+from office.publishing.look.tables import looks
+
+if TYPE_CHECKING:
+    from sqlalchemy import Connection
+
+_ALL = select(looks)
+
+
+class Look(Struct, frozen=True, kw_only=True):
+    """Everything is empty until the office fills it in."""
+
+    name: str = ""  # of the council
+    title: str = ""  # of its portal
+    name_en: str = ""
+    title_en: str = ""
+    address: str = ""
+    phone: str = ""
+    email: str = ""
+    small: bool = False  # a commune's council, which has half of the menus
+    emblem: str | None = None  # the digest of a PNG
+    works: str = ""  # this and the rest are the statement of accessibility, a point a line
+    lacks: str = ""
+    help: str = ""
+    tested_by: str = ""
+    tested_on: date | None = None
+
+
+def look_of(connection: Connection) -> Look:
+    row = connection.execute(_ALL).mappings().first()
+    return convert({str(name): it for name, it in (row or {}).items()}, Look)
