@@ -1,0 +1,209 @@
+"""The one store of what is public. An edition never changes: a correction is a new version.
+
+publish(c, "promises", "3-120", Draft(title=title, day=day, content=promise))
+found = one(connection, "promises", "3-120", now, Promise)  # `found.content` is a Promise
+"""
+
+from __future__ import annotations
+
+from datetime import date
+from enum import StrEnum, auto
+from hashlib import sha256
+from typing import TYPE_CHECKING, Any, Generic, TypeVar
+
+import msgspec
+from msgspec import Struct
+from sqlalchemy import exists, func, select
+
+from db.engine import portions
+from office.publishing.tables import acts, edition_files, editions
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+
+    from sqlalchemy import ColumnElement, Connection, FromClause, Row
+
+    from office.kit.changes import Change
+
+Content = TypeVar("Content")
+
+HEADS = select(*editions.c["id", "kind", "key", "version", "state", "title", "day"]).add_columns(
+    editions.c.shows_at, editions.c.digest
+)
+LAST_VERSION = 2**31 - 1
+MOST_DECODED = 20_000
+_LATER = editions.alias("later")
+_decoded: dict[tuple[str, str, type], tuple[str, Any]] = {}
+
+
+class State(StrEnum):
+    PREPARED = auto()  # for a clerk to read first
+    PUBLISHED = auto()  # public from its hour
+    WITHDRAWN = auto()
+    ERASED = auto()
+
+
+class Draft(Struct, frozen=True, kw_only=True):
+    """What an edition is made of. It is erased if one of its items or renditions becomes secret."""
+
+    title: str
+    day: date
+    content: object  # a struct that holds only what is public
+    items: Sequence[tuple[int, str]] = ()  # session and agenda item
+    renditions: Sequence[int] = ()
+    files: Sequence[str] = ()  # digests of kept files, which stay for as long as the edition
+
+    @property
+    def digest(self) -> str:
+        return sha256(msgspec.json.encode(self.content)).hexdigest()
+
+
+class Edition(Struct, Generic[Content], frozen=True):
+    kind: str
+    key: str
+    version: int
+    title: str
+    day: date
+    shows_at: int
+    digest: str
+    content: Content
+
+
+def stamp(connection: Connection, now: int) -> str:
+    """Return a text that changes whenever what is public changes. It reads two index entries."""
+    act = select(func.max(acts.c.id)).scalar_subquery()
+    hour = select(func.max(editions.c.shows_at)).where(editions.c.shows_at <= now)
+    found = connection.execute(select(act, hour.scalar_subquery())).one()
+    return "-".join(str(part or 0) for part in found)
+
+
+def every(
+    connection: Connection, kind: str, now: int, shape: type[Content]
+) -> list[Edition[Content]]:
+    """Return the newest public version of everything of a kind, the latest day first."""
+    same = (_LATER.c.kind == editions.c.kind) & (_LATER.c.key == editions.c.key)
+    outdated = exists().where(same, _LATER.c.version > editions.c.version, _shows(_LATER, now))
+    wanted = HEADS.where(editions.c.kind == kind, _shows(editions, now), ~outdated)
+    rows = connection.execute(wanted.order_by(editions.c.day.desc(), editions.c.key.desc())).all()
+    return opened(connection, rows, shape)
+
+
+def one(
+    connection: Connection, kind: str, key: str, now: int, shape: type[Content], version: int = 0
+) -> Edition[Content] | None:
+    """Return a public version, the newest unless one is named."""
+    if not 0 <= version <= LAST_VERSION:
+        return None
+    wanted = HEADS.where(named(kind, key), _shows(editions, now))
+    wanted = wanted.filter_by(version=version) if version else wanted
+    rows = connection.execute(wanted.order_by(editions.c.version.desc()).limit(1)).all()
+    return next(iter(opened(connection, rows, shape)), None)
+
+
+def versions(connection: Connection, kind: str, key: str, now: int) -> dict[int, int]:
+    """Return the public versions, oldest first, each with the moment from which it showed."""
+    wanted = HEADS.where(named(kind, key), _shows(editions, now)).order_by(editions.c.version)
+    return {row.version: row.shows_at for row in connection.execute(wanted)}
+
+
+def opened(
+    connection: Connection, heads: Sequence[Row[Any]], shape: type[Content]
+) -> list[Edition[Content]]:
+    """Add the content to rows of `HEADS`. One version of each thing is kept decoded."""
+    kept = (_decoded.get((row.kind, row.key, shape)) for row in heads)
+    contents = dict(filter(None, kept))
+    if len(_decoded) > MOST_DECODED:
+        _decoded.clear()
+    for some in portions([row.id for row in heads if row.digest not in contents]):
+        whole = select(editions).where(editions.c.id.in_(some), editions.c.state != State.ERASED)
+        for row in connection.execute(whole):
+            contents[row.digest] = msgspec.json.decode(row.content, type=shape)
+            _decoded[row.kind, row.key, shape] = row.digest, contents[row.digest]
+    return [
+        Edition(r.kind, r.key, r.version, r.title, r.day, r.shows_at, r.digest, contents[r.digest])
+        for r in heads
+        if r.digest in contents
+    ]
+
+
+def named(kind: str, key: str) -> ColumnElement[bool]:
+    # An address may hold a NUL, which PostgreSQL refuses.
+    return (editions.c.kind == kind) & (editions.c.key == key.replace("\0", " "))
+
+
+def _shows(table: FromClause, now: int) -> ColumnElement[bool]:
+    return (table.c.state == State.PUBLISHED) & (table.c.shows_at <= now)
+
+
+def publish(c: Change, kind: str, key: str, draft: Draft, shows_at: int = 0) -> int:
+    """Make a draft public, now or from an hour on, and return its version."""
+    return release(c, prepare(c.connection, kind, key, draft), shows_at)
+
+
+def prepare(connection: Connection, kind: str, key: str, draft: Draft) -> Row[Any]:
+    """Keep a draft that nobody outside sees, in place of an earlier one; return its head."""
+    remove(connection, named(kind, key) & (editions.c.state == State.PREPARED))
+    new = editions.insert().values(
+        kind=kind, key=key, version=0, state=State.PREPARED, shows_at=0,
+        title=draft.title.replace("\0", ""), day=draft.day, digest=draft.digest,
+        items=list(draft.items), renditions=list(draft.renditions),
+        content=msgspec.json.encode(draft.content).decode(),
+    )  # fmt: skip
+    head = connection.execute(new.returning(*HEADS.selected_columns)).one()
+    if draft.files:
+        kept = [{"edition": head.id, "file": file} for file in sorted(set(draft.files))]
+        connection.execute(edition_files.insert(), kept)
+    return head
+
+
+def release(c: Change, prepared: Row[Any], shows_at: int = 0) -> int:
+    """Publish what was prepared, in place of a version that still waits for its hour.
+
+    The same content as is public already makes no new version.
+    """
+    own, itself = named(prepared.kind, prepared.key), editions.c.id == prepared.id
+    call_off(c, prepared.kind, prepared.key)
+    last = c.connection.execute(HEADS.where(own).order_by(editions.c.version.desc())).all()[0]
+    if last.state == State.PUBLISHED and last.digest == prepared.digest:
+        remove(c.connection, itself)
+        return int(last.version)
+    mark(c, itself, State.PUBLISHED, version=last.version + 1, shows_at=max(shows_at, c.now))
+    return int(last.version + 1)
+
+
+def call_off(c: Change, kind: str, key: str) -> None:
+    """Drop a version that waits for its hour. Nobody has seen it, so its number is free again."""
+    waiting = named(kind, key) & (editions.c.shows_at > c.now)
+    dropped = mark(c, waiting & (editions.c.state == State.PUBLISHED), State.WITHDRAWN)
+    remove(c.connection, editions.c.id.in_(dropped))
+
+
+def withdraw(c: Change, kind: str, key: str) -> None:
+    """Take every version off the portal for good. Publishing again makes a new one."""
+    call_off(c, kind, key)
+    mark(c, named(kind, key) & (editions.c.state == State.PUBLISHED), State.WITHDRAWN)
+
+
+def erase(c: Change, which: ColumnElement[bool]) -> None:
+    """Forget what some editions said. Only the fact stays."""
+    remove(c.connection, which & (editions.c.state == State.PREPARED))
+    blank: dict[str, object] = {"title": "", "content": "", "items": [], "renditions": []}
+    gone = mark(c, which & (editions.c.state != State.ERASED), State.ERASED, **blank)
+    c.connection.execute(edition_files.delete().where(edition_files.c.edition.in_(gone)))
+
+
+def mark(c: Change, which: ColumnElement[bool], state: State, **values: object) -> list[int]:
+    """Give editions a state, log who did, and return their ids."""
+    changed = editions.update().where(which).values(state=state, **values)
+    rows = c.connection.execute(changed.returning(*HEADS.selected_columns)).all()
+    for row in rows:
+        what = {"kind": row.kind, "key": row.key, "version": row.version, "digest": row.digest}
+        c.insert(acts, **what, state=state.value, actor=c.by.actor, at=c.now)
+    return [row.id for row in rows]
+
+
+def remove(connection: Connection, which: ColumnElement[bool]) -> None:
+    """Delete editions that were never public."""
+    ids = select(editions.c.id).where(which)
+    connection.execute(edition_files.delete().where(edition_files.c.edition.in_(ids)))
+    connection.execute(editions.delete().where(which))

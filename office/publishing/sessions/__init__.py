@@ -1,0 +1,1 @@
+"""Publishes a session: its notice, agenda, documents, speeches, votes and delegates."""

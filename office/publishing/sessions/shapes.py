@@ -1,0 +1,239 @@
+"""All that is public of a session. Editions store these: a new field needs a default.
+
+A moment is a `datetime` in the hall's zone. A planned time is an ISO text as the office wrote it,
+with or without an hour, or empty. A percentage is in hundredths. `delegate` is a delegate's key.
+"""
+
+from datetime import date, datetime
+from functools import cached_property
+
+from msgspec import Struct
+
+from hub.meeting.kinds import Form, ItemKind, ItemStage, RequestKind, Stage
+
+CHOICES = ("for", "against", "abstain", "not_voted", "absent")  # in the legal order
+
+
+class Notice(Struct, frozen=True, kw_only=True):
+    """The convening notice as it went out."""
+
+    number: str
+    day: date
+    signer_post: str
+    signer: str
+
+
+class Sitting(Struct, frozen=True, kw_only=True):
+    id: str
+    title: str  # empty if `closed`
+    starts: str
+    ends: str
+    stage: Stage
+    closed: bool = False  # to the public
+    opened_at: datetime | None = None
+    closed_at: datetime | None = None
+    present: int = 0
+    total: int = 0
+
+
+class Item(Struct, frozen=True, kw_only=True):
+    session: int
+    id: str
+    place: int  # in the programme, from 1; closed and secret items leave gaps
+    title: str
+    kind: ItemKind
+    sitting: str
+    stage: ItemStage
+    presenter: str = ""
+    parent: str = ""
+    minutes: int = 0
+    started_at: datetime | None = None
+    vote: str = ""  # the last that decided its draft
+
+    @property
+    def path(self) -> str:
+        return f"/sessions/{self.session}#item-{self.id}"
+
+
+class Document(Struct, frozen=True, kw_only=True):
+    session: int
+    id: int  # of the document's version
+    item: str  # empty for the session as a whole
+    kind: str
+    number: str
+    day: date | None
+    title: str
+    body: str  # that wrote it
+    pages: int
+    size: int
+    file: str  # the digest of a kept PDF
+
+    @property
+    def path(self) -> str:
+        return f"/sessions/{self.session}/documents/{self.id}"
+
+
+class Speech(Struct, frozen=True, kw_only=True):
+    session: int
+    id: str
+    sitting: str
+    item: str
+    kind: RequestKind
+    speaker: str
+    title: str  # the speaker's
+    group: str
+    delegate: str  # empty for a guest
+    at: datetime
+    seconds: int
+    text: str = ""
+    confirmed: bool = False  # a person has checked the text
+    clip: str = ""  # the digest of a kept MP3
+    clip_size: int = 0
+
+    @property
+    def path(self) -> str:
+        return f"/sessions/{self.session}/speeches/{self.id}"
+
+
+class Candidate(Struct, frozen=True, kw_only=True):
+    """One line of an election or a vote of confidence."""
+
+    name: str
+    posts: str
+    counts: dict[str, int]  # by `SheetMark`
+    outcome: str
+
+
+class Vote(Struct, frozen=True, kw_only=True):
+    """A declared vote. One with `candidates` has no `counts`, and `passed` is None."""
+
+    session: int
+    id: str
+    sitting: str
+    item: str
+    title: str
+    form: Form
+    at: datetime  # when it was declared
+    rule: str
+    citation: str
+    total: int
+    present: int
+    needed: int
+    base: int
+    digest: str
+    passed: bool | None = None
+    counts: dict[str, int] = {}  # by `CHOICES`, then "invalid" if there were any
+    percent_total: int = 0
+    percent_present: int = 0
+    names: dict[str, str] | None = None  # each delegate's choice, by given name; None: not public
+    candidates: tuple[Candidate, ...] = ()
+
+    @property
+    def path(self) -> str:
+        return f"/sessions/{self.session}/votes/{self.id}"
+
+
+class Topic(Struct, frozen=True, kw_only=True):
+    """A group of issues for questioning."""
+
+    id: str
+    title: str
+    item: str
+    respondents: tuple[str, ...]  # their offices
+
+
+class Question(Struct, frozen=True, kw_only=True):
+    """A question that was asked aloud. Its words are those of its speeches."""
+
+    session: int
+    id: str
+    topic: str  # the id of a `Topic`, or empty
+    item: str
+    subject: str
+    asker: str
+    group: str
+    delegate: str
+    office: str  # that answers
+    body: str
+    asked: tuple[str, ...]  # speeches: the question, then those that press it
+    answered: tuple[str, ...]
+    in_writing: bool = False
+    due: str = ""  # these two: ISO days of the written answer
+    received: str = ""
+
+    @property
+    def path(self) -> str:
+        return f"/sessions/{self.session}/questioning#question-{self.id}"
+
+
+class Promise(Struct, frozen=True, kw_only=True):
+    """A promise as it was made in the hall."""
+
+    id: str
+    question: str
+    speech: str
+    body: str
+    text: str
+    due: str
+    at: datetime
+
+
+class Delegate(Struct, frozen=True, kw_only=True):
+    key: str  # the same in every session
+    name: str
+    title: str
+    group: str
+    constituency: tuple[str, ...] = ()  # the communes whose voters the group meets: "xã Ưu Lộc"
+    attended: int = 0
+    sittings: int = 0  # held in public so far
+    in_office: bool = True
+
+    @property
+    def path(self) -> str:
+        return f"/delegates/{self.key}"
+
+
+class Session(Struct, frozen=True, kw_only=True, dict=True):
+    id: int
+    name: str
+    council: str
+    term: str
+    number: str
+    kind: str
+    venue: str
+    starts: str
+    ends: str
+    stage: Stage
+    mark: str = ""  # says that it is a demonstration
+    notice: Notice | None = None
+    sittings: tuple[Sitting, ...] = ()
+    agenda: tuple[Item, ...] = ()
+    documents: tuple[Document, ...] = ()
+    speeches: tuple[Speech, ...] = ()
+    votes: tuple[Vote, ...] = ()
+    topics: tuple[Topic, ...] = ()
+    questions: tuple[Question, ...] = ()
+    promises: tuple[Promise, ...] = ()
+    delegates: tuple[Delegate, ...] = ()  # by group, then given name
+    version: int = 0  # these two are its edition's, set on reading
+    published: datetime | None = None
+
+    @property
+    def path(self) -> str:
+        return f"/sessions/{self.id}"
+
+    @cached_property
+    def item_by_id(self) -> dict[str, Item]:
+        return {one.id: one for one in self.agenda}
+
+    @cached_property
+    def speech_by_id(self) -> dict[str, Speech]:
+        return {one.id: one for one in self.speeches}
+
+    @cached_property
+    def vote_by_id(self) -> dict[str, Vote]:
+        return {one.id: one for one in self.votes}
+
+    @cached_property
+    def delegate_by_key(self) -> dict[str, Delegate]:
+        return {one.key: one for one in self.delegates}

@@ -1,0 +1,59 @@
+"""Who published or withdrew what is logged. Content is not, so that a state secret can go."""
+
+from sqlalchemy import (
+    JSON,
+    BigInteger,
+    Column,
+    Date,
+    ForeignKey,
+    Integer,
+    Table,
+    Text,
+    UniqueConstraint,
+)
+
+from db.tables import office
+from office.kit.files.tables import files
+
+editions = Table(
+    "edition",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("kind", Text, nullable=False),
+    Column("key", Text, nullable=False),
+    Column("version", Integer, nullable=False),  # from 1; 0 while it is prepared
+    Column("state", Text, nullable=False),
+    Column("title", Text, nullable=False),
+    Column("day", Date, nullable=False),
+    Column("shows_at", BigInteger, nullable=False, index=True),
+    Column("digest", Text, nullable=False),  # of the content
+    Column("items", JSON, nullable=False),  # these two: see `Draft`
+    Column("renditions", JSON, nullable=False),
+    Column("content", Text, nullable=False),  # JSON; last, so that SQLite need not read past it
+    UniqueConstraint("kind", "key", "version"),
+    sqlite_autoincrement=True,
+)
+
+edition_files = Table(
+    "edition_file",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("edition", ForeignKey(editions.c.id), nullable=False, index=True),
+    Column("file", ForeignKey(files.c.digest), nullable=False, index=True),
+    sqlite_autoincrement=True,
+)
+
+# Logged.
+acts = Table(
+    "edition_act",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("kind", Text, nullable=False),
+    Column("key", Text, nullable=False),
+    Column("version", Integer, nullable=False),
+    Column("state", Text, nullable=False),  # that the edition was given
+    Column("digest", Text, nullable=False),
+    Column("actor", Text, nullable=False),
+    Column("at", BigInteger, nullable=False),
+    sqlite_autoincrement=True,
+)
