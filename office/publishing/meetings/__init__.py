@@ -1,0 +1,1 @@
+"""Publishes where to meet delegates: voters' meetings and days of reception."""

@@ -1,0 +1,63 @@
+"""What the portal may read of the occasions to meet delegates."""
+
+from __future__ import annotations
+
+from datetime import date, datetime
+from typing import TYPE_CHECKING, Literal
+
+from msgspec import Struct
+from msgspec.structs import replace
+
+from hub.clock import hall_time
+from office.publishing import editions
+
+if TYPE_CHECKING:
+    from sqlalchemy import Connection
+
+MEETINGS = "meetings"
+
+
+class Meeting(Struct, frozen=True, kw_only=True):
+    """A voters' meeting or a day of reception. Editions store it: a new field needs a default."""
+
+    key: str
+    kind: Literal["voters", "reception"]
+    title: str
+    day: date
+    starts: str  # an hour, `14:00`
+    ends: str = ""
+    venue: str = ""  # empty if it is only online
+    place: str = ""  # the commune
+    online: bool = False
+    link: str = ""  # by which voters join
+    group: str = ""
+    hosts: str = ""  # the delegates' names, as the office wrote them
+    delegate: str = ""  # the key of the one who receives
+    cancelled: bool = False
+    version: int = 0  # these two are its edition's, set on reading
+    published: datetime | None = None
+
+    @property
+    def path(self) -> str:
+        return f"/meetings/{self.key}"
+
+
+def meetings(connection: Connection, now: int) -> list[Meeting]:
+    """Return all public meetings in the order of time, past and cancelled ones too."""
+    found = map(_read, editions.every(connection, MEETINGS, now, Meeting))
+    return sorted(found, key=lambda it: (it.day, it.starts, it.key))
+
+
+def coming(connection: Connection, now: int) -> list[Meeting]:
+    """Return those of today and later."""
+    today = hall_time(now).date()
+    return [it for it in meetings(connection, now) if it.day >= today]
+
+
+def meeting(connection: Connection, key: str, now: int, version: int = 0) -> Meeting | None:
+    found = editions.one(connection, MEETINGS, key, now, Meeting, version)
+    return _read(found) if found else None
+
+
+def _read(edition: editions.Edition[Meeting]) -> Meeting:
+    return replace(edition.content, version=edition.version, published=hall_time(edition.shows_at))
