@@ -28,8 +28,7 @@ class Meeting(Struct, frozen=True, kw_only=True):
     ends: str = ""
     venue: str = ""  # empty if it is only online
     place: str = ""  # the commune
-    online: bool = False
-    link: str = ""  # by which voters join
+    online: bool = False  # the way in stays behind the sign-in
     group: str = ""
     hosts: str = ""  # the delegates' names, as the office wrote them
     delegate: str = ""  # the key of the one who receives
