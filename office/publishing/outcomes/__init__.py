@@ -1,0 +1,1 @@
+"""What publishing resolutions, promises and petitions has in common."""

@@ -1,0 +1,120 @@
+"""A task as the public sees it: its words as published, its state as the office has it now."""
+
+from __future__ import annotations
+
+from datetime import date
+from typing import TYPE_CHECKING, NamedTuple
+
+from msgspec import Struct
+from msgspec.structs import replace
+from sqlalchemy import select
+
+from office.feedback.masking import without_person
+from office.tasks import rules
+from office.tasks.tables import reports, tasks
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Sequence
+
+    from sqlalchemy import Connection
+
+    from office.ledger.rules import Work
+
+
+class Statement(Struct, frozen=True):
+    """What a body has written, with the number of its paper."""
+
+    body: str
+    day: date | None
+    notation: str
+    text: str
+
+
+class Task(Struct, frozen=True, kw_only=True):
+    """One that was given after the last publication has no words yet."""
+
+    id: int
+    body: str
+    status: str
+    due: date
+    first_due: date
+    done: date | None = None
+    amount: int | None = None
+    amount_done: int | None = None
+    disputed: bool = False  # done, says the body; not done, say the voters
+    article: str = ""
+    title: str = ""
+    amount_of: str = ""
+    report: Statement | None = None
+
+    def days_late(self, today: date) -> int:
+        return rules.days_late(self.status, self.due, today)
+
+
+class Tally(NamedTuple):
+    total: int
+    done: int
+    late: int
+
+
+def tally(some: Sequence[Task], today: date) -> Tally:
+    done = sum(it.status == rules.Status.DONE for it in some)
+    return Tally(len(some), done, sum(it.days_late(today) > 0 for it in some))
+
+
+def current(work: Iterable[Work], published: Iterable[Task]) -> tuple[Task, ...]:
+    """Return the tasks as they stand, with no words but the published ones."""
+    known = {it.id: it for it in published}
+    return tuple(
+        replace(it, title=was.title, amount_of=was.amount_of, report=was.report)
+        if (was := known.get(it.id))
+        else it
+        for it in map(_wordless, work)
+    )
+
+
+def worded(connection: Connection, work: Sequence[Work]) -> tuple[Task, ...]:
+    """Return them for publication, each with the last report of its lead that was accepted."""
+    accepted = select(reports).join(tasks).where(reports.c.state == rules.ReportState.ACCEPTED)
+    own = accepted.where(tasks.c.id.in_([it.id for it in work]), reports.c.body == tasks.c.body)
+    rows = connection.execute(own.order_by(reports.c.day, reports.c.id)) if work else ()
+    said = {
+        it.task: Statement(it.body, it.day, it.notation, without_person(it.text)) for it in rows
+    }
+    return tuple(
+        replace(
+            _wordless(it),
+            title=without_person(it.title),
+            amount_of=it.amount_of,
+            report=said.get(it.id),
+        )
+        for it in work
+    )
+
+
+def words_of(some: Iterable[Task]) -> list[str]:
+    """Return what the office reads before it publishes them."""
+    found = []
+    for it in some:
+        found.append(f"{it.title} ({it.amount_of})" if it.amount_of else it.title)
+        found += [line_of(it.report)] if it.report else []
+    return found
+
+
+def line_of(said: Statement) -> str:
+    return f"{said.body} {said.notation}".strip() + f": {said.text}"
+
+
+def _wordless(work: Work) -> Task:
+    return Task(
+        id=work.id,
+        body=work.body,
+        status=work.status,
+        due=work.due,
+        first_due=work.first_due,
+        done=work.done,
+        amount=work.amount,
+        amount_done=work.amount_done,
+        disputed=work.disputed,
+        article=work.subject.rpartition(":")[2] if work.subject.startswith("resolution:") else "",
+    )

@@ -1,0 +1,1 @@
+"""Promises as the public reads them."""

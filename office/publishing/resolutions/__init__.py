@@ -1,0 +1,1 @@
+"""Resolutions as the public reads them."""
