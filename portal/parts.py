@@ -1,6 +1,12 @@
 """The parts of the portal. Each is a package with `ROUTES` in its `part.py`."""
 
+from functools import cache
+from importlib import import_module
+from importlib.util import find_spec
+from types import ModuleType
+
 PARTS = [
+    "portal.finder",
     "portal.council",
     "portal.home",
     "portal.following",
@@ -9,3 +15,10 @@ PARTS = [
     "portal.open311",
     "portal.data_api",
 ]
+
+
+@cache
+def offered(module: str) -> dict[str, ModuleType]:
+    """Return a module such as `teaser` of every part that has one, by the part's folder."""
+    names = {part.removeprefix("portal."): f"{part}.{module}" for part in PARTS}
+    return {folder: import_module(name) for folder, name in names.items() if find_spec(name)}

@@ -7,6 +7,7 @@ import re
 from typing import TYPE_CHECKING
 
 from msgspec import Struct, structs
+from sqlalchemy.exc import SQLAlchemyError
 
 from hub.auth.posts import OUTSIDE
 from hub.catalogue import text
@@ -41,6 +42,7 @@ class AreaLink(Link, frozen=True, kw_only=True):
 
     group: str  # the heading it stands under; today has none
     entries: list[Link]
+    seldom: bool = False
 
 
 def navigation(ask: Ask) -> list[AreaLink]:
@@ -57,7 +59,16 @@ def navigation(ask: Ask) -> list[AreaLink]:
         links[entry.area].append(link)
     if is_outside(ask):
         return _flat([link for found in links.values() for link in found], entries)
-    return [_area(ask.here.language, area, found) for area, found in links.items() if found]
+    language, seldom = ask.here.language, _seldom(ask)
+    return [_area(language, area, found, seldom) for area, found in links.items() if found]
+
+
+def _seldom(ask: Ask) -> set[Area]:
+    try:
+        with ask.site.office.connect() as connection:
+            return {area for one in slices() if one.seldom for area in one.seldom(connection)}
+    except SQLAlchemyError:  # the pages that a sitting needs open without the office's database
+        return set()
 
 
 def is_outside(ask: Ask) -> bool:
@@ -115,7 +126,7 @@ def _count(ask: Ask, entry: Entry) -> int:
         return 0
 
 
-def _area(language: str, area: Area, entries: list[Link]) -> AreaLink:
+def _area(language: str, area: Area, entries: list[Link], seldom: set[Area]) -> AreaLink:
     return AreaLink(
         label=text(language, f"areas.{area}"),
         path=entries[0].path,
@@ -123,4 +134,5 @@ def _area(language: str, area: Area, entries: list[Link]) -> AreaLink:
         current=any(entry.current for entry in entries),
         group=next((text(language, key) for key, areas in GROUPS.items() if area in areas), ""),
         entries=entries,
+        seldom=area in seldom,
     )

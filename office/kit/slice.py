@@ -8,7 +8,7 @@ from enum import StrEnum, auto
 from typing import Any
 
 from msgspec import Struct
-from sqlalchemy import Row
+from sqlalchemy import Connection, Row
 from starlette.responses import Response
 from starlette.websockets import WebSocket
 
@@ -85,6 +85,7 @@ class Slice(Struct, frozen=True, kw_only=True):
     manual: str = "office"  # the page of docs/manual that the "?" on its pages opens
     for_macros: Mapping[str, object] = {}  # what its macros need, on every page that may call them
     demo: Callable[[Site], None] | None = None  # adds made-up data to a new demonstration
+    seldom: Callable[[Connection], Iterable[Area]] | None = None  # areas that the menu folds away
     # Called with the row of an outgoing paper, inside the change that issues it.
     issued: Callable[[Change, Row[Any]], None] | None = None
     # The same, inside the change that annuls its number.

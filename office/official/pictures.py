@@ -64,19 +64,33 @@ def bare_photos(content: bytes, sides: tuple[int, ...]) -> list[bytes]:
 
     The list is empty for what is no picture.
     """
-    try:
-        with Image.open(io.BytesIO(content), formats=FORMATS) as picture:
-            if picture.width * picture.height > PIXELS_LIMIT:
-                return []
-            picture.thumbnail((sides[0], sides[0]))
-            white = _on_white(ImageOps.exif_transpose(picture).convert("RGBA"))
-    except UNREADABLE:
+    if (upright := _upright(content, sides[0])) is None:
         return []
+    white = _on_white(upright)
     made = []
     for side in sides:
         white.thumbnail((side, side))
         made.append(_saved(white, "JPEG"))
     return made
+
+
+def icon(content: bytes, side: int) -> bytes | None:
+    """Return a small PNG that keeps its transparency and none of its notes, or None."""
+    if (upright := _upright(content, side)) is None:
+        return None
+    upright.info.clear()
+    return _saved(upright, "PNG")
+
+
+def _upright(content: bytes, side: int) -> Image.Image | None:
+    try:
+        with Image.open(io.BytesIO(content), formats=FORMATS) as picture:
+            if picture.width * picture.height > PIXELS_LIMIT:
+                return None
+            picture.thumbnail((side, side))
+            return ImageOps.exif_transpose(picture).convert("RGBA")
+    except UNREADABLE:
+        return None
 
 
 def _on_white(seen: Image.Image) -> Image.Image:

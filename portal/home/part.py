@@ -1,12 +1,12 @@
-"""The first page."""
+"""The first page: a teaser of each part, around what citizens ask most."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from office.feedback.switches import takes_reports
+from portal.council.frame import show_page
 from portal.kit.page import Page
-from portal.kit.rendering import show
+from portal.parts import offered
 
 if TYPE_CHECKING:
     from starlette.responses import Response
@@ -15,9 +15,8 @@ if TYPE_CHECKING:
 
 
 def home(visit: Visit) -> Response:
-    with visit.office.connect() as connection:
-        taking = takes_reports(connection)
-    return show(visit, "home/page.html", sitting=visit.portal.heard.sitting, taking=taking)
+    teasers = {part: module.teaser(visit) for part, module in offered("teaser").items()}
+    return show_page(visit, "home/page.html", teasers=teasers)
 
 
 ROUTES = [Page("/", home, cache=1)]

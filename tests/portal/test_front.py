@@ -103,7 +103,7 @@ def test_the_first_page_keeps_a_readers_choices_and_says_when_no_reports_are_tak
     guest = public.guest()
     guest.open("/")
     assert 'href="/feedback"' in guest.page
-    styles = guest.browser.get(re.findall(r"/static/kit/portal.css\?\w+", guest.page)[0])
+    styles = guest.browser.get(re.findall(r"/static/council/portal.css\?\w+", guest.page)[0])
     assert "immutable" in styles.headers["cache-control"]
     assert "prefers-color-scheme: dark" in styles.text
     assert guest.open("/choose?language=en&back=//a.example").headers["location"] == "/"

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from functools import partial
 from typing import TYPE_CHECKING
 
@@ -18,7 +17,7 @@ from office.feedback.screening.forms import KIND_WORDS, YES_NO, CaseForm
 from office.feedback.screening.reading import Leads
 from office.feedback.tables import limits
 from office.kit.acts import act_once
-from office.kit.forms import ChoiceField, Field, Form, Invalid, NumberField, TextField
+from office.kit.forms import ChoiceField, DialField, Field, Form, Invalid, NumberField
 from office.kit.rights.tables import unit
 from office.kit.roles import SET_UP
 from office.kit.written import id_in
@@ -41,17 +40,6 @@ RULES = ("case_answer", "case_urgent", "case_again", "case_question")
 def _up_to(most: int, _: Form, field: Field) -> None:
     if not 1 <= field.data <= most:
         raise Invalid(field, "screening.out_of_range", most=most)
-
-
-class DialField(TextField):
-    """A hotline may be as short as 1022, which no telephone number is."""
-
-    control = "tel"
-
-    def parse(self, typed: str) -> str:
-        if not re.fullmatch(r"\+?[0-9]{3,15}", figures := re.sub(r"[ .()-]", "", typed)):
-            raise Invalid(self, "screening.no_dial")
-        return figures
 
 
 class SwitchesForm(Form):

@@ -3,6 +3,7 @@
 from office.kit.forms.fields import (
     ChoiceField,
     DateField,
+    DialField,
     EmailField,
     Field,
     Invalid,
@@ -16,6 +17,7 @@ from office.kit.forms.form import Form
 __all__ = (
     "ChoiceField",
     "DateField",
+    "DialField",
     "EmailField",
     "Field",
     "Form",

@@ -179,6 +179,17 @@ class PhoneField(Field):
         raise Invalid(self, "parts.phone_unreadable", phone_number(first))
 
 
+class DialField(TextField):
+    """A hotline may be as short as 1022, which no telephone number is."""
+
+    control = "tel"
+
+    def parse(self, typed: str) -> str:
+        if not re.fullmatch(r"\+?[0-9]{3,15}", figures := re.sub(r"[ .()-]", "", typed)):
+            raise Invalid(self, "parts.no_dial")
+        return figures
+
+
 def phone_number(typed: str) -> str:
     """Return a phone number as it is kept, or nothing if this is none."""
     figures = re.sub(r"^00", "+", re.sub(r"[\s.()'–-]", "", typed))

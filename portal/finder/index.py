@@ -1,0 +1,58 @@
+"""Everything public with its terms, in memory. The office's own index is never asked."""
+
+from __future__ import annotations
+
+from datetime import date
+from threading import Lock
+from typing import TYPE_CHECKING
+from weakref import WeakKeyDictionary
+
+from hub.meeting.base import Refused
+from office.kit.search.rules import terms_of
+from office.publishing.editions import stamp
+from portal.parts import offered
+
+if TYPE_CHECKING:
+    from office.kit.search.rules import Query
+    from portal.council.entry import Entry
+    from portal.kit.portal import Portal
+    from portal.kit.visit import Visit
+
+WAIT_SECONDS = 10
+
+
+class Index:
+    """Of one language. It follows what is published, and works out only new terms."""
+
+    def __init__(self) -> None:
+        self._lock = Lock()
+        self._stamp = "", date.min
+        self._terms: dict[Entry, str] = {}
+
+    def terms(self, visit: Visit) -> dict[Entry, str]:
+        if not self._lock.acquire(timeout=WAIT_SECONDS):
+            raise Refused("kit.busy")
+        try:
+            with visit.office.connect() as connection:
+                current = stamp(connection, visit.now), visit.today
+            if current != self._stamp:
+                self._terms, self._stamp = self._read(visit), current
+            return self._terms
+        finally:
+            self._lock.release()
+
+    def _read(self, visit: Visit) -> dict[Entry, str]:
+        every = (it for part in offered("finding").values() for it in part.entries(visit))
+        return {
+            it: self._terms.get(it) or terms_of(it.title, f"{it.about} {it.text}") for it in every
+        }
+
+
+_indexes: WeakKeyDictionary[Portal, dict[str, Index]] = WeakKeyDictionary()
+
+
+def found(visit: Visit, query: Query) -> list[Entry]:
+    """Return the closest first, and of equals the newest."""
+    index = _indexes.setdefault(visit.portal, {}).setdefault(visit.language, Index())
+    ranks = {it: query.rank(its) for it, its in index.terms(visit).items() if query.matches(its)}
+    return sorted(ranks, key=lambda it: (ranks[it], it.day or date.max), reverse=True)

@@ -1,0 +1,44 @@
+"""The page of the search, narrowed by kind and year."""
+
+from __future__ import annotations
+
+from collections import Counter
+from functools import partial
+from typing import TYPE_CHECKING
+
+from office.kit.search.rules import marked, parse, snippet, tidy_query
+from portal.council.frame import show_page
+from portal.council.paging import Paged, changed
+from portal.finder.index import found
+from portal.kit.page import Page
+
+if TYPE_CHECKING:
+    from starlette.responses import Response
+
+    from portal.council.entry import Entry
+    from portal.kit.visit import Visit
+
+
+def search(visit: Visit) -> Response:
+    typed, kind, year = (tidy_query(visit.query.get(it, "")) for it in ("q", "kind", "year"))
+    query = parse(typed)
+    hits = found(visit, query) if query.phrases else []
+    of_kind = [it for it in hits if kind in ("", it.kind)]
+    return show_page(
+        visit,
+        "finder/page.html",
+        typed=typed,
+        paged=Paged(visit, [it for it in of_kind if year in ("", _year(it))]),
+        kinds=Counter(it.kind for it in hits if year in ("", _year(it))),
+        years=Counter(map(_year, of_kind)),
+        marked=partial(marked, query),
+        snippet=partial(snippet, query),
+        changed=partial(changed, visit),
+    )
+
+
+def _year(entry: Entry) -> str:
+    return str(entry.day.year) if entry.day else ""
+
+
+ROUTES = [Page("/search", search, cache=5)]

@@ -1,0 +1,1 @@
+"""Tests of what all public pages share."""

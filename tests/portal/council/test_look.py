@@ -1,0 +1,58 @@
+"""What a clerk says of the council stands on its portal."""
+
+import io
+
+from lxml import html
+from PIL import Image, PngImagePlugin
+
+from office.publishing.look.pages import EMBLEM, PATH, STATEMENT
+
+
+def found(visitor, path: str, xpath: str) -> list[str]:
+    return html.fromstring(visitor.open(path).text).xpath(xpath)
+
+
+def save(clerk, path: str, **fields: str) -> None:
+    clerk.open(path)
+    clerk.follow(clerk.fill_in(path, **fields))
+
+
+def test_names_address_and_statement_are_shown_as_typed(public, backoffice) -> None:
+    clerk, citizen = backoffice.clerk, public.guest()
+    assert "chưa công bố lần kiểm tra" in citizen.open("/accessibility").text
+    save(clerk, STATEMENT, lacks="- Bản đồ <b>\r\n\r\n• Phụ đề", tested_on="20.11.2026")
+    save(clerk, PATH, name=" HĐND  xã <Ưu Lộc>", title_en="Our council", phone="(0238) 384.1022")
+    assert found(citizen, "/accessibility", "//li[@lang='vi']/text()") == ["Bản đồ <b>", "Phụ đề"]
+    assert "20/11/2026" in citizen.page
+    assert found(citizen, "/", "//h1/text()") == ["HĐND xã <Ưu Lộc>"]
+    assert 'href="tel:02383841022"' in citizen.page
+    citizen.open("/choose?language=en&back=/")
+    assert found(citizen, "/", "//a[@class='brand']//b/text()") == ["Our council"]
+
+
+def test_an_emblem_is_shrunk_and_loses_its_notes(public, backoffice) -> None:
+    clerk, citizen, notes = backoffice.clerk, public.guest(), PngImagePlugin.PngInfo()
+    notes.add_text("Author", "somebody")
+    Image.new("RGBA", (900, 600)).save(file := io.BytesIO(), "PNG", pnginfo=notes)
+    clerk.open(PATH)
+    assert clerk.hand_in(EMBLEM, "quốc huy.png", b"<svg/>").status_code == 400
+    assert "không phải ảnh" in clerk.refusal()
+    clerk.follow(clerk.hand_in(EMBLEM, "quốc huy.JPG", file.getvalue()))
+    (address,) = found(citizen, "/", "//header//img/@src")
+    shown = Image.open(io.BytesIO(citizen.open(address).content))
+    assert (shown.size, shown.mode, shown.info) == ((96, 64), "RGBA", {})
+    clerk.follow(clerk.send(EMBLEM, remove="1"))
+    assert citizen.open(address).status_code == 404
+
+
+def test_a_commune_has_shorter_menus_and_loses_no_page(public, backoffice) -> None:
+    clerk, citizen, areas = backoffice.clerk, public.guest(), "//nav[@id='areas']"
+    menu = found(citizen, "/", "//header//nav//a/@href")
+    every = set(found(clerk, PATH, f"{areas}/a/@href"))
+    save(clerk, PATH, name="HĐND xã Ưu Lộc", size="commune")
+    assert len(found(citizen, "/", "//header//nav//a")) == len(menu) / 2 == 3
+    assert set(menu) < set(found(citizen, "/", "//footer//a/@href"))
+    kept, folded = (set(found(clerk, PATH, f"{areas}/{it}/@href")) for it in ("a", "details/a"))
+    assert "/office/centre" in folded - kept
+    assert kept | folded == every
+    assert "/office/centre" in found(clerk, "/office/centre", f"{areas}/a/@href")
