@@ -1,0 +1,100 @@
+"""Pairs a package's attachments with the lines of its manifest."""
+
+import mimetypes
+import re
+from collections import Counter
+from collections.abc import Iterator
+from typing import NamedTuple
+from xml.etree.ElementTree import Element
+
+from msgspec.structs import replace
+
+from hub.web.download import safe_name
+from office.exchange.edxml.faults import MOST_ATTACHMENTS, BadPackage
+from office.exchange.edxml.messages import Attachment
+from office.exchange.edxml.parsing import CARRIERS
+from office.exchange.edxml.payloads import Payload, Spool
+from office.exchange.edxml.picking import QUOTED, Picker
+from office.exchange.edxml.unzipping import unzipped
+
+
+class Label(NamedTuple):
+    id: str
+    name: str
+    content_type: str
+    description: str
+
+    @property
+    def file(self) -> str:
+        suffix = mimetypes.guess_extension(self.content_type) or ""
+        return file_name(self.name or f"{self.id or '_'}{suffix}")
+
+    def fits(self, other: "Label") -> bool:
+        if self.id and other.id:
+            return self.id == other.id
+        return self.name == other.name or not (self.name and other.name)
+
+
+def file_name(given: str) -> str:
+    """Return a name without folders; the slash of a code such as 12/NQ-HĐND is no folder."""
+    return safe_name(given if re.match(r"\d+/\w", given) else re.split(r"[/\\]", given)[-1])
+
+
+def type_of(name: str) -> str:
+    return mimetypes.guess_type(name)[0] or "application/octet-stream"
+
+
+def attachments_in(
+    picker: Picker, payloads: dict[Element, Payload], spool: Spool, room: int
+) -> Iterator[Attachment]:
+    for element, label in _paired(picker):
+        found = [one for name in CARRIERS for one in picker.all(element, name)]
+        if not found or any(map(len, found)):
+            raise BadPackage("edxml.no_attachment", name=label.file)
+        carried = [payloads[one] for one in found]
+        payload = next((one for one in carried if one.size or one.broken), carried[0])
+        if payload.broken:
+            raise BadPackage("edxml.bad_base64", name=label.file)
+        kind = label.content_type or type_of(label.file)
+        made = Attachment(label.file, payload.content, kind, label.description)
+        if inside := unzipped(made, payload.size, spool, room):
+            made = replace(made, content=inside.content, content_type=type_of(made.name))
+        room -= (inside or payload).size
+        yield made
+
+
+def _paired(picker: Picker) -> Iterator[tuple[Element, Label]]:
+    manifests = picker.parts("edXMLManifest", "Manifest")
+    listed = _labels(picker, [one for it in manifests for one in picker.all(it, "Reference")])
+    lines = [one for one in listed.values() if any(one)]
+    has_manifest = bool(lines)
+    for element, own in _labels(picker, picker.parts("Attachment")).items():
+        if line := next(filter(own.fits, lines), None):
+            lines.remove(line)
+        elif has_manifest:
+            raise BadPackage("edxml.no_reference", name=own.file)
+        else:
+            picker.leniency.forgive("edxml.no_manifest")
+        yield element, Label(*(mine or its for mine, its in zip(own, line or own, strict=True)))
+    if lines:
+        raise BadPackage("edxml.no_attachment", name=lines[0].file)
+
+
+def _labels(picker: Picker, elements: list[Element]) -> dict[Element, Label]:
+    if len(elements) > MOST_ATTACHMENTS:
+        raise BadPackage("edxml.too_complex")
+    filled = (one for one in elements if len(one) or one.attrib or (one.text or "").strip())
+    labels = {one: _label(picker, one) for one in filled}
+    for content_id, count in Counter(one.id for one in labels.values()).items():
+        if content_id and count > 1:
+            raise BadPackage("edxml.id_twice", id=content_id[:QUOTED])
+    return labels
+
+
+def _label(picker: Picker, element: Element) -> Label:
+    return Label(
+        re.sub("(?i)^cid:", "", picker.said(element, "ContentId", "href").strip("<>")),
+        picker.said(element, "AttachmentName", "Name"),
+        picker.said(element, "ContentType"),
+        picker.said(element, "Description"),
+    )

@@ -1,0 +1,122 @@
+"""Turns a stream into a small tree, with the attachments' bytes led past it.
+
+Expat is driven directly, since tree builders hold a text node whole. Prefixes are resolved here,
+since vendors leave some undeclared.
+"""
+
+import re
+from codecs import BOM_UTF16_BE, BOM_UTF16_LE
+from typing import IO, NoReturn
+from xml.etree.ElementTree import Element, TreeBuilder
+from xml.parsers import expat
+
+from office.exchange.edxml.faults import (
+    CHUNK,
+    MOST_ATTACHMENTS,
+    BadPackage,
+    Leniency,
+    require_within,
+)
+from office.exchange.edxml.payloads import Payload, Spool
+
+NAMESPACE = "http://www.mic.gov.vn/TBT/QCVN_102_2016"
+OURS = ("", NAMESPACE, "http://www.e-doc.vn/Schema")
+CARRIERS = ("value", "contenttransferencoded", "content", "data")  # the likeliest first
+# Room for a document to every commune of the country.
+MOST_NODES, MOST_LETTERS, DEEPEST, LONGEST_TAG, MOST_PREFIXES = 60_000, 8 << 20, 40, 1 << 18, 100
+ALIASES = {"author": "signerinfo", "filename": "attachmentname", "mimetype": "contenttype"}
+_FALSE_UTF16 = re.compile(rb"<\?xml[^>]*utf-16", re.IGNORECASE)  # as .NET declares any string
+
+
+def key_of(tag: str) -> str:
+    """Return a name without what vendors vary: namespace, case and spelling."""
+    key = tag.rpartition("}")[2].lower().replace("business", "bussiness")
+    return ALIASES.get(key, key)
+
+
+class Parser:
+    def __init__(self, spool: Spool, leniency: Leniency) -> None:
+        self.payloads: dict[Element, Payload] = {}
+        self._spool, self._leniency, self._tree = spool, leniency, TreeBuilder()
+        self._open = [(Element(""), {"": "", "xml": "http://www.w3.org/XML/1998/namespace"})]
+        self._nodes = self._letters = 0
+
+    def parse(self, source: IO[bytes], limit: int) -> Element:
+        chunk, fed = self._without_junk(source.read(CHUNK)), 0
+        parser = self._expat("utf-8" if _FALSE_UTF16.match(chunk) else None)
+        try:
+            while chunk:
+                require_within(fed := fed + len(chunk), limit)
+                parser.Parse(chunk, False)
+                if fed - parser.CurrentByteIndex > LONGEST_TAG:
+                    raise BadPackage("edxml.too_complex")
+                chunk = source.read(CHUNK)
+            parser.Parse(b"", True)
+        except (expat.ExpatError, LookupError, ValueError) as wrong:  # the last two: an encoding
+            raise BadPackage("edxml.malformed", line=parser.CurrentLineNumber) from wrong
+        return self._tree.close()
+
+    def _expat(self, encoding: str | None) -> expat.XMLParserType:
+        parser = expat.ParserCreate(encoding)
+        parser.buffer_text = True
+        parser.StartDoctypeDeclHandler = _refuse_dtd  # without one, no entity can be declared
+        parser.StartElementHandler, parser.EndElementHandler = self._start, self._end
+        parser.CharacterDataHandler = self._text
+        return parser
+
+    def _without_junk(self, head: bytes) -> bytes:
+        start = head.find(b"<")
+        if start < 0 or head.startswith((b"%PDF", b"PK\x03\x04")):
+            raise BadPackage("edxml.not_edxml")
+        if start:
+            self._leniency.forgive("edxml.junk")
+        return head if head.startswith((BOM_UTF16_LE, BOM_UTF16_BE)) else head[start:]
+
+    def _start(self, name: str, given: dict[str, str]) -> None:
+        parent, prefixes = self._open[-1]
+        declared = [one for one in given if one.partition(":")[0] == "xmlns"]
+        prefixes = prefixes | {one.partition(":")[2]: given[one] for one in declared}
+        if len(prefixes) > MOST_PREFIXES or len(self._open) > DEEPEST:
+            raise BadPackage("edxml.too_complex")
+        self._count(1 + len(given), sum(map(len, (name, *given, *given.values()))))
+        attributes = {
+            self._resolved(one, prefixes) if ":" in one else one: value
+            for one, value in given.items()
+            if one not in declared
+        }
+        element = self._tree.start(self._resolved(name, prefixes), attributes)
+        self._open.append((element, prefixes))
+        if key_of(parent.tag) == "attachment" and key_of(element.tag) in CARRIERS:
+            if len(self.payloads) >= 2 * MOST_ATTACHMENTS:
+                raise BadPackage("edxml.too_complex")
+            self.payloads[element] = self._spool.new()
+
+    def _resolved(self, name: str, prefixes: dict[str, str]) -> str:
+        prefix, _, local = name.rpartition(":")
+        if prefix not in prefixes:
+            self._leniency.forgive("edxml.undeclared_prefix")
+        namespace = prefixes.get(prefix, "")
+        self._count(0, len(namespace))
+        return local if namespace.rstrip("/") in OURS else f"{{{namespace}}}{local}"
+
+    def _end(self, _: str) -> None:
+        element = self._tree.end(self._open.pop()[0].tag)
+        if element in self.payloads:
+            self.payloads[element].close()
+
+    def _text(self, text: str) -> None:
+        if payload := self.payloads.get(self._open[-1][0]):
+            payload.decode(text)
+        else:
+            self._count(0, len(text))
+            self._tree.data(text)
+
+    def _count(self, nodes: int, letters: int) -> None:
+        self._nodes += nodes
+        self._letters += letters
+        if self._nodes > MOST_NODES or self._letters > MOST_LETTERS:
+            raise BadPackage("edxml.too_complex")
+
+
+def _refuse_dtd(*_: object) -> NoReturn:
+    raise BadPackage("edxml.dtd")

@@ -1,0 +1,56 @@
+"""The bytes of attachments, decoded piece by piece into files or memory."""
+
+import binascii
+import secrets
+from io import BytesIO
+from pathlib import Path
+from typing import IO
+
+
+class Payload:
+    def __init__(self, folder: Path | None) -> None:
+        self.path = folder / secrets.token_hex(12) if folder else None
+        self.file: IO[bytes] = self.path.open("xb") if self.path else BytesIO()
+        self.content: bytes | Path = self.path or b""
+        self.size = 0
+        self.broken = False  # told later, when the attachment's name is known
+        self._rest, self._padded = "", False
+
+    def write(self, chunk: bytes) -> None:
+        self.size += self.file.write(chunk)
+
+    def decode(self, text: str) -> None:
+        letters = self._rest + "".join(text.split())
+        cut = len(letters) - len(letters) % 4
+        whole, self._rest = letters[:cut], letters[cut:]
+        if not whole or self.broken:
+            return
+        self.broken, self._padded = self._padded, whole.endswith("=")
+        try:
+            self.write(binascii.a2b_base64(whole, strict_mode=True))
+        except ValueError:
+            self.broken = True
+
+    def close(self) -> None:
+        self.broken |= bool(self._rest)
+        if isinstance(self.file, BytesIO):
+            self.content = self.file.getvalue()
+        self.file.close()
+
+
+class Spool:
+    """All payloads of one package, so that a refused one leaves nothing behind."""
+
+    def __init__(self, folder: Path | None) -> None:
+        self.folder = folder
+        self.payloads: list[Payload] = []
+
+    def new(self) -> Payload:
+        self.payloads.append(Payload(self.folder))
+        return self.payloads[-1]
+
+    def keep_only(self, kept: list[bytes | Path]) -> None:
+        for one in self.payloads:
+            if one.path and one.path not in kept:
+                one.path.unlink(missing_ok=True)
+            one.file.close()

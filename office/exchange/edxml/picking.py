@@ -1,0 +1,117 @@
+"""Picks fields out of the tree by the layout, and knows what is left over."""
+
+from collections.abc import Iterable, Iterator
+from typing import Any
+from xml.etree.ElementTree import Element, tostring
+
+from office.exchange.edxml.faults import BadPackage, Leniency
+from office.exchange.edxml.layout import ORGAN, Block, Field, numbered
+from office.exchange.edxml.messages import Extra
+from office.exchange.edxml.parsing import key_of
+from office.exchange.edxml.values import tidy
+
+SIGNATURES = ("signature", "digitalsignature")
+# What holds the parts together, in any vendor's nesting.
+FRAMES = {"edxml", "edxmlenvelope", "edxmlheader", "edxmlbody", "edxmlmanifest"}
+FRAMES |= {"envelope", "header", "body", "manifest", "document"}
+FRAMES |= {"attachmentencoded", "attachments", "attachmentlist"}
+WRAPPERS = {"To": ("ToList", "Tos", "Toes"), "TraceHeader": ("TraceHeaders",)}
+QUOTED = 60  # letters of a wrong value
+
+
+def text_of(element: Element) -> str:
+    return tidy("".join(element.itertext()))
+
+
+def children(parent: Element, *names: str) -> list[Element]:
+    """Return the children of these names; an extension's element of the same name comes last."""
+    keys = set(map(key_of, names))
+    return sorted((one for one in parent if key_of(one.tag) in keys), key=lambda it: "}" in it.tag)
+
+
+class Picker:
+    def __init__(self, root: Element, leniency: Leniency) -> None:
+        self.root, self.leniency = root, leniency
+        self._paths: dict[Element, str] = {}  # of the elements that were understood
+
+    def parts(self, *names: str) -> list[Element]:
+        """Return the elements of these names, wherever in the package they stand."""
+        return list(self._parts(self.root, set(map(key_of, names))))
+
+    def _parts(self, parent: Element, keys: set[str]) -> Iterator[Element]:
+        for one in parent:
+            if key_of(one.tag) in keys:
+                self._paths.setdefault(one, "")
+                yield one
+            elif key_of(one.tag) not in SIGNATURES:  # these have a Manifest and References too
+                yield from self._parts(one, keys)
+
+    def all(self, parent: Element, *names: str) -> list[Element]:
+        found = children(parent, *names)
+        self._paths |= dict.fromkeys(found, "")
+        return found
+
+    def said(self, parent: Element, *names: str) -> str:
+        """Return the first text in a child or an attribute of one of these names."""
+        attributes = {key_of(name): tidy(value) for name, value in parent.items()}
+        texts = [text_of(one) for name in names for one in self.all(parent, name)]
+        return next(filter(None, (*texts, *(attributes.get(key_of(one)) for one in names))), "")
+
+    def fields(self, parent: Element, path: str, fields: Iterable[Field]) -> dict[str, Any]:
+        """Return the values that are there; an empty element counts as absent."""
+        self._paths[parent] = path
+        found = {}
+        for field in fields:
+            read = (self._value(one, field) for one in self._holders(parent, field))
+            if values := tuple(one for one in read if one is not None):
+                found[field.name] = values if field.many else values[0]
+        return found
+
+    def _holders(self, parent: Element, field: Field) -> list[Element]:
+        found, path = (
+            [parent, *self.all(parent, *WRAPPERS.get(field.path, ()))],
+            self._paths[parent],
+        )
+        for step in field.path.split("/"):
+            path = f"{path}/{step}"
+            found = [one for above in found for one in children(above, step)]
+            self._paths |= {one: path for one in found if not text_of(one)}
+            found = [one for one in found if text_of(one)][: None if field.many else 1]
+            self._paths |= {one: numbered(path, place) for place, one in enumerate(found)}
+        if field.kind is ORGAN:
+            return [it for one in found for it in self.all(one, "Organization", "Organ") or [one]]
+        return found
+
+    def _value(self, element: Element, field: Field) -> Any:
+        if isinstance(field.kind, Block):
+            return field.kind.make(**self.fields(element, self._paths[element], field.kind.fields))
+        text = self._code(element) or text_of(element)
+        try:
+            return field.kind.read(text)
+        except ValueError:
+            if field.kind.vital or self.leniency.strict:
+                raise BadPackage(
+                    "edxml.bad_value", element=field.path, value=text[:QUOTED]
+                ) from None
+        self.leniency.forgive("edxml.value_dropped")
+        return None
+
+    def _code(self, element: Element) -> str:
+        """Some vendors cite a code in two parts, as the document's own is written."""
+        parts = (self.said(element, name) for name in ("CodeNumber", "CodeNotation"))
+        return "/".join(filter(None, parts))
+
+    def extras(self) -> tuple[Extra, ...]:
+        return tuple(sorted(self._left(self.root), key=lambda one: (one.parent, one.xml)))
+
+    def _left(self, parent: Element) -> Iterator[Extra]:
+        path = self._paths.get(parent, "")
+        for one in parent:
+            if key_of(one.tag) in SIGNATURES:
+                continue
+            frame = not path and key_of(one.tag) in FRAMES
+            if frame or any(below in self._paths for below in one.iter()):
+                yield from self._left(one)
+            else:
+                one.tail = None
+                yield Extra(path, tostring(one, "unicode"))

@@ -1,0 +1,67 @@
+"""How single values are spelled: many ways in, one way out. A reader raises ValueError."""
+
+import re
+import unicodedata
+from collections.abc import Callable
+from datetime import date, datetime
+from typing import Any, NamedTuple
+
+from hub.clock import HALL_ZONE
+from office.exchange.edxml.messages import Purpose
+from office.exchange.edxml.statuses import StatusCode
+
+_DAY = re.compile(r"(\d{1,4})[-/.](\d\d?)[-/.](\d{1,4})(?:Z|[+-]\d\d:\d\d|[T\s]+(.*))?")
+_NOT_XML = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\ud800-\udfff\ufffe\uffff]")
+YEARS = range(1900, 2200)  # .NET writes the years 1 and 9999 for "no date"
+
+
+class Spelling(NamedTuple):
+    read: Callable[[str], Any]
+    write: Callable[[Any], str]
+    vital: bool = False  # a message can't be understood without it
+
+
+def tidy(text: str) -> str:
+    """Return NFC without the control characters that come along from Word."""
+    return unicodedata.normalize("NFC", _NOT_XML.sub(" ", text)).strip()
+
+
+def _moment(text: str) -> datetime:
+    if found := _DAY.fullmatch(text):
+        year, month, day = found.group(1, 2, 3) if len(found[1]) == 4 else found.group(3, 2, 1)
+        hour = re.sub(r"^\d:", r"0\g<0>", found[4] or "00:00")
+        text = f"{year}-{month:0>2}-{day:0>2}T{hour}"
+    moment = datetime.fromisoformat(text)
+    if moment.year not in YEARS:
+        raise ValueError(text)
+    return _local(moment)
+
+
+def _local(moment: datetime) -> datetime:
+    return moment.astimezone(HALL_ZONE) if moment.tzinfo else moment.replace(tzinfo=HALL_ZONE)
+
+
+def _day(text: str) -> date:
+    return _moment(text).date()
+
+
+def _truth(text: str) -> bool:
+    return ("0", "false", "1", "true").index(text.lower()) > 1
+
+
+def up_to(most: int) -> Spelling:
+    def checked(value: str | int) -> int:
+        return range(most + 1).index(int(value))
+
+    return Spelling(checked, lambda value: str(checked(value)))
+
+
+TEXT = Spelling(str, tidy)
+IDENTIFIER = Spelling(str.upper, tidy)
+COUNT = up_to(1_000_000)
+DAY = Spelling(_day, "{:%Y/%m/%d}".format)
+MOMENT = Spelling(_moment, lambda at: f"{_local(at):%Y/%m/%d %H:%M:%S}")
+BIT = Spelling(_truth, "{:d}".format)
+TRUTH = Spelling(_truth, lambda value: str(value).lower())
+PURPOSE = Spelling(lambda text: Purpose(int(text)), lambda one: str(Purpose(one)), vital=True)
+STATUS_CODE = Spelling(lambda text: StatusCode(text.zfill(2)), StatusCode, vital=True)

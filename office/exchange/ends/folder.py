@@ -1,0 +1,107 @@
+"""The end that is a folder: shared, carried on a stick, or served by the province's own adapter.
+
+Each body has a tray in it, named by its identifier.
+"""
+
+import errno
+import os
+import re
+import time
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
+from hashlib import sha256
+from itertools import islice
+from pathlib import Path
+from typing import IO
+
+import msgspec
+
+from office.exchange.edxml.faults import LIMIT
+from office.exchange.edxml.messages import ORGAN_ID
+from office.exchange.ends.packages import addressed, chunks_of, digest_of
+from office.exchange.ends.port import LISTED, Agency, Away, Kind, Progress, Rejected
+from office.kit.files.store import PARTS, FolderStore
+
+DIRECTORY, FAILED = "agencies.json", "failed"
+QUIET_SECONDS = 60  # after which a file without its last tag is no longer being copied
+PACKAGE = re.compile(r"[^.].*\.(ed)?xml", re.IGNORECASE)
+FIRST_TAG = re.compile(rb"<([\w:]+)")
+TROUBLES = {errno.ENOSPC: "ends.folder_full", errno.EDQUOT: "ends.folder_full"}
+TROUBLES |= dict.fromkeys((errno.EACCES, errno.EPERM, errno.EROFS), "ends.folder_denied")
+
+
+class FolderEnd:
+    def __init__(self, root: Path, organ: str, limit: int = LIMIT) -> None:
+        self.root, self.organ, self.limit = root, organ, limit
+
+    def send(self, package: IO[bytes], kind: Kind) -> str:
+        with self._reached():
+            recipients = addressed(package, self.organ, self.limit).recipients
+            name = f"{time.time_ns()}-{self.organ}-{kind}.edxml"
+            for folder in (PARTS, *recipients):  # the store would close them to other accounts
+                (self.root / folder).mkdir(exist_ok=True)
+            for recipient in recipients:
+                package.seek(0)
+                FolderStore(self.root).put(f"{recipient}/{name}", package)
+        return name
+
+    def waiting(self) -> list[str]:
+        with self._reached():
+            return list(islice((key for key, file in self._tray() if _is_whole(file)), LISTED))
+
+    def fetch(self, package: str, target: IO[bytes]) -> None:
+        with self._reached():
+            if (file := self._find(package)) is None:
+                raise Rejected("ends.gone")
+            with file.open("rb") as opened:
+                digest_of(chunks_of(opened), self.limit, target)
+
+    def settle(self, package: str, progress: Progress = "done") -> None:
+        with self._reached():
+            file = self._find(package)
+            if file and progress == "done":
+                file.unlink(missing_ok=True)
+            elif file and progress == "fail":
+                (aside := file.parent / FAILED / package).mkdir(parents=True, exist_ok=True)
+                file.replace(aside / file.name)
+
+    def agencies(self) -> list[Agency]:
+        with self._reached():
+            listed = self.root / DIRECTORY
+            if not listed.exists():
+                trays = sorted(one.name for one in self.root.iterdir() if one.is_dir())
+                return [Agency(code=one) for one in trays if ORGAN_ID.match(one)]
+            try:
+                return msgspec.json.decode(listed.read_text("utf-8-sig"), type=list[Agency])
+            except (msgspec.DecodeError, UnicodeError) as wrong:
+                raise Rejected("ends.bad_directory", file=str(listed)) from wrong
+
+    def _find(self, package: str) -> Path | None:
+        return next((file for key, file in self._tray() if key == package), None)
+
+    def _tray(self) -> Iterator[tuple[str, Path]]:
+        """Yield id and file. A file that changes gets a new id, so it is never removed unread."""
+        (tray := self.root / self.organ).mkdir(exist_ok=True)
+        for entry in sorted(os.scandir(tray), key=lambda one: one.name):
+            if PACKAGE.fullmatch(entry.name) and entry.is_file(follow_symlinks=False):
+                with suppress(FileNotFoundError):
+                    mark = ascii((entry.name, entry.stat().st_size, entry.stat().st_mtime_ns))
+                    yield sha256(mark.encode()).hexdigest()[:32], Path(entry)
+
+    @contextmanager
+    def _reached(self) -> Iterator[None]:
+        """The folder is never made here: a share that is not mounted would swallow the post."""
+        try:
+            self.root.stat()
+            yield
+        except OSError as failure:
+            reason = TROUBLES.get(failure.errno or 0, "ends.folder_away")
+            raise Away(reason, folder=str(self.root)) from failure
+
+
+def _is_whole(file: Path) -> bool:
+    with file.open("rb") as opened:
+        root, known = FIRST_TAG.search(opened.read(4096)), os.fstat(opened.fileno())
+        opened.seek(max(0, known.st_size - 256))
+        closed = root is not None and b"</%b>" % root[1] in opened.read(256)
+    return closed or abs(time.time() - known.st_mtime) > QUIET_SECONDS
