@@ -6,6 +6,7 @@ found = one(connection, "promises", "3-120", now, Promise)  # `found.content` is
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from datetime import date
 from enum import StrEnum, auto
 from hashlib import sha256
@@ -19,8 +20,6 @@ from db.engine import portions
 from office.publishing.tables import acts, edition_files, editions
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
-
     from sqlalchemy import ColumnElement, Connection, FromClause, Row
 
     from office.kit.changes import Change
@@ -131,6 +130,10 @@ def named(kind: str, key: str) -> ColumnElement[bool]:
     return (editions.c.kind == kind) & (editions.c.key == key.replace("\0", " "))
 
 
+def prepared(kind: str, key: str) -> ColumnElement[bool]:
+    return named(kind, key) & (editions.c.state == State.PREPARED)
+
+
 def _shows(table: FromClause, now: int) -> ColumnElement[bool]:
     return (table.c.state == State.PUBLISHED) & (table.c.shows_at <= now)
 
@@ -142,7 +145,7 @@ def publish(c: Change, kind: str, key: str, draft: Draft, shows_at: int = 0) -> 
 
 def prepare(connection: Connection, kind: str, key: str, draft: Draft) -> Row[Any]:
     """Keep a draft that nobody outside sees, in place of an earlier one; return its head."""
-    remove(connection, named(kind, key) & (editions.c.state == State.PREPARED))
+    remove(connection, prepared(kind, key))
     new = editions.insert().values(
         kind=kind, key=key, version=0, state=State.PREPARED, shows_at=0,
         title=draft.title.replace("\0", ""), day=draft.day, digest=draft.digest,
@@ -156,15 +159,15 @@ def prepare(connection: Connection, kind: str, key: str, draft: Draft) -> Row[An
     return head
 
 
-def release(c: Change, prepared: Row[Any], shows_at: int = 0) -> int:
+def release(c: Change, head: Row[Any], shows_at: int = 0) -> int:
     """Publish what was prepared, in place of a version that still waits for its hour.
 
     The same content as is public already makes no new version.
     """
-    own, itself = named(prepared.kind, prepared.key), editions.c.id == prepared.id
-    call_off(c, prepared.kind, prepared.key)
+    own, itself = named(head.kind, head.key), editions.c.id == head.id
+    call_off(c, head.kind, head.key)
     last = c.connection.execute(HEADS.where(own).order_by(editions.c.version.desc())).all()[0]
-    if last.state == State.PUBLISHED and last.digest == prepared.digest:
+    if last.state == State.PUBLISHED and last.digest == head.digest:
         remove(c.connection, itself)
         return int(last.version)
     mark(c, itself, State.PUBLISHED, version=last.version + 1, shows_at=max(shows_at, c.now))

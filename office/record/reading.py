@@ -41,9 +41,15 @@ def account_in(settings: Settings, office: Engine, session: int, part: Part = Pa
     return _read(_wanted(settings, office, session, part))
 
 
-def strictly_open_account(settings: Settings, office: Engine, session: int) -> Account:
-    """As `account_in`, and without closed times whatever the session's settings say."""
-    return _read(_wanted(settings, office, session, Part.OPEN)._replace(strict=True))
+def strictly_open_account(
+    settings: Settings, office: Engine, session: int, without: frozenset[str] = frozenset()
+) -> Account:
+    """As `account_in`, and without closed times whatever the session's settings say.
+
+    The items in `without` are left out as secret ones are.
+    """
+    wanted = _wanted(settings, office, session, Part.OPEN)
+    return _read(wanted._replace(strict=True, secret=wanted.secret | without))
 
 
 def account_for(ask: Ask, session: int, part: Part = Part.OPEN) -> Account:

@@ -1,0 +1,45 @@
+"""What a clerk may choose to publish of a session, and what they chose last."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from msgspec import Struct, convert, to_builtins
+from sqlalchemy import select
+
+from office.documents.access import Reader, in_the_open, shelved
+from office.documents.rules import State
+from office.documents.tables import documents, renditions, versions
+from office.kit.files.tables import files
+from office.publishing.sessions.tables import choices
+
+if TYPE_CHECKING:
+    from sqlalchemy import Connection, Row
+
+
+class Choice(Struct, frozen=True, kw_only=True):
+    documents: frozenset[int] = frozenset()  # versions: a revised document is chosen anew
+    without: frozenset[str] = frozenset()  # items, with all that was said and decided on them
+    names: bool = True
+    sound: bool = True
+    unchecked: bool = False  # also the texts that nobody has confirmed
+    upto: int = 0  # the journal's last event when it was made
+
+
+def choice_of(connection: Connection, session: int) -> Choice:
+    kept = connection.scalar(select(choices.c.choice).filter_by(session=session))
+    return convert(kept or {}, Choice)
+
+
+def keep_choice(connection: Connection, session: int, choice: Choice) -> None:
+    connection.execute(choices.delete().filter_by(session=session))
+    connection.execute(choices.insert().values(session=session, choice=to_builtins(choice)))
+
+
+def on_offer(connection: Connection, session: int) -> list[Row[Any]]:
+    """Return the newest issued version of each document that all delegates were given."""
+    issued = (documents.c.session == session) & (versions.c.state == State.ISSUED)
+    open_to_all = documents.c.to_all & in_the_open(Reader(person="", roles=frozenset()))
+    wanted = shelved(issued & open_to_all).join(files, files.c.digest == renditions.c.pdf)
+    wanted = wanted.add_columns(files.c.size).order_by(documents.c.id, versions.c.number)
+    return list({row.document: row for row in connection.execute(wanted)}.values())

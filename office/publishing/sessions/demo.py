@@ -1,0 +1,56 @@
+"""The demonstration's clerk publishes its session at once, and again when its papers are ready."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from sqlalchemy import select
+
+from db.engine import write
+from hub.meeting.base import SECOND
+from office.documents.intake.demo.making import CLERK, MAKE
+from office.kit.changes import change
+from office.kit.jobs import Job, JobKind, enqueue
+from office.kit.jobs.queue import queue_time
+from office.kit.jobs.tables import ACTIVE, jobs
+from office.publishing.editions import release, versions
+from office.publishing.sessions.choosing import Choice, on_offer
+from office.publishing.sessions.making import prepare_session
+from office.publishing.sessions.public import SESSIONS
+
+if TYPE_CHECKING:
+    from sqlalchemy import Connection
+
+    from hub.web.visit import Site
+
+PAUSE = 3 * SECOND  # the hub and its screens start first
+
+
+def publish_demo_session(site: Site) -> None:
+    with write(site.office) as connection:
+        _soon(connection, site.sessions.current() or 1, again=False)
+
+
+def _soon(connection: Connection, session: int, *, again: bool) -> None:
+    args = {"session": session, "again": again}
+    enqueue(connection, PUBLISH, args, at=queue_time(connection) + PAUSE)
+
+
+def _publish(job: Job) -> None:
+    session, again = job.args["session"], job.args["again"]
+    coming = select(jobs.c.id).filter_by(kind=MAKE.name).where(jobs.c.state.in_(ACTIVE))
+    with write(job.office) as connection:
+        if again and list(versions(connection, SESSIONS, str(session), job.now)) != [1]:
+            return  # a visitor has taken over
+        if again and connection.scalar(coming):
+            _soon(connection, session, again=True)
+            return
+        papers = frozenset(one.id for one in on_offer(connection, session))
+    prepared = prepare_session(job, session, Choice(documents=papers, unchecked=True))
+    with change(job.office, CLERK, job.now) as c:
+        release(c, prepared)
+        if not again:
+            _soon(c.connection, session, again=True)
+
+
+PUBLISH = JobKind("publishing.demo", _publish, quiet=True)

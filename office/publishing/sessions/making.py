@@ -1,0 +1,126 @@
+"""Prepares a session's edition in a job: proving a journal takes too long for a page."""
+
+from __future__ import annotations
+
+from datetime import date
+from typing import TYPE_CHECKING, Any
+
+from msgspec import convert
+from msgspec.structs import replace
+
+from db.engine import write
+from hub.clock import hall_time
+from office.convening.records import issue_of
+from office.kit.derived_columns import text_key
+from office.kit.files.content import save_file
+from office.kit.jobs import Job, JobKind, Outcome, Retry
+from office.kit.tables.words import plain
+from office.places.reading import gazetteer
+from office.publishing.editions import Draft, prepare
+from office.publishing.sessions.choosing import Choice, keep_choice, on_offer
+from office.publishing.sessions.public import SESSIONS, Delegate, Document, Notice, Session, Speech
+from office.publishing.sessions.telling import Telling
+from office.record.archive.secrecy import secrets_of
+from office.record.reading import strictly_open_account
+from office.record.transcripts.said import clip_of, said_in
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+    from sqlalchemy import Connection, Row
+
+    from office.record.account import Account
+
+
+def page_of(session: int | str) -> str:
+    return f"/office/sessions/{session}/publishing"
+
+
+def prepare_session(job: Job, session: int, choice: Choice) -> Row[Any]:
+    """Keep an edition that is not yet public, and return its head."""
+    secrets = secrets_of(job.office, session)
+    account = strictly_open_account(job.settings, job.office, session, choice.without)
+    draft = draft_of(job, account, choice)
+    with write(job.office) as connection:
+        job.require_lease(connection)
+        if secrets_of(job.office, session) != secrets:
+            raise Retry("publishing.secret_meanwhile")
+        keep_choice(connection, session, replace(choice, upto=account.export.head.number))
+        return prepare(connection, SESSIONS, str(session), draft)
+
+
+def draft_of(job: Job, account: Account, choice: Choice) -> Draft:
+    """Add the notice, documents, words, sound and constituencies to what the journal tells."""
+    told = Telling(account, names=choice.names).session()
+    days = sorted(filter(None, (told.starts, *(one.starts for one in told.sittings))))
+    day = date.fromisoformat(days[0][:10]) if days else hall_time(job.now).date()
+    with job.office.connect() as connection:
+        chosen = (one for one in on_offer(connection, told.id) if one.id in choice.documents)
+        papers = [one for one in chosen if not one.item or one.item in told.item_by_id]
+        told = replace(
+            told,
+            notice=_notice(connection, told.id),
+            documents=tuple(map(_document, papers)),
+            speeches=tuple(_with_words(connection, told, choice)),
+            delegates=tuple(_with_communes(connection, told, day)),
+        )
+    if choice.sound:
+        told = replace(told, speeches=tuple(_with_sound(job, told)))
+    return Draft(
+        title=told.name, day=day, content=told,
+        items=[(told.id, one.id) for one in told.agenda],
+        renditions=[one.rendition for one in papers],
+        files=[*(one.pdf for one in papers), *(one.clip for one in told.speeches if one.clip)],
+    )  # fmt: skip
+
+
+def _notice(connection: Connection, session: int) -> Notice | None:
+    """The notice's note is addressed to the delegates, so it stays out."""
+    if (sent := issue_of(connection, session)) is None:
+        return None
+    it = sent.summons.details
+    return Notice(number=it.number, day=it.day, signer_post=it.signer_post, signer=it.signer)
+
+
+def _document(it: Row[Any]) -> Document:
+    return Document(
+        session=it.session, id=it.id, item=it.item, kind=it.kind, number=it.document_number,
+        day=it.day, title=it.title, body=it.body, pages=it.pages, size=it.size, file=it.pdf,
+    )  # fmt: skip
+
+
+def _with_words(connection: Connection, told: Session, choice: Choice) -> Iterator[Speech]:
+    texts = said_in(connection, told.id)
+    for one in told.speeches:
+        if (said := texts.get(one.id)) and (said.confirmed or choice.unchecked):
+            yield replace(one, text=said.text, confirmed=said.confirmed)
+        else:
+            yield one
+
+
+def _with_communes(connection: Connection, told: Session, day: date) -> Iterator[Delegate]:
+    met: dict[str, list[str]] = {}
+    for commune in sorted(gazetteer(connection).by_id.values(), key=lambda it: text_key(it.name)):
+        if commune.group_name and commune.exists(day):
+            met.setdefault(plain(commune.group_name), []).append(commune.title)
+    return (replace(it, constituency=tuple(met.get(plain(it.group), ()))) for it in told.delegates)
+
+
+def _with_sound(job: Job, told: Session) -> Iterator[Speech]:
+    """Copy each clip: recordings are cut anew or deleted, and lie on one machine only."""
+    for done, one in enumerate(told.speeches):
+        if (clip := clip_of(job.settings, told.id, one.sitting, one.id)) is None:
+            yield one
+            continue
+        job.progress(done, len(told.speeches))
+        with clip.open("rb") as sound:
+            digest = save_file(job.office, job.settings, sound, job.now)
+        yield replace(one, clip=digest, clip_size=clip.stat().st_size)
+
+
+def _prepare(job: Job) -> Outcome:
+    prepare_session(job, job.args["session"], convert(job.args["choice"], Choice))
+    return Outcome("publishing.prepared", link=f"{page_of(job.args['session'])}/preview")
+
+
+PREPARE = JobKind("publishing.preparing", _prepare)

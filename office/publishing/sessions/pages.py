@@ -1,0 +1,133 @@
+"""A clerk chooses what of a session is public, reads it through, and publishes exactly that."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from msgspec import to_builtins
+from sqlalchemy import select
+
+from db.engine import write
+from hub.meeting.base import Refused
+from office.convening.records import agenda_of
+from office.kit.changes import change
+from office.kit.jobs import enqueue
+from office.kit.jobs.tables import ACTIVE, jobs
+from office.kit.jobs.telling import describe
+from office.kit.rendering import show
+from office.kit.written import id_in
+from office.publishing import editions
+from office.publishing.kinds import Kind, Offer
+from office.publishing.pages import about, hour_of
+from office.publishing.sessions.choosing import Choice, choice_of, on_offer
+from office.publishing.sessions.making import PREPARE, page_of
+from office.publishing.sessions.public import SESSIONS, Session
+from office.session.visiting import held, may_enter
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+    from sqlalchemy import Connection, Row
+    from starlette.responses import Response
+
+    from hub.web.asking import Ask
+    from office.session.visiting import Held
+
+
+def choose(ask: Ask) -> Response:
+    found = held(ask)
+    with ask.site.office.connect() as connection:
+        papers: dict[str, list[Row[Any]]] = {}
+        for one in on_offer(connection, found.number):
+            papers.setdefault(one.item, []).append(one)
+        lines = agenda_of(connection, found.number, found.meeting)
+        values = _values(connection, ask, found)
+    return show(ask, "publishing/choose.html", papers=papers, lines=lines, **values)
+
+
+def prepare(ask: Ask) -> Response:
+    """An item that the form did not show is left out, as one that was not ticked."""
+    found = held(ask)
+    choice = Choice(
+        documents=frozenset(map(id_in, ask.ticked.get("document", ()))),
+        without=frozenset(found.meeting.agenda) - set(ask.ticked.get("item", ())),
+        names="names" in ask.form,
+        sound="sound" in ask.form,
+        unchecked="unchecked" in ask.form,
+    )
+    with write(ask.site.office) as connection:
+        earlier = _job(connection, found)
+        if earlier and earlier.state in ACTIVE:  # it loses its lease, and so keeps nothing
+            connection.execute(jobs.delete().filter_by(id=earlier.id))
+        editions.remove(connection, editions.prepared(SESSIONS, str(found.number)))
+        args = {"session": found.number, "choice": to_builtins(choice)}
+        enqueue(connection, PREPARE, args, owner=ask.session.person)
+    return ask.go(f"{page_of(found.number)}/preview")
+
+
+def preview(ask: Ask, refusal: Refused | None = None) -> Response:
+    found = held(ask)
+    with ask.site.office.connect() as connection:
+        ready = editions.opened(connection, _prepared(connection, found), Session)
+        job, values = _job(connection, found), _values(connection, ask, found)
+    making = describe(ask, job) if job and job.state != "done" and not ready else None
+    values |= {"ready": ready[0] if ready else None, "making": making, "refusal": refusal}
+    return show(ask, "publishing/preview.html", 400 if refusal else 200, **values)
+
+
+def publish(ask: Ask) -> Response:
+    found = held(ask)
+    try:
+        with change(ask.site.office, ask.by, ask.now) as c:
+            editions.release(c, _as_seen(c.connection, ask, found), hour_of(ask))
+    except Refused as refusal:
+        return preview(ask, refusal)
+    return ask.go(page_of(found.number))
+
+
+def _as_seen(connection: Connection, ask: Ask, found: Held) -> Row[Any]:
+    """Return the prepared edition if it is the one that was read, and all of it still holds."""
+    heads = _prepared(connection, found)
+    if not heads or heads[0].digest != ask.form.get("seen"):
+        raise Refused("publishing.preview_gone")
+    it = editions.opened(connection, heads, Session)[0].content
+    offered = {one.id for one in on_offer(connection, found.number)}
+    closed = {one.item for one in agenda_of(connection, found.number, found.meeting) if one.secret}
+    outdated = [
+        *(one.title for one in it.documents if one.id not in offered),
+        *(one.title for one in it.votes if found.meeting.votes[one.id].annulled_at),
+        *(one.title for one in it.agenda if one.id in closed),
+    ]
+    if outdated:
+        raise Refused("publishing.outdated", title=outdated[0])
+    return heads[0]
+
+
+def _prepared(connection: Connection, found: Held) -> list[Row[Any]]:
+    own = editions.prepared(SESSIONS, str(found.number))
+    return list(connection.execute(editions.HEADS.where(own)))
+
+
+def _job(connection: Connection, found: Held) -> Row[Any] | None:
+    latest = select(jobs).filter_by(kind=PREPARE.name).order_by(jobs.c.id.desc()).limit(50)
+    recent = connection.execute(latest).all()
+    return next((one for one in recent if one.args["session"] == found.number), None)
+
+
+def _values(connection: Connection, ask: Ask, found: Held) -> dict[str, Any]:
+    offer = _offer(found.number, found.meeting.session.name)
+    own = {"held": found, "choice": choice_of(connection, found.number)}
+    return own | about(connection, ask, KIND, offer)
+
+
+def _offer(session: int, name: str) -> Offer:
+    return Offer(key=str(session), title=name, path=f"/sessions/{session}", page=page_of(session))
+
+
+def _offers(ask: Ask) -> Iterator[Offer]:
+    outlines = ask.site.sessions.outlines()
+    for number in sorted(may_enter(ask, outlines), reverse=True):
+        yield _offer(number, outlines[number].session.name)
+
+
+KIND = Kind(SESSIONS, "publishing.sessions", _offers)

@@ -1,0 +1,45 @@
+"""Tells the clerk when a published session needs them: an edition never mends itself."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from sqlalchemy import Text, cast, func, select
+
+from hub.catalogue import text
+from office.documents.access import SHELF
+from office.documents.rules import State as Version
+from office.documents.tables import documents, renditions, versions
+from office.kit.today import Todo
+from office.publishing.editions import State
+from office.publishing.sessions.making import page_of
+from office.publishing.sessions.public import SESSIONS
+from office.publishing.tables import edition_files, editions
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+    from hub.web.asking import Ask
+
+_OWN = select(editions.c.key).where(editions.c.kind == SESSIONS)
+_ERASED = _OWN.group_by(editions.c.key).having(
+    func.max(editions.c.version).filter(editions.c.state == State.ERASED)
+    == func.max(editions.c.version)
+)
+_TAKEN_BACK = (
+    _OWN.join(edition_files)
+    .join(SHELF, renditions.c.pdf == edition_files.c.file)
+    .where(editions.c.state == State.PUBLISHED, cast(documents.c.session, Text) == editions.c.key)
+    .group_by(editions.c.key, edition_files.c.file)
+    .having(func.count().filter(versions.c.state == Version.ISSUED, documents.c.to_all) == 0)
+    .distinct()
+)
+_WHY = {"publishing.todo_erased": _ERASED, "publishing.todo_taken_back": _TAKEN_BACK}
+
+
+def today(ask: Ask) -> Iterator[Todo]:
+    with ask.site.office.connect() as connection:
+        found = [(why, key) for why, query in _WHY.items() for key in connection.scalars(query)]
+    for why, key in found:
+        title, act = (text(ask.here.language, it) for it in (why, "publishing.session"))
+        yield Todo(title=title, path=page_of(key), act=act)

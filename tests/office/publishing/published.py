@@ -1,0 +1,134 @@
+"""A session with everything that may be public and much that may not, and its publishing.
+
+`published(public.street.house)` gives a portal's test a public session 1. Every word that must
+stay inside begins with `PLANTED`.
+"""
+
+from __future__ import annotations
+
+from functools import cache
+from typing import TYPE_CHECKING
+
+from msgspec.structs import replace
+
+from hub.batch import BEGINNING, Batch
+from hub.meeting.agenda.agenda import StartItem
+from hub.meeting.base import HALL, HUB_ACTOR, SECOND
+from hub.meeting.kinds import AttendanceKind, ItemKind
+from hub.meeting.questioning.answering import GiveAnswer
+from hub.meeting.questioning.office_holders import ListOfficeHolder
+from hub.meeting.questioning.promises import CapturePromise, WithdrawPromise
+from hub.meeting.questioning.question_groups import AdoptGroups, ProposeGroup
+from hub.meeting.questioning.question_rounds import CallRound
+from hub.meeting.questioning.questioning import RegisterQuestion
+from hub.meeting.questioning.questions import AskInWriting
+from hub.meeting.rules.settings import Settings
+from hub.meeting.sitting.attendance import RecordAttendance
+from hub.meeting.sitting.session import PlanSession
+from hub.meeting.sitting.sittings import CloseSession, CloseSitting
+from hub.meeting.speaking.floor import EndSpeech, GiveFloor
+from hub.meeting.speaking.registration import OpenRegistration
+from hub.meeting.state.meeting import Item
+from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
+from office.kit.changes import change
+from office.kit.jobs import Job
+from office.publishing import editions
+from office.publishing.sessions import public
+from office.publishing.sessions.choosing import Choice
+from office.publishing.sessions.making import draft_of
+from tests.hub.auth.hall import THE_HUB
+from tests.hub.meeting.sentences import CHAIR, CLERK, SECRETARY, START, people, plan
+from tests.office.documents.papers import Papers
+from tests.office.record.accounts import account_of
+from tests.office.record.archive.sessions import ITEMS, RESOLUTION, SAID, Held, spoken
+
+if TYPE_CHECKING:
+    from office.record.account import Account
+    from tests.office.backoffice import BackOffice
+
+PLANTED = "zz"
+ASKED = "Bao giờ bốn xóm ven sông có nước sạch?"
+PROMISED = "Cuối tháng 10 cả bốn xóm sẽ có nước sạch."
+DOCUMENT = "Tờ trình về mức hỗ trợ sau bão"
+QUESTIONING = Item(id="cv", title="Chất vấn", kind=ItemKind.QUESTIONING, sitting="B1")
+
+
+class Planted(Held):
+    """Planned; `sit` holds it. Item "kin" is heard in private, and "mat" is to be a secret."""
+
+    def __init__(self, **settings: object) -> None:
+        self.batch, self.boxes, self.now, self.speeches = Batch(BEGINNING, {}), {}, START, {}
+        staff = tuple(
+            replace(it, name="Lê zznhanvien") if it.id == CLERK else it for it in people()
+        )
+        made = plan(
+            items=(*ITEMS[:2], QUESTIONING, *ITEMS[2:]),
+            people=staff,
+            settings=Settings(secret_electronic=True, **settings),
+        )
+        days = {"starts": "2026-12-08", "ends": "2026-12-08", "venue": "Hội trường tỉnh"}
+        self.ask(HUB_ACTOR, PlanSession(plan=replace(made, session=replace(made.session, **days))))
+
+    def sit(self) -> Planted:
+        self.opened()
+        ill = {"kind": AttendanceKind.ABSENT_EXCUSED, "reason": "Ốm zzbenh"}
+        self.ask(CLERK, RecordAttendance(sitting="B1", people=("A85",), **ill))
+        self.discussed("mo", "A2", "Kính thưa các vị đại biểu.")
+        self.ask(CHAIR, DeclareResult(vote=self.counted(self.secret())))
+        self.discussed("nq", "A5", SAID)
+        self.ask(CHAIR, AnnulVote(vote=self.voting(title="Nhầm zzhuy"), reason="Nhầm zzlydo"))
+        self.decided("nq", RESOLUTION)
+        self.questioned()
+        self.guarded()
+        self.discussed("het", "A2", "Xin trân trọng cảm ơn.")
+        self.ask(CHAIR, CloseSitting(sitting="B1"), CloseSession())
+        return self
+
+    def questioned(self) -> None:
+        office = {"office": "Giám đốc Sở Nông nghiệp", "body": "Sở Nông nghiệp"}
+        self.ask(CLERK, ListOfficeHolder(person="I1", **office))
+        self.ask(CLERK, ProposeGroup(title="Chưa duyệt zzdexuat", respondents=("I1",)))
+        group = self.ask(CLERK, ProposeGroup(title="Nước sạch", respondents=("I1",), item="cv"))
+        self.ask(CHAIR, AdoptGroups(groups=(group,), decision="Theo zzquyetdinh"))
+        self.ask(CHAIR, StartItem(item="cv"), OpenRegistration())
+        self.ask("A30", AskInWriting(to="I1", topic="Kè zzphieu", text="Vì sao zzvanban?"))
+        self.ask("A5", RegisterQuestion(topic="Nước sạch ven sông", text="Nháp zzghichu"))
+        question = list(self.meeting.questioning.questions)[-1]
+        self.ask(CHAIR, CallRound(questions=(question,)))
+        self.ask(CHAIR, GiveFloor(request=self.meeting.rooms[HALL].queue[0]))
+        self.says(ASKED)
+        self.ask(CHAIR, GiveAnswer(question=question))
+        answer = self.meeting.rooms[HALL].speech.request
+        self.ask(SECRETARY, CapturePromise(answer=answer, text=PROMISED, due="2027-10-30"))
+        slip = self.ask(SECRETARY, CapturePromise(answer=answer, text="Ghi nhầm zzrut"))
+        self.ask(SECRETARY, WithdrawPromise(promise=slip, reason="Không phải lời hứa"))
+        self.says(f"Tôi chịu trách nhiệm. {PROMISED}")
+
+    def says(self, words: str) -> None:
+        speech = self.meeting.rooms[HALL].speech.id
+        self.speeches[speech] = words
+        self.now += 50 * SECOND
+        self.ask(CHAIR, EndSpeech(speech=speech))
+
+
+@cache
+def sat() -> tuple[Planted, Account]:
+    record = Planted().sit()
+    return record, account_of(record, secret=["mat"])
+
+
+def published(house: BackOffice, shows_at: int = 0, **choices: object) -> public.Session:
+    """Publish session 1 with a document and each speech's text and sound. Call it once."""
+    (record, account), papers = sat(), Papers(house.office, house.doors.settings)
+    document = papers.add([DOCUMENT], item="nq", title=DOCUMENT, body="UBND tỉnh")
+    for speech, words in record.speeches.items():
+        spoken(papers, speech, words)
+    job = Job(
+        id=0, args={}, owner=None, done=0, now=house.now, office=house.office,
+        settings=papers.settings, progress=lambda *_: None,
+    )  # fmt: skip
+    choice = Choice(**{"documents": frozenset({document}), "unchecked": True} | choices)
+    draft = draft_of(job, account, choice)
+    with change(house.office, THE_HUB, house.now) as c:
+        editions.publish(c, public.SESSIONS, "1", draft, shows_at)
+        return public.session(c.connection, 1, max(house.now, shows_at))

@@ -1,0 +1,45 @@
+"""What an edition holds of a session, and what it does not."""
+
+from collections import Counter
+
+import msgspec
+from msgspec.structs import replace
+
+from office.publishing.sessions.public import delegate_key, delegates
+from office.publishing.sessions.telling import Telling
+from tests.office.publishing.published import ASKED, PLANTED, PROMISED, Planted, published, sat
+from tests.office.record.accounts import account_of
+
+
+def test_the_open_part_is_told_and_nothing_that_only_minutes_know(backoffice) -> None:
+    it = published(backoffice)
+    for word in (b"zzbenh", b"zzvanban", b"zzghichu", b"zzhuy", b"zznhanvien"):
+        assert word in msgspec.json.encode(sat()[1])
+    assert PLANTED not in repr(it)
+    assert [(one.place, one.vote) for one in it.agenda] == [
+        (1, ""), (2, it.votes[1].id), (3, ""), (6, ""),
+    ]  # fmt: skip
+    secret, named = it.votes
+    assert (secret.names, secret.counts["for"]) == (None, 50)
+    assert Counter(named.names.values()) == Counter(named.counts)
+    assert named.counts == {"for": 60, "against": 3, "abstain": 0, "not_voted": 7, "absent": 15}
+    (question,), (promise,) = it.questions, it.promises
+    assert it.speech_by_id[question.asked[0]].text == ASKED
+    assert (promise.text, promise.speech) == (PROMISED, question.answered[0])
+    assert (len(it.documents), [bool(one.clip) for one in it.speeches]) == (1, [True] * 5)
+
+
+def test_names_need_both_the_rule_and_the_clerk() -> None:
+    forbidden = account_of(Planted(show_names_after_declaring=False).sit())
+    for account, names in ((forbidden, True), (sat()[1], False)):
+        assert {one.names for one in Telling(account, names=names).session().votes} == {None}
+
+
+def test_attendance_adds_up_over_sessions() -> None:
+    first = Telling(sat()[1], names=True).session()
+    staying = tuple(one for one in first.delegates if one.key != delegate_key("A6"))
+    every = delegates([replace(first, id=2, delegates=staying), first])
+    found = {one.key: (one.attended, one.sittings, one.in_office) for one in every}
+    assert [found[delegate_key(who)] for who in ("A5", "A85", "A6")] == [
+        (2, 2, True), (0, 2, True), (1, 1, False),
+    ]  # fmt: skip
