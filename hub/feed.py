@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 import msgspec
 from msgspec import Struct
 
+from hub.bulletin import Bulletin
 from hub.media_frames import Caption
 from hub.meeting.base import HALL
 from hub.meeting.eyes import Eyes
@@ -61,6 +62,7 @@ class FeedBeat(Struct, frozen=True, array_like=True):
     walls: dict[str, str]
     recording: bool = False
     caption: Caption | None = None
+    bulletin: Bulletin | None = None  # for the portal; an edge passes it on to nobody
 
 
 class Names:

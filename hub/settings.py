@@ -65,6 +65,7 @@ class Settings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, di
     portal: Literal["serve", "apart", "off"] = "serve"
     portal_port: Port = 8300
     portal_origin: Annotated[str, Meta(pattern=r"(?i)^$|^https?://[^/\s]+/?$")] = ""
+    portal_live_pages: Many = 12_000  # the most that are updated at once; further ones poll
     portal_work_bits: Annotated[int, Meta(ge=4, le=24)] = 16
     portal_reports_hour: Many = 120  # from one address; a mobile network puts many behind one
     portal_plain_reports_hour: Many = 5  # the same without a proof of work

@@ -41,14 +41,14 @@ def turn_in(meeting: Meeting) -> Turn | None:
     if not (hall and hall.speech and (recording := recorded(meeting))) or sits_in_private(meeting):
         return None
     own = meeting.requests[hall.speech.request].item
-    items = _with_parents(meeting, own) | _with_parents(meeting, hall.item)
+    items = with_parents(meeting, own) | with_parents(meeting, hall.item)
     voices = voices_of(meeting, hall.speech, HALL)
     return Turn(hall.speech.id, recording.sitting, voices, items, hall.speech.person)
 
 
-def _with_parents(meeting: Meeting, item: str | None) -> frozenset[str]:
+def with_parents(meeting: Meeting, item: str | None) -> frozenset[str]:
     known = meeting.items.get(item or "")
-    return _with_parents(meeting, known.parent) | {known.id} if known else frozenset()
+    return with_parents(meeting, known.parent) | {known.id} if known else frozenset()
 
 
 class Captions:

@@ -18,6 +18,7 @@ from redis import asyncio as redis_asyncio
 from redis.exceptions import RedisError
 from sqlalchemy.exc import SQLAlchemyError
 
+from hub.app.bulletins import bulletin_of
 from hub.auth import sessions
 from hub.feed import BEAT_SECONDS, FeedBeat, Names, Told, encode, places
 from hub.meeting.views import as_json
@@ -195,6 +196,7 @@ class Feeder:
             walls=self._walls or {},
             recording=live is not None and live.hybrid is not None and live.hybrid.recording,
             caption=live.captions.shown if live else None,
+            bulletin=None if self._house.settings.portal == "off" else bulletin_of(self._house),
         )
         self._queue(self._names.beat, encode(beat))
 

@@ -1,6 +1,6 @@
 """Tells a portal on this machine what the public sees of the session, over a local socket.
 
-Each datagram holds the whole part and none is waited for, so a slow portal never holds up a hub.
+Each datagram holds the whole bulletin and none is waited for, so a slow portal never holds up a hub.
 """
 
 from __future__ import annotations
@@ -13,15 +13,13 @@ from typing import TYPE_CHECKING
 
 import msgspec
 
+from hub.app.bulletins import bulletin_of
+from hub.bulletin import Bulletin
 from hub.feed import BEAT_SECONDS, encode
-from hub.meeting.base import HALL
-from hub.meeting.eyes import Eyes
-from hub.meeting.views import Look, show
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
     from pathlib import Path
-    from typing import Any
 
     from hub.app.house import House
 
@@ -33,18 +31,13 @@ async def tell_portal(house: House) -> None:
     """Go on until cancelled. Without a portal it only looks for the socket."""
     folder = house.settings.data_dir
     while True:
-        await asyncio.sleep(2 * BEAT_SECONDS)
+        await asyncio.sleep(BEAT_SECONDS)
         if os.access(folder / NAME, os.F_OK) and house.is_ready():
             with suppress(OSError), _line(folder) as (line, address):
-                line.sendto(encode(_session(house)), address)
+                line.sendto(encode(bulletin_of(house)), address)
 
 
-def _session(house: House) -> object:
-    live = house.current()
-    return show("session", Look(live.keeper.meeting, HALL, Eyes.PUBLIC)) if live else {}
-
-
-async def hear_hub(folder: Path, take: Callable[[dict[str, Any]], None]) -> None:
+async def hear_hub(folder: Path, take: Callable[[Bulletin], None]) -> None:
     """Go on until cancelled."""
     loop = asyncio.get_running_loop()
     with _line(folder) as (line, address):
@@ -52,7 +45,9 @@ async def hear_hub(folder: Path, take: Callable[[dict[str, Any]], None]) -> None
         line.bind(address)
         try:
             while True:
-                take(msgspec.msgpack.decode(await loop.sock_recv(line, LARGEST)))
+                told = await loop.sock_recv(line, LARGEST)
+                with suppress(msgspec.DecodeError):  # from a hub that is not upgraded yet
+                    take(msgspec.msgpack.decode(told, type=Bulletin))
         finally:
             (folder / NAME).unlink(missing_ok=True)
 

@@ -64,6 +64,7 @@ def _serve(settings: Settings, held: list[socket.socket]) -> int:
     portal = Portal(open_office(settings.data_dir, settings.database_url), settings)
     app = application(portal)
     made = portal_server(app, settings, portal.heard.take, ready)
+    made.beside = [*made.beside, app.streams.run]
     if held:
         stop_with_the_hub(lambda: setattr(made, "should_exit", True))
     try:

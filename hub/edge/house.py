@@ -22,6 +22,7 @@ if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Sequence
 
     from hub.batch import Answer
+    from hub.bulletin import Bulletin
     from hub.feed import FeedBeat, Told
     from hub.gallery import Screen
     from hub.meeting.base import Command
@@ -52,7 +53,8 @@ class Viewer:
 class EdgeHouse:
     """Everything an edge serves; it holds no record, no account and no key."""
 
-    def __init__(self, settings: Settings) -> None:
+    def __init__(self, settings: Settings, take: Callable[[Bulletin], None] | None = None) -> None:
+        self._take = take
         self.settings = settings
         self.clock = Clock()
         self.figures = Figures()
@@ -125,6 +127,8 @@ class EdgeHouse:
             self._end_revoked()
             self._show_recording(beat.recording)
             self._show_caption(beat.caption)
+            if self._take and beat.bulletin:
+                self._take(beat.bulletin)
         self._show_freshness()
         self._beats.set()
         self._beats.clear()

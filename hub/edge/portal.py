@@ -2,17 +2,15 @@
 
 from __future__ import annotations
 
-import asyncio
 from collections import Counter
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 import uvicorn
 
 from hub.app.portal_feed import hear_hub
 from hub.app.reachable import Reachable
 from hub.app.serving import OPTIONS, Server, certificate_of, unheeded, way_in
-from hub.feed import BEAT_SECONDS, places
 from hub.settings import raise_descriptor_limit
 
 if TYPE_CHECKING:
@@ -20,9 +18,10 @@ if TYPE_CHECKING:
 
     from starlette.types import ASGIApp
 
+    from hub.bulletin import Bulletin
     from hub.settings import Settings
 
-    Take = Callable[[dict[str, Any]], None]
+    Take = Callable[[Bulletin], None]
 
 BODY_SECONDS = 300.0  # photos come over a weak mobile network
 
@@ -30,7 +29,7 @@ BODY_SECONDS = 300.0  # photos come over a weak mobile network
 def portal_server(
     app: ASGIApp, settings: Settings, take: Take, ready: Callable[[], None]
 ) -> Server:
-    """`take` gets the public's part `session` again and again, while that is known to be true."""
+    """`take` gets the hub's bulletin again and again, while that is known to be true."""
     raise_descriptor_limit()
     reachable = Reachable(settings)
     options = OPTIONS | way_in(settings, Counter(), BODY_SECONDS) | certificate_of(reachable)
@@ -44,11 +43,4 @@ def portal_server(
 async def hear_redis(settings: Settings, take: Take) -> None:
     from hub.edge.house import EdgeHouse  # a portal that is alone need not load Redis
 
-    house = EdgeHouse(settings)
-    async with asyncio.TaskGroup() as tasks:
-        tasks.create_task(house.run())
-        while True:
-            await asyncio.sleep(BEAT_SECONDS)
-            mirror = house.mirror(places(house.number, ())[0])
-            if house.fresh and mirror and not mirror.behind:
-                take(mirror.part("session"))
+    await EdgeHouse(settings, take).run()

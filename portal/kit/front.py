@@ -11,15 +11,17 @@ from starlette.requests import ClientDisconnect, Request
 from starlette.responses import Response
 from starlette.routing import compile_path
 
+from hub.auth.limits import network
 from hub.meeting.base import Refused
 from hub.web.security import HEADERS, POLICY, YEAR
 from portal.kit.answering import Forms, Lane, personal, posted, visit_of
 from portal.kit.cache import Asked, Kept, kept_of
 from portal.kit.choices import chosen
 from portal.kit.rendering import refused
+from portal.kit.streams import Streams
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
+    from collections.abc import Awaitable, Iterable
 
     from starlette.types import Receive, Scope, Send
 
@@ -51,11 +53,18 @@ class Front:
         url = portal.settings.portal_url
         if url.startswith("https:") and not url.startswith("https://localhost"):
             self._strict["strict-transport-security"] = f"max-age={YEAR}"
+        self._streamed = {it.path: it for it in ranked if it.streams}
+        self._streaming = Lane(1, 16)  # a result does not wait behind a crowd's pages
+        self.streams = Streams(portal.heard, portal.settings.portal_live_pages, self._strict)
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         headers = dict(scope["headers"])
         choice = chosen(headers.get(b"cookie", b""), self._portal.settings.language)
         asked = Asked(scope["path"], scope["query_string"], *choice)
+        follows = scope["method"] == "GET" and headers.get(b"accept") == b"text/event-stream"
+        if follows and asked.path in self._streamed:
+            await self._stream(Request(scope, receive), asked._replace(query=b""), send)
+            return
         kept = self._portal.cache.get(asked) if scope["method"] in READS else None
         with suppress(ClientDisconnect):
             found = kept or await self._answer(Request(scope, receive), asked)
@@ -70,6 +79,22 @@ class Front:
     def close(self) -> None:
         self._reading.close()
         self._writing.close()
+        self._streaming.close()
+
+    async def _stream(self, request: Request, asked: Asked, send: Send) -> None:
+        page = self._streamed[asked.path]
+        visit = replace(visit_of(self._portal, request, asked), query={}, large=False)
+        address = network(personal(visit, request).address)
+
+        def draw() -> Awaitable[Response]:
+            assert page.get
+            return self._streaming.run(page.get, replace(visit, now=self._portal.now()))
+
+        try:
+            with self.streams.joining((page.path, visit.language), draw, address) as channel:
+                await self.streams.serve(channel, request.receive, send)
+        except Refused:  # no page is drawn for it, because an EventSource shows none
+            await Response(None, 503, self._strict)(request.scope, request.receive, send)
 
     async def _answer(self, request: Request, asked: Asked) -> Response | Kept:
         page = self._find(request)

@@ -1,49 +1,66 @@
-"""Whether the council is sitting, as the public feed last said."""
+"""What the hub last said of the sitting."""
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from math import inf
+from typing import TYPE_CHECKING, NamedTuple
 
-from msgspec import Struct
+from msgspec.structs import replace
 
+from hub.bulletin import Bulletin, Sitting
 from hub.feed import SILENT_SECONDS
 
 if TYPE_CHECKING:
     from collections.abc import Callable
 
+    from hub.media_frames import Caption
 
-class Sitting(Struct, frozen=True):
-    """`standing` is open, suspended, closed (in private) or none; empty while nobody knows."""
-
-    council: str = ""
-    standing: str = ""
-    title: str = ""
-    mark: str = ""  # of a demonstration or a rehearsal
+MOST_CAPTIONS = 4
 
 
-def sitting_of(session: dict[str, Any]) -> Sitting:
-    """A closed sitting is closed here even where the council's settings let the feed go on."""
-    council, mark = session.get("council", ""), session.get("mark") or ""
-    sitting = session.get("sittings", {}).get(session.get("sitting"), {})
-    under_way = sitting.get("stage") in ("open", "suspended")
-    if session.get("hidden") or (under_way and sitting["closed"]):
-        return Sitting(council, "closed", mark=mark)
-    if not under_way:
-        return Sitting(council, "none", mark=mark)
-    return Sitting(council, sitting["stage"], f"{session['name']} · {sitting['title']}", mark)
+class Last(NamedTuple):
+    """`captions` are the latest of the speech under way, and `age` is in seconds."""
+
+    bulletin: Bulletin
+    captions: tuple[Caption, ...]
+    age: float
+
+    @property
+    def stale(self) -> bool:
+        return self.age >= SILENT_SECONDS
 
 
 class Heard:
-    """Keeps no more of the feed than a page shows."""
+    """Only `sitting` is public as it stands. `changes` counts the bulletins that brought news."""
 
     def __init__(self, seconds: Callable[[], float]) -> None:
         self._seconds = seconds
-        self._last = Sitting(), 0.0
+        self._last: tuple[Bulletin, tuple[Caption, ...], float] = Bulletin(), (), -inf
+        self.changes = 0
 
-    def take(self, session: dict[str, Any]) -> None:
-        self._last = sitting_of(session), self._seconds()
+    def take(self, bulletin: Bulletin) -> None:
+        before = self.last
+        goes_on = before.bulletin.session == bulletin.session and not before.stale
+        said = _said(before.captions if goes_on else (), bulletin)
+        self._last = bulletin, said, self._seconds()
+        self.changes += replace(before.bulletin, now=bulletin.now) != bulletin
+
+    @property
+    def last(self) -> Last:
+        bulletin, captions, at = self._last
+        return Last(bulletin, captions, self._seconds() - at)
 
     @property
     def sitting(self) -> Sitting:
-        last, at = self._last
-        return last if self._seconds() - at < SILENT_SECONDS else Sitting(last.council)
+        last = self.last
+        return Sitting(last.bulletin.sitting.council) if last.stale else last.bulletin.sitting
+
+
+def _said(before: tuple[Caption, ...], bulletin: Bulletin) -> tuple[Caption, ...]:
+    """When the hub takes its caption away, the earlier ones go with it."""
+    new = bulletin.caption
+    if new is None:
+        return ()
+    if before[-1:] == (new,):
+        return before
+    return (*(it for it in before if it.speech == new.speech), new)[-MOST_CAPTIONS:]

@@ -113,23 +113,3 @@ def test_the_first_page_keeps_a_readers_choices_and_says_when_no_reports_are_tak
     assert 'lang="en" class="lg"' in guest.page
     assert "not taken online" in guest.page
     assert 'href="/feedback"' not in guest.page
-
-
-@pytest.mark.parametrize(
-    ("stage", "closed", "hidden", "shown"),
-    [
-        ("open", False, False, Sitting("HĐ", "open", "Kỳ 9 · Sáng")),
-        ("open", True, False, Sitting("HĐ", "closed")),
-        ("suspended", False, True, Sitting("HĐ", "closed")),
-        ("closed", True, False, Sitting("HĐ", "none")),
-    ],
-)
-def test_nothing_of_a_closed_sitting_is_kept_and_old_news_is_not_shown(
-    stage, closed, hidden, shown
-):
-    sittings = {"s": {"stage": stage, "closed": closed, "title": "Sáng"}}
-    session = {"council": "HĐ", "name": "Kỳ 9", "sitting": "s", "sittings": sittings}
-    assert sitting_of(session | {"hidden": hidden}) == shown
-    heard = Heard(iter((0, 1, 60)).__next__)
-    heard.take(session | {"hidden": hidden})
-    assert [heard.sitting, heard.sitting] == [shown, Sitting("HĐ")]

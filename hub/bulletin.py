@@ -1,0 +1,92 @@
+"""What a hub tells the portal of the sitting. No screen gets it.
+
+Times are the hour on the hall's clock. `under` names every item that a thing belongs to, parents
+too: only the office knows which of them are state secrets, so the portal leaves those out.
+"""
+
+from __future__ import annotations
+
+from msgspec import Struct
+
+from hub.media_frames import Caption
+from hub.meeting.votes.vote_shapes import TallyShape
+
+
+class Sitting(Struct, frozen=True):
+    """`standing` is open, suspended, closed (in private) or none; empty while nobody knows."""
+
+    council: str = ""
+    standing: str = ""
+    title: str = ""
+    mark: str = ""  # of a demonstration or a rehearsal
+
+
+class Topic(Struct, frozen=True):
+    """An item of the agenda."""
+
+    id: str
+    under: frozenset[str]
+    number: int
+    title: str
+    minutes: int
+
+
+class Speaker(Struct, frozen=True):
+    speech: str
+    under: frozenset[str]
+    name: str
+    role: str
+    since: int
+
+
+class Rated(Struct, frozen=True):
+    """A person on a personnel ballot, with the count of each mark."""
+
+    name: str
+    post: str
+    counts: dict[str, int]
+    elected: bool
+
+
+class Declared(Struct, frozen=True, kw_only=True):
+    """`outcome` is passed, failed, annulled, or counted for a personnel ballot."""
+
+    id: str
+    under: frozenset[str]
+    number: int  # of its item; 0 if it has none
+    title: str
+    at: int
+    outcome: str
+    needed: int = 0
+    base: int = 0
+    absent: int = 0
+    tally: TallyShape | None = None
+    lines: tuple[Rated, ...] = ()
+
+
+class Business(Struct, frozen=True, kw_only=True):
+    """A public sitting under way. The newest result comes first."""
+
+    items: int
+    present: int
+    total: int
+    item: Topic | None
+    speaker: Speaker | None
+    voting: frozenset[str] | None  # what the vote before the hall is under
+    results: tuple[Declared, ...]
+    coming: tuple[Topic, ...]
+    resumes_at: int | None
+    left: int  # of the time planned for the item, as of `running_since`
+    running_since: int | None
+    rest: int  # planned for all that waits
+
+
+class Bulletin(Struct, frozen=True):
+    """Always whole, so one that is lost does no harm."""
+
+    now: int = 0
+    session: int = 0
+    sitting: Sitting = Sitting()
+    business: Business | None = None
+    caption: Caption | None = None
+    captioned: bool = False
