@@ -1,7 +1,7 @@
 """What the portal answers on one core, and what that costs a vote on the same core.
 
 Reports come as a phone sends them, with the limit of an address lifted. The fan-out is measured as
-in `bench/office.py`.
+in `bench/office.py`. Last, `bench/portal_live.py` declares results before open pages.
 """
 
 from __future__ import annotations
@@ -22,6 +22,7 @@ from bench.ballots import council, opening
 from bench.machine import pin, places
 from bench.office import VOTERS, WARM, fanout_figures, voting
 from bench.petitions_made import add_communes
+from bench.portal_live import results_before_pages
 from bench.portal_visitors import WORK_BITS, Done, visit
 from bench.product import started
 from bench.rounds import Invalid, Round, Unable, check, middle
@@ -31,6 +32,7 @@ from office.feedback.tables import photos
 from office.kit.changes import change
 from office.kit.database.engine import open_office
 from tests.hub.served import START_SECONDS, a_hub, free_port
+from tests.portal.live.published import publish
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -43,7 +45,7 @@ if TYPE_CHECKING:
 
 SECONDS, TURNS, QUICK_TURNS, ROUNDS = 5.0, 10, 2, 50
 PAGES, REPORTS = 2000, 100
-BARS = {"pages_a_second": PAGES, "reports_a_second": REPORTS, "fanout_x": 1.1}
+BARS = {"pages_a_second": PAGES, "reports_a_second": REPORTS, "fanout_x": 1.1, "result_s": 2.0}
 OPEN = {
     "NGHITRUONG_PORTAL": "serve",
     "NGHITRUONG_PORTAL_REPORTS_HOUR": "1000000",
@@ -60,9 +62,7 @@ def measure(folder: Path, *, quick: bool) -> dict[str, object]:
         hub.prepare(council(VOTERS), *opening(VOTERS))
         office = open_office(hub.data)
         stack.callback(office.dispose)
-        with change(office, By("hub", ""), hub.clock.now()) as c:
-            switches.save(c, switches.Switches(takes_reports=True))
-            add_communes(c, random.Random(0))
+        _open_to_public(office, hub.clock.now())
         started(hub)  # the portal is its child, so on its core
         httpx.get(f"http://127.0.0.1:{port}/", timeout=START_SECONDS).raise_for_status()
         pool = stack.enter_context(ProcessPoolExecutor(1, get_context("spawn"), _give_way))
@@ -72,11 +72,19 @@ def measure(folder: Path, *, quick: bool) -> dict[str, object]:
         alone, loaded, (read, sent) = _in_turn(voting(hub, folder, stack), visiting, turns)
         _require_kept(office, [*reports, *sent])
     figures = _rates(pages, reports) | fanout_figures(alone, loaded)
+    figures |= results_before_pages(folder / "live", quick=quick)
     figures |= {"meanwhile": _rates(read, sent), "bars": BARS}
     check(alone, middle(loaded).busy, figures)
     if any(it.refused for it in (*pages, *reports, *read, *sent)):
         raise Invalid("the portal refused some requests", figures)
     return figures
+
+
+def _open_to_public(office: Engine, now: int) -> None:
+    with change(office, By("hub", ""), now) as c:
+        switches.save(c, switches.Switches(takes_reports=True))
+        add_communes(c, random.Random(0))
+        publish(c)
 
 
 def _visiting(

@@ -11,6 +11,7 @@ PARTS = [
     "portal.home",
     "portal.following",
     "portal.mapping",
+    "portal.live",
     "portal.phone",
     "portal.open311",
     "portal.data_api",

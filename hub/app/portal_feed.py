@@ -1,6 +1,6 @@
 """Tells a portal on this machine what the public sees of the session, over a local socket.
 
-Each datagram holds the whole bulletin and none is waited for, so a slow portal never holds up a hub.
+Each datagram is a whole bulletin and none is waited for, so a slow portal never holds up a hub.
 """
 
 from __future__ import annotations

@@ -28,4 +28,6 @@ class Page(Struct, frozen=True):
     photos: bool = False  # the form may bring files
     for_apps: bool = False  # pages of other sites may read it and post to it
     refusing: Refusing | None = None  # an API's own form of errors
-    streams: bool = False  # `get` answers JSON, HTML by element id, and an EventSource may follow it
+    streams: bool = (
+        False  # `get` answers JSON, HTML by element id, and an EventSource may follow it
+    )

@@ -54,15 +54,16 @@ class Channel:
 
     async def _keep(self, draw: Draw, heard: Heard) -> None:
         """Draw without news too: the office may have withdrawn something, or the hub gone."""
+        seen, due = heard.changes, 0.0
         try:
             while True:
-                seen, due = heard.changes, monotonic() + REDRAW_SECONDS
-                answer = await asyncio.wait_for(draw(), DRAW_SECONDS)
-                if answer.status_code != 200:
-                    return
-                self._tell(json.decode(answer.body))
-                while heard.changes == seen and monotonic() < due:
-                    await asyncio.sleep(LOOK_SECONDS)
+                if heard.changes != seen or monotonic() >= due:
+                    seen, due = heard.changes, monotonic() + REDRAW_SECONDS
+                    answer = await asyncio.wait_for(draw(), DRAW_SECONDS)
+                    if answer.status_code != 200:
+                        return
+                    self._tell(json.decode(answer.body))
+                await asyncio.sleep(LOOK_SECONDS)
         except (Refused, TimeoutError):
             log.warning("open pages can't be drawn in time")
 

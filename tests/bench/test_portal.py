@@ -2,7 +2,7 @@
 
 import pytest
 
-from bench import office, portal, rounds
+from bench import office, portal, portal_live, rounds
 from tests.hub.cli.typed import asked, done
 
 pytestmark = [pytest.mark.heavy, pytest.mark.timeout(180), pytest.mark.usefixtures("bundled")]
@@ -12,6 +12,7 @@ pytestmark = [pytest.mark.heavy, pytest.mark.timeout(180), pytest.mark.usefixtur
 def test_pages_and_reports_are_counted_beside_a_vote(tmp_path, monkeypatch):
     for name, value in {"SECONDS": 2.0, "QUICK_TURNS": 1, "ROUNDS": 3, "WARM": 0}.items():
         monkeypatch.setattr(portal, name, value)
+    monkeypatch.setattr(portal_live, "OPEN_PAGES", 150)
     monkeypatch.setattr(office, "SCREENS", 90)
     monkeypatch.setattr(rounds, "FLOOR_MOST", 1e9)
     monkeypatch.setattr(rounds, "BUSY_MOST", 1e9)

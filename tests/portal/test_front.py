@@ -13,7 +13,6 @@ from portal.kit.answering import SMALL_FORM_BYTES, Forms
 from portal.kit.cache import OVERHEAD, Asked, Cache, kept_of
 from portal.kit.front import Front
 from portal.kit.page import Page
-from portal.kit.sitting import Heard, Sitting, sitting_of
 
 
 def test_every_route_is_listed_with_its_methods():

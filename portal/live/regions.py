@@ -1,0 +1,21 @@
+"""The pieces of a page that change, each drawn by its macro in `regions.html`."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from portal.kit.rendering import templates
+
+if TYPE_CHECKING:
+    from portal.kit.visit import Visit
+    from portal.live.showing import Shown
+
+BAND = ("status", "now", "result", "strip")
+PAGE = ("status", "heading", "floor", "captions", "note", "results", "coming")
+
+
+def regions(visit: Visit, shown: Shown, names: tuple[str, ...]) -> dict[str, str]:
+    """Return HTML by the id of the element that holds it."""
+    values = {"t": visit.t, "shown": shown, "business": shown.business}
+    macros = templates().get_template("live/regions.html").make_module(values)
+    return {f"live-{name}": getattr(macros, name)().strip() for name in names}

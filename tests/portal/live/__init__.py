@@ -1,0 +1,1 @@
+"""The sitting under way on the public pages."""

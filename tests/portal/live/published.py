@@ -1,0 +1,29 @@
+"""The tests' session as the office publishes it before it opens."""
+
+from hub.clock import hall_time
+from hub.meeting.kinds import Stage
+from office.kit.changes import Change
+from office.publishing import editions
+from office.publishing.sessions.public import SESSIONS, Item, Session
+from tests.hub.meeting.sentences import items
+
+
+def publish(c: Change, shows_at: int = 0) -> None:
+    agenda = tuple(
+        Item(
+            session=1,
+            id=it.id,
+            place=place,
+            title=it.title,
+            kind=it.kind,
+            sitting=it.sitting,
+            stage=it.stage,
+        )
+        for place, it in enumerate(items(), 1)
+    )
+    session = Session(
+        id=1, name="Kỳ họp thứ 31", council="HĐND tỉnh", term="", number="31", kind="regular",
+        venue="", starts="2026-12-08", ends="2026-12-08", stage=Stage.PLANNED, agenda=agenda,
+    )  # fmt: skip
+    draft = editions.Draft(title=session.name, day=hall_time(c.now).date(), content=session)
+    editions.publish(c, SESSIONS, "1", draft, shows_at)

@@ -1,0 +1,92 @@
+"""What the band and the live page say without a script, and what they never say."""
+
+import pytest
+
+from hub.clock import hall_time
+from hub.meeting.agenda.agenda import StartItem
+from hub.meeting.agenda.programme import ChangeItem, InsertItem
+from hub.meeting.base import SECOND
+from hub.meeting.rules.setting_table import ChangeSettings
+from hub.meeting.sitting.closed import DecidePrivacy
+from hub.meeting.sitting.sittings import CloseSitting, SuspendSitting
+from hub.meeting.speaking.floor import GiveFloorTo
+from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
+from office.documents.tables import paper_items
+from office.publishing import editions
+
+DETAILS = ["Thảo luận", "Nguyễn Văn A5", "Thưa Chủ tọa", "85/85", "Mục 3"]
+CLOSE, REOPEN = (DecidePrivacy(sitting="B1", closed=it, reason="KÍN") for it in (True, False))
+
+
+def test_details_show_from_the_published_hour_until_withdrawn(chamber, street):
+    chamber.do(said="Thưa Chủ tọa")
+    assert chamber.shows("Kỳ họp thứ 31 · Sáng", *DETAILS) == ["Kỳ họp thứ 31 · Sáng"]
+    chamber.publish(street.house.now + SECOND)
+    assert not chamber.shows(*DETAILS)
+    street.house.now += SECOND
+    assert chamber.shows(*DETAILS, paths=["/live"]) == DETAILS
+    assert chamber.shows("Nguyễn Văn A5", paths=["/"])
+    assert chamber.guest.get("/").text.count("<h1") == 1
+    with street.change() as c:
+        editions.withdraw(c, "sessions", "1")
+    assert not chamber.shows(*DETAILS)
+
+
+def test_a_result_shows_once_declared_then_moves_to_the_list(chamber):
+    chamber.publish()
+    vote = chamber.counted("Học phí <script>")
+    assert chamber.shows("Đang biểu quyết", "Học phí", "61/85") == ["Đang biểu quyết"]
+    chamber.do(DeclareResult(vote=vote))
+    card, row = "Cần 43/85, có 61.", "61/85 tán thành"
+    assert chamber.shows(card, row, paths=["/live"]) == [card, row]
+    assert chamber.shows("<script>", "&lt;script&gt;") == ["&lt;script&gt;"]
+    chamber.after(30).do()
+    assert chamber.shows(card, row, paths=["/live"]) == [row]
+    chamber.do(AnnulVote(vote=vote, reason="nhầm lẫn"))
+    assert chamber.shows(card, row, "nhầm lẫn", "Đã hủy") == ["Đã hủy"]
+
+
+@pytest.mark.parametrize("stops", [True, False])
+def test_nothing_of_a_closed_sitting_shows_then_or_later(chamber, stops):
+    chamber.publish()
+    if not stops:
+        whom = ("public", "invitees", "observers", "remote", "export")
+        chamber.do(ChangeSettings(changes={f"closed_stops_{it}": False for it in whom}))
+    chamber.do(said="Thưa Chủ tọa")
+    chamber.do(CLOSE, InsertItem(title="KÍN", sitting="B1"), ChangeItem(item="3", title="KÍN"))
+    chamber.declare("KÍN")
+    assert chamber.shows("Họp kín: không truyền", "KÍN", *DETAILS) == ["Họp kín: không truyền"]
+    chamber.do(REOPEN, GiveFloorTo(person="A6"), CLOSE, StartItem(item="3"), REOPEN)
+    assert chamber.shows("85/85", "KÍN", "61/85", "Thưa Chủ tọa") == ["85/85"]
+    assert "KÍN" not in repr(chamber.public.portal.heard.last)
+
+
+def test_a_secret_item_takes_its_parts_speaker_captions_and_votes_along(chamber, street):
+    chamber.publish()
+    chamber.declare("Của mục")
+    chamber.declare("Không ghi mục", None)
+    chamber.do(InsertItem(title="Phần con", parent="2", sitting="B1"))
+    assert not chamber.shows("Phần con")
+    chamber.do(StartItem(item=chamber.meeting.agenda[2]), GiveFloorTo(person="A7"))
+    chamber.after(30).do(said="Lời nói")
+    words = ["Của mục", "Không ghi mục", "Phần con", "Văn A7", "Lời nói", "Mục 4"]
+    assert chamber.shows(*words) == words
+    with street.house.office.begin() as connection:
+        connection.execute(paper_items.insert(), [{"session": 1, "item": it} for it in "23"])
+    assert chamber.shows("85/85", *words) == ["85/85"]
+
+
+def test_a_hub_that_is_away_a_break_and_the_end(chamber):
+    chamber.publish()
+    chamber.seconds += 60
+    words = [f"hội trường từ {hall_time(chamber.now):%H:%M}", "Văn A5"]
+    assert chamber.shows(*words, paths=["/live"]) == chamber.shows(*words, paths=["/"]) == words
+    chamber.seconds += 86400
+    assert chamber.shows(*words) == words[:1]
+    resumes = chamber.now + 900 * SECOND
+    chamber.do(SuspendSitting(sitting="B1", resumes_at=resumes))
+    pause = f"Nghỉ, họp tiếp lúc {hall_time(resumes):%H:%M}"
+    assert chamber.shows(pause, *words) == [pause]
+    chamber.do(CloseSitting(sitting="B1"))
+    assert chamber.shows("Lúc này không có buổi họp", paths=["/live"])
+    assert not chamber.shows("live-title", paths=["/"])
