@@ -38,7 +38,7 @@ if TYPE_CHECKING:
 OPEN_PAGES, FROM_ONE_ADDRESS, RESULTS, QUICK_RESULTS, WAIT_SECONDS = 10_000, 100, 10, 2, 60
 _ASK = (
     "GET /live/{}.json HTTP/1.1\r\nhost: localhost\r\naccept: text/event-stream\r\n"
-    "cookie: LANGCOOKIE={}\r\n\r\n"
+    "cookie: nt-portal={}\r\n\r\n"
 )
 
 

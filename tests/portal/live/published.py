@@ -8,7 +8,7 @@ from office.publishing.sessions.public import SESSIONS, Item, Session
 from tests.hub.meeting.sentences import items
 
 
-def publish(c: Change, shows_at: int = 0) -> None:
+def session() -> Session:
     agenda = tuple(
         Item(
             session=1,
@@ -21,9 +21,12 @@ def publish(c: Change, shows_at: int = 0) -> None:
         )
         for place, it in enumerate(items(), 1)
     )
-    session = Session(
+    return Session(
         id=1, name="Kỳ họp thứ 31", council="HĐND tỉnh", term="", number="31", kind="regular",
         venue="", starts="2026-12-08", ends="2026-12-08", stage=Stage.PLANNED, agenda=agenda,
     )  # fmt: skip
-    draft = editions.Draft(title=session.name, day=hall_time(c.now).date(), content=session)
+
+
+def publish(c: Change, shows_at: int = 0) -> None:
+    draft = editions.Draft(title=session().name, day=hall_time(c.now).date(), content=session())
     editions.publish(c, SESSIONS, "1", draft, shows_at)

@@ -51,9 +51,15 @@ def test_nothing_of_a_closed_sitting_shows_then_or_later(chamber, stops):
     chamber.publish()
     if not stops:
         whom = ("public", "invitees", "observers", "remote", "export")
-        chamber.do(ChangeSettings(changes={f"closed_stops_{it}": False for it in whom}))
+        chamber.do(
+            ChangeSettings(reason="KÍN", changes={f"closed_stops_{it}": False for it in whom})
+        )
     chamber.do(said="Thưa Chủ tọa")
-    chamber.do(CLOSE, InsertItem(title="KÍN", sitting="B1"), ChangeItem(item="3", title="KÍN"))
+    chamber.do(
+        CLOSE,
+        InsertItem(reason="KÍN", title="KÍN", sitting="B1"),
+        ChangeItem(reason="KÍN", item="3", title="KÍN"),
+    )
     chamber.declare("KÍN")
     assert chamber.shows("Họp kín: không truyền", "KÍN", *DETAILS) == ["Họp kín: không truyền"]
     chamber.do(REOPEN, GiveFloorTo(person="A6"), CLOSE, StartItem(item="3"), REOPEN)
@@ -65,7 +71,7 @@ def test_a_secret_item_takes_its_parts_speaker_captions_and_votes_along(chamber,
     chamber.publish()
     chamber.declare("Của mục")
     chamber.declare("Không ghi mục", None)
-    chamber.do(InsertItem(title="Phần con", parent="2", sitting="B1"))
+    chamber.do(InsertItem(reason="KÍN", title="Phần con", parent="2", sitting="B1"))
     assert not chamber.shows("Phần con")
     chamber.do(StartItem(item=chamber.meeting.agenda[2]), GiveFloorTo(person="A7"))
     chamber.after(30).do(said="Lời nói")
