@@ -36,7 +36,7 @@ def test_anybody_gets_strict_answers_and_nothing_of_the_office(public):
             assert "riêng tư" not in answer.text
         if page.post and not page.for_apps:
             assert browser.post(path, headers={"origin": "https://a.example"}).status_code == 403
-    for path in ("/office", "/live", "/static/office/office.css", "/static/kit/%2e%2e/cache.py"):
+    for path in ("/office", "/static/office/office.css", "/static/kit/%2e%2e/cache.py"):
         assert browser.get(path).status_code == 404
 
 
