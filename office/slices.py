@@ -83,6 +83,7 @@ SLICES = (
     "office.centre.wall",
     "office.centre.api_keys",
     "office.centre.periodic",
+    "office.publishing",
     "office.publishing.look",
     "office.kit.notices",
     "office.kit.jobs",

@@ -10,7 +10,7 @@ from hub.web.asking import Ask
 from office.publishing.editions import Draft
 
 # One a line, in the overview's order: a module that has a `KIND`.
-MODULES: tuple[str, ...] = ()
+MODULES: tuple[str, ...] = ("office.publishing.sessions.pages",)
 
 
 class Offer(Struct, frozen=True, kw_only=True):

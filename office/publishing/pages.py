@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any
 from msgspec import to_builtins
 from sqlalchemy import select
 
+from hub.auth import accounts
 from hub.clock import HALL_ZONE, hall_time
 from hub.meeting.base import SECOND, Refused
 from office.kit.changes import change
@@ -47,7 +48,8 @@ def overview(ask: Ask, refusal: Refused | None = None) -> Response:
         ask, "publishing/overview.html", 400 if refusal else 200, refusal=refusal,
         kinds=kinds().values(), kind=kind, rows=rows[(page - 1) * A_PAGE : page * A_PAGE],
         counts={state: counts[state] for state in SHAPES if counts[state] or state == wanted},
-        wanted=wanted, words=words, page=page, last=last, total=len(rows), **_common(ask),
+        wanted=wanted, words=words, page=page, last=last, total=len(rows),
+        chosen=ask.ticked.get("chosen", ()), **_common(ask),
     )  # fmt: skip
 
 
@@ -97,6 +99,7 @@ def about(connection: Connection, ask: Ask, kind: Kind, offer: Offer) -> dict[st
         "kind": kind,
         "standing": Standing(offer, heads, ask.now),
         "acts": connection.execute(done.limit(20)).all(),
+        "names": accounts.names(ask.site.doors),
         "address": ONE.format(kind=kind.name, key=offer.key),
     }
 

@@ -31,7 +31,8 @@ class Standing:
         self.waiting = next((one for one in published if one.shows_at > now), None)
         self.state = self._state()
         self.shape = SHAPES[self.state]
-        self.is_due = offer.draft is not None and self.state not in ("public", "waiting")
+        # What waits is changed on its own page, where its hour is filled in.
+        self.is_due = offer.draft is not None and self.state != "public" and not self.waiting
 
     def _state(self) -> str:
         latest, draft = self.waiting or self.public, self.offer.draft

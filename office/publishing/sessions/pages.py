@@ -5,10 +5,12 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from msgspec import to_builtins
+from msgspec.structs import replace
 from sqlalchemy import select
 
 from db.engine import write
 from hub.meeting.base import Refused
+from hub.meeting.kinds import ItemStage
 from office.convening.records import agenda_of
 from office.kit.changes import change
 from office.kit.jobs import enqueue
@@ -21,7 +23,7 @@ from office.publishing.kinds import Kind, Offer
 from office.publishing.pages import about, hour_of
 from office.publishing.sessions.choosing import Choice, choice_of, on_offer
 from office.publishing.sessions.making import PREPARE, page_of
-from office.publishing.sessions.public import SESSIONS, Session
+from office.publishing.sessions.public import SESSIONS, Session, session
 from office.session.visiting import held, may_enter
 
 if TYPE_CHECKING:
@@ -31,6 +33,7 @@ if TYPE_CHECKING:
     from starlette.responses import Response
 
     from hub.web.asking import Ask
+    from office.convening.rules import Line
     from office.session.visiting import Held
 
 
@@ -40,8 +43,9 @@ def choose(ask: Ask) -> Response:
         papers: dict[str, list[Row[Any]]] = {}
         for one in on_offer(connection, found.number):
             papers.setdefault(one.item, []).append(one)
-        lines = agenda_of(connection, found.number, found.meeting)
+        lines = _lines(connection, found)
         values = _values(connection, ask, found)
+        values["has_preview"] = bool(_prepared(connection, found))
     return show(ask, "publishing/choose.html", papers=papers, lines=lines, **values)
 
 
@@ -70,6 +74,8 @@ def preview(ask: Ask, refusal: Refused | None = None) -> Response:
     with ask.site.office.connect() as connection:
         ready = editions.opened(connection, _prepared(connection, found), Session)
         job, values = _job(connection, found), _values(connection, ask, found)
+        public = session(connection, found.number, ask.now)
+    values["left_out"] = _left_out(public, ready[0].content) if ready else []
     making = describe(ask, job) if job and job.state != "done" and not ready else None
     values |= {"ready": ready[0] if ready else None, "making": making, "refusal": refusal}
     return show(ask, "publishing/preview.html", 400 if refusal else 200, **values)
@@ -92,7 +98,7 @@ def _as_seen(connection: Connection, ask: Ask, found: Held) -> Row[Any]:
         raise Refused("publishing.preview_gone")
     it = editions.opened(connection, heads, Session)[0].content
     offered = {one.id for one in on_offer(connection, found.number)}
-    closed = {one.item for one in agenda_of(connection, found.number, found.meeting) if one.secret}
+    closed = {one.item for one in _lines(connection, found) if one.secret}
     outdated = [
         *(one.title for one in it.documents if one.id not in offered),
         *(one.title for one in it.votes if found.meeting.votes[one.id].annulled_at),
@@ -101,6 +107,24 @@ def _as_seen(connection: Connection, ask: Ask, found: Held) -> Row[Any]:
     if outdated:
         raise Refused("publishing.outdated", title=outdated[0])
     return heads[0]
+
+
+def _lines(connection: Connection, found: Held) -> tuple[Line, ...]:
+    """Return the agenda with its dropped items too: they may have been debated and voted on."""
+    items = {
+        id: replace(one, stage=ItemStage.FINISHED) if one.stage is ItemStage.DROPPED else one
+        for id, one in found.meeting.items.items()
+    }
+    return agenda_of(connection, found.number, replace(found.meeting, items=items))
+
+
+def _left_out(public: Session | None, new: Session) -> list[str]:
+    """Return the items and documents that the public version has and the new one lacks."""
+    if public is None:
+        return []
+    files = {one.file for one in new.documents}
+    items = [one.title for one in public.agenda if one.id not in new.item_by_id]
+    return items + [one.title for one in public.documents if one.file not in files]
 
 
 def _prepared(connection: Connection, found: Held) -> list[Row[Any]]:
@@ -120,8 +144,8 @@ def _values(connection: Connection, ask: Ask, found: Held) -> dict[str, Any]:
     return own | about(connection, ask, KIND, offer)
 
 
-def _offer(session: int, name: str) -> Offer:
-    return Offer(key=str(session), title=name, path=f"/sessions/{session}", page=page_of(session))
+def _offer(number: int, name: str) -> Offer:
+    return Offer(key=str(number), title=name, path=f"/sessions/{number}", page=page_of(number))
 
 
 def _offers(ask: Ask) -> Iterator[Offer]:
