@@ -41,20 +41,29 @@ def download(
     inline: bool = False,
     media_type: str = "",
 ) -> Response:
+    """As `file_answer`, for a page of the hub."""
+    answer = file_answer(content, name, inline=inline, media_type=media_type)
+    return dressed(ask.site, ask.here, answer)
+
+
+def file_answer(
+    content: bytes | Path | Iterator[bytes],
+    name: str,
+    *,
+    inline: bool = False,
+    media_type: str = "",
+) -> Response:
     """Answer with a file to be saved as `name`, or shown in the browser if `inline`.
 
     The media type follows from the name unless it is given. Of a `Path` any range can be asked.
     """
     media_type = media_type or MEDIA_TYPES.get(name.rpartition(".")[2].lower(), UNKNOWN)
     headers = {"content-disposition": _disposition(safe_name(name), inline)}
-    answer: Response
     if isinstance(content, Path):
-        answer = FileResponse(content, headers=headers, media_type=media_type)
-    elif isinstance(content, bytes):
-        answer = Response(content, headers=headers, media_type=media_type)
-    else:
-        answer = StreamingResponse(content, headers=headers, media_type=media_type)
-    return dressed(ask.site, ask.here, answer)
+        return FileResponse(content, headers=headers, media_type=media_type)
+    if isinstance(content, bytes):
+        return Response(content, headers=headers, media_type=media_type)
+    return StreamingResponse(content, headers=headers, media_type=media_type)
 
 
 def safe_name(name: str) -> str:

@@ -17,7 +17,8 @@ from office.kit.files.store import CHUNK, FolderStore, open_store, store_errors
 from office.kit.files.tables import files
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
+    from collections.abc import Iterable, Iterator
+    from pathlib import Path
 
     from sqlalchemy import Connection, Engine
     from starlette.responses import Response
@@ -76,13 +77,17 @@ def vouch_for(connection: Connection, *digests: str) -> None:
 
 def send_file(ask: Ask, digest: str, name: str, *, inline: bool = False) -> Response:
     """Answer with a kept file. Whether the visitor may have it is for the page to say."""
-    store = open_store(ask.site.doors.settings)
+    return download(ask, kept_content(ask.site.doors.settings, digest), name, inline=inline)
+
+
+def kept_content(settings: Settings, digest: str) -> Path | Iterator[bytes]:
+    """Return a kept file as an answer takes it."""
+    store = open_store(settings)
     with store_errors():  # while a page can still say that it is missing
         if isinstance(store, FolderStore):
-            path = (store.root / key_of(digest)).resolve(strict=True)
-            return download(ask, path, name, inline=inline)
+            return (store.root / key_of(digest)).resolve(strict=True)
         chunks = store.read(key_of(digest))
-        return download(ask, chain([next(chunks, b"")], chunks), name, inline=inline)
+        return chain([next(chunks, b"")], chunks)
 
 
 def is_intact(store: Store, digest: str) -> bool:
