@@ -32,6 +32,7 @@ COMMANDS = {  # and the module of each
     "archive": "archive",
     "questions": "questions",
     "petitions": "petitions",
+    "exchange": "exchange",
     "due": "due",
     "backup": "backup",
     "restore": "restore",

@@ -285,6 +285,7 @@ def load(data_dir: Path, environment: dict[str, str] | None = None, **given: obj
     found = read(data_dir / FILE, defaults) | said_in(variables, defaults) | typed
     settings = Settings(**checked(Settings, found, data_dir) | {"data_dir": data_dir})
     _require_whole_s3(settings)
+    _require_one_end(settings)
     first, last = settings.media_janus_ports
     if first > last:
         raise BadSettings(Wrong("cli.setting_ports_turned", found["media_janus_ports"].place))
@@ -297,6 +298,13 @@ def _require_whole_s3(settings: Settings) -> None:
     missing = [name for name in names if not getattr(settings, name)]
     if 0 < len(missing) < len(names):
         raise BadSettings(Wrong("cli.setting_s3_missing", Place(", ".join(missing))))
+
+
+def _require_one_end(settings: Settings) -> None:
+    if settings.exchange_url and settings.exchange_folder:
+        raise BadSettings(Wrong("cli.setting_two_ends", Place("exchange_url, exchange_folder")))
+    if (settings.exchange_url or settings.exchange_folder) and not settings.exchange_organ_id:
+        raise BadSettings(Wrong("cli.setting_exchange_organ_id", Place("exchange_organ_id")))
 
 
 def settle(settings: Settings) -> Settings:

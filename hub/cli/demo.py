@@ -21,8 +21,11 @@ from hub.cli import Stopped, command_parser, spoken_language
 from hub.cli.clock import tell_clock
 from hub.cli.serve import add_address, look_at, serve, settings_of
 from hub.clock import hall_time
+from hub.demo.axis import FOLDER as AXIS
+from hub.demo.axis import with_axis
 from hub.demo.story import Story, demonstration_plan, moved
 from hub.demo.ways import leading_to, orders, ways_in
+from office.exchange.simulator.state import prepare
 from office.kit.registry import slices
 
 if TYPE_CHECKING:
@@ -48,9 +51,8 @@ def run(arguments: Namespace) -> int:
     held = hold_any(chosen)
     port = held[0].getsockname()[1] if held else chosen.portal_port
     try:
-        return _run(
-            msgspec.structs.replace(chosen, portal="serve", portal_port=port), held, arguments
-        )
+        with with_axis(msgspec.structs.replace(chosen, portal="serve", portal_port=port)) as joined:
+            return _run(joined, held, arguments)
     finally:
         for one in held:
             one.close()
@@ -61,6 +63,7 @@ def _run(chosen: Settings, portal: list[socket], arguments: Namespace) -> int:
     current = house.current()
     if current is None or not current.keeper.meeting.demonstration:
         raise Stopped("cli.no_demonstration", data=arguments.data)
+    prepare(chosen.data_dir / AXIS)  # only now: the folder might have been a real council's
     meeting = current.keeper.meeting
     ways, ordered = ways_in(house, meeting), orders(house, meeting)
     house.clocks.on_change = partial(tell_clock, file=sys.stderr if arguments.json else None)

@@ -30,12 +30,13 @@ _FALSE_UTF16 = re.compile(rb"<\?xml[^>]*utf-16", re.IGNORECASE)  # as .NET decla
 
 def key_of(tag: str) -> str:
     """Return a name without what vendors vary: namespace, case and spelling."""
-    key = tag.rpartition("}")[2].lower().replace("business", "bussiness")
+    key = tag.rpartition("}")[2].rpartition(":")[2].lower().replace("business", "bussiness")
     return ALIASES.get(key, key)
 
 
 class Parser:
     def __init__(self, spool: Spool, leniency: Leniency) -> None:
+        self.root = Element("")  # as far as it has been read
         self.payloads: dict[Element, Payload] = {}
         self._spool, self._leniency, self._tree = spool, leniency, TreeBuilder()
         self._open = [(Element(""), {"": "", "xml": "http://www.w3.org/XML/1998/namespace"})]
@@ -86,6 +87,7 @@ class Parser:
         }
         element = self._tree.start(self._resolved(name, prefixes), attributes)
         self._open.append((element, prefixes))
+        self.root = self._open[1][0]
         if key_of(parent.tag) == "attachment" and key_of(element.tag) in CARRIERS:
             if len(self.payloads) >= 2 * MOST_ATTACHMENTS:
                 raise BadPackage("edxml.too_complex")

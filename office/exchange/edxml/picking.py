@@ -75,7 +75,7 @@ class Picker:
         for step in field.path.split("/"):
             path = f"{path}/{step}"
             found = [one for above in found for one in children(above, step)]
-            self._paths |= {one: path for one in found if not text_of(one)}
+            self._paths |= {it: path for one in found if not text_of(one) for it in one.iter()}
             found = [one for one in found if text_of(one)][: None if field.many else 1]
             self._paths |= {one: numbered(path, place) for place, one in enumerate(found)}
         if field.kind is ORGAN:

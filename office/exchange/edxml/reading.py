@@ -39,8 +39,10 @@ def read(
 
 def _read(source: IO[bytes], spool: Spool, limit: int, leniency: Leniency) -> Message:
     parser = Parser(spool, leniency)
-    picker = Picker(parser.parse(source, limit), leniency)
-    refuse_secret(picker.root)  # before any other fault: a faulty package is kept, a secret is not
+    try:
+        picker = Picker(parser.parse(source, limit), leniency)
+    finally:
+        refuse_secret(parser.root)  # above any other fault: a faulty package is kept, a secret not
     message = _message(picker)
     (check_sendable if leniency.strict else check_understood)(message)
     if isinstance(message, Document):

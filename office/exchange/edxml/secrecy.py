@@ -6,11 +6,12 @@ from xml.etree.ElementTree import Element
 from hub.meeting.sitting.names import fold
 from office.exchange.edxml.faults import SECRET, BadPackage
 from office.exchange.edxml.parsing import key_of
+from office.exchange.edxml.picking import children
 from office.exchange.edxml.values import tidy
 
 _LEVEL = "(tuyệt |tối )?mật"
 _FIELD = re.compile(
-    "(is|doc|document)?(secret|secrecy|confidential|confidentiality|classified|security|(muc)?domat)"
+    "(is|doc|document)?(secret|secrecy|confidential(ity)?|classified|security|(muc)?domat)"
     "(level|type|code|name|id)?"
 )
 _OPEN = re.compile(
@@ -22,17 +23,22 @@ _MARK = re.compile(
     rf"|độ mật\s*:\s*{_LEVEL}\b",
     re.IGNORECASE,
 )
-_PEOPLE = ("fullname", "staff")  # Mật is a given name too
+# Mật is a given name too, and "Văn bản mật" a good reason to recall or refuse another document.
+_NO_MARKS = ("fullname", "staff", "bussinessdocreason")
 
 
 def refuse_secret(root: Element) -> None:
-    for element in root.iter():
-        for name, value in ((element.tag, element.text or ""), *element.items()):
-            if _marks(re.sub(r"^.*:|[_-]", "", key_of(name)), tidy(value)):
-                raise BadPackage(SECRET)
+    statuses = (one for one in root.iter() if children(one, "StatusCode"))
+    reasons = {one for status in statuses for one in children(status, "Description")}
+    for element in (one for one in root.iter() if one not in reasons):
+        inner = (one.text or "" for one in children(element, "Level", "Value", "Name"))
+        texts = [(element.tag, one) for one in (element.text or "", *inner)]
+        if any(_marks(name, tidy(value)) for name, value in (*texts, *element.items())):
+            raise BadPackage(SECRET)
 
 
-def _marks(key: str, value: str) -> bool:
+def _marks(name: str, value: str) -> bool:
+    key = re.sub("[_-]", "", key_of(name))
     if _FIELD.fullmatch(key):
         return not _OPEN.fullmatch(fold(value))
-    return key not in _PEOPLE and bool(_MARK.search(value))
+    return key not in _NO_MARKS and bool(_MARK.search(value))

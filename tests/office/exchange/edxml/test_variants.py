@@ -1,0 +1,114 @@
+"""Packages as vendors write them are understood; harmful ones are refused."""
+
+import pytest
+from msgspec.structs import replace
+
+from office.exchange.edxml.parsing import NAMESPACE
+from office.exchange.edxml.reading import read
+from tests.office.exchange.edxml.samples import (
+    BASE64,
+    DOCUMENT,
+    PDF,
+    XML,
+    refusal,
+    varied,
+    whole,
+)
+
+OLD = "http://www.e-doc.vn/Schema/"
+SOAP = 'xmlns:S="http://schemas.xmlsoap.org/soap/envelope/"'
+DAY = r">(\d{4})/(\d\d)/(\d\d)"
+INSIDE = ("(</edXML:edXMLBody>.*)<AttachmentEncoded>(.*)</AttachmentEncoded>", r"\2\1")
+BARE = (*INSIDE, "<edXML xmlns.*?>|</edXML>", "")
+VARIANTS = {
+    "capital root": ("(</?)edXML(?=[ >])", r"\1EdXML"),
+    "envelope as root": BARE,
+    "old namespace": (NAMESPACE, OLD),
+    "no namespace": (' xmlns[^=]*=".*?"', "", "edXML:", ""),
+    "soap": (*BARE, "edXML:edXML(Envelope|Header|Body)", r"S:\1", "<S:Envelope", rf"\g<0> {SOAP}"),
+    "value": (*BARE, "ContentTransferEncoded", "Value", "AttachmentName", "Name", NAMESPACE, OLD),
+    "value and encoding": (BASE64, "base64", "(?=</Attachment>)", f"<Value>{BASE64}</Value>"),
+    "prefixed attachments": ("<edXML ", f'<edXML xmlns:e="{NAMESPACE}" ', "(</?)Att", r"\1e:Att"),
+    "unprefixed content": ("edXML:ContentTransferEncoded", "ContentTransferEncoded"),
+    "no cid in the attachment": ("<ContentId>cid:", "<ContentId>"),
+    "no cid in the manifest": (":ContentId>cid:", ":ContentId>"),
+    "no ids": ("cid:1", ""),
+    "name in the manifest only": ("<AttachmentName>.*?</AttachmentName>", ""),
+    "wrapped base64": (BASE64, f"\n {BASE64[:5]}&#13;\n<![CDATA[{BASE64[5:]}]]>\t"),
+    "iso dates": (DAY, r">\1-\2-\3", " 16:30:00", "T09:30:00.000Z"),
+    "day first": (DAY, r">\3/\2/\1"),
+    "short day": (">2026/12/08<", ">8/12/2026<"),
+    "day with zone": (">2026/12/08<", ">2026-12-08+07:00<"),
+    "empty elements": (
+        "(?=<edXML:To>)",
+        "<edXML:To/><edXML:ResponseFor><Code/></edXML:ResponseFor>",
+    ),
+    "empty signature": ("(?=</edXML:edXMLHeader>)", "<edXML:DigitalSignature/>"),
+    "attributes": ("<edXML:TraceHeaderList", r'\g<0> id="a" version="1.0" mustUnderstand="1"'),
+    "code in one piece": ("<edXML:CodeNumber>.*</edXML:CodeNotation>", "12/NQ-HĐND"),
+    "list of recipients": (whole("To"), r"<ToList>\g<0></ToList>"),
+    "small identifiers": ("H99<", "h99 <"),
+    "false encoding": ("UTF-8", "utf-16"),
+}
+XLINK = ("<edXML:Reference>.*?</edXML:ContentId>", '<edXML:Reference xlink:href="cid:1">')
+FORGIVEN = {
+    "junk": ("junk", b"1212" + XML),
+    "bom": ("junk", b"\xef\xbb\xbf" + XML),
+    "utf-16": ("junk", varied("UTF-8", "UTF-16").decode().encode("utf-16")),
+    "xlink": ("undeclared_prefix", varied(*XLINK)),
+    "manifest": ("no_manifest", varied(whole("edXMLManifest"), "")),
+}
+
+
+@pytest.mark.parametrize("name", VARIANTS)
+def test_a_variant_says_the_same(name):
+    assert read(varied(*VARIANTS[name])) == DOCUMENT
+
+
+@pytest.mark.parametrize("name", FORGIVEN)
+def test_what_is_forgiven_with_a_warning_is_refused_when_strict(name):
+    warning, xml = FORGIVEN[name]
+    assert read(xml) == replace(DOCUMENT, warnings=(f"edxml.{warning}",))
+    assert refusal(read, xml, strict=True) == (warning,)
+
+
+def test_a_bad_date_or_a_missing_id_does_not_lose_the_document():
+    found = read(varied("2027/01/15", "2027/02/30", DOCUMENT.id, ""))
+    assert found == replace(DOCUMENT, due=None, warnings=("edxml.no_id", "edxml.value_dropped"))
+
+
+@pytest.mark.parametrize("namespace", [NAMESPACE, "http://www.w3.org/2000/09/xmldsig#"])
+def test_a_signature_is_noted(namespace):
+    inside = '<Manifest><Reference URI=""/></Manifest><SignatureValue>AA==</SignatureValue>'
+    xml = varied("(?=</edXML:edXMLHeader>)", f'<Signature xmlns="{namespace}">{inside}</Signature>')
+    assert read(xml) == replace(DOCUMENT, signed=True)
+
+
+@pytest.mark.parametrize("encoding", ["UTF-8", "UTF-16"])
+def test_dtds_and_entities_are_refused(tmp_path, encoding):
+    (own := tmp_path / "own.txt").write_text("private")
+    outside = f'SYSTEM "{own.as_uri()}"'
+    laughs = "".join(f'<!ENTITY e{one} "{f"&e{one + 1};" * 10}">' for one in range(9))
+    for dtd in ("", outside, f"[<!ENTITY e0 {outside}>]", f'[{laughs}<!ENTITY e9 "ha">]'):
+        xml = varied(r'UTF-8"\?>', f'{encoding}"?><!DOCTYPE edXML {dtd}>', "Về kết", "&e0;")
+        assert refusal(read, xml.decode().encode(encoding)) == ("dtd",)
+
+
+@pytest.mark.parametrize(
+    ("before", "piece", "count"),
+    [
+        ("", "<a>", 99),
+        ("", "<a/>", 70_000),
+        ("", "x", 9 << 20),
+        ("<!--", "x", 1 << 20),
+        ('<a b="', "x", 1 << 20),
+    ],
+)
+def test_a_header_cannot_fill_the_memory(before, piece, count):
+    assert refusal(read, f"<edXML>{before}{piece * count}".encode()) == ("too_complex",)
+
+
+def test_other_files_are_told_from_damaged_ones():
+    for other in (b"", PDF + b"<<", b"<html/>"):
+        assert refusal(read, other) == ("not_edxml",)
+    assert refusal(read, XML[:-9])[0] == refusal(read, varied("UTF-8", "TCVN"))[0] == "malformed"
