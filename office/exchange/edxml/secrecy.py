@@ -15,7 +15,8 @@ _FIELD = re.compile(
     "(level|type|code|name|id)?"
 )
 _OPEN = re.compile(
-    "0*|false|no|none|null|normal|public|unclassified|(binh |van ban )?thuong|khong( mat)?|cong khai"
+    "0*|false|no|none|null|normal|public|unclassified"
+    "|(binh |van ban )?thuong|khong( mat)?|cong khai"
 )
 # "Mật" is also half of everyday words, so it counts only where it stands apart.
 _MARK = re.compile(

@@ -38,11 +38,12 @@ class FolderEnd:
         with self._reached():
             recipients = addressed(package, self.organ, self.limit).recipients
             name = f"{time.time_ns()}-{self.organ}-{kind}.edxml"
-            for folder in (PARTS, *recipients):  # the store would close them to other accounts
-                (self.root / folder).mkdir(exist_ok=True)
+            self._folder(PARTS)
             for recipient in recipients:
+                tray = self._folder(recipient)
                 package.seek(0)
                 FolderStore(self.root).put(f"{recipient}/{name}", package)
+                self._share(tray / name, 0o666)
         return name
 
     def waiting(self) -> list[str]:
@@ -76,13 +77,23 @@ class FolderEnd:
             except (msgspec.DecodeError, UnicodeError) as wrong:
                 raise Rejected("ends.bad_directory", file=str(listed)) from wrong
 
+    def _folder(self, name: str) -> Path:
+        with suppress(FileExistsError):
+            (self.root / name).mkdir()
+            self._share(self.root / name, 0o2777)
+        return self.root / name
+
+    def _share(self, made: Path, bits: int) -> None:
+        """Pass on the folder's own rights: the service's umask would shut the other side out."""
+        with suppress(OSError):  # sticks and Windows shares have no modes
+            made.chmod(self.root.stat().st_mode & bits)
+
     def _find(self, package: str) -> Path | None:
         return next((file for key, file in self._tray() if key == package), None)
 
     def _tray(self) -> Iterator[tuple[str, Path]]:
         """Yield id and file. A file that changes gets a new id, so it is never removed unread."""
-        (tray := self.root / self.organ).mkdir(exist_ok=True)
-        for entry in sorted(os.scandir(tray), key=lambda one: one.name):
+        for entry in sorted(os.scandir(self._folder(self.organ)), key=lambda one: one.name):
             if PACKAGE.fullmatch(entry.name) and entry.is_file(follow_symlinks=False):
                 with suppress(FileNotFoundError):
                     mark = ascii((entry.name, entry.stat().st_size, entry.stat().st_mtime_ns))

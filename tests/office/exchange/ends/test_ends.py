@@ -125,6 +125,12 @@ def test_a_file_that_is_still_being_copied_is_not_lost(tmp_path):
     assert taken(end) == [DOCUMENT]
 
 
+def test_trays_and_packages_have_the_rights_of_the_folder(tmp_path):
+    tmp_path.chmod(0o770)
+    file = tmp_path / B / send(FolderEnd(tmp_path, A))
+    assert [one.stat().st_mode & 0o777 for one in (file.parent, file)] == [0o770, 0o660]
+
+
 def test_a_folder_may_name_its_bodies(tmp_path):
     end, file = FolderEnd(tmp_path, A), tmp_path / "agencies.json"
     file.write_text('[{"code": "H1", "name": "Sở"}]', "utf-8-sig")
