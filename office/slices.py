@@ -70,6 +70,7 @@ SLICES = (
     "office.supervision.visits",
     "office.record.life",
     "office.ledger",
+    "office.publishing.outcomes",
     "office.feedback",
     "office.feedback.screening",
     "office.feedback.cases",

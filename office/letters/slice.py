@@ -11,6 +11,7 @@ from office.letters import (
     looking,
     oversight,
     scans,
+    slip,
     today,
 )
 from office.letters.demo import add_demo_letters
@@ -31,6 +32,7 @@ SLICE = Slice(
         Page(f"{ONE}/do", KEEPERS, handling.step, handling.step),
         Page(f"{ONE}/undo", KEEPERS, post=handling.undo),
         Page(f"{ONE}/papers/{{step}}/{{format}}", READERS, handling.paper, handling.paper),
+        Page(f"{ONE}/slip", KEEPERS, slip.page),
         Page(f"{ONE}/scans", KEEPERS, post=scans.add, file=True),
         Page(f"{ONE}/scans/{{scan}}", READERS, scans.one, scans.one),
         Page(f"{PATH}/writers/{{id}}", READERS, looking.look, looking.look),

@@ -10,7 +10,12 @@ from hub.web.asking import Ask
 from office.publishing.editions import Draft
 
 # One a line, in the overview's order: a module that has a `KIND`.
-MODULES: tuple[str, ...] = ("office.publishing.sessions.pages",)
+MODULES: tuple[str, ...] = (
+    "office.publishing.sessions.pages",
+    "office.publishing.resolutions.offering",
+    "office.publishing.promises.offering",
+    "office.publishing.petitions.offering",
+)
 
 
 class Offer(Struct, frozen=True, kw_only=True):

@@ -11,6 +11,7 @@ from office.kit.download import download, make_file
 from office.kit.tables.cells import written
 from office.kit.written import weekday
 from office.letters import records
+from office.letters.slip import code_lines
 from office.official.document import Official, Paragraph, Signer, Style, Table
 from office.official.files import official_docx, official_pdf
 from office.registers.books import paper_mark
@@ -80,7 +81,7 @@ def slip(ask: Ask, visit: RowMapping, day: RowMapping, shown: Shown, code: str) 
         ask,
         kind=say("reception.slip_kind"),
         title=say("reception.slip_title", number=visit["ticket"], day=written(day["day"])),
-        blocks=tuple(blocks),
+        blocks=(*blocks, *code_lines(ask, visit["letter"])),
         signers=(Signer("signer", say("reception.slip_signer"), ""),),
         numbered=False,
     )

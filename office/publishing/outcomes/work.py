@@ -92,19 +92,6 @@ def worded(connection: Connection, work: Sequence[Work]) -> tuple[Task, ...]:
     )
 
 
-def words_of(some: Iterable[Task]) -> list[str]:
-    """Return what the office reads before it publishes them."""
-    found = []
-    for it in some:
-        found.append(f"{it.title} ({it.amount_of})" if it.amount_of else it.title)
-        found += [line_of(it.report)] if it.report else []
-    return found
-
-
-def line_of(said: Statement) -> str:
-    return f"{said.body} {said.notation}".strip() + f": {said.text}"
-
-
 def _wordless(work: Work) -> Task:
     return Task(
         id=work.id,

@@ -1,1 +1,1 @@
-"""Petitions as the public reads them, and where a letter stands."""
+"""Petitions as the public reads them."""

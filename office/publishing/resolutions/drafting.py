@@ -14,6 +14,8 @@ from office.ledger.work import work_for
 from office.official.document import Official
 from office.outgoing.flow import State
 from office.outgoing.tables import outgoing
+from office.petitions.triage.phrases import Said, listed
+from office.petitions.usual_fields import subjects
 from office.publishing.outcomes.work import worded
 from office.publishing.resolutions.shapes import Relation, Resolution
 from office.record.archive.holdings import slug
@@ -94,3 +96,13 @@ class Register:
         for it in self._effects.made_by(one.key):
             key = key_of(it.to.notation, it.to.day) if it.to else ""
             yield Relation(it.kind, False, it.name[0], it.since, key)
+
+
+def drafts(connection: Connection, today: date) -> list[Resolution]:
+    """A resolution's field is the one with the most keywords in its title."""
+    register, found = Register(connection, today), []
+    keywords = [(word, it.name) for it in subjects(connection) for word in listed(it.keywords)]
+    for draft in map(register.draft, register.open):
+        fields = [it.meaning for it in Said(draft.title).find(keywords) if " " in it.words]
+        found.append(replace(draft, field=max(fields, key=fields.count, default="")))
+    return sorted(found, key=lambda it: it.day, reverse=True)

@@ -1,0 +1,34 @@
+"""What a letter's code opens: days and steps. No writer, class, content or body is read."""
+
+from __future__ import annotations
+
+from datetime import date
+from typing import TYPE_CHECKING
+
+from msgspec import Struct
+from sqlalchemy import select
+
+from office.letters.codes import letter_in
+from office.letters.tables import letters, steps
+
+if TYPE_CHECKING:
+    from sqlalchemy import Connection
+
+    from hub.settings import Settings
+
+
+class Letter(Struct, frozen=True):
+    received: date
+    state: str
+    due: date | None
+    steps: tuple[tuple[date, str], ...]
+
+
+def letter(connection: Connection, settings: Settings, digits: str) -> Letter | None:
+    id = letter_in(settings, digits)
+    own = select(*letters.c["received", "state", "due"]).filter_by(id=id)
+    if not (row := connection.execute(own).first()):
+        return None
+    taken = select(*steps.c["day", "act"]).filter_by(letter=id).order_by(steps.c.id)
+    course = tuple((it.day, it.act) for it in connection.execute(taken))
+    return Letter(row.received, row.state, row.due, course)

@@ -1,0 +1,84 @@
+"""Issues one of the made-up council's resolutions, and publishes what has come of its work."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from msgspec import convert
+from msgspec.structs import replace
+from sqlalchemy import select
+
+from db.engine import write
+from hub.clock import hall_time
+from office.kit.changes import change
+from office.kit.jobs import Job, JobKind, enqueue
+from office.kit.jobs.queue import queue_time
+from office.kit.jobs.tables import ACTIVE, jobs
+from office.official.document import Official
+from office.official.files import official_pdf
+from office.outgoing import flow
+from office.outgoing.series import next_number
+from office.publishing.editions import publish
+from office.publishing.petitions import drafting as petitions
+from office.publishing.petitions.offering import draft_of as petition_draft
+from office.publishing.petitions.shapes import PETITIONS
+from office.publishing.promises import drafting as promises
+from office.publishing.promises.offering import draft_of as promise_draft
+from office.publishing.promises.shapes import PROMISES
+from office.publishing.resolutions import drafting as resolutions
+from office.publishing.resolutions.offering import draft_of as resolution_draft
+from office.publishing.resolutions.shapes import RESOLUTIONS
+from office.record.resolutions.records import row_of, subject_of
+from office.registers.demo import CLERK
+from office.signing.work import Signing
+from office.tasks.giving import demo as giving
+
+if TYPE_CHECKING:
+    from sqlalchemy import Connection
+
+    from hub.web.visit import Site
+
+ITEM = giving.ARTICLE.partition(":")[0]  # the resolution that has tasks
+
+
+def add_demo_outcomes(site: Site) -> None:
+    with write(site.office) as connection:
+        _later(connection, site.sessions.current() or 1)
+
+
+def _later(connection: Connection, session: int) -> None:
+    enqueue(connection, MAKE, {"session": session}, at=queue_time(connection) + giving.PAUSE)
+
+
+def _make(job: Job) -> None:
+    first = select(jobs.c.id).where(jobs.c.kind == giving.MAKE.name, jobs.c.state.in_(ACTIVE))
+    with write(job.office) as connection:
+        if connection.scalar(first):
+            _later(connection, job.args["session"])
+            return
+    _issue(job, job.args["session"])
+    with change(job.office, CLERK, job.now) as c:
+        for resolution in resolutions.drafts(c.connection, hall_time(job.now).date()):
+            publish(c, RESOLUTIONS, resolution.key, resolution_draft(resolution))
+        for promise in promises.drafts(c.connection):
+            publish(c, PROMISES, promise.key, promise_draft(promise))
+        for petition in petitions.drafts(c.connection)[1:]:  # the newest waits for the visitor
+            publish(c, PETITIONS, petition.key, petition_draft(petition))
+
+
+def _issue(job: Job, session: int) -> None:
+    """Issue it as signed in ink, unless the visitor has been quicker."""
+    with job.office.connect() as connection:
+        row = row_of(connection, session, ITEM)
+        paper = flow.standing(connection, subject_of(session, ITEM))
+        if not (row and paper and paper.state == flow.State.SIGNING):
+            return
+        free = next_number(connection, paper.series, hall_time(job.now).date(), paper.drafter)
+    dated = replace(convert(row.locked, Official), number=free.notation, day=free.day.isoformat())
+    scan = Signing(job.office, job.settings, CLERK, job.now).keep(official_pdf(dated))
+    with change(job.office, CLERK, job.now) as c:
+        flow.number_on_paper(c, paper.id, free)
+        flow.issue_scan(c, paper.id, scan)
+
+
+MAKE = JobKind("outcomes.demo", _make)

@@ -1,0 +1,77 @@
+"""Erases the editions of what may no longer be public. The readers hide it even before that."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from typing import TYPE_CHECKING
+
+from sqlalchemy import select
+
+from hub.clock import hall_time
+from office.documents.pipeline.traces import overwrite_deleted
+from office.kit.changes import change
+from office.kit.jobs import Job, JobKind, enqueue
+from office.ledger.following import follow
+from office.ledger.tables import promises, watched
+from office.petitions.rules import State as PetitionState
+from office.petitions.tables import petitions
+from office.publishing.editions import HEADS, State, erase
+from office.publishing.petitions.shapes import PETITIONS
+from office.publishing.promises.shapes import PROMISES
+from office.publishing.resolutions.drafting import Register
+from office.publishing.resolutions.shapes import RESOLUTIONS
+from office.publishing.tables import editions
+from office.record.resolutions.records import HUB
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+    from sqlalchemy import Connection
+
+    from office.kit.changes import Change
+
+_KEPT = HEADS.where(editions.c.state != State.ERASED)
+
+
+def erase_lost(c: Change, *_: object) -> None:
+    if lost := list(_lost(c.connection, c.now)):
+        erase(c, editions.c.id.in_(lost))
+
+
+def made_secret(c: Change, *_: object) -> None:
+    """Which promises belong to the item is known only when the ledger has read the journal anew."""
+    erase_lost(c)
+    if c.connection.execute(_KEPT.filter_by(kind=PROMISES).limit(1)).first():
+        enqueue(c.connection, FORGET)
+
+
+def _lost(connection: Connection, now: int) -> Iterator[int]:
+    if kept := connection.execute(_KEPT.filter_by(kind=RESOLUTIONS)).all():
+        standing = Register(connection, hall_time(now).date()).open
+        yield from (it.id for it in kept if it.key not in standing)
+    copied = set(map(str, connection.scalars(select(watched.c.id))))
+    told = {it.replace(":", "-", 1) for it in connection.scalars(select(promises.c.id))}
+    for it in connection.execute(_KEPT.filter_by(kind=PROMISES)).all():
+        if it.key.partition("-")[0] in copied and it.key not in told:
+            yield it.id
+    letters = select(petitions.c.code).filter_by(state=PetitionState.MOVED)
+    moved = _KEPT.filter_by(kind=PETITIONS).where(editions.c.key.in_(letters))
+    yield from connection.scalars(moved).all()
+
+
+def _sweep(job: Job) -> None:
+    with job.office.connect() as connection:
+        lost = list(_lost(connection, job.now))
+    if lost:
+        with change(job.office, HUB, job.now) as c:
+            erase_lost(c)
+        overwrite_deleted(job.office)
+
+
+def _forget(job: Job) -> None:
+    follow(job.office, job.settings)
+    _sweep(job)
+
+
+FORGET = JobKind("outcomes.forgetting", _forget, attempts=30)
+SWEEP = JobKind("outcomes.sweeping", _sweep, every=timedelta(minutes=1))

@@ -1,0 +1,83 @@
+"""All that is public of a petition. It names places and offices, never a voter."""
+
+from datetime import date
+
+from msgspec import Struct
+
+from office.petitions import rules
+from office.publishing.outcomes.work import Statement, Task
+
+PETITIONS = "petitions"
+
+
+class Origin(Struct, frozen=True):
+    """A petition of a merged family. `remark` is what its voters said of the result."""
+
+    code: str
+    place: str
+    received: date
+    remark: str = ""
+
+
+class Petition(Struct, frozen=True, kw_only=True):
+    """The words that the office has published."""
+
+    key: str  # its code, "KN-0012"
+    text: str
+    place: str
+    field: str
+    received: date
+    origins: tuple[Origin, ...] = ()  # itself among them
+    answers: tuple[Statement, ...] = ()
+    tasks: tuple[Task, ...] = ()
+
+    @property
+    def path(self) -> str:
+        return f"/petitions/{self.key}"
+
+    @property
+    def title(self) -> str:
+        return self.text if len(self.text) <= 160 else self.text[:160].rsplit(" ", 1)[0] + "…"
+
+
+class Place(Struct, frozen=True):
+    """`word` is asked, done or not_done; empty while nobody has asked its voters."""
+
+    name: str
+    received: date
+    word: str
+    day: date | None
+    remark: str
+
+
+class Course(Struct, frozen=True, kw_only=True):
+    """Where a published petition stands now."""
+
+    petition: Petition
+    state: str
+    result: str  # empty until the committee has judged the last answer
+    body: str
+    helping: str
+    committee: str
+    sent_on: date | None
+    due: date | None  # of the answer; none if it comes from an archive, where nobody is chased
+    result_due: date | None
+    answered_on: date | None
+    answers: tuple[tuple[date | None, bool], ...]  # the day of each, and whether it was returned
+    places: tuple[Place, ...]
+    tasks: tuple[Task, ...]
+    questions: tuple[tuple[int, str], ...]  # public only as far as their sessions are
+
+    @property
+    def answered(self) -> bool:
+        return self.state in rules.HAS_ANSWER
+
+    def saying(self, word: str) -> int:
+        return sum(it.word == word for it in self.places)
+
+    def answer_late(self, today: date) -> int:
+        return rules.days_late(self.state, self.due, today)
+
+    def result_late(self, today: date) -> int:
+        ended = self.result in (rules.Result.RESOLVED, rules.Result.EXPLAINED)
+        return max(0, (today - self.result_due).days) if self.result_due and not ended else 0

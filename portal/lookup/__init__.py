@@ -1,0 +1,1 @@
+"""One field for every code, and the pages of a petition and of a letter."""

@@ -1,0 +1,1 @@
+"""Promises made to the council, and what has become of each."""

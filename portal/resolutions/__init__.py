@@ -1,0 +1,1 @@
+"""Resolutions with their force, and how far each article is carried out."""

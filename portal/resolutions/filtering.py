@@ -1,0 +1,59 @@
+"""The list's filters: what is ticked, and how many each choice would give."""
+
+from __future__ import annotations
+
+from collections import Counter
+from typing import TYPE_CHECKING, NamedTuple
+from urllib.parse import parse_qsl, urlencode
+
+from office.kit.tables.words import plain
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+
+    from office.publishing.resolutions.public import Resolution
+    from portal.kit.visit import Visit
+
+FORCES = ("in_force", "amended", "not_yet", "ended")
+FACETS = ("force", "field", "year")
+MOST_SET = 40
+
+
+class Choice(NamedTuple):
+    value: str
+    found: int
+    ticked: bool
+
+
+def value_of(one: Resolution, facet: str) -> str:
+    force = one.force if one.force in FORCES else "ended"
+    return {"force": force, "field": one.field, "year": str(one.day.year)}[facet]
+
+
+class Filters:
+    """Ticks within a facet widen the list; each further facet narrows it."""
+
+    def __init__(self, visit: Visit, every: Sequence[Resolution]) -> None:
+        self.words, self._every = visit.query.get("q", "")[:200].strip(), every
+        self._values = {it: sorted({value_of(one, it) for one in every} - {""}) for it in FACETS}
+        self._values |= {"force": list(FORCES), "year": self._values["year"][::-1]}
+        asked = dict.fromkeys(parse_qsl(visit.url.partition("?")[2]))
+        ticked = [(name, it) for name, it in asked if name in FACETS and it.isprintable()]
+        self.set = [("q", self.words)] * bool(self.words) + ticked[:MOST_SET]
+
+    def found(self, but: str = "") -> list[Resolution]:
+        words = set(plain(self.words).split())
+        facets = {name for name, _ in self.set} - {"q", but}
+        return [
+            one
+            for one in self._every
+            if all((it, value_of(one, it)) in self.set for it in facets)
+            and (not words or words <= set(plain(f"{one.notation} {one.title}").split()))
+        ]
+
+    def choices(self, facet: str) -> list[Choice]:
+        counts = Counter(value_of(it, facet) for it in self.found(but=facet))
+        return [Choice(it, counts[it], (facet, it) in self.set) for it in self._values[facet]]
+
+    def without(self, name: str, value: str) -> str:
+        return "/resolutions?" + urlencode([it for it in self.set if it != (name, value)])

@@ -1,0 +1,1 @@
+"""Macros and words that the pages of resolutions, promises and petitions share."""
