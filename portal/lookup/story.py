@@ -23,7 +23,8 @@ class Event(NamedTuple):
 def events_of(visit: Visit, it: Course, promised: Sequence[Promise]) -> list[Event]:
     found = [*_raised(visit, it), *_answered(visit, it)]
     for one in promised:
-        found.append(Event(one.day, visit.t("lookup.promised", body=one.body), one.text, one.path))
+        said = visit.t("lookup.promised", body=one.body)
+        found.append(Event(one.day, said, one.text, one.path))
     for place in (one for one in it.places if one.word):
         said = visit.t(f"petitions.confirmation_{place.word}")
         found.append(Event(place.day, _at(said, place.name), place.remark))

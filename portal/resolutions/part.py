@@ -2,14 +2,11 @@
 
 from __future__ import annotations
 
-from itertools import chain
 from typing import TYPE_CHECKING
 
-from starlette.responses import Response, StreamingResponse
-
 from hub.meeting.base import Refused
-from office.kit.files.content import key_of, store_errors
-from office.kit.files.store import open_store
+from hub.web.download import file_answer
+from office.kit.files.content import kept_content
 from office.kit.written import id_in
 from office.publishing.petitions.public import named
 from office.publishing.promises.public import promises
@@ -23,6 +20,7 @@ from portal.resolutions.filtering import FACETS, FORCES, Filters
 
 if TYPE_CHECKING:
     from sqlalchemy import Connection
+    from starlette.responses import Response
 
     from portal.kit.visit import Visit
 
@@ -51,11 +49,7 @@ def paper(visit: Visit) -> Response:
         it = _asked(connection, visit)
     if not it.pdf:
         raise Refused("doors.no_page")
-    with store_errors():  # while a page can still say that it is missing
-        chunks = open_store(visit.settings).read(key_of(it.pdf))
-        content = chain([next(chunks, b"")], chunks)
-    headers = {"content-disposition": f'attachment; filename="{it.key}.pdf"'}
-    return StreamingResponse(content, headers=headers, media_type="application/pdf")
+    return file_answer(kept_content(visit.settings, it.pdf), f"{it.key}.pdf", inline=True)
 
 
 def _asked(connection: Connection, visit: Visit) -> public.Resolution:

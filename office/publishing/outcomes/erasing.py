@@ -8,20 +8,20 @@ from typing import TYPE_CHECKING
 from sqlalchemy import select
 
 from hub.clock import hall_time
-from office.documents.pipeline.traces import overwrite_deleted
 from office.kit.changes import change
 from office.kit.jobs import Job, JobKind, enqueue
 from office.ledger.following import follow
 from office.ledger.tables import promises, watched
-from office.petitions.rules import State as PetitionState
 from office.petitions.tables import petitions
 from office.publishing.editions import HEADS, State, erase
+from office.publishing.petitions.drafting import SENT
 from office.publishing.petitions.shapes import PETITIONS
 from office.publishing.promises.shapes import PROMISES
 from office.publishing.resolutions.drafting import Register
 from office.publishing.resolutions.shapes import RESOLUTIONS
 from office.publishing.tables import editions
 from office.record.resolutions.records import HUB
+from office.record.transcripts.erasing import OVERWRITE
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -36,6 +36,7 @@ _KEPT = HEADS.where(editions.c.state != State.ERASED)
 def erase_lost(c: Change, *_: object) -> None:
     if lost := list(_lost(c.connection, c.now)):
         erase(c, editions.c.id.in_(lost))
+        enqueue(c.connection, OVERWRITE)
 
 
 def made_secret(c: Change, *_: object) -> None:
@@ -54,9 +55,9 @@ def _lost(connection: Connection, now: int) -> Iterator[int]:
     for it in connection.execute(_KEPT.filter_by(kind=PROMISES)).all():
         if it.key.partition("-")[0] in copied and it.key not in told:
             yield it.id
-    letters = select(petitions.c.code).filter_by(state=PetitionState.MOVED)
-    moved = _KEPT.filter_by(kind=PETITIONS).where(editions.c.key.in_(letters))
-    yield from connection.scalars(moved).all()
+    unsent = select(petitions.c.code).where(~SENT)
+    taken_back = _KEPT.filter_by(kind=PETITIONS).where(editions.c.key.in_(unsent))
+    yield from connection.scalars(taken_back).all()
 
 
 def _sweep(job: Job) -> None:
@@ -65,7 +66,6 @@ def _sweep(job: Job) -> None:
     if lost:
         with change(job.office, HUB, job.now) as c:
             erase_lost(c)
-        overwrite_deleted(job.office)
 
 
 def _forget(job: Job) -> None:

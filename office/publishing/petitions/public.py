@@ -82,4 +82,7 @@ def _places(
         if own := [published[it["code"]] for it in place.raised if it["code"] in published]:
             remark = without_person(place.remark)
             quoted = remark if any(it.remark == remark for it in own) else ""
-            yield Place(own[0].place, min(it.received for it in own), place.word, place.day, quoted)
+            first = place.raised[0]  # its own row has the word if no voice was taken down
+            noted = first["confirmation"], first["confirmed_on"]
+            word, day = (place.word, place.day) if place.kept else noted
+            yield Place(own[0].place, min(it.received for it in own), word, day, quoted)

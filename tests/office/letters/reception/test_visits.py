@@ -10,6 +10,7 @@ from hub.auth.doors import DAY, Door
 from hub.clock import hall_time
 from office.kit.changes import change
 from office.letters import records as letter_records
+from office.letters.codes import code_of
 from office.letters.reception import schedule
 from office.letters.reception.paths import DAYS, PATH, REGISTER, SCHEDULE, VISITS
 from office.letters.reception.tables import entries, visits
@@ -95,6 +96,7 @@ def hear_all(backoffice: BackOffice, clerk: Visitor) -> None:
     assert "Số 2 đang được tiếp" in clerk.text()
     slip = " ".join(read_pdf(clerk.browser.get(f"{VISITS}/1/slip").content).split())
     assert all(it in slip for it in (LUC["name"], "6 ảnh", "Sở Xây dựng", "hết Thứ Hai 14/12/2026"))
+    assert code_of(backoffice.doors.settings, 1) in slip
     hear(clerk, 2, result="guided")
     hear(clerk, 3, result="onward", body=" ")
     assert "Đã tiếp 3 lượt" in clerk.text()

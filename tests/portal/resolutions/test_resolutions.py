@@ -1,0 +1,86 @@
+"""A resolution from its publication to its annulment."""
+
+import io
+from datetime import date
+
+import pytest
+
+from office.kit.files.content import save_file
+from office.outgoing.flow import annul
+from office.outgoing.tables import outgoing
+from office.publishing.tables import editions
+from office.record.life.tables import entered, links
+from office.record.resolutions.records import keep_text
+from tests.office.kit.files.sending import PDF
+from tests.office.ledger import hall
+from tests.portal.outcomes import give, publish, read
+
+DAY, KEY = date(2025, 7, 15), "01-nq-hdnd-2025"
+PAGE = f"/resolutions/{KEY}"
+
+
+def issue(street, item: str, title: str, **more) -> int:
+    house = street.house
+    made = hall.issue(house.office, item, effective=DAY, normative=False, **more)
+    pdf = save_file(house.office, house.doors.settings, io.BytesIO(PDF), house.now)
+    with street.change() as c:
+        c.update(outgoing, made, notation=f"{made:02}/NQ-HĐND", day=DAY, pdf=pdf)
+        keep_text(c.connection, made, title=title)
+    return made
+
+
+def test_it_is_public_from_publication_to_annulment_and_never_if_closed(public, street):
+    guest, paper = public.guest(), issue(street, "a", "Về <i>đê điều")
+    issue(street, "b", "Kho đạn", closed=True)
+    assert "Kho đạn" not in read(street.house.clerk, "/office/publishing?kind=resolutions")
+    assert "Chưa có nghị quyết" in read(guest, "/resolutions")
+    read(guest, f"{PAGE}/pdf", 404)
+    publish(public, "resolutions", KEY)
+    lists = ("/", "/resolutions", "/search?q=mua+lu")
+    assert all("Về <i>đê điều" in read(guest, it) for it in (PAGE, *lists))
+    assert guest.browser.get(f"{PAGE}/pdf").content == PDF
+    with street.change() as c:
+        annul(c, paper, "Sai số")
+    for path in (PAGE, f"{PAGE}?version=1", f"{PAGE}/pdf", "/resolutions/%00"):
+        read(guest, path, 404)
+    assert not any("đê điều" in read(guest, it) for it in lists)
+    assert street.house.rows(editions, "title", "content") == [("", "")]
+
+
+def test_figures_follow_the_office_and_words_wait_for_publication(public, street):
+    guest = public.guest()
+    issue(street, "a", "Về đê điều")
+    first = give(public, "resolution:1:a:2", "Đắp kè")
+    publish(public, "resolutions", KEY)
+    second = give(public, "resolution:1:a:1", "Trồng tre", days=2)
+    street.judge(street.report(first, text="Đã nghiệm thu, gọi 0912345678."))
+    street.report(second, text="Chưa ai duyệt")
+    page = read(guest, PAGE)
+    assert "Xong 1 trong 2 nhiệm vụ" in page
+    assert page.index("Điều 2.") < page.index("Đã làm, đúng hạn Đắp kè")
+    assert not [it for it in ("Trồng tre", "nghiệm thu") if it in page]
+    publish(public, "resolutions", KEY)
+    street.pass_days(5)
+    page = read(guest, PAGE)
+    assert page.index("Quá hạn 3 ngày Trồng tre") < page.index("Điều 2.") < page.index("nghiệm thu")
+    assert not [it for it in ("0912345678", "Chưa ai duyệt") if it in page]
+    assert "Xong 1 trong 2 nhiệm vụ, 1 quá hạn" in read(guest, "/resolutions")
+    assert "Xong 0 trong 1 nhiệm vụ" in read(guest, f"{PAGE}?version=1")
+
+
+@pytest.mark.long
+def test_force_follows_a_replacement_and_the_filters_count_it(public, street):
+    guest, other = public.guest(), "07-2025-nq-hdnd"
+    issue(street, "a", "Về đê điều")
+    publish(public, "resolutions", KEY)
+    with street.change() as c:
+        made = c.insert(entered, title="Học phí", notation="07/2025/NQ-HĐND", day=DAY)
+        c.insert(links, resolution=f"n{made}", kind="replaces", notation="01/NQ-HĐND", year=2025)
+    assert "Được thay thế bởi 07/2025/NQ-HĐND" in read(guest, PAGE)
+    assert other not in guest.page
+    publish(public, "resolutions", other)
+    assert other in guest.open(PAGE).text
+    assert "chưa có toàn văn" in read(guest, f"/resolutions/{other}")
+    found = {"force=ended": 1, "force=ended&force=in_force&page=9": 2, "q=hoc+phi": 1}
+    for query, count in (found | {"q=hoc+phi&force=ended": 0, "force=%3Cb%3E": 0}).items():
+        assert f"{count} nghị quyết trong 2" in read(guest, f"/resolutions?{query}")
