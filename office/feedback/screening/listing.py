@@ -146,7 +146,7 @@ def listed(row: Mapping[Any, Any], today: date, language: str) -> dict[str, Any]
     cells = on_day(row, today)
     title = row["title"] or text(language, KIND_WORDS.get(row["kind"], KIND_WORDS["other"]))
     urgent = text(language, "screening.urgent") if row["urgent"] and row["state"] in OPEN else ""
-    return cells | {"code": joined(cells["code"], urgent, title)}
+    return cells | {"code": joined(urgent.upper(), cells["code"], title)}
 
 
 _MORE = ("due", "done_on", "days_late", "people", "rating")
