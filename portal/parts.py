@@ -18,6 +18,8 @@ PARTS = [
     "portal.phone",
     "portal.open311",
     "portal.data_api",
+    "portal.opendata",
+    "portal.feeds",
 ]
 
 

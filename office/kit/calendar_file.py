@@ -9,6 +9,11 @@ from hub.clock import hall_time
 from hub.meeting.rules.day_count import HALL_ZONE
 
 LINE_OCTETS = 75
+# A calendar needs one component (RFC 5545, 3.6), so one without events names its zone.
+_ZONE = (
+    "BEGIN:VTIMEZONE", "TZID:Asia/Ho_Chi_Minh", "BEGIN:STANDARD", "DTSTART:19750613T000000",
+    "TZOFFSETFROM:+0800", "TZOFFSETTO:+0700", "END:STANDARD", "END:VTIMEZONE",
+)  # fmt: skip
 
 
 class Appointment(Struct, frozen=True, kw_only=True):
@@ -34,9 +39,10 @@ def as_calendar(
     # Publishing needs an organizer (RFC 5546, 3.2.1).
     lines += ["METHOD:PUBLISH"] if organizer else []
     lines += [f"X-WR-CALNAME:{_text(name)}"] if name else []  # what a subscription is called
+    events = []
     for one in appointments:
-        lines += ["BEGIN:VEVENT", *_event(one, organizer), "END:VEVENT"]
-    return b"".join(map(_folded, [*lines, "END:VCALENDAR"]))
+        events += ["BEGIN:VEVENT", *_event(one, organizer), "END:VEVENT"]
+    return b"".join(map(_folded, [*lines, *(events or _ZONE), "END:VCALENDAR"]))
 
 
 def _event(one: Appointment, organizer: str) -> Iterator[str]:

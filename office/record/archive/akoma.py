@@ -4,8 +4,10 @@ from __future__ import annotations
 
 import re
 from itertools import groupby
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 from xml.etree.ElementTree import Element, SubElement, indent, tostring
+
+from msgspec.structs import replace
 
 from hub.meeting.kinds import RequestKind, VoteStage
 from office.official.document import Paragraph, Style, Table
@@ -35,50 +37,62 @@ SPOKEN_AS = {
 COUNTS = ("in_favour", "against", "abstain", "not_voted", "invalid")
 
 
+class Voting(NamedTuple):
+    id: str
+    passed: bool
+    needed: int
+    counts: dict[str, int]  # by `COUNTS`
+
+
 def debate_xml(account: Account, lines: Sequence[Line], language: str) -> bytes:
     """Return the course of the session as the lines of its minutes tell it."""
     export = account.export
     opened = next((one.opened_at for one in export.sittings if one.opened_at), export.head.at)
     day, name = in_the_hall(opened).date().isoformat(), slug(export.session.name)
     debate = Element("debate", name="session")
-    meta = _meta(debate, f"debate/{slug(export.session.council)}/{day}/{name}", language)
+    meta = add_meta(debate, f"debate/{slug(export.session.council)}/{day}/{name}", language)
     declared = (one for one in export.votes if one.stage is VoteStage.DECLARED)
-    _votings(meta, [one for one in declared if one.tally])
-    references = _references(meta, account)
+    add_votings(meta, [_voting(one) for one in declared if one.tally])
+    references = add_references(meta, export.session.council)
     for place, person in enumerate(export.people):
         href = f"/ontology/person/vn/{place}-{slug(person.name)}"
-        _add(references, "TLCPerson", eId=f"person_{place}", href=href, showAs=person.name)
-    _preface(debate, export.session.name, export.mark)
-    _sections(_add(debate, "debateBody"), account, lines)
-    return _written(debate)
+        add(references, "TLCPerson", eId=f"person_{place}", href=href, showAs=person.name)
+    add_preface(debate, export.session.name, export.mark)
+    _sections(add(debate, "debateBody"), account, lines)
+    return as_xml(debate)
 
 
 def act_xml(account: Account, official: Official, place: int) -> bytes:
     """Return a resolution. Until it is issued it is named after its item."""
     day = official.day or in_the_hall(account.export.head.at).date().isoformat()
     name = slug(official.number or f"{account.export.session.name} {place}")
+    marked = replace(official, mark=official.mark or account.export.mark)
+    return resolution_xml(marked, account.export.session.council, day, name)
+
+
+def resolution_xml(official: Official, council: str, day: str, name: str) -> bytes:
     act = Element("act", name="resolution")
-    meta = _meta(act, f"act/resolution/{slug(official.council)}/{day}/{name}", "vi")
-    _references(meta, account)
-    preface = _preface(act, official.title, official.mark or account.export.mark)
-    _add(_add(preface, "p"), "docType", official.kind)
+    meta = add_meta(act, f"act/resolution/{slug(official.council)}/{day}/{name}", "vi")
+    add_references(meta, council)
+    preface = add_preface(act, official.title, official.mark)
+    add(add(preface, "p"), "docType", official.kind)
     if official.number:
-        _add(_add(preface, "p"), "docNumber", official.number)
-        _add(_add(preface, "p"), "docDate", day, date=day)
+        add(add(preface, "p"), "docNumber", official.number)
+        add(add(preface, "p"), "docDate", day, date=day)
     _articles(act, official)
     if official.signers:
         signed = (Paragraph(f"{one.capacity}: {one.name}") for one in official.signers)
-        _blocks(_add(act, "conclusions"), signed)
-    return _written(act)
+        _blocks(add(act, "conclusions"), signed)
+    return as_xml(act)
 
 
-def _add(parent: Element, tag: str, words: str = "", /, **attributes: str) -> Element:
+def add(parent: Element, tag: str, words: str = "", /, **attributes: str) -> Element:
     element = SubElement(parent, tag, attributes)
     element.text = words or None
     return element
 
 
-def _written(document: Element) -> bytes:
+def as_xml(document: Element) -> bytes:
     root = Element("akomaNtoso", xmlns=NAMESPACE)
     root.append(document)
     indent(root)
@@ -86,69 +100,72 @@ def _written(document: Element) -> bytes:
     return f'<?xml version="1.0" encoding="UTF-8"?>\n{xml}\n'.encode()
 
 
-def _meta(document: Element, path: str, language: str) -> Element:
-    meta, day = _add(document, "meta"), path.split("/")[-2]
-    identification = _add(meta, "identification", source=COUNCIL)
+def add_meta(document: Element, path: str, language: str) -> Element:
+    meta, day = add(document, "meta"), path.split("/")[-2]
+    identification = add(meta, "identification", source=COUNCIL)
     work = f"/akn/vn/{path}"
     expression = f"{work}/{LANGUAGES[language]}@"
     levels = {"Work": work, "Expression": expression, "Manifestation": f"{expression}.xml"}
     for level, uri in levels.items():
-        part = _add(identification, f"FRBR{level}")
-        _add(part, "FRBRthis", value=uri)
-        _add(part, "FRBRuri", value=uri)
-        _add(part, "FRBRdate", date=day, name="generation")
-        _add(part, "FRBRauthor", href=COUNCIL)
-    _add(identification[0], "FRBRcountry", value="vn")
-    _add(identification[1], "FRBRlanguage", language=LANGUAGES[language])
+        part = add(identification, f"FRBR{level}")
+        add(part, "FRBRthis", value=uri)
+        add(part, "FRBRuri", value=uri)
+        add(part, "FRBRdate", date=day, name="generation")
+        add(part, "FRBRauthor", href=COUNCIL)
+    add(identification[0], "FRBRcountry", value="vn")
+    add(identification[1], "FRBRlanguage", language=LANGUAGES[language])
     return meta
 
 
-def _references(meta: Element, account: Account) -> Element:
-    references, council = _add(meta, "references", source=COUNCIL), account.export.session.council
+def add_references(meta: Element, council: str) -> Element:
+    references = add(meta, "references", source=COUNCIL)
     href = f"/ontology/organization/vn/{slug(council)}"
-    _add(references, "TLCOrganization", eId="council", href=href, showAs=council)
+    add(references, "TLCOrganization", eId="council", href=href, showAs=council)
     for concept in (*COUNTS, "needed", "adopted", "rejected"):
         href = f"/ontology/concept/vn/{concept}"
-        _add(references, "TLCConcept", eId=concept, href=href, showAs=concept.replace("_", " "))
+        add(references, "TLCConcept", eId=concept, href=href, showAs=concept.replace("_", " "))
     return references
 
 
-def _preface(document: Element, title: str, mark: str) -> Element:
-    preface = _add(document, "preface")
+def add_preface(document: Element, title: str, mark: str) -> Element:
+    preface = add(document, "preface")
     if mark:
-        _add(_add(preface, "p"), "docStatus", mark)
-    _add(_add(preface, "p"), "docTitle", title)
+        add(add(preface, "p"), "docStatus", mark)
+    add(add(preface, "p"), "docTitle", title)
     return preface
 
 
-def _votings(meta: Element, votes: Sequence[VoteRecord]) -> None:
+def _voting(vote: VoteRecord) -> Voting:
+    result, counts = vote.result, {what: getattr(vote.tally, what) for what in COUNTS}
+    return Voting(vote.id, bool(result and result.passed), result.needed if result else 0, counts)
+
+
+def add_votings(meta: Element, votes: Sequence[Voting]) -> None:
     if not votes:
         return
-    votings = _add(_add(meta, "analysis", source=COUNCIL), "parliamentary")
+    votings = add(add(meta, "analysis", source=COUNCIL), "parliamentary")
     for vote in votes:
-        name, passed = f"voting_{vote.id}", vote.result and vote.result.passed
-        outcome = "#adopted" if passed else "#rejected"
-        voting = _add(votings, "voting", eId=name, href=f"#vote_{vote.id}", outcome=outcome)
-        needed = str(vote.result and vote.result.needed)
-        _add(voting, "quorum", eId=f"{name}__needed", refersTo="#needed", value=needed)
+        name, outcome = f"voting_{vote.id}", "#adopted" if vote.passed else "#rejected"
+        voting = add(votings, "voting", eId=name, href=f"#vote_{vote.id}", outcome=outcome)
+        add(voting, "quorum", eId=f"{name}__needed", refersTo="#needed", value=str(vote.needed))
         for what in COUNTS:
-            value = str(getattr(vote.tally, what))
-            _add(voting, "count", eId=f"{name}__{what}", refersTo=f"#{what}", value=value)
+            value = str(vote.counts.get(what, 0))
+            add(voting, "count", eId=f"{name}__{what}", refersTo=f"#{what}", value=value)
 
 
 def _sections(body: Element, account: Account, lines: Sequence[Line]) -> None:
     speeches = {one.id: one for one in account.export.speeches}
     for number, (heading, own) in enumerate(_under_headings(lines), 1):
-        section = _add(body, "debateSection", name="section", eId=f"dbsect_{number}")
+        section = add(body, "debateSection", name="section", eId=f"dbsect_{number}")
         if heading:
-            _add(section, "heading", heading)
+            add(section, "heading", heading)
         for speech, some in groupby(own, lambda line: speeches.get(line.speech)):
             if speech:
                 _speech(section, account, speech, some)
             else:
                 _narratives(section, some)
         if not own:
-            _add(section, "narrative")  # the schema knows no section of a heading alone
+            add(section, "narrative")  # the schema knows no section of a heading alone
 
 
 def _under_headings(lines: Sequence[Line]) -> list[tuple[str, list[Line]]]:
@@ -164,10 +181,10 @@ def _under_headings(lines: Sequence[Line]) -> list[tuple[str, list[Line]]]:
 def _narratives(section: Element, lines: Iterable[Line]) -> None:
     for line in lines:
         if isinstance(line.inset, Table):
-            _table(_add(section, "other"), line.inset)
+            _table(add(section, "other"), line.inset)
             continue
         kind, _, vote = line.key.partition(":")
-        _add(section, "narrative", line.text, **({"eId": f"vote_{vote}"} if kind == "vote" else {}))
+        add(section, "narrative", line.text, **({"eId": f"vote_{vote}"} if kind == "vote" else {}))
 
 
 def _speech(
@@ -175,32 +192,37 @@ def _speech(
 ) -> None:
     times = {"startTime": speech.started_at, "endTime": speech.ended_at or speech.started_at}
     by = f"#person_{list(account.people).index(speech.person)}"
-    spoken = _add(section, SPOKEN_AS.get(speech.kind, "speech"), by=by, **times)
-    _add(spoken, "from", account.name_of(speech.person))
+    spoken = add(section, SPOKEN_AS.get(speech.kind, "speech"), by=by, **times)
+    add(spoken, "from", account.name_of(speech.person))
     _blocks(spoken, (line.paragraph for line in lines))
 
 
-def _articles(act: Element, official: Official) -> None:
+def by_article(official: Official) -> list[tuple[str, list[Block]]]:
+    """Return the preamble, then each article under its number."""
     parts: list[tuple[str, list[Block]]] = [("", [])]
     for block in official.blocks:
         if begins := isinstance(block, Paragraph) and ARTICLE.match(block.text):
             parts.append((begins[1], [Paragraph(begins[2])]))
         else:
             parts[-1][1].append(block)
-    (_, before), *articles = parts
+    return parts
+
+
+def _articles(act: Element, official: Official) -> None:
+    (_, before), *articles = by_article(official)
     if articles and before:
-        _blocks(_add(act, "preamble"), before)
-    body = _add(act, "body")
+        _blocks(add(act, "preamble"), before)
+    body = add(act, "body")
     if not articles:
-        _blocks(_add(_add(body, "hcontainer", name="text"), "content"), before)
+        _blocks(add(add(body, "hcontainer", name="text"), "content"), before)
     for place, (number, blocks) in enumerate(articles, 1):
-        article = _add(body, "article", eId=f"art_{place}")
-        _add(article, "num", number)
-        _blocks(_add(article, "content"), blocks)
+        article = add(body, "article", eId=f"art_{place}")
+        add(article, "num", number)
+        _blocks(add(article, "content"), blocks)
     for annex in official.annexes:
-        container = _add(body, "hcontainer", name="annex")
-        _add(container, "heading", annex.title)
-        _blocks(_add(container, "content"), annex.blocks)
+        container = add(body, "hcontainer", name="annex")
+        add(container, "heading", annex.title)
+        _blocks(add(container, "content"), annex.blocks)
 
 
 def _blocks(parent: Element, blocks: Iterable[Block]) -> None:
@@ -208,13 +230,13 @@ def _blocks(parent: Element, blocks: Iterable[Block]) -> None:
         if isinstance(block, Table):
             _table(parent, block)
         else:
-            _add(parent, "p", block.text if isinstance(block, Paragraph) else block.description)
+            add(parent, "p", block.text if isinstance(block, Paragraph) else block.description)
 
 
 def _table(parent: Element, block: Table) -> None:
     rows = [("th", block.heads), *(("td", row) for row in block.rows)]
-    table = _add(parent, "table")
+    table = add(parent, "table")
     for tag, cells in rows:
-        row = _add(table, "tr")
+        row = add(table, "tr")
         for cell in cells or ("",):
-            _add(_add(row, tag), "p", cell)
+            add(add(row, tag), "p", cell)

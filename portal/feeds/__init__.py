@@ -1,0 +1,1 @@
+"""Feeds and calendars to subscribe to."""

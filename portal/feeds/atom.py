@@ -1,0 +1,50 @@
+"""News as an Atom feed (RFC 4287)."""
+
+from __future__ import annotations
+
+from datetime import UTC, datetime
+from typing import TYPE_CHECKING
+from xml.etree.ElementTree import Element, tostring
+
+from msgspec import Struct
+
+from office.record.archive.akoma import NOT_IN_XML, add
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable
+
+    from portal.opendata.published import Published
+
+NEWEST = 200  # one session may pass a hundred resolutions
+NEVER = datetime(2026, 1, 1, tzinfo=UTC)  # an empty feed needs a date, and must not seem to change
+
+
+class News(Struct, frozen=True):
+    """Another `event` of the same page is another entry, which a reader shows as unread."""
+
+    path: str
+    title: str
+    summary: str
+    at: datetime
+    event: str = ""
+
+
+def as_feed(public: Published, title: str, page: str, news: Iterable[News]) -> bytes:
+    newest = sorted(news, key=lambda it: it.at, reverse=True)[:NEWEST]
+    own, language = public.url(public.visit.url.partition("?")[0]), public.visit.language
+    feed = Element("feed", {"xmlns": "http://www.w3.org/2005/Atom", "xml:lang": language})
+    add(feed, "id", own)
+    add(feed, "title", f"{title} · {public.council}")
+    add(feed, "updated", (newest[0].at if newest else NEVER).isoformat())
+    add(feed, "link", rel="self", type="application/atom+xml", href=own)
+    add(feed, "link", type="text/html", href=public.url(page))
+    add(add(feed, "author"), "name", public.council)
+    for it in newest:
+        entry, url = add(feed, "entry"), public.url(it.path)
+        add(entry, "id", f"{url}#{it.event}" if it.event else url)
+        add(entry, "title", it.title)
+        add(entry, "updated", it.at.isoformat())
+        add(entry, "link", type="text/html", href=url)
+        add(entry, "summary", it.summary or it.title)
+    xml = NOT_IN_XML.sub(" ", tostring(feed, "unicode"))
+    return f'<?xml version="1.0" encoding="utf-8"?>\n{xml}\n'.encode()

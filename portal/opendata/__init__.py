@@ -1,0 +1,1 @@
+"""Everything public as files for programs, with their catalogue."""

@@ -1,0 +1,92 @@
+"""The one list of datasets and their files. Routes, page and catalogue are all made from it."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from msgspec import Struct, json
+
+from portal.open311.services import PATH as OPEN311
+from portal.opendata import outcome_records as outcomes
+from portal.opendata import popolo, texts
+from portal.opendata import session_records as records
+from portal.opendata.formats import table, zipped
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Iterable
+
+    from portal.opendata.formats import Files, Record
+    from portal.opendata.published import Published
+
+    Read = Callable[[Published], Iterable[Record]]
+    Write = Callable[[Published], bytes]
+
+
+class Download(Struct, frozen=True):
+    path: str
+    format: str
+    write: Write | None = None  # none if another part serves it
+    part: str = ""  # tells several files of one format apart
+
+
+def _json(name: str, read: Read) -> Download:
+    return Download(f"/data/{name}.json", "JSON", lambda it: json.encode(list(read(it))))
+
+
+def _csv(name: str, read: Read, columns: str, part: str = "") -> Download:
+    return Download(f"/data/{name}.csv", "CSV", lambda it: table(f"{columns} url", read(it)), part)
+
+
+def _both(name: str, read: Read, columns: str) -> list[Download]:
+    return [_json(name, read), _csv(name, read, columns)]
+
+
+def _zip(name: str, format: str, read: Callable[[Published], Files]) -> Download:
+    return Download(f"/data/{name}.zip", format, lambda it: zipped(read(it)))
+
+
+def _object(file: str, format: str, read: Callable[[Published], Record]) -> Download:
+    return Download(f"/data/{file}", format, lambda it: json.encode(read(it)))
+
+
+_POPOLO = _object("popolo.json", "Popolo", popolo.popolo)
+DATASETS = {
+    "sessions": [
+        *_both("sessions", records.sessions, records.SESSION),
+        _csv("agenda", records.agenda, records.ITEM, "agenda"),
+        Download("/feeds/sittings.ics", "iCalendar"),
+    ],
+    "votes": [
+        _json("votes", popolo.vote_events),
+        _csv("votes", records.votes, records.VOTE),
+        _csv("ballots", records.ballots, records.BALLOT, "ballots"),
+        _csv("candidates", records.candidates, records.CANDIDATE, "candidates"),
+        _POPOLO,
+    ],
+    "resolutions": [
+        *_both("resolutions", outcomes.resolutions, outcomes.RESOLUTION),
+        _zip("resolutions", "Akoma Ntoso", texts.acts),
+    ],
+    "promises": _both("promises", outcomes.promises, outcomes.PROMISE),
+    "petitions": _both("petitions", outcomes.petitions, outcomes.PETITION),
+    "feedback": [
+        Download(f"{OPEN311}/requests.json", "Open311"),
+        _csv("feedback", outcomes.feedback, outcomes.CASE),
+        _object("feedback.geojson", "GeoJSON", outcomes.feedback_map),
+    ],
+    "speeches": [
+        *_both("speeches", records.speeches, records.SPEECH),
+        _zip("debates", "Akoma Ntoso", texts.debates),
+        _zip("captions", "WebVTT", texts.all_captions),
+    ],
+    "delegates": [*_both("delegates", records.delegates, records.DELEGATE), _POPOLO],
+    "meetings": [
+        *_both("meetings", records.meetings, records.MEETING),
+        Download("/feeds/meetings.ics", "iCalendar"),
+    ],
+}
+WRITERS = {it.path: it.write for some in DATASETS.values() for it in some if it.write}
+
+
+def everything(public: Published) -> bytes:
+    return zipped({path.removeprefix("/data/"): write(public) for path, write in WRITERS.items()})

@@ -1,0 +1,70 @@
+"""Records as CSV, files as one archive, and the type of each file."""
+
+from __future__ import annotations
+
+from datetime import date
+from hashlib import sha256
+from io import BytesIO
+from typing import TYPE_CHECKING, Any
+from zipfile import ZIP_DEFLATED, ZipFile, ZipInfo
+
+from starlette.responses import Response
+
+from hub.record.question_tables import as_csv
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable
+
+Record = dict[str, Any]
+Files = dict[str, bytes]
+TYPES = {
+    "atom": "application/atom+xml",
+    "csv": "text/csv",
+    "geojson": "application/geo+json",
+    "ics": "text/calendar",
+    "json": "application/json",
+    "jsonld": "application/ld+json",
+    "rdf": "application/rdf+xml",
+    "ttl": "text/turtle",
+    "vtt": "text/vtt",
+    "xml": "application/xml",
+    "zip": "application/zip",
+}
+
+
+def ending(path: str) -> str:
+    return path.rpartition(".")[2]
+
+
+def answer(path: str, content: bytes) -> Response:
+    return Response(content, media_type=TYPES[ending(path)])
+
+
+def picked(thing: object, fields: str) -> Record:
+    """Return the named fields only, so that a new field never changes a file unasked."""
+    return {name: getattr(thing, name) for name in fields.split()}
+
+
+def table(columns: str, records: Iterable[Record]) -> bytes:
+    heads = columns.split()
+    return as_csv([heads, *([_cell(it[name]) for name in heads] for it in records)])
+
+
+def _cell(value: object) -> str:
+    if isinstance(value, bool):
+        return str(value).lower()
+    if isinstance(value, date):
+        return value.isoformat()
+    if isinstance(value, tuple | list):
+        return "; ".join(map(_cell, value))
+    return "" if value is None else str(value)
+
+
+def zipped(files: Files) -> bytes:
+    """Return an archive with its checksums. It has no dates: the same files give the same bytes."""
+    sums = "".join(f"{sha256(it).hexdigest()}  {name}\n" for name, it in files.items())
+    written = BytesIO()
+    with ZipFile(written, "w") as archive:
+        for name, content in (files | {"SHA256SUMS": sums.encode()}).items():
+            archive.writestr(ZipInfo(name), content, ZIP_DEFLATED)
+    return written.getvalue()

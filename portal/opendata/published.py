@@ -1,0 +1,102 @@
+"""What is public at the moment of one visit. Each kind is read once, when it is first needed."""
+
+from __future__ import annotations
+
+from contextlib import contextmanager
+from functools import cached_property
+from typing import TYPE_CHECKING, Protocol
+from urllib.parse import quote
+
+from sqlalchemy import func, select
+
+from hub.catalogue import text
+from office.feedback.public import Eyes, PublicCase, public_head
+from office.feedback.rules import UNCOUNTED
+from office.feedback.tables import cases
+from office.publishing.look.public import Look, look_of
+from office.publishing.meetings.public import Meeting, meetings
+from office.publishing.petitions.public import Petition, petitions
+from office.publishing.promises.public import Promise, promises
+from office.publishing.resolutions.public import Resolution, resolutions
+from office.publishing.sessions.public import Delegate, Session, Vote, delegates, sessions
+from portal.opendata.formats import Record, picked
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+    from sqlalchemy import Connection
+
+    from portal.kit.visit import Visit
+
+_PUBLIC_CASE = cases.c.public & cases.c.state.not_in(UNCOUNTED)
+
+
+class Addressed(Protocol):
+    @property
+    def path(self) -> str: ...
+
+
+class Published:
+    def __init__(self, visit: Visit, connection: Connection) -> None:
+        self.visit, self.connection = visit, connection
+        self.now, self.today, self._origin = visit.now, visit.today, visit.settings.portal_url
+
+    def url(self, path: str) -> str:
+        return self._origin + quote(path, safe="/#?=")
+
+    def record(self, thing: Addressed, fields: str) -> Record:
+        return picked(thing, fields) | {"url": self.url(thing.path)}
+
+    @cached_property
+    def look(self) -> Look:
+        return look_of(self.connection)
+
+    @cached_property
+    def council(self) -> str:
+        named = self.look.name or next((it.council for it in self.sessions), "")
+        return named or text(self.visit.settings.language, "opendata.council")
+
+    @cached_property
+    def sessions(self) -> list[Session]:
+        return sessions(self.connection, self.now)
+
+    @cached_property
+    def votes(self) -> list[tuple[Session, Vote]]:
+        return [(one, vote) for one in self.sessions for vote in one.votes]
+
+    @cached_property
+    def delegates(self) -> list[Delegate]:
+        return delegates(self.sessions)
+
+    @cached_property
+    def resolutions(self) -> list[Resolution]:
+        return resolutions(self.connection, self.now)
+
+    @cached_property
+    def promises(self) -> list[Promise]:
+        return promises(self.connection, self.now)
+
+    @cached_property
+    def petitions(self) -> list[Petition]:
+        return petitions(self.connection, self.now)
+
+    @cached_property
+    def meetings(self) -> list[Meeting]:
+        return meetings(self.connection, self.now)
+
+    def cases(self, commune: int | None = None, most: int | None = None) -> Iterator[PublicCase]:
+        """Yield citizens' feedback, first what has moved last."""
+        wanted = select(cases).where(_PUBLIC_CASE)
+        wanted = wanted.filter_by(commune=commune) if commune else wanted
+        wanted = wanted.order_by(cases.c.moved_on.desc(), cases.c.id.desc()).limit(most)
+        for row in self.connection.execute(wanted).mappings():
+            yield public_head(row, self.today, Eyes.PUBLIC)
+
+    def count_cases(self) -> int:
+        return self.connection.scalar(select(func.count(cases.c.id)).where(_PUBLIC_CASE)) or 0
+
+
+@contextmanager
+def published(visit: Visit) -> Iterator[Published]:
+    with visit.office.connect() as connection:
+        yield Published(visit, connection)
