@@ -86,8 +86,10 @@ def of_place(public: Published, place: Place) -> Iterator[News]:
     yield from (_promise(public, it) for it in public.promises if place.among(*it.places))
     yield from (_meeting(public, it) for it in public.meetings if place.among(it.place))
     for it in public.petitions:
-        if place.among(*it.places):
-            yield News(it.path, _short(it.title), t("feeds.petition"), hall_time(it.published_at))
+        if place.among(it.place, *(one.place for one in it.origins)):
+            day = max([it.received, *(one.day for one in it.answers if one.day)])
+            summary = _joined(t("feeds.petition"), *(_short(one.text) for one in it.answers[-1:]))
+            yield News(it.path, it.title, summary, _start(day), f"answers-{len(it.answers)}")
     for case in public.cases(place.commune.id, NEWEST):
         title = case.title or t(f"feedback.kind_{case.kind}")
         at = max(hall_time(case.received_at), _start(case.moved_on))

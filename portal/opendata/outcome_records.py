@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from office.official.document import Paragraph, Table
 from office.official.looks import shown
+from office.publishing.petitions.public import standings
 from office.record.archive.akoma import by_article
 from portal.opendata.formats import Record, picked
 
@@ -21,7 +22,8 @@ _PROMISE = "key session body text day due kept_on disputed fields places version
 _TASK = "article title body status first_due due done amount amount_done amount_of disputed"
 RESOLUTION = f"{_RESOLUTION} tasks_total tasks_done tasks_late"
 PROMISE = f"{_PROMISE} outcome days_late"
-PETITION = "key"
+_PETITION = "key text place field received"
+PETITION = f"{_PETITION} state result body due answered_on"
 CASE = "code kind title place body state mark received_on first_due due done_on days_late lat lon"
 
 
@@ -57,8 +59,11 @@ def promises(public: Published) -> Iterator[Record]:
         }
 
 
-def petitions(public: Published) -> list[Record]:
-    return [public.record(it, PETITION) for it in public.petitions]
+def petitions(public: Published) -> Iterator[Record]:
+    standing = standings(public.connection, public.petitions)
+    for one in public.petitions:
+        answers = [picked(it, "body day notation text") for it in one.answers]
+        yield public.record(one, _PETITION) | standing[one.key] | {"answers": answers}
 
 
 def feedback(public: Published) -> Iterator[Record]:
