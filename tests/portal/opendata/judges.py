@@ -18,7 +18,7 @@ import pytest
 import vobject
 from jsonschema import Draft3Validator
 from lxml import etree
-from rdflib import SH, Graph
+from rdflib import Graph
 from referencing import Registry, Resource
 
 from tests.pace import PATIENCE
@@ -116,7 +116,9 @@ def catalogue_faults(turtle: bytes) -> list[str]:
 def popolo_faults(bundle: dict[str, list]) -> list[str]:
     paths = (FOLDER / "popolo-spec/schemas").glob("*.json")
     schemas = {it.stem: json.loads(it.read_bytes()) for it in paths}
-    known = Registry().with_resources((it["id"], Resource.from_contents(it)) for it in schemas.values())
+    known = Registry().with_resources(
+        (it["id"], Resource.from_contents(it)) for it in schemas.values()
+    )
     return [
         fault.message
         for kind, records in bundle.items()

@@ -93,7 +93,9 @@ def test_files_follow_the_hour_a_correction_and_a_withdrawal(public) -> None:
     for url, content in harvest(browser).items():
         assert_readable(url, content)
     candidates = rows(browser.get("/data/candidates.csv").content)
-    assert [(it["name"], it["count"]) for it in candidates] == [(f"'{MESSY}", n) for n in ("80", "4")]
+    assert [(it["name"], it["count"]) for it in candidates] == [
+        (f"'{MESSY}", n) for n in ("80", "4")
+    ]
     assert browser.get("/data/sessions/1/sittings/B1.vtt").text.count("-->") == 1
     for wrong in ("1.json?version=x", "1.xml?version=3", "2.json", "1/votes/x.csv", "%00.xml"):
         assert browser.get(f"/data/sessions/{wrong}").status_code == 404
@@ -133,5 +135,7 @@ def test_the_standards_own_validators_find_no_fault(public) -> None:
 @judges.outside
 def test_the_validators_refuse_broken_files() -> None:
     assert judges.feed_faults({"http://localhost/": b'<feed xmlns="http://www.w3.org/2005/Atom"/>'})
-    assert len(judges.catalogue_faults(f"<urn:x> a <{DCAT.Catalog}> .".encode())) == len(judges.SHAPES)
+    assert len(judges.catalogue_faults(f"<urn:x> a <{DCAT.Catalog}> .".encode())) == len(
+        judges.SHAPES
+    )
     assert judges.popolo_faults({"vote_events": [{"counts": [{"option": "yes"}]}]})
