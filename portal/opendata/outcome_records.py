@@ -23,7 +23,8 @@ _TASK = "article title body status first_due due done amount amount_done amount_
 RESOLUTION = f"{_RESOLUTION} tasks_total tasks_done tasks_late"
 PROMISE = f"{_PROMISE} outcome days_late"
 _PETITION = "key text place field received"
-PETITION = f"{_PETITION} state result body due answered_on"
+_STANDING = "state result body due answered_on"
+PETITION = f"{_PETITION} {_STANDING}"
 CASE = "code kind title place body state mark received_on first_due due done_on days_late lat lon"
 
 
@@ -61,9 +62,13 @@ def promises(public: Published) -> Iterator[Record]:
 
 def petitions(public: Published) -> Iterator[Record]:
     standing = standings(public.connection, public.petitions)
-    for one in public.petitions:
+    for one in (it for it in public.petitions if it.key in standing):
         answers = [picked(it, "body day notation text") for it in one.answers]
-        yield public.record(one, _PETITION) | standing[one.key] | {"answers": answers}
+        yield (
+            public.record(one, _PETITION)
+            | {it: standing[one.key][it] for it in _STANDING.split()}
+            | {"answers": answers}
+        )
 
 
 def feedback(public: Published) -> Iterator[Record]:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select
 
@@ -23,7 +23,16 @@ if TYPE_CHECKING:
 
     from sqlalchemy import Connection, RowMapping
 
-__all__ = ["Course", "Petition", "Place", "course", "named", "petitions", "under_number"]
+__all__ = [
+    "Course",
+    "Petition",
+    "Place",
+    "course",
+    "named",
+    "petitions",
+    "standings",
+    "under_number",
+]
 
 _ROW = tables.petitions.c
 _CODES = select(_ROW.code).where(SENT).order_by(_ROW.number)
@@ -60,17 +69,28 @@ def course(connection: Connection, key: str, now: int, version: int = 0) -> Cour
     work = {it.id: it for one in tied for it in one.tasks if it.subject == f"petition:{row['id']}"}
     given = connection.execute(GIVEN.filter_by(petition=row["id"])).all()
     asked = (one.question for one in tied if one.question)
-    same = ("state", "body", "helping", "committee", "sent_on", "result_due", "answered_on")
     return Course(
-        **{name: row[name] for name in same},
+        **_standing(row),
         petition=found.content,
-        result=row["result"] if row["state"] == State.EVALUATED else "",
-        due=None if row["source"] == Source.ARCHIVE else row["due_again"] or row["due"],
         answers=tuple((it.day, it.state == "returned") for it in given),
         places=tuple(_places(connection, row, found.content, hall_time(now).date())),
         tasks=current(work.values(), found.content.tasks),
         questions=tuple((it.session, it.id.partition(":")[2]) for it in asked),
     )
+
+
+def standings(connection: Connection, public: Iterable[Petition]) -> dict[str, dict[str, Any]]:
+    """Return by key the plain fields of many courses, in one query."""
+    keys, rows = {it.key for it in public}, connection.execute(select(tables.petitions).where(SENT))
+    return {row["code"]: _standing(row) for row in rows.mappings() if row["code"] in keys}
+
+
+def _standing(row: RowMapping) -> dict[str, Any]:
+    same = ("state", "body", "helping", "committee", "sent_on", "result_due", "answered_on")
+    return {name: row[name] for name in same} | {
+        "result": row["result"] if row["state"] == State.EVALUATED else "",
+        "due": None if row["source"] == Source.ARCHIVE else row["due_again"] or row["due"],
+    }
 
 
 def _places(

@@ -28,7 +28,8 @@ outside = pytest.mark.skipif(not FOLDER.name, reason="VALIDATORS names no folder
 SHAPES = (
     ("3.0.0/shacl/dcat-ap-SHACL.ttl",),
     ("3.0.0/html/shacl/shapes.ttl", "3.0.0/html/shacl/range.ttl"),
-    ("3.0.1/shacl/dcat-ap-SHACL.ttl", "3.0.1/shacl/ranges.ttl"),
+    # The generated shapes of 3.0.1 have a malformed property, and pyshacl refuses them.
+    ("3.0.1/html/shacl/shapes.ttl", "3.0.1/html/shacl/range.ttl"),
 )
 # In a process of its own, since importing it sets a timeout on every socket.
 W3C = """
