@@ -1,5 +1,7 @@
 """What a message must have to be understood, and what more to be sent."""
 
+import re
+
 from office.exchange.edxml.faults import MOST_ATTACHMENTS, SECRET, BadPackage
 from office.exchange.edxml.messages import ORGAN_ID, Document, Message, Purpose, Status
 from office.exchange.edxml.picking import QUOTED
@@ -26,14 +28,14 @@ def check_understood(message: Message) -> None:
     else:
         about = message.about.id or message.about.code
         require(From=message.sender.id, ResponseFor=about, StatusCode=message.code)
-    require_organs(message.sender.id)
+    require_organs(re.sub("[-_]", "0", message.sender.id))  # some systems make up their own
 
 
 def check_sendable(message: Message) -> None:
     if isinstance(message, Document) and message.secret:
         raise BadPackage(SECRET)
     check_understood(message)
-    require_organs(*message.recipients)
+    require_organs(message.sender.id, *message.recipients)
     if isinstance(message, Document):
         _check_document(message)
     else:

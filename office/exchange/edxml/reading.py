@@ -11,7 +11,15 @@ from office.exchange.edxml import layout
 from office.exchange.edxml.attachments import attachments_in
 from office.exchange.edxml.checking import check_sendable, check_understood
 from office.exchange.edxml.faults import LIMIT, BadPackage, Leniency
-from office.exchange.edxml.messages import Cited, Document, Message, Organ, Status, document_id
+from office.exchange.edxml.messages import (
+    ORGAN_ID,
+    Cited,
+    Document,
+    Message,
+    Organ,
+    Status,
+    document_id,
+)
 from office.exchange.edxml.parsing import Parser, key_of
 from office.exchange.edxml.payloads import Spool
 from office.exchange.edxml.picking import SIGNATURES, Picker, children, text_of
@@ -48,6 +56,8 @@ def _read(source: IO[bytes], spool: Spool, limit: int, leniency: Leniency) -> Me
     if isinstance(message, Document):
         files = tuple(attachments_in(picker, parser.payloads, spool, limit))
         message = replace(message, attachments=files, id=message.id or _made_id(message, leniency))
+    if not ORGAN_ID.match(message.sender.id):
+        leniency.forgive("edxml.odd_sender")
     signed = any(map(text_of, picker.parts(*SIGNATURES)))
     warnings = tuple(sorted(leniency.warnings))
     return replace(message, signed=signed, extras=picker.extras(), warnings=warnings)

@@ -40,16 +40,16 @@ def unzipped(attachment: Attachment, size: int, spool: Spool, room: int) -> Payl
     with attachment.open() as file:
         if suffix == ".zip" or file.read(4) != b"PK\x03\x04":
             return None
-        try:
-            with ZipFile(_Bounded(file)) as archive:
-                entry = _wrapped(archive, suffix)
-                if entry and entry.file_size > min(room, RATIO * size):
-                    raise BadPackage("edxml.zip_bomb", name=attachment.name)
-                return _extracted(archive, entry, spool.new()) if entry else None
-        except DAMAGED as wrong:
-            if suffix in CONTAINERS:
-                return None
-            raise BadPackage("edxml.bad_zip", name=attachment.name) from wrong
+    try:
+        with attachment.open() as file, ZipFile(_Bounded(file)) as archive:
+            entry = _wrapped(archive, suffix)
+            if entry and entry.file_size > min(room, RATIO * size):
+                raise BadPackage("edxml.zip_bomb", name=attachment.name)
+            return _extracted(archive, entry, spool.new()) if entry else None
+    except DAMAGED as wrong:
+        if suffix in CONTAINERS:
+            return None
+        raise BadPackage("edxml.bad_zip", name=attachment.name) from wrong
 
 
 def _wrapped(archive: ZipFile, suffix: str) -> ZipInfo | None:

@@ -6,7 +6,7 @@ from collections.abc import Callable
 from datetime import date, datetime
 from typing import Any, NamedTuple
 
-from hub.clock import HALL_ZONE
+from hub.meeting.rules.day_count import HALL_ZONE
 from office.exchange.edxml.messages import Purpose
 from office.exchange.edxml.statuses import StatusCode
 

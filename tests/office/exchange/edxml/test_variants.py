@@ -5,6 +5,7 @@ from msgspec.structs import replace
 
 from office.exchange.edxml.parsing import NAMESPACE
 from office.exchange.edxml.reading import read
+from office.exchange.edxml.writing import written
 from tests.office.exchange.edxml.samples import (
     BASE64,
     DOCUMENT,
@@ -70,6 +71,13 @@ def test_what_is_forgiven_with_a_warning_is_refused_when_strict(name):
     warning, xml = FORGIVEN[name]
     assert read(xml) == replace(DOCUMENT, warnings=(f"edxml.{warning}",))
     assert refusal(read, xml, strict=True) == (warning,)
+
+
+def test_a_home_made_identifier_is_read_but_never_written():
+    found = read(varied(DOCUMENT.sender.id, "SO-07"))
+    assert (found.sender.id, found.warnings) == ("SO-07", ("edxml.odd_sender",))
+    assert refusal(written, found) == ("bad_value", "OrganId", "SO-07")
+    assert refusal(read, varied(DOCUMENT.sender.id, "../X"))[0] == "bad_value"
 
 
 def test_a_bad_date_or_a_missing_id_does_not_lose_the_document():
