@@ -86,6 +86,7 @@ SLICES = (
     "office.centre.periodic",
     "office.publishing",
     "office.publishing.look",
+    "office.publishing.meetings",
     "office.kit.notices",
     "office.kit.jobs",
     "office.kit.files",

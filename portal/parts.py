@@ -16,6 +16,8 @@ PARTS = [
     "portal.mapping",
     "portal.live",
     "portal.phone",
+    "portal.sessions",
+    "portal.delegates",
     "portal.open311",
     "portal.data_api",
     "portal.opendata",

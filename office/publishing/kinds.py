@@ -15,6 +15,7 @@ MODULES: tuple[str, ...] = (
     "office.publishing.resolutions.offering",
     "office.publishing.promises.offering",
     "office.publishing.petitions.offering",
+    "office.publishing.meetings.offers",
 )
 
 

@@ -9,6 +9,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from hub.clock import hall_time
+from office.places.reading import gazetteer
 from office.publishing import editions
 
 if TYPE_CHECKING:
@@ -56,6 +57,13 @@ def coming(connection: Connection, now: int) -> list[Meeting]:
 def meeting(connection: Connection, key: str, now: int, version: int = 0) -> Meeting | None:
     found = editions.one(connection, MEETINGS, key, now, Meeting, version)
     return _read(found) if found else None
+
+
+def communes_meant(connection: Connection, typed: str, day: date) -> set[str]:
+    """Return the present titles of the communes that a name, a former one or an address means."""
+    known = gazetteer(connection)
+    named = known.candidates(typed, day) or filter(None, [known.in_address(typed, day)])
+    return {known.on(it, day).title for it in named}
 
 
 def _read(edition: editions.Edition[Meeting]) -> Meeting:

@@ -1,0 +1,1 @@
+"""Delegates with their attendance, votes and speeches, and where to meet them."""

@@ -1,0 +1,80 @@
+"""When and where delegates can be met."""
+
+from __future__ import annotations
+
+from functools import lru_cache
+from typing import TYPE_CHECKING
+
+from hub.meeting.sitting.names import found
+from hub.web.download import file_answer
+from office.kit.calendar_file import as_calendar
+from office.kit.tables.words import plain
+from office.publishing.meetings import public
+from portal.council.paging import Paged
+from portal.sessions.seeking import LONGEST
+from portal.sessions.showing import asked_version, required, show_worded
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable
+
+    from starlette.responses import Response
+
+    from office.publishing.meetings.public import Meeting
+    from office.publishing.sessions.public import Delegate
+    from portal.kit.visit import Visit
+
+
+def coming(visit: Visit) -> list[Meeting]:
+    with visit.office.connect() as connection:
+        return public.coming(connection, visit.now)
+
+
+def attended_by(who: Delegate, meetings: Iterable[Meeting]) -> list[Meeting]:
+    return [it for it in meetings if who.in_office and _attends(who, it)]
+
+
+def _attends(who: Delegate, meeting: Meeting) -> bool:
+    """A whole group goes unless the office has named some. The group tells namesakes apart."""
+    if meeting.delegate:
+        return meeting.delegate == who.key
+    if not meeting.hosts:
+        return bool(who.group) and meeting.group == who.group
+    return meeting.group in ("", who.group) and _words(who.name) in _words(meeting.hosts)
+
+
+@lru_cache(maxsize=2048)
+def _words(text: str) -> str:
+    return f" {plain(text)} "
+
+
+def every(visit: Visit) -> Response:
+    typed = visit.query.get("place", "").strip()[:LONGEST]
+    with visit.office.connect() as connection:
+        meant = public.communes_meant(connection, typed, visit.today)
+    rows = [
+        it
+        for it in coming(visit)
+        if it.place in meant
+        or any(found(plain(typed), text) for text in (it.place, it.venue, *it.hosts.split(",")))
+    ]
+    return show_worded(visit, "delegates/meetings.html", paged=Paged(visit, rows), typed=typed)
+
+
+def one(visit: Visit) -> Response:
+    meeting, newest = _asked(visit, asked_version(visit)), _asked(visit)
+    return show_worded(visit, "delegates/meeting.html", meeting=meeting, newest=newest.version)
+
+
+def calendar(visit: Visit) -> Response:
+    meeting = _asked(visit)
+    return as_file(visit, [meeting], meeting.title)
+
+
+def as_file(visit: Visit, meetings: Iterable[Meeting], name: str) -> Response:
+    events = [appointment(visit, it) for it in meetings]
+    return file_answer(as_calendar("Portal", events, name=name), f"{name}.ics")
+
+
+def _asked(visit: Visit, version: int = 0) -> Meeting:
+    with visit.office.connect() as connection:
+        return required(public.meeting(connection, visit.path["key"], visit.now, version))

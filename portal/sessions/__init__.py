@@ -1,0 +1,1 @@
+"""Published sessions: agenda, documents, speeches, votes and questioning."""

@@ -1,0 +1,45 @@
+"""What the search finds of sessions."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from office.kit.search.sources import joined
+from portal.council.entry import Entry
+from portal.sessions.showing import published
+from portal.sessions.wording import day_of
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+    from office.publishing.sessions.public import Session
+    from portal.kit.visit import Visit
+
+
+def entries(visit: Visit) -> Iterator[Entry]:
+    for session in published(visit):
+        yield from _prepared(session)
+        yield from _held(session)
+
+
+def _prepared(session: Session) -> Iterator[Entry]:
+    name, day = session.name, day_of(session.starts)
+    yield Entry("session", name, session.path, session.venue, day=day)
+    for item in session.agenda:
+        yield Entry("item", item.title, item.path, joined(name, item.presenter), day=day)
+    for paper in session.documents:
+        about = joined(paper.number, paper.body, name)
+        yield Entry("document", paper.title, paper.path, about, day=paper.day or day)
+
+
+def _held(session: Session) -> Iterator[Entry]:
+    for vote in session.votes:
+        names = ", ".join(it.name for it in vote.candidates)
+        yield Entry("vote", vote.title, vote.path, session.name, names, vote.at.date())
+    for speech in session.speeches:
+        item = session.item_by_id.get(speech.item)
+        about = joined(item.title if item else "", session.name)
+        yield Entry("speech", speech.speaker, speech.path, about, speech.text, speech.at.date())
+    for one in session.questions:
+        about, day = joined(one.asker, one.office, session.name), day_of(session.starts)
+        yield Entry("question", one.subject or one.asker, one.path, about, day=day)

@@ -1,0 +1,94 @@
+"""A citizen finds their delegates, reads what they did, and learns where to meet them."""
+
+from datetime import date, timedelta
+
+from lxml import html
+from msgspec.structs import replace
+
+from office.kit.derived_columns import keys_of
+from office.letters.reception import schedule
+from office.petitions.meetings import records
+from office.petitions.meetings.rules import Stage
+from office.places.tables import communes
+from office.publishing.sessions.public import delegate_key
+
+BOX = "//*[@class='pn you']"
+OVERVIEW = "/office/publishing?kind=meetings"
+ASKER = f"/delegates/{delegate_key('A5')}"
+
+
+def commune(c, name: str, **more) -> int:
+    row = {"kind": "commune", "name": name, "district": "", "group_name": "", "first_day": None}
+    return c.insert(communes, **row, **more, **keys_of(communes, row))
+
+
+def publish_all(clerk) -> None:
+    page = html.fromstring(clerk.open(OVERVIEW).text)
+    action = page.get_element_by_id("publish").action
+    chosen = page.xpath("//*[@name='chosen']/@value")
+    assert clerk.fill_in(action, chosen=chosen).status_code == 303
+
+
+def test_delegates_are_found_by_commune_former_commune_address_or_name(reader):
+    first, second = reader.session.delegates[:2]
+    ours = replace(first, name="Vi Văn Khoát", constituency=("xã Bến Trang",))
+    reader.publish(delegates=(ours, replace(second, constituency=("xã Bến Trang Hạ",))))
+    with reader.street.change() as c:
+        commune(c, "Đá Bạc", last_day=date(2025, 6, 30), successor=commune(c, "Bến Trang"))
+    for typed in ("ben trang", "X. BẾN TRANG", "da bac", "xóm 3, Bến Trang", "khoat"):
+        reader.read(f"/delegates?place={typed}")
+        assert reader.all(f"{BOX}//@href") == [ours.path], typed
+    assert "nào tên “<i>Huế”" in reader.read("/delegates?place=<i>Huế", BOX)
+
+
+def test_a_delegate_has_figures_over_all_sessions_and_no_secret_ballot(reader):
+    said = reader.read(ASKER)
+    assert "1 /1 buổi họp" in said and "2 lần" in said and "1 câu, 1 lời hứa" in said
+    assert reader.all("//tbody//@href") == [it.path for it in reader.session.votes if it.names]
+    gone = reader.session.delegate_by_key[delegate_key("A2")]
+    absent = tuple(replace(it, attended=0) for it in reader.session.delegates if it != gone)
+    reader.publish(id=2, delegates=absent, votes=(), speeches=(), questions=())
+    assert "1 /2 buổi họp" in reader.read(ASKER)
+    assert reader.read("/delegates", "//h1").startswith("84 đại biểu")
+    assert "Không còn là đại biểu" in reader.read(gone.path)
+    assert reader.status("/delegates/A5") == 404
+
+
+def test_a_voters_meeting_is_public_once_published_and_its_cancelling_too(reader):
+    street, clerk = reader.street, reader.street.house.clerk()
+    name = reader.session.delegate_by_key[delegate_key("A5")].name
+    with street.change() as c:
+        same = {"day": street.today + timedelta(days=2), "hour": "14:00", "round": "zzdot"}
+        same |= {"commune": commune(c, "Bến Trang"), "place": "xã Bến Trang", "delegates": name}
+        inside = {"note": "zzghichu", "link": "https://hop.example/zz", "online": True}
+        sure = records.add(c, **same, **inside, venue="Đình làng", state=Stage.CONFIRMED)
+        records.add(c, **same, venue="zz chưa xác nhận")
+    path = f"/meetings/voters-{sure}"
+    assert reader.status(path) == 404
+    assert "Đình làng" in clerk.open(f"/office/publishing/editions{path}").text
+    publish_all(clerk)
+    for page in ("/", "/meetings?place=ben+trang", path, f"{path}.ics", ASKER, f"{ASKER}.ics"):
+        said = reader.guest.open(page).text
+        assert "Đình làng" in said and "zz" not in said, page
+    assert "Đình làng" not in reader.read("/meetings?place=khe+vang")
+    assert "còn lịch cũ" not in clerk.open("/office").text
+    with street.change() as c:
+        records.move(c, records.read(c.connection, sure), Stage.CANCELLED)
+    assert "còn lịch cũ" in clerk.open("/office").text
+    publish_all(clerk)
+    assert "Đã hủy" in reader.read("/meetings")
+    assert "STATUS:CANCELLED" in reader.guest.open(f"{ASKER}.ics").text
+
+
+def test_a_day_of_reception_is_its_hosts_alone_and_passes(reader):
+    street = reader.street
+    day = {"day": street.today, "starts": "08:00", "ends": "11:00", "kind": "regular"}
+    day |= {"place": "Phòng 2", "points": "", "note": "zz", "person": "A5", "host": "Bà Hà"}
+    with street.change() as c:
+        schedule.plan(c, day, "once", None)
+    publish_all(street.house.clerk())
+    assert "08:00–11:00 Phòng 2" in reader.read(ASKER)
+    assert "Phòng 2" not in reader.read(f"/delegates/{delegate_key('A2')}")
+    street.pass_days(1)
+    assert "Phòng 2" not in reader.read("/meetings")
+    assert "đã qua" in reader.read("/meetings/reception-1")
