@@ -7,10 +7,11 @@ from typing import TYPE_CHECKING
 
 from hub.meeting.sitting.names import found
 from hub.web.download import file_answer
-from office.kit.calendar_file import as_calendar
 from office.kit.tables.words import plain
 from office.publishing.meetings import public
 from portal.council.paging import Paged
+from portal.feeds import calendars
+from portal.opendata.published import Published
 from portal.sessions.seeking import LONGEST
 from portal.sessions.showing import asked_version, required, show_worded
 
@@ -71,8 +72,9 @@ def calendar(visit: Visit) -> Response:
 
 
 def as_file(visit: Visit, meetings: Iterable[Meeting], name: str) -> Response:
-    events = [appointment(visit, it) for it in meetings]
-    return file_answer(as_calendar("Portal", events, name=name), f"{name}.ics")
+    with visit.office.connect() as connection:
+        content = calendars.meetings(Published(visit, connection), name, meetings)
+    return file_answer(content, f"{name}.ics")
 
 
 def _asked(visit: Visit, version: int = 0) -> Meeting:

@@ -43,7 +43,9 @@ def one(visit: Visit) -> Response:
     who = _asked(visit, sessions)
     votes = [it for held in sessions for it in held.votes[::-1] if who.key in (it.names or ())]
     said = [(held, it) for held in sessions for it in held.speeches[::-1] if it.delegate == who.key]
-    asked = {(it.session, it.id) for held in sessions for it in held.questions if it.delegate == who.key}
+    asked = {
+        (it.session, it.id) for held in sessions for it in held.questions if it.delegate == who.key
+    }
     return show_worded(
         visit,
         "delegates/delegate.html",

@@ -37,5 +37,15 @@ def group_title(name: str) -> str:
 
 FOR_TEMPLATES = {
     it.__name__: it
-    for it in (day_of, days, group_title, hours, joined, lasting, short_day, short_group, Panel.size)
+    for it in (
+        day_of,
+        days,
+        group_title,
+        hours,
+        joined,
+        lasting,
+        short_day,
+        short_group,
+        Panel.size,
+    )
 }

@@ -55,7 +55,7 @@ def test_a_delegate_has_figures_over_all_sessions_and_no_secret_ballot(reader):
 
 
 def test_a_voters_meeting_is_public_once_published_and_its_cancelling_too(reader):
-    street, clerk = reader.street, reader.street.house.clerk()
+    street, clerk = reader.street, reader.street.house.clerk
     name = reader.session.delegate_by_key[delegate_key("A5")].name
     with street.change() as c:
         same = {"day": street.today + timedelta(days=2), "hour": "14:00", "round": "zzdot"}
@@ -86,7 +86,7 @@ def test_a_day_of_reception_is_its_hosts_alone_and_passes(reader):
     day |= {"place": "Phòng 2", "points": "", "note": "zz", "person": "A5", "host": "Bà Hà"}
     with street.change() as c:
         schedule.plan(c, day, "once", None)
-    publish_all(street.house.clerk())
+    publish_all(street.house.clerk)
     assert "08:00–11:00 Phòng 2" in reader.read(ASKER)
     assert "Phòng 2" not in reader.read(f"/delegates/{delegate_key('A2')}")
     street.pass_days(1)

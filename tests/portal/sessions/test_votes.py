@@ -1,9 +1,14 @@
 """Every kind of vote shows its figures, and names only where they are public."""
 
-from msgspec.structs import replace
+import pytest
+from msgspec.structs import asdict, replace
 
 from hub.meeting.kinds import Form
 from office.publishing.sessions.public import CHOICES, Candidate
+from office.publishing.sessions.telling import Telling
+from office.record.account import Part
+from tests.hub.golden.journals import FOLDER
+from tests.office.record.test_drafting import golden_account
 
 NAMES = "//main//a[starts-with(@href, '/delegates/')]"
 
@@ -42,3 +47,16 @@ def test_elections_and_ratings_have_a_row_for_each_person(reader):
         assert row in reader.read(blank.path, "//tbody")
         assert ("để trúng cử" in reader.guest.page) == ("chosen" in counts)
         assert "THÔNG QUA" not in reader.read("/sessions/1/votes")
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("name", ["v3-personnel", "v3-procedure", "v3-questioning", "v6-places"])
+def test_the_pages_of_any_journal_are_whole_in_english(reader, name):
+    told = Telling(golden_account(FOLDER / f"{name}.jsonl", Part.OPEN), names=True).session()
+    reader.publish(**asdict(told))
+    reader.guest.open("/choose?language=en&back=/")
+    for vote in told.votes:
+        said = reader.read(vote.path)
+        assert "Declared at" in said and all(it.name in said for it in vote.candidates)
+    for one in (told, *told.speeches, *told.questions[:1], *told.delegates[:5]):
+        assert "None" not in reader.read(one.path)
