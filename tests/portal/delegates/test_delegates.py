@@ -43,7 +43,9 @@ def test_delegates_are_found_by_commune_former_commune_address_or_name(reader):
 
 def test_a_delegate_has_figures_over_all_sessions_and_no_secret_ballot(reader):
     said = reader.read(ASKER)
-    assert "1 /1 buổi họp" in said and "2 lần" in said and "1 câu, 1 lời hứa" in said
+    assert "1 /1 buổi họp" in said
+    assert "2 lần" in said
+    assert "1 câu, 1 lời hứa" in said
     assert reader.all("//tbody//@href") == [it.path for it in reader.session.votes if it.names]
     gone = reader.session.delegate_by_key[delegate_key("A2")]
     absent = tuple(replace(it, attended=0) for it in reader.session.delegates if it != gone)
@@ -69,7 +71,8 @@ def test_a_voters_meeting_is_public_once_published_and_its_cancelling_too(reader
     publish_all(clerk)
     for page in ("/", "/meetings?place=ben+trang", path, f"{path}.ics", ASKER, f"{ASKER}.ics"):
         said = reader.guest.open(page).text
-        assert "Đình làng" in said and "zz" not in said, page
+        assert "Đình làng" in said, page
+        assert "zz" not in said, page
     assert "Đình làng" not in reader.read("/meetings?place=khe+vang")
     assert "còn lịch cũ" not in clerk.open("/office").text
     with street.change() as c:

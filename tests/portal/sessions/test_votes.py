@@ -31,7 +31,8 @@ def test_other_votes_have_both_percentages_and_say_why_there_are_no_names(reader
     for form in Form:
         reader.publish(votes=(replace(secret, form=form, counts=counts, present=80),))
         said = reader.read(secret.path)
-        assert "Cần 43/85, có 61." in said and "Tán thành 61 71,76 % 76,25 %" in said
+        assert "Cần 43/85, có 61." in said
+        assert "Tán thành 61 71,76 % 76,25 %" in said
         assert whys.get(form, "không lưu ai chọn gì") in said
         assert not reader.all(f"{NAMES} | //main//form")
 
@@ -57,6 +58,7 @@ def test_the_pages_of_any_journal_are_whole_in_english(reader, name):
     reader.guest.open("/choose?language=en&back=/")
     for vote in told.votes:
         said = reader.read(vote.path)
-        assert "Declared at" in said and all(it.name in said for it in vote.candidates)
+        assert "Declared at" in said
+        assert all(it.name in said for it in vote.candidates)
     for one in (told, *told.speeches, *told.questions[:1], *told.delegates[:5]):
         assert "None" not in reader.read(one.path)
