@@ -68,6 +68,7 @@ class Business(Struct, frozen=True, kw_only=True):
     """A public sitting under way. The newest result comes first."""
 
     items: int
+    begun: frozenset[str]  # a vote that names no item may have been held under any of these
     present: int
     total: int
     item: Topic | None
@@ -78,6 +79,7 @@ class Business(Struct, frozen=True, kw_only=True):
     resumes_at: int | None
     left: int  # of the time planned for the item, as of `running_since`
     running_since: int | None
+    delay: int  # of the sitting, before the item overran
     rest: int  # planned for all that waits
 
 

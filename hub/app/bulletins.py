@@ -12,7 +12,7 @@ from hub.meeting.agenda.agenda import agenda_part
 from hub.meeting.agenda.onwards import waiting
 from hub.meeting.base import HALL
 from hub.meeting.eyes import Eyes
-from hub.meeting.kinds import VoteStage
+from hub.meeting.kinds import ItemStage, VoteStage
 from hub.meeting.memo import kept
 from hub.meeting.outside import known_outside
 from hub.meeting.sitting.airing import matters_of
@@ -31,6 +31,7 @@ if TYPE_CHECKING:
     from hub.meeting.votes.vote_shapes import VotePart
 
 MOST_RESULTS, MOST_COMING = 20, 6  # a bulletin must fit into one datagram
+BEGUN = (ItemStage.UNDER_WAY, ItemStage.FINISHED)
 UNDECLARED = (VoteStage.OPEN, VoteStage.COUNTING, VoteStage.CLOSED)
 
 
@@ -40,9 +41,10 @@ def bulletin_of(house: House) -> Bulletin:
         return Bulletin(house.clock.now(), sitting=Sitting(standing="none"))
     meeting = live.keeper.meeting
     sitting, business = told_of(meeting)
-    now, caption = meeting.hours.of(live.keeper.clock.now()), live.captions.shown
+    now = meeting.hours.of(live.keeper.clock.now())
+    caption = live.captions.shown if business else None
     captioned = house.settings.speech_captions
-    return Bulletin(now, live.keeper.number, sitting, business, business and caption, captioned)
+    return Bulletin(now, live.keeper.number, sitting, business, caption, captioned)
 
 
 @kept
@@ -65,6 +67,7 @@ def _business(whole: Meeting) -> Business:
     vote = known.votes.get(hall.vote or "")
     return Business(
         items=len(known.agenda),
+        begun=frozenset(it.id for it in whole.items.values() if it.used or it.stage in BEGUN),
         present=attendance.present,
         total=attendance.total,
         item=_topic(known, hall.item) if hall.item else None,
@@ -75,6 +78,7 @@ def _business(whole: Meeting) -> Business:
         resumes_at=sitting.resumes_at and hour(sitting.resumes_at),
         left=agenda.run_planned - agenda.run_used,
         running_since=agenda.run_since and hour(agenda.run_since),
+        delay=agenda.delay,
         rest=agenda.rest,
     )
 

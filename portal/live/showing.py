@@ -51,12 +51,17 @@ class Shown(Struct, frozen=True):
         if not (self.business and self.business.coming):
             return []
         it, found = self.business, list[tuple[int, Topic | None]]()
-        ran = self.now - (it.running_since or self.now)
-        at = free = max(self.now, it.resumes_at or 0) + max(0, it.left - ran)
+        at = free = max(self.now, it.resumes_at or 0) + max(0, self._left(it))
         for topic in it.coming:
             found.append((at, topic))
             at += topic.minutes * MINUTE
         return [*found, (max(at, free + it.rest), None)]
+
+    def minutes_late(self, business: Business) -> int:
+        return (business.delay + max(0, -self._left(business))) // MINUTE
+
+    def _left(self, business: Business) -> int:
+        return business.left - (self.now - (business.running_since or self.now))
 
     def minutes_since(self, at: int) -> int:
         return max(0, self.now - at) // MINUTE
@@ -89,18 +94,18 @@ def shown_to(visit: Visit) -> Shown:
 
 
 def _without(secret: set[str], told: Business, session: public.Session) -> Business:
-    """An item that has not begun is named only as the office has published it."""
+    """Keep only what belongs to published items: the office may have left some out."""
+    published = session.item_by_id
+    allowed = published.keys() - secret
 
     def open_vote(under: frozenset[str]) -> bool:
-        """A vote without an item may have been held under any."""
-        return secret.isdisjoint(under) if under else not secret
+        return under <= allowed if under else told.begun <= allowed and not secret
 
-    published = session.item_by_id
-    coming = (it for it in told.coming if it.id in published and secret.isdisjoint(it.under))
+    coming = (it for it in told.coming if it.under <= allowed)
     return replace(
         told,
-        item=told.item if told.item and secret.isdisjoint(told.item.under) else None,
-        speaker=told.speaker if told.speaker and secret.isdisjoint(told.speaker.under) else None,
+        item=told.item if told.item and told.item.under <= allowed else None,
+        speaker=told.speaker if told.speaker and told.speaker.under <= allowed else None,
         voting=told.voting if told.voting is not None and open_vote(told.voting) else None,
         results=tuple(it for it in told.results if open_vote(it.under)),
         coming=tuple(replace(it, title=published[it.id].title) for it in coming),

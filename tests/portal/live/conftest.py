@@ -30,9 +30,11 @@ class Chamber(Sitting85):
         public.rebuilt(lambda: self.seconds, portal_live_pages=2)
         self.given(*opening(85)[:-1]).do(StartItem(item="2"), GiveFloorTo(person="A5"))
 
-    def publish(self, shows_at: int = 0) -> None:
+    def publish(self, shows_at: int = 0, without: tuple[str, ...] = ()) -> None:
         with self.public.street.change() as c:
-            publish(c, shows_at)
+            publish(
+                c, shows_at, tuple(it for it in self.meeting.items.values() if it.id not in without)
+            )
 
     def do(self, *commands, said: str = "") -> None:
         self.given(*((CHAIR, it) for it in commands))

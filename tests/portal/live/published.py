@@ -2,13 +2,16 @@
 
 from hub.clock import hall_time
 from hub.meeting.kinds import Stage
+from hub.meeting.state.meeting import Item as Planned
 from office.kit.changes import Change
 from office.publishing import editions
 from office.publishing.sessions.public import SESSIONS, Item, Session
 from tests.hub.meeting.sentences import items
 
+AGENDA = items()
 
-def session() -> Session:
+
+def session(planned: tuple[Planned, ...] = AGENDA) -> Session:
     agenda = tuple(
         Item(
             session=1,
@@ -19,7 +22,7 @@ def session() -> Session:
             sitting=it.sitting,
             stage=it.stage,
         )
-        for place, it in enumerate(items(), 1)
+        for place, it in enumerate(planned, 1)
     )
     return Session(
         id=1, name="Kỳ họp thứ 31", council="HĐND tỉnh", term="", number="31", kind="regular",
@@ -27,6 +30,8 @@ def session() -> Session:
     )  # fmt: skip
 
 
-def publish(c: Change, shows_at: int = 0) -> None:
-    draft = editions.Draft(title=session().name, day=hall_time(c.now).date(), content=session())
+def publish(c: Change, shows_at: int = 0, planned: tuple[Planned, ...] = AGENDA) -> None:
+    draft = editions.Draft(
+        title=session().name, day=hall_time(c.now).date(), content=session(planned)
+    )
     editions.publish(c, SESSIONS, "1", draft, shows_at)

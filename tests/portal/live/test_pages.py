@@ -67,18 +67,23 @@ def test_nothing_of_a_closed_sitting_shows_then_or_later(chamber, stops):
     assert "KÍN" not in repr(chamber.public.portal.heard.last)
 
 
-def test_a_secret_item_takes_its_parts_speaker_captions_and_votes_along(chamber, street):
+@pytest.mark.parametrize("how", ["secret", "left out"])
+def test_a_withheld_item_takes_its_parts_speaker_captions_and_votes_along(chamber, street, how):
     chamber.publish()
     chamber.declare("Của mục")
     chamber.declare("Không ghi mục", None)
     chamber.do(InsertItem(reason="KÍN", title="Phần con", parent="2", sitting="B1"))
     assert not chamber.shows("Phần con")
+    chamber.publish()
     chamber.do(StartItem(item=chamber.meeting.agenda[2]), GiveFloorTo(person="A7"))
     chamber.after(30).do(said="Lời nói")
     words = ["Của mục", "Không ghi mục", "Phần con", "Văn A7", "Lời nói", "Mục 4"]
     assert chamber.shows(*words) == words
-    with street.house.office.begin() as connection:
-        connection.execute(paper_items.insert(), [{"session": 1, "item": it} for it in "23"])
+    if how == "secret":
+        with street.house.office.begin() as connection:
+            connection.execute(paper_items.insert(), [{"session": 1, "item": it} for it in "23"])
+    else:
+        chamber.publish(without=("2", "3"))
     assert chamber.shows("85/85", *words) == ["85/85"]
 
 
