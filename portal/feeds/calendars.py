@@ -42,7 +42,7 @@ def _sittings(public: Published, session: Session) -> Iterator[Appointment]:
         yield replace(
             whole,
             uid=public.url(f"{session.path}#sitting-{it.id}"),
-            summary=" · ".join(filter(None, (session.name, title, session.mark))),
+            summary=" · ".join(filter(None, (title, session.name, session.mark))),
             starts=it.starts or _iso(it.opened_at),
             ends=it.ends if it.starts else _iso(it.closed_at),
         )

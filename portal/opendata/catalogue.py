@@ -8,7 +8,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 from urllib.parse import quote
 
-from rdflib import DCAT, DCTERMS, FOAF, RDF, SKOS, Graph, Literal, Namespace, URIRef
+from rdflib import DCAT, DCTERMS, FOAF, RDF, RDFS, SKOS, Graph, Literal, Namespace, URIRef
 
 from hub.catalogue import LANGUAGES, text
 from office.record.archive import akoma
@@ -72,7 +72,7 @@ class Catalogue:
         return self._say(dataset, self._shared | said)
 
     def _distribution(self, dataset: str, download: Download) -> URIRef:
-        url, kind = URIRef(self._url(download.path)), ending(download.path)
+        url, kind = self._node(self._url(download.path), RDFS.Resource), ending(download.path)
         said: Said = {
             DCTERMS.title: Literal(f"{download.path.rpartition('/')[2]} ({download.format})"),
             DCTERMS.license: self._licence,

@@ -7,11 +7,19 @@ import feedparser
 import vobject
 from msgspec.structs import replace
 
+from office.kit.derived_columns import blank, keys_of
+from office.ledger.following import follow
+from office.ledger.tables import promises
 from office.places.tables import communes
 from office.publishing.meetings.public import MEETINGS, Meeting
 from office.publishing.sessions.public import SESSIONS
+from office.record.life.tables import entered, links
+from tests.office.ledger import hall
 from tests.office.publishing.published import published
+from tests.portal import outcomes
+from tests.portal.opendata.judges import assert_readable
 from tests.portal.opendata.test_files import publish
+from tests.portal.resolutions.test_resolutions import KEY, issue
 
 
 def entries(public, path: str) -> list:
@@ -24,6 +32,12 @@ def events(public, path: str) -> list:
     return vobject.readOne(public.guest().browser.get(path).text).contents.get("vevent", [])
 
 
+def commune(public, **values: object) -> int:
+    row = blank(communes) | {"kind": "commune", "first_day": None} | values
+    with public.street.change() as c:
+        return c.insert(communes, **row | keys_of(communes, row))
+
+
 def test_a_moved_sitting_stays_the_same_event(public) -> None:
     session = published(public.street.house)
     before = events(public, "/feeds/sittings.ics")[0]
@@ -32,17 +46,15 @@ def test_a_moved_sitting_stays_the_same_event(public) -> None:
     [after] = events(public, "/feeds/sittings.ics")
     assert (after.uid.value, after.sequence.value) == (before.uid.value, "2")
     assert after.dtstart.value == datetime(2026, 12, 9, 1, tzinfo=UTC)
-    links = {it.link for it in entries(public, "/feeds/sessions.atom")}
-    assert links == {public.origin + it.path for it in (session, *session.votes)}
+    linked = {it.link for it in entries(public, "/feeds/sessions.atom")}
+    assert linked == {public.origin + it.path for it in (session, *session.votes)}
     publish(public, SESSIONS, "1", replace(session, sittings=()))
     assert [it.dtstart.value for it in events(public, "/feeds/sittings.ics")] == [date(2026, 12, 8)]
 
 
 def test_a_merged_commune_hears_of_its_successor_and_of_a_cancellation(public) -> None:
-    street, same = public.street, {"kind": "commune", "district": "", "group_name": ""}
-    with street.change() as c:
-        new = c.insert(communes, name="Phúc Lĩnh", **same)
-        old = c.insert(communes, name="Phúc Hạ", last_day=date(2025, 6, 30), successor=new, **same)
+    street, new = public.street, commune(public, name="Phúc Lĩnh")
+    old = commune(public, name="Phúc Hạ", last_day=date(2025, 6, 30), successor=new)
     meeting = Meeting(
         key="a", kind="voters", title="Tiếp xúc; cử tri", day=street.today + timedelta(days=3),
         starts="14:00", venue="Nhà văn hóa", place="xã Phúc Lĩnh",
@@ -60,3 +72,40 @@ def test_a_merged_commune_hears_of_its_successor_and_of_a_cancellation(public) -
     street.reported(commune=new, at=None)
     assert len(entries(public, f"/feeds/places/{new}.atom")) == 2
     assert public.guest().browser.get("/feeds/places/x.atom").status_code == 404
+
+
+def test_a_resolution_is_news_again_when_it_is_replaced(public) -> None:
+    street, browser = public.street, public.guest().browser
+    issue(street, "a", "Về đê điều")
+    assert entries(public, "/feeds/resolutions.atom") == []
+    outcomes.publish(public, "resolutions", KEY)
+    [first] = entries(public, "/feeds/resolutions.atom")
+    assert_readable("act.xml", browser.get(f"/data/resolutions/{KEY}.xml").content)
+    day = street.pass_days(2)
+    assert entries(public, "/feeds/resolutions.atom") == [first]
+    with street.change() as c:
+        made = c.insert(entered, title="Học phí", notation="07/NQ-HĐND", day=day)
+        c.insert(links, resolution=f"n{made}", kind="replaces", notation="01/NQ-HĐND", year=2025)
+    [second] = entries(public, "/feeds/resolutions.atom")
+    assert (second.id != first.id, second.updated[:10]) == (True, str(day))
+    [record] = browser.get("/data/resolutions.json").json()
+    assert (record["force"], record["articles"][0]["number"]) == ("replaced", "Điều 1.")
+
+
+def test_a_promise_is_overdue_from_the_day_after_its_deadline_until_it_is_kept(public) -> None:
+    street, house = public.street, public.street.house
+    hall.hold(house.doors.engine)
+    follow(house.office, house.doors.settings)
+    [(id,)] = house.rows(promises, "id")
+    with street.change() as c:
+        c.connection.execute(promises.update().values(due=street.today))
+    task = outcomes.give(public, f"promise:{id}", "Đắp kè")
+    outcomes.publish(public, "promises", id.replace(":", "-"))
+    assert entries(public, "/feeds/overdue.atom") == []
+    street.pass_days(1)
+    assert "sông Trầm" in entries(public, "/feeds/overdue.atom")[0].title
+    street.judge(street.report(task))
+    assert entries(public, "/feeds/overdue.atom") == []
+    assert entries(public, "/feeds/promises.atom")[0].id.endswith("#kept")
+    [record] = public.guest().browser.get("/data/promises.json").json()
+    assert (record["outcome"], record["days_late"]) == ("late", 1)
