@@ -12,7 +12,7 @@ from office.feedback import records
 from office.feedback.public import PublicCase, main_case, public_cases
 from office.feedback.rules import OPEN
 from office.kit.tables.cells import written
-from portal.open311.finding import asked_for
+from portal.open311.queries import asked_for
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence

@@ -1,0 +1,33 @@
+"""The search finds what is public, from its hour until it is withdrawn."""
+
+from urllib.parse import urlencode
+
+from lxml import html
+
+from hub.meeting.base import SECOND
+from office.publishing import editions
+from office.publishing.sessions.public import SESSIONS
+from tests.office.publishing.published import published
+
+
+def hits(citizen, **query: object) -> list[str]:
+    answer = citizen.open(f"/search?{urlencode(query)}").raise_for_status()
+    return html.fromstring(answer.text).xpath("//ol[@class='rs']//a/@href")
+
+
+def test_the_search_follows_what_is_public(public, backoffice) -> None:
+    citizen = public.guest()
+    published(backoffice, shows_at=backoffice.now + 60 * SECOND)
+    assert hits(citizen, q="nuoc sach") == []
+    backoffice.now += 60 * SECOND
+    found = hits(citizen, q=" NUOC  sach ")
+    assert "<mark>nước sạch</mark>" in citizen.page
+    assert {citizen.open(it).status_code for it in found} == {200}
+    assert set() < set(hits(citizen, q="nước sạch", kind="speech")) < set(found)
+    assert hits(citizen, q="nuoc sach", page=99) == found
+    assert hits(citizen, q='"sach nuoc"') == hits(citizen, q="nuoc", year="1999") == []
+    assert hits(citizen, q="<script>\0", kind="<script>") == []
+    assert "<script>" not in citizen.page
+    with public.street.change() as c:
+        editions.withdraw(c, SESSIONS, "1")
+    assert hits(citizen, q="nuoc sach") == []
