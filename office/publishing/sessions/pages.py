@@ -9,6 +9,7 @@ from msgspec.structs import replace
 from sqlalchemy import select
 
 from db.engine import write
+from hub.catalogue import text
 from hub.meeting.base import Refused
 from hub.meeting.kinds import ItemStage
 from office.convening.records import agenda_of
@@ -75,7 +76,8 @@ def preview(ask: Ask, refusal: Refused | None = None) -> Response:
         ready = editions.opened(connection, _prepared(connection, found), Session)
         job, values = _job(connection, found), _values(connection, ask, found)
         public = session(connection, found.number, ask.now)
-    values["left_out"] = _left_out(public, ready[0].content) if ready else []
+    lost = _left_out(public, ready[0].content, ask.here.language) if public and ready else ()
+    values["left_out"] = list(lost)
     making = describe(ask, job) if job and job.state != "done" and not ready else None
     values |= {"ready": ready[0] if ready else None, "making": making, "refusal": refusal}
     return show(ask, "publishing/preview.html", 400 if refusal else 200, **values)
@@ -118,13 +120,17 @@ def _lines(connection: Connection, found: Held) -> tuple[Line, ...]:
     return agenda_of(connection, found.number, replace(found.meeting, items=items))
 
 
-def _left_out(public: Session | None, new: Session) -> list[str]:
-    """Return the items and documents that the public version has and the new one lacks."""
-    if public is None:
-        return []
+def _left_out(public: Session, new: Session, language: str) -> Iterator[str]:
+    """Name what the public version has and the new one lacks."""
+    if any(one.names for one in public.votes) and not any(one.names for one in new.votes):
+        yield text(language, "publishing.with_names")
+    if any(one.clip for one in public.speeches) and not any(one.clip for one in new.speeches):
+        yield text(language, "publishing.with_sound")
+    if {it.id for it in public.speeches if it.text} & {it.id for it in new.speeches if not it.text}:
+        yield text(language, "publishing.with_unchecked")
     files = {one.file for one in new.documents}
-    items = [one.title for one in public.agenda if one.id not in new.item_by_id]
-    return items + [one.title for one in public.documents if one.file not in files]
+    yield from (one.title for one in public.agenda if one.id not in new.item_by_id)
+    yield from (one.title for one in public.documents if one.file not in files)
 
 
 def _prepared(connection: Connection, found: Held) -> list[Row[Any]]:

@@ -56,7 +56,7 @@ QUESTIONING = Item(id="cv", title="Chất vấn", kind=ItemKind.QUESTIONING, sit
 class Planted(Held):
     """Planned; `sit` holds it. Item "kin" is heard in private, and "mat" is to be a secret."""
 
-    def __init__(self, **settings: object) -> None:
+    def __init__(self, day: str = "2026-12-08", **settings: object) -> None:
         self.batch, self.boxes, self.now, self.speeches = Batch(BEGINNING, {}), {}, START, {}
         staff = tuple(
             replace(it, name="Lê zznhanvien") if it.id == CLERK else it for it in people()
@@ -64,9 +64,13 @@ class Planted(Held):
         made = plan(
             items=(*ITEMS[:2], QUESTIONING, *ITEMS[2:]),
             people=staff,
+            sittings=tuple(
+                replace(it, starts=day + it.starts[10:], ends=day + it.ends[10:])
+                for it in plan().sittings
+            ),
             settings=Settings(secret_electronic=True, **settings),
         )
-        days = {"starts": "2026-12-08", "ends": "2026-12-08", "venue": "Hội trường tỉnh"}
+        days = {"starts": day, "ends": day, "venue": "Hội trường tỉnh"}
         self.ask(HUB_ACTOR, PlanSession(plan=replace(made, session=replace(made.session, **days))))
 
     def sit(self) -> Planted:

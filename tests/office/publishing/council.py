@@ -1,0 +1,67 @@
+"""A real hub whose clerk publishes through its pages, and a portal on the same office."""
+
+import re
+from collections.abc import Iterator
+from contextlib import contextmanager
+from itertools import count
+
+import httpx
+from sqlalchemy import Engine
+from starlette.testclient import TestClient
+
+from hub.app.making import enrol
+from hub.clock import machine_time
+from hub.settings import Settings
+from office.publishing.sessions.making import PREPARE
+from portal.application import application
+from portal.kit.portal import Portal
+from tests.office.documents.dossiers.sittings import work_off
+from tests.office.documents.papers import Papers
+from tests.office.publishing.published import Planted
+from tests.office.secretariat import ONE, Secretariat
+
+PAGE = f"{ONE}/publishing"
+PREVIEW = f"{PAGE}/preview"
+WITHDRAW = "/office/publishing/editions/sessions/1/withdraw"
+OPEN_ITEMS = ["mo", "nq", "cv", "het"]
+AHEAD = 3600 * 10**6  # the hub's clock may be a little ahead of the machine's
+
+
+class Council:
+    def __init__(self, office: Secretariat, papers: Papers, record: Planted) -> None:
+        self.office, self.papers, self.record = office, papers, record
+        enrol(office.hub.doors, record.meeting, office.hub.clock.now())
+        office.hub.start()
+        self.clerk = office.visitor("C1")
+
+    def previews(self, **ticks: str | list[str] | None) -> str:
+        """Return the digest of what the clerk is shown."""
+        self.clerk.open(PAGE)
+        assert self.clerk.fill_in(PAGE, **ticks).status_code == 303
+        work_off(self.papers, PREPARE)
+        return re.search(r'name="seen" value="(\w+)"', self.clerk.open(PREVIEW).text)[1]
+
+    def publishes(self, seen: str, **hour: str) -> httpx.Response:
+        self.clerk.open(PREVIEW)
+        return self.clerk.fill_in(PREVIEW, seen=seen, **hour)
+
+    def reads(self, path: str, days_later: int = 0) -> httpx.Response:
+        """Ask the portal as a citizen."""
+        with portal_on(self.papers.office, self.papers.settings, soon(days_later)) as citizen:
+            return citizen.get(path)
+
+
+def soon(days: int = 0) -> int:
+    return machine_time() + AHEAD * (1 + 24 * days)
+
+
+@contextmanager
+def portal_on(office: Engine, settings: Settings, now: int) -> Iterator[TestClient]:
+    """Give a portal whose clock stands still and which keeps no page."""
+    app = application(Portal(office, settings, lambda: now, count(step=10**6).__next__))
+    citizen = TestClient(app, base_url=settings.portal_url, follow_redirects=False)
+    try:
+        yield citizen
+    finally:
+        citizen.close()
+        app.close()

@@ -1,0 +1,68 @@
+"""The store: hours, versions, withdrawal and erasure."""
+
+from datetime import date
+
+import pytest
+
+from hub.meeting.base import Refused
+from office.documents.tables import paper_items
+from office.kit.changes import change
+from office.publishing import editions, secrecy, tables
+from tests.hub.auth.hall import THE_HUB
+
+
+def draft(words: str, **more) -> editions.Draft:
+    return editions.Draft(title=words, day=date(2026, 12, 8), content=words, **more)
+
+
+def publish(office, now: int, words: str, shows_at: int = 0) -> int:
+    with change(office, THE_HUB, now) as c:
+        return editions.publish(c, "notes", "a", draft(words), shows_at)
+
+
+def read(office, now: int, version: int = 0, key: str = "a") -> str | None:
+    with office.connect() as connection:
+        found = editions.one(connection, "notes", key, now, str, version)
+    return found and found.content
+
+
+def stamp(office, now: int) -> str:
+    with office.connect() as connection:
+        return editions.stamp(connection, now)
+
+
+def test_a_version_shows_from_its_hour_and_earlier_ones_stay(office_db) -> None:
+    assert [publish(office_db, now, "một") for now in (10, 11)] == [1, 1]
+    assert [publish(office_db, 20, *it) for it in (("nhầm", 40), ("hai", 50))] == [2, 2]
+    assert [read(office_db, now) for now in (9, 49, 50)] == [None, "một", "hai"]
+    assert [read(office_db, 49, 2), read(office_db, 50, 1)] == [None, "một"]
+    assert [read(office_db, 50, 10**30), read(office_db, 50, key="a\0")] == [None, None]
+    assert stamp(office_db, 21) == stamp(office_db, 49) != stamp(office_db, 50)
+    with office_db.connect() as connection:
+        listed = [editions.every(connection, "notes", now, str) for now in (49, 50)]
+    assert [[one.version for one in found] for found in listed] == [[1], [2]]
+
+
+def test_what_is_withdrawn_never_comes_back(office_db) -> None:
+    publish(office_db, 10, "một")
+    publish(office_db, 20, "chờ", 50)
+    before = stamp(office_db, 30)
+    with change(office_db, THE_HUB, 30) as c:
+        editions.withdraw(c, "notes", "a")
+    assert (read(office_db, 60), stamp(office_db, 30) == before) == (None, False)
+    assert (publish(office_db, 70, "một"), read(office_db, 70, 1)) == (2, None)
+
+
+def test_a_secret_leaves_no_edition_in_any_state(office_db) -> None:
+    with change(office_db, THE_HUB, 10) as c:
+        editions.publish(c, "notes", "a", draft("mật 1", items=[(1, "x")]))
+        editions.withdraw(c, "notes", "a")
+        editions.publish(c, "notes", "a", draft("mật 2", items=[(1, "x")]), 50)
+        editions.prepare(c.connection, "notes", "a", draft("mật 3", items=[(1, "x")]))
+        editions.publish(c, "notes", "b", draft("kỳ khác", items=[(2, "x")]))
+        c.insert(paper_items, session=1, item="x")
+        secrecy.made_secret(c, 1, {"x"})
+        assert "mật" not in str([*map(tuple, c.connection.execute(tables.editions.select()))])
+        with pytest.raises(Refused):
+            secrecy.refuse_secrets(c.connection, draft("mật 4", items=[(1, "x")]))
+    assert [read(office_db, 60, key=key) for key in "ab"] == [None, "kỳ khác"]

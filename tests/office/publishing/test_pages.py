@@ -1,0 +1,61 @@
+"""The clerk publishes only what they have read, and can take it back."""
+
+import pytest
+
+from office.documents.pipeline.erasing import erase
+from tests.days import day_ahead
+from tests.office.publishing.council import OPEN_ITEMS, PAGE, WITHDRAW, Council
+from tests.office.publishing.published import ASKED
+from tests.office.record.archive.issued import mark_secret
+
+pytestmark = pytest.mark.timeout(120)
+SESSION = "/sessions/1"
+
+
+def test_slips_publish_nothing_and_a_withdrawal_takes_all_back(council: Council) -> None:
+    clerk, seen = council.clerk, council.previews(document=["1", "2"])
+    assert ASKED not in clerk.page  # nobody has confirmed it
+    for day, hour in (("", "8h"), ("1/1/2020", "8h"), ("31/2/2040", "8h"), (day_ahead(2), "25h")):
+        assert council.publishes(seen, day=day, hour=hour).status_code == 400
+        assert f'value="{hour}"' in clerk.page
+    council.papers.withdraw(2)
+    council.publishes(seen)
+    assert "“Chất vấn” has been withdrawn" in clerk.refusal()
+    again = council.previews()
+    assert council.publishes(seen).status_code == 400
+    assert council.reads(SESSION).status_code == 404
+    assert council.publishes(again).status_code == 303
+    assert council.reads(f"{SESSION}/documents/1").content.startswith(b"%PDF")
+    assert "Version 1 has been public" in clerk.open("/office/publishing").text
+    assert "still on the portal" not in clerk.open("/office").text
+    council.papers.withdraw(1)
+    assert "still on the portal" in clerk.open("/office").text
+    clerk.open(PAGE)
+    clerk.fill_in(WITHDRAW)
+    assert {council.reads(SESSION + it).status_code for it in ("", "/documents/1")} == {404}
+
+
+@pytest.mark.long
+def test_a_new_version_keeps_the_waiting_hour_and_can_be_called_off(council: Council) -> None:
+    council.publishes(council.previews(), day=day_ahead(3), hour="7h30")
+    council.publishes(council.previews(item=OPEN_ITEMS[:2]))
+    assert [council.reads(SESSION, days).status_code for days in (0, 5)] == [404, 200]
+    council.clerk.open(PAGE)
+    council.clerk.fill_in(WITHDRAW, waiting="on")
+    assert council.reads(SESSION, 5).status_code == 404
+
+
+def test_a_state_secret_takes_its_versions_off_at_once(council: Council) -> None:
+    def statuses() -> list[int]:
+        return [council.reads(f"{SESSION}?version={n}").status_code for n in (1, 2)]
+
+    council.publishes(council.previews(document=["2"]))
+    seen = council.previews(document=None)
+    assert "This version drops: Chất vấn." in council.clerk.page
+    council.publishes(seen)
+    assert statuses() == [200, 200]
+    erase(council.papers.office, council.papers.settings, 2)
+    assert statuses() == [404, 200]
+    mark_secret(council.office.hub.data, "nq")
+    assert statuses() == [404, 404]
+    assert "publish the rest again" in council.clerk.open("/office").text
