@@ -10,8 +10,9 @@ from msgspec import to_builtins
 from sqlalchemy import select
 
 from hub.auth import accounts
-from hub.clock import HALL_ZONE, hall_time
+from hub.clock import hall_time
 from hub.meeting.base import SECOND, Refused
+from hub.meeting.rules.day_count import HALL_ZONE
 from office.kit.changes import change
 from office.kit.rendering import show
 from office.kit.tables.words import plain

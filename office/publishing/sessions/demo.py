@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import tomllib
+from pathlib import Path
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select
@@ -17,6 +19,11 @@ from office.publishing.editions import release, versions
 from office.publishing.sessions.choosing import Choice, on_offer
 from office.publishing.sessions.making import prepare_session
 from office.publishing.sessions.public import SESSIONS
+from office.record.reading import account_in
+from office.record.transcripts import keeping
+from office.record.transcripts.rules import in_passages, spread
+from office.record.transcripts.speeches import speeches_of
+from office.record.transcripts.tables import Origin
 
 if TYPE_CHECKING:
     from sqlalchemy import Connection
@@ -46,11 +53,26 @@ def _publish(job: Job) -> None:
             _soon(connection, session, again=True)
             return
         papers = frozenset(one.id for one in on_offer(connection, session))
+    if not again:
+        _make_up_words(job, session)
     prepared = prepare_session(job, session, Choice(documents=papers, unchecked=True))
     with change(job.office, CLERK, job.now) as c:
         release(c, prepared)
         if not again:
             _soon(c.connection, session, again=True)
+
+
+def _make_up_words(job: Job, session: int) -> None:
+    account = account_in(job.settings, job.office, session)
+    texts = tomllib.loads(Path(__file__).with_suffix(".toml").read_text("utf-8"))
+    speeches = speeches_of(account)
+    with write(job.office) as connection:
+        for question in account.export.questions:
+            turns = {*question.asked, *question.answered}
+            own = (speeches.get(it.id) for it in account.export.speeches if it.request in turns)
+            for speech, text in zip(filter(None, own), texts.get(question.topic, ()), strict=False):
+                words = spread(text.split(), 0, speech.seconds)
+                keeping.add(connection, speech, Origin.MADE_UP, in_passages(words))
 
 
 PUBLISH = JobKind("publishing.demo", _publish, quiet=True)

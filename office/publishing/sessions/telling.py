@@ -110,7 +110,10 @@ class Telling:
         return {key: chose[person] for person, key in self.keys.items() if person in chose}
 
     def _topics(self) -> Iterator[public.Topic]:
-        offices = {one.to: one.office for one in self.export.questions}
+        offices = {
+            one.to: one.office if one.body in one.office else f"{one.office} {one.body}"
+            for one in self.export.questions
+        }
         for it in self.export.issue_groups:
             who = tuple(filter(None, (offices.get(p) or self._title(p) for p in it.respondents)))
             yield public.Topic(id=it.id, title=it.title, item=self._named(it.item), respondents=who)
