@@ -8,6 +8,7 @@ import html
 import io
 import re
 from collections.abc import Iterator
+from datetime import date
 from itertools import product
 from urllib.parse import urljoin, urlsplit
 from zipfile import ZipFile
@@ -18,6 +19,9 @@ from sqlalchemy import select
 
 from db.engine import OFFICE_FILE, write
 from office.kit.files.content import read_kept, save_file
+from office.ledger.following import follow
+from office.letters.identity import Writer
+from office.letters.records import NewLetter, receive
 from office.publishing.kinds import kinds
 from office.publishing.sessions.public import delegate_key
 from office.publishing.tables import edition_files, editions
@@ -25,8 +29,11 @@ from portal.application import pages
 from tests.days import day_ahead
 from tests.migrated import lay_out
 from tests.office.documents.papers import Papers, papers_in
+from tests.office.letters.counter import WRITER
+from tests.office.petitions.likeness.said import raised
 from tests.office.publishing.council import Council, portal_on, soon
 from tests.office.publishing.published import ASKED, PLANTED, PROMISED
+from tests.office.record.archive.issued import issue_all
 from tests.office.record.archive.sessions import RESOLUTION
 
 pytestmark = [pytest.mark.timeout(240), pytest.mark.heavy]
@@ -37,7 +44,17 @@ WORD = re.compile(rf"\b{PLANTED}[a-z]{{3,}}\b".encode(), re.I)
 DELEGATES = [delegate_key(one) for one in ("A5", "A7", "A8", "A30", "A85", "C1")]
 
 
-def publish_all(council: Council) -> None:
+def plant_papers(papers: Papers) -> None:
+    """Give the office a promise in its ledger, a petition and a denunciation."""
+    follow(papers.office, papers.settings)
+    raised(papers.office, "Thiếu nước sạch zzkiennghi")
+    writer = Writer(**WRITER | {"name": "Lê zznguoiviet"})
+    said = {"kind": "denunciation", "summary": "Báo cáo zztocao", "received": date(2026, 1, 5)}
+    with papers.change() as c:
+        receive(c, papers.settings, NewLetter(writer=writer, **said))
+
+
+def publish_session(council: Council) -> None:
     """A careless clerk ticks everything, and even what the form does not offer."""
     papers, items = council.papers, list(council.record.meeting.agenda)
     papers.add(["zznhap"], item="nq", title="Báo cáo zznhap", issued=False)
@@ -53,6 +70,9 @@ def publish_all(council: Council) -> None:
     council.publishes(upto(later - 1))
     council.publishes(upto(later), day=day_ahead(3), hour="8h")
     upto(unread)
+
+
+def publish_other_kinds(council: Council) -> None:
     for kind in kinds():
         page = council.clerk.open(f"/office/publishing?kind={kind}").text
         if chosen := re.findall(r'name="chosen" value="([^"]+)', page):
@@ -68,7 +88,7 @@ def guesses(council: Council) -> Iterator[str]:
         "vote": meeting.votes,
         "speech": council.record.speeches,
         "document": range(1, 10),
-        "key": ["1", *keys, *DELEGATES],
+        "key": ["1", "KN-0001", *keys, *DELEGATES],
     }
     for page in pages():
         parts = re.split(r"\{(.*?)\}", page.path)
@@ -78,6 +98,7 @@ def guesses(council: Council) -> Iterator[str]:
             if "{session}" in page.path:
                 yield from (f"{path}?version={version}" for version in (0, 2))
     yield from (f"/search?q={words}" for words in SEARCHES)
+    yield from (f"/look-up?code={code}" for code in ("KN-0001", "1/2026"))
 
 
 def crawl(citizen: httpx.Client, paths: list[str]) -> dict[str, tuple[int, bytes]]:
@@ -119,13 +140,31 @@ def copy_public(papers: Papers, twin: Papers, now: int) -> None:
         connection.execute(editions.insert(), [dict(row) for row in rows])
 
 
-def test_the_portal_sends_what_is_public_and_nothing_else(council, tmp_path_factory) -> None:
-    publish_all(council)
-    papers, now, folder = council.papers, soon(), tmp_path_factory.mktemp("twin")
-    with portal_on(papers.office, papers.settings, now) as citizen:
+def sent_without_planted_words(council: Council, now: int) -> dict[str, tuple[int, bytes]]:
+    with portal_on(council.papers.office, council.papers.settings, now) as citizen:
         sent = crawl(citizen, list(guesses(council)))
     assert {path: WORD.findall(it) for path, (_, it) in sent.items() if WORD.search(it)} == {}
     assert [path for path, (status, _) in sent.items() if status == 500] == []
+    return sent
+
+
+@pytest.mark.long
+def test_nothing_planted_comes_out_with_all_that_is_on_offer(council) -> None:
+    """No twin here: these pages also tell how far the work has come today."""
+    plant_papers(council.papers)
+    issue_all(council.office.hub.data)
+    publish_session(council)
+    publish_other_kinds(council)
+    sent = sent_without_planted_words(council, soon())
+    assert PROMISED.encode() in sent["/promises"][1]
+    assert b"<entry" in sent["/feeds/resolutions.atom"][1]
+
+
+def test_the_portal_sends_what_is_public_and_nothing_else(council, tmp_path_factory) -> None:
+    plant_papers(council.papers)
+    publish_session(council)
+    papers, now, folder = council.papers, soon(), tmp_path_factory.mktemp("twin")
+    sent = sent_without_planted_words(council, now)
     for words in (ASKED, PROMISED, RESOLUTION, "%PDF", "RIFF"):
         assert any(words.encode() in content for _, content in sent.values()), words
     lay_out(folder / OFFICE_FILE)

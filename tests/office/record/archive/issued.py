@@ -50,7 +50,7 @@ def issue_all(data: Path) -> None:
             enqueue(c.connection, resolutions.SUBMIT, {"session": 1, **chosen}, owner="S1")
         Worker(office, settings, [minutes.SUBMIT, resolutions.SUBMIT]).run_due()
         with office.connect() as connection:
-            first, second = connection.scalars(select(outgoing.c.id)).all()
+            *_, first, second = connection.scalars(select(outgoing.c.id).order_by(outgoing.c.id))
         signed_and_issued(office, settings, first)
         signed_and_issued(office, settings, second)
 
