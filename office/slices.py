@@ -30,6 +30,8 @@ SLICES = (
     "office.registers",
     "office.outgoing",
     "office.incoming",
+    "office.exchange",
+    "office.exchange.organs",
     "office.members",
     "office.convening",
     "office.convening.comments",

@@ -4,11 +4,15 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from sqlalchemy import select
+
 from db.engine import write
 from hub.auth import accounts
 from hub.clock import hall_time
 from hub.meeting.base import Refused
 from office.documents.pipeline.traces import NO_NAME
+from office.exchange.erasing import erase_arrived
+from office.exchange.tables import inbox
 from office.incoming import book, signatures
 from office.incoming.listing import STATE
 from office.incoming.tables import READ, State, checks, incoming
@@ -45,10 +49,11 @@ def page(ask: Ask, refusal: Refused | None = None) -> Response:
     with ask.site.office.connect() as connection:
         row = book.asked_paper(connection, ask)
         story = story_of(connection, ask, incoming, row["id"], TOLD)
+        package = connection.execute(select(inbox).filter_by(incoming=row["id"])).first()
     files = FILES.panel(ask, row)
     values = {"paper": row, "story": story, "files": files, "today": hall_time(ask.now).date()}
     values |= {"checked": signatures.checked(ask, files.files), "refusal": refusal}
-    values["given"] = given_for(ask, f"document:{row['id']}")
+    values |= {"given": given_for(ask, f"document:{row['id']}"), "package": package}
     mine = row["assignee"] == ask.session.person
     return show(ask, "incoming/paper.html", 400 if refusal else 200, mine=mine, **values)
 
@@ -94,6 +99,7 @@ def erase(ask: Ask) -> Response:
     def do(c: Change, _: str) -> None:
         blank = dict.fromkeys(("notation", "note", "instruction", "outcome", "identity"), "")
         digests = erase_entry(c, incoming, row["id"], title=NO_NAME, **blank)
+        erase_arrived(c, row["id"])
         forget(c, [f"document:{row['id']}"])
         c.connection.execute(checks.delete().where(checks.c.digest.in_(digests)))
         book.amend(c, book.asked_paper(c.connection, ask), state=State.RETURNED)

@@ -24,6 +24,7 @@ if TYPE_CHECKING:
 
     from sqlalchemy import Connection, Row
 
+    from hub.settings import Settings
     from hub.web.asking import Ask
     from office.kit.changes import Change
     from office.kit.files.receiving import Received
@@ -50,18 +51,26 @@ def _keep(c: Change, file: Received) -> Outcome:
     return keep_attached(c, file)
 
 
-def _check(job: Job) -> None:
-    digest = job.args["digest"]
-    pdf = read_kept(job.settings, digest)
+def report_on(settings: Settings, digest: str) -> Report:
+    """Check a kept PDF; for jobs."""
+    pdf = read_kept(settings, digest)
     try:
-        report = apart(Report, check_pdf, pdf, job.settings)
+        return apart(Report, check_pdf, pdf, settings)
     except Refused as refusal:
         if refusal.reason == "files.makers_busy":
             raise Retry(refusal.reason) from refusal
-        report = Report(Verdict.BROKEN)
+        return Report(Verdict.BROKEN)
+
+
+def keep_report(connection: Connection, digest: str, report: object) -> None:
+    connection.execute(checks.delete().filter_by(digest=digest))
+    connection.execute(checks.insert().values(digest=digest, report=to_builtins(report)))
+
+
+def _check(job: Job) -> None:
+    report = report_on(job.settings, job.args["digest"])
     with write(job.office) as connection:
-        connection.execute(checks.delete().filter_by(digest=digest))
-        connection.execute(checks.insert().values(digest=digest, report=to_builtins(report)))
+        keep_report(connection, job.args["digest"], report)
 
 
 CHECK = JobKind("incoming.checking", _check, quiet=True)

@@ -10,6 +10,8 @@ from sqlalchemy import select
 from hub.clock import hall_time
 from hub.meeting.base import Refused
 from office.documents.pipeline.traces import NO_NAME
+from office.exchange.erasing import erase_sent
+from office.exchange.out_pages import offer
 from office.kit.acts import act_once
 from office.kit.files.attachments import Attachments, keep_attached
 from office.kit.files.receiving import upload_job
@@ -23,7 +25,7 @@ from office.kit.tables.cells import written
 from office.kit.written import id_in, iso_day
 from office.outgoing import flow
 from office.outgoing.flow import State
-from office.outgoing.reading import asked_paper, heading_of, hidden, is_entered, lines_of
+from office.outgoing.reading import IN_THE_OPEN, asked_paper, heading_of, hidden, is_entered, lines_of
 from office.outgoing.recalling import recall
 from office.outgoing.sending import (
     Delivery,
@@ -49,8 +51,6 @@ if TYPE_CHECKING:
     from office.kit.changes import Change, Revision
 
 RECEIVE = upload_job("outgoing.attach", keep_attached, refuse_unfit)
-# The scan of a paper about a citizen's letter may name a denouncer: the letter's page seals it.
-IN_THE_OPEN = ~outgoing.c.subject.startswith("letter:")
 FILES = Attachments(outgoing, OUT, OVERSEE, KEEP, RECEIVE, lambda ask: ~hidden(ask), IN_THE_OPEN)
 DEEDS = (State.SIGNED, State.NUMBERED, State.ISSUED, State.RETURNED, State.ANNULLED)
 TOLD = (
@@ -72,6 +72,7 @@ def page(ask: Ask, refusal: Refused | None = None) -> Response:
         unnumbered = row.state in (State.SIGNING, State.SIGNED, State.ENTERED)
         values = {
             "paper": lines_of(connection, [row._mapping], set(), ask.here.language)[0],
+            "axis": offer(connection, ask, row),
             "entered": is_entered(row),
             "story": story_of(connection, ask, outgoing, row.id, TOLD, _deed),
             "free": unnumbered and next_number(connection, row.series, today, row.drafter),
@@ -179,6 +180,7 @@ def forget(c: Change, session: int, items: Collection[str]) -> None:
 
 def _erase(c: Change, paper: int, **blank: object) -> None:
     erase_entry(c, outgoing, paper, note="", reason="", **blank)
+    erase_sent(c, paper)
     strike(c, deliveries.c.outgoing, [paper], remark="")
 
 

@@ -30,15 +30,18 @@ if TYPE_CHECKING:
 
     Line = Mapping[Any, Any]
 
+# The scan of a paper about a citizen's letter may name a denouncer: the letter's page seals it.
+IN_THE_OPEN = ~outgoing.c.subject.startswith("letter:")
+_SECRET = "resolution:" + cast(paper_items.c.session, Text) + ":" + paper_items.c.item
+ON_SECRET_ITEM = exists().where(outgoing.c.subject == _SECRET)
+
 
 def hidden(ask: Ask) -> ColumnElement[bool]:
     """Say of a paper that it is on a secret item, or of a session where the visitor has no part."""
     roles = roles_in(ask, ask.site.sessions.outlines())
     roles[ask.site.sessions.current() or 0] = ask.here.roles
     entered = [number for number, held in roles.items() if held & OVERSEE.all]
-    subject = "resolution:" + cast(paper_items.c.session, Text) + ":" + paper_items.c.item
-    secret = exists().where(subject == outgoing.c.subject)
-    return outgoing.c.session.is_not(None) & (outgoing.c.session.not_in(entered) | secret)
+    return outgoing.c.session.is_not(None) & (outgoing.c.session.not_in(entered) | ON_SECRET_ITEM)
 
 
 def findable(ask: Ask) -> ColumnElement[bool]:

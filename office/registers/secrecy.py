@@ -45,7 +45,7 @@ def refuse_unfit(job: Job, upload: UploadRow, whole: IO[bytes], type: str) -> No
 
 def refuse_stamped(job: Job, upload: UploadRow, whole: IO[bytes], type: str) -> None:
     """Refuse a file whose first page bears a stamp of secrecy, and keep not even its name."""
-    if type not in ("pdf", *PHOTOS, *OFFICE) or not _is_stamped(job, whole, type):
+    if not is_stamped(job, whole, type):
         return
     with store_errors():
         for part in upload.parts:
@@ -57,8 +57,10 @@ def refuse_stamped(job: Job, upload: UploadRow, whole: IO[bytes], type: str) -> 
     raise Refused("registers.stamped")
 
 
-def _is_stamped(job: Job, whole: IO[bytes], type: str) -> bool:
+def is_stamped(job: Job, whole: IO[bytes], type: str) -> bool:
     """A file that cannot be opened here rests on the clerk's word, as all its other pages do."""
+    if type not in ("pdf", *PHOTOS, *OFFICE):
+        return False
     scratch = job.settings.data_dir  # /tmp may be memory
     with (
         TemporaryFile(buffering=0, dir=scratch) as source,

@@ -53,6 +53,12 @@ def signed_page(pdf: bytes) -> bytes:
     return views.page_of(pdf, views.layout_of(pdf).page)
 
 
+def any_page(pdf: bytes, number: int) -> bytes:
+    from office.signing.pdf import views
+
+    return views.page_of(pdf, number)
+
+
 def ink_of(picture: bytes) -> bytes:
     from office.signing.pdf import views
 

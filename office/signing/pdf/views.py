@@ -17,6 +17,7 @@ from office.signing.pdf.examining import pages_in
 from office.signing.viewing import Layout, Place
 
 SCALE = 2.4
+LONGEST_SIDE = 3000  # pixels: a stranger's page may have any size
 LARGEST, MOST_PIXELS = (900, 900), 50_000_000
 PAPER_FROM = 170  # of 255: whatever is lighter is no ink
 
@@ -50,7 +51,8 @@ def page_of(pdf: bytes, number: int) -> bytes:
     document, made = pypdfium2.PdfDocument(pdf), BytesIO()
     try:
         document.init_forms()  # or no signature is drawn
-        document[number].render(scale=SCALE).to_pil().save(made, "PNG", compress_level=2)
+        scale = min(SCALE, LONGEST_SIDE / max(document.get_page_size(number)))
+        document[number].render(scale=scale).to_pil().save(made, "PNG", compress_level=2)
     finally:
         document.close()
     return made.getvalue()

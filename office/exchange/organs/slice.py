@@ -1,0 +1,32 @@
+"""Registers the directory."""
+
+from pathlib import Path
+
+from msgspec.structs import replace
+
+from office.exchange.organs.form import OrganForm
+from office.exchange.organs.tables import organs
+from office.kit.register import Register, register_slice
+from office.kit.slice import Area
+from office.registers.rights import KEEP
+
+ORGANS = Register(
+    name="organs",
+    table=organs,
+    form=OrganForm,
+    read=KEEP,
+    write=KEEP,
+    columns=("name", "code", "former_code", "first_day", "last_day", "successor_code"),
+    filters=("first_day", "last_day"),
+    views={"organs.former": "last_day.0=01/01/1900"},
+    headings={
+        "name": ["Tên đơn vị", "Cơ quan", "Đơn vị"],
+        "code": ["Mã mới", "Mã định danh mới", "Mã cơ quan", "Mã đơn vị"],
+        "former_code": ["Mã định danh cũ"],
+        "first_day": ["Ngày hiệu lực"],
+        "last_day": ["Ngày hết hiệu lực"],
+    },
+)
+
+DEMO = Path(__file__).with_name("demo.csv")
+SLICE = replace(register_slice(ORGANS, Area.REGISTERS, demo=DEMO), manual="exchange")

@@ -1,0 +1,19 @@
+"""One row for each body under one name. Both of its days count."""
+
+from sqlalchemy import Column, Date, Integer, Table
+
+from db.tables import office
+from office.kit.derived_columns import identity_column, order_column, text_columns, words_column
+
+organs = Table(
+    "exchange_organ",
+    office,
+    Column("id", Integer, primary_key=True),
+    *text_columns("name", "code", "former_code", "successor_code", "also"),
+    Column("first_day", Date),
+    Column("last_day", Date),
+    order_column("name"),
+    words_column("name", "code", "former_code", "also"),
+    identity_column("code", "first_day"),
+    sqlite_autoincrement=True,
+)

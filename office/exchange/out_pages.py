@@ -1,0 +1,131 @@
+"""The press that sends a paper, and the page that shows how far each body has come with it."""
+
+from __future__ import annotations
+
+from datetime import date
+from typing import TYPE_CHECKING, Any
+
+from sqlalchemy import select
+
+from hub.clock import hall_time
+from hub.meeting.base import Refused
+from office.exchange import sending
+from office.exchange.deciding import URGENCY
+from office.exchange.edxml.messages import Business, Cited, Organ, Purpose, Replaced
+from office.exchange.following import copies_of, has_failed, is_accepted
+from office.exchange.overview import link_of
+from office.exchange.tables import State, copies, inbox, outbox
+from office.kit.acts import act_once
+from office.kit.files.content import send_file
+from office.kit.rendering import show
+from office.kit.written import id_in, iso_day
+from office.outgoing.reading import asked_paper, heading_of, hidden
+from office.outgoing.tables import outgoing
+from office.registers.asking import ask_first
+
+if TYPE_CHECKING:
+    from sqlalchemy import Connection, Row
+    from starlette.responses import Response
+
+    from hub.web.asking import Ask
+    from office.kit.changes import Change
+
+OFFERED = 200  # of the latest documents, as the one that is answered or replaced
+
+
+def offer(connection: Connection, ask: Ask, paper: Row[Any]) -> dict[str, Any]:
+    """Return what the macro `sending` draws, here and on the paper's page in the register."""
+    settings, sent = ask.site.doors.settings, copies_of(connection, paper.id)
+    hindered, plan = sending.hindrance(connection, paper), sending.Plan()
+    if settings.exchanges and not hindered:
+        today = hall_time(ask.now).date()
+        plan = sending.plan_for(connection, paper.id, settings.exchange_organ_id, today)
+    return {
+        "set_up": settings.exchanges,
+        "plan": plan,
+        "hindered": hindered,
+        "copies": sent,
+        "accepted": sum(map(is_accepted, sent)),
+        "failed": [it for it in sent if has_failed(it)],
+        "lines": {line for it in sent if not has_failed(it) for line in it.lines},
+        **_files(connection, ask, paper),
+        "link": link_of(connection),
+    } | (_choices(connection, ask) if plan.to and not sent else {})
+
+
+def _files(connection: Connection, ask: Ask, paper: Row[Any]) -> dict[str, Any]:
+    newest = select(outbox).filter_by(paper=paper.id).order_by(outbox.c.id.desc()).limit(1)
+    files, last = sending.files_of(connection, paper), connection.execute(newest).first()
+    ticked = ask.ticked.get("file") or (dict(last.files) if last else files)
+    return {"files": files, "last": last, "ticked": {*ticked, paper.pdf}}
+
+
+def file(ask: Ask) -> Response:
+    with ask.site.office.connect() as connection:
+        sent = select(outbox.c.files).filter_by(paper=asked_paper(connection, ask).id)
+        names = {digest: name for files in connection.scalars(sent) for digest, name in files}
+    if (digest := ask.path["file"]) not in names:
+        raise Refused("doors.no_page")
+    return send_file(ask, digest, names[digest])
+
+
+def _choices(connection: Connection, ask: Ask) -> dict[str, Any]:
+    sent = select(outgoing).where(outgoing.c.id.in_(select(copies.c.paper)), ~hidden(ask))
+    ours = connection.execute(sent.order_by(outgoing.c.id.desc()).limit(OFFERED)).all()
+    accepted = select(inbox).filter_by(state=State.ACCEPTED).order_by(inbox.c.id.desc())
+    theirs = connection.execute(accepted.limit(OFFERED)).all()
+    return {
+        "urgencies": URGENCY,
+        "replaces": [(it.id, f"{it.notation} {it.title[:60]}") for it in ours],
+        "answers": [(it.id, f"{it.code} {it.sender_name}") for it in theirs],
+    }
+
+
+def page(ask: Ask, refusal: Refused | None = None) -> Response:
+    with ask.site.office.connect() as connection:
+        paper = asked_paper(connection, ask)
+        values = {"paper": paper, "axis": offer(connection, ask, paper), "typed": ask.form}
+    values["following"] = "following" in ask.query
+    return show(ask, "exchange/out.html", 400 if refusal else 200, refusal=refusal, **values)
+
+
+def send(ask: Ask) -> Response:
+    settings, council = ask.site.doors.settings, ask.site.council()
+
+    def work(c: Change) -> bool:
+        if not settings.exchanges:
+            raise Refused("exchange.not_set_up")
+        paper, us = asked_paper(c.connection, ask), Organ(settings.exchange_organ_id, council)
+        sending.send(c, paper, us, ask.ticked.get("file", ()), _terms(c.connection, ask))
+        return True
+
+    try:
+        act_once(ask, work)
+    except Refused as refusal:
+        return page(ask, refusal)
+    return ask.go(ask.here.path)
+
+
+def _terms(connection: Connection, ask: Ask) -> sending.Terms:
+    typed, urgency = iso_day(ask.form.get("due", "")), ask.form.get("urgency", "")
+    due = date.fromisoformat(typed) if typed else None
+    if due and due < hall_time(ask.now).date():
+        raise Refused("exchange.due_passed")
+    answered, replaced = (id_in(ask.form.get(it) or "0") for it in ("answers", "replaces"))
+    theirs = connection.execute(select(inbox).filter_by(id=answered, state=State.ACCEPTED)).all()
+    cited = (Cited(organ=it.sender, code=it.code, id=it.document, issued=it.issued) for it in theirs)
+    old = copies_of(connection, replaced)
+    named = tuple(Replaced(it.document, tuple(one.organ for one in old)) for it in old[:1])
+    return sending.Terms(
+        due=due,
+        priority=URGENCY.index(urgency) if urgency in URGENCY else 0,
+        answers=tuple(cited),
+        business=Business(purpose=Purpose.REPLACE if old else Purpose.NEW, replaces=named),
+    )
+
+
+def recall(ask: Ask) -> Response:
+    with ask.site.office.connect() as connection:
+        paper = asked_paper(connection, ask)
+    about = f"{paper.notation} {heading_of(paper.series, paper.title)}"
+    return ask_first(ask, "exchange.recall", about, lambda c, why: sending.recall(c, paper, why))

@@ -1,0 +1,155 @@
+"""The only job that talks to the axis. It runs on one worker at a time, which keeps the order."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from pathlib import Path
+from tempfile import TemporaryDirectory, TemporaryFile
+from typing import IO, TYPE_CHECKING, Any
+
+from msgspec.structs import replace
+from sqlalchemy import select
+
+from db.engine import write
+from hub.meeting.base import SECOND, Refused
+from office.documents.pipeline.erasing import HUB, discard
+from office.exchange import queueing
+from office.exchange.deciding import tell_progress
+from office.exchange.edxml.messages import Attachment, Document
+from office.exchange.ends.port import Away, Rejected
+from office.exchange.following import copies_of, fill_register
+from office.exchange.queueing import QUEUED, fault_of, note_link
+from office.exchange.tables import State, inbox, link, outbox
+from office.exchange.unpacking import copy_kept, unpack_all
+from office.kit.changes import change
+from office.kit.files.content import save_file
+from office.kit.jobs import JobKind, Retry
+from office.registers.books import count_of
+
+if TYPE_CHECKING:
+    from collections.abc import Callable
+
+    from sqlalchemy import Row
+
+    from office.exchange.ends.port import End
+    from office.kit.jobs import Job
+
+MOST_WAITING = 5000  # for the clerk; further packages stay on the axis
+
+
+def _round(job: Job) -> None:
+    if not job.settings.exchanges or not _is_due(job):
+        return
+    from office.exchange.ends.opening import open_end
+
+    if (end := open_end(job.settings)) is None:
+        return
+    with change(job.office, HUB, job.now) as c:
+        tell_progress(c)
+        note_link(c.connection, polled_at=job.now)
+    away = _attempt(_fetch_all, job, end)
+    try:
+        unpack_all(job)
+    finally:
+        _note_contact(job, _attempt(_post_all, job, end) or away)
+
+
+def _is_due(job: Job) -> bool:
+    with job.office.connect() as connection:
+        last = connection.scalar(select(link.c.polled_at)) or 0
+    return not 0 <= job.now - last < job.settings.exchange_poll_seconds * SECOND
+
+
+def _attempt(step: Callable[[Job, End], None], job: Job, end: End) -> Refused | None:
+    try:
+        step(job, end)
+    except (Away, Rejected, Retry) as away:
+        return away
+    return None
+
+
+def _note_contact(job: Job, away: Refused | None) -> None:
+    with write(job.office) as connection:
+        if away:
+            since = connection.scalar(select(link.c.away_since)) or job.now
+            note_link(connection, away_since=since, fault=fault_of(away))
+        else:
+            note_link(connection, away_since=None, fault=None, reached_at=job.now)
+
+
+def _fetch_all(job: Job, end: End) -> None:
+    with job.office.connect() as connection:
+        if count_of(connection, inbox, inbox.c.state == State.WAITING) >= MOST_WAITING:
+            raise Away("exchange.inbox_full", limit=MOST_WAITING)
+    waiting = list(dict.fromkeys(end.waiting()))
+    for done, id in enumerate(waiting):
+        job.progress(done, len(waiting))
+        end.settle(id, "done" if _fetch(job, end, id) else "fail")
+
+
+def _fetch(job: Job, end: End, id: str) -> bool:
+    """Commit a package's bytes, unread. Only then may the axis forget it."""
+    with TemporaryFile(dir=job.settings.data_dir) as raw:
+        try:
+            end.fetch(id, raw)
+        except Rejected as why:
+            _keep(job, f"unfetched:{id}", state=State.UNREADABLE, fault=fault_of(why))
+            return False
+        keep_raw(job, raw)
+    return True
+
+
+def keep_raw(job: Job, raw: IO[bytes]) -> None:
+    digest = save_file(job.office, job.settings, raw, job.now)
+    if _keep(job, digest, raw=digest, state=State.UNREAD).raw is None:
+        discard(job.office, job.settings, [digest])  # an erased secret has come again
+
+
+def _keep(job: Job, digest: str, **values: object) -> Row[Any]:
+    again = inbox.update().filter_by(digest=digest).values(times=inbox.c.times + 1)
+    new = inbox.insert().values(digest=digest, arrived_at=job.now, **values)
+    with write(job.office) as connection:
+        known = connection.execute(again.returning(inbox.c.raw)).first()
+        return known or connection.execute(new.returning(inbox.c.raw)).one()
+
+
+def _post_all(job: Job, end: End) -> None:
+    while package := _next_out(job):
+        try:
+            outcome: dict[str, object] = {"receipt": _post(job, end, package), "fault": None}
+        except Refused as why:
+            if isinstance(why, Away | Retry) and why.reason != "files.missing":
+                raise
+            outcome = {"fault": fault_of(why)}
+        with change(job.office, HUB, job.now) as c:
+            own = outbox.update().filter_by(id=package.id)
+            c.connection.execute(own.values(ended_at=job.now, **outcome))
+            if paper := package.paper:
+                sent = (it for it in copies_of(c.connection, paper) if it.package == package.id)
+                fill_register(c, paper, {line for it in sent for line in it.lines})
+        job.progress(0, 1)
+
+
+def _next_out(job: Job) -> Row[Any] | None:
+    with write(job.office) as connection:
+        job.require_lease(connection)
+        first = connection.scalar(select(outbox.c.id).where(QUEUED).order_by(outbox.c.id).limit(1))
+        taken = outbox.update().filter_by(id=first).values(tried=True)
+        return connection.execute(taken.returning(outbox)).first()
+
+
+def _post(job: Job, end: End, package: Row[Any]) -> str:
+    """Each try has the same bytes, so a lost answer makes no second document."""
+    from office.exchange.edxml import reading, writing
+
+    message, settings = reading.read(package.envelope.encode()), job.settings
+    with TemporaryDirectory(dir=settings.data_dir) as folder, TemporaryFile(dir=folder) as whole:
+        if isinstance(message, Document):
+            kept = ((name, copy_kept(settings, it, Path(folder))) for it, name in package.files)
+            message = replace(message, attachments=tuple(Attachment(*it) for it in kept))
+        writing.write(message, whole, limit=settings.exchange_limit)
+        whole.seek(0)
+        return end.send(whole, "edoc" if package.paper else "status")
+
+
+ROUND = JobKind(queueing.ROUND, _round, every=timedelta(seconds=10), attempts=1)

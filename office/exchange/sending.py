@@ -1,0 +1,173 @@
+"""Sends an issued paper to the bodies under its "Nơi nhận", sends it again, and recalls it."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from msgspec import Struct
+from msgspec.structs import replace
+from sqlalchemy import select
+
+from hub.catalogue import text
+from hub.clock import hall_time
+from hub.meeting.base import Refused
+from office.documents.pipeline.traces import NO_NAME
+from office.exchange.edxml import messages
+from office.exchange.edxml.messages import Business, Cited, Document, Organ, Status
+from office.exchange.edxml.statuses import StatusCode
+from office.exchange.erasing import hold_back
+from office.exchange.following import copies_of, fill_register, has_failed
+from office.exchange.organs.directory import Directory
+from office.exchange.queueing import QUEUED, queue
+from office.exchange.tables import copies, outbox
+from office.kit.files.tables import attachments
+from office.outgoing.flow import State
+from office.outgoing.reading import IN_THE_OPEN, ON_SECRET_ITEM
+from office.outgoing.sending import Delivery, deliveries_of
+from office.outgoing.tables import outgoing
+from office.registers.books import count_of
+
+if TYPE_CHECKING:
+    from collections.abc import Collection
+    from datetime import date
+
+    from sqlalchemy import Connection, Row
+
+    from office.kit.changes import Change
+
+MOST_QUEUED = 10_000
+
+
+class Terms(Struct, frozen=True, kw_only=True):
+    """What the clerk says of a paper when it is first sent."""
+
+    due: date | None = None
+    priority: int = 0
+    answers: tuple[Cited, ...] = ()
+    business: Business = Business()
+
+
+class Plan(Struct):
+    """Whom one press would reach."""
+
+    to: dict[str, str] = {}  # names by identifier
+    lines: dict[str, list[int]] = {}  # the register's recipients that mean each body
+    by_hand: list[str] = []  # recipients that the directory does not know
+
+
+def hindrance(connection: Connection, paper: Row[Any]) -> Refused | None:
+    own = outgoing.c.id == paper.id
+    if paper.title == NO_NAME or count_of(connection, outgoing, own, ON_SECRET_ITEM):
+        return Refused("exchange.secret")
+    if not count_of(connection, outgoing, own, IN_THE_OPEN):
+        return Refused("exchange.sealed")
+    return None if paper.state == State.ISSUED else Refused("exchange.not_issued")
+
+
+def files_of(connection: Connection, paper: Row[Any]) -> dict[str, str]:
+    """Return names by digest, the signed paper first."""
+    own = {"table_name": outgoing.name, "row_id": str(paper.id), "removed_at": None}
+    found = {paper.pdf: f"{paper.notation.replace('/', '-')}.pdf"} if paper.pdf else {}
+    for one in connection.execute(select(attachments).filter_by(**own).order_by(attachments.c.id)):
+        found.setdefault(one.file, one.name)
+    return found
+
+
+def plan_for(connection: Connection, paper: int, own_id: str, today: date) -> Plan:
+    directory, sent = Directory(connection, today), copies_of(connection, paper)
+    lines = deliveries_of(connection, [paper])[paper]
+    owed = {it.id for it in lines if it.state in (Delivery.UNSENT, Delivery.REFUSED)}
+    served = [it for it in sent if not has_failed(it)]
+    reached = {directory.current(it.organ) for it in served} | directory.codes_of(own_id)
+    plan = Plan()
+    for line in (it for it in lines if it.id in owed):
+        if not (meant := directory.meant_by(line.name)):
+            plan.by_hand.append(line.name)
+        for code in (it for it in meant if it not in reached):
+            plan.to[code] = meant[code]
+            plan.lines.setdefault(code, []).append(line.id)
+    return plan
+
+
+def send(c: Change, paper: Row[Any], us: Organ, chosen: Collection[str], terms: Terms) -> None:
+    """Queue one package, with the `chosen` files, for all who lack the paper or have refused it."""
+    if hindered := hindrance(c.connection, paper):
+        raise hindered
+    plan = plan_for(c.connection, paper.id, us.id, hall_time(c.now).date())
+    files = [it for it in files_of(c.connection, paper).items() if it[0] in (*chosen, paper.pdf)]
+    if not plan.to:
+        raise Refused("exchange.nobody")
+    if not files:
+        raise Refused("exchange.file_needed")
+    if count_of(c.connection, outbox, QUEUED) >= MOST_QUEUED:
+        raise Refused("jobs.queue_full")
+    to, hops = tuple(Organ(*it) for it in plan.to.items()), (messages.Hop(us.id, hall_time(c.now)),)
+    first = _as_sent(c.connection, paper.id) or _document(paper, us, terms)
+    document = replace(first, sender=us, to=to, hops=hops)
+    package = queue(c, document, code=paper.notation, paper=paper.id, files=files)
+    _note_copies(c, paper.id, plan, package=package, document=document.id, status="", reason="")
+
+
+def _note_copies(c: Change, paper: int, plan: Plan, **fresh: object) -> None:
+    lines = {line for some in plan.lines.values() for line in some}
+    for old in copies_of(c.connection, paper):
+        if has_failed(old) and old.organ not in plan.to and lines >= {*old.lines}:
+            c.connection.execute(copies.delete().filter_by(id=old.id))  # the directory was mended
+    for code, name in plan.to.items():
+        own = {"paper": paper, "organ": code}
+        values = {"name": name, "lines": plan.lines[code], "heard_at": None, **fresh}
+        if not c.connection.execute(copies.update().filter_by(**own).values(values)).rowcount:
+            c.connection.execute(copies.insert().values(own | values))
+    fill_register(c, paper, lines)
+
+
+def _as_sent(connection: Connection, paper: int) -> Document | None:
+    from office.exchange.edxml.reading import read
+
+    envelope = connection.scalar(select(outbox.c.envelope).filter_by(paper=paper).limit(1))
+    sent = read(envelope.encode()) if envelope else None
+    return sent if isinstance(sent, Document) else None
+
+
+def _document(paper: Row[Any], us: Organ, terms: Terms) -> Document:
+    number, _, notation = paper.notation.partition("/")
+    return Document(
+        sender=us,
+        to=(),
+        id=messages.document_id(us.id, paper.day, paper.notation),
+        number=number,
+        notation=notation,
+        subject=paper.title,
+        issued=paper.day,
+        place=paper.place,
+        type_name=text("vi", f"outgoing.type_{paper.kind}"),
+        signer=messages.Signer(name=paper.signer),
+        places=tuple(paper.recipients),
+        due=terms.due,
+        priority=terms.priority,
+        answers=terms.answers,
+        business=terms.business,
+    )
+
+
+def recall(c: Change, paper: Row[Any], why: str = "") -> None:
+    """Ask for a paper back from all who may have it. Without `why`, its number was annulled."""
+    hold_back(c, paper.id, Refused("exchange.held_back"))
+    standing = [it for it in copies_of(c.connection, paper.id) if not it.recall]
+    asked = [it for it in standing if it.tried and it.status != StatusCode.REFUSED]
+    if not asked:
+        return
+    id = asked[0].document
+    own_id = id.partition(",")[0]
+    sent = _as_sent(c.connection, paper.id)  # none once it is erased
+    status = Status(
+        sender=sent.sender if sent else Organ(own_id, own_id),
+        about=Cited(organ=own_id, code=paper.notation, id=id, issued=paper.day),
+        code=StatusCode.RECALL_ASKED,
+        at=hall_time(c.now),
+        description=why or paper.reason,
+        to=tuple(Organ(it.organ, it.name) for it in asked),
+    )
+    queue(c, status, code=paper.notation)
+    theirs = copies.update().where(copies.c.id.in_([it.id for it in asked]))
+    c.connection.execute(theirs.values(recall=StatusCode.RECALL_ASKED))

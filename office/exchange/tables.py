@@ -1,0 +1,125 @@
+"""Inbox and outbox. None is logged, so that a state secret can be erased; the registers are."""
+
+from enum import StrEnum, auto
+
+from sqlalchemy import (
+    JSON,
+    BigInteger,
+    Boolean,
+    Column,
+    Date,
+    ForeignKey,
+    Index,
+    Integer,
+    Table,
+    Text,
+    UniqueConstraint,
+)
+
+from db.tables import office
+from office.incoming.tables import incoming
+from office.kit.files.tables import files
+from office.outgoing.tables import outgoing
+
+PATH = "/office/exchange"
+
+
+class State(StrEnum):
+    UNREAD = auto()
+    WAITING = auto()  # for the clerk
+    ACCEPTED = auto()
+    REFUSED = auto()
+    RECALLED = auto()
+    REPLACED = auto()
+    UNREADABLE = auto()
+    ASIDE = auto()  # unreadable, and the clerk knows
+    DOUBLE = auto()
+    NOTED = auto()  # a status that was news
+    IGNORED = auto()  # a status that ran backward, or about nothing of ours
+    EARLY = auto()  # a recall that overtook its document
+
+
+def _texts(*names: str) -> list[Column[str]]:
+    return [Column(name, Text, nullable=False, default="") for name in names]
+
+
+# One row for each package with bytes of its own.
+inbox = Table(
+    "exchange_inbox",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("digest", Text, nullable=False, unique=True),
+    Column("raw", ForeignKey(files.c.digest), index=True),  # none once it is erased
+    Column("arrived_at", BigInteger, nullable=False),
+    Column("times", Integer, nullable=False, default=1),
+    Column("readings", Integer, nullable=False, default=0),
+    Column("state", Text, nullable=False, index=True),
+    Column("fault", JSON(none_as_null=True)),
+    *_texts("sender", "sender_name", "document", "code", "kind", "subject", "content"),
+    *_texts("own_id", "addressee"),  # the name is empty if the package is not for us
+    *_texts("fingerprint", "posted"),  # of what it says; when its sender posted it
+    Column("issued", Date),
+    Column("due", Date),
+    Column("priority", Integer, nullable=False, default=0),
+    Column("answers", ForeignKey(outgoing.c.id)),
+    Column("replaces", JSON, nullable=False, default=[]),
+    *_texts("updates", "told", "reason", "decided_by", "recall", "recall_reason"),
+    Column("incoming", ForeignKey(incoming.c.id), index=True),
+    Index(None, "document", "sender"),
+    Index(None, "recall"),
+    sqlite_autoincrement=True,
+)
+
+enclosures = Table(
+    "exchange_enclosure",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("package", ForeignKey(inbox.c.id), nullable=False, index=True),
+    Column("name", Text, nullable=False),
+    Column("file", ForeignKey(files.c.digest), nullable=False, index=True),
+    Column("report", JSON(none_as_null=True)),  # on a PDF's signatures
+    sqlite_autoincrement=True,
+)
+
+outbox = Table(
+    "exchange_outbox",
+    office,
+    Column("id", Integer, primary_key=True),  # the order in which they leave
+    *_texts("code", "envelope", "receipt"),  # the envelope is the package without its files
+    Column("files", JSON, nullable=False, default=[]),  # pairs of digest and name
+    Column("paper", ForeignKey(outgoing.c.id), index=True),  # none for a status
+    Column("about", ForeignKey(inbox.c.id), index=True),
+    Column("owner", Text, nullable=False),
+    Column("queued_at", BigInteger, nullable=False),
+    Column("tried", Boolean, nullable=False, default=False),  # so the axis may have it
+    Column("ended_at", BigInteger, index=True),
+    Column("fault", JSON(none_as_null=True)),  # why it ended without leaving
+    sqlite_autoincrement=True,
+)
+
+# What has become of a paper at one body.
+copies = Table(
+    "exchange_copy",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("paper", ForeignKey(outgoing.c.id), nullable=False),
+    Column("package", ForeignKey(outbox.c.id), nullable=False, index=True),
+    Column("lines", JSON, nullable=False),  # ids of the register's recipients that mean it
+    *_texts("organ", "name", "document", "status", "reason", "recall", "recall_reason"),
+    *_texts("refused_at"),  # by their clock: it tells a new refusal from the old one sent again
+    Column("heard_at", BigInteger),
+    UniqueConstraint("paper", "organ"),
+    Index(None, "document"),
+    sqlite_autoincrement=True,
+)
+
+# At most one row.
+link = Table(
+    "exchange_link",
+    office,
+    Column("id", Integer, primary_key=True, autoincrement=False),
+    Column("polled_at", BigInteger),  # none: as soon as may be
+    Column("reached_at", BigInteger),
+    Column("away_since", BigInteger),
+    Column("fault", JSON(none_as_null=True)),
+)

@@ -1,0 +1,97 @@
+"""Reads the packages whose bytes are kept, and checks their files for secrecy and signatures."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from typing import TYPE_CHECKING, Any
+
+from msgspec import to_builtins
+from sqlalchemy import select
+
+from db.engine import write
+from hub.meeting.base import Refused
+from office.documents.pipeline.erasing import HUB
+from office.exchange import arriving
+from office.exchange.edxml.faults import SECRET, BadPackage
+from office.exchange.edxml.messages import Document
+from office.exchange.erasing import erase_package
+from office.exchange.queueing import fault_of, mark
+from office.exchange.tables import State, inbox
+from office.incoming.signatures import report_on
+from office.kit.changes import change
+from office.kit.files.content import key_of, save_file
+from office.kit.files.sniffing import name_for, type_of
+from office.kit.files.store import open_store, store_errors
+from office.registers.secrecy import is_stamped
+
+if TYPE_CHECKING:
+    from sqlalchemy import Row
+
+    from hub.settings import Settings
+    from office.exchange.edxml.messages import Attachment
+    from office.kit.jobs import Job
+
+READINGS = 3  # so that a package which stops the worker does not hold up the others for ever
+
+
+def unpack_all(job: Job) -> None:
+    unread = select(inbox.c.id).filter_by(state=State.UNREAD).order_by(inbox.c.id)
+    with job.office.connect() as connection:
+        ids = connection.scalars(unread).all()
+    for done, id in enumerate(ids):
+        job.progress(done, len(ids))
+        with write(job.office) as connection:
+            package = mark(connection, id, readings=inbox.c.readings + 1)
+        try:
+            with TemporaryDirectory(dir=job.settings.data_dir) as folder:  # /tmp may be memory
+                _unpack(job, package, Path(folder))
+        except BadPackage as bad:
+            _give_up(job, package, bad)
+
+
+def copy_kept(settings: Settings, digest: str, folder: Path) -> Path:
+    with store_errors(), (folder / digest).open("wb") as copy:
+        copy.writelines(open_store(settings).read(key_of(digest)))
+    return folder / digest
+
+
+def _unpack(job: Job, package: Row[Any], folder: Path) -> None:
+    from office.exchange.edxml.reading import read
+
+    if package.readings > READINGS:
+        raise BadPackage("exchange.reading_failed")
+    with copy_kept(job.settings, package.raw, folder).open("rb") as raw:
+        message = read(raw, folder, limit=job.settings.exchange_limit)
+    attached = message.attachments if isinstance(message, Document) else ()
+    secret = any(_is_stamped(job, one) for one in attached)
+    files = [] if secret else [_kept(job, one) for one in attached]
+    with change(job.office, HUB, job.now) as c:
+        job.require_lease(c.connection)
+        arrival = arriving.Arrival(c, package.id, message.sender, job.settings.exchange_organ_id)
+        if not isinstance(message, Document):
+            arrival.take_status(message)
+        elif secret:
+            arrival.refuse_secret(message)
+        else:
+            arrival.take_document(message, files)
+
+
+def _is_stamped(job: Job, attachment: Attachment) -> bool:
+    with attachment.open() as content:
+        return is_stamped(job, content, type_of(content))
+
+
+def _kept(job: Job, attachment: Attachment) -> dict[str, Any]:
+    with attachment.open() as content:
+        digest, type = save_file(job.office, job.settings, content, job.now), type_of(content)
+    is_pdf = type == "pdf" or attachment.name.lower().endswith(".pdf")
+    report = to_builtins(report_on(job.settings, digest)) if is_pdf else None
+    return {"file": digest, "name": name_for(attachment.name, type), "report": report}
+
+
+def _give_up(job: Job, package: Row[Any], why: Refused) -> None:
+    with change(job.office, HUB, job.now) as c:
+        mark(c.connection, package.id, state=State.UNREADABLE, fault=fault_of(why))
+        if why.reason == SECRET:
+            erase_package(c, package)
