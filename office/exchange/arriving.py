@@ -56,11 +56,11 @@ class Arrival:
                 self._take_recall(cited, business.reason or document.subject)
             return
         package = self._describe(document, files)
+        for file in files:
+            self._c.connection.execute(enclosures.insert().values(package=self._id, **file))
         if first := next((it for it in self._known(document.cited) if _repeats(package, it)), None):
             self._take_double(package, first)
             return
-        for file in files:
-            self._c.connection.execute(enclosures.insert().values(package=self._id, **file))
         package = self._mark(state=State.WAITING)
         tell(self._c, package, StatusCode.ARRIVED)
         for early in self._known(document.cited, (State.EARLY,)):

@@ -26,7 +26,7 @@ from office.kit.makers import make_file
 from office.official.document import Official, Paragraph, Signer
 from office.official.files import official_pdf, place_of
 from office.outgoing.sending import add_recipients
-from office.outgoing.series import NORMATIVE, RESOLUTION, Allotment
+from office.outgoing.series import LETTER, NORMATIVE, RESOLUTION, Allotment
 from office.outgoing.tables import outgoing
 from office.registers.demo import CLERK
 from office.signing.signing import Occasion, signed
@@ -60,7 +60,7 @@ def _letter(job: Job, told: dict[str, Any]) -> Document:
     sender, today = next(it for it in PLAYED if it.id == told["from"]), hall_time(job.now).date()
     number, notation = told["code"].split("/")
     paper = _paper(job, "CÔNG VĂN", sender.name, "GIÁM ĐỐC", told)
-    pdf = _sealed(job, paper, Allotment(number=int(number), notation=told["code"], day=today))
+    pdf = _sealed(job, paper, Allotment(LETTER, int(number), today, told["code"]))
     if told.get("changed"):
         pdf = b"%PDF-1.5" + pdf[8:]
     return Document(
@@ -83,7 +83,7 @@ def _resolution(job: Job, series: str, told: dict[str, Any]) -> None:
         row = connection.execute(issued.limit(1)).one()
     told = told | {"subject": row.title, "signer": row.signer}
     paper = _paper(job, "NGHỊ QUYẾT", DEMO_COUNCIL.name, "CHỦ TỊCH", told)
-    pdf = _sealed(job, paper, Allotment(number=row.number, notation=row.notation, day=row.day))
+    pdf = _sealed(job, paper, Allotment(series, row.number, row.day, row.notation))
     digest = save_file(job.office, job.settings, BytesIO(pdf), job.now)
     with change(job.office, CLERK, job.now) as c:
         attach(c, outgoing.name, row.id, digest, f"Nghị quyết {row.number}.pdf")
@@ -100,7 +100,7 @@ def _paper(job: Job, kind: str, body: str, capacity: str, told: dict[str, Any]) 
         place=place_of(DEMO_COUNCIL.name),
         blocks=tuple(map(Paragraph, told["text"])),
         signers=(Signer("head", capacity, told["signer"]),),
-        mark=text("vi", "office.paper_mark_demo"),
+        mark=text("vi", "office.paper_mark_demonstration"),
         made_at=job.now,
     )
 

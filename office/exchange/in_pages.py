@@ -15,7 +15,7 @@ from office.exchange.erasing import erase_package
 from office.exchange.findings import GROUNDS, findings_on
 from office.exchange.overview import WAITING, link_of
 from office.exchange.queueing import mark, tell, wake
-from office.exchange.tables import PATH, State, enclosures, inbox
+from office.exchange.tables import State, enclosures, inbox
 from office.incoming import book
 from office.incoming.tables import incoming
 from office.kit.acts import act_once

@@ -56,7 +56,9 @@ def offer(connection: Connection, ask: Ask, paper: Row[Any]) -> dict[str, Any]:
 def _files(connection: Connection, ask: Ask, paper: Row[Any]) -> dict[str, Any]:
     newest = select(outbox).filter_by(paper=paper.id).order_by(outbox.c.id.desc()).limit(1)
     files, last = sending.files_of(connection, paper), connection.execute(newest).first()
-    ticked = ask.ticked.get("file") or (dict(last.files) if last else files)
+    ticked = ask.ticked.get("file") or (
+        dict(last.files) | sending.files_of(connection, paper, last.queued_at) if last else files
+    )
     return {"files": files, "last": last, "ticked": {*ticked, paper.pdf}}
 
 
@@ -113,7 +115,9 @@ def _terms(connection: Connection, ask: Ask) -> sending.Terms:
         raise Refused("exchange.due_passed")
     answered, replaced = (id_in(ask.form.get(it) or "0") for it in ("answers", "replaces"))
     theirs = connection.execute(select(inbox).filter_by(id=answered, state=State.ACCEPTED)).all()
-    cited = (Cited(organ=it.sender, code=it.code, id=it.document, issued=it.issued) for it in theirs)
+    cited = (
+        Cited(organ=it.sender, code=it.code, id=it.document, issued=it.issued) for it in theirs
+    )
     old = copies_of(connection, replaced)
     named = tuple(Replaced(it.document, tuple(one.organ for one in old)) for it in old[:1])
     return sending.Terms(

@@ -4,10 +4,12 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
+from msgspec.structs import replace
 from sqlalchemy import select
 
+from hub.catalogue import text
 from hub.clock import hall_time
-from office.exchange.edxml.faults import BadPackage
+from office.exchange.edxml.faults import SECRET, BadPackage
 from office.exchange.edxml.messages import Cited, Organ, Status
 from office.exchange.edxml.statuses import RECALLS
 from office.exchange.tables import inbox, link, outbox
@@ -34,6 +36,16 @@ def queue(c: Change, message: Message, **columns: object) -> int:
     return _add(c, envelope=written(message).decode(), **columns)
 
 
+def queue_status(c: Change, status: Status, **columns: object) -> None:
+    """The reason "Văn bản mật" looks like a mark of secrecy, but the news must still go out."""
+    try:
+        queue(c, status, **columns)
+    except BadPackage as bad:
+        if bad.reason != SECRET:
+            raise
+        queue(c, replace(status, description=text("vi", "exchange.secret")), **columns)
+
+
 def tell(c: Change, package: Row[Any], code: StatusCode, why: str = "") -> None:
     """Tell its sender what has become of a document. One who cannot be told holds nothing up."""
     id = package.updates or package.document
@@ -42,7 +54,7 @@ def tell(c: Change, package: Row[Any], code: StatusCode, why: str = "") -> None:
     status = Status(sender=us, about=about, code=code, at=hall_time(c.now), description=why)
     mark(c.connection, package.id, **{"recall" if code in RECALLS else "told": code})
     try:
-        queue(c, status, code=package.code, about=package.id)
+        queue_status(c, status, code=package.code, about=package.id)
     except BadPackage as bad:
         _add(c, code=package.code, about=package.id, ended_at=c.now, fault=fault_of(bad))
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import date
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct
@@ -18,7 +19,7 @@ from office.exchange.edxml.statuses import StatusCode
 from office.exchange.erasing import hold_back
 from office.exchange.following import copies_of, fill_register, has_failed
 from office.exchange.organs.directory import Directory
-from office.exchange.queueing import QUEUED, queue
+from office.exchange.queueing import QUEUED, queue, queue_status
 from office.exchange.tables import copies, outbox
 from office.kit.files.tables import attachments
 from office.outgoing.flow import State
@@ -29,7 +30,6 @@ from office.registers.books import count_of
 
 if TYPE_CHECKING:
     from collections.abc import Collection
-    from datetime import date
 
     from sqlalchemy import Connection, Row
 
@@ -64,11 +64,12 @@ def hindrance(connection: Connection, paper: Row[Any]) -> Refused | None:
     return None if paper.state == State.ISSUED else Refused("exchange.not_issued")
 
 
-def files_of(connection: Connection, paper: Row[Any]) -> dict[str, str]:
+def files_of(connection: Connection, paper: Row[Any], since: int = 0) -> dict[str, str]:
     """Return names by digest, the signed paper first."""
     own = {"table_name": outgoing.name, "row_id": str(paper.id), "removed_at": None}
     found = {paper.pdf: f"{paper.notation.replace('/', '-')}.pdf"} if paper.pdf else {}
-    for one in connection.execute(select(attachments).filter_by(**own).order_by(attachments.c.id)):
+    attached = select(attachments).filter_by(**own).where(attachments.c.added_at > since)
+    for one in connection.execute(attached.order_by(attachments.c.id)):
         found.setdefault(one.file, one.name)
     return found
 
@@ -168,6 +169,6 @@ def recall(c: Change, paper: Row[Any], why: str = "") -> None:
         description=why or paper.reason,
         to=tuple(Organ(it.organ, it.name) for it in asked),
     )
-    queue(c, status, code=paper.notation)
+    queue_status(c, status, code=paper.notation)
     theirs = copies.update().where(copies.c.id.in_([it.id for it in asked]))
     c.connection.execute(theirs.values(recall=StatusCode.RECALL_ASKED))

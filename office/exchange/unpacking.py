@@ -10,7 +10,6 @@ from msgspec import to_builtins
 from sqlalchemy import select
 
 from db.engine import write
-from hub.meeting.base import Refused
 from office.documents.pipeline.erasing import HUB
 from office.exchange import arriving
 from office.exchange.edxml.faults import SECRET, BadPackage
@@ -90,7 +89,7 @@ def _kept(job: Job, attachment: Attachment) -> dict[str, Any]:
     return {"file": digest, "name": name_for(attachment.name, type), "report": report}
 
 
-def _give_up(job: Job, package: Row[Any], why: Refused) -> None:
+def _give_up(job: Job, package: Row[Any], why: BadPackage) -> None:
     with change(job.office, HUB, job.now) as c:
         mark(c.connection, package.id, state=State.UNREADABLE, fault=fault_of(why))
         if why.reason == SECRET:

@@ -25,7 +25,14 @@ from office.kit.tables.cells import written
 from office.kit.written import id_in, iso_day
 from office.outgoing import flow
 from office.outgoing.flow import State
-from office.outgoing.reading import IN_THE_OPEN, asked_paper, heading_of, hidden, is_entered, lines_of
+from office.outgoing.reading import (
+    IN_THE_OPEN,
+    asked_paper,
+    heading_of,
+    hidden,
+    is_entered,
+    lines_of,
+)
 from office.outgoing.recalling import recall
 from office.outgoing.sending import (
     Delivery,

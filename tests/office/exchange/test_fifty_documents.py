@@ -1,0 +1,93 @@
+"""Two councils exchange documents over the simulator's socket while it fails in every way."""
+
+from itertools import cycle
+
+import pytest
+
+from office.exchange.simulator.faults import Faults, set_faults
+from office.exchange.simulator.server import running
+from office.exchange.tables import PATH, copies, enclosures, inbox, link, outbox
+from office.incoming.tables import incoming
+from office.kit.files.content import read_kept
+from office.outgoing.tables import deliveries
+from tests.office.exchange.councils import rounds, two_councils
+from tests.office.kit.register.stock import on_sqlite
+from tests.office.registers.desk import read
+
+FAULTS = (
+    Faults(lose_answers=True),
+    Faults(duplicate=True, reorder=True),
+    Faults(away=True),
+    Faults(duplicate=True, lose_answers=True),
+    Faults(reorder=True),
+)
+
+
+def accept_all(council) -> None:
+    for subject, state in council.rows(inbox, "subject", "state"):
+        if state == "waiting":
+            council.accept(subject)
+
+
+def check_books(council, expected: list[str]) -> None:
+    entered = council.rows(incoming, "number", "title")
+    assert [it for it, _ in entered] == [*range(1, len(expected) + 1)]
+    assert sorted(it for _, it in entered) == sorted(expected)
+    subjects = dict(council.rows(inbox, "id", "subject"))
+    kept = council.rows(enclosures, "package", "file")
+    read_back = {subjects[id]: read_kept(council.doors.settings, it).decode() for id, it in kept}
+    assert read_back == {it: it for it in expected}
+    assert max(council.rows(inbox, "times")) > (2,)
+    assert council.rows(copies, "status") == [("03",)] * len(expected)
+    assert council.rows(deliveries, "state") == [("received",)] * len(expected)
+    assert all(ended and not fault for ended, fault in council.rows(outbox, "ended_at", "fault"))
+
+
+@on_sqlite
+@pytest.mark.no_cover
+@pytest.mark.timeout(180)
+def test_fifty_documents_arrive_once_and_whole(tmp_path, office_db, bundled):
+    folder, faults = tmp_path / "axis", cycle(FAULTS)
+    with running(folder) as axis, two_councils(tmp_path, office_db, exchange_url=axis.url) as both:
+        rounds(*both)
+        titles = {it: [f"Nghị quyết {n} của {it.code}" for n in range(25)] for it in both}
+        for first in range(0, 25, 3):
+            set_faults(folder, next(faults))
+            for one in both:
+                for title in titles[one][first : first + 3]:
+                    one.send(one.issue(title))
+                one.round()
+                accept_all(one)
+        set_faults(folder, Faults())
+        for one in both * 3:
+            one.round()
+            accept_all(one)
+        for one, other in (both, both[::-1]):
+            check_books(one, titles[other])
+
+
+@on_sqlite
+def test_while_the_axis_is_down_the_clerk_is_told_and_the_order_is_kept(tmp_path, office_db, bundled):
+    folder, titles = tmp_path / "axis", ["một", "hai", "ba"]
+    with running(folder) as axis, two_councils(tmp_path, office_db, exchange_url=axis.url) as both:
+        (us, them), since = both, set()
+        rounds(*both)
+        set_faults(folder, Faults(away=True))
+        for title in titles:
+            us.send(us.issue(title))
+            rounds(us, us, us)  # more often than any job is tried
+            since |= {*us.rows(link, "away_since")}
+        for page in (PATH, f"{PATH}?view=queued", f"{PATH}/out/2"):
+            assert "Trục mất kết nối từ" in read(us.clerk, page)
+        assert ("3 gói chờ gửi" in us.clerk.text(), len(since)) == (True, 1)
+        assert {*us.rows(deliveries, "state")} == {("unsent",)}
+        set_faults(folder, Faults())
+        rounds(us, them)
+        assert [it for (it,) in them.rows(inbox, "subject")] == titles
+        assert "mất kết nối" not in read(us.clerk, PATH)
+        us.know(name="Sở Lạ", code="H7")
+        us.send(us.issue("lạc", b"", "Sở Lạ"))
+        us.send(us.issue("bốn"))
+        rounds(us, them)
+        assert "Không gửi được" in read(us.clerk, f"{PATH}/out/4")
+        assert them.rows(inbox, "subject")[-1] == ("bốn",)

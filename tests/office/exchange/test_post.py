@@ -1,0 +1,243 @@
+"""Two clerks send, accept, refuse, recall and replace documents through a shared folder."""
+
+from datetime import date, timedelta
+from io import BytesIO
+
+import pytest
+from msgspec.structs import replace
+
+from hub.catalogue import text
+from hub.clock import hall_time
+from office.exchange.edxml.messages import (
+    Attachment,
+    Business,
+    Cited,
+    Document,
+    Organ,
+    Purpose,
+    Status,
+)
+from office.exchange.edxml.statuses import StatusCode
+from office.exchange.edxml.writing import written
+from office.exchange.ends.opening import open_end
+from office.exchange.organs.directory import Directory
+from office.exchange.tables import PATH, copies, inbox, outbox
+from office.incoming.tables import incoming
+from office.kit.files.tables import files
+from office.outgoing.tables import deliveries, outgoing
+from office.signing.keys.file import trial_key
+from office.signing.signing import Occasion, signed
+from office.signing.stamps import Holder, Look, Stamp
+from office.tasks.tables import tasks
+from tests.office.exchange.councils import rounds, two_councils
+from tests.office.kit.register.stock import on_sqlite
+from tests.office.registers.desk import IN, OUT, attach, fill, pdf_of, read
+from tests.office.signing.papers import CHAIR, unsigned
+from tests.office.signing.test_checking import add_page, updated
+
+LETTER = Document(
+    sender=Organ("H2.01", "Hai"),
+    to=(Organ("H1.01", "Một"),),
+    id="letter-7",
+    number="7",
+    notation="HĐND-VP",
+    subject="V/v <b>đê</b>",
+    issued=date(2026, 1, 5),
+    type_name="Công văn",
+    attachments=(Attachment("a.txt", b"dike"),),
+)
+
+
+@pytest.fixture
+def both(tmp_path, office_db, bundled):
+    (axis := tmp_path / "axis").mkdir()
+    with two_councils(tmp_path, office_db, exchange_folder=str(axis)) as councils:
+        yield councils
+
+
+def post(council, *messages) -> None:
+    """As another vendor's system would."""
+    for one in messages:
+        settings = replace(council.doors.settings, exchange_organ_id=one.sender.id)
+        kind = "edoc" if isinstance(one, Document) else "status"
+        open_end(settings).send(BytesIO(written(one)), kind)
+        council.round()
+
+
+def in_ten_days(council) -> date:
+    return hall_time(council.now).date() + timedelta(days=10)
+
+
+def kept_files(council) -> int:
+    with council.office.connect() as connection:
+        return len(connection.execute(files.select()).all())
+
+
+def test_a_question_is_registered_makes_a_task_is_followed_to_its_end_and_answered(both):
+    us, them = both
+    us.committee()
+    them.send(them.issue("về đê"), due=f"{in_ten_days(us):%d/%m/%Y}", urgency="urgent")
+    assert them.rows(deliveries, "state") == [("unsent",)]
+    rounds(them, us, them)
+    assert them.rows(copies, "status") + them.rows(deliveries, "state") == [("01",), ("sent",)]
+    assert "về đê" in read(us.clerk, PATH)
+    us.accept("về đê")
+    entry = us.rows(incoming, "sender", "notation", "title", "urgency")
+    assert entry == [("HĐND tỉnh Hai", "01/NQ-HĐND", "Nghị quyết về đê", "urgent")]
+    assert us.rows(tasks, "subject", "body", "due") == [("document:1", "Ban", in_ten_days(us))]
+    assert "toàn văn.txt" in read(us.clerk, f"{IN}/1")
+    for act, status in (("", "04"), ("receive", "05"), ("finish", "06")):
+        if act:
+            us.press(f"{IN}/1", act=act)
+        rounds(us, them)
+        assert them.rows(copies, "status") == [(status,)]
+    assert "1 trong 1 nơi đã tiếp nhận" in read(them.clerk, f"{PATH}/out/1")
+    assert them.rows(deliveries, "state") == [("received",)]
+    us.send(us.issue("trả lời"), answers="1")
+    rounds(us, them, us)
+    assert "Trả lời văn bản" in read(them.clerk, them.page_of("trả lời"))
+    assert all("01/NQ" in read(us.clerk, f"{PATH}?view={it}") for it in ("decided", "sent", "all"))
+
+
+@on_sqlite
+def test_a_refusal_needs_a_reason_and_the_paper_goes_again_under_its_number(both):
+    us, them = both
+    us.send(us.issue("về đê"))
+    rounds(us, them)
+    refuse = f"{them.page_of('về đê')}/refuse"
+    assert fill(them.clerk, refuse, ground="other").status_code == 400
+    them.press(refuse, ground="other", reason="Thiếu phụ lục II")
+    rounds(them, us)
+    assert us.rows(deliveries, "state", "remark") == [("refused", "Thiếu phụ lục II")]
+    assert "Gửi lại 1 nơi" in read(us.clerk, f"{PATH}/out/1")
+    attach(us, f"{OUT}/1", b"annex", "Phụ lục II.txt")
+    us.send(1)
+    rounds(us, them)
+    assert "Phụ lục II.txt" in read(them.clerk, them.page_of("về đê"))
+    them.accept("về đê")
+    assert fill(them.clerk, them.page_of("về đê", "accepted"), act="accept").status_code == 400
+    rounds(them, us)
+    assert them.rows(incoming, "notation") == [("01/NQ-HĐND",)]
+    assert us.rows(deliveries, "state") == [("received",)]
+
+
+@on_sqlite
+def test_recall_and_replacement_close_the_entry_and_its_task_unless_the_clerk_declines(both):
+    us, them = both
+    for title in ("trả", "giữ", "cũ", "chưa mở"):
+        us.send(us.issue(title), due=in_ten_days(us).isoformat())
+    rounds(us, them)
+    for title in ("trả", "giữ", "cũ"):
+        them.accept(title)
+    for path in (f"{OUT}/1/annul", f"{PATH}/out/2/recall"):
+        us.press(path, reason="Ký nhầm bản")
+    us.press(f"{PATH}/out/4/recall", reason="Văn bản mật")
+    us.send(us.issue("mới"), replaces="3")
+    rounds(us, them)
+    assert "Ký nhầm bản" in read(them.clerk, f"{IN}/1")
+    them.press(them.page_of("trả", "accepted"), act="give_back")
+    them.press(f"{them.page_of('giữ', 'accepted')}/keep", reason="Đã chi tiền")
+    them.accept("mới")
+    rounds(them, us)
+    assert [it for (it,) in them.rows(incoming, "state")] == ["returned", "new", "returned", "new"]
+    assert [it for (it,) in them.rows(tasks, "status")] == ["withdrawn", "not_done", "withdrawn"]
+    assert [it for (it,) in us.rows(copies, "recall")] == ["15", "16", "", "15", ""]
+    assert "Đã chi tiền" in read(us.clerk, f"{PATH}/out/2")
+
+
+@on_sqlite
+def test_doubles_strangers_updates_and_early_recalls_of_other_systems(both):
+    us, revoking = both[0], Business(purpose=Purpose.REVOKE, about=LETTER.id, reason="Nhầm")
+    post(us, LETTER, LETTER, replace(LETTER, sender=Organ("000.H2.01", "Mã cũ")))
+    post(us, replace(LETTER, sender=Organ("H3", "Ba"), business=revoking))
+    assert [it for (it,) in us.rows(inbox, "state")] == ["waiting", "double", "early"]
+    assert "<b>đê" not in us.clerk.open(us.page_of(LETTER.subject)).text
+    us.accept(LETTER.subject)
+    post(us, replace(LETTER, subject="Sửa", business=replace(revoking, purpose=Purpose.UPDATE)))
+    us.accept("Sửa")
+    assert us.rows(incoming, "state") == [("returned",), ("new",)]
+    post(us, replace(LETTER, sender=Organ("H3", "Ba")))
+    assert us.rows(inbox, "state", "recall")[-1] == ("recalled", "15")
+
+
+@on_sqlite
+def test_one_press_reaches_a_group_and_statuses_run_only_forward(both):
+    us = both[0]
+    us.know(name="Sở Y tế", code="H1.11", also="Các sở")
+    us.know(name="Sở Tài chính", code="H1.12", also="Các sở")
+    us.know(name="Sở Kế hoạch", code="H1.13", last_day="28/02/2025", successor_code="H1.12")
+    us.send(us.issue("về đê", b"", "Các sở (để thực hiện)", "Sở Kế hoạch", "Báo tỉnh"))
+    assert "gửi cách khác: Báo tỉnh" in read(us.clerk, f"{PATH}/out/1")
+    about = Cited(organ=us.code, code="01/NQ-HĐND", id=us.rows(copies, "document")[0][0])
+    told = {"about": about, "at": hall_time(us.now), "description": "…"}
+    for sender, code in (("H1.12", "05"), ("H1.12", "02"), ("H1.12", "15"), ("H9", "06")):
+        post(us, Status(sender=Organ(sender, "Sở"), code=StatusCode(code), **told))
+    assert us.rows(copies, "organ", "status", "recall") == [("H1.11", "", ""), ("H1.12", "05", "")]
+    assert us.rows(deliveries, "state") == [("sent",), ("received",), ("unsent",)]
+    with us.office.connect() as connection:
+        assert [*Directory(connection, date(2025, 2, 28)).meant_by("so ke hoach")] == ["H1.13"]
+    assert fill(us.clerk, "/office/organs/new", name="Sở", code="H1..2").status_code == 400
+
+
+@on_sqlite
+def test_what_is_erased_annulled_or_about_a_citizens_letter_does_not_leave(both):
+    us, them = both
+    us.press(f"{OUT}/{us.send(us.issue('về an ninh'))}/secret")
+    us.press(f"{OUT}/{us.send(us.issue('ký nhầm'))}/annul", reason="Nhầm")
+    us.clerk.open(f"{OUT}/{us.issue('về đơn')}")
+    with us.change() as c:
+        c.update(outgoing, 3, subject="letter:1")
+    us.clerk.fill_in(f"{PATH}/out/3")
+    assert us.clerk.refusal() == text("vi", "exchange.sealed")
+    rounds(us, them)
+    assert them.rows(inbox, "id") == []
+    assert "an ninh" not in str(us.rows(outbox, "envelope"))
+
+
+@on_sqlite
+def test_a_secret_is_erased_with_its_package_whenever_it_is_found(both):
+    us = both[0]
+    stamped = Attachment("b.pdf", pdf_of("TỐI MẬT", "Báo cáo an ninh"))
+    post(us, replace(LETTER, id="1", attachments=(stamped,)))
+    assert (us.rows(inbox, "state", "told"), kept_files(us)) == ([("refused", "02")], 0)
+    post(us, replace(LETTER, id="2"))
+    us.press(f"{us.page_of(LETTER.subject)}/secret")
+    post(us, LETTER, replace(LETTER, place="Huế"))
+    us.accept(LETTER.subject)
+    us.press(f"{IN}/1/secret")
+    post(us, LETTER, replace(LETTER, place="Vinh"))
+    assert ({*us.rows(inbox, "subject", "raw")}, kept_files(us)) == ({("", None)}, 0)
+
+
+@on_sqlite
+def test_a_package_that_cannot_be_read_is_kept_and_holds_up_no_other(both, tmp_path):
+    us, them = both
+    open_end(them.doors.settings).send(BytesIO(written(replace(LETTER, id="1"))), "edoc")
+    (dropped,) = (tmp_path / "axis" / us.code).rglob("*.edxml")
+    dropped.write_bytes(broken := dropped.read_bytes().replace(b"</edXML:Subject>", b""))
+    post(us, LETTER)
+    page = us.page_of("", "unreadable")
+    assert us.clerk.open(f"{page}/raw").content == broken
+    us.press(page, act="reread")
+    us.round()
+    us.press(page, act="aside")
+    assert sorted(us.rows(inbox, "state")) == [("aside",), ("waiting",)]
+
+
+@on_sqlite
+def test_a_pdf_that_was_changed_after_signing_turns_the_gold_key_to_refusal(both):
+    us, them = both
+    occasion = Occasion(Holder(CHAIR.name, True), us.now, us.doors.settings)
+    stamps = (Stamp(CHAIR.field, Look.PERSON),)
+    pdf = signed(unsigned(CHAIR), stamps, trial_key(CHAIR.name), occasion)
+    us.send(us.issue("nguyên", pdf))
+    us.send(us.issue("sửa", updated(pdf, add_page)))
+    rounds(us, them)
+    whole, changed = them.page_of("nguyên"), them.page_of("sửa")
+    assert "Không bị sửa sau khi ký" in read(them.clerk, whole)
+    assert f'class="key gold" href="{changed}/refuse"' in them.clerk.open(changed).text
+    assert them.clerk.open(f"{whole}/files/1").content == pdf
+    assert them.clerk.open(f"{whole}/files/1?page=1").content.startswith(b"\x89PNG")
+    assert text("vi", "doors.no_page") in them.clerk.open(f"{whole}/files/2").text
+    them.accept("nguyên")
+    assert CHAIR.name in read(them.clerk, f"{IN}/1")
