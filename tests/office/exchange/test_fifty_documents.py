@@ -67,7 +67,9 @@ def test_fifty_documents_arrive_once_and_whole(tmp_path, office_db, bundled):
 
 
 @on_sqlite
-def test_while_the_axis_is_down_the_clerk_is_told_and_the_order_is_kept(tmp_path, office_db, bundled):
+def test_while_the_axis_is_down_the_clerk_is_told_and_the_order_is_kept(
+    tmp_path, office_db, bundled
+):
     folder, titles = tmp_path / "axis", ["một", "hai", "ba"]
     with running(folder) as axis, two_councils(tmp_path, office_db, exchange_url=axis.url) as both:
         (us, them), since = both, set()
