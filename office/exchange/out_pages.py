@@ -86,8 +86,8 @@ def _choices(connection: Connection, ask: Ask) -> dict[str, Any]:
 def page(ask: Ask, refusal: Refused | None = None) -> Response:
     with ask.site.office.connect() as connection:
         paper = asked_paper(connection, ask)
-        values = {"paper": paper, "axis": offer(connection, ask, paper), "typed": ask.form}
-    values["following"] = "following" in ask.query
+        values: dict[str, Any] = {"paper": paper, "axis": offer(connection, ask, paper)}
+    values |= {"typed": ask.form, "following": "following" in ask.query}
     return show(ask, "exchange/out.html", 400 if refusal else 200, refusal=refusal, **values)
 
 
