@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from itertools import chain
 from typing import TYPE_CHECKING
 
 from hub.meeting.base import Refused
@@ -47,13 +48,14 @@ def one(visit: Visit) -> Response:
         if not (it := public.promise(connection, key, now, version)):
             raise Refused("doors.no_page")
         tied = ((resolution(connection, other, now), number) for other, number in it.articles)
-        values = {
-            "held": {one.id: one for one in sessions(connection, now)},
-            "articles": [both for both in tied if both[0]],
-            "petitions": named(connection, it.petitions, now),
-            "versions": public.versions(connection, key, now),
-        }
-    return show_page(visit, "promises/one.html", 200, it=it, frozen=version, **values)
+        articles = [(found, number) for found, number in tied if found]
+        petitions = named(connection, it.petitions, now)
+        held = {one.id: one for one in sessions(connection, now)}
+        versions = public.versions(connection, key, now)
+    elsewhere = [*(one.tasks for one, _ in articles), *(one.tasks for one in petitions)]
+    tasks = it.tasks if version else public.with_words(it.tasks, chain(*elsewhere))
+    values = {"held": held, "articles": articles, "petitions": petitions, "versions": versions}
+    return show_page(visit, "promises/one.html", 200, it=it, tasks=tasks, frozen=version, **values)
 
 
 def _values(it: public.Promise, facet: str) -> tuple[str, ...]:

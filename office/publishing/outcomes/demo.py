@@ -10,7 +10,7 @@ from sqlalchemy import select
 
 from db.engine import write
 from hub.clock import hall_time
-from office.kit.changes import change
+from office.kit.changes import Change, change
 from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.jobs.queue import queue_time
 from office.kit.jobs.tables import ACTIVE, jobs
@@ -31,7 +31,11 @@ from office.publishing.resolutions.shapes import RESOLUTIONS
 from office.record.resolutions.records import row_of, subject_of
 from office.registers.demo import CLERK
 from office.signing.work import Signing
+from office.tasks import reporting
+from office.tasks.assigning import Body
 from office.tasks.giving import demo as giving
+from office.tasks.rules import Status
+from office.tasks.tables import tasks
 
 if TYPE_CHECKING:
     from sqlalchemy import Connection
@@ -39,6 +43,13 @@ if TYPE_CHECKING:
     from hub.web.visit import Site
 
 ITEM = giving.ARTICLE.partition(":")[0]  # the resolution that has tasks
+REPORTS = {  # by how a task's title begins
+    "Công khai tiến độ": (
+        Status.DONE,
+        "Đã mở chuyên mục trên cổng của tỉnh, đăng đủ 46 kiến nghị.",
+    ),
+    "Hoàn thành kè chống": (Status.PARTLY_DONE, "Đã chọn nhà thầu mới và bàn giao mặt bằng."),
+}
 
 
 def add_demo_outcomes(site: Site) -> None:
@@ -58,12 +69,23 @@ def _make(job: Job) -> None:
             return
     _issue(job, job.args["session"])
     with change(job.office, CLERK, job.now) as c:
+        _report(c)
         for resolution in resolutions.drafts(c.connection, hall_time(job.now).date()):
             publish(c, RESOLUTIONS, resolution.key, resolution_draft(resolution))
         for promise in promises.drafts(c.connection):
             publish(c, PROMISES, promise.key, promise_draft(promise))
         for petition in petitions.drafts(c.connection)[1:]:  # the newest waits for the visitor
             publish(c, PETITIONS, petition.key, petition_draft(petition))
+
+
+def _report(c: Change) -> None:
+    unreported = select(tasks).where(tasks.c.subject != "", tasks.c.reported_on.is_(None))
+    for start, (claim, text) in REPORTS.items():
+        for task in c.connection.execute(unreported.where(tasks.c.title.startswith(start))).all():
+            said = {"claim": claim, "text": text, "notation": f"{870 + task.id}/BC"}
+            report = reporting.draft(c, task.id, Body(task.body, task.unit), on_paper=True, **said)
+            reporting.send(c, report)
+            reporting.judge(c, report, accepted=True)
 
 
 def _issue(job: Job, session: int) -> None:

@@ -64,12 +64,16 @@ def tally(some: Sequence[Task], today: date) -> Tally:
 
 def current(work: Iterable[Work], published: Iterable[Task]) -> tuple[Task, ...]:
     """Return the tasks as they stand, with no words but the published ones."""
+    return with_words(map(_wordless, work), published)
+
+
+def with_words(some: Iterable[Task], published: Iterable[Task]) -> tuple[Task, ...]:
     known = {it.id: it for it in published}
     return tuple(
         replace(it, title=was.title, amount_of=was.amount_of, report=was.report)
         if (was := known.get(it.id))
         else it
-        for it in map(_wordless, work)
+        for it in some
     )
 
 

@@ -8,7 +8,7 @@ from msgspec.structs import replace
 
 from hub.clock import hall_time
 from office.publishing import editions
-from office.publishing.outcomes.work import current
+from office.publishing.outcomes.work import current, with_words
 from office.publishing.promises.drafting import in_ledger
 from office.publishing.promises.shapes import PROMISES, Outcome, Promise
 
@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 
     from office.ledger.rules import Work
 
-__all__ = ["Outcome", "Promise", "promise", "promises", "versions"]
+__all__ = ["Outcome", "Promise", "promise", "promises", "versions", "with_words"]
 
 
 def promises(connection: Connection, now: int) -> list[Promise]:
