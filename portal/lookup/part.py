@@ -21,7 +21,9 @@ from portal.following.showing import found as report
 from portal.kit.page import Page
 from portal.kit.rendering import status_of
 from portal.lookup.codes import read_code
+from portal.lookup.feed import feed
 from portal.lookup.story import events_of
+from portal.opendata.serving import served
 
 if TYPE_CHECKING:
     from portal.kit.visit import Visit
@@ -106,4 +108,5 @@ ROUTES = [
     Page("/petitions", every, cache=10),
     Page("/petitions/{key}", petition, cache=10),
     Page("/petitions/{key}/thread", thread, cache=10),
+    served("/feeds/petitions/{key}.atom", feed),
 ]

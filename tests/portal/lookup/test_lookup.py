@@ -91,7 +91,8 @@ def test_answered_is_not_solved_and_only_a_crowd_is_quoted(public, street, voter
     assert "Cơ quan báo xong, cử tri nói chưa" in read(guest, PAGE)
     assert not [it for it in ("Đã có ống", "Vẫn khô") if it in guest.page]
     publish(public, "petitions", "KN-0001")
-    for page in (read(guest, PAGE), read(guest, f"{PAGE}/thread")):
+    for path in (PAGE, f"{PAGE}/thread", f"/feeds{PAGE}.atom"):
+        page = read(guest, path)
         shown = [it in page for it in ("Đã có ống", "Bản nháp", "Vẫn khô")]
         assert shown == [True, False, voters >= 10]
 
