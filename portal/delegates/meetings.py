@@ -5,6 +5,7 @@ from __future__ import annotations
 from functools import lru_cache
 from typing import TYPE_CHECKING
 
+from hub.clock import hall_time
 from hub.meeting.sitting.names import found
 from hub.web.download import file_answer
 from office.kit.tables.words import plain
@@ -26,8 +27,11 @@ if TYPE_CHECKING:
 
 
 def coming(visit: Visit) -> list[Meeting]:
+    """A meeting without an end stays for the rest of its day."""
+    now = visit.today, f"{hall_time(visit.now):%H:%M}"
     with visit.office.connect() as connection:
-        return public.coming(connection, visit.now)
+        ahead = public.coming(connection, visit.now)
+    return [it for it in ahead if not it.ends or (it.day, it.ends) > now]
 
 
 def attended_by(who: Delegate, meetings: Iterable[Meeting]) -> list[Meeting]:

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from office.kit.search.sources import joined
 from portal.council.entry import Entry
+from portal.sessions.questioning import respondent
 from portal.sessions.showing import published
 from portal.sessions.wording import day_of
 
@@ -41,5 +42,5 @@ def _held(session: Session) -> Iterator[Entry]:
         about = joined(item.title if item else "", session.name)
         yield Entry("speech", speech.speaker, speech.path, about, speech.text, speech.at.date())
     for one in session.questions:
-        about, day = joined(one.asker, one.office, session.name), day_of(session.starts)
+        about, day = joined(one.asker, respondent(one), session.name), day_of(session.starts)
         yield Entry("question", one.subject or one.asker, one.path, about, day=day)

@@ -37,6 +37,17 @@ def issues(session: Session) -> dict[str, Issue]:
     return found
 
 
+def respondent(question: Question) -> str:
+    office, body = question.office, question.body
+    return office if body in office else f"{office} {body}"
+
+
+def _as_asked(session: Session, questions: list[Question]) -> list[Question]:
+    """The record has them in the order in which they were registered."""
+    turn = {it.id: at for at, it in enumerate(session.speeches)}
+    return sorted(questions, key=lambda it: [turn.get(id, 0) for id in it.asked])
+
+
 def page(visit: Visit) -> Response:
     """All questions are on one page, since each one's address is an anchor on it."""
     session = asked_session(visit)
@@ -51,6 +62,8 @@ def page(visit: Visit) -> Response:
         "sessions/questioning.html",
         session,
         issue=issue,
+        questions=_as_asked(session, issue.questions),
+        respondents={it.id: respondent(it) for it in issue.questions},
         issues=every,
         followed=followed,
         letters=min(QUOTE_LETTERS, PAGE_LETTERS // (quoted + 1)),

@@ -115,6 +115,7 @@ class Vote(Struct, frozen=True, kw_only=True):
     form: Form
     at: datetime  # when it was declared
     rule: str
+    rule_id: str = ""  # a rule of the law has no name: the catalogue calls it by this
     citation: str
     total: int
     present: int

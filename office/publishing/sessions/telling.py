@@ -89,7 +89,7 @@ class Telling:
             session=self.account.session, id=it.id, item=self._named(it.item), title=it.title,
             sitting=next(one.sitting for one in own if one.name == "VoteOpened"),
             form=it.form, at=in_the_hall(it.declared_at or it.prepared_at),
-            rule=it.rule.name, citation=it.rule.citation,
+            rule=it.rule.name, rule_id=it.rule.id, citation=it.rule.citation,
             total=frozen.total, present=frozen.present,
             needed=(result or frozen).needed, base=(result or frozen).base,
             digest=proven.digest if proven else "",

@@ -1,10 +1,12 @@
 """A citizen finds their delegates, reads what they did, and learns where to meet them."""
 
-from datetime import date, timedelta
+from datetime import date, datetime, time, timedelta
 
 from lxml import html
 from msgspec.structs import replace
 
+from hub.clock import HALL_ZONE
+from hub.meeting.base import SECOND
 from office.kit.derived_columns import keys_of
 from office.letters.reception import schedule
 from office.petitions.meetings import records
@@ -85,13 +87,15 @@ def test_a_voters_meeting_is_public_once_published_and_its_cancelling_too(reader
 
 def test_a_day_of_reception_is_its_hosts_alone_and_passes(reader):
     street = reader.street
-    day = {"day": street.today, "starts": "08:00", "ends": "11:00", "kind": "regular"}
+    tomorrow = street.today + timedelta(days=1)
+    day = {"day": tomorrow, "starts": "08:00", "ends": "11:00", "kind": "regular"}
     day |= {"place": "Phòng 2", "points": "", "note": "zz", "person": "A5", "host": "Bà Hà"}
     with street.change() as c:
         schedule.plan(c, day, "once", None)
     publish_all(street.house.clerk)
     assert "08:00–11:00 Phòng 2" in reader.read(ASKER)
     assert "Phòng 2" not in reader.read(f"/delegates/{delegate_key('A2')}")
-    street.pass_days(1)
+    street.house.now = int(datetime.combine(tomorrow, time(11), HALL_ZONE).timestamp()) * SECOND
     assert "Phòng 2" not in reader.read("/meetings")
+    street.pass_days(1)
     assert "đã qua" in reader.read("/meetings/reception-1")

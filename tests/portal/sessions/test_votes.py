@@ -31,7 +31,7 @@ def test_other_votes_have_both_percentages_and_say_why_there_are_no_names(reader
     for form in Form:
         reader.publish(votes=(replace(secret, form=form, counts=counts, present=80),))
         said = reader.read(secret.path)
-        assert "Cần 43/85, có 61." in said
+        assert "Cần 43/85, có 61. Quá nửa tổng số đại biểu." in said
         assert "Tán thành 61 71,76 % 76,25 %" in said
         assert whys.get(form, "không lưu ai chọn gì") in said
         assert not reader.all(f"{NAMES} | //main//form")
