@@ -45,11 +45,14 @@ async def hear_hub(folder: Path, take: Callable[[Bulletin], None]) -> None:
         line.bind(address)
         try:
             while True:
-                told = await loop.sock_recv(line, LARGEST)
-                with suppress(msgspec.DecodeError):  # from a hub that is not upgraded yet
-                    take(msgspec.msgpack.decode(told, type=Bulletin))
+                _pass_on(await loop.sock_recv(line, LARGEST), take)
         finally:
             (folder / NAME).unlink(missing_ok=True)
+
+
+def _pass_on(told: bytes, take: Callable[[Bulletin], None]) -> None:
+    with suppress(msgspec.DecodeError):  # from a hub that is not upgraded yet
+        take(msgspec.msgpack.decode(told, type=Bulletin))
 
 
 @contextmanager

@@ -59,10 +59,7 @@ class Channel:
             while True:
                 if heard.changes != seen or monotonic() >= due:
                     seen, due = heard.changes, monotonic() + REDRAW_SECONDS
-                    answer = await asyncio.wait_for(draw(), DRAW_SECONDS)
-                    if answer.status_code != 200:
-                        return
-                    self._tell(json.decode(answer.body))
+                    self._tell(await _drawn(draw))
                 await asyncio.sleep(LOOK_SECONDS)
         except (Refused, TimeoutError):
             log.warning("open pages can't be drawn in time")
@@ -126,6 +123,13 @@ class Streams:
         with suppress(TimeoutError):
             async with asyncio.timeout(BEAT_SECONDS):
                 await send({"type": "http.response.body"})
+
+
+async def _drawn(draw: Draw) -> dict[str, str]:
+    answer = await asyncio.wait_for(draw(), DRAW_SECONDS)
+    if answer.status_code != 200:
+        raise Refused("kit.busy")
+    return json.decode(answer.body, type=dict[str, str])
 
 
 async def _gone(receive: Receive) -> None:
