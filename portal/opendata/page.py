@@ -57,6 +57,7 @@ def _example(public: Published) -> dict[str, str] | None:
         return None
     session, vote = max(public.votes, key=lambda it: (bool(it[1].names), it[1].at))
     event = vote_event(public, session, vote)
+    event["votes"] = [{key: it[key] for key in ("voter_id", "option")} for it in event["votes"]]
     lines = [f'"{it}": {_short(event[it])}' for it in ("result", "needed", "total")]
     lines += [f'"{it}": [{_short(event[it][0])}, …]' for it in ("counts", "votes") if event[it]]
     answer = "{" + ",\n ".join(lines) + ", …}"

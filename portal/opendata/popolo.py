@@ -2,11 +2,9 @@
 
 from __future__ import annotations
 
-from functools import lru_cache
 from hashlib import sha256
 from typing import TYPE_CHECKING
 
-from office.record.archive.holdings import slug
 from portal.opendata.formats import Record, picked
 
 if TYPE_CHECKING:
@@ -132,10 +130,8 @@ def _group(name: str) -> Record:
     return {"id": _group_id(name), "name": name, "classification": "group", "parent_id": COUNCIL}
 
 
-@lru_cache(1024)
 def _group_id(name: str) -> str | None:
-    """Two names may differ in their accents alone."""
-    return f"{slug(name)}-{sha256(name.encode()).hexdigest()[:4]}" if name else None
+    return f"group-{sha256(name.encode()).hexdigest()[:8]}" if name else None
 
 
 def _sourced(public: Published, path: str) -> Record:

@@ -8,7 +8,7 @@ from msgspec import json
 from msgspec.structs import replace
 
 from hub.meeting.base import Refused
-from hub.meeting.sitting.names import fold
+from office.kit.tables.words import plain
 from office.kit.written import id_in
 from office.publishing.resolutions.public import Resolution, resolution
 from office.publishing.sessions.public import Session, Vote, session
@@ -47,8 +47,8 @@ def _vote(public: Published) -> tuple[Session, Vote]:
     """`group` narrows the names, by a group's name or its number. The counts stay whole."""
     held = _session(public)
     vote = found(held.vote_by_id.get(public.visit.path["vote"]))
-    if vote.names and (group := fold(public.visit.query.get("group", "").strip())):
-        own = found({it.key for it in held.delegates if f" {group} " in f" {fold(it.group)} "})
+    if vote.names and (group := plain(public.visit.query.get("group", ""))):
+        own = found({it.key for it in held.delegates if f" {group} " in f" {plain(it.group)} "})
         vote = replace(vote, names={key: it for key, it in vote.names.items() if key in own})
     return held, vote
 

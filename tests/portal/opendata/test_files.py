@@ -72,10 +72,12 @@ def test_all_formats_tell_the_same_session_and_nothing_internal(public) -> None:
     in_favour = debate.findall(".//{*}count[@refersTo='#in_favour']")
     assert int(in_favour[1].get("value")) == counted["yes"]
 
-    grouped = [replace(it, group=f"Tổ {n % 17}") for n, it in enumerate(session.delegates)]
+    grouped = [
+        replace(it, group=f"Tổ {n % 17}: ven sông") for n, it in enumerate(session.delegates)
+    ]
     publish(public, SESSIONS, "1", replace(session, delegates=grouped))
     narrowed = rows(browser.get(f"/data{vote.path}.csv?group=4").content)
-    assert [it["group"] for it in narrowed] == ["Tổ 4"] * 5
+    assert [it["group"] for it in narrowed] == ["Tổ 4: ven sông"] * 5
     assert browser.get(f"/data{vote.path}.csv?group=44").status_code == 404
 
 
