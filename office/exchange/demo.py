@@ -60,7 +60,7 @@ def _letter(job: Job, told: dict[str, Any]) -> Document:
     sender, today = next(it for it in PLAYED if it.id == told["from"]), hall_time(job.now).date()
     number, notation = told["code"].split("/")
     paper = _paper(job, "CÔNG VĂN", sender.name, "GIÁM ĐỐC", told)
-    pdf = _sealed(job, paper, Allotment(LETTER, int(number), today, told["code"]))
+    pdf = _sealed(job, paper, Allotment(LETTER, int(number), today, notation))
     if told.get("changed"):
         pdf = b"%PDF-1.5" + pdf[8:]
     return Document(
@@ -83,7 +83,8 @@ def _resolution(job: Job, series: str, told: dict[str, Any]) -> None:
         row = connection.execute(issued.limit(1)).one()
     told = told | {"subject": row.title, "signer": row.signer}
     paper = _paper(job, "NGHỊ QUYẾT", DEMO_COUNCIL.name, "CHỦ TỊCH", told)
-    pdf = _sealed(job, paper, Allotment(series, row.number, row.day, row.notation))
+    code = row.notation.rpartition("/")[2]
+    pdf = _sealed(job, paper, Allotment(series, row.number, row.day, code))
     digest = save_file(job.office, job.settings, BytesIO(pdf), job.now)
     with change(job.office, CLERK, job.now) as c:
         attach(c, outgoing.name, row.id, digest, f"Nghị quyết {row.number}.pdf")

@@ -31,7 +31,7 @@ SLICE = Slice(
         Page(f"{ONE}/annulment", READERS, annulment.record),
         *paper.FILES.pages(),
     ],
-    entries=[Entry(Area.REGISTERS, "areas.registers", OUT, today.waiting, also=IN)],
+    entries=[Entry(Area.REGISTERS, "outgoing.books", OUT, today.waiting, also=IN)],
     jobs=[listing.PRINTER.job, paper.RECEIVE],
     search=[TableSearch("outgoing.title", outgoing, hit_of, findable)],
     today=today.today,
