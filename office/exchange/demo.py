@@ -83,8 +83,7 @@ def _resolution(job: Job, series: str, told: dict[str, Any]) -> None:
         row = connection.execute(issued.limit(1)).one()
     told = told | {"subject": row.title, "signer": row.signer}
     paper = _paper(job, "NGHỊ QUYẾT", DEMO_COUNCIL.name, "CHỦ TỊCH", told)
-    code = row.notation.rpartition("/")[2]
-    pdf = _sealed(job, paper, Allotment(series, row.number, row.day, code))
+    pdf = _sealed(job, paper, Allotment(series, row.number, row.day))
     digest = save_file(job.office, job.settings, BytesIO(pdf), job.now)
     with change(job.office, CLERK, job.now) as c:
         attach(c, outgoing.name, row.id, digest, f"Nghị quyết {row.number}.pdf")
