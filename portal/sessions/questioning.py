@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from msgspec import Struct
 
+from hub.meeting.state.question_state import OfficeHolder
 from office.publishing.promises.public import promises
 from office.publishing.sessions.public import Promise, Question, Topic
 from portal.sessions.showing import asked_session, required, show_session
@@ -38,8 +39,8 @@ def issues(session: Session) -> dict[str, Issue]:
 
 
 def respondent(question: Question) -> str:
-    office, body = question.office, question.body
-    return office if body in office else f"{office} {body}"
+    holder = OfficeHolder(person="", office=question.office, body=question.body)
+    return holder.in_one or f"{holder.office} {holder.body}".strip()
 
 
 def _as_asked(session: Session, questions: list[Question]) -> list[Question]:
