@@ -1,0 +1,70 @@
+"""Every kind of page in the demonstration's portal, before checkers that are not ours."""
+
+import gzip
+import re
+import subprocess
+from importlib.resources import files
+from urllib.parse import urlsplit
+
+import httpx
+import pytest
+
+from bench.pages import reached
+from tests.browsing import faults
+from tests.hub.cli.running import running
+from tests.hub.served import free_port
+from tests.pace import PATIENCE
+from tests.servers import wait_until
+
+pytestmark = [pytest.mark.long, pytest.mark.heavy, pytest.mark.timeout(600)]
+
+STARTS = ("/", "/search?q=nuoc", "/delegates?place=uu+loc", "/live")
+FOLLOWED = re.compile(r"/(?!choose|static|feedback|open311|api)")
+WIDER = "() => document.documentElement.scrollWidth > innerWidth"
+
+
+@pytest.fixture(scope="module")
+def pages(tmp_path_factory):
+    data = tmp_path_factory.mktemp("demo") / "data"
+    with running("demo", "--data", str(data), "--port", str(free_port()), "--json") as served:
+        with httpx.Client(base_url=served.told()["portal"], timeout=PATIENCE) as citizen:
+            wait_until(lambda: "/votes/" in citizen.get("/sessions/1").text, 10 * PATIENCE)
+            kinds = {kind_of(it): it for it in reached(citizen, STARTS, FOLLOWED)}
+            answers = [citizen.get(it) for it in kinds.values()]
+        found = {str(it.url): it.content for it in answers if "html" in it.headers["content-type"]}
+        assert len(found) > 15
+        yield found
+
+
+def kind_of(path: str) -> tuple[object, ...]:
+    """Every second segment names a thing, and the others say what it is."""
+    parts = urlsplit(path)
+    segments = parts.path.split("/")
+    return *segments[1::2], len(segments), parts.query.partition("=")[0]
+
+
+def test_pages_are_valid_and_light(pages, tmp_path) -> None:
+    assert [url for url, html in pages.items() if len(gzip.compress(html)) > 30_000] == []
+    for url, html in pages.items():
+        (tmp_path / (re.sub(r"\W", "-", url) + ".html")).write_bytes(html)
+    checker = ["java", "-jar", files("vnujar") / "vnu.jar", "--errors-only", tmp_path]
+    checked = subprocess.run(checker, capture_output=True, text=True, timeout=5 * PATIENCE)
+    assert checked.returncode == 0, checked.stderr
+
+
+@pytest.mark.parametrize(
+    ("width", "theme", "choice"),
+    [(1366, "light", "language=vi"), (320, "dark", "language=en"), (360, "light", "large=1")],
+)
+def test_pages_are_accessible_and_our_own(pages, chromium, width, theme, choice) -> None:
+    page = chromium.new_page(viewport={"width": width, "height": 768}, color_scheme=theme)
+    home, asked, wrong = next(iter(pages)), [], {}
+    page.on("request", lambda request: asked.append(request.url))
+    page.goto(f"{home}choose?{choice}&back=/")
+    for url in pages:
+        page.goto(url)
+        if found := faults(page) + ["too wide"] * page.evaluate(WIDER):
+            wrong[url] = found
+        assert page.get_by_role("heading", level=1).count() == 1, url
+    assert not wrong, str(wrong)
+    assert [it for it in asked if not it.startswith((home, "data:"))] == []
