@@ -42,6 +42,7 @@ SEARCHES = ("ky luat", "phong thu", "bao cao", "nham", "nuoc sach")  # stand bes
 LINK = re.compile(r'(?:href|src|action)="([^"#]+)|(https?://[^\s"<>#,\\]+)')
 WORD = re.compile(rf"\b{PLANTED}[a-z]{{3,}}\b".encode(), re.I)
 DELEGATES = [delegate_key(one) for one in ("A5", "A7", "A8", "A30", "A85", "C1")]
+ALIKE = ("/static/", "/choose", "/delegates/")  # of these routes, the guesses are enough
 
 
 def plant_papers(papers: Papers) -> None:
@@ -115,7 +116,7 @@ def links_in(address: str, content: bytes) -> Iterator[str]:
     for groups in LINK.findall(content.decode(errors="ignore")):
         link = urlsplit(urljoin(address, html.unescape("".join(groups))))
         own = link.netloc == urlsplit(address).netloc
-        if own and not link.path.startswith(("/static/", "/choose")):
+        if own and not link.path.startswith(ALIKE):
             yield f"{link.path}?{link.query}".rstrip("?")
 
 
