@@ -7,6 +7,7 @@ from msgspec.structs import replace
 
 from office.publishing.sessions.public import delegate_key, delegates
 from office.publishing.sessions.telling import Telling
+from tests.office.documents.papers import Papers
 from tests.office.publishing.published import ASKED, PLANTED, PROMISED, Planted, published, sat
 from tests.office.record.accounts import account_of
 
@@ -43,3 +44,10 @@ def test_attendance_adds_up_over_sessions() -> None:
     assert [found[delegate_key(who)] for who in ("A5", "A85", "A6")] == [
         (2, 2, True), (0, 2, True), (1, 1, False),
     ]  # fmt: skip
+
+
+def test_the_clerk_is_told_of_a_withdrawn_document_that_is_public(backoffice) -> None:
+    (document,), link = published(backoffice).documents, 'href="/office/sessions/1/publishing"'
+    assert link not in backoffice.clerk.open("/office").text
+    Papers(backoffice.office, backoffice.doors.settings).withdraw(document.id)
+    assert link in backoffice.clerk.open("/office").text
