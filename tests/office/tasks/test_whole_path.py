@@ -84,13 +84,14 @@ def shows(where: Locator, *phrases: str) -> None:
 
 
 def promise_row(clerk: Page) -> Locator:
-    """Wait for the last job of the demonstration, which gives this promise its first task."""
-    row = clerk.locator("tr", has_text=PROMISED).filter(has_text="Giao thêm")
+    """Wait for the last job of the demonstration, which reports on its tasks and publishes."""
+    published = clerk.locator("form[action$='/withdraw']")
     deadline = time.monotonic() + 5 * PATIENCE
-    while clerk.goto("/office/sessions/1/questioning") and not row.count():
+    while clerk.goto("/office/publishing/editions/petitions/KN-0001") and not published.count():
         assert time.monotonic() < deadline
         clerk.wait_for_timeout(2000)
-    return row
+    clerk.goto("/office/sessions/1/questioning")
+    return clerk.locator("tr", has_text=PROMISED).filter(has_text="Giao thêm")
 
 
 def gives(page: Page, title: str, lead: str, due: date) -> Task:
