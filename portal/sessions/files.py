@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from io import BytesIO
-from typing import TYPE_CHECKING
+from typing import IO, TYPE_CHECKING
 from zipfile import ZipFile, ZipInfo
 
 from hub.web.download import file_answer, safe_name
@@ -52,6 +52,11 @@ class _Spout(BytesIO):
     def tell(self) -> int:
         raise OSError
 
+    def through(self, member: IO[bytes], chunks: Iterator[bytes]) -> Iterator[bytes]:
+        for chunk in chunks:
+            member.write(chunk)
+            yield self.drained()
+
     def drained(self) -> bytes:
         content = self.getvalue()
         self.truncate(self.seek(0))
@@ -64,7 +69,5 @@ def _packed(store: Store, session: Session) -> Iterator[bytes]:
         for place, one in enumerate(session.documents, 1):
             name = safe_name(f"{place:03} {one.title[:TITLE_LETTERS]}.pdf")
             with archive.open(ZipInfo(name, made), "w") as member:
-                for chunk in store.read(key_of(one.file)):
-                    member.write(chunk)
-                    yield spout.drained()
+                yield from spout.through(member, store.read(key_of(one.file)))
     yield spout.drained()

@@ -33,6 +33,7 @@ def one(visit: Visit) -> Response:
     session = asked_session(visit)
     under_way = (it for it in reversed(session.agenda) if it.stage is ItemStage.UNDER_WAY)
     current = next(under_way, None) if session.stage is not Stage.CLOSED else None
+    lists: dict[str, Sequence[Document | Speech | Vote]]
     lists = {"documents": session.documents, "speeches": session.speeches, "votes": session.votes}
     return show_session(
         visit,

@@ -36,7 +36,7 @@ SHEETS = (
 )
 # The columns a template leaves out: they say the same as others do.
 _LEFT_OUT = {"heading", "family", "middle", "given", "delegation", "male", "female"}
-_LEFT_OUT |= {"delegates.body", "standing", "votes", "invited", "time", "chairing", "agenda.end"}
+_LEFT_OUT |= {"delegates:body", "standing", "votes", "invited", "time", "chairing", "agenda:end"}
 _WIDTHS = {"title": 70, "name": 32, "presenter": 34, "appraiser": 30, "district": 34, "note": 28}
 _WIDTHS |= {"role_vi": 34, "submitter": 28, "venue": 60, "represents": 22, "number": 18}
 _WIDTHS |= {"person": 32, "office": 28, "body": 40, "respondents": 44, "item": 18}
@@ -57,7 +57,7 @@ def columns_of(table: str) -> list[str]:
     return [
         field
         for field in SCHEMA.tables[table].columns
-        if not {field, f"{table}.{field}"} & _LEFT_OUT
+        if not {field, f"{table}:{field}"} & _LEFT_OUT
     ]
 
 
