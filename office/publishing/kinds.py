@@ -11,11 +11,11 @@ from office.publishing.editions import Draft
 
 # One a line, in the overview's order: a module that has a `KIND`.
 MODULES: tuple[str, ...] = (
-    "office.publishing.sessions.pages",
-    "office.publishing.resolutions.offering",
-    "office.publishing.promises.offering",
-    "office.publishing.petitions.offering",
-    "office.publishing.meetings.offers",
+    ".sessions.pages",
+    ".resolutions.offering",
+    ".promises.offering",
+    ".petitions.offering",
+    ".meetings.offers",
 )
 
 
@@ -38,5 +38,5 @@ class Kind(Struct, frozen=True):
 
 @cache
 def kinds() -> dict[str, Kind]:
-    found = (import_module(module).KIND for module in MODULES)
+    found = (import_module(module, __package__).KIND for module in MODULES)
     return {kind.name: kind for kind in found}
