@@ -1,5 +1,7 @@
 """Add inbox and outbox."""
 
+from typing import Any
+
 import sqlalchemy as sa
 from alembic import op
 
@@ -29,60 +31,19 @@ def _migrate_exchange_link() -> None:
 def _migrate_exchange_inbox() -> None:
     op.create_table(
         "exchange_inbox",
-        sa.Column("id", sa.Integer(), nullable=False),
-        sa.Column("digest", sa.Text(), nullable=False),
-        sa.Column("raw", sa.Text(), nullable=True),
-        sa.Column("arrived_at", sa.BigInteger(), nullable=False),
-        sa.Column("times", sa.Integer(), nullable=False),
-        sa.Column("readings", sa.Integer(), nullable=False),
-        sa.Column("state", sa.Text(), nullable=False),
-        sa.Column("fault", sa.JSON(none_as_null=True), nullable=True),
-        sa.Column("sender", sa.Text(), nullable=False),
-        sa.Column("sender_name", sa.Text(), nullable=False),
-        sa.Column("document", sa.Text(), nullable=False),
-        sa.Column("code", sa.Text(), nullable=False),
-        sa.Column("kind", sa.Text(), nullable=False),
-        sa.Column("subject", sa.Text(), nullable=False),
-        sa.Column("content", sa.Text(), nullable=False),
-        sa.Column("own_id", sa.Text(), nullable=False),
-        sa.Column("addressee", sa.Text(), nullable=False),
-        sa.Column("fingerprint", sa.Text(), nullable=False),
-        sa.Column("posted", sa.Text(), nullable=False),
-        sa.Column("issued", sa.Date(), nullable=True),
-        sa.Column("due", sa.Date(), nullable=True),
-        sa.Column("priority", sa.Integer(), nullable=False),
-        sa.Column("answers", sa.Integer(), nullable=True),
-        sa.Column("replaces", sa.JSON(), nullable=False),
-        sa.Column("updates", sa.Text(), nullable=False),
-        sa.Column("told", sa.Text(), nullable=False),
-        sa.Column("reason", sa.Text(), nullable=False),
-        sa.Column("decided_by", sa.Text(), nullable=False),
-        sa.Column("recall", sa.Text(), nullable=False),
-        sa.Column("recall_reason", sa.Text(), nullable=False),
-        sa.Column("incoming", sa.Integer(), nullable=True),
-        sa.ForeignKeyConstraint(
-            ["answers"], ["outgoing_paper.id"], name=op.f("fk_exchange_inbox_answers")
-        ),
-        sa.ForeignKeyConstraint(
-            ["incoming"], ["incoming_paper.id"], name=op.f("fk_exchange_inbox_incoming")
-        ),
-        sa.ForeignKeyConstraint(["raw"], ["file.digest"], name=op.f("fk_exchange_inbox_raw")),
+        *_inbox_columns(),
+        _key("answers", "outgoing_paper.id", "fk_exchange_inbox_answers"),
+        _key("incoming", "incoming_paper.id", "fk_exchange_inbox_incoming"),
+        _key("raw", "file.digest", "fk_exchange_inbox_raw"),
         sa.PrimaryKeyConstraint("id", name=op.f("pk_exchange_inbox")),
         sa.UniqueConstraint("digest", name=op.f("uq_exchange_inbox_digest")),
         sqlite_autoincrement=True,
     )
-    op.create_index(
-        op.f("ix_exchange_inbox_document_sender"),
-        "exchange_inbox",
-        ["document", "sender"],
-        unique=False,
-    )
-    op.create_index(
-        op.f("ix_exchange_inbox_incoming"), "exchange_inbox", ["incoming"], unique=False
-    )
-    op.create_index(op.f("ix_exchange_inbox_raw"), "exchange_inbox", ["raw"], unique=False)
-    op.create_index(op.f("ix_exchange_inbox_recall"), "exchange_inbox", ["recall"], unique=False)
-    op.create_index(op.f("ix_exchange_inbox_state"), "exchange_inbox", ["state"], unique=False)
+    op.create_index("ix_exchange_inbox_document_sender", "exchange_inbox", ["document", "sender"])
+    op.create_index("ix_exchange_inbox_incoming", "exchange_inbox", ["incoming"])
+    op.create_index("ix_exchange_inbox_raw", "exchange_inbox", ["raw"])
+    op.create_index("ix_exchange_inbox_recall", "exchange_inbox", ["recall"])
+    op.create_index("ix_exchange_inbox_state", "exchange_inbox", ["state"])
 
 
 def _migrate_exchange_enclosure() -> None:
@@ -90,31 +51,22 @@ def _migrate_exchange_enclosure() -> None:
         "exchange_enclosure",
         sa.Column("id", sa.Integer(), nullable=False),
         sa.Column("package", sa.Integer(), nullable=False),
-        sa.Column("name", sa.Text(), nullable=False),
-        sa.Column("file", sa.Text(), nullable=False),
+        *_texts("name", "file"),
         sa.Column("report", sa.JSON(none_as_null=True), nullable=True),
-        sa.ForeignKeyConstraint(["file"], ["file.digest"], name=op.f("fk_exchange_enclosure_file")),
-        sa.ForeignKeyConstraint(
-            ["package"], ["exchange_inbox.id"], name=op.f("fk_exchange_enclosure_package")
-        ),
+        _key("file", "file.digest", "fk_exchange_enclosure_file"),
+        _key("package", "exchange_inbox.id", "fk_exchange_enclosure_package"),
         sa.PrimaryKeyConstraint("id", name=op.f("pk_exchange_enclosure")),
         sqlite_autoincrement=True,
     )
-    op.create_index(
-        op.f("ix_exchange_enclosure_file"), "exchange_enclosure", ["file"], unique=False
-    )
-    op.create_index(
-        op.f("ix_exchange_enclosure_package"), "exchange_enclosure", ["package"], unique=False
-    )
+    op.create_index("ix_exchange_enclosure_file", "exchange_enclosure", ["file"])
+    op.create_index("ix_exchange_enclosure_package", "exchange_enclosure", ["package"])
 
 
 def _migrate_exchange_outbox() -> None:
     op.create_table(
         "exchange_outbox",
         sa.Column("id", sa.Integer(), nullable=False),
-        sa.Column("code", sa.Text(), nullable=False),
-        sa.Column("envelope", sa.Text(), nullable=False),
-        sa.Column("receipt", sa.Text(), nullable=False),
+        *_texts("code", "envelope", "receipt"),
         sa.Column("files", sa.JSON(), nullable=False),
         sa.Column("paper", sa.Integer(), nullable=True),
         sa.Column("about", sa.Integer(), nullable=True),
@@ -123,20 +75,14 @@ def _migrate_exchange_outbox() -> None:
         sa.Column("tried", sa.Boolean(), nullable=False),
         sa.Column("ended_at", sa.BigInteger(), nullable=True),
         sa.Column("fault", sa.JSON(none_as_null=True), nullable=True),
-        sa.ForeignKeyConstraint(
-            ["about"], ["exchange_inbox.id"], name=op.f("fk_exchange_outbox_about")
-        ),
-        sa.ForeignKeyConstraint(
-            ["paper"], ["outgoing_paper.id"], name=op.f("fk_exchange_outbox_paper")
-        ),
+        _key("about", "exchange_inbox.id", "fk_exchange_outbox_about"),
+        _key("paper", "outgoing_paper.id", "fk_exchange_outbox_paper"),
         sa.PrimaryKeyConstraint("id", name=op.f("pk_exchange_outbox")),
         sqlite_autoincrement=True,
     )
-    op.create_index(op.f("ix_exchange_outbox_about"), "exchange_outbox", ["about"], unique=False)
-    op.create_index(
-        op.f("ix_exchange_outbox_ended_at"), "exchange_outbox", ["ended_at"], unique=False
-    )
-    op.create_index(op.f("ix_exchange_outbox_paper"), "exchange_outbox", ["paper"], unique=False)
+    op.create_index("ix_exchange_outbox_about", "exchange_outbox", ["about"])
+    op.create_index("ix_exchange_outbox_ended_at", "exchange_outbox", ["ended_at"])
+    op.create_index("ix_exchange_outbox_paper", "exchange_outbox", ["paper"])
 
 
 def _migrate_exchange_copy() -> None:
@@ -146,24 +92,44 @@ def _migrate_exchange_copy() -> None:
         sa.Column("paper", sa.Integer(), nullable=False),
         sa.Column("package", sa.Integer(), nullable=False),
         sa.Column("lines", sa.JSON(), nullable=False),
-        sa.Column("organ", sa.Text(), nullable=False),
-        sa.Column("name", sa.Text(), nullable=False),
-        sa.Column("document", sa.Text(), nullable=False),
-        sa.Column("status", sa.Text(), nullable=False),
-        sa.Column("reason", sa.Text(), nullable=False),
-        sa.Column("recall", sa.Text(), nullable=False),
-        sa.Column("recall_reason", sa.Text(), nullable=False),
-        sa.Column("refused_at", sa.Text(), nullable=False),
+        *_texts("organ", "name", "document", "status", "reason", "recall"),
+        *_texts("recall_reason", "refused_at"),
         sa.Column("heard_at", sa.BigInteger(), nullable=True),
-        sa.ForeignKeyConstraint(
-            ["package"], ["exchange_outbox.id"], name=op.f("fk_exchange_copy_package")
-        ),
-        sa.ForeignKeyConstraint(
-            ["paper"], ["outgoing_paper.id"], name=op.f("fk_exchange_copy_paper")
-        ),
+        _key("package", "exchange_outbox.id", "fk_exchange_copy_package"),
+        _key("paper", "outgoing_paper.id", "fk_exchange_copy_paper"),
         sa.PrimaryKeyConstraint("id", name=op.f("pk_exchange_copy")),
         sa.UniqueConstraint("paper", "organ", name=op.f("uq_exchange_copy_paper_organ")),
         sqlite_autoincrement=True,
     )
-    op.create_index(op.f("ix_exchange_copy_document"), "exchange_copy", ["document"], unique=False)
-    op.create_index(op.f("ix_exchange_copy_package"), "exchange_copy", ["package"], unique=False)
+    op.create_index("ix_exchange_copy_document", "exchange_copy", ["document"])
+    op.create_index("ix_exchange_copy_package", "exchange_copy", ["package"])
+
+
+def _inbox_columns() -> list[sa.Column[Any]]:
+    return [
+        sa.Column("id", sa.Integer(), nullable=False),
+        sa.Column("digest", sa.Text(), nullable=False),
+        sa.Column("raw", sa.Text(), nullable=True),
+        sa.Column("arrived_at", sa.BigInteger(), nullable=False),
+        sa.Column("times", sa.Integer(), nullable=False),
+        sa.Column("readings", sa.Integer(), nullable=False),
+        sa.Column("state", sa.Text(), nullable=False),
+        sa.Column("fault", sa.JSON(none_as_null=True), nullable=True),
+        *_texts("sender", "sender_name", "document", "code", "kind", "subject"),
+        *_texts("content", "own_id", "addressee", "fingerprint", "posted"),
+        sa.Column("issued", sa.Date(), nullable=True),
+        sa.Column("due", sa.Date(), nullable=True),
+        sa.Column("priority", sa.Integer(), nullable=False),
+        sa.Column("answers", sa.Integer(), nullable=True),
+        sa.Column("replaces", sa.JSON(), nullable=False),
+        *_texts("updates", "told", "reason", "decided_by", "recall", "recall_reason"),
+        sa.Column("incoming", sa.Integer(), nullable=True),
+    ]
+
+
+def _texts(*names: str) -> list[sa.Column[str]]:
+    return [sa.Column(name, sa.Text(), nullable=False) for name in names]
+
+
+def _key(column: str, target: str, name: str) -> sa.ForeignKeyConstraint:
+    return sa.ForeignKeyConstraint([column], [target], name=op.f(name))

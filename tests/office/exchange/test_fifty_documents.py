@@ -23,7 +23,10 @@ FAULTS = (
 )
 
 
-def accept_all(council) -> None:
+def work_through(council, titles: list[str]) -> None:
+    for title in titles:
+        council.send(council.issue(title))
+    council.round()
     for subject, state in council.rows(inbox, "subject", "state"):
         if state == "waiting":
             council.accept(subject)
@@ -54,14 +57,10 @@ def test_fifty_documents_arrive_once_and_whole(tmp_path, office_db, bundled):
         for first in range(0, 25, 3):
             set_faults(folder, next(faults))
             for one in both:
-                for title in titles[one][first : first + 3]:
-                    one.send(one.issue(title))
-                one.round()
-                accept_all(one)
+                work_through(one, titles[one][first : first + 3])
         set_faults(folder, Faults())
         for one in both * 3:
-            one.round()
-            accept_all(one)
+            work_through(one, [])
         for one, other in (both, both[::-1]):
             check_books(one, titles[other])
 
@@ -87,9 +86,13 @@ def test_while_the_axis_is_down_the_clerk_is_told_and_the_order_is_kept(
         rounds(us, them)
         assert [it for (it,) in them.rows(inbox, "subject")] == titles
         assert "mất kết nối" not in read(us.clerk, PATH)
-        us.know(name="Sở Lạ", code="H7")
-        us.send(us.issue("lạc", b"", "Sở Lạ"))
-        us.send(us.issue("bốn"))
-        rounds(us, them)
-        assert "Không gửi được" in read(us.clerk, f"{PATH}/out/4")
-        assert them.rows(inbox, "subject")[-1] == ("bốn",)
+        check_a_rejected_package_holds_up_no_other(us, them)
+
+
+def check_a_rejected_package_holds_up_no_other(us, them) -> None:
+    us.know(name="Sở Lạ", code="H7")
+    us.send(us.issue("lạc", b"", "Sở Lạ"))
+    us.send(us.issue("bốn"))
+    rounds(us, them)
+    assert "Không gửi được" in read(us.clerk, f"{PATH}/out/4")
+    assert them.rows(inbox, "subject")[-1] == ("bốn",)

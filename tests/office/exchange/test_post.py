@@ -235,6 +235,7 @@ def test_a_pdf_that_was_changed_after_signing_turns_the_gold_key_to_refusal(both
     rounds(us, them)
     whole, changed = them.page_of("nguyên"), them.page_of("sửa")
     assert "Không bị sửa sau khi ký" in read(them.clerk, whole)
+    assert f"{whole}/files/1?page=1" in them.clerk.page
     assert f'class="key gold" href="{changed}/refuse"' in them.clerk.open(changed).text
     assert them.clerk.open(f"{whole}/files/1").content == pdf
     assert them.clerk.open(f"{whole}/files/1?page=1").content.startswith(b"\x89PNG")
