@@ -14,6 +14,7 @@ SCREENS = ("chair_console", "delegate_ui", "room_display", "portal")
 BUNDLES = (*SCREENS, "office")
 MADE = (
     *(f"{folder}/static/bundle/manifest.json" for folder in BUNDLES),
+    "portal/broadcast/static/bundle/licences.txt",
     "portal/mapping/static/bundle/licences.txt",
 )
 SINGLE_SOURCES = (

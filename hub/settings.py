@@ -85,6 +85,11 @@ class Settings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, di
     turn_secret: str = ""  # what they share with us (coturn: static-auth-secret)
     turn_minutes: Annotated[int, Meta(ge=2, le=1440)] = 60  # how long a device may begin by it
 
+    broadcast: bool = False  # sound and picture for the public
+    broadcast_at: str = ""  # a folder that hubs and portal share; none: the data folder
+    broadcast_delay: Annotated[int, Meta(ge=3, le=120)] = 12  # seconds
+    broadcast_viewers: Many = 200
+
     recordings_at: str = ""  # the folder of recordings; none: in the data folder
     # What stays free on that disk; with less nothing is recorded.
     recordings_spare_mb: Annotated[int, Meta(ge=0, le=10**12)] = 1024
@@ -210,6 +215,11 @@ class Settings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, di
     def signing_roots_dir(self) -> Path:
         """Where the certificates of trusted authorities are."""
         return Path(self.signing_roots_at) if self.signing_roots_at else self.data_dir / "trusted"
+
+    @property
+    def broadcast_dir(self) -> Path:
+        """Where the hub leaves the broadcast for the portal."""
+        return Path(self.broadcast_at or self.data_dir) / "broadcast"
 
     @property
     def recordings_dir(self) -> Path:

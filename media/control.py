@@ -15,6 +15,7 @@ from media import frames
 from media.engine import Comes, Gone, Joined, Turned
 from media.frames import Done, Hello, InForce, Levels, Refused
 from media.orders import Passing
+from media.tap import Tee
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Coroutine
@@ -41,7 +42,7 @@ class Control:
         self._recordings = recordings
         self._hubs: set[asyncio.StreamWriter] = set()
         self._work: set[asyncio.Task[None]] = set()
-        self._meetings: set[str] = set()
+        self._meetings: dict[str, Tee] = {}
         self._joined: dict[str, Comes | None] = {}  # and what is lacking of each
 
     async def serve(self, engine: Engine, path: Path) -> None:
@@ -93,8 +94,11 @@ class Control:
     async def _take(self, engine: Engine, asked: Asked, writer: asyncio.StreamWriter) -> None:
         """Carry out orders at once and in their order; whatever may take time beside them."""
         if isinstance(asked, frames.Order):
-            self._meetings.add(asked.meeting)
             await self._obey(engine, asked)
+            return
+        if isinstance(asked, frames.Tap):
+            if tee := self._meetings.get(asked.meeting):
+                tee.tap(asked, lambda packet: self._say(writer, packet))
             return
         if len(self._work) >= MOST_AT_WORK:
             self._say(writer, Refused(asked.id, "busy"))
@@ -106,9 +110,12 @@ class Control:
     async def _obey(self, engine: Engine, asked: frames.Order) -> None:
         meeting, number = asked.meeting, asked.number
         passing = Passing(asked.open, asked.listening, asked.recorded)
+        tee = self._meetings.setdefault(meeting, Tee(engine, meeting))
+        tee.orders.take(number, passing, time.monotonic())
         if await engine.order(meeting, number, passing):
-            await self._recordings.order(engine, meeting, number, passing, asked.clock)
+            await self._recordings.order(tee, meeting, number, passing, asked.clock)
             self._tell(InForce(meeting, number, *self._recordings.standing(meeting)))
+            await tee.attach()
 
     async def _answer(
         self, number: int, doing: Coroutine[object, object, str | None], to: asyncio.StreamWriter
@@ -133,7 +140,7 @@ class Control:
         for hub in list(self._hubs):
             self._say(hub, said)
 
-    def _say(self, hub: asyncio.StreamWriter, said: Said) -> None:
+    def _say(self, hub: asyncio.StreamWriter, said: Said | frames.Tapped) -> None:
         if hub.is_closing():
             return
         hub.write(frames.line(said))

@@ -13,6 +13,7 @@ from hub.meeting.media.gates import Gate, Track
 from hub.meeting.media.recording import Recorded
 from hub.meeting.people import Party
 from media.engine import Comes, Gone, Joined, Lapsed, Publishing, Subscribing
+from media.stream.cache import Kept
 
 LONGEST = 1 << 20
 
@@ -72,8 +73,26 @@ class Order(Struct, frozen=True, tag="order", forbid_unknown_fields=True):
     clock: int = 0
 
 
+class Tap(Struct, frozen=True, tag="tap", forbid_unknown_fields=True):
+    """Copy the plenary's voices and the cameras of `stage`; those `wanting` need a key frame."""
+
+    meeting: str
+    stage: tuple[Party, ...]
+    wanting: tuple[Party, ...]
+
+
+class Tapped(Struct, frozen=True, tag="tapped"):
+    """A packet that passed under the order of this `number`. Only who taps gets it."""
+
+    party: Party
+    track: Track
+    kept: Kept
+    at: float
+    number: int
+
+
 Question = Publish | Subscribe | Answered | Switch | Kick  # each has one answer
-Asked = Question | Order
+Asked = Question | Order | Tap
 
 
 class Hello(Struct, frozen=True, tag="hello"):
@@ -130,7 +149,7 @@ _said: msgspec.json.Decoder[Said] = msgspec.json.Decoder(Said)
 _encoder = msgspec.json.Encoder()
 
 
-def line(frame: Asked | Said) -> bytes:
+def line(frame: Asked | Said | Tapped) -> bytes:
     """Return a frame as it is sent."""
     return _encoder.encode(frame) + b"\n"
 

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import asyncio
 import time
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple, Protocol
 
 from hub.meeting.media.gates import Track
 from media.orders import CLOSED, Orders, Passing
@@ -18,7 +18,7 @@ if TYPE_CHECKING:
     from pathlib import Path
 
     from hub.meeting.people import Party
-    from media.engine import Engine
+    from media.incoming import Recorder
     from media.stream.cache import Kept
 
 STOPPING = 5.0
@@ -29,6 +29,12 @@ COMING = 5.0  # seconds without a packet, then nothing is said to come in
 BEHIND, NOTHING, SOUNDLESS = "behind", "nothing", "soundless"
 # Small pictures are of no use later, and the film is of faces: a shared screen is not in it.
 UNFILMED = frozenset({Track.THUMBNAIL, Track.SCREEN})
+
+
+class Recordable(Protocol):
+    """An engine, or what stands before it."""
+
+    async def record(self, meeting: str, recorder: Recorder | None, /) -> None: ...
 
 
 class Standing(NamedTuple):
@@ -123,7 +129,7 @@ class Recordings:
         self._recordings: dict[str, Recording] = {}
 
     async def order(
-        self, engine: Engine, meeting: str, number: int, passing: Passing, clock: int
+        self, engine: Recordable, meeting: str, number: int, passing: Passing, clock: int
     ) -> None:
         """Take in what a hub says, by number and lease as the gates do."""
         recording = self._recordings.get(meeting)

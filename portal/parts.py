@@ -15,6 +15,7 @@ PARTS = [
     "portal.lookup",
     "portal.mapping",
     "portal.live",
+    "portal.broadcast",
     "portal.phone",
     "portal.sessions",
     "portal.delegates",

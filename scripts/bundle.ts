@@ -33,6 +33,7 @@ const MAP = {
   "worker.js": "maplibre-gl/dist/maplibre-gl-csp-worker.js",
   "pmtiles.js": "pmtiles/dist/pmtiles.js",
 };
+const PLAYER = { "hls.js": "hls.js/dist/hls.light.min.js", "licences.txt": "hls.js/LICENSE" };
 // Tablets of town halls are not new. `make check` proves that nothing is used which they lack.
 const BROWSERS = Object.entries(project.oldestBrowsers).map(([name, version]) => name + version);
 
@@ -123,16 +124,24 @@ function printed(folder: string): string {
 
 /** What the public map loads when somebody asks for it. */
 function map(folder: string): void {
-  // Node's packages may lie in a folder above the project, and these do not export their files.
-  const packages = dirname(dirname(createRequire(join(ROOT, "package.json")).resolve("maplibre-gl/package.json")));
-  const read = (file: string) => readFileSync(join(packages, file), "utf8");
-  mkdirSync(folder, { recursive: true });
-  for (const [name, file] of Object.entries(MAP)) writeFileSync(join(folder, name), read(file).replace(/^\/\/# sourceMappingURL=.*$/m, ""));
+  copyBundled(MAP, folder);
   const pmtiles = "pmtiles\n\nCopyright Protomaps LLC, under the BSD 3-Clause licence, whose terms stand above.\n"; // its package has no such file
   const texts = [`maplibre-gl\n\n${read("maplibre-gl/LICENSE.txt")}`, pmtiles, `fflate\n\n${read("fflate/LICENSE")}`];
   writeFileSync(join(folder, "licences.txt"), texts.join("\n----\n\n"));
 }
 
+function read(file: string): string {
+  // Node's packages may lie in a folder above the project, and these do not export their files.
+  const packages = dirname(dirname(createRequire(join(ROOT, "package.json")).resolve("maplibre-gl/package.json")));
+  return readFileSync(join(packages, file), "utf8");
+}
+
+function copyBundled(files: Record<string, string>, folder: string): void {
+  mkdirSync(folder, { recursive: true });
+  for (const [name, file] of Object.entries(files)) writeFileSync(join(folder, name), read(file).replace(/^\/\/# sourceMappingURL=.*$/m, ""));
+}
+
+copyBundled(PLAYER, join(ROOT, "portal", "broadcast", "static", "bundle"));
 map(join(ROOT, "portal", "mapping", "static", "bundle"));
 const screens = await Promise.all(SCREENS.map(bundle));
 const built = digest(screens);

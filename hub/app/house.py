@@ -13,6 +13,7 @@ from sqlalchemy.exc import SQLAlchemyError
 from db.box import SecretBox
 from db.box_settling import unsettled
 from db.damage import is_damage
+from hub.app.broadcasting import Broadcasting
 from hub.app.captioning import Captioning
 from hub.app.captions import caption_of
 from hub.app.clocks import ClockWatch
@@ -163,6 +164,7 @@ class House:
             self.recordings.run,
             self._take_up_recordings,
             Captioning(self.settings, self.record.office, self.current).run,
+            Broadcasting(self).run,
             self.clocks.run,
             partial(watch_presented, self.record.office, self.meetings),
             WorkerProcess(self.settings).run,

@@ -90,7 +90,11 @@ def chosen_by(arguments: Namespace) -> Settings:
     Sound and picture are at its network's addresses then: not every browser calls the loopback.
     """
     chosen = settings_of(
-        arguments, host=arguments.host or "localhost", tls=False, totp_required=False
+        arguments,
+        host=arguments.host or "localhost",
+        tls=False,
+        totp_required=False,
+        broadcast=True,
     )
     if arguments.host or chosen.media_hosts:
         return chosen

@@ -1,0 +1,1 @@
+"""Sound and picture of the sitting, as far as the hub has released them."""

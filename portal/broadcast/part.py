@@ -1,0 +1,86 @@
+"""Gives a player its seat, its HLS playlist and its segments. Nothing here may be cached."""
+
+from __future__ import annotations
+
+from math import ceil
+from time import monotonic
+from typing import TYPE_CHECKING
+from weakref import WeakKeyDictionary
+
+from starlette.responses import JSONResponse, Response
+
+from hub.auth.limits import network
+from hub.clock import hall_time
+from portal.broadcast.player import shelf_of
+from portal.broadcast.seats import Seats
+from portal.broadcast.shelf import LISTED, MODES
+from portal.kit.page import Page
+
+if TYPE_CHECKING:
+    from portal.broadcast.shelf import Listing
+    from portal.kit.portal import Portal
+    from portal.kit.visit import Visit
+
+BUFFERED = 3  # segments that a player wants before it starts
+_seats: WeakKeyDictionary[Portal, Seats] = WeakKeyDictionary()
+
+
+def seats_of(visit: Visit) -> Seats:
+    return _seats.setdefault(visit.portal, Seats(visit.settings.broadcast_viewers))
+
+
+def seat(visit: Visit) -> Response:
+    """Take or keep a seat, and learn what is on air."""
+    shelf, seats, own = shelf_of(visit), seats_of(visit), visit.form.get("seat", "")
+    if not shelf.is_offered():
+        return JSONResponse({"state": "off"})
+    key = own if seats.use(own, monotonic()) else seats.take(network(visit.address), monotonic())
+    if key is None:
+        return JSONResponse({"state": "full"})
+    shelf.want()
+    return JSONResponse({"seat": key} | _state(visit, shelf.listing()))
+
+
+def _state(visit: Visit, listing: Listing | None) -> dict[str, object]:
+    if listing is None:
+        return {"state": "lost"}
+    if not listing.run:  # a state secret is not named as the cause
+        standing = visit.portal.heard.last.bulletin.sitting.standing
+        return {"state": standing if standing in ("closed", "suspended") else "off"}
+    lacks = {"unheard": listing.unheard, "unseen": listing.unseen}
+    return {
+        "state": "on" if listing.count >= BUFFERED else "starting",
+        "run": listing.run,
+        "delay": round(listing.delay + (BUFFERED + 1) * listing.seconds),
+        **{name: f"{hall_time(since):%H:%M}" for name, since in lacks.items() if since},
+    }
+
+
+def playlist(visit: Visit) -> Response:
+    shelf, mode = shelf_of(visit), visit.path["mode"]
+    listing = shelf.listing()
+    seated = seats_of(visit).use(visit.path["seat"], monotonic())
+    if not (seated and mode in MODES and listing and listing.run == visit.path["run"]):
+        return Response(status_code=404)
+    shelf.want()  # in a pocket, a phone plays on but runs no script
+    numbers = listing.last(LISTED)
+    lines = [
+        "#EXTM3U\n#EXT-X-VERSION:3",
+        f"#EXT-X-TARGETDURATION:{ceil(listing.seconds)}",
+        f"#EXT-X-MEDIA-SEQUENCE:{numbers.start}",
+        *(f"#EXTINF:{listing.seconds},\n{listing.name(mode, it)}" for it in numbers),
+    ]
+    return Response("\n".join(lines) + "\n", media_type="application/vnd.apple.mpegurl")
+
+
+def segment(visit: Visit) -> Response:
+    seated = seats_of(visit).use(visit.path["seat"], monotonic(), segments=1)
+    data = seated and shelf_of(visit).segment(f"{visit.path['name']}.ts")
+    return Response(data, media_type="video/mp2t") if data else Response(status_code=404)
+
+
+ROUTES = [
+    Page("/broadcast/seat", post=seat),
+    Page("/broadcast/{seat}/{run}-{mode}.m3u8", playlist),
+    Page("/broadcast/{seat}/{name}.ts", segment),
+]

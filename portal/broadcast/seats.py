@@ -1,0 +1,54 @@
+"""Bounds the audience. Whoever has a seat keeps it for as long as their player asks."""
+
+from __future__ import annotations
+
+import secrets
+from collections import Counter, OrderedDict
+from threading import Lock
+
+from msgspec import Struct
+
+IDLE_SECONDS = 30.0
+BURST = 30  # segments; then one a second, twice what a player needs, so a seat can't be shared out
+ONE_HOUSE = 8
+
+
+class Seat(Struct):
+    address: str
+    used: float
+    credit: float = BURST
+
+
+class Seats:
+    """One address gets a quarter at most: a mobile network puts many people behind it."""
+
+    def __init__(self, most: int) -> None:
+        self._most, self._share = most, max(ONE_HOUSE, most // 4)
+        self._seats: OrderedDict[str, Seat] = OrderedDict()
+        self._taken: Counter[str] = Counter()
+        self._lock = Lock()
+
+    def take(self, address: str, now: float) -> str | None:
+        with self._lock:
+            self._vacate(now)
+            if len(self._seats) >= self._most or self._taken[address] >= self._share:
+                return None
+            key = secrets.token_hex(12)
+            self._seats[key] = Seat(address, now)
+            self._taken[address] += 1
+            return key
+
+    def use(self, key: str, now: float, segments: int = 0) -> bool:
+        with self._lock:
+            if (seat := self._seats.get(key)) is None:
+                return False
+            self._seats.move_to_end(key)
+            seat.credit, seat.used = min(BURST, seat.credit + max(0, now - seat.used)), now
+            if seat.credit < segments:
+                return False
+            seat.credit -= segments
+            return True
+
+    def _vacate(self, now: float) -> None:
+        while self._seats and now - next(iter(self._seats.values())).used > IDLE_SECONDS:
+            self._taken -= Counter([self._seats.popitem(last=False)[1].address])
