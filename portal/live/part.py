@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from starlette.responses import JSONResponse, Response
 
+from portal.broadcast.player import mode_of
 from portal.council.frame import show_page
 from portal.kit.page import Page
 from portal.live.regions import BAND, PAGE, regions
@@ -19,7 +20,7 @@ if TYPE_CHECKING:
 def live(visit: Visit) -> Response:
     shown = shown_to(visit)
     it = {"regions": regions(visit, shown, PAGE), "drawn": shown.hour(visit.now)}
-    return show_page(visit, "live/page.html", it=it)
+    return show_page(visit, "live/page.html", it=it, mode=mode_of(visit), sits=bool(shown.business))
 
 
 def updates(names: tuple[str, ...], visit: Visit) -> Response:
