@@ -58,15 +58,17 @@ class Broadcasting:
         await asyncio.to_thread(self._shelf.show, self._idle)
         while True:
             await asyncio.sleep(2 * LOOK_SECONDS)
-            if not (self._shelf.is_wanted() and (live := self._house.current())):
-                continue
-            try:
-                if await self._may_air(run := self._begin(live.keeper)):
-                    async with encoding(run, self._settings.media_sockets):
-                        await self._air(run)
-            finally:
-                self._run = None
-                await asyncio.to_thread(self._shelf.show, self._idle)
+            if self._shelf.is_wanted() and (live := self._house.current()):
+                await self._attempt(self._begin(live.keeper))
+
+    async def _attempt(self, run: Run) -> None:
+        try:
+            if await self._may_air(run):
+                async with encoding(run, self._settings.media_sockets):
+                    await self._air(run)
+        finally:
+            self._run = None
+            await asyncio.to_thread(self._shelf.show, self._idle)
 
     def _begin(self, keeper: Keeper) -> Run:
         session = keeper.number
