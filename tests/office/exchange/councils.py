@@ -29,6 +29,7 @@ from tests.migrated import lay_out
 from tests.office.backoffice import BackOffice
 from tests.office.registers.desk import OUT, fill
 
+OPAQUE = b"\0\1"  # a text file would be laid out as pages, to look for a stamp: that is slow
 NAMES = {"H1.01": "HĐND tỉnh Một", "H2.01": "HĐND tỉnh Hai"}
 
 
@@ -61,7 +62,7 @@ class Council(BackOffice):
         assert ("failed",) not in self.rows(jobs, "state")
 
     def issue(self, title: str, content: bytes = b"", *to: str, **more: object) -> int:
-        file = BytesIO(content or title.encode())
+        file = BytesIO(content or OPAQUE + title.encode())
         digest = save_file(self.office, self.doors.settings, file, self.now)
         values = {"series": RESOLUTION, "title": title, "recipients": [*(to or [self.other])]}
         with self.change() as c:
@@ -69,7 +70,7 @@ class Council(BackOffice):
             flow.issue(
                 c, paper, next_number(c.connection, RESOLUTION, hall_time(c.now).date()), None
             )
-            attach(c, outgoing.name, paper, digest, "toàn văn.pdf" if content else "toàn văn.txt")
+            attach(c, outgoing.name, paper, digest, "toàn văn.pdf" if content else "toàn văn.bin")
         return paper
 
     def send(self, paper: int, **terms: str) -> int:

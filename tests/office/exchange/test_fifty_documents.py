@@ -10,7 +10,7 @@ from office.exchange.tables import PATH, copies, enclosures, inbox, link, outbox
 from office.incoming.tables import incoming
 from office.kit.files.content import read_kept
 from office.outgoing.tables import deliveries
-from tests.office.exchange.councils import rounds, two_councils
+from tests.office.exchange.councils import OPAQUE, rounds, two_councils
 from tests.office.kit.register.stock import on_sqlite
 from tests.office.registers.desk import read
 
@@ -38,8 +38,8 @@ def check_books(council, expected: list[str]) -> None:
     assert sorted(it for _, it in entered) == sorted(expected)
     subjects = dict(council.rows(inbox, "id", "subject"))
     kept = council.rows(enclosures, "package", "file")
-    read_back = {subjects[id]: read_kept(council.doors.settings, it).decode() for id, it in kept}
-    assert read_back == {it: it for it in expected}
+    read_back = {subjects[id]: read_kept(council.doors.settings, it) for id, it in kept}
+    assert read_back == {it: OPAQUE + it.encode() for it in expected}
     assert max(council.rows(inbox, "times")) > (2,)
     assert council.rows(copies, "status") == [("03",)] * len(expected)
     assert council.rows(deliveries, "state") == [("received",)] * len(expected)

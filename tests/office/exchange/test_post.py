@@ -29,7 +29,7 @@ from office.signing.keys.file import trial_key
 from office.signing.signing import Occasion, signed
 from office.signing.stamps import Holder, Look, Stamp
 from office.tasks.tables import tasks
-from tests.office.exchange.councils import rounds, two_councils
+from tests.office.exchange.councils import OPAQUE, rounds, two_councils
 from tests.office.kit.register.stock import on_sqlite
 from tests.office.registers.desk import IN, OUT, attach, fill, pdf_of, read
 from tests.office.signing.papers import CHAIR, unsigned
@@ -44,7 +44,7 @@ LETTER = Document(
     subject="V/v <b>đê</b>",
     issued=date(2026, 1, 5),
     type_name="Công văn",
-    attachments=(Attachment("a.txt", b"dike"),),
+    attachments=(Attachment("a.bin", OPAQUE),),
 )
 
 
@@ -85,7 +85,7 @@ def test_a_question_is_registered_makes_a_task_is_followed_to_its_end_and_answer
     entry = us.rows(incoming, "sender", "notation", "title", "urgency")
     assert entry == [("HĐND tỉnh Hai", "01/NQ-HĐND", "Nghị quyết về đê", "urgent")]
     assert us.rows(tasks, "subject", "body", "due") == [("document:1", "Ban", in_ten_days(us))]
-    assert "toàn văn.txt" in read(us.clerk, f"{IN}/1")
+    assert "toàn văn.bin" in read(us.clerk, f"{IN}/1")
     for act, status in (("", "04"), ("receive", "05"), ("finish", "06")):
         if act:
             us.press(f"{IN}/1", act=act)
