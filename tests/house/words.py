@@ -22,7 +22,9 @@ WORD_FILES = (
 )
 # Folders whose strings are not shown to anybody.
 NOT_SHOWN = ("tests/", "bench/", "scripts/", "docs/", "office/slices.py", "portal/parts.py")
-FILE_NAMES = r"(?:css|csv|db|html|js|json|log|pdf|png|py|sqlite|sqlite3|svg|ts|tsx|txt|xlsx)"
+FILE_NAMES = (
+    r"(?:atom|css|csv|db|geojson|html|ics|js|json|log|pdf|png|py|sqlite3?|svg|tsx?|txt|xlsx)"
+)
 
 KEY = re.compile(rf"[a-z_]+[0-9]*\.(?!{FILE_NAMES}$)[a-z0-9_]+(?:\.[a-z0-9_]+)*")
 # A key that is finished while running: the part before the first placeholder, or before `~`.

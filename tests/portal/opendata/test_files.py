@@ -72,6 +72,10 @@ def test_all_formats_tell_the_same_session_and_nothing_internal(public) -> None:
     in_favour = debate.findall(".//{*}count[@refersTo='#in_favour']")
     assert int(in_favour[1].get("value")) == counted["yes"]
 
+
+def test_a_vote_is_narrowed_to_one_group(public) -> None:
+    session, browser = published(public.street.house), public.guest().browser
+    vote = session.votes[1]
     grouped = [
         replace(it, group=f"Tổ {n % 17}: ven sông") for n, it in enumerate(session.delegates)
     ]
