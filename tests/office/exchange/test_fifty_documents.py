@@ -47,7 +47,7 @@ def check_books(council, expected: list[str]) -> None:
 
 
 @on_sqlite
-@pytest.mark.no_cover
+@pytest.mark.long
 @pytest.mark.timeout(180)
 def test_fifty_documents_arrive_once_and_whole(tmp_path, office_db, bundled):
     folder, faults = tmp_path / "axis", cycle(FAULTS)
