@@ -97,14 +97,14 @@ class Broadcasting:
         live, media = self._house.current(), self._house.media
         if run.over or not live or live.keeper.number != run.session or not media or media.away:
             return False
-        secret = await asyncio.to_thread(self._secret_items, run.session)
-        return secret is not None and secret.isdisjoint(run.items) and not run.over
+        allowed = await asyncio.to_thread(self._public_items, run.session)
+        return allowed is not None and run.items <= allowed and not run.over
 
-    def _secret_items(self, session: int) -> set[str] | None:
+    def _public_items(self, session: int) -> set[str] | None:
         """Return None for a session that is not published."""
         with self._house.record.office.connect() as connection:
-            published = public.versions(connection, session, self._house.clock.now())
-            return on_paper(connection, session) if published else None
+            told = public.session(connection, session, self._house.clock.now())
+            return told.item_by_id.keys() - on_paper(connection, session) if told else None
 
     def _release(self, listing: Listing, segments: list[Segment]) -> Listing:
         now = self._house.clock.now()

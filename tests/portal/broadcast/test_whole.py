@@ -101,6 +101,11 @@ async def test_the_hub_stops_for_a_break_a_secret_and_a_withdrawal(council):
     await council.desk.ask(StartItem(item=items()[1].id))
     address = await council.on_air()
     with council.change() as c:
+        publish(c, planned=items()[2:])
+    await council.stopped("off", address)
+    await council.desk.ask(StartItem(item=items()[2].id))
+    address = await council.on_air()
+    with council.change() as c:
         withdraw(c, "sessions", "1")
     await council.stopped("off", address)
 
