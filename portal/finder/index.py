@@ -7,7 +7,7 @@ from threading import Lock
 from typing import TYPE_CHECKING
 from weakref import WeakKeyDictionary
 
-from hub.meeting.base import Refused
+from hub.meeting.base import SECOND, Refused
 from office.kit.search.rules import terms_of
 from office.publishing.editions import stamp
 from portal.parts import offered
@@ -19,6 +19,7 @@ if TYPE_CHECKING:
     from portal.kit.visit import Visit
 
 WAIT_SECONDS = 10
+FRESH = 10 * SECOND  # a part may also hide something or change its state without a new edition
 
 
 class Index:
@@ -26,7 +27,7 @@ class Index:
 
     def __init__(self) -> None:
         self._lock = Lock()
-        self._stamp = "", date.min
+        self._stamp = "", 0
         self._terms: dict[Entry, str] = {}
 
     def terms(self, visit: Visit) -> dict[Entry, str]:
@@ -34,7 +35,7 @@ class Index:
             raise Refused("kit.busy")
         try:
             with visit.office.connect() as connection:
-                current = stamp(connection, visit.now), visit.today
+                current = stamp(connection, visit.now), visit.now // FRESH
             if current != self._stamp:
                 self._terms, self._stamp = self._read(visit), current
             return self._terms
