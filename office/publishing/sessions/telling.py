@@ -98,6 +98,7 @@ class Telling:
             percent_present=result.percent_present if result else 0,
             counts=_counts(it, frozen), names=self._names(it, frozen),
             candidates=tuple(_candidates(it)),
+            percent_of=it.sheet.percent_of if it.sheet else None,
         )  # fmt: skip
 
     def _names(self, vote: VoteRecord, frozen: FrozenRecord) -> dict[str, str] | None:
