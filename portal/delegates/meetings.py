@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import timedelta
 from functools import lru_cache
 from typing import TYPE_CHECKING
 
@@ -25,13 +26,21 @@ if TYPE_CHECKING:
     from office.publishing.sessions.public import Delegate
     from portal.kit.visit import Visit
 
+HALF_A_WORKING_DAY = timedelta(hours=4)
+
 
 def coming(visit: Visit) -> list[Meeting]:
-    """A meeting without an end stays for the rest of its day."""
+    """A meeting without an end stays for half a working day; without an hour, all day."""
     now = visit.today, f"{hall_time(visit.now):%H:%M}"
+    earlier = hall_time(visit.now) - HALF_A_WORKING_DAY
+    begun = earlier.date(), f"{earlier:%H:%M}"
     with visit.office.connect() as connection:
         ahead = public.coming(connection, visit.now)
-    return [it for it in ahead if not it.ends or (it.day, it.ends) > now]
+    return [
+        it
+        for it in ahead
+        if ((it.day, it.ends) > now if it.ends else (it.day, it.starts or "24:00") > begun)
+    ]
 
 
 def attended_by(who: Delegate, meetings: Iterable[Meeting]) -> list[Meeting]:

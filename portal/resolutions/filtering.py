@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections import Counter
 from typing import TYPE_CHECKING, NamedTuple
 from urllib.parse import parse_qsl, urlencode
@@ -17,6 +18,7 @@ if TYPE_CHECKING:
 FORCES = ("in_force", "amended", "not_yet", "ended")
 FACETS = ("force", "field", "year")
 MOST_SET = 40
+CITED_AS = "nghi quyet so"
 
 
 class Choice(NamedTuple):
@@ -28,6 +30,11 @@ class Choice(NamedTuple):
 def value_of(one: Resolution, facet: str) -> str:
     force = one.force if one.force in FORCES else "ended"
     return {"force": force, "field": one.field, "year": str(one.day.year)}[facet]
+
+
+def _words(text: str) -> set[str]:
+    """Read "NQ06" as "nq 6", so that a number is found however it is cited."""
+    return {it.lstrip("0") or "0" for it in re.findall(r"\d+|[^\d ]+", plain(text))}
 
 
 class Filters:
@@ -42,13 +49,13 @@ class Filters:
         self.set = [("q", self.words)] * bool(self.words) + ticked[:MOST_SET]
 
     def found(self, but: str = "") -> list[Resolution]:
-        words = set(plain(self.words).split())
+        words = _words(self.words)
         facets = {name for name, _ in self.set} - {"q", but}
         return [
             one
             for one in self._every
             if all((it, value_of(one, it)) in self.set for it in facets)
-            and (not words or words <= set(plain(f"{one.notation} {one.title}").split()))
+            and (not words or words <= _words(f"{CITED_AS} {one.notation} {one.title}"))
         ]
 
     def choices(self, facet: str) -> list[Choice]:
