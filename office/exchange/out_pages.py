@@ -47,10 +47,16 @@ def offer(connection: Connection, ask: Ask, paper: Row[Any]) -> dict[str, Any]:
         "copies": sent,
         "accepted": sum(map(is_accepted, sent)),
         "failed": [it for it in sent if has_failed(it)],
+        "stopped": [it for it in sent if _is_stopped(it)],
         "lines": {line for it in sent if not has_failed(it) for line in it.lines},
         **_files(connection, ask, paper),
         "link": link_of(connection),
     } | (_choices(connection, ask) if plan.to and not sent else {})
+
+
+def _is_stopped(copy: Row[Any]) -> bool:
+    """Say whether a recall caught it before the axis could have it."""
+    return bool(copy.fault) and copy.fault["key"] == "exchange.held_back" and not copy.tried
 
 
 def _files(connection: Connection, ask: Ask, paper: Row[Any]) -> dict[str, Any]:

@@ -137,6 +137,8 @@ class Document(Struct, frozen=True, kw_only=True):
 
     @property
     def code(self) -> str:
+        if self.notation and self.number.endswith(f"/{self.notation}"):
+            return self.number  # the whole code was typed as the number
         return "/".join(part for part in (self.number, self.notation) if part)
 
     @property

@@ -29,6 +29,7 @@ if TYPE_CHECKING:
 
 PATH = "/office/portal-look"
 EMBLEM, STATEMENT = f"{PATH}/emblem", f"{PATH}/accessibility"
+TOLD = {"saved": "look.saved", "emblem": "look.saved_emblem"}
 EMBLEM_SIDE = 96  # pixels: twice what the header shows
 
 
@@ -48,7 +49,8 @@ def form_page(kind: type[Form], ask: Ask) -> Response:
 
 
 def _around(ask: Ask) -> dict[str, object]:
-    return {"is_saved": "saved" in ask.query, "portal": ask.site.doors.settings.portal_url}
+    told = next((key for name, key in TOLD.items() if name in ask.query), "look.public")
+    return {"outcome": told, "portal": ask.site.doors.settings.portal_url}
 
 
 def _stored(look: Look) -> dict[str, object]:
@@ -82,7 +84,7 @@ def change_emblem(ask: Ask) -> Response:
         return show(ask, "look/page.html", 400, form=form, look=look, refusal=refusal, **around)
     with change(ask.site.office, ask.by, ask.now) as c:
         save(c, emblem=digest)
-    return ask.go(f"{PATH}?saved")
+    return ask.go(f"{PATH}?emblem")
 
 
 def _kept(ask: Ask) -> str:

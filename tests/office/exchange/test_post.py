@@ -122,6 +122,23 @@ def test_a_refusal_needs_a_reason_and_the_paper_goes_again_under_its_number(both
 
 
 @on_sqlite
+def test_a_recalled_paper_is_shown_neither_as_failed_nor_as_accepted(both):
+    us, them = both
+    us.send(us.issue("đã đi"))
+    rounds(us, them)
+    us.send(us.issue("còn chờ"))
+    for paper in (1, 2):
+        us.press(f"{PATH}/out/{paper}/recall", reason="Ký nhầm bản")
+    assert "Đã thu hồi ở 0 trong 1 nơi" in read(us.clerk, f"{PATH}/out/1")
+    rounds(us, them, us)
+    assert "Đã thu hồi ở 1 trong 1 nơi" in read(us.clerk, f"{PATH}/out/1")
+    for path in (f"{PATH}/out/2", f"{OUT}/2", f"{PATH}?view=sent"):
+        assert "Đã thu hồi, chưa gửi đi" in (page := read(us.clerk, path))
+        assert "Không gửi được" not in page
+    assert "gold" not in us.clerk.open(f"{PATH}/out/2").text
+
+
+@on_sqlite
 def test_recall_and_replacement_close_the_entry_and_its_task_unless_the_clerk_declines(both):
     us, them = both
     for title in ("trả", "giữ", "cũ", "chưa mở"):

@@ -38,6 +38,7 @@ def test_an_emblem_is_shrunk_and_loses_its_notes(public, backoffice) -> None:
     assert clerk.hand_in(EMBLEM, "quốc huy.png", b"<svg/>").status_code == 400
     assert "không phải ảnh" in clerk.refusal()
     clerk.follow(clerk.hand_in(EMBLEM, "quốc huy.JPG", file.getvalue()))
+    assert "Đã đổi biểu trưng" in clerk.text()
     (address,) = found(citizen, "/", "//header//img/@src")
     shown = Image.open(io.BytesIO(citizen.open(address).content))
     assert (shown.size, shown.mode, shown.info) == ((96, 64), "RGBA", {})

@@ -120,3 +120,7 @@ def test_other_files_are_told_from_damaged_ones():
     for other in (b"", PDF + b"<<", b"<html/>"):
         assert refusal(read, other) == ("not_edxml",)
     assert refusal(read, XML[:-9])[0] == refusal(read, varied("UTF-8", "TCVN"))[0] == "malformed"
+
+
+def test_a_whole_code_in_the_number_does_not_get_its_notation_twice():
+    assert replace(DOCUMENT, number="12/NQ-HĐND").code == "12/NQ-HĐND"
