@@ -37,7 +37,16 @@ def test_delegates_are_found_by_commune_former_commune_address_or_name(reader):
     reader.publish(delegates=(ours, replace(second, constituency=("xã Bến Trang Hạ",))))
     with reader.street.change() as c:
         commune(c, "Đá Bạc", last_day=date(2025, 6, 30), successor=commune(c, "Bến Trang"))
-    for typed in ("ben trang", "X. BẾN TRANG", "da bac", "xóm 3, Bến Trang", "khoat"):
+    for typed in (
+        "ben trang",
+        "X. BẾN TRANG",
+        "da bac",
+        "xóm 3, Bến Trang",
+        "khoat",
+        "thon 3 xa ben trang",
+        "bentrang",
+        "ông Khoát",
+    ):
         reader.read(f"/delegates?place={typed}")
         assert reader.all(f"{BOX}//@href") == [ours.path], typed
     assert "nào tên “<i>Huế”" in reader.read("/delegates?place=<i>Huế", BOX)
@@ -76,6 +85,13 @@ def test_a_voters_meeting_is_public_once_published_and_its_cancelling_too(reader
         assert "Đình làng" in said, page
         assert "zz" not in said, page
     assert "Đình làng" not in reader.read("/meetings?place=khe+vang")
+    was = street.house.now
+    for hour, listed in ((1, True), (17, True), (19, False)):
+        street.house.now = (
+            int(datetime.combine(same["day"], time(hour), HALL_ZONE).timestamp()) * SECOND
+        )
+        assert ("Đình làng" in reader.read(f"/meetings?at={hour}")) == listed
+    street.house.now = was
     assert "còn lịch cũ" not in clerk.open("/office").text
     with street.change() as c:
         records.move(c, records.read(c.connection, sure), Stage.CANCELLED)

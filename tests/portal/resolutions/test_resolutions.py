@@ -81,6 +81,13 @@ def test_force_follows_a_replacement_and_the_filters_count_it(public, street):
     publish(public, "resolutions", other)
     assert other in guest.open(PAGE).text
     assert "chưa có toàn văn" in read(guest, f"/resolutions/{other}")
-    found = {"force=ended": 1, "force=ended&force=in_force&page=9": 2, "q=hoc+phi": 1}
+    found = {
+        "force=ended": 1,
+        "force=ended&force=in_force&page=9": 2,
+        "q=hoc+phi": 1,
+        "q=nghi+quyet+hoc+phi": 1,
+        f"q=so+0{KEY.split('-')[0]}": 1,
+        f"q=nq{KEY.split('-')[0]}": 1,
+    }
     for query, count in (found | {"q=hoc+phi&force=ended": 0, "force=%3Cb%3E": 0}).items():
         assert f"{count} nghị quyết trong 2" in read(guest, f"/resolutions?{query}")
