@@ -85,7 +85,7 @@ def _motion(vote: Vote) -> Record:
         "organization_id": COUNCIL,
         "legislative_session_id": f"session-{vote.session}",
         "text": vote.title,
-        "requirement": vote.rule,
+        "requirement": vote.rule or vote.rule_id,
         "result": RESULTS[vote.passed],
     }
 

@@ -23,7 +23,7 @@ CANDIDATE = "session vote name posts outcome mark count"
 _SITTING = "id title starts ends stage closed opened_at closed_at present total"
 _DOCUMENT = "id item kind number day title body pages size"
 _QUESTION = "id item subject asker delegate office asked answered in_writing due received"
-_VOTE = "session id item title form at rule total present needed passed digest"
+_VOTE = "session id item title form at rule rule_id total present needed passed digest"
 _COUNTS = (*CHOICES, "invalid")
 VOTE = " ".join((_VOTE, *_COUNTS))
 

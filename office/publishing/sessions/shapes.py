@@ -117,6 +117,7 @@ class Vote(Struct, frozen=True, kw_only=True):
     rule: str
     rule_id: str = ""  # a rule of the law has no name: the catalogue calls it by this
     citation: str
+    papers: dict[str, int] = {}  # with candidates: how many were issued, returned, valid, invalid
     percent_of: int | None = None  # the base of the candidates' shares, which is a setting
     total: int
     present: int

@@ -97,7 +97,7 @@ class Telling:
             percent_total=result.percent_total if result else 0,
             percent_present=result.percent_present if result else 0,
             counts=_counts(it, frozen), names=self._names(it, frozen),
-            candidates=tuple(_candidates(it)),
+            candidates=tuple(_candidates(it)), papers=_papers(it),
             percent_of=it.sheet.percent_of if it.sheet else None,
         )  # fmt: skip
 
@@ -184,6 +184,13 @@ def _counts(vote: VoteRecord, frozen: FrozenRecord) -> dict[str, int]:
         return {}
     counts = (it.in_favour, it.against, it.abstain, it.not_voted, frozen.absent)
     return dict(zip(CHOICES, counts, strict=True)) | ({"invalid": it.invalid} if it.invalid else {})
+
+
+def _papers(vote: VoteRecord) -> dict[str, int]:
+    if not (it := vote.sheet):
+        return {}
+    told = {"issued": it.issued, "returned": it.returned, "valid": it.valid, "invalid": it.invalid}
+    return {name: count for name, count in told.items() if count is not None}
 
 
 def _candidates(vote: VoteRecord) -> Iterator[public.Candidate]:

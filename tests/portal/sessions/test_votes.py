@@ -62,6 +62,7 @@ def test_the_pages_of_any_journal_are_whole_in_english(reader, name):
     for vote in told.votes:
         said = reader.read(vote.path)
         assert "Declared at" in said
+        assert ("Valid: " in said) == bool(vote.candidates)
         assert all(it.name in said for it in vote.candidates)
     for one in (told, *told.speeches, *told.questions[:1], *told.delegates[:5]):
         assert "None" not in reader.read(one.path)
