@@ -12,8 +12,6 @@ from msgspec.structs import replace
 
 from hub.app.broadcast_run import Run, encoding
 from media.broadcast.frames import SEGMENT_SECONDS
-from office.convening.records import on_paper
-from office.publishing.sessions import public
 from portal.broadcast.shelf import Listing, Shelf
 
 if TYPE_CHECKING:
@@ -102,6 +100,9 @@ class Broadcasting:
 
     def _public_items(self, session: int) -> set[str] | None:
         """Return None for a session that is not published."""
+        from office.convening.records import on_paper  # a hub starts without the office
+        from office.publishing.sessions import public
+
         with self._house.record.office.connect() as connection:
             told = public.session(connection, session, self._house.clock.now())
             return told.item_by_id.keys() - on_paper(connection, session) if told else None
