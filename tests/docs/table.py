@@ -47,6 +47,7 @@ BEGINS = {
     "docs/trouble.md": SERVING,
     "docs/watching.md": SERVING,
     "docs/media.md": CLONED,
+    "docs/exchange.md": CLONED,
     "docs/export.md": INSTALLED,
     "docs/session-file.md": INSTALLED,
     "docs/performance.md": CLONED,
