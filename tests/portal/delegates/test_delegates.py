@@ -85,16 +85,23 @@ def test_a_voters_meeting_is_public_once_published_and_its_cancelling_too(reader
         assert "Đình làng" in said, page
         assert "zz" not in said, page
     assert "Đình làng" not in reader.read("/meetings?place=khe+vang")
-    was = street.house.now
+    check_it_is_listed_for_four_hours(reader, same["day"])
+    check_its_cancelling(reader, sure)
+
+
+def check_it_is_listed_for_four_hours(reader, day) -> None:
+    house, was = reader.street.house, reader.street.house.now
     for hour, listed in ((1, True), (17, True), (19, False)):
-        street.house.now = (
-            int(datetime.combine(same["day"], time(hour), HALL_ZONE).timestamp()) * SECOND
-        )
+        house.now = int(datetime.combine(day, time(hour), HALL_ZONE).timestamp()) * SECOND
         assert ("Đình làng" in reader.read(f"/meetings?at={hour}")) == listed
-    street.house.now = was
+    house.now = was
+
+
+def check_its_cancelling(reader, meeting: int) -> None:
+    street, clerk = reader.street, reader.street.house.clerk
     assert "còn lịch cũ" not in clerk.open("/office").text
     with street.change() as c:
-        records.move(c, records.read(c.connection, sure), Stage.CANCELLED)
+        records.move(c, records.read(c.connection, meeting), Stage.CANCELLED)
     assert "còn lịch cũ" in clerk.open("/office").text
     publish_all(clerk)
     assert "Đã hủy" in reader.read("/meetings")
