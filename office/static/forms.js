@@ -51,7 +51,9 @@ async function deliver(key) {
   const why = await obstacle();
   if (why) return why;
   const pressed = key?.name ? [[key.name, key.value]] : [];
-  const { status, next } = await load(new URLSearchParams([...new FormData(form), ...pressed]));
+  // A file may take any time, so the browser sends it.
+  const hasFile = form.querySelector("input[type=file]")?.files.length;
+  const { status, next } = hasFile ? {} : await load(new URLSearchParams([...new FormData(form), ...pressed]));
   if (status >= 500) return "offline";
   removeEventListener("beforeunload", warn);
   cleared = true;

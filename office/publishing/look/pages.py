@@ -11,9 +11,7 @@ from sqlalchemy import select
 
 from hub.meeting.base import Refused
 from office.kit.apart import apart
-from office.kit.changes import change
 from office.kit.files.content import save_file, send_file
-from office.kit.rendering import show
 from office.publishing.look.forms import LookForm, StatementForm
 from office.publishing.look.public import Look, look_of
 from office.publishing.look.tables import looks
@@ -29,7 +27,6 @@ if TYPE_CHECKING:
 
 PATH = "/office/portal-look"
 EMBLEM, STATEMENT = f"{PATH}/emblem", f"{PATH}/accessibility"
-TOLD = {"saved": "look.saved", "emblem": "look.saved_emblem"}
 EMBLEM_SIDE = 96  # pixels: twice what the header shows
 
 
@@ -39,18 +36,28 @@ def save(c: Change, **values: object) -> int:
     return int(row or c.insert(looks, **structs.asdict(Look()) | values))
 
 
-def form_page(kind: type[Form], ask: Ask) -> Response:
-    if saved(ask, partial(_form, kind, ask), _save_form):
-        return ask.go(f"{ask.here.path}?saved")
+def look_page(ask: Ask) -> Response:
+    try:
+        chosen = _chosen_emblem(ask)
+    except Refused as refusal:
+        return _show(ask, LookForm, "look/page.html", refusal=refusal)
+    if saved(ask, partial(_form, LookForm, ask), partial(_save_form, **chosen)):
+        return ask.go(f"{PATH}?saved")
+    return _show(ask, LookForm, "look/page.html", refusal=None, again=bool(chosen.get("emblem")))
+
+
+def statement_page(ask: Ask) -> Response:
+    if saved(ask, partial(_form, StatementForm, ask), _save_form):
+        return ask.go(f"{STATEMENT}?saved")
+    return _show(ask, StatementForm, "look/statement.html")
+
+
+def _show(ask: Ask, kind: type[Form], template: str, **values: object) -> Response:
     with ask.site.office.connect() as connection:
-        form, look = _form(kind, ask, connection), look_of(connection)
-    template = "look/statement.html" if kind is StatementForm else "look/page.html"
-    return show_form(ask, form, template, look=look, refusal=None, **_around(ask))
-
-
-def _around(ask: Ask) -> dict[str, object]:
-    told = next((key for name, key in TOLD.items() if name in ask.query), "look.public")
-    return {"outcome": told, "portal": ask.site.doors.settings.portal_url}
+        form, values["look"] = _form(kind, ask, connection), look_of(connection)
+    outcome = "look.saved" if "saved" in ask.query else "look.public"
+    portal = ask.site.doors.settings.portal_url
+    return show_form(ask, form, template, outcome=outcome, portal=portal, **values)
 
 
 def _stored(look: Look) -> dict[str, object]:
@@ -61,8 +68,8 @@ def _form(kind: type[Form], ask: Ask, connection: Connection) -> Form:
     return kind(ask.here.language, ask.form or None, _stored(look_of(connection)))
 
 
-def _save_form(c: Change, form: Form) -> int:
-    said = dict(form.data)
+def _save_form(c: Change, form: Form, **more: object) -> int:
+    said = dict(form.data) | more
     if size := said.pop("size", ""):
         said["small"] = size == "commune"
     return save(c, **said)
@@ -74,22 +81,12 @@ def emblem(ask: Ask) -> Response:
     return send_file(ask, digest, "emblem.png", inline=True) if digest else ask.go(PATH)
 
 
-def change_emblem(ask: Ask) -> Response:
-    try:
-        digest = None if "remove" in ask.form else _kept(ask)
-    except Refused as refusal:
-        with ask.site.office.connect() as connection:
-            look = look_of(connection)
-        form, around = LookForm(ask.here.language, None, _stored(look)), _around(ask)
-        return show(ask, "look/page.html", 400, form=form, look=look, refusal=refusal, **around)
-    with change(ask.site.office, ask.by, ask.now) as c:
-        save(c, emblem=digest)
-    return ask.go(f"{PATH}?emblem")
-
-
-def _kept(ask: Ask) -> str:
-    png = apart(bytes, _shrunk, ask.upload.content if ask.upload else b"")
-    return save_file(ask.site.office, ask.site.doors.settings, io.BytesIO(png), ask.now)
+def _chosen_emblem(ask: Ask) -> dict[str, str | None]:
+    """A file field that was left alone sends a file without a name."""
+    if not (ask.upload and ask.upload.name):
+        return {"emblem": None} if "remove" in ask.form else {}
+    png = io.BytesIO(apart(bytes, _shrunk, ask.upload.content))
+    return {"emblem": save_file(ask.site.office, ask.site.doors.settings, png, ask.now)}
 
 
 def _shrunk(content: bytes) -> bytes:

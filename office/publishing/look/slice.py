@@ -1,7 +1,5 @@
 """The council's own look, and the shorter menu of a commune's council."""
 
-from functools import partial
-
 from sqlalchemy import Connection
 
 from hub.auth.audit import By
@@ -11,7 +9,6 @@ from office.kit.changes import change
 from office.kit.roles import SET_UP
 from office.kit.slice import Area, Entry, Page, Slice
 from office.publishing.look import pages
-from office.publishing.look.forms import LookForm, StatementForm
 from office.publishing.look.public import look_of
 
 SETTERS = SET_UP | {PostRole.OFFICE_HEAD}
@@ -41,12 +38,11 @@ def demo(site: Site) -> None:
         pages.save(c, **DEMONSTRATION)
 
 
-_look, _statement = (partial(pages.form_page, it) for it in (LookForm, StatementForm))
 SLICE = Slice(
     pages=[
-        Page(pages.PATH, SETTERS, _look, _look),
-        Page(pages.STATEMENT, SETTERS, _statement, _statement),
-        Page(pages.EMBLEM, SETTERS, pages.emblem, pages.change_emblem, file=True),
+        Page(pages.PATH, SETTERS, pages.look_page, pages.look_page, file=True),
+        Page(pages.STATEMENT, SETTERS, pages.statement_page, pages.statement_page),
+        Page(pages.EMBLEM, SETTERS, pages.emblem),
     ],
     entries=[
         Entry(Area.PORTAL, "look.title", pages.PATH, last=True),

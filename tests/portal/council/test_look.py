@@ -5,7 +5,8 @@ import io
 from lxml import html
 from PIL import Image, PngImagePlugin
 
-from office.publishing.look.pages import EMBLEM, PATH, STATEMENT
+from office.publishing.look.pages import PATH, STATEMENT
+from tests.office.forms import filled
 
 
 def found(visitor, path: str, xpath: str) -> list[str]:
@@ -30,19 +31,28 @@ def test_names_address_and_statement_are_shown_as_typed(public, backoffice) -> N
     assert found(citizen, "/", "//a[@class='brand']//b/text()") == ["Our council"]
 
 
-def test_an_emblem_is_shrunk_and_loses_its_notes(public, backoffice) -> None:
+def hand_in(clerk, file: bytes, **fields: str):
+    clerk.open(PATH)
+    sent = {"data": filled(clerk.page, PATH) | fields, "files": {"file": ("quốc huy.JPG", file)}}
+    return clerk.browser.post(PATH, headers={"origin": clerk.origin}, **sent)
+
+
+def test_an_emblem_is_saved_with_the_name_shrunk_and_without_its_notes(public, backoffice) -> None:
     clerk, citizen, notes = backoffice.clerk, public.guest(), PngImagePlugin.PngInfo()
     notes.add_text("Author", "somebody")
     Image.new("RGBA", (900, 600)).save(file := io.BytesIO(), "PNG", pnginfo=notes)
-    clerk.open(PATH)
-    assert clerk.hand_in(EMBLEM, "quốc huy.png", b"<svg/>").status_code == 400
-    assert "không phải ảnh" in clerk.refusal()
-    clerk.follow(clerk.hand_in(EMBLEM, "quốc huy.JPG", file.getvalue()))
-    assert "Đã đổi biểu trưng" in clerk.text()
+    refused = hand_in(clerk, b"<svg><script/></svg>", name="HĐND xã Một")
+    assert (refused.status_code, "không phải ảnh" in refused.text) == (400, True)
+    assert 'value="HĐND xã Một"' in refused.text
+    assert "chọn lại ảnh" in hand_in(clerk, file.getvalue(), name="").text
+    assert found(citizen, "/", "//header//img") == []
+    clerk.follow(hand_in(clerk, file.getvalue(), name="HĐND xã Hai"))
+    assert "HĐND xã Hai" in citizen.open("/").text
+    save(clerk, PATH, phone="1022")
     (address,) = found(citizen, "/", "//header//img/@src")
     shown = Image.open(io.BytesIO(citizen.open(address).content))
     assert (shown.size, shown.mode, shown.info) == ((96, 64), "RGBA", {})
-    clerk.follow(clerk.send(EMBLEM, remove="1"))
+    save(clerk, PATH, remove="on")
     assert citizen.open(address).status_code == 404
 
 
