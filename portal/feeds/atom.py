@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
+from html import escape
 from typing import TYPE_CHECKING
 from xml.etree.ElementTree import Element, tostring
 
 from msgspec import Struct
+from msgspec.structs import replace
 
 from office.record.archive.akoma import NOT_IN_XML, add
 
@@ -16,6 +18,7 @@ if TYPE_CHECKING:
     from portal.opendata.published import Published
 
 NEWEST = 200  # one session may pass a hundred resolutions
+TICK = timedelta(microseconds=1)
 NEVER = datetime(2026, 1, 1, tzinfo=UTC)  # an empty feed needs a date, and must not seem to change
 
 
@@ -29,12 +32,28 @@ class News(Struct, frozen=True):
     event: str = ""
 
 
+def _in_order(news: Iterable[News]) -> list[News]:
+    """Return the newest first. Readers sort by time, so those of one moment stand a tick apart."""
+    newest, found = sorted(news, key=lambda it: it.at, reverse=True), list[News]()
+    for it in reversed(newest):
+        found.append(replace(it, at=max(it.at, found[-1].at + TICK)) if found else it)
+    return found[::-1]
+
+
+def _text(parent: Element, name: str, words: str) -> None:
+    """Some readers take plain text for HTML. Escaped and declared, all show it as it was typed."""
+    if (escaped := escape(words, quote=False)) == words:
+        add(parent, name, words)
+    else:
+        add(parent, name, escaped, type="html")
+
+
 def as_feed(public: Published, title: str, page: str, news: Iterable[News]) -> bytes:
-    newest = sorted(news, key=lambda it: it.at, reverse=True)[:NEWEST]
+    newest = _in_order(news)[:NEWEST]
     own, language = public.url(public.visit.url.partition("?")[0]), public.visit.language
     feed = Element("feed", {"xmlns": "http://www.w3.org/2005/Atom", "xml:lang": language})
     add(feed, "id", own)
-    add(feed, "title", f"{title} · {public.council}")
+    _text(feed, "title", f"{title} · {public.council}")
     add(feed, "updated", (newest[0].at if newest else NEVER).isoformat())
     add(feed, "link", rel="self", type="application/atom+xml", href=own)
     add(feed, "link", type="text/html", href=public.url(page))
@@ -42,9 +61,9 @@ def as_feed(public: Published, title: str, page: str, news: Iterable[News]) -> b
     for it in newest:
         entry, url = add(feed, "entry"), public.url(it.path)
         add(entry, "id", f"{url}#{it.event}" if it.event else url)
-        add(entry, "title", it.title)
+        _text(entry, "title", it.title)
         add(entry, "updated", it.at.isoformat())
         add(entry, "link", type="text/html", href=url)
-        add(entry, "summary", it.summary or it.title)
+        _text(entry, "summary", it.summary or it.title)
     xml = NOT_IN_XML.sub(" ", tostring(feed, "unicode"))
     return f'<?xml version="1.0" encoding="utf-8"?>\n{xml}\n'.encode()

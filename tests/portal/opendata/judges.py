@@ -40,7 +40,6 @@ for url, feed in json.load(sys.stdin).items():
     for event in compatibility.AA(found["loggedEvents"]):
         print(type(event).__name__, url, event.params)
 """
-ADVICE = ("DuplicateUpdated", "ContainsHTML", "ContainsUndeclaredHTML")  # warnings on content
 
 
 def harvest(browser) -> dict[str, bytes]:
@@ -132,7 +131,7 @@ def faults(found: dict[str, bytes]) -> list[str]:
     named = {url.rpartition("/")[2]: it for url, it in found.items()}
     feeds = feed_faults({url: it for url, it in found.items() if url.endswith(".atom")})
     return [
-        *(it for it in feeds if it.split()[0] not in ADVICE),
+        *feeds,
         *catalogue_faults(named["catalogue.ttl"]),
         *popolo_faults(json.loads(named["popolo.json"])),
         *popolo_faults({"vote_events": json.loads(named["votes.json"])}),
