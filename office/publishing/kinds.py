@@ -3,8 +3,10 @@
 from collections.abc import Callable, Iterable
 from functools import cache
 from importlib import import_module
+from typing import Protocol, TypeVar
 
 from msgspec import Struct
+from sqlalchemy import Connection
 
 from hub.web.asking import Ask
 from office.publishing.editions import Draft
@@ -27,6 +29,7 @@ class Offer(Struct, frozen=True, kw_only=True):
     path: str  # on the portal
     draft: Draft | None = None  # the overview previews it, publishes it and sees when it changes
     page: str = ""  # in place of a draft: the office's page on which it is published
+    behind: bool = False  # without a draft: what is public is known to be out of date
 
 
 class Kind(Struct, frozen=True):
@@ -34,6 +37,30 @@ class Kind(Struct, frozen=True):
     label: str  # a key of the words
     offers: Callable[[Ask], Iterable[Offer]]
     preview: str = ""  # a template that shows the content, `it`; without one its texts are listed
+
+
+class Addressed(Protocol):
+    @property
+    def key(self) -> str: ...
+
+    @property
+    def path(self) -> str: ...
+
+
+Thing = TypeVar("Thing", bound=Addressed)
+
+
+def offering(
+    read: Callable[[Connection, Ask], Iterable[Thing]], draft_of: Callable[[Thing], Draft]
+) -> Callable[[Ask], list[Offer]]:
+    """Return the `offers` of a kind whose things are each published as they are read."""
+
+    def offers(ask: Ask) -> list[Offer]:
+        with ask.site.office.connect() as connection:
+            found = [(it, draft_of(it)) for it in read(connection, ask)]
+        return [Offer(key=it.key, title=own.title, path=it.path, draft=own) for it, own in found]
+
+    return offers
 
 
 @cache

@@ -15,16 +15,13 @@ from office.petitions.meetings import records
 from office.petitions.meetings.rules import Stage
 from office.petitions.tables import meetings
 from office.publishing.editions import Draft
-from office.publishing.kinds import Kind, Offer
+from office.publishing.kinds import Kind, offering
 from office.publishing.meetings.public import MEETINGS, Meeting, coming
 from office.publishing.sessions.public import delegate_key
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
-
     from sqlalchemy import Connection, Row, RowMapping
 
-    from hub.web.asking import Ask
 
 AHEAD = timedelta(days=92)  # a series of reception days may fill a year
 
@@ -79,12 +76,5 @@ def _reception(row: RowMapping) -> Meeting:
     )
 
 
-def offers(ask: Ask) -> Iterator[Offer]:
-    with ask.site.office.connect() as connection:
-        found = planned(connection, ask.now)
-    for it in found:
-        draft = draft_of(it)
-        yield Offer(key=it.key, title=draft.title, path=it.path, draft=draft)
-
-
+offers = offering(lambda connection, ask: planned(connection, ask.now), draft_of)
 KIND = Kind(MEETINGS, "delegates.meet", offers, preview="publishing/meeting.html")

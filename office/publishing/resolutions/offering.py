@@ -5,14 +5,11 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from office.publishing.editions import Draft
-from office.publishing.kinds import Kind, Offer
+from office.publishing.kinds import Kind, offering
 from office.publishing.resolutions.drafting import drafts
 from office.publishing.resolutions.shapes import RESOLUTIONS
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from hub.web.asking import Ask
     from office.publishing.resolutions.shapes import Resolution
 
 
@@ -26,12 +23,5 @@ def draft_of(it: Resolution) -> Draft:
     )
 
 
-def offers(ask: Ask) -> Iterator[Offer]:
-    with ask.site.office.connect() as connection:
-        found = drafts(connection, ask.today)
-    for it in found:
-        draft = draft_of(it)
-        yield Offer(key=it.key, title=draft.title, path=it.path, draft=draft)
-
-
+offers = offering(lambda connection, ask: drafts(connection, ask.today), draft_of)
 KIND = Kind(RESOLUTIONS, "outcomes.resolutions", offers, "outcomes/resolution.html")
