@@ -17,7 +17,7 @@ from msgspec import Struct
 from sqlalchemy import exists, func, select
 
 from db.engine import portions
-from office.publishing.tables import acts, edition_files, editions
+from office.publishing.tables import acts, annulled_votes, edition_files, editions
 
 if TYPE_CHECKING:
     from sqlalchemy import ColumnElement, Connection, FromClause, Row
@@ -69,10 +69,11 @@ class Edition(Struct, Generic[Content], frozen=True):
 
 
 def stamp(connection: Connection, now: int) -> str:
-    """Return a text that changes whenever what is public changes. It reads two index entries."""
+    """Return a text that changes whenever what is public changes. It reads three index entries."""
     act = select(func.max(acts.c.id)).scalar_subquery()
     hour = select(func.max(editions.c.shows_at)).where(editions.c.shows_at <= now)
-    found = connection.execute(select(act, hour.scalar_subquery())).one()
+    annulled = select(func.max(annulled_votes.c.id)).scalar_subquery()
+    found = connection.execute(select(act, hour.scalar_subquery(), annulled)).one()
     return "-".join(str(part or 0) for part in found)
 
 

@@ -11,6 +11,7 @@ from hub.meeting.base import Refused
 from office.documents.tables import paper_items, renditions
 from office.kit.jobs import enqueue
 from office.publishing.editions import erase
+from office.publishing.sessions.taking_off import withdraw_abridged
 from office.publishing.tables import editions
 from office.record.transcripts.erasing import OVERWRITE
 
@@ -46,6 +47,7 @@ def refuse_secrets(connection: Connection, draft: Draft) -> None:
 
 def _erase(c: Change, ids: list[int]) -> None:
     for some in portions(ids):
+        withdraw_abridged(c, some)
         erase(c, editions.c.id.in_(some))
     if ids:
         enqueue(c.connection, OVERWRITE)

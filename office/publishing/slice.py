@@ -4,6 +4,7 @@ from office.kit.roles import RECORDING
 from office.kit.slice import SESSION, Area, Entry, Page, Slice
 from office.publishing import pages, secrecy
 from office.publishing.sessions import pages as session
+from office.publishing.sessions.annulling import WATCH
 from office.publishing.sessions.demo import PUBLISH, publish_demo_session
 from office.publishing.sessions.making import PREPARE
 from office.publishing.sessions.today import today
@@ -23,7 +24,7 @@ SLICE = Slice(
         Entry(Area.PORTAL, "publishing.title", pages.PATH),
         Entry(Area.PORTAL, "publishing.session", OF_SESSION),
     ],
-    jobs=[PREPARE, PUBLISH],
+    jobs=[PREPARE, PUBLISH, WATCH],
     today=today,
     made_secret=secrecy.made_secret,
     erased=secrecy.erased,

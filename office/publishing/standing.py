@@ -40,7 +40,7 @@ class Standing:
             return str(self.heads[0].state) if self.heads else "private"
         if not draft and not self.offer.page:
             return "orphaned"
-        if draft and draft.digest != latest.digest:
+        if (draft and draft.digest != latest.digest) or (self.offer.behind and not self.waiting):
             return "changed"
         return "waiting" if self.waiting else "public"
 

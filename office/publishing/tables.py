@@ -57,3 +57,14 @@ acts = Table(
     Column("at", BigInteger, nullable=False),
     sqlite_autoincrement=True,
 )
+
+# A copy from the journals, so not logged.
+annulled_votes = Table(
+    "edition_annulled_vote",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("session", Integer, nullable=False),
+    Column("vote", Text, nullable=False),
+    UniqueConstraint("session", "vote"),
+    sqlite_autoincrement=True,
+)

@@ -11,7 +11,11 @@ from office.documents.access import Reader, in_the_open, shelved
 from office.documents.rules import State
 from office.documents.tables import documents, renditions, versions
 from office.kit.files.tables import files
+from office.publishing.editions import State as Edition
+from office.publishing.editions import named
+from office.publishing.sessions.public import SESSIONS
 from office.publishing.sessions.tables import choices
+from office.publishing.tables import edition_files, editions
 
 if TYPE_CHECKING:
     from sqlalchemy import Connection, Row
@@ -43,3 +47,12 @@ def on_offer(connection: Connection, session: int) -> list[Row[Any]]:
     wanted = shelved(issued & open_to_all).join(files, files.c.digest == renditions.c.pdf)
     wanted = wanted.add_columns(files.c.size).order_by(documents.c.id, versions.c.number)
     return list({row.document: row for row in connection.execute(wanted)}.values())
+
+
+def predecessors(connection: Connection, paper: Row[Any]) -> list[Row[Any]]:
+    """Return the earlier versions of a document that are published and not withdrawn."""
+    own = named(SESSIONS, str(paper.session)) & (editions.c.state == Edition.PUBLISHED)
+    public = renditions.c.pdf.in_(select(edition_files.c.file).join(editions).where(own))
+    earlier = (versions.c.document == paper.document) & (versions.c.number < paper.number)
+    wanted = shelved(earlier & public & (versions.c.state == State.ISSUED))
+    return list(connection.execute(wanted.order_by(versions.c.number)))

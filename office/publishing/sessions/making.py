@@ -17,7 +17,7 @@ from office.kit.jobs import Job, JobKind, Outcome, Retry
 from office.kit.tables.words import plain
 from office.places.reading import gazetteer
 from office.publishing.editions import Draft, prepare
-from office.publishing.sessions.choosing import Choice, keep_choice, on_offer
+from office.publishing.sessions.choosing import Choice, keep_choice, on_offer, predecessors
 from office.publishing.sessions.public import SESSIONS, Delegate, Document, Notice, Session, Speech
 from office.publishing.sessions.telling import Telling
 from office.record.archive.secrecy import secrets_of
@@ -57,20 +57,26 @@ def draft_of(job: Job, account: Account, choice: Choice) -> Draft:
     with job.office.connect() as connection:
         chosen = (one for one in on_offer(connection, told.id) if one.id in choice.documents)
         papers = [one for one in chosen if not one.item or one.item in told.item_by_id]
+        earlier = [predecessors(connection, one) for one in papers]
         told = replace(
             told,
             notice=_notice(connection, told.id),
-            documents=tuple(map(_document, papers)),
+            documents=tuple(map(_document, papers, earlier)),
             speeches=tuple(_with_words(connection, told, choice)),
             delegates=tuple(_with_communes(connection, told, day)),
         )
     if choice.sound:
         told = replace(told, speeches=tuple(_with_sound(job, told)))
+    return _draft(told, day, papers, [one.pdf for some in earlier for one in some])
+
+
+def _draft(told: Session, day: date, papers: list[Row[Any]], replaced: list[str]) -> Draft:
+    clips = (one.clip for one in told.speeches if one.clip)
     return Draft(
         title=told.name, day=day, content=told,
         items=[(told.id, one.id) for one in told.agenda],
         renditions=[one.rendition for one in papers],
-        files=[*(one.pdf for one in papers), *(one.clip for one in told.speeches if one.clip)],
+        files=[*(one.pdf for one in papers), *replaced, *clips],
     )  # fmt: skip
 
 
@@ -82,10 +88,11 @@ def _notice(connection: Connection, session: int) -> Notice | None:
     return Notice(number=it.number, day=it.day, signer_post=it.signer_post, signer=it.signer)
 
 
-def _document(it: Row[Any]) -> Document:
+def _document(it: Row[Any], earlier: list[Row[Any]]) -> Document:
     return Document(
         session=it.session, id=it.id, item=it.item, kind=it.kind, number=it.document_number,
         day=it.day, title=it.title, body=it.body, pages=it.pages, size=it.size, file=it.pdf,
+        replaces=tuple(one.id for one in earlier),
     )  # fmt: skip
 
 

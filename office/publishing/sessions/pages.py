@@ -25,6 +25,8 @@ from office.publishing.pages import about, hour_of
 from office.publishing.sessions.choosing import Choice, choice_of, on_offer
 from office.publishing.sessions.making import PREPARE, page_of
 from office.publishing.sessions.public import SESSIONS, Session, session
+from office.publishing.sessions.taking_off import going_along, release_session
+from office.publishing.sessions.today import behind
 from office.session.visiting import held, may_enter
 
 if TYPE_CHECKING:
@@ -76,8 +78,10 @@ def preview(ask: Ask, refusal: Refused | None = None) -> Response:
         ready = editions.opened(connection, _prepared(connection, found), Session)
         job, values = _job(connection, found), _values(connection, ask, found)
         public = session(connection, found.number, ask.now)
-    lost = _left_out(public, ready[0].content, ask.here.language) if public and ready else ()
-    values["left_out"] = list(lost)
+        if public and ready:
+            new = ready[0].content
+            along = (one.title for one in going_along(connection, public, new))
+            values["left_out"] = [*_left_out(public, new, ask.here.language), *along]
     making = describe(ask, job) if job and job.state != "done" and not ready else None
     values |= {"ready": ready[0] if ready else None, "making": making, "refusal": refusal}
     return show(ask, "publishing/preview.html", 400 if refusal else 200, **values)
@@ -87,13 +91,13 @@ def publish(ask: Ask) -> Response:
     found = held(ask)
     try:
         with change(ask.site.office, ask.by, ask.now) as c:
-            editions.release(c, _as_seen(c.connection, ask, found), hour_of(ask))
+            release_session(c, *_as_seen(c.connection, ask, found), hour_of(ask))
     except Refused as refusal:
         return preview(ask, refusal)
     return ask.go(page_of(found.number))
 
 
-def _as_seen(connection: Connection, ask: Ask, found: Held) -> Row[Any]:
+def _as_seen(connection: Connection, ask: Ask, found: Held) -> tuple[Row[Any], Session]:
     """Return the prepared edition if it is the one that was read, and all of it still holds."""
     heads = _prepared(connection, found)
     if not heads or heads[0].digest != ask.form.get("seen"):
@@ -108,7 +112,7 @@ def _as_seen(connection: Connection, ask: Ask, found: Held) -> Row[Any]:
     ]
     if outdated:
         raise Refused("publishing.outdated", title=outdated[0])
-    return heads[0]
+    return heads[0], it
 
 
 def _lines(connection: Connection, found: Held) -> tuple[Line, ...]:
@@ -128,9 +132,8 @@ def _left_out(public: Session, new: Session, language: str) -> Iterator[str]:
         yield text(language, "publishing.with_sound")
     if {it.id for it in public.speeches if it.text} & {it.id for it in new.speeches if not it.text}:
         yield text(language, "publishing.with_unchecked")
-    files = {one.file for one in new.documents}
     yield from (one.title for one in public.agenda if one.id not in new.item_by_id)
-    yield from (one.title for one in public.documents if one.file not in files)
+    yield from (one.title for one in public.documents if one.id not in new.document_ids)
 
 
 def _prepared(connection: Connection, found: Held) -> list[Row[Any]]:
@@ -145,19 +148,24 @@ def _job(connection: Connection, found: Held) -> Row[Any] | None:
 
 
 def _values(connection: Connection, ask: Ask, found: Held) -> dict[str, Any]:
-    offer = _offer(found.number, found.meeting.session.name)
-    own = {"held": found, "choice": choice_of(connection, found.number)}
+    public = session(connection, found.number, ask.now)
+    annulled = [found.meeting.votes[id].title for id in public.annulled] if public else []
+    offer = _offer(found.number, found.meeting.session.name, is_behind=bool(annulled))
+    own = {"held": found, "choice": choice_of(connection, found.number), "annulled": annulled}
     return own | about(connection, ask, KIND, offer)
 
 
-def _offer(number: int, name: str) -> Offer:
-    return Offer(key=str(number), title=name, path=f"/sessions/{number}", page=page_of(number))
+def _offer(number: int, name: str, *, is_behind: bool) -> Offer:
+    path, page = f"/sessions/{number}", page_of(number)
+    return Offer(key=str(number), title=name, path=path, page=page, behind=is_behind)
 
 
 def _offers(ask: Ask) -> Iterator[Offer]:
     outlines = ask.site.sessions.outlines()
+    with ask.site.office.connect() as connection:
+        late = behind(connection, ask.now)
     for number in sorted(may_enter(ask, outlines), reverse=True):
-        yield _offer(number, outlines[number].session.name)
+        yield _offer(number, outlines[number].session.name, is_behind=number in late)
 
 
 KIND = Kind(SESSIONS, "publishing.sessions", _offers)

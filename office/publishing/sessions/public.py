@@ -6,9 +6,11 @@ from hashlib import sha256
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
+from sqlalchemy import select
 
 from hub.clock import hall_time
 from office.publishing import editions
+from office.publishing.sessions.abridging import within, without_votes
 from office.publishing.sessions.shapes import (
     CHOICES,
     Candidate,
@@ -24,6 +26,7 @@ from office.publishing.sessions.shapes import (
     Topic,
     Vote,
 )
+from office.publishing.tables import annulled_votes
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -33,29 +36,57 @@ if TYPE_CHECKING:
 
 __all__ = [
     "CHOICES", "SESSIONS", "Candidate", "Delegate", "Document", "Item", "Notice", "Promise",
-    "Question", "Session", "Sitting", "Speech", "Topic", "Vote", "delegate_key", "delegates",
-    "session", "sessions", "versions",
+    "Question", "Session", "Sitting", "Speech", "Topic", "Vote", "annulled_in", "delegate_key",
+    "delegates", "session", "sessions", "versions", "was_annulled",
 ]  # fmt: skip
 
 SESSIONS = "sessions"
+_ANNULLED = select(annulled_votes)
 
 
 def sessions(connection: Connection, now: int) -> list[Session]:
     """Return the public sessions, the latest first. Their content is decoded only once."""
     found = editions.every(connection, SESSIONS, now, Session)
-    return [_read(it) for it in sorted(found, key=lambda it: (it.day, it.content.id), reverse=True)]
+    found.sort(key=lambda it: (it.day, it.content.id), reverse=True)
+    annulled = annulled_in(connection)
+    return [_read(it, annulled) for it in found]
 
 
 def session(connection: Connection, id: int | str, now: int, version: int = 0) -> Session | None:
-    """Return a public session, in its newest version unless one is named."""
-    found = editions.one(connection, SESSIONS, str(id), now, Session, version)
-    return _read(found) if found else None
+    """Return a public session, in its newest version unless one is named.
+
+    No version has an annulled vote, or anything that the newest lacks.
+    """
+    found = newest = editions.one(connection, SESSIONS, str(id), now, Session)
+    if newest and version not in (0, newest.version):
+        found = editions.one(connection, SESSIONS, str(id), now, Session, version)
+    if not (found and newest):
+        return None
+    whole = _read(found, annulled_in(connection))
+    left = whole if found is newest else within(newest.content, whole)
+    return whole if left == whole else replace(left, abridged=True)
+
+
+def annulled_in(connection: Connection) -> dict[int, set[str]]:
+    """Return the annulled votes of each published session."""
+    found: dict[int, set[str]] = {}
+    for row in connection.execute(_ANNULLED):
+        found.setdefault(row.session, set()).add(row.vote)
+    return found
 
 
 def versions(connection: Connection, id: int | str, now: int) -> dict[int, datetime]:
     """Return when each public version of a session appeared, the oldest first."""
     found = editions.versions(connection, SESSIONS, str(id), now)
     return {version: hall_time(at) for version, at in found.items()}
+
+
+def was_annulled(connection: Connection, id: int, vote: str, now: int) -> bool:
+    """Say so only of a vote that a public version holds: nobody learns of any other."""
+    if vote not in annulled_in(connection).get(id, ()):
+        return False
+    held = (session(connection, id, now, it) for it in versions(connection, id, now))
+    return any(it and vote in it.annulled for it in held)
 
 
 def delegates(published: Sequence[Session]) -> list[Delegate]:
@@ -79,5 +110,8 @@ def delegate_key(person: str) -> str:
     return sha256(f"delegate {person}".encode()).hexdigest()[:10]
 
 
-def _read(edition: editions.Edition[Session]) -> Session:
-    return replace(edition.content, version=edition.version, published=hall_time(edition.shows_at))
+def _read(edition: editions.Edition[Session], annulled: dict[int, set[str]]) -> Session:
+    it = edition.content
+    if gone := it.vote_by_id.keys() & annulled.get(it.id, ()):
+        it = replace(without_votes(it, gone), annulled=tuple(sorted(gone)))
+    return replace(it, version=edition.version, published=hall_time(edition.shows_at))

@@ -67,6 +67,7 @@ class Document(Struct, frozen=True, kw_only=True):
     pages: int
     size: int
     file: str  # the digest of a kept PDF
+    replaces: tuple[int, ...] = ()  # its public predecessors, which earlier editions keep
 
     @property
     def path(self) -> str:
@@ -218,8 +219,10 @@ class Session(Struct, frozen=True, kw_only=True, dict=True):
     questions: tuple[Question, ...] = ()
     promises: tuple[Promise, ...] = ()
     delegates: tuple[Delegate, ...] = ()  # by group, then given name
-    version: int = 0  # these two are its edition's, set on reading
+    version: int = 0  # this and the rest are set on reading
     published: datetime | None = None
+    annulled: tuple[str, ...] = ()  # the ids of votes that it held, and that count no longer
+    abridged: bool = False  # a later version has taken something off
 
     @property
     def path(self) -> str:
@@ -228,6 +231,11 @@ class Session(Struct, frozen=True, kw_only=True, dict=True):
     @cached_property
     def item_by_id(self) -> dict[str, Item]:
         return {one.id: one for one in self.agenda}
+
+    @cached_property
+    def document_ids(self) -> set[int]:
+        """With those that its documents replace."""
+        return {id for one in self.documents for id in (one.id, *one.replaces)}
 
     @cached_property
     def speech_by_id(self) -> dict[str, Speech]:
