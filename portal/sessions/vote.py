@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NoReturn
 
+from hub.meeting.base import Refused
 from hub.meeting.kinds import Form
 from hub.meeting.rules.thresholds import percent
 from office.kit.rendering import percent as as_percent
 from office.publishing.resolutions.public import resolutions
+from office.publishing.sessions.public import was_annulled
 from portal.sessions.seeking import sought
-from portal.sessions.showing import asked_session, required, show_session
+from portal.sessions.showing import asked_session, show_session
 
 if TYPE_CHECKING:
     from starlette.responses import Response
@@ -23,7 +25,7 @@ SILENT = {Form.NAMED: "words.silent", Form.HANDS: "words.silent_hands"}
 
 def page(visit: Visit) -> Response:
     session = asked_session(visit)
-    vote = required(session.vote_by_id.get(visit.path["vote"]))
+    vote = session.vote_by_id.get(visit.path["vote"]) or _missing(visit, session.id)
     names, roll = vote.names or {}, session.delegate_by_key
     voters = [roll[key] for key in names if key in roll]
     silent = SILENT.get(vote.form, "words.silent_ballots")
@@ -44,6 +46,12 @@ def page(visit: Visit) -> Response:
         sought=sought(visit, voters),
         resolutions=_issued(visit, vote),
     )
+
+
+def _missing(visit: Visit, session: int) -> NoReturn:
+    with visit.office.connect() as connection:
+        annulled = was_annulled(connection, session, visit.path["vote"], visit.now)
+    raise Refused("sessions.vote_annulled" if annulled else "doors.no_page")
 
 
 def _issued(visit: Visit, vote: Vote) -> list[Resolution]:
