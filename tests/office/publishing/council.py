@@ -1,5 +1,6 @@
 """A real hub whose clerk publishes through its pages, and a portal on the same office."""
 
+import html
 import re
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -10,11 +11,13 @@ from sqlalchemy import Engine
 from starlette.testclient import TestClient
 
 from hub.app.making import enrol
+from hub.bulletin import Bulletin
 from hub.clock import machine_time
 from hub.settings import Settings
 from office.publishing.sessions.making import PREPARE
 from portal.application import application
 from portal.kit.portal import Portal
+from portal.kit.sitting import Heard
 from tests.office.documents.dossiers.sittings import work_off
 from tests.office.documents.papers import Papers
 from tests.office.publishing.published import Planted
@@ -45,6 +48,13 @@ class Council:
         self.clerk.open(PREVIEW)
         return self.clerk.fill_in(PREVIEW, seen=seen, **hour)
 
+    def publishes_all(self, kind: str) -> None:
+        page = self.clerk.open(f"/office/publishing?kind={kind}").text
+        chosen = re.findall(r'name="chosen" value="([^"]+)', page)
+        assert chosen, f"no {kind} are on offer"
+        action = html.unescape(re.search(r'id="publish".*?action="([^"]+)', page)[1])
+        assert self.clerk.fill_in(action, chosen=chosen).status_code == 303
+
     def reads(self, path: str, days_later: int = 0) -> httpx.Response:
         """Ask the portal as a citizen."""
         with portal_on(self.papers.office, self.papers.settings, soon(days_later)) as citizen:
@@ -56,9 +66,15 @@ def soon(days: int = 0) -> int:
 
 
 @contextmanager
-def portal_on(office: Engine, settings: Settings, now: int) -> Iterator[TestClient]:
+def portal_on(
+    office: Engine, settings: Settings, now: int, told: Bulletin | None = None
+) -> Iterator[TestClient]:
     """Give a portal whose clock stands still and which keeps no page."""
-    app = application(Portal(office, settings, lambda: now, count(step=10**6).__next__))
+    portal = Portal(office, settings, lambda: now, count(step=10**6).__next__)
+    if told:
+        portal.heard = Heard(lambda: 0)
+        portal.heard.take(told)
+    app = application(portal)
     citizen = TestClient(app, base_url=settings.portal_url, follow_redirects=False)
     try:
         yield citizen

@@ -43,6 +43,8 @@ from tests.office.record.accounts import account_of
 from tests.office.record.archive.sessions import ITEMS, RESOLUTION, SAID, Held, spoken
 
 if TYPE_CHECKING:
+    from hub.meeting.base import Command
+    from hub.meeting.state.meeting import Meeting
     from office.record.account import Account
     from tests.office.backoffice import BackOffice
 
@@ -58,6 +60,7 @@ class Planted(Held):
 
     def __init__(self, day: str = "2026-12-08", **settings: object) -> None:
         self.batch, self.boxes, self.now, self.speeches = Batch(BEGINNING, {}), {}, START, {}
+        self.states: list[Meeting] = []  # after each command
         staff = tuple(
             replace(it, name="Lê zznhanvien") if it.id == CLERK else it for it in people()
         )
@@ -72,6 +75,11 @@ class Planted(Held):
         )
         days = {"starts": day, "ends": day, "venue": "Hội trường tỉnh"}
         self.ask(HUB_ACTOR, PlanSession(plan=replace(made, session=replace(made.session, **days))))
+
+    def ask(self, who: str, *commands: Command, room: str = HALL) -> str:
+        made = super().ask(who, *commands, room=room)
+        self.states.append(self.meeting)
+        return made
 
     def sit(self) -> Planted:
         self.opened()

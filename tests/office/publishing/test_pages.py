@@ -1,10 +1,13 @@
 """The clerk publishes only what they have read, and can take it back."""
 
+from datetime import date, datetime
+
 import pytest
 
+from hub.meeting.base import SECOND
 from office.documents.pipeline.erasing import erase
 from tests.days import day_ahead
-from tests.office.publishing.council import OPEN_ITEMS, PAGE, WITHDRAW, Council
+from tests.office.publishing.council import OPEN_ITEMS, PAGE, WITHDRAW, Council, portal_on
 from tests.office.publishing.published import ASKED
 from tests.office.record.archive.issued import mark_secret
 
@@ -30,9 +33,12 @@ def test_slips_publish_nothing_and_a_withdrawal_takes_all_back(council: Council)
     assert "still on the portal" not in clerk.open("/office").text
     council.papers.withdraw(1)
     assert "still on the portal" in clerk.open("/office").text
+    council.publishes(council.previews())
+    assert council.reads(f"{SESSION}/documents/1?version=1").status_code == 404
+    assert "still on the portal" not in clerk.open("/office").text
     clerk.open(PAGE)
     clerk.fill_in(WITHDRAW)
-    assert {council.reads(SESSION + it).status_code for it in ("", "/documents/1")} == {404}
+    assert {council.reads(SESSION + it).status_code for it in ("", "?version=1")} == {404}
 
 
 @pytest.mark.long
@@ -45,13 +51,25 @@ def test_a_new_version_keeps_the_waiting_hour_and_can_be_called_off(council: Cou
     assert council.reads(SESSION, 5).status_code == 404
 
 
+@pytest.mark.long
+def test_the_hour_is_the_halls_whatever_zone_the_machine_has(council: Council) -> None:
+    day, papers = date.fromisoformat(day_ahead(3)), council.papers
+    council.publishes(council.previews(), day=f"{day:%d/%m/%Y}", hour="0h30")
+    assert f"00:30 {day:%d/%m/%Y}" in council.clerk.open(PAGE).text
+    hour = int(datetime.fromisoformat(f"{day}T00:30+07:00").timestamp()) * SECOND
+    for now, shown in ((hour - 1, False), (hour, True)):
+        with portal_on(papers.office, papers.settings, now) as citizen:
+            for path in (SESSION, "/feeds/sittings.ics", "/data/votes.json", "/search?q=ky hop"):
+                assert (SESSION in citizen.get(path).text) == shown, path
+
+
 def test_a_state_secret_takes_its_versions_off_at_once(council: Council) -> None:
     def statuses() -> list[int]:
         return [council.reads(f"{SESSION}?version={n}").status_code for n in (1, 2)]
 
     council.publishes(council.previews(document=["2"]))
     seen = council.previews(document=None)
-    assert "This version drops: Chất vấn." in council.clerk.page
+    assert "in earlier versions too: Chất vấn." in council.clerk.page
     council.publishes(seen)
     assert statuses() == [200, 200]
     erase(council.papers.office, council.papers.settings, 2)

@@ -1,0 +1,46 @@
+"""Which texts of the office's tables may shape a public byte. Any other, and any new one, not."""
+
+from sqlalchemy import Engine, Text
+
+from db.engine import write
+from db.tables import office
+
+# Shown as they are, or states and keys that say what is shown.
+MARKED = {
+    "edition": "kind key state title digest content",
+    "portal_look": "name title name_en title_en address phone email works lacks help tested_by",
+    "edition_annulled_vote": "vote",
+    "document_paper_item": "item",
+    "resolution": "item",
+    "resolution_text": "title notation",
+    "resolution_entered": "title notation",
+    "resolution_link": "resolution kind notation",
+    "resolution_relation": "kind notation",
+    "outgoing_paper": "state notation",
+    "ledger_promise": "question",
+    "ledger_link": "spoken resolution article",
+    "task": "code source subject body status",
+    "petition": "code source body helping committee state result confirmation",
+    "petition_answer": "state",
+    "petition_voice": "word",
+    "letter": "state",
+    "letter_step": "act",
+    "commune": "kind name",
+    "village": "name",
+    "feedback_case": "code kind title text place village state reason body verdict last_step",
+    "feedback_step": "step body",
+    "feedback_switch": "hotline text_number",
+    "api_key": "purpose digest",
+}
+
+
+def spoil_the_rest(engine: Engine) -> None:
+    """Add a planted word to every text that is not marked, and name its column in it."""
+    with write(engine) as connection:
+        for table in office.tables.values():
+            marked = MARKED.get(table.name, "").split()
+            texts = (it for it in table.c if isinstance(it.type, Text) and it.name not in marked)
+            free = [it for it in texts if not (it.primary_key or it.foreign_keys)]
+            if free:
+                spoilt = {it: it + f" zzcot_{table.name}_{it.name}" for it in free}
+                connection.execute(table.update().values(spoilt))

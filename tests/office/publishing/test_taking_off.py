@@ -1,0 +1,99 @@
+"""What a clerk unticks, or the chair annuls, leaves every version. All else stays frozen."""
+
+import asyncio
+
+import pytest
+
+from db.engine import write
+from hub.meeting.votes.vote_results import AnnulVote
+from office.documents.pipeline.erasing import erase
+from office.kit.jobs import enqueue
+from office.ledger.following import follow
+from office.publishing.sessions.annulling import WATCH
+from tests.hub.meeting.sentences import CHAIR
+from tests.office.documents.dossiers.sittings import work_off
+from tests.office.documents.papers import papers_in
+from tests.office.publishing.council import PAGE, Council, portal_on, soon
+from tests.office.publishing.crawling import crawl, guesses
+from tests.office.publishing.published import ASKED, PROMISED, Planted
+from tests.office.record.archive.sessions import RESOLUTION, SAID, stored
+
+pytestmark = pytest.mark.timeout(240)
+FIRST = "/sessions/1?version=1"
+
+
+@pytest.mark.heavy
+@pytest.mark.long
+def test_an_unticked_item_is_in_no_public_byte(council: Council) -> None:
+    def where_it_stands() -> set[str]:
+        with portal_on(council.papers.office, council.papers.settings, soon()) as citizen:
+            sent = crawl(citizen, [*guesses(council), "/search?q=ven song"])
+        words = ASKED, PROMISED, "Nước sạch ven sông", "thiệt hại: Chất vấn"
+        return {path for path, (_, it) in sent.items() if any(one.encode() in it for one in words)}
+
+    follow(council.papers.office, council.papers.settings)
+    council.publishes(council.previews(document=["1", "2"], unchecked="on"))
+    council.publishes_all("promises")
+    assert {"/promises", "/data/all.zip", "/sessions/1/documents/2"} <= where_it_stands()
+    council.publishes(council.previews(item=["mo", "nq", "het"]))
+    assert where_it_stands() == set()
+
+
+def test_an_earlier_version_loses_what_is_unticked_and_keeps_the_rest(council: Council) -> None:
+    def first(path: str):
+        return council.reads(f"/sessions/1/{path}?version=1")
+
+    speech = next(id for id, words in council.record.speeches.items() if words == SAID)
+    council.publishes(council.previews(document=["1", "2"], unchecked="on"))
+    council.papers.documents[1] = 1
+    paper, revised = first("documents/1").content, council.papers.revise(1, ["Bản mới"])
+    seen = council.previews(item=["mo", "nq", "het"], document=[str(revised)], sound=None)
+    assert "in earlier versions too: The sound of each speech; Chất vấn." in council.clerk.page
+    assert ASKED in first("questioning").text
+    council.publishes(seen)
+    page = council.reads(FIRST).text
+    assert [it in page for it in (RESOLUTION, "được gỡ về sau", "item-cv")] == [True, True, False]
+    assert (first("documents/1").content, first("documents/2").status_code) == (paper, 404)
+    assert "Hộ thuê đất" in first(f"speeches/{speech}").text
+    assert first(f"speeches/{speech}.mp3").status_code == 404
+    assert ASKED not in first("questioning").text
+    erase(council.papers.office, council.papers.settings, revised)
+    assert council.reads("/sessions/1").status_code == council.reads(FIRST).status_code == 404
+
+
+class Sitting(Planted):
+    def sit(self) -> Planted:
+        self.opened()
+        self.discussed("nq", "A5", SAID)
+        self.decided("nq", RESOLUTION)
+        return self
+
+
+def annuls(council: Council, vote: str) -> None:
+    async def at_the_desk() -> None:
+        async with council.office.hub.screen(CHAIR, "desk") as desk:
+            await desk.ask(AnnulVote(vote=vote, reason="Đếm nhầm"))
+
+    asyncio.run(at_the_desk())
+    with write(council.papers.office) as connection:
+        enqueue(connection, WATCH)
+    work_off(council.papers, WATCH)
+
+
+def test_an_annulled_result_goes_by_itself_and_the_office_is_told(office) -> None:
+    stored(office.hub.data, record := Sitting().sit())
+    [vote], files = record.meeting.votes, ("/data/votes.json", "/feeds/sessions.atom", FIRST)
+    with papers_in(office.hub.data) as papers:
+        council, path = Council(office, papers, record), f"/sessions/1/votes/{vote}"
+        council.publishes(council.previews())
+        assert all(path in council.reads(it).text for it in files)
+        annuls(council, vote)
+        assert not any(path in council.reads(it).text for it in files)
+        assert "1 lần biểu quyết bị hủy" in council.reads("/sessions/1").text
+        assert "vote has been annulled" in council.clerk.open("/office").text
+        assert "Changed since" in council.clerk.open("/office/publishing").text
+        assert f"since it was published: {RESOLUTION}" in council.clerk.open(PAGE).text
+        council.publishes(council.previews())
+        assert "vote has been annulled" not in council.clerk.open("/office").text
+        for cited in (council.reads(path), council.reads(f"{path}?version=1")):
+            assert (cited.status_code, "đã bị hủy" in cited.text) == (410, True)
