@@ -23,7 +23,6 @@ STATUS = {
     "doors.no_page": 404,
     "kit.other_site": 403,
     "kit.not_taking": 403,
-    "sessions.vote_annulled": 410,
     "kit.too_large": 413,
     "kit.too_many": 429,
     "kit.busy": 503,

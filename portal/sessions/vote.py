@@ -2,22 +2,22 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, NoReturn
+from typing import TYPE_CHECKING
 
-from hub.meeting.base import Refused
 from hub.meeting.kinds import Form
 from hub.meeting.rules.thresholds import percent
 from office.kit.rendering import percent as as_percent
 from office.publishing.resolutions.public import resolutions
 from office.publishing.sessions.public import was_annulled
+from portal.council.frame import show_page
 from portal.sessions.seeking import sought
-from portal.sessions.showing import asked_session, show_session
+from portal.sessions.showing import asked_session, required, show_session
 
 if TYPE_CHECKING:
     from starlette.responses import Response
 
     from office.publishing.resolutions.public import Resolution
-    from office.publishing.sessions.public import Vote
+    from office.publishing.sessions.public import Session, Vote
     from portal.kit.visit import Visit
 
 SILENT = {Form.NAMED: "words.silent", Form.HANDS: "words.silent_hands"}
@@ -25,7 +25,8 @@ SILENT = {Form.NAMED: "words.silent", Form.HANDS: "words.silent_hands"}
 
 def page(visit: Visit) -> Response:
     session = asked_session(visit)
-    vote = session.vote_by_id.get(visit.path["vote"]) or _missing(visit, session.id)
+    if not (vote := session.vote_by_id.get(visit.path["vote"])):
+        return _annulled(visit, session)
     names, roll = vote.names or {}, session.delegate_by_key
     voters = [roll[key] for key in names if key in roll]
     silent = SILENT.get(vote.form, "words.silent_ballots")
@@ -48,10 +49,10 @@ def page(visit: Visit) -> Response:
     )
 
 
-def _missing(visit: Visit, session: int) -> NoReturn:
+def _annulled(visit: Visit, session: Session) -> Response:
     with visit.office.connect() as connection:
-        annulled = was_annulled(connection, session, visit.path["vote"], visit.now)
-    raise Refused("sessions.vote_annulled" if annulled else "doors.no_page")
+        required(was_annulled(connection, session.id, visit.path["vote"], visit.now))
+    return show_page(visit, "sessions/annulled.html", 410, session=session)
 
 
 def _issued(visit: Visit, vote: Vote) -> list[Resolution]:
