@@ -68,7 +68,7 @@ def _form(kind: type[Form], ask: Ask, connection: Connection) -> Form:
     return kind(ask.here.language, ask.form or None, _stored(look_of(connection)))
 
 
-def _save_form(c: Change, form: Form, **more: object) -> int:
+def _save_form(c: Change, form: Form, /, **more: object) -> int:
     said = dict(form.data) | more
     if size := said.pop("size", ""):
         said["small"] = size == "commune"

@@ -32,11 +32,15 @@ def _watch(job: Job) -> None:
     try:
         with live.connect() as journals:
             for session in published:
-                if (head := journal.head(journals, session)) != _read.get(session):
-                    _note(job.office, session, _annulled(journals, session))
-                    _read[session] = head
+                _follow(job.office, journals, session)
     finally:
         live.dispose()
+
+
+def _follow(office: Engine, journals: Connection, session: int) -> None:
+    if (head := journal.head(journals, session)) != _read.get(session):
+        _note(office, session, _annulled(journals, session))
+        _read[session] = head
 
 
 def _annulled(journals: Connection, session: int) -> set[str]:
