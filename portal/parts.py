@@ -12,6 +12,7 @@ PARTS = [
     "portal.following",
     "portal.resolutions",
     "portal.promises",
+    "portal.results",
     "portal.lookup",
     "portal.mapping",
     "portal.live",

@@ -20,3 +20,4 @@ class Entry(Struct, frozen=True):
     about: str = ""
     text: str = ""
     day: date | None = None
+    cited: str = ""  # other names for it: they count as its title, and are not shown

@@ -7,12 +7,12 @@ from functools import lru_cache
 from typing import TYPE_CHECKING
 
 from hub.clock import hall_time
-from hub.meeting.sitting.names import found
 from hub.web.download import file_answer
 from office.kit.tables.words import plain
 from office.publishing.meetings import public
 from portal.council.paging import Paged
 from portal.feeds import calendars
+from portal.kit.spelling import found
 from portal.opendata.published import Published
 from portal.sessions.seeking import LONGEST
 from portal.sessions.showing import asked_version, required, show_worded

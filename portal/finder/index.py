@@ -8,8 +8,8 @@ from typing import TYPE_CHECKING
 from weakref import WeakKeyDictionary
 
 from hub.meeting.base import SECOND, Refused
-from office.kit.search.rules import terms_of
 from office.publishing.editions import stamp
+from portal.kit.spelling import terms_of
 from portal.parts import offered
 
 if TYPE_CHECKING:
@@ -45,7 +45,8 @@ class Index:
     def _read(self, visit: Visit) -> dict[Entry, str]:
         every = (it for part in offered("finding").values() for it in part.entries(visit))
         return {
-            it: self._terms.get(it) or terms_of(it.title, f"{it.about} {it.text}") for it in every
+            it: self._terms.get(it) or terms_of(f"{it.title} {it.cited}", f"{it.about} {it.text}")
+            for it in every
         }
 
 

@@ -6,11 +6,12 @@ from collections import Counter
 from functools import partial
 from typing import TYPE_CHECKING
 
-from office.kit.search.rules import marked, parse, snippet, tidy_query
+from office.kit.search.rules import tidy_query
 from portal.council.frame import show_page
 from portal.council.paging import Paged, changed
 from portal.finder.index import found
 from portal.kit.page import Page
+from portal.kit.spelling import Search
 
 if TYPE_CHECKING:
     from starlette.responses import Response
@@ -21,8 +22,8 @@ if TYPE_CHECKING:
 
 def search(visit: Visit) -> Response:
     typed, kind, year = (tidy_query(visit.query.get(it, "")) for it in ("q", "kind", "year"))
-    query = parse(typed)
-    hits = found(visit, query) if query.phrases else []
+    sought = Search(typed)
+    hits = found(visit, sought.query) if sought.query.phrases else []
     of_kind = [it for it in hits if kind in ("", it.kind)]
     return show_page(
         visit,
@@ -31,8 +32,8 @@ def search(visit: Visit) -> Response:
         paged=Paged(visit, [it for it in of_kind if year in ("", _year(it))]),
         kinds=Counter(it.kind for it in hits if year in ("", _year(it))),
         years=Counter(map(_year, of_kind)),
-        marked=partial(marked, query),
-        snippet=partial(snippet, query),
+        marked=sought.marked,
+        snippet=sought.snippet,
         changed=partial(changed, visit),
     )
 

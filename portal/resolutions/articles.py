@@ -6,46 +6,70 @@ from itertools import groupby
 from typing import TYPE_CHECKING, NamedTuple
 
 from office.official.document import Paragraph, Style
-from office.official.looks import shown
-from office.record.resolutions.text.pieces import Piece, mark_in, units_of
+from office.publishing.resolutions.comparing import Passage, passages, text_of
+from office.publishing.resolutions.shapes import ANNEX
+from office.record.resolutions.text.pieces import mark_in
 
 if TYPE_CHECKING:
-    from office.official.document import Block, Official
+    from collections.abc import Sequence
+
+    from office.documents.compare.clauses import Place
+    from office.official.document import Block
+    from office.publishing.resolutions.shapes import Relation, Resolution, Wording
 
 
 class Part(NamedTuple):
     """`number` is empty for what stands before, between and after the articles."""
 
     number: str
-    heading: str
-    blocks: list[Block]
+    heading: Passage | None
+    passages: list[Passage]
 
 
-def parts_of(official: Official | None) -> list[Part]:
-    if official is None:
-        return []
-    pieces = [Piece(f"p{at}", block) for at, block in enumerate(official.blocks)]
-    units, found, seen = units_of(pieces), [], {""}
-    for number, own in groupby(pieces, lambda it: units[it.key].place.article):
-        blocks = [shown(it.block) for it in own]
-        found.append(Part("", "", blocks) if number in seen else _article(number, blocks))
+def parts_of(texts: Sequence[Wording], *, marked: bool = True) -> list[Part]:
+    """Return the last of some consecutive texts, with what has changed since the first."""
+    every = passages(texts) if texts else []
+    if not marked:
+        every = [Passage(it.place, it.new, it.new) for it in every if it.new]
+    annexes = [at for at, it in enumerate(every) if getattr(it.old, "key", "") == ANNEX]
+    ends, found, seen = [*annexes, len(every)], [], {""}
+    for number, run in groupby(every[: ends[0]], lambda it: it.place.article):
+        own = list(run)
+        found.append(Part("", None, own) if number in seen else _article(number, own))
         seen.add(number)
-    return found + [Part("", it.title, list(map(shown, it.blocks))) for it in official.annexes]
+    spans = zip(annexes, ends[1:], strict=True)
+    return found + [Part("", every[start], every[start + 1 : end]) for start, end in spans]
 
 
-def whole_text(official: Official | None) -> str:
-    return " ".join(
-        line
-        for part in parts_of(official)
-        for line in (part.heading, *(Piece("", it).text for it in part.blocks))
-    )
+def whole_text(texts: Sequence[Wording]) -> str:
+    """Return every paragraph that a resolution has ever had, once."""
+    return " ".join(dict.fromkeys(text_of(block) for it in texts for block in it.blocks))
 
 
-def _article(number: str, blocks: list[Block]) -> Part:
+def changed_places(it: Resolution, relation: Relation) -> list[Place]:
+    changes = it.changes_by(relation.key) if relation.passive else []
+    return list(dict.fromkeys(one.place for one in changes if one.place.article))
+
+
+def place_name(place: Place) -> str:
+    """Name it as the law does, in Vietnamese: "điểm a khoản 2 Điều 3"."""
+    named = zip(("Điều", "khoản", "điểm"), place, strict=True)
+    return " ".join(reversed([f"{name} {number}" for name, number in named if number]))
+
+
+def _article(number: str, own: list[Passage]) -> Part:
     """An article without a title is headed by its number alone."""
-    first, *others = blocks
-    line = Piece("", first).text
-    mark = mark_in(line)[1]
-    if not mark or (isinstance(first, Paragraph) and first.style is Style.HEADING):
-        return Part(number, line, others)
-    return Part(number, mark[0].strip(), [Paragraph(line[mark.end() :]), *others])
+    first, *others = own
+    block = first.new or first.old
+    if getattr(block, "style", None) is Style.HEADING or not mark_in(text_of(block))[1]:
+        return Part(number, first, others)
+    (old_mark, old), (new_mark, new) = _cut(first.old), _cut(first.new)
+    heading = Passage(first.place, new_mark or old_mark, new_mark or old_mark)
+    return Part(number, heading, [first._replace(old=old, new=new), *others])
+
+
+def _cut(block: Block | None) -> tuple[Block | None, Block | None]:
+    line = text_of(block)
+    if mark := mark_in(line)[1]:
+        return Paragraph(mark[0].strip()), Paragraph(line[mark.end() :])
+    return None, block

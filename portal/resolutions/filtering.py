@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-import re
 from collections import Counter
+from functools import lru_cache
 from typing import TYPE_CHECKING, NamedTuple
 from urllib.parse import parse_qsl, urlencode
 
-from office.kit.tables.words import plain
+from portal.kit.spelling import Search, terms_of
+from portal.resolutions.finding import cited_as
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -18,7 +19,6 @@ if TYPE_CHECKING:
 FORCES = ("in_force", "amended", "not_yet", "ended")
 FACETS = ("force", "field", "year")
 MOST_SET = 40
-CITED_AS = "nghi quyet so"
 
 
 class Choice(NamedTuple):
@@ -32,9 +32,9 @@ def value_of(one: Resolution, facet: str) -> str:
     return {"force": force, "field": one.field, "year": str(one.day.year)}[facet]
 
 
-def _words(text: str) -> set[str]:
-    """Read "NQ06" as "nq 6", so that a number is found however it is cited."""
-    return {it.lstrip("0") or "0" for it in re.findall(r"\d+|[^\d ]+", plain(text))}
+@lru_cache(maxsize=4096)
+def _terms(title: str, cited: str) -> str:
+    return terms_of(title, cited)
 
 
 class Filters:
@@ -49,13 +49,13 @@ class Filters:
         self.set = [("q", self.words)] * bool(self.words) + ticked[:MOST_SET]
 
     def found(self, but: str = "") -> list[Resolution]:
-        words = _words(self.words)
+        query = Search(self.words).query
         facets = {name for name, _ in self.set} - {"q", but}
         return [
             one
             for one in self._every
             if all((it, value_of(one, it)) in self.set for it in facets)
-            and (not words or words <= _words(f"{CITED_AS} {one.notation} {one.title}"))
+            and (not query.phrases or query.matches(_terms(one.title, cited_as(one))))
         ]
 
     def choices(self, facet: str) -> list[Choice]:

@@ -11,6 +11,7 @@ from portal.resolutions.articles import whole_text
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
+    from office.publishing.resolutions.public import Resolution
     from portal.kit.visit import Visit
 
 
@@ -18,4 +19,14 @@ def entries(visit: Visit) -> Iterator[Entry]:
     with visit.office.connect() as connection:
         found = resolutions(connection, visit.now)
     for it in found:
-        yield Entry("resolution", it.title, it.path, it.notation, whole_text(it.official), it.day)
+        text = whole_text(it.texts)
+        yield Entry("resolution", it.title, it.path, it.notation, text, it.day, cited_as(it))
+
+
+def cited_as(it: Resolution) -> str:
+    """People cite a number with and without its year, whichever way it was issued."""
+    number, year = it.notation.partition("/")[0], it.day.year
+    ends = (f"/{year}/NQ-HĐND", "/NQ-HĐND", f" năm {year}")
+    starts = ("Nghị quyết", "Nghị quyết số")
+    forms = (f"{start} {number}{end}" for start in starts for end in ends)
+    return " ".join((*forms, it.notation, f"NQ-HĐND {number}"))

@@ -6,16 +6,18 @@ from typing import TYPE_CHECKING
 
 from hub.meeting.base import Refused
 from hub.web.download import file_answer
+from office.documents.compare.rules import merged_words
 from office.kit.files.content import kept_content
 from office.kit.written import id_in
 from office.publishing.petitions.public import named
 from office.publishing.promises.public import promises
 from office.publishing.resolutions import public
+from office.publishing.resolutions.comparing import passages, text_of
 from office.publishing.sessions.public import session
 from portal.council.frame import show_page
 from portal.council.paging import Paged
 from portal.kit.page import Page
-from portal.resolutions.articles import parts_of
+from portal.resolutions.articles import changed_places, parts_of, place_name
 from portal.resolutions.filtering import FACETS, FORCES, Filters
 
 if TYPE_CHECKING:
@@ -23,6 +25,8 @@ if TYPE_CHECKING:
     from starlette.responses import Response
 
     from portal.kit.visit import Visit
+
+DRAWING = {it.__name__: it for it in (merged_words, text_of, changed_places, place_name)}
 
 
 def every(visit: Visit) -> Response:
@@ -39,9 +43,35 @@ def one(visit: Visit) -> Response:
         values = _related(connection, it, visit.now)
         versions = public.versions(connection, it.key, visit.now)
     values |= {"versions": versions, "frozen": id_in(visit.query.get("version", ""))}
+    chosen = _text_named(visit, it, "text")
+    texts = it.texts[: chosen or None]
+    values |= {"parts": parts_of(texts, marked=not chosen), "chosen": chosen}
+    in_force = (one for one in reversed(it.texts) if one.since <= visit.today)
+    values["applying"] = next(in_force, None) if it.force == "amended" else None
+    values["included"] = [one.key for one in texts]
+    return show_page(visit, "resolutions/one.html", 200, it=it, **DRAWING | values)
+
+
+def compare(visit: Visit) -> Response:
+    with visit.office.connect() as connection:
+        it = _asked(connection, visit)
+        linked = _linked(connection, it, visit.now)
+    if len(texts := it.texts) < 2:
+        raise Refused("doors.no_page")
+    sides = _text_named(visit, it, "old") or 1, _text_named(visit, it, "new") or len(texts)
+    span = texts[min(sides) - 1 : max(sides)]
     return show_page(
-        visit, "resolutions/one.html", 200, it=it, parts=parts_of(it.official), **values
-    )
+        visit, "resolutions/compare.html", 200, it=it, old=span[0], new=span[-1], linked=linked,
+        changed=[one for one in passages(span) if one.by],
+        frozen=id_in(visit.query.get("version", "")), **DRAWING,
+    )  # fmt: skip
+
+
+def _text_named(visit: Visit, it: public.Resolution, name: str) -> int:
+    """Texts count from 1, the one as issued; 0 if none is named."""
+    if (number := id_in(visit.query.get(name, ""))) > len(it.texts):
+        raise Refused("doors.no_page")
+    return number
 
 
 def paper(visit: Visit) -> Response:
@@ -69,12 +99,17 @@ def _related(connection: Connection, it: public.Resolution, now: int) -> dict[st
         "vote": held and item and held.vote_by_id.get(item.vote),
         "promised": promised,
         "petitions": named(connection, (key for one in promised for key in one.petitions), now),
-        "linked": {one.key for one in it.relations if public.versions(connection, one.key, now)},
+        "linked": _linked(connection, it, now),
     }
+
+
+def _linked(connection: Connection, it: public.Resolution, now: int) -> set[str]:
+    return {one.key for one in it.relations if public.versions(connection, one.key, now)}
 
 
 ROUTES = [
     Page("/resolutions", every, cache=10),
     Page("/resolutions/{key}", one, cache=10),
+    Page("/resolutions/{key}/compare", compare, cache=10),
     Page("/resolutions/{key}/pdf", paper),
 ]

@@ -7,10 +7,10 @@ from typing import TYPE_CHECKING
 
 from msgspec import Struct
 
-from hub.meeting.sitting.names import found
 from office.kit.tables.words import plain
 from office.publishing.meetings.public import communes_meant
 from office.publishing.sessions.public import Delegate
+from portal.kit.spelling import found
 
 if TYPE_CHECKING:
     from collections.abc import Sequence

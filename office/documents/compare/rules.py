@@ -131,12 +131,30 @@ def _fate(old: Clause | None, new: Clause | None) -> Fate:
 def marked_words(old: str, new: str) -> tuple[list[Piece], list[Piece]]:
     if old == new:
         return [(old, False)], [(new, False)]
+    steps = _steps(old, new)
+    before = [(was, differs) for was, _, differs in steps]
+    return _tidied(before), _tidied([(now, differs) for _, now, differs in steps])
+
+
+def merged_words(old: str, new: str) -> list[tuple[str, str]]:
+    """Return both in one line: stretches that are "removed", "added", or in both ("")."""
+    found: list[tuple[str, str]] = []
+    for was, now, differs in _steps(old, new):
+        apart = f" {now.lstrip()}" if was and now else now
+        sides = [(was, Fate.REMOVED), (apart, Fate.ADDED)] if differs else [(now, "")]
+        for words, fate in sides:
+            found += [(text, fate if own else "") for text, own in _tidied([(words, differs)])]
+    return found
+
+
+def _steps(old: str, new: str) -> list[tuple[str, str, bool]]:
     tokens = _TOKEN.findall(old), _TOKEN.findall(new)
     was, now = ([token.strip() for token in side] for side in tokens)
     steps = SequenceMatcher(None, was, now, autojunk=len(now) > 2000).get_opcodes()
-    before = [("".join(tokens[0][a:b]), tag != "equal") for tag, a, b, _, _ in steps]
-    after = [("".join(tokens[1][c:d]), tag != "equal") for tag, _, _, c, d in steps]
-    return _tidied(before), _tidied(after)
+    return [
+        ("".join(tokens[0][a:b]), "".join(tokens[1][c:d]), tag != "equal")
+        for tag, a, b, c, d in steps
+    ]
 
 
 def _tidied(pieces: list[Piece]) -> list[Piece]:

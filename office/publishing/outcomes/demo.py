@@ -19,6 +19,7 @@ from office.official.files import official_pdf
 from office.outgoing import flow
 from office.outgoing.series import next_number
 from office.publishing.editions import publish
+from office.publishing.outcomes.demo_additions import Files, enter_texts, files_for, prove
 from office.publishing.petitions import drafting as petitions
 from office.publishing.petitions.offering import draft_of as petition_draft
 from office.publishing.petitions.shapes import PETITIONS
@@ -50,6 +51,10 @@ REPORTS = {  # by how a task's title begins
     ),
     "Hoàn thành kè chống": (Status.PARTLY_DONE, "Đã chọn nhà thầu mới và bàn giao mặt bằng."),
 }
+PROVEN = {  # what its minutes are of, and whether it has a photo
+    "Công khai tiến độ": ("Kiểm tra chuyên mục kiến nghị của cử tri", False),
+    "Hoàn thành kè chống": ("Bàn giao mặt bằng thi công kè", True),
+}
 
 
 def add_demo_outcomes(site: Site) -> None:
@@ -68,8 +73,13 @@ def _make(job: Job) -> None:
             _later(connection, job.args["session"])
             return
     _issue(job, job.args["session"])
+    files = {
+        start: files_for(job, subject, REPORTS[start][1], photo=photo)
+        for start, (subject, photo) in PROVEN.items()
+    }
     with change(job.office, CLERK, job.now) as c:
-        _report(c)
+        _report(c, files)
+        enter_texts(c.connection)
         for resolution in resolutions.drafts(c.connection, hall_time(job.now).date()):
             publish(c, RESOLUTIONS, resolution.key, resolution_draft(resolution))
         for promise in promises.drafts(c.connection):
@@ -78,12 +88,13 @@ def _make(job: Job) -> None:
             publish(c, PETITIONS, petition.key, petition_draft(petition))
 
 
-def _report(c: Change) -> None:
+def _report(c: Change, files: dict[str, Files]) -> None:
     unreported = select(tasks).where(tasks.c.subject != "", tasks.c.reported_on.is_(None))
     for start, (claim, text) in REPORTS.items():
         for task in c.connection.execute(unreported.where(tasks.c.title.startswith(start))).all():
             said = {"claim": claim, "text": text, "notation": f"{870 + task.id}/BC"}
             report = reporting.draft(c, task.id, Body(task.body, task.unit), on_paper=True, **said)
+            prove(c, report, files[start])
             reporting.send(c, report)
             reporting.judge(c, report, accepted=True)
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import timedelta
 from typing import TYPE_CHECKING
 
-from sqlalchemy import select
+from sqlalchemy import Text, cast, select
 
 from hub.clock import hall_time
 from office.kit.changes import change
@@ -14,6 +14,8 @@ from office.ledger.following import follow
 from office.ledger.tables import promises, watched
 from office.petitions.tables import petitions
 from office.publishing.editions import HEADS, State, erase
+from office.publishing.outcomes.proofs import lapsed
+from office.publishing.outcomes.tables import proofs, wordings
 from office.publishing.petitions.drafting import SENT
 from office.publishing.petitions.shapes import PETITIONS
 from office.publishing.promises.shapes import PROMISES
@@ -21,6 +23,7 @@ from office.publishing.resolutions.drafting import Register
 from office.publishing.resolutions.shapes import RESOLUTIONS
 from office.publishing.tables import editions
 from office.record.resolutions.records import HUB
+from office.record.resolutions.tables import texts
 from office.record.transcripts.erasing import OVERWRITE
 
 if TYPE_CHECKING:
@@ -37,6 +40,11 @@ def erase_lost(c: Change, *_: object) -> None:
     if lost := list(_lost(c.connection, c.now)):
         erase(c, editions.c.id.in_(lost))
         enqueue(c.connection, OVERWRITE)
+    if secret := _secret_wordings(c.connection):
+        own = wordings.c.resolution.in_(secret)
+        c.connection.execute(wordings.delete().where(own, wordings.c.amending != ""))
+        enqueue(c.connection, OVERWRITE)
+    c.connection.execute(proofs.delete().where(proofs.c.attachment.in_(lapsed(c.connection))))
 
 
 def made_secret(c: Change, *_: object) -> None:
@@ -46,10 +54,20 @@ def made_secret(c: Change, *_: object) -> None:
         enqueue(c.connection, FORGET)
 
 
+def _secret_wordings(connection: Connection) -> list[str]:
+    """Return the resolutions whose amended texts hold words of one that was forgotten."""
+    kept = set(connection.scalars(select(cast(texts.c.id, Text))))
+    rows = connection.execute(select(*wordings.c["resolution", "amending"]))
+    return [row[0] for row in rows if any(it.isdecimal() and it not in kept for it in row)]
+
+
 def _lost(connection: Connection, now: int) -> Iterator[int]:
     if kept := connection.execute(_KEPT.filter_by(kind=RESOLUTIONS)).all():
         standing = Register(connection, hall_time(now).date()).open
-        yield from (it.id for it in kept if it.key not in standing)
+        secret = _secret_wordings(connection)
+        yield from (
+            it.id for it in kept if it.key not in standing or standing[it.key].key in secret
+        )
     copied = set(map(str, connection.scalars(select(watched.c.id))))
     told = {it.replace(":", "-", 1) for it in connection.scalars(select(promises.c.id))}
     for it in connection.execute(_KEPT.filter_by(kind=PROMISES)).all():
@@ -62,7 +80,7 @@ def _lost(connection: Connection, now: int) -> Iterator[int]:
 
 def _sweep(job: Job) -> None:
     with job.office.connect() as connection:
-        lost = list(_lost(connection, job.now))
+        lost = [*_lost(connection, job.now), *_secret_wordings(connection), *lapsed(connection)]
     if lost:
         with change(job.office, HUB, job.now) as c:
             erase_lost(c)

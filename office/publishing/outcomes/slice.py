@@ -1,10 +1,18 @@
-"""Registers what takes resolutions, promises and petitions off the portal."""
+"""Registers what is added to resolutions, promises and petitions, and what takes them off."""
 
-from office.kit.slice import Slice
-from office.publishing.outcomes import demo
+from office.kit.roles import RECORDING
+from office.kit.slice import Page, Slice
+from office.publishing.outcomes import demo, proof_pages
 from office.publishing.outcomes.erasing import FORGET, SWEEP, erase_lost, made_secret
+from office.publishing.resolutions import wording_pages
 
 SLICE = Slice(
+    pages=[
+        Page(proof_pages.PATH, RECORDING, proof_pages.choose, proof_pages.keep, fields=5000),
+        Page(f"{proof_pages.PATH}/{{file}}", RECORDING, proof_pages.look),
+        Page(wording_pages.PATH, RECORDING, wording_pages.enter, wording_pages.keep, file=True),
+    ],
+    manual="portal-results",
     jobs=[FORGET, SWEEP, demo.MAKE],
     demo=demo.add_demo_outcomes,
     annulled=erase_lost,

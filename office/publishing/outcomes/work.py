@@ -3,20 +3,21 @@
 from __future__ import annotations
 
 from datetime import date
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from msgspec import Struct
 from msgspec.structs import replace
 from sqlalchemy import select
 
 from office.feedback.masking import without_person
+from office.publishing.outcomes.proofs import Proof, proofs_of
 from office.tasks import rules
 from office.tasks.tables import reports, tasks
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Sequence
 
-    from sqlalchemy import Connection
+    from sqlalchemy import Connection, Row
 
     from office.ledger.rules import Work
 
@@ -28,6 +29,7 @@ class Statement(Struct, frozen=True):
     day: date | None
     notation: str
     text: str
+    proofs: tuple[Proof, ...] = ()
 
 
 class Task(Struct, frozen=True, kw_only=True):
@@ -77,13 +79,25 @@ def with_words(some: Iterable[Task], published: Iterable[Task]) -> tuple[Task, .
     )
 
 
-def worded(connection: Connection, work: Sequence[Work]) -> tuple[Task, ...]:
-    """Return them for publication, each with the last report of its lead that was accepted."""
+def files_of(some: Iterable[Task]) -> list[str]:
+    return [proof.file for it in some if it.report for proof in it.report.proofs]
+
+
+def last_reports(connection: Connection, ids: Sequence[int]) -> dict[int, Row[Any]]:
+    """Return by task the last report of its lead that was accepted."""
     accepted = select(reports).join(tasks).where(reports.c.state == rules.ReportState.ACCEPTED)
-    own = accepted.where(tasks.c.id.in_([it.id for it in work]), reports.c.body == tasks.c.body)
-    rows = connection.execute(own.order_by(reports.c.day, reports.c.id)) if work else ()
+    own = accepted.where(tasks.c.id.in_(ids), reports.c.body == tasks.c.body)
+    rows = connection.execute(own.order_by(reports.c.day, reports.c.id)) if ids else ()
+    return {it.task: it for it in rows}
+
+
+def worded(connection: Connection, work: Sequence[Work]) -> tuple[Task, ...]:
+    """Return them for publication, each with its last report and the files chosen of that."""
+    rows = last_reports(connection, [it.id for it in work]).values()
+    proofs = proofs_of(connection, [it.id for it in rows]) if rows else {}
     said = {
-        it.task: Statement(it.body, it.day, it.notation, without_person(it.text)) for it in rows
+        it.task: Statement(it.body, it.day, it.notation, without_person(it.text), proofs[it.id])
+        for it in rows
     }
     return tuple(
         replace(

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from office.publishing.editions import Draft
 from office.publishing.kinds import Kind, Offer
+from office.publishing.outcomes.work import files_of
 from office.publishing.petitions.drafting import drafts
 from office.publishing.petitions.shapes import PETITIONS
 
@@ -17,7 +18,9 @@ if TYPE_CHECKING:
 
 
 def draft_of(it: Petition) -> Draft:
-    return Draft(title=f"{it.key}: {it.title}", day=it.received, content=it)
+    return Draft(
+        title=f"{it.key}: {it.title}", day=it.received, content=it, files=files_of(it.tasks)
+    )
 
 
 def offers(ask: Ask) -> Iterator[Offer]:

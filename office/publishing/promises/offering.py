@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from office.publishing.editions import Draft
 from office.publishing.kinds import Kind, Offer
+from office.publishing.outcomes.work import files_of
 from office.publishing.promises.drafting import drafts
 from office.publishing.promises.shapes import PROMISES
 
@@ -17,7 +18,7 @@ if TYPE_CHECKING:
 
 
 def draft_of(it: Promise) -> Draft:
-    return Draft(title=f"{it.body}: {it.text}", day=it.day, content=it)
+    return Draft(title=f"{it.body}: {it.text}", day=it.day, content=it, files=files_of(it.tasks))
 
 
 def offers(ask: Ask) -> Iterator[Offer]:

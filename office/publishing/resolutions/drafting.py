@@ -16,12 +16,14 @@ from office.outgoing.flow import State
 from office.outgoing.tables import outgoing
 from office.petitions.triage.phrases import Said, listed
 from office.petitions.usual_fields import subjects
+from office.publishing.outcomes.tables import wordings
 from office.publishing.outcomes.work import worded
-from office.publishing.resolutions.shapes import Relation, Resolution
+from office.publishing.resolutions.shapes import Relation, Resolution, Wording
 from office.record.archive.holdings import slug
 from office.record.resolutions.effect import Effects, Issued
 from office.record.resolutions.records import subject_of
 from office.record.resolutions.tables import texts
+from office.record.resolutions.text.pieces import typed
 from office.tasks.rules import Source
 from office.tasks.tables import tasks
 
@@ -79,7 +81,18 @@ class Register:
 
     def draft(self, key: str) -> Resolution:
         given = worded(self._connection, self.work(key))
-        return replace(self.heading(key), tasks=given, official=self._text(self.open[key]))
+        found = replace(self.heading(key), tasks=given, official=self._text(self.open[key]))
+        return replace(found, wordings=tuple(self._wordings(found)))
+
+    def _wordings(self, it: Resolution) -> Iterator[Wording]:
+        own = select(*wordings.c["amending", "text"]).filter_by(resolution=self.open[it.key].key)
+        entered = {by: tuple(typed(text)) for by, text in self._connection.execute(own)}
+        if "" in entered:
+            yield Wording(entered[""], it.effective)
+        for one in {one.key: one for one in it.amendments}.values():
+            if blocks := entered.get(self.open[one.key].key):
+                by = self.heading(one.key)
+                yield Wording(blocks, one.since, one.key, one.notation, by.session, by.item)
 
     def _text(self, one: Issued) -> Official | None:
         locked = one.kept and self._connection.scalar(select(texts.c.locked).filter_by(id=one.id))

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from office.publishing.editions import Draft
 from office.publishing.kinds import Kind, Offer
+from office.publishing.outcomes.work import files_of
 from office.publishing.resolutions.drafting import drafts
 from office.publishing.resolutions.shapes import RESOLUTIONS
 
@@ -13,16 +14,17 @@ if TYPE_CHECKING:
     from collections.abc import Iterator
 
     from hub.web.asking import Ask
-    from office.publishing.resolutions.shapes import Resolution
+    from office.publishing.resolutions.shapes import Resolution, Wording
 
 
 def draft_of(it: Resolution) -> Draft:
+    sources: list[Resolution | Wording] = [it, *it.wordings]
     return Draft(
         title=f"{it.notation}: {it.title}",
         day=it.day,
         content=it,
-        items=[(it.session, it.item)] if it.session else [],
-        files=[it.pdf] if it.pdf else [],
+        items=[(one.session, one.item) for one in sources if one.session],
+        files=[*filter(None, [it.pdf]), *files_of(it.tasks)],
     )
 
 

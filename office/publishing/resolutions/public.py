@@ -10,9 +10,10 @@ from hub.clock import hall_time
 from office.publishing import editions
 from office.publishing.outcomes.work import current
 from office.publishing.resolutions.drafting import Register
-from office.publishing.resolutions.shapes import RESOLUTIONS, Relation, Resolution
+from office.publishing.resolutions.shapes import RESOLUTIONS, Relation, Resolution, Wording
 
 if TYPE_CHECKING:
+    from collections.abc import Iterable, Iterator
     from datetime import date
 
     from sqlalchemy import Connection
@@ -35,7 +36,8 @@ def resolution(connection: Connection, key: str, now: int, version: int = 0) -> 
     found = editions.one(connection, RESOLUTIONS, key, now, Resolution, version)
     if found is None or key not in (register := Register(connection, hall_time(now).date())).open:
         return None
-    return _frozen(found) if version else _current(found, register)
+    today = _current(found, register)
+    return replace(_frozen(found), wordings=today.wordings) if version else today
 
 
 def versions(connection: Connection, key: str, now: int) -> dict[int, date]:
@@ -55,5 +57,15 @@ def _current(edition: editions.Edition[Resolution], register: Register) -> Resol
         effective=standing.effective,
         expires=standing.expires,
         relations=standing.relations,
+        wordings=tuple(_standing(edition.content.wordings, standing)),
         tasks=current(register.work(edition.key), edition.content.tasks),
     )
+
+
+def _standing(published: Iterable[Wording], it: Resolution) -> Iterator[Wording]:
+    """A text holds all earlier amendments, so it goes with the first of them that is void."""
+    days = {"": it.effective} | {one.key: one.since for one in it.amendments}
+    for one in published:
+        if one.key not in days:
+            return
+        yield replace(one, since=days[one.key])

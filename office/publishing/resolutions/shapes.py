@@ -1,13 +1,17 @@
 """All that is public of a resolution."""
 
 from datetime import date
+from itertools import pairwise
 
 from msgspec import Struct
 
-from office.official.document import Official
+from office.official.document import Block, Official, Paragraph, Style
+from office.official.looks import shown
 from office.publishing.outcomes.work import Tally, Task, tally
+from office.publishing.resolutions.comparing import Passage, passages
 
 RESOLUTIONS = "resolutions"
+ANNEX = "annex"  # the key of the paragraph that is an annex's title
 
 
 class Relation(Struct, frozen=True):
@@ -18,6 +22,17 @@ class Relation(Struct, frozen=True):
     notation: str
     since: date
     key: str = ""
+
+
+class Wording(Struct, frozen=True):
+    """The whole text from a day on. All else is the amending one's, and empty as issued."""
+
+    blocks: tuple[Block, ...]
+    since: date
+    key: str = ""
+    notation: str = ""
+    session: int | None = None
+    item: str = ""
 
 
 class Resolution(Struct, frozen=True, kw_only=True):
@@ -38,6 +53,7 @@ class Resolution(Struct, frozen=True, kw_only=True):
     scanned: bool = False  # signed in ink
     official: Official | None = None
     relations: tuple[Relation, ...] = ()
+    wordings: tuple[Wording, ...] = ()  # those that the office has entered, oldest first
     tasks: tuple[Task, ...] = ()
     version: int = 0
     published_at: int = 0
@@ -45,6 +61,26 @@ class Resolution(Struct, frozen=True, kw_only=True):
     @property
     def path(self) -> str:
         return f"/resolutions/{self.key}"
+
+    @property
+    def amendments(self) -> list[Relation]:
+        found = (it for it in self.relations if it.passive and it.kind == "amends")
+        return sorted(found, key=lambda it: (it.since, it.key.partition("-")[0].zfill(6)))
+
+    @property
+    def texts(self) -> tuple[Wording, ...]:
+        """The text as issued, then after each amendment. None is shown without the first."""
+        if not self.official:
+            return self.wordings if self.wordings and not self.wordings[0].key else ()
+        blocks = list(self.official.blocks)
+        for annex in self.official.annexes:
+            blocks += [Paragraph(annex.title, Style.CENTRED, key=ANNEX), *annex.blocks]
+        issued = Wording(tuple(map(shown, blocks)), self.effective)
+        return issued, *(it for it in self.wordings if it.key)
+
+    def changes_by(self, key: str) -> list[Passage]:
+        pairs = (both for both in pairwise(self.texts) if both[1].key == key)
+        return [it for both in pairs for it in passages(both) if it.by]
 
     def tally(self, today: date) -> Tally:
         return tally(self.tasks, today)

@@ -1,0 +1,71 @@
+"""The files that prove a report in public. None is public unless a clerk has chosen it."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from io import BytesIO
+from typing import TYPE_CHECKING, Any
+
+from msgspec import Struct
+from sqlalchemy import Text, cast, select
+
+from office.documents.pipeline.traces import NO_NAME
+from office.feedback.photos.cleaning import cleaned
+from office.kit.files.content import read_kept, save_file
+from office.kit.files.evidence import PICTURES
+from office.kit.files.tables import attachments, files
+from office.publishing.outcomes.tables import proofs
+from office.tasks.tables import reports, tasks
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable
+
+    from sqlalchemy import Connection, Engine, Row
+
+    from hub.settings import Settings
+
+# Word and Excel files carry comments, tracked changes and hidden sheets that nobody has read.
+FIT = ("pdf", *PICTURES)
+_ATTACHED = (attachments.c.table_name == reports.name) & attachments.c.removed_at.is_(None)
+
+
+class Proof(Struct, frozen=True):
+    """`title` is the clerk's: the file's own name stays in the office."""
+
+    title: str
+    file: str
+    type: str  # pdf or jpg
+    size: int
+
+    @property
+    def path(self) -> str:
+        return f"/evidence/{self.file}"
+
+
+def proofs_of(connection: Connection, ids: Iterable[int]) -> dict[int, tuple[Proof, ...]]:
+    """Return the chosen files of some reports."""
+    found: dict[int, tuple[Proof, ...]] = defaultdict(tuple)
+    chosen = select(attachments.c.row_id, *proofs.c["title", "file"], *files.c["type", "size"])
+    chosen = chosen.join_from(proofs, files).join(
+        attachments, attachments.c.id == proofs.c.attachment
+    )
+    own = chosen.where(_ATTACHED, attachments.c.row_id.in_([str(it) for it in ids]))
+    for report, *facts in connection.execute(own.order_by(attachments.c.id)):
+        found[int(report)] += (Proof(*facts),)
+    return found
+
+
+def public_copy(office: Engine, settings: Settings, attached: Row[Any], now: int) -> str:
+    """A photo loses what its camera has noted. A PDF stays as it is, with its signatures."""
+    if attached.type not in PICTURES:
+        return str(attached.file)
+    return save_file(office, settings, BytesIO(cleaned(read_kept(settings, attached.file))), now)
+
+
+def lapsed(connection: Connection) -> list[int]:
+    """Return the choices whose file was taken from its report, or whose task is a secret."""
+    of_report = attachments.join(reports, cast(reports.c.id, Text) == attachments.c.row_id)
+    standing = select(attachments.c.id).select_from(of_report.join(tasks))
+    standing = standing.where(_ATTACHED, attachments.c.id == proofs.c.attachment)
+    gone = ~standing.where(tasks.c.title != NO_NAME).exists()
+    return list(connection.scalars(select(proofs.c.attachment).where(gone)))

@@ -1,0 +1,42 @@
+"""What the portal may read of the reports' files."""
+
+from __future__ import annotations
+
+import re
+from typing import TYPE_CHECKING, Any
+
+from office.publishing.editions import HEADS
+from office.publishing.petitions.public import course
+from office.publishing.petitions.shapes import PETITIONS
+from office.publishing.promises.public import promise
+from office.publishing.promises.shapes import PROMISES
+from office.publishing.resolutions.public import resolution
+from office.publishing.resolutions.shapes import RESOLUTIONS
+from office.publishing.tables import edition_files, editions
+
+if TYPE_CHECKING:
+    from collections.abc import Callable
+
+    from sqlalchemy import Connection
+
+    from office.publishing.outcomes.proofs import Proof
+
+_READERS: dict[str, Callable[..., Any]] = {
+    RESOLUTIONS: resolution,
+    PROMISES: promise,
+    PETITIONS: lambda *which: (found := course(*which)) and found.petition,
+}
+
+
+def proof(connection: Connection, file: str, now: int) -> Proof | None:
+    """Each kind's own reader says whether a version that holds the file is public."""
+    if not re.fullmatch("[0-9a-f]{64}", file):
+        return None
+    holding = HEADS.join(edition_files).where(edition_files.c.file == file, editions.c.version > 0)
+    holding = holding.where(editions.c.kind.in_(_READERS)).order_by(editions.c.id.desc())
+    for head in connection.execute(holding).all():
+        public = _READERS[head.kind](connection, head.key, now, head.version)
+        said = (it.report for it in (public.tasks if public else ()) if it.report)
+        if found := [it for report in said for it in report.proofs if it.file == file]:
+            return found[0]  # type: ignore[no-any-return]
+    return None

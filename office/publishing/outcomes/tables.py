@@ -1,0 +1,24 @@
+"""What the office adds for the portal. Neither table is logged, so that a state secret can go."""
+
+from sqlalchemy import Column, ForeignKey, Integer, Table, Text
+
+from db.tables import office
+from office.kit.files.tables import files
+
+# A resolution's whole text after an amendment. Both keys are those of `Issued`.
+wordings = Table(
+    "resolution_wording",
+    office,
+    Column("resolution", Text, primary_key=True),
+    Column("amending", Text, primary_key=True),  # "" for the text as issued, if none is kept
+    Column("text", Text, nullable=False),
+)
+
+# The files of reports that a clerk has chosen for the public.
+proofs = Table(
+    "public_proof",
+    office,
+    Column("attachment", Integer, primary_key=True, autoincrement=False),  # may be cleaned up
+    Column("title", Text, nullable=False),
+    Column("file", ForeignKey(files.c.digest), nullable=False, index=True),  # the public copy
+)

@@ -1,0 +1,1 @@
+"""What the office adds to resolutions, promises and petitions."""

@@ -1,0 +1,1 @@
+"""The reports' files on the portal."""

@@ -1,0 +1,75 @@
+"""A report's file is public only if a clerk has chosen it, and only with what it proves."""
+
+import io
+
+from lxml import html
+from PIL import ExifTags, Image
+
+from office.kit.files.attachments import attach
+from office.kit.files.content import save_file
+from office.kit.files.tables import attachments
+from office.publishing import editions
+from office.publishing.outcomes.tables import proofs
+from office.tasks.tables import reports
+from tests.office.kit.files.sending import PDF
+from tests.portal.outcomes import give, publish, read, sweep
+from tests.portal.resolutions.test_resolutions import KEY, PAGE, issue
+
+FORM = f"/office/publishing/editions/resolutions/{KEY}/evidence"
+
+
+def photo() -> bytes:
+    made, notes = io.BytesIO(), Image.Exif()
+    notes[ExifTags.Base.Artist] = "zzcamera"
+    Image.new("RGB", (32, 24)).save(made, "JPEG", exif=notes)
+    return made.getvalue()
+
+
+def reported(public, street) -> dict[str, tuple[str, str]]:
+    """Return id and digest by name, of an accepted report's files and of a later one's."""
+    house, task = street.house, give(public, "resolution:1:a:2", "Đắp kè")
+    first = street.report(task, "partly_done")
+    street.judge(first)
+    more = [(first, "zzanh.jpg", photo()), (first, "zzghi.txt", b"zz")]
+    for report, name, content in (*more, (street.report(task), "zzsau.pdf", PDF + b" ")):
+        file = save_file(house.office, house.doors.settings, io.BytesIO(content), house.now)
+        with street.change() as c:
+            attach(c, reports.name, report, file, name)
+    rows = reversed(house.rows(attachments, "name", "id", "file"))
+    return {name: (str(id), file) for name, id, file in rows}
+
+
+def choose(clerk, *ids: str, title: str = "Biên bản <i>, gọi 0912345678") -> int:
+    clerk.open(FORM)
+    return clerk.fill_in(FORM, file=list(ids), **{f"title-{it}": title for it in ids}).status_code
+
+
+def test_only_chosen_files_are_public_and_only_while_their_resolution_is(public, street):
+    guest, clerk = public.guest(), street.house.clerk
+    issue(street, "a", "Về đê điều")
+    files = reported(public, street)
+    pdf, jpg, txt, later = (
+        files[it][0] for it in ("bien-ban.pdf", "zzanh.jpg", "zzghi.txt", "zzsau.pdf")
+    )
+    assert choose(clerk, txt) == choose(clerk, pdf, title=" ") == 400
+    assert [clerk.open(f"{FORM}/{it}").status_code for it in (pdf, later)] == [200, 400]
+    publish(public, "resolutions", KEY)
+    assert choose(clerk, pdf, jpg, later) == 303
+    for _, digest in files.values():
+        read(guest, f"/evidence/{digest}", 404)
+    publish(public, "resolutions", KEY)
+    assert "Biên bản <i>" in read(guest, PAGE)
+    assert not [it for it in ("bien-ban", "zzanh", "0912345678") if it in guest.page]
+    links = html.fromstring(guest.page).xpath("//ul[@class='proofs']//a/@href")
+    paper, picture = (guest.browser.get(it).raise_for_status().content for it in links)
+    assert (paper, Image.open(io.BytesIO(picture)).size) == (PDF, (32, 24))
+    assert b"zzcamera" not in picture
+    for digest in (*(it for name, (_, it) in files.items() if name.startswith("zz")), "%00"):
+        read(guest, f"/evidence/{digest}", 404)
+    with street.change() as c:
+        editions.withdraw(c, "resolutions", KEY)
+        c.update(attachments, int(pdf), removed_at=c.now)
+    assert [guest.browser.get(it).status_code for it in links] == [404, 404]
+    sweep(public)
+    with street.house.office.connect() as connection:
+        assert connection.scalars(proofs.select()).all() == [int(jpg)]
