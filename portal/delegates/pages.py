@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from typing import TYPE_CHECKING
 
+from office.publishing.promises.public import promises
 from office.publishing.sessions.public import delegates
 from portal.council.paging import Paged
 from portal.delegates.meetings import as_file, attended_by, coming
@@ -14,6 +15,7 @@ from portal.sessions.showing import published, required, show_worded
 if TYPE_CHECKING:
     from starlette.responses import Response
 
+    from office.publishing.promises.public import Promise
     from office.publishing.sessions.public import Delegate, Session
     from portal.kit.visit import Visit
 
@@ -25,13 +27,15 @@ def every(visit: Visit) -> Response:
     for one in serving:
         groups.setdefault(one.group, []).append(one)
     meetings = [it for it in coming(visit) if not it.cancelled]
+    asked = sought(visit, serving)
+    near = {it.group for people in asked.found.values() for it in people}
     return show_worded(
         visit,
         "delegates/list.html",
         latest=next((it for it in sessions if it.delegates), None),
         total=len(serving),
-        groups=groups,
-        sought=sought(visit, serving),
+        groups=dict(sorted(groups.items(), key=lambda it: it[0] not in near)),
+        sought=asked,
         spoke=Counter(it.delegate for session in sessions for it in session.speeches),
         meetings=meetings,
         attended_by=attended_by,
@@ -56,8 +60,14 @@ def one(visit: Visit) -> Response:
         minutes=round(sum(it.seconds for _, it in said) / 60),
         questions=len(asked),
         promises=sum((held.id, it.question) in asked for held in sessions for it in held.promises),
+        followed=_promised(visit),
         meetings=attended_by(who, coming(visit)),
     )
+
+
+def _promised(visit: Visit) -> list[Promise]:
+    with visit.office.connect() as connection:
+        return promises(connection, visit.now)
 
 
 def calendar(visit: Visit) -> Response:

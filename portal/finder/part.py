@@ -9,9 +9,11 @@ from typing import TYPE_CHECKING
 from office.kit.search.rules import tidy_query
 from portal.council.frame import show_page
 from portal.council.paging import Paged, changed
+from portal.finder import feed
 from portal.finder.index import found
 from portal.kit.page import Page
 from portal.kit.spelling import Search
+from portal.opendata.serving import served
 
 if TYPE_CHECKING:
     from starlette.responses import Response
@@ -29,6 +31,8 @@ def search(visit: Visit) -> Response:
         visit,
         "finder/page.html",
         typed=typed,
+        feed=feed.path_of(sought.query) if sought.query.phrases else "",
+        loose=len(sought.query.phrases) > 1,
         paged=Paged(visit, [it for it in of_kind if year in ("", _year(it))]),
         kinds=Counter(it.kind for it in hits if year in ("", _year(it))),
         years=Counter(map(_year, of_kind)),
@@ -42,4 +46,4 @@ def _year(entry: Entry) -> str:
     return str(entry.day.year) if entry.day else ""
 
 
-ROUTES = [Page("/search", search, cache=5)]
+ROUTES = [Page("/search", search, cache=5), served(feed.PATH, feed.feed)]

@@ -55,7 +55,10 @@ class Filters:
             one
             for one in self._every
             if all((it, value_of(one, it)) in self.set for it in facets)
-            and (not query.phrases or query.matches(_terms(one.title, cited_as(one))))
+            and (
+                not query.phrases
+                or query.matches(_terms(f"{one.title} {one.title_en}", cited_as(one)))
+            )
         ]
 
     def choices(self, facet: str) -> list[Choice]:

@@ -19,7 +19,7 @@ def entries(visit: Visit) -> Iterator[Entry]:
     with visit.office.connect() as connection:
         found = resolutions(connection, visit.now)
     for it in found:
-        text = whole_text(it.texts)
+        text = f"{whole_text(it.texts)} {it.title_en}".strip()
         yield Entry("resolution", it.title, it.path, it.notation, text, it.day, cited_as(it))
 
 

@@ -7,8 +7,11 @@ from typing import TYPE_CHECKING
 from msgspec import Struct
 
 from hub.meeting.state.question_state import OfficeHolder
+from office.kit.tables.words import says
 from office.publishing.promises.public import promises
+from office.publishing.resolutions.public import resolutions
 from office.publishing.sessions.public import Promise, Question, Topic
+from portal.promises.counting import counted
 from portal.sessions.showing import asked_session, required, show_session
 
 if TYPE_CHECKING:
@@ -58,15 +61,14 @@ def page(visit: Visit) -> Response:
     quoted = sum(1 + len(it.answered) for it in issue.questions)
     with visit.office.connect() as connection:
         followed = {it.id: it for it in promises(connection, visit.now) if it.session == session.id}
+        issued = [it for it in resolutions(connection, visit.now) if it.session == session.id]
+    kept = counted((followed[it.id] for it in issue.promises if it.id in followed), visit.today)
     return show_session(
-        visit,
-        "sessions/questioning.html",
-        session,
-        issue=issue,
+        visit, "sessions/questioning.html", session, issue=issue, issues=every, followed=followed,
         questions=_as_asked(session, issue.questions),
         respondents={it.id: respondent(it) for it in issue.questions},
-        issues=every,
-        followed=followed,
+        outcomes={name: count for name, count in kept.items() if count},
+        resolutions=[it for it in issued if says("chất vấn", it.title)],
         letters=min(QUOTE_LETTERS, PAGE_LETTERS // (quoted + 1)),
         spoken=lambda ids: list(filter(None, map(session.speech_by_id.get, ids))),
-    )
+    )  # fmt: skip

@@ -19,7 +19,13 @@ from office.official.files import official_pdf
 from office.outgoing import flow
 from office.outgoing.series import next_number
 from office.publishing.editions import publish
-from office.publishing.outcomes.demo_additions import Files, enter_texts, files_for, prove
+from office.publishing.outcomes.demo_additions import (
+    Files,
+    enter_texts,
+    enter_titles,
+    files_for,
+    prove,
+)
 from office.publishing.petitions import drafting as petitions
 from office.publishing.petitions.offering import draft_of as petition_draft
 from office.publishing.petitions.shapes import PETITIONS
@@ -80,6 +86,7 @@ def _make(job: Job) -> None:
     with change(job.office, CLERK, job.now) as c:
         _report(c, files)
         enter_texts(c.connection)
+        enter_titles(c.connection)
         for resolution in resolutions.drafts(c.connection, hall_time(job.now).date()):
             publish(c, RESOLUTIONS, resolution.key, resolution_draft(resolution))
         for promise in promises.drafts(c.connection):

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import tomllib
 from io import BytesIO
+from itertools import product
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -15,7 +16,7 @@ from office.kit.files.content import save_file
 from office.official.document import Official, Paragraph
 from office.official.files import official_pdf
 from office.publishing.look.slice import DEMONSTRATION
-from office.publishing.outcomes.tables import proofs, wordings
+from office.publishing.outcomes.tables import english_titles, proofs, wordings
 from office.publishing.resolutions.amended import as_typed, proposed
 from office.record.resolutions.effect import Effects
 from office.record.resolutions.text.pieces import typed
@@ -31,10 +32,23 @@ if TYPE_CHECKING:
 Files = list[tuple[str, str, str]]  # digest, name in the office, title in public
 
 
+def _told() -> dict[str, dict[str, str]]:
+    return tomllib.loads(Path(__file__).with_name("demo.toml").read_text("utf-8"))
+
+
+def enter_titles(connection: Connection) -> None:
+    titled = set(connection.scalars(select(english_titles.c.resolution)))
+    for one, (start, title) in product(
+        Effects(connection).known.values(), _told()["english"].items()
+    ):
+        if one.title.startswith(start) and one.key not in titled:
+            connection.execute(english_titles.insert().values(resolution=one.key, title=title))
+
+
 def enter_texts(connection: Connection) -> None:
     if connection.execute(select(wordings)).first():  # the visitor has been quicker
         return
-    told = tomllib.loads(Path(__file__).with_name("demo.toml").read_text("utf-8"))
+    told = _told()["texts"]
     effects, rows = Effects(connection), []
     for one in (it for it in effects.known.values() if it.notation in told):
         rows.append((one.key, "", told[one.notation]))

@@ -15,7 +15,7 @@ from office.ledger.tables import promises, watched
 from office.petitions.tables import petitions
 from office.publishing.editions import HEADS, State, erase
 from office.publishing.outcomes.proofs import lapsed
-from office.publishing.outcomes.tables import proofs, wordings
+from office.publishing.outcomes.tables import english_titles, proofs, wordings
 from office.publishing.petitions.drafting import SENT
 from office.publishing.petitions.shapes import PETITIONS
 from office.publishing.promises.shapes import PROMISES
@@ -34,6 +34,10 @@ if TYPE_CHECKING:
     from office.kit.changes import Change
 
 _KEPT = HEADS.where(editions.c.state != State.ERASED)
+_TEXTS = select(cast(texts.c.id, Text))  # a secret resolution has lost its row there
+_TITLED = english_titles.c.resolution
+# The key of one that was entered by its number begins with a letter, and it is never a secret.
+_SECRET_TITLE = ~_TITLED.startswith("n") & _TITLED.not_in(_TEXTS)
 
 
 def erase_lost(c: Change, *_: object) -> None:
@@ -44,6 +48,7 @@ def erase_lost(c: Change, *_: object) -> None:
         own = wordings.c.resolution.in_(secret)
         c.connection.execute(wordings.delete().where(own, wordings.c.amending != ""))
         enqueue(c.connection, OVERWRITE)
+    c.connection.execute(english_titles.delete().where(_SECRET_TITLE))
     c.connection.execute(proofs.delete().where(proofs.c.attachment.in_(lapsed(c.connection))))
 
 
@@ -56,7 +61,7 @@ def made_secret(c: Change, *_: object) -> None:
 
 def _secret_wordings(connection: Connection) -> list[str]:
     """Return the resolutions whose amended texts hold words of one that was forgotten."""
-    kept = set(connection.scalars(select(cast(texts.c.id, Text))))
+    kept = set(connection.scalars(_TEXTS))
     rows = connection.execute(select(*wordings.c["resolution", "amending"]))
     return [row[0] for row in rows if any(it.isdecimal() and it not in kept for it in row)]
 
@@ -81,6 +86,7 @@ def _lost(connection: Connection, now: int) -> Iterator[int]:
 def _sweep(job: Job) -> None:
     with job.office.connect() as connection:
         lost = [*_lost(connection, job.now), *_secret_wordings(connection), *lapsed(connection)]
+        lost += connection.scalars(select(_TITLED).where(_SECRET_TITLE))
     if lost:
         with change(job.office, HUB, job.now) as c:
             erase_lost(c)

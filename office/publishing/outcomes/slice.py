@@ -11,6 +11,7 @@ SLICE = Slice(
         Page(proof_pages.PATH, RECORDING, proof_pages.choose, proof_pages.keep, fields=5000),
         Page(f"{proof_pages.PATH}/{{file}}", RECORDING, proof_pages.look),
         Page(wording_pages.PATH, RECORDING, wording_pages.enter, wording_pages.keep, file=True),
+        Page(f"{wording_pages.PATH}/title", RECORDING, post=wording_pages.keep_title),
     ],
     manual="portal-results",
     jobs=[FORGET, SWEEP, demo.MAKE],

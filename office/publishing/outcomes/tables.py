@@ -1,4 +1,4 @@
-"""What the office adds for the portal. Neither table is logged, so that a state secret can go."""
+"""What the office adds for the portal. No table here is logged, so that a state secret can go."""
 
 from sqlalchemy import Column, ForeignKey, Integer, Table, Text
 
@@ -21,4 +21,11 @@ proofs = Table(
     Column("attachment", Integer, primary_key=True, autoincrement=False),  # may be cleaned up
     Column("title", Text, nullable=False),
     Column("file", ForeignKey(files.c.digest), nullable=False, index=True),  # the public copy
+)
+
+english_titles = Table(
+    "resolution_title_en",
+    office,
+    Column("resolution", Text, primary_key=True),
+    Column("title", Text, nullable=False),
 )

@@ -16,7 +16,7 @@ from office.outgoing.flow import State
 from office.outgoing.tables import outgoing
 from office.petitions.triage.phrases import Said, listed
 from office.petitions.usual_fields import subjects
-from office.publishing.outcomes.tables import wordings
+from office.publishing.outcomes.tables import english_titles, wordings
 from office.publishing.outcomes.work import worded
 from office.publishing.resolutions.shapes import Relation, Resolution, Wording
 from office.record.archive.holdings import slug
@@ -82,7 +82,9 @@ class Register:
     def draft(self, key: str) -> Resolution:
         given = worded(self._connection, self.work(key))
         found = replace(self.heading(key), tasks=given, official=self._text(self.open[key]))
-        return replace(found, wordings=tuple(self._wordings(found)))
+        own = select(english_titles.c.title).filter_by(resolution=self.open[key].key)
+        english = self._connection.scalar(own) or ""
+        return replace(found, title_en=english, wordings=tuple(self._wordings(found)))
 
     def _wordings(self, it: Resolution) -> Iterator[Wording]:
         own = select(*wordings.c["amending", "text"]).filter_by(resolution=self.open[it.key].key)

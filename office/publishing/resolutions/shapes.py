@@ -49,6 +49,7 @@ class Resolution(Struct, frozen=True, kw_only=True):
     session: int | None = None
     item: str = ""
     field: str = ""
+    title_en: str = ""  # the office's translation, for information
     pdf: str = ""  # the digest of the issued paper
     scanned: bool = False  # signed in ink
     official: Official | None = None

@@ -1,4 +1,4 @@
-"""The page on which a clerk enters a resolution's text: as issued, or after an amendment."""
+"""A clerk enters a resolution's text, as issued or after an amendment, and its English title."""
 
 from __future__ import annotations
 
@@ -7,12 +7,12 @@ from typing import TYPE_CHECKING, Any
 from db.engine import write
 from hub.meeting.base import Refused
 from office.kit.rendering import show
-from office.publishing.outcomes.tables import wordings
+from office.publishing.outcomes.tables import english_titles, wordings
 from office.publishing.pages import ONE
 from office.publishing.resolutions.amended import as_typed, proposed
 from office.publishing.resolutions.drafting import Register
 from office.publishing.resolutions.shapes import RESOLUTIONS
-from office.record.resolutions.text.pieces import typed
+from office.record.resolutions.text.pieces import tidy, typed
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -23,6 +23,7 @@ if TYPE_CHECKING:
     from office.official.document import Block
 
 PATH = "/office/publishing/wordings/{key}"
+LONGEST_TITLE = 600
 LONGEST = 200_000  # characters; some eighty pages
 
 
@@ -74,3 +75,16 @@ def keep(ask: Ask) -> Response:
         if changes and text:
             connection.execute(wordings.insert().values(**asked.row, text=text))
     return ask.go(asked.back) if changes else enter(ask, Refused("outcomes.text_unchanged"))
+
+
+def keep_title(ask: Ask) -> Response:
+    key, title = ask.path["key"], tidy(ask.form.get("title", ""))
+    if len(title) > LONGEST_TITLE:
+        raise Refused("outcomes.text_too_long", limit=LONGEST_TITLE)
+    with write(ask.site.office) as connection:
+        if not (one := Register(connection, ask.today).open.get(key)):
+            raise Refused("doors.no_page")
+        connection.execute(english_titles.delete().filter_by(resolution=one.key))
+        if title:
+            connection.execute(english_titles.insert().values(resolution=one.key, title=title))
+    return ask.go(ONE.format(kind=RESOLUTIONS, key=key))

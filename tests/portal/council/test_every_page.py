@@ -19,6 +19,8 @@ from tests.servers import wait_until
 pytestmark = [pytest.mark.long, pytest.mark.heavy, pytest.mark.timeout(600)]
 
 STARTS = ("/", "/search?q=nuoc", "/delegates?place=uu+loc", "/live")
+# Their kind of address is shared with pages that lack changed words and a photo.
+AMENDED, PROVEN = "/resolutions/06-2022-nq-hdnd", "/promises?body=Sở Nông nghiệp và Môi trường"
 FOLLOWED = re.compile(r"/(?!choose|static|feedback|open311|api)")
 WIDER = "() => document.documentElement.scrollWidth > innerWidth"
 
@@ -29,10 +31,14 @@ def pages(tmp_path_factory):
     with running("demo", "--data", str(data), "--port", str(free_port()), "--json") as served:
         with httpx.Client(base_url=served.told()["portal"], timeout=PATIENCE) as citizen:
             wait_until(lambda: "/votes/" in citizen.get("/sessions/1").text, 10 * PATIENCE)
-            kinds = {kind_of(it): it for it in reached(citizen, STARTS, FOLLOWED)}
-            answers = [citizen.get(it) for it in kinds.values()]
+            wait_until(lambda: citizen.get(AMENDED).is_success, 10 * PATIENCE)
+            kinds = {kind_of(it): it for it in reached(citizen, (*STARTS, AMENDED), FOLLOWED)}
+            proven = re.findall(r'href="(/promises/[^"]+)', citizen.get(PROVEN).text)
+            answers = [citizen.get(it) for it in (*kinds.values(), AMENDED, *proven)]
         found = {str(it.url): it.content for it in answers if "html" in it.headers["content-type"]}
         assert len(found) > 15
+        for kind in (b"<del>", b'class="pair"', b'<img src="/evidence/'):
+            assert any(kind in it for it in found.values()), kind
         yield found
 
 

@@ -22,6 +22,9 @@ def test_the_search_follows_what_is_public(public, backoffice) -> None:
     backoffice.now += 60 * SECOND
     found = hits(citizen, q=" NUOC  sach ")
     assert "<mark>nước sạch</mark>" in citizen.page
+    [exact, feed] = html.fromstring(citizen.page).xpath("//main//p/a/@href")
+    assert exact == "/search?q=%22NUOC%20sach%22"
+    assert citizen.open(feed).text.count("<entry>") == len(found)
     assert {citizen.open(it).status_code for it in found} == {200}
     assert set() < set(hits(citizen, q="nước sạch", kind="speech")) < set(found)
     assert hits(citizen, q="nuoc sach", page=99) == found
@@ -31,3 +34,4 @@ def test_the_search_follows_what_is_public(public, backoffice) -> None:
     with public.street.change() as c:
         editions.withdraw(c, SESSIONS, "1")
     assert hits(citizen, q="nuoc sach") == []
+    assert "<entry>" not in citizen.open(feed).raise_for_status().text

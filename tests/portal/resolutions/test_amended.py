@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 from lxml import html
 
-from office.publishing.outcomes.tables import wordings
+from office.publishing.outcomes.tables import english_titles, wordings
 from office.publishing.resolutions.amended import as_typed, proposed
 from office.publishing.resolutions.comparing import passages
 from office.publishing.resolutions.shapes import Wording
@@ -28,6 +28,11 @@ def found(browser, path: str, xpath: str) -> list[str]:
 def enter(clerk, path: str, text: str | None = None) -> int:
     shown = found(clerk, f"{FORM}/{path}", "string(//textarea)")
     return clerk.fill_in(f"{FORM}/{path}", text=shown if text is None else text).status_code
+
+
+def entitle(clerk, key: str, title: str) -> int:
+    clerk.open(f"/office/publishing/editions/resolutions/{key}")
+    return clerk.fill_in(f"{FORM}/{key}/title", title=title).status_code
 
 
 def test_changed_words_are_marked_from_publication_until_the_amendment_is_void(public, street):
@@ -68,6 +73,7 @@ def test_an_amendment_that_is_forgotten_as_a_secret_takes_its_words_along(public
         c.insert(links, resolution=str(made), kind="amends", notation="07/2025/NQ-HĐND", year=2025)
     enter(house.clerk, OTHER, TEXT)
     enter(house.clerk, f"{OTHER}?by={KEY}", f"{TEXT}\n3. Kho đạn: 9 tỷ.")
+    assert entitle(house.clerk, KEY, "Arsenal") == entitle(house.clerk, OTHER, "Rates") == 303
     publish(public, "resolutions", OTHER)
     assert "Kho đạn: 9 tỷ. Bổ sung bởi" in read(public.guest(), f"/resolutions/{OTHER}")
     with street.change() as c:
@@ -76,7 +82,19 @@ def test_an_amendment_that_is_forgotten_as_a_secret_takes_its_words_along(public
     sweep(public)
     with house.office.connect() as connection:
         assert [it.text for it in connection.execute(wordings.select())] == [TEXT]
+        assert [it.title for it in connection.execute(english_titles.select())] == ["Rates"]
     assert house.rows(editions, "content") == [("",)]
+
+
+def test_the_english_title_is_for_english_readers(public, street):
+    guest, clerk = public.guest(), street.house.clerk
+    issue(street, "a", "Về đê điều")
+    assert [entitle(clerk, KEY, it) for it in ("On <i>dykes", "x" * 601)] == [303, 400]
+    publish(public, "resolutions", KEY)
+    assert "dykes" not in read(guest, "/resolutions")
+    guest.open("/choose?language=en&back=/")
+    for page in ("/", "/resolutions?q=dykes", PAGE):
+        assert all(it in read(guest, page) for it in ("On <i>dykes", "translated for information"))
 
 
 @pytest.mark.parametrize(

@@ -1,12 +1,22 @@
-"""Add wordings and proofs."""
+"""Add wordings, titles and proofs."""
 
 import sqlalchemy as sa
 from alembic import op
 
 
 def upgrade() -> None:
+    _migrate_resolution_title_en()
     _migrate_resolution_wording()
     _migrate_public_proof()
+
+
+def _migrate_resolution_title_en() -> None:
+    op.create_table(
+        "resolution_title_en",
+        sa.Column("resolution", sa.Text(), nullable=False),
+        sa.Column("title", sa.Text(), nullable=False),
+        sa.PrimaryKeyConstraint("resolution", name=op.f("pk_resolution_title_en")),
+    )
 
 
 def _migrate_resolution_wording() -> None:
