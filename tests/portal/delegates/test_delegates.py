@@ -52,6 +52,15 @@ def test_delegates_are_found_by_commune_former_commune_address_or_name(reader):
     assert "nào tên “<i>Huế”" in reader.read("/delegates?place=<i>Huế", BOX)
 
 
+def test_the_group_that_was_sought_comes_first(reader):
+    first, second = reader.session.delegates[:2]
+    ours = replace(second, group="Tổ 9", constituency=("xã Kỳ Anh",))
+    reader.publish(delegates=(replace(first, group="Tổ 1"), ours))
+    for query, before, after in (("", "Tổ 1", "Tổ 9"), ("?place=ki+anh", "Tổ 9", "Tổ 1")):
+        titles = reader.read(f"/delegates{query}", "//main//h2")
+        assert titles.index(before) < titles.index(after)
+
+
 def test_a_delegate_has_figures_over_all_sessions_and_no_secret_ballot(reader):
     said = reader.read(ASKER)
     assert "1 /1 buổi họp" in said

@@ -25,6 +25,7 @@ def test_the_search_follows_what_is_public(public, backoffice) -> None:
     [exact, feed] = html.fromstring(citizen.page).xpath("//main//p/a/@href")
     assert exact == "/search?q=%22NUOC%20sach%22"
     assert citizen.open(feed).text.count("<entry>") == len(found)
+    assert all(f'{it}"' in citizen.page for it in (feed, "/search?q=nuoc%20sach"))
     assert {citizen.open(it).status_code for it in found} == {200}
     assert set() < set(hits(citizen, q="nước sạch", kind="speech")) < set(found)
     assert hits(citizen, q="nuoc sach", page=99) == found
