@@ -43,7 +43,8 @@ def passages(texts: Sequence[Wording]) -> list[Passage]:
     held = [(it, {tidy(text_of(one)) for one in it.blocks}) for it in texts]
     found: list[Passage] = []
     for line in compare(_clauses(first), _clauses(last)):
-        old, new = line.old and first[line.old.page], line.new and last[line.new.page]
+        old = first[line.old.page] if line.old else None
+        new = last[line.new.page] if line.new else None
         place = next(it.place for it in (line.new, line.old) if it)
         own = {tidy(text_of(old)), tidy(text_of(new))} - {""}
         if not own or tidy(text_of(old)) == tidy(text_of(new)):  # a picture cannot be typed
