@@ -10,6 +10,7 @@ from office.feedback import records as cases
 from office.feedback.demo_pictures import picture
 from office.kit.changes import Change
 from office.kit.derived_columns import blank, keys_of
+from office.kit.files.attachments import attach
 from office.kit.files.content import save_file
 from office.ledger.following import follow
 from office.ledger.tables import promises
@@ -22,7 +23,12 @@ from office.petitions.meetings.rules import Stage
 from office.petitions.tables import answers
 from office.places.tables import communes
 from office.publishing.look.pages import save
+from office.publishing.outcomes.tables import proofs, wordings
+from office.record.life.tables import entered, links
+from office.tasks import reporting
 from office.tasks.assigning import Body, NewTask, Origin, give
+from office.tasks.doing.evidence import evidence_of
+from office.tasks.tables import reports, tasks
 from tests.office.documents.papers import Papers
 from tests.office.letters.counter import WRITER
 from tests.office.petitions.likeness.said import DAY, raised
@@ -81,6 +87,29 @@ def give_tasks(papers: Papers, title: str) -> None:
         for subject in (f"promise:{promise}", "petition:2", "resolution:1:nq:2"):
             source = subject.partition(":")[0]
             give(c, Origin(source=source, subject=subject, source_title="zznguon"), new)
+
+
+def amend_and_prove(papers: Papers) -> None:
+    """Enter an amended resolution, and a report of which one file of two is chosen."""
+    photos = (picture("water", mended=it) for it in (True, False))
+    files = [save_file(papers.office, papers.settings, it, 0) for it in photos]
+    with papers.change() as c:
+        names = [f"{number}/{DAY.year}/NQ-HĐND" for number in (71, 72)]
+        old, new = (f"n{c.insert(entered, title='Mức chi', notation=it, day=DAY)}" for it in names)
+        c.insert(links, resolution=new, kind="amends", notation=names[0], year=DAY.year)
+        for by, text in (("", "Điều 1. Chi 5 triệu."), (new, "Điều 1. Chi 7 triệu.")):
+            c.connection.execute(wordings.insert().values(resolution=old, amending=by, text=text))
+        task = c.connection.execute(tasks.select().filter_by(source="promise")).one()
+        said = {"claim": "partly_done", "text": "Đã lắp", "notation": "1/BC"}
+        report = reporting.draft(c, task.id, Body(task.body, None), on_paper=True, **said)
+        for file in files:
+            attach(c, reports.name, report, file, "zztentep.jpg")
+        reporting.send(c, report)
+        reporting.judge(c, report, accepted=True)
+        first = evidence_of(c.connection, [report])[0]
+        c.connection.execute(
+            proofs.insert().values(attachment=first.id, title="Ống", file=first.file)
+        )
 
 
 def data_key(papers: Papers) -> dict[str, str]:

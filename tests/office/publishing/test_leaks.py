@@ -24,7 +24,7 @@ from tests.office.documents.papers import Papers, papers_in
 from tests.office.publishing.council import Council, portal_on, soon
 from tests.office.publishing.crawling import answer_to, crawl, first_event, guesses, routes_of
 from tests.office.publishing.marked import spoil_the_rest
-from tests.office.publishing.planting import data_key, give_tasks, plant
+from tests.office.publishing.planting import amend_and_prove, data_key, give_tasks, plant
 from tests.office.publishing.published import ASKED, PLANTED, PROMISED
 from tests.office.record.archive.issued import issue_all
 from tests.office.record.archive.sessions import RESOLUTION
@@ -95,6 +95,7 @@ def publish_everything(council: Council) -> list[str]:
     codes = plant(council.papers)
     issue_all(council.office.hub.data)
     give_tasks(council.papers, "Lắp ống")
+    amend_and_prove(council.papers)
     publish_session(council)
     for kind in kinds().keys() - {"sessions"}:
         council.publishes_all(kind)
