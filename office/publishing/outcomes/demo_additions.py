@@ -33,7 +33,7 @@ Files = list[tuple[str, str, str]]  # digest, name in the office, title in publi
 
 
 def _told() -> dict[str, dict[str, str]]:
-    return tomllib.loads(Path(__file__).with_name("demo.toml").read_text("utf-8"))
+    return tomllib.loads(Path(__file__).with_suffix(".toml").read_text("utf-8"))
 
 
 def enter_titles(connection: Connection) -> None:

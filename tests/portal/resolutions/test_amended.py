@@ -35,6 +35,16 @@ def entitle(clerk, key: str, title: str) -> int:
     return clerk.fill_in(f"{FORM}/{key}/title", title=title).status_code
 
 
+def assert_both_texts_show(guest) -> None:
+    for page in (PAGE, f"{PAGE}/compare", f"{PAGE}/compare?old=2&new=1"):
+        assert found(guest, page, "//del/text() | //ins/text()") == ["mùa lũ", "<b>Tết"]
+        assert found(guest, page, "//a[@class='by']/@href") == [f"/resolutions/{OTHER}"]
+    assert "trước mùa lũ." in read(guest, f"{PAGE}?text=1")
+    assert "trước <b>Tết." in read(guest, f"{PAGE}?text=2")
+    read(guest, f"{PAGE}?text=3", 404)
+    assert "Về đê điều" in read(guest, "/search?q=tet")
+
+
 def test_changed_words_are_marked_from_publication_until_the_amendment_is_void(public, street):
     guest, clerk = public.guest(), street.house.clerk
     issue(street, "a", "Về đê điều")
@@ -53,13 +63,7 @@ def test_changed_words_are_marked_from_publication_until_the_amendment_is_void(p
     publish(public, "resolutions", KEY)
     assert found(guest, PAGE, "//p[contains(@class,'chg')]//a") == [], "the other is not public"
     publish(public, "resolutions", OTHER)
-    for page in (PAGE, f"{PAGE}/compare", f"{PAGE}/compare?old=2&new=1"):
-        assert found(guest, page, "//del/text() | //ins/text()") == ["mùa lũ", "<b>Tết"]
-        assert found(guest, page, "//a[@class='by']/@href") == [f"/resolutions/{OTHER}"]
-    assert "trước mùa lũ." in read(guest, f"{PAGE}?text=1")
-    assert "trước <b>Tết." in read(guest, f"{PAGE}?text=2")
-    read(guest, f"{PAGE}?text=3", 404)
-    assert "Về đê điều" in read(guest, "/search?q=tet")
+    assert_both_texts_show(guest)
     with street.change() as c:
         c.delete(links, link)
     assert not any("Tết" in read(guest, it) for it in (PAGE, f"{PAGE}?version=2"))

@@ -44,6 +44,16 @@ def choose(clerk, *ids: str, title: str = "Biên bản <i>, gọi 0912345678") -
     return clerk.fill_in(FORM, file=list(ids), **{f"title-{it}": title for it in ids}).status_code
 
 
+def checked_links(guest) -> list[str]:
+    assert "Biên bản <i>" in read(guest, PAGE)
+    assert not [it for it in ("bien-ban", "zzanh", "0912345678") if it in guest.page]
+    links = html.fromstring(guest.page).xpath("//ul[@class='proofs']//a/@href")
+    paper, picture = (guest.browser.get(it).raise_for_status().content for it in links)
+    assert (paper, Image.open(io.BytesIO(picture)).size) == (PDF, (32, 24))
+    assert b"zzcamera" not in picture
+    return links
+
+
 def test_only_chosen_files_are_public_and_only_while_their_resolution_is(public, street):
     guest, clerk = public.guest(), street.house.clerk
     issue(street, "a", "Về đê điều")
@@ -58,12 +68,7 @@ def test_only_chosen_files_are_public_and_only_while_their_resolution_is(public,
     for _, digest in files.values():
         read(guest, f"/evidence/{digest}", 404)
     publish(public, "resolutions", KEY)
-    assert "Biên bản <i>" in read(guest, PAGE)
-    assert not [it for it in ("bien-ban", "zzanh", "0912345678") if it in guest.page]
-    links = html.fromstring(guest.page).xpath("//ul[@class='proofs']//a/@href")
-    paper, picture = (guest.browser.get(it).raise_for_status().content for it in links)
-    assert (paper, Image.open(io.BytesIO(picture)).size) == (PDF, (32, 24))
-    assert b"zzcamera" not in picture
+    links = checked_links(guest)
     for digest in (*(it for name, (_, it) in files.items() if name.startswith("zz")), "%00"):
         read(guest, f"/evidence/{digest}", 404)
     with street.change() as c:
