@@ -3,8 +3,7 @@
 from __future__ import annotations
 
 from datetime import timedelta
-from pathlib import Path
-from tempfile import TemporaryDirectory, TemporaryFile
+from tempfile import TemporaryFile
 from typing import IO, TYPE_CHECKING, Any
 
 from msgspec.structs import replace
@@ -16,9 +15,10 @@ from office.documents.pipeline.erasing import HUB, discard
 from office.exchange import queueing
 from office.exchange.deciding import tell_progress
 from office.exchange.edxml.messages import Attachment, Document
-from office.exchange.ends.port import Away, Rejected
+from office.exchange.ends.port import LISTED, Away, Rejected
 from office.exchange.following import copies_of, fill_register
 from office.exchange.queueing import QUEUED, fault_of, note_link
+from office.exchange.scratch import scratch, sweep
 from office.exchange.tables import State, inbox, link, outbox
 from office.exchange.unpacking import copy_kept, unpack_all
 from office.kit.changes import change
@@ -44,6 +44,7 @@ def _round(job: Job) -> None:
 
     if (end := open_end(job.settings)) is None:
         return
+    sweep(job.settings)
     with change(job.office, HUB, job.now) as c:
         tell_progress(c)
         note_link(c.connection, polled_at=job.now)
@@ -55,9 +56,12 @@ def _round(job: Job) -> None:
 
 
 def _is_due(job: Job) -> bool:
+    """A round that was cut short is made up for at once."""
     with job.office.connect() as connection:
-        last = connection.scalar(select(link.c.polled_at)) or 0
-    return not 0 <= job.now - last < job.settings.exchange_poll_seconds * SECOND
+        last = connection.execute(select(link)).first()
+    if not (last and last.polled_at) or (last.polled_at != last.reached_at and not last.fault):
+        return True
+    return not 0 <= job.now - last.polled_at < job.settings.exchange_poll_seconds * SECOND
 
 
 def _attempt(step: Callable[[Job, End], None], job: Job, end: End) -> Refused | None:
@@ -85,6 +89,9 @@ def _fetch_all(job: Job, end: End) -> None:
     for done, id in enumerate(waiting):
         job.progress(done, len(waiting))
         end.settle(id, "done" if _fetch(job, end, id) else "fail")
+    if len(waiting) >= LISTED:  # a backlog does not wait for the next poll
+        with write(job.office) as connection:
+            queueing.wake(connection)
 
 
 def _fetch(job: Job, end: End, id: str) -> bool:
@@ -122,6 +129,7 @@ def _post_all(job: Job, end: End) -> None:
                 raise
             outcome = {"fault": fault_of(why)}
         with change(job.office, HUB, job.now) as c:
+            job.require_lease(c.connection)  # else its successor may have swept our files away
             own = outbox.update().filter_by(id=package.id)
             c.connection.execute(own.values(ended_at=job.now, **outcome))
             if paper := package.paper:
@@ -143,9 +151,9 @@ def _post(job: Job, end: End, package: Row[Any]) -> str:
     from office.exchange.edxml import reading, writing
 
     message, settings = reading.read(package.envelope.encode()), job.settings
-    with TemporaryDirectory(dir=settings.data_dir) as folder, TemporaryFile(dir=folder) as whole:
+    with scratch(settings) as folder, TemporaryFile(dir=folder) as whole:
         if isinstance(message, Document):
-            kept = ((name, copy_kept(settings, it, Path(folder))) for it, name in package.files)
+            kept = ((name, copy_kept(settings, it, folder)) for it, name in package.files)
             message = replace(message, attachments=tuple(Attachment(*it) for it in kept))
         writing.write(message, whole, limit=settings.exchange_limit)
         whole.seek(0)

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from pathlib import Path
-from tempfile import TemporaryDirectory
 from typing import TYPE_CHECKING, Any
 
 from msgspec import to_builtins
@@ -16,6 +14,7 @@ from office.exchange.edxml.faults import SECRET, BadPackage
 from office.exchange.edxml.messages import Document
 from office.exchange.erasing import erase_package
 from office.exchange.queueing import fault_of, mark
+from office.exchange.scratch import scratch
 from office.exchange.tables import State, inbox
 from office.incoming.signatures import report_on
 from office.kit.changes import change
@@ -25,6 +24,8 @@ from office.kit.files.store import open_store, store_errors
 from office.registers.secrecy import is_stamped
 
 if TYPE_CHECKING:
+    from pathlib import Path
+
     from sqlalchemy import Row
 
     from hub.settings import Settings
@@ -43,8 +44,8 @@ def unpack_all(job: Job) -> None:
         with write(job.office) as connection:
             package = mark(connection, id, readings=inbox.c.readings + 1)
         try:
-            with TemporaryDirectory(dir=job.settings.data_dir) as folder:  # /tmp may be memory
-                _unpack(job, package, Path(folder))
+            with scratch(job.settings) as folder:
+                _unpack(job, package, folder)
         except BadPackage as bad:
             _give_up(job, package, bad)
 

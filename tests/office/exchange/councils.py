@@ -59,7 +59,7 @@ class Council(BackOffice):
         with write(self.office) as connection:
             wake(connection)
         self.work()
-        assert ("failed",) not in self.rows(jobs, "state")
+        assert ("given_up",) not in self.rows(jobs, "state")
 
     def issue(self, title: str, content: bytes = b"", *to: str, **more: object) -> int:
         file = BytesIO(content or OPAQUE + title.encode())
