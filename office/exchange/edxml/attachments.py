@@ -55,6 +55,8 @@ def attachments_in(
         payload = next((one for one in carried if one.size or one.broken), carried[0])
         if payload.broken:
             raise BadPackage("edxml.bad_base64", name=label.file)
+        if payload.mended:
+            picker.leniency.forgive("edxml.loose_base64")
         kind = label.content_type or type_of(label.file)
         made = Attachment(label.file, payload.content, kind, label.description)
         if inside := unzipped(made, payload.size, spool, room):

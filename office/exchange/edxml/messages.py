@@ -131,7 +131,7 @@ class Document(Struct, frozen=True, kw_only=True):
     business: Business = Business()
     attachments: tuple[Attachment, ...] = ()
     secret: bool = False  # such a one is neither written nor read
-    signed: bool = False  # the package came with a signature, which is not checked
+    signed: bool = False  # the package came with a signature, which the reader does not check
     extras: tuple[Extra, ...] = ()
     warnings: tuple[str, ...] = ()  # keys of words: what the reader has forgiven
 

@@ -5,18 +5,14 @@ since vendors leave some undeclared.
 """
 
 import re
-from codecs import BOM_UTF16_BE, BOM_UTF16_LE
+from collections.abc import Iterable, Iterator
+from itertools import chain
 from typing import IO, NoReturn
 from xml.etree.ElementTree import Element, TreeBuilder
 from xml.parsers import expat
 
-from office.exchange.edxml.faults import (
-    CHUNK,
-    MOST_ATTACHMENTS,
-    BadPackage,
-    Leniency,
-    require_within,
-)
+from office.exchange.edxml.faults import MOST_ATTACHMENTS, BadPackage, Leniency
+from office.exchange.edxml.mending import mended
 from office.exchange.edxml.payloads import Payload, Spool
 
 NAMESPACE = "http://www.mic.gov.vn/TBT/QCVN_102_2016"
@@ -25,7 +21,7 @@ CARRIERS = ("value", "contenttransferencoded", "content", "data")  # the likelie
 # Room for a document to every commune of the country.
 MOST_NODES, MOST_LETTERS, DEEPEST, LONGEST_TAG, MOST_PREFIXES = 60_000, 8 << 20, 40, 1 << 18, 100
 ALIASES = {"author": "signerinfo", "filename": "attachmentname", "mimetype": "contenttype"}
-_FALSE_UTF16 = re.compile(rb"<\?xml[^>]*utf-16", re.IGNORECASE)  # as .NET declares any string
+_POST = re.compile(rb"MessageHeader|Attachment|Content-Transfer-Encoding|Content-ID", re.IGNORECASE)
 
 
 def key_of(tag: str) -> str:
@@ -43,35 +39,35 @@ class Parser:
         self._nodes = self._letters = 0
 
     def parse(self, source: IO[bytes], limit: int) -> Element:
-        chunk, fed = self._without_junk(source.read(CHUNK)), 0
-        parser = self._expat("utf-8" if _FALSE_UTF16.match(chunk) else None)
+        parser = self._expat()
         try:
-            while chunk:
-                require_within(fed := fed + len(chunk), limit)
-                parser.Parse(chunk, False)
-                if fed - parser.CurrentByteIndex > LONGEST_TAG:
-                    raise BadPackage("edxml.too_complex")
-                chunk = source.read(CHUNK)
-            parser.Parse(b"", True)
+            self._feed(parser, mended(source, limit, self._leniency))
         except (expat.ExpatError, LookupError, ValueError) as wrong:  # the last two: an encoding
             raise BadPackage("edxml.malformed", line=parser.CurrentLineNumber) from wrong
         return self._tree.close()
 
-    def _expat(self, encoding: str | None) -> expat.XMLParserType:
-        parser = expat.ParserCreate(encoding)
+    def _feed(self, parser: expat.XMLParserType, chunks: Iterator[bytes]) -> None:
+        fed, chunk = 0, b""
+        try:
+            for chunk in chunks:
+                fed += len(chunk)
+                parser.Parse(chunk, False)
+                if fed - parser.CurrentByteIndex > LONGEST_TAG:
+                    raise BadPackage("edxml.too_complex")
+            parser.Parse(b"", True)
+        except expat.ExpatError:
+            rest = chunk[max(0, parser.ErrorByteIndex - fed + len(chunk)) :]
+            if not self._nodes or self._open[1:] or _holds_post(chain([rest], chunks)):
+                raise
+            self._leniency.forgive("edxml.trailing")
+
+    def _expat(self) -> expat.XMLParserType:
+        parser = expat.ParserCreate("utf-8")
         parser.buffer_text = True
         parser.StartDoctypeDeclHandler = _refuse_dtd  # without one, no entity can be declared
         parser.StartElementHandler, parser.EndElementHandler = self._start, self._end
         parser.CharacterDataHandler = self._text
         return parser
-
-    def _without_junk(self, head: bytes) -> bytes:
-        start = head.find(b"<")
-        if start < 0 or head.startswith((b"%PDF", b"PK\x03\x04")):
-            raise BadPackage("edxml.not_edxml")
-        if start:
-            self._leniency.forgive("edxml.junk")
-        return head if head.startswith((BOM_UTF16_LE, BOM_UTF16_BE)) else head[start:]
 
     def _start(self, name: str, given: dict[str, str]) -> None:
         parent, prefixes = self._open[-1]
@@ -118,6 +114,12 @@ class Parser:
         self._letters += letters
         if self._nodes > MOST_NODES or self._letters > MOST_LETTERS:
             raise BadPackage("edxml.too_complex")
+
+
+def _holds_post(rest: Iterable[bytes]) -> bool:
+    """What follows the root is no junk if a second document or a file would be lost with it."""
+    seen = b""
+    return any(_POST.search(seen := seen[-30:] + chunk) for chunk in rest)
 
 
 def _refuse_dtd(*_: object) -> NoReturn:

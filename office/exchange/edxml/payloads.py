@@ -1,10 +1,13 @@
 """The bytes of attachments, decoded piece by piece into files or memory."""
 
 import binascii
+import re
 import secrets
 from io import BytesIO
 from pathlib import Path
 from typing import IO
+
+_DATA_URI = re.compile("^data:[^,]{0,200};base64,")
 
 
 class Payload:
@@ -14,13 +17,17 @@ class Payload:
         self.content: bytes | Path = self.path or b""
         self.size = 0
         self.broken = False  # told later, when the attachment's name is known
+        self.mended = False  # the base64 was not quite the standard's
         self._rest, self._padded = "", False
 
     def write(self, chunk: bytes) -> None:
         self.size += self.file.write(chunk)
 
     def decode(self, text: str) -> None:
-        letters = self._rest + "".join(text.split())
+        given = self._rest + "".join(text.split())
+        letters = given if self.size else _DATA_URI.sub("", given, count=1)
+        letters = letters.replace("-", "+").replace("_", "/")
+        self.mended |= letters != given
         cut = len(letters) - len(letters) % 4
         whole, self._rest = letters[:cut], letters[cut:]
         if not whole or self.broken:
@@ -32,7 +39,9 @@ class Payload:
             self.broken = True
 
     def close(self) -> None:
-        self.broken |= bool(self._rest)
+        self.mended |= bool(self._rest)
+        if self._rest.strip("="):
+            self.decode("=" * (4 - len(self._rest)))
         if isinstance(self.file, BytesIO):
             self.content = self.file.getvalue()
         self.file.close()

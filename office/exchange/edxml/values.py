@@ -57,6 +57,7 @@ def up_to(most: int) -> Spelling:
 
 
 TEXT = Spelling(str, tidy)
+LINE = Spelling(lambda text: re.sub(r"\s*\n\s*", " ", text), tidy)  # which an editor may wrap
 IDENTIFIER = Spelling(str.upper, tidy)
 COUNT = up_to(1_000_000)
 DAY = Spelling(_day, "{:%Y/%m/%d}".format)

@@ -3,6 +3,8 @@
 import pytest
 from msgspec.structs import replace
 
+from office.exchange.edxml.faults import CHUNK
+from office.exchange.edxml.mending import WIDE
 from office.exchange.edxml.parsing import NAMESPACE
 from office.exchange.edxml.reading import read
 from office.exchange.edxml.writing import written
@@ -49,13 +51,28 @@ VARIANTS = {
     "code in one piece": ("<edXML:CodeNumber>.*</edXML:CodeNotation>", "12/NQ-HĐND"),
     "list of recipients": (whole("To"), r"<ToList>\g<0></ToList>"),
     "small identifiers": ("H99<", "h99 <"),
+    "wrapped subject": ("Về kết ", "Về kết\r\n      "),
+    "misspelt encoding": ("UTF-8", "utf8"),
+    "no declaration": (r"<\?xml.*?\?>\s*", ""),
     "false encoding": ("UTF-8", "utf-16"),
 }
 XLINK = ("<edXML:Reference>.*?</edXML:ContentId>", '<edXML:Reference xlink:href="cid:1">')
 FORGIVEN = {
     "junk": ("junk", b"1212" + XML),
     "bom": ("junk", b"\xef\xbb\xbf" + XML),
-    "utf-16": ("junk", varied("UTF-8", "UTF-16").decode().encode("utf-16")),
+    "junk with a tag": ("junk", b"Message-ID: <7@truc>\r\n\r\n" + XML),
+    "comment first": ("junk", b"<!-- v2 -->" + XML),
+    "declared twice": ("junk", b'<?xml version="1.0"?>' + XML),
+    "trailing NULs": ("characters", XML + bytes(300_000)),
+    "junk after the root": ("trailing", XML + b"0\r\n\xff</x>"),
+    "open comment after the root": ("trailing", XML + b"<!-- end"),
+    "control from Word": ("characters", varied("Về kết", "Về\x0bkết")),
+    "control by number": ("characters", varied("Về kết", "Về&#xB;kết")),
+    "entity of HTML": ("characters", varied("giám", "gi&aacute;m")),
+    "unpadded": ("loose_base64", varied("Cg==", "Cg")),
+    "half padded": ("loose_base64", varied("Cg==", "Cg=")),
+    "overpadded": ("loose_base64", varied("Cg==", "Cg===")),
+    "data address": ("loose_base64", varied(BASE64, f"data:application/pdf;base64,{BASE64}")),
     "xlink": ("undeclared_prefix", varied(*XLINK)),
     "manifest": ("no_manifest", varied(whole("edXMLManifest"), "")),
 }
@@ -71,6 +88,36 @@ def test_what_is_forgiven_with_a_warning_is_refused_when_strict(name):
     warning, xml = FORGIVEN[name]
     assert read(xml) == replace(DOCUMENT, warnings=(f"edxml.{warning}",))
     assert refusal(read, xml, strict=True) == (warning,)
+
+
+@pytest.mark.parametrize("mark", ["", "\ufeff"])
+@pytest.mark.parametrize("encoding", WIDE)
+def test_wide_encodings_are_read_with_or_without_their_mark(encoding, mark):
+    found = read((mark + XML.decode()).encode(encoding))
+    assert found == replace(DOCUMENT, warnings=("edxml.encoding", "edxml.junk")[: 1 + len(mark)])
+
+
+def test_a_declared_code_page_is_followed():
+    xml = varied("UTF-8", "windows-1258").decode().encode("cp1258", "xmlcharrefreplace")
+    assert read(xml) == replace(DOCUMENT, warnings=("edxml.encoding",))
+
+
+def test_an_ampersand_means_itself_wherever_a_chunk_ends():
+    said = "KH&ĐT &amp; <!-- & --><![CDATA[A&B &amp;]]> R&D;"
+    xml = varied(DOCUMENT.subject, said)
+    for shift in range(0, len(said) + 20, 3):
+        gap = b" " * (CHUNK - xml.index(b"KH&") - shift)
+        found = read(xml.replace(b"<edXML:Subject", gap + b"<edXML:Subject"))
+        assert found.subject == "KH&ĐT & A&B &amp; R&D;"
+
+
+def test_base64_for_addresses_is_read():
+    assert read(varied(BASE64, "-_-_")).attachments[0].content == b"\xfb\xff\xbf"
+
+
+@pytest.mark.parametrize("rest", [XML, b"--part\r\nContent-ID: 1\r\n\r\nJVBE"])
+def test_post_after_the_root_is_not_dropped_as_junk(rest):
+    assert refusal(read, XML + rest)[0] == "malformed"
 
 
 def test_a_home_made_identifier_is_read_but_never_written():
@@ -119,6 +166,7 @@ def test_a_header_cannot_fill_the_memory(before, piece, count):
 def test_other_files_are_told_from_damaged_ones():
     for other in (b"", PDF + b"<<", b"<html/>"):
         assert refusal(read, other) == ("not_edxml",)
+    assert refusal(read, varied("UTF-8", "zlib"))[0] == "malformed"
     assert refusal(read, XML[:-9])[0] == refusal(read, varied("UTF-8", "TCVN"))[0] == "malformed"
 
 
