@@ -6,16 +6,6 @@ function revealSought() {
   if (box && box.getBoundingClientRect().bottom > innerHeight * 0.8) box.scrollIntoView({ block: "center" });
 }
 
-/** Only a modal dialog keeps the keyboard off the page behind it. Esc is the safe key. */
-function askModally(dialog) {
-  dialog.removeAttribute("open");
-  dialog.showModal();
-  dialog.addEventListener("cancel", (event) => {
-    event.preventDefault();
-    dialog.querySelector("[autofocus]").click();
-  });
-}
-
 /** A group's box ticks its members, and follows them. */
 function linkGroup(whole) {
   const group = whole.closest(".group");
@@ -47,7 +37,6 @@ function askAnew(boxes) {
 }
 
 revealSought();
-document.querySelectorAll("dialog.ask").forEach(askModally);
 document.querySelectorAll('.picking [name="group"]').forEach(linkGroup);
 document.querySelectorAll(".picking").forEach(foldPicking);
 document.querySelectorAll("[data-asks-anew]").forEach(askAnew);
