@@ -1,0 +1,53 @@
+"""What is known of a package's own XML signature. It informs; trust comes from the PDFs."""
+
+from __future__ import annotations
+
+from enum import StrEnum, auto
+from typing import TYPE_CHECKING
+
+from msgspec import Struct
+
+from hub.meeting.base import Refused
+from office.kit.apart import apart
+from office.kit.jobs import Retry
+from office.signing.report import Trust
+
+if TYPE_CHECKING:
+    from pathlib import Path
+
+    from hub.settings import Settings
+
+LARGEST = 20 << 20  # XML signatures are checked on a whole tree, of which several copies are made
+
+
+class Verdict(StrEnum):
+    INTACT = auto()
+    CHANGED = auto()
+    PARTIAL = auto()  # it does not claim to cover the whole package
+    UNREADABLE = auto()
+    LARGE = auto()
+
+
+class Signature(Struct, frozen=True):
+    verdict: Verdict
+    name: str = ""
+    issuer: str = ""
+    trust: Trust = Trust.UNKNOWN
+
+
+def signature_of(package: Path, settings: Settings) -> Signature:
+    """Check a package that has been read and has a signature, in a child process."""
+    if package.stat().st_size > LARGEST:
+        return Signature(Verdict.LARGE)
+    try:
+        return apart(Signature, _verified, package.resolve(), settings)
+    except Refused as refusal:
+        if refusal.reason == "files.makers_busy":
+            raise Retry(refusal.reason) from refusal
+        return Signature(Verdict.UNREADABLE)
+
+
+def _verified(package: Path, settings: Settings) -> Signature:
+    from office.exchange.verifying import verify
+
+    return verify(package, settings)
