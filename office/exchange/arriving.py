@@ -83,8 +83,13 @@ class Arrival:
         self._mark(state=State.NOTED if known else State.EARLY, recall_reason=why)
         self._mark(document=cited.id, code=cited.code[:LONGEST_NAME], issued=cited.issued)
         standing = [it for it in known if it.state in (State.WAITING, State.ACCEPTED)]
+        entered = any(it.state == State.ACCEPTED for it in standing)
         for package in standing or known[-1:]:
-            deciding.ask_back(self._c, package, why)
+            if entered and package.updates and package.state == State.WAITING:
+                # No 15: the sender would take it for the word that the clerk has yet to give.
+                mark(self._c.connection, package.id, state=State.RECALLED, recall_reason=why)
+            else:
+                deciding.ask_back(self._c, package, why)
 
     def _known(self, cited: Cited, states: Sequence[State] = DOCUMENTS) -> Sequence[Row[Any]]:
         """Only its own sender can repeat or recall a document."""
@@ -94,7 +99,8 @@ class Arrival:
 
     def _describe(self, it: Document, files: list[dict[str, Any]]) -> Row[Any]:
         updates = (it.business.about or it.id) if it.business.purpose is Purpose.UPDATE else ""
-        said = (it.id, it.subject, it.due, updates, sorted(one["file"] for one in files))
+        why = it.business.reason if updates else ""  # two updates may differ in nothing else
+        said = (it.id, it.subject, it.due, updates + why, sorted(one["file"] for one in files))
         ours = (one for one in it.answers if one.organ in (*self._ours, ""))
         answered = (paper_cited(self._c.connection, one) for one in ours)
         return self._mark(
@@ -102,7 +108,7 @@ class Arrival:
             code=it.code[:LONGEST_NAME],
             kind=it.type_name[:LONGEST_NAME],
             subject=tidy(it.subject)[:LONGEST_TEXT],
-            content=it.content[:LONGEST_TEXT],
+            content="\n".join(filter(None, (why, it.content)))[:LONGEST_TEXT],
             addressee=next((to.name or to.id for to in it.to if to.id in self._ours), ""),
             fingerprint=sha256(repr(said).encode()).hexdigest(),
             posted=str(it.hops[0].at or "") if it.hops else "",

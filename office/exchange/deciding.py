@@ -53,11 +53,12 @@ def entry_for(package: Row[Any]) -> dict[str, Any]:
 
 
 def superseded(connection: Connection, package: Row[Any], today: date) -> Sequence[Row[Any]]:
-    """Return the documents of the same sender that this one replaces or updates."""
+    """Return the documents of the same sender that this one replaces, or updates as the later."""
     theirs = inbox.c.sender.in_(Directory(connection, today).codes_of(package.sender))
     named = inbox.c.document.in_([it for it in (*package.replaces, package.updates) if it])
     standing = inbox.c.state.in_((State.WAITING, State.ACCEPTED)), inbox.c.id != package.id
-    return connection.execute(select(inbox).where(theirs, named, *standing)).all()
+    found = connection.execute(select(inbox).where(theirs, named, *standing))
+    return [it for it in found if not (package.updates and it.updates and it.id > package.id)]
 
 
 def accept(c: Change, package: Row[Any], lead: Body | None) -> int:

@@ -15,6 +15,7 @@ from hub.catalogue import text
 from hub.clock import hall_time, machine_time
 from hub.meeting.base import SECOND
 from office.exchange import sending
+from office.exchange.bodies import FETCH
 from office.exchange.edxml.messages import Attachment, Document, document_id
 from office.exchange.rounds import keep_raw
 from office.exchange.simulator.bodies import DEMO_COUNCIL, PLAYED
@@ -42,16 +43,22 @@ AFTER = 20 * SECOND  # the hall's screens and documents come first
 def add_demo_post(site: Site) -> None:
     with write(site.office) as connection:
         enqueue(connection, DEMO_POST, at=machine_time() + AFTER)
+        if site.doors.settings.exchanges:
+            enqueue(connection, FETCH, at=machine_time() + AFTER)
 
 
 def _post(job: Job) -> None:
     from office.exchange.edxml.writing import written
+    from office.exchange.simulator.sealing import with_signature
+    from office.signing.keys.file import trial_key
 
     if job.settings.exchange_organ_id != DEMO_COUNCIL.id:
         return
     told = tomllib.loads(Path(__file__).with_suffix(".toml").read_text("utf-8"))
     for letter in told["letters"]:
-        keep_raw(job, BytesIO(written(_letter(job, letter))))
+        document = _letter(job, letter)
+        package = make_file(with_signature, written(document), trial_key(document.sender.name))
+        keep_raw(job, BytesIO(package))
     for series in (NORMATIVE, RESOLUTION):
         _resolution(job, series, told["resolutions"])
 
@@ -89,6 +96,7 @@ def _resolution(job: Job, series: str, told: dict[str, Any]) -> None:
         attach(c, outgoing.name, row.id, digest, f"Nghị quyết {row.number}.pdf")
         add_recipients(c, row.id, told["to"])
         if series == RESOLUTION:
+            add_recipients(c, row.id, told["also_to"])
             sending.send(c, row, DEMO_COUNCIL, [digest], sending.Terms())
 
 

@@ -42,7 +42,8 @@ def erase_arrived(c: Change, entry: int) -> None:
 def erase_sent(c: Change, paper: int) -> None:
     hold_back(c, paper, Refused("exchange.secret"))
     c.connection.execute(outbox.update().filter_by(paper=paper).values(envelope="", files=[]))
-    c.connection.execute(copies.update().filter_by(paper=paper).values(reason="", recall_reason=""))
+    reasons = dict.fromkeys(("reason", "recall_reason", "update_reason"), "")
+    c.connection.execute(copies.update().filter_by(paper=paper).values(reasons))
 
 
 def hold_back(c: Change, paper: int, why: Refused) -> None:

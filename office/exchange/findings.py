@@ -8,10 +8,11 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from msgspec import convert
 
 from hub.catalogue import text
+from office.exchange import signature
 from office.exchange.deciding import entry_for
 from office.exchange.overview import moment
 from office.incoming.book import double_of
-from office.signing.report import Report, Verdict
+from office.signing.report import Report, Trust, Verdict
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
@@ -36,6 +37,8 @@ def findings_on(
     say = partial(text, language)
     found = [it for one in files if one.report for it in _signatures(one, language)]
     found = found or [Finding("todo", say("exchange.no_pdf"))]
+    if package.signature:
+        found.append(_own_signature(convert(package.signature, signature.Signature), language))
     if package.addressee:
         found.append(Finding("done", say("exchange.well_addressed"), package.addressee))
     else:
@@ -49,6 +52,16 @@ def findings_on(
     else:
         found.append(Finding("done", say("exchange.new"), came))
     return sorted(found, key=lambda it: not it.ground)
+
+
+def _own_signature(it: signature.Signature, language: str) -> Finding:
+    """Never a ground to refuse: an axis may rewrite a package, and many vendors sign wrongly."""
+    words = text(language, f"exchange.signature_{it.verdict}")
+    if it.verdict is not signature.Verdict.INTACT:
+        shape = "late" if it.verdict is signature.Verdict.CHANGED else "todo"
+        return Finding(shape, words, text(language, "exchange.signature_informs"))
+    trust = text(language, f"signing.trust_{it.trust}", issuer=it.issuer)
+    return Finding("done" if it.trust is Trust.TRUSTED else "todo", words, f"{it.name}. {trust}")
 
 
 def _signatures(file: Row[Any], language: str) -> Iterator[Finding]:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from sqlalchemy import select
+from sqlalchemy import func, select
 
 from hub.catalogue import text
 from hub.clock import hall_time
@@ -22,10 +22,23 @@ if TYPE_CHECKING:
     from office.exchange.edxml.messages import Cited, Status
     from office.kit.changes import Change
 
+UNKNOWN = "exchange.unknown_body"
+
 
 def copies_of(connection: Connection, paper: int) -> Sequence[Row[Any]]:
-    found = select(copies, *outbox.c["ended_at", "fault", "tried"]).join_from(copies, outbox)
+    fault = func.coalesce(copies.c.hindrance, outbox.c.fault).label("fault")
+    found = select(copies, fault, *outbox.c["ended_at", "tried"]).join_from(copies, outbox)
     return connection.execute(found.where(copies.c.paper == paper).order_by(copies.c.id)).all()
+
+
+def is_unknown(copy: Row[Any]) -> bool:
+    """Say that the paper never left for this body, since the axis lacks its identifier."""
+    return bool(copy.fault and not copy.status and copy.fault["key"] == UNKNOWN)
+
+
+def holders_among(sent: Sequence[Row[Any]]) -> list[Row[Any]]:
+    """Return the copies that have reached their body, or are on their way, and stand."""
+    return [it for it in sent if not has_failed(it) and not it.recall]
 
 
 def has_failed(copy: Row[Any]) -> bool:
@@ -60,8 +73,7 @@ def hear(c: Change, status: Status, codes: Collection[str]) -> bool:
 def _news(copy: Row[Any], status: Status) -> dict[str, str]:
     why, at = status.description[:LONGEST_REASON], str(status.at or "")
     if status.code in RECALLS:
-        asked = copy.recall == StatusCode.RECALL_ASKED
-        return {"recall": status.code, "recall_reason": why} if asked else {}
+        return _answer(copy, status.code, why)
     if not moves_forward(StatusCode(copy.status) if copy.status else None, status.code):
         return {}
     if status.code is not StatusCode.REFUSED:
@@ -70,6 +82,16 @@ def _news(copy: Row[Any], status: Status) -> dict[str, str]:
         return {}
     why = why or text("vi", "exchange.no_reason")
     return {"status": status.code, "reason": why, "refused_at": at}
+
+
+def _answer(copy: Row[Any], code: StatusCode, why: str) -> dict[str, str]:
+    """15 and 16 answer both a recall and an update. Where both are open, the last one counts."""
+    open = copy.updated == StatusCode.RECALL_ASKED
+    if copy.recall == StatusCode.RECALL_ASKED:
+        return {"recall": code, "recall_reason": why}
+    if open and copy.recall:
+        return {"recall": code, "recall_reason": why, "updated": ""}
+    return {"updated": code, "update_reason": why} if open else {}
 
 
 def fill_register(c: Change, paper: int, lines: Collection[int]) -> None:
@@ -86,6 +108,9 @@ def _fate(meant: list[Row[Any]]) -> tuple[Delivery, str]:
     if refused := [it for it in meant if it.status == StatusCode.REFUSED]:
         reasons = (f"{it.name}: {it.reason}" if meant[1:] else it.reason for it in refused)
         return Delivery.REFUSED, "; ".join(reasons)[:LONGEST_REASON] or "…"
+    if unknown := "; ".join(it.name for it in meant if is_unknown(it)):
+        remark = text("vi", "exchange.unknown_bodies", names=unknown)
+        return Delivery.UNSENT, remark[:LONGEST_REASON]
     if not all(it.status or (it.ended_at and not it.fault) for it in meant):
         return Delivery.UNSENT, ""
     state = Delivery.RECEIVED if all(map(is_accepted, meant)) else Delivery.SENT

@@ -12,16 +12,16 @@ from hub.meeting.base import Refused
 from office.exchange import sending
 from office.exchange.deciding import URGENCY
 from office.exchange.edxml.messages import Business, Cited, Organ, Purpose, Replaced
-from office.exchange.following import copies_of, has_failed, is_accepted
+from office.exchange.following import copies_of, has_failed, holders_among, is_accepted, is_unknown
 from office.exchange.overview import link_of
-from office.exchange.tables import State, copies, inbox, outbox
+from office.exchange.tables import State, copies, inbox, listed, outbox
 from office.kit.acts import act_once
 from office.kit.files.content import send_file
 from office.kit.rendering import show
 from office.kit.written import id_in, iso_day
 from office.outgoing.reading import asked_paper, heading_of, hidden
 from office.outgoing.tables import outgoing
-from office.registers.asking import ask_first
+from office.registers.asking import ask_first, reason_in
 
 if TYPE_CHECKING:
     from sqlalchemy import Connection, Row
@@ -47,6 +47,9 @@ def offer(connection: Connection, ask: Ask, paper: Row[Any]) -> dict[str, Any]:
         "copies": sent,
         "accepted": sum(map(is_accepted, sent)),
         "failed": [it for it in sent if has_failed(it)],
+        "unknown": [it for it in sent if is_unknown(it)],
+        "holders": holders_among(sent),
+        "urgencies": URGENCY,
         "stopped": [it for it in sent if _is_stopped(it)],
         "lines": {line for it in sent if not has_failed(it) for line in it.lines},
         **_files(connection, ask, paper),
@@ -83,7 +86,6 @@ def _choices(connection: Connection, ask: Ask) -> dict[str, Any]:
     accepted = select(inbox).filter_by(state=State.ACCEPTED).order_by(inbox.c.id.desc())
     theirs = connection.execute(accepted.limit(OFFERED)).all()
     return {
-        "urgencies": URGENCY,
         "replaces": [(it.id, f"{it.notation} {it.title[:60]}") for it in ours],
         "answers": [(it.id, f"{it.code} {it.sender_name}") for it in theirs],
     }
@@ -93,6 +95,9 @@ def page(ask: Ask, refusal: Refused | None = None) -> Response:
     with ask.site.office.connect() as connection:
         paper = asked_paper(connection, ask)
         values: dict[str, Any] = {"paper": paper, "axis": offer(connection, ask, paper)}
+        theirs = listed.c.code.in_([it.organ for it in values["axis"]["failed"]])
+        refusing = connection.execute(select(listed).where(theirs))
+        values["phones"] = {it.code: it.phone for it in refusing}
     values |= {"typed": ask.form, "following": "following" in ask.query}
     return show(ask, "exchange/out.html", 400 if refusal else 200, refusal=refusal, **values)
 
@@ -112,6 +117,33 @@ def send(ask: Ask) -> Response:
     except Refused as refusal:
         return page(ask, refusal)
     return ask.go(ask.here.path)
+
+
+def update(ask: Ask) -> Response:
+    def work(c: Change) -> bool:
+        paper, terms = asked_paper(c.connection, ask), _terms(c.connection, ask)
+        sending.update(c, paper, ask.ticked.get("file", ()), terms, reason_in(ask))
+        return True
+
+    try:
+        act_once(ask, work)
+    except Refused as refusal:
+        return update_page(ask, refusal)
+    return ask.go(ask.here.path.rpartition("/")[0])
+
+
+def update_page(ask: Ask, refusal: Refused | None = None) -> Response:
+    with ask.site.office.connect() as connection:
+        paper = asked_paper(connection, ask)
+        axis, sent = offer(connection, ask, paper), sending.as_sent(connection, paper.id)
+    if axis["hindered"] or not (sent and axis["holders"]):
+        return page(ask, axis["hindered"] or Refused("exchange.nobody"))
+    due = f"{sent.due:%d/%m/%Y}" if sent.due else ""
+    values = {"typed": ask.form or {"due": due, "urgency": URGENCY[sent.priority]}}
+    status = 400 if refusal else 200
+    return show(
+        ask, "exchange/update.html", status, paper=paper, axis=axis, refusal=refusal, **values
+    )
 
 
 def _terms(connection: Connection, ask: Ask) -> sending.Terms:

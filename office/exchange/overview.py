@@ -14,11 +14,13 @@ from office.exchange.arriving import DOCUMENTS
 from office.exchange.deciding import URGENCY
 from office.exchange.edxml.statuses import StatusCode
 from office.exchange.queueing import QUEUED, wake
-from office.exchange.tables import PATH, State, inbox, link, outbox
+from office.exchange.tables import PATH, State, copies, inbox, link, outbox
 from office.kit.rendering import show
 from office.kit.rights import actor_of, may
 from office.kit.today import Todo
 from office.kit.written import id_in
+from office.outgoing.sending import Delivery, with_delivery
+from office.outgoing.tables import outgoing
 from office.registers.books import count_of
 from office.registers.rights import KEEP
 
@@ -37,6 +39,11 @@ TO_DECIDE = inbox.c.state.in_((State.WAITING, State.UNREADABLE)) | (
 WAITING = select(inbox).where(TO_DECIDE).order_by(inbox.c.priority.desc(), inbox.c.id)
 _NEWEST = select(inbox).order_by(inbox.c.id.desc())
 _LEFT = ~QUEUED & (outbox.c.paper.is_not(None) | outbox.c.fault.is_not(None))
+_LEFT_OUT = select(copies.c.paper).where(copies.c.hindrance.is_not(None), copies.c.status == "")
+_RECALLED = select(copies.c.paper).where(copies.c.recall != "")
+UNDELIVERED = select(outgoing).where(
+    outgoing.c.id.in_(_LEFT_OUT.except_(_RECALLED)), with_delivery(Delivery.UNSENT)
+)
 VIEWS = {
     "waiting": WAITING,
     "decided": _NEWEST.where(inbox.c.state.in_((*DOCUMENTS, State.ASIDE)), ~TO_DECIDE),
@@ -88,10 +95,14 @@ def today(ask: Ask) -> Iterator[Todo]:
     say = partial(text, ask.here.language)
     with ask.site.office.connect() as connection:
         first, state = connection.execute(WAITING.limit(1)).first(), link_of(connection)
+        undelivered = connection.execute(UNDELIVERED.order_by(outgoing.c.id).limit(SHOWN)).all()
     todo = partial(Todo, act=say("registers.open"))
     if first:
         title, day = say("exchange.todo", count=waiting(ask)), hall_time(first.arrived_at).date()
         yield todo(title=title, path=f"{PATH}/in/{first.id}", detail=first.subject, due=day)
+    for one in undelivered:
+        title = say("exchange.todo_unsent", code=one.notation)
+        yield todo(title=title, path=f"{PATH}/out/{one.id}")
     if state["away_since"]:
         title = say("exchange.away", since=moment(state["away_since"]))
         yield todo(title=title, path=PATH, detail=say("exchange.away_kept", count=state["queued"]))

@@ -1,4 +1,4 @@
-"""The only job that talks to the axis. It runs on one worker at a time, which keeps the order."""
+"""The only job that carries packages. It runs on one worker at a time, which keeps the order."""
 
 from __future__ import annotations
 
@@ -6,7 +6,6 @@ from datetime import timedelta
 from tempfile import TemporaryFile
 from typing import IO, TYPE_CHECKING, Any
 
-from msgspec.structs import replace
 from sqlalchemy import select
 
 from db.engine import write
@@ -14,13 +13,12 @@ from hub.meeting.base import SECOND, Refused
 from office.documents.pipeline.erasing import HUB, discard
 from office.exchange import queueing
 from office.exchange.deciding import tell_progress
-from office.exchange.edxml.messages import Attachment, Document
 from office.exchange.ends.port import LISTED, Away, Rejected
-from office.exchange.following import copies_of, fill_register
-from office.exchange.queueing import QUEUED, fault_of, note_link
-from office.exchange.scratch import scratch, sweep
-from office.exchange.tables import State, inbox, link, outbox
-from office.exchange.unpacking import copy_kept, unpack_all
+from office.exchange.posting import post_all
+from office.exchange.queueing import fault_of, note_link
+from office.exchange.scratch import sweep
+from office.exchange.tables import State, inbox, link
+from office.exchange.unpacking import unpack_all
 from office.kit.changes import change
 from office.kit.files.content import save_file
 from office.kit.jobs import JobKind, Retry
@@ -52,7 +50,7 @@ def _round(job: Job) -> None:
     try:
         unpack_all(job)
     finally:
-        _note_contact(job, _attempt(_post_all, job, end) or away)
+        _note_contact(job, _attempt(post_all, job, end) or away)
 
 
 def _is_due(job: Job) -> bool:
@@ -118,46 +116,6 @@ def _keep(job: Job, digest: str, **values: object) -> Row[Any]:
     with write(job.office) as connection:
         known = connection.execute(again.returning(inbox.c.raw)).first()
         return known or connection.execute(new.returning(inbox.c.raw)).one()
-
-
-def _post_all(job: Job, end: End) -> None:
-    while package := _next_out(job):
-        try:
-            outcome: dict[str, object] = {"receipt": _post(job, end, package), "fault": None}
-        except Refused as why:
-            if isinstance(why, Away | Retry) and why.reason != "files.missing":
-                raise
-            outcome = {"fault": fault_of(why)}
-        with change(job.office, HUB, job.now) as c:
-            job.require_lease(c.connection)  # else its successor may have swept our files away
-            own = outbox.update().filter_by(id=package.id)
-            c.connection.execute(own.values(ended_at=job.now, **outcome))
-            if paper := package.paper:
-                sent = (it for it in copies_of(c.connection, paper) if it.package == package.id)
-                fill_register(c, paper, {line for it in sent for line in it.lines})
-        job.progress(0, 1)
-
-
-def _next_out(job: Job) -> Row[Any] | None:
-    with write(job.office) as connection:
-        job.require_lease(connection)
-        first = connection.scalar(select(outbox.c.id).where(QUEUED).order_by(outbox.c.id).limit(1))
-        taken = outbox.update().filter_by(id=first).values(tried=True)
-        return connection.execute(taken.returning(outbox)).first()
-
-
-def _post(job: Job, end: End, package: Row[Any]) -> str:
-    """Each try has the same bytes, so a lost answer makes no second document."""
-    from office.exchange.edxml import reading, writing
-
-    message, settings = reading.read(package.envelope.encode()), job.settings
-    with scratch(settings) as folder, TemporaryFile(dir=folder) as whole:
-        if isinstance(message, Document):
-            kept = ((name, copy_kept(settings, it, folder)) for it, name in package.files)
-            message = replace(message, attachments=tuple(Attachment(*it) for it in kept))
-        writing.write(message, whole, limit=settings.exchange_limit)
-        whole.seek(0)
-        return end.send(whole, "edoc" if package.paper else "status")
 
 
 ROUND = JobKind(queueing.ROUND, _round, every=timedelta(seconds=10), attempts=1)

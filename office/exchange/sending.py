@@ -1,4 +1,4 @@
-"""Sends an issued paper to the bodies under its "Nơi nhận", sends it again, and recalls it."""
+"""Sends an issued paper to the bodies under its "Nơi nhận", updates it, and recalls it."""
 
 from __future__ import annotations
 
@@ -14,10 +14,16 @@ from hub.clock import hall_time
 from hub.meeting.base import Refused
 from office.documents.pipeline.traces import NO_NAME
 from office.exchange.edxml import messages
-from office.exchange.edxml.messages import Business, Cited, Document, Organ, Status
+from office.exchange.edxml.messages import Business, Cited, Document, Organ, Purpose, Status
 from office.exchange.edxml.statuses import StatusCode
 from office.exchange.erasing import hold_back
-from office.exchange.following import copies_of, fill_register, has_failed
+from office.exchange.following import (
+    copies_of,
+    fill_register,
+    has_failed,
+    holders_among,
+    is_unknown,
+)
 from office.exchange.organs.directory import Directory
 from office.exchange.queueing import QUEUED, queue, queue_status
 from office.exchange.tables import copies, outbox
@@ -92,21 +98,44 @@ def plan_for(connection: Connection, paper: int, own_id: str, today: date) -> Pl
 
 def send(c: Change, paper: Row[Any], us: Organ, chosen: Collection[str], terms: Terms) -> None:
     """Queue one package, with the `chosen` files, for all who lack the paper or have refused it."""
+    _require_free(c, paper)
+    plan = plan_for(c.connection, paper.id, us.id, hall_time(c.now).date())
+    document = as_sent(c.connection, paper.id) or _document(paper, us, terms)
+    to = tuple(Organ(*it) for it in plan.to.items())
+    package = _queue_paper(c, paper, replace(document, sender=us, to=to), chosen)
+    fresh = dict.fromkeys(("status", "reason", "updated", "update_reason"), "")
+    _note_copies(c, paper.id, plan, package=package, document=document.id, hindrance=None, **fresh)
+
+
+def update(c: Change, paper: Row[Any], chosen: Collection[str], terms: Terms, why: str) -> None:
+    """Send a paper as it is now, under its old identifier, to all who have it."""
+    _require_free(c, paper)
+    if (sent := as_sent(c.connection, paper.id)) is None:
+        raise Refused("exchange.nobody")
+    holders = holders_among(copies_of(c.connection, paper.id))
+    business = Business(purpose=Purpose.UPDATE, about=sent.id, reason=why, content_changed=True)
+    terms = replace(terms, answers=sent.answers, business=business)
+    to = tuple(Organ(it.organ, it.name) for it in holders)
+    _queue_paper(c, paper, replace(_document(paper, sent.sender, terms), id=sent.id, to=to), chosen)
+    theirs = copies.update().where(copies.c.id.in_([it.id for it in holders]))
+    c.connection.execute(theirs.values(updated=StatusCode.RECALL_ASKED, update_reason=""))
+
+
+def _require_free(c: Change, paper: Row[Any]) -> None:
     if hindered := hindrance(c.connection, paper):
         raise hindered
-    plan = plan_for(c.connection, paper.id, us.id, hall_time(c.now).date())
+
+
+def _queue_paper(c: Change, paper: Row[Any], document: Document, chosen: Collection[str]) -> int:
     files = [it for it in files_of(c.connection, paper).items() if it[0] in (*chosen, paper.pdf)]
-    if not plan.to:
+    if not document.to:
         raise Refused("exchange.nobody")
     if not files:
         raise Refused("exchange.file_needed")
     if count_of(c.connection, outbox, QUEUED) >= MOST_QUEUED:
         raise Refused("jobs.queue_full")
-    to, hops = tuple(Organ(*it) for it in plan.to.items()), (messages.Hop(us.id, hall_time(c.now)),)
-    first = _as_sent(c.connection, paper.id) or _document(paper, us, terms)
-    document = replace(first, sender=us, to=to, hops=hops)
-    package = queue(c, document, code=paper.notation, paper=paper.id, files=files)
-    _note_copies(c, paper.id, plan, package=package, document=document.id, status="", reason="")
+    posted = replace(document, hops=(messages.Hop(document.sender.id, hall_time(c.now)),))
+    return queue(c, posted, code=paper.notation, paper=paper.id, files=files)
 
 
 def _note_copies(c: Change, paper: int, plan: Plan, **fresh: object) -> None:
@@ -122,12 +151,16 @@ def _note_copies(c: Change, paper: int, plan: Plan, **fresh: object) -> None:
     fill_register(c, paper, lines)
 
 
-def _as_sent(connection: Connection, paper: int) -> Document | None:
+def as_sent(connection: Connection, paper: int) -> Document | None:
+    """Return a paper with its updates, as a body that lacks it must get it."""
     from office.exchange.edxml.reading import read
 
-    envelope = connection.scalar(select(outbox.c.envelope).filter_by(paper=paper).limit(1))
-    sent = read(envelope.encode()) if envelope else None
-    return sent if isinstance(sent, Document) else None
+    own = select(outbox.c.envelope).filter_by(paper=paper).limit(1)
+    envelopes = (connection.scalar(own.order_by(it)) for it in (outbox.c.id, outbox.c.id.desc()))
+    match [read(it.encode()) for it in envelopes if it]:
+        case [Document() as first, Document() as last]:
+            return replace(last, business=first.business)
+    return None
 
 
 def _document(paper: Row[Any], us: Organ, terms: Terms) -> Document:
@@ -155,12 +188,13 @@ def recall(c: Change, paper: Row[Any], why: str = "") -> None:
     """Ask for a paper back from all who may have it. Without `why`, its number was annulled."""
     hold_back(c, paper.id, Refused("exchange.held_back"))
     standing = [it for it in copies_of(c.connection, paper.id) if not it.recall]
+    standing = [it for it in standing if not is_unknown(it)]
     asked = [it for it in standing if it.tried and it.status != StatusCode.REFUSED]
     if not asked:
         return
     id = asked[0].document
     own_id = id.partition(",")[0]
-    sent = _as_sent(c.connection, paper.id)  # none once it is erased
+    sent = as_sent(c.connection, paper.id)  # none once it is erased
     status = Status(
         sender=sent.sender if sent else Organ(own_id, own_id),
         about=Cited(organ=own_id, code=paper.notation, id=id, issued=paper.day),

@@ -64,6 +64,8 @@ inbox = Table(
     Column("answers", ForeignKey(outgoing.c.id)),
     Column("replaces", JSON, nullable=False, default=[]),
     *_texts("updates", "told", "reason", "decided_by", "recall", "recall_reason"),
+    Column("signature", JSON(none_as_null=True)),  # the report on the package's own
+    Column("warnings", JSON(none_as_null=True)),  # keys of what the reader has forgiven
     Column("incoming", ForeignKey(incoming.c.id), index=True),
     Index(None, "document", "sender"),
     Index(None, "recall"),
@@ -107,6 +109,9 @@ copies = Table(
     Column("lines", JSON, nullable=False),  # ids of the register's recipients that mean it
     *_texts("organ", "name", "document", "status", "reason", "recall", "recall_reason"),
     *_texts("refused_at"),  # by their clock: it tells a new refusal from the old one sent again
+    # How they have answered the last update: as `recall`, 13 until they do.
+    *(Column(it, Text, nullable=False, server_default="") for it in ("updated", "update_reason")),
+    Column("hindrance", JSON(none_as_null=True)),  # why the last package did not leave for them
     Column("heard_at", BigInteger),
     UniqueConstraint("paper", "organ"),
     Index(None, "document"),
@@ -122,4 +127,13 @@ link = Table(
     Column("reached_at", BigInteger),
     Column("away_since", BigInteger),
     Column("fault", JSON(none_as_null=True)),
+    Column("listed_at", BigInteger),
+)
+
+# The bodies that the axis named when it was last asked.
+listed = Table(
+    "exchange_listed",
+    office,
+    Column("code", Text, primary_key=True),
+    *_texts("name", "phone", "words"),
 )

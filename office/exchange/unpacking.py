@@ -15,6 +15,7 @@ from office.exchange.edxml.messages import Document
 from office.exchange.erasing import erase_package
 from office.exchange.queueing import fault_of, mark
 from office.exchange.scratch import scratch
+from office.exchange.signature import signature_of
 from office.exchange.tables import State, inbox
 from office.incoming.signatures import report_on
 from office.kit.changes import change
@@ -61,13 +62,15 @@ def _unpack(job: Job, package: Row[Any], folder: Path) -> None:
 
     if package.readings > READINGS:
         raise BadPackage("exchange.reading_failed")
-    with copy_kept(job.settings, package.raw, folder).open("rb") as raw:
+    with (copy := copy_kept(job.settings, package.raw, folder)).open("rb") as raw:
         message = read(raw, folder, limit=job.settings.exchange_limit)
+    signature = to_builtins(signature_of(copy, job.settings)) if message.signed else None
     attached = message.attachments if isinstance(message, Document) else ()
     secret = any(_is_stamped(job, one) for one in attached)
     files = [] if secret else [_kept(job, one) for one in attached]
     with change(job.office, HUB, job.now) as c:
         job.require_lease(c.connection)
+        mark(c.connection, package.id, signature=signature, warnings=message.warnings)
         arrival = arriving.Arrival(c, package.id, message.sender, job.settings.exchange_organ_id)
         if not isinstance(message, Document):
             arrival.take_status(message)

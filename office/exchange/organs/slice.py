@@ -19,6 +19,7 @@ ORGANS = Register(
     columns=("name", "code", "former_code", "first_day", "last_day", "successor_code"),
     filters=("first_day", "last_day"),
     views={"organs.former": "last_day.0=01/01/1900"},
+    links={"exchange.list": "/office/exchange/bodies"},
     headings={
         "name": ["Tên đơn vị", "Cơ quan", "Đơn vị"],
         "code": ["Mã mới", "Mã định danh mới", "Mã cơ quan", "Mã đơn vị"],

@@ -13,4 +13,8 @@ PLAYED = (
     Organ("H99.12", "Sở Tư pháp"),
     Organ("H99.13", "Sở Y tế"),
     Organ("H99.14", "Sở Xây dựng"),
+    # The demonstration's directory has the first under an old identifier, and lacks the others.
+    Organ("H99.21", "Ban Quản lý Khu kinh tế tỉnh"),
+    Organ("H99.22", "Thanh tra tỉnh Hương Giang"),
+    Organ("H99.31", "Ủy ban nhân dân xã Ưu Lộc"),
 )

@@ -47,6 +47,7 @@ class Register:
     states: Mapping[str, str] = field(default_factory=dict)  # value of a choice: its shape
     acts: Mapping[str, Mapping[str, object]] = field(default_factory=dict)  # label: values to set
     headings: Mapping[str, Sequence[str]] = field(default_factory=dict)  # field: names in files
+    links: Mapping[str, str] = field(default_factory=dict)  # label: a page beside the list
 
     @property
     def path(self) -> str:

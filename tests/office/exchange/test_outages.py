@@ -45,7 +45,9 @@ def killed_at_the_end(*words: object) -> Iterator[subprocess.Popen]:
 
 @contextmanager
 def axis_process(folder, port: int = 0) -> Iterator[str]:
-    with killed_at_the_end("exchange", "simulate", "--state", folder, "--port", port, "--json") as it:
+    with killed_at_the_end(
+        "exchange", "simulate", "--state", folder, "--port", port, "--json"
+    ) as it:
         yield json.loads(it.stdout.readline())["url"]
 
 
