@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from functools import partial
 from html.entities import html5
 from itertools import chain
-from typing import IO
+from typing import IO, cast
 
 from office.exchange.edxml.faults import CHUNK, BadPackage, Leniency, require_within
 
@@ -20,6 +20,8 @@ _NUMBERED = re.compile(rb"&#(?:(\d+)|x([\da-fA-F]+));")
 _CLOSING = {b"<![CDATA[": b"]]>", b"<!--": b"-->"}
 _OWN_ENTITIES = (b"&amp;", b"&lt;", b"&gt;", b"&quot;", b"&apos;")
 LONGEST_MARKUP, MOST_MARKUP = 16, 4_000_000  # room for a "&#13;" in each line of base64
+# What cannot be decoded becomes a letter that XML forbids: damage inside the root, junk after it.
+codecs.register_error(__name__, lambda wrong: ("\uffff", cast("UnicodeDecodeError", wrong).end))
 
 
 def mended(source: IO[bytes], limit: int, leniency: Leniency) -> Iterator[bytes]:
@@ -34,7 +36,7 @@ def mended(source: IO[bytes], limit: int, leniency: Leniency) -> Iterator[bytes]
     chunks = chain([head[start:]], chunks)
     if encoding != "utf-8":
         leniency.forgive("edxml.encoding")
-        chunks = (text.encode() for text in codecs.iterdecode(chunks, encoding))
+        chunks = (text.encode() for text in codecs.iterdecode(chunks, encoding, __name__))
     return _Characters(leniency).mended(chunks)
 
 

@@ -30,11 +30,20 @@ def _moment(text: str) -> datetime:
     if found := _DAY.fullmatch(text):
         year, month, day = found.group(1, 2, 3) if len(found[1]) == 4 else found.group(3, 2, 1)
         hour = re.sub(r"^\d:", r"0\g<0>", found[4] or "00:00")
+        # With AM or PM and the year last, the month may well stand first: that stays unread.
+        hour = _of_the_day(hour, "SA|CH|AM|PM" if len(found[1]) == 4 else "SA|CH")
         text = f"{year}-{month:0>2}-{day:0>2}T{hour}"
     moment = datetime.fromisoformat(text)
     if moment.year not in YEARS:
         raise ValueError(text)
     return _local(moment)
+
+
+def _of_the_day(hour: str, halves: str) -> str:
+    """Return "04:30 CH", as .NET writes in Vietnamese, by the clock of 24 hours."""
+    if not (found := re.fullmatch(rf"(\d\d)([:\d]+)\s*({halves})", hour)):
+        return hour
+    return f"{int(found[1]) % 12 + 12 * (found[3] in ('CH', 'PM')):02}{found[2]}"
 
 
 def _local(moment: datetime) -> datetime:

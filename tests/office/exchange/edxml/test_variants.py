@@ -40,6 +40,8 @@ VARIANTS = {
     "wrapped base64": (BASE64, f"\n {BASE64[:5]}&#13;\n<![CDATA[{BASE64[5:]}]]>\t"),
     "iso dates": (DAY, r">\1-\2-\3", " 16:30:00", "T09:30:00.000Z"),
     "day first": (DAY, r">\3/\2/\1"),
+    "afternoon": ("2026/12/08 16:30:00", "08/12/2026 4:30:00 CH"),
+    "midnight": (">2026/12/08<", ">2026/12/08 12:00:00 AM<"),
     "short day": (">2026/12/08<", ">8/12/2026<"),
     "day with zone": (">2026/12/08<", ">2026-12-08+07:00<"),
     "empty elements": (
@@ -95,6 +97,12 @@ def test_what_is_forgiven_with_a_warning_is_refused_when_strict(name):
 def test_wide_encodings_are_read_with_or_without_their_mark(encoding, mark):
     found = read((mark + XML.decode()).encode(encoding))
     assert found == replace(DOCUMENT, warnings=("edxml.encoding", "edxml.junk")[: 1 + len(mark)])
+
+
+def test_a_stray_byte_is_junk_after_the_root_and_damage_inside_it():
+    assert "edxml.trailing" in read(XML.decode().encode("utf-16") + b"\0").warnings
+    damaged = XML.decode().replace("Về", "\ud800").encode("utf-16", "surrogatepass")
+    assert refusal(read, damaged)[0] == "malformed"
 
 
 def test_a_declared_code_page_is_followed():
