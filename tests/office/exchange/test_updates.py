@@ -2,6 +2,8 @@
 
 from datetime import timedelta
 
+import pytest
+
 from office.exchange.tables import PATH, copies, enclosures, inbox
 from office.incoming.tables import incoming
 from office.tasks.tables import tasks
@@ -21,6 +23,7 @@ def sent_and_accepted(us, them, **terms: str) -> None:
     rounds(them, us)
 
 
+@pytest.mark.long
 def test_an_update_brings_an_annex_and_a_new_deadline_and_is_agreed_or_declined(both):
     us, them = both
     first, later = in_ten_days(us), in_ten_days(us) + timedelta(days=5)
