@@ -1,13 +1,11 @@
-"""The only job that talks to the axis. It runs on one worker at a time, which keeps the order."""
+"""The only job that carries packages. It runs on one worker at a time, which keeps the order."""
 
 from __future__ import annotations
 
 from datetime import timedelta
-from pathlib import Path
-from tempfile import TemporaryDirectory, TemporaryFile
+from tempfile import TemporaryFile
 from typing import IO, TYPE_CHECKING, Any
 
-from msgspec.structs import replace
 from sqlalchemy import select
 
 from db.engine import write
@@ -15,12 +13,12 @@ from hub.meeting.base import SECOND, Refused
 from office.documents.pipeline.erasing import HUB, discard
 from office.exchange import queueing
 from office.exchange.deciding import tell_progress
-from office.exchange.edxml.messages import Attachment, Document
-from office.exchange.ends.port import Away, Rejected
-from office.exchange.following import copies_of, fill_register
-from office.exchange.queueing import QUEUED, fault_of, note_link
-from office.exchange.tables import State, inbox, link, outbox
-from office.exchange.unpacking import copy_kept, unpack_all
+from office.exchange.ends.port import LISTED, Away, Rejected
+from office.exchange.posting import post_all
+from office.exchange.queueing import fault_of, note_link
+from office.exchange.scratch import sweep
+from office.exchange.tables import State, inbox, link
+from office.exchange.unpacking import unpack_all
 from office.kit.changes import change
 from office.kit.files.content import save_file
 from office.kit.jobs import JobKind, Retry
@@ -44,6 +42,7 @@ def _round(job: Job) -> None:
 
     if (end := open_end(job.settings)) is None:
         return
+    sweep(job.settings)
     with change(job.office, HUB, job.now) as c:
         tell_progress(c)
         note_link(c.connection, polled_at=job.now)
@@ -51,13 +50,16 @@ def _round(job: Job) -> None:
     try:
         unpack_all(job)
     finally:
-        _note_contact(job, _attempt(_post_all, job, end) or away)
+        _note_contact(job, _attempt(post_all, job, end) or away)
 
 
 def _is_due(job: Job) -> bool:
+    """A round that was cut short is made up for at once."""
     with job.office.connect() as connection:
-        last = connection.scalar(select(link.c.polled_at)) or 0
-    return not 0 <= job.now - last < job.settings.exchange_poll_seconds * SECOND
+        last = connection.execute(select(link)).first()
+    if not (last and last.polled_at) or (last.polled_at != last.reached_at and not last.fault):
+        return True
+    return not 0 <= job.now - last.polled_at < job.settings.exchange_poll_seconds * SECOND
 
 
 def _attempt(step: Callable[[Job, End], None], job: Job, end: End) -> Refused | None:
@@ -85,6 +87,9 @@ def _fetch_all(job: Job, end: End) -> None:
     for done, id in enumerate(waiting):
         job.progress(done, len(waiting))
         end.settle(id, "done" if _fetch(job, end, id) else "fail")
+    if len(waiting) >= LISTED:  # a backlog does not wait for the next poll
+        with write(job.office) as connection:
+            queueing.wake(connection)
 
 
 def _fetch(job: Job, end: End, id: str) -> bool:
@@ -111,45 +116,6 @@ def _keep(job: Job, digest: str, **values: object) -> Row[Any]:
     with write(job.office) as connection:
         known = connection.execute(again.returning(inbox.c.raw)).first()
         return known or connection.execute(new.returning(inbox.c.raw)).one()
-
-
-def _post_all(job: Job, end: End) -> None:
-    while package := _next_out(job):
-        try:
-            outcome: dict[str, object] = {"receipt": _post(job, end, package), "fault": None}
-        except Refused as why:
-            if isinstance(why, Away | Retry) and why.reason != "files.missing":
-                raise
-            outcome = {"fault": fault_of(why)}
-        with change(job.office, HUB, job.now) as c:
-            own = outbox.update().filter_by(id=package.id)
-            c.connection.execute(own.values(ended_at=job.now, **outcome))
-            if paper := package.paper:
-                sent = (it for it in copies_of(c.connection, paper) if it.package == package.id)
-                fill_register(c, paper, {line for it in sent for line in it.lines})
-        job.progress(0, 1)
-
-
-def _next_out(job: Job) -> Row[Any] | None:
-    with write(job.office) as connection:
-        job.require_lease(connection)
-        first = connection.scalar(select(outbox.c.id).where(QUEUED).order_by(outbox.c.id).limit(1))
-        taken = outbox.update().filter_by(id=first).values(tried=True)
-        return connection.execute(taken.returning(outbox)).first()
-
-
-def _post(job: Job, end: End, package: Row[Any]) -> str:
-    """Each try has the same bytes, so a lost answer makes no second document."""
-    from office.exchange.edxml import reading, writing
-
-    message, settings = reading.read(package.envelope.encode()), job.settings
-    with TemporaryDirectory(dir=settings.data_dir) as folder, TemporaryFile(dir=folder) as whole:
-        if isinstance(message, Document):
-            kept = ((name, copy_kept(settings, it, Path(folder))) for it, name in package.files)
-            message = replace(message, attachments=tuple(Attachment(*it) for it in kept))
-        writing.write(message, whole, limit=settings.exchange_limit)
-        whole.seek(0)
-        return end.send(whole, "edoc" if package.paper else "status")
 
 
 ROUND = JobKind(queueing.ROUND, _round, every=timedelta(seconds=10), attempts=1)
