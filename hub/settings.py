@@ -65,6 +65,7 @@ class Settings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, di
     portal: Literal["serve", "apart", "off"] = "serve"
     portal_port: Port = 8300
     portal_origin: Annotated[str, Meta(pattern=r"(?i)^$|^https?://[^/\s]+/?$")] = ""
+    portal_alone_seconds: Annotated[int, Meta(ge=0, le=604_800)] = 43_200  # after its hub crashed
     portal_live_pages: Many = 12_000  # the most that are updated at once; further ones poll
     portal_work_bits: Annotated[int, Meta(ge=4, le=24)] = 16
     portal_reports_hour: Many = 120  # from one address; a mobile network puts many behind one
@@ -88,7 +89,8 @@ class Settings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, di
     broadcast: bool = False  # sound and picture for the public
     broadcast_at: str = ""  # a folder that hubs and portal share; none: the data folder
     broadcast_delay: Annotated[int, Meta(ge=3, le=120)] = 12  # seconds
-    broadcast_viewers: Many = 200
+    broadcast_viewers: Many = 500
+    broadcast_pictures: Many = 100  # of those; the others get the sound
 
     recordings_at: str = ""  # the folder of recordings; none: in the data folder
     # What stays free on that disk; with less nothing is recorded.

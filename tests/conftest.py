@@ -35,6 +35,7 @@ if TYPE_CHECKING:
 # Hubs of tests pass on no sound and no picture unless a test wants them to.
 os.environ["NGHITRUONG_MEDIA"] = "off"
 os.environ["NGHITRUONG_PORTAL"] = "off"  # all hubs would want its one port
+os.environ["NGHITRUONG_PORTAL_ALONE_SECONDS"] = "0"  # tests kill hubs, and leave nothing behind
 
 # How long an example takes says something about the machine; a test's own time limit ends it.
 settings.register_profile(

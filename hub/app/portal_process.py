@@ -1,22 +1,29 @@
-"""The hub holds the portal's port, and starts the portal whenever somebody waits there."""
+"""The hub holds the portal's port and keeps a portal there, which outlives it if it crashes."""
 
 from __future__ import annotations
 
 import asyncio
 import logging
+import pickle
 import socket
+import subprocess
 from contextlib import ExitStack, suppress
 from time import monotonic
 from typing import TYPE_CHECKING
 
+from hub.app import portal_lease
+from hub.app.media_process import STOP_SECONDS
 from hub.app.serving import BACKLOG, listening
-from hub.app.worker_process import LONGEST_PAUSE_SECONDS, run_watched
+from hub.app.worker_process import LONGEST_PAUSE_SECONDS, watched_command
 
 if TYPE_CHECKING:
+    from collections.abc import Callable
+
     from hub.settings import Settings
 
 log = logging.getLogger(__name__)
 FIRST_PAUSE_SECONDS, PORT_SECONDS = 0.25, 10.0
+LOOK_SECONDS = 0.25
 
 
 def hold(settings: Settings, port: int) -> list[socket.socket]:
@@ -34,6 +41,7 @@ def hold(settings: Settings, port: int) -> list[socket.socket]:
 
 def hold_any(settings: Settings) -> list[socket.socket]:
     """Hold the portal's port, or else any that is free."""
+    portal_lease.dismiss(settings.data_dir)
     if held := hold(settings, settings.portal_port):
         return held
     with socket.socket() as probe:
@@ -42,15 +50,19 @@ def hold_any(settings: Settings) -> list[socket.socket]:
     return hold(settings, port)
 
 
-async def keep_portal(settings: Settings, held: list[socket.socket]) -> None:
-    """Go on until cancelled; nothing that goes wrong here ends the hub."""
+async def keep_portal(
+    settings: Settings, held: list[socket.socket], meant: Callable[[], bool]
+) -> None:
+    """Go on until cancelled, and take the portal along if that is `meant`.
+
+    Nothing that goes wrong here ends the hub.
+    """
     sockets, pause = held or await _port(settings), FIRST_PAUSE_SECONDS
     try:
         while True:
-            await _visitor(sockets)
             began = monotonic()
             try:
-                status = await run_watched("portal", settings, [it.fileno() for it in sockets])
+                status = await _run(settings, [it.fileno() for it in sockets], meant)
                 log.warning("the portal has ended with status %d", status)
             except OSError as failure:
                 log.warning("no portal for now: %s", type(failure).__name__)
@@ -63,22 +75,49 @@ async def keep_portal(settings: Settings, held: list[socket.socket]) -> None:
 
 
 async def _port(settings: Settings) -> list[socket.socket]:
-    """Say so only at the second try: the portal of a hub that was killed is about to leave."""
-    tries = 0
-    while not (sockets := hold(settings, settings.portal_port)):
-        tries += 1
-        if tries == 2:
+    """Take over from the portal of a hub that crashed: it may have older code or settings."""
+    leaving = asyncio.create_task(asyncio.to_thread(portal_lease.dismiss, settings.data_dir))
+    sockets, told = list[socket.socket](), False
+    while not leaving.done():  # its port is free before it has ended, and visitors can queue there
+        await asyncio.wait([leaving], timeout=portal_lease.LOOK_SECONDS)
+        sockets = sockets or hold(settings, settings.portal_port)
+    while not sockets:
+        await asyncio.sleep(PORT_SECONDS if told else PORT_SECONDS / 2)
+        if not (sockets := hold(settings, settings.portal_port)) and not told:
             log.error("no portal: TCP port %d can't be used", settings.portal_port)
-        await asyncio.sleep(PORT_SECONDS if tries > 1 else PORT_SECONDS / 2)
+            told = True
     return sockets
 
 
-async def _visitor(sockets: list[socket.socket]) -> None:
-    loop, knocked = asyncio.get_running_loop(), asyncio.Event()
-    for one in sockets:
-        loop.add_reader(one.fileno(), knocked.set)
-    try:
-        await knocked.wait()
-    finally:
-        for one in sockets:
-            loop.remove_reader(one.fileno())
+async def _run(settings: Settings, sockets: list[int], meant: Callable[[], bool]) -> int:
+    """It is no child of the event loop, which would kill it when it closes."""
+    with await asyncio.to_thread(portal_lease.grant, settings.data_dir) as lease:
+        process = _start(settings, sockets, lease.fileno())
+        try:
+            while (status := process.poll()) is None:  # noqa: ASYNC110 - see above
+                await asyncio.sleep(LOOK_SECONDS)
+            return status
+        finally:
+            if meant():
+                await asyncio.to_thread(_stop, process)
+
+
+def _start(settings: Settings, sockets: list[int], lease: int) -> subprocess.Popen[bytes]:
+    process = subprocess.Popen(
+        watched_command("portal", settings, *map(str, sockets), "--lease", str(lease)),
+        bufsize=0,
+        stdin=subprocess.PIPE,
+        stdout=subprocess.DEVNULL,
+        pass_fds=(*sockets, lease),
+    )
+    assert process.stdin is not None
+    process.stdin.write(pickle.dumps(settings))
+    return process
+
+
+def _stop(process: subprocess.Popen[bytes]) -> None:
+    with process:
+        process.terminate()
+        with suppress(subprocess.TimeoutExpired):
+            process.wait(STOP_SECONDS)
+        process.kill()

@@ -18,8 +18,6 @@ from office.kit.jobs.tables import jobs
 from office.kit.registry import job_kinds
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
-
     from sqlalchemy import Engine
 
     from hub.settings import Settings
@@ -77,16 +75,21 @@ class WorkerProcess:
             return queue.is_due(connection, job_kinds(), queue.queue_time(connection))
 
 
-async def run_watched(command: str, settings: Settings, sockets: Sequence[int] = ()) -> int:
-    """The pipe brings a child our settings, typed ones too, and closes even if we are killed."""
-    process = await asyncio.create_subprocess_exec(
+def watched_command(command: str, settings: Settings, *more: str) -> list[str]:
+    return [
         # Deaf to Ctrl-C until it has its own handler, or its imports end in a traceback.
         *("/bin/sh", "-c", 'trap "" INT; exec "$@"', "sh"),
-        *(sys.executable, "-m", "hub", command, "--watched", *map(str, sockets)),
+        *(sys.executable, "-m", "hub", command, "--watched", *more),
         *("--data", str(settings.data_dir)),
+    ]
+
+
+async def run_watched(command: str, settings: Settings) -> int:
+    """The pipe brings a child our settings, typed ones too, and closes even if we are killed."""
+    process = await asyncio.create_subprocess_exec(
+        *watched_command(command, settings),
         stdin=asyncio.subprocess.PIPE,
         stdout=asyncio.subprocess.DEVNULL,
-        pass_fds=sockets,
         # No session of its own: Linux would give that a fair share whatever `nice` says.
     )
     try:

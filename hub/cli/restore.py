@@ -14,6 +14,7 @@ from msgspec import structs
 from sqlalchemy.exc import DBAPIError
 
 from db.engine import OFFICE_FILE, reading_engine
+from hub.app import portal_lease
 from hub.app.record import AlreadyServed, lock
 from hub.auth import keys
 from hub.catalogue import text
@@ -168,6 +169,7 @@ def left_alone(data: Path) -> Iterator[None]:
     except AlreadyServed as taken:
         raise Stopped("cli.already_served", data=data) from taken
     try:
+        portal_lease.dismiss(data)  # it would go on taking reports into the replaced record
         yield
     finally:
         os.close(handle)

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
+import asyncio
 import gc
 import logging
 import signal
 import sys
-from collections.abc import Callable
+from collections.abc import Callable, Coroutine
 from contextlib import suppress
 from functools import cache, partial
 from typing import TYPE_CHECKING
@@ -15,8 +16,11 @@ from sqlalchemy.exc import SQLAlchemyError
 
 from hub import logs
 from hub.addresses import is_absent
+from hub.app import portal_lease
+from hub.app.bulletins import bulletin_of
 from hub.app.house import House
 from hub.app.portal_feed import tell_portal
+from hub.app.portal_note import keep_note, notes_itself
 from hub.app.portal_process import keep_portal
 from hub.app.serving import server, unheeded
 from hub.auth import accounts, links
@@ -30,7 +34,7 @@ from hub.meeting.base import Refused
 
 if TYPE_CHECKING:
     from argparse import ArgumentParser, Namespace
-    from collections.abc import Sequence
+    from collections.abc import Iterator, Sequence
     from socket import socket
 
     from hub.app.serving import Server
@@ -38,6 +42,7 @@ if TYPE_CHECKING:
     from hub.settings import Settings
 
 Told = Callable[[], None]
+Work = Callable[[], Coroutine[None, None, None]]
 log = logging.getLogger(__name__)
 
 
@@ -133,14 +138,26 @@ def _serve(house: House, ready: Told, moved: Told, portal: list[socket]) -> int:
 
     about = {"hub": house.settings.hub, "count": len(house.meetings)}
     try:
-        made, chosen = server(house, answers, moved), house.settings
-        told = [] if chosen.portal == "off" or chosen.feeds else [partial(tell_portal, house)]
-        kept = [partial(keep_portal, chosen, portal)] if chosen.portal == "serve" else []
-        made.beside = [*told, *kept]
+        made = server(house, answers, moved)
+        made.beside = [*_for_portal(house, made, portal)]
         return until_told(made)
     finally:
         house.close()
         log.info("the hub is closed", extra=about)
+
+
+def _for_portal(house: House, made: Server, held: list[socket]) -> Iterator[Work]:
+    chosen = house.settings
+    if chosen.portal == "serve":
+        yield partial(keep_portal, chosen, held, lambda: made.should_exit and not made.failed)
+    else:
+        yield partial(asyncio.to_thread, portal_lease.dismiss, chosen.data_dir)
+    if chosen.portal != "off" and not chosen.feeds:
+        yield partial(tell_portal, house)
+    if chosen.portal != "off" and not notes_itself(chosen):
+        yield partial(
+            keep_note, chosen.data_dir, lambda: bulletin_of(house) if house.is_ready() else None
+        )
 
 
 def until_told(made: Server, sockets: list[socket] | None = None) -> int:

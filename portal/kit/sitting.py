@@ -45,6 +45,14 @@ class Heard:
         self._last = bulletin, said, self._seconds()
         self.changes += replace(before.bulletin, now=bulletin.now) != bulletin
 
+    def recall(self, bulletin: Bulletin, age: float) -> None:
+        """Begin with what was noted before this process. No hub vouches for it now."""
+        self._last = bulletin, (), self._seconds() - max(age, SILENT_SECONDS)
+
+    def fresh(self) -> Bulletin | None:
+        last = self.last
+        return None if last.stale else last.bulletin
+
     @property
     def last(self) -> Last:
         bulletin, captions, at = self._last

@@ -21,6 +21,7 @@ from sqlalchemy.exc import InternalError, OperationalError
 from db.engine import LIVE_FILE, live_engine, write
 from db.migrate import upgrade
 from hub import settings
+from hub.app import portal_lease
 from hub.app.making import Ask, enrol, new_session
 from hub.auth import sessions
 from hub.auth.certificates import authority_file
@@ -219,6 +220,7 @@ class Hub:
                 self.process.wait(STOP_SECONDS)
             self.process.kill()
             self.process.wait()
+        portal_lease.dismiss(self.data)
         self.engine.dispose()
 
     def trust(self) -> ssl.SSLContext | None:

@@ -8,7 +8,10 @@ from pathlib import Path
 import httpx
 import pytest
 
+from hub.app import portal_lease, portal_note
+from hub.cli.restore import left_alone
 from hub.meeting.sitting.session import OpenSitting
+from tests.hub.cli.running import gone, is_running
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR, plan
 from tests.hub.served import a_hub, free_port
@@ -16,6 +19,7 @@ from tests.pace import PATIENCE
 from tests.servers import children, wait_until
 
 pytestmark = [pytest.mark.usefixtures("bundled"), pytest.mark.timeout(120)]
+LONG_ALONE = {"NGHITRUONG_PORTAL_ALONE_SECONDS": "600"}
 
 
 def first_page(port: int, hub) -> str:
@@ -31,6 +35,11 @@ def portals_of(hub) -> list[int]:
     return [it for it in found if b"\0portal\0" in Path(f"/proc/{it}/cmdline").read_bytes()]
 
 
+def portal_of(hub) -> int:
+    wait_until(lambda: bool(portals_of(hub)), PATIENCE)
+    return portals_of(hub)[0]
+
+
 def is_free(port: int) -> bool:
     with socket.socket() as probe:
         return probe.connect_ex(("127.0.0.1", port)) != 0
@@ -42,20 +51,50 @@ def served(tmp_path: Path, port: int, how: str = "serve", **more: str):
 
 
 @pytest.mark.long
-def test_a_hub_starts_it_for_a_visitor_and_again_and_takes_it_along(tmp_path):
+def test_a_hub_starts_it_again_and_takes_it_along(tmp_path):
     port = free_port()
-    with served(tmp_path, port, NGHITRUONG_TLS="true") as hub:
+    with served(tmp_path, port, NGHITRUONG_TLS="true", **LONG_ALONE) as hub:
         hub.prepare(None, (CHAIR, OpenSitting(sitting=plan().sittings[0].id)))
         hub.start()
-        assert not portals_of(hub)
         wait_until(lambda: "Sitting now" in first_page(port, hub), PATIENCE)
         [first] = portals_of(hub)
         assert os.getpriority(os.PRIO_PROCESS, first) > os.getpriority(os.PRIO_PROCESS, 0)
         os.kill(first, signal.SIGKILL)
         wait_until(lambda: not Path(f"/proc/{first}").exists(), PATIENCE)
         assert "not taken online" in first_page(port, hub)
+        second = portal_of(hub)
+        assert hub.stop() == 0
+        assert not is_running(second)
+        assert is_free(port)
+
+
+def test_it_outlives_a_killed_hub_until_the_next_one_or_its_time_is_over(tmp_path):
+    port = free_port()
+    with served(tmp_path, port, **LONG_ALONE) as hub:
+        hub.prepare(None, (CHAIR, OpenSitting(sitting=plan().sittings[0].id)))
+        first = portal_of(hub.start())
+        wait_until((hub.data / portal_note.NAME).exists, PATIENCE)
+        portal_lease.dismiss(hub.data)  # as a second demonstration on the folder would
         hub.kill()
-        wait_until(lambda: is_free(port), PATIENCE)
+        assert "No word from the hall since" in first_page(port, hub)  # its very first visitor
+        hub.environment["NGHITRUONG_PORTAL_ALONE_SECONDS"] = "1"
+        second = portal_of(hub.start())
+        assert gone({first})
+        hub.kill()
+        assert gone({second})
+        assert is_free(port)
+
+
+@pytest.mark.long
+def test_a_restore_ends_the_portal_of_a_killed_hub(tmp_path):
+    port = free_port()
+    with served(tmp_path, port, **LONG_ALONE) as hub:
+        hub.prepare()
+        hub.start()
+        wait_until(lambda: bool(first_page(port, hub)), PATIENCE)
+        hub.kill()
+        with left_alone(hub.data):
+            assert is_free(port)
 
 
 def test_a_taken_port_stops_no_hub(tmp_path):

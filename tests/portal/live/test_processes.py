@@ -10,20 +10,24 @@ from pathlib import Path
 
 import httpx
 import pytest
+from playwright.sync_api import expect
 
+from hub.app.portal_note import read_note
 from hub.meeting.speaking.floor import GiveFloorTo
 from office.kit.changes import change
 from office.kit.database.engine import open_office
 from tests.deploy.test_guides import needs
 from tests.hub.auth.hall import THE_HUB
+from tests.hub.cli.running import gone
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR
 from tests.hub.served import free_port
 from tests.hub.test_captions import SPEAKING
-from tests.pace import PATIENCE
+from tests.pace import PATIENCE, PATIENCE_MS
 from tests.portal.live.published import publish
+from tests.portal.live.test_in_browser import says
 from tests.portal.live.test_streams import following
-from tests.portal.test_process import is_free, served
+from tests.portal.test_process import LONG_ALONE, is_free, portal_of, served
 from tests.servers import wait_until
 
 pytestmark = [pytest.mark.usefixtures("bundled"), pytest.mark.long, pytest.mark.timeout(180)]
@@ -86,9 +90,31 @@ async def test_the_speaker_arrives_and_stays_readable_without_the_hub(tmp_path, 
         assert any("Văn A5" in it for it in events)
         await call(hub, "A6")
         assert any("Văn A6" in it for it in events)
+        wait_until(lambda: "Văn A6" in str(read_note(hub.data)), PATIENCE)
         hub.kill()
         assert any("No word from the hall since" in it for it in events)
         assert "Văn A6" in reader.get("/live").text
         portal.terminate()
         list(events)  # a stream that is cut off raises
         assert portal.wait(PATIENCE) == 0
+        running(stack, ForkedHub(asked, os.environ | hub.environment), port)
+        again = reader.get("/live").text
+        assert "No word from the hall since" in again
+        assert "Văn A6" in again
+
+
+@pytest.mark.browser
+def test_a_browser_reads_on_while_the_hub_is_killed_and_comes_back(tmp_path, chromium):
+    port = free_port()
+    with served(tmp_path, port, **LONG_ALONE) as hub, chromium.new_page() as page:
+        first = portal_of(prepared(hub).start())
+        page.goto(f"http://127.0.0.1:{port}/live", timeout=PATIENCE_MS)
+        says(page, "Văn A5")
+        hub.kill()
+        says(page, "No word from the hall since")
+        page.reload()
+        says(page, "No word from the hall since")
+        says(page, "Văn A5")
+        assert portal_of(hub.start()) != first
+        expect(page.locator("main")).not_to_contain_text("No word from", timeout=PATIENCE_MS)
+        assert gone({first})

@@ -1,0 +1,51 @@
+"""A file that lets a portal outlive its hub. Deleting it tells that portal to leave.
+
+The hub locks its first byte and the portal its second, so each is known to be gone without a
+process number, which may have been given to another.
+"""
+
+from __future__ import annotations
+
+import fcntl
+import os
+import time
+from contextlib import suppress
+from typing import TYPE_CHECKING
+
+if TYPE_CHECKING:
+    from pathlib import Path
+    from typing import BinaryIO
+
+NAME = "portal.lease"
+HUB, PORTAL = 0, 1
+LOOK_SECONDS, LEAVE_SECONDS = 0.05, 15.0
+
+
+def grant(folder: Path) -> BinaryIO:
+    """Make the lease for this hub's portal. Close it only when the hub is done."""
+    lease = (folder / NAME).open("a+b")
+    take(lease.fileno(), HUB)
+    return lease
+
+
+def take(lease: int, byte: int) -> bool:
+    try:
+        fcntl.lockf(lease, fcntl.LOCK_EX | fcntl.LOCK_NB, 1, byte)
+    except (BlockingIOError, PermissionError):
+        return False
+    return True
+
+
+def is_revoked(lease: int) -> bool:
+    return not os.fstat(lease).st_nlink
+
+
+def dismiss(folder: Path) -> None:
+    """Wait until a portal that has lost its hub has ended. One whose hub lives stays."""
+    with suppress(OSError), (folder / NAME).open("r+b") as lease:
+        if not take(lease.fileno(), HUB):
+            return
+        (folder / NAME).unlink()
+        deadline = time.monotonic() + LEAVE_SECONDS
+        while not take(lease.fileno(), PORTAL) and time.monotonic() < deadline:
+            time.sleep(LOOK_SECONDS)
