@@ -18,6 +18,7 @@ from office.kit.tables.words import plain
 from office.places.reading import gazetteer
 from office.publishing.editions import Draft, prepare
 from office.publishing.sessions.choosing import Choice, keep_choice, on_offer
+from office.publishing.sessions.demo_voice import read_aloud
 from office.publishing.sessions.public import SESSIONS, Delegate, Document, Notice, Session, Speech
 from office.publishing.sessions.telling import Telling
 from office.record.archive.secrecy import secrets_of
@@ -109,7 +110,8 @@ def _with_communes(connection: Connection, told: Session, day: date) -> Iterator
 def _with_sound(job: Job, told: Session) -> Iterator[Speech]:
     """Copy each clip: recordings are cut anew or deleted, and lie on one machine only."""
     for done, one in enumerate(told.speeches):
-        if (clip := clip_of(job.settings, told.id, one.sitting, one.id)) is None:
+        clip = read_aloud(one.text) or clip_of(job.settings, told.id, one.sitting, one.id)
+        if clip is None:
             yield one
             continue
         job.progress(done, len(told.speeches))

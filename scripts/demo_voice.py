@@ -1,0 +1,40 @@
+"""`python -m scripts.demo_voice` has espeak-ng read the demonstration's speeches into MP3 files.
+
+The files are kept in the repository, so that the demonstration needs no synthesiser.
+"""
+
+import io
+import subprocess
+import tomllib
+from itertools import cycle
+from pathlib import Path
+
+import av
+
+from office.publishing.sessions.demo_voice import FOLDER, file_for
+from office.record.transcripts.demo import TEXTS
+
+RATE, BITS = 16_000, 16_000
+
+
+def speeches() -> list[str]:
+    questioning = tomllib.loads(FOLDER.with_name("demo.toml").read_text("utf-8"))
+    unmarked = (" ".join(word.lstrip("~+") for word in it.split()) for it in TEXTS)
+    return [*unmarked, *(it for turns in questioning.values() for it in turns)]
+
+
+def read(words: str, voice: str, file: Path) -> None:
+    command = ["espeak-ng", "-v", voice, "-s", "160", "--stdout", words]
+    wave = subprocess.run(command, capture_output=True, check=True, timeout=60).stdout
+    with av.open(io.BytesIO(wave)) as source, av.open(str(file), "w", "mp3") as target:
+        stream = target.add_stream("mp3", RATE, layout="mono")
+        stream.bit_rate = BITS
+        for frame in (*source.decode(audio=0), None):
+            target.mux(stream.encode(frame))
+
+
+if __name__ == "__main__":
+    for old in FOLDER.glob("*.mp3"):
+        old.unlink()
+    for words, voice in zip(speeches(), cycle(("vi", "vi+m3"))):
+        read(words, voice, file_for(words))

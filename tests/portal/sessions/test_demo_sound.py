@@ -1,0 +1,34 @@
+"""A new user of the demonstration can hear a speech."""
+
+import re
+from io import BytesIO
+
+import av
+import httpx
+import pytest
+
+from office.publishing.sessions.demo_voice import FOLDER, file_for
+from scripts.demo_voice import speeches
+from tests.hub.cli.running import running
+from tests.hub.cli.test_demo import demo
+from tests.pace import PATIENCE
+from tests.servers import wait_until
+
+
+def test_each_made_up_speech_has_its_sound():
+    assert {file_for(it) for it in speeches()} == set(FOLDER.iterdir())
+
+
+@pytest.mark.long
+@pytest.mark.heavy
+@pytest.mark.timeout(600)
+def test_a_published_speech_is_heard_without_the_media_process(tmp_path):
+    with (
+        running(*demo(tmp_path / "data", "--json"), NGHITRUONG_MEDIA="off") as served,
+        httpx.Client(base_url=served.told()["portal"], timeout=3 * PATIENCE) as browser,
+    ):
+        wait_until(lambda: browser.get("/sessions/1/speeches").is_success, 5 * PATIENCE)
+        paths = re.findall(r"/sessions/1/speeches/\d+", browser.get("/sessions/1/speeches").text)
+        sounds = [it.content for it in (browser.get(f"{it}.mp3") for it in paths) if it.is_success]
+    with av.open(BytesIO(sounds[0])) as sound:
+        assert max(it.to_ndarray().max() for it in sound.decode(audio=0)) > 0.1
