@@ -26,11 +26,12 @@ _seats: WeakKeyDictionary[Portal, Seats] = WeakKeyDictionary()
 
 
 def seats_of(visit: Visit) -> Seats:
-    return _seats.setdefault(visit.portal, Seats(visit.settings.broadcast_viewers))
+    most, pictures = visit.settings.broadcast_viewers, visit.settings.broadcast_pictures
+    return _seats.setdefault(visit.portal, Seats(most, pictures))
 
 
 def seat(visit: Visit) -> Response:
-    """Take or keep a seat, and learn what is on air."""
+    """Take or keep a seat, and learn what is on air and in which mode."""
     shelf, seats, own = shelf_of(visit), seats_of(visit), visit.form.get("seat", "")
     if not shelf.is_offered():
         return JSONResponse({"state": "off"})
@@ -38,7 +39,9 @@ def seat(visit: Visit) -> Response:
     if key is None:
         return JSONResponse({"state": "full"})
     shelf.want()
-    return JSONResponse({"seat": key} | _state(visit, shelf.listing()))
+    sees = seats.lend_picture(key, monotonic(), wanted=visit.form.get("mode") != "audio")
+    mode = "video" if sees else "audio"
+    return JSONResponse({"seat": key, "mode": mode} | _state(visit, shelf.listing()))
 
 
 def _state(visit: Visit, listing: Listing | None) -> dict[str, object]:
@@ -74,8 +77,10 @@ def playlist(visit: Visit) -> Response:
 
 
 def segment(visit: Visit) -> Response:
-    seated = seats_of(visit).use(visit.path["seat"], monotonic(), segments=1)
-    data = seated and shelf_of(visit).segment(f"{visit.path['name']}.ts")
+    seats, key, name = seats_of(visit), visit.path["seat"], visit.path["name"]
+    seated = seats.use(key, monotonic(), segments=1)
+    allowed = seated and ("-audio-" in name or seats.has_picture(key))
+    data = allowed and shelf_of(visit).segment(f"{name}.ts")
     return Response(data, media_type="video/mp2t") if data else Response(status_code=404)
 
 

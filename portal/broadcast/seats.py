@@ -17,12 +17,17 @@ class Seat(Struct):
     address: str
     used: float
     credit: float = BURST
+    picture: bool = False
 
 
 class Seats:
-    """One address gets a quarter at most: a mobile network puts many people behind it."""
+    """One address gets a quarter at most: a mobile network puts many people behind it.
 
-    def __init__(self, most: int) -> None:
+    Every seat has the sound. Only so many `pictures` are lent, because one costs ten times as much.
+    """
+
+    def __init__(self, most: int, pictures: int) -> None:
+        self._pictures = pictures  # that are free
         self._most, self._share = most, max(ONE_HOUSE, most // 4)
         self._seats: OrderedDict[str, Seat] = OrderedDict()
         self._taken: Counter[str] = Counter()
@@ -49,6 +54,23 @@ class Seats:
             seat.credit -= segments
             return True
 
+    def lend_picture(self, key: str, now: float, *, wanted: bool) -> bool:
+        """Return whether the seat has the picture from now on."""
+        with self._lock:
+            self._vacate(now)
+            if (seat := self._seats.get(key)) is None:
+                return False
+            self._pictures += seat.picture
+            seat.picture = wanted and self._pictures > 0
+            self._pictures -= seat.picture
+            return seat.picture
+
+    def has_picture(self, key: str) -> bool:
+        seat = self._seats.get(key)
+        return seat is not None and seat.picture
+
     def _vacate(self, now: float) -> None:
         while self._seats and now - next(iter(self._seats.values())).used > IDLE_SECONDS:
-            self._taken -= Counter([self._seats.popitem(last=False)[1].address])
+            _, seat = self._seats.popitem(last=False)
+            self._taken -= Counter([seat.address])
+            self._pictures += seat.picture

@@ -1,20 +1,27 @@
 // Plays the broadcast after a press. A browser that can't play HLS itself then loads hls.js.
+// A weak line steps down from picture to sound to text. `data-lag` tells live.js how late it plays.
 (() => {
   const ASK_MS = 3000, FULL_MS = 20000, ANSWER_MS = 10000, WEAK_MS = 6000, STUCK_MS = 20000, MISSES = 3;
+  const TICK_MS = 1000, STARVED_TICKS = 12;
   const box = document.getElementById("player"), words = box.dataset;
-  const media = box.querySelector("video,audio"), note = box.querySelector("b"), mode = media.localName;
+  const media = box.querySelector("video,audio"), note = box.querySelector("b"), reason = box.querySelector("em"), mode = media.localName;
   const [key, enlarge] = box.querySelectorAll("button");
   const fullScreen = mode === "video" && (media.requestFullscreen || media.webkitEnterFullscreen);
   let native = !!media.canPlayType("application/vnd.apple.mpegurl");
   let seat = "", source = "", act, told, hls, library, request, timer, misses, moved, origin;
+  let wanted = mode, starved = 0;
 
   function say(state, next, value) {
     const text = state ? words[state].replace("{value}", value) : "";
     if (note.textContent !== text) note.textContent = text;
+    const blind = mode === "video" && !!source && told.mode === "audio";
+    const why = blind ? words[wanted === "audio" ? "lighter" : "crowded"] : "";
+    if (reason.textContent !== why) reason.textContent = why;
+    box.classList.toggle("blind", blind || state === "thin" || state === "full");
     if (act !== next) key.textContent = words[(act = next)];
     key.classList.toggle("gold", act !== "stop");
     box.classList.toggle("on", state === "on");
-    enlarge.hidden = !(fullScreen && source);
+    enlarge.hidden = !(fullScreen && source) || blind;
   }
 
   // Also drops what the browser has buffered, and the last picture.
@@ -22,16 +29,17 @@
     if (hls) hls.destroy();
     hls = origin = null;
     source = "";
+    delete words.lag;
     media.removeAttribute("src");
     media.load();
     if (document.fullscreenElement) document.exitFullscreen();
   }
 
-  function stop(state) {
+  function stop(state, next) {
     clearTimeout(timer);
     if (request) request.abort();
     unload();
-    say(state, "play");
+    say(state, next || "play");
   }
 
   function play() {
@@ -63,7 +71,9 @@
 
   function report() {
     const delay = told.delay + (origin ? (Date.now() - origin) / 1000 - media.currentTime : 0);
-    const unseen = mode === "video" && told.unseen;
+    const unseen = told.mode === "video" && told.unseen;
+    if (origin && !media.paused) words.lag = delay;
+    else delete words.lag;
     if (media.error) say("lost", "retry");
     else if (delay > Math.max(60, told.delay + 30)) say("behind", "back", Math.round(delay / 60));
     else if (media.paused) say("ready", "play");
@@ -72,6 +82,23 @@
     else if (told.unheard) say(unseen ? "nothing" : "unheard", "stop", told.unheard);
     else if (unseen) say("unseen", "stop", unseen);
     else say("on", "stop", told.delay + 10 * Math.max(0, Math.round((delay - told.delay) / 10)));
+  }
+
+  // Counts seconds without progress, and forgives slowly. A portal that is away is no weak line.
+  function tick() {
+    if (!source || media.paused || misses || document.hidden) return;
+    starved = Date.now() - moved > TICK_MS ? starved + 1 : Math.max(0, starved - 0.25);
+    if (starved < STARVED_TICKS) return;
+    if (told.mode === "audio") return stop("thin", "retry");
+    begin("audio");
+  }
+
+  function begin(next) {
+    stop(); // its `load` within a press lets a phone play later
+    wanted = next;
+    misses = starved = 0;
+    say("asking", "stop");
+    ask();
   }
 
   function take(answer) {
@@ -85,7 +112,7 @@
       if (source) unload();
       return say(told.state, misses ? "retry" : "stop", told.delay);
     }
-    const address = `/broadcast/${seat}/${told.run}-${mode}.m3u8`;
+    const address = `/broadcast/${seat}/${told.run}-${told.mode}.m3u8`;
     const stuck = media.error || (!media.paused && Date.now() - moved > STUCK_MS);
     if (address === source && media.error && !origin && window.MediaSource) native = false;
     if (address !== source || stuck) load(address);
@@ -99,17 +126,15 @@
     request.timeout = ANSWER_MS;
     request.onload = request.onerror = request.ontimeout = () => take((request.status === 200 && request.response) || { state: "lost" });
     request.setRequestHeader("content-type", "application/x-www-form-urlencoded");
-    request.send(`seat=${seat}`);
+    request.send(`seat=${seat}&mode=${wanted}`);
   }
 
   key.addEventListener("click", () => {
     if (act === "stop") return stop();
     if (act === "play" && source) return play();
-    stop(); // its `load` within a press lets a phone play later
-    misses = 0;
-    say("asking", "stop");
-    ask();
+    begin(mode);
   });
+  setInterval(tick, TICK_MS);
   media.addEventListener("timeupdate", () => (moved = Date.now()));
   media.addEventListener("pause", () => source && report());
   media.addEventListener("playing", () => {

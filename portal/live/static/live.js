@@ -1,10 +1,12 @@
 // Puts the regions that the portal has drawn into the page. Without a stream it polls.
 (() => {
   const SILENT_MS = 50000, AGAIN_MS = 5000, FETCH_MS = 15000, MINUTE_MS = 60000, HALL_OFFSET_MS = 7 * 3600000;
+  const IN_STEP = ["live-floor", "live-note", "live-captions"], STEP_MS = 250, MOST_VERSIONS = 60;
   const controls = document.getElementById("live-controls");
   if (!window.EventSource || !window.fetch) return;
   const words = controls.dataset, key = controls.querySelector("button"), note = controls.querySelector("span");
-  let source, timer, state, heard, turn = 0;
+  const player = document.getElementById("player"), past = {}, shown = {};
+  let source, timer, state, heard, heading, turn = 0;
 
   function say(next) {
     state = next;
@@ -34,11 +36,35 @@
     });
   }
 
+  // Beside a player, speaker and captions are shown as they were at the moment that it plays.
+  function remember(id, html) {
+    const versions = (past[id] = past[id] || []);
+    if (versions.length && versions[versions.length - 1].html === html) return;
+    const ages = html.match(/data-age="\d+"/g) || ["0"];
+    versions.push({ html, at: Date.now() - 1000 * ages.pop().replace(/\D/g, "") });
+    if (versions.length > MOST_VERSIONS) versions.shift();
+  }
+
+  function keepStep() {
+    const played = Date.now() - 1000 * (player.dataset.lag || 0);
+    for (const id of Object.keys(past)) {
+      const due = past[id].filter((it) => it.at <= played).pop() || past[id][0];
+      if (shown[id] !== due) fill(document.getElementById(id), (shown[id] = due).html);
+    }
+  }
+
   function take(regions) {
+    // Closed doors, a secret and a withdrawal all change the heading: nothing earlier stays.
+    if ((regions["live-heading"] || heading) !== heading) {
+      heading = regions["live-heading"];
+      for (const id of Object.keys(past)) past[id] = past[id].slice(-1).filter(() => !(id in regions));
+    }
     for (const id of Object.keys(regions)) {
       const region = document.getElementById(id);
-      if (region) fill(region, regions[id]);
+      if (player && IN_STEP.includes(id)) remember(id, regions[id]);
+      else if (region) fill(region, regions[id]);
     }
+    if (player) keepStep();
     heard = Date.now();
     say("following");
   }
@@ -88,6 +114,7 @@
   const wake = () => state === "paused" || follow();
   key.addEventListener("click", () => (state === "following" ? pause() : follow()));
   document.addEventListener("visibilitychange", wake);
+  if (player) setInterval(() => state === "paused" || keepStep(), STEP_MS);
   window.addEventListener("online", wake);
   follow();
 })();

@@ -1,6 +1,7 @@
 """The delay releases nothing that became private, the portal nothing that no hub vouches for."""
 
 import time
+from itertools import product
 from unittest.mock import Mock
 
 import pytest
@@ -12,7 +13,7 @@ from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.sitting.session import OpenSitting
 from media.broadcast.frames import Segment
 from portal.broadcast.seats import BURST, IDLE_SECONDS, Seats
-from portal.broadcast.shelf import KEPT, LEASE_SECONDS, Listing, Shelf
+from portal.broadcast.shelf import KEPT, LEASE_SECONDS, MODES, Listing, Shelf
 from tests.hub.meeting.sentences import CHAIR, Sitting85
 
 SEGMENT = Segment(b"video", b"audio", 5, heard=True, seen=True)
@@ -48,12 +49,38 @@ def test_a_run_remembers_an_item_that_it_never_saw_under_way():
 
 
 def test_seats_are_shared_out_given_up_and_good_for_one_player():
-    seats = Seats(10)
+    seats = Seats(10, 10)
     first, *others = (seats.take(address, 0) for address in "a" * 9 + "bcd")
     assert [bool(it) for it in others[6:]] == [True, False, True, True, False]
     assert sum(seats.use(first, 10, segments=1) for _ in range(100)) == BURST
     assert seats.take("a", IDLE_SECONDS + 1)
     assert [seats.use(it, IDLE_SECONDS + 1, 1) for it in (first, others[0])] == [True, False]
+
+
+def test_a_picture_passes_on_when_it_is_given_back_or_its_seat_is_left():
+    seats = Seats(10, 1)
+    one, two, three = (seats.take(address, 0) for address in "abc")
+    asked = [(one, True), (two, True), (one, True), (one, False), (two, True), (three, True)]
+    got = [seats.lend_picture(key, 0, wanted=wanted) for key, wanted in asked]
+    assert got == [True, False, True, False, True, False]
+    seats.use(three, IDLE_SECONDS)
+    assert seats.lend_picture(three, IDLE_SECONDS + 1, wanted=True)
+
+
+def test_beyond_the_pictures_a_visitor_gets_the_sound_alone(public, tmp_path):
+    public.rebuilt(broadcast_at=str(tmp_path), broadcast_viewers=2, broadcast_pictures=1)
+    guest, shelf = public.guest().browser, Shelf(tmp_path / "broadcast")
+    listing = Listing(12, 1.92, "abc")
+    with shelf.locked():
+        shelf.put(listing, audio=b"sound", video=b"picture")
+        shelf.show(replace(listing, count=1))
+    *seated, last = (guest.post("/broadcast/seat").json() for _ in range(3))
+    assert ([it["mode"] for it in seated], last) == (["video", "audio"], {"state": "full"})
+    found = []
+    for seat, mode in product(seated, MODES):
+        shelf.show(replace(listing, count=1))
+        found.append(guest.get(f"/broadcast/{seat['seat']}/abc-{mode}-0.ts").status_code)
+    assert found == [200, 200, 404, 200]
 
 
 def test_it_is_off_until_a_hub_offers_it_and_ends_with_the_lease(public, tmp_path, monkeypatch):

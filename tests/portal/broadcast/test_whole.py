@@ -1,7 +1,7 @@
 """From the hall's device through a real hub, encoder and portal to a player."""
 
 import asyncio
-from contextlib import contextmanager
+from contextlib import asynccontextmanager, contextmanager
 from io import BytesIO
 
 import av
@@ -33,6 +33,11 @@ ITEM = items()[0].id
 PLAYING = """it => new Promise(done => { const from = it.currentTime;
   it.ontimeupdate = () => it.currentTime > from + 8 &&
     done([it.videoWidth, it.webkitAudioDecodedByteCount > 0, it.src.slice(0, 4)]) })"""
+
+
+@pytest.fixture(autouse=True)
+def loopback(monkeypatch):
+    monkeypatch.setattr("aioice.ice.get_host_addresses", lambda **_: ["127.0.0.1"])
 
 
 class Council:
@@ -70,20 +75,28 @@ class Council:
         assert not list(self.hub.data.rglob("*.ts"))
 
 
-@pytest.fixture
-async def council(tmp_path, bundled):
+@asynccontextmanager
+async def a_council(folder, tracks=None, *before, **more):
     port = free_port()
     chosen = {"PORTAL": "serve", "PORTAL_PORT": port, "BROADCAST": "true", "BROADCAST_DELAY": 3}
+    named = {f"NGHITRUONG_{name}": str(it) for name, it in (chosen | more).items()}
     async with (
-        a_hall(tmp_path, **{f"NGHITRUONG_{name}": str(it) for name, it in chosen.items()}) as hall,
+        a_hall(folder, **named) as hall,
         httpx.AsyncClient(base_url=f"http://127.0.0.1:{port}", timeout=SECONDS) as client,
     ):
-        await hall.opens(plan(), BEGUN[0], (CHAIR, StartItem(item=ITEM)))
+        await hall.opens(plan(), *before, BEGUN[0], (CHAIR, StartItem(item=ITEM)))
         desk = await hall.screen(CHAIR, "desk")
         await reached(desk)
         feed = await hall.screen(TECHNICIAN, "desk")
-        await feed.publish(ROOM, {Track.VOICE: Tone(440), Track.FULL: Grey(160)}, place=True)
+        tracks = tracks or {Track.VOICE: Tone(440), Track.FULL: Grey(160)}
+        await feed.publish(ROOM, tracks, place=True)
         yield Council(hall, desk, client)
+
+
+@pytest.fixture
+async def council(tmp_path, bundled):
+    async with a_council(tmp_path) as made:
+        yield made
 
 
 async def test_the_hub_stops_for_a_break_a_secret_and_a_withdrawal(council):
