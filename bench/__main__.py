@@ -25,6 +25,7 @@ BENCHES = {
         *("cold", "restart", "reconnect", "growth", "media", "media_many", "media_janus", "clips"),
         *("importing", "media_sitting", "office", "documents", "minutes", "petitions", "tasks"),
         "portal",
+        "broadcast",
         "centre",
     )
 } | {"peers": "bench.peers.measuring"}

@@ -62,14 +62,18 @@ def results_before_pages(data: Path, *, quick: bool) -> dict[str, object]:
     port = free_port()
     with a_hub(data, None, NGHITRUONG_PORTAL="serve", NGHITRUONG_PORTAL_PORT=str(port)) as hub:
         hub.prepare(council(VOTERS), *opening(VOTERS)[:-1])
-        office = open_office(hub.data)
-        with change(office, By("hub", ""), hub.clock.now()) as c:
-            publish(c)
-        office.dispose()
+        published(hub)
         started(hub)
         took = uvloop.run(_sitting(hub, port, QUICK_RESULTS if quick else RESULTS))
     live = {"open_pages": OPEN_PAGES, "results": len(took), "median_s": round(median(took), 3)}
     return {"result_s": round(max(took), 3), "live": live}
+
+
+def published(hub: Hub) -> None:
+    office = open_office(hub.data)
+    with change(office, By("hub", ""), hub.clock.now()) as c:
+        publish(c)
+    office.dispose()
 
 
 async def _sitting(hub: Hub, port: int, results: int) -> list[float]:
