@@ -26,7 +26,7 @@ def speeches() -> list[str]:
 def read(words: str, voice: str, file: Path) -> None:
     command = ["espeak-ng", "-v", voice, "-s", "160", "--stdout", words]
     wave = subprocess.run(command, capture_output=True, check=True, timeout=60).stdout
-    with av.open(io.BytesIO(wave)) as source, av.open(str(file), "w", "mp3") as target:
+    with av.open(io.BytesIO(wave), "r") as source, av.open(str(file), "w", "mp3") as target:
         stream = target.add_stream("mp3", RATE, layout="mono")
         stream.bit_rate = BITS
         for frame in (*source.decode(audio=0), None):
