@@ -11,6 +11,7 @@ from sqlalchemy import select
 
 from hub.meeting.base import Refused
 from office.kit.apart import apart
+from office.kit.changes import change
 from office.kit.files.content import save_file, send_file
 from office.publishing.look.forms import LookForm, StatementForm
 from office.publishing.look.public import Look, look_of
@@ -79,6 +80,17 @@ def emblem(ask: Ask) -> Response:
     with ask.site.office.connect() as connection:
         digest = look_of(connection).emblem
     return send_file(ask, digest, "emblem.png", inline=True) if digest else ask.go(PATH)
+
+
+def change_emblem(ask: Ask) -> Response:
+    """The emblem by itself: no page posts here now, but programs may."""
+    try:
+        chosen = _chosen_emblem(ask)
+    except Refused as refusal:
+        return _show(ask, LookForm, "look/page.html", refusal=refusal)
+    with change(ask.site.office, ask.by, ask.now) as c:
+        save(c, **chosen)
+    return ask.go(f"{PATH}?saved")
 
 
 def _chosen_emblem(ask: Ask) -> dict[str, str | None]:

@@ -42,7 +42,7 @@ SLICE = Slice(
     pages=[
         Page(pages.PATH, SETTERS, pages.look_page, pages.look_page, file=True),
         Page(pages.STATEMENT, SETTERS, pages.statement_page, pages.statement_page),
-        Page(pages.EMBLEM, SETTERS, pages.emblem),
+        Page(pages.EMBLEM, SETTERS, pages.emblem, pages.change_emblem, file=True),
     ],
     entries=[
         Entry(Area.PORTAL, "look.title", pages.PATH, last=True),
