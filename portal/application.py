@@ -5,6 +5,7 @@ from __future__ import annotations
 from importlib import import_module
 from typing import TYPE_CHECKING
 
+from portal.council.refusing import refusal_page
 from portal.kit.choices import choose
 from portal.kit.files import static
 from portal.kit.front import Front
@@ -24,4 +25,4 @@ def pages() -> list[Page]:
 
 
 def application(portal: Portal) -> Front:
-    return Front(portal, pages())
+    return Front(portal, pages(), refusal_page)

@@ -21,3 +21,4 @@ class Entry(Struct, frozen=True):
     text: str = ""
     day: date | None = None
     cited: str = ""  # other names for it: they count as its title, and are not shown
+    term: str = ""  # if empty, the search goes by its day

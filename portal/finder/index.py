@@ -7,6 +7,8 @@ from threading import Lock
 from typing import TYPE_CHECKING
 from weakref import WeakKeyDictionary
 
+from msgspec.structs import replace
+
 from hub.meeting.base import SECOND, Refused
 from office.publishing.editions import stamp
 from portal.kit.spelling import terms_of
@@ -18,6 +20,7 @@ if TYPE_CHECKING:
     from portal.kit.portal import Portal
     from portal.kit.visit import Visit
 
+EARLIER = "earlier"  # than the first public session
 WAIT_SECONDS = 10
 FRESH = 10 * SECOND  # a part may also hide something or change its state without a new edition
 
@@ -43,11 +46,21 @@ class Index:
             self._lock.release()
 
     def _read(self, visit: Visit) -> dict[Entry, str]:
-        every = (it for part in offered("finding").values() for it in part.entries(visit))
+        every = [it for part in offered("finding").values() for it in part.entries(visit)]
         return {
             it: self._terms.get(it) or terms_of(f"{it.title} {it.cited}", f"{it.about} {it.text}")
-            for it in every
+            for it in _in_terms(every)
         }
+
+
+def _in_terms(every: list[Entry]) -> list[Entry]:
+    """What no session holds belongs to the term of the last public session before its day."""
+    begun = sorted((it.day, it.term) for it in every if it.kind == "session" and it.day)
+
+    def term_on(day: date) -> str:
+        return next((term for first, term in reversed(begun) if first <= day), EARLIER)
+
+    return [it if it.term or not it.day else replace(it, term=term_on(it.day)) for it in every]
 
 
 _indexes: WeakKeyDictionary[Portal, dict[str, Index]] = WeakKeyDictionary()

@@ -1,4 +1,4 @@
-"""The page of the search, narrowed by kind and year."""
+"""The page of the search, narrowed by kind, year and term."""
 
 from __future__ import annotations
 
@@ -25,7 +25,8 @@ if TYPE_CHECKING:
 def search(visit: Visit) -> Response:
     typed, kind, year = (tidy_query(visit.query.get(it, "")) for it in ("q", "kind", "year"))
     sought = Search(typed)
-    hits = found(visit, sought.query) if sought.query.phrases else []
+    every = found(visit, sought.query) if sought.query.phrases else []
+    hits = [it for it in every if tidy_query(visit.query.get("term", "")) in ("", it.term)]
     of_kind = [it for it in hits if kind in ("", it.kind)]
     return show_page(
         visit,
@@ -36,6 +37,7 @@ def search(visit: Visit) -> Response:
         paged=Paged(visit, [it for it in of_kind if year in ("", _year(it))]),
         kinds=Counter(it.kind for it in hits if year in ("", _year(it))),
         years=Counter(map(_year, of_kind)),
+        terms=Counter(it.term for it in every if kind in ("", it.kind) and year in ("", _year(it))),
         marked=sought.marked,
         snippet=sought.snippet,
         changed=partial(changed, visit),

@@ -25,7 +25,7 @@ if TYPE_CHECKING:
 
     from starlette.types import Receive, Scope, Send
 
-    from portal.kit.page import Page
+    from portal.kit.page import Page, Refusing
     from portal.kit.portal import Portal
     from portal.kit.visit import Visit
 
@@ -42,8 +42,10 @@ READS = ("GET", "HEAD")
 class Front:
     """If two paths match, a literal segment beats a placeholder, whatever their order."""
 
-    def __init__(self, portal: Portal, pages: Iterable[Page]) -> None:
-        self._portal = portal
+    def __init__(
+        self, portal: Portal, pages: Iterable[Page], refusal: Refusing | None = None
+    ) -> None:
+        self._portal, self._refusal = portal, refusal
         ranked = sorted(pages, key=lambda it: [_rank(part) for part in it.path.split("/")])
         self._pages = [(compile_path(it.path)[0], it) for it in ranked]
         self._reading, self._writing = Lane(4, 512), Lane(80, 512)
@@ -99,6 +101,7 @@ class Front:
     async def _answer(self, request: Request, asked: Asked) -> Response | Kept:
         page = self._find(request)
         shared = replace(visit_of(self._portal, request, asked), refusing=page and page.refusing)
+        shared = replace(shared, refusal_page=self._refusal)
         visit = personal(shared, request)
         try:
             if page and page.post and request.method == "POST":
@@ -107,7 +110,7 @@ class Front:
             if page and page.for_apps and request.method == "OPTIONS":
                 return self._ready(Response(headers=PREFLIGHT), page)
             if not (page and page.get and request.method in READS):
-                raise Refused("doors.no_page")
+                return self._ready(await self._reading.run(_no_page, visit), page)
             if page.cache:
                 return await self._once(page, shared, asked)
             return self._ready(await self._reading.run(page.get, visit), page)
@@ -146,6 +149,10 @@ class Front:
         for name, value in (self._strict | (FOR_APPS if page and page.for_apps else {})).items():
             answer.headers.setdefault(name, value)
         return kept_of(answer) if hasattr(answer, "body") else answer
+
+
+def _no_page(_: Visit) -> Response:
+    raise Refused("doors.no_page")
 
 
 def _rank(segment: str) -> tuple[bool, int]:

@@ -58,6 +58,8 @@ def refused(visit: Visit, refusal: Refused) -> Response:
     elif "application/json" in visit.headers.get("accept", ""):
         told = {"reason": refusal.reason, "message": reason(visit.language, refusal)}
         answer = JSONResponse(told, status)
+    elif visit.refusal_page:
+        answer = visit.refusal_page(visit, refusal)
     else:
         answer = show(visit, "kit/refused.html", status, refusal=refusal)
     if status in AGAIN_SECONDS:

@@ -39,6 +39,7 @@ class Visit(Struct, frozen=True, kw_only=True):
     ticked: dict[str, list[str]] = {}  # all values of each field
     uploads: tuple[Upload, ...] = ()
     refusing: Callable[[Visit, Refused], Response] | None = None
+    refusal_page: Callable[[Visit, Refused], Response] | None = None
 
     @property
     def office(self) -> Engine:

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, NamedTuple
 if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
 
+    from office.publishing.outcomes.proofs import Proof
     from office.publishing.petitions.public import Course
     from office.publishing.promises.public import Promise
     from portal.kit.visit import Visit
@@ -18,6 +19,7 @@ class Event(NamedTuple):
     what: str
     quoted: str = ""
     path: str = ""
+    proofs: tuple[Proof, ...] = ()
 
 
 def events_of(visit: Visit, it: Course, promised: Sequence[Promise]) -> list[Event]:
@@ -45,7 +47,8 @@ def _answered(visit: Visit, it: Course) -> Iterator[Event]:
     for at, (day, returned) in enumerate(it.answers):
         key = "lookup.answer_returned" if returned else "lookup.answer"
         if (said := published.get(at)) and said.day == day:
-            yield Event(day, _at(visit.t(key, body=said.body), said.notation), said.text)
+            what = _at(visit.t(key, body=said.body), said.notation)
+            yield Event(day, what, said.text, proofs=said.proofs)
         else:
             yield Event(day, _at(visit.t(key, body=it.body), visit.t("lookup.words_later")))
 

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from msgspec.structs import replace
+
 from office.kit.search.sources import joined
 from portal.council.entry import Entry
 from portal.sessions.questioning import respondent
@@ -19,8 +21,7 @@ if TYPE_CHECKING:
 
 def entries(visit: Visit) -> Iterator[Entry]:
     for session in published(visit):
-        yield from _prepared(session)
-        yield from _held(session)
+        yield from (replace(it, term=session.term) for it in (*_prepared(session), *_held(session)))
 
 
 def _prepared(session: Session) -> Iterator[Entry]:

@@ -10,6 +10,7 @@ from hub.meeting.kinds import ItemStage, Stage
 from portal.council.paging import Paged
 from portal.sessions.questioning import issues
 from portal.sessions.showing import asked_session, published, required, show_session, show_worded
+from portal.sessions.timing import expected
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -43,6 +44,7 @@ def one(visit: Visit) -> Response:
         folds=[(len(it), _by_sitting(session, it)) for it in _folds(session.agenda, current)],
         counts={name: Counter(it.item for it in rows) for name, rows in lists.items()},
         issues=issues(session),
+        expected=expected(session),
         live=_is_live(visit, session),
     )
 
@@ -65,6 +67,11 @@ def _folds(agenda: Sequence[Item], current: Item | None) -> tuple[Sequence[Item]
 def _by_sitting(session: Session, items: Sequence[Item]) -> list[tuple[Sitting | None, list[Item]]]:
     sittings = {it.id: it for it in session.sittings}
     return [(sittings.get(id), list(some)) for id, some in groupby(items, lambda it: it.sitting)]
+
+
+def minutes(visit: Visit) -> Response:
+    session = asked_session(visit)
+    return show_session(visit, "sessions/minutes.html", session, minutes=required(session.minutes))
 
 
 def documents(visit: Visit) -> Response:

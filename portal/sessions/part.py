@@ -12,6 +12,7 @@ ROUTES = [
     Page(f"{ONE}/documents", pages.documents, cache=SECONDS),
     Page(f"{ONE}/documents.zip", files.all_documents),
     Page(f"{ONE}/documents/{{document}}", files.document),
+    Page(f"{ONE}/minutes", pages.minutes, cache=SECONDS),
     Page(f"{ONE}/speeches", pages.speeches, cache=SECONDS),
     Page(f"{ONE}/speeches/{{speech}}", pages.speech, cache=SECONDS),
     Page(f"{ONE}/speeches/{{speech}}.mp3", files.sound),

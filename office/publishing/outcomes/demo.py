@@ -18,9 +18,11 @@ from office.official.document import Official
 from office.official.files import official_pdf
 from office.outgoing import flow
 from office.outgoing.series import next_number
+from office.petitions.tables import answers
 from office.publishing.editions import publish
 from office.publishing.outcomes.demo_additions import (
     Files,
+    enter_guidance,
     enter_texts,
     enter_titles,
     files_for,
@@ -83,10 +85,14 @@ def _make(job: Job) -> None:
         start: files_for(job, subject, REPORTS[start][1], photo=photo)
         for start, (subject, photo) in PROVEN.items()
     }
+    seen = files_for(job, "Kiểm tra hiện trường", "Đã kiểm tra nơi cử tri nêu.", photo=False)
     with change(job.office, CLERK, job.now) as c:
         _report(c, files)
+        for answer in c.connection.execute(petitions.GIVEN.limit(3)).all():
+            prove(c, answer.id, seen, answers)
         enter_texts(c.connection)
         enter_titles(c.connection)
+        enter_guidance(c.connection)
         for resolution in resolutions.drafts(c.connection, hall_time(job.now).date()):
             publish(c, RESOLUTIONS, resolution.key, resolution_draft(resolution))
         for promise in promises.drafts(c.connection):

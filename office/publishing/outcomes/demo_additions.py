@@ -13,18 +13,18 @@ from sqlalchemy import select
 from office.feedback.demo_pictures import picture
 from office.kit.files.attachments import attach
 from office.kit.files.content import save_file
+from office.kit.files.evidence import Evidence
 from office.official.document import Official, Paragraph
 from office.official.files import official_pdf
 from office.publishing.look.slice import DEMONSTRATION
-from office.publishing.outcomes.tables import english_titles, proofs, wordings
+from office.publishing.outcomes.tables import english_titles, guidance, proofs, wordings
 from office.publishing.resolutions.amended import as_typed, proposed
 from office.record.resolutions.effect import Effects
 from office.record.resolutions.text.pieces import typed
-from office.tasks.doing.evidence import evidence_of
 from office.tasks.tables import reports
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection
+    from sqlalchemy import Connection, Table
 
     from office.kit.changes import Change
     from office.kit.jobs import Job
@@ -43,6 +43,13 @@ def enter_titles(connection: Connection) -> None:
     ):
         if one.title.startswith(start) and one.key not in titled:
             connection.execute(english_titles.insert().values(resolution=one.key, title=title))
+
+
+def enter_guidance(connection: Connection) -> None:
+    guided, told = set(connection.scalars(select(guidance.c.resolution))), _told()["guidance"]
+    for one in Effects(connection).known.values():
+        if one.key not in guided and (papers := told.get(one.notation)):
+            connection.execute(guidance.insert().values(resolution=one.key, papers=papers))
 
 
 def enter_texts(connection: Connection) -> None:
@@ -74,8 +81,9 @@ def files_for(job: Job, subject: str, text: str, *, photo: bool) -> Files:
     ]
 
 
-def prove(c: Change, report: int, files: Files) -> None:
+def prove(c: Change, row: int, files: Files, of: Table = reports) -> None:
     for digest, name, _ in files:
-        attach(c, reports.name, report, digest, name)
-    for one, (digest, _, title) in zip(evidence_of(c.connection, [report]), files, strict=True):
+        attach(c, of.name, row, digest, name)
+    added = Evidence(of).of(c.connection, [row])[-len(files) :]
+    for one, (digest, _, title) in zip(added, files, strict=True):
         c.connection.execute(proofs.insert().values(attachment=one.id, title=title, file=digest))

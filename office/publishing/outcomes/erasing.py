@@ -15,7 +15,7 @@ from office.ledger.tables import promises, watched
 from office.petitions.tables import petitions
 from office.publishing.editions import HEADS, State, erase
 from office.publishing.outcomes.proofs import lapsed
-from office.publishing.outcomes.tables import english_titles, proofs, wordings
+from office.publishing.outcomes.tables import english_titles, guidance, proofs, wordings
 from office.publishing.petitions.drafting import SENT
 from office.publishing.petitions.shapes import PETITIONS
 from office.publishing.promises.shapes import PROMISES
@@ -38,6 +38,8 @@ _TEXTS = select(cast(texts.c.id, Text))  # a secret resolution has lost its row 
 _TITLED = english_titles.c.resolution
 # The key of one that was entered by its number begins with a letter, and it is never a secret.
 _SECRET_TITLE = ~_TITLED.startswith("n") & _TITLED.not_in(_TEXTS)
+_GUIDED = guidance.c.resolution
+_SECRET_GUIDANCE = ~_GUIDED.startswith("n") & _GUIDED.not_in(_TEXTS)
 
 
 def erase_lost(c: Change, *_: object) -> None:
@@ -49,6 +51,7 @@ def erase_lost(c: Change, *_: object) -> None:
         c.connection.execute(wordings.delete().where(own, wordings.c.amending != ""))
         enqueue(c.connection, OVERWRITE)
     c.connection.execute(english_titles.delete().where(_SECRET_TITLE))
+    c.connection.execute(guidance.delete().where(_SECRET_GUIDANCE))
     c.connection.execute(proofs.delete().where(proofs.c.attachment.in_(lapsed(c.connection))))
 
 
@@ -87,6 +90,7 @@ def _sweep(job: Job) -> None:
     with job.office.connect() as connection:
         lost = [*_lost(connection, job.now), *_secret_wordings(connection), *lapsed(connection)]
         lost += connection.scalars(select(_TITLED).where(_SECRET_TITLE))
+        lost += connection.scalars(select(_GUIDED).where(_SECRET_GUIDANCE))
     if lost:
         with change(job.office, HUB, job.now) as c:
             erase_lost(c)

@@ -12,16 +12,20 @@ from office.feedback.masking import without_person
 from office.kit.files.attachments import Panel
 from office.kit.files.evidence import send_among
 from office.kit.rendering import show
+from office.petitions.answering.evidence import EVIDENCE as OF_ANSWERS
+from office.petitions.tables import petitions
 from office.publishing.kinds import kinds
 from office.publishing.outcomes.proofs import FIT, public_copy
 from office.publishing.outcomes.tables import proofs
 from office.publishing.outcomes.work import last_reports
 from office.publishing.pages import ONE
+from office.publishing.petitions.drafting import GIVEN
+from office.publishing.petitions.shapes import PETITIONS
 from office.record.resolutions.text.pieces import tidy
 from office.tasks.doing.evidence import evidence_of
 
 if TYPE_CHECKING:
-    from sqlalchemy import Row
+    from sqlalchemy import Connection, Row
     from starlette.responses import Response
 
     from hub.web.asking import Ask
@@ -32,7 +36,7 @@ MOST_NEW = 20  # in one press: cleaning a photo takes up to a second
 
 
 class Offered:
-    """The files of the reports that a thing shows, and those of them that are chosen."""
+    """The files of the reports and answers that a thing shows, and those that are chosen."""
 
     def __init__(self, ask: Ask) -> None:
         kind = kinds().get(ask.path["kind"])
@@ -41,16 +45,24 @@ class Offered:
         if draft is None:
             raise Refused("doors.no_page")
         self.title, self.back = draft.title, ONE.format(**ask.path)
-        self.tasks = [it for it in getattr(draft.content, "tasks", ()) if it.report]
+        answered = ask.path["kind"] == PETITIONS
+        tasks = [it for it in getattr(draft.content, "tasks", ()) if it.report]
         with ask.site.office.connect() as connection:
-            self.reports = last_reports(connection, [it.id for it in self.tasks])
-            self.files = evidence_of(connection, [it.id for it in self.reports.values()])
+            last = last_reports(connection, [it.id for it in tasks])
+            self.papers = _answers(connection, ask.path["key"]) if answered else []
+            for it in tasks:
+                files = list(evidence_of(connection, [last[it.id].id]))
+                self.papers.append((it.title, it.report.notation, files))
+            self.files = [one for *_, files in self.papers for one in files]
             self.own = proofs.c.attachment.in_([it.id for it in self.files])
             kept = connection.execute(select(proofs).where(self.own))
             self.chosen = {it.attachment: it for it in kept}
 
-    def of(self, task: int) -> list[Row[Any]]:
-        return [it for it in self.files if it.row_id == str(self.reports[task].id)]
+
+def _answers(connection: Connection, code: str) -> list[tuple[str, str, list[Row[Any]]]]:
+    own = select(petitions.c.id).filter_by(code=code).scalar_subquery()
+    given = connection.execute(GIVEN.filter_by(petition=own)).all()
+    return [(it.body, it.notation, list(OF_ANSWERS.of(connection, [it.id]))) for it in given]
 
 
 def choose(ask: Ask, refusal: Refused | None = None) -> Response:

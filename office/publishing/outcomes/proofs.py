@@ -14,19 +14,20 @@ from office.feedback.photos.cleaning import cleaned
 from office.kit.files.content import read_kept, save_file
 from office.kit.files.evidence import PICTURES
 from office.kit.files.tables import attachments, files
+from office.petitions.tables import answers
 from office.publishing.outcomes.tables import proofs
 from office.tasks.tables import reports, tasks
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
-    from sqlalchemy import Connection, Engine, Row
+    from sqlalchemy import Connection, Engine, Row, Table
 
     from hub.settings import Settings
 
 # Word and Excel files carry comments, tracked changes and hidden sheets that nobody has read.
 FIT = ("pdf", *PICTURES)
-_ATTACHED = (attachments.c.table_name == reports.name) & attachments.c.removed_at.is_(None)
+_ATTACHED = attachments.c.removed_at.is_(None)
 
 
 class Proof(Struct, frozen=True):
@@ -42,14 +43,19 @@ class Proof(Struct, frozen=True):
         return f"/evidence/{self.file}"
 
 
-def proofs_of(connection: Connection, ids: Iterable[int]) -> dict[int, tuple[Proof, ...]]:
-    """Return the chosen files of some reports."""
+def proofs_of(
+    connection: Connection, ids: Iterable[int] | None, of: Table = reports
+) -> dict[int, tuple[Proof, ...]]:
+    """Return the chosen files of some reports, or of answers to petitions. None asks for all."""
     found: dict[int, tuple[Proof, ...]] = defaultdict(tuple)
     chosen = select(attachments.c.row_id, *proofs.c["title", "file"], *files.c["type", "size"])
     chosen = chosen.join_from(proofs, files).join(
         attachments, attachments.c.id == proofs.c.attachment
     )
-    own = chosen.where(_ATTACHED, attachments.c.row_id.in_([str(it) for it in ids]))
+    chosen = chosen.where(attachments.c.table_name == of.name)
+    own = chosen.where(_ATTACHED)
+    if ids is not None:
+        own = own.where(attachments.c.row_id.in_([str(it) for it in ids]))
     for report, *facts in connection.execute(own.order_by(attachments.c.id)):
         found[int(report)] += (Proof(*facts),)
     return found
@@ -63,9 +69,12 @@ def public_copy(office: Engine, settings: Settings, attached: Row[Any], now: int
 
 
 def lapsed(connection: Connection) -> list[int]:
-    """Return the choices whose file was taken from its report, or whose task is a secret."""
+    """Return the choices whose file was taken from its paper, or whose task is a secret."""
     of_report = attachments.join(reports, cast(reports.c.id, Text) == attachments.c.row_id)
     standing = select(attachments.c.id).select_from(of_report.join(tasks))
     standing = standing.where(_ATTACHED, attachments.c.id == proofs.c.attachment)
-    gone = ~standing.where(tasks.c.title != NO_NAME).exists()
+    standing = standing.where(attachments.c.table_name == reports.name, tasks.c.title != NO_NAME)
+    of_answer = select(attachments.c.id).filter_by(table_name=answers.name)
+    of_answer = of_answer.where(_ATTACHED, attachments.c.id == proofs.c.attachment)
+    gone = ~standing.exists() & ~of_answer.exists()
     return list(connection.scalars(select(proofs.c.attachment).where(gone)))

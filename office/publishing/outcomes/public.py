@@ -36,7 +36,8 @@ def proof(connection: Connection, file: str, now: int) -> Proof | None:
     holding = holding.where(editions.c.kind.in_(_READERS)).order_by(editions.c.id.desc())
     for head in connection.execute(holding).all():
         public = _READERS[head.kind](connection, head.key, now, head.version)
-        said = (it.report for it in (public.tasks if public else ()) if it.report)
+        said = [it.report for it in (public.tasks if public else ()) if it.report]
+        said += getattr(public, "answers", ())
         if found := [it for report in said for it in report.proofs if it.file == file]:
             return found[0]  # type: ignore[no-any-return]
     return None

@@ -12,6 +12,7 @@ SLICE = Slice(
         Page(f"{proof_pages.PATH}/{{file}}", RECORDING, proof_pages.look),
         Page(wording_pages.PATH, RECORDING, wording_pages.enter, wording_pages.keep, file=True),
         Page(f"{wording_pages.PATH}/title", RECORDING, post=wording_pages.keep_title),
+        Page(f"{wording_pages.PATH}/guidance", RECORDING, post=wording_pages.keep_guidance),
     ],
     manual="portal-results",
     jobs=[FORGET, SWEEP, demo.MAKE],

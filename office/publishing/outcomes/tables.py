@@ -29,3 +29,11 @@ english_titles = Table(
     Column("resolution", Text, primary_key=True),
     Column("title", Text, nullable=False),
 )
+
+# Other bodies' papers that say how a resolution is applied, one a line.
+guidance = Table(
+    "resolution_guidance",
+    office,
+    Column("resolution", Text, primary_key=True),
+    Column("papers", Text, nullable=False),
+)

@@ -13,6 +13,7 @@ from office.ledger.work import OF_PETITIONS, work_for
 from office.petitions.evaluation.tables import voices
 from office.petitions.rules import HAS_ANSWER, WITH_BODY
 from office.petitions.tables import answers, meetings, petitions
+from office.publishing.outcomes.proofs import proofs_of
 from office.publishing.outcomes.work import Statement, Task, worded
 from office.publishing.petitions.shapes import Origin, Petition
 from office.tasks.tables import tasks
@@ -59,9 +60,10 @@ def _origins(connection: Connection) -> dict[int, list[Origin]]:
 
 
 def _answers(connection: Connection) -> dict[int, list[Statement]]:
-    found = defaultdict(list)
+    found, chosen = defaultdict(list), proofs_of(connection, None, answers)
     for it in connection.execute(GIVEN):
-        found[it.petition].append(Statement(it.body, it.day, it.notation, without_person(it.text)))
+        said = Statement(it.body, it.day, it.notation, without_person(it.text), chosen[it.id])
+        found[it.petition].append(said)
     return found
 
 

@@ -15,9 +15,8 @@ if TYPE_CHECKING:
 
 
 def draft_of(it: Petition) -> Draft:
-    return Draft(
-        title=f"{it.key}: {it.title}", day=it.received, content=it, files=files_of(it.tasks)
-    )
+    files = [*files_of(it.tasks), *(one.file for said in it.answers for one in said.proofs)]
+    return Draft(title=f"{it.key}: {it.title}", day=it.received, content=it, files=files)
 
 
 offers = offering(lambda connection, _: drafts(connection), draft_of)

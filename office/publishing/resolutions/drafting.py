@@ -16,7 +16,7 @@ from office.outgoing.flow import State
 from office.outgoing.tables import outgoing
 from office.petitions.triage.phrases import Said, listed
 from office.petitions.usual_fields import subjects
-from office.publishing.outcomes.tables import english_titles, wordings
+from office.publishing.outcomes.tables import english_titles, guidance, wordings
 from office.publishing.outcomes.work import worded
 from office.publishing.resolutions.shapes import Relation, Resolution, Wording
 from office.record.archive.holdings import slug
@@ -84,6 +84,8 @@ class Register:
         found = replace(self.heading(key), tasks=given, official=self._text(self.open[key]))
         own = select(english_titles.c.title).filter_by(resolution=self.open[key].key)
         english = self._connection.scalar(own) or ""
+        papers = select(guidance.c.papers).filter_by(resolution=self.open[key].key)
+        found = replace(found, guidance=tuple((self._connection.scalar(papers) or "").splitlines()))
         return replace(found, title_en=english, wordings=tuple(self._wordings(found)))
 
     def _wordings(self, it: Resolution) -> Iterator[Wording]:

@@ -54,6 +54,7 @@ class Resolution(Struct, frozen=True, kw_only=True):
     scanned: bool = False  # signed in ink
     official: Official | None = None
     relations: tuple[Relation, ...] = ()
+    guidance: tuple[str, ...] = ()  # papers that say how it is applied
     wordings: tuple[Wording, ...] = ()  # those that the office has entered, oldest first
     tasks: tuple[Task, ...] = ()
     version: int = 0

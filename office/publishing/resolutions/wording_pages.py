@@ -1,4 +1,4 @@
-"""A clerk enters a resolution's text, as issued or after an amendment, and its English title."""
+"""A clerk enters a resolution's text, as issued or amended, its English title and guidance."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 from db.engine import write
 from hub.meeting.base import Refused
 from office.kit.rendering import show
-from office.publishing.outcomes.tables import english_titles, wordings
+from office.publishing.outcomes.tables import english_titles, guidance, wordings
 from office.publishing.pages import ONE
 from office.publishing.resolutions.amended import as_typed, proposed
 from office.publishing.resolutions.drafting import Register
@@ -24,6 +24,7 @@ if TYPE_CHECKING:
 
 PATH = "/office/publishing/wordings/{key}"
 LONGEST_TITLE = 600
+LONGEST_GUIDANCE = 2000
 LONGEST = 200_000  # characters; some eighty pages
 
 
@@ -87,4 +88,18 @@ def keep_title(ask: Ask) -> Response:
         connection.execute(english_titles.delete().filter_by(resolution=one.key))
         if title:
             connection.execute(english_titles.insert().values(resolution=one.key, title=title))
+    return ask.go(ONE.format(kind=RESOLUTIONS, key=key))
+
+
+def keep_guidance(ask: Ask) -> Response:
+    key, lines = ask.path["key"], ask.form.get("papers", "").splitlines()
+    papers = "\n".join(filter(None, map(tidy, lines)))
+    if len(papers) > LONGEST_GUIDANCE:
+        raise Refused("outcomes.text_too_long", limit=LONGEST_GUIDANCE)
+    with write(ask.site.office) as connection:
+        if not (one := Register(connection, ask.today).open.get(key)):
+            raise Refused("doors.no_page")
+        connection.execute(guidance.delete().filter_by(resolution=one.key))
+        if papers:
+            connection.execute(guidance.insert().values(resolution=one.key, papers=papers))
     return ask.go(ONE.format(kind=RESOLUTIONS, key=key))

@@ -15,6 +15,7 @@ if TYPE_CHECKING:
 def without_votes(it: Session, gone: Collection[str]) -> Session:
     return replace(
         it,
+        minutes=None if gone else it.minutes,
         votes=tuple(one for one in it.votes if one.id not in gone),
         agenda=tuple(replace(one, vote="") if one.vote in gone else one for one in it.agenda),
     )
@@ -29,6 +30,7 @@ def within(newest: Session, it: Session) -> Session:
     )
     return replace(
         it,
+        minutes=it.minutes if newest.minutes else None,
         sittings=tuple(_closed(one) if one.id in closed else one for one in it.sittings),
         agenda=tuple(one for one in it.agenda if one.id in newest.item_by_id),
         documents=tuple(one for one in it.documents if one.id in newest.document_ids),

@@ -27,6 +27,7 @@ class Choice(Struct, frozen=True, kw_only=True):
     names: bool = True
     sound: bool = True
     unchecked: bool = False  # also the texts that nobody has confirmed
+    minutes: bool = False
     upto: int = 0  # the journal's last event when it was made
 
 

@@ -55,7 +55,8 @@ def _publish(job: Job) -> None:
         papers = frozenset(one.id for one in on_offer(connection, session))
     if not again:
         _make_up_words(job, session)
-    prepared = prepare_session(job, session, Choice(documents=papers, unchecked=True))
+    choice = Choice(documents=papers, unchecked=True, minutes=True)
+    prepared = prepare_session(job, session, choice)
     with change(job.office, CLERK, job.now) as c:
         release(c, prepared)
         if not again:

@@ -20,8 +20,11 @@ from office.publishing.editions import Draft, prepare
 from office.publishing.sessions.choosing import Choice, keep_choice, on_offer, predecessors
 from office.publishing.sessions.demo_voice import read_aloud
 from office.publishing.sessions.public import SESSIONS, Delegate, Document, Notice, Session, Speech
+from office.publishing.sessions.shapes import Minutes
 from office.publishing.sessions.telling import Telling
 from office.record.archive.secrecy import secrets_of
+from office.record.minutes.records import minutes_of
+from office.record.minutes.rules import lines_of
 from office.record.reading import strictly_open_account
 from office.record.transcripts.said import clip_of, said_in
 
@@ -65,6 +68,7 @@ def draft_of(job: Job, account: Account, choice: Choice) -> Draft:
             documents=tuple(map(_document, papers, earlier)),
             speeches=tuple(_with_words(connection, told, choice)),
             delegates=tuple(_with_communes(connection, told, day)),
+            minutes=_minutes(connection, account, told) if choice.minutes else None,
         )
     if choice.sound:
         told = replace(told, speeches=tuple(_with_sound(job, told)))
@@ -87,6 +91,15 @@ def _notice(connection: Connection, session: int) -> Notice | None:
         return None
     it = sent.summons.details
     return Notice(number=it.number, day=it.day, signer_post=it.signer_post, signer=it.signer)
+
+
+def _minutes(connection: Connection, account: Account, told: Session) -> Minutes | None:
+    """Hands write anything anywhere in minutes, so none are public if anything is left out."""
+    if account.secret or any(one.closed for one in told.sittings):
+        return None
+    found = minutes_of(connection, account, "vi")
+    lines = tuple(one.text for one in lines_of(found.valid) if one.text)
+    return Minutes(lines, signed=bool(found.course.issued))
 
 
 def _document(it: Row[Any], earlier: list[Row[Any]]) -> Document:

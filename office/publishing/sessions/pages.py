@@ -61,6 +61,7 @@ def prepare(ask: Ask) -> Response:
         names="names" in ask.form,
         sound="sound" in ask.form,
         unchecked="unchecked" in ask.form,
+        minutes="minutes" in ask.form,
     )
     with write(ask.site.office) as connection:
         earlier = _job(connection, found)
@@ -132,6 +133,8 @@ def _left_out(public: Session, new: Session, language: str) -> Iterator[str]:
         yield text(language, "publishing.with_sound")
     if {it.id for it in public.speeches if it.text} & {it.id for it in new.speeches if not it.text}:
         yield text(language, "publishing.with_unchecked")
+    if public.minutes and not new.minutes:
+        yield text(language, "publishing.with_minutes")
     yield from (one.title for one in public.agenda if one.id not in new.item_by_id)
     yield from (one.title for one in public.documents if one.id not in new.document_ids)
 

@@ -197,6 +197,13 @@ class Delegate(Struct, frozen=True, kw_only=True):
         return f"/delegates/{self.key}"
 
 
+class Minutes(Struct, frozen=True):
+    """The text of the minutes, without annexes."""
+
+    lines: tuple[str, ...]
+    signed: bool
+
+
 class Session(Struct, frozen=True, kw_only=True, dict=True):
     id: int
     name: str
@@ -219,6 +226,7 @@ class Session(Struct, frozen=True, kw_only=True, dict=True):
     questions: tuple[Question, ...] = ()
     promises: tuple[Promise, ...] = ()
     delegates: tuple[Delegate, ...] = ()  # by group, then given name
+    minutes: Minutes | None = None
     version: int = 0  # this and the rest are set on reading
     published: datetime | None = None
     annulled: tuple[str, ...] = ()  # the ids of votes that it held, and that count no longer

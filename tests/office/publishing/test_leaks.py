@@ -43,6 +43,7 @@ NOT_CRAWLED = {
     "/open311/v2/{other}.{format}": "only refuses",
     "/api/data/v1/reports/{id}": "a signed report, for a key: tests/portal/data_api",
     "/feedback/preview/{id}": "for the clerk's pass: tests/portal/following",
+    "/sessions/{session}/minutes": "ticked, but kept back by the secret: test_minutes.py",
     "/map/setup.json": "the base map: tests/portal/mapping",
     "/map/{digest}.pmtiles": "the base map: tests/portal/mapping",
     "/broadcast/seat": "sound and picture: tests/portal/broadcast",
@@ -62,7 +63,7 @@ def publish_session(council: Council) -> None:
 
     def upto(last: int) -> str:
         ticked = [str(one) for one in range(1, last + 1)]
-        return council.previews(item=items, document=ticked, unchecked="on")
+        return council.previews(item=items, document=ticked, unchecked="on", minutes="on")
 
     council.publishes(upto(later - 1))
     council.publishes(upto(later), day=day_ahead(3), hour="8h")

@@ -91,3 +91,13 @@ def test_force_follows_a_replacement_and_the_filters_count_it(public, street):
     }
     for query, count in (found | {"q=hoc+phi&force=ended": 0, "force=%3Cb%3E": 0}).items():
         assert f"{count} nghị quyết trong 2" in read(guest, f"/resolutions?{query}")
+
+
+def test_guidance_is_public_once_it_is_published(public, street):
+    guest, clerk = public.guest(), street.house.clerk
+    issue(street, "a", "Về đê điều")
+    publish(public, "resolutions", KEY)
+    clerk.fill_in(f"/office/publishing/wordings/{KEY}/guidance", papers="17/2026/QĐ-UBND <i>")
+    assert "QĐ-UBND" not in read(guest, PAGE)
+    publish(public, "resolutions", KEY)
+    assert "Hướng dẫn17/2026/QĐ-UBND <i>" in read(guest, PAGE)

@@ -5,13 +5,16 @@ import io
 from lxml import html
 from PIL import ExifTags, Image
 
+from office.kit.derived_columns import blank
 from office.kit.files.attachments import attach
 from office.kit.files.content import save_file
 from office.kit.files.tables import attachments
+from office.petitions.tables import answers
 from office.publishing import editions
 from office.publishing.outcomes.tables import proofs
 from office.tasks.tables import reports
 from tests.office.kit.files.sending import PDF
+from tests.office.petitions.likeness.said import raised
 from tests.portal.outcomes import give, publish, read, sweep
 from tests.portal.resolutions.test_resolutions import KEY, PAGE, issue
 
@@ -78,3 +81,24 @@ def test_only_chosen_files_are_public_and_only_while_their_resolution_is(public,
     sweep(public)
     with street.house.office.connect() as connection:
         assert connection.scalars(proofs.select()).all() == [int(jpg)]
+
+
+def test_the_file_of_an_answer_is_public_only_by_a_tick(public, street):
+    house, guest = street.house, public.guest()
+    petition = raised(house.office, "Cầu yếu", state="sent", body="Sở Y tế")
+    file = save_file(house.office, house.doors.settings, io.BytesIO(PDF), house.now)
+    with street.change() as c:
+        answer = c.insert(answers, **blank(answers) | {"petition": petition, "state": "sent"})
+        attach(c, answers.name, answer, file, "zzten.pdf")
+    publish(public, "petitions", "KN-0001")
+    read(guest, f"/evidence/{file}", 404)
+    form, id = (
+        "/office/publishing/editions/petitions/KN-0001/evidence",
+        house.rows(attachments, "id", "name")[-1][0],
+    )
+    house.clerk.open(form)
+    house.clerk.fill_in(form, file=[str(id)], **{f"title-{id}": "Công văn 12"})
+    sweep(public)
+    publish(public, "petitions", "KN-0001")
+    assert all("Công văn 12" in read(guest, f"/petitions/KN-0001{it}") for it in ("", "/thread"))
+    assert guest.browser.get(f"/evidence/{file}").content == PDF

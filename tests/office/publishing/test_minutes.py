@@ -1,0 +1,22 @@
+"""Minutes are public only by a tick, and never beside something that is left out."""
+
+from msgspec.structs import replace
+
+from office.publishing.sessions.abridging import within, without_votes
+from office.publishing.sessions.making import _minutes
+from office.publishing.sessions.telling import Telling
+from office.record.reading import strictly_open_account
+
+
+def test_minutes_go_with_whatever_is_left_out(council) -> None:
+    papers = council.papers
+    account = strictly_open_account(papers.settings, papers.office, 1)
+    told = Telling(account, names=True).session()
+    whole, in_public = replace(account, secret=frozenset()), replace(told, sittings=())
+    with papers.office.connect() as connection:
+        assert _minutes(connection, account, in_public) is _minutes(connection, whole, told) is None
+        it = replace(told, minutes=_minutes(connection, whole, in_public))
+    assert it.minutes.lines
+    assert not it.minutes.signed
+    assert within(it, it).minutes
+    assert within(told, it).minutes is without_votes(it, {told.votes[0].id}).minutes is None
