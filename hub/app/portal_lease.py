@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from pathlib import Path
     from typing import BinaryIO
 
-NAME = "portal.lease"
+NAME = "portal-lease.lock"
 HUB, PORTAL = 0, 1
 LOOK_SECONDS, LEAVE_SECONDS = 0.05, 15.0
 

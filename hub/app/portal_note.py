@@ -35,12 +35,11 @@ async def keep_note(folder: Path, latest: Callable[[], Bulletin | None]) -> None
     """Go on until cancelled. Captions are never stored."""
     noted = None
     while True:
-        if told := latest():
-            told = replace(told, caption=None)
-            if (gist := replace(told, now=told.now // MINUTE)) != noted:
-                with suppress(OSError):
-                    await asyncio.to_thread(_write, folder, told)
-                    noted = gist
+        told = latest()
+        if told and (gist := replace(told, caption=None, now=told.now // MINUTE)) != noted:
+            with suppress(OSError):
+                await asyncio.to_thread(_write, folder, replace(told, caption=None))
+                noted = gist
         await asyncio.sleep(LOOK_SECONDS)
 
 
