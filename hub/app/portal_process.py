@@ -94,12 +94,16 @@ async def _run(settings: Settings, sockets: list[int], meant: Callable[[], bool]
     with await asyncio.to_thread(portal_lease.grant, settings.data_dir) as lease:
         process = _start(settings, sockets, lease.fileno())
         try:
-            while (status := process.poll()) is None:  # noqa: ASYNC110 - see above
-                await asyncio.sleep(LOOK_SECONDS)
-            return status
+            return await _ended(process, LOOK_SECONDS)
         finally:
             if meant():
-                await asyncio.to_thread(_stop, process)
+                await _stop(process)
+
+
+async def _ended(process: subprocess.Popen[bytes], pause: float) -> int:
+    while (status := process.poll()) is None:  # noqa: ASYNC110 - the loop does not watch it
+        await asyncio.sleep(pause)
+    return status
 
 
 def _start(settings: Settings, sockets: list[int], lease: int) -> subprocess.Popen[bytes]:
@@ -115,9 +119,11 @@ def _start(settings: Settings, sockets: list[int], lease: int) -> subprocess.Pop
     return process
 
 
-def _stop(process: subprocess.Popen[bytes]) -> None:
+async def _stop(process: subprocess.Popen[bytes]) -> None:
     with process:
         process.terminate()
-        with suppress(subprocess.TimeoutExpired):
-            process.wait(STOP_SECONDS)
-        process.kill()
+        try:
+            with suppress(TimeoutError):
+                await asyncio.wait_for(_ended(process, portal_lease.LOOK_SECONDS), STOP_SECONDS)
+        finally:
+            process.kill()

@@ -50,7 +50,7 @@ class Watch:
         try:
             _let_go_of_pipe(sys.stderr.fileno())
             while time.monotonic() < deadline and not portal_lease.is_revoked(self._lease):
-                time.sleep(LOOK_SECONDS)
+                self._over.wait(LOOK_SECONDS)
         finally:
             self._over.set()
             self._stop()
