@@ -120,7 +120,10 @@ async def _ask_clerk(orders: Orders, command: Command) -> None:
 def main() -> None:
     """Read the orders from the standard input; its end is ours, so nobody outlives the hub."""
     raise_descriptor_limit()
-    orders = msgspec.json.decode(sys.stdin.readline(), type=Orders)
+    line = sys.stdin.readline()
+    if not line.endswith("\n"):  # the hub ended before giving orders, and says why itself
+        return
+    orders = msgspec.json.decode(line, type=Orders)
 
     async def until_the_end() -> None:
         task = asyncio.create_task(simulate(orders))

@@ -23,4 +23,5 @@ def entries(visit: Visit) -> Iterator[Entry]:
         yield Entry("delegate", who.name, who.path, about, ", ".join(who.constituency))
     for it in coming(visit):
         if not it.cancelled:
-            yield Entry("meeting", it.title, it.path, joined(it.starts, it.venue), it.hosts, it.day)
+            about = joined(f"{it.day:%d/%m/%Y}", it.starts, it.venue)
+            yield Entry("meeting", it.title, it.path, about, it.hosts, it.day)

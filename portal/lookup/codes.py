@@ -7,7 +7,7 @@ from typing import Literal
 from hub.meeting.base import Refused
 from office.letters.codes import SECRET
 
-_PETITION = re.compile(r"\bKN[\W_]*([0-9]{1,9})\b|^([0-9]{1,5})$")
+_PETITION = re.compile(r"\bKN[\W_]*((?=[OIL]*[0-9])[0-9OIL]{1,9})\b|^([0-9]{1,5})$")
 _LETTER = re.compile(r"\b[ĐÐD]T")
 _IN_REGISTER = re.compile(r"\b[0-9]{1,5} ?/ ?20[0-9]{2}\b")
 _LOOK_ALIKE = str.maketrans("OIL", "011")
@@ -20,7 +20,7 @@ def read_code(typed: str) -> tuple[Literal["petition", "letter", "feedback"], st
     if "/FEEDBACK/" in plain:
         return "feedback", ""
     if found := _PETITION.search(plain):
-        return "petition", found[1] or found[2]
+        return "petition", (found[1] or found[2]).translate(_LOOK_ALIKE)
     if _IN_REGISTER.search(plain):
         raise Refused("lookup.register_number")
     if not re.search("[0-9]", plain):

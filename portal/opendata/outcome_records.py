@@ -23,7 +23,7 @@ _TASK = "article title body status first_due due done amount amount_done amount_
 RESOLUTION = f"{_RESOLUTION} tasks_total tasks_done tasks_late"
 PROMISE = f"{_PROMISE} outcome days_late"
 _PETITION = "key text place field received"
-_STANDING = "state result body due answered_on"
+_STANDING = "state result body due answered_on confirmation"
 PETITION = f"{_PETITION} {_STANDING}"
 CASE = "code kind title place body state mark received_on first_due due done_on days_late lat lon"
 

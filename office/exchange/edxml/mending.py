@@ -31,7 +31,7 @@ def mended(source: IO[bytes], limit: int, leniency: Leniency) -> Iterator[bytes]
     if head.startswith((b"%PDF", b"PK\x03\x04")):
         raise BadPackage("edxml.not_edxml")
     encoding, start = _beginning(head)
-    if start:
+    if start and not (encoding in WIDE and head[:start] == "\ufeff".encode(encoding)):
         leniency.forgive("edxml.junk")
     chunks = chain([head[start:]], chunks)
     if encoding != "utf-8":

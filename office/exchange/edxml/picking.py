@@ -79,8 +79,20 @@ class Picker:
             found = [one for one in found if text_of(one)][: None if field.many else 1]
             self._paths |= {one: numbered(path, place) for place, one in enumerate(found)}
         if field.kind is ORGAN:
-            return [it for one in found for it in self.all(one, "Organization", "Organ") or [one]]
+            found = [it for one in found for it in self.all(one, "Organization", "Organ") or [one]]
+            return [it for one in found for it in self._each_organ(one)] if field.many else found
         return found
+
+    def _each_organ(self, holder: Element) -> list[Element]:
+        """Several identifiers in one element are several bodies; a name is of no certain one."""
+        ids = [one for one in children(holder, "OrganId") if text_of(one) and "}" not in one.tag]
+        if len(ids) < 2:
+            return [holder]
+        organs = [Element(holder.tag) for _ in ids]
+        for organ, one in zip(organs, ids, strict=True):
+            organ.append(one)
+            self._paths[organ] = self._paths[holder]
+        return organs
 
     def _value(self, element: Element, field: Field) -> Any:
         if isinstance(field.kind, Block):

@@ -89,6 +89,7 @@ def _standing(row: RowMapping) -> dict[str, Any]:
     same = ("state", "body", "helping", "committee", "sent_on", "result_due", "answered_on")
     return {name: row[name] for name in same} | {
         "result": row["result"] if row["state"] == State.EVALUATED else "",
+        "confirmation": row["confirmation"],
         "due": None if row["source"] == Source.ARCHIVE else row["due_again"] or row["due"],
     }
 

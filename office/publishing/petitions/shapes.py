@@ -56,6 +56,7 @@ class Course(Struct, frozen=True, kw_only=True):
     petition: Petition
     state: str
     result: str  # empty until the committee has judged the last answer
+    confirmation: str = ""  # the voters' word on the whole petition, as `Place.word`
     body: str
     helping: str
     committee: str

@@ -57,10 +57,12 @@ def test_a_petition_and_a_report_are_found_in_the_same_field(public, street):
     raised(office, "Giếng cạn", "xã Bến Trang", state="merged", merged_into=head)
     assert "Chưa có kiến nghị nào" in read(guest, "/look-up?code=KN-0001", 404)
     publish(public, "petitions", "KN-0001")
-    assert {leads(guest, it) for it in ("kn 1", "KN-0002", " 0001 ")} == {PAGE}
+    assert {leads(guest, it) for it in ("kn 1", "KN-0002", "KN-OO01", " 0001 ")} == {PAGE}
     for path in ("/petitions?place=xã Bến Trang", "/search?q=thieu", PAGE, f"{PAGE}/thread"):
         assert "Thiếu <b>nước" in (page := read(guest, path))
         assert not [it for it in ("Thị Hoa", "0912345678", "Giếng cạn") if it in guest.page]
+    assert "Đã quá hạn trả lời" in read(guest, f"/feeds{PAGE}.atom")
+    assert "Hỏi Hội đồng" in read(guest, PAGE)
     assert page.count("Trả lời: Quá hạn 4 ngày") == 2
     with street.change() as c:
         records.move(c, head, "received")
@@ -90,6 +92,7 @@ def test_answered_is_not_solved_and_only_a_crowd_is_quoted(public, street, voter
         c.insert(voices, petition=head, origin=head, **said)
     assert "Cơ quan báo xong, cử tri nói chưa" in read(guest, PAGE)
     assert not [it for it in ("Đã có ống", "Vẫn khô") if it in guest.page]
+    assert "not_done" in guest.open("/data/petitions.csv").text
     publish(public, "petitions", "KN-0001")
     for path in (PAGE, f"{PAGE}/thread", f"/feeds{PAGE}.atom"):
         page = read(guest, path)

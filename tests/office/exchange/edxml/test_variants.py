@@ -180,3 +180,8 @@ def test_other_files_are_told_from_damaged_ones():
 
 def test_a_whole_code_in_the_number_does_not_get_its_notation_twice():
     assert replace(DOCUMENT, number="12/NQ-HĐND").code == "12/NQ-HĐND"
+
+
+def test_every_identifier_in_one_recipient_is_a_recipient():
+    given = varied("<edXML:To>", r"\g<0><edXML:OrganId>000.77.00.H99</edXML:OrganId>")
+    assert {it.id for it in read(given).to} == {"000.77.00.H99", *(it.id for it in DOCUMENT.to)}
