@@ -13,8 +13,10 @@ def test_minutes_go_with_whatever_is_left_out(council) -> None:
     account = strictly_open_account(papers.settings, papers.office, 1)
     told = Telling(account, names=True).session()
     whole, in_public = replace(account, secret=frozenset()), replace(told, sittings=())
+    closed = replace(told, sittings=(replace(told.sittings[0], closed=True),))
     with papers.office.connect() as connection:
-        assert _minutes(connection, account, in_public) is _minutes(connection, whole, told) is None
+        assert _minutes(connection, account, in_public) is None
+        assert _minutes(connection, whole, closed) is None
         it = replace(told, minutes=_minutes(connection, whole, in_public))
     assert it.minutes.lines
     assert not it.minutes.signed
