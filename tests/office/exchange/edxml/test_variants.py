@@ -96,7 +96,7 @@ def test_what_is_forgiven_with_a_warning_is_refused_when_strict(name):
 @pytest.mark.parametrize("encoding", WIDE)
 def test_wide_encodings_are_read_with_or_without_their_mark(encoding, mark):
     found = read((mark + XML.decode()).encode(encoding))
-    assert found == replace(DOCUMENT, warnings=("edxml.encoding", "edxml.junk")[: 1 + len(mark)])
+    assert found == replace(DOCUMENT, warnings=("edxml.encoding",))
 
 
 def test_a_stray_byte_is_junk_after_the_root_and_damage_inside_it():
