@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 import io
+from functools import reduce
 
-from PIL import ExifTags, Image, ImageOps
+from PIL import ExifTags, Image, ImageChops, ImageOps
 
 TALLEST = 190.0  # millimetres, so that a heading fits on the same page
 FORMATS = ("PNG", "JPEG", "GIF", "BMP")
@@ -12,6 +13,8 @@ UNREADABLE = (OSError, ValueError, SyntaxError, Image.DecompressionBombError)
 PIXELS_LIMIT = 25_000_000
 KEPT = (1600, 1600)
 SMALL = 500_000  # bytes; a larger PNG is a photograph
+PALE = 200  # of 255, in each colour: paper, also as a scanner sees it
+NOISE = 24  # of 255: what JPEG and scanners add to an even margin
 JPEG = b"\xff\xd8"
 
 
@@ -75,11 +78,27 @@ def bare_photos(content: bytes, sides: tuple[int, ...]) -> list[bytes]:
 
 
 def icon(content: bytes, side: int) -> bytes | None:
-    """Return a small PNG that keeps its transparency and none of its notes, or None."""
-    if (upright := _upright(content, side)) is None:
+    """Return a small PNG with its transparency, without margins and notes, or None."""
+    if (upright := _upright(content, KEPT[0])) is None:
         return None
-    upright.info.clear()
-    return _saved(upright, "PNG")
+    trimmed = upright.crop(_inside_margins(upright))
+    trimmed.thumbnail((side, side))
+    trimmed.info.clear()
+    return _saved(trimmed, "PNG")
+
+
+def _inside_margins(picture: Image.Image) -> tuple[int, int, int, int] | None:
+    """A margin is transparent or pale. A coloured ground, as a flag's, belongs to the picture."""
+    corner = picture.crop((0, 0, 1, 1))
+    *colour, opacity = corner.tobytes()
+    if opacity <= NOISE:
+        ink = picture.getchannel("A")
+    elif min(colour) >= PALE:
+        apart = ImageChops.difference(_on_white(picture), _on_white(corner).resize(picture.size))
+        ink = reduce(ImageChops.lighter, apart.split())
+    else:
+        return None
+    return ink.point(lambda it: 255 * (it > NOISE)).getbbox()
 
 
 def _upright(content: bytes, side: int) -> Image.Image | None:
