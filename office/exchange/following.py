@@ -9,7 +9,7 @@ from sqlalchemy import func, select
 from hub.catalogue import text
 from hub.clock import hall_time
 from office.exchange.edxml.statuses import RECALLS, StatusCode, moves_forward
-from office.exchange.tables import copies, outbox
+from office.exchange.tables import HELD_BACK, copies, outbox
 from office.outgoing.sending import Delivery, deliveries_of, note_delivery
 from office.outgoing.tables import outgoing
 from office.registers.asking import LONGEST_REASON
@@ -23,12 +23,21 @@ if TYPE_CHECKING:
     from office.kit.changes import Change
 
 UNKNOWN = "exchange.unknown_body"
+_FAULT = func.coalesce(copies.c.hindrance, outbox.c.fault).label("fault")
+COPIES = (
+    select(copies, _FAULT, *outbox.c["queued_at", "ended_at", "tried"])
+    .join_from(copies, outbox)
+    .order_by(copies.c.id)
+)
 
 
 def copies_of(connection: Connection, paper: int) -> Sequence[Row[Any]]:
-    fault = func.coalesce(copies.c.hindrance, outbox.c.fault).label("fault")
-    found = select(copies, fault, *outbox.c["ended_at", "tried"]).join_from(copies, outbox)
-    return connection.execute(found.where(copies.c.paper == paper).order_by(copies.c.id)).all()
+    return connection.execute(COPIES.where(copies.c.paper == paper)).all()
+
+
+def is_stopped(copy: Row[Any]) -> bool:
+    """Say whether a recall caught it before the axis could have it."""
+    return bool(copy.fault) and copy.fault["key"] == HELD_BACK and not copy.tried
 
 
 def is_unknown(copy: Row[Any]) -> bool:

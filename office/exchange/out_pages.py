@@ -5,25 +5,36 @@ from __future__ import annotations
 from datetime import date
 from typing import TYPE_CHECKING, Any
 
-from sqlalchemy import select
+from sqlalchemy import func, select
 
 from hub.clock import hall_time
 from hub.meeting.base import Refused
 from office.exchange import sending
 from office.exchange.deciding import URGENCY
 from office.exchange.edxml.messages import Business, Cited, Organ, Purpose, Replaced
-from office.exchange.following import copies_of, has_failed, holders_among, is_accepted, is_unknown
+from office.exchange.following import (
+    copies_of,
+    has_failed,
+    holders_among,
+    is_accepted,
+    is_stopped,
+    is_unknown,
+)
 from office.exchange.overview import link_of
+from office.exchange.standing import standings
 from office.exchange.tables import State, copies, inbox, listed, outbox
 from office.kit.acts import act_once
 from office.kit.files.content import send_file
 from office.kit.rendering import show
 from office.kit.written import id_in, iso_day
 from office.outgoing.reading import asked_paper, heading_of, hidden
+from office.outgoing.sending import deliveries_of
 from office.outgoing.tables import outgoing
 from office.registers.asking import ask_first, reason_in
 
 if TYPE_CHECKING:
+    from collections.abc import Sequence
+
     from sqlalchemy import Connection, Row
     from starlette.responses import Response
 
@@ -37,29 +48,44 @@ def offer(connection: Connection, ask: Ask, paper: Row[Any]) -> dict[str, Any]:
     """Return what the macro `sending` draws, here and on the paper's page in the register."""
     settings, sent = ask.site.doors.settings, copies_of(connection, paper.id)
     hindered, plan = sending.hindrance(connection, paper), sending.Plan()
+    language = ask.here.language
     if settings.exchanges and not hindered:
         today = hall_time(ask.now).date()
-        plan = sending.plan_for(connection, paper.id, settings.exchange_organ_id, today)
+        plan = sending.plan_for(connection, paper.id, settings.exchange_organ_id, today, language)
+    lines, link = deliveries_of(connection, [paper.id]), link_of(connection)
     return {
         "set_up": settings.exchanges,
         "plan": plan,
         "hindered": hindered,
+        "standing": standings(connection, lines, language)[paper.id],
+        "unmended": _unmended(connection, sent, plan, link["listed_at"] or 0),
+        "urgencies": URGENCY,
+        **_sorted(sent),
+        **_files(connection, ask, paper),
+        "link": link,
+    } | (_choices(connection, ask) if plan.to and not sent else {})
+
+
+def _sorted(sent: Sequence[Row[Any]]) -> dict[str, Any]:
+    return {
         "copies": sent,
         "accepted": sum(map(is_accepted, sent)),
         "failed": [it for it in sent if has_failed(it)],
         "unknown": [it for it in sent if is_unknown(it)],
         "holders": holders_among(sent),
-        "urgencies": URGENCY,
-        "stopped": [it for it in sent if _is_stopped(it)],
+        "stopped": [it for it in sent if is_stopped(it)],
         "lines": {line for it in sent if not has_failed(it) for line in it.lines},
-        **_files(connection, ask, paper),
-        "link": link_of(connection),
-    } | (_choices(connection, ask) if plan.to and not sent else {})
+    }
 
 
-def _is_stopped(copy: Row[Any]) -> bool:
-    """Say whether a recall caught it before the axis could have it."""
-    return bool(copy.fault) and copy.fault["key"] == "exchange.held_back" and not copy.tried
+def _unmended(
+    connection: Connection, sent: Sequence[Row[Any]], plan: sending.Plan, listed_at: int
+) -> list[str]:
+    """Name the bodies that would go again under an identifier which the axis still lacks."""
+    again = [it for it in sent if is_unknown(it) and it.organ in plan.to]
+    theirs = select(listed.c.code).where(listed.c.code.in_([it.organ for it in again]))
+    known = set(connection.scalars(theirs)) if again else set()
+    return [it.name for it in again if it.organ not in known or listed_at <= it.queued_at]
 
 
 def _files(connection: Connection, ask: Ask, paper: Row[Any]) -> dict[str, Any]:
@@ -98,6 +124,9 @@ def page(ask: Ask, refusal: Refused | None = None) -> Response:
         theirs = listed.c.code.in_([it.organ for it in values["axis"]["failed"]])
         refusing = connection.execute(select(listed).where(theirs))
         values["phones"] = {it.code: it.phone for it in refusing}
+        hours = select(func.min(outbox.c.ended_at), func.max(outbox.c.ended_at))
+        left = hours.filter_by(paper=paper.id).where(outbox.c.fault.is_(None))
+        values["first_left"], values["last_left"] = connection.execute(left).one()
     values |= {"typed": ask.form, "following": "following" in ask.query}
     return show(ask, "exchange/out.html", 400 if refusal else 200, refusal=refusal, **values)
 

@@ -40,10 +40,7 @@ WAITING = select(inbox).where(TO_DECIDE).order_by(inbox.c.priority.desc(), inbox
 _NEWEST = select(inbox).order_by(inbox.c.id.desc())
 _LEFT = ~QUEUED & (outbox.c.paper.is_not(None) | outbox.c.fault.is_not(None))
 _LEFT_OUT = select(copies.c.paper).where(copies.c.hindrance.is_not(None), copies.c.status == "")
-_RECALLED = select(copies.c.paper).where(copies.c.recall != "")
-UNDELIVERED = select(outgoing).where(
-    outgoing.c.id.in_(_LEFT_OUT.except_(_RECALLED)), with_delivery(Delivery.UNSENT)
-)
+UNDELIVERED = select(outgoing).where(outgoing.c.id.in_(_LEFT_OUT), with_delivery(Delivery.UNSENT))
 VIEWS = {
     "waiting": WAITING,
     "decided": _NEWEST.where(inbox.c.state.in_((*DOCUMENTS, State.ASIDE)), ~TO_DECIDE),

@@ -22,11 +22,13 @@ from office.exchange.following import (
     fill_register,
     has_failed,
     holders_among,
+    is_accepted,
     is_unknown,
 )
 from office.exchange.organs.directory import Directory
 from office.exchange.queueing import QUEUED, queue, queue_status
-from office.exchange.tables import copies, outbox
+from office.exchange.standing import called
+from office.exchange.tables import HELD_BACK, copies, outbox
 from office.kit.files.tables import attachments
 from office.outgoing.flow import State
 from office.outgoing.reading import IN_THE_OPEN, ON_SECRET_ITEM
@@ -58,6 +60,7 @@ class Plan(Struct):
 
     to: dict[str, str] = {}  # names by identifier
     lines: dict[str, list[int]] = {}  # the register's recipients that mean each body
+    called: dict[str, str] = {}  # as `to`, with the ended bodies that each stands for
     by_hand: list[str] = []  # recipients that the directory does not know
 
 
@@ -80,7 +83,9 @@ def files_of(connection: Connection, paper: Row[Any], since: int = 0) -> dict[st
     return found
 
 
-def plan_for(connection: Connection, paper: int, own_id: str, today: date) -> Plan:
+def plan_for(
+    connection: Connection, paper: int, own_id: str, today: date, language: str = "vi"
+) -> Plan:
     directory, sent = Directory(connection, today), copies_of(connection, paper)
     lines = deliveries_of(connection, [paper])[paper]
     owed = {it.id for it in lines if it.state in (Delivery.UNSENT, Delivery.REFUSED)}
@@ -93,6 +98,9 @@ def plan_for(connection: Connection, paper: int, own_id: str, today: date) -> Pl
         for code in (it for it in meant if it not in reached):
             plan.to[code] = meant[code]
             plan.lines.setdefault(code, []).append(line.id)
+    for code, name in plan.to.items():
+        own = (it.name for it in lines if it.id in plan.lines[code])
+        plan.called[code] = called(directory, code, name, own, language)
     return plan
 
 
@@ -105,6 +113,8 @@ def send(c: Change, paper: Row[Any], us: Organ, chosen: Collection[str], terms: 
     package = _queue_paper(c, paper, replace(document, sender=us, to=to), chosen)
     fresh = dict.fromkeys(("status", "reason", "updated", "update_reason"), "")
     _note_copies(c, paper.id, plan, package=package, document=document.id, hindrance=None, **fresh)
+    older = copies.c.document.in_([it.id for it in document.business.replaces])
+    c.connection.execute(copies.update().where(older).values(replaced_by=paper.id))
 
 
 def update(c: Change, paper: Row[Any], chosen: Collection[str], terms: Terms, why: str) -> None:
@@ -184,9 +194,16 @@ def _document(paper: Row[Any], us: Organ, terms: Terms) -> Document:
     )
 
 
+def _restore_replaced(c: Change, paper: int) -> None:
+    """A replacement that nobody has accepted leaves the older paper standing."""
+    if not any(map(is_accepted, copies_of(c.connection, paper))):
+        c.connection.execute(copies.update().filter_by(replaced_by=paper).values(replaced_by=None))
+
+
 def recall(c: Change, paper: Row[Any], why: str = "") -> None:
     """Ask for a paper back from all who may have it. Without `why`, its number was annulled."""
-    hold_back(c, paper.id, Refused("exchange.held_back"))
+    hold_back(c, paper.id, Refused(HELD_BACK))
+    _restore_replaced(c, paper.id)
     standing = [it for it in copies_of(c.connection, paper.id) if not it.recall]
     standing = [it for it in standing if not is_unknown(it)]
     asked = [it for it in standing if it.tried and it.status != StatusCode.REFUSED]

@@ -14,6 +14,7 @@ from sqlalchemy import (
     Table,
     Text,
     UniqueConstraint,
+    select,
 )
 
 from db.tables import office
@@ -22,6 +23,7 @@ from office.kit.files.tables import files
 from office.outgoing.tables import outgoing
 
 PATH = "/office/exchange"
+HELD_BACK = "exchange.held_back"
 
 
 class State(StrEnum):
@@ -113,9 +115,18 @@ copies = Table(
     *(Column(it, Text, nullable=False, server_default="") for it in ("updated", "update_reason")),
     Column("hindrance", JSON(none_as_null=True)),  # why the last package did not leave for them
     Column("heard_at", BigInteger),
+    Column("replaced_by", Integer),  # the paper that was sent in its place
     UniqueConstraint("paper", "organ"),
     Index(None, "document"),
     sqlite_autoincrement=True,
+)
+
+# The papers that were recalled or replaced: they are owed to nobody any more.
+_STOPPED = (outbox.c.fault["key"].as_string() == HELD_BACK) & ~outbox.c.tried
+WITHDRAWN = (
+    select(copies.c.paper)
+    .join_from(copies, outbox)
+    .where((copies.c.recall != "") | copies.c.replaced_by.is_not(None) | _STOPPED)
 )
 
 # At most one row.

@@ -12,6 +12,7 @@ from hub.meeting.base import Refused
 from office.documents.pipeline.traces import NO_NAME
 from office.exchange.erasing import erase_sent
 from office.exchange.out_pages import offer
+from office.exchange.story import deeds_of
 from office.kit.acts import act_once
 from office.kit.files.attachments import Attachments, keep_attached
 from office.kit.files.receiving import upload_job
@@ -81,7 +82,9 @@ def page(ask: Ask, refusal: Refused | None = None) -> Response:
             "paper": lines_of(connection, [row._mapping], set(), ask.here.language)[0],
             "axis": offer(connection, ask, row),
             "entered": is_entered(row),
-            "story": story_of(connection, ask, outgoing, row.id, TOLD, _deed),
+            "story": story_of(
+                connection, ask, outgoing, row.id, TOLD, _deed, deeds_of(connection, row)
+            ),
             "free": unnumbered and next_number(connection, row.series, today, row.drafter),
             "doubt": unnumbered and clock_doubt(connection, row.series, today),
         }

@@ -9,6 +9,7 @@ from sqlalchemy import Text, cast, exists, select
 from hub.catalogue import LANGUAGES, text
 from hub.meeting.base import Refused
 from office.documents.tables import paper_items
+from office.exchange.standing import Standing, standings
 from office.kit.search.sources import Hit, joined
 from office.kit.tables.cells import written
 from office.kit.tables.words import plain
@@ -80,39 +81,45 @@ def lines_of(
 ) -> list[Line]:
     """Return rows with all that the register's columns say."""
     copies = deliveries_of(connection, [row["id"] for row in rows])
+    by_axis = standings(connection, copies, language)
     return [
         _withheld(row, language)
         if row["id"] in withheld
-        else _line(row, copies[row["id"]], language)
+        else _line(row, copies[row["id"]], by_axis[row["id"]], language)
         for row in rows
     ]
 
 
-def _line(row: Line, copies: list[Row[Any]], language: str) -> Line:
-    names = [one.name for one in copies] or addressees(row["recipients"])[0]
-    answers = (_answer(one, language) for one in copies if one.answered_on)
+def _line(row: Line, copies: list[Row[Any]], standing: Standing, language: str) -> Line:
+    names = [standing.heirs.get(it.id, it.name) for it in copies] or addressees(row["recipients"])[
+        0
+    ]
+    answers = (
+        _answer(it, name, language)
+        for it, name in zip(copies, names, strict=False)
+        if it.answered_on
+    )
     annulled = row["state"] == State.ANNULLED
     why = text(language, "outgoing.annulled_because", reason=row["reason"].rstrip("."))
     return dict(row) | {
         "withheld": False,
         "heading": heading_of(row["series"], row["title"]),
         "deliveries": copies,
+        "standing": standing,
         "names": names,
         "to": "; ".join(names),
         "sent_on": min((one.sent_on for one in copies if one.sent_on), default=None),
         "receipts": "; ".join(answers),
-        "remarks": joined(why if annulled else "", row["note"]),
+        "remarks": joined(why if annulled else "", standing.withdrawn, row["note"]),
     }
 
 
 def _withheld(row: Line, language: str) -> Line:
     bare = {**row, "recipients": [], "note": "", "reason": "…"}
     heading = heading_of(row["series"], f"({text(language, 'outgoing.withheld')})")
-    return {**_line(bare, [], language), "withheld": True, "heading": heading}
+    return {**_line(bare, [], Standing(), language), "withheld": True, "heading": heading}
 
 
-def _answer(copy: Row[Any], language: str) -> str:
+def _answer(copy: Row[Any], name: str, language: str) -> str:
     refused = text(language, "outgoing.copy_refused") if copy.state == Delivery.REFUSED else ""
-    return f"{copy.name}: " + ", ".join(
-        filter(None, (written(copy.answered_on), refused, copy.remark))
-    )
+    return f"{name}: " + ", ".join(filter(None, (written(copy.answered_on), refused, copy.remark)))

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 
 from hub.meeting.base import Refused
+from office.exchange.tables import WITHDRAWN
 from office.kit.tables.cells import tidy, written
 from office.kit.written import listed
 from office.outgoing.tables import deliveries, outgoing
@@ -74,4 +75,6 @@ def note_delivery(c: Change, row: Row[Any], state: Delivery, day: date, remark: 
 def with_delivery(state: Delivery) -> ColumnElement[bool]:
     """Say of a paper that it stands and has a recipient in this state."""
     having = select(deliveries.c.outgoing).filter_by(state=state)
-    return (outgoing.c.state == "issued") & outgoing.c.id.in_(having)
+    return (
+        (outgoing.c.state == "issued") & outgoing.c.id.in_(having) & outgoing.c.id.not_in(WITHDRAWN)
+    )

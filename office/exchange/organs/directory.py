@@ -53,6 +53,17 @@ class Directory:
             named = {code: name for code, name in named.items() if name == line}
         return named if len(named) == 1 else self._heirs(self._grouped[_key(line)])
 
+    def inherits(self, code: str, line: str) -> bool:
+        """Say that the line names one other body, which this one has succeeded."""
+        named, own = self._named[_key(line)] or self._grouped[_key(line)], self.codes_of(code)
+        if len(named) != 1 or named[0].code in own:
+            return False
+        row, passed = self._coded.get(named[0].successor_code), set()
+        while row and row.code not in own and row.id not in passed:
+            passed.add(row.id)
+            row = self._coded.get(row.successor_code)
+        return bool(row and row.code in own)
+
     def _heirs(self, rows: list[Row[Any]]) -> dict[str, str]:
         return {heir.code: heir.name for heir in map(self._heir, rows) if heir}
 

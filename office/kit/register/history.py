@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from heapq import merge
 from typing import TYPE_CHECKING, NamedTuple
 
 from hub.auth import accounts
@@ -13,7 +14,7 @@ from office.kit.changes import history
 from office.kit.files.attachments import attachment_history
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Collection, Iterator
+    from collections.abc import Callable, Collection, Iterable, Iterator
 
     from sqlalchemy import Connection, Table
 
@@ -29,6 +30,15 @@ class Event(NamedTuple):
     differences: list[tuple[str, str, str]]  # a column's label, its text before and after
 
 
+class Deed(NamedTuple):
+    """An event before it is put into words."""
+
+    at: int
+    actor: str
+    verb: str
+    told: list[tuple[str, str, str]]
+
+
 def story_of(
     connection: Connection,
     ask: Ask,
@@ -36,10 +46,12 @@ def story_of(
     id: int,
     columns: Collection[ListColumn],
     deed: Callable[[Revision], str] = lambda _: "",
+    unlogged: Iterable[Deed] = (),
 ) -> list[Event]:
     """Return what happened to a row and its files, the latest first; other columns stay untold.
 
     `deed` names a step more exactly than "changed", by the end of a key `parts.story_…`.
+    `unlogged` is what other tables know of the row, the oldest first.
     """
     names, language = accounts.names(ask.site.doors), ask.here.language
     names[HUB_ACTOR] = text(language, "parts.the_system")
@@ -52,10 +64,12 @@ def story_of(
         for it in history(connection, table, id)
     ]
     of_files = [_of_attachment(it) for it in attachment_history(connection, table, id)]
+    steps = sorted(own + of_files, key=lambda one: one[0].change)
+    logged = (Deed(it.at, it.actor, verb, told) for it, verb, told in steps)
     return [
-        Event(f"{hall_time(it.at):%H:%M %d/%m/%Y}", names.get(it.actor, it.actor), verb, told)
-        for it, verb, told in sorted(own + of_files, key=lambda one: one[0].change)[::-1]
-    ]
+        Event(f"{hall_time(at):%H:%M %d/%m/%Y}", names.get(actor, actor), verb, told)
+        for at, actor, verb, told in merge(logged, unlogged, key=lambda it: it.at)
+    ][::-1]
 
 
 def _of_attachment(revision: Revision) -> tuple[Revision, str, list[tuple[str, str, str]]]:

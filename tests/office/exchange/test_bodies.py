@@ -5,6 +5,7 @@ import pytest
 from office.exchange.ends.axis import AxisEnd
 from office.exchange.ends.port import Agency
 from office.exchange.organs.tables import organs
+from office.exchange.overview import moment
 from office.exchange.simulator.faults import Faults, set_faults
 from office.exchange.simulator.server import running
 from office.exchange.tables import PATH, copies, inbox, outbox
@@ -46,11 +47,18 @@ def test_an_unknown_body_is_named_holds_up_nobody_and_gets_the_paper_once_it_is_
     assert "Sở Y tế (H7) Trục không có mã định danh này" in read(us.clerk, f"{PATH}/out/1")
     assert "Trục không có mã của: Sở Y tế" in read(us.clerk, f"{OUT}/1")
     assert "01/NQ-HĐND còn nơi chưa gửi được" in read(us.clerk, "/office")
+    for path in (f"{PATH}/out/1", f"{OUT}/1"):
+        assert "Không gửi được" in read(us.clerk, path)
+        assert f'class="key gold" href="{BODIES}"' in us.clerk.page
+    first = f"gửi qua Trục liên thông lúc {moment(us.rows(outbox, 'ended_at')[0][0])}"
+    us.later(120)
     assert "Dùng mã H99.13" in fetch(us)
     assert fill(us.clerk, BODIES, adopt="3 H99.12").status_code == 400
     us.press(BODIES, adopt="3 H99.13")
+    assert 'class="key gold" data-final form="axis"' in us.clerk.open(f"{PATH}/out/1").text
     us.send(1)
     rounds(us, them, us)
+    assert f"{first} · gói sau cùng lúc" in read(us.clerk, f"{PATH}/out/1")
     assert us.rows(copies, "organ", "status") == [("H2.01", "01")] * 2 + [("H99.13", "03")]
     assert them.rows(inbox, "times") == [(1,), (1,)]
     assert "chưa gửi được" not in read(us.clerk, "/office")
