@@ -55,14 +55,9 @@ def story_of(
     """
     names, language = accounts.names(ask.site.doors), ask.here.language
     names[HUB_ACTOR] = text(language, "parts.the_system")
-    own = [
-        (
-            it,
-            deed(it) or verb_of(it.before, it.after, it.undoes),
-            list(differences(it, columns, language)),
-        )
-        for it in history(connection, table, id)
-    ]
+    past = history(connection, table, id)
+    verbs = ((it, deed(it) or verb_of(it.before, it.after, it.undoes)) for it in past)
+    own = [(it, verb, list(differences(it, columns, language))) for it, verb in verbs]
     of_files = [_of_attachment(it) for it in attachment_history(connection, table, id)]
     steps = sorted(own + of_files, key=lambda one: one[0].change)
     logged = (Deed(it.at, it.actor, verb, told) for it, verb, told in steps)

@@ -36,6 +36,12 @@ def fetch(council) -> str:
     return read(council.clerk, BODIES)
 
 
+def assert_the_gold_key_leads_to_mending(council) -> None:
+    for path in (f"{PATH}/out/1", f"{OUT}/1"):
+        assert "Không gửi được" in read(council.clerk, path)
+        assert f'class="key gold" href="{BODIES}"' in council.clerk.page
+
+
 def test_an_unknown_body_is_named_holds_up_nobody_and_gets_the_paper_once_it_is_mended(both):
     us, them = both
     us.know(name="Sở Y tế", code="H7")
@@ -47,9 +53,7 @@ def test_an_unknown_body_is_named_holds_up_nobody_and_gets_the_paper_once_it_is_
     assert "Sở Y tế (H7) Trục không có mã định danh này" in read(us.clerk, f"{PATH}/out/1")
     assert "Trục không có mã của: Sở Y tế" in read(us.clerk, f"{OUT}/1")
     assert "01/NQ-HĐND còn nơi chưa gửi được" in read(us.clerk, "/office")
-    for path in (f"{PATH}/out/1", f"{OUT}/1"):
-        assert "Không gửi được" in read(us.clerk, path)
-        assert f'class="key gold" href="{BODIES}"' in us.clerk.page
+    assert_the_gold_key_leads_to_mending(us)
     first = f"gửi qua Trục liên thông lúc {moment(us.rows(outbox, 'ended_at')[0][0])}"
     us.later(120)
     assert "Dùng mã H99.13" in fetch(us)
