@@ -81,6 +81,7 @@ class Business(Struct, frozen=True, kw_only=True):
     running_since: int | None
     delay: int  # of the sitting, before the item overran
     rest: int  # planned for all that waits
+    planned_end: int | None = None  # of the sitting, on the day that it is held
 
 
 class Bulletin(Struct, frozen=True):

@@ -2,15 +2,17 @@
 
 from __future__ import annotations
 
+from datetime import date, datetime
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
 from hub.app.captions import with_parents
 from hub.bulletin import Bulletin, Business, Declared, Rated, Sitting, Speaker, Topic
+from hub.clock import HALL_ZONE, hall_time
 from hub.meeting.agenda.agenda import agenda_part
 from hub.meeting.agenda.onwards import waiting
-from hub.meeting.base import HALL
+from hub.meeting.base import HALL, SECOND
 from hub.meeting.eyes import Eyes
 from hub.meeting.kinds import ItemStage, VoteStage
 from hub.meeting.memo import kept
@@ -80,7 +82,17 @@ def _business(whole: Meeting) -> Business:
         running_since=agenda.run_since and hour(agenda.run_since),
         delay=agenda.delay,
         rest=agenda.rest,
+        planned_end=_planned_end(sitting.starts, sitting.ends, hour(sitting.opened_at or 0)),
     )
+
+
+def _planned_end(starts: str, ends: str, opened: int) -> int | None:
+    """A sitting that is held on another day than planned keeps its hours."""
+    if not (starts and ends[10:]):
+        return None
+    moved = hall_time(opened).date() - date.fromisoformat(starts[:10])
+    end = datetime.fromisoformat(ends).replace(tzinfo=HALL_ZONE) + moved
+    return int(end.timestamp()) * SECOND
 
 
 def _in_public(meeting: Meeting) -> Meeting:

@@ -32,6 +32,7 @@ class Shown(Struct, frozen=True):
     business: Business | None = None
     captions: tuple[Caption, ...] = ()
     captioned: bool = False
+    withheld: bool = False  # the item under way; a secret one looks like any other
 
     @property
     def under_way(self) -> bool:
@@ -51,14 +52,20 @@ class Shown(Struct, frozen=True):
         if not (self.business and self.business.coming):
             return []
         it, found = self.business, list[tuple[int, Topic | None]]()
-        at = free = max(self.now, it.resumes_at or 0) + max(0, self._left(it))
+        at = free = self._free(it)
         for topic in it.coming:
             found.append((at, topic))
             at += topic.minutes * MINUTE
         return [*found, (max(at, free + it.rest), None)]
 
     def minutes_late(self, business: Business) -> int:
-        return (business.delay + max(0, -self._left(business))) // MINUTE
+        """As the chair's desk counts: expected end less planned end, else what items overran."""
+        if business.planned_end is None:
+            return (business.delay + max(0, -self._left(business))) // MINUTE
+        return (self._free(business) + business.rest) // MINUTE - business.planned_end // MINUTE
+
+    def _free(self, business: Business) -> int:
+        return max(self.now, business.resumes_at or 0) + max(0, self._left(business))
 
     def _left(self, business: Business) -> int:
         return business.left - (self.now - (business.running_since or self.now))
@@ -85,7 +92,9 @@ def shown_to(visit: Visit) -> Shown:
     if session is None:
         return bare
     business = _without(secret, told.business, session)
-    if told.sitting.standing != "open":
+    if told.sitting.standing == "open":
+        bare = replace(bare, withheld=bool(told.business.item and not business.item))
+    else:
         business = replace(business, item=None, speaker=None, voting=None)
     speech = business.speaker.speech if business.speaker else None
     said = tuple(it for it in last.captions if it.speech == speech)

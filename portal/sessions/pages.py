@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 
 from hub.meeting.kinds import ItemStage, Stage
 from portal.council.paging import Paged
+from portal.live.showing import shown_to
 from portal.sessions.questioning import issues
 from portal.sessions.showing import asked_session, published, required, show_session, show_worded
 from portal.sessions.timing import expected
@@ -44,7 +45,7 @@ def one(visit: Visit) -> Response:
         folds=[(len(it), _by_sitting(session, it)) for it in _folds(session.agenda, current)],
         counts={name: Counter(it.item for it in rows) for name, rows in lists.items()},
         issues=issues(session),
-        expected=expected(session),
+        expected=expected(session, None if visit.query.get("version") else shown_to(visit)),
         live=_is_live(visit, session),
     )
 

@@ -11,14 +11,23 @@ if TYPE_CHECKING:
     from collections.abc import Iterator
 
     from office.publishing.sessions.public import Session, Sitting
+    from portal.live.showing import Shown
 
 _TAKEN = (ItemStage.UNDER_WAY, ItemStage.FINISHED)
 
 
-def expected(session: Session) -> dict[str, str]:
-    """Return hours by item. After an item of unknown length, its sitting has no more."""
-    coming = (it for it in session.sittings if Stage.CLOSED not in (it.stage, session.stage))
-    return dict(pair for it in coming for pair in _in_sitting(session, it))
+def expected(session: Session, live: Shown | None = None) -> dict[str, str]:
+    """Return hours by item. After an item of unknown length, its sitting has no more.
+
+    While the session sits, the hall's own forecast replaces the edition's for all that has begun.
+    """
+    coming = [it for it in session.sittings if Stage.CLOSED not in (it.stage, session.stage)]
+    heard: dict[str, str] = {}
+    if live and live.session and live.session.id == session.id:
+        heard = {topic.id: live.hour(at) for at, topic in live.timetable if topic}
+        begun = {it.sitting for it in session.agenda if it.id in heard}
+        coming = [it for it in coming if not it.opened_at and it.id not in begun]
+    return dict(pair for it in coming for pair in _in_sitting(session, it)) | heard
 
 
 def _in_sitting(session: Session, sitting: Sitting) -> Iterator[tuple[str, str]]:

@@ -1,8 +1,12 @@
 """What the band and the live page say without a script, and what they never say."""
 
-import pytest
+from datetime import datetime
 
-from hub.clock import hall_time
+import pytest
+from msgspec.structs import replace
+
+from hub.app.bulletins import _planned_end
+from hub.clock import HALL_ZONE, hall_time
 from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.agenda.programme import ChangeItem, InsertItem
 from hub.meeting.base import SECOND
@@ -13,8 +17,12 @@ from hub.meeting.speaking.floor import GiveFloorTo
 from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
 from office.documents.tables import paper_items
 from office.publishing import editions
+from office.publishing.sessions import public
+from portal.live.showing import MINUTE, Shown
+from portal.sessions.timing import expected
 
 DETAILS = ["Thảo luận", "Nguyễn Văn A5", "Thưa Chủ tọa", "85/85", "Mục 3"]
+WITHHELD = "Nội dung đang họp chưa được công bố"
 CLOSE, REOPEN = (DecidePrivacy(sitting="B1", closed=it, reason="KÍN") for it in (True, False))
 
 
@@ -40,6 +48,7 @@ def test_a_result_shows_once_declared_then_moves_to_the_list(chamber):
     card, row = "Cần 43/85, có 61.", "61/85 tán thành"
     assert chamber.shows(card, row, paths=["/live"]) == [card, row]
     assert chamber.shows("<script>", "&lt;script&gt;") == ["&lt;script&gt;"]
+    assert chamber.shows("Trang chi tiết sẽ có khi", paths=["/"])
     chamber.after(30).do()
     assert chamber.shows(card, row, paths=["/live"]) == [row]
     chamber.do(AnnulVote(vote=vote, reason="nhầm lẫn"))
@@ -78,13 +87,14 @@ def test_a_withheld_item_takes_its_parts_speaker_captions_and_votes_along(chambe
     chamber.do(StartItem(item=chamber.meeting.agenda[2]), GiveFloorTo(person="A7"))
     chamber.after(30).do(said="Lời nói")
     words = ["Của mục", "Không ghi mục", "Phần con", "Văn A7", "Lời nói", "Mục 4"]
-    assert chamber.shows(*words) == words
+    assert chamber.shows(*words, WITHHELD) == words
     if how == "secret":
         with street.house.office.begin() as connection:
             connection.execute(paper_items.insert(), [{"session": 1, "item": it} for it in "23"])
     else:
         chamber.publish(without=("2", "3"))
     assert chamber.shows("85/85", *words) == ["85/85"]
+    assert all(chamber.shows(WITHHELD, paths=[it]) for it in ("/", "/live"))
 
 
 def test_a_hub_that_is_away_a_break_and_the_end(chamber):
@@ -101,3 +111,18 @@ def test_a_hub_that_is_away_a_break_and_the_end(chamber):
     chamber.do(CloseSitting(sitting="B1"))
     assert chamber.shows("Lúc này không có buổi họp", paths=["/live"])
     assert not chamber.shows("live-title", paths=["/"])
+
+
+def test_the_delay_is_the_desks_and_the_agenda_has_the_halls_hours(chamber, street):
+    chamber.publish()
+    told = chamber.public.portal.heard.last.bulletin
+    now = int(datetime(2026, 12, 28, 8, 29, 45, tzinfo=HALL_ZONE).timestamp()) * SECOND
+    end = _planned_end("2026-12-10T07:30", "2026-12-10T10:35", now)
+    left = {"left": 0, "running_since": None, "delay": 6 * MINUTE, "rest": 127 * MINUTE}
+    business = replace(told.business, planned_end=end, **left)
+    with street.house.office.connect() as connection:
+        session = public.session(connection, 1, street.house.now)
+    shown = Shown(told.sitting, now, False, session, business)
+    assert shown.minutes_late(business) == 1
+    assert shown.minutes_late(replace(business, planned_end=None)) == 6
+    assert expected(session, shown)[business.coming[0].id] == "08:29"
