@@ -24,6 +24,7 @@ from portal.lookup.codes import read_code
 from portal.lookup.feed import feed
 from portal.lookup.story import events_of
 from portal.opendata.serving import served
+from portal.sessions.wording import day_of
 
 if TYPE_CHECKING:
     from portal.kit.visit import Visit
@@ -84,7 +85,10 @@ def every(visit: Visit) -> Response:
     places = sorted({one.place for it in found for one in it.origins} - {""}, key=plain)
     asked = visit.query.get("place")
     listed = [it for it in found if not asked or any(one.place == asked for one in it.origins)]
-    return show_page(visit, "lookup/every.html", paged=Paged(visit, listed), places=places)
+    paged = Paged(visit, listed)
+    with visit.office.connect() as connection:
+        courses = [public.course(connection, it.key, visit.now) for it in paged.rows]
+    return show_page(visit, "lookup/every.html", paged=paged, places=places, courses=courses)
 
 
 def petition(visit: Visit, template: str = "lookup/petition.html") -> Response:
@@ -95,8 +99,10 @@ def petition(visit: Visit, template: str = "lookup/petition.html") -> Response:
         promised = [one for one in promises(connection, now) if key in one.petitions]
         held = sessions(connection, now) if it.questions else []
     asked = [one for at in held for one in at.questions if (at.id, one.id) in it.questions]
-    events = events_of(visit, it, promised)
-    return show_page(visit, template, it=it, promised=promised, asked=asked, events=events)
+    days = [day_of(at.starts) for at in held if any(one in asked for one in at.questions)]
+    asked_on = min(filter(None, [one.day for one in promised] or days), default=None)
+    told = {"asked": asked, "asked_on": asked_on, "events": events_of(visit, it, promised)}
+    return show_page(visit, template, 200, it=it, promised=promised, **told)
 
 
 def thread(visit: Visit) -> Response:

@@ -62,6 +62,7 @@ def test_a_petition_and_a_report_are_found_in_the_same_field(public, street):
         assert "Thiếu <b>nước" in (page := read(guest, path))
         assert not [it for it in ("Thị Hoa", "0912345678", "Giếng cạn") if it in guest.page]
     assert "Đã quá hạn trả lời" in read(guest, f"/feeds{PAGE}.atom")
+    assert "quá hạn 4 ngày" in read(guest, "/petitions").lower()
     assert "Hỏi Hội đồng" in read(guest, PAGE)
     assert page.count("Trả lời: Quá hạn 4 ngày") == 2
     with street.change() as c:
