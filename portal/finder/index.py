@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from datetime import date
 from threading import Lock
 from typing import TYPE_CHECKING
@@ -20,7 +21,7 @@ if TYPE_CHECKING:
     from portal.kit.portal import Portal
     from portal.kit.visit import Visit
 
-EARLIER = "earlier"  # than the first public session
+EARLIER = "earlier"  # than every term that has a public session
 WAIT_SECONDS = 10
 FRESH = 10 * SECOND  # a part may also hide something or change its state without a new edition
 
@@ -54,13 +55,20 @@ class Index:
 
 
 def _in_terms(every: list[Entry]) -> list[Entry]:
-    """What no session holds belongs to the term of the last public session before its day."""
-    begun = sorted((it.day, it.term) for it in every if it.kind == "session" and it.day)
+    """What no session holds belongs to the last term that had begun by its day."""
+    held = ((it.day, it.term) for it in every if it.kind == "session" and it.day)
+    begun = sorted((_begun_by(day, term), term) for day, term in held)
 
     def term_on(day: date) -> str:
         return next((term for first, term in reversed(begun) if first <= day), EARLIER)
 
     return [it if it.term or not it.day else replace(it, term=term_on(it.day)) for it in every]
+
+
+def _begun_by(session: date, term: str) -> date:
+    """Councils are elected in spring, so a term that names its years has begun by that July."""
+    years = re.search(r"\b(20[0-9]{2})\W+20[0-9]{2}\b", term)
+    return min(session, date(int(years[1]), 7, 1)) if years else session
 
 
 _indexes: WeakKeyDictionary[Portal, dict[str, Index]] = WeakKeyDictionary()

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import re
 from collections import Counter
 from functools import partial
 from typing import TYPE_CHECKING
+from urllib.parse import urlencode
 
 from office.kit.search.rules import tidy_query
 from portal.council.frame import show_page
@@ -21,11 +23,15 @@ if TYPE_CHECKING:
     from portal.council.entry import Entry
     from portal.kit.visit import Visit
 
+_CODE = re.compile(r"(?:[ĐD]T\W*)?(?:[0-9][ .-]?){7,}", re.IGNORECASE)  # of a report or a letter
+
 
 def search(visit: Visit) -> Response:
     typed, kind, year = (tidy_query(visit.query.get(it, "")) for it in ("q", "kind", "year"))
     sought = Search(typed)
     every = found(visit, sought.query) if sought.query.phrases else []
+    if not every and _CODE.fullmatch(typed):
+        return visit.go(f"/look-up?{urlencode({'code': typed})}")
     hits = [it for it in every if tidy_query(visit.query.get("term", "")) in ("", it.term)]
     of_kind = [it for it in hits if kind in ("", it.kind)]
     return show_page(

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from typing import TYPE_CHECKING
 
 from office.publishing.resolutions.public import resolutions
@@ -20,7 +21,17 @@ def entries(visit: Visit) -> Iterator[Entry]:
         found = resolutions(connection, visit.now)
     for it in found:
         text = f"{whole_text(it.texts)} {it.title_en}".strip()
-        yield Entry("resolution", it.title, it.path, it.notation, text, it.day, cited_as(it))
+        cited = " ".join((cited_as(it), *other_numbers(it.title_en)))
+        yield Entry("resolution", it.title, it.path, it.notation, text, it.day, cited)
+
+
+def other_numbers(english: str) -> Iterator[str]:
+    """The search takes whole words, so each is offered as a regular singular or plural too."""
+    for word in re.findall("[a-z]{4,}", english.lower()):
+        if word.endswith("s"):
+            yield re.sub("(?<=ss|ch|sh)es$|(?<=x)es$|s$", "", re.sub("ies$", "y", word))
+        else:
+            yield re.sub("(?<![aeiou])y$", "ie", word) + "s"
 
 
 def cited_as(it: Resolution) -> str:

@@ -1,5 +1,6 @@
 """The search finds what is public, from its hour until it is withdrawn."""
 
+from datetime import date
 from urllib.parse import urlencode
 
 from lxml import html
@@ -7,6 +8,9 @@ from lxml import html
 from hub.meeting.base import SECOND
 from office.publishing import editions
 from office.publishing.sessions.public import SESSIONS
+from portal.council.entry import Entry
+from portal.finder.index import _in_terms
+from portal.resolutions.finding import other_numbers
 from tests.office.publishing.published import published
 
 
@@ -36,3 +40,19 @@ def test_the_search_follows_what_is_public(public, backoffice) -> None:
         editions.withdraw(c, SESSIONS, "1")
     assert hits(citizen, q="nuoc sach") == []
     assert "<entry>" not in citizen.open(feed).raise_for_status().text
+
+
+def test_a_term_begins_before_its_first_public_session() -> None:
+    session = Entry("session", "", "", day=date(2026, 12, 8), term="XIX (2026-2031)")
+    raised = [Entry("petition", "", "", day=date(year, 11, 3)) for year in (2025, 2026)]
+    assert [it.term for it in _in_terms([*raised, session])] == ["earlier", *[session.term] * 2]
+
+
+def test_a_code_leads_to_the_look_up(public) -> None:
+    answer = public.guest().browser.get("/search?q=7003614", follow_redirects=False)
+    assert answer.headers["location"] == "/look-up?code=7003614"
+
+
+def test_english_words_are_found_in_either_number() -> None:
+    found = other_numbers("Doctors, policies, taxes, levy, road")
+    assert list(found) == ["doctor", "policy", "tax", "levies", "roads"]
