@@ -81,7 +81,9 @@ def preview(ask: Ask, refusal: Refused | None = None) -> Response:
         public = session(connection, found.number, ask.now)
         if public and ready:
             new = ready[0].content
-            along = (one.title for one in going_along(connection, public, new))
+            along = (
+                (f"outcomes.{it.kind}", it.title) for it in going_along(connection, public, new)
+            )
             values["left_out"] = [*_left_out(public, new, ask.here.language), *along]
     making = describe(ask, job) if job and job.state != "done" and not ready else None
     values |= {"ready": ready[0] if ready else None, "making": making, "refusal": refusal}
@@ -125,18 +127,22 @@ def _lines(connection: Connection, found: Held) -> tuple[Line, ...]:
     return agenda_of(connection, found.number, replace(found.meeting, items=items))
 
 
-def _left_out(public: Session, new: Session, language: str) -> Iterator[str]:
-    """Name what the public version has and the new one lacks."""
+def _left_out(public: Session, new: Session, language: str) -> Iterator[tuple[str, str]]:
+    """Name what the public version has and the new one lacks, each after the key of its kind."""
     if any(one.names for one in public.votes) and not any(one.names for one in new.votes):
-        yield text(language, "publishing.with_names")
+        yield "publishing.part_votes", text(language, "publishing.with_names")
     if any(one.clip for one in public.speeches) and not any(one.clip for one in new.speeches):
-        yield text(language, "publishing.with_sound")
+        yield "publishing.part_speeches", text(language, "publishing.with_sound")
     if {it.id for it in public.speeches if it.text} & {it.id for it in new.speeches if not it.text}:
-        yield text(language, "publishing.with_unchecked")
+        yield "publishing.part_speeches", text(language, "publishing.with_unchecked")
     if public.minutes and not new.minutes:
-        yield text(language, "publishing.with_minutes")
-    yield from (one.title for one in public.agenda if one.id not in new.item_by_id)
-    yield from (one.title for one in public.documents if one.id not in new.document_ids)
+        yield "publishing.part_documents", text(language, "publishing.with_minutes")
+    for item in public.agenda:
+        if item.id not in new.item_by_id:
+            yield "publishing.part_agenda", f"{item.place}. {item.title}"
+    for paper in public.documents:
+        if paper.id not in new.document_ids:
+            yield "publishing.part_documents", " · ".join(filter(None, (paper.number, paper.title)))
 
 
 def _prepared(connection: Connection, found: Held) -> list[Row[Any]]:

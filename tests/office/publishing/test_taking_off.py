@@ -3,6 +3,7 @@
 import asyncio
 
 import pytest
+from lxml import html
 
 from db.engine import write
 from hub.meeting.votes.vote_results import AnnulVote
@@ -48,7 +49,10 @@ def test_an_earlier_version_loses_what_is_unticked_and_keeps_the_rest(council: C
     council.papers.documents[1] = 1
     paper, revised = first("documents/1").content, council.papers.revise(1, ["Bản mới"])
     seen = council.previews(item=["mo", "nq", "het"], document=[str(revised)], sound=None)
-    assert "in earlier versions too: The sound of each speech; Chất vấn." in council.clerk.page
+    going = html.fromstring(council.clerk.page).xpath("//*[@id='left-out']//li//text()")
+    assert going[::2] == ["The sound of each speech", "3. Chất vấn", "Chất vấn"]
+    assert going[1::2] == ["Speeches", "Agenda", "Documents"]
+    assert "their pages go too" in council.clerk.page
     assert ASKED in first("questioning").text
     council.publishes(seen)
     page = council.reads(FIRST).text

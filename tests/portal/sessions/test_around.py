@@ -43,3 +43,8 @@ def test_a_missing_page_wears_the_look_of_its_part(reader) -> None:
     ):
         assert reader.status(path) == 404
         assert reader.all("//header/@class") == [look]
+
+
+def test_a_missing_page_says_that_it_may_have_been_withdrawn(reader) -> None:
+    assert reader.status("/sessions/9") == 404
+    assert reader.all("//main/div/p[contains(., 'đã được gỡ khỏi cổng')]")
