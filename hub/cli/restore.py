@@ -21,6 +21,7 @@ from hub.catalogue import text
 from hub.cli import Stopped, command_parser, settings_in, spoken_language
 from hub.cli.archive import as_backup, is_archive
 from hub.cli.copy import is_empty, place_at
+from hub.cli.restore_exchange import exchange_warning, has_exchanged
 from hub.cli.trouble import not_done, unreadable
 from hub.cli.trusted import restore_trusted
 from hub.cli.verify import add_witness, tell, told_misfit, witness_of
@@ -52,6 +53,7 @@ class Proof(NamedTuple):
 
     sessions: Heads
     office: Verified | None
+    exchanged: bool
 
 
 def add_parser(subparsers: Subparsers) -> None:
@@ -84,14 +86,20 @@ def run(arguments: Namespace) -> int:
         raise not_done(failure) from failure
     except (DBAPIError, NotReadable) as failure:
         raise unreadable(arguments.data, failure) from failure
-    trust = "" if is_archive(copy) else restore_trusted(settings_in(arguments.data), copy)
+    notes = [] if is_archive(copy) else finish(settings_in(arguments.data), copy, proof)
     more = {"copy": str(copy), "aside": aside and str(aside)}
     tell(proof.sessions, proof.office or Verified(), as_json=arguments.json, **more)
     if not arguments.json:
         tell_rest(chosen, copy, aside, whole=proof.office is not None)
-    if trust:
-        print(trust, file=sys.stderr if arguments.json else sys.stdout)
+    for note in filter(None, notes):
+        print(note, file=sys.stderr if arguments.json else sys.stdout)
     return 0
+
+
+def finish(restored: Settings, copy: Path, proof: Proof) -> list[str]:
+    """Put the trusted authorities back, and return what the operator has yet to see to."""
+    exchanges = proof.exchanged or restored.exchanges
+    return [restore_trusted(restored, copy), exchange_warning(copy) if exchanges else ""]
 
 
 def source_of(arguments: Namespace) -> Path:
@@ -134,7 +142,7 @@ def stage_all(copy: Path, witness: list[str], folder: Path, *, damaged_office: b
             for file in folder.glob(f"{OFFICE_FILE}*"):
                 file.unlink()
     check_witness(proven, set(witness) - set(office.digests if office else ()))
-    return Proof(proven, office)
+    return Proof(proven, office, has_exchanged(folder))
 
 
 def into_folder(

@@ -86,11 +86,18 @@ def _by_date(folder: Path) -> list[Backup]:
     found = []
     for path in folder.iterdir() if folder.is_dir() else ():
         name = _NAME.fullmatch(path.name)
-        if name and (path.suffix == DUMP or (path / LIVE_FILE).is_file()):
-            with suppress(ValueError):
-                at = datetime.strptime(name[1], STAMP)
-                found.append(Backup(at, int(name[2] or 0), path))
+        at = made_at(path)
+        if name and at and (path.suffix == DUMP or (path / LIVE_FILE).is_file()):
+            found.append(Backup(at, int(name[2] or 0), path))
     return sorted(found)
+
+
+def made_at(copy: Path) -> datetime | None:
+    """Return the hall's time in a backup's name; one that was renamed may have none."""
+    if name := _NAME.fullmatch(copy.name):
+        with suppress(ValueError):
+            return datetime.strptime(name[1], STAMP)
+    return None
 
 
 def is_backup(path: Path) -> bool:
