@@ -9,7 +9,7 @@ from msgspec.structs import replace
 
 from hub.app.captions import with_parents
 from hub.bulletin import Bulletin, Business, Declared, Rated, Sitting, Speaker, Topic
-from hub.clock import HALL_ZONE, hall_time
+from hub.clock import hall_time
 from hub.meeting.agenda.agenda import agenda_part
 from hub.meeting.agenda.onwards import waiting
 from hub.meeting.base import HALL, SECOND
@@ -17,6 +17,7 @@ from hub.meeting.eyes import Eyes
 from hub.meeting.kinds import ItemStage, VoteStage
 from hub.meeting.memo import kept
 from hub.meeting.outside import known_outside
+from hub.meeting.rules.day_count import HALL_ZONE
 from hub.meeting.sitting.airing import matters_of
 from hub.meeting.sitting.closed import UNDER_WAY
 from hub.meeting.sitting.roll import attendance_part

@@ -7,6 +7,7 @@ from contextlib import contextmanager
 from itertools import count
 
 import httpx
+from lxml.html import fromstring
 from sqlalchemy import Engine
 from starlette.testclient import TestClient
 
@@ -43,6 +44,11 @@ class Council:
         assert self.clerk.fill_in(PAGE, **ticks).status_code == 303
         work_off(self.papers, PREPARE)
         return re.search(r'name="seen" value="(\w+)"', self.clerk.open(PREVIEW).text)[1]
+
+    def left_out(self) -> list[tuple[str, str]]:
+        """Return what the preview says will leave the portal: each title and its part."""
+        rows = fromstring(self.clerk.page).xpath("//*[@id='left-out']//li")
+        return [(row.text, row.findtext("small")) for row in rows]
 
     def publishes(self, seen: str, **hour: str) -> httpx.Response:
         self.clerk.open(PREVIEW)

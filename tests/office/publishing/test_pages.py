@@ -69,7 +69,7 @@ def test_a_state_secret_takes_its_versions_off_at_once(council: Council) -> None
 
     council.publishes(council.previews(document=["2"]))
     seen = council.previews(document=None)
-    assert "in earlier versions too: Chất vấn." in council.clerk.page
+    assert council.left_out() == [("Chất vấn", "Documents")]
     council.publishes(seen)
     assert statuses() == [200, 200]
     erase(council.papers.office, council.papers.settings, 2)

@@ -3,7 +3,6 @@
 import asyncio
 
 import pytest
-from lxml import html
 
 from db.engine import write
 from hub.meeting.votes.vote_results import AnnulVote
@@ -49,9 +48,11 @@ def test_an_earlier_version_loses_what_is_unticked_and_keeps_the_rest(council: C
     council.papers.documents[1] = 1
     paper, revised = first("documents/1").content, council.papers.revise(1, ["Bản mới"])
     seen = council.previews(item=["mo", "nq", "het"], document=[str(revised)], sound=None)
-    going = html.fromstring(council.clerk.page).xpath("//*[@id='left-out']//li//text()")
-    assert going[::2] == ["The sound of each speech", "3. Chất vấn", "Chất vấn"]
-    assert going[1::2] == ["Speeches", "Agenda", "Documents"]
+    assert council.left_out() == [
+        ("The sound of each speech", "Speeches"),
+        ("3. Chất vấn", "Agenda"),
+        ("Chất vấn", "Documents"),
+    ]
     assert "their pages go too" in council.clerk.page
     assert ASKED in first("questioning").text
     council.publishes(seen)
