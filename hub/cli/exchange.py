@@ -62,14 +62,27 @@ def check(arguments: Namespace) -> int:
     """Ask the end what waits, and take nothing."""
     from office.exchange.ends.opening import open_end
 
-    if (end := open_end(settings_in(arguments.data))) is None:
+    settings = settings_in(arguments.data)
+    if (end := open_end(settings)) is None:
+        if not _holds_data(settings.data_dir):
+            raise Stopped("cli.exchange_no_data", data=settings.data_dir)
         raise Stopped("cli.exchange_no_end")
     try:
-        found = {"waiting": len(end.waiting()), "agencies": len(end.agencies())}
+        waiting, agencies = end.probe(), end.agencies()
     except Refused as refusal:
         raise Stopped(refusal.reason, **refusal.values) from refusal
-    _tell(arguments, "cli.exchange_checked", **found)
+    organ = settings.exchange_organ_id
+    listed = organ in {one.code.strip().upper() for one in agencies}
+    key = "cli.exchange_checked" if listed else "cli.exchange_not_listed"
+    _tell(arguments, key, waiting=waiting, agencies=len(agencies), organ=organ, listed=listed)
     return 0
+
+
+def _holds_data(folder: Path) -> bool:
+    from db.engine import OFFICE_FILE
+    from hub.settings import FILE
+
+    return any((folder / name).exists() for name in (FILE, OFFICE_FILE, "keys"))
 
 
 def simulate(arguments: Namespace) -> int:

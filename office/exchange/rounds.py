@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import logging
 from datetime import timedelta
 from tempfile import TemporaryFile
 from typing import IO, TYPE_CHECKING, Any
@@ -9,6 +10,7 @@ from typing import IO, TYPE_CHECKING, Any
 from sqlalchemy import select
 
 from db.engine import write
+from hub.catalogue import text
 from hub.meeting.base import SECOND, Refused
 from office.documents.pipeline.erasing import HUB, discard
 from office.exchange import queueing
@@ -31,6 +33,8 @@ if TYPE_CHECKING:
 
     from office.exchange.ends.port import End
     from office.kit.jobs import Job
+
+log = logging.getLogger(__name__)
 
 MOST_WAITING = 5000  # for the clerk; further packages stay on the axis
 
@@ -72,11 +76,15 @@ def _attempt(step: Callable[[Job, End], None], job: Job, end: End) -> Refused | 
 
 def _note_contact(job: Job, away: Refused | None) -> None:
     with write(job.office) as connection:
+        since = connection.scalar(select(link.c.away_since))
         if away:
-            since = connection.scalar(select(link.c.away_since)) or job.now
-            note_link(connection, away_since=since, fault=fault_of(away))
+            note_link(connection, away_since=since or job.now, fault=fault_of(away))
         else:
             note_link(connection, away_since=None, fault=None, reached_at=job.now)
+    if away and not since:
+        log.warning("the exchange has stopped: %s", text("en", away.reason, **away.values))
+    elif since and not away:  # at the same level, so whoever saw the outage sees its end
+        log.warning("the exchange works again after %d s", (job.now - since) // SECOND)
 
 
 def _fetch_all(job: Job, end: End) -> None:

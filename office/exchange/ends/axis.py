@@ -1,5 +1,7 @@
 """The end that is an axis over HTTP: one POST for each operation of the VXP kit."""
 
+import re
+import socket
 import ssl
 import time
 from collections.abc import Iterator
@@ -7,7 +9,7 @@ from contextlib import closing, contextmanager, suppress
 from http.client import HTTPConnection, HTTPException, HTTPResponse, HTTPSConnection
 from io import SEEK_END, BytesIO
 from typing import IO, Generic, TypeVar
-from urllib.parse import quote, urlsplit
+from urllib.parse import SplitResult, quote, urlsplit
 
 import msgspec
 from msgspec import Struct
@@ -20,6 +22,15 @@ Data = TypeVar("Data")
 SILENT_SECONDS, WHOLE_SECONDS = 30.0, 600.0
 LONGEST_ANSWER, LONGEST_REASON = 32 << 20, 300
 FINAL = (410, 413, 422)  # about one package; any other failure may be the line's or a setting's
+CAUSES = (  # the first that fits
+    (ssl.SSLCertVerificationError, "ends.certificate_at"),
+    ((ssl.SSLEOFError, ssl.SSLZeroReturnError), "ends.cut_off"),
+    (ssl.SSLError, "ends.no_tls"),
+    (socket.gaierror, "ends.no_host"),
+    (ConnectionRefusedError, "ends.port_closed"),
+    (TimeoutError, "ends.silent"),
+    ((ConnectionError, HTTPException), "ends.cut_off"),
+)
 
 
 class Answer(Struct, Generic[Data]):
@@ -64,6 +75,9 @@ class AxisEnd:
         listed = self._ask("getReceivedEdocList", Answer[list[Delivery]])
         return [one.id for one in listed[:LISTED]]
 
+    def probe(self) -> int:
+        return len(self.waiting())
+
     def fetch(self, package: str, target: IO[bytes]) -> None:
         with self._posted("getEdoc", _json({"docId": package}), {}) as answer:
             # Without the digest, a proxy's page would be stored and the package settled.
@@ -101,18 +115,30 @@ class AxisEnd:
         """Follow no redirect: token and documents are for this address alone."""
         headers = self._headers | more | {"Content-Length": str(body.seek(0, SEEK_END))}
         try:
-            url = urlsplit(self.url)
+            url = _split(self.url)
             way = HTTPSConnection if url.scheme == "https" else HTTPConnection
             path = f"{quote(url.path.rstrip('/'), '/%')}/{name}?{url.query}".removesuffix("?")
             with closing(way(url.netloc, timeout=self.timeout)) as axis:
                 _request(axis, path, body, headers)
                 with axis.getresponse() as answer:
-                    _require_success(answer)
+                    _require_success(answer, self.url)
                     yield answer
-        except ssl.SSLCertVerificationError as failure:
-            raise Away("ends.certificate") from failure
         except (OSError, HTTPException, ValueError) as failure:
-            raise Away("ends.unreachable") from failure
+            causes = (reason for kinds, reason in CAUSES if isinstance(failure, kinds))
+            raise Away(next(causes, "ends.unreachable_at"), address=_shown(self.url)) from failure
+
+
+def _shown(url: str) -> str:
+    """Return the address without user, password and query: it goes to pages and the log."""
+    return re.sub(r"//.*@", "//", re.split(r"[?#]", url)[0])
+
+
+def _split(url: str) -> SplitResult:
+    """The resolver would wrap a port above 65535 round, and call another one."""
+    with suppress(ValueError):
+        if (parts := urlsplit(url)).port != 0 and parts.hostname and parts.username is None:
+            return parts
+    raise Away("ends.bad_address", address=_shown(url))
 
 
 def _request(axis: HTTPConnection, path: str, body: IO[bytes], headers: dict[str, str]) -> None:
@@ -122,7 +148,7 @@ def _request(axis: HTTPConnection, path: str, body: IO[bytes], headers: dict[str
         axis.request("POST", path, chunks_of(body), headers)
 
 
-def _require_success(answer: HTTPResponse) -> None:
+def _require_success(answer: HTTPResponse, url: str) -> None:
     if answer.status in FINAL:
         try:
             why = _decoded(answer, Failure).error[:LONGEST_REASON]
@@ -131,6 +157,8 @@ def _require_success(answer: HTTPResponse) -> None:
         raise Rejected("ends.rejected", why=why)
     if answer.status in (401, 403):
         raise Away("ends.not_let_in")
+    if answer.status in (404, 405):
+        raise Away("ends.wrong_path", status=answer.status, address=_shown(url))
     if answer.status >= 300:
         raise Away("ends.failing", status=answer.status)
 

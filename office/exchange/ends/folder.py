@@ -4,14 +4,17 @@ Each body has a tray in it, named by its identifier.
 """
 
 import errno
+import json
 import os
 import re
 import time
+from codecs import BOM_UTF8
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from hashlib import sha256
 from itertools import islice
 from pathlib import Path
+from tempfile import TemporaryFile
 from typing import IO
 
 import msgspec
@@ -50,6 +53,13 @@ class FolderEnd:
         with self._reached():
             return list(islice((key for key, file in self._tray() if _is_whole(file)), LISTED))
 
+    def probe(self) -> int:
+        """A tray counts as a body, so a mistyped identifier must not leave one."""
+        with self._reached():
+            has_tray = (tray := self.root / self.organ).exists()
+            TemporaryFile(dir=tray if has_tray else self.root, prefix=".").close()
+        return len(self.waiting()) if has_tray else 0
+
     def fetch(self, package: str, target: IO[bytes]) -> None:
         with self._reached():
             if (file := self._find(package)) is None:
@@ -72,10 +82,12 @@ class FolderEnd:
             if not listed.exists():
                 trays = sorted(one.name for one in self.root.iterdir() if one.is_dir())
                 return [Agency(code=one) for one in trays if ORGAN_ID.match(one)]
+            raw = listed.read_bytes().removeprefix(BOM_UTF8)
             try:
-                return msgspec.json.decode(listed.read_text("utf-8-sig"), type=list[Agency])
+                return msgspec.json.decode(raw.decode(), type=list[Agency])
             except (msgspec.DecodeError, UnicodeError) as wrong:
-                raise Rejected("ends.bad_directory", file=str(listed)) from wrong
+                line = _wrong_line(raw)
+                raise Rejected("ends.bad_directory_line", file=str(listed), line=line) from wrong
 
     def _folder(self, name: str) -> Path:
         with suppress(FileExistsError):
@@ -108,6 +120,24 @@ class FolderEnd:
         except OSError as failure:
             reason = TROUBLES.get(failure.errno or 0, "ends.folder_away")
             raise Away(reason, folder=str(self.root)) from failure
+
+
+def _wrong_line(raw: bytes) -> int:
+    """Return the line at which a list of bodies breaks, or at which its wrong entry begins."""
+    at = 0
+    try:
+        json.loads(raw.decode())  # msgspec names no line
+        for entry in map(bytes, msgspec.json.decode(raw, type=list[msgspec.Raw])):
+            at = raw.index(entry, at)
+            msgspec.json.decode(entry, type=Agency)
+            at += len(entry)
+    except json.JSONDecodeError as wrong:
+        return wrong.lineno
+    except UnicodeDecodeError as wrong:
+        at = wrong.start
+    except msgspec.DecodeError:
+        pass
+    return raw.count(b"\n", 0, at) + 1
 
 
 def _is_whole(file: Path) -> bool:

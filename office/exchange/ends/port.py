@@ -40,6 +40,9 @@ class End(Protocol):
     def waiting(self) -> list[str]:
         """Return the ids of the packages for us that are not settled."""
 
+    def probe(self) -> int:
+        """Return how many packages wait, and leave nothing behind."""
+
     def fetch(self, package: str, target: IO[bytes]) -> None:
         """Write a package's raw bytes. If it is Rejected as too large, settle it as failed."""
 

@@ -93,6 +93,17 @@ def test_the_axis_is_killed_and_stays_away_for_a_day(tmp_path, office_db, bundle
         assert "mất kết nối" not in read(us.clerk, PATH)
 
 
+def test_the_log_has_one_line_at_each_change(tmp_path, office_db, bundled, caplog):
+    share = tmp_path / "share"
+    with two_councils(tmp_path, office_db, exchange_folder=str(share)) as (us, _):
+        rounds(us, us)
+        share.mkdir()
+        rounds(us, us)
+    gone, back = (it.getMessage() for it in caplog.records if it.name == "office.exchange.rounds")
+    assert f"{share} cannot be reached" in gone
+    assert "works again" in back
+
+
 class Line(ThreadingTCPServer):
     """Carries calls to the axis, and stalls the second of one operation at a chosen point."""
 

@@ -7,6 +7,7 @@ import sys
 import pytest
 
 from hub.__main__ import main
+from hub.settings import FILE as SETTINGS
 from tests.office.exchange.edxml.samples import (
     DOCUMENT,
     FILE,
@@ -51,10 +52,23 @@ def test_each_failure_names_its_cause(typed, tmp_path):
     assert "absent.xml" in typed("read", "absent.xml", status=2)
     (tmp_path / "junk").write_bytes(b"1212" + XML)
     assert "stray bytes" in typed("read", "junk", "--strict", status=2)
-    assert "not set up" in typed("check", status=2)
+    assert "typo holds no data" in typed("check", "--data", "typo", status=2)
+    (tmp_path / SETTINGS).touch()
+    assert "not set up" in typed("check", "--data", tmp_path, status=2)
     assert "--state" in typed("faults", "--away", status=2)
     assert "cannot be written" in typed("simulate", "--state", "junk", status=2)
     assert "Port 99999" in typed("simulate", "--port", 99999, status=2)
+
+
+def test_a_mistyped_identifier_is_named_and_leaves_no_tray(typed, tmp_path, monkeypatch):
+    (tray := tmp_path / "share" / "H99.01").mkdir(parents=True)
+    (tray / "one.xml").write_bytes(XML)
+    monkeypatch.setenv("NGHITRUONG_EXCHANGE_FOLDER", str(tray.parent))
+    monkeypatch.setenv("NGHITRUONG_EXCHANGE_ORGAN_ID", "H99.O1")
+    assert "H99.O1 is not among the listed bodies (1)" in typed("check")
+    monkeypatch.setenv("NGHITRUONG_EXCHANGE_ORGAN_ID", "H99.01")
+    assert "works. Packages waiting: 1. Bodies listed: 1" in typed("check")
+    assert sorted(tray.parent.rglob("*")) == [tray, tray / "one.xml"]
 
 
 def test_a_running_simulator_goes_away_and_comes_back(typed, monkeypatch):

@@ -135,8 +135,9 @@ def test_a_folder_may_name_its_bodies(tmp_path):
     end, file = FolderEnd(tmp_path, A), tmp_path / "agencies.json"
     file.write_text('[{"code": "H1", "name": "Sở"}]', "utf-8-sig")
     assert end.agencies() == [Agency(code="H1", name="Sở")]
-    file.write_text("[")
-    assert refusal(end.agencies, expect=Rejected)[0] == "bad_directory"
+    for wrong in (b'{"code" "H2"}', b'{"name": "x"}', b'{"code": "\xff"}'):
+        file.write_bytes(b'[\n{"code": "H1"},\n%b\n]' % wrong)
+        assert refusal(end.agencies, expect=Rejected) == ("bad_directory_line", str(file), 3)
 
 
 def test_the_simulator_keeps_packages_over_a_restart(tmp_path):
@@ -153,7 +154,7 @@ def test_the_simulator_has_faults(axis, tmp_path):
     set_faults(tmp_path, Faults(away=True))
     assert refusal(send, ours, expect=Away) == ("failing", 503)
     set_faults(tmp_path, Faults(lose_answers=True))
-    assert refusal(send, ours, number="1", expect=Away) == ("unreachable",)
+    assert refusal(send, ours, number="1", expect=Away) == ("cut_off", ours.url)
     set_faults(tmp_path, Faults(duplicate=True, reorder=True))
     send(ours, number="2")
     assert [one.number for one in taken(theirs)] == ["2", "2", "1"]
@@ -201,11 +202,24 @@ def test_a_package_damaged_on_the_way_is_not_taken(axis, tmp_path):
 def test_a_silent_axis_is_given_up():
     with socket.create_server(("127.0.0.1", 0)) as silent:
         end = AxisEnd(f"http://127.0.0.1:{silent.getsockname()[1]}", A, timeout=0.05)
-        assert refusal(end.waiting, expect=Away) == ("unreachable",)
+        assert refusal(end.waiting, expect=Away) == ("silent", end.url)
+
+
+def test_a_wrong_address_is_named_with_its_cause_and_without_secrets(axis):
+    with socket.socket() as closed:
+        closed.bind(("127.0.0.1", 0))
+        url = f"http://127.0.0.1:{closed.getsockname()[1]}/vxp"
+        assert refusal(AxisEnd(f"{url}?key=k", A).probe, expect=Away) == ("port_closed", url)
+        with_password = AxisEnd(url.replace("//", "//me:word@"), A)
+        assert refusal(with_password.probe, expect=Away) == ("bad_address", url)
+        url = f"http://127.0.0.1:{closed.getsockname()[1] + 65536}"
+        assert refusal(AxisEnd(url, A).probe, expect=Away) == ("bad_address", url)
+    url = axis[0].url.replace("http:", "https:")
+    assert refusal(AxisEnd(url, A, timeout=5).probe, expect=Away) == ("no_tls", url)
 
 
 @pytest.mark.parametrize(
-    ("status", "reason"), [(200, "garbled"), (307, "failing"), (404, "failing")]
+    ("status", "reason"), [(200, "garbled"), (307, "failing"), (404, "wrong_path")]
 )
 def test_a_proxys_page_is_no_receipt(status, reason):
     class Proxy(BaseHTTPRequestHandler):
