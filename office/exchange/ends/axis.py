@@ -130,7 +130,10 @@ class AxisEnd:
 
 def _shown(url: str) -> str:
     """Return the address without user, password and query: it goes to pages and the log."""
-    return re.sub(r"//.*@", "//", re.split(r"[?#]", url)[0])
+    address = re.split(r"[?#]", url)[0]
+    if "@" in url.removeprefix(address):  # a password may hold ? or #, and a query may hold @
+        return "…"
+    return re.sub(r"//.*@", "//", address)
 
 
 def _split(url: str) -> SplitResult:

@@ -212,6 +212,8 @@ def test_a_wrong_address_is_named_with_its_cause_and_without_secrets(axis):
         assert refusal(AxisEnd(f"{url}?key=k", A).probe, expect=Away) == ("port_closed", url)
         with_password = AxisEnd(url.replace("//", "//me:word@"), A)
         assert refusal(with_password.probe, expect=Away) == ("bad_address", url)
+        cut_short = AxisEnd(url.replace("//", "//me:word#1@"), A)
+        assert refusal(cut_short.probe, expect=Away) == ("bad_address", "…")
         url = f"http://127.0.0.1:{closed.getsockname()[1] + 65536}"
         assert refusal(AxisEnd(url, A).probe, expect=Away) == ("bad_address", url)
     url = axis[0].url.replace("http:", "https:")
