@@ -91,14 +91,9 @@ def lines_of(
 
 
 def _line(row: Line, copies: list[Row[Any]], standing: Standing, language: str) -> Line:
-    names = [standing.heirs.get(it.id, it.name) for it in copies] or addressees(row["recipients"])[
-        0
-    ]
-    answers = (
-        _answer(it, name, language)
-        for it, name in zip(copies, names, strict=False)
-        if it.answered_on
-    )
+    called = {it.id: standing.heirs.get(it.id, it.name) for it in copies}
+    names = list(called.values()) or addressees(row["recipients"])[0]
+    answers = (_answer(it, called[it.id], language) for it in copies if it.answered_on)
     annulled = row["state"] == State.ANNULLED
     why = text(language, "outgoing.annulled_because", reason=row["reason"].rstrip("."))
     return dict(row) | {
