@@ -30,7 +30,7 @@ if TYPE_CHECKING:
 
     from db.box_keys import Keys
     from db.box_lines import SheetCount
-    from hub.meeting.base import SealedBallot
+    from hub.meeting.base import Event, SealedBallot
     from hub.meeting.personnel.sheets import Sheet
 
 Paper = TypeVar("Paper")
@@ -77,10 +77,10 @@ class Waiting(NamedTuple):
 
 
 class Box(Protocol):
-    """What a vote needs of a box, so that a verifiable one can take this one's place."""
+    """What a vote needs of a box, sealed or verifiable."""
 
-    def open(self, connection: Connection, name: BoxName) -> None:
-        """Make an empty box; a box that was filled is not made anew, BoxLost is raised instead."""
+    def open(self, connection: Connection, name: BoxName) -> list[Event]:
+        """Make an empty box, and return what the journal must say of it."""
 
     def check(self, paper: bytes) -> None:
         """Raise ValueError unless this is exactly one valid ballot."""
@@ -91,22 +91,28 @@ class Box(Protocol):
     def give(self, connection: Connection, meeting: int, *ballots: SealedBallot) -> None:
         """Put ballots into their boxes, in the transaction that records that they were given."""
 
-    def close(self, name: BoxName) -> None:
-        """Take nothing more."""
+    def close(self, connection: Connection, name: BoxName) -> list[Event]:
+        """Take nothing more, and return what the journal must say of it."""
 
     def count(self, connection: Connection, name: BoxName) -> Count | Waiting:
-        """Open all ballots at once, drop the sealed ones; raise BoxLost rather than guess."""
+        """Count all at once, or say whose keys are missing; raise BoxLost rather than guess."""
 
     def count_sheets(
         self, connection: Connection, name: BoxName, sheet: Sheet
     ) -> SheetCount | Waiting:
-        """The same where each ballot is a sheet: it is judged, then its lines shuffled apart."""
+        """The same where each ballot is a sheet; no whole sheet can be read afterwards."""
 
     def proof(self, connection: Connection, name: BoxName) -> str:
         """Return the digest of an opened box as it stands in the record."""
 
     def burn(self, connection: Connection, name: BoxName) -> None:
-        """Destroy the key and whatever is still sealed."""
+        """Destroy whatever could still tell whose ballot was which."""
+
+    def is_lost(self, connection: Connection, name: BoxName) -> bool:
+        """Say whether a ballot that was given can never be counted."""
+
+    def is_burnt(self, connection: Connection, name: BoxName) -> bool:
+        """Say whether nothing is left to destroy."""
 
 
 class SecretBox:
@@ -116,15 +122,16 @@ class SecretBox:
         self._keys = keys
         self._seals: dict[BoxName, Seal] = {}
 
-    def open(self, connection: Connection, name: BoxName) -> None:
+    def open(self, connection: Connection, name: BoxName) -> list[Event]:
         """Make the box and its key, or go on with a key that is still there."""
         if name in self._seals:
-            return
+            return []
         if _any(connection, counted_ballot, name) or _any(connection, counted_line, name):
             raise BoxLost(f"the box of {name} was opened already")
         filled = _any(connection, sealed_ballot, name)
         keys = self._keys.at(connection)
         self._seals[name] = Seal(keys.read(name) if filled else keys.make(name))
+        return []
 
     def check(self, paper: bytes) -> None:
         """Raise ValueError unless the paper is exactly one choice, or one sheet, padded."""
@@ -145,7 +152,7 @@ class SecretBox:
         """
         rows: list[dict[str, Any]] = []
         for vote in {ballot.vote for ballot in ballots}:
-            self.close(BoxName(meeting, vote))
+            self.close(connection, BoxName(meeting, vote))
             self.open(connection, BoxName(meeting, vote))
         for ballot in ballots:
             name = BoxName(meeting, ballot.vote)
@@ -162,9 +169,10 @@ class SecretBox:
             rows.sort(key=itemgetter("random"))
             connection.execute(insert(sealed_ballot), rows)
 
-    def close(self, name: BoxName) -> None:
+    def close(self, connection: Connection, name: BoxName) -> list[Event]:
         """Let go of the key in memory; what is given from now on finds no open box here."""
         self._seals.pop(name, None)
+        return []
 
     def count(self, connection: Connection, name: BoxName) -> Count | Waiting:
         """Open the box, or tell again what was in it when it was opened before."""
@@ -193,7 +201,7 @@ class SecretBox:
 
     def burn(self, connection: Connection, name: BoxName) -> None:
         """Destroy the key first: from then on nothing that was sealed can be read anywhere."""
-        self.close(name)
+        self.close(connection, name)
         self._keys.at(connection).destroy(name)
         if _any(connection, sealed_ballot, name):
             _forget_sealed(connection, name)

@@ -6,10 +6,12 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
-from db.box import Count, SecretBox, Waiting, sealed_ballot
+from db.box import Box, Count, Waiting, sealed_ballot
 from db.box_keys import BoxLost, BoxName
 from db.box_lines import SheetCount
-from db.engine import write
+from db.engine import empty_log, write
+from db.verifiable_box import VerifiableBox
+from db.verifiable_tables import encrypted_ballot
 from hub.meeting.kinds import Form, VoteStage
 from hub.meeting.personnel.sheet_ballots import RecordSheets
 from hub.meeting.votes.secret_ballots import RecordCount, ReportBoxLost
@@ -26,7 +28,7 @@ if TYPE_CHECKING:
 COUNTED = OVER | {VoteStage.CLOSED}
 
 
-def settle(box: SecretBox, engine: Engine, number: int, meeting: Meeting) -> list[Command]:
+def settle(sealed: Box, engine: Engine, number: int, meeting: Meeting) -> list[Command]:
     """Count what waits for it, destroy what is counted or annulled; return what the hub must ask.
 
     Called when a hub starts and after every commit that closed or annulled a secret vote. A count
@@ -37,12 +39,15 @@ def settle(box: SecretBox, engine: Engine, number: int, meeting: Meeting) -> lis
         if vote.form is not Form.SECRET:
             continue
         name = BoxName(number, vote.id)
+        box: Box = VerifiableBox(meeting, vote.id) if vote.box else sealed
         if vote.stage is VoteStage.OPEN:
             told.extend(_lost(box, engine, name, vote))
         elif vote.stage is VoteStage.COUNTING:
             told.extend(_counted(box, engine, name, vote))
         elif vote.stage in COUNTED:
             _burn(box, engine, name)
+    if meeting.sealing is not None:  # credentials, envelopes and the ballots' order were deleted
+        empty_log(engine)
     return told
 
 
@@ -50,17 +55,18 @@ def unsettled(keys: Keys, engine: Engine) -> set[int]:
     """Return the sessions that have a key or sealed ballots: a hub was stopped over them."""
     with engine.connect() as connection:
         sealed = connection.scalars(select(sealed_ballot.c.meeting).distinct())
-        return {name.meeting for name in keys.at(connection).names()}.union(sealed)
+        at = encrypted_ballot.c
+        unfiled = connection.scalars(select(at.meeting).where(~at.filed).distinct())
+        return {name.meeting for name in keys.at(connection).names()}.union(sealed, unfiled)
 
 
-def _lost(box: SecretBox, engine: Engine, name: BoxName, vote: Vote) -> list[Command]:
+def _lost(box: Box, engine: Engine, name: BoxName, vote: Vote) -> list[Command]:
     with engine.connect() as connection:
         lost = box.is_lost(connection, name)
     return [ReportBoxLost(room=vote.room, vote=vote.id)] if lost else []
 
 
-def _counted(box: SecretBox, engine: Engine, name: BoxName, vote: Vote) -> list[Command]:
-    box.close(name)
+def _counted(box: Box, engine: Engine, name: BoxName, vote: Vote) -> list[Command]:
     try:
         with write(engine) as connection:
             count = _opened(box, connection, name, vote)
@@ -75,7 +81,7 @@ def _counted(box: SecretBox, engine: Engine, name: BoxName, vote: Vote) -> list[
 
 
 def _opened(
-    box: SecretBox, connection: Connection, name: BoxName, vote: Vote
+    box: Box, connection: Connection, name: BoxName, vote: Vote
 ) -> Count | SheetCount | Waiting:
     if vote.sheet is not None:
         return box.count_sheets(connection, name, vote.sheet)
@@ -103,7 +109,7 @@ def _told(vote: Vote, count: Count | SheetCount) -> Command:
     )
 
 
-def _burn(box: SecretBox, engine: Engine, name: BoxName) -> None:
+def _burn(box: Box, engine: Engine, name: BoxName) -> None:
     with engine.connect() as connection:
         if box.is_burnt(connection, name):
             return

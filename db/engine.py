@@ -10,7 +10,7 @@ password hash inside `write`.
 import os
 import sqlite3
 from collections.abc import Callable, Iterable, Iterator
-from contextlib import closing, contextmanager
+from contextlib import closing, contextmanager, suppress
 from pathlib import Path
 from typing import TypeVar
 
@@ -22,6 +22,7 @@ from db.turns import in_turn
 LIVE_FILE = "live.sqlite3"
 OFFICE_FILE = "office.sqlite3"
 BUSY_SECONDS = 5
+READER_SECONDS = 0.2
 POOL_SECONDS = 10
 PORTION = 500
 DOORS = 0  # the lock of everything but the journals, whose locks are their meetings' numbers
@@ -102,6 +103,17 @@ def locked(connection: Connection, lock: int = DOORS) -> Iterator[None]:
         if connection.dialect.name == "postgresql":
             postgres.lock(connection, lock)
         yield
+
+
+def empty_log(engine: Engine) -> None:
+    """Drop SQLite's log, which still holds deleted rows; it stays if a long read needs it."""
+    if engine.dialect.name == "sqlite":
+        file = str(engine.url.database)
+        with (
+            suppress(sqlite3.OperationalError),
+            closing(sqlite3.connect(file, timeout=READER_SECONDS)) as own,
+        ):
+            own.execute("PRAGMA wal_checkpoint(TRUNCATE)")
 
 
 def portions(asked: Iterable[Sort]) -> Iterator[list[Sort]]:

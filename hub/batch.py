@@ -9,9 +9,10 @@ import logging
 from typing import TYPE_CHECKING, NamedTuple
 
 import msgspec
+from sqlalchemy.exc import SQLAlchemyError
 
 from db import journal
-from hub.meeting.base import Asked, Command, Event, Refused, SealedBallot, Stamp
+from hub.meeting.base import NOBODY, Asked, Command, Event, Refused, SealedBallot, Stamp
 from hub.meeting.registry import decode_event, encode_event
 from hub.meeting.state.meeting import Meeting
 from hub.meeting.step import decide, happen
@@ -22,6 +23,7 @@ if TYPE_CHECKING:
     Known = dict[tuple[str, str], journal.Decided]
     Outcome = journal.Decided | Refused
     Answer = Callable[[Outcome], None]
+    Boxes = Callable[[Meeting, str, Command], list[Event]]
 
 log = logging.getLogger(__name__)
 
@@ -86,6 +88,11 @@ class Waiting(NamedTuple):
     command: Command
     answer: Answer
 
+    @property
+    def actor(self) -> str:
+        """Whom the journal names."""
+        return NOBODY if self.command.anonymous else self.asked.actor
+
 
 class Batch:
     """What one transaction does: the advancing state, the rows to append, the outcomes to tell."""
@@ -106,13 +113,13 @@ class Batch:
         """Where the meeting stands after what was decided so far."""
         return Standing(self.meeting, self.chain.head)
 
-    def take(self, waiting: Waiting) -> None:
-        """Decide one command, unless it was decided before."""
+    def take(self, waiting: Waiting, boxes: Boxes = lambda *_: []) -> None:
+        """Decide one command, unless it was decided before; `boxes` may refuse or add to it."""
         outcome = self.known(waiting)
         if outcome is None:
-            outcome = self._decide(waiting)
+            outcome = self._decide(waiting, boxes)
             if isinstance(outcome, journal.Decided):
-                self._known[waiting.asked.actor, waiting.command_id] = outcome
+                self._known[waiting.actor, waiting.command_id] = outcome
         self.outcomes.append(outcome)
 
     def look_up(self, waiting: Waiting, why: str) -> None:
@@ -121,20 +128,25 @@ class Batch:
 
     def known(self, waiting: Waiting) -> Outcome | None:
         """Return the outcome of a command that is in the journal."""
-        return self._known.get((waiting.asked.actor, waiting.command_id))
+        return self._known.get((waiting.actor, waiting.command_id))
 
-    def _decide(self, waiting: Waiting) -> Outcome:
+    def _decide(self, waiting: Waiting, boxes: Boxes) -> Outcome:
         before, rows = self.meeting, len(self.chain.rows)
         try:
             at, events = decide(self.meeting, waiting.asked, waiting.command)
             for happened in events:
                 self._happen(happened, at, waiting)
-        except Refused as refusal:
-            return refusal
-        except Exception:  # a fault in one rule must not stop the sitting: nothing of it is kept
-            log.exception("%s could not be decided", type(waiting.command).__name__)
+            for happened in boxes(self.meeting, waiting.actor, waiting.command):
+                self._happen(happened, at, waiting)
+                events.append(happened)
+        except (SQLAlchemyError, OSError):
+            raise  # the whole transaction has failed
+        except Exception as failure:  # one rule's fault must not stop the sitting
             self.meeting = before
             self.chain.cut(rows)
+            if isinstance(failure, Refused):
+                return failure
+            log.exception("%s could not be decided", type(waiting.command).__name__)
             return Refused("fault")
         self.events.extend(events)
         if sealed := waiting.command.sealed_ballot():
@@ -142,7 +154,7 @@ class Batch:
         return journal.Decided(before.number + 1, at)
 
     def _happen(self, happened: Event, at: int, waiting: Waiting) -> None:
-        number, actor = self.meeting.number + 1, waiting.asked.actor
+        number, actor = self.meeting.number + 1, waiting.actor
         stamp = Stamp(number, at, actor, self.chain.head.digest.hex())
         self.meeting = happen(self.meeting, happened, stamp)
         name, body = type(happened).__name__, encode_event(happened)

@@ -48,6 +48,7 @@ log = logging.getLogger(__name__)
 
 MOST_WAITING = 10_000
 MOST_IN_A_BATCH = 1_000
+MOST_PROOFS = 32_000  # letters of them in a batch: checking these holds the lock for about 50 ms
 MOST_HEARD = 1_000
 FEW_ROWS = 20  # more than these are not followed on the loop
 RETRY_SECONDS = 0.2
@@ -134,10 +135,15 @@ class Keeper:
             self._free(waiting)
         elif self.trouble:
             self._turn_down(command, answer, Refused(self.trouble))
-        elif len(self._waiting) >= MOST_WAITING:
+        elif len(self._waiting) >= MOST_WAITING or self._proves_already(waiting):
             self._turn_down(command, answer, Refused("busy"))
         else:
             self.put(waiting)
+
+    def _proves_already(self, new: Waiting) -> bool:
+        """Say whether the asker has a proof waiting: nobody fills the queue with costly work."""
+        theirs = (one.command for one in self._waiting if one.actor == new.actor)
+        return new.command.proof_size() > 0 and any(one.proof_size() for one in theirs)
 
     def put(self, waiting: Waiting) -> None:
         """Queue a command as it is."""
@@ -200,8 +206,10 @@ class Keeper:
         return True
 
     def _next(self) -> list[Waiting]:
-        most = min(len(self._waiting), MOST_IN_A_BATCH)
-        batch = [self._waiting.popleft() for _ in range(most)]
+        batch, proofs = list[Waiting](), 0
+        while self._waiting and len(batch) < MOST_IN_A_BATCH and proofs < MOST_PROOFS:
+            batch.append(self._waiting.popleft())
+            proofs += batch[-1].command.proof_size()
         if self._waiting:
             self._more.set()
         return batch

@@ -5,10 +5,12 @@ Everything here may wait for the disk or for the database; nothing here touches 
 
 from __future__ import annotations
 
+from functools import partial
 from time import perf_counter
 from typing import TYPE_CHECKING, Concatenate
 
 from db import journal
+from db.box_custody import Custody
 from db.pen import Pen
 from hub.batch import BEGINNING, Batch, BrokenJournal, Standing, Waiting, follow
 
@@ -31,6 +33,7 @@ class Scribe:
         self._number = number
         self._pen = Pen(engine, number)
         self._give = give
+        self._custody = Custody(number)
         self._publish = publish
 
     def write(self, standing: Standing, waiting: Sequence[Waiting]) -> Batch:
@@ -42,7 +45,7 @@ class Scribe:
         with self._pen.writing() as connection:
             done = self._caught_up(connection, standing, waiting)
             for one in waiting:
-                done.take(one)
+                done.take(one, partial(self._custody.take, connection))
             self._give(connection, self._number, *done.ballots)
             journal.append(connection, self._number, done.chain.rows)
         done.began, done.committed = began, perf_counter()

@@ -10,6 +10,7 @@ from sqlalchemy.exc import SQLAlchemyError
 
 from db.box_settling import settle
 from db.trouble import TROUBLES
+from hub.meeting.base import Refused
 from hub.meeting.deadlines import derived_id
 from hub.meeting.kinds import Form, VoteStage
 
@@ -36,14 +37,14 @@ class Counting:
         self._keeper = keeper
         self._box = box
         self._ask = ask
-        self._stages: dict[str, VoteStage] = {}
+        self._stages: dict[str, tuple[VoteStage, bool]] = {}
         self._wanted = asyncio.Event()
         self._wanted.set()  # a hub that starts looks once
 
     def look(self, meeting: Meeting) -> None:
-        """See whether a secret vote was opened, closed or annulled; called after each commit."""
+        """See whether a secret vote was opened, closed, unlocked or annulled; after each commit."""
         secret = (vote for vote in meeting.votes.values() if vote.form is Form.SECRET)
-        stages = {vote.id: vote.stage for vote in secret}
+        stages = {vote.id: (vote.stage, bool(vote.box and vote.box.missing)) for vote in secret}
         if stages != self._stages:
             self._stages = stages
             self._wanted.set()
@@ -55,7 +56,7 @@ class Counting:
             self._wanted.clear()
             try:
                 told = await self._count(self._keeper.meeting)
-            except (SQLAlchemyError, OSError):
+            except (SQLAlchemyError, OSError, Refused):  # refused: libsodium is not there
                 told = False
             if not told:  # the record could not be reached: what is due stays due
                 self._wanted.set()

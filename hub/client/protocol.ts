@@ -10,6 +10,12 @@ export type AttendanceKind = "present" | "late" | "online" | "left_early" | "abs
 /** What a threshold is a share of: all delegates, those present, or those still in office. */
 export type Base = "total" | "present" | "remaining";
 
+/** Why a verifiable vote cannot open now. Each is also the reason of the refusal. */
+export type BoxObstacle = "box_off" | "box_needs_committee" | "box_members_absent" | "box_not_sealed" | "box_being_sealed" | "box_keys_missing" | "box_few_credentials";
+
+/** What a closed box waits for. After `keys_lost` or `few_ballots` it can only be annulled. */
+export type BoxWait = "keys" | "keys_absent" | "objected" | "keys_lost" | "few_ballots";
+
 /** As what somebody presents: for the secretariat, from the chair, or with the floor. */
 export type Capacity = "secretary" | "chair" | "speaker";
 
@@ -43,6 +49,9 @@ export type MicrophoneMode = "chair_approved" | "automatic" | "open";
 /** By whom a name was put forward. */
 export type Nomination = "proposer" | "delegate" | "self";
 
+/** Why a member of the counting committee does not open a box. */
+export type Objection = "other_committee" | "other_vote" | "false_ballot" | "ballot_dropped" | "other_box" | "opened_before";
+
 /** What has become of something that is to be voted on. */
 export type Outcome = "waiting" | "under_way" | "adopted" | "rejected" | "withdrawn";
 
@@ -66,6 +75,12 @@ export type Role = "administrator" | "presiding" | "group_secretary" | "presidiu
 
 /** What a hall display can show. */
 export type SceneKind = "welcome" | "item" | "speaker" | "questioning" | "queue" | "vote" | "result" | "attendance" | "notice" | "summary" | "break" | "blank" | "gallery";
+
+/** Why a member rejects a sealing: fingerprints differ, a key is false, or one's own is lost. */
+export type SealingFault = "fingerprint" | "false_key" | "device";
+
+/** How far the counting committee is with its keys. */
+export type SealingStage = "pledging" | "dealing" | "confirming" | "sealed" | "broken" | "discharged";
 
 /** Votes that belong together: issue by issue then the whole, or several drafts at once. */
 export type SeriesKind = "issues" | "consent";
@@ -135,6 +150,24 @@ export type RefusalReason =
   | "behalf_never_votes"
   | "behalf_of_whom"
   | "body_needed"
+  | "box_being_sealed"
+  | "box_done_already"
+  | "box_false_ballot"
+  | "box_false_key"
+  | "box_few_ballots"
+  | "box_few_credentials"
+  | "box_keys_in_use"
+  | "box_keys_missing"
+  | "box_members_absent"
+  | "box_needs_committee"
+  | "box_needs_libsodium"
+  | "box_no_ballot"
+  | "box_no_member"
+  | "box_no_record"
+  | "box_not_sealed"
+  | "box_off"
+  | "box_other_step"
+  | "box_sheet_too_long"
   | "busy"
   | "candidate_counts"
   | "candidate_no_mandate"
@@ -691,6 +724,73 @@ export interface FloorPart {
   readonly interrupted?: SpeechShape;
 }
 
+/** A member's Feldman commitments, and the proof of knowing the first one's secret. */
+export interface Dealing {
+  readonly commitments: readonly string[];
+  readonly proof: string;
+}
+
+/** A member of the counting committee, and how far that member's key is. */
+export interface TrusteeShape {
+  readonly name: string;
+  readonly present: boolean;
+  readonly confirmed: boolean;
+  readonly wiped: boolean;
+  readonly exchange?: string;
+  readonly pledge?: string;
+  readonly dealing?: Dealing;
+}
+
+/** The newest sealing. `threshold` of its members open a box; `order` numbers them from 1. */
+export interface SealingShape {
+  readonly id: string;
+  readonly nonce: string;
+  readonly stage: SealingStage;
+  readonly threshold: number;
+  readonly order: readonly string[];
+  readonly members: Readonly<Record<string, TrusteeShape>>;
+  readonly fingerprint?: string;
+  readonly fault?: SealingFault;
+  readonly fault_by?: string;
+}
+
+/**
+ * The box of a verifiable vote. `unissued` were present without a credential.
+ *
+ * The close brings `trackers` and `code`, the start of their digest. `turned` have given their
+ * share, and `missing` more must. `wait` is there until the count.
+ */
+export interface VoteBoxShape {
+  readonly vote: string;
+  readonly election: string;
+  readonly manifest: string;
+  readonly fingerprint: string;
+  readonly issued: number;
+  readonly unissued: readonly string[];
+  readonly challenges: number;
+  readonly turned: readonly string[];
+  readonly missing: number;
+  readonly objections: Readonly<Record<string, Objection>>;
+  readonly code?: string;
+  readonly trackers?: readonly string[];
+  readonly wait?: BoxWait;
+}
+
+/**
+ * Part `box`: verifiable ballots, where the council has allowed them.
+ *
+ * While `enrolling`, tablets keep a credential enrolled; the `keyless` are present without one.
+ * `obstacle` says why no such vote could open now. `past` gives each declared vote's `election`.
+ */
+export interface BoxPart {
+  readonly enrolling: boolean;
+  readonly keyless: readonly string[];
+  readonly past: Readonly<Record<string, string>>;
+  readonly obstacle?: BoxObstacle;
+  readonly sealing?: SealingShape;
+  readonly vote?: VoteBoxShape;
+}
+
 /** The rule a vote is decided by; without a name the catalogue calls it `words.rule.<id>`. */
 export interface RuleShape {
   readonly id: string;
@@ -908,6 +1008,8 @@ export interface SheetEntriesShape {
  * people (always 1, so that a changed choice shows nothing), `choices` and `tally` how it stands.
  * While `interrupted_at` is there no ballot is taken and no clock runs; with `halt` the cause is
  * a lost quorum, and `continued_at` says when the vote went on after one.
+ * The box of a `verifiable` vote is in the part `box`. `unissued` of those present got no ballot
+ * in it; `not_voted` includes them.
  */
 export interface VotePart {
   readonly id: string;
@@ -959,6 +1061,8 @@ export interface VotePart {
   readonly reason?: string;
   readonly left?: number;
   readonly private?: boolean;
+  readonly verifiable?: boolean;
+  readonly unissued?: number;
 }
 
 /**
@@ -1086,6 +1190,8 @@ export interface PastVoteShape {
   readonly reason?: string;
   readonly rule?: RuleShape;
   readonly private?: boolean;
+  readonly verifiable?: boolean;
+  readonly unissued?: number;
 }
 
 /** Part `votes`: the declared and annulled votes of the session. */
@@ -1378,7 +1484,7 @@ export interface SpokenShape {
  *
  * `quorum`: without one no vote is opened; `continue_s` is what an interrupted vote gets,
  * `sheet_s` how long a personnel ballot lasts; `committee`: without one no paper sheet is opened.
- * `by_age`: a tie in an election can be decided by age.
+ * `by_age`: a tie in an election can be decided by age. `verifiable`: a secret vote may be.
  */
 export interface PreparingShape {
   readonly rules: Readonly<Record<string, RuleShape>>;
@@ -1391,6 +1497,7 @@ export interface PreparingShape {
   readonly quorum: boolean;
   readonly committee: boolean;
   readonly by_age?: boolean;
+  readonly verifiable?: boolean;
 }
 
 /** The act of the desk that can still be taken back. */
@@ -1543,6 +1650,7 @@ export interface PastBallotShape {
  * In a show of hands, `hand_on_device` asks for a ballot, `hands_due` for so many of a room.
  * `sent_out` is why they wait at the door again; empty if that was said in a closed sitting.
  * Neither is added while `hands_settled`: the desk has entered the sums of all places itself.
+ * `credential` is the label of the one enrolled for their next verifiable ballot.
  */
 export interface OwnPart {
   readonly person: string;
@@ -1569,6 +1677,7 @@ export interface OwnPart {
   readonly hands_due?: number;
   readonly sent_out?: string;
   readonly hands_settled?: boolean;
+  readonly credential?: string;
 }
 
 /**
@@ -1744,6 +1853,13 @@ export interface AwaitQuorum {
   readonly do: "AwaitQuorum";
   readonly vote: string;
   readonly remedy?: Remedy;
+  readonly room?: string;
+}
+
+/** Have the committee's members who are present make new keys, except those in `without`. */
+export interface BeginSealing {
+  readonly do: "BeginSealing";
+  readonly without?: readonly string[];
   readonly room?: string;
 }
 
@@ -2066,6 +2182,14 @@ export interface ConfirmHour {
   readonly room?: string;
 }
 
+/** Confirm that the fingerprint read aloud is one's own; another breaks the sealing. */
+export interface ConfirmKey {
+  readonly do: "ConfirmKey";
+  readonly sealing: string;
+  readonly fingerprint: string;
+  readonly room?: string;
+}
+
 /** Let the count stand that two people have entered alike. */
 export interface ConfirmSheets {
   readonly do: "ConfirmSheets";
@@ -2123,6 +2247,15 @@ export interface CutMicrophone {
   readonly room?: string;
 }
 
+/** Show the pledged dealing, with an envelope for each member; envelopes are not journaled. */
+export interface DealKey {
+  readonly do: "DealKey";
+  readonly sealing: string;
+  readonly dealing: Dealing;
+  readonly envelopes: readonly string[];
+  readonly room?: string;
+}
+
 /** Turn the sitting under way closed or public, as the council has decided, with its reason. */
 export interface DecidePrivacy {
   readonly do: "DecidePrivacy";
@@ -2147,11 +2280,25 @@ export interface DeferAnswer {
   readonly room?: string;
 }
 
+/** End the sealing, so that the members' devices wipe their keys. */
+export interface DischargeKeys {
+  readonly do: "DischargeKeys";
+  readonly room?: string;
+}
+
 /** Take back a correction that was not confirmed. */
 export interface DropCorrection {
   readonly do: "DropCorrection";
   readonly vote: string;
   readonly correction: string;
+  readonly room?: string;
+}
+
+/** Put a ballot that the tablet has encrypted and proven (base64) into a verifiable box. */
+export interface DropEncryptedBallot {
+  readonly do: "DropEncryptedBallot";
+  readonly vote: string;
+  readonly ballot: string;
   readonly room?: string;
 }
 
@@ -2217,6 +2364,18 @@ export interface EndMandate {
 export interface EndSpeech {
   readonly do: "EndSpeech";
   readonly speech: string;
+  readonly room?: string;
+}
+
+/**
+ * Hand in the public `key` for one's next verifiable ballot, in place of an earlier one.
+ *
+ * Only `label` is journaled. Choose it at random: `own.credential` returns it until it is used.
+ */
+export interface EnrolCredential {
+  readonly do: "EnrolCredential";
+  readonly key: string;
+  readonly label: string;
   readonly room?: string;
 }
 
@@ -2486,6 +2645,14 @@ export interface Nominate {
   readonly room?: string;
 }
 
+/** Put on record, as a member of the committee, what is wrong with a box not yet declared. */
+export interface ObjectToBox {
+  readonly do: "ObjectToBox";
+  readonly vote: string;
+  readonly objection: Objection;
+  readonly room?: string;
+}
+
 /** Let delegates answer each other: from now on debate comes before the list. */
 export interface OpenDebate {
   readonly do: "OpenDebate";
@@ -2737,6 +2904,7 @@ export interface Settings {
   readonly visibility?: string;
   readonly quorum_needed?: boolean;
   readonly secret_electronic?: boolean;
+  readonly secret_verifiable?: boolean;
   readonly committee_needed?: boolean;
   readonly sheet_duration?: number;
   readonly sheet_invalid_scope?: string;
@@ -2808,6 +2976,15 @@ export interface PlanSession {
   readonly room?: string;
 }
 
+/** Publish the hash of one's dealing, and the key to which the others encrypt its envelopes. */
+export interface PledgeKey {
+  readonly do: "PledgeKey";
+  readonly sealing: string;
+  readonly exchange: string;
+  readonly pledge: string;
+  readonly room?: string;
+}
+
 /**
  * Speak later, keeping the turn and the unused time; the speaker asks it, or the chair.
  *
@@ -2853,6 +3030,7 @@ export interface PrepareConfidenceVote {
   readonly form?: Form;
   readonly seconds?: number;
   readonly repeats?: string;
+  readonly verifiable?: boolean;
 }
 
 /** Put some of an election's posts on one ballot; after a round, who is left stands again. */
@@ -2866,6 +3044,7 @@ export interface PrepareElection {
   readonly form?: Form;
   readonly seconds?: number;
   readonly repeats?: string;
+  readonly verifiable?: boolean;
 }
 
 /** Put office-holders on one sheet, to be rated in three levels; `excluded` are not rated. */
@@ -2879,6 +3058,7 @@ export interface PrepareRating {
   readonly form?: Form;
   readonly seconds?: number;
   readonly repeats?: string;
+  readonly verifiable?: boolean;
 }
 
 /** One issue as it will be read out, or one draft of a list with its item on the agenda. */
@@ -2908,6 +3088,7 @@ export interface Subject {
  * Put a question before the room; nobody can vote until it is opened.
  *
  * Left out, duration and visibility are the council's settings; hands and paper have no clock.
+ * A secret vote that is `verifiable` is encrypted on the tablets and opened by the committee.
  */
 export interface PrepareVote {
   readonly do: "PrepareVote";
@@ -2919,6 +3100,7 @@ export interface PrepareVote {
   readonly visibility?: Visibility;
   readonly repeats?: string;
   readonly about?: Subject;
+  readonly verifiable?: boolean;
   readonly room?: string;
 }
 
@@ -3093,6 +3275,14 @@ export interface RejectRequest {
   readonly room?: string;
 }
 
+/** Say that a sealing under way has gone wrong, so that it is begun anew. */
+export interface RejectSealing {
+  readonly do: "RejectSealing";
+  readonly sealing: string;
+  readonly fault: SealingFault;
+  readonly room?: string;
+}
+
 /** End the speech and close the microphone of a remote participant who left at `since`. */
 export interface ReleaseFloor {
   readonly do: "ReleaseFloor";
@@ -3108,10 +3298,15 @@ export interface RenameGroupRoom {
   readonly room?: string;
 }
 
-/** Put the question of a vote that is over again, as a new vote that names the old one. */
+/**
+ * Put the question of a vote that is over again, as a new vote that names the old one.
+ *
+ * It keeps its form, unless it is to be held `on_paper`.
+ */
 export interface RepeatVote {
   readonly do: "RepeatVote";
   readonly vote: string;
+  readonly on_paper?: boolean;
   readonly room?: string;
 }
 
@@ -3291,6 +3486,13 @@ export interface SortQuestion {
   readonly room?: string;
 }
 
+/** Say that one has opened a ballot to check the tablet. The journal names nobody. */
+export interface SpoilBallot {
+  readonly do: "SpoilBallot";
+  readonly vote: string;
+  readonly room?: string;
+}
+
 /**
  * Begin an item in a room; whoever speaks there is thanked, what is under way is finished.
  *
@@ -3355,6 +3557,21 @@ export interface TellShown {
   readonly room?: string;
 }
 
+/** A partial decryption of every column's sum, with its proof; `member` counts from 1. */
+export interface KeyShare {
+  readonly member: number;
+  readonly factors: readonly string[];
+  readonly proof: string;
+}
+
+/** Give one's share in opening the sum of a closed box. The hub counts once it has enough. */
+export interface TurnKey {
+  readonly do: "TurnKey";
+  readonly vote: string;
+  readonly share: KeyShare;
+  readonly room?: string;
+}
+
 /**
  * Take back the desk's last act, named by its number, while it can be; chair and secretary may.
  *
@@ -3371,6 +3588,13 @@ export interface Undo {
 export interface UnlistOfficeHolder {
   readonly do: "UnlistOfficeHolder";
   readonly person: string;
+  readonly room?: string;
+}
+
+/** Say that one's key is gone: wiped after the discharge, or lost with its device before. */
+export interface WipeKey {
+  readonly do: "WipeKey";
+  readonly sealing: string;
   readonly room?: string;
 }
 
@@ -3935,6 +4159,7 @@ export interface Parts {
   readonly plan: PlanPart;
   readonly attendance: AttendancePart;
   readonly floor: FloorPart;
+  readonly box: BoxPart;
   readonly vote: VotePart;
   readonly questioning: QuestioningPart;
   readonly questions: QuestionsPart;
@@ -3951,7 +4176,7 @@ export interface Parts {
   readonly own: OwnPart;
 }
 export type PartName = keyof Parts;
-export const PART_NAMES: readonly PartName[] = ["session", "agenda", "people", "plan", "attendance", "floor", "vote", "questioning", "questions", "votes", "elections", "proceedings", "versions", "groups", "scene", "presentation", "wall", "notices", "desk", "own"];
+export const PART_NAMES: readonly PartName[] = ["session", "agenda", "people", "plan", "attendance", "floor", "box", "vote", "questioning", "questions", "votes", "elections", "proceedings", "versions", "groups", "scene", "presentation", "wall", "notices", "desk", "own"];
 
 /** Every command that can be asked. */
 export type Command =
@@ -3974,6 +4199,7 @@ export type Command =
   | AutoPauseClock
   | AutoResumeClock
   | AwaitQuorum
+  | BeginSealing
   | BlankWall
   | CallRespondent
   | CallRound
@@ -4004,16 +4230,20 @@ export type Command =
   | ConfirmCorrection
   | ConfirmCount
   | ConfirmHour
+  | ConfirmKey
   | ConfirmSheets
   | ContinueVote
   | CorrectSession
   | CorrectSitting
   | CutAll
   | CutMicrophone
+  | DealKey
   | DecidePrivacy
   | DeclareResult
   | DeferAnswer
+  | DischargeKeys
   | DropCorrection
+  | DropEncryptedBallot
   | DropGroup
   | DropItem
   | DropSecretBallot
@@ -4022,6 +4252,7 @@ export type Command =
   | EndGroupDiscussions
   | EndMandate
   | EndSpeech
+  | EnrolCredential
   | EnterCorrection
   | EnterFigures
   | EnterHands
@@ -4047,6 +4278,7 @@ export type Command =
   | MoveItem
   | MoveRequest
   | Nominate
+  | ObjectToBox
   | OpenDebate
   | OpenMicrophone
   | OpenRegistration
@@ -4055,6 +4287,7 @@ export type Command =
   | PauseClock
   | PlanElection
   | PlanSession
+  | PledgeKey
   | PostponeSpeech
   | PrepareConfidenceVote
   | PrepareElection
@@ -4076,6 +4309,7 @@ export type Command =
   | RegisterQuestion
   | RegisterQuestionFor
   | RejectRequest
+  | RejectSealing
   | ReleaseFloor
   | RenameGroupRoom
   | ReopenItem
@@ -4097,6 +4331,7 @@ export type Command =
   | ShowScene
   | SkipRequest
   | SortQuestion
+  | SpoilBallot
   | StartItem
   | StopPresenting
   | SuspendSitting
@@ -4104,8 +4339,10 @@ export type Command =
   | TakeOut
   | TakePresiding
   | TellShown
+  | TurnKey
   | Undo
   | UnlistOfficeHolder
+  | WipeKey
   | WithdrawAgendaChange
   | WithdrawAmendment
   | WithdrawCandidate
@@ -4186,6 +4423,7 @@ export const ALLOWED: { readonly [N in CommandName]: readonly Role[] } = {
   AutoPauseClock: ["hub"],
   AutoResumeClock: ["hub"],
   AwaitQuorum: ["presiding"],
+  BeginSealing: ["clerk", "presiding", "secretary"],
   BlankWall: ["behalf", "clerk", "delegate", "group_secretary", "invitee", "presiding", "secretary"],
   CallRespondent: ["presiding"],
   CallRound: ["presiding"],
@@ -4216,16 +4454,20 @@ export const ALLOWED: { readonly [N in CommandName]: readonly Role[] } = {
   ConfirmCorrection: ["clerk", "presiding", "presidium", "secretary"],
   ConfirmCount: ["clerk", "presiding", "presidium", "secretary"],
   ConfirmHour: ["administrator", "clerk", "presiding", "secretary", "technician"],
+  ConfirmKey: ["delegate"],
   ConfirmSheets: ["clerk", "presiding", "presidium", "secretary"],
   ContinueVote: ["presiding"],
   CorrectSession: ["administrator", "clerk", "secretary"],
   CorrectSitting: ["administrator", "clerk", "secretary"],
   CutAll: ["presiding"],
   CutMicrophone: ["presiding"],
+  DealKey: ["delegate"],
   DecidePrivacy: ["presiding"],
   DeclareResult: ["presiding"],
   DeferAnswer: ["clerk", "presiding", "secretary"],
+  DischargeKeys: ["clerk", "presiding", "secretary"],
   DropCorrection: ["clerk", "presiding", "presidium", "secretary"],
+  DropEncryptedBallot: ["delegate"],
   DropGroup: ["clerk", "presiding", "secretary"],
   DropItem: ["clerk", "presiding", "secretary"],
   DropSecretBallot: ["delegate"],
@@ -4234,6 +4476,7 @@ export const ALLOWED: { readonly [N in CommandName]: readonly Role[] } = {
   EndGroupDiscussions: ["presiding"],
   EndMandate: ["administrator", "clerk", "secretary"],
   EndSpeech: ["presiding"],
+  EnrolCredential: ["delegate"],
   EnterCorrection: ["clerk", "secretary"],
   EnterFigures: ["clerk", "presiding", "presidium", "secretary"],
   EnterHands: ["clerk", "secretary"],
@@ -4259,6 +4502,7 @@ export const ALLOWED: { readonly [N in CommandName]: readonly Role[] } = {
   MoveItem: ["clerk", "presiding", "secretary"],
   MoveRequest: ["group_secretary", "presiding", "secretary"],
   Nominate: ["clerk", "delegate", "presiding", "secretary"],
+  ObjectToBox: ["delegate"],
   OpenDebate: ["presiding"],
   OpenMicrophone: ["behalf", "delegate", "invitee", "presiding"],
   OpenRegistration: ["group_secretary", "presiding", "secretary"],
@@ -4267,6 +4511,7 @@ export const ALLOWED: { readonly [N in CommandName]: readonly Role[] } = {
   PauseClock: ["group_secretary", "presiding", "secretary"],
   PlanElection: ["clerk", "presiding", "secretary"],
   PlanSession: ["administrator", "clerk", "secretary"],
+  PledgeKey: ["delegate"],
   PostponeSpeech: ["behalf", "delegate", "invitee", "presiding", "presidium", "secretary"],
   PrepareConfidenceVote: ["clerk", "presiding", "secretary"],
   PrepareElection: ["clerk", "presiding", "secretary"],
@@ -4288,6 +4533,7 @@ export const ALLOWED: { readonly [N in CommandName]: readonly Role[] } = {
   RegisterQuestion: ["delegate"],
   RegisterQuestionFor: ["clerk", "presiding", "secretary"],
   RejectRequest: ["presiding"],
+  RejectSealing: ["delegate"],
   ReleaseFloor: ["hub"],
   RenameGroupRoom: ["administrator", "clerk", "secretary"],
   ReopenItem: ["presiding"],
@@ -4309,6 +4555,7 @@ export const ALLOWED: { readonly [N in CommandName]: readonly Role[] } = {
   ShowScene: ["presiding", "secretary", "technician"],
   SkipRequest: ["group_secretary", "presiding", "secretary"],
   SortQuestion: ["clerk", "presiding", "secretary"],
+  SpoilBallot: ["delegate"],
   StartItem: ["presiding"],
   StopPresenting: ["behalf", "clerk", "delegate", "group_secretary", "hub", "invitee", "presiding", "secretary"],
   SuspendSitting: ["presiding"],
@@ -4316,8 +4563,10 @@ export const ALLOWED: { readonly [N in CommandName]: readonly Role[] } = {
   TakeOut: ["clerk", "delegate", "presiding", "secretary"],
   TakePresiding: ["presidium"],
   TellShown: ["behalf", "delegate", "invitee"],
+  TurnKey: ["delegate"],
   Undo: ["group_secretary", "presiding", "secretary"],
   UnlistOfficeHolder: ["clerk", "presiding", "secretary"],
+  WipeKey: ["delegate"],
   WithdrawAgendaChange: ["clerk", "presiding", "secretary"],
   WithdrawAmendment: ["clerk", "delegate", "presiding", "secretary"],
   WithdrawCandidate: ["clerk", "delegate", "presiding", "secretary"],
@@ -4332,6 +4581,7 @@ export const ALLOWED: { readonly [N in CommandName]: readonly Role[] } = {
 export const GROUNDS = {
   quorum_needed: "2025-06-16",
   secret_electronic: "2025-06-16",
+  secret_verifiable: "2025-06-16",
   hands_confirmed_by_second: "2025-06-16",
   speak_only_present: "2025-09-26",
   vote_duration: "2025-06-16",
@@ -4399,6 +4649,14 @@ export const BEHIND: { readonly [R in RefusalReason]?: Ground } = {
   ballots_disagree: "ballots_agree",
   behalf_never_votes: "voting_in_person",
   behalf_of_whom: "voting_in_person",
+  box_being_sealed: "secret_verifiable",
+  box_keys_in_use: "secret_verifiable",
+  box_keys_missing: "secret_verifiable",
+  box_members_absent: "secret_verifiable",
+  box_needs_committee: "secret_verifiable",
+  box_no_member: "secret_verifiable",
+  box_not_sealed: "secret_verifiable",
+  box_off: "secret_verifiable",
   candidate_counts: "counting_committee",
   candidate_no_mandate: "candidates",
   committee_needed: "committee_needed",

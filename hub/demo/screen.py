@@ -7,6 +7,8 @@ import contextlib
 import json
 import secrets
 from typing import TYPE_CHECKING, Any, Self
+from urllib.parse import urlsplit
+from urllib.request import HTTPSHandler, ProxyHandler, Request, build_opener
 
 import msgspec
 from websockets.asyncio.client import ClientConnection, connect
@@ -128,6 +130,20 @@ class SocketScreen:
         if told["say"] == "refusal":
             raise Refusal(told["reason"], told.get("values", {}))
         return told
+
+    async def fetch(self, path: str) -> Any:
+        """Return the JSON at a path of the same hub, asked with the same cookies."""
+        at = urlsplit(self._url)
+        asked = Request(
+            f"{at.scheme.replace('ws', 'http')}://{at.netloc}{path}", None, self._headers
+        )
+
+        def read() -> Any:
+            direct = build_opener(ProxyHandler({}), HTTPSHandler(context=self._wire.get("ssl")))
+            with direct.open(asked, timeout=OPEN_SECONDS) as answer:
+                return json.load(answer)
+
+        return await asyncio.to_thread(read)
 
     async def until(self, true: Callable[[dict[str, Json]], bool], seconds: float = 10.0) -> None:
         """Wait until the parts are as wanted."""

@@ -15,6 +15,7 @@ if TYPE_CHECKING:
 
 HALL = "hall"
 HUB_ACTOR = "hub"
+NOBODY = "-"  # the actor of an anonymous command
 SECOND = 1_000_000  # all times in the journal are integer microseconds
 
 
@@ -81,12 +82,18 @@ class Command(
 
     `only_latest_device`: refused from a device when the person has signed in on another since.
     `frees_record`: the record stops waiting for a second copy before this is recorded.
+    `anonymous`: the journal does not say who asked.
     """
 
     allowed: ClassVar[frozenset[Role]] = frozenset()
     only_latest_device: ClassVar[bool] = False
     frees_record: ClassVar[bool] = False
+    anonymous: ClassVar[bool] = False
     room: str = HALL
+
+    def proof_size(self) -> int:
+        """Return how long the proofs in this command are; checking them takes its time."""
+        return 0
 
     def sealed_ballot(self) -> SealedBallot | None:
         """Return what goes into the secret box, and nowhere else, when this command is accepted."""

@@ -16,6 +16,7 @@ from hub.meeting.sitting.sieve import Sieve, among, those_among
 from hub.meeting.speaking.outside_floor import known_questioning, known_requests, known_speaking
 from hub.meeting.state.meeting import Item, Meeting, Scene
 from hub.meeting.votes.outside_votes import known_decisions
+from hub.meeting.votes.votes import OVER
 
 if TYPE_CHECKING:
     from hub.meeting.state.course_state import Progress
@@ -24,6 +25,7 @@ if TYPE_CHECKING:
 STANDING = (
     *("number", "at", "mark", "simulation", "session", "settings", "rules", "citations"),
     *("people", "groups", "plan", "sittings", "sitting", "attendance", "admitted", "hours"),
+    "credentials",  # tablets enrol them unasked, and must know theirs to vote
     "sent_out",  # it keeps no reason that was given in a closed time
     "presentations",  # none outlasts the beginning of a closed time, and none begins in it
 )
@@ -67,7 +69,20 @@ def _sifted(sieve: Sieve) -> Meeting:
     )
     known = known_questioning(sieve, known_decisions(sieve, known))
     rooms = {key: _room(sieve, known, room) for key, room in whole.rooms.items()}
-    return replace(known, rooms=rooms)
+    return _with_keys(sieve, replace(known, rooms=rooms))
+
+
+def _with_keys(sieve: Sieve, known: Meeting) -> Meeting:
+    """Tell of a sealing that a closed time touched only once a public vote depends on it."""
+    whole = sieve.meeting
+    due = any(vote.verifiable and vote.stage not in OVER for vote in known.votes.values())
+    touched = (veil.after for veil in sieve.veils if veil.before.sealing is not veil.after.sealing)
+    public = whole.sealing is not None and all(
+        int(whole.sealing.id) > one.number for one in touched
+    )
+    if due:
+        return replace(known, sealing=whole.sealing, committee=whole.committee)
+    return replace(known, sealing=whole.sealing) if public else known
 
 
 def _progress(sieve: Sieve) -> Progress:

@@ -22,6 +22,7 @@ class OwnPart(Shape, frozen=True):
     In a show of hands, `hand_on_device` asks for a ballot, `hands_due` for so many of a room.
     `sent_out` is why they wait at the door again; empty if that was said in a closed sitting.
     Neither is added while `hands_settled`: the desk has entered the sums of all places itself.
+    `credential` is the label of the one enrolled for their next verifiable ballot.
     """
 
     person: str
@@ -48,3 +49,4 @@ class OwnPart(Shape, frozen=True):
     hands_due: int | None = None
     sent_out: str | None = None
     hands_settled: bool | None = None
+    credential: str | None = None

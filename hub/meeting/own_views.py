@@ -60,6 +60,7 @@ def _doings(meeting: Meeting, person: str) -> dict[str, object]:
         "attendance": own_attendance(meeting, person),
         "request": own_request(meeting, person),
         "ballot": own_ballot(meeting, person),
+        "credential": meeting.credentials.get(person),
         "past": own_past(meeting, person),
         "ready": own_ready(meeting, person),
         "speaking": any(

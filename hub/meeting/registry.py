@@ -59,6 +59,7 @@ from hub.meeting.speaking import (
     writing,
     yielding,
 )
+from hub.meeting.verifiable import casting, sealing, unlocking
 from hub.meeting.votes import (
     amendments,
     ballots,
@@ -139,6 +140,9 @@ SUBJECTS: tuple[Any, ...] = (
     elections,
     election_ballots,
     election_results,
+    sealing,
+    casting,
+    unlocking,
 )
 
 COMMANDS: tuple[type[Command], ...] = tuple(

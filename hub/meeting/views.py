@@ -41,6 +41,7 @@ from hub.meeting.sitting.session import session_part
 from hub.meeting.sitting.wall_part import WallPart, wall_part
 from hub.meeting.speaking import speech_shapes
 from hub.meeting.speaking.floor_shapes import floor_part
+from hub.meeting.verifiable.box_part import BoxPart, box_part, box_reads
 from hub.meeting.votes import procedure_shapes, vote_shapes
 from hub.meeting.votes.procedure_views import proceedings_part, proceedings_reads
 from hub.meeting.votes.vote_sight import sight
@@ -222,6 +223,9 @@ VIEWS: dict[str, View] = {
         lambda meeting, desk: attendance_part(meeting, reasons=desk),
     ),
     "floor": View(speech_shapes.FloorPart, SEATED, floor_reads, _place, floor_part),
+    "box": View(
+        BoxPart, SEATED, lambda look: box_reads(look.meeting, look.place.id), _place, box_part,
+    ),
     "vote": View(
         vote_shapes.VotePart, EVERYBODY, vote_reads,
         lambda look: _vote_sees(look.meeting, look.place.vote, look.eyes), _vote,

@@ -3,7 +3,7 @@
 from starlette.routing import BaseRoute, Mount, Route
 from starlette.staticfiles import StaticFiles
 
-from hub.web import account, card, certificate, desks, links, manual, pairing, sign_in
+from hub.web import account, boxes, card, certificate, desks, links, manual, pairing, sign_in
 from hub.web.rendering import STATIC, STYLE
 
 PAGES: list[Route] = [
@@ -14,6 +14,7 @@ PAGES: list[Route] = [
     *desks.ROUTES,
     *certificate.ROUTES,
     *card.ROUTES,
+    *boxes.ROUTES,
     *manual.ROUTES,
 ]
 

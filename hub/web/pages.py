@@ -75,6 +75,10 @@ PAGES: dict[str, tuple[Allowed, tuple[Door, ...]]] = {
     "/card": (CARD_READERS, STAFF_DOOR),
     "/tablet": (TABLET, SEAT_DOOR),
     "/display": (frozenset({R.DISPLAY, R.TECHNICIAN}), (Door.WALL, Door.DESK)),
+    # verifiable votes; each page also asks whose vote it is
+    "/box/{session}/record/{election}": (ANYBODY, OWN_DOOR),
+    "/box/{session}/ballots/{election}": (frozenset({R.DELEGATE}), SEAT_DOOR),
+    "/box/{session}/envelopes/{sealing}": (frozenset({R.DELEGATE}), SEAT_DOOR),
     # one's own account
     "/account": (HUMANS | POST_HOLDERS, OWN_DOOR),
     "/account/session": (HUMANS | POST_HOLDERS, OWN_DOOR),

@@ -119,7 +119,8 @@ def test_nothing_that_is_not_a_ballot_goes_in(filled: Filled) -> None:
 
 
 def test_nothing_goes_into_a_box_that_was_opened(filled: Filled) -> None:
-    filled.box.close(NAME)
+    with filled.engine.connect() as connection:
+        filled.box.close(connection, NAME)
     filled.count(filled.box)
     with write(filled.engine) as connection, pytest.raises(BoxLost, match="opened already"):
         filled.box.give(connection, NUMBER, *papers(VOTING, ["A1"]))

@@ -176,6 +176,7 @@ def on_persons(at: Place) -> Iterator[Step]:
                 seconds=vote.seconds or None,
                 persons=vote.sheet.lines,
                 excluded=vote.sheet.excluded,
+                verifiable=vote.verifiable,
             )
             yield Step(StepKind.SECRET_VOTE, at.item.id, again)
             return

@@ -18,7 +18,7 @@ from hub.meeting.personnel.sheets import (
     too_many,
 )
 from hub.meeting.votes.ballots import receiving_vote
-from hub.meeting.votes.secret_ballots import HUB, SecretBallotGiven
+from hub.meeting.votes.secret_ballots import HUB, SecretBallotGiven, refuse_dropping
 from hub.meeting.votes.votes import find_vote, frozen_of, with_vote
 
 if TYPE_CHECKING:
@@ -67,10 +67,7 @@ class DropSheet(Command, frozen=True):
         vote = receiving_vote(meeting, asked, self.vote, Form.SECRET)
         if vote.sheet is None:
             raise Refused("unknown_vote")
-        if not asked.private:
-            raise Refused("secret_needs_https")
-        if asked.actor in vote.given:
-            raise Refused("ballot_already_in_box")
+        refuse_dropping(vote, asked)
         if not fits(vote.sheet, self.marks):
             raise Refused("sheet_does_not_fit")
         if part := too_many(vote.sheet, self.marks):
@@ -110,9 +107,9 @@ class RecordSheets(Command, frozen=True):
 
 
 def box_tally(vote: Vote, valid: int, invalid: int, lines: tuple[LineTally, ...]) -> SheetTally:
-    """Return a box's counts; everybody on the roll had been issued a ballot."""
+    """Return a box's counts; in a verifiable vote, only a credential is issued a ballot."""
     return SheetTally(
-        issued=frozen_of(vote).present,
+        issued=frozen_of(vote).present - vote.unissued,
         returned=len(vote.given),
         valid=valid,
         invalid=invalid,

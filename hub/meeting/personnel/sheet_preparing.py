@@ -43,15 +43,12 @@ class SheetQuestion(Command, frozen=True, kw_only=True):
     form: Form = Form.PAPER
     seconds: int | None = None
     repeats: str | None = None
+    verifiable: bool = False
 
     def put(self, meeting: Meeting, sheet: Sheet, limits: tuple[Rule, ...] = ()) -> VotePrepared:
         """Return the ballot before the room, or raise Refused."""
         refuse_question(meeting, self.room, self.item, self.repeats)
-        if self.form not in SECRET:
-            raise Refused("sheet_is_secret")
-        refuse_secret(meeting, self.form)
-        if not 1 <= len(sheet.lines) <= MOST_LINES:
-            raise Refused("sheet_lines", least=1, most=MOST_LINES)
+        self._refuse_wrong(meeting, sheet)
         seconds = meeting.settings.sheet_duration if self.seconds is None else self.seconds
         if not LEAST_SECONDS <= seconds <= MOST_SECONDS:
             raise Refused("wrong_seconds", least=LEAST_SECONDS, most=MOST_SECONDS)
@@ -67,7 +64,15 @@ class SheetQuestion(Command, frozen=True, kw_only=True):
             repeats=self.repeats,
             sheet=sheet,
             limits=limits,
+            verifiable=self.verifiable,
         )
+
+    def _refuse_wrong(self, meeting: Meeting, sheet: Sheet) -> None:
+        if self.form not in SECRET:
+            raise Refused("sheet_is_secret")
+        refuse_secret(meeting, self.form, sheet, verifiable=self.verifiable)
+        if not 1 <= len(sheet.lines) <= MOST_LINES:
+            raise Refused("sheet_lines", least=1, most=MOST_LINES)
 
 
 class PrepareRating(SheetQuestion, frozen=True):

@@ -20,6 +20,7 @@ GROUNDS: dict[str, str] = {
     # settings, by their keys
     "quorum_needed": _LOCAL_GOVERNMENT_2025,
     "secret_electronic": _LOCAL_GOVERNMENT_2025,
+    "secret_verifiable": _LOCAL_GOVERNMENT_2025,
     "hands_confirmed_by_second": _LOCAL_GOVERNMENT_2025,
     "speak_only_present": _MODEL_REGULATIONS_2025,
     "vote_duration": _LOCAL_GOVERNMENT_2025,
@@ -102,6 +103,9 @@ def effective_from(key: str) -> str:
 _BEHIND: dict[str, str] = {
     "quorum_needed": "no_quorum",
     "secret_electronic": "secret_not_electronic",
+    "secret_verifiable": """
+        box_off box_needs_committee box_members_absent box_not_sealed box_being_sealed
+        box_keys_missing box_keys_in_use box_no_member""",
     "hands_confirmed_by_second": """
         second_person_needed count_not_confirmed corrections_unconfirmed correction_waiting
         entry_out_of_date""",
@@ -211,6 +215,8 @@ stands_there_already text_needed text_too_long title_needed unanswered unknown_c
 unknown_correction unknown_group unknown_item unknown_notice unknown_person unknown_request
 unknown_room unknown_setting unknown_sitting unknown_style unknown_vote vote_not_interrupted
 not_admitted not_afar sits_in_remote_room
+box_done_already box_false_ballot box_false_key box_few_ballots box_few_credentials
+box_needs_libsodium box_no_ballot box_no_record box_other_step box_sheet_too_long
 approved_already date_needed document_needed election_posts member_twice no_approval_needed
 not_elected person_twice post_filled post_seats post_twice posts_wrong sheet_does_not_fit
 sheet_lines figures_incomplete

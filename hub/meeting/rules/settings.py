@@ -31,6 +31,7 @@ class Settings(Struct, frozen=True, kw_only=True):
     visibility: str = "live"
     quorum_needed: bool = True
     secret_electronic: bool = False
+    secret_verifiable: bool = False
     committee_needed: bool = True
     sheet_duration: int = 900
     sheet_invalid_scope: str = "ballot"  # ballot, line

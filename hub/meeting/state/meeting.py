@@ -20,6 +20,7 @@ from hub.meeting.people import Group, Party, Person, Role
 from hub.meeting.personnel.sheets import Committee
 from hub.meeting.rules.citations import Citation
 from hub.meeting.rules.settings import Settings
+from hub.meeting.state.box_state import Sealing
 from hub.meeting.state.copy_state import Copies
 from hub.meeting.state.course_state import Progress, StepBack
 from hub.meeting.state.election_state import Election
@@ -251,6 +252,8 @@ class Meeting(Struct, frozen=True, kw_only=True):
     votes: dict[str, Vote] = {}
     questioning: Questioning = Questioning()
     committee: Committee | None = None  # who counts ballots from here on
+    sealing: Sealing | None = None
+    credentials: dict[str, str] = {}  # the label of each person's unused credential
     elections: dict[str, Election] = {}
     procedure: Procedure = Procedure()
     notices: dict[str, Notice] = {}

@@ -9,6 +9,7 @@ from msgspec import Meta, Struct
 
 from hub.meeting.kinds import Base, Choice, Form, SubjectKind, Visibility, VoteStage
 from hub.meeting.personnel.sheets import Committee, Sheet, SheetTally
+from hub.meeting.state.box_state import VoteBox
 
 AtLeastOne = Annotated[int, Meta(ge=1)]
 
@@ -205,6 +206,13 @@ class Vote(Struct, frozen=True, kw_only=True):
     annulled_from: VoteStage | None = None
     box_lost: bool = False  # annulled because the secret box could not be opened
     reason: str = ""
+    verifiable: bool = False
+    box: VoteBox | None = None
+
+    @property
+    def unissued(self) -> int:
+        """How many were present at a verifiable vote and got no ballot."""
+        return self.frozen.present - len(self.box.voters) if self.frozen and self.box else 0
 
     @property
     def halt(self) -> Halt | None:

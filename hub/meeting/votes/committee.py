@@ -95,11 +95,12 @@ def is_person(stands: SheetLine | Candidate, person: str, name: str) -> bool:
     return " ".join(stands.name.split()).casefold() == name.casefold()
 
 
-def committee_for(meeting: Meeting, sheet: Sheet, form: Form) -> Committee | None:
-    """Return who counts a sheet that opens now; on paper nobody votes without a committee."""
+def committee_for(meeting: Meeting, sheet: Sheet | None, form: Form) -> Committee | None:
+    """Return who counts a vote that opens now; on paper nobody votes without a committee."""
     if form is Form.PAPER and meeting.committee is None and meeting.settings.committee_needed:
         raise Refused("committee_needed")
-    refuse_candidates(meeting, meeting.committee, sheet)
+    if sheet is not None:
+        refuse_candidates(meeting, meeting.committee, sheet)
     return meeting.committee
 
 

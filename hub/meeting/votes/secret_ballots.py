@@ -16,6 +16,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterable
 
     from hub.meeting.state.meeting import Meeting
+    from hub.meeting.state.vote_state import Vote
 
 HUB = frozenset({Role.HUB})
 BALLOT_BYTES = 16  # every choice is padded to this length, so that no length tells one
@@ -33,6 +34,16 @@ def choice_on(paper: bytes) -> Choice:
     if paper_of(choice) != paper:
         raise ValueError
     return choice
+
+
+def refuse_dropping(vote: Vote, asked: Asked, *, encrypted: bool = False) -> None:
+    """Raise Refused unless the vote's box takes a ballot of this kind from whoever asks."""
+    if vote.verifiable != encrypted:
+        raise Refused("wrong_form")
+    if not asked.private:
+        raise Refused("secret_needs_https")
+    if asked.actor in vote.given:
+        raise Refused("ballot_already_in_box")
 
 
 class DropSecretBallot(Command, frozen=True):
@@ -53,10 +64,7 @@ class DropSecretBallot(Command, frozen=True):
         vote = receiving_vote(meeting, asked, self.vote, Form.SECRET)
         if vote.sheet is not None:
             raise Refused("unknown_vote")
-        if not asked.private:
-            raise Refused("secret_needs_https")
-        if asked.actor in vote.given:
-            raise Refused("ballot_already_in_box")
+        refuse_dropping(vote, asked)
         return [SecretBallotGiven(vote=self.vote, person=asked.actor)]
 
 

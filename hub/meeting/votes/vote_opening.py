@@ -17,8 +17,10 @@ from hub.meeting.sitting.attendance import present_delegates, quorum_needed, tot
 from hub.meeting.sitting.discussion import refuse_while_groups_discuss
 from hub.meeting.sitting.roll import delegates_shut_out
 from hub.meeting.state.vote_state import Frozen, Rule, Subject, Vote
+from hub.meeting.verifiable.readiness import obstacle
 from hub.meeting.votes.committee import committee_for
 from hub.meeting.votes.hands_afar import places_of
+from hub.meeting.votes.vote_quorum import shortfall
 from hub.meeting.votes.vote_refusals import refuse_question, refuse_secret
 from hub.meeting.votes.vote_subjects import as_worded, refuse_untimely, subject_of
 from hub.meeting.votes.votes import UNDECIDED, find_vote, is_entitled, with_vote
@@ -37,6 +39,7 @@ class PrepareVote(Command, frozen=True):
     """Put a question before the room; nobody can vote until it is opened.
 
     Left out, duration and visibility are the council's settings; hands and paper have no clock.
+    A secret vote that is `verifiable` is encrypted on the tablets and opened by the committee.
     """
 
     allowed: ClassVar = DESK
@@ -48,6 +51,7 @@ class PrepareVote(Command, frozen=True):
     visibility: Visibility | None = None
     repeats: str | None = None
     about: Subject | None = None
+    verifiable: bool = False
 
     def decide(self, meeting: Meeting, asked: Asked) -> list[Event]:
         self._refuse_wrong(meeting)
@@ -68,12 +72,13 @@ class PrepareVote(Command, frozen=True):
             names_shown=settings.show_names_after_declaring,
             repeats=self.repeats,
             about=about,
+            verifiable=self.verifiable,
         )
         return [prepared]
 
     def _refuse_wrong(self, meeting: Meeting) -> None:
         refuse_question(meeting, self.room, self.item, self.repeats)
-        refuse_secret(meeting, self.form)
+        refuse_secret(meeting, self.form, verifiable=self.verifiable)
 
 
 class VotePrepared(Event, frozen=True):
@@ -92,6 +97,7 @@ class VotePrepared(Event, frozen=True):
     limits: tuple[Rule, ...] = ()
     election: str | None = None
     about: Subject | None = None
+    verifiable: bool = False
 
     def apply(self, meeting: Meeting, stamp: Stamp) -> Meeting:
         vote = Vote(
@@ -109,6 +115,7 @@ class VotePrepared(Event, frozen=True):
             limits=self.limits,
             election=self.election,
             about=self.about,
+            verifiable=self.verifiable,
             prepared_at=stamp.at,
         )
         meeting = put_on_ballot(meeting, vote)
@@ -119,13 +126,19 @@ class VotePrepared(Event, frozen=True):
 
 
 class RepeatVote(Command, frozen=True):
-    """Put the question of a vote that is over again, as a new vote that names the old one."""
+    """Put the question of a vote that is over again, as a new vote that names the old one.
+
+    It keeps its form, unless it is to be held `on_paper`.
+    """
 
     allowed: ClassVar = DESK
     vote: str
+    on_paper: bool = False
 
     def decide(self, meeting: Meeting, asked: Asked) -> list[Event]:
         old = find_vote(meeting, self.vote, self.room)
+        if self.on_paper:
+            old = replace(old, form=Form.PAPER, seconds=0, verifiable=False)
         if old.sheet is not None:
             return [put_again(meeting, old)]
         again = PrepareVote(
@@ -137,6 +150,7 @@ class RepeatVote(Command, frozen=True):
             seconds=old.seconds or None,
             visibility=old.visibility,
             repeats=old.id,
+            verifiable=old.verifiable,
         )
         return again.decide(meeting, asked)
 
@@ -146,7 +160,7 @@ def put_again(meeting: Meeting, old: Vote) -> VotePrepared:
     if old.election is not None and old.stage is VoteStage.DECLARED:
         raise Refused("election_next_round")
     refuse_question(meeting, old.room, old.item, old.id)
-    refuse_secret(meeting, old.form)
+    refuse_secret(meeting, old.form, old.sheet, verifiable=old.verifiable)
     return VotePrepared(
         room=old.room,
         title=old.title,
@@ -160,6 +174,7 @@ def put_again(meeting: Meeting, old: Vote) -> VotePrepared:
         sheet=old.sheet,
         limits=old.limits,
         election=old.election,
+        verifiable=old.verifiable,
     )
 
 
@@ -216,16 +231,13 @@ class OpenVote(Command, frozen=True):
         if current and meeting.votes[current].stage in UNDECIDED:
             raise Refused("another_vote_undecided")
         opened = freeze(meeting, vote)
-        if vote.sheet is not None:
+        if vote.sheet is not None or vote.verifiable:
             counted_by = committee_for(meeting, vote.sheet, vote.form)
             opened = replace(opened, committee=counted_by)
-        if meeting.settings.quorum_needed and len(opened.roll) < opened.quorum:
-            raise Refused(
-                "no_quorum",
-                present=len(opened.roll),
-                needed=opened.quorum,
-                total=opened.total,
-            )
+        if short := shortfall(meeting):
+            raise Refused("no_quorum", **short)
+        if vote.verifiable and (why := obstacle(meeting)):
+            raise Refused(why.value)
         return [opened]
 
 

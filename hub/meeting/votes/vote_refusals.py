@@ -7,9 +7,11 @@ from typing import TYPE_CHECKING
 from hub.meeting.base import Refused
 from hub.meeting.conditions import refuse_closed_session
 from hub.meeting.kinds import Form
+from hub.meeting.verifiable.readiness import refuse_unverifiable
 from hub.meeting.votes.votes import OVER, UNDECIDED, find_vote
 
 if TYPE_CHECKING:
+    from hub.meeting.personnel.sheets import Sheet
     from hub.meeting.state.meeting import Meeting
     from hub.meeting.state.vote_state import Vote
 
@@ -28,10 +30,14 @@ def refuse_question(meeting: Meeting, place: str, item: str | None, repeats: str
         refuse_repeat(find_vote(meeting, repeats, place))
 
 
-def refuse_secret(meeting: Meeting, form: Form) -> None:
+def refuse_secret(
+    meeting: Meeting, form: Form, sheet: Sheet | None = None, *, verifiable: bool = False
+) -> None:
     """Raise Refused for an electronic secret vote unless the council has allowed them."""
     if form is Form.SECRET and not meeting.settings.secret_electronic:
         raise Refused("secret_not_electronic")
+    if verifiable:
+        refuse_unverifiable(meeting, form, sheet)
 
 
 def refuse_repeat(vote: Vote) -> None:

@@ -106,6 +106,8 @@ class VotePart(Shape, frozen=True):
     people (always 1, so that a changed choice shows nothing), `choices` and `tally` how it stands.
     While `interrupted_at` is there no ballot is taken and no clock runs; with `halt` the cause is
     a lost quorum, and `continued_at` says when the vote went on after one.
+    The box of a `verifiable` vote is in the part `box`. `unissued` of those present got no ballot
+    in it; `not_voted` includes them.
     """
 
     id: str
@@ -157,6 +159,8 @@ class VotePart(Shape, frozen=True):
     reason: str | None = None
     left: int | None = None
     private: bool | None = None
+    verifiable: bool | None = None
+    unissued: int | None = None
 
 
 class PastVoteShape(Shape, frozen=True):
@@ -179,6 +183,8 @@ class PastVoteShape(Shape, frozen=True):
     reason: str | None = None
     rule: RuleShape | None = None
     private: bool | None = None
+    verifiable: bool | None = None
+    unissued: int | None = None
 
 
 class VotesPart(Shape, frozen=True):
@@ -212,7 +218,7 @@ class PreparingShape(Shape, frozen=True):
 
     `quorum`: without one no vote is opened; `continue_s` is what an interrupted vote gets,
     `sheet_s` how long a personnel ballot lasts; `committee`: without one no paper sheet is opened.
-    `by_age`: a tie in an election can be decided by age.
+    `by_age`: a tie in an election can be decided by age. `verifiable`: a secret vote may be.
     """
 
     rules: dict[str, RuleShape]
@@ -225,3 +231,4 @@ class PreparingShape(Shape, frozen=True):
     quorum: bool
     committee: bool
     by_age: bool | None = None
+    verifiable: bool | None = None

@@ -9,6 +9,7 @@ from hub.meeting.personnel.sheet_views import entries_shape, rounds, sheet_resul
 from hub.meeting.rules.thresholds import percent, rules_of
 from hub.meeting.sitting.closed import sits_in_private
 from hub.meeting.sitting.roll import delegates_shut_out
+from hub.meeting.verifiable.readiness import is_allowed
 from hub.meeting.votes import vote_shapes
 from hub.meeting.votes.hands_afar import afar_shape, hands_shape
 from hub.meeting.votes.vote_opening import freeze
@@ -53,7 +54,6 @@ def vote_part(meeting: Meeting, vote_id: str, sees: VoteSight) -> vote_shapes.Vo
         continued_at=vote.halts[-1].continued_at if vote.halts else None,
         count=count_shape(meeting, vote) if sees.workings else None,
         closed_by=vote.closed_by or None,
-        box_lost=vote.box_lost or None,
         reason=vote.reason or None,
         sheet=sheet_shape(vote.sheet, rounds(meeting, vote)) if vote.sheet else None,
         private=_private(meeting, vote) or None,
@@ -61,6 +61,7 @@ def vote_part(meeting: Meeting, vote_id: str, sees: VoteSight) -> vote_shapes.Vo
         committee=vote.committee.members if vote.committee else None,
         **{name: getattr(vote, name) for name in PLAIN},
         **_figures(meeting, vote),
+        **_box(vote),
         **_people(vote, sees),
         **_numbers(vote, sees),
         **_workings(vote, sees),
@@ -81,6 +82,7 @@ def preparing(meeting: Meeting) -> vote_shapes.PreparingShape:
         quorum=settings.quorum_needed,
         committee=settings.committee_needed,
         by_age=settings.election_tie != "revote" or None,
+        verifiable=is_allowed(meeting) or None,
     )
 
 
@@ -152,6 +154,10 @@ def _figures(meeting: Meeting, vote: Vote) -> dict[str, Any]:
     }
 
 
+def _box(vote: Vote) -> dict[str, Any]:
+    return {name: getattr(vote, name) or None for name in ("box_lost", "verifiable", "unissued")}
+
+
 def _people(vote: Vote, sees: VoteSight) -> dict[str, Any]:
     """Return who may vote, who has, how, and whose choice the desk entered."""
     shown: dict[str, Any] = {}
@@ -212,11 +218,11 @@ def _past(meeting: Meeting, vote: Vote, sees: VoteSight) -> vote_shapes.PastVote
         about=_about(vote),
         repeats=vote.repeats,
         repeated_by=vote.repeated_by,
-        box_lost=vote.box_lost or None,
         reason=vote.reason or None,
         sheet=sheet_shape(vote.sheet, rounds(meeting, vote)) if vote.sheet else None,
         private=_private(meeting, vote) or None,
         rule=_rule(vote.rule),
+        **_box(vote),
         **_numbers(vote, sees),
     )
 

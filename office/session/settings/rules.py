@@ -49,6 +49,7 @@ GROUPS: dict[str, tuple[str, ...]] = {
         "visibility",
         "show_names_after_declaring",
         "secret_electronic",
+        "secret_verifiable",
         "committee_needed",
         "sheet_duration",
         "sheet_invalid_scope",

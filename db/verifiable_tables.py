@@ -1,0 +1,61 @@
+"""What verifiable votes keep beside the journal, which lives for ever and has names."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from sqlalchemy import Boolean, Column, Integer, LargeBinary, Table, Text, select
+
+from db.tables import live
+
+if TYPE_CHECKING:
+    from sqlalchemy import ColumnElement, Connection
+
+    from db.box_keys import BoxName
+
+# Whose public key it is. The row goes when a vote opens, before any ballot bears that key.
+voter_credential = Table(
+    "voter_credential",
+    live,
+    Column("meeting", Integer, primary_key=True, autoincrement=False),
+    Column("person", Text, primary_key=True),
+    Column("key", Text, nullable=False),
+    sqlite_with_rowid=False,
+)
+# An encrypted share on its way between two members' devices; it goes when the sealing ends.
+key_envelope = Table(
+    "key_envelope",
+    live,
+    Column("meeting", Integer, primary_key=True, autoincrement=False),
+    Column("recipient", Text, primary_key=True),
+    Column("sender", Integer, primary_key=True, autoincrement=False),
+    Column("envelope", Text, nullable=False),
+    sqlite_with_rowid=False,
+)
+# `filed` rows were written anew after the count, so their place no longer tells when they came.
+encrypted_ballot = Table(
+    "encrypted_ballot",
+    live,
+    Column("meeting", Integer, primary_key=True, autoincrement=False),
+    Column("vote", Text, primary_key=True),
+    Column("tracker", Text, primary_key=True),
+    Column("filed", Boolean, nullable=False),
+    Column("ballot", LargeBinary, nullable=False),
+    sqlite_with_rowid=False,
+)
+
+
+def in_box(name: BoxName) -> ColumnElement[bool]:
+    return (encrypted_ballot.c.meeting == name.meeting) & (encrypted_ballot.c.vote == name.vote)
+
+
+def ballots_in(connection: Connection, name: BoxName) -> list[bytes]:
+    """Return the ballots of a box, in the order of their credentials."""
+    return sorted(connection.scalars(select(encrypted_ballot.c.ballot).where(in_box(name))))
+
+
+def envelopes_for(connection: Connection, meeting: int, person: str) -> list[str]:
+    """Return a member's envelopes, in the order of their senders."""
+    at = key_envelope.c
+    mine = select(at.envelope).where(at.meeting == meeting, at.recipient == person)
+    return list(connection.scalars(mine.order_by(at.sender)))

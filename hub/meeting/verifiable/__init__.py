@@ -1,0 +1,1 @@
+"""The rules of verifiable secret ballots; their arithmetic is in `hub.verifiable`."""
