@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from msgspec import Struct
 from msgspec.structs import replace
 
+from hub.meeting.base import Refused
 from hub.meeting.kinds import VoteStage
 from hub.meeting.state.box_state import KeyShare
 from hub.meeting.verifiable.casting import box_of
@@ -14,7 +15,7 @@ from hub.meeting.verifiable.hashes import FORMAT
 from hub.verifiable.keys import combine
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
+    from collections.abc import Iterable, Sequence
 
     from hub.meeting.state.box_state import VoteBox
     from hub.meeting.state.vote_state import Vote
@@ -46,6 +47,11 @@ def counts_of(box: VoteBox) -> list[int]:
     return combine(sums_of(box), list(box.shares.values()), len(box.trackers))
 
 
+def is_archived(ballots: Sequence[bytes]) -> bool:
+    """Say whether a box was restored from an archive, which gives each tracker an empty ballot."""
+    return bool(ballots) and not any(ballots)
+
+
 def record_of(vote: Vote, ballots: Iterable[bytes]) -> PublicRecord:
     """Return what the room may know by now; shares tell the result, so they wait for the chair."""
     box = box_of(vote)
@@ -53,6 +59,8 @@ def record_of(vote: Vote, ballots: Iterable[bytes]) -> PublicRecord:
     if vote.stage in (VoteStage.OPEN, VoteStage.ANNULLED):
         return record
     held = tuple(sorted(ballots))
+    if is_archived(held):  # a verifier would take it for a forgery
+        raise Refused("box_no_record")
     record = replace(record, digest=box.digest, trackers=box.trackers, ballots=held)
     if vote.stage is not VoteStage.DECLARED:
         return record
