@@ -19,6 +19,7 @@ from hub.batch import BrokenJournal, NewerJournal
 from hub.cli import Passing, Stopped
 from hub.cli.places import obstacle
 from hub.cli.trouble import AWAY
+from hub.meeting.base import Refused
 from office.kit.database.migrate import NewerOffice
 from office.kit.files.store import BucketAway
 
@@ -33,6 +34,8 @@ def explained(failure: BaseException, data: Path) -> Stopped | None:
     match failure:
         case BadKey(why=why, place=place):
             return Stopped(why, place=place)
+        case Refused(reason="box_needs_libsodium"):
+            return Stopped("refusals.box_needs_libsodium")
         case AlreadyServed():
             return Stopped("cli.already_served", data=failure)
         case TooOld():

@@ -61,9 +61,10 @@ def run(arguments: Namespace) -> int:
 def verified(data: Path) -> tuple[dict[int, Proven], Verified]:
     """Prove the sessions, then the office."""
     if is_backup(data):  # it is asked for itself, also where the environment names a database
-        return proven_copy(data), verify_backup(data)
+        return proven_copy(data, thorough=True), verify_backup(data)
     chosen = settings_in(data)
-    return prove_all(place_of(data)), verify_office(open_store(chosen), data, chosen.database_url)
+    proven = prove_all(place_of(data), thorough=True)
+    return proven, verify_office(open_store(chosen), data, chosen.database_url)
 
 
 def place_of(data: Path) -> Place:
@@ -129,7 +130,13 @@ def office_line(office: Verified) -> str:
 def said(proven: dict[int, Proven]) -> str:
     """Return one line for each session, with its last digest."""
     language = spoken_language()
-    return "".join(f"{text(language, 'cli.proven', **line)}\n" for line in lines(proven))
+    told = [text(language, "cli.proven", **line) for line in lines(proven)]
+    told += [
+        text(language, "cli.ballots_absent", session=number, votes=", ".join(one.archived))
+        for number, one in proven.items()
+        if one.archived
+    ]
+    return "".join(f"{line}\n" for line in told)
 
 
 def lines(proven: dict[int, Proven]) -> list[dict[str, object]]:
@@ -141,6 +148,7 @@ def lines(proven: dict[int, Proven]) -> list[dict[str, object]]:
             "events": one.head.number,
             "declared": one.declared,
             "head": one.head.digest.hex(),
+            **({"ballots_absent": one.archived} if one.archived else {}),
         }
         for number, one in proven.items()
     ]

@@ -5,16 +5,20 @@ from __future__ import annotations
 import hashlib
 from typing import TYPE_CHECKING, NamedTuple
 
-from db.box_lines import count_lines
+from db.box_lines import SheetCount, count_lines
 from hub.meeting.kinds import Choice, Form, VoteStage
+from hub.meeting.verifiable.layout import lines_of
 from hub.meeting.votes.secret_ballots import paper_of
 from hub.meeting.votes.votes import sheet_of, tally_of
+from hub.record.encrypted import Stored, unlocked, wrong_ballots
 from hub.record.replay import Misfit
+from hub.verifiable.record import is_archived
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-    from db.box_lines import CountedLine, SheetCount
+    from db.box_lines import CountedLine
+    from hub.meeting.state.box_state import VoteBox
     from hub.meeting.state.meeting import Meeting
     from hub.meeting.state.vote_state import Tally, Vote
 
@@ -23,13 +27,18 @@ class Box(NamedTuple):
     """What the database and the folder of keys hold of one vote's box.
 
     `counted` are the opened ballots, each its random key and its choice, in the order of the keys;
-    `lines` those of whole sheets, taken apart person by person.
+    `lines` those of whole sheets, taken apart person by person; `encrypted` a verifiable vote's.
     """
 
     counted: tuple[tuple[bytes, str], ...] = ()
     lines: tuple[CountedLine, ...] = ()
     sealed: int = 0
     key: bool = False
+    encrypted: Stored = ()
+
+    @property
+    def archived(self) -> bool:
+        return is_archived([ballot for _, ballot in self.encrypted])
 
 
 EMPTY = Box()
@@ -37,6 +46,8 @@ EMPTY = Box()
 
 def counted_again(vote: Vote, box: Box) -> tuple[Tally, str] | None:
     """Return the opened box's tally and proof; None when it holds what is no ballot."""
+    if vote.box:
+        return _unlocked_choices(vote, vote.box)
     digest, choices = hashlib.sha256(b"box:"), []
     for random, text in box.counted:
         try:
@@ -54,31 +65,57 @@ def counted_again(vote: Vote, box: Box) -> tuple[Tally, str] | None:
     return tally, digest.hexdigest()
 
 
+def _unlocked_choices(vote: Vote, box: VoteBox) -> tuple[Tally, str] | None:
+    if vote.sheet or not (counts := unlocked(box)):
+        return None
+    in_favour, against, abstain = counts
+    return tally_of(vote, in_favour=in_favour, against=against, abstain=abstain), box.digest
+
+
+def _unlocked_sheets(vote: Vote, box: VoteBox) -> SheetCount | None:
+    if not (counts := unlocked(box)):
+        return None
+    valid = len(box.trackers) - counts[0]
+    return SheetCount(valid, counts[0], lines_of(sheet_of(vote), counts, valid), box.digest)
+
+
 def sheets_again(vote: Vote, box: Box) -> SheetCount | None:
     """Return an opened box of sheets counted again; None when it holds what is not this sheet's."""
+    if vote.box:
+        return _unlocked_sheets(vote, vote.box)
     try:
         return count_lines(sheet_of(vote), box.lines)
     except ValueError:
         return None
 
 
-def check_boxes(meeting: Meeting, boxes: Mapping[str, Box], last: Mapping[str, int]) -> None:
+def check_boxes(
+    meeting: Meeting, boxes: Mapping[str, Box], last: Mapping[str, int], *, thorough: bool
+) -> None:
     """Raise Misfit unless every box holds what its vote's stage says; `last` numbers its events."""
     found = []
     for name in {*boxes, *meeting.votes}:
         vote = meeting.votes.get(name)
-        what = wrong_with(vote, boxes.get(name, EMPTY))
+        what = wrong_with(vote, boxes.get(name, EMPTY), thorough=thorough)
         if what:
             found.append(Misfit(last.get(name, meeting.number), what))
     if found:
         raise min(found, key=lambda misfit: misfit.number)
 
 
-def wrong_with(vote: Vote | None, box: Box) -> str:
+def wrong_with(vote: Vote | None, box: Box, *, thorough: bool) -> str:
     """Say what is wrong with a vote's box, if anything is; an opened one is counted elsewhere."""
     if vote is None or vote.form is not Form.SECRET:
         return "stray_box" if box != EMPTY else ""
-    if box.counted if vote.sheet else box.lines:
+    if vote.box is None:
+        return _wrong_sealed(vote, box)
+    if box != Box(encrypted=box.encrypted):
+        return "stray_box"
+    return wrong_ballots(vote, box.encrypted, thorough=thorough)
+
+
+def _wrong_sealed(vote: Vote, box: Box) -> str:
+    if box.encrypted or (box.counted if vote.sheet else box.lines):
         return "stray_box"
     held = len(vote.given)
     if vote.stage is VoteStage.OPEN:

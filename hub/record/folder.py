@@ -6,13 +6,14 @@ import time
 from functools import partial
 from typing import TYPE_CHECKING, NamedTuple
 
-from sqlalchemy import func, inspect, select
+from sqlalchemy import LargeBinary, Text, cast, func, inspect, select
 from sqlalchemy.exc import DBAPIError
 
 from db import journal
 from db.box import counted_ballot, sealed_ballot
 from db.box_keys import BoxName, KeyFolder, wrapped_names
 from db.box_lines import counted_line, lines_in
+from db.verifiable_tables import encrypted_ballot
 from hub.record.boxes import Box
 from hub.record.proof import Proven, prove
 from hub.record.replay import Misfit
@@ -40,7 +41,7 @@ class Place(NamedTuple):
     keys: Path
 
 
-def prove_all(place: Place) -> dict[int, Proven]:
+def prove_all(place: Place, *, thorough: bool = False) -> dict[int, Proven]:
     """Prove every session, and that all else in the record can be read; raise Misfit.
 
     NotReadable is raised for what this version can't judge.
@@ -48,7 +49,7 @@ def prove_all(place: Place) -> dict[int, Proven]:
     try:
         with place.engine.connect() as connection:
             check_version(connection)
-        proven = {number: _settled(place, number) for number in sessions(place)}
+        proven = {number: _settled(place, number, thorough=thorough) for number in sessions(place)}
         with place.engine.connect() as connection:
             check_whole(connection, place.keys.parent)
         return proven
@@ -56,15 +57,15 @@ def prove_all(place: Place) -> dict[int, Proven]:
         place.engine.dispose()
 
 
-def _settled(place: Place, number: int) -> Proven:
+def _settled(place: Place, number: int, *, thorough: bool) -> Proven:
     """Prove a session; what a vote leaves behind may just be being burnt, so look again."""
     try:
-        return prove_session(place, number)
+        return prove_session(place, number, thorough=thorough)
     except Misfit as misfit:
         if misfit.what not in LEFT_BEHIND:
             raise
     time.sleep(BURNING_SECONDS)
-    return prove_session(place, number)
+    return prove_session(place, number, thorough=thorough)
 
 
 def sessions(place: Place) -> list[int]:
@@ -72,7 +73,8 @@ def sessions(place: Place) -> list[int]:
     with place.engine.connect() as connection:
         found = set(journal.meetings(connection))
         for table in filter(
-            partial(_has, connection), (sealed_ballot, counted_ballot, counted_line)
+            partial(_has, connection),
+            (sealed_ballot, counted_ballot, counted_line, encrypted_ballot),
         ):
             found |= set(connection.scalars(select(table.c.meeting).distinct()))
     return sorted(found)
@@ -83,7 +85,9 @@ def _has(connection: Connection, table: Table) -> bool:
     return inspect(connection).has_table(table.name)
 
 
-def prove_session(place: Place, number: int, see: See = lambda _: None) -> Proven:
+def prove_session(
+    place: Place, number: int, see: See = lambda _: None, *, thorough: bool = False
+) -> Proven:
     """Prove one session as it stands at one moment; raise Misfit."""
     before = keys_there(place, number)
     with place.engine.connect() as connection:
@@ -93,7 +97,7 @@ def prove_session(place: Place, number: int, see: See = lambda _: None) -> Prove
             boxes[vote] = boxes.get(vote, Box())._replace(key=True)
         rows = readable(journal.read(connection, number), place.keys.parent)
         try:
-            return prove(rows, boxes, see)
+            return prove(rows, boxes, see, thorough=thorough)
         except Misfit as misfit:
             misfit.session = number
             raise
@@ -108,7 +112,7 @@ def keys_there(place: Place, number: int) -> set[str]:
 
 def boxes_of(connection: Connection, number: int) -> dict[str, Box]:
     """Return what the database holds of the secret boxes of a session."""
-    boxes: dict[str, Box] = {}
+    boxes = _encrypted(connection, number) if _has(connection, encrypted_ballot) else {}
     if not _has(connection, sealed_ballot):
         return boxes
     counted = select(counted_ballot).where(counted_ballot.c.meeting == number)
@@ -123,6 +127,16 @@ def boxes_of(connection: Connection, number: int) -> dict[str, Box]:
     for vote, amount in connection.execute(sealed.group_by(sealed_ballot.c.vote)):
         boxes[vote] = boxes.get(vote, Box())._replace(sealed=amount)
     return boxes
+
+
+def _encrypted(connection: Connection, number: int) -> dict[str, Box]:
+    found: dict[str, list[tuple[str, bytes]]] = {}
+    # SQLite lets text stand where bytes belong; it is then a false ballot like any other.
+    at = encrypted_ballot.c
+    rows = select(at.vote, cast(at.tracker, Text), cast(at.ballot, LargeBinary))
+    for vote, tracker, ballot in connection.execute(rows.where(at.meeting == number)):
+        found.setdefault(vote, []).append((tracker, ballot))
+    return {vote: Box(encrypted=tuple(sorted(stored))) for vote, stored in found.items()}
 
 
 def readable(rows: Iterator[journal.Row], data: Path) -> Iterator[journal.Row]:

@@ -14,6 +14,7 @@ from db.engine import write
 from db.journal import event
 from db.postgres import take_time
 from db.tables import live
+from db.verifiable_tables import encrypted_ballot, key_envelope, voter_credential
 from hub.record.folder import prove_session, sessions
 
 if TYPE_CHECKING:
@@ -24,7 +25,14 @@ if TYPE_CHECKING:
     from hub.record.folder import Place
 
 PORTION = 500
-OF_A_SESSION = (event, counted_ballot, counted_line)
+OF_A_SESSION = (
+    event,
+    counted_ballot,
+    counted_line,
+    encrypted_ballot,
+    key_envelope,
+    voter_credential,
+)
 NEVER = (sealed_ballot, box_key)  # a vote that is open stays where its key is
 
 

@@ -8,7 +8,9 @@ from typing import TYPE_CHECKING, NamedTuple
 from db import journal
 from hub.meeting.kinds import VoteStage
 from hub.meeting.state.meeting import Meeting
+from hub.record.boxes import EMPTY
 from hub.record.recount import Recount
+from hub.record.recount_keys import check_keys
 from hub.record.replay import Misfit, replay
 
 if TYPE_CHECKING:
@@ -26,6 +28,7 @@ class Proven(NamedTuple):
     meeting: Meeting
     head: journal.Head
     digests: frozenset[str]
+    archived: tuple[str, ...] = ()  # verifiable votes whose ballots are not there
 
     @property
     def declared(self) -> int:
@@ -37,11 +40,10 @@ def prove(
     rows: Iterable[journal.Row],
     boxes: Mapping[str, Box],
     see: Callable[[Step], None] = lambda _: None,
+    *,
+    thorough: bool = False,
 ) -> Proven:
-    """Prove a whole journal; raise Misfit at the first event that does not fit.
-
-    `see` is shown every event that fits.
-    """
+    """Show `see` each event that fits, or raise Misfit; `thorough` checks ballots' proofs too."""
     recount, meeting, last = Recount(boxes), Meeting(), journal.Head(0, journal.GENESIS)
     digests = set()
 
@@ -54,11 +56,19 @@ def prove(
 
     for step in replay(kept()):
         recount.take(step)
+        check_keys(step)
         see(step)
         meeting = step.after
-    recount.finish(meeting)
-    proofs = {vote.proof for vote in meeting.votes.values() if vote.proof}
-    return Proven(meeting, last, frozenset(digests | proofs))
+    recount.finish(meeting, thorough=thorough)
+    archived = tuple(vote for vote in meeting.votes if boxes.get(vote, EMPTY).archived)
+    return Proven(meeting, last, frozenset(digests | _of_boxes(meeting)), archived)
+
+
+def _of_boxes(meeting: Meeting) -> set[str]:
+    """Return the digests of boxes, which papers print beside those of the journal."""
+    votes = meeting.votes.values()
+    verifiable = {one for it in votes if it.box for one in (it.box.election, it.box.digest)}
+    return ({vote.proof for vote in votes} | verifiable) - {""}
 
 
 def witnessed(text: str) -> list[str]:

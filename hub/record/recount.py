@@ -56,14 +56,14 @@ class Recount:
         if what:
             raise Misfit(step.stamp.number, what)
 
-    def finish(self, meeting: Meeting) -> None:
+    def finish(self, meeting: Meeting, *, thorough: bool) -> None:
         """Check what must hold at the end: every tally and every box."""
         for vote in meeting.votes.values():
             if vote.tally is not None and vote.tally != self.tally(vote):
                 raise Misfit(self._last[vote.id], "tally")
             if vote.sheet_tally != self._sheets.tally(vote.id):
                 raise Misfit(self._last[vote.id], "tally")
-        check_boxes(meeting, self._boxes, self._last)
+        check_boxes(meeting, self._boxes, self._last, thorough=thorough)
 
     def tally(self, vote: Vote) -> Tally:
         """Return the tally of a closed vote as counted here."""

@@ -146,10 +146,10 @@ def _settle(*paths: Path) -> None:
         raise NotWritten(paths[0].parent, failure) from failure
 
 
-def proven_copy(copy: Path) -> Heads:
+def proven_copy(copy: Path, *, thorough: bool = False) -> Heads:
     """Prove a copy from nothing but itself."""
     with readable(copy) as folder:
-        return prove_all(Place(reading_engine(folder), folder / "keys"))
+        return prove_all(Place(reading_engine(folder), folder / "keys"), thorough=thorough)
 
 
 @contextmanager

@@ -38,7 +38,9 @@ if TYPE_CHECKING:
 
 Record = TypeVar("Record")
 
-BALLOTS = frozenset({"BallotCast", "SecretBallotGiven", "ReadyTold"})
+BALLOTS = frozenset(
+    {"BallotCast", "SecretBallotGiven", "ReadyTold", "CredentialEnrolled", "BallotSpoiled"}
+)
 # The doors and the sitting are seen to open and close, whatever is dealt with behind them.
 OF_THE_SITTING = frozenset(
     {"SittingOpened", "SittingClosed", "SessionClosed", "PrivacyDecided"}

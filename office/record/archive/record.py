@@ -52,12 +52,17 @@ def record_in(settings: Settings, account: Account) -> Record:
 
 def record_of(account: Account, rows: list[journal.Row], boxes: Mapping[str, Box]) -> Record:
     """Refused during a vote: its ballots are nobody's to see yet, and a box may be sealed."""
-    meeting = Meeting()
-    for step in replay(rows):
-        meeting = step.after
+    meeting = meeting_after(rows)
     if any(vote.stage in UNDECIDED for vote in meeting.votes.values()):
         raise Refused("archive.vote_under_way")
     return Record(rows, boxes, meeting, withheld_in(account, meeting, rows))
+
+
+def meeting_after(rows: list[journal.Row]) -> Meeting:
+    meeting = Meeting()
+    for step in replay(rows):
+        meeting = step.after
+    return meeting
 
 
 def write_record(folder: Path, record: Record) -> None:

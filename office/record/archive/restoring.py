@@ -10,12 +10,13 @@ from db.box import counted_ballot
 from db.box_lines import counted_line
 from db.engine import live_engine, write
 from db.migrate import upgrade
+from db.verifiable_tables import encrypted_ballot
 from hub.meeting.base import Refused
 from office.kit.database.engine import open_office
 from office.record.archive import verify
 from office.record.archive.folder import METADATA, SCHEMA
 from office.record.archive.office_rows import read_rows
-from office.record.archive.record import read_record
+from office.record.archive.record import meeting_after, read_record
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -23,6 +24,7 @@ if TYPE_CHECKING:
 
     from sqlalchemy import Connection
 
+    from hub.meeting.state.meeting import Meeting
     from hub.record.boxes import Box
     from hub.settings import Settings
 
@@ -40,6 +42,7 @@ def unpack(archive: Path, empty: Settings) -> int:
         with write(live) as connection:
             journal.append(connection, session, rows)
             _fill_boxes(connection, session, boxes)
+            _fill_trackers(connection, session, meeting_after(rows))
         read_rows(archive, empty, office)
     finally:
         live.dispose()
@@ -70,3 +73,15 @@ def _fill_boxes(connection: Connection, session: int, boxes: Mapping[str, Box]) 
         for table, rows in ((counted_ballot, ballots), (counted_line, lines)):
             if rows:
                 connection.execute(table.insert(), rows)
+
+
+def _fill_trackers(connection: Connection, session: int, meeting: Meeting) -> None:
+    """An archive outlives today's encryption, so it has no ballots; empty ones say so."""
+    rows = [
+        {"meeting": session, "vote": vote.id, "tracker": tracker, "filed": True, "ballot": b""}
+        for vote in meeting.votes.values()
+        if vote.box and not vote.box.missing
+        for tracker in vote.box.trackers
+    ]
+    if rows:
+        connection.execute(encrypted_ballot.insert(), rows)

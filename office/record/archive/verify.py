@@ -22,6 +22,7 @@ CHAIN = "không nối đúng với sự kiện trước / does not follow the ev
 UNREADABLE = "không đọc được / cannot be read"
 RULES = "trái quy tắc biểu quyết / breaks the rules of the vote"
 BOX = "không khớp hòm phiếu trong counts.json / differs from the box in counts.json"
+TRACKERS = "không khớp danh sách mã phiếu / differs from the list of trackers"
 RESULT = "kết quả tính lại không khớp / the recounted result differs"
 HEAD = "gõ sai mã, hoặc nhật ký bị cắt hay viết lại / wrong digest, or a cut or rewritten journal"
 FILE = "bị sửa, thiếu hoặc thêm vào / changed, missing or added"
@@ -190,6 +191,35 @@ class Vote:
         return "elected" if own["born"] < born[free] else "outvoted"
 
 
+class VerifiableVote(Vote):
+    """Its ballots are in no archive: the count is set against the trackers, not made again."""
+
+    def BallotsIssued(self, e: Any) -> None:
+        keys, voters = json.loads(e["manifest"])["roll"], set(e["voters"])
+        require(self.stage == "open" and not self.pressed)
+        require(voters <= self.roll and len(set(keys)) == len(voters))
+        self.roll, self.election = voters, tagged(b"ngt1/vote", e["manifest"].encode())
+
+    def BoxClosed(self, e: Any) -> None:
+        trackers = sorted({one.encode() for one in e["trackers"]})
+        require(self.stage == "closed" and len(trackers) == len(self.pressed), TRACKERS)
+        self.digest = tagged(b"ngt1/box", self.election, *trackers).hex()
+
+    def VoteCounted(self, e: Any) -> None:
+        found = +Counter({key: e[key] for key in CHOICES.values()})
+        require((e["proof"], sum(found.values())) == (self.digest, len(self.pressed)), TRACKERS)
+        self.counted(found, "secret")
+
+    def SheetsCounted(self, e: Any) -> None:
+        require(e["proof"] == self.digest, TRACKERS)
+        self.sheets({**e, "returned": len(self.pressed), "issued": len(self.roll)}, "secret")
+
+
+def tagged(tag: bytes, *parts: bytes) -> bytes:
+    framed = b"".join(struct.pack(">I", len(part)) + part for part in parts)
+    return sha256(bytes([len(tag)]) + tag + framed).digest()
+
+
 class Journal:
     """Takes the rows of journal.jsonl in order."""
 
@@ -218,8 +248,9 @@ class Journal:
     def happen(self, name: str, event: Any) -> None:
         require(event["is"] == name and name[0].isupper(), UNREADABLE)
         if name == "VotePrepared":
-            self.votes[event["id"]] = Vote(event, self.counts.get(event["id"]))
-        elif hasattr(Vote, name):
+            kind = VerifiableVote if event.get("verifiable") else Vote
+            self.votes[event["id"]] = kind(event, self.counts.get(event["id"]))
+        elif hasattr(VerifiableVote, name):
             getattr(self.votes[event["vote"]], name)(event)
 
 
@@ -266,7 +297,11 @@ def report(journal: Journal, heads: list[str]) -> str:
     results = ("ResultDeclared", "SheetDeclared")
     read, kept = (sum(of[name] for name in results) for of in (journal.read, journal.withheld))
     lines = [f"Nguyên vẹn / intact: {len(journal.digests) - 1} sự kiện / events"]
-    lines += [f"Kết quả tính lại đều khớp / results recounted: {read}"]
+    boxes = [one.stage for one in journal.votes.values() if isinstance(one, VerifiableVote)]
+    tracked = boxes.count("declared")
+    lines += [f"Kết quả tính lại đều khớp / results recounted: {read - tracked}"]
+    if tracked:
+        lines += [f"Kết quả chỉ so với mã phiếu / results checked by trackers only: {tracked}"]
     if journal.withheld:
         lines += [f"Sự kiện không có nội dung / events withheld: {sum(journal.withheld.values())}"]
         lines += [f"Kết quả không tính lại được / results not recounted: {kept}"]

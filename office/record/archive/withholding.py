@@ -47,7 +47,8 @@ def withheld_in(account: Account, meeting: Meeting, rows: Iterable[Row]) -> froz
 def _is_unseen(vote: Vote) -> bool:
     """Say whether a vote's events tell what no screen shows, not even the chair's."""
     if vote.form is Form.SECRET:
-        return vote.stage is VoteStage.ANNULLED and vote.is_counted
+        turned = bool(vote.box and vote.box.shares)  # shares tell the count before the hub does
+        return vote.stage is VoteStage.ANNULLED and (vote.is_counted or turned)
     return vote.form is Form.NAMED and not vote.names_shown and bool(vote.ballots)
 
 
