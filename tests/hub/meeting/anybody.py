@@ -18,6 +18,7 @@ from hub.meeting.speaking.floor_shapes import undo_shape
 from hub.meeting.state.meeting import Seat, SeatPlan
 from hub.meeting.state.vote_state import Rule
 from hub.meeting.step import decide
+from hub.meeting.verifiable import casting, sealing, unlocking
 from tests.hub.meeting import anybody_questions, eagerness, personnel_crowd, procedure_wishes
 from tests.hub.meeting.field_types import inner, is_choice, optional
 
@@ -32,8 +33,10 @@ LOOKS = 4  # how often somebody thinks again before wishing for something else
 HEEDLESS = 0.1
 OFTEN = eagerness.OFTEN | anybody_questions.OFTEN | procedure_wishes.OFTEN
 FITTED = personnel_crowd.FITTED | procedure_wishes.FITTED
-KINDS = tuple(command for command in COMMANDS if command is not PlanSession)
-FIELDS = {command: fields(command) for command in KINDS}
+# Nobody guesses a proof: `tests/hub/verifiable/test_anything.py` plays these with real keys.
+PROVEN = (*sealing.COMMANDS, *casting.COMMANDS, *unlocking.COMMANDS)
+KINDS = tuple(command for command in COMMANDS if command not in (PlanSession, *PROVEN))
+FIELDS = {kind: [one for one in fields(kind) if one.name != "verifiable"] for kind in KINDS}
 WORDS = ("Ý kiến", "Đề nghị", "Lý do", "Nội dung", "Bổ sung")
 
 

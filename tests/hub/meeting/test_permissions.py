@@ -34,7 +34,8 @@ GRANTED = {
         ProposeAgendaChange WithdrawAgendaChange AttendFromHome
         ListOfficeHolder UnlistOfficeHolder ProposeGroup ChangeGroup DropGroup EnterQuestion
         SortQuestion RegisterQuestionFor DeferAnswer PrepareRating PrepareConfidenceVote
-        ChooseCommittee PlanElection CloseCandidates PrepareElection RecordApproval""",
+        ChooseCommittee PlanElection CloseCandidates PrepareElection RecordApproval
+        BeginSealing DischargeKeys""",
     "presiding secretary clerk delegate": """
         Nominate WithdrawCandidate TakeOut PutBack ProposeAmendment WithdrawAmendment""",
     "presiding secretary clerk presidium":
@@ -55,7 +56,8 @@ GRANTED = {
     "secretary clerk technician administrator": "ChangeSeats",
     "delegate": """
         ReadyToVote CastBallot DropSecretBallot DropSheet AskInWriting WithdrawQuestion
-        RegisterQuestion AskAgain""",
+        RegisterQuestion AskAgain EnrolCredential DropEncryptedBallot SpoilBallot
+        PledgeKey DealKey ConfirmKey RejectSealing WipeKey TurnKey ObjectToBox""",
     "delegate behalf invitee": "AskToSpeak WithdrawRequest SendInWriting TellShown",
     "delegate behalf invitee presiding": "OpenMicrophone CloseMicrophone",
     "delegate behalf invitee presidium": "CheckIn LeaveEarly",

@@ -18,7 +18,7 @@ from tests.hub.meeting.voting import PRESENT_80, Voting
 
 ALL = {"session", "agenda", "vote", "votes", "proceedings", "versions"}
 SEATED = ALL | {"groups", "people", "plan", "attendance", "floor", "scene"}
-SEATED |= {"questioning", "elections", "presentation"}
+SEATED |= {"questioning", "elections", "presentation", "box"}
 SEEN = {
     Eyes.DESK: SEATED | {"notices", "wall", "desk", "questions"},
     Eyes.CLERK: SEATED | {"notices", "wall", "desk", "questions"},

@@ -88,10 +88,24 @@ class Council:
         done = self._scribe.write(self._standing, batch)
         self._scribe.close()
         self._standing = done.standing
+        self.committed(done)
         for outcome in done.outcomes:
             if isinstance(outcome, Refused):
                 raise outcome
         return self
+
+    def committed(self, batch):
+        """For a subclass that watches."""
+
+    def refused(self, who, command, **how):
+        """Return why a command is refused; it must have changed nothing."""
+        before = self.meeting, self.ballots
+        try:
+            self.ask(who, command, **how)
+        except Refused as refusal:
+            assert (self.meeting, self.ballots) == before
+            return refusal.reason
+        return None
 
     def envelopes(self, member):
         with self.hub.engine.connect() as connection:

@@ -81,5 +81,6 @@ async def a_room(council, people=None, hub=None):
     async with AsyncExitStack() as stack:
         cookies = await asyncio.to_thread(hub.all_cookies, people)
         screens = [await stack.enter_async_context(hub.screen_with(it, "tablet")) for it in cookies]
-        desk = await stack.enter_async_context(await asyncio.to_thread(hub.screen, CHAIR, "desk"))
+        chairs = await asyncio.to_thread(hub.screen, CHAIR, "desk", device=f"room-{hub.port}")
+        desk = await stack.enter_async_context(chairs)
         yield Room(council, desk, dict(zip(people, screens, strict=True)))
