@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 from typing import TYPE_CHECKING, Any
 
+from hub.demo.box.voter import Voter
 from hub.demo.cast import FIGURES
 from hub.demo.screen import Refusal, Unanswered
 from hub.meeting.kinds import Choice
@@ -23,6 +24,7 @@ if TYPE_CHECKING:
 
     from hub.demo.screen import SocketScreen
     from hub.meeting.base import Command
+    from hub.meeting.verifiable.casting import DropEncryptedBallot
 
 WEIGHTS = (86, 8, 6)
 LEVELS = (62, 30, 8)  # how a hundred rate somebody
@@ -42,6 +44,8 @@ class SimulatedDelegate:
     def __init__(self, person: str, chance: random.Random) -> None:
         self.person = person
         self._chance = chance
+        self.voter = Voter()
+        self._made: DropEncryptedBallot | None = None
         self._done: set[str] = set()
 
     async def live(self, screen: SocketScreen) -> None:
@@ -97,12 +101,26 @@ class SimulatedDelegate:
         if about not in self._done and self._chance.random() < FORGETFUL:
             self._done.add(about)
             return None
-        return about, self._hesitation(vote["seconds"]), self._ballot(vote)
+        ballot = self._encrypted(parts) if vote.get("verifiable") else self._ballot(vote)
+        return None if ballot is None else (about, self._hesitation(vote["seconds"]), ballot)
+
+    def _encrypted(self, parts: Parts) -> Command | None:
+        """Return the one ballot that this tablet makes for a verifiable vote, if it got one."""
+        vote, box = parts["vote"], parts["box"].get("vote", {})
+        if box.get("vote") != vote["id"] or not self.voter.secret(box["manifest"]):
+            return None
+        if self._made is None or self._made.vote != vote["id"]:
+            pressed = self._marks(vote["sheet"]) if "sheet" in vote else self._choice()
+            self._made = self.voter.drop(vote["id"], box["manifest"], pressed)
+        return self._made
+
+    def _choice(self) -> Choice:
+        return self._chance.choices(list(Choice), WEIGHTS)[0]
 
     def _ballot(self, vote: dict[str, Any]) -> Command:
         if "sheet" in vote:
             return DropSheet(vote=vote["id"], marks=self._marks(vote["sheet"]))
-        choice = self._chance.choices(list(Choice), WEIGHTS)[0]
+        choice = self._choice()
         if vote["form"] == "secret":
             return DropSecretBallot(vote=vote["id"], choice=choice)
         return CastBallot(vote=vote["id"], choice=choice)

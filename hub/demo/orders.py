@@ -37,4 +37,5 @@ class Orders(Struct, frozen=True, kw_only=True):
     clerk: Cookies
     chair: Cookies
     why_unrecorded: str
+    session: int = 1
     going_home: tuple[str, ...] = ()

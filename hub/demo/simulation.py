@@ -14,6 +14,7 @@ from websockets.exceptions import WebSocketException
 from hub.demo.afar.camera import Camera
 from hub.demo.afar.reels import reels_of
 from hub.demo.afar.screen import MediaScreen
+from hub.demo.box.tablet import BoxTablet
 from hub.demo.delegate import SEEN_AGAIN_SECONDS, SimulatedDelegate, SimulatedOperator
 from hub.demo.orders import Actor, Cookies, Feed, Orders
 from hub.demo.screen import Refusal, SocketScreen, Unanswered
@@ -71,12 +72,15 @@ async def stop_recording(desk: SocketScreen, reason: str) -> bool:
 async def _attend(orders: Orders, actor: Actor) -> None:
     chance = random.Random(actor.person)  # everybody has habits of their own
     habits = (SimulatedDelegate if actor.delegate else SimulatedOperator)(actor.person, chance)
+    pace = random.Random(actor.person).uniform(0.8, 2)
+    box = BoxTablet(actor.person, habits.voter, orders.session, pace)
     while True:
         screen = MediaScreen(f"{orders.url}?screen={actor.screen}", actor.cookies, orders.origin)
         try:
             async with screen, asyncio.TaskGroup() as tasks:
                 if actor.screen == "tablet":
                     tasks.create_task(habits.live(screen))
+                    tasks.create_task(box.live(screen))
                 if actor.feed:
                     tasks.create_task(_film(screen, actor.feed))
                 if actor.feed and actor.feed.scene != "hall":

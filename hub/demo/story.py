@@ -83,6 +83,11 @@ def moved(plan: Plan, now: datetime) -> Plan:
     return replace(plan, sittings=sittings, session=replace(plan.session, **days))
 
 
+def _with_secret_ballots(plan: Plan) -> Plan:
+    allowed = replace(plan.settings, secret_electronic=True, secret_verifiable=True)
+    return replace(plan, settings=allowed)
+
+
 class Story:
     """Asks what has happened, at the times it happened; never later than `now` (microseconds)."""
 
@@ -101,7 +106,7 @@ class Story:
         """Ask everything, in order."""
         self._ask = ask
         self._at = self._local(self._plan.sittings[0].starts) - 24 * 60 * MINUTE
-        self._do(HUB_ACTOR, PlanSession(plan=self._plan))
+        self._do(HUB_ACTOR, PlanSession(plan=_with_secret_ballots(self._plan)))
         clerk, secretary = self._somebody(Role.CLERK), self._somebody(Role.SECRETARY)
         self._questioning = Questioning(self._do, self._chair, clerk, secretary)
         self._questioning.prepare(self._plan.items)

@@ -87,7 +87,6 @@ def shown_people(meeting: Meeting) -> list[tuple[str, Purpose, Person]]:
 def ways_in(house: House, meeting: Meeting) -> Ways:
     """Issue the links of this start; those of earlier starts stay good."""
     origin, now = house.settings.public_origins[0], house.clock.now()
-    language = house.settings.language
 
     def link(person: str, purpose: Purpose) -> str:
         token = links.issue(house.doors, person, purpose, OUR_OWN, now, reusable=True)
@@ -97,17 +96,23 @@ def ways_in(house: House, meeting: Meeting) -> Ways:
         Way(name=person.name, role=role, sign_in=link(person.id, purpose))
         for role, purpose, person in shown_people(meeting)
     ]
+    for one in meeting.committee.members[:1] if meeting.committee else ():  # simulated until used
+        seat = link(one, Purpose.SEAT)
+        people.append(Way(name=meeting.people[one].name, role="counter", sign_in=seat))
     names = accounts.names(house.doors)
     head = next((it.id for it in meeting.people.values() if it.title.startswith(COMMITTEE)), "")
     for role, who in (("official", OFFICIAL), ("committee", head), ("commune", COMMUNE)):
         if who in names:  # not all are in an earlier version's folder
             people.append(Way(name=names[who], role=role, sign_in=link(who, Purpose.DESK)))
-    known = pairing.displays(house.doors)
-    name = text(language, "demo.display")
-    wall = known[0] if known else pairing.make_display(house.doors, name, HALL, now)
-    displays = [Wall(name=wall.name, url=link(wall.id, Purpose.WALL))]
+    wall = _wall(house, link)
     portal, reporter = house.settings.portal_url, link_to_judge(house.site)
-    return Ways(url=origin, people=people, displays=displays, portal=portal, reporter=reporter)
+    return Ways(url=origin, people=people, displays=[wall], portal=portal, reporter=reporter)
+
+
+def _wall(house: House, link: Callable[[str, Purpose], str]) -> Wall:
+    known, name = pairing.displays(house.doors), text(house.settings.language, "demo.display")
+    wall = known[0] if known else pairing.make_display(house.doors, name, HALL, house.clock.now())
+    return Wall(name=wall.name, url=link(wall.id, Purpose.WALL))
 
 
 def leading_to(origin: str, ways: Ways) -> Ways:
@@ -125,6 +130,7 @@ def orders(house: House, meeting: Meeting) -> Orders:
         return Orders(
             url=f"ws://127.0.0.1:{house.settings.port}/live",
             origin=house.settings.public_origins[0],
+            session=house.pages.current() or 1,
             actors=list(_actors(meeting, feeds, sign_in)),
             clerk=sign_in(clerk.id, Door.DESK),
             chair=sign_in(_chair(meeting).id, Door.DESK),

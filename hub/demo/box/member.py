@@ -40,6 +40,7 @@ class Member:
         challenge = dealing_challenge(self._context, self.place, members, *points, base(nonce))
         proof = packed(challenge, nonce + challenge * self._polynomial[0])
         self.dealing = Dealing(commitments=tuple(one.hex() for one in points), proof=proof.hex())
+        self.pledged = self.pledge().pledge
 
     def pledge(self) -> PledgeKey:
         exchange = base(self._exchange).hex()
