@@ -1,7 +1,7 @@
 # The hub in a container; the screens are built once, in the first stage.
 FROM debian:bookworm-slim AS python
 RUN apt-get update && \
-    apt-get install --yes --no-install-recommends python3 ca-certificates && \
+    apt-get install --yes --no-install-recommends python3 ca-certificates libsodium23 && \
     rm -rf /var/lib/apt/lists/*
 
 FROM python AS build

@@ -96,14 +96,14 @@ def ways_in(house: House, meeting: Meeting) -> Ways:
         Way(name=person.name, role=role, sign_in=link(person.id, purpose))
         for role, purpose, person in shown_people(meeting)
     ]
-    for one in meeting.committee.members[:1] if meeting.committee else ():  # simulated until used
-        seat = link(one, Purpose.SEAT)
-        people.append(Way(name=meeting.people[one].name, role="counter", sign_in=seat))
     names = accounts.names(house.doors)
     head = next((it.id for it in meeting.people.values() if it.title.startswith(COMMITTEE)), "")
     for role, who in (("official", OFFICIAL), ("committee", head), ("commune", COMMUNE)):
         if who in names:  # not all are in an earlier version's folder
             people.append(Way(name=names[who], role=role, sign_in=link(who, Purpose.DESK)))
+    for one in meeting.committee.members[:1] if meeting.committee else ():  # simulated until used
+        seat = link(one, Purpose.SEAT)
+        people.append(Way(name=meeting.people[one].name, role="counter", sign_in=seat))
     wall = _wall(house, link)
     portal, reporter = house.settings.portal_url, link_to_judge(house.site)
     return Ways(url=origin, people=people, displays=[wall], portal=portal, reporter=reporter)

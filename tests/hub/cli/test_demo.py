@@ -29,6 +29,7 @@ ROLES = [
     "official",
     "committee",
     "commune",
+    "counter",
 ]
 
 
