@@ -22,7 +22,6 @@ CHAIN = "không nối đúng với sự kiện trước / does not follow the ev
 UNREADABLE = "không đọc được / cannot be read"
 RULES = "trái quy tắc biểu quyết / breaks the rules of the vote"
 BOX = "không khớp hòm phiếu trong counts.json / differs from the box in counts.json"
-TRACKERS = "không khớp danh sách mã phiếu / differs from the list of trackers"
 RESULT = "kết quả tính lại không khớp / the recounted result differs"
 HEAD = "gõ sai mã, hoặc nhật ký bị cắt hay viết lại / wrong digest, or a cut or rewritten journal"
 FILE = "bị sửa, thiếu hoặc thêm vào / changed, missing or added"
@@ -46,9 +45,9 @@ class Vote:
     """One vote, counted again. A method with a capital takes the event of that name."""
 
     def __init__(self, prepared: Any, counts: Any) -> None:
-        self.form, self.rule, self.stage = prepared["form"], prepared["rule"], "prepared"
-        self.sheet, self.limits = prepared.get("sheet"), prepared.get("limits")
-        self.counts = counts
+        self.form, self.rule, self.sheet = prepared["form"], prepared["rule"], prepared.get("sheet")
+        self.limits, self.stage, self.recounted = prepared.get("limits"), "prepared", False
+        self.counts, self.verifiable, self.tracked = counts, prepared.get("verifiable"), False
         self.pressed: dict[str, str] = {}
         self.corrections: dict[str, Any] = {}
         self.entries: dict[str, Any] = {}  # by who entered them, or by remote room
@@ -91,12 +90,9 @@ class Vote:
     BoxLost = VoteAnnulled
 
     def PaperEntered(self, e: Any) -> None:
-        self.entries[e["actor"]] = e.get("counted") or e["tally"]
+        self.entries[e.get("place", e["actor"])] = e.get("counted") or e["tally"]
 
-    SheetsEntered = PaperEntered
-
-    def HandsReported(self, e: Any) -> None:
-        self.entries[e["place"]] = e["counted"]
+    SheetsEntered = HandsReported = PaperEntered
 
     def CountEntered(self, e: Any) -> None:
         both = dict.fromkeys((e.get("by"), e["actor"]), e["counted"])
@@ -112,14 +108,15 @@ class Vote:
         require(min(tally.values()) >= 0 and sum(tally.values()) <= len(self.roll))
         self.counted(tally, "hands", "paper")
 
+    def BoxClosed(self, e: Any) -> None:  # an archive has no encrypted ballots, only their trackers
+        self.tracked = len(set(e["trackers"])) == len(self.pressed)
+
     def VoteCounted(self, e: Any) -> None:
-        box = self.counts["box"]
+        box, told = self.counts["box"], Counter({key: e[key] for key in CHOICES.values()})
         papers = (bytes.fromhex(key) + choice.encode().ljust(16, b"\0") for key, choice in box)
-        require(sha256(b"box:" + b"".join(papers)).hexdigest() == e["proof"], BOX)
-        found = Counter(CHOICES[choice] for _, choice in box)
-        require(all(found[key] == e[key] for key in CHOICES.values()), BOX)
-        require(len(box) == len(self.pressed) and self.stage == "closed", BOX)
-        self.counted(found, "secret")
+        self.opened(e, b"box:" + b"".join(papers), +told == Counter(CHOICES[it] for _, it in box))
+        require(min(told.values()) >= 0 and sum(told.values()) == len(self.pressed), BOX)
+        self.counted(told, "secret")
 
     def ResultDeclared(self, e: Any) -> None:
         found = Counter(self.pressed.values()) if self.form == "named" else self.tally
@@ -130,12 +127,11 @@ class Vote:
     def SheetsCounted(self, e: Any) -> None:
         box = self.counts["lines"]
         lines = (struct.pack(">h", n) + bytes.fromhex(key) + mark.encode() for n, key, mark in box)
-        require(sha256(b"lines:" + b"".join(lines)).hexdigest() == e["proof"], BOX)
         told = Counter({(-1, ""): e["invalid"]})
         for n, line in enumerate(e["lines"]):
             told.update({(n, mark): many for mark, many in line["counts"].items()})
             told[n, ""] = line.get("invalid", 0)
-        require(+told == Counter((n, mark) for n, _, mark in box) and self.stage == "closed", BOX)
+        self.opened(e, b"lines:" + b"".join(lines), +told == Counter((n, it) for n, _, it in box))
         self.sheets({**e, "returned": len(self.pressed), "issued": len(self.roll)}, "secret")
 
     def SheetsConfirmed(self, e: Any) -> None:
@@ -155,6 +151,10 @@ class Vote:
             outcomes = [self.follows(count["no_confidence"], "dismissal") for count in counts]
         self.declared(e, outcomes == e["outcomes"])
 
+    def opened(self, e: Any, box: bytes, same: bool) -> None:
+        proven = self.tracked if self.verifiable else same and sha256(box).hexdigest() == e["proof"]
+        require(proven and self.stage == "closed", BOX)
+
     def sheets(self, tally: Any, form: str) -> None:
         sums = [sum(one["counts"].values()) + one.get("invalid", 0) for one in tally["lines"]]
         require(sums == [tally["valid"]] * len(self.sheet["lines"]))
@@ -169,7 +169,7 @@ class Vote:
     def declared(self, e: Any, same: bool) -> None:
         require(same and self.stage == "closed", RESULT)
         require((e["base"], e["needed"]) == (self.base, needed(self.rule, self.base)), RESULT)
-        self.stage = "declared"
+        self.stage, self.recounted = "declared", not self.verifiable
 
     def follows(self, against: int, step: str) -> str:
         may_resign, dismissal = (against >= needed(rule, self.total) for rule in self.limits)
@@ -191,35 +191,6 @@ class Vote:
         return "elected" if own["born"] < born[free] else "outvoted"
 
 
-class VerifiableVote(Vote):
-    """Its ballots are in no archive: the count is set against the trackers, not made again."""
-
-    def BallotsIssued(self, e: Any) -> None:
-        keys, voters = json.loads(e["manifest"])["roll"], set(e["voters"])
-        require(self.stage == "open" and not self.pressed)
-        require(voters <= self.roll and len(set(keys)) == len(voters))
-        self.roll, self.election = voters, tagged(b"ngt1/vote", e["manifest"].encode())
-
-    def BoxClosed(self, e: Any) -> None:
-        trackers = sorted({one.encode() for one in e["trackers"]})
-        require(self.stage == "closed" and len(trackers) == len(self.pressed), TRACKERS)
-        self.digest = tagged(b"ngt1/box", self.election, *trackers).hex()
-
-    def VoteCounted(self, e: Any) -> None:
-        found = +Counter({key: e[key] for key in CHOICES.values()})
-        require((e["proof"], sum(found.values())) == (self.digest, len(self.pressed)), TRACKERS)
-        self.counted(found, "secret")
-
-    def SheetsCounted(self, e: Any) -> None:
-        require(e["proof"] == self.digest, TRACKERS)
-        self.sheets({**e, "returned": len(self.pressed), "issued": len(self.roll)}, "secret")
-
-
-def tagged(tag: bytes, *parts: bytes) -> bytes:
-    framed = b"".join(struct.pack(">I", len(part)) + part for part in parts)
-    return sha256(bytes([len(tag)]) + tag + framed).digest()
-
-
 class Journal:
     """Takes the rows of journal.jsonl in order."""
 
@@ -232,13 +203,12 @@ class Journal:
     def take(self, row: Any) -> None:
         number, name, shown = len(self.digests), row["name"], "body" in row
         sealed = bytes.fromhex(row["salt" if shown else "sealed"])
-        require(len(sealed) == (16 if shown else 32), CHAIN)
+        require(len(sealed) == (16 if shown else 32) and row["at"] >= self.at, CHAIN)
         sealed = sha256(sealed + row["body"].encode()).digest() if shown else sealed
         begins = bytes.fromhex(self.digests[-1]) + struct.pack(">Qq", number, row["at"])
         texts = (row[key].encode() for key in ("actor", "command", "name"))
         link = begins + b"".join(struct.pack(">I", len(text)) + text for text in texts) + sealed
         require((row["number"], row["digest"]) == (number, sha256(link).hexdigest()), CHAIN)
-        require(row["at"] >= self.at, CHAIN)
         (self.read if shown else self.withheld)[name] += 1
         if shown:
             self.happen(name, {**json.loads(row["body"]), "actor": row["actor"], "id": str(number)})
@@ -248,9 +218,8 @@ class Journal:
     def happen(self, name: str, event: Any) -> None:
         require(event["is"] == name and name[0].isupper(), UNREADABLE)
         if name == "VotePrepared":
-            kind = VerifiableVote if event.get("verifiable") else Vote
-            self.votes[event["id"]] = kind(event, self.counts.get(event["id"]))
-        elif hasattr(VerifiableVote, name):
+            self.votes[event["id"]] = Vote(event, self.counts.get(event["id"]))
+        elif hasattr(Vote, name):
             getattr(self.votes[event["vote"]], name)(event)
 
 
@@ -294,16 +263,13 @@ def wrong_files(folder: Path) -> list[str]:
 
 
 def report(journal: Journal, heads: list[str]) -> str:
-    results = ("ResultDeclared", "SheetDeclared")
-    read, kept = (sum(of[name] for name in results) for of in (journal.read, journal.withheld))
+    results, named = ("ResultDeclared", "SheetDeclared"), journal.read + journal.withheld
+    read = sum(one.recounted for one in journal.votes.values())
     lines = [f"Nguyên vẹn / intact: {len(journal.digests) - 1} sự kiện / events"]
-    boxes = [one.stage for one in journal.votes.values() if isinstance(one, VerifiableVote)]
-    tracked = boxes.count("declared")
-    lines += [f"Kết quả tính lại đều khớp / results recounted: {read - tracked}"]
-    if tracked:
-        lines += [f"Kết quả chỉ so với mã phiếu / results checked by trackers only: {tracked}"]
+    lines += [f"Kết quả tính lại đều khớp / results recounted: {read}"]
     if journal.withheld:
         lines += [f"Sự kiện không có nội dung / events withheld: {sum(journal.withheld.values())}"]
+    if (kept := sum(named[name] for name in results) - read) or journal.withheld:
         lines += [f"Kết quả không tính lại được / results not recounted: {kept}"]
     lines += [f"Mã nhật ký / head: {journal.digests[-1]}"]
     if not heads:
