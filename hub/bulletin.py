@@ -62,6 +62,8 @@ class Declared(Struct, frozen=True, kw_only=True):
     absent: int = 0
     tally: TallyShape | None = None
     lines: tuple[Rated, ...] = ()
+    box_code: str = ""  # of a verifiable vote, in groups
+    unissued: int = 0  # got no ballot in it; the tally's `not_voted` includes them
 
 
 class Business(Struct, frozen=True, kw_only=True):

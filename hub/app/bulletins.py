@@ -22,6 +22,7 @@ from hub.meeting.sitting.airing import matters_of
 from hub.meeting.sitting.closed import UNDER_WAY
 from hub.meeting.sitting.roll import attendance_part
 from hub.meeting.sitting.session import session_part
+from hub.meeting.verifiable.hashes import code_of, grouped
 from hub.meeting.votes.vote_sight import sight
 from hub.meeting.votes.vote_views import vote_part
 
@@ -155,6 +156,9 @@ def _declared(meeting: Meeting, vote: Vote) -> Declared:
     )
     if vote.stage is VoteStage.ANNULLED:
         return bare
+    if vote.box:
+        code = grouped(code_of(bytes.fromhex(vote.box.digest)))
+        bare = replace(bare, box_code=code, unissued=vote.unissued)
     seen = vote_part(meeting, vote.id, sight(Eyes.PUBLIC, vote))
     if seen.result is None:
         return replace(bare, outcome="counted", lines=tuple(_rated(seen)))

@@ -11,9 +11,12 @@ from getpass import getuser
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+import msgspec
 from sqlalchemy.exc import DBAPIError
 
+from db.box_keys import BoxName
 from db.engine import live_engine, write
+from db.verifiable_tables import ballots_in
 from hub.auth.audit import Act, By, note
 from hub.catalogue import text
 from hub.catalogue.errors import user
@@ -22,15 +25,18 @@ from hub.cli.failures import explained
 from hub.cli.verify import place_of, told_misfit
 from hub.clock import Clock
 from hub.meeting.base import HUB_ACTOR
+from hub.meeting.kinds import VoteStage
 from hub.record.chronicle import Chronicle
 from hub.record.export import as_bytes, export
 from hub.record.folder import prove_session, sessions
 from hub.record.replay import Misfit
+from hub.verifiable.record import record_of
 
 if TYPE_CHECKING:
     from argparse import Namespace
 
     from hub.cli import Subparsers
+    from hub.record.folder import Place
     from hub.record.proof import Proven
 
 FOR_US, FOR_ALL = 0o600, 0o644
@@ -40,7 +46,9 @@ def add_parser(subparsers: Subparsers) -> None:
     parser = command_parser(subparsers, "export", run)
     language = spoken_language()
     parser.add_argument("--session", type=int, metavar="N", help=text(language, "cli.session"))
-    parser.add_argument("--public", action="store_true", help=text(language, "cli.public"))
+    what = parser.add_mutually_exclusive_group()
+    what.add_argument("--vote", metavar="ID", help=text(language, "cli.export_vote"))
+    what.add_argument("--public", action="store_true", help=text(language, "cli.public"))
     parser.add_argument("--output", type=path, metavar="FILE", help=text(language, "cli.output"))
 
 
@@ -53,13 +61,30 @@ def run(arguments: Namespace) -> int:
         proven = prove_session(place, number, chronicle.see)
     except Misfit as misfit:
         return told_misfit(number, misfit, as_json=arguments.json)
-    content = as_bytes(export(proven, chronicle, public=arguments.public))
+    if arguments.vote is not None:
+        content = public_record(place, BoxName(number, arguments.vote), proven)
+    else:
+        content = as_bytes(export(proven, chronicle, public=arguments.public))
     if arguments.output is None:
         note_export(arguments, number, proven)
         sys.stdout.buffer.write(content)
         return 0
     put(arguments, content, number, proven)
     return 0
+
+
+def public_record(place: Place, name: BoxName, proven: Proven) -> bytes:
+    """Return the file from which a declared verifiable vote can be counted again."""
+    if name.vote in proven.archived:
+        raise Stopped("cli.ballots_absent", session=name.meeting, votes=name.vote)
+    votes = proven.meeting.votes.values()
+    known = {one.id: one for one in votes if one.box and one.stage is VoteStage.DECLARED}
+    if name.vote not in known:
+        others = "; ".join(f"{one.id} ({one.title})" for one in known.values())
+        others = others or text(spoken_language(), "boxed.none")
+        raise Stopped("cli.export_no_vote", session=name.meeting, vote=name.vote, votes=others)
+    with place.engine.connect() as connection:
+        return msgspec.json.encode(record_of(known[name.vote], ballots_in(connection, name)))
 
 
 def chosen(known: list[int], wanted: int | None) -> int:
@@ -99,7 +124,9 @@ def who() -> str:
 
 
 def note_export(arguments: Namespace, number: int, proven: Proven) -> None:
-    note_given_out(arguments, number, public=arguments.public, head=proven.head.digest.hex())
+    what = {"vote": arguments.vote} if "vote" in arguments and arguments.vote else {}
+    head = proven.head.digest.hex()
+    note_given_out(arguments, number, public=arguments.public, head=head, **what)
 
 
 def note_given_out(arguments: Namespace, number: int, **detail: str | int | bool) -> None:

@@ -43,6 +43,7 @@ from hub.meeting.speaking.clocks import spoken
 from hub.meeting.speaking.undo import Undone
 from hub.meeting.speaking.writing import OpinionWritten
 from hub.meeting.speaking.yielding import never_held
+from hub.meeting.verifiable.sealing import KeysDischarged, KeyWiped, SealingBegun, SealingRejected
 
 if TYPE_CHECKING:
     from hub.meeting.base import Event, Stamp
@@ -120,6 +121,7 @@ class Chronicle:
         self.items: dict[str, list[Act]] = {}
         self.sittings: dict[str, list[Act]] = {}
         self.presiding: list[Act] = []
+        self.sealings: list[Act] = []
         self.changes: list[Act] = []
         self.attendance: dict[tuple[str, str], list[Act]] = {}
         self.turns: dict[str, Turn] = {}
@@ -139,6 +141,8 @@ class Chronicle:
                 self.notices |= step.after.notices
             case PresidingHandedOver():
                 self.presiding.append(act)
+            case SealingBegun() | SealingRejected() | KeysDischarged() | KeyWiped():
+                self.sealings.append(act)
             case SessionPlanned():
                 self.planned = step.after.items
                 self.items, self.sittings = {}, {}

@@ -37,7 +37,7 @@ if TYPE_CHECKING:
     from hub.meeting.state.notice_state import Notice
     from hub.record.chronicle import Chronicle
     from hub.record.proof import Proven
-    from hub.record.shapes import SpeechRecord
+    from hub.record.shapes import ActRecord, SpeechRecord
     from hub.record.vote_shapes import VoteRecord
 
 
@@ -55,8 +55,7 @@ def export(proven: Proven, chronicle: Chronicle, *, public: bool, language: str 
         settings=None if public else asdict(meeting.settings),
         **_places(meeting),
         people=_people(meeting, reader, speeches),
-        presiding=told(chronicle.presiding, reader),
-        changes=() if public else told(chronicle.changes, reader),
+        **_acts(chronicle, reader),
         sittings=tuple(sitting_record(one, chronicle, reader) for one in meeting.sittings.values()),
         agenda=_agenda(meeting, chronicle, reader),
         requests=floor_export.requests(meeting, chronicle, reader),
@@ -89,6 +88,22 @@ class Places(TypedDict):
 def _places(meeting: Meeting) -> Places:
     groups = tuple(GroupRecord(id=one.id, name=one.name) for one in meeting.groups.values())
     return Places(rooms=_rooms(meeting), groups=groups)
+
+
+class Acts(TypedDict):
+    """What was done for the session as a whole."""
+
+    presiding: tuple[ActRecord, ...]
+    changes: tuple[ActRecord, ...]
+    sealings: tuple[ActRecord, ...]
+
+
+def _acts(chronicle: Chronicle, reader: Reader) -> Acts:
+    return Acts(
+        presiding=told(chronicle.presiding, reader),
+        changes=() if reader.public else told(chronicle.changes, reader),
+        sealings=() if reader.public else told(chronicle.sealings, reader),
+    )
 
 
 def _session(meeting: Meeting) -> SessionRecord:

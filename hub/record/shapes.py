@@ -208,7 +208,8 @@ class Export(Exported, frozen=True):
     """The top-level object of the file.
 
     `mark` is empty for a real session; for a demonstration or a rehearsal it says so in words.
-    `public` is true for an export made with `--public`.
+    `public` is true for an export made with `--public`. `sealings` tells when the counting
+    committee began to make keys for verifiable votes, when that failed, and who wiped a key.
     """
 
     schema: Literal["nghitruong-export/1"]
@@ -235,3 +236,4 @@ class Export(Exported, frozen=True):
     questions: tuple[QuestionRecord, ...]
     promises: tuple[PromiseRecord, ...]
     elections: tuple[ElectionRecord, ...]
+    sealings: tuple[ActRecord, ...] = ()

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from hub.meeting.kinds import Form, VoteStage
 from hub.meeting.rules.thresholds import percent
 from hub.meeting.votes.vote_sight import sight
 from hub.meeting.votes.votes import frozen_of
+from hub.record.box_export import box_record
 from hub.record.sheet_export import sheet_record
 from hub.record.vote_shapes import (
     ChoiceRecord,
@@ -41,6 +42,7 @@ PLAIN = (
     "closed_by",
     "reason",
     "box_lost",
+    "verifiable",
 )
 
 
@@ -53,8 +55,7 @@ def vote_record(vote: Vote, reader: Reader, seen: frozenset[str]) -> VoteRecord:
         **{name: getattr(vote, name) for name in PLAIN},
         item=vote.item if reader.sees_item(vote.item) else None,
         rule=_rule(vote.rule),
-        repeats=vote.repeats if vote.repeats in seen else None,
-        repeated_by=vote.repeated_by if vote.repeated_by in seen else None,
+        **_repeats(vote, seen),
         prepared_at=reader.moment(vote.prepared_at),
         **{name: reader.moment_or_none(getattr(vote, name)) for name in MOMENTS},  # type: ignore[arg-type]
         frozen=_frozen(vote.frozen, sees) if vote.frozen else None,
@@ -67,8 +68,14 @@ def vote_record(vote: Vote, reader: Reader, seen: frozenset[str]) -> VoteRecord:
         entry=_entry(vote) if tally and sees.workings else None,
         sheet=sheet_record(vote, counts=counts),
         proof=proof,
+        box=box_record(vote, public=reader.public),
         halts=tuple(_halt(halt, reader) for halt in vote.halts),
     )
+
+
+def _repeats(vote: Vote, seen: frozenset[str]) -> dict[str, Any]:
+    others = {"repeats": vote.repeats, "repeated_by": vote.repeated_by}
+    return {name: other if other in seen else None for name, other in others.items()}
 
 
 def _halt(halt: Halt, reader: Reader) -> HaltRecord:

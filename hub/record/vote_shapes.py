@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from hub.meeting.kinds import Base, Choice, Form, Visibility, VoteStage
 from hub.meeting.state.vote_state import Remedy
+from hub.record.box_export import BoxRecord
 from hub.record.shape import Exported
 from hub.record.sheet_export import SheetRecord
 
@@ -132,3 +133,14 @@ class VoteRecord(Exported, frozen=True):
     sheet: SheetRecord | None
     proof: str
     halts: tuple[HaltRecord, ...] = ()
+    verifiable: bool = False
+    box: BoxRecord | None = None
+
+    @property
+    def unissued(self) -> int:
+        return self.box.unissued if self.box else 0
+
+    @property
+    def silent(self) -> int:
+        """How many could have voted and did not."""
+        return self.tally.not_voted - self.unissued if self.tally else 0

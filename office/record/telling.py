@@ -145,6 +145,7 @@ def _in_the_open(whole: Export, public: Export, reader: Reader) -> Export:
     return replace(
         public,
         people=whole.people,
+        sealings=whole.sealings,
         sittings=tuple(replace(one, attendance=attendance[one.id]) for one in public.sittings),
         votes=tuple(replace(votes[one.id], item=one.item) for one in public.votes),
         requests=tuple(one for one in whole.requests if one.id in known.requests),
@@ -171,6 +172,7 @@ def _only(
         made,
         agenda=tuple(replace(one, **blank) if one.id in secret else one for one in made.agenda),
         votes=tuple(one for one in made.votes if one.id in held),
+        sealings=tuple(one for one in made.sealings if one.number in told),
         speeches=kept(made.speeches),
         requests=kept(made.requests),
         questions=kept(made.questions),

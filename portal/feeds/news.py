@@ -10,6 +10,7 @@ from hub.clock import hall_time
 from hub.meeting.rules.day_count import HALL_ZONE
 from office.kit.tables.cells import written
 from office.publishing.promises.public import Outcome
+from office.session.paper.verifiable import notice
 from portal.feeds.atom import NEWEST, News
 
 if TYPE_CHECKING:
@@ -49,7 +50,8 @@ def sessions(public: Published) -> Iterator[News]:
         day = it.starts and written(date.fromisoformat(it.starts[:10]))
         yield News(it.path, it.name, _joined(it.mark, day, it.venue), it.published)
         for vote in it.votes:
-            summary = _joined(it.mark, _result(public, vote), it.name)
+            form = notice(public.visit.language) if vote.box_code else ""
+            summary = _joined(it.mark, _result(public, vote), it.name, form)
             yield News(vote.path, vote.title, summary, vote.at)
 
 

@@ -33,8 +33,9 @@ def _json(name: str, read: Read) -> Download:
     return Download(f"/data/{name}.json", "JSON", lambda it: json.encode(list(read(it))))
 
 
-def _csv(name: str, read: Read, columns: str, part: str = "") -> Download:
-    return Download(f"/data/{name}.csv", "CSV", lambda it: table(f"{columns} url", read(it)), part)
+def _csv(name: str, read: Read, columns: str, part: str = "", added: str = "") -> Download:
+    heads = f"{columns} url {added}"  # released columns keep their places
+    return Download(f"/data/{name}.csv", "CSV", lambda it: table(heads, read(it)), part)
 
 
 def _both(name: str, read: Read, columns: str) -> list[Download]:
@@ -58,7 +59,7 @@ DATASETS = {
     ],
     "votes": [
         _json("votes", popolo.vote_events),
-        _csv("votes", records.votes, records.VOTE),
+        _csv("votes", records.votes, records.VOTE, added=records.BOX),
         _csv("ballots", records.ballots, records.BALLOT, "ballots"),
         _csv("candidates", records.candidates, records.CANDIDATE, "candidates"),
         _POPOLO,

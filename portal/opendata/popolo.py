@@ -6,6 +6,7 @@ from hashlib import sha256
 from typing import TYPE_CHECKING
 
 from portal.opendata.formats import Record, picked
+from portal.opendata.session_records import box_of
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -70,6 +71,7 @@ def vote_event(public: Published, session: Session, vote: Vote) -> Record:
         ],
         "candidates": [picked(it, "name posts counts outcome") for it in vote.candidates],
         **picked(vote, "total present needed digest"),
+        **box_of(vote),
         **_sourced(public, vote.path),
     }
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from hub.verifiable.record import NOTICE
 from office.publishing.sessions.public import CHOICES
 from portal.opendata.formats import Record, picked
 
@@ -26,6 +27,7 @@ _QUESTION = "id item subject asker delegate office asked answered in_writing due
 _VOTE = "session id item title form at rule rule_id total present needed passed digest"
 _COUNTS = (*CHOICES, "invalid")
 VOTE = " ".join((_VOTE, *_COUNTS))
+BOX = "unissued box_code notice"
 
 
 def session(public: Published, one: Session) -> Record:
@@ -60,7 +62,12 @@ def meetings(public: Published) -> list[Record]:
 def votes(public: Published) -> Iterator[Record]:
     for _, vote in public.votes:
         counts = {it: vote.counts.get(it, 0) if vote.counts else None for it in _COUNTS}
-        yield public.record(vote, _VOTE) | counts
+        yield public.record(vote, _VOTE) | counts | dict.fromkeys(BOX.split()) | box_of(vote)
+
+
+def box_of(vote: Vote) -> Record:
+    """Return what only a verifiable vote has."""
+    return picked(vote, "unissued box_code") | {"notice": NOTICE} if vote.box_code else {}
 
 
 def candidates(public: Published) -> Iterator[Record]:

@@ -29,7 +29,7 @@ def page(visit: Visit) -> Response:
         return _annulled(visit, session)
     names, roll = vote.names or {}, session.delegate_by_key
     voters = [roll[key] for key in names if key in roll]
-    silent = SILENT.get(vote.form, "words.silent_ballots")
+    own = {"not_voted": SILENT.get(vote.form, "words.silent_ballots"), "unissued": "boxed.unissued"}
 
     def share(part: int, whole: int) -> str:
         written = as_percent(percent(part, whole))
@@ -42,7 +42,7 @@ def page(visit: Visit) -> Response:
         vote=vote,
         item=session.item_by_id.get(vote.item),
         share=share,
-        label=lambda choice: visit.t(silent if choice == "not_voted" else f"words.{choice}"),
+        label=lambda choice: visit.t(own.get(choice, f"words.{choice}")),
         voters={one: [it for it in voters if names[it.key] == one] for one in vote.counts},
         sought=sought(visit, voters),
         resolutions=_issued(visit, vote),

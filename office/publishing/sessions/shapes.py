@@ -126,11 +126,13 @@ class Vote(Struct, frozen=True, kw_only=True):
     base: int
     digest: str
     passed: bool | None = None
-    counts: dict[str, int] = {}  # by `CHOICES`, then "invalid" if there were any
+    counts: dict[str, int] = {}  # by `CHOICES`, with "unissued" and "invalid" if there were any
     percent_total: int = 0
     percent_present: int = 0
     names: dict[str, str] | None = None  # each delegate's choice, by given name; None: not public
     candidates: tuple[Candidate, ...] = ()
+    box_code: str = ""  # of a verifiable vote, in groups
+    unissued: int = 0  # were present at it and got no ballot
 
     @property
     def path(self) -> str:

@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING
 from hub.meeting.base import HALL
 from hub.meeting.kinds import AttendanceKind, VoteStage
 from hub.meeting.sitting.attendance import HERE
+from hub.meeting.verifiable.hashes import grouped
 from office.kit.derived_columns import name_key, text_key
 from office.publishing.sessions import public
 from office.publishing.sessions.public import CHOICES, delegate_key
@@ -99,6 +100,7 @@ class Telling:
             counts=_counts(it, frozen), names=self._names(it, frozen),
             candidates=tuple(_candidates(it)), papers=_papers(it),
             percent_of=it.sheet.percent_of if it.sheet else None,
+            box_code=grouped(it.box.code or "") if it.box else "", unissued=it.unissued,
         )  # fmt: skip
 
     def _names(self, vote: VoteRecord, frozen: FrozenRecord) -> dict[str, str] | None:
@@ -182,8 +184,9 @@ def _is_closed(sitting: SittingRecord) -> bool:
 def _counts(vote: VoteRecord, frozen: FrozenRecord) -> dict[str, int]:
     if vote.sheet or not (it := vote.tally):
         return {}
-    counts = (it.in_favour, it.against, it.abstain, it.not_voted, frozen.absent)
-    return dict(zip(CHOICES, counts, strict=True)) | ({"invalid": it.invalid} if it.invalid else {})
+    counts = (it.in_favour, it.against, it.abstain, vote.silent, frozen.absent)
+    if_any = {"unissued": vote.unissued, "invalid": it.invalid}
+    return dict(zip(CHOICES, counts, strict=True)) | {key: n for key, n in if_any.items() if n}
 
 
 def _papers(vote: VoteRecord) -> dict[str, int]:

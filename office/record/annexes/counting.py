@@ -8,7 +8,7 @@ from hub.meeting.rules.thresholds import percent as share
 from office.kit.rendering import percent
 from office.official.document import Paragraph, Table
 from office.record.annexes.contents import Section, Subject
-from office.record.annexes.votes import totals_of
+from office.record.annexes.votes import box_notes, totals_of
 from office.session.paper.blocks import Facts, Text
 
 if TYPE_CHECKING:
@@ -32,10 +32,9 @@ def counting(told: Telling) -> Subject | None:
     rows = (row for vote in ballots for row in _counts(told, vote))
     data = told.data("kiem-phieu", "counts", "matter name choice ballots percent outcome", rows)
     lines = (row for vote in ballots for row in _public(told, vote))
-    press = told.table("person_or_matter ballots outcome", lines, (65, 70, 30))
-    return Subject(
-        "counting", "kiem-phieu", told.say("annexes.counting"), sections, (data,), (press,)
-    )
+    table = told.table("person_or_matter ballots outcome", lines, (65, 70, 30))
+    press = (table, *box_notes(told, ballots))
+    return Subject("counting", "kiem-phieu", told.say("annexes.counting"), sections, (data,), press)
 
 
 def _contents(block: Counted) -> Iterator[Content]:

@@ -7,8 +7,9 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from hub.meeting.kinds import VoteStage
 from office.kit.rendering import percent
-from office.official.document import Paragraph
+from office.official.document import Paragraph, Style
 from office.record.annexes.contents import Mark, Seats, Section, Subject, when
+from office.session.paper.verifiable import brief
 from office.session.seats.picture import picture_of
 
 if TYPE_CHECKING:
@@ -38,8 +39,16 @@ def votes(told: Telling) -> Subject | None:
     heads = "number matter for against abstain share outcome"
     table = told.table(heads, totals, (11, 65, 15, 16, 16, 20, 22))
     data = (told.data("ket-qua-bieu-quyet", "results", heads, totals), *_data(told, named))
-    sections = (Section(data[0].title, (table,)), *_sections(told, named))
-    return Subject("votes", "bieu-quyet", told.say("annexes.votes"), sections, data, (table,))
+    shown = (table, *box_notes(told, declared))
+    sections = (Section(data[0].title, shown), *_sections(told, named))
+    return Subject("votes", "bieu-quyet", told.say("annexes.votes"), sections, data, shown)
+
+
+def box_notes(told: Telling, declared: list[VoteRecord]) -> Iterator[Paragraph]:
+    """Yield what stands below a table of results for each verifiable vote in it."""
+    for vote in declared:
+        if vote.box:
+            yield Paragraph(f"“{vote.title}”: {brief(vote.box, told.language)}", Style.BASIS)
 
 
 def _data(told: Telling, named: list[Named]) -> Iterator[Data]:

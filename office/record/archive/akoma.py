@@ -41,7 +41,7 @@ class Voting(NamedTuple):
     id: str
     passed: bool
     needed: int
-    counts: dict[str, int]  # by `COUNTS`
+    counts: dict[str, int]  # by `COUNTS`, and "unissued" in a verifiable vote
 
 
 def debate_xml(account: Account, lines: Sequence[Line], language: str) -> bytes:
@@ -121,7 +121,7 @@ def add_references(meta: Element, council: str) -> Element:
     references = add(meta, "references", source=COUNCIL)
     href = f"/ontology/organization/vn/{slug(council)}"
     add(references, "TLCOrganization", eId="council", href=href, showAs=council)
-    for concept in (*COUNTS, "needed", "adopted", "rejected"):
+    for concept in (*COUNTS, "unissued", "needed", "adopted", "rejected"):
         href = f"/ontology/concept/vn/{concept}"
         add(references, "TLCConcept", eId=concept, href=href, showAs=concept.replace("_", " "))
     return references
@@ -137,6 +137,7 @@ def add_preface(document: Element, title: str, mark: str) -> Element:
 
 def _voting(vote: VoteRecord) -> Voting:
     result, counts = vote.result, {what: getattr(vote.tally, what) for what in COUNTS}
+    counts |= {"not_voted": vote.silent, "unissued": vote.unissued}
     return Voting(vote.id, bool(result and result.passed), result.needed if result else 0, counts)
 
 
@@ -148,7 +149,7 @@ def add_votings(meta: Element, votes: Sequence[Voting]) -> None:
         name, outcome = f"voting_{vote.id}", "#adopted" if vote.passed else "#rejected"
         voting = add(votings, "voting", eId=name, href=f"#vote_{vote.id}", outcome=outcome)
         add(voting, "quorum", eId=f"{name}__needed", refersTo="#needed", value=str(vote.needed))
-        for what in COUNTS:
+        for what in (*COUNTS, "unissued") if vote.counts.get("unissued") else COUNTS:
             value = str(vote.counts.get(what, 0))
             add(voting, "count", eId=f"{name}__{what}", refersTo=f"#{what}", value=value)
 

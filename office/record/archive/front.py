@@ -73,7 +73,7 @@ def _assets() -> list[Path]:
 
 def _values(making: Making, record: Record) -> dict[str, object]:
     account, language, votes = making.account, making.language, record.meeting.votes.values()
-    declared = (one for one in votes if one.stage is VoteStage.DECLARED)
+    declared = (one for one in votes if one.stage is VoteStage.DECLARED and not one.box)
     results = sum(int(one.id) not in record.withheld for one in declared)
     groups = {one: [held for held in making.holdings if held.group is one] for one in Group}
     return {

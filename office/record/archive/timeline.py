@@ -15,6 +15,7 @@ from office.kit.rendering import percent
 from office.record.account import in_the_hall
 from office.record.drafting import Line
 from office.record.drafting.votes import vote_lines
+from office.session.paper.verifiable import brief, notice
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator
@@ -104,7 +105,8 @@ class Timeline:
         if event == "VoteOpened":
             label, clip = self.word("archive.vote_opened"), f"{Subject.VOTE}-{vote.id}.mp3"
             until = _time(vote.declared_at or vote.annulled_at or self.account.export.head.at)
-            notes = (self.word(f"record.form_{vote.form}").capitalize(),)
+            form = self.word(f"record.form_{vote.form}").capitalize()
+            notes = (notice(self.wording.language) if vote.box else form,)
             shown = replace(base, kicker=label, notes=notes, clip=self.clips.get(clip, ""))
             return replace(shown, kind="vote", label=label, until=until)
         if event in ("VoteAnnulled", "BoxLost"):
@@ -113,7 +115,9 @@ class Timeline:
         if event not in ("ResultDeclared", "SheetDeclared"):
             return None
         label, kicker = self.word("archive.declared"), self.word("archive.result")
-        return self._result(vote, replace(base, kind="result", label=label, kicker=kicker))
+        shown = self._result(vote, replace(base, kind="result", label=label, kicker=kicker))
+        box = [brief(vote.box, self.wording.language)] if vote.box else []
+        return replace(shown, notes=(*shown.notes, *box))
 
     def _result(self, vote: VoteRecord, base: Moment) -> Moment:
         if not (vote.result and vote.tally and vote.frozen):
@@ -126,12 +130,12 @@ class Timeline:
             for choice in ("in_favour", "against", "abstain")
         )
         shown = replace(base, verdict=verdict, passed=vote.result.passed, bars=bars)
-        return replace(shown, notes=self._figures(tally, frozen))
+        return replace(shown, notes=self._figures(tally, frozen, vote.silent))
 
-    def _figures(self, tally: TallyRecord, frozen: FrozenRecord) -> tuple[str, ...]:
+    def _figures(self, tally: TallyRecord, frozen: FrozenRecord, silent: int) -> tuple[str, ...]:
         got = {"count": tally.in_favour, "share": percent(share(tally.in_favour, frozen.total))}
         needed = self.word("archive.needed", needed=frozen.needed, base=frozen.base, **got)
-        rest = self.word("archive.not_voting", silent=tally.not_voted, absent=frozen.absent)
+        rest = self.word("archive.not_voting", silent=silent, absent=frozen.absent)
         invalid = tally.invalid and self.wording.block("count_invalid", count=tally.invalid)
         return needed, f"{rest} · {invalid}" if invalid else rest
 

@@ -10,7 +10,7 @@ from msgspec.structs import replace
 from hub.meeting.kinds import ItemStage, Stage
 from hub.meeting.people import Role
 from office.official.document import Style
-from office.record.drafting import floor, sittings, votes
+from office.record.drafting import boxes, floor, sittings, votes
 from office.record.drafting.lines import Line, Wording, listed, unstopped
 
 if TYPE_CHECKING:
@@ -32,6 +32,7 @@ def draft(
     held.sort(key=lambda one: one.opened_at or "")
     business = [
         *floor.lines(account, wording, said or {}),
+        *boxes.lines(account, wording),
         *votes.lines(account, wording),
         *sittings.interruptions(account, wording),
     ]

@@ -9,7 +9,9 @@ from msgspec.structs import replace
 
 from hub.meeting.kinds import Outcome, VoteStage
 from hub.meeting.rules.thresholds import percent as share
+from hub.meeting.votes.votes import OVER
 from office.kit.rendering import percent
+from office.record.drafting.boxes import box_lines
 from office.record.drafting.lines import Line, listed, sentence, unstopped
 
 if TYPE_CHECKING:
@@ -39,6 +41,8 @@ def lines(account: Account, wording: Wording) -> Iterator[Line]:
         events = tuple(one.number for one in own if one.number >= opened.number)
         line = Line(key=f"vote:{vote.id}", text="", events=events, item=opened.item, figures=True)
         yield from vote_lines(account, wording, vote, line)
+        if vote.stage in OVER:
+            yield from box_lines(account, wording, vote, line)
 
 
 def vote_lines(account: Account, wording: Wording, vote: VoteRecord, line: Line) -> Iterator[Line]:
@@ -46,7 +50,7 @@ def vote_lines(account: Account, wording: Wording, vote: VoteRecord, line: Line)
     named = {
         "title": unstopped(vote.title),
         "hour": wording.hour(vote.opened_at or vote.prepared_at),
-        "form": wording.word(f"record.form_{vote.form}"),
+        "form": wording.word("record.form_verifiable" if vote.box else f"record.form_{vote.form}"),
     }
     if vote.stage is VoteStage.ANNULLED:
         text = wording.block("vote_annulled", reason=sentence(vote.reason or "…"), **named)
@@ -67,7 +71,7 @@ def _result(
             yield replace(line, key=f"sheet:{vote.id}:{place}", text=text)
     elif vote.tally and vote.result:
         verdict = wording.block("adopted" if vote.result.passed else "rejected")
-        counts = _counts(wording, vote.tally, frozen)
+        counts = _counts(wording, vote, vote.tally, frozen)
         rule = {"needed": vote.result.needed, "rule": vote.rule.citation or vote.rule.name}
         text = wording.block("result", counts=counts, verdict=verdict, **rule)
         yield replace(line, key=f"result:{vote.id}", text=text, bold=(verdict,))
@@ -77,13 +81,13 @@ def _result(
             yield replace(line, key=f"list:{vote.id}", text=wording.block("decides", items=titles))
 
 
-def _counts(wording: Wording, tally: TallyRecord, frozen: FrozenRecord) -> str:
+def _counts(wording: Wording, vote: VoteRecord, tally: TallyRecord, frozen: FrozenRecord) -> str:
     shares = {
         "of_total": percent(share(tally.in_favour, frozen.total)),
         "of_present": percent(share(tally.in_favour, frozen.present)),
     }
     always = {"in_favour": tally.in_favour, "against": tally.against, "abstain": tally.abstain}
-    if_any = {"not_voted": tally.not_voted, "invalid": tally.invalid}
+    if_any = {"not_voted": vote.silent, "unissued": vote.unissued, "invalid": tally.invalid}
     counts = always | {name: count for name, count in if_any.items() if count}
     return listed(wording.block(f"count_{name}", count=counts[name], **shares) for name in counts)
 

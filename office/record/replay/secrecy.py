@@ -88,7 +88,7 @@ class Secrets:
     def _belongs(self, value: object) -> bool:
         if not isinstance(value, dict):
             return False
-        if "changes" in value and "vote" in value:  # one's own ballot
+        if "vote" in value and value.keys() & {"changes", "manifest"}:  # one's ballot, or a box
             return str(value["vote"]) in self.votes
         is_vote = "form" in value and "title" in value and value.get("id") in self.votes
         return is_vote or ("id" in value and str(value.get("item")) in self.items)

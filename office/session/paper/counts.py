@@ -102,7 +102,7 @@ def _front(ask: Ask, found: Held, refusal: Refused | None = None, refused: str =
         refused=refused,
         waiting=[one for one in by_hand if one.stage in WAITING and one.tally is None],
         confirmed=[one for one in reversed(by_hand) if one.tally and one.stage in WAITING],
-        declared=[one for one in reversed(by_hand) if one.stage is VoteStage.DECLARED],
+        declared=[one for one in reversed(votes) if _is_listed(one)],
         fields=FIELDS,
         may_enter=bool(OFFICE & found.roles),
         may_confirm=bool(SECOND_PERSON & found.roles),
@@ -125,6 +125,12 @@ def _sheets(found: Held) -> dict[str, object]:
         "delegates": [person for person in people if person.mandate],
         "open_votes": [one for one in reversed(votes) if _chooses(one)],
     }
+
+
+def _is_listed(vote: Vote) -> bool:
+    """Say whether a declared vote has a card; a personnel ballot on paper has its own."""
+    counted_by_people = vote.verifiable or (vote.form in FIELDS and vote.sheet is None)
+    return counted_by_people and vote.stage is VoteStage.DECLARED
 
 
 def _chooses(vote: Vote) -> bool:

@@ -10,9 +10,11 @@ from hub.catalogue import text
 from hub.meeting.kinds import Base, Form, VoteStage
 from hub.meeting.rules.thresholds import MAJORITY_OF_TOTAL, needed, percent
 from hub.meeting.sitting.attendance import present_delegates, total_delegates
+from hub.meeting.sitting.namesakes import told_apart
 from hub.meeting.state.vote_state import Counted
 from office.kit.rendering import percent as written
 from office.session.paper.blocks import DOTS, Facts, Signatures, Text
+from office.session.paper.verifiable import box_blocks, form_blocks
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -44,14 +46,15 @@ def minutes_of(
         return text(language, f"office.minutes_{key}", **values)
 
     hands = vote is not None and vote.form is Form.HANDS
-    board = Facts(tuple((say(key), DOTS * 3) for key in ("time", "head", "member", "member")))
     return (
-        board,
+        *form_blocks(vote, language),
+        _board(meeting, vote, say),
         Text(say("figures"), strong=True),
         Facts(_ballot_lines(figures, counted, say, hands=hands)),
         Text(say("result"), strong=True),
         Facts(_result_lines(figures, counted, say)),
         Text(_verdict(vote, figures, language)),
+        *box_blocks(meeting, vote, language),
         Text(say("closing")),
         Signatures((say("members"), say("secretary"), say("head_sign")), text(language, _SIGN)),
     )
@@ -59,6 +62,13 @@ def minutes_of(
 
 _CHOICES = ("in_favour", "against", "abstain")
 _SIGN = "office.paper_sign_how"
+
+
+def _board(meeting: Meeting, vote: Vote | None, say: _Say) -> Facts:
+    people, members = told_apart(meeting), vote.committee.members if vote and vote.committee else ()
+    head, *others = [people[one].name for one in members] or [DOTS * 3] * 3
+    rows = (("time", DOTS * 3), ("head", head), *(("member", name) for name in others))
+    return Facts(tuple((say(key), value) for key, value in rows))
 
 
 def figures_of(meeting: Meeting, vote: Vote | None) -> Figures:
@@ -84,7 +94,8 @@ def _box(vote: Vote) -> Counted | None:
     if vote.stage is not VoteStage.DECLARED or not (vote.tally and vote.frozen):
         return None
     counts = {name: getattr(vote.tally, name) for name in (*_CHOICES, "invalid")}
-    return Counted(issued=vote.frozen.present, returned=sum(counts.values()), **counts)
+    issued = vote.frozen.present - vote.unissued
+    return Counted(issued=issued, returned=sum(counts.values()), **counts)
 
 
 def _ballot_lines(figures: Figures, counted: Counted | None, say: _Say, *, hands: bool) -> _Rows:

@@ -74,7 +74,7 @@ def one(ask: Ask) -> Response:
     query = urlencode(_choice(ask))
     return show(
         ask, "paper/sheet.html", held=found, page="paper", sheet=made, query=query,
-        at_once="print" in ask.query,
+        at_once="print" in ask.query, vote=_vote(found, ask.query.get("vote", "")),
     )  # fmt: skip
 
 

@@ -8,17 +8,21 @@ from hub.catalogue import text
 from hub.meeting.agenda.agenda_versions import unvoted
 from hub.meeting.agenda.onwards import left_open
 from hub.meeting.agenda.progress import left_unvoted
-from hub.meeting.kinds import Choice, ItemStage, Outcome, SeriesKind, SubjectKind
+from hub.meeting.kinds import Choice, ItemStage, Outcome, SeriesKind, SubjectKind, VoteStage
 from hub.meeting.rules.thresholds import percent
 from hub.meeting.sitting.namesakes import told_apart
 from hub.meeting.state.vote_state import Subject
 from hub.meeting.votes.drafts import deciding
 from hub.meeting.votes.vote_subjects import amendment_outcome, of_amendment, outcome_of, vote_about
+from hub.record.box_export import box_record
 from hub.web.rendering import moment
 from office.kit.rendering import percent as written
 from office.session.paper.blocks import Grid, Signatures, Text
+from office.session.paper.verifiable import brief
 
 if TYPE_CHECKING:
+    from collections.abc import Iterable
+
     from hub.meeting.agenda.agenda_changes import Difference
     from hub.meeting.state.meeting import Meeting
     from hub.meeting.state.procedure_state import Amendment, Draft, Series, Version
@@ -59,6 +63,7 @@ class Annex:
             blocks += [Text(self.say("amendments", title=title), strong=True), self._grid(rows)]
         for series in procedure.series.values():
             blocks += [*self._head(series), self._grid(self._rows(series))]
+        blocks += self._boxes(one for one in self.meeting.votes.values() if blocks and one.about)
         return (*blocks, self._signed()) if blocks else (Text(self.say("no_series")),)
 
     def parts_of(self, vote: Vote) -> tuple[Block, ...]:
@@ -69,6 +74,11 @@ class Annex:
         if series is None or not whole:
             return ()
         return (*self._head(series), self._grid(self._rows(series)))
+
+    def _boxes(self, votes: Iterable[Vote]) -> list[Text]:
+        """Return a note for each of these that is a declared verifiable vote."""
+        boxes = ((one, box_record(one)) for one in votes if one.stage is VoteStage.DECLARED)
+        return [Text(f"“{one.title}”: {brief(box, self.language)}") for one, box in boxes if box]
 
     def _head(self, series: Series) -> tuple[Text, ...]:
         lines = [Text(self.say(series.kind, title=series.title), strong=True)]

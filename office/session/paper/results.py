@@ -27,9 +27,10 @@ class Results(Annex):
             for no, vote in questions
         ]
         blocks: list[Block] = [self._grid(rows)] if rows else []
+        blocks += self._boxes(vote for vote in declared if vote.sheet is None)
         for vote in (vote for vote in declared if vote.sheet):
             record = Record(self.meeting, vote, self.language, counts=False)
-            blocks += [Text(vote.title, strong=True), *record.outcome()]
+            blocks += [Text(vote.title, strong=True), *record.outcome(), *self._boxes([vote])]
         return (*blocks, self._signed()) if blocks else (Text(self.say("no_results")),)
 
     def _matter(self, vote: Vote) -> str:

@@ -14,6 +14,7 @@ from hub.meeting.votes.votes import sheet_of
 from hub.web.rendering import moment
 from office.kit.rendering import percent as written
 from office.session.paper.blocks import DOTS, Facts, Grid, Signatures, Text
+from office.session.paper.verifiable import box_blocks, form_blocks
 
 if TYPE_CHECKING:
     from hub.meeting.personnel.sheets import SheetLine, SheetTally
@@ -47,12 +48,14 @@ class Record:
         """Return the record from its committee to its signatures."""
         return (
             Text(self.say("kind", kind=text(self.language, f"ballots.kind.{self.sheet.kind}"))),
+            *form_blocks(self.vote, self.language),
             self._committee(),
             Text(self.say("papers"), strong=True),
             self._papers(),
             Text(self.say("results"), strong=True),
             *self.outcome("3. "),
             *self._excluded(),
+            *box_blocks(self.meeting, self.vote, self.language),
             Text(self.say("closing")),
             self._signatures(),
         )

@@ -1,0 +1,58 @@
+"""The lines of verifiable votes: each box, broken sealings, and what became of the keys."""
+
+from __future__ import annotations
+
+from itertools import groupby
+from typing import TYPE_CHECKING
+
+from msgspec.structs import replace
+
+from office.record.drafting.lines import Line
+from office.session.paper.verifiable import facts
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+    from hub.record.shapes import ActRecord
+    from hub.record.vote_shapes import VoteRecord
+    from office.record.account import Account
+    from office.record.drafting.lines import Wording
+
+WORDS = {
+    "SealingBegun": "boxed.begun",
+    "SealingRejected": "boxed.broken",
+    "KeysDischarged": "boxed.discharged",
+    "KeyWiped": "boxed.wiped",
+}
+
+
+def box_lines(account: Account, wording: Wording, vote: VoteRecord, line: Line) -> Iterator[Line]:
+    """These are no text blocks: an office must not word the notice or an objection away."""
+    if vote.box is None:
+        return
+    said = [wording.word("words.unreviewed")]
+    if not (vote.sheet and vote.sheet.issued):  # a counted sheet has a line that says so
+        said.append(wording.word("boxed.papers", issued=vote.box.issued, returned=vote.given))
+    said += [f"{what}: {it}." for what, it in facts(vote.box, account.name_of, wording.language)]
+    yield replace(line, key=f"box:{vote.id}", text=" ".join(said))
+
+
+def lines(account: Account, wording: Wording) -> Iterator[Line]:
+    """Word the sealings; members who do the same one after another share a line."""
+    for (event, _), run in groupby(account.export.sealings, _run):
+        acts = list(run)
+        names = (who for act in acts for who in act.detail.get("members", [act.by]))
+        fault = acts[0].detail.get("fault")
+        text = wording.word(
+            WORDS[event],
+            hour=wording.hour(acts[-1].at),
+            names=", ".join(map(account.name_of, names)),
+            fault=fault and wording.word(f"words.sealing_fault.{fault}"),
+        )
+        events = tuple(act.number for act in acts)
+        item = account.by_number[events[0]].item
+        yield Line(key=f"sealing:{events[0]}", text=text, events=events, item=item)
+
+
+def _run(act: ActRecord) -> tuple[str, int]:
+    return act.event, 0 if act.event == "KeyWiped" else act.number

@@ -1,0 +1,90 @@
+"""What papers say of a verifiable vote, so that all of them say it in the same words."""
+
+from __future__ import annotations
+
+from itertools import zip_longest
+from typing import TYPE_CHECKING
+
+from hub.catalogue import text
+from hub.meeting.sitting.namesakes import told_apart
+from hub.meeting.verifiable.hashes import grouped
+from hub.record.box_export import box_record
+from office.session.paper.blocks import Facts, Grid, Text
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Iterator
+
+    from hub.meeting.state.meeting import Meeting
+    from hub.meeting.state.vote_state import Vote
+    from hub.record.box_export import BoxRecord
+    from office.session.paper.blocks import Block
+
+COLUMNS = 3
+
+
+def notice(language: str) -> str:
+    return f"{text(language, 'words.verifiable')}. {text(language, 'words.unreviewed')}"
+
+
+def brief(box: BoxRecord, language: str) -> str:
+    """Return what stands beside a declared result, also before the public."""
+    said = [notice(language), text(language, "boxed.code_is", code=grouped(box.code or ""))]
+    said += [text(language, "boxed.unissued_are", count=box.unissued)] if box.unissued else []
+    return " ".join(said)
+
+
+def facts(box: BoxRecord, name: Callable[[str], str], language: str) -> Iterator[tuple[str, str]]:
+    """Yield the committee's acts in their order, as far as they have happened."""
+    without = ", ".join(map(name, box.without_ballot))
+    objections = "; ".join(
+        f"{name(one.member)} ({text(language, f'words.objection.{one.objection}')})"
+        for one in box.objections
+    )
+    rows = {
+        "holders": ", ".join(map(name, box.holders)),
+        "threshold": f"{box.threshold}/{len(box.holders)}",
+        "fingerprint": grouped(box.fingerprint),
+        "unissued": without and f"{box.unissued} ({without})",
+        "exchanged": str(box.exchanged),
+        "code": grouped(box.code or ""),
+        "opened_by": ", ".join(map(name, box.opened_by)),
+        "objections": objections or text(language, "boxed.none"),
+    }
+    return ((text(language, f"boxed.fact_{key}"), said) for key, said in rows.items() if said)
+
+
+def form_blocks(vote: Vote | None, language: str) -> tuple[Block, ...]:
+    return (Text(notice(language)),) if vote and vote.verifiable else ()
+
+
+def box_blocks(meeting: Meeting, vote: Vote | None, language: str) -> tuple[Block, ...]:
+    """Return the counting record's part on the box.
+
+    It is annexed to minutes that may be published, so it lacks `election`, which opens the ballots'
+    address to anybody.
+    """
+    if vote is None or (box := box_record(vote)) is None:
+        return ()
+    people = told_apart(meeting)
+    rows = [*facts(box, lambda who: people[who].name, language)]
+    if wiped := ", ".join(people[who].name for who in _wiped(meeting, vote)):
+        rows.append((text(language, "boxed.fact_wiped"), wiped))
+    head = Text(text(language, "boxed.heading"), strong=True)
+    return (head, Facts(tuple(rows)), *_trackers(box.trackers, language))
+
+
+def _wiped(meeting: Meeting, vote: Vote) -> list[str]:
+    """The meeting knows only its newest sealing; the session's minutes tell of all."""
+    sealing = meeting.sealing
+    if not (sealing and vote.box and sealing.id == vote.box.sealing.id):
+        return []
+    return [who for who, one in sealing.trustees.items() if one.wiped]
+
+
+def _trackers(trackers: tuple[str, ...], language: str) -> tuple[Block, ...]:
+    if not trackers:
+        return ()
+    columns = (map(grouped, trackers[first::COLUMNS]) for first in range(COLUMNS))
+    rows = tuple(zip_longest(*columns, fillvalue=""))
+    grid = Grid((text(language, "boxed.tracker"),) * COLUMNS, (58.0,) * COLUMNS, rows)
+    return Text(text(language, "boxed.trackers", count=len(trackers)), strong=True), grid
