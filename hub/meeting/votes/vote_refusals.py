@@ -8,7 +8,7 @@ from hub.meeting.base import Refused
 from hub.meeting.conditions import refuse_closed_session
 from hub.meeting.kinds import Form
 from hub.meeting.verifiable.readiness import refuse_unverifiable
-from hub.meeting.votes.votes import OVER, UNDECIDED, find_vote
+from hub.meeting.votes.votes import OVER, UNDECIDED, find_vote, put_by
 
 if TYPE_CHECKING:
     from hub.meeting.personnel.sheets import Sheet
@@ -27,7 +27,7 @@ def refuse_question(meeting: Meeting, place: str, item: str | None, repeats: str
     if item is not None and item not in meeting.items:
         raise Refused("unknown_item")
     if repeats is not None:
-        refuse_repeat(find_vote(meeting, repeats, place))
+        refuse_repeat(meeting, find_vote(meeting, repeats, place))
 
 
 def refuse_secret(
@@ -40,9 +40,15 @@ def refuse_secret(
         refuse_unverifiable(meeting, form, sheet)
 
 
-def refuse_repeat(vote: Vote) -> None:
+def refuse_repeat(meeting: Meeting, vote: Vote) -> None:
     """Raise Refused unless a vote is over and was not repeated; the newest one is what repeats."""
     if vote.stage not in OVER:
         raise Refused("vote_not_over")
-    if vote.repeated_by:
+    if vote.repeated_by and not _given_up(meeting, meeting.votes[vote.repeated_by]):
         raise Refused("vote_repeated_already")
+
+
+def _given_up(meeting: Meeting, repeat: Vote) -> bool:
+    """Say whether a repeat was put away unopened, as it is when the desk changes it."""
+    gone = repeat.stage in OVER or put_by(meeting, repeat)
+    return gone and repeat.opened_at is None and not repeat.repeated_by

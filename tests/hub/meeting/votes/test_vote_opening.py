@@ -131,6 +131,18 @@ class TestRepeating:
         voting.refused(CLERK, RepeatVote(vote=old), "vote_repeated_already")
         voting.refused(CLERK, RepeatVote(vote="77"), "unknown_vote")
 
+    def test_a_repeat_can_be_changed_until_it_has_opened(self) -> None:
+        voting = Voting().here(PRESENT_80).opened()
+        old = voting.vote_id
+        changed = PrepareVote(title="Tên đúng", repeats=old)
+        voting.given((CHAIR, AnnulVote(vote=old, reason="Sai tên")), (CLERK, RepeatVote(vote=old)))
+        put_away = AnnulVote(vote=str(voting.meeting.number), reason="Chuẩn bị lại")
+        voting.given((CHAIR, put_away), (CLERK, changed))
+        new = str(voting.meeting.number)
+        assert voting.meeting.votes[old].repeated_by == new
+        voting.given((CHAIR, OpenVote(vote=new)), (CHAIR, AnnulVote(vote=new, reason="Sai")))
+        voting.refused(CLERK, changed, "vote_repeated_already")
+
 
 class TestReadiness:
     """Before a vote every tablet tells that it is ready."""
