@@ -4,15 +4,13 @@ import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { PersonShape } from "../../hub/client/protocol.ts";
 import { sayBallot } from "../../hub/client/sheet-words.ts";
-import { boardVote, namedIn, openVotes, standing, unrecorded } from "./committee.ts";
+import { SIZE, boardVote, namedIn, openVotes, standing, unrecorded } from "./committee.ts";
 import type { Desk } from "./desk.ts";
 import { type Facts, delegatesOf, groupOf, nameOf } from "./facts.ts";
 import { FormFrame } from "./FormFrame.tsx";
 import { say } from "./words.ts";
 
 interface Chosen { readonly vote: string; readonly members: readonly string[] }
-
-const SIZE = { least: 3, most: 15 } as const;
 
 function agreed(f: Facts): Chosen {
   const vote = f.desk?.step?.vote ?? (unrecorded(f, f.agenda?.under_way) ?? openVotes(f)[0])?.id ?? "";

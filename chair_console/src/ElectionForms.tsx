@@ -4,6 +4,8 @@ import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { Command, ElectionShape, Nomination, PeoplePart, SheetStyle } from "../../hub/client/protocol.ts";
 import { sayBallot } from "../../hub/client/sheet-words.ts";
+import { formOf, isTimed, nextRoundTaking } from "./box/taking.ts";
+import { Takings } from "./box/Takings.tsx";
 import { openVotes } from "./committee.ts";
 import { DayField } from "./DayField.tsx";
 import type { Desk } from "./desk.ts";
@@ -119,24 +121,21 @@ function Closing({ desk, election }: { desk: Desk; election: ElectionShape }): J
 function Ballot({ desk, election }: { desk: Desk; election: ElectionShape }): JSX.Element {
   const f = desk.facts.value;
   const open = election.posts.filter(({ free }) => free > 0);
-  const [at, change] = useFields(() => ({ title: election.title, parts: open.map(({ id }) => id), form: "paper" as "paper" | "secret", minutes: Math.round((f.desk?.preparing.sheet_s ?? 900) / 60) }));
+  const [at, change] = useFields(() => ({ title: election.title, parts: open.map(({ id }) => id), form: nextRoundTaking(f, election), minutes: Math.round((f.desk?.preparing.sheet_s ?? 900) / 60) }));
   const command = (): Command => ({
-    do: "PrepareElection", election: election.id, title: at.title, parts: at.parts, form: at.form,
-    ...(at.form === "secret" ? { seconds: at.minutes * 60 } : {}), ...(election.item === undefined ? {} : { item: election.item }),
+    do: "PrepareElection", election: election.id, title: at.title, parts: at.parts, ...formOf(at.form),
+    ...(isTimed(at.form) ? { seconds: at.minutes * 60 } : {}), ...(election.item === undefined ? {} : { item: election.item }),
   });
-  const ways = f.desk?.preparing.secret ? (["paper", "secret"] as const) : (["paper"] as const);
   return (
     <FormFrame desk={desk} title={sayBallot("ballots.election.ballot")} about={open.map(({ name, seats, free }) => `${name}: ${sayBallot("ballots.election.seats", { seats, free })}`).join("; ")} submit={say("desk.prepare")} onSubmit={() => desk.ask(command())}>
       <LongText word={sayBallot("ballots.form.title")} value={at.title} onText={(title) => change({ title })} />
       <fieldset class="picks"><legend>{sayBallot("ballots.election.on_ballot")}</legend>
         {open.map(({ id, name }) => <label class="pick" key={id}><input type="checkbox" checked={at.parts.includes(id)} onChange={(event) => change({ parts: event.currentTarget.checked ? [...at.parts, id] : at.parts.filter((one) => one !== id) })} /><span>{name}</span></label>)}
       </fieldset>
-      <fieldset class="picks"><legend>{sayBallot("ballots.form.how")}</legend>
-        {ways.map((form) => <label class="pick" key={form}><input type="radio" name="form" checked={at.form === form} onChange={() => change({ form })} /><span>{sayBallot(`ballots.form.${form}`)}</span></label>)}
-      </fieldset>
+      <Takings f={f} chosen={at.form} choose={(form) => change({ form })} onPersons />
       {open.filter(({ id }) => at.parts.includes(id)).map((post) => <Undated key={post.id} f={f} election={election} post={post} />)}
       {at.form === "paper" && f.desk?.preparing.committee === true && f.desk.committee === undefined && <p class="sub">{say("desk.board_needed")}</p>}
-      {at.form === "secret" && <Text word={sayBallot("ballots.form.minutes")} type="number" value={String(at.minutes)} required onText={(text) => change({ minutes: Number(text) })} />}
+      {isTimed(at.form) && <Text word={sayBallot("ballots.form.minutes")} type="number" value={String(at.minutes)} required onText={(text) => change({ minutes: Number(text) })} />}
     </FormFrame>
   );
 }

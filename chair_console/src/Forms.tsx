@@ -2,7 +2,9 @@
 
 import type { JSX } from "preact";
 import { Dialog } from "../../hub/client/parts/Dialog.tsx";
+import type { Command } from "../../hub/client/protocol.ts";
 import type { Asking } from "./asking.ts";
+import { SealForm } from "./box/SealForm.tsx";
 import { ClosingQuestion } from "./ClosingQuestion.tsx";
 import { CommitteeForm } from "./CommitteeForm.tsx";
 import { CorrectForm, CountForm } from "./CountForms.tsx";
@@ -31,6 +33,7 @@ export function Forms({ desk }: { desk: Desk }): JSX.Element | null {
     case "item": return <ItemForm desk={desk} before={opened.before} change={opened.change} />;
     case "move": return <MoveForm desk={desk} item={opened.item} before={opened.before} sitting={opened.sitting} />;
     case "correct": return <CorrectForm desk={desk} person={opened.person} />;
+    case "seal": return <SealForm desk={desk} />;
     case "round": return <RoundForm desk={desk} />;
     case "answerer": return <AnswererForm desk={desk} question={opened.question} />;
     case "defer": return <DeferForm desk={desk} question={opened.question} />;
@@ -54,6 +57,10 @@ export function Forms({ desk }: { desk: Desk }): JSX.Element | null {
   }
 }
 
+async function askInTurn(desk: Desk, commands: readonly Command[]): Promise<void> {
+  for (const command of commands) if (!(await desk.ask(command))) return;
+}
+
 function Ask({ desk, asking }: { desk: Desk; asking: Asking }): JSX.Element {
   const close = (): void => { desk.opened.value = undefined; };
   const reason = asking.reason && { label: say("desk.reason"), required: asking.reason === "required", longest: 300 };
@@ -64,7 +71,7 @@ function Ask({ desk, asking }: { desk: Desk; asking: Asking }): JSX.Element {
       onSafe={close}
       onDanger={(text) => {
         close();
-        void desk.ask(asking.run(text));
+        void askInTurn(desk, [asking.run(text), ...asking.after ?? []]);
       }}
     />
   );

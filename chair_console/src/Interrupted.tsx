@@ -1,6 +1,7 @@
 /** The hub was away while a vote was open: three equal keys, and since when. */
 
 import type { JSX } from "preact";
+import { issuedIn } from "../../hub/client/figures.ts";
 import { moment, of } from "../../hub/client/format.ts";
 import { Key } from "../../hub/client/parts/Key.tsx";
 import type { VotePart } from "../../hub/client/protocol.ts";
@@ -18,7 +19,7 @@ export function Interrupted({ desk, vote }: { desk: Desk; vote: VotePart }): JSX
     <div class="interrupted">
       <p>
         <b>{say("desk.interrupted")}</b><br />
-        {say("desk.interrupted_since", { time: moment((vote.interrupted_at ?? f.now) / 1000), count: of(vote.pressed, vote.present) })}
+        {say("desk.interrupted_since", { time: moment((vote.interrupted_at ?? f.now) / 1000), count: of(vote.pressed, issuedIn(vote)) })}
       </p>
       <div class="three" role="group" aria-label={say("desk.interrupted_choose")}>
         <Key {...off} look="tall" onPress={() => desk.run({ command: { do: "ContinueVote", vote: vote.id } })}>{say("desk.continue_vote", { seconds })}</Key>

@@ -55,7 +55,7 @@ function Part({ desk, group, first }: { desk: Desk; group: Group; first: boolean
   );
 }
 
-function ListRow({ desk, row }: { desk: Desk; row: Row }): JSX.Element {
+export function ListRow({ desk, row }: { desk: Desk; row: Row }): JSX.Element {
   return (
     <PersonLine
       lead={<LeadMark lead={row.lead} />} name={row.name} facts={row.facts.map(told)}

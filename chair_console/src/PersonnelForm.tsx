@@ -5,6 +5,8 @@ import { useState } from "preact/hooks";
 import { Key } from "../../hub/client/parts/Key.tsx";
 import type { PrepareConfidenceVote, PrepareRating } from "../../hub/client/protocol.ts";
 import { sayBallot } from "../../hub/client/sheet-words.ts";
+import { type Taking, formOf, isTimed } from "./box/taking.ts";
+import { Takings } from "./box/Takings.tsx";
 import type { Desk } from "./desk.ts";
 import { type Facts, itemOf } from "./facts.ts";
 import { FormFrame } from "./FormFrame.tsx";
@@ -14,12 +16,11 @@ import { say } from "./words.ts";
 
 const KINDS = ["confidence_rating", "confidence_vote"] as const;
 type Kind = (typeof KINDS)[number];
-type How = "paper" | "secret";
 
 interface Draft {
   readonly kind: Kind;
   readonly title: string;
-  readonly how: How;
+  readonly how: Taking;
   readonly minutes: number;
   readonly persons: string;
   readonly excluded: string;
@@ -30,9 +31,9 @@ interface Draft {
 function commandOf(f: Facts, draft: Draft, item = f.agenda?.under_way): PrepareRating | PrepareConfidenceVote {
   return {
     do: draft.kind === "confidence_rating" ? "PrepareRating" : "PrepareConfidenceVote",
-    title: draft.title.trim(), form: draft.how,
+    title: draft.title.trim(), ...formOf(draft.how),
     persons: personsIn(draft.persons, f.people), excluded: excludedIn(draft.excluded),
-    ...(draft.how === "secret" ? { seconds: draft.minutes * 60 } : {}), ...(item === undefined ? {} : { item }),
+    ...(isTimed(draft.how) ? { seconds: draft.minutes * 60 } : {}), ...(item === undefined ? {} : { item }),
   };
 }
 
@@ -74,18 +75,10 @@ interface PartProps { f: Facts; draft: Draft; change: (changes: Partial<Draft>) 
 
 /** Paper unless the council has allowed electronic secret votes. */
 function How({ f, draft, change }: PartProps): JSX.Element {
-  const ways: readonly How[] = f.desk?.preparing.secret ? ["paper", "secret"] : ["paper"];
   return (
     <div class="side-by-side">
-      <fieldset class="picks">
-        <legend>{sayBallot("ballots.form.how")}</legend>
-        {ways.map((how) => (
-          <label class="pick" key={how}>
-            <input type="radio" name="how" checked={draft.how === how} onChange={() => change({ how })} /><span>{sayBallot(`ballots.form.${how}`)}</span>
-          </label>
-        ))}
-      </fieldset>
-      {draft.how === "secret" && (
+      <Takings f={f} chosen={draft.how} choose={(how) => change({ how })} onPersons />
+      {isTimed(draft.how) && (
         <label class="inp"><span>{sayBallot("ballots.form.minutes")}</span>
           <input type="number" min={1} max={60} required value={draft.minutes} onInput={(event) => change({ minutes: Number(event.currentTarget.value) })} />
         </label>

@@ -2,7 +2,9 @@
 
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { Form, PrepareVote, Visibility, VotePart } from "../../hub/client/protocol.ts";
+import type { PrepareVote, Visibility, VotePart } from "../../hub/client/protocol.ts";
+import { type Taking, formOf, isTimed, secondsFor, takingOf } from "./box/taking.ts";
+import { Takings } from "./box/Takings.tsx";
 import type { Desk } from "./desk.ts";
 import { type Facts, itemOf } from "./facts.ts";
 import { FormFrame } from "./FormFrame.tsx";
@@ -10,12 +12,11 @@ import { stepsOf } from "./guidance.ts";
 import { type Question, readsAs } from "./series.ts";
 import { ruleName, say, told } from "./words.ts";
 
-const FORMS: readonly Form[] = ["named", "secret", "hands", "paper"];
 const VISIBLE: readonly Visibility[] = ["live", "after_close", "when_declared"];
 
 interface Draft {
   readonly title: string;
-  readonly form: Form;
+  readonly form: Taking;
   readonly rule: string;
   readonly seconds: number;
   readonly visibility: Visibility;
@@ -30,7 +31,7 @@ function begun(f: Facts, from: VotePart | undefined, question: Question | undefi
   const first = known?.order.includes("majority_of_total") ? "majority_of_total" : known?.order[0];
   return {
     title: from?.title ?? question?.title ?? itemOf(f, f.agenda?.under_way)?.title ?? "",
-    form: from?.form ?? "named",
+    form: from ? takingOf(f, from) : "named",
     rule: from?.rule.id ?? first ?? "",
     seconds: from?.seconds || known?.seconds || 30,
     visibility: from?.visibility ?? known?.visibility ?? "live",
@@ -60,9 +61,9 @@ function commandOf(f: Facts, draft: Draft, from: VotePart | undefined, question:
   const item = from ? from.item : question?.item ?? f.agenda?.under_way;
   const about = mayChooseSubject(f, from, question) ? subjectOf(f, draft) : question?.about ?? from?.about;
   const repeats = from?.repeats;
-  const timed = draft.form === "named" || draft.form === "secret";
+  const timed = isTimed(draft.form);
   return {
-    do: "PrepareVote", title: draft.title.trim(), form: draft.form, rule: draft.rule, visibility: draft.visibility,
+    do: "PrepareVote", title: draft.title.trim(), ...formOf(draft.form), rule: draft.rule, visibility: draft.visibility,
     ...(timed ? { seconds: draft.seconds } : {}), ...(item === undefined ? {} : { item }), ...(repeats === undefined ? {} : { repeats }),
     ...(about === undefined ? {} : { about }),
   };
@@ -84,7 +85,7 @@ export function PrepareForm({ desk, from, question }: { desk: Desk; from: VotePa
         <textarea rows={4} required maxLength={2000} value={draft.title} onInput={(event) => change({ title: event.currentTarget.value })} />
       </label>
       {mayChooseSubject(f, from, question) && <About f={f} draft={draft} change={change} />}
-      <HowTaken f={f} draft={draft} change={change} />
+      <Takings f={f} chosen={draft.form} choose={(form) => change({ form, seconds: secondsFor(form, draft.seconds) })} />
       <Rules f={f} draft={draft} change={change} />
       <Times f={f} draft={draft} change={change} />
     </FormFrame>
@@ -115,7 +116,7 @@ function About({ f, draft, change }: PartProps): JSX.Element {
 function Times({ draft, change }: PartProps): JSX.Element {
   return (
     <div class="side-by-side">
-      {(draft.form === "named" || draft.form === "secret") && (
+      {isTimed(draft.form) && (
         <label class="inp"><span>{say("desk.for_seconds")}</span>
           <input type="number" min={5} max={3600} required value={draft.seconds} onInput={(event) => change({ seconds: Number(event.currentTarget.value) })} />
         </label>
@@ -128,21 +129,6 @@ function Times({ draft, change }: PartProps): JSX.Element {
         </label>
       )}
     </div>
-  );
-}
-
-function HowTaken({ f, draft, change }: PartProps): JSX.Element {
-  const forms = FORMS.filter((form) => form !== "secret" || f.desk?.preparing.secret);
-  return (
-    <fieldset class="picks">
-      <legend>{say("desk.how_taken")}</legend>
-      {forms.map((form) => (
-        <label class="pick" key={form}>
-          <input type="radio" name="form" checked={draft.form === form} onChange={() => change({ form })} />
-          <span>{say(`desk.form_short.${form}`)}</span>
-        </label>
-      ))}
-    </fieldset>
   );
 }
 

@@ -1,6 +1,7 @@
 /** The quorum was lost while a vote was open: since when, how many are missing, and three equal keys. */
 
 import type { JSX } from "preact";
+import { issuedIn } from "../../hub/client/figures.ts";
 import { moment, of } from "../../hub/client/format.ts";
 import { DrumClock } from "../../hub/client/parts/DrumClock.tsx";
 import { Icon } from "../../hub/client/parts/Icon.tsx";
@@ -23,7 +24,7 @@ export function QuorumLost(props: Props): JSX.Element {
         {hasClock(vote) && <DrumClock times="vote" size={9} figure={2.5} state="paused" total={Math.max(vote.seconds, halt.seconds) * 1000} remaining={() => halt.seconds * 1000} />}
         <div>
           <Figures {...props} />
-          {!byPeople(vote) && <p class="sub"><b>{vote.pressed}</b>/{vote.present} {say(vote.form === "secret" ? "desk.have_cast" : "desk.have_pressed")}</p>}
+          {!byPeople(vote) && <p class="sub"><b>{vote.pressed}</b>/{issuedIn(vote)} {say(vote.form === "secret" ? "desk.have_cast" : "desk.have_pressed")}</p>}
         </div>
       </div>
       {halt.missing > 0 && <Three {...props} />}

@@ -2,6 +2,7 @@
 
 import type { JSX } from "preact";
 import { useRef } from "preact/hooks";
+import { KeysPanel } from "./box/KeysPanel.tsx";
 import type { Desk, Panel } from "./desk.ts";
 import { AfarPanel } from "./AfarPanel.tsx";
 import { DevicesPanel } from "./DevicesPanel.tsx";
@@ -35,7 +36,7 @@ import { useWholeRows } from "./whole-rows.ts";
 const PANELS: Readonly<Record<Exclude<Panel, "phase">, (props: { desk: Desk }) => JSX.Element>> = {
   queue: QueuePanel, people: PeoplePanel, person: PersonPanel, speaking: SpeakingPanel, microphones: MicrophonePanel,
   devices: DevicesPanel, afar: AfarPanel, feed: FeedPanel, notices: NoticesPanel, presiding: PresidingPanel, votes: VotesPanel, series: SeriesPanel, versions: VersionsPanel, groups: GroupsPanel, promises: PromisesPanel, elections: ElectionsPanel, screen: ScreenPanel,
-  lobby: LobbyPanel, print: PrintPanel, why: WhyPanel,
+  keys: KeysPanel, lobby: LobbyPanel, print: PrintPanel, why: WhyPanel,
 };
 
 export function RightColumn({ desk }: { desk: Desk }): JSX.Element {
@@ -55,6 +56,7 @@ function Chosen({ desk }: { desk: Desk }): JSX.Element {
   if (phase === "declared" && f.vote?.choices !== undefined) return <AnswersPanel desk={desk} />;
   if (phase === "idle" && f.agenda?.in_groups) return <GroupsPanel desk={desk} />;
   if (phase === "declared" && consequences(f.vote).length > 0) return <FollowsPanel desk={desk} list={consequences(f.vote)} />;
+  if (phase === "declared" && f.vote?.verifiable) return <KeysPanel desk={desk} />;
   if (phase === "item" && (f.desk?.step?.kind === "nominate" || f.desk?.step?.kind === "close_list")) return <ElectionsPanel desk={desk} />;
   const list = listOf(f, phase);
   if (list) return <ListPanel desk={desk} list={list} />;

@@ -13,10 +13,11 @@ import { FOLLOW, type Offer, happening, scenes } from "./scenes.ts";
 import { say } from "./words.ts";
 
 const STYLES = ["bars", "numbers", "seats"] as const;
+const OF_A_VOTE: ReadonlySet<Offer> = new Set(["vote", "result", "trackers"]);
 
 function commandOf(kind: Offer, f: Facts, style: string, text: string): Command {
   if (kind === FOLLOW) return { do: "FollowMeeting", style };
-  const vote = f.vote && (kind === "vote" || kind === "result") ? { vote: f.vote.id } : {};
+  const vote = f.vote && OF_A_VOTE.has(kind) ? { vote: f.vote.id } : {};
   return { do: "ShowScene", kind, style, ...vote, ...(kind === "notice" ? { text } : {}) };
 }
 
@@ -27,7 +28,7 @@ export function SceneForm({ desk }: { desk: Desk }): JSX.Element {
   const [style, dress] = useState(f.scene?.style ?? "bars");
   const [text, write] = useState(f.scene?.text ?? "");
   const shows = kind === FOLLOW ? happening(f) : kind;
-  const vote = shows === "vote" || shows === "result" ? f.vote : undefined;
+  const vote = OF_A_VOTE.has(shows) ? f.vote : undefined;
   const picture = pictureWith(asOnWall(pictureOf(desk.live.parts), f.wall), { kind: shows, style, text }, vote);
   return (
     <FormFrame desk={desk} title={say("desk.change_scene")} submit={say("desk.show_scene")} onSubmit={() => desk.ask(commandOf(kind, f, style, text))} wide>

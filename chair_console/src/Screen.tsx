@@ -9,6 +9,7 @@ import { past } from "../../hub/client/past.ts";
 import { AgendaPanel } from "./AgendaPanel.tsx";
 import { AgendaWide } from "./AgendaWide.tsx";
 import { goOnWithOneCopy } from "./asking.ts";
+import { BoxPanel } from "./box/BoxPanel.tsx";
 import { ClockBanner } from "./ClockBanner.tsx";
 import { clockTrouble } from "./clocks.ts";
 import type { Desk } from "./desk.ts";
@@ -22,6 +23,7 @@ import { ReadAloud } from "./ReadAloud.tsx";
 import { RightColumn } from "./RightColumn.tsx";
 import { SeatPanel } from "./SeatPanel.tsx";
 import { Stage, showsFault } from "./Stage.tsx";
+import { boxLead } from "./voting-act.ts";
 import { Voting } from "./Voting.tsx";
 import { type Key, type Phrase, say } from "./words.ts";
 
@@ -88,10 +90,12 @@ function OnlyLooks({ remedy }: { remedy: Phrase }): JSX.Element {
 function Middle({ desk }: { desk: Desk }): JSX.Element {
   const f = desk.facts.value;
   const phase = desk.phase.value;
+  const lead = boxLead(f, phase);
   return (
     <div class="col middle">
       {countsInBreak(f, phase) ? <Voting desk={desk} /> : <Stage desk={desk} />}
-      {phase === "declared" ? <ReadAloud f={f} /> : !fillsMiddle(f, phase) && !showsFault(f, phase) && <SeatPanel desk={desk} />}
+      {lead && f.vote && <BoxPanel desk={desk} vote={f.vote} lead={lead} />}
+      {phase === "declared" ? <ReadAloud f={f} /> : !lead && !fillsMiddle(f, phase) && !showsFault(f, phase) && <SeatPanel desk={desk} />}
     </div>
   );
 }

@@ -2,7 +2,7 @@
 
 import type { ComponentChildren, JSX } from "preact";
 import { text } from "../../hub/client/catalogue.ts";
-import { absentFrom, voteClock } from "../../hub/client/figures.ts";
+import { absentFrom, issuedIn, voteClock } from "../../hub/client/figures.ts";
 import { moment, of } from "../../hub/client/format.ts";
 import { CombTally } from "../../hub/client/parts/CombTally.tsx";
 import { DrumClock } from "../../hub/client/parts/DrumClock.tsx";
@@ -10,6 +10,7 @@ import { Key } from "../../hub/client/parts/Key.tsx";
 import { LiveBars, ResultBars } from "../../hub/client/parts/ResultBars.tsx";
 import { Verdict } from "../../hub/client/parts/Verdict.tsx";
 import type { VotePart } from "../../hub/client/protocol.ts";
+import { ballotWords } from "../../hub/client/scenes/box-facts.ts";
 import { explainFailed } from "../../hub/client/why.ts";
 import { sayBallot } from "../../hub/client/sheet-words.ts";
 import { counterAt } from "./counter.ts";
@@ -42,6 +43,7 @@ export function Voting({ desk }: { desk: Desk }): JSX.Element | null {
         number={numberOf(f.agenda, itemOf(vote))} title={vote.title} folded={over}
         kind={kindOf(f, vote)}
       />
+      {vote.verifiable && <p class="unreviewed">{say("words.unreviewed")}</p>}
       {counterAt(vote) === undefined && <Drafts desk={desk} vote={vote} />}
       <Body desk={desk} f={f} vote={vote} />
       {over && <WaysOn desk={desk} vote={vote} />}
@@ -50,7 +52,7 @@ export function Voting({ desk }: { desk: Desk }): JSX.Element | null {
 }
 
 function kindOf(f: Facts, vote: VotePart): string {
-  const form = say(`desk.form.${vote.form}`, { attempt: attemptOf(f.votes, vote) });
+  const form = say(`desk.form.${vote.verifiable ? "verifiable" : vote.form}`, { attempt: attemptOf(f.votes, vote) });
   const kind = joined([vote.private ? ["desk.private_short"] : "", matterOf(f, vote).kind ?? "", form]);
   const at = vote.stage === "declared" ? vote.declared_at : undefined;
   return at === undefined ? kind : `${kind} · ${say("desk.declared_at", { time: moment(at / 1000) })}`;
@@ -74,29 +76,31 @@ function Body(props: VoteProps): JSX.Element {
   }
 }
 
-function Ready({ desk, f, vote }: VoteProps): JSX.Element {
+/** Who is ready for a verifiable vote stands with its advice. */
+function Ready(props: VoteProps): JSX.Element {
+  const { sheet, verifiable } = props.vote;
+  return <>{!verifiable && <Roll {...props} />}<Terms {...props} />{sheet && <SheetList sheet={sheet} />}</>;
+}
+
+function Roll({ f, vote }: VoteProps): JSX.Element {
   const here = delegatesOf(f).filter(({ id }) => isHere(f, id));
   const ready = here.filter(({ id }) => vote.ready?.[id] !== undefined).length;
   const counted = !byPeople(vote);
   const figure = counted ? ready : vote.present;
   return (
-    <>
-      <div class="now roll">
-        <div>
-          <div class="lb">{say(counted ? "words.ready_to_vote" : "desk.entitled")}</div>
-          <div class="fg"><b>{figure}</b><b class="of">/{counted ? vote.present : vote.total}</b></div>
-        </div>
-        <div>
-          <CombTally pressed={figure} waiting={vote.present - figure} absent={absentFrom(vote)} />
-          <div class="say ends">
-            <span>{say(counted ? "desk.ready_count" : "desk.present", { count: figure })}</span>
-            <span>{say(counted ? "desk.not_ready_absent" : "desk.roll_absent", { count: vote.present - figure, absent: absentFrom(vote) })}</span>
-          </div>
+    <div class="now roll">
+      <div>
+        <div class="lb">{say(counted ? "words.ready_to_vote" : "desk.entitled")}</div>
+        <div class="fg"><b>{figure}</b><b class="of">/{counted ? vote.present : vote.total}</b></div>
+      </div>
+      <div>
+        <CombTally pressed={figure} waiting={vote.present - figure} absent={absentFrom(vote)} />
+        <div class="say ends">
+          <span>{say(counted ? "desk.ready_count" : "desk.present", { count: figure })}</span>
+          <span>{say(counted ? "desk.not_ready_absent" : "desk.roll_absent", { count: vote.present - figure, absent: absentFrom(vote) })}</span>
         </div>
       </div>
-      <Terms desk={desk} f={f} vote={vote} />
-      {vote.sheet && <SheetList sheet={vote.sheet} />}
-    </>
+    </div>
   );
 }
 
@@ -129,13 +133,13 @@ function Open(props: VoteProps): JSX.Element {
       <Clock {...props} />
       <div>
         <div class={live ? "pressed small" : "pressed"}>
-          <div class="fg"><b>{vote.pressed}</b><b class="of">/{vote.present}</b></div>
-          <div class="sub">{say("desk.delegates_present")}<br /><b>{say(vote.form === "secret" ? "desk.have_cast" : "desk.have_pressed")}</b></div>
+          <div class="fg"><b>{vote.pressed}</b><b class="of">/{issuedIn(vote)}</b></div>
+          <div class="sub">{say(vote.verifiable ? "desk.box.holders_of_ballots" : "desk.delegates_present")}<br /><b>{say(vote.form === "secret" ? "desk.have_cast" : "desk.have_pressed")}</b></div>
           {live && <Extend desk={desk} vote={vote} />}
         </div>
         {live && vote.tally
           ? <LiveBars counts={countsOf(vote, vote.tally)} needed={vote.needed} />
-          : <CombTally pressed={vote.pressed} waiting={vote.present - vote.pressed} absent={absentFrom(vote)} />}
+          : <CombTally pressed={vote.pressed} waiting={issuedIn(vote) - vote.pressed} absent={absentFrom(vote)} />}
         {!live && (
           <div class="say ends">
             <span>{vote.sheet ? sayBallot("ballots.only_number") : <>{say("desk.passes_for")} <b>≥ {of(vote.needed, vote.base)}</b></>}</span>
@@ -200,13 +204,14 @@ function Closed(props: VoteProps): JSX.Element {
   const { desk, f, vote } = props;
   if (vote.sheet_result) return <SheetFigures desk={desk} vote={vote} />;
   if (byPeople(vote)) return <Counted {...props}><p class="sub">{say("desk.clerk_enters")}</p></Counted>;
-  if (vote.tally === undefined) return <div class="quiet"><p class="sub" aria-live="polite">{say("desk.counting_then")}</p></div>;
+  if (vote.tally === undefined) return <div class="quiet"><p class="sub" aria-live="polite">{vote.verifiable ? ballotWords(vote) : say("desk.counting_then")}</p></div>;
   const how = vote.closed_by === "clock" ? say("desk.closed_by_clock") : say("desk.closed_by_hand");
   return (
     <div class="closed">
       <LiveBars counts={countsOf(vote, vote.tally)} needed={vote.needed} />
       <p class="sub">
-        {how}{vote.closed_at !== undefined && ` ${moment(vote.closed_at / 1000)}`} · {say("desk.silent_absent", { silent: vote.tally.not_voted, absent: absentFrom(vote) })} · {told(whoSees(f, vote))}
+        {how}{vote.closed_at !== undefined && ` ${moment(vote.closed_at / 1000)}`} · {say("desk.silent_absent", { silent: countsOf(vote, vote.tally).silent, absent: absentFrom(vote) })} · {told(whoSees(f, vote))}
+        {vote.unissued && ` · ${say("desk.box.unissued_count", { count: vote.unissued })}`}
         {f.vote?.box_lost && ` · ${say("desk.box_lost")}`}
       </p>
     </div>

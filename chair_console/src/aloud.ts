@@ -4,6 +4,7 @@ import { percent } from "../../hub/client/format.ts";
 import { matterOf } from "../../hub/client/matter.ts";
 import { bars } from "../../hub/client/parts/bars.ts";
 import type { TallyShape, VotePart } from "../../hub/client/protocol.ts";
+import { boxOf, objectionWords } from "../../hub/client/scenes/box-facts.ts";
 import { aboutOf } from "../../hub/client/series.ts";
 import { language } from "../../hub/client/theme.ts";
 import { differenceWords, versionsOf } from "../../hub/client/versions.ts";
@@ -30,6 +31,13 @@ export function bareTitle(title: string): string {
 }
 
 export function aloud(f: Shown, vote: VotePart): Aloud | undefined {
+  const said = resultAloud(f, vote);
+  const without = vote.unissued ? [say("desk.box.unissued_count", { count: vote.unissued })] : [];
+  const remarks = [...without, ...objectionWords(boxOf(f.box, vote), f.people)].map((one) => `${one}.`);
+  return said && { ...said, closing: [...said.closing, ...remarks] };
+}
+
+function resultAloud(f: Shown, vote: VotePart): Aloud | undefined {
   const { result, tally, sheet, sheet_result: counted } = vote;
   const council = councilOf(f);
   if (vote.stage !== "declared") return undefined;

@@ -9,10 +9,12 @@ import { type Phrase, type Words, say } from "./words.ts";
 
 export interface Asking {
   readonly title: Words;
-  readonly consequence: Phrase;
+  readonly consequence: Words;
   readonly reason?: "wanted" | "required";
   readonly danger: Phrase;
   readonly run: (reason: string) => Command;
+  /** Asked next, each once the one before it is recorded. */
+  readonly after?: readonly Command[];
 }
 
 /** A part of the desk that opens over the others: a question, or a form. */
@@ -32,7 +34,7 @@ export type Opened =
   | { readonly is: "relief"; readonly name?: string; readonly post?: string; readonly item?: string | undefined }
   | { readonly is: "committee"; readonly proposing?: { readonly item: string | undefined } }
   | ElectionForm
-  | { readonly is: "round" }
+  | { readonly is: "round" | "seal" }
   | { readonly is: "scene" | "present" | "manual" | "suspend" | "count" | "persons" | "consent" | "explain" };
 
 /** What a key does: asks the hub at once, or opens something first. `warned`: the key itself says what becomes public. */
@@ -40,7 +42,7 @@ export type Doing = { readonly command: Command; readonly warned?: true } | { re
 
 const FORMS: { readonly [Is in Opened["is"]]?: CommandName } = {
   prepare: "PrepareVote", persons: "PrepareVote", relief: "PrepareVote", election: "PlanElection", committee: "ChooseCommittee",
-  summary: "SendSummary", explain: "GiveFloorTo", closing: "CloseSitting",
+  summary: "SendSummary", explain: "GiveFloorTo", closing: "CloseSitting", seal: "BeginSealing",
   answerer: "GiveAnswer", defer: "DeferAnswer", round: "CallRound", promise: "CapturePromise",
 };
 
@@ -51,7 +53,7 @@ export function mayDo(f: Facts, does: Doing): boolean {
   return name === undefined || f.may(name);
 }
 
-const asks = (asking: Asking): Doing => ({ open: { is: "ask", asking } });
+export const asks = (asking: Asking): Doing => ({ open: { is: "ask", asking } });
 
 export function closeSitting(sitting: SittingShape): Doing {
   return { open: { is: "closing", sitting } };

@@ -6,6 +6,8 @@ import type { Doing } from "./asking.ts";
 import { type Facts, delegatesOf, nameOf } from "./facts.ts";
 import { say } from "./words.ts";
 
+export const SIZE = { least: 3, most: 15 } as const;
+
 /** The open votes that were passed, the newest first: one of them chose the committee, or closed a list. */
 export function openVotes(f: Facts): readonly PastVoteShape[] {
   const all = (f.votes?.order ?? []).flatMap((id) => f.votes?.votes[id] ?? []);

@@ -19,7 +19,7 @@ import type { Outcome } from "../../hub/client/asks.ts";
 
 /** What stands in the right column: the list the moment is about, or what was chosen instead. */
 export type Panel =
-  | "phase" | "queue" | "people" | "person" | "speaking" | "microphones" | "devices" | "afar" | "lobby" | "feed" | "notices" | "presiding" | "votes" | "series" | "versions" | "groups" | "promises" | "elections" | "print" | "screen" | "why";
+  | "phase" | "queue" | "people" | "person" | "speaking" | "microphones" | "devices" | "afar" | "lobby" | "feed" | "notices" | "presiding" | "votes" | "series" | "versions" | "groups" | "promises" | "elections" | "keys" | "print" | "screen" | "why";
 
 /** The panel `people` chooses whom to call for an explanation. */
 export const EXPLAIN = "explain";

@@ -68,6 +68,7 @@ function label(f: Facts, step: StepShape): Phrase {
 
 /** Without groups of issues there are no rounds, answers or promises: the chair should know before it begins. */
 function why(f: Facts, step: StepShape): Phrase {
+  if (step.kind === "secret_vote" && step.of !== undefined) return ["desk.box.back"];
   const unprepared = step.kind === "discuss" && itemOf(f, step.item)?.kind === "questioning" && f.questioning?.respondent === undefined;
   if (!unprepared) return [`desk.step_why.${said(step)}`];
   const proposed = Object.values(f.questioning?.groups ?? {}).some(({ stage, item }) => stage === "proposed" && (item ?? step.item) === step.item);

@@ -4,7 +4,9 @@ import type { Choice, CorrectionShape, Form, VotePart } from "../../hub/client/p
 import type { IconName } from "../../hub/client/parts/Icon.tsx";
 import { hour } from "../../hub/client/format.ts";
 import { sorted } from "../../hub/client/names.ts";
+import { boxOf } from "../../hub/client/scenes/box-facts.ts";
 import { isShutOut } from "../../hub/client/shut-out.ts";
+import { holders } from "./box/holders.ts";
 import { type Facts, SECOND, delegatesOf, groupOf, isHere, nameOf, personOf, seatOf } from "./facts.ts";
 import { countsInBreak } from "./middle.ts";
 import type { Phase } from "./phase.ts";
@@ -154,12 +156,29 @@ function open(f: Facts): List {
   if (vote?.form === "hands") return { groups: [...handsMissing(f, vote), absent(f)] };
   if (vote?.voted === undefined || vote.roll === undefined) return { groups: [...corrections(f), absent(f)], foot: ["desk.secret_note"] };
   const { voted } = vote;
-  const not = vote.roll.filter((person) => voted[person] === undefined);
+  const not = vote.roll.filter((person) => voted[person] === undefined && !boxOf(f.box, vote)?.unissued.includes(person));
   const running = vote.stage === "open";
   const still = vote.interrupted_at === undefined ? "desk.ballot_open" : "desk.ballot_halted";
   const foot: Phrase = vote.form === "secret" ? ["desk.secret_note"] : [running ? "desk.named_note" : "words.revealed_after"];
   const title: Phrase = running ? ["desk.not_pressed"] : ["words.silent"];
   return { groups: [...corrections(f), waitingFor(f, not, title, [running ? still : "desk.ballot_closed"])], foot };
+}
+
+const keyHolders = (f: Facts): Group => ({ title: ["desk.box.keys"], rows: holders(f) });
+const filled = (groups: readonly Group[]): Group[] => groups.filter((group) => group.rows.length > 0);
+
+/** Whoever is waited for stands first. */
+function readyForBox(f: Facts): List {
+  const { keyless = [], obstacle, sealing } = f.box ?? {};
+  const groups = [waitingFor(f, keyless, ["desk.box.keyless"], ["desk.device_not_ready"]), ...(sealing?.stage === "discharged" ? [] : [keyHolders(f)])];
+  return { groups: [...filled(obstacle === undefined || obstacle === "box_few_credentials" ? groups : groups.reverse()), absent(f)] };
+}
+
+function aroundBox(f: Facts): List {
+  const usual = open(f);
+  const without = rows(f, boxOf(f.box, f.vote)?.unissued ?? [], (person) => ({ lead: { icon: "lost", loss: true }, facts: [place(f, person)] }));
+  const keys = f.vote?.stage === "open" ? [] : [keyHolders(f)];
+  return { ...usual, groups: [...keys, ...filled([{ title: ["words.unissued"], rows: without }]), ...usual.groups] };
 }
 
 export type Answer = Choice | "silent" | "absent";
@@ -191,8 +210,8 @@ function planned(f: Facts): List {
 /** Undefined where the queue, or the named answers, stand there. */
 export function listOf(f: Facts, phase: Phase): List | undefined {
   switch (phase) {
-    case "ready": return ready(f);
-    case "open": case "interrupted": case "closed": case "counting": return open(f);
+    case "ready": return f.vote?.verifiable ? readyForBox(f) : ready(f);
+    case "open": case "interrupted": case "closed": case "counting": return f.vote?.verifiable && phase !== "interrupted" ? aroundBox(f) : open(f);
     case "planned": return planned(f);
     default: return countsInBreak(f, phase) ? open(f) : undefined;
   }

@@ -4,6 +4,7 @@ import { date, hour, oclock } from "../../hub/client/format.ts";
 import type { SittingShape } from "../../hub/client/protocol.ts";
 import { type NextAct, DUE, NOT_DUE, STEP, onwards } from "./act.ts";
 import { type Doing, addSitting, closeSession, mayDo } from "./asking.ts";
+import { afterBox } from "./box/afterwards.ts";
 import { type Facts, MINUTE, inGroup, itemOf, itemsLeft, nameOf, nextToSpeak, plannedAt, plannedHour, sittingOf, waitingOf } from "./facts.ts";
 import { guided, stepsOf } from "./guidance.ts";
 import { hearingAct } from "./hearing-acts.ts";
@@ -35,7 +36,7 @@ function awaiting(bold: Phrase): NextAct {
 export function nextAct(f: Facts): NextAct | undefined {
   const phase = phaseOf(f);
   if (!f.fresh) return resting(f.rests ?? "stale");
-  const act = (inGroup(f) ? IN_GROUP : ACTS)[phase]?.(f) ?? votingAct(f, phase);
+  const act = afterBox(f, phase) ?? (inGroup(f) ? IN_GROUP : ACTS)[phase]?.(f) ?? votingAct(f, phase);
   return act && permitted(f, discreet(f, act));
 }
 

@@ -102,6 +102,7 @@ function ofDelegates(f: Facts): Listed {
     f.may("EndSpeech") && act("end", "desk.end_speech", "done", or(speech && { command: { do: "EndSpeech", speech: speech.id } }, "desk.off.no_speech")),
     decides(f, "AttendFromHome") && act("home", "desk.to_home", "home", { does: { panel: "people", errand: "home" } }),
     decides(f, "AttendFromHome") && act("mandate", "desk.end_mandate", "leave", or(f.may("EndMandate") && { panel: "people", errand: "mandate" }, "desk.off.secretary")),
+    f.box?.sealing !== undefined && !inGroup(f) && panel("keys", "desk.box.keys", "lock"),
     panel("speaking", "desk.speaking_times", "clock"),
     panel("promises", "desk.promises", "agenda"),
     decides(f, "FinishRound") && act("round", "desk.finish_round", "page", or(round && !round.finished && { command: { do: "FinishRound", round: round.id, rest_in_writing: true } }, "desk.off.no_round")),

@@ -9,8 +9,8 @@ import { type Facts, itemOf } from "./facts.ts";
 /** The desk's own picture, with what the wall has in place of what the desk has. */
 export function asOnWall(picture: Picture, wall: WallPart | undefined): Picture {
   if (wall === undefined) return picture;
-  const { hidden, agenda, floor, questioning, proceedings, groups, versions, elections } = wall;
-  return { ...picture, session: picture.session && { ...picture.session, hidden }, agenda, floor, questioning, proceedings, groups, versions, elections };
+  const { hidden, agenda, floor, questioning, proceedings, groups, versions, elections, box } = wall;
+  return { ...picture, session: picture.session && { ...picture.session, hidden }, agenda, floor, questioning, proceedings, groups, versions, elections, box };
 }
 
 /** What would make a closed matter public says so, and has to be held: it can't be taken back. */

@@ -2,6 +2,7 @@
 
 import type { SceneKind } from "../../hub/client/protocol.ts";
 import { heard, roundOf } from "../../hub/client/questioning.ts";
+import type { Doing } from "./asking.ts";
 import { type Facts, sittingOf } from "./facts.ts";
 
 /** The displays follow the meeting by themselves. */
@@ -17,6 +18,10 @@ export function voteRuns(f: Facts): boolean {
   return RUNNING.has(f.vote?.stage);
 }
 
+export function following(f: Facts): Doing {
+  return { command: { do: "FollowMeeting", style: f.scene?.style ?? "bars" } };
+}
+
 /** Delegates may turn pages too, but only with the floor and from a tablet. */
 export function mayPresent(f: Facts): boolean {
   return f.own?.roles.some((role) => PRESENTERS.has(role)) === true;
@@ -27,7 +32,8 @@ export function scenes(f: Facts): readonly Offer[] {
   const stage = f.vote?.stage;
   const questioned = f.questioning?.respondent !== undefined ? (["questioning"] as const) : [];
   const afar = Object.values(f.session?.rooms ?? {}).some(({ kind }) => kind === "remote") ? (["gallery"] as const) : [];
-  return [...ALWAYS, ...questioned, ...(RUNNING.has(stage) ? ["vote" as const] : []), ...(stage === "declared" ? ["result" as const] : []), ...LAST, ...afar];
+  const trackers = stage === "declared" && f.vote?.verifiable ? (["trackers"] as const) : [];
+  return [...ALWAYS, ...questioned, ...(RUNNING.has(stage) ? ["vote" as const] : []), ...(stage === "declared" ? ["result" as const] : []), ...trackers, ...LAST, ...afar];
 }
 
 /** What happens by itself, most pressing first, as the hub decides it too. */

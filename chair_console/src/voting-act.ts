@@ -1,10 +1,15 @@
 /** The next act of a vote, from the ready roll to the declared result. */
 
+import { issuedIn } from "../../hub/client/figures.ts";
 import type { EntryShape, HaltShape, RefusalReason, VotePart } from "../../hub/client/protocol.ts";
+import { boxOf } from "../../hub/client/scenes/box-facts.ts";
 import { aboutOf } from "../../hub/client/series.ts";
 import type { Why } from "../../hub/client/why.ts";
 import { type NextAct, DUE, NOT_DUE } from "./act.ts";
 import type { Doing } from "./asking.ts";
+import { toDeclaring } from "./box/declaring.ts";
+import type { BoxLead } from "./box/lead.ts";
+import { toOpening } from "./box/opening.ts";
 import { boardMissing, choosingBoard } from "./committee.ts";
 import { type Counter, counterAt } from "./counter.ts";
 import { awaited, untyped } from "./counting.ts";
@@ -14,6 +19,20 @@ import type { Phase } from "./phase.ts";
 import type { Phrase } from "./words.ts";
 
 export function votingAct(f: Facts, phase: Phase): NextAct | undefined {
+  return boxLead(f, phase)?.act ?? usualAct(f, phase);
+}
+
+/** A verifiable vote has steps of its own around the usual ones. */
+export function boxLead(f: Facts, phase: Phase): BoxLead | undefined {
+  const { vote, box } = f;
+  const usual = usualAct(f, phase);
+  if (!vote?.verifiable || box === undefined || usual === undefined || phase === "interrupted") return undefined;
+  if (phase === "ready") return toOpening(f, vote, box, usual);
+  const own = boxOf(box, vote);
+  return own && toDeclaring(f, vote, own, usual);
+}
+
+function usualAct(f: Facts, phase: Phase): NextAct | undefined {
   const { vote } = f;
   if (vote === undefined) return undefined;
   switch (phase) {
@@ -56,7 +75,7 @@ function opening(f: Facts, vote: VotePart): NextAct {
 }
 
 function closing(f: Facts, vote: VotePart): NextAct {
-  const left = vote.present - vote.pressed;
+  const left = issuedIn(vote) - vote.pressed;
   const seconds = Math.max(0, Math.floor(((vote.closes_at ?? f.now) - f.now) / SECOND));
   const does: Doing = { command: { do: "CloseVote", vote: vote.id } };
   if (left <= 0) {

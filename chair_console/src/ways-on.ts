@@ -2,6 +2,7 @@
 
 import type { VotePart } from "../../hub/client/protocol.ts";
 import type { Doing } from "./asking.ts";
+import { onPaper } from "./box/ways.ts";
 import { type Facts, itemOf } from "./facts.ts";
 import { stepName, stepsOf } from "./guidance.ts";
 import type { Phrase } from "./words.ts";
@@ -46,6 +47,7 @@ function afterAnnulment(f: Facts, vote: VotePart): Way[] {
   const repeat = stepsOf(f).filter(({ kind }) => kind === "repeat").map(stepName);
   const next = f.agenda?.next;
   const ways: Way[] = vote.sheet ? [] : [{ label: ["desk.way.reword"], does: { open: { is: "prepare", from: { ...vote, repeats: vote.id } } } }];
+  if (vote.verifiable) ways.push(onPaper(f, vote));
   ways.push({ label: ["desk.way.discuss"], passes: repeat, ...(f.floor?.registration ? {} : { does: { command: { do: "OpenRegistration" } } }) });
   return next === undefined ? ways : [...ways, { label: ["desk.way.leave"], does: { command: { do: "StartItem", item: next } } }];
 }

@@ -14,13 +14,19 @@ export function numberOf(agenda: AgendaPart | undefined, id: string | undefined)
 }
 
 /** Whoever gave an invalid ballot was present, and belongs to the base of every share. */
-export function countsOf({ absent, shut_out: shutOut, form = "named" }: Pick<VotePart, "absent"> & Partial<VotePart>, tally: TallyShape): Counts {
+export function countsOf({ absent, shut_out: shutOut, unissued = 0, form = "named" }: Pick<VotePart, "absent"> & Partial<VotePart>, tally: TallyShape): Counts {
   return {
-    for: tally.in_favour, against: tally.against, abstain: tally.abstain, silent: tally.not_voted, absent,
+    for: tally.in_favour, against: tally.against, abstain: tally.abstain, silent: tally.not_voted - unissued, absent,
+    ...(unissued ? { unissued } : {}),
     ...(tally.invalid ? { invalid: tally.invalid } : {}),
     ...(shutOut ? { shutOut } : {}),
     ...(form === "named" ? {} : { form }),
   };
+}
+
+/** How many can vote: in a verifiable vote, a tablet that was not ready got no ballot. */
+export function issuedIn(vote: VotePart): number {
+  return vote.present - (vote.unissued ?? 0);
 }
 
 /** The hub counts whom a closed sitting shuts out among those who can't vote; they are not absent. */

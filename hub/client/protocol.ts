@@ -74,7 +74,7 @@ export type RequestStage = "waiting" | "speaking" | "spoken" | "withdrawn" | "re
 export type Role = "administrator" | "presiding" | "group_secretary" | "presidium" | "secretary" | "clerk" | "technician" | "delegate" | "invitee" | "behalf" | "room_operator" | "display" | "observer" | "hub";
 
 /** What a hall display can show. */
-export type SceneKind = "welcome" | "item" | "speaker" | "questioning" | "queue" | "vote" | "result" | "attendance" | "notice" | "summary" | "break" | "blank" | "gallery";
+export type SceneKind = "welcome" | "item" | "speaker" | "questioning" | "queue" | "vote" | "result" | "attendance" | "notice" | "summary" | "break" | "blank" | "gallery" | "sealing" | "trackers";
 
 /** Why a member rejects a sealing: fingerprints differ, a key is false, or one's own is lost. */
 export type SealingFault = "fingerprint" | "false_key" | "device";
@@ -1402,6 +1402,7 @@ export interface GroupsPart {
  *
  * `next_person` is the next speaker and `next_item` the next agenda item. `resumes_at` is the
  * planned end of a break. `annulled` is true if the last vote under the current item was annulled.
+ * `since` is when the desk last changed the scene of a verifiable vote: its trackers start anew.
  */
 export interface ScenePart {
   readonly kind: SceneKind;
@@ -1414,6 +1415,7 @@ export interface ScenePart {
   readonly next_item?: string;
   readonly annulled?: boolean;
   readonly resumes_at?: number;
+  readonly since?: number;
 }
 
 /**
@@ -1453,6 +1455,7 @@ export interface WallPart {
   readonly groups?: GroupsPart;
   readonly versions?: VersionsPart;
   readonly elections?: ElectionsPart;
+  readonly box?: BoxPart;
 }
 
 /** A call or a message. */
@@ -2873,6 +2876,7 @@ export interface Room {
   readonly interrupted?: Speech;
   readonly microphones?: Microphones;
   readonly scene?: Scene;
+  readonly scene_at?: number;
   readonly vote?: string;
   readonly undoable?: Undoable;
 }

@@ -105,6 +105,8 @@ class SceneKind(StrEnum):
     BREAK = "break"
     BLANK = "blank"
     GALLERY = "gallery"
+    SEALING = "sealing"
+    TRACKERS = "trackers"
 
 
 class Form(StrEnum):

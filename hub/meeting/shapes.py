@@ -180,6 +180,7 @@ class ScenePart(Shape, frozen=True):
 
     `next_person` is the next speaker and `next_item` the next agenda item. `resumes_at` is the
     planned end of a break. `annulled` is true if the last vote under the current item was annulled.
+    `since` is when the desk last changed the scene of a verifiable vote: its trackers start anew.
     """
 
     kind: SceneKind
@@ -192,6 +193,7 @@ class ScenePart(Shape, frozen=True):
     next_item: str | None = None
     annulled: bool | None = None
     resumes_at: int | None = None
+    since: int | None = None
 
 
 class NoticeShape(Shape, frozen=True):

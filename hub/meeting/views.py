@@ -197,7 +197,8 @@ def _wall_reads(look: Look) -> tuple[object, ...]:
         return ()
     meeting = look.meeting
     decided = (meeting.session, meeting.elections, *proceedings_reads(meeting))
-    return (*all_of(look), *people_reads(look), meeting.speaking, *decided)
+    boxed = box_reads(meeting, look.place.id)
+    return (*all_of(look), *people_reads(look), meeting.speaking, *decided, *boxed)
 
 
 # fmt: off

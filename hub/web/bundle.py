@@ -94,10 +94,12 @@ def screen_page(
     room: str = "",
     served: str = "",
     bundle: Bundle | None = None,
+    origin: str = "",
 ) -> HTMLResponse:
     """Return the page of a live screen; it holds no word of the sitting.
 
     `session` is the one it was asked for, `served` the one it shows then, for links to the office.
+    `origin` is where phones reach the hub.
     """
     bundle = bundle or bundle_of(screen)
     page = PAGE.format(
@@ -110,7 +112,7 @@ def screen_page(
         session=session,
         kind=kind,
         build=bundle.build,
-        more=_data(served=served, room=room),
+        more=_data(served=served, room=room, origin=origin),
         no_script=text(language, "live.no_script"),
     )
     return HTMLResponse(page, headers={"Cache-Control": "no-store"})

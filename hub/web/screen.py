@@ -59,7 +59,14 @@ def screen_endpoint(
         if kind == "desk" and 0 < len(served) <= DIGITS and ask.query.get("room", HALL) == HALL:
             desks.note_opened(ask.site.doors, ask.session, int(served))
         page = screen_page(
-            folder, kind, number, ask.here.language, theme(ask), room(ask), served=served
+            folder,
+            kind,
+            number,
+            ask.here.language,
+            theme(ask),
+            room(ask),
+            served,
+            origin=ask.origin,
         )
         return dressed(ask.site, ask.here, page)
 

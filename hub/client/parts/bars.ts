@@ -7,7 +7,7 @@ import type { Form } from "../protocol.ts";
 import { CHOICES } from "./choices.ts";
 import type { ChoiceName } from "./choices.ts";
 
-/** The counts of a vote; present = for + against + abstain + invalid + silent, and present + absent = everybody. */
+/** The counts of a vote; present = for + against + abstain + invalid + silent + unissued, and present + absent = everybody. */
 export interface Counts {
   readonly for: number;
   readonly against: number;
@@ -16,6 +16,8 @@ export interface Counts {
   readonly absent: number;
   /** Those of `absent` who came, and whom a closed sitting shuts out. */
   readonly shutOut?: number;
+  /** Present at a verifiable vote without a ballot. */
+  readonly unissued?: number;
   /** Of paper ballots only. */
   readonly invalid?: number;
   /** Unless it is a named vote. */
@@ -32,7 +34,7 @@ export interface Bar {
 }
 
 export function present(counts: Counts): number {
-  return counts.for + counts.against + counts.abstain + (counts.invalid ?? 0) + counts.silent;
+  return counts.for + counts.against + counts.abstain + (counts.invalid ?? 0) + counts.silent + (counts.unissued ?? 0);
 }
 
 export function everybody(counts: Counts): number {
@@ -61,10 +63,11 @@ const SILENT: Readonly<Record<Form, Word>> = {
 };
 
 /** Who chose nothing, whose ballot was invalid, who was not there: never in one figure. */
-export function apart({ silent, invalid, absent, shutOut = 0, form = "named" }: Counts): readonly { word: Word; count: number }[] {
+export function apart({ silent, unissued, invalid, absent, shutOut = 0, form = "named" }: Counts): readonly { word: Word; count: number }[] {
   const spoilt = invalid ? [{ word: "words.invalid" as const, count: invalid }] : [];
+  const without = unissued ? [{ word: "words.unissued" as const, count: unissued }] : [];
   const outside = shutOut ? [{ word: "words.seat_shut_out" as const, count: shutOut }] : [];
-  return [{ word: SILENT[form], count: silent }, ...spoilt, { word: "words.absent", count: absent - shutOut }, ...outside];
+  return [{ word: SILENT[form], count: silent }, ...without, ...spoilt, { word: "words.absent", count: absent - shutOut }, ...outside];
 }
 
 /** "61 + 9 + 7 + 3 + 5": the proof that nobody is missing from the result. */

@@ -34,7 +34,7 @@ export function Result(props: SceneProps): JSX.Element | null {
   const style = styleOf(props);
   const { kind, lines } = matterOf(picture, vote);
   return (
-    <Wall picture={picture} now={now} name="result" steps={7} class={`as-${style}${lines.length > 0 ? " w-listed" : ""}`}>
+    <Wall picture={picture} now={now} name="result" vote={vote} steps={7} class={`as-${style}${lines.length > 0 ? " w-listed" : ""}`}>
       <Question vote={vote} kind={kind} />
       {lines.length > 0 && <Matter lines={lines} since={vote.declared_at ?? 0} now={now} />}
       <div class="w-box">
@@ -87,10 +87,12 @@ function Numbers({ counts }: { counts: Counts }): JSX.Element {
   );
 }
 
+const IN_THE_STRIP = "words.unissued";
+
 function Apart({ vote, counts }: { vote: VotePart; counts: Counts }): JSX.Element {
   return (
     <footer class="w-apart">
-      {apart(counts).map(({ word, count }) => <span key={word}>{text(word)} <b>{count}</b></span>)}
+      {apart(counts).filter(({ word }) => word !== IN_THE_STRIP).map(({ word, count }) => <span key={word}>{text(word)} <b>{count}</b></span>)}
       <span class="w-digest">{text("words.journal_digest", { digest: digest(vote.result?.digest ?? "") })}</span>
     </footer>
   );

@@ -11,10 +11,12 @@ import { Questioning } from "./Questioning.tsx";
 import { Queue } from "./Queue.tsx";
 import { Result } from "./Result.tsx";
 import { Gallery } from "./Rooms.tsx";
+import { Sealing } from "./Sealing.tsx";
 import { SheetResult, SheetVote } from "./Sheet.tsx";
 import { Speaker } from "./Speaker.tsx";
 import { Blank, Break, Closed, Notice, Product, Welcome } from "./Still.tsx";
 import { Summary } from "./Summary.tsx";
+import { Trackers } from "./Trackers.tsx";
 import { Vote } from "./Vote.tsx";
 import type { SceneProps } from "./Wall.tsx";
 
@@ -33,6 +35,8 @@ const SCENES: Readonly<Record<Drawn, (props: WholeSceneProps) => JSX.Element | n
   queue: Queue,
   vote: Vote,
   result: Result,
+  sealing: Sealing,
+  trackers: Trackers,
   attendance: Attendance,
   notice: Notice,
   summary: Summary,

@@ -2,7 +2,7 @@
 
 import type { JSX } from "preact";
 import { text } from "../catalogue.ts";
-import { numberOf, presenceAt, share, voteClock } from "../figures.ts";
+import { issuedIn, numberOf, presenceAt, share, voteClock } from "../figures.ts";
 import { digest } from "../format.ts";
 import { matterOf } from "../matter.ts";
 import { DrumClock } from "../parts/DrumClock.tsx";
@@ -22,6 +22,9 @@ import { say } from "./words.ts";
 const NAMES = 14;
 const RESULTS = 6;
 
+/** The rows that the strip of a verifiable vote takes. */
+const stripRows = (vote: VotePart): number => (vote.verifiable ? 2 : 0);
+
 export function SheetVote({ picture, now }: SceneProps): JSX.Element | null {
   const vote = picture.scene?.vote;
   if (vote?.sheet === undefined) return null;
@@ -29,9 +32,9 @@ export function SheetVote({ picture, now }: SceneProps): JSX.Element | null {
   const lines = (entry: SheetEntry): number => ("post" in entry || isWide(sheet.lines[entry.row]?.name) ? 2 : 1);
   // Two columns break where a name or a post is not cut in two: a little is left free for that.
   const uneven = sheet.parts !== undefined || sheet.lines.some(({ name }) => isWide(name));
-  const { entries, page } = entriesAt(sheet, lines, uneven ? NAMES - 2 : NAMES, now.value);
+  const { entries, page } = entriesAt(sheet, lines, (uneven ? NAMES - 2 : NAMES) - 2 * stripRows(vote), now.value);
   return (
-    <Wall picture={picture} now={now} name="sheet-vote">
+    <Wall picture={picture} now={now} name="sheet-vote" vote={vote}>
       <header class="w-sheet-head">
         <div>
           <div class="w-kind">{headOf(picture, vote, sheet)}</div>
@@ -39,7 +42,7 @@ export function SheetVote({ picture, now }: SceneProps): JSX.Element | null {
         </div>
         <Clock picture={picture} vote={vote} now={now} />
       </header>
-      <ul class={`w-names${isLong(sheet) ? " two" : ""}`}>
+      <ul class={`w-names${isLong(sheet, stripRows(vote)) ? " two" : ""}`}>
         {entries.map((entry) => ("post" in entry
           ? <li key={entry.post.id} class="w-post">{unbroken(postWord(entry.post))}</li>
           : <li key={entry.row}><i>{entry.row + 1}</i><span>{sheet.lines[entry.row]?.name}</span></li>))}
@@ -53,7 +56,7 @@ export function SheetVote({ picture, now }: SceneProps): JSX.Element | null {
 }
 
 function Figure({ picture, vote }: { picture: Picture; vote: VotePart }): JSX.Element {
-  if (vote.form === "secret") return <span><b>{vote.pressed}/{vote.present}</b> {say("hall.ballots_in")}</span>;
+  if (vote.form === "secret") return <span><b>{vote.pressed}/{issuedIn(vote)}</b> {say("hall.ballots_in")}</span>;
   const { present, total } = presenceAt(vote, picture.attendance);
   return <span><b>{present}/{total}</b> {say("hall.present")}</span>;
 }
@@ -66,8 +69,8 @@ function isWide(name = ""): boolean {
 }
 
 /** More than one column of the wall holds. */
-function isLong(sheet: SheetShape): boolean {
-  return sheet.lines.length + 2 * (sheet.parts?.length ?? 0) > NAMES / 2;
+function isLong(sheet: SheetShape, taken: number): boolean {
+  return sheet.lines.length + 2 * (sheet.parts?.length ?? 0) > NAMES / 2 - taken;
 }
 
 function PageOf({ page }: { page: Page }): JSX.Element | null {
@@ -97,9 +100,9 @@ export function SheetResult({ picture, now }: SceneProps): JSX.Element | null {
     const below = line !== undefined && sheet.kind !== "election" && follows(line) !== undefined;
     return (below ? 2 : 1) + ("row" in entry && isWide(sheet.lines[entry.row]?.name) ? 1 : 0);
   };
-  const { entries, page } = entriesAt(sheet, height, sheet.kind === "election" ? RESULTS + 1 : RESULTS, now.value);
+  const { entries, page } = entriesAt(sheet, height, (sheet.kind === "election" ? RESULTS + 1 : RESULTS) - stripRows(vote), now.value);
   return (
-    <Wall picture={picture} now={now} name="sheet-result" class={`w-marks-${sheet.marks.length} w-of-${sheet.kind}`}>
+    <Wall picture={picture} now={now} name="sheet-result" vote={vote} class={`w-marks-${sheet.marks.length} w-of-${sheet.kind}`}>
       <Question vote={vote} kind={matterOf(picture, vote).kind} />
       <div class="w-figures">
         <div class="w-row w-heads">

@@ -2,7 +2,7 @@
 
 import type { JSX } from "preact";
 import { text } from "../catalogue.ts";
-import { absentFrom, countsSeen, numberOf, presenceAt, voteClock } from "../figures.ts";
+import { absentFrom, countsSeen, issuedIn, numberOf, presenceAt, voteClock } from "../figures.ts";
 import { matterOf } from "../matter.ts";
 import { CombTally } from "../parts/CombTally.tsx";
 import { DrumClock } from "../parts/DrumClock.tsx";
@@ -24,7 +24,7 @@ export function Vote({ picture, now }: SceneProps): JSX.Element | null {
   const { kind, lines } = matterOf(picture, vote);
   const listed = lines.length > 0;
   return (
-    <Wall picture={picture} now={now} name="vote" steps={8} class={`${vote.tally ? "w-live" : ""}${listed ? " w-listed" : ""}`}>
+    <Wall picture={picture} now={now} name="vote" vote={vote} steps={8} class={`${vote.tally ? "w-live" : ""}${listed ? " w-listed" : ""}`}>
       <div class="w-question">
         <div class="w-kind">{unbroken(headOf(picture, vote, kind))}</div>
         <div class="w-box" data-box><h1 class="w-title">{unbroken(vote.title)}</h1>{listed && <Matter lines={lines} since={vote.opened_at ?? 0} now={now} />}</div>
@@ -40,7 +40,7 @@ function Band({ picture, vote }: { picture: Picture; vote: VotePart }): JSX.Elem
   const { present, total } = presenceAt(vote, picture.attendance);
   return (
     <div class="w-band">
-      <div class="w-big">{TAKEN.has(vote.form) ? vote.pressed : present}<i>/{TAKEN.has(vote.form) ? vote.present : total}</i></div>
+      <div class="w-big">{TAKEN.has(vote.form) ? vote.pressed : present}<i>/{TAKEN.has(vote.form) ? issuedIn(vote) : total}</i></div>
       <div class="w-label">
         {say(!TAKEN.has(vote.form) ? "hall.present" : vote.form === "secret" ? "hall.ballots_in" : "hall.voted")}
       </div>
@@ -55,7 +55,7 @@ function Band({ picture, vote }: { picture: Picture; vote: VotePart }): JSX.Elem
 
 function headOf({ agenda }: Picture, vote: VotePart, kind: string | undefined): string {
   const number = numberOf(agenda, itemOf(vote));
-  const form = say(`hall.form_${vote.form}`);
+  const form = vote.verifiable ? text("words.verifiable") : say(`hall.form_${vote.form}`);
   const item = number !== undefined && text("words.item", { number });
   return [vote.private && say("hall.private"), !kind?.startsWith(form) && form, kind, item].filter(Boolean).join(" · ");
 }
@@ -90,7 +90,7 @@ function Stage({ vote }: { vote: VotePart }): JSX.Element {
 }
 
 function Comb({ picture, vote }: { picture: Picture; vote: VotePart }): JSX.Element {
-  if (TAKEN.has(vote.form)) return <CombTally pressed={vote.pressed} waiting={Math.max(0, vote.present - vote.pressed)} absent={absentFrom(vote)} />;
+  if (TAKEN.has(vote.form)) return <CombTally pressed={vote.pressed} waiting={Math.max(0, issuedIn(vote) - vote.pressed)} absent={absentFrom(vote)} />;
   const { present, absent } = presenceAt(vote, picture.attendance);
   return <CombTally pressed={present} waiting={0} absent={absent} />;
 }

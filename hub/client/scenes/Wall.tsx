@@ -6,6 +6,8 @@ import { text } from "../catalogue.ts";
 import { hour } from "../format.ts";
 import { CombLine, Logo } from "../parts/Icon.tsx";
 import { LinkState } from "../parts/LinkState.tsx";
+import type { VotePart } from "../protocol.ts";
+import { BoxStrip } from "./BoxStrip.tsx";
 import { shortCouncil } from "./facts.ts";
 import { useFit } from "./fit.ts";
 import type { Picture } from "./picture.ts";
@@ -63,15 +65,17 @@ export interface WallProps extends SceneProps {
   nameless?: boolean;
   /** Stands in the head instead of the council's name. */
   title?: string;
+  /** The vote that the scene is about; a verifiable one brings its strip. */
+  vote?: VotePart;
   class?: string;
   children?: ComponentChildren;
 }
 
 export function Wall(props: WallProps): JSX.Element {
-  const { picture, now, name, steps = 1, nameless = false, children } = props;
+  const { picture, now, name, vote, steps = 1, nameless = false, children } = props;
   const main = useFit<HTMLElement>(steps);
   return (
-    <div class="w-wall" data-scene={name}>
+    <div class={vote?.verifiable ? "w-wall w-boxed" : "w-wall"} data-scene={name}>
       <Head picture={picture} now={now} nameless={nameless} title={props.title} />
       {picture.stopped && (
         <div class="w-halted" role="alert">
@@ -79,6 +83,7 @@ export function Wall(props: WallProps): JSX.Element {
         </div>
       )}
       <main class={`w-main w-${name}${props.class ? ` ${props.class}` : ""}`} ref={main}>{children}</main>
+      {vote && <BoxStrip picture={picture} vote={vote} />}
     </div>
   );
 }

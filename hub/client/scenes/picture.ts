@@ -7,10 +7,12 @@ import type { OnWall } from "../presenting/presented.ts";
 import type { Parts, SceneKind, ScenePart, VotePart } from "../protocol.ts";
 import type { PartSignals } from "../store.ts";
 import { linkShown } from "../told.ts";
+import { boxOf } from "./box-facts.ts";
 
 const NAMES = ["session", "agenda", "people", "plan", "attendance", "floor", "questioning", "scene", "proceedings", "groups", "versions", "elections"] as const;
 
 export type Picture = { readonly [N in (typeof NAMES)[number]]: Parts[N] | undefined } & {
+  readonly box?: Parts["box"] | undefined;
   /** Why, and since when, the open vote on the wall is not known to go on. */
   readonly stopped?: Away | undefined;
   /** The document that is presented, while nothing covers it. */
@@ -30,7 +32,7 @@ export function stoppedAt({ stopped }: Picture): number | undefined {
 }
 
 /** Everything a scene may need, as it stands now; read inside an effect it tells of every change. */
-export function pictureOf(parts: Pick<PartSignals, (typeof NAMES)[number]>, link?: ReadonlySignal<Link>): Picture {
+export function pictureOf(parts: Pick<PartSignals, (typeof NAMES)[number] | "box">, link?: ReadonlySignal<Link>): Picture {
   return {
     session: parts.session.value,
     agenda: parts.agenda.value,
@@ -44,6 +46,7 @@ export function pictureOf(parts: Pick<PartSignals, (typeof NAMES)[number]>, link
     groups: parts.groups.value,
     versions: parts.versions.value,
     elections: parts.elections.value,
+    box: parts.box.value,
     stopped: stoppedBy(link, parts.scene.value?.vote),
   };
 }
@@ -60,10 +63,11 @@ export function drawn(picture: Picture): Drawn {
   if (presented?.blanked) return "blank";
   if (presented?.shown) return "document";
   const { kind } = scene;
+  if (kind === "vote" && shows("trackers", picture)) return "trackers";
   return shows(kind, picture) ? kind : instead(picture);
 }
 
-function shows(kind: SceneKind, { agenda, attendance, floor, groups, questioning, scene }: Picture): boolean {
+function shows(kind: SceneKind, { agenda, attendance, box, floor, groups, questioning, scene }: Picture): boolean {
   switch (kind) {
     case "item": return agenda?.under_way !== undefined;
     case "speaker": return floor?.speech !== undefined;
@@ -71,6 +75,8 @@ function shows(kind: SceneKind, { agenda, attendance, floor, groups, questioning
     case "queue": return floor !== undefined;
     case "vote": return scene?.vote !== undefined;
     case "result": return scene?.vote?.sheet_result !== undefined || (scene?.vote?.result !== undefined && scene.vote.tally !== undefined);
+    case "sealing": return box?.sealing !== undefined;
+    case "trackers": return boxOf(box, scene?.vote)?.trackers !== undefined;
     case "attendance": return attendance !== undefined;
     case "summary": return groups?.summaries[scene?.summary ?? ""] !== undefined;
     default: return true;

@@ -10,6 +10,7 @@ from itertools import islice
 from typing import TYPE_CHECKING
 
 from hub.meeting.agenda.agenda import FinishItem, StartItem
+from hub.meeting.agenda.back_to_ballot import back_to_ballot, prepared_again
 from hub.meeting.agenda.onwards import next_item, turn_of_groups
 from hub.meeting.agenda.progress import (
     THE_BOARD,
@@ -36,8 +37,6 @@ from hub.meeting.kinds import (
 )
 from hub.meeting.personnel.election_ballots import posts_to_come
 from hub.meeting.personnel.elections import CloseCandidates
-from hub.meeting.personnel.sheet_preparing import PrepareConfidenceVote, PrepareRating
-from hub.meeting.personnel.sheets import SheetKind
 from hub.meeting.sitting.discussion import GROUP_ROOM, group_rooms, summary_key
 from hub.meeting.sitting.groups_ending import EndGroupDiscussions
 from hub.meeting.speaking.calling import next_to_speak
@@ -168,17 +167,7 @@ def on_persons(at: Place) -> Iterator[Step]:
     yield from _board_first(at)
     for vote in _votes(at):
         if vote.sheet and not vote.election and put_by(at.meeting, vote):
-            rating = vote.sheet.kind is SheetKind.CONFIDENCE_RATING
-            again = (PrepareRating if rating else PrepareConfidenceVote)(
-                title=vote.title,
-                item=vote.item,
-                form=vote.form,
-                seconds=vote.seconds or None,
-                persons=vote.sheet.lines,
-                excluded=vote.sheet.excluded,
-                verifiable=vote.verifiable,
-            )
-            yield Step(StepKind.SECRET_VOTE, at.item.id, again)
+            yield Step(StepKind.SECRET_VOTE, at.item.id, prepared_again(vote))
             return
     yield Step(StepKind.RELIEF if _relief_due(at) else StepKind.NAME_PERSONS, at.item.id)
 
@@ -328,6 +317,8 @@ def _steps(meeting: Meeting, room: str) -> Iterator[Step]:
         return
     if vote and just_annulled(vote, item):
         yield Step(StepKind.REPEAT, vote.item or "", RepeatVote(vote=vote.id), vote.id)
+    if vote and vote.about == THE_BOARD:
+        yield from back_to_ballot(meeting, vote, item)
     if item and not next_to_speak(meeting, room):
         yield from _on_item(Place(meeting, room, item))
     yield from _between_items(meeting) if room == HALL else _sum_up(meeting, room)

@@ -26,7 +26,8 @@ if TYPE_CHECKING:
 SHOWING = frozenset({Role.PRESIDING, Role.SECRETARY, Role.TECHNICIAN})
 STYLES = ("numbers", "bars", "seats")
 RUNNING = frozenset({VoteStage.OPEN, VoteStage.COUNTING, VoteStage.CLOSED})
-NEEDS = {SceneKind.VOTE: RUNNING, SceneKind.RESULT: frozenset({VoteStage.DECLARED})}
+DECLARED = frozenset({VoteStage.DECLARED})
+NEEDS = {SceneKind.VOTE: RUNNING, SceneKind.RESULT: DECLARED, SceneKind.TRACKERS: DECLARED}
 
 
 class ShowScene(Command, frozen=True):
@@ -84,10 +85,10 @@ def check_scene(meeting: Meeting, room: str, scene: Scene) -> None:
     if scene.kind not in NEEDS:
         return
     vote = meeting.votes.get(scene.vote or "")
-    if vote is None or vote.room != room:
+    if vote is None or vote.room != room or _lacks_trackers(meeting, meeting.rooms[room], scene):
         raise Refused("unknown_vote")
     if not _can_show(vote, scene.kind):
-        missing = "vote_not_declared" if scene.kind is SceneKind.RESULT else "vote_not_running"
+        missing = "vote_not_running" if scene.kind is SceneKind.VOTE else "vote_not_declared"
         raise Refused(missing)
     if any(Eyes.HALL in veil.eyes and veil.held(vote.id) for veil in meeting.privacy.veils):
         raise Refused("vote_held_in_private")
@@ -102,7 +103,8 @@ class SceneShown(Event, frozen=True):
     def apply(self, meeting: Meeting, stamp: Stamp) -> Meeting:
         room = meeting.rooms[self.room]
         kept = undoable(meeting, room, stamp, self)
-        return meeting.with_room(self.room, scene=self.scene, undoable=kept)
+        at = stamp.at if _has_box(meeting, room.vote) else None
+        return meeting.with_room(self.room, scene=self.scene, scene_at=at, undoable=kept)
 
     def touches(self, meeting: Meeting) -> Iterable[str]:
         return ()
@@ -118,7 +120,8 @@ def scene_of(meeting: Meeting, room: str) -> Scene:
     fixed = here.scene
     if not fixed.follow and fixed.kind not in NEEDS:
         return fixed
-    if not fixed.follow and _can_show(meeting.votes.get(fixed.vote or ""), fixed.kind):
+    stands = not fixed.follow and _can_show(meeting.votes.get(fixed.vote or ""), fixed.kind)
+    if stands and not _lacks_trackers(meeting, here, fixed):
         return fixed
     return _happening(meeting, here)
 
@@ -139,6 +142,8 @@ def _happening(meeting: Meeting, room: Room) -> Scene:
         return Scene(kind=SceneKind.QUESTIONING, style=style)
     if room.speech is not None:
         return Scene(kind=SceneKind.SPEAKER, style=style)
+    if vote is not None and _awaits_with_sealing(meeting, vote):
+        return Scene(kind=SceneKind.SEALING, style=style)
     return Scene(kind=SceneKind.ITEM if room.item else SceneKind.WELCOME, style=style)
 
 
@@ -148,6 +153,25 @@ def is_questioned(meeting: Meeting, room: Room) -> bool:
         return room.speech.kind in TURNS
     now = latest_round(meeting, room.id)
     return now is not None and not now.finished
+
+
+def _has_box(meeting: Meeting, vote: str | None) -> bool:
+    found = meeting.votes.get(vote or "")
+    return found is not None and found.box is not None
+
+
+def _lacks_trackers(meeting: Meeting, room: Room, scene: Scene) -> bool:
+    """Screens are sent the trackers of the room's latest vote only."""
+    sent = scene.vote == room.vote and _has_box(meeting, room.vote)
+    return scene.kind is SceneKind.TRACKERS and not sent
+
+
+def _awaits_with_sealing(meeting: Meeting, vote: Vote) -> bool:
+    """The fingerprint stays until the vote opens, however fast the members confirm it."""
+    keys, sitting = meeting.sealing, meeting.sittings.get(meeting.sitting or "")
+    serves = keys is not None and not keys.discharged and keys.committee == meeting.committee
+    sits = sitting is not None and sitting.stage is Stage.OPEN
+    return serves and sits and vote.verifiable and vote.stage is VoteStage.PREPARED
 
 
 def _can_show(vote: Vote | None, kind: SceneKind) -> bool:
@@ -184,6 +208,7 @@ def scene_part(meeting: Meeting, room: str, scene: Scene | None = None) -> Scene
         annulled=(vote is not None and just_annulled(vote, item)) or None,
         next_item=next_item(meeting, room),
         resumes_at=sitting.resumes_at if sitting else None,
+        since=here.scene_at if _has_box(meeting, scene.vote) else None,
     )
 
 

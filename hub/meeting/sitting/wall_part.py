@@ -16,6 +16,7 @@ from hub.meeting.sitting.group_shapes import GroupsPart
 from hub.meeting.sitting.group_views import groups_part
 from hub.meeting.speaking.floor_shapes import floor_part
 from hub.meeting.speaking.speech_shapes import FloorPart
+from hub.meeting.verifiable.box_part import BoxPart, box_part
 from hub.meeting.votes.procedure_shapes import ProceedingsPart
 from hub.meeting.votes.procedure_views import proceedings_part
 
@@ -39,6 +40,7 @@ class WallPart(Shape, frozen=True):
     groups: GroupsPart | None = None
     versions: VersionsPart | None = None
     elections: ElectionsPart | None = None
+    box: BoxPart | None = None
 
 
 def wall_part(known: Meeting, place: str, *, hidden: bool) -> WallPart:
@@ -55,4 +57,5 @@ def wall_part(known: Meeting, place: str, *, hidden: bool) -> WallPart:
         groups=groups_part(known),
         versions=versions_part(known),
         elections=elections_part(known),
+        box=box_part(known, place),
     )

@@ -203,6 +203,7 @@ class Room(Struct, frozen=True, kw_only=True):
     interrupted: Speech | None = None
     microphones: Microphones = Microphones()
     scene: Scene = Scene()
+    scene_at: int | None = None  # when the desk last changed it during a verifiable vote
     vote: str | None = None
     undoable: Undoable | None = None
 
