@@ -11,7 +11,7 @@ from typing import Any
 from hatchling.builders.hooks.plugin.interface import BuildHookInterface
 
 SCREENS = ("chair_console", "delegate_ui", "room_display", "portal")
-BUNDLES = (*SCREENS, "office")
+BUNDLES = (*SCREENS, "office", "hub")
 MADE = (
     *(f"{folder}/static/bundle/manifest.json" for folder in BUNDLES),
     "portal/broadcast/static/bundle/licences.txt",
@@ -21,6 +21,7 @@ SINGLE_SOURCES = (
     "package.json",
     "package-lock.json",
     "tsconfig.json",
+    "hub/verifiable/verify.mjs",
     "scripts/bundle.ts",
     "scripts/browsers/older-styles.ts",
 )

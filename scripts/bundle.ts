@@ -1,9 +1,9 @@
-// Bundles the three screens and the public page, with their letters, into <screen>/static/bundle; the office gets the letters alone.
+// Bundles the three screens, the public page and the verifier, with their letters, into <screen>/static/bundle; the office gets the letters alone.
 import { createHash } from "node:crypto";
 import { copyFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { basename, dirname, join, relative, sep } from "node:path";
-import { build, type Metafile } from "esbuild";
+import { build, type BuildOptions, type Metafile } from "esbuild";
 import project from "../package.json" with { type: "json" };
 import { olderStyles } from "./browsers/older-styles.ts";
 
@@ -43,7 +43,7 @@ interface Screen {
   files: { path: string; contents: Uint8Array }[];
 }
 
-async function bundle(name: string): Promise<Screen> {
+async function bundle(name: string, options: BuildOptions = {}): Promise<Screen> {
   const folder = join(ROOT, name, "static", "bundle");
   rmSync(folder, { recursive: true, force: true });
   const { metafile, outputFiles } = await build({
@@ -59,12 +59,25 @@ async function bundle(name: string): Promise<Screen> {
     plugins: [olderStyles],
     target: BROWSERS,
     sourcemap: "external", // no script names its map: wheels carry none
-    metafile: true,
     loader: { ".woff2": "file", ".svg": "dataurl", ".png": "file" },
     logLevel: "warning",
+    ...options,
+    metafile: true,
     write: false,
   });
   return { folder, meta: metafile, files: outputFiles };
+}
+
+/** The pages /verify and /check, and their worker. Both hold verify.mjs without its command line. */
+async function verifier(): Promise<Screen> {
+  const source = "./hub/client/verifier";
+  const define = { "globalThis.process": "false", "import.meta.url": '""' };
+  const withoutNode = { alias: { "node:crypto": `${source}/hash.ts` }, external: ["node:fs", "node:util"], define, charset: "utf8" as const };
+  // The oldest Firefox runs no module as a worker.
+  const worker = await bundle("hub", { ...withoutNode, entryPoints: [`${source}/worker.ts`], format: "iife", inject: [] });
+  const WORKER = JSON.stringify(`/static/hub/${named(worker, ".js", "worker")}`);
+  const pages = await bundle("hub", { ...withoutNode, entryPoints: [`${source}/main.tsx`], define: { ...define, WORKER } });
+  return { ...pages, files: [...pages.files, ...worker.files] };
 }
 
 function licences(meta: Metafile): string {
@@ -80,9 +93,9 @@ function licences(meta: Metafile): string {
   return texts.filter((text) => text !== "").join("\n----\n\n");
 }
 
-function named(screen: Screen, ending: string): string | null {
+function named(screen: Screen, ending: string, entry = "main"): string | null {
   const found = screen.files.find(
-    ({ path }) => basename(path).startsWith("main-") && path.endsWith(ending),
+    ({ path }) => basename(path).startsWith(`${entry}-`) && path.endsWith(ending),
   );
   return found ? basename(found.path) : null;
 }
@@ -143,7 +156,7 @@ function copyBundled(files: Record<string, string>, folder: string): void {
 
 copyBundled(PLAYER, join(ROOT, "portal", "broadcast", "static", "bundle"));
 map(join(ROOT, "portal", "mapping", "static", "bundle"));
-const screens = await Promise.all(SCREENS.map(bundle));
+const screens = await Promise.all([...SCREENS.map((name) => bundle(name)), verifier()]);
 const built = digest(screens);
 for (const screen of screens) {
   mkdirSync(screen.folder, { recursive: true });

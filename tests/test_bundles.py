@@ -20,7 +20,7 @@ pytestmark = pytest.mark.usefixtures("bundled")
 SHARED = ("hub/client/", "hub/catalogue/", "node_modules/")
 
 
-@pytest.fixture(params=hatch_build.SCREENS)
+@pytest.fixture(params=[*hatch_build.SCREENS, "hub"])
 def screen(request: pytest.FixtureRequest) -> str:
     return str(request.param)
 
@@ -51,6 +51,12 @@ def test_all_screens_are_of_one_build() -> None:
 def test_a_screen_imports_itself_and_what_is_shared(screen: str) -> None:
     strangers = [path for path in imported(screen) if not path.startswith((screen, *SHARED))]
     assert strangers == []
+
+
+def test_the_verifier_is_small_and_shares_no_arithmetic_with_the_tablets() -> None:
+    assert "hub/verifiable/verify.mjs" in imported("hub")
+    assert [path for path in imported("hub") if path.startswith("hub/client/box/")] == []
+    assert sum(path.stat().st_size for path in ROOT.glob("hub/static/bundle/*.js")) < 250_000
 
 
 def test_the_letters_come_with_the_screens(screen: str) -> None:

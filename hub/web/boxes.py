@@ -11,7 +11,7 @@ from starlette.routing import Route
 from db.box_keys import BoxName
 from db.verifiable_tables import ballots_in, envelopes_for
 from hub.meeting.base import Refused
-from hub.meeting.kinds import Stage
+from hub.meeting.kinds import Stage, VoteStage
 from hub.meeting.people import Role
 from hub.meeting.verifiable.casting import box_of
 from hub.meeting.votes.votes import UNDECIDED, frozen_of
@@ -32,14 +32,21 @@ if TYPE_CHECKING:
 
 KEEPERS = frozenset({Role.PRESIDING, Role.PRESIDIUM, Role.SECRETARY, Role.CLERK})
 UNKNOWN = "box_no_record"
+SAME_BALLOTS = frozenset({VoteStage.COUNTING, VoteStage.CLOSED})
 
 
 def record(ask: Ask, number: int, meeting: Meeting) -> object:
-    """Answer whoever has the vote's address from the wall; later, only who may complain."""
+    """Answer whoever has the vote's address from the wall; later, only who may complain.
+
+    `have` is the stage of the record that a page holds: a hall of phones asks every few seconds.
+    """
     vote = _vote(ask, meeting)
     private = any(veil.held(vote.id) for veil in meeting.privacy.veils)
     if (private or meeting.session.stage is Stage.CLOSED) and not _took_part(ask, vote):
         raise Refused(UNKNOWN)
+    have = ask.query.get("have")
+    if have == vote.stage or {have, vote.stage} == SAME_BALLOTS:
+        return None
     return record_of(vote, _ballots(ask, number, vote))
 
 
@@ -55,10 +62,11 @@ def ballots(ask: Ask, number: int, meeting: Meeting) -> object:
 
 
 def envelopes(ask: Ask, number: int, meeting: Meeting) -> object:
-    if meeting.sealing is None or meeting.sealing.id != ask.path["sealing"]:
+    sealing, person = meeting.sealing, ask.session.person
+    if sealing is None or sealing.id != ask.path["sealing"] or person not in sealing.trustees:
         raise Refused(UNKNOWN)
     with ask.site.doors.engine.connect() as connection:
-        return envelopes_for(connection, number, ask.session.person)
+        return envelopes_for(connection, number, person)
 
 
 def _vote(ask: Ask, meeting: Meeting) -> Vote:
@@ -94,6 +102,8 @@ def _route(path: str, answer: Answer) -> Route:
         except Refused as refusal:
             body, status = {"reason": refusal.reason}, 404 if refusal.reason == UNKNOWN else 503
         headers = {"Cache-Control": "no-store"}
+        if body is None:
+            return Response(None, 204, headers)
         return Response(msgspec.json.encode(body), status, headers, "application/json")
 
     return Route(path, shown(page))

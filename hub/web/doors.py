@@ -3,7 +3,18 @@
 from starlette.routing import BaseRoute, Mount, Route
 from starlette.staticfiles import StaticFiles
 
-from hub.web import account, boxes, card, certificate, desks, links, manual, pairing, sign_in
+from hub.web import (
+    account,
+    boxes,
+    card,
+    certificate,
+    desks,
+    links,
+    manual,
+    pairing,
+    sign_in,
+    verifying,
+)
 from hub.web.rendering import STATIC, STYLE
 
 PAGES: list[Route] = [
@@ -15,13 +26,15 @@ PAGES: list[Route] = [
     *certificate.ROUTES,
     *card.ROUTES,
     *boxes.ROUTES,
+    *verifying.ROUTES,
     *manual.ROUTES,
 ]
 
 
 def doors_routes() -> list[BaseRoute]:
     """Return the routes; they need `app.state.site`, and `guard.protection` before them."""
-    return [Mount("/static/doors", DoorFiles()), manual.picture_route(), *PAGES]
+    files = Mount("/static/doors", DoorFiles()), manual.picture_route(), verifying.bundle_route()
+    return [*files, *PAGES]
 
 
 class DoorFiles(StaticFiles):

@@ -79,6 +79,10 @@ PAGES: dict[str, tuple[Allowed, tuple[Door, ...]]] = {
     "/box/{session}/record/{election}": (ANYBODY, OWN_DOOR),
     "/box/{session}/ballots/{election}": (frozenset({R.DELEGATE}), SEAT_DOOR),
     "/box/{session}/envelopes/{sealing}": (frozenset({R.DELEGATE}), SEAT_DOOR),
+    # the verifier, which holds nothing of any vote
+    "/verify": (ANYBODY, ()),
+    "/verify.mjs": (ANYBODY, ()),
+    "/check": (ANYBODY, ()),
     # one's own account
     "/account": (HUMANS | POST_HOLDERS, OWN_DOOR),
     "/account/session": (HUMANS | POST_HOLDERS, OWN_DOOR),

@@ -8,7 +8,7 @@ import { ofStyle } from "./style.ts";
 import { lacking } from "./support.ts";
 
 const ROOT = join(import.meta.dirname, "../..");
-const styles = globSync(["hub/**/*.css", "*/src/**/*.css", "office/static/*.css", "portal/*/static/*.css"], { cwd: ROOT }).map((file) => join(ROOT, file));
+const styles = globSync(["hub/**/*.css", "*/src/**/*.css", "office/static/*.css", "portal/*/static/*.css"], { cwd: ROOT, exclude: ["hub/static/bundle"] }).map((file) => join(ROOT, file));
 const uses = [...ofCode(join(import.meta.dirname, "tsconfig.json")), ...styles.flatMap((file) => ofStyle(file, readFileSync(file, "utf8")))];
 for (const { feature, file, line } of uses) {
   const place = relative(ROOT, file);

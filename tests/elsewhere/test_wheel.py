@@ -28,3 +28,10 @@ def test_it_brings_the_manual_with_its_pictures(wheel: Path) -> None:
     with zipfile.ZipFile(wheel) as packed:
         names = set(packed.namelist())
     assert {"hub/docs/manual/chair.vi.md", "hub/docs/manual/pictures/vi/desk-break.webp"} <= names
+
+
+def test_it_brings_the_verifier_and_its_pages(wheel: Path) -> None:
+    with zipfile.ZipFile(wheel) as packed:
+        names = {name.partition("-")[0] for name in packed.namelist()}
+    pages = {f"hub/static/bundle/{name}" for name in ("manifest.json", "main", "worker")}
+    assert {"hub/verifiable/verify.mjs", *pages} <= names

@@ -22,6 +22,7 @@ SOMEBODY = tuple(role for role in Role if role is not Role.HUB)
 # What each role reaches beyond the pages of everybody; written out by hand, against the table.
 OWN = {"/account", "/account/session", "/account/others", "/sign-out"}
 WATCH = {"/metrics", "/watch", "/watch/now"}
+BOX = {"/box/x/ballots/x", "/box/x/envelopes/x"}
 OF_THE_HUB: dict[Role, set[str]] = {
     Role.ADMINISTRATOR: WATCH,
     Role.PRESIDING: {"/desk"},
@@ -30,7 +31,7 @@ OF_THE_HUB: dict[Role, set[str]] = {
     Role.SECRETARY: {"/desk", "/card"},
     Role.CLERK: {"/desk", "/card"},
     Role.TECHNICIAN: {"/desk", "/display", *WATCH},
-    Role.DELEGATE: {"/tablet"},
+    Role.DELEGATE: {"/tablet", *BOX},
     Role.INVITEE: {"/tablet"},
     Role.BEHALF: {"/tablet"},
     Role.ROOM_OPERATOR: {"/card", "/tablet"},
@@ -57,6 +58,8 @@ def let_in(house: House, role: Role | PostRole, door: Door) -> set[str]:
 
 def _sees(status: int, path: str) -> bool:
     """A page behind the guard answers by itself: found, or its form or person refused (400)."""
+    if path in BOX and status == 404:  # their own answer where there is no such vote
+        return True
     assert status in (200, 303, 400, 403), (path, status)
     return status in (200, 400)
 
@@ -113,6 +116,13 @@ def test_nobody_sees_only_what_is_for_everybody(house: House) -> None:
     browser = house.guest().browser
     answers = {path: browser.get(path).status_code for path in closed()}
     assert set(answers.values()) == {303}
+
+
+@pytest.mark.usefixtures("bundled")
+def test_verifying_needs_no_sign_in(house: House) -> None:
+    browser = house.guest().browser
+    assert {browser.get(path).status_code for path in ("/verify", "/check", "/verify.mjs")} == {200}
+    assert browser.get("/box/x/record/x").json() == {"reason": "box_no_record"}
 
 
 def test_what_is_not_in_the_table_does_not_exist(house: House) -> None:
