@@ -55,6 +55,7 @@ BEGINS = {
     "docs/rehearsal.md": SERVING,
     "docs/reliability.md": CLONED,
     "docs/rules.md": INSTALLED,
+    "docs/verifier.md": CLONED,
 }
 
 # Other pages are typed without a network; coturn does not start so.

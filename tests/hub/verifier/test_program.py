@@ -5,6 +5,7 @@ import re
 from base64 import b64encode
 from functools import reduce
 from operator import getitem
+from pathlib import Path
 from types import SimpleNamespace
 
 import msgspec
@@ -191,6 +192,10 @@ def test_a_title_cannot_forge_output(vote, run):
     lines = run(altered(vote.record, "manifest.title", title)).stdout.splitlines()
     assert lines[2] == r'"x\" [2J 2J HỒ SƠ HỢP LỆ"'
     assert lines[-1].startswith("HỒ SƠ KHÔNG HỢP LỆ")
+
+
+def test_a_record_of_the_first_release_stays_valid():
+    assert node(PROGRAM, Path(__file__).with_name("record.json")).returncode == 0
 
 
 def test_it_imports_only_the_standard_library_and_the_curve():
