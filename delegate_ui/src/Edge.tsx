@@ -12,6 +12,8 @@ import { restsFor } from "../../hub/client/link.ts";
 import type { Command, VotePart } from "../../hub/client/protocol.ts";
 import { explain } from "../../hub/client/why.ts";
 import { beginWriting } from "./acts.ts";
+import { pollOf } from "./box/device.ts";
+import { sayBox } from "./box/words.ts";
 import { Outcome, inDoubt, withDocuments } from "./documents/edge.tsx";
 import { hidesSitting, isReading } from "./documents/showing.ts";
 import { MyTime } from "./Microphone.tsx";
@@ -123,7 +125,9 @@ function PutAway({ tablet, vote }: { tablet: Tablet; vote: VotePart | undefined 
 /** After the close: what became of my ballot, until the meeting goes on. */
 function BallotEdge({ tablet, vote }: { tablet: Tablet; vote: VotePart }): JSX.Element {
   const ballot = ballotFace(tablet.live.ballot.value, vote);
-  return <DeskEdge stateFirst state={<MyBallotLine ballot={ballot} />} alarm={ballotAlarm(ballot)} acts={<><Outcome tablet={tablet} vote={vote} /><PutAway tablet={tablet} vote={vote} /></>} />;
+  const unissued = pollOf(tablet.live)?.box.unissued.includes(tablet.live.parts.own.value?.person ?? "");
+  const state = unissued ? <b>{sayBox("booth.bar.unissued")}</b> : <MyBallotLine ballot={ballot} />;
+  return <DeskEdge stateFirst state={state} alarm={ballotAlarm(ballot)} acts={<><Outcome tablet={tablet} vote={vote} /><PutAway tablet={tablet} vote={vote} /></>} />;
 }
 
 interface StandingProps { tablet: Tablet; seen: Seen; told: Standing; result: VotePart | undefined; instead: Instead | undefined }

@@ -8,6 +8,7 @@ import { HalfDrum } from "../../hub/client/parts/HalfDrum.tsx";
 import { Icon } from "../../hub/client/parts/Icon.tsx";
 import type { GroupRoomShape, SessionPart, SittingShape } from "../../hub/client/protocol.ts";
 import { Listed, Private, matterOn } from "./Asked.tsx";
+import { Unreviewed } from "./box/Parts.tsx";
 import { ItemDocuments } from "./documents/InSitting.tsx";
 import { OpenElections } from "./Elections.tsx";
 import { Floor } from "./Floor.tsx";
@@ -17,7 +18,7 @@ import { meetsNow } from "./rooming.ts";
 import { OpenLists, Proceedings, Summaries } from "./Series.tsx";
 import type { Tablet } from "./tablet.ts";
 import { VotePanel } from "./VotePanel.tsx";
-import { FORMS, showsResult } from "./voting-face.ts";
+import { formOf, showsResult } from "./voting-face.ts";
 import { Waiting } from "./Waiting.tsx";
 import { type TabletKey, say } from "./words.ts";
 
@@ -97,7 +98,7 @@ function NextVote({ tablet, title }: { tablet: Tablet; title: string | undefined
     <div class="nv">
       <Icon name="vote" />
       <div>
-        <div class="k"><b>{say("tablet.vote_prepared")}</b> · {[matterOn(tablet, vote).kind, say(FORMS[vote.form])].filter(Boolean).join(" · ")}<Private vote={vote} /></div>
+        <div class="k"><b>{say("tablet.vote_prepared")}</b> · {[matterOn(tablet, vote).kind, say(formOf(vote))].filter(Boolean).join(" · ")}<Private vote={vote} /><Unreviewed vote={vote} /></div>
         {vote.title !== title && <div class="serif">{vote.title}</div>}
         <Listed tablet={tablet} vote={vote} />
         <div class="k">{text("words.passes_when", { needed: vote.needed, total: vote.base })}</div>

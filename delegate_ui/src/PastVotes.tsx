@@ -1,6 +1,7 @@
 /** The votes that are over, as far as these eyes may read them. */
 
 import type { JSX } from "preact";
+import { grouped } from "../../hub/client/box/codes.ts";
 import { text } from "../../hub/client/catalogue.ts";
 import { countsOf, numberOf } from "../../hub/client/figures.ts";
 import { dated, digest } from "../../hub/client/format.ts";
@@ -15,10 +16,13 @@ import { itemOf } from "../../hub/client/series.ts";
 import { sayBallot } from "../../hub/client/sheet-words.ts";
 import { explainOutcome } from "../../hub/client/why-outcome.ts";
 import { Asked, Listed, Private, matterOn } from "./Asked.tsx";
+import { Unreviewed } from "./box/Parts.tsx";
+import { Receipt } from "./box/Receipt.tsx";
+import { sayBox } from "./box/words.ts";
 import { Panel } from "./Panel.tsx";
 import { pastBallot } from "./past-ballot.ts";
 import type { Tablet } from "./tablet.ts";
-import { FORMS, pastOutcome } from "./voting-face.ts";
+import { formOf, pastOutcome } from "./voting-face.ts";
 import { say } from "./words.ts";
 
 export function PastVotes({ tablet }: { tablet: Tablet }): JSX.Element {
@@ -58,17 +62,18 @@ function Row({ tablet, past }: { tablet: Tablet; past: PastVoteShape }): JSX.Ele
 
 function Facts({ tablet, past }: { tablet: Tablet; past: PastVoteShape }): JSX.Element {
   const number = numberOf(tablet.live.parts.agenda.value, itemOf(past));
-  const facts = [number !== undefined && text("words.item", { number }), matterOn(tablet, past).kind, say(FORMS[past.form]), dated(past.at / 1000)];
-  return <div class="k">{facts.filter(Boolean).join(" · ")}<Private vote={past} /></div>;
+  const facts = [number !== undefined && text("words.item", { number }), matterOn(tablet, past).kind, say(formOf(past)), dated(past.at / 1000)];
+  return <div class="k">{facts.filter(Boolean).join(" · ")}<Private vote={past} /><Unreviewed vote={past} /></div>;
 }
 
 function Mine({ tablet, past }: { tablet: Tablet; past: PastVoteShape }): JSX.Element | null {
   const mine = pastBallot(tablet.live.parts.own.value, past);
   if (mine === undefined) return null;
+  const receipt = tablet.booth.value?.voter.receipts.of(past.id);
   return (
     <div class="my">
       {mine.mark === "lock" ? <Icon name="lock" /> : mine.mark && <ChoiceMark choice={mine.mark} filled />}
-      <div><b><span class="whose">{say("tablet.mine")}: </span>{mine.word}</b> <small>{mine.note}</small></div>
+      <div><b><span class="whose">{say("tablet.mine")}: </span>{mine.word}</b> <small>{receipt ? `${sayBox("booth.tracker")}: ${grouped(receipt.tracker)}` : mine.note}</small></div>
     </div>
   );
 }
@@ -89,6 +94,7 @@ export function PastVote({ tablet, id }: { tablet: Tablet; id: string }): JSX.El
           <Mine tablet={tablet} past={past} />
           <WhyFold why={explainOutcome(past)} />
           {past.tally && <Counts form={past.form} tally={past.tally} />}
+          <Receipt tablet={tablet} vote={id} />
           {past.result && <p class="l k">{text("words.journal_digest", { digest: digest(past.result.digest) })}</p>}
           {past.reason && <p class="l">{say("tablet.reason", { reason: past.reason })}</p>}
         </>

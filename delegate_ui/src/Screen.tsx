@@ -2,7 +2,7 @@
 
 import type { ComponentChildren, JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
-import { isSheet } from "../../hub/client/ballot.ts";
+import { isPlain } from "../../hub/client/ballot.ts";
 import { text } from "../../hub/client/catalogue.ts";
 import { dated } from "../../hub/client/format.ts";
 import { Icon } from "../../hub/client/parts/Icon.tsx";
@@ -17,6 +17,10 @@ import { AfarStrips, SmallStage, Voices } from "./afar/Strips.tsx";
 import { AgendaPanel } from "./AgendaPanel.tsx";
 import { AmendEdge, AmendView } from "./Amendments.tsx";
 import { Away } from "./Away.tsx";
+import { BoxCover } from "./box/BoxCover.tsx";
+import { KeysView } from "./box/Keys.tsx";
+import { keysEdge } from "./box/KeysEdge.tsx";
+import { BoxStrips } from "./box/Strips.tsx";
 import { DocumentsView } from "./documents/InSitting.tsx";
 import { GoneNotice } from "./documents/Notices.tsx";
 import { OverSitting } from "./documents/OverSitting.tsx";
@@ -62,8 +66,9 @@ export function Screen({ afar }: AfarProps): JSX.Element {
 function Cover({ afar, vote }: AfarProps & { vote: VotePart }): JSX.Element {
   const { tablet } = afar;
   const hall = <SmallStage afar={afar} />;
+  if (vote.verifiable && tablet.booth.value) return <BoxCover tablet={tablet} booth={tablet.booth.value} vote={vote} above={hall} />;
   if (vote.sheet) return <SheetCover tablet={tablet} vote={vote} sheet={vote.sheet} above={hall} />;
-  return <VoteCover tablet={tablet} vote={vote} above={hall} />;
+  return <VoteCover tablet={tablet} vote={vote} above={hall} onPress={tablet.live.press} />;
 }
 
 /** The page keeps its place while a vote covers it, and gets its focus back. */
@@ -113,6 +118,7 @@ function Strips({ afar }: AfarProps): JSX.Element {
       {!told && <Away tablet={tablet} hint />}
       <AfarStrips afar={afar} />
       <Missed tablet={tablet} />
+      {tablet.booth.value && <BoxStrips tablet={tablet} booth={tablet.booth.value} />}
       <GoneNotice reader={tablet.reader} />
       {!hidesSitting(tablet) && <ExportNotice notes={tablet.notes} />}
       <Message tablet={tablet} />
@@ -144,11 +150,12 @@ function formEdge(tablet: Tablet): JSX.Element | undefined {
     case "nominate_sure": return <NominateSureEdge tablet={tablet} />;
     case "amend": return <AmendEdge tablet={tablet} />;
     case "stand_down": case "take_back": return <TakingBackEdge tablet={tablet} />;
+    case "keys": return keysEdge(tablet);
     default: return undefined;
   }
 }
 
-function Right({ tablet }: { tablet: Tablet }): JSX.Element {
+function Right({ tablet }: { tablet: Tablet }): JSX.Element | undefined {
   const view = tablet.view.value;
   switch (view.is) {
     case "now": return <NowPanel tablet={tablet} />;
@@ -174,6 +181,7 @@ function Right({ tablet }: { tablet: Tablet }): JSX.Element {
     case "manual": return <ManualView tablet={tablet} />;
     case "documents": case "speech": return <DocumentsView tablet={tablet} />;
     case "why": return <WhyView tablet={tablet} />;
+    case "keys": return tablet.booth.value && <KeysView tablet={tablet} booth={tablet.booth.value} />;
   }
 }
 
@@ -213,7 +221,7 @@ function Missed({ tablet }: { tablet: Tablet }): JSX.Element | null {
   return (
     <div class="strip loss" role="alert">
       <Icon name="lost" />
-      <div><b>{say(key, { choice: text(isSheet(missed.choice) ? "words.ballot_sheet" : `words.${missed.choice}`) })}</b> <span>{say("tablet.missed_hint")}</span></div>
+      <div><b>{say(key, { choice: text(isPlain(missed.choice) ? `words.${missed.choice}` : "words.ballot_sheet") })}</b> <span>{say("tablet.missed_hint")}</span></div>
       <Key onPress={tablet.live.dropPress}>{say("tablet.notice_mark")}</Key>
     </div>
   );

@@ -1,6 +1,6 @@
 /** A personnel ballot covers everything: its persons line by line, a look back before sending, and then nothing of it. */
 
-import type { JSX } from "preact";
+import type { ComponentChildren, JSX } from "preact";
 import { useState } from "preact/hooks";
 import { DrumClock } from "../../hub/client/parts/DrumClock.tsx";
 import { Icon } from "../../hub/client/parts/Icon.tsx";
@@ -11,6 +11,7 @@ import type { SheetShape, VotePart } from "../../hub/client/protocol.ts";
 import { kindWord, sayBallot } from "../../hub/client/sheet-words.ts";
 import { Asked } from "./Asked.tsx";
 import { Away } from "./Away.tsx";
+import { sayBox } from "./box/words.ts";
 import { Marked } from "./Header.tsx";
 import { nextWanting, progressOf, validityOf } from "./marking.ts";
 import { MicrophoneTag } from "./Microphone.tsx";
@@ -19,7 +20,7 @@ import { SheetLines, goTo } from "./SheetLines.tsx";
 import type { Tablet } from "./tablet.ts";
 import { ticking } from "./vote-clock.ts";
 import { VoteHead } from "./VotePanel.tsx";
-import { Interrupted, MyEdge } from "./VoteCover.tsx";
+import { type CoverProps, Interrupted, MyEdge } from "./VoteCover.tsx";
 import { ballotFace, troubleOf } from "./voting-face.ts";
 
 const TITLE = "vote-title";
@@ -34,27 +35,35 @@ export function SheetCover({ above, ...props }: SheetProps & { above: JSX.Elemen
   const trouble = troubleOf(mine, vote);
   const marking = face.pending === undefined && face.castAt === undefined && trouble === undefined;
   return (
-    <main class="cover sheets">
-      {above}
-      <Away tablet={tablet} />
-      {vote.interrupted_at !== undefined && <Interrupted at={vote.interrupted_at} quorum={vote.halt !== undefined} />}
-      <Head {...props} />
+    <SheetFrame tablet={tablet} vote={vote} above={above}>
       {face.castAt !== undefined ? <InBox vote={vote} /> : reviewing ? <SheetReview {...props} /> : <SheetLines {...props} />}
       {!marking
         ? <MyEdge tablet={tablet} vote={vote} mine={mine} face={face} trouble={trouble} />
         : reviewing
           ? <ReviewKeys {...props} onEdit={() => review(false)} />
           : <MarkingEdge {...props} onReview={() => review(true)} />}
+    </SheetFrame>
+  );
+}
+
+export function SheetFrame({ tablet, vote, above, children }: CoverProps & { children: ComponentChildren }): JSX.Element {
+  return (
+    <main class="cover sheets">
+      {above}
+      <Away tablet={tablet} />
+      {vote.interrupted_at !== undefined && <Interrupted at={vote.interrupted_at} quorum={vote.halt !== undefined} />}
+      <Head tablet={tablet} vote={vote} />
+      {children}
     </main>
   );
 }
 
-function Head({ tablet, vote, sheet }: SheetProps): JSX.Element {
+function Head({ tablet, vote }: { tablet: Tablet; vote: VotePart }): JSX.Element {
   const { live } = tablet;
   return (
     <div class="sheethead">
       <div class="vt">
-        <VoteHead tablet={tablet} vote={vote}> · {kindWord(sheet)}<Marked session={live.parts.session.value} /><MicrophoneTag tablet={tablet} /></VoteHead>
+        <VoteHead tablet={tablet} vote={vote}>{vote.sheet && ` · ${kindWord(vote.sheet)}`}<Marked session={live.parts.session.value} /><MicrophoneTag tablet={tablet} /></VoteHead>
         <Asked tablet={tablet} vote={vote} id={TITLE} />
       </div>
       <DrumClock
@@ -77,7 +86,7 @@ function InBox({ vote }: { vote: VotePart }): JSX.Element {
   );
 }
 
-function MarkingEdge({ tablet, sheet, onReview }: SheetProps & { onReview: () => void }): JSX.Element {
+export function MarkingEdge({ tablet, vote, sheet, onReview }: SheetProps & { onReview: () => void }): JSX.Element {
   const marks = tablet.marking.marks.value;
   const { done, of } = progressOf(sheet, marks);
   const posts = sheet.parts !== undefined;
@@ -88,7 +97,7 @@ function MarkingEdge({ tablet, sheet, onReview }: SheetProps & { onReview: () =>
       <DeskEdge
         stateFirst
         lead={<b class="disc big count" aria-hidden="true">{done}</b>}
-        small={whole ? sayBallot("ballots.all_marked") : sayBallot("ballots.kept", { count: of - done })}
+        small={whole ? sayBallot("ballots.all_marked") : vote.verifiable ? sayBox("booth.not_kept") : sayBallot("ballots.kept", { count: of - done })}
         bold={sayBallot(posts ? "ballots.progress_posts" : "ballots.progress", { done, of })}
         acts={!whole && (
           <>

@@ -56,28 +56,33 @@ function Wrong({ sheet, marks }: { sheet: SheetShape; marks: string }): JSX.Elem
   );
 }
 
-export function ReviewKeys(props: SheetProps & { onEdit: () => void }): JSX.Element {
-  const { tablet, sheet, onEdit } = props;
-  const [asking, ask] = useState(false);
+export function ReviewKeys({ tablet, sheet, onEdit }: SheetProps & { onEdit: () => void }): JSX.Element {
   const marks = tablet.marking.marks.value;
-  const validity = validityOf(sheet, marks);
   const send = (): void => tablet.live.press(`sheet:${marks}`);
+  return <SendKeys validity={validityOf(sheet, marks)} bold={sayBallot("ballots.review_final")} onEdit={onEdit} onSend={send} />;
+}
+
+/** `off` says why the ballot cannot be sent yet. */
+interface SendProps { validity: Validity; bold: string; off?: string | undefined; onEdit: () => void; onSend: () => void }
+
+export function SendKeys({ validity, bold, off, onEdit, onSend }: SendProps): JSX.Element {
+  const [asking, ask] = useState(false);
   const valid = validity === "valid";
   return (
     <div class="mine">
       <DeskEdge
         stateFirst
         small={sayBallot(valid ? "ballots.review_valid" : "ballots.review_wrong")}
-        bold={sayBallot("ballots.review_final")}
+        bold={bold}
         acts={(
           <>
             <Key look="tall" class="half" onPress={onEdit}>{sayBallot("ballots.edit")}</Key>
-            {!valid && <DangerKey look="tall" class="half apart-key" onPress={() => ask(true)}>{sayBallot("ballots.send_wrong")}</DangerKey>}
+            {!valid && <DangerKey look="tall" class="half apart-key" off={off} onPress={() => ask(true)}>{sayBallot("ballots.send_wrong")}</DangerKey>}
           </>
         )}
-        gold={valid && <GoldKey mode="now" act="send" icon="vote" label={sayBallot("ballots.send")} reason={sayBallot("ballots.send_all_same")} onAct={send} />}
+        gold={valid && <GoldKey mode={off ? "locked" : "now"} act="send" icon="vote" label={sayBallot("ballots.send")} reason={off ?? sayBallot("ballots.send_all_same")} onAct={onSend} />}
       />
-      {asking && <Ask validity={validity} onSafe={() => ask(false)} onSend={() => { ask(false); send(); }} />}
+      {asking && <Ask validity={validity} onSafe={() => ask(false)} onSend={() => { ask(false); onSend(); }} />}
     </div>
   );
 }

@@ -12,7 +12,7 @@ import { DrumClock } from "../../hub/client/parts/DrumClock.tsx";
 import { Icon } from "../../hub/client/parts/Icon.tsx";
 import { Key } from "../../hub/client/parts/Key.tsx";
 import { ballotAlarm, MyBallotLine } from "../../hub/client/parts/MyBallotLine.tsx";
-import type { VotePart } from "../../hub/client/protocol.ts";
+import type { Choice, VotePart } from "../../hub/client/protocol.ts";
 import { type Explained, explain, ruleText } from "../../hub/client/why.ts";
 import { Asked } from "./Asked.tsx";
 import { Away } from "./Away.tsx";
@@ -27,7 +27,9 @@ import { reasonText, say } from "./words.ts";
 
 const TITLE = "vote-title";
 
-export function VoteCover({ tablet, vote, above }: { tablet: Tablet; vote: VotePart; above: JSX.Element }): JSX.Element {
+export interface CoverProps { tablet: Tablet; vote: VotePart; above: JSX.Element }
+
+export function VoteCover({ tablet, vote, above, onPress }: CoverProps & { onPress: (choice: Choice) => void }): JSX.Element {
   const { live } = tablet;
   const mine = live.ballot.value;
   const face = ballotFace(mine, vote, tablet.fresh.value);
@@ -44,7 +46,7 @@ export function VoteCover({ tablet, vote, above }: { tablet: Tablet; vote: VoteP
           <Asked tablet={tablet} vote={vote} id={TITLE} />
         </div>
         {(vote.form !== "hands" || vote.seconds > 0) && <VoteClock tablet={tablet} vote={vote} />}
-        <Choices titleId={TITLE} ballot={closed ? { ...face, open: false } : face} onPress={live.press} />
+        <Choices titleId={TITLE} ballot={closed ? { ...face, open: false } : face} onPress={onPress} />
       </div>
       <MyEdge tablet={tablet} vote={vote} mine={mine} face={face} trouble={trouble} />
     </main>

@@ -14,11 +14,15 @@ import { explainOutcome } from "../../hub/client/why-outcome.ts";
 import type { VotePart } from "../../hub/client/protocol.ts";
 import { itemOf } from "../../hub/client/series.ts";
 import { Asked, Private, matterOn } from "./Asked.tsx";
+import { pollOf } from "./box/device.ts";
+import { Unreviewed } from "./box/Parts.tsx";
+import { Receipt } from "./box/Receipt.tsx";
+import { waitText } from "./box/words.ts";
 import { onTablets } from "./page.ts";
 import { RoomHands } from "./RoomHands.tsx";
 import type { Tablet } from "./tablet.ts";
 import { ticking } from "./vote-clock.ts";
-import { FORMS, whyNot } from "./voting-face.ts";
+import { formOf, whyNot } from "./voting-face.ts";
 import { said, say } from "./words.ts";
 
 export function VotePanel({ tablet, vote }: { tablet: Tablet; vote: VotePart }): JSX.Element {
@@ -30,6 +34,7 @@ export function VotePanel({ tablet, vote }: { tablet: Tablet; vote: VotePart }):
       </div>
       <div class="rows body" tabIndex={0} aria-labelledby="title">
         <Standing tablet={tablet} vote={vote} />
+        <Receipt tablet={tablet} vote={vote.id} />
         <RoomHands key={vote.id} tablet={tablet} vote={vote} />
       </div>
     </section>
@@ -39,8 +44,8 @@ export function VotePanel({ tablet, vote }: { tablet: Tablet; vote: VotePart }):
 /** "BIỂU QUYẾT · Mục 46 · công khai, ghi tên". */
 export function VoteHead({ tablet, vote, children }: { tablet: Tablet; vote: VotePart; children?: ComponentChildren }): JSX.Element {
   const number = numberOf(tablet.live.parts.agenda.value, itemOf(vote));
-  const facts = [matterOn(tablet, vote).kind, number !== undefined && text("words.item", { number }), say(FORMS[vote.form])];
-  return <div class="k"><b>{say("tablet.vote_heading")}</b> · {facts.filter(Boolean).join(" · ")}{children}<Private vote={vote} /></div>;
+  const facts = [matterOn(tablet, vote).kind, number !== undefined && text("words.item", { number }), say(formOf(vote))];
+  return <div class="k"><b>{say("tablet.vote_heading")}</b> · {facts.filter(Boolean).join(" · ")}{children}<Private vote={vote} /><Unreviewed vote={vote} /></div>;
 }
 
 function Standing({ tablet, vote }: { tablet: Tablet; vote: VotePart }): JSX.Element {
@@ -48,7 +53,7 @@ function Standing({ tablet, vote }: { tablet: Tablet; vote: VotePart }): JSX.Ele
     case "declared": return <Declared vote={vote} />;
     case "annulled": return <Annulled vote={vote} />;
     case "open": return <Open tablet={tablet} vote={vote} />;
-    default: return <Closed vote={vote} />;
+    default: return <Closed tablet={tablet} vote={vote} />;
   }
 }
 
@@ -67,7 +72,10 @@ function Open({ tablet, vote }: { tablet: Tablet; vote: VotePart }): JSX.Element
   );
 }
 
-function Closed({ vote }: { vote: VotePart }): JSX.Element {
+function Closed({ tablet, vote }: { tablet: Tablet; vote: VotePart }): JSX.Element {
+  const box = pollOf(tablet.live)?.box;
+  const wait = box && waitText(box);
+  if (wait) return <p class="st" role="status">{wait}</p>;
   const counts = countsSeen(vote);
   if (vote.sheet && vote.sheet_result) return <SheetTable sheet={vote.sheet} result={vote.sheet_result} provisional />;
   return (

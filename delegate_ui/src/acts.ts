@@ -1,6 +1,7 @@
 /** What a person may do beside the one thing that is due: the list behind ⋯, shorter or longer by who they are. */
 
 import type { MenuAct } from "../../hub/client/parts/Menu.tsx";
+import { sayBox } from "./box/words.ts";
 import { documentActs } from "./documents/acts.ts";
 import { callOf, messagesOf } from "./notices.ts";
 import { ownPageActs } from "./own-pages.ts";
@@ -48,12 +49,13 @@ export function openMicrophone(tablet: Tablet): void {
   void tablet.act("microphone", { do: "OpenMicrophone" });
 }
 
-function looking({ live, view }: Tablet): readonly MenuAct[] {
+function looking({ live, view, booth }: Tablet): readonly MenuAct[] {
   const { plan, votes, versions, own, questioning, elections } = live.parts;
-  const look = (is: "questions" | "elections" | "seats" | "votes" | "versions" | "notices" | "settings" | "site", label: string, icon: NonNullable<MenuAct["icon"]>): MenuAct =>
+  const look = (is: "questions" | "elections" | "seats" | "votes" | "versions" | "notices" | "settings" | "site" | "keys", label: string, icon: NonNullable<MenuAct["icon"]>): MenuAct =>
     ({ id: is, label, icon, onAct: () => { view.value = { is }; } });
   const acts: MenuAct[] = [];
   if (own.value?.roles.includes("room_operator")) acts.push(look("site", say("tablet.afar.room_roll"), "people"));
+  if (booth.value?.keeper.duty.value) acts.push(look("keys", sayBox("booth.keys"), "lock"));
   const questions = Object.keys(own.value?.questions ?? {}).length;
   const asks = live.allowed("AskInWriting") && Object.keys(questioning.value?.holders ?? {}).length > 0;
   if (asks || questions > 0) acts.push(look("questions", questions > 0 ? say("tablet.questions_count", { count: questions }) : say("tablet.questions"), "page"));

@@ -11,6 +11,7 @@ import { dress } from "../../hub/client/theme.ts";
 import { keepAwake } from "../../hub/client/wake.ts";
 import { createAfar } from "./afar/afar.ts";
 import { keepOnBack } from "./back-key.ts";
+import { openBooth } from "./box/booth.ts";
 import { followPresenters } from "./documents/following/plugin.tsx";
 import { keepOffline } from "./documents/offline/keeping.ts";
 import { plugRemarks } from "./documents/offline/Status.tsx";
@@ -25,6 +26,7 @@ import "../../hub/client/media/film.css";
 import "../../hub/client/media/devices.css";
 import "./lobby.css";
 import "./sheet.css";
+import "./box/box.css";
 import "./proposing.css";
 import "./afar/layout.css";
 import "./afar/narrow.css";
@@ -72,6 +74,7 @@ effect(() => {
 });
 effect(() => { guest.value = live.parts.own.value?.roles.includes("delegate") === false; });
 if (past === undefined) {
+  openBooth(tablet, pageOptions().session ?? "");
   keepOffline(tablet);
   plugRemarks(tablet.reader);
   readInSitting(tablet);

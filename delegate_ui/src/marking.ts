@@ -140,7 +140,8 @@ export function createMarking(live: Pick<Live, "parts" | "ballot">, memory: Memo
     set(next) {
       if (owner === undefined) return;
       marks.value = next;
-      memory.set(KEY, JSON.stringify({ owner, marks: next }));
+      // A verifiable vote promises that no choice is written anywhere, so a reload costs its marks.
+      if (!live.parts.vote.peek()?.verifiable) memory.set(KEY, JSON.stringify({ owner, marks: next }));
     },
   };
 }

@@ -4,6 +4,7 @@ import { type ReadonlySignal, type Signal, batch, computed, signal } from "@prea
 import type { Live } from "../../hub/client/live.ts";
 import type { Command } from "../../hub/client/protocol.ts";
 import { type AmendmentDraft, NO_AMENDMENT, amendsSomething } from "./amending.ts";
+import type { Booth } from "./box/booth.ts";
 import type { Notes } from "./documents/notes/notes.ts";
 import { plugNotes } from "./documents/notes/plugin.tsx";
 import { type Reader, createReader } from "./documents/reader.ts";
@@ -22,7 +23,7 @@ import { type Explained, explain } from "../../hub/client/why.ts";
 
 /** What stands in the right panel; `now` follows the meeting. */
 export type View =
-  | { readonly is: "now" | "write" | "leave" | "join" | "seats" | "votes" | "versions" | "notices" | "settings" | "site" | "devices" | "why" | "manual" | "questions" | "question" | "elections" | "nominate" | "nominate_sure" | "amend" | "documents" | "speech" }
+  | { readonly is: "now" | "write" | "leave" | "join" | "seats" | "votes" | "versions" | "notices" | "settings" | "site" | "devices" | "why" | "manual" | "questions" | "question" | "elections" | "nominate" | "nominate_sure" | "amend" | "documents" | "speech" | "keys" }
   | { readonly is: "item" | "vote" | "take_back"; readonly id: string }
   | { readonly is: "stand_down"; readonly election: string; readonly id: string };
 
@@ -46,6 +47,8 @@ export interface Tablet {
   readonly notes: Notes;
   /** The personnel ballot that is being marked. */
   readonly marking: Marking;
+  /** Verifiable votes; a replay has no booth. */
+  readonly booth: Signal<Booth | undefined>;
   /** The reason for leaving early, as far as it is written. */
   readonly leaving: Signal<string>;
   /** The reason for taking a name or an amendment back, as far as it is written. */
@@ -112,6 +115,7 @@ export function createTablet(live: Live): Tablet {
     reader,
     notes: plugNotes(reader),
     marking: createMarking(live),
+    booth: signal(undefined),
     leaving: signal(""),
     reason: signal(""),
     joining,

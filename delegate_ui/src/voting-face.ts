@@ -48,9 +48,13 @@ export function whyNot(own: OwnPart, vote: VotePart): Phrase | undefined {
   return own.attendance === undefined ? ["tablet.why_not_present"] : ["tablet.why_came_later"];
 }
 
-export const FORMS: Readonly<Record<VotePart["form"], TabletKey>> = {
+const FORMS: Readonly<Record<VotePart["form"], TabletKey>> = {
   named: "tablet.form_named", secret: "tablet.form_secret", hands: "tablet.form_hands", paper: "tablet.form_paper",
 };
+
+export function formOf(vote: Pick<VotePart, "form" | "verifiable">): TabletKey {
+  return vote.verifiable ? "tablet.form_verifiable" : FORMS[vote.form];
+}
 
 /** A vote stays before everybody after its close, whichever item it is of, until another item begins or it is put away here. */
 export function showsResult(vote: VotePart | undefined, agenda: AgendaPart | undefined, putAway: string): boolean {

@@ -11,8 +11,8 @@
 
 import type { Choice, OwnPart, VotePart } from "./protocol.ts";
 
-/** A choice, or a whole sheet in its letters, one a line: for all that follows both are one press. */
-export type Pressed = Choice | `sheet:${string}`;
+/** A choice, a whole sheet in its letters, one a line, or an encrypted ballot: for all that follows each is one press. */
+export type Pressed = Choice | `sheet:${string}` | `encrypted:${string}`;
 
 export interface Press {
   readonly id: string;
@@ -42,6 +42,8 @@ export interface State {
   readonly person: string;
   readonly vote: string;
   readonly secret: boolean;
+  /** The vote takes encrypted ballots, and nothing else may leave this screen for it. */
+  readonly verifiable: boolean;
   readonly stand: Stand;
   readonly entitled: boolean;
   /** My ballot in the own view, and the number that view stands at. */
@@ -72,6 +74,14 @@ export function isSheet(pressed: Pressed): pressed is `sheet:${string}` {
   return pressed.startsWith("sheet:");
 }
 
+export function isEncrypted(pressed: Pressed): pressed is `encrypted:${string}` {
+  return pressed.startsWith("encrypted:");
+}
+
+export function isPlain(pressed: Pressed): pressed is Choice {
+  return !isSheet(pressed) && !isEncrypted(pressed);
+}
+
 export interface Missed {
   readonly vote: string;
   readonly choice: Pressed;
@@ -80,7 +90,7 @@ export interface Missed {
 }
 
 export const NOTHING: State = {
-  person: "", vote: "", secret: false, stand: "none", entitled: false, view: undefined, number: -1,
+  person: "", vote: "", secret: false, verifiable: false, stand: "none", entitled: false, view: undefined, number: -1,
   acked: undefined, flight: undefined, wish: undefined, known: 0, flown: [], ready: false, seen: -1, held: undefined,
   retryAt: 0, superseded: false, late: undefined, refused: undefined,
   missed: undefined,
@@ -116,7 +126,7 @@ export const ANSWER_MS = 2000;
 const LAG_MS = 3000;
 const RETRY_MS = 1000;
 /** Nobody knows whether it is in, or it may still get in: the same press goes again under the same id. */
-const AGAIN: ReadonlySet<string> = new Set(["busy", "record_unreachable", "disk_full", "disk_unwritable", "vote_interrupted"]);
+export const AGAIN: ReadonlySet<string> = new Set(["busy", "record_unreachable", "disk_full", "disk_unwritable", "vote_interrupted"]);
 const TOO_LATE: ReadonlySet<string> = new Set(["vote_too_late", "vote_annulled", "unknown_vote"]);
 
 /** What the hub has of me in this vote, as far as this screen can know. */
@@ -132,7 +142,7 @@ export function step(s: State, happening: Happening, now: number): readonly [Sta
 function happen(s: State, h: Happening, now: number): State {
   switch (h.is) {
     case "press":
-      return mayPress(s) ? press(s, { id: h.id, choice: h.choice }) : s;
+      return mayPress(s) && s.verifiable === isEncrypted(h.choice) ? press(s, { id: h.id, choice: h.choice }) : s;
     case "drop":
       return { ...s, wish: mayDrop(s) ? undefined : s.wish, missed: undefined };
     case "view":
@@ -161,8 +171,13 @@ function heldBack(s: State, view: View, now: number): State {
   return { ...s, held: { view, until: s.held?.until ?? now + LAG_MS } };
 }
 
-/** Whether the waiting press can be taken back: nothing that was sent from here may still get in. */
+/** Whether the waiting press can be taken back. An encrypted ballot cannot: the tablet makes no second one. */
 export function mayDrop(s: State): boolean {
+  return neverSent(s) && !s.verifiable;
+}
+
+/** A press waits, and nothing that was sent from here may still get in. */
+export function neverSent(s: State): boolean {
   return s.wish !== undefined && s.flight === undefined && s.flown.length === 0;
 }
 
@@ -197,6 +212,7 @@ function looked(s: State, { vote, own, number, reach }: View): State {
     ...next,
     person, number, seen: reach, held: undefined, ready: true, view: ballot,
     secret: vote ? vote.form === "secret" : next.secret,
+    verifiable: next.verifiable || vote?.verifiable === true,
     stand: vote ? standOf(vote, own) : "over",
     entitled: own?.entitled ?? false,
   };
@@ -225,7 +241,7 @@ function account(s: State): State {
 
 function answered(s: State, flight: Flight, number: number, at: number): State {
   const changes = flight.replaces === 0 ? 0 : (recorded(s)?.changes ?? 0) + 1;
-  const acked = s.secret || isSheet(flight.choice) ? { number, at, changes } : { number, at, changes, choice: flight.choice };
+  const acked = s.secret || !isPlain(flight.choice) ? { number, at, changes } : { number, at, changes, choice: flight.choice };
   const done = { ...s, flight: undefined, flown: [] };
   const seen = Math.max(s.seen, number);
   return s.number >= number ? done : { ...done, acked, seen, known: number };

@@ -1,6 +1,6 @@
 /** What the person in front of the screen is told of their ballot, and what of it outlives a reload. */
 
-import { type Flight, type Missed, NOTHING, type Press, type Pressed, type Recorded, type State, mayDrop, mayPress, recorded } from "./ballot.ts";
+import { type Flight, type Missed, NOTHING, type Press, type Pressed, type Recorded, type State, mayDrop, mayPress, neverSent, recorded } from "./ballot.ts";
 import { type Json, isObject } from "./merge.ts";
 import type { Choice } from "./protocol.ts";
 
@@ -45,7 +45,7 @@ export function shown(s: State): MyBallot {
     phase: phaseOf(s),
     choice: pending?.choice ?? s.late ?? recorded(s)?.choice,
     recorded: recorded(s),
-    mayBeIn: unsettled(s) && !mayDrop(s),
+    mayBeIn: unsettled(s) && !neverSent(s),
     mayDrop: mayDrop(s),
     mayPress: mayPress(s),
     superseded: s.superseded,

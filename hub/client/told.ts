@@ -1,6 +1,6 @@
 /** What the shared parts are told of link and ballot, in their words and with times as the council writes them. */
 
-import { isSheet } from "./ballot.ts";
+import { isPlain } from "./ballot.ts";
 import { moment } from "./format.ts";
 import type { Link } from "./link.ts";
 import type { MyBallot } from "./my-ballot.ts";
@@ -26,7 +26,7 @@ function hindrance({ copyMissing, trouble }: Link): Hindrance {
 
 function pendingOf(ballot: MyBallot): Pending | undefined {
   if (ballot.choice === undefined) return undefined;
-  const what = isSheet(ballot.choice) ? {} : { choice: ballot.choice };
+  const what = isPlain(ballot.choice) ? { choice: ballot.choice } : {};
   if (ballot.phase === "sending") return { ...what, state: "sending" };
   if (ballot.phase !== "not_recorded") return undefined;
   return { ...what, state: ballot.mayBeIn ? "unanswered" : "unrecorded" };

@@ -1,7 +1,7 @@
 /** My ballot on this screen: joins the rules of `ballot.ts` with the link, the views, and what a reload keeps. */
 
 import { type ReadonlySignal, signal } from "@preact/signals";
-import { type Happening, type Pressed, type Sending, type State, NOTHING, isSheet, step } from "./ballot.ts";
+import { type Happening, type Pressed, type Sending, type State, NOTHING, isEncrypted, isSheet, step } from "./ballot.ts";
 import { newId } from "./ids.ts";
 import { type MyBallot, restored, shown, toKeep, unsettled } from "./my-ballot.ts";
 import type { Ask, Recorded, Refusal, Welcome } from "./protocol.ts";
@@ -29,6 +29,7 @@ export interface Voting {
 
 export function asCommand(sending: Sending, room: string): Ask["command"] {
   const { vote, choice, replaces } = sending;
+  if (isEncrypted(choice)) return { do: "DropEncryptedBallot", room, vote, ballot: choice.slice("encrypted:".length) };
   if (isSheet(choice)) return { do: "DropSheet", room, vote, marks: choice.slice("sheet:".length) };
   return sending.secret
     ? { do: "DropSecretBallot", room, vote, choice }

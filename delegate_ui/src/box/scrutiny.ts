@@ -1,0 +1,77 @@
+/** A member's device fetches and checks the ballots of one vote as they arrive. */
+
+import { signal } from "@preact/signals";
+import { Objecting, type Trustee, admitting, compare } from "../../../hub/client/box/trustee.ts";
+import type { Urn } from "../../../hub/client/box/urn.ts";
+import type { Objection, TurnKey } from "../../../hub/client/protocol.ts";
+import { goOn, rest, until, worked } from "./chores.ts";
+import { type Device, type Poll, pollOf } from "./device.ts";
+
+const AGAIN_MS = 1000;
+/** While the vote is open, ballots are fetched a few at a time. */
+const GATHER_MS = 300;
+
+export const returnedIn = ({ vote, box }: Poll): number => box.trackers?.length ?? vote.pressed;
+
+export class Scrutiny {
+  readonly checked = signal(0);
+  /** The last request brought nothing. That is the network's or a lagging hub's doing, and no objection. */
+  readonly starved = signal(false);
+  /** Of the closed box, from the ballots that were checked here. */
+  readonly code = signal<string | undefined>(undefined);
+  readonly objection = signal<Objection | undefined>(undefined);
+  readonly #device: Device;
+  readonly #trustee: Trustee;
+  readonly #over: AbortSignal;
+  #urn: Urn | undefined;
+
+  constructor(device: Device, trustee: Trustee, over: AbortSignal) {
+    [this.#device, this.#trustee, this.#over] = [device, trustee, over];
+  }
+
+  async run(first: Poll, free: () => boolean): Promise<void> {
+    const poll = (): Poll => pollOf(this.#device.live) ?? first;
+    await this.#objecting(async () => {
+      const urn = (this.#urn = this.#trustee.urnFor(first.box, first.vote));
+      for (;;) {
+        await until(() => free() && (poll().box.trackers !== undefined || poll().vote.pressed > urn.trackers.size), this.#over);
+        if (canCompare(urn, poll().box.trackers)) break;
+        await this.#gather(urn, first.box.election, free);
+        if (this.starved.value || !poll().box.trackers) await rest(this.#device, this.starved.value ? AGAIN_MS : GATHER_MS, this.#over);
+      }
+      this.code.value = compare(urn, poll().box);
+    });
+  }
+
+  /** Nothing where the device objects, or the vote is over meanwhile. */
+  turn(): Promise<TurnKey | undefined> {
+    const [urn, box] = [this.code.value === undefined ? undefined : this.#urn, pollOf(this.#device.live)?.box];
+    return this.#objecting(async () => urn && box && worked(this.#trustee.turning(urn, box), this.#over));
+  }
+
+  async #gather(urn: Urn, election: string, free: () => boolean): Promise<void> {
+    const ballots = (await this.#device.fetch(`ballots/${election}?have=${urn.have}`)) ?? [];
+    goOn(this.#over);
+    this.starved.value = ballots.length === 0;
+    for (const ballot of ballots) {
+      await worked(admitting(urn, ballot), this.#over, free);
+      this.checked.value = urn.trackers.size;
+    }
+  }
+
+  async #objecting<T>(work: () => Promise<T>): Promise<T | undefined> {
+    try {
+      return await work();
+    } catch (error) {
+      if (error instanceof Objecting) this.objection.value = error.objection;
+      else if (!this.#over.aborted) throw error;
+      return undefined;
+    }
+  }
+}
+
+/** All that is listed has been checked, or something checked is not listed: further ballots would change nothing. */
+function canCompare({ trackers }: Urn, listed: readonly string[] | undefined): boolean {
+  if (listed === undefined) return false;
+  return listed.every((one) => trackers.has(one)) || [...trackers].some((one) => !listed.includes(one));
+}
