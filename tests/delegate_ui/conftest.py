@@ -79,11 +79,15 @@ class Hall:
 
         `other_origin` is one more address that browsers may come from.
         """
+        planned = plan or council(demonstration=demonstration, **settings)
+        await asyncio.to_thread(self.hub.prepare, planned, *script)
+        await self.start(host, other_origin)
+
+    async def start(self, host: str = "127.0.0.1", other_origin: str = "") -> None:
+        """Start a hub whose session is prepared."""
         self.wire = await self._closing.enter_async_context(Wire(self.hub.port, host))
         origins = (self.wire.url, self.hub.url, other_origin)
         self.hub.environment["NGHITRUONG_ORIGINS"] = ",".join(filter(None, origins))
-        planned = plan or council(demonstration=demonstration, **settings)
-        await asyncio.to_thread(self.hub.prepare, planned, *script)
         await asyncio.to_thread(self.hub.start)
 
     async def desk(self, person: str = CHAIR) -> SocketScreen:
