@@ -116,6 +116,7 @@ class Conversation:
             room=screen.room,
             now=self._clock.now(),
             latest=self.visitor.latest,
+            session=self._keeper.number,
         )
         self.line.hear, self.line.bear = self.hear, self.bear
         self.line.clog, self.line.drain = self.clog, self.drain  # the snapshot may be too much

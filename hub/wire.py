@@ -61,6 +61,7 @@ class Welcome(FromHub, frozen=True, tag="welcome"):
     room: str
     now: int
     latest: bool
+    session: int | None = None  # a page that stays open may be joined to the next session
 
 
 class Snapshot(FromHub, frozen=True, tag="snapshot"):

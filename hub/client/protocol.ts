@@ -3846,6 +3846,7 @@ export interface Welcome {
   readonly room: string;
   readonly now: number;
   readonly latest: boolean;
+  readonly session?: number;
 }
 
 /** Everything these eyes may see after event `number`; replaces whatever the screen held. */
