@@ -12,8 +12,7 @@ import { restsFor } from "../../hub/client/link.ts";
 import type { Command, VotePart } from "../../hub/client/protocol.ts";
 import { explain } from "../../hub/client/why.ts";
 import { beginWriting } from "./acts.ts";
-import { pollOf } from "./box/device.ts";
-import { sayBox } from "./box/words.ts";
+import { boxLine } from "./box/line.tsx";
 import { Outcome, inDoubt, withDocuments } from "./documents/edge.tsx";
 import { hidesSitting, isReading } from "./documents/showing.ts";
 import { MyTime } from "./Microphone.tsx";
@@ -125,8 +124,7 @@ function PutAway({ tablet, vote }: { tablet: Tablet; vote: VotePart | undefined 
 /** After the close: what became of my ballot, until the meeting goes on. */
 function BallotEdge({ tablet, vote }: { tablet: Tablet; vote: VotePart }): JSX.Element {
   const ballot = ballotFace(tablet.live.ballot.value, vote);
-  const unissued = pollOf(tablet.live)?.box.unissued.includes(tablet.live.parts.own.value?.person ?? "");
-  const state = unissued ? <b>{sayBox("booth.bar.unissued")}</b> : <MyBallotLine ballot={ballot} />;
+  const state = boxLine(tablet) ?? <MyBallotLine ballot={ballot} />;
   return <DeskEdge stateFirst state={state} alarm={ballotAlarm(ballot)} acts={<><Outcome tablet={tablet} vote={vote} /><PutAway tablet={tablet} vote={vote} /></>} />;
 }
 

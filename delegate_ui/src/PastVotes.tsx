@@ -1,7 +1,6 @@
 /** The votes that are over, as far as these eyes may read them. */
 
 import type { JSX } from "preact";
-import { grouped } from "../../hub/client/box/codes.ts";
 import { text } from "../../hub/client/catalogue.ts";
 import { countsOf, numberOf } from "../../hub/client/figures.ts";
 import { dated, digest } from "../../hub/client/format.ts";
@@ -18,7 +17,7 @@ import { explainOutcome } from "../../hub/client/why-outcome.ts";
 import { Asked, Listed, Private, matterOn } from "./Asked.tsx";
 import { Unreviewed } from "./box/Parts.tsx";
 import { Receipt } from "./box/Receipt.tsx";
-import { sayBox } from "./box/words.ts";
+import { trackerText } from "./box/words.ts";
 import { Panel } from "./Panel.tsx";
 import { pastBallot } from "./past-ballot.ts";
 import type { Tablet } from "./tablet.ts";
@@ -73,7 +72,7 @@ function Mine({ tablet, past }: { tablet: Tablet; past: PastVoteShape }): JSX.El
   return (
     <div class="my">
       {mine.mark === "lock" ? <Icon name="lock" /> : mine.mark && <ChoiceMark choice={mine.mark} filled />}
-      <div><b><span class="whose">{say("tablet.mine")}: </span>{mine.word}</b> <small>{receipt ? `${sayBox("booth.tracker")}: ${grouped(receipt.tracker)}` : mine.note}</small></div>
+      <div><b><span class="whose">{say("tablet.mine")}: </span>{mine.word}</b> <small>{receipt ? trackerText(receipt.tracker) : mine.note}</small></div>
     </div>
   );
 }

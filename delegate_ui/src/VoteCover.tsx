@@ -127,10 +127,10 @@ function TroubleLine({ trouble, mine, why }: TroubleProps): JSX.Element {
   return <Sentence icon={bad ? "danger" : "pause"} bold={bold} hint={hint} bad={bad} {...told} />;
 }
 
-interface SentenceProps { icon: "clock" | "pause" | "danger"; bold: string; hint: string; bad?: boolean; told?: string }
+interface SentenceProps { icon: "done" | "clock" | "pause" | "danger"; bold: string; hint: string; bad?: boolean; told?: string }
 
 /** What is told in place of the sentence takes the room the sentence had. */
-function Sentence({ icon, bold, hint, bad, told }: SentenceProps): JSX.Element {
+export function Sentence({ icon, bold, hint, bad, told }: SentenceProps): JSX.Element {
   return (
     <div class={bad ? "bs bad trouble" : "bs"}>
       <span class="bg"><Icon name={icon} /></span>

@@ -74,7 +74,7 @@ effect(() => {
 });
 effect(() => { guest.value = live.parts.own.value?.roles.includes("delegate") === false; });
 if (past === undefined) {
-  openBooth(tablet, pageOptions().session ?? "");
+  openBooth(tablet);
   keepOffline(tablet);
   plugRemarks(tablet.reader);
   readInSitting(tablet);

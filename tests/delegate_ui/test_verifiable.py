@@ -67,6 +67,7 @@ async def shows_result(tablet, tracker):
     assert [row["y"] for row in rows] == sorted({row["y"] for row in rows})
     await reads(tablet, "Mã phiếu của đại biểu có trong danh sách")
     assert (await tablet.page.locator(".bx-address").get_attribute("href")).endswith(tracker)
+    await looked_over(tablet, "box-elected")
     await tablet.other("Kết quả các lần biểu quyết")
     await reads(tablet, f"Mã phiếu: {tracker[:4]} {tracker[4:8]}")
 

@@ -5,7 +5,6 @@ import { type Pressed, isPlain } from "../../../hub/client/ballot.ts";
 import { text } from "../../../hub/client/catalogue.ts";
 import { DeskEdge } from "../../../hub/client/parts/DeskEdge.tsx";
 import { GoldKey } from "../../../hub/client/parts/GoldKey.tsx";
-import { ChoiceMark } from "../../../hub/client/parts/Icon.tsx";
 import { Key } from "../../../hub/client/parts/Key.tsx";
 import type { VotePart } from "../../../hub/client/protocol.ts";
 import { sayBallot } from "../../../hub/client/sheet-words.ts";
@@ -51,7 +50,7 @@ function Confirming({ tablet, vote, booth: { voter }, choice }: Props & { choice
     <>
       {vote.sheet && <SheetReview tablet={tablet} vote={vote} sheet={vote.sheet} />}
       {isPlain(choice) && (
-        <Step title={sayBallot("ballots.review_title")}><p class={`bx-choice ${choice}`}><ChoiceMark choice={choice} />{text(`words.${choice}`)}</p></Step>
+        <Step title={sayBallot("ballots.review_title")}><p class="bx-choice">{text(`words.${choice}`)}</p></Step>
       )}
       {voter.forgetful.value && <p class="strip loss" role="alert">{sayBox("booth.storage")}</p>}
       <div class="bx-tracker" role="status">

@@ -35,7 +35,7 @@ export function KeysView({ tablet, booth }: BoothProps): JSX.Element | null {
           {mishap && <p class="bx-bad" role="alert"><b>{mishap}</b></p>}
           {mishap && UNPRESSED.has(duty) && <Key onPress={() => { device.tries.value += 1; }}>{sayBox("booth.retry")}</Key>}
           <Compared known={known} />
-          <p>{hintOf(duty, known)}</p>
+          {hintOf(duty, known).split("\n").map((line) => <p key={line}>{line}</p>)}
           {(keeper.busy.value || (duty === "dealing" && !mishap)) && <Working label={sayBox("booth.working")} />}
           {duty !== "objected" && <Checked keeper={keeper} />}
         </div>

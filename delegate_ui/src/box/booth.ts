@@ -45,7 +45,7 @@ function lead(tablet: Tablet, { device, keeper }: Booth): void {
   whenever(device, () => vote.value && `${vote.value.id} ${vote.value.stage}`, () => {
     if (vote.value?.stage === "open" || (!call() && !keeper.known.value?.poll)) leave();
   });
-  whenever(device, () => (keeper.duty.value === undefined || own.value?.speaking) && "other things", leave);
+  whenever(device, () => keeper.duty.value === undefined && "no member", leave);
 }
 
 function boothOf(tablet: Tablet, device: Device): Booth {
@@ -56,13 +56,14 @@ function boothOf(tablet: Tablet, device: Device): Booth {
   return booth;
 }
 
-export function openBooth(tablet: Tablet, session: string): void {
+export function openBooth(tablet: Tablet): void {
   const [{ live, fresh }, writes] = [tablet, signal(0)];
   const person = computed(() => live.welcome.value?.person);
+  const served = computed(() => live.welcome.value?.session);
   addEventListener("storage", () => { writes.value += 1; });
   effect(() => {
-    if (person.value === undefined) return undefined;
-    const leaving = new AbortController();
+    if (person.value === undefined || served.value === undefined) return undefined;
+    const [session, leaving] = [String(served.value), new AbortController()];
     const device: Device = {
       live, fresh, session, person: person.value, memory: watched(lasting, writes), tries: signal(0), gone: leaving.signal,
       fetch: (what) => listAt(`/box/${session}/${what}`),

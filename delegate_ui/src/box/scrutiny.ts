@@ -36,9 +36,10 @@ export class Scrutiny {
       for (;;) {
         await until(() => free() && (poll().box.trackers !== undefined || poll().vote.pressed > urn.trackers.size), this.#over);
         if (canCompare(urn, poll().box.trackers)) break;
-        await this.#gather(urn, first.box.election, free);
+        await this.#gather(urn, first, free);
         if (this.starved.value || !poll().box.trackers) await rest(this.#device, this.starved.value ? AGAIN_MS : GATHER_MS, this.#over);
       }
+      if (this.#seen(first).some((one) => !poll().box.trackers?.includes(one))) throw new Objecting("ballot_dropped");
       this.code.value = compare(urn, poll().box);
     });
   }
@@ -49,14 +50,25 @@ export class Scrutiny {
     return this.#objecting(async () => urn && box && worked(this.#trustee.turning(urn, box), this.#over));
   }
 
-  async #gather(urn: Urn, election: string, free: () => boolean): Promise<void> {
-    const ballots = (await this.#device.fetch(`ballots/${election}?have=${urn.have}`)) ?? [];
+  async #gather(urn: Urn, poll: Poll, free: () => boolean): Promise<void> {
+    const ballots = (await this.#device.fetch(`ballots/${poll.box.election}?have=${urn.have}`)) ?? [];
     goOn(this.#over);
     this.starved.value = ballots.length === 0;
     for (const ballot of ballots) {
       await worked(admitting(urn, ballot), this.#over, free);
       this.checked.value = urn.trackers.size;
     }
+    this.#device.memory.set(this.#note, [poll.box.election, ...[...new Set([...this.#seen(poll), ...urn.trackers])].sort()].join());
+  }
+
+  /** The trackers that this device has seen in the box, also before a reload. Sorted: their order would tell whose they are. */
+  #seen({ box }: Poll): readonly string[] {
+    const [election, ...trackers] = this.#device.memory.get(this.#note)?.split(",") ?? [];
+    return election === box.election ? trackers : [];
+  }
+
+  get #note(): string {
+    return `nghitruong.box.seen.${this.#device.person}`;
   }
 
   async #objecting<T>(work: () => Promise<T>): Promise<T | undefined> {
