@@ -81,6 +81,8 @@ def _read(wanted: Wanted) -> Account:
         if misfit.what in LEFT_BEHIND:  # a serving hub is burning an annulled vote's ballots
             raise Refused("record.in_a_moment") from misfit
         raise Refused("record.unfit", number=misfit.number) from misfit
+    except Refused as lacking:  # libsodium; the office's reasons are whole keys
+        raise Refused(f"refusals.{lacking.reason}") from lacking
     finally:
         place.engine.dispose()
     if not proven.head.number:

@@ -6,10 +6,11 @@ from collections import Counter
 from typing import TYPE_CHECKING, NamedTuple
 
 from hub.meeting.kinds import VoteStage
+from hub.meeting.verifiable.hashes import grouped
 from office.kit.rendering import percent
 from office.official.document import Paragraph, Style
 from office.record.annexes.contents import Mark, Seats, Section, Subject, when
-from office.session.paper.verifiable import brief
+from office.session.paper.verifiable import notice
 from office.session.seats.picture import picture_of
 
 if TYPE_CHECKING:
@@ -44,11 +45,12 @@ def votes(told: Telling) -> Subject | None:
     return Subject("votes", "bieu-quyet", told.say("annexes.votes"), sections, data, shown)
 
 
-def box_notes(told: Telling, declared: list[VoteRecord]) -> Iterator[Paragraph]:
-    """Yield what stands below a table of results for each verifiable vote in it."""
-    for vote in declared:
-        if vote.box:
-            yield Paragraph(f"“{vote.title}”: {brief(vote.box, told.language)}", Style.BASIS)
+def box_notes(told: Telling, declared: list[VoteRecord]) -> Iterator[Content]:
+    """Yield the verifiable votes among these: as a table, which a press sheet can cut short."""
+    boxes = ((one.title, one.box) for one in declared if one.box)
+    if rows := [(title, grouped(box.code or ""), box.unissued) for title, box in boxes]:
+        yield Paragraph(notice(told.language), Style.BASIS)
+        yield told.table("matter box_code unissued", rows, (62, 78, 25))
 
 
 def _data(told: Telling, named: list[Named]) -> Iterator[Data]:

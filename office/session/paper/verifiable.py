@@ -28,9 +28,9 @@ def notice(language: str) -> str:
 
 def brief(box: BoxRecord, language: str) -> str:
     """Return what stands beside a declared result, also before the public."""
-    said = [notice(language), text(language, "boxed.code_is", code=grouped(box.code or ""))]
+    said = [notice(language)]
     said += [text(language, "boxed.unissued_are", count=box.unissued)] if box.unissued else []
-    return " ".join(said)
+    return " ".join((*said, text(language, "boxed.code_is", code=grouped(box.code or ""))))
 
 
 def facts(box: BoxRecord, name: Callable[[str], str], language: str) -> Iterator[tuple[str, str]]:

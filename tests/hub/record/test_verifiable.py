@@ -12,10 +12,12 @@ from msgspec.structs import replace
 
 from db import journal
 from db.engine import LIVE_FILE
+from hub.meeting.base import Refused
 from hub.record.encrypted import wrong_ballots
 from hub.record.proof import prove
 from hub.record.replay import Misfit
 from hub.verifiable import group
+from hub.verifiable.record import record_of
 from office.record.archive import verify
 from office.record.archive.record import Record, write_record
 from tests.hub.cli.typed import asked, done, stopped
@@ -134,10 +136,12 @@ def test_the_command_line_writes_the_public_record(held):
     assert f"{held.rating} (Lấy phiếu tín nhiệm)" in stopped(asked(*export, "1"))
 
 
-def test_a_missing_libsodium_is_named_and_other_sessions_need_none(held, monkeypatch):
+def test_a_missing_libsodium_is_named_and_other_sessions_need_none(held, monkeypatch, tmp_path):
     monkeypatch.setattr(group, "LIBRARIES", ())
     group.sodium.cache_clear()
-    assert "libsodium23" in stopped(asked("verify", "--data", held.hub.data))
+    papers = ((name, "1", "--out", tmp_path / name) for name in ("minutes", "archive"))
+    for command in (("verify",), ("export",), ("backup", tmp_path), *papers):
+        assert "libsodium23" in stopped(asked(*command, "--data", held.hub.data))
     plain = everything()
     assert prove(plain.rows, plain.boxes, thorough=True).declared
 
@@ -155,6 +159,8 @@ def test_an_archive_has_no_ballots_and_its_restored_session_says_so(held, tmp_pa
     absent = f"vote {held.rating}, {held.vote_id}: the encrypted ballots are not there"
     assert absent in done(asked("verify", "--data", data))
     assert "not there" in stopped(asked("export", "--data", data, "--vote", held.vote_id))
+    with pytest.raises(Refused, match="box_no_record"):
+        record_of(held.vote, [b""] * 72)
 
 
 @pytest.mark.parametrize(

@@ -62,6 +62,7 @@ def test_minutes_and_press_sheets_tell_all_but_the_records_address(hub):
         assert (NOTICE in page, council.code in page, "A79" in page) == (True, True, False)
 
 
+@pytest.mark.heavy
 def test_the_clerk_prints_the_counting_record_and_reaches_the_public_one(office):
     council = Boxed(office.hub).eventful()
     office.hub.start()
