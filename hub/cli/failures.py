@@ -50,6 +50,11 @@ def explained(failure: BaseException, data: Path) -> Stopped | None:
             return Stopped("cli.newer_event", session=session, event=event)
         case BrokenJournal(meeting=session, number=event):
             return Stopped("cli.broken", session=session, event=event)
+    return _by_storage(failure, data)
+
+
+def _by_storage(failure: BaseException, data: Path) -> Stopped | None:
+    match failure:
         case OSError() if not isinstance(failure, PoolTimeout):
             return _by_system(failure)
         case DBAPIError() | sqlite3.Error() | Damaged() | PoolTimeout():
