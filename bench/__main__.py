@@ -27,6 +27,7 @@ BENCHES = {
         "portal",
         "broadcast",
         "centre",
+        "verifiable",
     )
 } | {"peers": "bench.peers.measuring"}
 INVALID, UNABLE = 3, 2

@@ -3,13 +3,14 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type Manifest, boxCode, electionIn } from "../../../../hub/client/box/election.ts";
-import { at, base64, unbase64 } from "../../../../hub/client/box/group.ts";
+import { at, base64, hex, unbase64 } from "../../../../hub/client/box/group.ts";
 import { Dealer, fingerprintOf, seatOf, sharing } from "../../../../hub/client/box/keys.ts";
 import { asks, bitsOf } from "../../../../hub/client/box/marks.ts";
 import { preparing } from "../../../../hub/client/box/paper.ts";
 import { atOnce, inSlices } from "../../../../hub/client/box/slices.ts";
 import { Urn, checking } from "../../../../hub/client/box/urn.ts";
 import type { SheetShape } from "../../../../hub/client/protocol.ts";
+import { checkBallot } from "../../../../hub/verifiable/verify.mjs";
 import vectors from "../../verifiable/vectors.json" with { type: "json" };
 
 const seed = (number: number) => new Uint8Array(32).fill(number);
@@ -41,6 +42,15 @@ test("ballots, trackers, the box code and shares of each kind of vote", async ()
 test("every forgery is refused", () => {
   const election = electionIn(at(vectors.votes, 0).manifest);
   for (const [name, ballot] of Object.entries(vectors.forgeries)) assert.throws(() => atOnce(checking(election, unbase64(ballot))), Error, name);
+});
+
+test("the independent verifier takes the same ballots, and no forgery", () => {
+  for (const { manifest, ballots } of vectors.votes) {
+    const { id, key } = electionIn(manifest);
+    const checked = (ballot: string) => checkBallot({ ...JSON.parse(manifest), E: hex(id), Y: key.toHex() }, unbase64(ballot));
+    for (const { ballot, tracker } of ballots) assert.equal(checked(ballot), tracker);
+    for (const [name, ballot] of Object.entries(vectors.forgeries)) assert.equal(checked(ballot), null, name);
+  }
 });
 
 test("however a sheet is marked, the tablet judges it as the sealed box would", () => {
