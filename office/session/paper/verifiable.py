@@ -19,7 +19,7 @@ if TYPE_CHECKING:
     from hub.record.box_export import BoxRecord
     from office.session.paper.blocks import Block
 
-COLUMNS = 3
+COLUMNS = 2  # in the larger type of an annex, three would break each tracker
 
 
 def notice(language: str) -> str:
@@ -86,5 +86,5 @@ def _trackers(trackers: tuple[str, ...], language: str) -> tuple[Block, ...]:
         return ()
     columns = (map(grouped, trackers[first::COLUMNS]) for first in range(COLUMNS))
     rows = tuple(zip_longest(*columns, fillvalue=""))
-    grid = Grid((text(language, "boxed.tracker"),) * COLUMNS, (58.0,) * COLUMNS, rows)
+    grid = Grid((text(language, "boxed.tracker"),) * COLUMNS, (82.0,) * COLUMNS, rows)
     return Text(text(language, "boxed.trackers", count=len(trackers)), strong=True), grid
