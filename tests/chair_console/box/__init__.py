@@ -1,0 +1,1 @@
+"""Verifiable votes at the desk and on the wall."""
