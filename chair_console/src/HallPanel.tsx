@@ -25,7 +25,7 @@ export function WallPreview({ desk }: { desk: Desk }): JSX.Element | null {
   const f = desk.facts.value;
   if (f.scene === undefined) return null;
   const presented = desk.lectern.onWall.value;
-  const picture = { ...asOnWall(pictureOf(desk.live.parts, desk.live.link), f.wall), presented };
+  const picture = { ...asOnWall(pictureOf(desk.live.parts, desk.live.link), f.wall), presented, served: desk.live.welcome.value?.session };
   const scene = presented?.blanked ? "blank" : presented?.shown ? "document" : f.scene.kind;
   return <Preview picture={picture} now={desk.live.now} films={standIns(f)} label={say(`desk.scene.${scene}`)} />;
 }

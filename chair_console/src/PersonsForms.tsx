@@ -5,6 +5,8 @@ import { useState } from "preact/hooks";
 import { fold } from "../../hub/client/names.ts";
 import { sayBallot } from "../../hub/client/sheet-words.ts";
 import type { Opened } from "./asking.ts";
+import { type Taking, formOf, isTimed, secondsFor } from "./box/taking.ts";
+import { Takings } from "./box/Takings.tsx";
 import type { Desk } from "./desk.ts";
 import { Text, useFields } from "./ElectionForms.tsx";
 import { itemOf } from "./facts.ts";
@@ -14,7 +16,7 @@ import { say } from "./words.ts";
 const MATTERS = ["election", "confidence_rating", "confidence_vote", "relief"] as const;
 type Matter = (typeof MATTERS)[number];
 
-function formOf(matter: Matter): Opened {
+function formFor(matter: Matter): Opened {
   return matter === "election" ? { is: "election", form: "plan" } : matter === "relief" ? { is: "relief" } : { is: "personnel", kind: matter };
 }
 
@@ -26,7 +28,7 @@ export function PersonsForm({ desk }: { desk: Desk }): JSX.Element {
   const title = titleOf(desk);
   const [matter, choose] = useState<Matter>(title.includes("lay phieu") ? "confidence_rating" : title.includes("tin nhiem") ? "confidence_vote" : "election");
   const goOn = (): Promise<boolean> => {
-    desk.opened.value = formOf(matter);
+    desk.opened.value = formFor(matter);
     return Promise.resolve(false);
   };
   return (
@@ -51,7 +53,10 @@ export function ReliefForm({ desk, ...known }: { desk: Desk; name?: string; post
   const named = NAMED.exec(itemOf(desk.facts.value, item)?.title ?? "");
   const [at, change] = useFields(() => ({ how: RELIEFS[titleOf(desk).startsWith("bai nhiem") ? 1 : 0], name: known.name ?? named?.[2] ?? "", post: known.post ?? named?.[1] ?? "" }));
   const title = say("desk.relief_title", { how: say(`desk.relief_${at.how}`), name: at.name.trim() || "…", post: at.post.trim() || "…" });
-  const submit = (): Promise<boolean> => desk.ask({ do: "PrepareVote", title, form: "paper", ...(item === undefined ? {} : { item }) });
+  const [taking, take] = useState<Taking>("paper");
+  const preparing = desk.facts.value.desk?.preparing;
+  const time = preparing && isTimed(taking) ? { seconds: secondsFor(taking, preparing.seconds) } : {};
+  const submit = (): Promise<boolean> => desk.ask({ do: "PrepareVote", title, ...formOf(taking), ...time, ...(item === undefined ? {} : { item }) });
   return (
     <FormFrame desk={desk} title={say("desk.relief")} about={title} submit={say("desk.prepare")} onSubmit={submit}>
       <fieldset class="picks"><legend>{say("desk.persons_matter")}</legend>
@@ -59,6 +64,7 @@ export function ReliefForm({ desk, ...known }: { desk: Desk; name?: string; post
       </fieldset>
       <Text word={say("desk.relief_name")} value={at.name} required onText={(name) => change({ name })} />
       <Text word={sayBallot("ballots.election.post")} value={at.post} required onText={(post) => change({ post })} />
+      {preparing?.verifiable && <Takings f={desk.facts.value} chosen={taking} choose={take} onPersons />}
     </FormFrame>
   );
 }

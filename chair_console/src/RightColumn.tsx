@@ -2,6 +2,7 @@
 
 import type { JSX } from "preact";
 import { useRef } from "preact/hooks";
+import { awaitsWiping } from "./box/afterwards.ts";
 import { KeysPanel } from "./box/KeysPanel.tsx";
 import type { Desk, Panel } from "./desk.ts";
 import { AfarPanel } from "./AfarPanel.tsx";
@@ -60,5 +61,6 @@ function Chosen({ desk }: { desk: Desk }): JSX.Element {
   if (phase === "item" && (f.desk?.step?.kind === "nominate" || f.desk?.step?.kind === "close_list")) return <ElectionsPanel desk={desk} />;
   const list = listOf(f, phase);
   if (list) return <ListPanel desk={desk} list={list} />;
-  return isQuestioning(f) ? <QuestioningPanel desk={desk} /> : <QueuePanel desk={desk} />;
+  if (isQuestioning(f)) return <QuestioningPanel desk={desk} />;
+  return awaitsWiping(f, phase) ? <KeysPanel desk={desk} /> : <QueuePanel desk={desk} />;
 }

@@ -38,7 +38,7 @@ export function SceneForm({ desk }: { desk: Desk }): JSX.Element {
           {offers.map((one) => <Pick key={one} kind={one} chosen={one === kind} choose={() => choose(one)} />)}
         </fieldset>
         <div>
-          <Preview picture={picture} now={desk.live.now} label={say(`desk.scene.${shows}`)} />
+          <Preview picture={{ ...picture, served: desk.live.welcome.value?.session }} now={desk.live.now} label={say(`desk.scene.${shows}`)} />
           <More kind={kind} style={style} dress={dress} text={text} write={write} />
         </div>
       </div>

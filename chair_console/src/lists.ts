@@ -170,7 +170,7 @@ const filled = (groups: readonly Group[]): Group[] => groups.filter((group) => g
 /** Whoever is waited for stands first. */
 function readyForBox(f: Facts): List {
   const { keyless = [], obstacle, sealing } = f.box ?? {};
-  const groups = [waitingFor(f, keyless, ["desk.box.keyless"], ["desk.device_not_ready"]), ...(sealing?.stage === "discharged" ? [] : [keyHolders(f)])];
+  const groups = [waitingFor(f, keyless, ["desk.not_ready"], ["desk.device_not_ready"]), ...(sealing?.stage === "discharged" ? [] : [keyHolders(f)])];
   return { groups: [...filled(obstacle === undefined || obstacle === "box_few_credentials" ? groups : groups.reverse()), absent(f)] };
 }
 

@@ -181,6 +181,10 @@ def _vote(meeting: Meeting, seen: tuple[str, VoteSight] | None) -> vote_shapes.V
     return vote_part(meeting, *seen) if seen else None
 
 
+def _scene_reads(look: Look) -> tuple[object, ...]:
+    return (*all_of(look), look.meeting.votes, look.meeting.sealing, look.meeting.committee)
+
+
 def _scene(meeting: Meeting, place: str) -> Shape:
     """Return what the hall sees, for whatever eyes: the desk's preview is the hall's picture."""
     in_hall = _vote_sees(meeting, scene_of(meeting, place).vote, Eyes.HALL)
@@ -262,7 +266,7 @@ VIEWS: dict[str, View] = {
         _everything, lambda meeting, _: groups_part(meeting),
     ),
     "scene": View(
-        shapes.ScenePart, SEATED, lambda look: (*all_of(look), look.meeting.votes), _place, _scene,
+        shapes.ScenePart, SEATED, _scene_reads, _place, _scene,
     ),
     "presentation": View(
         PresentationPart, SEATED - {Eyes.OBSERVER}, lambda look: (look.meeting.presentations,),

@@ -58,16 +58,8 @@ def screen_endpoint(
         served = number or str(ask.site.sessions.current() or "")
         if kind == "desk" and 0 < len(served) <= DIGITS and ask.query.get("room", HALL) == HALL:
             desks.note_opened(ask.site.doors, ask.session, int(served))
-        page = screen_page(
-            folder,
-            kind,
-            number,
-            ask.here.language,
-            theme(ask),
-            room(ask),
-            served,
-            origin=ask.origin,
-        )
+        look = ask.here.language, theme(ask)
+        page = screen_page(folder, kind, number, *look, room(ask), served, origin=ask.origin)
         return dressed(ask.site, ask.here, page)
 
     return shown(answer)

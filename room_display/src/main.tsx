@@ -35,7 +35,7 @@ const live = startLive({
   mayReload: (): boolean => mayReload(picture.peek(), needed.peek() && loudspeaker.state.peek() !== "blocked") && !stage.changing(),
 });
 const presented = createPresented(live, "wall");
-const picture = computed(() => ({ ...pictureOf(live.parts, live.link), presented: presented.onWall.value }));
+const picture = computed(() => ({ ...pictureOf(live.parts, live.link), presented: presented.onWall.value, served: live.welcome.value?.session }));
 const presenting = computed(() => live.parts.presentation.value !== undefined);
 effect(() => (presenting.value ? live.following.follow() : undefined));
 const calm = matchMedia("(prefers-reduced-motion: reduce)");

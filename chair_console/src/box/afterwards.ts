@@ -28,6 +28,13 @@ export function recalling(f: Facts): BoxWay | undefined {
   return { label: ["desk.box.show_trackers"], does: { command: { do: "ShowScene", kind: "trackers", vote: f.vote.id, style: f.scene?.style ?? "bars" } } };
 }
 
+/** A member in the hall has still to wipe a key, and the queue can spare its place. */
+export function awaitsWiping(f: Facts, phase: Phase): boolean {
+  const { stage, members = {} } = f.box?.sealing ?? {};
+  const kept = stage === "discharged" && Object.values(members).some((one) => one.present && one.confirmed && !one.wiped);
+  return kept && AT_REST.has(phase) && !inGroup(f) && nextToSpeak(f) === undefined;
+}
+
 function ballotDue(f: Facts, phase: Phase): boolean {
   const ahead = (f.desk?.ahead?.items ?? []).some((id) => itemOf(f, id)?.kind === "personnel");
   const follows = phase === "declared" && consequences(f.vote).length > 0;

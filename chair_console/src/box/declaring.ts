@@ -21,9 +21,9 @@ export function toDeclaring(f: Facts, vote: VotePart, box: VoteBoxShape, usual: 
 }
 
 function casting(f: Facts, { issued, unissued, challenges }: VoteBoxShape, usual: NextAct): BoxLead {
-  const lead: BoxLead = { act: usual, advice: ["desk.box.lot_advice", { count: challenges }], aloud: ["desk.box.aloud_open", { issued }] };
+  const lead: BoxLead = { act: usual.mode === "now" ? usual : { ...usual, small: ["desk.box.waiting"] }, advice: ["desk.box.lot_advice", { count: challenges }], aloud: ["desk.box.aloud_open", { issued }] };
   if (unissued.length === 0) return lead;
-  const act: NextAct = { ...usual, small: ["desk.box.unissued_count", { count: unissued.length }] };
+  const act: NextAct = { ...lead.act, bold: ["desk.box.unissued_count", { count: unissued.length }] };
   return { ...lead, act: usual.mode === "now" ? { ...act, reason: ["desk.box.all_returned", { issued }] } : act, advice: ["desk.box.unissued_advice", { names: named(f, unissued, 3) }], trouble: true };
 }
 
@@ -53,9 +53,8 @@ function opened(f: Facts, box: VoteBoxShape, declare: NextAct): BoxLead {
   if (!onWall) return { act: { ...due({ label: ["desk.box.show_trackers"], does: following(f) }, ["desk.box.wall_elsewhere"]), act: show }, advice: ["desk.box.wall_elsewhere"] };
   const seconds = secondsUntilAllShown(box.trackers?.length ?? 0, f.scene, f.now);
   if (seconds === 0) return { act: declare, advice: ["desk.box.all_shown"] };
-  const { icon: _, ...plain } = declare;
   return {
-    act: { ...plain, mode: "allowed", label: ["desk.box.declare_early"], reason: ["words.clock_seconds_left", { seconds }], small: ["desk.box.waiting"], bold: ["desk.box.showing"] },
+    act: { ...declare, mode: "allowed", label: ["desk.box.declare_early"], reason: ["words.clock_seconds_left", { seconds }], small: ["desk.box.waiting"], bold: ["desk.box.showing"] },
     advice: ["desk.box.showing_advice"],
   };
 }

@@ -33,7 +33,7 @@ function shortOfMembers(f: Facts, advice: BoxLead["advice"]): BoxLead {
 
 function unsealed(f: Facts, sealing: SealingShape | undefined): BoxLead {
   const fault = sealing?.stage === "broken" && faultWords(sealing);
-  if (fault) return { act: due(sealAgain(f), fault), advice: ["desk.box.broken", { fault }], trouble: true, aloud: ["desk.box.aloud_broken"] };
+  if (fault) return { act: due(sealAgain(f), ["desk.box.failed"]), advice: ["desk.box.broken", { fault }], trouble: true, aloud: ["desk.box.aloud_broken"] };
   return {
     act: due({ label: ["desk.box.seal"], does: { command: { do: "BeginSealing" } } }, reasonText("box_not_sealed")),
     advice: ["desk.box.seal_advice"], aloud: ["desk.box.aloud_seal", { names: named(f, membersHere(f), Infinity) }],

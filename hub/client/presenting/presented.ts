@@ -47,7 +47,7 @@ const RESULT_US = 30_000_000;
 
 /** A running vote and a scene that the desk has fixed go first; a result until it is read out or the presenter goes on. */
 export function isCovered(scene: ScenePart | undefined, shownAt: number, now: () => number): boolean {
-  if (scene === undefined || !scene.follow || scene.kind === "vote") return true;
+  if (scene === undefined || !scene.follow || scene.kind === "vote" || scene.kind === "sealing") return true;
   const declared = scene.kind === "result" ? scene.vote?.declared_at : undefined;
   return declared !== undefined && declared >= shownAt && now() < declared + RESULT_US;
 }

@@ -7,33 +7,34 @@ import { QrCode } from "../parts/QrCode.tsx";
 import type { VotePart } from "../protocol.ts";
 import { ballotWords, boxOf } from "./box-facts.ts";
 import type { Picture } from "./picture.ts";
+import { inTurn } from "./tracker-pages.ts";
+import type { SceneProps } from "./Wall.tsx";
 import { say } from "./words.ts";
 
 /** The wall's own address may be localhost, so the hub names the one that phones reach. A replay is told none. */
-export function VerifyCode({ election }: { election: string | undefined }): JSX.Element | null {
-  const { origin, served } = document.body.dataset;
-  return origin && served && election ? <QrCode text={origin + verifyPath(served, election)} label={say("hall.box.scan")} /> : null;
+export function VerifyCode({ picture: { served }, election }: { picture: Picture; election: string | undefined }): JSX.Element | null {
+  const { origin } = document.body.dataset;
+  return origin && served && election ? <QrCode text={origin + verifyPath(String(served), election)} label={say("hall.box.scan")} /> : null;
 }
 
 export function BoxCode({ code }: { code: string }): JSX.Element {
   return <p>{say("hall.box.code")} <b class="w-code">{grouped(code)}</b></p>;
 }
 
-export function BoxStrip({ picture, vote }: { picture: Picture; vote: VotePart }): JSX.Element | null {
+export function BoxStrip({ picture, now, vote }: SceneProps & { vote: VotePart }): JSX.Element | null {
   if (!vote.verifiable) return null;
   const box = boxOf(picture.box, vote);
   const count = Object.keys(box?.objections ?? {}).length;
+  const ballots = <p key="ballots">{ballotWords(vote)}</p>;
+  const objected = <b key="objected" class="w-gilt">{say("hall.box.objections", { count })}</b>;
   return (
     <footer class="w-strip">
       <div>
-        <p>{ballotWords(vote)}</p>
-        <div class="w-ends">
-          {box?.code && <BoxCode code={box.code} />}
-          {count > 0 && <b class="w-gilt">{say("hall.box.objections", { count })}</b>}
-        </div>
+        {inTurn(count > 0 ? [ballots, objected] : [ballots], 1, now.value)}
+        {box?.code && <BoxCode code={box.code} />}
         <p>{text("words.unreviewed")}</p>
       </div>
-      <VerifyCode election={picture.box?.past[vote.id]} />
+      <VerifyCode picture={picture} election={picture.box?.past[vote.id]} />
     </footer>
   );
 }

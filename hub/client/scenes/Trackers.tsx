@@ -20,7 +20,7 @@ export function Trackers({ picture, now }: SceneProps): JSX.Element | null {
   return (
     <Wall picture={picture} now={now} name="trackers" title={`${say("hall.box.trackers")} · ${sayBallot("ballots.page", { page, pages })}`}>
       <ul class="w-code">{box.trackers.slice(from, to).map((one) => <li key={one}>{grouped(one)}</li>)}</ul>
-      <div class="w-ends"><State picture={picture} now={now} vote={vote} box={box} /><VerifyCode election={box.election} /></div>
+      <div class="w-ends"><State picture={picture} now={now} vote={vote} box={box} /><VerifyCode picture={picture} election={box.election} /></div>
       <p class="w-quiet">{text("words.unreviewed")}</p>
     </Wall>
   );

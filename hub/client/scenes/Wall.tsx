@@ -83,7 +83,7 @@ export function Wall(props: WallProps): JSX.Element {
         </div>
       )}
       <main class={`w-main w-${name}${props.class ? ` ${props.class}` : ""}`} ref={main}>{children}</main>
-      {vote && <BoxStrip picture={picture} vote={vote} />}
+      {vote && <BoxStrip picture={picture} now={now} vote={vote} />}
     </div>
   );
 }

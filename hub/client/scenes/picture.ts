@@ -13,6 +13,8 @@ const NAMES = ["session", "agenda", "people", "plan", "attendance", "floor", "qu
 
 export type Picture = { readonly [N in (typeof NAMES)[number]]: Parts[N] | undefined } & {
   readonly box?: Parts["box"] | undefined;
+  /** The session's number, as the hub last said it: a wall stays on from one session to the next. */
+  readonly served?: number | undefined;
   /** Why, and since when, the open vote on the wall is not known to go on. */
   readonly stopped?: Away | undefined;
   /** The document that is presented, while nothing covers it. */

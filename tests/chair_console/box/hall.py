@@ -50,9 +50,8 @@ class Hall:
         await self.desk.locator(".middle, .right, .edge").get_by_text(desk).first.wait_for()
         await self.shows(wall)
         await picture(self.wall, f"box-{name}-wall")
-        for c in (sound(self.desk, f"box-{name}-desk"), readable(self.wall)): #DBG
-            try: await c #DBG
-            except AssertionError as e: print("BAD", name, __import__("traceback").format_exc()[-200:], str(e)[:600]) #DBG
+        await sound(self.desk, f"box-{name}-desk")
+        await readable(self.wall)
 
 
 @asynccontextmanager

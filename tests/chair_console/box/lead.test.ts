@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Doing } from "../../../chair_console/src/asking.ts";
-import { discharging } from "../../../chair_console/src/box/afterwards.ts";
+import { awaitsWiping, discharging } from "../../../chair_console/src/box/afterwards.ts";
 import { nextRoundTaking, offered } from "../../../chair_console/src/box/taking.ts";
 import { boxWays } from "../../../chair_console/src/box/ways.ts";
 import type { Facts } from "../../../chair_console/src/facts.ts";
@@ -144,6 +144,12 @@ test("the discharge is proposed when no ballot is due, and reachable when one is
   const coming: Facts = { ...f, agenda: agenda([item("2"), item("3", { kind: "personnel" })], { under_way: "2" }), desk: { ...DESK, ahead: ahead({ items: ["3"] }) } };
   assert.deepEqual([f, round, coming, boxed("declared", {}, sealing("discharged"))].map(gold), ["DischargeKeys?", "persons", "StartItem", "StartItem"]);
   assert.equal(deed(discharging(round)?.does), "DischargeKeys?");
+});
+
+test("the desk shows the keys until those present have wiped them", () => {
+  const kept = sealing("discharged");
+  const gone = { ...kept, members: Object.fromEntries(Object.entries(kept.members).map(([id, one]) => [id, { ...one, wiped: true }])) };
+  assert.deepEqual([kept, gone].map((keys) => awaitsWiping(boxed("declared", {}, keys), "item")), [true, false]);
 });
 
 test("the kind is offered, and kept for the next round, while the council allows it", () => {

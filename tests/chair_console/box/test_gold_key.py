@@ -3,7 +3,9 @@
 import re
 
 import pytest
+from msgspec.structs import replace
 
+from hub.catalogue import text
 from hub.meeting.kinds import Choice, Form
 from hub.meeting.personnel.sheet_preparing import PrepareRating
 from hub.meeting.personnel.sheets import SheetLine
@@ -14,7 +16,7 @@ from hub.meeting.votes.ballots import CastBallot
 from tests.chair_console.box.hall import NAMES, a_council, a_hall
 from tests.chair_console.page import other, settled, sound
 from tests.hub.meeting.sentences import DELEGATES
-from tests.hub.verifiable.council import MEMBERS, TITLE
+from tests.hub.verifiable.council import MEMBERS, QUESTION, TITLE
 
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(240)]
 RATED = tuple(SheetLine(name=NAMES[who], posts="Giám đốc Sở") for who in DELEGATES[30:42])
@@ -102,7 +104,7 @@ async def test_the_keyless_and_an_objection_are_asked_about_and_stay(hub, browse
         box = await objected(hall)
         await hall.seen("objected", "Công bố sớm", objects)
         await hall.gold("Công bố", "Vẫn công bố")
-        await hall.seen("disputed", objects, "1 phản đối")
+        await hall.seen("disputed", objects, "Ban kiểm phiếu phản đối")
         await hall.desk.get_by_role("button", name="Chiếu mã phiếu").click()
         assert await trackers_shown(hall, 6) == [grouped(one) for one in box["trackers"]]
         await hall.gold("Thôi chiếu mã phiếu")
@@ -173,6 +175,24 @@ async def test_a_rating_fits_both_screens_in_their_other_themes(hub, browser):
         await objected(hall)
         await hall.seen("rating-closed", "Hòm phiếu đã mở", "Hòm phiếu đã mở")
         await hall.gold("Công bố", "Vẫn công bố")
-        await hall.seen("rating-result", "Cho hủy khóa", "1 phản đối")
+        await hall.seen("rating-result", "Cho hủy khóa", "Ban kiểm phiếu phản đối")
         await hall.desk.locator(".edge .menu > button").click()
         await sound(hall.desk, "box-acts-desk")
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("language", ["vi", "en"])
+async def test_a_long_title_fits_the_wall(hub, browser, language):
+    question = replace(QUESTION, title=", ".join([TITLE] * 3))
+    council = a_council(hub, 16).sealed().enrolled(DELEGATES[:15]).prepared(question)
+    async with a_hall(council, browser) as hall:
+        await hall.wall.goto(f"{hub.url}/display?lang={language}")
+        notice = text(language, "words.unreviewed")
+        await hall.seen(f"{language}-sealed", "Mã niêm phong là", notice)
+        await hall.gold("Mở biểu quyết", "Vẫn mở bỏ phiếu")
+        await hall.seen(f"{language}-open", "bốc thăm", "/15")
+        await voted(hall, ["for"], DELEGATES[:15])
+        await objected(hall)
+        await hall.seen(f"{language}-closed", "Hòm phiếu đã mở", text(language, "hall.box.opened"))
+        await hall.gold("Công bố", "Vẫn công bố")
+        await hall.seen(f"{language}-result", "Cho hủy khóa", text(language, "words.adopted"))

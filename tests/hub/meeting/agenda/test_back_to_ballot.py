@@ -1,18 +1,16 @@
 """After the choice of its committee, the desk is led back to a verifiable vote as it was."""
 
 import pytest
+from msgspec.structs import replace
 
 from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.agenda.guidance import next_steps
 from hub.meeting.agenda.progress import THE_BOARD
 from hub.meeting.kinds import Form, StepKind
-from hub.meeting.personnel.election_ballots import PrepareElection
-from hub.meeting.rules.settings import Settings
 from hub.meeting.votes.committee import ChooseCommittee
 from hub.meeting.votes.vote_opening import PrepareVote
-from msgspec.structs import replace
 from tests.hub.meeting.electing import Electing
-from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES, plan
+from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES
 from tests.hub.meeting.voting import PRESENT_80
 
 
