@@ -27,6 +27,7 @@ export function Trouble({ inquiry }: { inquiry: Inquiry }): JSX.Element | null {
   return (
     <Notice tone="help" title={t(`verifier.${trouble}`)}>
       <p>{t(`verifier.${trouble}_advice`)}</p>
+      {trouble === "no_record" && <p><b>{t("verifier.one_device")}</b></p>}
       {/* In another tab, because this one could not find its way back to what follows the #. */}
       {trouble === "no_record" && <a class="key" href="/sign-in" target="_blank" rel="noopener">{t("verifier.sign_in")}</a>}
     </Notice>

@@ -147,7 +147,7 @@ async def test_it_goes_on_once_there_is_a_network_and_a_sign_in(hub, council, ph
     await phone.goto(scanned)
     await says(phone, "Không kết nối được")
     await phone.context.set_offline(False)
-    await says(phone, "cần đăng nhập")
+    await says(phone, "cần đăng nhập", "không đăng nhập trên máy thứ hai")
     await looks_right(phone, "sign-in")
     cookies = hub.cookies(SOME[4]).items()
     await phone.context.add_cookies([{"name": k, "value": v, "url": hub.url} for k, v in cookies])
