@@ -51,7 +51,7 @@ def measure(folder: Path, *, quick: bool) -> dict[str, object]:
 
 async def _round(data: Path, name: str) -> dict[str, float]:
     voters, prepare, pressed = VOTES[name]
-    with a_hub(data) as hub:
+    with a_hub(data, NGHITRUONG_LANGUAGE="vi") as hub:
         sitting = prepare(Council(hub, present=delegates(voters), planned=council(voters)))
         async with started(WHOLE) as browser, AsyncExitStack() as closing:
             hall = Hall(hub, browser, closing)

@@ -14,7 +14,7 @@ import { bytesToHex, bytesToNumberBE, bytesToNumberLE, concatBytes, hexToBytes, 
  * @typedef {typeof ristretto255.Point.BASE} Point
  * @typedef {{a: Point, b: Point}} Cipher
  * @typedef {{mark: string, name?: string, line?: number}} Column
- * @typedef {{columns: number[], weights: number[], allowed: number[]}} Row
+ * @typedef {{columns: number[], weights: number[], allowed: number[], post?: string}} Row
  * @typedef {{name: string, exchange: string, dealing: {commitments: string[], proof: string}}} Member
  * @typedef {{nonce: string, members: Member[]}} Committee
  * @typedef {{council: string, session: string, title: string, committee: Committee, columns: Column[], rows: Row[], roll: string[]}} Manifest
@@ -237,7 +237,7 @@ function sectionOf(columns, row, blank) {
   need(cells.every(({ mark }) => mark === "chosen") && least <= 1 && most >= 1 && most < heavy, "bad_rows");
   needRow(row, [...marked, ...voids], [...range(least, most + 1), heavy], [...marked.map(() => 1), ...voids.map(() => heavy)]);
   const named = entries.map((entry) => (entry.mark === "chosen" ? { ...entry, name: person(entry.column) } : entry));
-  return { name: blank.map((c) => at(columns, c).name).join(""), entries: named, least, most };
+  return { name: typeof row.post === "string" ? row.post : "", entries: named, least, most };
 }
 
 // ── Ballot ──

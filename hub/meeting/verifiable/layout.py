@@ -34,12 +34,13 @@ class Column(Struct, frozen=True, omit_defaults=True):
     line: int | None = None
 
 
-class Row(Struct, frozen=True):
-    """The weighted sum of these columns must be one of `allowed`."""
+class Row(Struct, frozen=True, omit_defaults=True):
+    """The weighted sum of these columns must be one of `allowed`; an election names the `post`."""
 
     columns: tuple[int, ...]
     weights: tuple[int, ...]
     allowed: tuple[int, ...]
+    post: str = ""
 
 
 class Layout(NamedTuple):
@@ -84,11 +85,11 @@ def _row(sheet: Sheet, section: int, marks: Sequence[int], voids: Sequence[int])
     columns = (*marks, *voids)
     if sheet.kind is not SheetKind.ELECTION:
         return Row(columns, (1,) * len(columns), (1,))
-    seats = sheet.parts[section].seats
+    seats, post = sheet.parts[section].seats, sheet.parts[section].name
     least = int(seats > 1 and sheet.none_chosen_invalid)
     heavy = len(marks) + 1  # outweighs all names, so "void and a name" is no allowed sum
     weights = (1,) * len(marks) + (heavy,) * len(voids)
-    return Row(columns, weights, (*range(least, min(seats, len(marks)) + 1), heavy))
+    return Row(columns, weights, (*range(least, min(seats, len(marks)) + 1), heavy), post)
 
 
 def lines_of(sheet: Sheet, counts: Sequence[int], valid: int) -> tuple[LineTally, ...]:
