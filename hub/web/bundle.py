@@ -91,15 +91,13 @@ def screen_page(
     session: str,
     language: str,
     theme: str,
-    room: str = "",
-    served: str = "",
     bundle: Bundle | None = None,
-    origin: str = "",
+    **told: str,
 ) -> HTMLResponse:
     """Return the page of a live screen; it holds no word of the sitting.
 
-    `session` is the one it was asked for, `served` the one it shows then, for links to the office.
-    `origin` is where phones reach the hub.
+    `session` is the one it was asked for. The page may be `told` its `room`, the session `served`,
+    for links to the office, and the `origin` at which phones reach the hub.
     """
     bundle = bundle or bundle_of(screen)
     page = PAGE.format(
@@ -112,7 +110,7 @@ def screen_page(
         session=session,
         kind=kind,
         build=bundle.build,
-        more=_data(served=served, room=room, origin=origin),
+        more=_data(**told),
         no_script=text(language, "live.no_script"),
     )
     return HTMLResponse(page, headers={"Cache-Control": "no-store"})

@@ -59,7 +59,9 @@ def screen_endpoint(
         if kind == "desk" and 0 < len(served) <= DIGITS and ask.query.get("room", HALL) == HALL:
             desks.note_opened(ask.site.doors, ask.session, int(served))
         look = ask.here.language, theme(ask)
-        page = screen_page(folder, kind, number, *look, room(ask), served, origin=ask.origin)
+        page = screen_page(
+            folder, kind, number, *look, served=served, room=room(ask), origin=ask.origin
+        )
         return dressed(ask.site, ask.here, page)
 
     return shown(answer)
