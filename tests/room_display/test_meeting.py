@@ -215,7 +215,7 @@ async def test_a_closed_sitting_leaves_no_word_of_it_on_the_wall(chamber: Chambe
     await shows(wall, "item")
 
 
-VOTED = {SceneKind.VOTE, SceneKind.RESULT}
+VOTED = {SceneKind.SEALING, SceneKind.VOTE, SceneKind.TRACKERS, SceneKind.RESULT}
 OF_SOMETHING = VOTED | {SceneKind.SPEAKER, SceneKind.QUESTIONING, SceneKind.SUMMARY}
 
 
