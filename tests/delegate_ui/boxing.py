@@ -21,7 +21,7 @@ from tests.hub.verifiable.council import Council
 from tests.hub.verifiable.room import a_room
 
 VERIFIABLE = {"form": Form.SECRET, "verifiable": True, "seconds": 900}
-RATING = PrepareRating(title=TITLE, persons=persons(30), **VERIFIABLE)
+RATING = PrepareRating(title=TITLE, persons=persons(130)[100:], **VERIFIABLE)
 ELECTION = "Bầu bổ sung Ủy viên Ủy ban nhân dân tỉnh nhiệm kỳ 2021 - 2026"
 # From the finger's lifting, so the wait for a busy page counts.
 STOPWATCH = """() => {
