@@ -25,6 +25,8 @@ interface Claim extends Row {
 
 export interface Paper {
   tracker(bits: Bits): string;
+  /** Does the work of `cast` while the delegate looks the choice over. */
+  foresee(bits: Bits): void;
   /** The ballot for the box. A paper is cast or spoiled once: two proofs from one would give its secrets away. */
   cast(bits: Bits): Bytes;
   /** "Kiểm tra": the address at which a second device opens this ballot. */
@@ -73,22 +75,37 @@ export function* preparing(election: Election, secret: bigint, seed = newSeed(),
   const cells = yield* each(election.columns, () => cellOf(election, hide()));
   const claims = yield* each(claimsOf(election.rows), (row) => ({ ...row, branches: row.allowed.map((value) => branchOf(election, row, value, draw)) }));
   const body = (bits: Bits): Bytes => joined(cells.map((cell, column) => at(cell.sealed, at(bits, column))));
-  let used = false;
-  const use = (bits: Bits): void => {
-    must(!used && claims.every((claim) => claim.allowed.includes(sumOf(claim, bits))), "used, or no allowed choice");
-    used = true;
-  };
-  return {
+  const nonce = draw();
+  return usedOnce(claims, {
     tracker: (bits) => trackerOf(election, credential, body(bits)),
     cast(bits) {
-      use(bits);
-      const [nonce, openings] = [draw(), claims.flatMap((claim) => claim.branches.map((one) => one.opening(sumOf(claim, bits))))];
+      const openings = claims.flatMap((claim) => claim.branches.map((one) => one.opening(sumOf(claim, bits))));
       const challenge = hashed("ballot", election.id, credential, body(bits), joined([...openings, times(nonce, G).toBytes()]));
       return joined([credential, body(bits), packed(challenge, nonce + challenge * secret), ...claims.map((claim) => answers(claim, cells, bits, challenge))]);
     },
     spoil(bits, session) {
-      use(bits);
       return `/check#${[session, hex(election.id), election.roll.indexOf(hex(credential)), hex(seed), BigInt(`0b${bits.join("")}`).toString(16)].join(".")}`;
     },
+  });
+}
+
+/** A proof that is made ahead stays in here unless it is the one that is cast. */
+function usedOnce(claims: readonly Row[], paper: Omit<Paper, "foresee">): Paper {
+  let used = false;
+  let ahead: { readonly of: string; readonly ballot: Bytes } | undefined;
+  const use = (bits: Bits): Bits => {
+    must(!used && claims.every((claim) => claim.allowed.includes(sumOf(claim, bits))), "used, or no allowed choice");
+    used = true;
+    return bits;
+  };
+  const proven = (bits: Bits): Bytes => {
+    if (ahead?.of !== bits.join()) ahead = { of: bits.join(), ballot: paper.cast(bits) };
+    return ahead.ballot;
+  };
+  return {
+    tracker: paper.tracker,
+    foresee: (bits) => void proven(bits),
+    cast: (bits) => proven(use(bits)),
+    spoil: (bits, session) => paper.spoil(use(bits), session),
   };
 }
