@@ -141,8 +141,8 @@ export class Room {
     return member;
   }
 
-  async cast(page: Page): Promise<void> {
-    const tracker = await marked(page);
+  async cast(page: Page, shown = marked(page)): Promise<void> {
+    const tracker = await shown;
     page.voter.cast();
     const command = page.frames[0]?.command;
     assert.ok(command?.do === "DropEncryptedBallot");

@@ -40,6 +40,18 @@ test("one encrypted ballot leaves, also after a refusal and a reload, and no cho
   assert.doesNotMatch([...page.disk.values()].join(), /against/u);
 });
 
+test("a choice that was looked over and then changed is not the one cast", async (t) => {
+  const room = new Room(t);
+  const page = await room.opened();
+  await marked(page);
+  await page.device.pause(0);
+  page.voter.choice.value = "for";
+  await room.cast(page, Promise.resolve(page.voter.tracker.value ?? ""));
+  room.close();
+  await soon(() => page.keeper.duty.value !== "checking");
+  assert.equal(page.keeper.known.value?.code, room.box?.code);
+});
+
 test("the opening brings the next credential, and casting brings none", async (t) => {
   const room = new Room(t);
   const page = await room.opened();

@@ -6,6 +6,7 @@ from contextlib import asynccontextmanager
 from msgspec.structs import replace
 
 from hub.meeting.kinds import Choice, Form
+from hub.meeting.people import Role
 from hub.meeting.personnel.election_ballots import PrepareElection
 from hub.meeting.personnel.elections import CloseCandidates, Nominate, PlanElection
 from hub.meeting.personnel.sheet_preparing import PrepareRating
@@ -37,7 +38,9 @@ STOPWATCH = """() => {
 
 def a_council(hub, **more):
     """Return a council whose delegates have names of a real length."""
-    people = tuple(replace(one, name=name_of(n)) for n, one in enumerate(plan().people))
+    # Without an operator, the delegates of the remote room join from home.
+    listed = (one for one in plan().people if Role.ROOM_OPERATOR not in one.roles)
+    people = tuple(replace(one, name=name_of(n)) for n, one in enumerate(listed))
     return Council(hub, planned=plan(people=people), **more)
 
 

@@ -182,6 +182,5 @@ async def test_a_member_with_ballots_to_check_casts_thirty_ratings_at_once(hall,
         await boxing.review(tablet)
         await looked_over(tablet, "box-ratings")
         took = await boxing.timed_cast(tablet)
-        print("TOOK", took)
         assert took / 1000 < pace.bar(0.15)
         await reads(tablet, "đã kiểm tra 11/11 phiếu")

@@ -9,7 +9,7 @@ from hub.meeting.media.admission import Admit
 from tests.delegate_ui import boxing
 from tests.delegate_ui.conftest import Tablet
 from tests.delegate_ui.test_look import looked_over
-from tests.hub.verifiable.council import MEMBERS, PRESENT
+from tests.hub.verifiable.council import MEMBERS, PRESENT, QUESTION
 from tests.hub.verifiable.room import a_room
 from tests.media.at_home import reaches
 from tests.media.machines import a_machine, allow_devices
@@ -42,7 +42,7 @@ async def takes_part(room, tablet):
 async def test_a_member_at_home_takes_every_step(tmp_path, bundled):
     async with a_hall(tmp_path, NGHITRUONG_LANGUAGE="vi") as hall, a_machine(camera=True) as home:
         people = {"members": (AT_HOME, *IN_HALL), "present": (*PRESENT, AT_HOME)}
-        council = boxing.a_council(hall.hub, **people).enrolled(PRESENT).prepared()
+        council = boxing.a_council(hall.hub, **people).enrolled(PRESENT)
         await asyncio.to_thread(hall.hub.start)
         page = await home.open(hall, "/tablet", AT_HOME, Door.SEAT)
         await allow_devices(page)
@@ -50,4 +50,5 @@ async def test_a_member_at_home_takes_every_step(tmp_path, bundled):
         await reaches(page, "waiting")
         async with a_room(council, PRESENT) as room:
             await room.desk.ask(Admit(people=(AT_HOME,)))
+            council.vote_id = str((await room.desk.ask(QUESTION))["number"])
             await takes_part(room, Tablet(page))

@@ -10,7 +10,7 @@ import { transcriptOf } from "../../../hub/client/box/trustee.ts";
 import { Forgetful } from "../../../hub/client/box/vault.ts";
 import { Wallet } from "../../../hub/client/box/wallet.ts";
 import type { SealingShape } from "../../../hub/client/protocol.ts";
-import { whenever, worked } from "./chores.ts";
+import { rest, whenever, worked } from "./chores.ts";
 import { type Device, type Mishap, type Poll, pollOf } from "./device.ts";
 import { keepEnrolled } from "./enrolling.ts";
 import { Receipts } from "./receipts.ts";
@@ -20,6 +20,9 @@ export type Bar = "unissued" | "elsewhere" | "misfit";
 export type Stand = Bar | "waiting" | "blank" | "handed" | "cast";
 
 export interface Spoiled { readonly tracker: string; readonly path: string }
+
+/** The confirming step is drawn before its proof is made. */
+const DRAWN_MS = 50;
 
 /** What the hub sent may be false in any way; the screen then says that it does not fit. */
 function unlessFalse<T>(read: () => T): T | undefined {
@@ -68,6 +71,7 @@ export class Voter {
     whenever(device, () => device.live.parts.own.value?.may_vote && this.#sealing?.stage === "sealed" && this.#sealing.id, () => this.#warm());
     whenever(device, blank, (over) => over.addEventListener("abort", () => this.#forget()));
     whenever(device, () => blank() && `${blank()} ${this.#papers.value}`, (over) => this.#prepare(over));
+    whenever(device, () => this.tracker.value, (over) => this.#foresee(over));
     whenever(device, () => this.#isUnsent() && this.receipts.current.value?.tracker, () => this.send());
   }
 
@@ -133,6 +137,11 @@ export class Voter {
     const election = this.#election.value;
     const secret = election && this.#wallet.secretFor(election);
     if (election && secret !== undefined) this.#paper.value = await worked(preparing(election, secret), over);
+  }
+
+  async #foresee(over: AbortSignal): Promise<void> {
+    await rest(this.#device, DRAWN_MS, over);
+    this.#marked.value?.paper.foresee(this.#marked.value.bits);
   }
 
   #forget(): void {
