@@ -9,7 +9,6 @@ from __future__ import annotations
 import asyncio
 import sys
 from contextlib import AsyncExitStack
-from statistics import median
 from time import perf_counter
 from typing import TYPE_CHECKING, Any
 
@@ -27,7 +26,7 @@ if TYPE_CHECKING:
     from tests.delegate_ui.conftest import Tablet
     from tests.hub.verifiable.room import Room
 
-SLOWER, ROUNDS, WAIT_MS = 6, 3, 900_000
+SLOWER, WAIT_MS = 6, 900_000
 # How many vote, how the vote is prepared, and what the simulated delegates mark.
 VOTES: dict[str, tuple[int, Any, tuple[str, ...]]] = {
     "choices_85": (85, Council.prepared, CHOICES),
@@ -39,13 +38,11 @@ BARS = {"press_ms": 150, "last_key_ms": {"85": 2_000, "500": 20_000}}
 
 
 def measure(folder: Path, *, quick: bool) -> dict[str, object]:
-    """Return the medians for each kind of vote, each round on a hub of its own."""
+    """Return the times of one vote of each kind, each on a hub of its own."""
     figures: dict[str, object] = {}
     for name in list(VOTES)[: 1 if quick else None]:
-        places = (folder / f"{name}-{number}" for number in range(1 if quick else ROUNDS))
-        rounds = [asyncio.run(_round(place, name)) for place in places]
-        figures[name] = {key: round(median(one[key] for one in rounds)) for key in rounds[0]}
-        print(name, rounds, file=sys.stderr)
+        figures[name] = asyncio.run(_round(folder / name, name))
+        print(name, figures[name], file=sys.stderr)
     return {**figures, "bars": BARS}
 
 

@@ -1,7 +1,7 @@
 /** A member's device fetches and checks the ballots of one vote as they arrive. */
 
 import { signal } from "@preact/signals";
-import { Objecting, type Trustee, admitting, compare } from "../../../hub/client/box/trustee.ts";
+import { FEWEST_BALLOTS, Objecting, type Trustee, admitting, compare } from "../../../hub/client/box/trustee.ts";
 import type { Urn } from "../../../hub/client/box/urn.ts";
 import type { Objection, TurnKey } from "../../../hub/client/protocol.ts";
 import { goOn, rest, until, worked } from "./chores.ts";
@@ -23,7 +23,7 @@ export class Scrutiny {
   readonly #device: Device;
   readonly #trustee: Trustee;
   readonly #over: AbortSignal;
-  #urn: Urn | undefined;
+  #share: TurnKey | undefined;
 
   constructor(device: Device, trustee: Trustee, over: AbortSignal) {
     [this.#device, this.#trustee, this.#over] = [device, trustee, over];
@@ -32,7 +32,7 @@ export class Scrutiny {
   async run(first: Poll, free: () => boolean): Promise<void> {
     const poll = (): Poll => pollOf(this.#device.live) ?? first;
     await this.#objecting(async () => {
-      const urn = (this.#urn = this.#trustee.urnFor(first.box, first.vote));
+      const urn = this.#trustee.urnFor(first.box, first.vote);
       for (;;) {
         await until(() => free() && (poll().box.trackers !== undefined || poll().vote.pressed > urn.trackers.size), this.#over);
         if (canCompare(urn, poll().box.trackers)) break;
@@ -40,14 +40,20 @@ export class Scrutiny {
         if (this.starved.value || !poll().box.trackers) await rest(this.#device, this.starved.value ? AGAIN_MS : GATHER_MS, this.#over);
       }
       if (this.#seen(first).some((one) => !poll().box.trackers?.includes(one))) throw new Objecting("ballot_dropped");
-      this.code.value = compare(urn, poll().box);
+      const code = compare(urn, poll().box);
+      // Worked out now, so that the room does not wait after the press. It leaves the device only then.
+      if (urn.trackers.size >= FEWEST_BALLOTS) this.#share = await worked(this.#trustee.turning(urn, poll().box), this.#over);
+      this.code.value = code;
     });
   }
 
   /** Nothing where the device objects, or the vote is over meanwhile. */
   turn(): Promise<TurnKey | undefined> {
-    const [urn, box] = [this.code.value === undefined ? undefined : this.#urn, pollOf(this.#device.live)?.box];
-    return this.#objecting(async () => urn && box && worked(this.#trustee.turning(urn, box), this.#over));
+    return this.#objecting(async () => {
+      goOn(this.#over);
+      if (this.#share && pollOf(this.#device.live)?.box.code !== this.code.value) throw new Objecting("other_box");
+      return this.#share;
+    });
   }
 
   async #gather(urn: Urn, poll: Poll, free: () => boolean): Promise<void> {

@@ -12,7 +12,7 @@ import { type Question, asks } from "./marks.ts";
 import { Urn } from "./urn.ts";
 import { Vault } from "./vault.ts";
 
-const FEWEST_BALLOTS = 5;
+export const FEWEST_BALLOTS = 5;
 
 /** The device will not open this box. */
 export class Objecting extends Error {
