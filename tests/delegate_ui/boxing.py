@@ -44,7 +44,7 @@ def a_council(hub, **more):
     return Council(hub, planned=plan(people=people), **more)
 
 
-def with_election(council, seats=2, names=3):
+def with_election(council, seats=2, names=3) -> Council:
     """Close a list of candidates, and prepare the ballot on it."""
     post = Post(id="uv", name="Ủy viên Ủy ban nhân dân tỉnh", seats=seats)
     *_, election = council.ask(CLERK, PlanElection(title=ELECTION, posts=(post,))).meeting.elections
@@ -68,7 +68,7 @@ async def seated(hall, council, in_browsers):
         yield room
 
 
-async def at_step(tablet, duty):
+async def at_step(tablet, duty) -> None:
     await tablet.page.locator(f".page:not(.under) .bx-keys[data-duty={duty}]").wait_for()
 
 
@@ -81,7 +81,7 @@ async def all_press(tablets, words):
     await asyncio.gather(*(tablet.due(words) for tablet in tablets))
 
 
-async def seal(room, tablets, simulated=()):
+async def seal(room, tablets, simulated=()) -> set[str]:
     """Seal with members in browsers and on sockets; return the fingerprints read aloud."""
     await room.desk.ask(BeginSealing())
     await all_press(tablets, "Tạo khóa")
@@ -93,24 +93,24 @@ async def seal(room, tablets, simulated=()):
     return read
 
 
-async def open_vote(room, keyless=()):
+async def open_vote(room, keyless=()) -> dict:
     await room.desk.until(lambda parts: set(parts["box"]["keyless"]) == set(keyless))
     await room.desk.ask(OpenVote(vote=room.council.vote_id))
     return await room.box("open")
 
 
-async def close_vote(room):
+async def close_vote(room) -> dict:
     await room.desk.ask(CloseVote(vote=room.council.vote_id))
     return await room.box("counting")
 
 
-async def choose(tablet, choice):
+async def choose(tablet, choice) -> str:
     """Press one of three choices; return the tracker of the confirming step."""
     await tablet.choice(choice).click()
     return await code_on(tablet)
 
 
-async def review(tablet, rows=(), word="Đồng ý"):
+async def review(tablet, rows=(), word="Đồng ý") -> str:
     """Mark these lines of a sheet; return the tracker of the confirming step."""
     for row in rows:
         await mark(tablet, row, word)
@@ -126,7 +126,7 @@ async def spoil(tablet):
     return path
 
 
-async def cast(tablet):
+async def cast(tablet) -> None:
     await gold(tablet, "Gửi phiếu")
     await tablet.mine("Đã bỏ phiếu")
 

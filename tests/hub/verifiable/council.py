@@ -44,7 +44,7 @@ class Council:
     Each step returns the council: `Council(hub).sealed().enrolled().opened().cast().closed()`.
     """
 
-    def __init__(self, hub, members=MEMBERS, present=PRESENT, planned=None, **settings):
+    def __init__(self, hub, members=MEMBERS, present=PRESENT, planned=None, **settings) -> None:
         allowed = Settings(**{"secret_electronic": True, "secret_verifiable": True, **settings})
         self.hub, self.present, self.vote_id = hub, present, ""
         self.voters, self.members = defaultdict(Voter), {}

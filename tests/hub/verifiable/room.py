@@ -20,7 +20,7 @@ class Room:
         await self.desk.until(lambda parts: parts["box"].get("sealing", {}).get("stage") == stage)
         return self.desk.parts["box"]["sealing"]
 
-    async def box(self, stage):
+    async def box(self, stage) -> dict:
         def reached(parts):
             box, vote = parts["box"].get("vote", {}), parts["vote"]
             whole = box.get("vote") == vote["id"] and (stage != "counting" or "code" in box)
@@ -54,7 +54,7 @@ class Room:
         people, voters = people or self.tablets, self.council.voters
         await asyncio.gather(*(self.tablets[who].ask(voters[who].enrol()) for who in people))
 
-    async def cast(self, pressed=CHOICES, people=None):
+    async def cast(self, pressed=CHOICES, people=None) -> None:
         box = await self.box("open")
         for who, choice in zip(people or self.tablets, cycle(pressed)):
             drop = self.council.voters[who].drop(box["vote"], box["manifest"], choice)
@@ -66,7 +66,7 @@ class Room:
         turn = self.council.members[who].turn
         return await asyncio.to_thread(turn, box["vote"], box["manifest"], ballots)
 
-    async def turn(self, members):
+    async def turn(self, members) -> None:
         for who in members:
             await self.tablets[who].ask(await self.key(who))
 
