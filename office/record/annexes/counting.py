@@ -8,7 +8,7 @@ from hub.meeting.rules.thresholds import percent as share
 from office.kit.rendering import percent
 from office.official.document import Paragraph, Table
 from office.record.annexes.contents import Section, Subject
-from office.record.annexes.votes import box_notes, totals_of
+from office.record.annexes.votes import box_notes, noted_title, totals_of
 from office.session.paper.blocks import Facts, Text
 
 if TYPE_CHECKING:
@@ -48,12 +48,12 @@ def _contents(block: Counted) -> Iterator[Content]:
 
 def _counts(told: Telling, vote: VoteRecord) -> Iterator[Row]:
     if vote.sheet:
-        yield from ((vote.title, *row) for row in _sheet(told, vote.sheet))
+        yield from ((noted_title(told, vote), *row) for row in _sheet(told, vote.sheet))
     elif vote.frozen and vote.tally:
         *counts, _, outcome = totals_of(told, vote)
         for choice, count in zip(told.heads("for against abstain"), counts, strict=True):
             yield (
-                vote.title,
+                noted_title(told, vote),
                 "",
                 choice,
                 count,

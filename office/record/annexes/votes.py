@@ -39,10 +39,16 @@ def votes(told: Telling) -> Subject | None:
     totals = [(at, one.title, *totals_of(told, one)) for at, one in numbered]
     heads = "number matter for against abstain share outcome"
     table = told.table(heads, totals, (11, 65, 15, 16, 16, 20, 22))
-    data = (told.data("ket-qua-bieu-quyet", "results", heads, totals), *_data(told, named))
+    cells = [(at, noted_title(told, one), *totals_of(told, one)) for at, one in numbered]
+    data = (told.data("ket-qua-bieu-quyet", "results", heads, cells), *_data(told, named))
     shown = (table, *box_notes(told, declared))
     sections = (Section(data[0].title, shown), *_sections(told, named))
     return Subject("votes", "bieu-quyet", told.say("annexes.votes"), sections, data, shown)
+
+
+def noted_title(told: Telling, vote: VoteRecord) -> str:
+    """Return a vote's title for a spreadsheet, whose rows travel without any note below them."""
+    return f"{vote.title} ({notice(told.language)})" if vote.box else vote.title
 
 
 def box_notes(told: Telling, declared: list[VoteRecord]) -> Iterator[Content]:
