@@ -2,6 +2,7 @@
 
 import type { JSX } from "preact";
 import { type Pressed, isPlain } from "../../../hub/client/ballot.ts";
+import { grouped } from "../../../hub/client/box/codes.ts";
 import { text } from "../../../hub/client/catalogue.ts";
 import { DeskEdge } from "../../../hub/client/parts/DeskEdge.tsx";
 import { GoldKey } from "../../../hub/client/parts/GoldKey.tsx";
@@ -45,7 +46,8 @@ function Body(props: Props): JSX.Element {
 }
 
 function Confirming({ tablet, vote, booth: { voter }, choice }: Props & { choice: Pressed }): JSX.Element {
-  const tracker = voter.tracker.value;
+  // A paper is only made for a manifest whose own fingerprint is this one.
+  const [tracker, fingerprint] = [voter.tracker.value, tablet.live.parts.box.value?.vote?.fingerprint];
   return (
     <>
       {vote.sheet && <SheetReview tablet={tablet} vote={vote} sheet={vote.sheet} />}
@@ -56,6 +58,7 @@ function Confirming({ tablet, vote, booth: { voter }, choice }: Props & { choice
       <div class="bx-tracker" role="status">
         {tracker ? <Code name={sayBox("booth.tracker")} code={tracker} /> : <Working label={sayBox("booth.preparing")} />}
         {tracker && <><small>{sayBox("booth.check_hint")}</small><Key icon="search" onPress={() => voter.spoil()}>{sayBox("booth.check")}</Key></>}
+        {tracker && fingerprint && <p class="bx-sealed">{sayBox("booth.sealed_under")} <span>{grouped(fingerprint)}</span></p>}
       </div>
     </>
   );
