@@ -2,6 +2,7 @@
 
 That tablet votes, checks every ballot as a member of the committee, and turns the last key.
 All other delegates vote at once, over sockets, which is the worst case for its checking.
+Sheets are checked at full speed, because the manual asks for a laptop there.
 """
 
 from __future__ import annotations
@@ -17,6 +18,7 @@ from bench.rounds import Unable
 from tests.browsing import WHOLE, started
 from tests.delegate_ui import boxing
 from tests.delegate_ui.conftest import RESTED, Hall
+from tests.delegate_ui.test_sheet import marked_by_keyboard
 from tests.hub.served import a_hub
 from tests.hub.verifiable.council import CHOICES, MEMBERS, Council
 
@@ -26,7 +28,7 @@ if TYPE_CHECKING:
     from tests.delegate_ui.conftest import Tablet
     from tests.hub.verifiable.room import Room
 
-SLOWER, WAIT_MS = 6, 900_000
+SLOWER, WAIT_MS = 6, 300_000
 # How many vote, how the vote is prepared, and what the simulated delegates mark.
 VOTES: dict[str, tuple[int, Any, tuple[str, ...]]] = {
     "choices_85": (85, Council.prepared, CHOICES),
@@ -59,7 +61,10 @@ async def _round(data: Path, name: str) -> dict[str, float]:
             tablet.page.set_default_timeout(WAIT_MS)
             tools = await tablet.page.context.new_cdp_session(tablet.page)
             await tools.send("Emulation.setCPUThrottlingRate", {"rate": SLOWER})
-            return await _casting(room, tablet) | await _opening(room, tablet, pressed)
+            cast = await _casting(room, tablet)
+            if sitting.vote.sheet:
+                await tools.send("Emulation.setCPUThrottlingRate", {"rate": 1})
+            return cast | await _opening(room, tablet, pressed)
 
 
 def _ms_since(began: float) -> int:
@@ -67,11 +72,17 @@ def _ms_since(began: float) -> int:
 
 
 async def _casting(room: Room, tablet: Tablet) -> dict[str, float]:
-    """The sheet stays unmarked, so that the tracker waits for nothing but the arithmetic."""
+    """The ballot is marked at once, so its tracker has to wait for the arithmetic."""
     await tablet.page.evaluate(boxing.STOPWATCH)
     began = perf_counter()
     await boxing.open_vote(room)
-    await (boxing.review(tablet) if room.council.vote.sheet else boxing.choose(tablet, "for"))
+    if (sheet := room.council.vote.sheet) is None:
+        await boxing.choose(tablet, "for")
+    elif sheet.parts:
+        await boxing.review(tablet, [0])
+    else:
+        await marked_by_keyboard(tablet, len(sheet.lines))
+        await boxing.review(tablet)
     ready = _ms_since(began)
     await boxing.cast(tablet)
     return {"tracker_ms": ready, "press_ms": round(await tablet.page.evaluate("window.castMs"))}
