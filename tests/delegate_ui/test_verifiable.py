@@ -175,11 +175,12 @@ async def test_a_key_reported_lost_from_a_spare_device_is_wiped_on_the_first(hal
 async def test_a_member_with_ballots_to_check_casts_thirty_ratings_at_once(hall, pace):
     async with seated(hall, a_council(hall.hub).prepared(boxing.RATING), [MEMBER]) as room:
         tablet = await hall.tablet(MEMBER)
-        await boxing.seal(room, [tablet], MEMBERS[1:])
+        [sealed] = await boxing.seal(room, [tablet], MEMBERS[1:])
         await boxing.open_vote(room)
         await marked_by_keyboard(tablet, 30)
         await room.cast(["h" * 30], room.council.present[:10])
         await boxing.review(tablet)
+        assert sealed in (await tablet.page.inner_text(".bx-sealed")).replace(" ", "")
         await looked_over(tablet, "box-ratings")
         took = await boxing.timed_cast(tablet)
         assert took / 1000 < pace.bar(0.15)

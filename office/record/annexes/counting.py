@@ -76,8 +76,8 @@ def _sheet(told: Telling, sheet: SheetRecord) -> Iterator[Row]:
 def _public(told: Telling, vote: VoteRecord) -> Iterator[Row]:
     """Yield one row for each person or question."""
     lines: dict[tuple[str, str], list[str]] = {}
-    for title, name, choice, count, part, outcome in _counts(told, vote):
-        lines.setdefault((str(name or title), str(outcome)), []).append(
+    for _, name, choice, count, part, outcome in _counts(told, vote):
+        lines.setdefault((str(name or vote.title), str(outcome)), []).append(
             f"{choice}: {count} ({part})"
         )
     if vote.sheet:

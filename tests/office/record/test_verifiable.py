@@ -60,6 +60,8 @@ def test_minutes_and_press_sheets_tell_all_but_the_records_address(hub):
     for name in ("kiem-phieu-bao-chi.pdf", "bieu-quyet-bao-chi.pdf"):
         (page,) = (" ".join(one.split()) for one in pages_of(makers_of(account, "vi")[name]()))
         assert (NOTICE in page, council.code in page, "A79" in page) == (True, True, False)
+    for name in ("kiem-phieu.csv", "ket-qua-bieu-quyet.csv"):
+        assert NOTICE in makers_of(account, "vi")[name]().decode()
 
 
 @pytest.mark.heavy
