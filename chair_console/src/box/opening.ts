@@ -51,7 +51,7 @@ function beingSealed(f: Facts, sealing: SealingShape): BoxLead {
 }
 
 function sealed(f: Facts, vote: VotePart, sealing: SealingShape, keyless: readonly string[], usual: NextAct): BoxLead {
-  const read = { aloud: ["desk.box.aloud_sealed"], code: sealing.fingerprint } as const;
+  const read = { aloud: ["desk.box.aloud_sealed", { title: vote.title }], code: sealing.fingerprint } as const;
   if (keyless.length === 0) return { ...read, act: usual, advice: ["desk.box.all_ready"] };
   const bold: Phrase = ["desk.box.keyless_count", { count: keyless.length }];
   const advice: Phrase = ["desk.box.keyless_advice", { names: named(f, keyless) }];

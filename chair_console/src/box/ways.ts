@@ -6,6 +6,7 @@ import { type Doing, asks } from "../asking.ts";
 import { SIZE, board } from "../committee.ts";
 import { type Facts, isHere } from "../facts.ts";
 import { type Phrase, reasonText, say } from "../words.ts";
+import { unissuedDecide } from "./decisive.ts";
 
 export interface BoxWay { readonly label: Phrase; readonly does: Doing }
 
@@ -65,7 +66,7 @@ function beforeOpening(f: Facts, vote: VotePart): readonly BoxWay[] {
 /** Once the desk has seen the figures of an undisputed box, it is offered no second try. */
 export function boxWays(f: Facts, vote: VotePart): readonly BoxWay[] {
   if (vote.stage === "prepared") return [...beforeOpening(f, vote), onPaper(f, vote)];
-  const disputed = objectionWords(boxOf(f.box, vote), f.people).length > 0;
+  const disputed = objectionWords(boxOf(f.box, vote), f.people).length > 0 || unissuedDecide(vote);
   const stuck = disputed || vote.stage === "counting" || (vote.stage === "open" && vote.unissued !== undefined);
   return stuck ? [voteAgain(f, vote), onPaper(f, vote)] : [];
 }

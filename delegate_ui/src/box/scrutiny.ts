@@ -1,7 +1,8 @@
 /** A member's device fetches and checks the ballots of one vote as they arrive. */
 
 import { signal } from "@preact/signals";
-import { FEWEST_BALLOTS, Objecting, type Trustee, admitting, compare } from "../../../hub/client/box/trustee.ts";
+import { FEWEST_BALLOTS } from "../../../hub/client/box/limits.ts";
+import { Objecting, type Trustee, admitting, compare } from "../../../hub/client/box/trustee.ts";
 import type { Urn } from "../../../hub/client/box/urn.ts";
 import type { Objection, TurnKey } from "../../../hub/client/protocol.ts";
 import { goOn, rest, until, worked } from "./chores.ts";

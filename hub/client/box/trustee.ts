@@ -5,14 +5,13 @@
 
 import type { ConfirmKey, DealKey, Objection, PledgeKey, SealingShape, TurnKey, VoteBoxShape } from "../protocol.ts";
 import type { Memory } from "../storage.ts";
+import { FEWEST_BALLOTS } from "./limits.ts";
 import { boxCode, electionIn, keyOf } from "./election.ts";
 import { digest, encoded, hex, must, newSeed, unbase64, unhex } from "./group.ts";
 import { Dealer, type Seat, type Transcript, pledgeOf, pledgesOf, seatOf, sharing } from "./keys.ts";
 import { type Question, asks } from "./marks.ts";
 import { Urn } from "./urn.ts";
 import { Vault } from "./vault.ts";
-
-export const FEWEST_BALLOTS = 5;
 
 /** The device will not open this box. */
 export class Objecting extends Error {

@@ -27,7 +27,8 @@ export function Trackers({ picture, now }: SceneProps): JSX.Element | null {
 }
 
 function State({ picture, now, vote, box }: SceneProps & { vote: VotePart; box: VoteBoxShape }): JSX.Element {
-  const names = inTurn(box.turned, 2, now.value).map((person) => nameOf(picture.people, person)).join(", ");
+  // Numbered, because only two have room at a time.
+  const names = inTurn(box.turned.map((person, index) => `(${index + 1}) ${nameOf(picture.people, person)}`), 2, now.value).join(", ");
   const [objection] = inTurn(objectionWords(box, picture.people), 1, now.value);
   return (
     <div>

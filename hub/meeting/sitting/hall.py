@@ -160,6 +160,13 @@ def _has_box(meeting: Meeting, vote: str | None) -> bool:
     return found is not None and found.box is not None
 
 
+def _replaces_box(meeting: Meeting, vote: Vote) -> bool:
+    """One press annuls a verifiable vote and prepares the next, so the room is told of it now."""
+    old = meeting.votes.get(vote.repeats or "")
+    gone = old is not None and old.box is not None and old.stage is VoteStage.ANNULLED
+    return gone and vote.stage is VoteStage.PREPARED
+
+
 def _lacks_trackers(meeting: Meeting, room: Room, scene: Scene) -> bool:
     """Screens are sent the trackers of the room's latest vote only."""
     sent = scene.vote == room.vote and _has_box(meeting, room.vote)
@@ -205,7 +212,8 @@ def scene_part(meeting: Meeting, room: str, scene: Scene | None = None) -> Scene
         text=scene.text,
         summary=scene.summary,
         next_person=waiting.person if waiting else None,
-        annulled=(vote is not None and just_annulled(vote, item)) or None,
+        annulled=(vote is not None and (just_annulled(vote, item) or _replaces_box(meeting, vote)))
+        or None,
         next_item=next_item(meeting, room),
         resumes_at=sitting.resumes_at if sitting else None,
         since=here.scene_at if _has_box(meeting, scene.vote) else None,

@@ -62,7 +62,8 @@ class Record:
 
     def _committee(self) -> Facts:
         members = self._members()
-        rows = [(self.say("time"), self._span()), (self.say("head"), members[0])]
+        time = "time_voting" if self.vote.verifiable else "time"  # its count waits for the keys
+        rows = [(self.say(time), self._span()), (self.say("head"), members[0])]
         rows += [(self.say("member"), name) for name in members[1:]]
         return Facts(tuple(rows))
 

@@ -129,6 +129,22 @@ test("an objection is asked about though the box is open", () => {
   assert.deepEqual([gold(f), gold(later(f, 60))], ["DeclareResult?", "DeclareResult?"]);
 });
 
+test("the chair is asked where a missing ballot could have reached the threshold", () => {
+  const f = later(boxed("closed"), 60) as Boxed;
+  const plain = (count: number) => ({ tally: { in_favour: count, against: 0, abstain: 0, not_voted: 1 } });
+  const sheet = (chosen: number) => ({ sheet_result: { issued: 84, returned: 84, valid: 84, invalid: 0, of: 85, total: 85, lines: [{ counts: { chosen }, percent: {} }] } });
+  const { tally: _, ...uncounted } = f.vote;
+  for (const counted of [plain, sheet]) {
+    const keys = [41, 42, 43].map((count) => gold({ ...f, vote: { ...uncounted, needed: 43, ...counted(count) } }));
+    assert.deepEqual(keys, ["DeclareResult", "DeclareResult?", "DeclareResult"]);
+  }
+});
+
+test("closing early says when the box could not be opened", () => {
+  const f = boxed("open");
+  assert.deepEqual([4, 5].map((pressed) => told(nextAct({ ...f, vote: { ...f.vote, pressed } })?.reason ?? "").includes("Dưới 5 phiếu")), [true, false]);
+});
+
 for (const count of [85, 500]) {
   test(`the first round of pages shows each of ${count} trackers, from the first on`, () => {
     const { scene } = boxed("closed");

@@ -120,6 +120,7 @@ async def test_lost_keys_lead_to_a_new_sealing_and_a_broken_one_to_paper(hub, br
         await wiped(hall, four[:2], "sealed")
         await hall.seen("lost", "Mất khóa, không mở", "Mất khóa, không mở")
         await hall.gold("Hủy và bỏ phiếu lại", "Hủy và bỏ phiếu lại")
+        await hall.seen("anew", "vừa bỏ đã bị hủy", "vừa bỏ đã bị hủy")
         sealing = await hall.room.sealing("pledging")
         rejection = RejectSealing(sealing=sealing["id"], fault=SealingFault.DEVICE)
         await hall.room.tablets[four[3]].ask(rejection)
