@@ -2,6 +2,7 @@
 
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
+import { grouped } from "../../../hub/client/box/codes.ts";
 import { DeskEdge } from "../../../hub/client/parts/DeskEdge.tsx";
 import { Dialog } from "../../../hub/client/parts/Dialog.tsx";
 import { GoldKey } from "../../../hub/client/parts/GoldKey.tsx";
@@ -16,6 +17,7 @@ import { sayBox } from "./words.ts";
 export function keysEdge(tablet: Tablet): JSX.Element | undefined {
   const keeper = tablet.booth.value?.keeper;
   const known = keeper?.known.value;
+  if (keeper?.duty.value === "broken") return <DeskEdge stateFirst bold={sayBox("booth.await_chair")} />;
   const offer = known && keeper.mayReport ? offerOf(known) : undefined;
   return keeper && offer && <KeysEdge key={`${known?.sealing.id} ${offer.stop}`} tablet={tablet} keeper={keeper} {...offer} />;
 }
@@ -25,6 +27,9 @@ function KeysEdge({ tablet, keeper, go, stop }: Offer & { tablet: Tablet; keeper
   const off = keeper.busy.value ? sayBox("booth.working") : tablet.fresh.value ? undefined : say("tablet.needs_link_short");
   const lost = stop === "device" || stop === "key";
   const danger = sayBox(lost ? "booth.report_lost" : "booth.differs");
+  // The question covers the code just when the member wants to compare it once more.
+  const code = lost ? undefined : keeper.known.value?.[stop === "box" ? "code" : "fingerprint"];
+  const own = code ? `${sayBox("booth.own_code", { code: grouped(code) })} ` : "";
   return (
     <>
       <DeskEdge
@@ -33,7 +38,7 @@ function KeysEdge({ tablet, keeper, go, stop }: Offer & { tablet: Tablet; keeper
       />
       {asking && stop && (
         <Dialog
-          title={sayBox(lost ? "booth.report_lost_ask" : "booth.differs_ask")} consequence={sayBox(`booth.then.${stop}`)} danger={danger} safe={say("tablet.back")}
+          title={sayBox(lost ? "booth.report_lost_ask" : "booth.differs_ask")} consequence={own + sayBox(`booth.then.${stop}`)} danger={danger} safe={say("tablet.back")}
           onSafe={() => ask(false)} onDanger={() => { ask(false); void (lost ? keeper.reportLost() : keeper.differ()); }}
         />
       )}
