@@ -57,6 +57,9 @@ function usePress(key: { current: Meaning | null }, onAct: () => void) {
   return { begin, click };
 }
 
+/** Browsers round their clock, so it can read less than the time that a timer has just waited (ms). */
+const ROUNDING = 2;
+
 function useHold(key: { current: Meaning | null }, onAct: () => void) {
   const [held, setHeld] = useState(false);
   const timer = useRef(0);
@@ -72,7 +75,7 @@ function useHold(key: { current: Meaning | null }, onAct: () => void) {
     clearTimeout(timer.current);
     timer.current = window.setTimeout(() => {
       setHeld(false);
-      if (key.current && holdActs(began, startedAt, key.current, performance.now())) onAct();
+      if (key.current && holdActs(began, startedAt, key.current, performance.now() + ROUNDING)) onAct();
     }, HOLD);
   };
   useEffect(() => () => clearTimeout(timer.current), []);
