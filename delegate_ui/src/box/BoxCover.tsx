@@ -107,8 +107,8 @@ function BlankEdge({ tablet, vote, booth: { voter } }: Props): JSX.Element {
   const [{ sheet }, marks] = [vote, tablet.marking.marks.value];
   const bold = hurry(tablet.live.ballot.value, vote, tablet.live.now.value) ? sayBox("booth.hurry") : sayBox("booth.not_cast");
   if (voter.spoiled.value) {
-    const anew = <GoldKey mode="now" act="anew" icon="vote" label={sayBox("booth.anew")} onAct={() => { voter.spoiled.value = undefined; }} />;
-    return <DeskEdge stateFirst small={sayBox("booth.spoiled_void")} bold={bold} gold={anew} />;
+    const anew = <GoldKey mode="now" act="anew" icon="undo" label={sayBox("booth.anew")} onAct={() => { voter.spoiled.value = undefined; }} />;
+    return <DeskEdge stateFirst small={sayBox("booth.spoiled_void")} bold={bold} acts={<CallSecretary tablet={tablet} />} gold={anew} />;
   }
   if (sheet && !voter.choice.value) return <MarkingEdge tablet={tablet} vote={vote} sheet={sheet} onReview={() => { voter.choice.value = `sheet:${marks}`; }} />;
   return (

@@ -10,6 +10,12 @@ function List({ trackers }: { trackers: string[] }): JSX.Element {
   return <ul class="trackers">{trackers.map((tracker) => <li key={tracker} class="code">{grouped(tracker)}</li>)}</ul>;
 }
 
+/** The answer stands below the field, where the screen may end. */
+function seek(field: HTMLInputElement): void {
+  sought.value = field.value;
+  field.scrollIntoView({ block: "center" });
+}
+
 export function Trackers({ trackers }: { trackers: string[] }): JSX.Element {
   const { outcome, listed } = search(trackers, sought.value);
   return (
@@ -17,7 +23,7 @@ export function Trackers({ trackers }: { trackers: string[] }): JSX.Element {
       <h2><label for="sought">{t("verifier.search")}</label></h2>
       <input
         id="sought" class="code" type="text" value={sought.value} maxLength={60} autocomplete="off" autocapitalize="characters" spellcheck={false}
-        aria-describedby="finding" onInput={(event) => (sought.value = event.currentTarget.value)}
+        aria-describedby="finding" onInput={(event) => seek(event.currentTarget)}
       />
       <p id="finding" class={outcome} aria-live="polite">{t(`verifier.search_${outcome}`, { length: CODE_LENGTH })}</p>
       {outcome !== "all" && listed.length > 0 && <List trackers={listed} />}
