@@ -15,7 +15,7 @@ test: ## run the tests with real servers and a real browser; ARGS=office/guests 
 	@scripts/install dev
 	@scripts/test $(ARGS)
 
-check: ## check formatting, types, imports, browser support, translations, sizes, lock files and docs
+check: ## check formatting, lint, types, imports, browser support, translations, nesting, lock files and docs
 	@scripts/install dev
 	@scripts/check
 
@@ -33,10 +33,11 @@ lock: ## resolve all dependencies again and rewrite the lock files
 	@scripts/install dev
 	@scripts/lock
 
-fix: ## format the code and rewrite the generated files
+fix: ## format the code, apply the linters' fixes and rewrite the generated files
 	@scripts/install dev
 	@.venv/bin/ruff check --fix --quiet . ; .venv/bin/ruff format --quiet .
 	@.venv/bin/python -m tests.house --write
+	@scripts/lint --fix
 
 clean: ## delete everything that was built or installed in this folder
 	@rm -rf .venv node_modules dist build artefacts */static/bundle .*_cache .hypothesis .coverage*

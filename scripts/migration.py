@@ -48,7 +48,7 @@ def missing_operations(connection: Connection) -> str:
         by_table.setdefault(getattr(one, "table_name", "rest"), UpgradeOps()).ops.append(one)
     if len(by_table) == 1:
         return _code(operations)
-    # A function a table, so that none is longer than `make check` allows.
+    # A function a table, so that a long migration is easy to read.
     calls = "".join(f"    _migrate_{name}()\n" for name in by_table)
     return calls + "".join(
         f"def _migrate_{name}() -> None:\n{_code(ops)}" for name, ops in by_table.items()

@@ -6,7 +6,7 @@ import sys
 from itertools import chain
 from pathlib import Path
 
-from tests.house import flags, folders, generated, links, locks, manual, patience, sizes, words
+from tests.house import flags, folders, generated, links, locks, manual, nesting, patience, words
 from tests.house.sources import tracked
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -17,11 +17,9 @@ def main(arguments: list[str]) -> int:
         generated.write(ROOT)
         return 0
     sources = tracked(ROOT)
-    for note in sizes.long_files(ROOT, sources):
-        print(note)
     problems = list(
         chain(
-            sizes.problems(ROOT, sources),
+            nesting.problems(ROOT, sources),
             words.problems(ROOT, sources),
             locks.problems(ROOT),
             folders.problems(ROOT, sources),

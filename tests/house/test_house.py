@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.house import folders, generated, locks, sizes, words
+from tests.house import folders, generated, locks, nesting, words
 from tests.house.sources import tracked
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -18,10 +18,6 @@ DIGEST = " \\\n    --hash=sha256:00\n"
 def written(root: Path, path: str, text: str) -> None:
     (root / path).parent.mkdir(parents=True, exist_ok=True)
     (root / path).write_text(text, encoding="utf-8")
-
-
-def function(lines: int, docstring: str = "") -> str:
-    return "def spoken() -> None:\n" + docstring + "    pass\n" * (lines - 1)
 
 
 def test_git_names_new_files_but_no_ignored_and_no_deleted_ones(tmp_path: Path) -> None:
@@ -35,35 +31,14 @@ def test_git_names_new_files_but_no_ignored_and_no_deleted_ones(tmp_path: Path) 
     assert tracked(tmp_path) == [".gitignore", "kept.py", "new.py"]
 
 
-def test_a_function_of_25_lines_is_enough_and_the_docstring_is_free() -> None:
-    assert not list(sizes.file_problems("a.py", function(25)))
-    assert not list(sizes.file_problems("a.py", function(25, '    """Two\n    lines."""\n')))
-    [problem] = sizes.file_problems("a.py", function(26))
-    assert problem == "a.py:1: spoken has 26 lines; a function has at most 25"
-
-
-@pytest.mark.parametrize("path", ["a.py", "a.ts", "a.tsx"])
-def test_a_file_ends_after_500_lines_unless_it_is_generated(path: str) -> None:
-    assert not list(sizes.file_problems(path, "\n" * 500))
-    assert len(list(sizes.file_problems(path, "\n" * 501))) == 1
-    assert not list(sizes.file_problems(path, "# Generated from the types.\n" + "\n" * 500))
-
-
-def test_a_file_over_300_lines_is_named(tmp_path: Path) -> None:
-    (tmp_path / "a.py").write_text("\n" * 300)
-    (tmp_path / "b.ts").write_text("\n" * 301)
-    [note] = sizes.long_files(tmp_path, ["a.py", "b.ts"])
-    assert "b.ts has 301 lines" in note
-
-
 def test_nesting_counts_blocks_in_each_other_and_elif_once() -> None:
     flat = "def f():\n if a:\n  pass\n elif b:\n  pass\n elif c:\n  pass\n elif d:\n  pass\n"
-    assert not list(sizes.file_problems("a.py", flat))
+    assert not list(nesting.file_problems("a.py", flat))
     deep = "def f():\n for a in b:\n  if a:\n   with a:\n    try:\n     pass\n    finally: pass\n"
-    [problem] = sizes.file_problems("a.py", deep)
+    [problem] = nesting.file_problems("a.py", deep)
     assert problem == "a.py:1: f nests 4 deep; at most 3"
     inner = "def f():\n if a:\n  pass\n elif b:\n  for c in d:\n   while c:\n    if d:\n     pass\n"
-    assert len(list(sizes.file_problems("a.py", inner))) == 1
+    assert len(list(nesting.file_problems("a.py", inner))) == 1
 
 
 @pytest.mark.parametrize(

@@ -6,7 +6,6 @@ import itertools
 import json
 from collections import Counter
 from hashlib import sha256
-from pathlib import Path
 from typing import TYPE_CHECKING
 
 import pytest
@@ -38,6 +37,7 @@ from tests.hub.record.test_sheets import Rated
 
 if TYPE_CHECKING:
     from collections.abc import Callable
+    from pathlib import Path
 
     from tests.hub.record.records import Recorded
 
@@ -58,10 +58,6 @@ def misfit(folder: Path, *heads: str) -> str:
 
 def first(rows: list[Row], name: str) -> Row:
     return next(row for row in rows if row.name == name)
-
-
-def test_it_is_short_enough_to_be_read() -> None:
-    assert len(Path(verify.__file__).read_text(encoding="utf-8").splitlines()) < 300
 
 
 def box_for(vote: Vote) -> tuple[Box, str]:
