@@ -10,6 +10,8 @@ from typing import TYPE_CHECKING, Any
 import pytest
 from playwright.async_api import async_playwright
 
+from tests.machine import require
+
 if TYPE_CHECKING:
     from collections.abc import AsyncIterator, Iterable
 
@@ -81,6 +83,7 @@ def pictured_now(page: SyncPage, file: Path, *, full_page: bool = False) -> None
 @asynccontextmanager
 async def started(options: dict[str, Any]) -> AsyncIterator[Browser]:
     """Start a browser; it ends with the block."""
+    require("chromium")
     async with async_playwright() as playwright:
         browser = await playwright.chromium.launch(**options)
         yield browser

@@ -7,6 +7,8 @@ import shutil
 import subprocess
 from pathlib import Path
 
+from tests.machine import require
+
 LIBRARIES = sorted(Path("/usr/lib").glob("*/faketime/libfaketime.so.1"))
 # libfaketime takes the place of what scripts/on-day has loaded, so it is told of that day.
 ON_DAY = int(os.environ.get("ON_DAY_AHEAD") or 0)
@@ -31,6 +33,7 @@ class Clock:
 
     def environment(self) -> dict[str, str]:
         """Return what a process must be started with to have this clock."""
+        require("libfaketime")
         return {
             "LD_PRELOAD": str(LIBRARIES[0]),
             "FAKETIME_TIMESTAMP_FILE": str(self._file),
@@ -64,6 +67,7 @@ class Sleeper:
     """A machine that can sleep: on waking, its clocks have gone on but for the monotonic one."""
 
     def __init__(self, folder: Path) -> None:
+        require("cc")
         self._slept, self._library = folder / "slept", folder / "asleep.so"
         self._slept.write_text("0")
         command = [COMPILER or "", "-shared", "-fPIC", "-x", "c", "-o", str(self._library), "-"]

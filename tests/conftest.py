@@ -19,6 +19,7 @@ from tests.browsing import QUICK, ROOT, started
 from tests.compiled import shared_templates, sharing_statements
 from tests.hub.forked import ForkedHub
 from tests.hub.served import Hub, a_hub
+from tests.machine import require
 from tests.migrated import lay_out
 from tests.pace import Pace
 from tests.servers import Postgres, RedisServer, running
@@ -31,6 +32,7 @@ if TYPE_CHECKING:
     from playwright.sync_api import Browser as SyncBrowser
     from sqlalchemy import Engine
 
+pytest_plugins = ["tests.machine"]
 
 # Hubs of tests pass on no sound and no picture unless a test wants them to.
 os.environ["NGHITRUONG_MEDIA"] = "off"
@@ -112,6 +114,7 @@ async def browser(shared_browser: Browser) -> AsyncIterator[Browser]:
 @pytest.fixture(scope="module")
 def chromium() -> Iterator[SyncBrowser]:
     """A browser that waits by itself. No test with a loop runs while it is open."""
+    require("chromium")
     with sync_playwright() as playwright:
         browser = playwright.chromium.launch(**QUICK)
         yield browser

@@ -17,8 +17,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 from uuid import uuid4
 
-import pytest
-
+from tests.machine import require
 from tests.servers import children, wait_until
 
 if TYPE_CHECKING:
@@ -26,7 +25,6 @@ if TYPE_CHECKING:
 
 ROOT = Path(__file__).parents[1]
 PACKAGES = next(Path(one) for one in sys.path if one.endswith("site-packages"))
-TOOLS = ("systemd-nspawn", "ip", "nsenter", "pg_createcluster", "systemctl")
 BOOT_SECONDS = 60.0
 TOOL_SECONDS = 20
 PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
@@ -219,8 +217,7 @@ def tool(*command: str) -> None:
 @contextmanager
 def some_pcs(*addresses: str, below: tuple[Path, ...] = ()) -> Iterator[list[PC]]:
     """Give PCs with these addresses, or skip where nobody may build them."""
-    if os.geteuid() != 0 or not all(map(shutil.which, TOOLS)):
-        pytest.skip("PCs are built by root, with systemd-container, iproute2 and postgresql")
+    require("containers", "network namespaces", "systemd-nspawn", "nsenter", "postgresql")
     hall = Hall()
     made: list[PC] = []
     try:

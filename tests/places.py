@@ -4,14 +4,13 @@ from __future__ import annotations
 
 import ctypes
 import os
-import shutil
 import subprocess
 from contextlib import contextmanager
 from itertools import count
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-import pytest
+from tests.machine import require
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -69,7 +68,7 @@ class Place:
 @contextmanager
 def places(how_many: int) -> Iterator[tuple[Place, ...]]:
     """Give so many places, or skip where nobody lets us: it takes the rights of root."""
-    skip_without("ip")
+    require("network namespaces")
     made: list[Place] = []
     try:
         made.extend(Place() for _ in range(how_many))
@@ -77,11 +76,6 @@ def places(how_many: int) -> Iterator[tuple[Place, ...]]:
     finally:
         for place in made:
             place.remove()
-
-
-def skip_without(*tools: str) -> None:
-    if os.geteuid() != 0 or not all(map(shutil.which, tools)):
-        pytest.skip(f"networks are built by root, with {', '.join(tools)}")
 
 
 def lines(place: str, *said: str) -> None:

@@ -17,6 +17,7 @@ from redis import Redis
 from redis.exceptions import RedisError
 
 from tests.hub.served import free_port
+from tests.machine import require
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
@@ -40,6 +41,7 @@ def running(server: Some) -> Iterator[Some]:
 
 def programmes() -> Path:
     """Return the folder of the newest PostgreSQL of this machine."""
+    require("postgresql")
     return max(Path("/usr/lib/postgresql").glob("*/bin"), key=lambda path: int(path.parent.name))
 
 
@@ -96,6 +98,7 @@ class Postgres(Server):
     """A PostgreSQL server that trusts this machine; everything is written through to the disk."""
 
     def __init__(self, disk: int | None = None, **settings: str) -> None:
+        require("postgresql")
         super().__init__()
         self.folder = Path(tempfile.mkdtemp(prefix="nt-postgres-"))
         self._disk = Disk(self.folder, disk) if disk else None
@@ -203,6 +206,7 @@ class Disk:
     """A small disk of its own for a folder, that can be filled; only root may have one."""
 
     def __init__(self, folder: Path, megabytes: int) -> None:
+        require("mounts")
         self._folder = folder
         self._ballast = folder / "ballast"
         size = f"size={megabytes}m,mode=700"
@@ -228,6 +232,7 @@ class RedisServer(Server):
     """A Redis server that keeps nothing on the disk; `copy_of` is the port of one it follows."""
 
     def __init__(self, copy_of: int | None = None) -> None:
+        require("redis-server")
         super().__init__()
         self._more = () if copy_of is None else ("--replicaof", "127.0.0.1", str(copy_of))
         # One that follows another writes down what it is sent, whatever it is told of saving.

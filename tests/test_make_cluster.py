@@ -15,6 +15,7 @@ import pytest
 from hub.demo.screen import SocketScreen
 from tests.browsing import ROOT
 from tests.hub.served import free_port
+from tests.machine import require
 from tests.pace import PATIENCE
 from tests.servers import children, wait_until
 
@@ -32,6 +33,7 @@ class Started:
     """The cluster's script, running."""
 
     def __init__(self, folder: Path) -> None:
+        require("postgresql", "redis-server", "nginx")
         self.port = free_port()
         self.url = f"http://localhost:{self.port}"
         self._log = folder / "told"

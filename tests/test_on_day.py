@@ -12,12 +12,12 @@ import pytest
 
 from hub.meeting.rules.day_count import HALL_ZONE
 from tests.browsing import ROOT
-from tests.clocks import COMPILER
+from tests.machine import needs
 
 if TYPE_CHECKING:
     from pathlib import Path
 
-pytestmark = [pytest.mark.heavy, pytest.mark.skipif(not COMPILER, reason="needs a C compiler")]
+pytestmark = [pytest.mark.heavy, needs("cc")]
 
 CLOCKS = """
 import multiprocessing, os, pathlib, subprocess, sys, time, psycopg, redis

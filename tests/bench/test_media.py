@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 import pytest
 
 from bench import media, media_beside, media_janus, media_many, media_sitting, media_watching
+from tests.machine import needs
 
 if TYPE_CHECKING:
     from pathlib import Path
@@ -62,6 +63,7 @@ def test_it_tells_every_ratio_that_has_a_bar(
 
 
 @pytest.mark.long
+@needs("janus", "address")
 def test_it_tells_what_a_packet_costs_beside_janus(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, pace: Pace
 ) -> None:

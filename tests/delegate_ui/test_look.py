@@ -27,6 +27,7 @@ from tests.delegate_ui.conftest import (
     present,
 )
 from tests.delegate_ui.sitting import CHAIR, HA, RESOLUTION, SECRETARY, SITTING, SON, YEN, council
+from tests.machine import needs
 
 if TYPE_CHECKING:
     from tests.delegate_ui.conftest import Hall, Tablet
@@ -181,10 +182,9 @@ async def test_text_at_twice_the_size_still_reaches_the_edge(hall: Hall) -> None
     await tablet.says("Vị trí thứ 1")
 
 
+@needs("address")
 async def test_a_vote_needs_no_secure_context(hall: Hall) -> None:
-    own = next(iter(lan_addresses()), None)
-    if own is None:
-        pytest.skip("this machine has no address of its own")
+    own = lan_addresses()[0]
     await hall.open(*VOTING, host=own)
     await hall.vote()
     tablet = await hall.tablet()

@@ -30,6 +30,7 @@ from tests.delegate_ui.sitting import DISCUSSION, HA, SON
 from tests.delegate_ui.test_look import dressed, looked_over
 from tests.delegate_ui.test_notes import OUTBOX, types
 from tests.hub.served import by_command
+from tests.machine import needs
 
 if TYPE_CHECKING:
     from pathlib import Path
@@ -268,7 +269,7 @@ def trusting(home: Path, authority: Path) -> dict[str, str]:
 
 
 @pytest.mark.long
-@pytest.mark.skipif(not shutil.which("certutil"), reason="needs libnss3-tools")
+@needs("certutil")
 async def test_over_https_with_the_hubs_own_authority_the_app_can_be_installed(
     hall: Hall, tmp_path: Path
 ) -> None:

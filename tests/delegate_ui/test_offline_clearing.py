@@ -22,6 +22,7 @@ from tests.delegate_ui.keeping import (
 )
 from tests.delegate_ui.reading import at_page, paperless, reads, row
 from tests.delegate_ui.sitting import HA, SITTING, SON
+from tests.machine import require
 
 if TYPE_CHECKING:
     from pathlib import Path
@@ -131,6 +132,7 @@ async def test_a_sign_in_that_runs_out_locks_the_copies_and_the_next_needs_no_fe
 
 def on_day(folder: Path, day: str) -> Path:
     """Return a Chromium whose clock shows another day."""
+    require("cc")
     script = folder / f"chromium-{day}"
     command = f"{ROOT}/scripts/on-day '{day} 12:00' {CHROMIUM}"
     script.write_text(f'#!/bin/sh\nunset ON_DAY_AHEAD LD_PRELOAD\nexec {command} "$@"\n')

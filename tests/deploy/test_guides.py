@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 import re
-import shutil
 import socket
 import ssl
 import subprocess
@@ -29,6 +28,7 @@ from tests.deploy.guides import shown
 from tests.deploy.test_units import complaints
 from tests.hub.meeting.sentences import CLERK
 from tests.hub.placed import PlacedHub
+from tests.machine import needs
 from tests.office.secretariat import Visitor
 from tests.office.session.importing.test_pages import IMPORT, session_file
 from tests.places import at, places
@@ -54,11 +54,6 @@ for own in /run /var/log/nginx /var/lib/nginx; do mount -t tmpfs none $own; done
 exec nginx -g 'daemon off;'"""
 
 pytestmark = pytest.mark.heavy
-
-
-def needs(*tools: str) -> pytest.MarkDecorator:
-    lacking = [tool for tool in tools if shutil.which(tool) is None]
-    return pytest.mark.skipif(bool(lacking), reason=f"not installed: {', '.join(lacking)}")
 
 
 class Through(httpx.HTTPTransport):
@@ -123,7 +118,7 @@ def handed_in(way: Through, cookies: dict[str, str], size: int) -> str:
     return clerk.text()
 
 
-@needs("nginx")
+@needs("nginx", "openssl", "mount namespaces")
 @pytest.mark.parametrize(("text", "port"), [(ALONE, 8000), (SEVERAL, 8101)], ids=["one", "several"])
 @pytest.mark.long
 async def test_through_nginx_large_files_and_live_screens_come_in(

@@ -2,18 +2,18 @@
 
 from __future__ import annotations
 
-import os
 from typing import TYPE_CHECKING
 
 import pytest
 
 from db.peers import peer_of
+from tests.machine import needs
 
 if TYPE_CHECKING:
     from pathlib import Path
 
 
-@pytest.mark.skipif(os.geteuid() != 0, reason="only root can act for another")
+@needs("root")
 @pytest.mark.parametrize(("mode", "peer"), [(0o755, "nobody"), (0o700, None)])
 def test_root_stays_root_before_a_shut_folder(tmp_path: Path, mode: int, peer: str | None) -> None:
     tmp_path.chmod(mode)

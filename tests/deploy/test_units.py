@@ -12,6 +12,7 @@ import pytest
 from hub.__main__ import parser
 from hub.service import STOPPED
 from tests.deploy.guides import DOCS
+from tests.machine import needs
 
 DEPLOY = Path(__file__).parents[2] / "deploy"
 UNITS = sorted((DEPLOY / "systemd").iterdir())
@@ -19,7 +20,7 @@ NOT_INSTALLED = re.compile(r"Command /opt/nghitruong/\S+ is not executable")
 EDGE = DEPLOY / "systemd" / "nghitruong-edge@.service"
 
 
-@pytest.mark.skipif(shutil.which("systemd-analyze") is None, reason="systemd is not installed")
+@needs("systemd-analyze")
 @pytest.mark.parametrize("unit", UNITS, ids=lambda unit: unit.name)
 def test_systemd_understands_every_unit(tmp_path: Path, unit: Path) -> None:
     for one in UNITS:  # a timer wants its service beside it
@@ -52,7 +53,7 @@ def test_an_edge_is_started_as_one_and_told_no_secret_of_the_hubs() -> None:
     assert "DATABASE_URL" not in text
 
 
-@pytest.mark.skipif(shutil.which("nginx") is None, reason="nginx is not installed")
+@needs("nginx", "openssl", "root")
 def test_nginx_understands_the_balancers(tmp_path: Path) -> None:
     pair = tmp_path / "hoidong"
     subprocess.run(

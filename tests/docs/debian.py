@@ -15,6 +15,7 @@ from pathlib import Path
 from typing import NamedTuple, Self
 
 from tests.browsing import ROOT
+from tests.machine import require
 from tests.pcs import BOOT_SECONDS, PATH, Booted, tool
 from tests.servers import wait_until
 
@@ -49,6 +50,7 @@ class Done(NamedTuple):
 
 def bootstrap(folder: Path) -> Path:
     """Make a clean Debian from the mirror that this machine uses."""
+    require("debootstrap", "containers", "systemd-nspawn")
     asked = ["apt-get", "indextargets", "--format", "$(REPO_URI)", f"Codename: {RELEASE}"]
     mirrors = subprocess.run(asked, capture_output=True, text=True, timeout=60, check=True).stdout
     command = [

@@ -17,6 +17,7 @@ from hub.demo.screen import SocketScreen
 from tests.browsing import CHROMIUM, ORDINARY
 from tests.elsewhere.machine import PATIENCE, URL
 from tests.hub.web.guests import forms_of
+from tests.machine import require
 from tests.places import tool
 
 if TYPE_CHECKING:
@@ -115,6 +116,7 @@ async def pressed(client: AsyncClient, page: str, action: str) -> str:
 
 def install_authority(home: Path, authority: Path) -> None:
     """Do what *Manage certificates* does in Chromium's settings."""
+    require("certutil")
     store = home / ".pki/nssdb"
     store.mkdir(parents=True)
     tool("certutil", "-d", f"sql:{store}", "-N", "--empty-password")
@@ -124,6 +126,7 @@ def install_authority(home: Path, authority: Path) -> None:
 @asynccontextmanager
 async def ordinary_devices(home: Path, authority: Path, voice: Path) -> AsyncIterator[Devices]:
     """Give devices that trust the hub's authority; a voice sounds before their microphones."""
+    require("chromium")
     install_authority(home, authority)
     own = f"--user-data-dir={home}/profile", f"--use-file-for-fake-audio-capture={voice}"
     async with async_playwright() as playwright:

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from tests.faults.clocks import OF_CLOCKS
 from tests.faults.reigns import OF_TWO_MACHINES, follows
 from tests.faults.span import a_while
-from tests.servers import AS_ROOT
+from tests.machine import has
 
 if TYPE_CHECKING:
     import random
@@ -201,5 +201,5 @@ DEEDS: dict[str, Deed] = {
     **OF_TWO_MACHINES,
     **OF_CLOCKS,
 }
-if AS_ROOT:  # nobody else may mount a disk that can be filled
+if has("mounts"):
     DEEDS["database disk full"] = fill_disk

@@ -15,7 +15,8 @@ from tests.faults.wires import Wire
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR, CLERK, plan
 from tests.hub.served import Hub
-from tests.servers import AS_ROOT, RedisServer
+from tests.machine import has
+from tests.servers import RedisServer
 from tests.standby import Machine, two_machines
 
 if TYPE_CHECKING:
@@ -71,7 +72,7 @@ class Stage:
 
     def __init__(self, folder: Path) -> None:
         self.folder = folder
-        disk = DISK_MEGABYTES if AS_ROOT else None
+        disk = DISK_MEGABYTES if has("mounts") else None
         self.postgres, self.standby = Machine(disk), Machine(disk, blank=True)
         self.redis = RedisServer()
         self.links: list[Link] = []

@@ -12,8 +12,9 @@ from typing import TYPE_CHECKING
 import pytest
 
 from hub.auth.certificates import authority_file
-from tests.clocks import LIBRARIES, Clock
+from tests.clocks import Clock
 from tests.hub.served import START_SECONDS, Hub, a_hub
+from tests.machine import needs
 from tests.pace import PATIENCE
 from tests.servers import wait_until
 
@@ -21,7 +22,7 @@ if TYPE_CHECKING:
     from pathlib import Path
 
 pytestmark = [
-    pytest.mark.skipif(not LIBRARIES, reason="libfaketime is not installed"),
+    needs("libfaketime", "openssl"),
     pytest.mark.heavy,
 ]
 DAY = 86_400

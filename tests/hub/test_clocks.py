@@ -20,10 +20,11 @@ from hub.meeting.sitting.attendance import RecordAttendance
 from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.speaking.floor import EndSpeech, GiveFloorTo
 from hub.meeting.votes.vote_opening import OpenVote, PrepareVote
-from tests.clocks import COMPILER, LIBRARIES, Clock, Sleeper
+from tests.clocks import Clock, Sleeper
 from tests.hub.cli.running import running
 from tests.hub.meeting.sentences import CHAIR, CLERK, plan
 from tests.hub.served import Hub, by_command, free_port
+from tests.machine import needs
 from tests.pace import PATIENCE
 
 if TYPE_CHECKING:
@@ -33,7 +34,7 @@ if TYPE_CHECKING:
     from hub.demo.screen import SocketScreen
     from tests.hub.served import Launch, Process
 
-pytestmark = [pytest.mark.skipif(not LIBRARIES, reason="needs libfaketime"), pytest.mark.heavy]
+pytestmark = [needs("libfaketime"), pytest.mark.heavy]
 
 HOUR, YEAR = 3600, 365 * 86_400
 PRESENT = RecordAttendance(
@@ -130,7 +131,7 @@ async def test_a_machine_behind_its_record(
             assert spells[-1]["since"] <= opened, "what was recorded before has its right hour too"
 
 
-@pytest.mark.skipif(not COMPILER, reason="needs a C compiler")
+@needs("cc")
 async def test_a_machine_that_sleeps_in_a_vote(tmp_path: Path) -> None:
     machine = Sleeper(tmp_path)
     with a_hub_of(tmp_path, machine.environment()) as hub:

@@ -22,8 +22,9 @@ from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import ADMIN, CHAIR
 from tests.hub.served import a_hub
 from tests.hub.web.guests import Guest
+from tests.machine import needs, require
 from tests.pace import PATIENCE
-from tests.servers import AS_ROOT, Disk, Postgres, running, wait_until
+from tests.servers import Disk, Postgres, running, wait_until
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
@@ -36,7 +37,7 @@ if TYPE_CHECKING:
 pytestmark = [
     pytest.mark.heavy,
     pytest.mark.timeout(120),
-    pytest.mark.skipif(not AS_ROOT, reason="only root may have a disk of its own"),
+    needs("mounts"),
 ]
 
 MEGABYTES, FILES = 24, 64
@@ -167,6 +168,7 @@ def test_whoever_signs_in_on_a_full_disk_is_told_why_and_is_not_led_to_a_dead_en
 @pytest.fixture
 def few(tmp_path: Path) -> Iterator[Path]:
     """Return the folder of a disk that has room for a few files only, however small they are."""
+    require("loop devices")
     image, folder = tmp_path / "image", tmp_path / "few"
     image.write_bytes(bytes(MEGABYTES << 20))
     folder.mkdir()

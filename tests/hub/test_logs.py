@@ -21,6 +21,7 @@ from hub.meeting.sitting.session import OpenSitting
 from tests.hub.meeting.sentences import CHAIR, DELEGATES, SECRETARY
 from tests.hub.rude import Rude, text
 from tests.hub.served import DOORS, Hub
+from tests.machine import needs
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -194,6 +195,7 @@ def test_whoever_does_not_read_the_log_holds_up_nobody() -> None:
     assert record.__dict__["lost"] > 0
 
 
+@needs("terminal")
 def test_a_terminal_gets_text_and_a_file_json(tmp_path: Path) -> None:
     leader, follower = os.openpty()
     with os.fdopen(leader, "rb", buffering=0) as terminal, os.fdopen(follower, "w") as stream:

@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Any
 from playwright.async_api import async_playwright
 
 from tests.browsing import CHROMIUM, ORDINARY
+from tests.machine import require
 from tests.media.sound_card import VOICE, SoundCard, sound_card
 from tests.pace import PATIENCE_MS
 
@@ -66,6 +67,7 @@ async def glance(page: Page, expression: str) -> Any:
 @asynccontextmanager
 async def a_machine(*, camera: bool = False, browser: Path = CHROMIUM) -> AsyncIterator[Machine]:
     """Give a machine; with Chromium's own camera come its own microphones, not the card's."""
+    require("chromium")
     # A short name, as a socket's path must have.
     with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as name:
         home = Path(name)

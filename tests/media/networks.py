@@ -10,8 +10,9 @@ from itertools import count, pairwise
 from typing import TYPE_CHECKING
 
 from tests.hub.served import by_command
+from tests.machine import require
 from tests.pace import PATIENCE_MS
-from tests.places import TOOLS_SECONDS, at, lines, skip_without, tool
+from tests.places import TOOLS_SECONDS, at, lines, tool
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -110,7 +111,7 @@ class Network:
 @contextmanager
 def a_network() -> Iterator[Network]:
     """Build it, or skip where nobody lets us: it takes the rights of root."""
-    skip_without("ip", "nsenter", "iptables")
+    require("network namespaces", "nsenter", "iptables")
     network = Network()
     try:
         network.build()

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from hub.addresses import lan_addresses
 from media.janus.program import UNIX, Program
+from tests.machine import require
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -33,6 +34,7 @@ def a_janus(secret: str = "", port: int = 0, host: str = "") -> Iterator[Server]
 
     Devices reach it at this machine's own address, or at `host`.
     """
+    require("janus")
     secret = secret or secrets.token_hex(16)
     program = Program("janus", (host,) if host else reachable(), PORTS, secret)
     where = program.prepare()
@@ -60,6 +62,7 @@ def reachable() -> tuple[str, ...]:
 
     Other tests make networks of their own for a while: it is the one towards everybody else.
     """
+    require("address")
     with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as found, suppress(OSError):
         found.connect((ELSEWHERE, 9))
         return (str(found.getsockname()[0]),)

@@ -12,6 +12,7 @@ from socket import AF_UNIX, socket
 from typing import TYPE_CHECKING
 
 from tests.faults.play import until
+from tests.machine import require
 from tests.pace import PATIENCE
 from tests.places import tool
 
@@ -120,6 +121,7 @@ def _babble(file: Path) -> Path:
 @asynccontextmanager
 async def sound_card(folder: Path) -> AsyncIterator[SoundCard]:
     """Give a card with one microphone and one loudspeaker."""
+    require("pulseaudio")
     path = folder / "sound.sock"
     door = f"module-native-protocol-unix auth-anonymous=1 socket={path}"
     alone = "-n", "--exit-idle-time=-1", "--use-pid-file=no", "--log-level=error", "--disable-shm"

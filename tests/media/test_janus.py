@@ -16,6 +16,7 @@ from hub.meeting.people import Party
 from media.engine import Gone, Place, Publishing, Subscribing, Turned
 from media.frames import InForce
 from tests.hub.served import free_port
+from tests.machine import needs
 from tests.media.devices import MEETING, Device, Grey, Tone, World, a_world, until
 from tests.media.servers import a_janus, reachable
 from tests.media.test_process import A1, A82, OPEN, Hub, a_process, started
@@ -227,6 +228,7 @@ def children(process: int) -> list[Path]:
     return [Path("/proc") / name for name in names.split()]
 
 
+@needs("janus")
 async def test_the_media_process_brings_its_own_janus_and_takes_it_along(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

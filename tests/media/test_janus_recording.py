@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 import pytest
 
+from tests.machine import needs
 from tests.media import recorded
 from tests.media.devices import MEETING
 from tests.media.servers import reachable
@@ -18,6 +19,7 @@ if TYPE_CHECKING:
 pytestmark = pytest.mark.timeout(90)  # a busy machine takes its time to connect devices
 
 
+@needs("janus")
 async def test_a_voice_and_a_film_are_kept(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("aioice.ice.get_host_addresses", lambda **_: [*reachable()])
     settings = f'media_hosts = ["{reachable()[0]}"]\nmedia_engine = "janus"\n'

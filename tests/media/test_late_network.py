@@ -13,6 +13,7 @@ import pytest
 from hub.meeting.people import Party
 from media import frames
 from media.engine import Place, Subscribing, Turned
+from tests.machine import needs
 from tests.media.devices import HALL, MEETING, until
 from tests.media.test_process import Hub, a_process
 from tests.media.test_stun import knock
@@ -54,7 +55,7 @@ async def reached_at(hub: Hub, address: str) -> tuple[dict[str, str], int]:
             await asyncio.sleep(0.1)
 
 
-@pytest.mark.parametrize("engine", ["embedded", "janus"])
+@pytest.mark.parametrize("engine", ["embedded", pytest.param("janus", marks=needs("janus"))])
 async def test_an_address_that_comes_later_is_offered_and_answers(
     tmp_path: Path, engine: str
 ) -> None:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import shutil
 import sys
 import time
 from contextlib import asynccontextmanager
@@ -18,6 +17,7 @@ from media import frames
 from media.engine import Publishing
 from media.frames import InForce
 from media.orders import Passing
+from tests.machine import require
 from tests.media import recorded
 from tests.media.devices import HALL, MEETING, Device, Grey, Tone, until
 from tests.media.test_process import A1, A82, ROOT, Hub, a_process, data
@@ -121,8 +121,7 @@ async def on_a_small_disk(data: Path) -> AsyncIterator[Path]:
 @pytest.fixture
 def small(data: Path) -> Path:
     """The data folder of a process that keeps 8 MB free."""
-    if shutil.which("unshare") is None:
-        pytest.skip("no disk of its own can be made here")
+    require("user namespaces")
     with (data / "settings.toml").open("a") as settings:
         settings.write("recordings_spare_mb = 8\n")
     return data

@@ -20,6 +20,7 @@ from hub.meeting.speaking.floor import GiveFloorTo
 from hub.settings import Settings
 from tests.delegate_ui.sitting import CHAIR, REMOTE
 from tests.hub.served import free_port
+from tests.machine import require
 from tests.media.at_home import (
     opens_microphone,
 )
@@ -59,6 +60,7 @@ window.chosen = async () => {
 @contextmanager
 def a_relay() -> Iterator[int]:
     """Start coturn, which takes TCP alone; yield its port."""
+    require("turnserver")
     port, (host, *_) = free_port(), reachable()
     options = ["-n", "--use-auth-secret", f"--static-auth-secret={SECRET}", "--realm=hoi-truong"]
     options += [f"--listening-ip={host}", f"--listening-port={port}", f"--relay-ip={host}"]

@@ -19,6 +19,7 @@ from hub.meeting.speaking.microphones import CutMicrophone
 from tests.hub.meeting.media.test_gates import without_operator
 from tests.hub.meeting.sentences import CHAIR, SECRETARY, TECHNICIAN, plan
 from tests.hub.served import DOORS
+from tests.machine import require
 from tests.media.devices import Grey, Tone
 from tests.media.servers import reachable
 from tests.media.through_hub import Hall, HybridScreen, TurnedAway, a_hall, reached
@@ -43,13 +44,18 @@ BEGUN = [(CHAIR, OpenSitting(sitting="B1"))] + [
 ENGINES = {
     "embedded": {},
     "several": {"PROCESSES": "2", "PORT": "0"},
-    "janus": {"ENGINE": "janus", "HOSTS": reachable()[0]},
+    "janus": {
+        "ENGINE": "janus",
+    },
 }
 
 
 @pytest.fixture
 async def hall(tmp_path: Path, request: pytest.FixtureRequest) -> AsyncIterator[Hall]:
     settings = ENGINES[getattr(request, "param", "embedded")]
+    if settings.get("ENGINE") == "janus":
+        require("janus")
+        settings = settings | {"HOSTS": reachable()[0]}
     where = {f"NGHITRUONG_MEDIA_{name}": value for name, value in settings.items()}
     async with a_hall(tmp_path, **where) as hall:
         yield await hall.opens(without_operator(), *BEGUN)

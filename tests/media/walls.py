@@ -10,9 +10,9 @@ from hub.auth.doors import Door
 from tests.browsing import CHROMIUM
 from tests.deploy.test_autoplay import autoplay
 from tests.faults.play import until
+from tests.machine import require
 from tests.media.machines import glance
 from tests.pace import PATIENCE
-from tests.places import skip_without
 
 if TYPE_CHECKING:
     from pathlib import Path
@@ -62,7 +62,7 @@ async def a_wall(machine: Machine, hall: Hall, query: str = "") -> Wall:
 
 def browser_with_policy(folder: Path, address: str) -> Path:
     """Return a command that starts Chromium where it alone sees what `deploy/autoplay` writes."""
-    skip_without("unshare")
+    require("mount namespaces", "chromium")
     autoplay(folder, address).check_returncode()
     inside = f'mount --bind {folder}/etc/chromium /etc/chromium && exec {CHROMIUM} "$@"'
     command = folder / "browser"

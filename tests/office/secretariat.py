@@ -16,6 +16,7 @@ from office.kit.database.engine import open_office
 from tests.hub.forked import ForkedHub
 from tests.hub.served import Hub
 from tests.hub.web.guests import Guest, forms_of, where
+from tests.machine import require
 from tests.migrated import lay_out
 from tests.office.forms import filled
 
@@ -138,6 +139,7 @@ def secretariat(folder: Path) -> Iterator[Secretariat]:
 
 def read_pdf(content: bytes, *options: str) -> str:
     """Return the text of a PDF, read by a programme that is not ours."""
+    require("pdftotext")
     command = ["pdftotext", *options, "-", "-"]
     done = subprocess.run(command, input=content, capture_output=True, check=True, timeout=30)
     return done.stdout.decode()

@@ -15,7 +15,7 @@ import pytest
 
 from hub.record.backups import STAMP, hour_now, new_name
 from tests.hub.cli.typed import asked, done, stopped
-from tests.servers import AS_ROOT, Disk
+from tests.servers import Disk
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -30,8 +30,6 @@ COPY = re.compile(r"nghitruong-\d{8}T\d{6}(-\d+)?")
 @pytest.fixture
 def small_stick(stick: Path) -> Iterator[tuple[Path, Disk]]:
     """A stick on which there is room for nothing but a name."""
-    if not AS_ROOT:
-        pytest.skip("only root may have a disk of its own")
     disk = Disk(stick, 1)
     yield stick, disk
     disk.close()

@@ -18,6 +18,7 @@ from hub.service import AGAIN_SECONDS, STOPPED
 from tests.hub.cli.running import running
 from tests.hub.cli.typed import ENVIRONMENT, asked, command, stopped, typed
 from tests.hub.served import closed_port, free_port
+from tests.machine import needs
 from tests.servers import AS_ROOT, Disk
 
 if TYPE_CHECKING:
@@ -31,7 +32,6 @@ pytestmark = [pytest.mark.timeout(120), pytest.mark.heavy]
 
 MORTAL = ("setpriv", "--bounding-set=-all", "--inh-caps=-all") if AS_ROOT else ()
 NOBODY = 65534
-as_root = pytest.mark.skipif(not AS_ROOT, reason="only root can give files away")
 
 
 def sentence(answer: subprocess.CompletedProcess[str]) -> str:
@@ -103,7 +103,7 @@ def test_a_folder_that_cannot_be_served_says_why(data: Path, slip: str) -> None:
     assert said in serve(data)
 
 
-@as_root
+@needs("root")
 @pytest.mark.parametrize("place", [".", "live.sqlite3", "keys"])
 def test_what_belongs_to_somebody_else_is_named_with_its_owner(data: Path, place: str) -> None:
     os.chown(data / place, NOBODY, NOBODY)
@@ -237,7 +237,6 @@ def test_a_service_is_started_again_only_where_that_may_help(
     assert took > AGAIN_SECONDS if status == os.EX_TEMPFAIL else took <= pace.bar(AGAIN_SECONDS)
 
 
-@as_root
 def test_a_full_disk_is_called_one_by_every_command(tmp_path: Path) -> None:
     (tmp_path / "disk").mkdir()
     disk = Disk(tmp_path / "disk", 1)

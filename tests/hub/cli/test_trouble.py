@@ -17,8 +17,9 @@ import pytest
 from db.engine import live_engine
 from db.migrate import upgrade
 from tests.hub.cli.typed import asked, done, stopped
+from tests.machine import needs
 from tests.pace import PATIENCE
-from tests.servers import AS_ROOT, Disk
+from tests.servers import Disk
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -26,7 +27,6 @@ if TYPE_CHECKING:
     from tests.hub.served import Hub
     from tests.servers import Postgres
 
-by_root = pytest.mark.skipif(not AS_ROOT, reason="only root can be two users")
 STRANGER = pwd.getpwnam("nobody")
 
 
@@ -118,7 +118,6 @@ def test_a_database_that_is_no_record_or_shut(postgres: Postgres, tmp_path: Path
     assert (shut.returncode, "role that owns its tables" in shut.stderr) == (5, True)
 
 
-@by_root
 def test_a_full_disk_says_nothing_against_the_record(folder: Path, tmp_path: Path) -> None:
     (tmp_path / "small").mkdir()
     disk = Disk(tmp_path / "small", 2)
@@ -141,7 +140,7 @@ def within_reach(folder: Path) -> Iterator[Path]:
         yield Path(shutil.copytree(folder, Path(place) / "data"))
 
 
-@by_root
+@needs("root")
 def test_who_may_not_read_is_told_whose_it_is_and_the_cure(within_reach: Path) -> None:
     folder = within_reach
     folder.chmod(0o755)
@@ -161,7 +160,7 @@ def test_who_may_not_read_is_told_whose_it_is_and_the_cure(within_reach: Path) -
     assert (told.returncode, str(folder) in told.stderr) == (5, True)
 
 
-@by_root
+@needs("root")
 @pytest.mark.parametrize("command", ["import", "restore"])
 def test_what_root_makes_belongs_to_whose_folder_it_is(
     folder: Path, tmp_path: Path, command: str
@@ -178,7 +177,7 @@ def test_what_root_makes_belongs_to_whose_folder_it_is(
     assert {path.stat().st_uid for path in data.rglob("*")} == {STRANGER.pw_uid}
 
 
-@by_root
+@needs("root")
 async def test_a_hub_that_root_has_started_leaves_nothing_shut_when_it_is_killed(hub: Hub) -> None:
     hub.prepare()
     owned(hub.data, STRANGER)

@@ -10,6 +10,7 @@ import pytest
 
 from tests.hub.client.looking import until, value
 from tests.hub.client.scripted_hub import ScriptedHub, Talk
+from tests.machine import needs
 from tests.pace import PATIENCE_MS, Pace
 
 if TYPE_CHECKING:
@@ -266,18 +267,17 @@ def test_the_hubs_time_holds_whatever_the_devices_clock_says(
     until(page, "live.now.value - window.from > 300_000")
 
 
-def own_address() -> str | None:
+def own_address() -> str:
     addresses = [ip.ip for adapter in ifaddr.get_adapters() for ip in adapter.ips if ip.is_IPv4]
     found = [ip for ip in addresses if isinstance(ip, str) and not ip.startswith("127.")]
-    return found[0] if found else None
+    return found[0]
 
 
+@needs("address")
 def test_it_works_over_plain_http_at_the_machines_own_address(
     chromium: Browser, script: Path
 ) -> None:
     address = own_address()
-    if address is None:
-        pytest.skip("this machine has no address of its own")
     scripted = ScriptedHub(script, address)
     scripted.parts |= {"vote": VOTE, "own": OWN}
     scripted.start()

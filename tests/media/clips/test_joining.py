@@ -13,6 +13,7 @@ from hub.meeting.people import Party
 from media.clips.recorded import recorded_in
 from media.recorder_files import Film, Folder
 from tests.browsing import CHROMIUM
+from tests.machine import needs
 from tests.media.clips.test_making import HALL, A, B, make
 from tests.media.clips.tones import Recording, heard, plan, speech, tone
 from tests.pace import PATIENCE_MS
@@ -69,6 +70,7 @@ def test_every_piece_is_seen_when_its_sound_is_heard_and_nothing_else(torn: Reco
 
 
 @pytest.mark.browser
+@needs("chromium")
 async def test_a_browser_plays_it_to_its_end_and_finds_any_moment(torn: Recording) -> None:
     make(torn, plan(SPEECH))
     async with async_playwright() as playwright:

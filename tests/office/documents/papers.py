@@ -22,6 +22,7 @@ from office.kit.changes import Change, change
 from office.kit.database.engine import open_office
 from office.kit.files.content import save_file
 from office.kit.search.index import index
+from tests.machine import require
 
 WIDTH, HEIGHT, MARGIN, LINE = 640, 905, 60, 26
 FONT = "/usr/share/fonts/truetype/noto/NotoSerif-Regular.ttf"
@@ -34,6 +35,7 @@ TEXT = (
 
 def drawn(text: str) -> tuple[bytes, list[list[Word]]]:
     """Return the picture of a page with a paragraph a line, and where its words are."""
+    require("noto fonts")
     picture, font = Image.new("L", (WIDTH, HEIGHT), 255), ImageFont.truetype(FONT, 17)
     pen, y, paragraphs = ImageDraw.Draw(picture), MARGIN, []
     for paragraph in text.splitlines():

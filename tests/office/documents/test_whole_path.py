@@ -18,6 +18,7 @@ from office.documents.tables import renditions, versions
 from tests.delegate_ui.conftest import hall
 from tests.delegate_ui.keeping import keeps_all, switched_on
 from tests.delegate_ui.reading import at_page
+from tests.machine import needs
 from tests.office.documents.intake.files import INTAKE
 from tests.office.documents.papers import papers_in
 from tests.office.documents.pipeline.samples import share_found
@@ -32,7 +33,13 @@ if TYPE_CHECKING:
 
     from tests.delegate_ui.conftest import Hall, Tablet
 
-pytestmark = [pytest.mark.long, pytest.mark.shared, pytest.mark.browser, pytest.mark.timeout(900)]
+pytestmark = [
+    pytest.mark.long,
+    pytest.mark.shared,
+    pytest.mark.browser,
+    pytest.mark.timeout(900),
+    needs("bubblewrap", "libreoffice", "tesseract", "pdftotext"),
+]
 __all__ = ["hall"]
 
 SECRETARY, DELEGATE = "NA006", "NA002"

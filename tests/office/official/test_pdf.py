@@ -2,7 +2,6 @@
 
 import io
 import re
-from pathlib import Path
 
 import pytest
 from pyhanko.pdf_utils.reader import PdfFileReader
@@ -14,7 +13,8 @@ from office.official.pdf.form import strips_of
 from office.official.pdf.setting import Setter
 from office.official.pdf.strips import HEIGHT, WIDTH, paged
 from office.official.wording import pieces
-from tests.office.official.papers import EDE, JARS, SPOKEN, minutes, pages_of, preflight
+from tests.machine import needs
+from tests.office.official.papers import EDE, SPOKEN, minutes, pages_of, preflight
 
 pytestmark = pytest.mark.usefixtures("bundled")
 
@@ -53,7 +53,7 @@ def test_the_parts_stand_in_the_order_of_the_decree(pdf):
     assert third.startswith("3 STT Họ và tên")
 
 
-@pytest.mark.skipif(not all(map(Path.exists, JARS)), reason="PDFBox Preflight is not installed")
+@needs("java", "pdfbox")
 @pytest.mark.timeout(240)
 def test_preflight_takes_it_as_pdf_a_1b(pdf, tmp_path):
     (tmp_path / "minutes.pdf").write_bytes(pdf)

@@ -1,7 +1,6 @@
 """A DOCX comes back as it went out, its keys survive editing, and others' files are read too."""
 
 import io
-import shutil
 import subprocess
 import unicodedata
 import zipfile
@@ -16,6 +15,7 @@ from docx.oxml.ns import qn
 from hub.meeting.base import Refused
 from office.official.document import Paragraph, Picture, Style, Table
 from office.official.files import official_docx, read_blocks, read_returned
+from tests.machine import needs
 from tests.office.official.papers import BLOCKS, minutes, png
 
 ONE, TWO, THREE = (Paragraph(f"Đoạn {word}.", key=word) for word in ("một", "hai", "ba"))
@@ -126,7 +126,7 @@ def test_the_file_has_the_page_and_styles_of_the_decree():
 
 @pytest.mark.long
 @pytest.mark.timeout(240)
-@pytest.mark.skipif(not shutil.which("soffice"), reason="LibreOffice is not installed")
+@needs("libreoffice")
 def test_keys_survive_saving_in_libre_office(tmp_path):
     (tmp_path / "a.docx").write_bytes(official_docx(minutes()))
     command = ["soffice", f"-env:UserInstallation={(tmp_path / 'profile').as_uri()}", "--headless"]

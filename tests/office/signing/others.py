@@ -3,11 +3,13 @@
 import subprocess
 import sys
 
+from tests.machine import require
 from tests.office.official.papers import preflight
 from tests.pace import PATIENCE
 
 
 def others_accept(file, authority, signatures):
+    require("pdfsig")
     trust = ["--trust", authority.roots / "root.cer", "--trust-replace", "--no-revocation-check"]
     hanko = [sys.executable, "-m", "pyhanko", "sign", "validate", *trust, file]
     options = {"capture_output": True, "text": True, "timeout": PATIENCE}

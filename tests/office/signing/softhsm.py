@@ -10,6 +10,7 @@ from pathlib import Path
 
 import httpx
 
+from tests.machine import require
 from tests.pace import PATIENCE
 
 PIN = "246810"
@@ -44,6 +45,7 @@ class Token:
 
 def _make_token(folder: Path, authority, name: str) -> dict[str, str]:
     """Return the environment in which SoftHSM has a token with this key and certificate."""
+    require("softhsm2-util")
     (folder / "tokens").mkdir()
     (folder / "softhsm.conf").write_text(f"directories.tokendir = {folder / 'tokens'}\n")
     env = os.environ | {"SOFTHSM2_CONF": str(folder / "softhsm.conf")}

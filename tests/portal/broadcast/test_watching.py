@@ -16,6 +16,7 @@ from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.speaking.floor import GiveFloorTo
 from tests.browsing import CHROMIUM
 from tests.hub.meeting.sentences import CLERK
+from tests.machine import require
 from tests.media.devices import RATE, SAMPLES, Grey, Tone
 from tests.office.record.transcripts.conftest import model
 from tests.office.record.transcripts.reciting import spoken
@@ -74,6 +75,7 @@ class Speech(Tone):
 @asynccontextmanager
 async def watched(folder, *given, **chosen):
     """Give a council that has published its session, and a browser."""
+    require("chromium")
     async with a_council(folder, *given, **chosen) as council, async_playwright() as playwright:
         with council.change() as c:
             publish(c)

@@ -22,6 +22,7 @@ from tests.browsing import CHROMIUM
 from tests.hub.auth.hall import THE_HUB
 from tests.hub.meeting.sentences import CHAIR, TECHNICIAN, items, plan
 from tests.hub.served import free_port
+from tests.machine import needs
 from tests.media.devices import Grey, Tone
 from tests.media.test_through_hub import BEGUN, ROOM
 from tests.media.through_hub import a_hall, reached
@@ -127,6 +128,7 @@ async def test_the_hub_stops_for_a_break_a_secret_and_a_withdrawal(council):
 @pytest.mark.parametrize(
     ("mode", "source"), [("video", "http"), ("audio", "http"), ("video", "blob"), ("audio", "blob")]
 )
+@needs("chromium")
 async def test_it_plays_after_a_press_until_the_sitting_is_closed(council, mode, source):
     with council.change() as c:
         publish(c)

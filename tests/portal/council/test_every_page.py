@@ -13,6 +13,7 @@ from bench.pages import reached
 from tests.browsing import faults
 from tests.hub.cli.running import running
 from tests.hub.served import free_port
+from tests.machine import needs
 from tests.pace import PATIENCE
 from tests.servers import wait_until
 
@@ -49,6 +50,7 @@ def kind_of(path: str) -> tuple[object, ...]:
     return *segments[1::2], len(segments), parts.query.partition("=")[0]
 
 
+@needs("java")
 def test_pages_are_valid_and_light(pages, tmp_path) -> None:
     assert [url for url, html in pages.items() if len(gzip.compress(html)) > 30_000] == []
     for url, html in pages.items():

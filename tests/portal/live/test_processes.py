@@ -16,13 +16,13 @@ from hub.app.portal_note import read_note
 from hub.meeting.speaking.floor import GiveFloorTo
 from office.kit.changes import change
 from office.kit.database.engine import open_office
-from tests.deploy.test_guides import needs
 from tests.hub.auth.hall import THE_HUB
 from tests.hub.cli.running import gone
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR
 from tests.hub.served import free_port
 from tests.hub.test_captions import SPEAKING
+from tests.machine import needs
 from tests.pace import PATIENCE, PATIENCE_MS
 from tests.portal.live.published import publish
 from tests.portal.live.test_in_browser import says

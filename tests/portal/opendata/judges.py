@@ -14,17 +14,17 @@ from pathlib import Path
 from zipfile import ZipFile
 
 import feedparser
-import pytest
 import vobject
 from jsonschema import Draft3Validator
 from lxml import etree
 from rdflib import Graph
 from referencing import Registry, Resource
 
+from tests.machine import needs
 from tests.pace import PATIENCE
 
 FOLDER = Path(os.environ.get("VALIDATORS", ""))
-outside = pytest.mark.skipif(not FOLDER.name, reason="VALIDATORS names no folder of validators")
+outside = needs("VALIDATORS")
 SHAPES = (
     ("3.0.0/shacl/dcat-ap-SHACL.ttl",),
     ("3.0.0/html/shacl/shapes.ttl", "3.0.0/html/shacl/range.ttl"),

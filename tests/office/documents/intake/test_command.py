@@ -15,6 +15,7 @@ from hub.auth.doors import Door
 from office.documents.intake.admitting import Delivery
 from office.documents.intake.unattended import Unattended
 from office.documents.rules import Kind
+from tests.machine import needs
 from tests.office.conftest import ROOT
 from tests.office.documents.intake.files import FEES, VAGUE, agenda, draft, pdf, zipped
 from tests.office.documents.papers import papers_in
@@ -122,6 +123,7 @@ def test_interrupted_beside_a_hub_and_asked_again_it_ends_with_each_file_once(
 
 @pytest.mark.long
 @pytest.mark.shared
+@needs("bubblewrap", "libreoffice", "tesseract")
 def test_real_files_find_their_kinds_and_items(tmp_path: Path) -> None:
     shared = next((it for it in (at / "shared/data" for at in ROOT.parents) if it.is_dir()), None)
     if shared is None:

@@ -14,6 +14,7 @@ from office.documents.intake.tables import arrivals
 from office.documents.rules import Kind
 from office.documents.tables import documents, pages, renditions
 from tests.browsing import faults
+from tests.machine import needs
 from tests.office.documents.intake.conftest import ON_SQLITE, Intake
 from tests.office.documents.intake.files import FEES, INTAKE, ROAD, VAGUE, locked, pdf, until
 from tests.office.documents.pipeline.samples import docx_of, docx_of_gigabytes, linking_to
@@ -105,6 +106,7 @@ def arrived(intake: Intake) -> int:
 
 
 @pytest.mark.long
+@needs("bubblewrap", "libreoffice")
 def test_odd_files_say_what_to_do_and_harm_no_other(
     intake: Intake, page: Page, tmp_path: Path
 ) -> None:

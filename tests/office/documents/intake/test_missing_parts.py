@@ -7,6 +7,7 @@ import pytest
 
 from office.documents.pipeline import parts
 from office.documents.tables import pages
+from tests.machine import needs
 from tests.office.documents.intake.conftest import ON_SQLITE, Intake
 from tests.office.documents.intake.files import FEES, INTAKE, draft
 from tests.office.documents.pipeline.samples import PROSE, docx_of, pdf_of, scan
@@ -27,6 +28,7 @@ def bare(container: str = "") -> Iterator[None]:
 
 
 @pytest.mark.long
+@needs("bubblewrap", "libreoffice")
 def test_the_page_names_each_command_and_afterwards_nothing_is_uploaded_again(
     intake: Intake,
 ) -> None:

@@ -12,6 +12,7 @@ from fpdf import FPDF
 from PIL import Image, ImageDraw, ImageFilter, ImageFont
 
 from office.documents.pipeline.jail import jailed
+from tests.machine import require
 
 SERIF = "/usr/share/fonts/truetype/liberation2/LiberationSerif-{}.ttf"
 PROSE = (
@@ -46,6 +47,7 @@ def pdf_of(*pages: str | Image.Image, password: str = "") -> bytes:
 
 def scan(lines: Sequence[str] = PROSE, slant: float = 0.6) -> Image.Image:
     """Return an A4 sheet at 150 dpi."""
+    require("tesseract")
     sheet, font = Image.new("RGB", (1240, 1754), "#f2f0ea"), _font("Regular", 32)
     for number, line in enumerate(lines):
         ImageDraw.Draw(sheet).text((150, 400 + 48 * number), line, BLACK, font)
@@ -90,6 +92,7 @@ def docx_of(*paragraphs: Sequence[tuple[str, str]] | str, header: str = "") -> b
 
 def saved_as(content: bytes, old: str, new: str) -> bytes:
     """Return a file as LibreOffice saves it in another format."""
+    require("bubblewrap", "libreoffice")
     office = "soffice --headless -env:UserInstallation=file:///tmp/profile"
     script = f"cat >a.{old} && {office} --convert-to {new} a.{old} >&2 && cat a.{new}"
     command = jailed("sh", "-c", script)
@@ -124,4 +127,5 @@ def share_found(truth: str, text: str) -> float:
 
 
 def _font(style: str, size: int) -> ImageFont.FreeTypeFont:
+    require("liberation fonts")
     return ImageFont.truetype(SERIF.format(style), size)

@@ -21,6 +21,7 @@ from office.documents.pipeline.tables import unfinished
 from office.kit.jobs import queue
 from office.kit.jobs.tables import jobs
 from office.kit.notices.tables import notice
+from tests.machine import needs
 from tests.office.documents.pipeline.mill import Mill, said
 from tests.office.documents.pipeline.samples import PROSE, docx_of, pdf_of, saved, scan, stamped
 from tests.pace import PATIENCE
@@ -78,6 +79,7 @@ def test_a_password_opens_a_pdf_and_rests_nowhere(mill: Mill, caplog):
     assert "chia-khoa" not in caplog.text
 
 
+@needs("bubblewrap", "libreoffice")
 def test_without_debians_parts_pdfs_work_and_scans_are_read_later(mill: Mill, monkeypatch):
     with monkeypatch.context() as bare:
         bare.setenv("PATH", "")

@@ -17,6 +17,7 @@ from office.documents.pipeline.jail import jailed
 from office.documents.pipeline.parts import JAIL, NAMESPACES, lacking
 from office.documents.rendering import ocr
 from office.documents.rendering.layout import joined
+from tests.machine import needs
 from tests.office.documents.pipeline.mill import Mill, said
 from tests.office.documents.pipeline.samples import (
     PROSE,
@@ -27,7 +28,7 @@ from tests.office.documents.pipeline.samples import (
     share_found,
 )
 
-pytestmark = pytest.mark.timeout(180)
+pytestmark = [pytest.mark.timeout(180), needs("bubblewrap", "libreoffice", "tesseract")]
 LOCKED = Path(__file__).with_name("locked")  # their password is "mật khẩu 1"
 TITLE = "Báo cáo của Ban Pháp chế tỉnh Nghệ An"
 SLIDE = f"""<?xml version="1.0" encoding="UTF-8"?>

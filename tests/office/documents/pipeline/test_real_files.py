@@ -7,11 +7,17 @@ import subprocess
 import docx
 import pytest
 
+from tests.machine import needs
 from tests.office.documents.pipeline.mill import Mill, said
 from tests.office.documents.pipeline.samples import share_found
 from tests.office.session.reading.office_files import real
 
-pytestmark = [pytest.mark.shared, pytest.mark.long, pytest.mark.timeout(300)]
+pytestmark = [
+    pytest.mark.shared,
+    pytest.mark.long,
+    pytest.mark.timeout(300),
+    needs("bubblewrap", "libreoffice", "tesseract", "pdftotext"),
+]
 TYPED = (
     "01-to-trinh-hoc-phi",
     "02-du-thao-nghi-quyet-hoc-phi",

@@ -10,6 +10,7 @@ from msgspec.structs import replace
 
 from office.documents.pipeline.starting import RENDER
 from office.kit.files.tables import files
+from tests.machine import require
 from tests.office.documents.pipeline.mill import Mill, said
 from tests.office.documents.pipeline.samples import pdf_of
 
@@ -18,6 +19,7 @@ MARK = b"%made-up-harm-for-a-test"
 
 @pytest.fixture
 def clamd() -> Iterator[str]:
+    require("clamd")
     with tempfile.TemporaryDirectory() as name:  # a socket's path must be short
         folder = Path(name)
         (folder / "own.ndb").write_text(f"MadeUp:0:*:{MARK.hex()}\n")

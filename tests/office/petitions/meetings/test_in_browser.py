@@ -9,6 +9,7 @@ from sqlalchemy import select
 from hub.auth.doors import Door
 from office.petitions.tables import petitions
 from tests.browsing import QUICK, faults
+from tests.machine import needs
 from tests.office.petitions.meetings.planning import BRIDGE, ONE, TYPING, add_communes, plan
 from tests.office.typing_page import says
 from tests.pace import PATIENCE_MS
@@ -99,6 +100,7 @@ def go_on_until_signed_in_again(page, hub):
     return page.evaluate("took")
 
 
+@needs("chromium")
 def test_thirty_petitions_outlast_the_network_a_restart_and_the_sign_in(office, hub, tmp_path):
     errors = []
     with sync_playwright() as playwright:

@@ -1,7 +1,6 @@
 """Tables, pictures and looks come back from Word and go out again; what can't is named first."""
 
 import io
-import shutil
 import subprocess
 from importlib.resources import files
 
@@ -23,7 +22,8 @@ from office.record.minutes import paper, secrecy, word
 from office.record.minutes.rules import lines_of, mark, plain
 from tests.hub.auth.hall import THE_HUB
 from tests.hub.record.records import everything
-from tests.office.official.papers import JARS, pages_of, png, preflight
+from tests.machine import needs
+from tests.office.official.papers import pages_of, png, preflight
 from tests.office.official.test_word import saved
 from tests.office.record.accounts import account_of
 from tests.office.record.minutes.desk import MINUTES, MORNING, WORD, page, secretary_of
@@ -141,7 +141,7 @@ def test_the_pages_show_them_and_name_what_is_lost(office):
 
 
 @pytest.mark.long
-@pytest.mark.skipif(not shutil.which("soffice"), reason="LibreOffice is not installed")
+@needs("libreoffice")
 def test_a_way_through_open_document_changes_nothing(office_db, account, tmp_path):
     take(office_db, account, enriched(handed_out(office_db, account)))
     (tmp_path / "a.docx").write_bytes(handed_out(office_db, account))
@@ -154,7 +154,7 @@ def test_a_way_through_open_document_changes_nothing(office_db, account, tmp_pat
 
 
 @pytest.mark.long
-@pytest.mark.skipif(not all(one.exists() for one in JARS), reason="Preflight is not installed")
+@needs("java", "pdfbox")
 def test_the_pdf_with_them_is_archival(office_db, account, tmp_path):
     take(office_db, account, enriched(handed_out(office_db, account)))
     (tmp_path / "a.pdf").write_bytes(pdf := official_pdf(official(office_db, account)))

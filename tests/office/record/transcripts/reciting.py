@@ -16,6 +16,7 @@ import numpy as np
 from tokenizers import Tokenizer, decoders, models, pre_tokenizers
 
 from scripts.speech_model import convert
+from tests.machine import require
 
 if TYPE_CHECKING:
     from pathlib import Path
@@ -29,6 +30,7 @@ FIRST_TIME = END + len(SPECIAL.split()) + 1
 @cache
 def spoken(text: str = "Tôi đề nghị xã xác nhận diện tích.") -> bytes:
     """Return espeak's Vietnamese as the recorder's samples."""
+    require("espeak-ng")
     command = ["espeak-ng", "-v", "vi", "-s", "150", "--stdout", text]
     wave = subprocess.run(command, capture_output=True, check=True, timeout=60).stdout
     resampler = av.AudioResampler(format="s16", layout="mono", rate=48_000)

@@ -30,6 +30,7 @@ from office.record.transcripts.tables import transcripts
 from office.record.transcripts.writing import unwritten
 from tests.hub.auth.hall import THE_HUB
 from tests.hub.meeting.sentences import CHAIR, CLERK
+from tests.machine import needs
 from tests.media.clips.tones import write_opus
 from tests.office.record.transcripts.heard import cut, hold, said, work
 from tests.office.record.transcripts.reciting import SENTENCE, UNSURE, spoken
@@ -120,7 +121,7 @@ socket.socket().connect(own.getsockname())"""
 
 
 @pytest.mark.long
-@pytest.mark.skipif("SPEECH_MODEL" not in os.environ, reason="SPEECH_MODEL names no real model")
+@needs("SPEECH_MODEL")
 def test_a_real_model_gets_words_of_a_synthetic_voice_right(tmp_path: Path) -> None:
     text = (
         "Kính thưa các vị đại biểu. Tôi đồng ý với báo cáo về tình hình kinh tế xã hội năm nay. "

@@ -8,6 +8,7 @@ from pathlib import Path
 import pytest
 
 from tests.hub.cli.typed import ENVIRONMENT, asked, command, stopped
+from tests.machine import needs
 from tests.office.secretariat import ONE, Secretariat
 from tests.office.session.importing.test_pages import handed_in, session_file
 from tests.pace import PATIENCE
@@ -74,6 +75,7 @@ def test_a_doubt_ends_an_update_until_the_likely_answer_is_accepted(tmp_path: Pa
     assert "Trần Văn Cương → Trần Văn Cường" in asked(*words, "--accept").stderr
 
 
+@needs("terminal")
 def test_a_terminal_is_asked(tmp_path: Path) -> None:
     keys, terminal = pty.openpty()
     with os.fdopen(keys, "wb", 0) as typing, os.fdopen(terminal, "rb") as given:

@@ -15,6 +15,7 @@ from office.kit.pdf import SERIF, Paper
 from office.session.paper.as_docx import as_docx
 from office.session.paper.as_pdf import as_pdf
 from office.session.paper.blocks import Ballots, Block, Facts, Grid, Named, Sheet, Signatures, Text
+from tests.machine import require
 from tests.office.secretariat import read_pdf
 from tests.office.session.paper.test_dates import papers
 
@@ -57,6 +58,7 @@ def as_line(said: str) -> bytes:
 
 
 def pictured(pdf: bytes) -> Image.Image:
+    require("pdftoppm")
     done = subprocess.run(["pdftoppm", "-gray"], input=pdf, capture_output=True, check=True)
     return Image.open(io.BytesIO(done.stdout))
 

@@ -28,6 +28,7 @@ from office.session.people.cards import (
 from office.session.people.printing import PrintedCard, Printing
 from tests.hub.auth.hall import refused
 from tests.hub.meeting.sentences import people, plan
+from tests.machine import needs
 from tests.office.secretariat import ONE, read_pdf
 
 if TYPE_CHECKING:
@@ -118,6 +119,7 @@ def test_the_whole_council_is_printed_at_once_five_on_a_sheet(office: Secretaria
     assert said.count("DEMONSTRATION") >= 88
 
 
+@needs("pdffonts")
 def test_vietnamese_is_whole_and_in_letters_of_the_papers_own() -> None:
     names = ["Lữ Ỷ Ẵm", "Đỗ Thị Ngọc Uyển", "Võ Hữu Nghĩa", "Y Krốt Ktŭ", LONGEST]
     pdf = cards_pdf([printed(n, name=name) for n, name in enumerate(names)], PRINTING)
@@ -129,6 +131,7 @@ def test_vietnamese_is_whole_and_in_letters_of_the_papers_own() -> None:
     assert all(font[-5:-2] == ["yes", "yes", "yes"] for font in fonts)
 
 
+@needs("pdftoppm")
 def test_the_code_on_the_card_is_the_cards_digits() -> None:
     """Every square, looked at in its middle, is as dark as the code wants it."""
     card = printed()

@@ -9,6 +9,7 @@ from sqlalchemy import select
 from hub.auth.doors import Door
 from office.supervision.visits.tables import entries
 from tests.browsing import QUICK, faults
+from tests.machine import needs
 from tests.office.supervision.visits.travelling import (
     ONE,
     OWN,
@@ -91,6 +92,7 @@ def finish_with_a_full_device(page, hub):
     assert (page.evaluate(WAITING), page.evaluate("caches.keys()")) == (0, [])
 
 
+@needs("chromium")
 def test_notes_and_photos_outlast_the_network_and_the_browser_and_arrive_once(office, tmp_path):
     hub, errors = office.hub, []
     hub.environment["NGHITRUONG_LANGUAGE"] = "vi"
