@@ -115,7 +115,7 @@ async function letters(folder: string): Promise<Metafile> {
   rmSync(folder, { recursive: true, force: true });
   const { metafile } = await build({
     absWorkingDir: ROOT,
-    entryPoints: { letters: "hub/client/fonts.css" },
+    entryPoints: { letters: "hub/client/office-fonts.css" },
     outdir: folder,
     assetNames: "[name]-[hash]",
     bundle: true,

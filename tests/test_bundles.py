@@ -62,7 +62,7 @@ def test_the_verifier_is_small_and_shares_no_arithmetic_with_the_tablets() -> No
 def test_the_letters_come_with_the_screens(screen: str) -> None:
     style = (ROOT / screen / "static/bundle" / manifest(screen)["style"]).read_text()
     letters = {path.name for path in (ROOT / screen / "static/bundle").glob("*.woff2")}
-    assert len(letters) == 12
+    assert len(letters) == 17
     assert all(name in style for name in letters)
     assert "://" not in style
 

@@ -10,7 +10,9 @@ if TYPE_CHECKING:
 
 # A line of text as drawn: its cap height is measured with the very font the browser has chosen.
 _LINES = """
-() => {
+async () => {
+  document.body.getBoundingClientRect(); // layout starts the loading of fonts
+  await document.fonts.ready;
   const canvas = document.createElement("canvas").getContext("2d");
   const numbers = (color) => color.match(/[\\d.]+/g).map(Number);
   const light = ([r, g, b]) => {

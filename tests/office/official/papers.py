@@ -9,6 +9,7 @@ from msgspec.structs import replace
 from PIL import Image
 
 from office.official.document import Annex, Official, Paragraph, Picture, Signer, Style, Table
+from tests.machine import require
 
 NAMES = "preflight pdfbox2 fontbox2 xmpbox commons-logging javax.activation jaxb-api"
 JARS = [Path(f"/usr/share/java/{name}.jar") for name in NAMES.split()]
@@ -65,6 +66,7 @@ def pages_of(pdf):
 
 def preflight(file):
     """Return what PDFBox Preflight has against a file as PDF/A-1b."""
+    require("java", "pdfbox")
     jars = ":".join(map(str, JARS))
     command = ["java", "-XX:TieredStopAtLevel=1", "-cp", jars]
     command += ["org.apache.pdfbox.preflight.Validator_A1b", file]
