@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING
 
 import psycopg
 
-from tests.clocks import LIBRARIES, Clock
+from tests.clocks import Clock
 from tests.faults.reigns import follows
 from tests.faults.span import a_while
 from tests.hub.forked import ForkedHub
@@ -109,11 +109,9 @@ def _database_says(machine: Machine) -> float | None:
     return None
 
 
-OF_CLOCKS: dict[str, Deed] = {}
-if LIBRARIES:
-    OF_CLOCKS = {
-        "hub clock set forward": _of_hub(+1),
-        "hub clock set back": _of_hub(-1),
-        "database clock set forward": _of_database(+1),
-        "database clock set back": _of_database(-1),
-    }
+OF_CLOCKS: dict[str, Deed] = {
+    "hub clock set forward": _of_hub(+1),
+    "hub clock set back": _of_hub(-1),
+    "database clock set forward": _of_database(+1),
+    "database clock set back": _of_database(-1),
+}

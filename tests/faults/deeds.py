@@ -9,7 +9,6 @@ from typing import TYPE_CHECKING
 from tests.faults.clocks import OF_CLOCKS
 from tests.faults.reigns import OF_TWO_MACHINES, follows
 from tests.faults.span import a_while
-from tests.machine import has
 
 if TYPE_CHECKING:
     import random
@@ -200,6 +199,5 @@ DEEDS: dict[str, Deed] = {
     "hubs upgraded in turn": upgrade_all,
     **OF_TWO_MACHINES,
     **OF_CLOCKS,
+    "database disk full": fill_disk,
 }
-if has("mounts"):
-    DEEDS["database disk full"] = fill_disk

@@ -18,6 +18,7 @@ from tests.faults.players import GONE, Chair, Delegate, Player
 from tests.faults.stage import COUNCIL, Stage
 from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.hub.served import DOORS
+from tests.machine import require
 
 if TYPE_CHECKING:
     from collections.abc import AsyncIterator, Callable, Iterable, Sequence
@@ -187,6 +188,7 @@ async def play(folder: Path, faults: Sequence[str], seed: int, tell: Callable[[A
 
 def chosen(count: int, seed: int) -> list[str]:
     """Return so many faults: every kind in turn, each round in another order."""
+    require("mounts", "libfaketime")
     chance, faults = random.Random(seed), list[str]()
     while len(faults) < count:
         faults += chance.sample(list(DEEDS), len(DEEDS))

@@ -13,6 +13,7 @@ import pytest
 
 from tests.faults.clocks import OF_CLOCKS
 from tests.faults.play import HEALED_SECONDS, Act, chosen, play
+from tests.machine import require
 
 if TYPE_CHECKING:
     from pathlib import Path
@@ -46,6 +47,8 @@ def tell(act: Act) -> None:
     [pytest.param(SHORT[:4], id="first"), pytest.param(SHORT, id="ten", marks=pytest.mark.long)],
 )
 async def test_what_fails_most_often(tmp_path: Path, pace: Pace, faults: tuple[str, ...]) -> None:
+    if OF_CLOCKS.keys() & faults:
+        require("libfaketime")
     played = await play(tmp_path, faults, SEED, tell)
     assert len(played.acts) == played.tally.votes == len(faults)
     assert median(act.agreed for act in played.acts) <= pace.bar(HEALED_SECONDS)

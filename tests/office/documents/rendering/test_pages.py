@@ -14,6 +14,7 @@ from office.documents.rendering.__main__ import answer
 from office.documents.rendering.layout import Box, joined, lines_of
 from office.documents.rendering.messages import Made
 from office.documents.rendering.tasks import Tasks
+from tests.machine import require
 from tests.office.documents.pipeline.samples import (
     PROSE,
     blank_pdf,
@@ -25,6 +26,7 @@ from tests.office.documents.pipeline.samples import (
 
 
 def _page(content: bytes, number: int = 1) -> Made:
+    require("tesseract")
     tasks = Tasks(io.BytesIO(content), io.BytesIO())
     tasks.open(True)
     return tasks.page(number, True)

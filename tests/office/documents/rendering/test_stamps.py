@@ -9,6 +9,7 @@ from office.documents.rendering.frames import has_framed_stamp
 from office.documents.rendering.layout import Box
 from office.documents.rendering.stamps import has_stamp
 from office.documents.rendering.tasks import Tasks
+from tests.machine import require
 from tests.office.documents.pipeline.samples import (
     BLACK,
     RED,
@@ -29,6 +30,7 @@ def _has_stamp(text: str, recognised: bool = False) -> bool:
 
 
 def _is_stamped(content: bytes) -> bool:
+    require("tesseract")
     tasks = Tasks(io.BytesIO(content), io.BytesIO())
     tasks.open(True)
     return tasks.page(1, True).stamped
