@@ -11,6 +11,7 @@ from office.kit.database.migrate import declared
 from office.kit.files.tables import uploads
 from office.kit.jobs import queue
 from office.kit.jobs.tables import jobs
+from tests.machine import needs
 from tests.office.documents.intake.conftest import ON_BOTH, Intake
 from tests.office.documents.intake.files import (
     FEES,
@@ -106,6 +107,7 @@ def test_a_secret_in_a_zip_leaves_only_a_line_even_if_the_job_runs_again(intake:
     assert "tài liệu giấy" in intake.announce("a.pdf", 9, "?item=i3").text
 
 
+@needs("bubblewrap", "libreoffice", "tesseract")
 def test_a_failed_file_says_why_and_a_password_opens_it(intake: Intake) -> None:
     intake.upload("khóa.pdf", locked("Ky hop 3"))
     intake.upload("web.docx", b"<html><body>Xin chao</body></html>")
