@@ -20,6 +20,7 @@ from tests.days import day_ahead
 from tests.delegate_ui.conftest import Tablet
 from tests.elsewhere.devices import Devices, ordinary_devices, programs
 from tests.elsewhere.machine import PATIENCE, URL, Machine
+from tests.machine import needs
 from tests.media.at_home import (
     opens_microphone,
 )
@@ -50,6 +51,7 @@ A_SPEECH = 12_000  # bytes of Opus: some seconds
 HELD = "document.querySelector('.edge .gold.wait')"
 
 
+@needs("network namespaces", "chromium", "certutil")
 async def test_the_main_acts(installed: Path, tmp_path: Path) -> None:
     with places(2) as (cupboard, hall), hall.inside():
         machine = Machine(installed, tmp_path, cupboard)
