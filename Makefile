@@ -1,5 +1,5 @@
 # `make demo` needs Python 3.11 or newer with pip and venv, git and make; everything else it brings.
-.PHONY: demo cluster test check soak pictures lock fix clean
+.PHONY: demo cluster test test-all check soak pictures lock fix clean
 SHELL = /bin/sh
 
 demo: ## serve a demonstration council on this machine; ARGS="--host 0.0.0.0 --port 8000" changes the address
@@ -10,10 +10,15 @@ cluster: ## run three hubs, PostgreSQL, Redis and nginx on this machine; ARGS="-
 	@scripts/install
 	@.venv/bin/python scripts/cluster.py $(ARGS)
 
-test: ## run the tests with real servers and a real browser; ARGS=office/guests runs one part, with its long tests
+test: ## run the quick tests, with real servers and a real browser; ARGS=office/guests runs one part, with its slow and long tests
 	@scripts/debian-packages
 	@scripts/install dev
 	@scripts/test $(ARGS)
+
+test-all: ## run the quick and the slow tests, and check their coverage
+	@scripts/debian-packages
+	@scripts/install dev
+	@scripts/test --all $(ARGS)
 
 check: ## check formatting, lint, types, imports, browser support, translations, nesting, lock files and docs
 	@scripts/install dev

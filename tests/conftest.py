@@ -15,14 +15,15 @@ from playwright.sync_api import sync_playwright
 import hatch_build
 from db.engine import OFFICE_FILE
 from office.kit.database.engine import open_office
+from office.kit.tables import apart
 from tests.browsing import QUICK, ROOT, started
 from tests.compiled import shared_templates, sharing_statements
-from tests.hub.forked import ForkedHub
+from tests.hub.forked import ForkedHub, read_table, start_server
 from tests.hub.served import Hub, a_hub
 from tests.machine import require
-from tests.migrated import lay_out
+from tests.migrated import lay_out, replay_migrations
 from tests.pace import Pace
-from tests.servers import Postgres, RedisServer, running
+from tests.servers import ON_POSTGRES, Postgres, RedisServer, running
 
 if TYPE_CHECKING:
     from collections.abc import AsyncIterator, Generator, Iterator
@@ -32,7 +33,7 @@ if TYPE_CHECKING:
     from playwright.sync_api import Browser as SyncBrowser
     from sqlalchemy import Engine
 
-pytest_plugins = ["tests.machine"]
+pytest_plugins = ["tests.machine", "tests.no_cover", "tests.parallel"]
 
 # Hubs of tests pass on no sound and no picture unless a test wants them to.
 os.environ["NGHITRUONG_MEDIA"] = "off"
@@ -52,11 +53,10 @@ BUSY = 4  # a test's time limit ends what hangs: a busy machine may take so many
 
 
 def pytest_sessionstart(session: pytest.Session) -> None:
+    if session.config.option.workers > 1:
+        start_server()  # one for all workers, which loads the product while pytest collects
     shared_templates()
-    if session.config.getoption("cov_source", None):
-        from tests.libraries import leave_untraced  # slow to load, and of no use otherwise
-
-        session.config.add_cleanup(leave_untraced().undo)
+    replay_migrations()
 
 
 @pytest.hookimpl(wrapper=True)
@@ -73,13 +73,13 @@ def pytest_collection() -> Generator[None, object, object]:
 
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """Mark what needs a browser; in the shared one tests run on the loop it was started on."""
+    """Browser tests are not traced, and run on the loop on which the shared browser was started."""
     for item in items:
         fixtures = getattr(item, "fixturenames", ())
         if "browser" in fixtures:
             item.add_marker(pytest.mark.asyncio(loop_scope="session"), append=False)
         if "browser" in fixtures or "chromium" in fixtures:
-            item.add_marker(pytest.mark.browser)
+            item.add_marker(pytest.mark.no_cover)
         if not item.get_closest_marker("soak"):
             _allow_for_a_busy_machine(item)
 
@@ -121,12 +121,11 @@ def chromium() -> Iterator[SyncBrowser]:
         browser.close()
 
 
-@pytest.fixture(autouse=True)
-def untraced_children(request: pytest.FixtureRequest) -> Iterator[None]:
-    """The mark `no_cover` holds for the processes that a test starts, too."""
+@pytest.fixture(scope="module", autouse=True)
+def forked_readers() -> Iterator[None]:
+    """Tables are read in a forked child. The kit's test of that child overrides this fixture."""
     with pytest.MonkeyPatch.context() as patch:
-        if request.node.get_closest_marker("no_cover"):
-            patch.delenv("COVERAGE_PROCESS_CONFIG", raising=False)
+        patch.setattr(apart, "_ask_child", read_table)
         yield
 
 
@@ -159,7 +158,7 @@ def office_postgres(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Postgr
         yield server
 
 
-@pytest.fixture(params=["sqlite", pytest.param("postgres", marks=pytest.mark.postgres)])
+@pytest.fixture(params=["sqlite", ON_POSTGRES])
 def office_url(request: pytest.FixtureRequest) -> Iterator[str]:
     """The `database_url` of `office_db`; empty for the file in `tmp_path`."""
     if request.param == "sqlite":

@@ -13,6 +13,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, TypeVar
 
 import psycopg
+import pytest
 from redis import Redis
 from redis.exceptions import RedisError
 
@@ -27,6 +28,8 @@ Some = TypeVar("Some", bound="Server")
 START_SECONDS = 60.0
 AS_ROOT = os.geteuid() == 0
 OWNER = "postgres"  # PostgreSQL does not run as root
+# A test's second run, after the one on SQLite, passes the same lines of Python.
+ON_POSTGRES = pytest.param("postgres", marks=[pytest.mark.slow, pytest.mark.no_cover])
 
 
 @contextmanager

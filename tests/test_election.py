@@ -45,7 +45,7 @@ if TYPE_CHECKING:
     from tests.delegate_ui.conftest import Tablet
     from tests.hub.served import Hub
 
-pytestmark = [pytest.mark.browser, pytest.mark.heavy, pytest.mark.timeout(120)]
+pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(120)]
 # How the 79 vote who are not at the tablet: the chief, then the three who stand for two seats.
 FIRST = ("yyyx",) * 39 + ("yyxy",) * 10 + ("xxxy",) * 20 + ("yyxx",) * 10
 SECOND = ("yx",) * 49 + ("xy",) * 30

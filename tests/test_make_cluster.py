@@ -23,7 +23,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterator
     from pathlib import Path
 
-pytestmark = [pytest.mark.heavy, pytest.mark.timeout(150)]
+pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(150)]
 
 START_SECONDS = 90.0
 BACK_SECONDS = 20.0

@@ -17,7 +17,7 @@ from tests.machine import needs
 if TYPE_CHECKING:
     from pathlib import Path
 
-pytestmark = [pytest.mark.heavy, needs("cc")]
+pytestmark = [pytest.mark.no_cover, needs("cc")]
 
 CLOCKS = """
 import multiprocessing, os, pathlib, subprocess, sys, time, psycopg, redis

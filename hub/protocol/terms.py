@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import inspect
+from functools import cache
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from msgspec import inspect as types
@@ -60,6 +61,7 @@ def bare(kind: types.Type) -> types.Type:
     return bare(kind.type) if isinstance(kind, types.Metadata) else kind
 
 
+@cache
 def struct_of(cls: type[Struct]) -> types.StructType:
     """Return what msgspec knows of a struct."""
     kind = bare(types.type_info(cls))

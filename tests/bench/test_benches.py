@@ -37,7 +37,7 @@ if TYPE_CHECKING:
     Figures = dict[str, Any]
 
 pytestmark = [
-    *(pytest.mark.heavy, pytest.mark.timeout(120)),
+    *(pytest.mark.no_cover, pytest.mark.timeout(120)),
     pytest.mark.usefixtures("bundled"),
 ]
 

@@ -8,7 +8,6 @@ from tests.hub.served import closed_port
 
 
 @pytest.mark.long
-@pytest.mark.heavy
 @pytest.mark.timeout(300)
 @pytest.mark.usefixtures("bundled")
 def test_a_crowd_gets_the_picture_beside_a_vote(tmp_path, monkeypatch):

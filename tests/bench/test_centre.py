@@ -6,7 +6,6 @@ from bench import centre
 
 pytestmark = [
     pytest.mark.long,
-    pytest.mark.heavy,
     pytest.mark.timeout(900),
     pytest.mark.usefixtures("bundled"),
 ]

@@ -11,7 +11,7 @@ from bench import clips
 if TYPE_CHECKING:
     from pathlib import Path
 
-pytestmark = [pytest.mark.heavy, pytest.mark.timeout(120)]
+pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(120)]
 
 
 @pytest.mark.long

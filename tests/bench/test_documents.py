@@ -4,7 +4,7 @@ import pytest
 
 from bench import documents, documents_search, office, rounds
 
-pytestmark = [pytest.mark.heavy, pytest.mark.timeout(120), pytest.mark.usefixtures("bundled")]
+pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(120), pytest.mark.usefixtures("bundled")]
 
 
 @pytest.mark.long

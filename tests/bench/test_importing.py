@@ -12,7 +12,7 @@ from bench import importing
 if TYPE_CHECKING:
     from pathlib import Path
 
-pytestmark = [pytest.mark.heavy, pytest.mark.timeout(180)]
+pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(180)]
 
 
 @pytest.mark.long

@@ -16,7 +16,6 @@ if TYPE_CHECKING:
     from tests.pace import Pace
 
 pytestmark = [
-    pytest.mark.browser,
     pytest.mark.timeout(120),
     pytest.mark.usefixtures("loopback_kept"),
 ]

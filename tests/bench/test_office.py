@@ -8,7 +8,7 @@ from bench import clerks, office, rounds
 from tests.hub.cli.typed import asked, done
 from tests.servers import wait_until
 
-pytestmark = [pytest.mark.heavy, pytest.mark.timeout(120), pytest.mark.usefixtures("bundled")]
+pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(120), pytest.mark.usefixtures("bundled")]
 
 
 @contextmanager

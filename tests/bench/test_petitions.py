@@ -6,7 +6,6 @@ from bench import petitions
 
 pytestmark = [
     pytest.mark.long,
-    pytest.mark.heavy,
     pytest.mark.timeout(600),
     pytest.mark.usefixtures("bundled"),
 ]

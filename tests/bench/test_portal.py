@@ -5,7 +5,7 @@ import pytest
 from bench import office, portal, portal_live, rounds
 from tests.hub.cli.typed import asked, done
 
-pytestmark = [pytest.mark.heavy, pytest.mark.timeout(180), pytest.mark.usefixtures("bundled")]
+pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(180), pytest.mark.usefixtures("bundled")]
 
 
 @pytest.mark.long

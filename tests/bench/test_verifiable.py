@@ -4,7 +4,7 @@ import pytest
 
 from bench import verifiable
 
-pytestmark = [pytest.mark.long, pytest.mark.browser, pytest.mark.usefixtures("bundled")]
+pytestmark = [pytest.mark.long, pytest.mark.usefixtures("bundled")]
 
 
 def test_a_vote_is_timed_from_its_opening_to_its_count(tmp_path):

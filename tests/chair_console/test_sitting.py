@@ -32,7 +32,7 @@ if TYPE_CHECKING:
 
     from tests.chair_console.chamber import Chamber
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(60)]
+pytestmark = pytest.mark.timeout(60)
 REGISTERED = (CHAIR, OpenRegistration())
 
 

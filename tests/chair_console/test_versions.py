@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 
     from tests.chair_console.chamber import Chamber
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(90)]
+pytestmark = pytest.mark.timeout(90)
 BEGUN = (CHAIR, StartItem(item=RESOLUTION))
 
 

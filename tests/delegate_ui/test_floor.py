@@ -23,7 +23,7 @@ from tests.delegate_ui.sitting import CHAIR, CLERK, HA, INVITEE, SECRETARY, SITT
 if TYPE_CHECKING:
     from tests.delegate_ui.conftest import Hall
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(60)]
+pytestmark = pytest.mark.timeout(60)
 
 TALKING = (OPENED, present(*OTHERS, HA), DISCUSSED, (CHAIR, OpenRegistration()))
 

@@ -37,7 +37,7 @@ if TYPE_CHECKING:
 
     from tests.delegate_ui.conftest import Hall, Tablet
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(180)]
+pytestmark = pytest.mark.timeout(180)
 
 WORKERS = "async () => (await navigator.serviceWorker.getRegistrations()).length"
 

@@ -29,7 +29,7 @@ if TYPE_CHECKING:
 
     from tests.delegate_ui.conftest import Hall, Tablet
 
-pytestmark = [pytest.mark.browser, pytest.mark.long, pytest.mark.timeout(180)]
+pytestmark = [pytest.mark.long, pytest.mark.timeout(180)]
 
 CLERKS = By("VP1", "")
 NOTHING = "Máy này không giữ tài liệu nào"

@@ -23,7 +23,7 @@ from tests.delegate_ui.test_look import looked_over
 if TYPE_CHECKING:
     from tests.delegate_ui.conftest import Hall, Tablet
 
-pytestmark = [pytest.mark.browser, pytest.mark.long, pytest.mark.timeout(120)]
+pytestmark = [pytest.mark.long, pytest.mark.timeout(120)]
 
 # In the moment in which the vote appears: one whole press, and one finger that stays down.
 HASTY = """() => new MutationObserver((_, watcher) => {

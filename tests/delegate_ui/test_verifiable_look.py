@@ -10,7 +10,7 @@ from tests.delegate_ui.test_sheet import gold
 from tests.delegate_ui.test_verifiable import MEMBER, reads
 from tests.hub.verifiable.council import MEMBERS
 
-pytestmark = [pytest.mark.browser, pytest.mark.long, pytest.mark.timeout(180)]
+pytestmark = [pytest.mark.long, pytest.mark.timeout(180)]
 
 LOOKS = looks(("landscape", "light"), seldom=[("phone", "dark"), ("portrait", "light")])
 

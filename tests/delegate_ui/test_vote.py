@@ -29,7 +29,7 @@ from tests.delegate_ui.test_look import looked_over
 if TYPE_CHECKING:
     from tests.delegate_ui.conftest import Hall, Tablet
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(60)]
+pytestmark = pytest.mark.timeout(60)
 
 VOTING = (OPENED, present(*OTHERS, HA), (CHAIR, StartItem(item=RESOLUTION)))
 PLACES = """[...document.querySelectorAll('.ch')]

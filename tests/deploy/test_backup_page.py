@@ -12,7 +12,7 @@ from tests.servers import wait_until
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-pytestmark = [pytest.mark.heavy, pytest.mark.timeout(400)]
+pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(400)]
 
 READY_SECONDS = 60.0
 DATA = "/var/lib/nghitruong"

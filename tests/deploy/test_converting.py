@@ -10,7 +10,7 @@ from tests.deploy.test_backup_page import COMMAND, DATA
 from tests.office.documents.pipeline.samples import PROSE, docx_of
 from tests.pcs import some_pcs
 
-pytestmark = [pytest.mark.heavy, pytest.mark.long, pytest.mark.timeout(400)]
+pytestmark = [pytest.mark.long, pytest.mark.timeout(400)]
 
 # Each unit as it is shipped, but with one import in the place of the hub.
 # The read-only root shows that systemd does confine it here.

@@ -6,7 +6,7 @@ from tests.deploy.test_backup_page import BEFORE, COMMAND, DATA, serves
 from tests.pcs import PC, some_pcs
 from tests.servers import wait_until
 
-pytestmark = [pytest.mark.heavy, pytest.mark.long, pytest.mark.timeout(600)]
+pytestmark = [pytest.mark.long, pytest.mark.timeout(600)]
 SECONDS = 120
 KILL = "kill -KILL $(systemctl show --value -p MainPID nghitruong)"
 

@@ -24,7 +24,7 @@ if TYPE_CHECKING:
     from tests.hub.served import Hub
 
 __all__ = ["machines"]
-pytestmark = [pytest.mark.browser, pytest.mark.heavy, pytest.mark.timeout(180)]
+pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(180)]
 
 ARTEFACTS = ROOT / "artefacts/standby"
 REASON = "Máy dự phòng hỏng nguồn, đồng chí Chủ tịch đã đồng ý"

@@ -15,7 +15,7 @@ from tests.servers import wait_until
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-pytestmark = [pytest.mark.heavy, pytest.mark.timeout(600)]
+pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(600)]
 
 PLACE = re.compile(r"\*\*(On both PCs|At A|At B)\b")
 READY_SECONDS = 60.0

@@ -40,7 +40,7 @@ def tell(act: Act) -> None:
     print(act)
 
 
-@pytest.mark.heavy
+@pytest.mark.no_cover
 @pytest.mark.timeout(240)
 @pytest.mark.parametrize(
     "faults",

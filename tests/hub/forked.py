@@ -1,30 +1,52 @@
-"""Hubs forked from a process that has everything loaded: real ones, that are there sooner."""
+"""Real processes that start quickly, because they are forked from one that has loaded the product.
+
+Loading it takes a new interpreter about two seconds, which is more than most tests need in all.
+"""
 
 from __future__ import annotations
 
+import asyncio
 import multiprocessing
 import os
+import pickle
 import signal
 import subprocess
 import sys
+from multiprocessing import forkserver
+from multiprocessing.connection import Connection
+from tempfile import TemporaryFile
 from typing import TYPE_CHECKING
 
+from hub.__main__ import main
+from hub.app import worker_process
+from office.kit import makers
+from office.kit.tables import apart, apart_child, limits
 from tests.hub.measuring import measured
+from tests.pace import PATIENCE
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
 _forking = multiprocessing.get_context("forkserver")
 _forking.set_forkserver_preload(["tests.hub.warmed"])
+_server = forkserver._forkserver
 
 
-class ForkedHub:
-    """The command `nghitruong` in a process of its own; used as a `subprocess.Popen` is."""
+class ForkedProcess:
+    """A function in a process of its own; used as a `subprocess.Popen` is.
 
-    def __init__(self, arguments: Sequence[str], environment: Mapping[str, str]) -> None:
-        told = (tuple(arguments), dict(environment))
+    `streams` are the files for its standard input, output and error, as far as they are given.
+    """
+
+    def __init__(self, function, arguments, environment, streams=()) -> None:
+        start_server()
+        # multiprocessing passes a descriptor on only as a Connection.
+        passed = [Connection(os.dup(stream.fileno())) for stream in streams]
+        told = (function, arguments, dict(environment), passed)
         self._process = _forking.Process(target=_run, args=told, daemon=True)
         self._process.start()
+        for one in passed:
+            one.close()
 
     @property
     def pid(self) -> int:
@@ -34,7 +56,7 @@ class ForkedHub:
     def poll(self) -> int | None:
         return self._process.exitcode
 
-    def wait(self, timeout: float | None = None) -> int:
+    def wait(self, timeout: float | None = PATIENCE) -> int:
         self._process.join(timeout)
         if self._process.exitcode is None:
             raise subprocess.TimeoutExpired("nghitruong", timeout or 0)
@@ -51,13 +73,95 @@ class ForkedHub:
         self.send_signal(signal.SIGKILL)
 
 
-def _run(arguments: Sequence[str], environment: Mapping[str, str]) -> None:
-    from hub.__main__ import main
+class ForkedHub(ForkedProcess):
+    """The command `nghitruong`. Its worker, file makers and table readers are forked too.
 
+    The kit's own tests start those as the product does.
+    """
+
+    def __init__(self, arguments: Sequence[str], environment: Mapping[str, str]) -> None:
+        start_server()
+        key = getattr(_server, "_forkserver_authkey", None)  # from Python 3.14 on
+        super().__init__(_run_hub, (tuple(arguments), key), environment)
+
+
+def run_command(*arguments, **environment) -> subprocess.CompletedProcess[str]:
+    """Run `nghitruong` to its end, and return its status and output."""
+    words = [str(one) for one in arguments]
+    status, out, err = _run_to_end(main, (words,), os.environ | environment)
+    return subprocess.CompletedProcess(words, status, out.decode(), err.decode())
+
+
+def read_table(call: bytes) -> bytes:
+    """Stand in for `apart._ask_child`: the same child with the same limits, but forked."""
+    bounds = limits.MEMORY_LIMIT, limits.SECONDS_LIMIT
+    status, out, err = _run_to_end(apart_child.main, bounds, os.environ, call)
+    assert status == 0, err.decode()
+    return out
+
+
+def start_server() -> None:
+    """Start the process that forks all others, unless this one has it or has inherited it."""
+    # It is not measured: pytest's own process imports the same modules.
+    config = os.environ.pop("COVERAGE_PROCESS_CONFIG", None)
+    _server.ensure_running()
+    _share_server()
+    if config:
+        os.environ["COVERAGE_PROCESS_CONFIG"] = config
+
+
+def _share_server() -> None:
+    # multiprocessing would start another server in each process that is not this one's parent.
+    _server.ensure_running = lambda: None
+
+
+def _run_to_end(function, arguments, environment, given=b""):
+    with TemporaryFile() as stdin, TemporaryFile() as out, TemporaryFile() as err:
+        stdin.write(given)
+        stdin.seek(0)
+        process = ForkedProcess(function, arguments, environment, (stdin, out, err))
+        try:
+            status = process.wait()
+        finally:
+            process.kill()
+        out.seek(0)
+        err.seek(0)
+        return status, out.read(), err.read()
+
+
+def _run(function, arguments, environment, streams) -> None:
     os.environ.clear()
     os.environ.update(environment)
     os.dup2(os.open(os.devnull, os.O_WRONLY), 1)
-    with measured():
-        # Its children load the product anew, which takes twice as long when it is traced.
+    for number, stream in enumerate(streams):
+        with stream:
+            os.dup2(stream.fileno(), number)
+    with open(0, closefd=False) as sys.stdin, measured():
+        # Its children are not measured: tracing would double their time.
         os.environ.pop("COVERAGE_PROCESS_CONFIG", None)
-        sys.exit(main(arguments))
+        sys.exit(function(*arguments))
+
+
+def _run_hub(arguments, key) -> int:
+    _share_server()
+    _server._forkserver_authkey = key
+    multiprocessing.current_process().daemon = False  # or it may start no process
+    apart._ask_child = read_table
+    makers._start_child = _start_maker
+    worker_process.run_watched = _run_watched
+    return main(arguments)
+
+
+def _start_maker():
+    ours, theirs = multiprocessing.Pipe()
+    with theirs:
+        return ForkedProcess(makers._answer_calls, (), os.environ, [theirs]), ours
+
+
+async def _run_watched(command, settings) -> int:
+    words = [command, "--watched", "--data", str(settings.data_dir)]
+    theirs, ours = multiprocessing.Pipe(duplex=False)
+    with ours, theirs:
+        process = ForkedProcess(main, (words,), os.environ, [theirs])
+        os.write(ours.fileno(), pickle.dumps(settings))
+        return await asyncio.to_thread(process.wait, None)  # it ends when the pipe is closed

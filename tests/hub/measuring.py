@@ -28,8 +28,6 @@ def prepare(templates: Iterable[str]) -> None:
 @contextmanager
 def measured() -> Iterator[None]:
     """Measure the block, if the environment asks for it."""
-    if inherited := coverage.Coverage.current():
-        inherited.stop()  # or it would trace whenever ours does not, and save nothing of it
     ours = coverage.process_startup(force=True)
     try:
         yield

@@ -32,6 +32,7 @@ from hub.demo.screen import SocketScreen
 from hub.meeting.base import HUB_ACTOR, Asked, Command
 from hub.meeting.sitting.session import PlanSession
 from hub.meeting.state.meeting import Meeting
+from tests.compiled import sharing_statements
 from tests.hub.meeting.sentences import ADMIN, plan
 from tests.migrated import lay_out
 from tests.pace import PATIENCE
@@ -132,6 +133,8 @@ class Hub:
         if not (database := environment.get("DATABASE_URL", "")):
             lay_out(data / LIVE_FILE)
         self.engine = live_engine(data, database)
+        if not database:
+            sharing_statements(self.engine)
         upgrade(self.engine)
         chosen = settings.load(data, self.environment, host="127.0.0.1", port=self.port)
         self.doors = Doors(self.engine, load_key(chosen.keys_dir, environment), chosen)

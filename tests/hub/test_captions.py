@@ -97,7 +97,6 @@ async def test_captions_are_not_journaled_and_end_with_a_secret(hub: Hub, model:
 
 
 @pytest.mark.long
-@pytest.mark.heavy
 async def test_captions_reach_other_hubs_and_edges_until_the_doors_close(
     halls: Halls, model: Path
 ) -> None:
@@ -126,7 +125,6 @@ class Voice(Tone):
 
 
 @pytest.mark.long
-@pytest.mark.heavy
 async def test_captions_follow_a_recording_while_it_grows(
     hub: Hub, model: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 
 pytestmark = [
     needs("libfaketime", "openssl"),
-    pytest.mark.heavy,
+    pytest.mark.no_cover,
 ]
 DAY = 86_400
 

@@ -40,7 +40,7 @@ if TYPE_CHECKING:
     from hub.demo.screen import SocketScreen
     from tests.hub.served import Hub
 
-pytestmark = [pytest.mark.heavy, pytest.mark.timeout(120)]
+pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(120)]
 
 HUBS = 3
 OPEN = 31  # sessions beside the one under way

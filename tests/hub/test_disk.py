@@ -35,7 +35,7 @@ if TYPE_CHECKING:
     from tests.pace import Pace
 
 pytestmark = [
-    pytest.mark.heavy,
+    pytest.mark.no_cover,
     pytest.mark.timeout(120),
     needs("mounts"),
 ]

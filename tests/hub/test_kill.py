@@ -29,7 +29,7 @@ if TYPE_CHECKING:
     from collections.abc import AsyncIterator
     from pathlib import Path
 
-pytestmark = [pytest.mark.heavy, pytest.mark.timeout(600)]
+pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(600)]
 
 LONGEST_LIFE = 0.8  # seconds of voting before a kill
 BACK_SECONDS = 3.0  # until every screen is there again once the hub answers

@@ -8,11 +8,12 @@ import sys
 
 import pytest
 
+from tests.hub.forked import run_command
 from tests.pace import PATIENCE
 
 COMMANDS = ("demo", "serve", "import", "verify", "export", "backup", "restore")
 
-pytestmark = pytest.mark.heavy
+pytestmark = pytest.mark.no_cover
 
 
 def nghitruong(*arguments: str, language: str = "vi_VN.UTF-8") -> subprocess.CompletedProcess[str]:
@@ -33,7 +34,7 @@ def test_help_names_every_command_in_both_languages() -> None:
 
 @pytest.mark.parametrize("command", COMMANDS)
 def test_every_command_explains_its_options(command: str) -> None:
-    answer = nghitruong(command, "--help")
+    answer = run_command(command, "--help")
     assert answer.returncode == 0
     assert "--data" in answer.stdout
     assert "--json" in answer.stdout
@@ -41,6 +42,6 @@ def test_every_command_explains_its_options(command: str) -> None:
 
 @pytest.mark.parametrize("arguments", [[], ["unheard-of"], ["import"]])
 def test_a_wrong_call_ends_with_2_and_says_why_on_stderr(arguments: list[str]) -> None:
-    answer = nghitruong(*arguments)
+    answer = run_command(*arguments)
     assert (answer.returncode, answer.stdout) == (2, "")
     assert "usage: nghitruong" in answer.stderr

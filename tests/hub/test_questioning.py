@@ -18,6 +18,7 @@ from hub.meeting.questioning.questioning import AskAgain, RegisterQuestion
 from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.speaking.floor import EndSpeech, GiveFloor
 from hub.meeting.speaking.registration import OpenRegistration
+from tests.hub.forked import ForkedHub
 from tests.hub.meeting.askings import FARMING, QUESTIONING, questioning_plan
 from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES, SECRETARY
 from tests.hub.served import Hub
@@ -81,7 +82,7 @@ class Desk:
 
 @pytest.mark.no_cover
 async def test_a_round_with_all_the_council_registered(tmp_path: Path) -> None:
-    hub = Hub(tmp_path / "data")
+    hub = Hub(tmp_path / "data", ForkedHub)
     hub.prepare(questioning_plan(), *SCRIPT)
     try:
         hub.start()

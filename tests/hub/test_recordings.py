@@ -14,6 +14,7 @@ from hub.app.recordings import Recordings
 from hub.keeper import Keeper
 from hub.meeting.media.clips import ASKED, Step
 from media.clips.desk import LOCK, Desk
+from tests.hub.forked import ForkedHub
 from tests.hub.served import Hub, a_hub
 from tests.media.clips.tones import Recording, tone
 from tests.office.session.recordings.recorded import held
@@ -25,14 +26,14 @@ if TYPE_CHECKING:
 
     from hub.meeting.state.meeting import Meeting
 
-pytestmark = [pytest.mark.timeout(120), pytest.mark.heavy]
+pytestmark = [pytest.mark.timeout(120), pytest.mark.no_cover]
 
 
 @pytest.fixture
 def hub(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Hub]:
     for name in ("LOOK_SECONDS", "QUIET_SECONDS"):
         monkeypatch.setattr(recordings, name, 0.05)
-    with a_hub(tmp_path) as made:
+    with a_hub(tmp_path, ForkedHub) as made:
         yield made
 
 

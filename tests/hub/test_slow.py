@@ -24,7 +24,7 @@ if TYPE_CHECKING:
     from hub.demo.screen import SocketScreen
     from tests.pace import Pace
 
-pytestmark = [pytest.mark.heavy, pytest.mark.timeout(180)]
+pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(180)]
 
 READING, DEAF = 90, 10
 MEASURED = 30

@@ -34,7 +34,7 @@ if TYPE_CHECKING:
 
     from tests.media.devices import Device, World
 
-pytestmark = [pytest.mark.heavy, pytest.mark.timeout(90), pytest.mark.usefixtures("bundled")]
+pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(90), pytest.mark.usefixtures("bundled")]
 A82, A83, ROOM = Party(person="A82"), Party(person="A83"), Party(room="hall")
 BEGUN = [(CHAIR, OpenSitting(sitting="B1"))] + [
     (who, CheckIn(sitting="B1")) for who in ("A82", "A83")

@@ -23,7 +23,6 @@ if TYPE_CHECKING:
 
 pytestmark = [
     pytest.mark.soak,  # chance decides: a request for what was lost may be lost as well
-    pytest.mark.browser,
     pytest.mark.timeout(60),
     pytest.mark.asyncio(loop_scope="session"),
 ]

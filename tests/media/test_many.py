@@ -32,7 +32,7 @@ if TYPE_CHECKING:
 
 pytestmark = [
     pytest.mark.alone,
-    pytest.mark.browser,
+    pytest.mark.no_cover,
     pytest.mark.timeout(120),
     pytest.mark.usefixtures("bundled", "loopback"),
     pytest.mark.asyncio(loop_scope="session"),

@@ -38,8 +38,7 @@ if TYPE_CHECKING:
     from tests.pace import Pace
 
 pytestmark = [
-    pytest.mark.paired,  # two whole browsers that send and play
-    pytest.mark.browser,
+    pytest.mark.no_cover,
     pytest.mark.timeout(120),
     pytest.mark.usefixtures("bundled"),
     pytest.mark.asyncio(loop_scope="session"),

@@ -26,7 +26,7 @@ if TYPE_CHECKING:
 
 __all__ = ["hall"]
 pytestmark = [
-    pytest.mark.browser,
+    pytest.mark.no_cover,
     pytest.mark.timeout(180),
     pytest.mark.usefixtures("bundled"),
     pytest.mark.asyncio(loop_scope="session"),

@@ -51,7 +51,7 @@ if TYPE_CHECKING:
     from tests.media.through_hub import HybridScreen
 
 pytestmark = [
-    pytest.mark.browser,
+    pytest.mark.no_cover,
     pytest.mark.timeout(120),
     pytest.mark.usefixtures("bundled"),
     pytest.mark.asyncio(loop_scope="session"),
@@ -196,7 +196,6 @@ async def falls_silent(tablet: Page, desk: Page, chair: HybridScreen) -> None:
 
 
 @pytest.mark.long
-@pytest.mark.paired  # five screens with moving pictures
 async def test_the_hall_and_a_remote_room_meet(screens: Screens) -> None:
     chair = await screens.hall.screen(CHAIR, "desk")
     technician = await screens.open("/desk", TECHNICIAN, Door.DESK, (1366, 768))

@@ -19,7 +19,6 @@ from tests.office.documents.papers import papers_in
 __all__ = ["hall", "screens", "talking"]  # fixtures
 
 pytestmark = [
-    pytest.mark.browser,
     pytest.mark.long,
     pytest.mark.timeout(120),
     pytest.mark.usefixtures("bundled"),

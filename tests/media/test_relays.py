@@ -138,7 +138,7 @@ def behind(relay: int) -> dict[str, str]:
     }
 
 
-@pytest.mark.browser
+@pytest.mark.no_cover
 @pytest.mark.timeout(120)
 @pytest.mark.usefixtures("bundled")
 @pytest.mark.asyncio(loop_scope="session")

@@ -120,7 +120,6 @@ async def held_by(page: Page) -> dict[str, float]:
 
 
 @pytest.mark.soak
-@pytest.mark.browser
 @pytest.mark.usefixtures("bundled")
 @pytest.mark.timeout(MINUTES * 60 + 900)
 async def test_three_hours_of_a_hybrid_sitting_leave_nothing_behind(tmp_path: Path) -> None:

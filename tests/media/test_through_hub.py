@@ -31,7 +31,7 @@ if TYPE_CHECKING:
 
     from hub.meeting.base import Command
 
-pytestmark = [pytest.mark.heavy, pytest.mark.timeout(90), pytest.mark.usefixtures("bundled")]
+pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(90), pytest.mark.usefixtures("bundled")]
 NAMED = {"0": "voice", "1": "thumbnail", "2": "full"}
 A82, A83, ROOM = Party(person="A82"), Party(person="A83"), Party(room="hall")
 SITE = Party(room="remote1")

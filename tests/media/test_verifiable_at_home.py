@@ -16,7 +16,7 @@ from tests.media.machines import a_machine, allow_devices
 from tests.media.test_afar import entered
 from tests.media.through_hub import a_hall
 
-pytestmark = [pytest.mark.browser, pytest.mark.long, pytest.mark.timeout(180)]
+pytestmark = [pytest.mark.long, pytest.mark.timeout(180)]
 
 AT_HOME, IN_HALL = "A84", MEMBERS[1:]
 

@@ -35,7 +35,7 @@ if TYPE_CHECKING:
     from pathlib import Path
 
 pytestmark = [
-    pytest.mark.browser,
+    pytest.mark.no_cover,
     pytest.mark.timeout(180),
     pytest.mark.usefixtures("bundled", "loopback"),
     pytest.mark.asyncio(loop_scope="session"),

@@ -13,6 +13,7 @@ from hub.auth import accounts, audit
 from hub.auth.doors import Door
 from hub.keeper import Keeper
 from office.kit.database.engine import open_office
+from tests.compiled import sharing_statements
 from tests.hub.forked import ForkedHub
 from tests.hub.served import Hub
 from tests.hub.web.guests import Guest, forms_of, where
@@ -107,7 +108,7 @@ class Secretariat:
     @contextmanager
     def tables(self) -> Iterator[Engine]:
         """Give the office's database, beside the hub."""
-        engine = open_office(self.hub.data)
+        engine = sharing_statements(open_office(self.hub.data))
         try:
             yield engine
         finally:

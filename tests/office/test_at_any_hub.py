@@ -33,7 +33,7 @@ if TYPE_CHECKING:
 SEATS = f"{ONE}/seats"
 SMALL = SeatPlan(width=9, height=9, seats=(Seat(id="Z9", label="Z9", x=1, y=1),))
 
-pytestmark = pytest.mark.heavy
+pytestmark = pytest.mark.no_cover
 
 
 @pytest.fixture

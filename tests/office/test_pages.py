@@ -40,7 +40,7 @@ def test_every_page_says_beside_its_tests_who_reaches_it() -> None:
 
 
 @pytest.mark.timeout(60)
-@pytest.mark.heavy
+@pytest.mark.no_cover
 @pytest.mark.parametrize("person", ROLES)
 def test_each_of_a_session_reaches_their_pages_and_no_other(
     office: Secretariat, person: str

@@ -28,7 +28,6 @@ def when_over(office: Secretariat, clerk: Visitor) -> str:
     return clerk.open(PAGE).text
 
 
-@pytest.mark.heavy
 @pytest.mark.long
 def test_it_runs_to_its_report(office: Secretariat) -> None:
     few = tuple(one for one in people() if one.id not in (*DELEGATES[6:], "B1"))

@@ -26,7 +26,7 @@ if TYPE_CHECKING:
     from tests.hub.served import Hub
 
 __all__ = ["halls", "model"]
-pytestmark = [pytest.mark.browser, pytest.mark.long, pytest.mark.heavy, pytest.mark.timeout(240)]
+pytestmark = [pytest.mark.long, pytest.mark.timeout(240)]
 PHONE: ViewportSize = {"width": 390, "height": 844}
 
 

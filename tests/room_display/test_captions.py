@@ -22,7 +22,7 @@ if TYPE_CHECKING:
     from tests.room_display.conftest import Chamber
 
 __all__ = ["model"]
-pytestmark = [pytest.mark.browser, pytest.mark.long, pytest.mark.asyncio(loop_scope="session")]
+pytestmark = [pytest.mark.long, pytest.mark.asyncio(loop_scope="session")]
 SAID = "Kính thưa các vị đại biểu. Tôi đồng ý với báo cáo về tình hình kinh tế xã hội năm nay."
 
 

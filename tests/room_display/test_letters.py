@@ -38,7 +38,7 @@ from tests.room_display.measuring import lines, number_of_lines, readable
 if TYPE_CHECKING:
     from tests.room_display.conftest import Chamber, Past
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(90)]
+pytestmark = pytest.mark.timeout(90)
 
 HD, SMALL, LARGE = (1920, 1080), (1366, 768), (3840, 2160)
 NOTICE = "Mời các đại biểu tập trung tại sảnh A. Phiên họp tiếp tục lúc 14 giờ 00."

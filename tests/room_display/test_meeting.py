@@ -37,7 +37,7 @@ if TYPE_CHECKING:
 
     from tests.room_display.conftest import Chamber
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(90)]
+pytestmark = pytest.mark.timeout(90)
 REASON = "Theo đề nghị của Thường trực"
 
 

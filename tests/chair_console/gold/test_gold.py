@@ -60,7 +60,6 @@ def numbered(*numbers: int) -> set[str]:
     return {f"i{number}" for number in numbers}
 
 
-@pytest.mark.shared
 @pytest.mark.parametrize("seed", range(3))
 def test_the_real_session(key: GoldKey, seed: int) -> None:
     walk = Walk(plan_of(read_session(real("session.json")).plan), key, Random(seed))

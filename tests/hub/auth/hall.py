@@ -50,7 +50,7 @@ class Hall:
         lay_out(folder / LIVE_FILE)
         self.engine = sharing_statements(live_engine(folder))
         upgrade(self.engine)
-        self.office = open_office(folder)
+        self.office = sharing_statements(open_office(folder))
         self.key = keys.load_key(folder / "keys")
         self.doors = self._doors(Settings(data_dir=folder))
         self.shown_out: list[str] = []

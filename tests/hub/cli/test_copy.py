@@ -3,24 +3,22 @@
 from __future__ import annotations
 
 import json
-import os
-import subprocess
-import sys
 from typing import TYPE_CHECKING, Any
 
 import pytest
 
 from hub.meeting.kinds import Form
 from tests.hub.crowd import prepare_vote
-from tests.hub.forked import ForkedHub
+from tests.hub.forked import ForkedHub, run_command
 from tests.hub.served import a_hub, closed_port
 
 if TYPE_CHECKING:
+    import subprocess
     from pathlib import Path
 
     from tests.servers import Postgres
 
-pytestmark = [pytest.mark.heavy, pytest.mark.timeout(120)]
+pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(120)]
 
 
 @pytest.fixture
@@ -32,11 +30,7 @@ def folder(tmp_path: Path) -> Path:
 
 
 def nghitruong(*arguments: object, **environment: str) -> subprocess.CompletedProcess[str]:
-    command = [sys.executable, "-m", "hub", *map(str, arguments)]
-    known = os.environ | {"NGHITRUONG_LANGUAGE": "en"} | environment
-    return subprocess.run(
-        command, env=known, capture_output=True, text=True, timeout=60, check=False
-    )
+    return run_command(*arguments, **{"NGHITRUONG_LANGUAGE": "en"} | environment)
 
 
 def heads(told: subprocess.CompletedProcess[str]) -> dict[int, str]:

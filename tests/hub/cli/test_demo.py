@@ -11,7 +11,7 @@ from tests.hub.cli.running import children_of, gone, running, status_of
 from tests.hub.cli.typed import asked, done, stopped, typed
 from tests.hub.served import Hub, free_port
 
-pytestmark = [pytest.mark.timeout(120), pytest.mark.heavy]
+pytestmark = [pytest.mark.timeout(120), pytest.mark.no_cover]
 
 ROLES = [
     "administrator",

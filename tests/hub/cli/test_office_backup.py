@@ -80,7 +80,6 @@ def data(hub):
     return hub.data
 
 
-@pytest.mark.postgres
 @pytest.mark.long
 def test_all_of_it_arrives_by_every_way_between_both_databases(data, stick, postgres, tmp_path):
     digest, before = work(data), everything(data)

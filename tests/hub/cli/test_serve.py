@@ -15,7 +15,7 @@ from tests.hub.served import free_port
 if TYPE_CHECKING:
     from pathlib import Path
 
-pytestmark = [pytest.mark.timeout(120), pytest.mark.heavy]
+pytestmark = [pytest.mark.timeout(120), pytest.mark.no_cover]
 
 
 def serve(data: Path, *more: str) -> list[str]:

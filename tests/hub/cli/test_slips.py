@@ -28,7 +28,7 @@ if TYPE_CHECKING:
     from tests.hub.served import Hub
     from tests.pace import Pace
 
-pytestmark = [pytest.mark.timeout(120), pytest.mark.heavy]
+pytestmark = [pytest.mark.timeout(120), pytest.mark.no_cover]
 
 MORTAL = ("setpriv", "--bounding-set=-all", "--inh-caps=-all") if AS_ROOT else ()
 NOBODY = 65534

@@ -104,7 +104,7 @@ def test_a_server_that_is_away_says_nothing_against_the_record(tmp_path: Path) -
     assert "secret" not in told.stderr
 
 
-@pytest.mark.heavy
+@pytest.mark.no_cover
 def test_a_database_that_is_no_record_or_shut(postgres: Postgres, tmp_path: Path) -> None:
     database = postgres.new_database("empty")
     told = stopped(asked("verify", "--data", tmp_path, DATABASE_URL=database))

@@ -15,7 +15,6 @@ if TYPE_CHECKING:
 
     from tests.hub.client.conftest import Wall
 
-pytestmark = pytest.mark.browser
 
 ARTEFACTS = ROOT / "artefacts/gallery"
 PLACES = looks(

@@ -40,7 +40,7 @@ if TYPE_CHECKING:
 
     from tests.media.machines import Machine
 
-pytestmark = [pytest.mark.timeout(240), pytest.mark.heavy, pytest.mark.usefixtures("bundled")]
+pytestmark = [pytest.mark.timeout(240), pytest.mark.no_cover, pytest.mark.usefixtures("bundled")]
 HOME, ROOM = f"person/{cast.FIGURE_AT_HOME}", f"room/{cast.FIGURES_ROOM}"
 ALL = {HOME, ROOM, "room/hall"}
 Links = dict[str, str]
@@ -116,7 +116,6 @@ async def next_sitting(desk: MediaScreen) -> None:
     await desk.ask(OpenSitting(sitting=desk.parts["attendance"]["sitting"]))
 
 
-@pytest.mark.browser
 @pytest.mark.long
 async def test_the_wall_shows_and_plays_them_at_once_after_a_break_and_in_the_next_sitting(
     links: Links,
@@ -138,7 +137,6 @@ async def test_the_wall_shows_and_plays_them_at_once_after_a_break_and_in_the_ne
         await hall_hears(desk, HOME)
 
 
-@pytest.mark.browser
 @pytest.mark.parametrize(
     "role",
     [

@@ -35,7 +35,7 @@ if TYPE_CHECKING:
     from tests.hub.edge.edges import Edge
     from tests.hub.served import Hub
 
-pytestmark = [pytest.mark.heavy, pytest.mark.timeout(120)]
+pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(120)]
 
 MOST = 200  # messages looked at: beats never end
 # Who knocks, as whom, asking for what; and with which code and word the socket is closed.

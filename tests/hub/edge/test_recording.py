@@ -28,7 +28,7 @@ if TYPE_CHECKING:
     from tests.hub.edge.conftest import Halls
     from tests.hub.edge.edges import Edge
 
-pytestmark = [pytest.mark.heavy, pytest.mark.timeout(120)]
+pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(120)]
 
 OFF = {"on": False}
 

@@ -59,7 +59,7 @@ async def a_vote(chair: SocketScreen, program: asyncio.subprocess.Process) -> No
     await told(program, "Thông qua: not passed, 1 of 85 in favour")
 
 
-@pytest.mark.heavy
+@pytest.mark.no_cover
 async def test_it_signs_in_votes_and_tells_the_result(tmp_path: Path) -> None:
     program = tmp_path / "delegate.py"
     program.write_text(example(), encoding="utf-8")

@@ -36,7 +36,7 @@ async def sealed_between_kills(council):
             await getattr(room, step)(MEMBERS)
 
 
-@pytest.mark.heavy
+@pytest.mark.no_cover
 async def test_a_hub_killed_after_each_step_loses_nothing(hub):
     council = Council(hub).prepared().enrolled().begun()
     await sealed_between_kills(council)
@@ -57,10 +57,7 @@ async def test_a_hub_killed_after_each_step_loses_nothing(hub):
         assert room.desk.parts["vote"]["tally"] == TALLY
 
 
-@pytest.mark.heavy
 @pytest.mark.long
-@pytest.mark.postgres
-@pytest.mark.redis
 async def test_two_hubs_fill_one_box_and_the_survivor_counts(tmp_path, postgres, redis):
     with a_cluster(tmp_path, postgres.new_database("box"), redis.address, launch=ForkedHub) as hubs:
         council = Council(hubs[0]).sealed().enrolled().prepared()

@@ -69,7 +69,7 @@ def test_every_piece_is_seen_when_its_sound_is_heard_and_nothing_else(torn: Reco
     assert moments == pytest.approx([0, 3, 6, 10], abs=0.05)
 
 
-@pytest.mark.browser
+@pytest.mark.no_cover
 @needs("chromium")
 async def test_a_browser_plays_it_to_its_end_and_finds_any_moment(torn: Recording) -> None:
     make(torn, plan(SPEECH))

@@ -35,8 +35,6 @@ if TYPE_CHECKING:
 
 pytestmark = [
     pytest.mark.long,
-    pytest.mark.shared,
-    pytest.mark.browser,
     pytest.mark.timeout(900),
     needs("bubblewrap", "libreoffice", "tesseract", "pdftotext"),
 ]

@@ -15,7 +15,7 @@ from tests.office.test_in_browser import LOOKS, look_at
 from tests.pace import PATIENCE_MS
 
 __all__ = ["axis", "both", "page"]
-pytestmark = [pytest.mark.browser, pytest.mark.long, pytest.mark.timeout(300), on_sqlite]
+pytestmark = [pytest.mark.long, pytest.mark.timeout(300), on_sqlite]
 
 
 @pytest.fixture

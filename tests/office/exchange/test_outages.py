@@ -29,7 +29,7 @@ from tests.office.kit.register.stock import on_sqlite
 from tests.office.registers.desk import read
 from tests.pace import PATIENCE
 
-pytestmark = [on_sqlite, pytest.mark.heavy, pytest.mark.timeout(180)]
+pytestmark = [on_sqlite, pytest.mark.no_cover, pytest.mark.timeout(180)]
 TITLES, HOUR = ["một", "hai", "ba"], 3600 * SECOND
 
 

@@ -61,7 +61,6 @@ def test_the_search_finds_a_name_however_it_is_written(tmp_path: Path):
     assert {where for where, _ in found(DENOUNCERS, written | {"other": b"Ly Thi"})} == set(written)
 
 
-@pytest.mark.heavy
 @pytest.mark.long
 @pytest.mark.timeout(600)
 def test_a_denouncer_is_in_nothing_that_is_written(tmp_path: Path, bundled: None):

@@ -160,7 +160,6 @@ def check_report(clerk, folder, round, batch, merged):
         assert sums.items() <= tally.items()
 
 
-@pytest.mark.shared
 @pytest.mark.long
 @pytest.mark.timeout(900)
 @pytest.mark.parametrize("office_url", ["sqlite"], indirect=True)

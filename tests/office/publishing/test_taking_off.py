@@ -22,7 +22,6 @@ pytestmark = pytest.mark.timeout(240)
 FIRST = "/sessions/1?version=1"
 
 
-@pytest.mark.heavy
 @pytest.mark.long
 def test_an_unticked_item_is_in_no_public_byte(council: Council) -> None:
     def where_it_stands() -> set[str]:

@@ -64,7 +64,7 @@ def test_minutes_and_press_sheets_tell_all_but_the_records_address(hub):
         assert NOTICE in makers_of(account, "vi")[name]().decode()
 
 
-@pytest.mark.heavy
+@pytest.mark.no_cover
 def test_the_clerk_prints_the_counting_record_and_reaches_the_public_one(office):
     council = Boxed(office.hub).eventful()
     office.hub.start()

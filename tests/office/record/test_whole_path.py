@@ -33,7 +33,7 @@ if TYPE_CHECKING:
 
     from tests.office.secretariat import Secretariat, Visitor
 
-pytestmark = [pytest.mark.long, pytest.mark.shared, pytest.mark.heavy, pytest.mark.timeout(900)]
+pytestmark = [pytest.mark.long, pytest.mark.timeout(900)]
 
 CHAIR, SECRETARY, CLERK, FEES = "NA001", "NA006", "VT1", "i49"
 NAMES = {"chair": "Lý Minh Đạt", "secretary": "Phan Viết Long"}

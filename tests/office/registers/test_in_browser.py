@@ -14,7 +14,7 @@ from tests.office.registers.desk import IN, OUT, attach, pdf_of
 from tests.office.test_in_browser import LOOKS, look_at
 
 __all__ = ["page"]
-pytestmark = [pytest.mark.browser, pytest.mark.long, pytest.mark.timeout(300), on_sqlite]
+pytestmark = [pytest.mark.long, pytest.mark.timeout(300), on_sqlite]
 
 PAGES = {
     "out": OUT,

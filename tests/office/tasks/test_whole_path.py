@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 
     from playwright.sync_api import Browser, Locator, Page
 
-pytestmark = [pytest.mark.long, pytest.mark.browser, pytest.mark.timeout(900)]
+pytestmark = [pytest.mark.long, pytest.mark.timeout(900)]
 
 GOLD = ".next .gold"
 COMMITTEE, COMMUNE, HEALTH = "Ban Kinh tế - Ngân sách", "UBND xã Ưu Lộc", "Sở Y tế"

@@ -26,7 +26,7 @@ from tests.portal.live.published import publish
 
 __all__ = ["loopback", "model"]
 pytestmark = [
-    *(pytest.mark.long, pytest.mark.heavy, pytest.mark.browser, pytest.mark.timeout(600)),
+    *(pytest.mark.long, pytest.mark.timeout(600)),
     pytest.mark.usefixtures("bundled"),
 ]
 WAIT = {"timeout": SECONDS * 1000}

@@ -28,7 +28,7 @@ from tests.media.test_through_hub import BEGUN, ROOM
 from tests.media.through_hub import a_hall, reached
 from tests.portal.live.published import publish
 
-pytestmark = [pytest.mark.long, pytest.mark.heavy, pytest.mark.timeout(600)]
+pytestmark = [pytest.mark.long, pytest.mark.timeout(600)]
 SECONDS = 120
 ITEM = items()[0].id
 PLAYING = """it => new Promise(done => { const from = it.currentTime;
@@ -124,7 +124,6 @@ async def test_the_hub_stops_for_a_break_a_secret_and_a_withdrawal(council):
     await council.stopped("off", address)
 
 
-@pytest.mark.browser
 @pytest.mark.parametrize(
     ("mode", "source"), [("video", "http"), ("audio", "http"), ("video", "blob"), ("audio", "blob")]
 )

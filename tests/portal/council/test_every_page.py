@@ -17,7 +17,7 @@ from tests.machine import needs
 from tests.pace import PATIENCE
 from tests.servers import wait_until
 
-pytestmark = [pytest.mark.long, pytest.mark.heavy, pytest.mark.timeout(600)]
+pytestmark = [pytest.mark.long, pytest.mark.timeout(600)]
 
 STARTS = ("/", "/search?q=nuoc", "/delegates?place=uu+loc", "/live")
 # Their kind of address is shared with pages that lack changed words and a photo.

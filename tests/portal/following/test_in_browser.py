@@ -11,7 +11,7 @@ from office.feedback.tables import photos
 from tests.hub.auth.hall import CLERK
 from tests.pace import PATIENCE_MS
 
-pytestmark = [pytest.mark.browser, pytest.mark.long, pytest.mark.timeout(240)]
+pytestmark = [pytest.mark.long, pytest.mark.timeout(240)]
 
 
 def reopen_through_a_lost_network(page) -> None:

@@ -8,7 +8,7 @@ from tests.browsing import faults
 from tests.pace import PATIENCE_MS
 from tests.portal.live.test_streams import following
 
-pytestmark = [pytest.mark.browser, pytest.mark.long, pytest.mark.timeout(240)]
+pytestmark = [pytest.mark.long, pytest.mark.timeout(240)]
 
 
 def says(page, words: str) -> None:

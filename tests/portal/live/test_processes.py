@@ -103,7 +103,6 @@ async def test_the_speaker_arrives_and_stays_readable_without_the_hub(tmp_path, 
         assert "Văn A6" in again
 
 
-@pytest.mark.browser
 def test_a_browser_reads_on_while_the_hub_is_killed_and_comes_back(tmp_path, chromium):
     port = free_port()
     with served(tmp_path, port, **LONG_ALONE) as hub, chromium.new_page() as page:

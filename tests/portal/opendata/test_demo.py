@@ -12,7 +12,6 @@ from tests.servers import wait_until
 
 @judges.outside
 @pytest.mark.long
-@pytest.mark.heavy
 @pytest.mark.timeout(600)
 def test_every_file_of_the_demonstration_is_valid(tmp_path) -> None:
     with (

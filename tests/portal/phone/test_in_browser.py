@@ -17,7 +17,7 @@ from tests.office.feedback.street import SCHOOL
 from tests.pace import PATIENCE, PATIENCE_MS
 from tests.portal.phone.land import RED, from_camera, rows, settled
 
-pytestmark = [pytest.mark.browser, pytest.mark.long, pytest.mark.timeout(240)]
+pytestmark = [pytest.mark.long, pytest.mark.timeout(240)]
 ROOT = Path(__file__).parents[3]
 COVER = (0xD9, 0xCF, 0xBD)
 FORM_IS_KEPT = """async () => {

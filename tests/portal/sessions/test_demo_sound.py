@@ -20,7 +20,6 @@ def test_each_made_up_speech_has_its_sound():
 
 
 @pytest.mark.long
-@pytest.mark.heavy
 @pytest.mark.timeout(600)
 def test_a_published_speech_is_heard_without_the_media_process(tmp_path):
     with (

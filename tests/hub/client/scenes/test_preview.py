@@ -12,7 +12,6 @@ from tests.browsing import KEPT, pictured_now
 if TYPE_CHECKING:
     from tests.hub.client.conftest import Wall
 
-pytestmark = pytest.mark.browser
 # What stands out of the box it belongs to; marks above and below letters may.
 CUT = """(all) => all.flatMap((scene) => {
   const outer = scene.getBoundingClientRect();

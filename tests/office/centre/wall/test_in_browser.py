@@ -12,7 +12,7 @@ from tests.office.test_in_browser import context, signed_in
 from tests.pace import PATIENCE_MS
 
 __all__ = ["context"]
-pytestmark = [pytest.mark.browser, pytest.mark.long, pytest.mark.timeout(300)]
+pytestmark = [pytest.mark.long, pytest.mark.timeout(300)]
 
 
 def report_urgent(office) -> None:

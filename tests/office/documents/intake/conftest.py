@@ -28,7 +28,7 @@ from tests.office.documents.intake.files import INTAKE, agenda
 from tests.office.kit.files.sending import patch
 
 # Reading files is slow, so PostgreSQL's turn comes with the long tests.
-_POSTGRES = pytest.param("postgres", marks=[pytest.mark.postgres, pytest.mark.long])
+_POSTGRES = pytest.param("postgres", marks=pytest.mark.long)
 ON_BOTH = pytest.mark.parametrize("office_url", ["sqlite", _POSTGRES], indirect=True)
 ON_SQLITE = pytest.mark.parametrize("office_url", ["sqlite"], indirect=True)
 

@@ -122,7 +122,6 @@ def test_interrupted_beside_a_hub_and_asked_again_it_ends_with_each_file_once(
 
 
 @pytest.mark.long
-@pytest.mark.shared
 @needs("bubblewrap", "libreoffice", "tesseract")
 def test_real_files_find_their_kinds_and_items(tmp_path: Path) -> None:
     shared = next((it for it in (at / "shared/data" for at in ROOT.parents) if it.is_dir()), None)

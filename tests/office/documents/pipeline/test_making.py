@@ -156,7 +156,7 @@ def test_a_child_that_crashes_is_told_from_one_that_the_server_stops(how, why):
             child.ask(bool, "unlock", "")
 
 
-@pytest.mark.heavy
+@pytest.mark.no_cover
 @pytest.mark.parametrize(
     "how", [signal.SIGKILL, pytest.param(signal.SIGTERM, marks=pytest.mark.long)]
 )

@@ -13,7 +13,6 @@ from tests.office.documents.pipeline.samples import share_found
 from tests.office.session.reading.office_files import real
 
 pytestmark = [
-    pytest.mark.shared,
     pytest.mark.long,
     pytest.mark.timeout(300),
     needs("bubblewrap", "libreoffice", "tesseract", "pdftotext"),

@@ -192,7 +192,6 @@ async def test_the_pointer_is_the_presenters_alone_bounded_not_journaled_and_res
 
 
 @pytest.mark.long
-@pytest.mark.heavy
 async def test_page_pointer_and_count_cross_from_hub_to_hub(
     tmp_path: Path, postgres: Postgres, redis: RedisServer, bundled: None
 ) -> None:

@@ -10,7 +10,7 @@ from office.kit.tables.words import plain
 from tests.office.test_in_browser import signed_in
 from tests.pace import PATIENCE_MS
 
-pytestmark = [pytest.mark.browser, pytest.mark.long, pytest.mark.timeout(300)]
+pytestmark = [pytest.mark.long, pytest.mark.timeout(300)]
 
 ODD = ("HOẢ HOẠN!", normalize("NFD", "Nhà đang cháy"), "Xe đang chạy", "Cỗ ở chùa đang chay", "")
 TYPE = """(all) => all.map((value) => {

@@ -9,13 +9,12 @@ from pathlib import Path
 import pytest
 
 from hub.auth.doors import Door
-from tests.hub.forked import ForkedHub
 from tests.hub.served import a_hub
 from tests.office.kit.files.sending import GUEST, PDF, add_guest, announce, patch, upload
 from tests.office.secretariat import Visitor
 from tests.pace import PATIENCE
 
-pytestmark = [pytest.mark.heavy, pytest.mark.timeout(180)]
+pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(180)]
 
 
 def until(true):
@@ -40,9 +39,8 @@ def workers(hub):
 def two_hubs(tmp_path, postgres, bundled):
     shared = {"DATABASE_URL": postgres.new_database("files"), "NGHITRUONG_DOORS_KEY": "ab" * 32}
     with ExitStack() as stack:
-        first, second = (
-            stack.enter_context(a_hub(tmp_path / n, ForkedHub, **shared)) for n in "ab"
-        )
+        # Not forked: these hubs start their workers as the product does.
+        first, second = (stack.enter_context(a_hub(tmp_path / n, **shared)) for n in "ab")
         first.prepare()
         here, there = Visitor(first.start().url), Visitor(second.start().url)
         cookies = first.cookies("C1", Door.DESK)
@@ -51,7 +49,6 @@ def two_hubs(tmp_path, postgres, bundled):
         yield first, second, here, there
 
 
-@pytest.mark.postgres
 def test_another_hub_goes_on_with_an_upload_and_keeps_its_worker(two_hubs):
     first, second, here, there = two_hubs
     add_guest(here)

@@ -23,7 +23,7 @@ def s3(port):
     return {"s3_endpoint": f"http://127.0.0.1:{port}", "s3_bucket": "council", **keys}
 
 
-@pytest.fixture(params=["folder", "s3", pytest.param("database", marks=pytest.mark.postgres)])
+@pytest.fixture(params=["folder", "s3", "database"])
 def store(request, tmp_path, monkeypatch):
     if request.param == "folder":
         yield open_store(Settings(data_dir=tmp_path))

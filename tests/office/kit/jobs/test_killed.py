@@ -27,7 +27,7 @@ sys.exit(main(["work", "--data", sys.argv[1]]))
 """
 
 
-@pytest.mark.heavy
+@pytest.mark.no_cover
 @pytest.mark.parametrize("how", [signal.SIGTERM, signal.SIGKILL])
 def test_the_next_worker_goes_on_from_there(tmp_path, office_db, office_url, monkeypatch, how):
     began_at = []

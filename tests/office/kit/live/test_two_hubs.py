@@ -11,7 +11,7 @@ from tests.hub.served import a_hub
 from tests.office.secretariat import Visitor
 from tests.pace import PATIENCE
 
-pytestmark = [pytest.mark.long, pytest.mark.postgres, pytest.mark.timeout(180)]
+pytestmark = [pytest.mark.long, pytest.mark.timeout(180)]
 DAYS = "/office/tasks/reminders"
 
 

@@ -78,7 +78,6 @@ def accented(text: str) -> list[str]:
     return [word for word in re.findall(r"[^\W\d]+", text.lower()) if not word.isascii()]
 
 
-@pytest.mark.shared
 def test_a_real_workbook_in_vni_comes_out_as_transcribed() -> None:
     name = "legacy/vni-2006-Mau21_CKTC_NSH"
     rows = open_file(real(f"{name}.xls"))[0].rows
@@ -86,7 +85,6 @@ def test_a_real_workbook_in_vni_comes_out_as_transcribed() -> None:
     assert accented(text) == accented(real(f"{name}.truth.txt").decode())
 
 
-@pytest.mark.shared
 def test_a_real_decision_in_tcvn3_comes_out_as_transcribed_without_its_fonts() -> None:
     name = "legacy/tcvn3-2003-02144qd"
     data = real(f"{name}.doc")

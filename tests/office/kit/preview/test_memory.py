@@ -25,7 +25,7 @@ def memory(folder: Path, url: str = "", kind: str = "session") -> Iterator[Memor
     engine.dispose()
 
 
-@pytest.mark.parametrize("shared", [False, pytest.param(True, marks=pytest.mark.heavy)])
+@pytest.mark.parametrize("shared", [False, pytest.param(True, marks=pytest.mark.no_cover)])
 def test_the_longest_unused_go_first(
     tmp_path: Path, request: pytest.FixtureRequest, shared: bool
 ) -> None:
@@ -49,7 +49,7 @@ def test_a_record_of_before_is_copied_and_upgraded(tmp_path: Path) -> None:
         assert upgraded.recall() == {"s": NAMES}
 
 
-@pytest.mark.heavy
+@pytest.mark.no_cover
 def test_layouts_outlast_backup_and_copy(tmp_path: Path, postgres: Postgres) -> None:
     data, stick, back = (tmp_path / name for name in ("data", "stick", "back"))
     url = postgres.new_database("copied_layouts")

@@ -16,6 +16,11 @@ from office.kit.tables.problems import Unreadable
 from tests.office.kit.tables.formats.made import saved
 
 
+@pytest.fixture(scope="module")
+def forked_readers():
+    """Here the child is started as the product starts it."""
+
+
 def test_a_worker_thread_gets_the_result() -> None:
     data = saved("workbook.xls")
     with ThreadPoolExecutor() as workers:

@@ -14,7 +14,7 @@ from tests.office.petitions.meetings.planning import BRIDGE, ONE, TYPING, add_co
 from tests.office.typing_page import says
 from tests.pace import PATIENCE_MS
 
-pytestmark = [pytest.mark.long, pytest.mark.browser, pytest.mark.timeout(240)]
+pytestmark = [pytest.mark.long, pytest.mark.timeout(240)]
 
 SAID = [f"Kiến nghị thứ {number}: đề nghị sửa mương số {number}." for number in range(1, 31)]
 # From the press of Enter until the frame that shows the empty box has been drawn.

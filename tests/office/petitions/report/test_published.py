@@ -4,8 +4,6 @@ import csv
 import json
 from datetime import date
 
-import pytest
-
 from office.kit.database.engine import open_office
 from office.petitions.report.figures import Figures
 from office.petitions.rules import Result
@@ -20,7 +18,6 @@ RESULTS = {
 }
 
 
-@pytest.mark.shared
 def test_each_batch_has_its_published_totals(tmp_path):
     expected, data = json.loads(real("petitions.expected.json")), ("--data", tmp_path)
     lines = csv.DictReader(real("petitions.csv").decode("utf-8-sig").splitlines())

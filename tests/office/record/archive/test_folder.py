@@ -217,7 +217,6 @@ def test_restored_it_gives_the_same_archive(plain: Path, tmp_path: Path) -> None
     assert "holds a record" in stopped(asked("restore", plain, "--data", fresh))
 
 
-@pytest.mark.postgres
 @pytest.mark.long
 def test_it_is_restored_into_a_database(plain: Path, tmp_path: Path, postgres: Postgres) -> None:
     url = postgres.new_database("restored")

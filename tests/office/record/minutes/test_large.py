@@ -22,7 +22,7 @@ from tests.office.record.minutes.desk import last, page
 from tests.office.secretariat import read_pdf
 from tests.pace import PATIENCE
 
-pytestmark = [pytest.mark.long, pytest.mark.heavy, pytest.mark.timeout(300)]
+pytestmark = [pytest.mark.long, pytest.mark.timeout(300)]
 
 
 def long_sitting():

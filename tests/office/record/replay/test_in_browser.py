@@ -28,7 +28,7 @@ if TYPE_CHECKING:
     from tests.office.secretariat import Secretariat
 
 __all__ = ["context"]
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(180)]
+pytestmark = pytest.mark.timeout(180)
 MINUTE = 60 * SECOND
 
 

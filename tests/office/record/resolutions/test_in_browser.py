@@ -9,7 +9,7 @@ from tests.office.record.resolutions.council import LIST, page_of
 from tests.office.test_in_browser import context, look_at, signed_in
 
 __all__ = ["context"]
-pytestmark = [pytest.mark.browser, pytest.mark.long, pytest.mark.timeout(300)]
+pytestmark = [pytest.mark.long, pytest.mark.timeout(300)]
 LOOKS = [("desktop", "dark", "vi"), ("phone", "light", "en")]
 
 

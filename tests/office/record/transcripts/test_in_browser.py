@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 
     from tests.office.secretariat import Secretariat
 
-pytestmark = [pytest.mark.browser, pytest.mark.long, pytest.mark.timeout(240)]
+pytestmark = [pytest.mark.long, pytest.mark.timeout(240)]
 LOOKS = [("desktop", "light", "vi"), ("desktop", "dark", "vi"), ("phone", "light", "en")]
 
 

@@ -93,7 +93,6 @@ def test_the_meeting_takes_it_as_it_is(reading: Reading) -> None:
     assert not any(key.isdigit() for key in meeting.items)
 
 
-@pytest.mark.shared
 @pytest.mark.parametrize("name", ["session.json", "session.xlsx"])
 def test_the_meeting_takes_the_real_session(name: str) -> None:
     meeting = stored(read_session(real(name)))

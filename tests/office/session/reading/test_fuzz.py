@@ -21,7 +21,7 @@ from office.session.reading.draft import TABLES
 from office.session.reading.headings import SCHEMA
 from tests.office.session.reading.office_files import AGENDA, DELEGATES, session, workbook
 
-pytestmark = pytest.mark.heavy
+pytestmark = pytest.mark.no_cover
 patient = settings(max_examples=60, deadline=None, suppress_health_check=[HealthCheck.too_slow])
 
 scalars = (

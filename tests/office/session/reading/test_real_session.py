@@ -14,8 +14,6 @@ from office.session.reading.plan import DelegateRole
 from office.session.reading.template import template_xlsx
 from tests.office.session.reading.office_files import real, said
 
-pytestmark = pytest.mark.shared
-
 
 @pytest.fixture(scope="module")
 def from_json() -> Reading:

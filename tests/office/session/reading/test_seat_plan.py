@@ -130,7 +130,6 @@ def test_everybody_sits_apart_and_within_the_plan(here: int, away: int, label: s
         assert apart(plan) > 3
 
 
-@pytest.mark.shared
 def test_the_real_hall_is_drawn_from_its_labels() -> None:
     plan = generated_plan(read_session(real("session.json")).plan.delegates)
     assert len(plan.seats) == 80

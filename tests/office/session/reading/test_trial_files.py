@@ -9,7 +9,7 @@ from office.session.reading.headings import SCHEMA
 from tests.office.session.reading.office_files import ROOT, asked, real, said
 from tests.office.session.reading.typed import guests, schedule
 
-pytestmark = [pytest.mark.shared, pytest.mark.no_cover]
+pytestmark = pytest.mark.no_cover
 SAME = """5000-bordered-empty-rows chair-of-a-city-council day-headings-between-items day-in-words
 day-on-first-row-only day-written-in-buoi group-by-name guests-below-delegates guests-without-role
 hours-from-to hours-under-thoi-gian letterhead-date name-heading-over-two-columns names-in-vni

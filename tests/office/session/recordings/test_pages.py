@@ -14,6 +14,7 @@ import pytest
 
 from hub.auth.audit import Act
 from office.documents.tables import paper_items
+from tests.hub.forked import run_command
 from tests.media.clips.tones import heard
 from tests.office.documents.papers import papers_in
 from tests.office.secretariat import ONE
@@ -48,10 +49,8 @@ def until(told: Callable[[], object], seconds: float = 90) -> None:
 
 
 def make(office: Secretariat, *more: str) -> subprocess.CompletedProcess[str]:
-    command = [sys.executable, "-m", "hub", "recordings", "make", "--data", str(office.hub.data)]
-    environment = os.environ | office.hub.environment
-    return subprocess.run(
-        [*command, *more], env=environment, capture_output=True, text=True, timeout=50, check=False
+    return run_command(
+        "recordings", "make", "--data", office.hub.data, *more, **office.hub.environment
     )
 
 

@@ -21,7 +21,7 @@ from tests.office.supervision.visits.travelling import (
 from tests.office.typing_page import says
 from tests.pace import PATIENCE_MS
 
-pytestmark = [pytest.mark.long, pytest.mark.browser, pytest.mark.timeout(240)]
+pytestmark = [pytest.mark.long, pytest.mark.timeout(240)]
 
 PHONE = {**QUICK, "viewport": {"width": 390, "height": 844}}
 STORED = "(await (await import('/static/office/typing-store.js')).everything())"

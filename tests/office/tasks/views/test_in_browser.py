@@ -17,7 +17,7 @@ from tests.office.test_in_browser import context, signed_in
 from tests.pace import PATIENCE_MS
 
 __all__ = ["context"]
-pytestmark = [pytest.mark.browser, pytest.mark.long, pytest.mark.timeout(300)]
+pytestmark = [pytest.mark.long, pytest.mark.timeout(300)]
 HEALTH = Body("Sở Y tế")
 
 
