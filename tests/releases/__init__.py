@@ -1,0 +1,1 @@
+"""Data folders written by released versions, which every later version must open."""

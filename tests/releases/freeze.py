@@ -1,0 +1,112 @@
+"""Writes this version's data into an archive: `python -m tests.releases.freeze ARCHIVE`."""
+
+import asyncio
+import sqlite3
+import subprocess
+import sys
+import tarfile
+import tempfile
+import time
+from contextlib import closing
+from pathlib import Path
+from unittest.mock import patch
+
+from hub.cli.demo import open_demonstration
+from hub.demo.axis import FOLDER, with_axis
+from hub.meeting.kinds import AttendanceKind, Choice, Form
+from hub.meeting.rules.settings import Settings as Rules
+from hub.meeting.sitting.attendance import RecordAttendance
+from hub.meeting.sitting.session import OpenSitting
+from hub.meeting.votes.secret_ballots import DropSecretBallot
+from hub.meeting.votes.vote_closing import CloseVote
+from hub.meeting.votes.vote_opening import OpenVote, PrepareVote
+from hub.meeting.votes.vote_results import DeclareResult
+from hub.settings import Settings
+from office.documents.intake.demo import making
+from office.exchange.simulator.state import prepare
+from office.kit.jobs.queue import schedule
+from office.kit.jobs.worker import Worker
+from office.kit.registry import job_kinds
+from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES, plan
+from tests.hub.record.boxed import RATING
+from tests.hub.served import a_hub
+from tests.hub.verifiable.council import PRESENT, Council
+
+CHOICES = (Choice.FOR,) * 4 + (Choice.AGAINST,) * 2 + (Choice.ABSTAIN,)
+KEPT = ("live.sqlite3", "office.sqlite3", "keys", "files", "verified.json")
+
+
+def demo(data):
+    """The demonstration with its jobs done, but with only two documents: their pages are large."""
+    with (
+        with_axis(Settings(data_dir=data, tls=False, media="off")) as settings,
+        patch.object(making, "samples", return_value=making.samples()[:2]),
+        closing(open_demonstration(settings)) as house,
+    ):
+        prepare(data / FOLDER)
+        with house.site.office.begin() as connection:
+            schedule(connection, job_kinds().values(), house.clock.now())
+        worker = Worker(house.site.office, settings, job_kinds().values())
+        for _ in range(6):
+            time.sleep(5)  # the demonstration's jobs queue each other a few seconds ahead
+            worker.run_due()
+
+
+def secret(data):
+    """One secret vote is declared. A second is open, with its ballots still sealed."""
+
+    async def cast(hub, desk, title):
+        await desk.ask(PrepareVote(title=title, form=Form.SECRET, seconds=900))
+        await desk.until(lambda parts: parts["vote"].get("title") == title)
+        vote = desk.parts["vote"]["id"]
+        await desk.ask(OpenVote(vote=vote))
+        for who, choice in zip(DELEGATES[3:], CHOICES, strict=False):
+            async with hub.screen(who) as tablet:
+                await tablet.ask(DropSecretBallot(vote=vote, choice=choice))
+        return vote
+
+    async def sit(hub):
+        async with hub.screen(CHAIR, "desk") as desk:
+            vote = await cast(hub, desk, "Miễn nhiệm")
+            await desk.ask(CloseVote(vote=vote))
+            await desk.until(lambda parts: parts["vote"]["stage"] == "closed")
+            await desk.ask(DeclareResult(vote=vote))
+            await cast(hub, desk, "Bãi nhiệm")
+
+    present = RecordAttendance(sitting="B1", people=DELEGATES, kind=AttendanceKind.PRESENT)
+    with a_hub(data) as hub:
+        planned = plan(settings=Rules(secret_electronic=True))
+        hub.prepare(planned, (CLERK, present), (CHAIR, OpenSitting(sitting="B1")))
+        asyncio.run(sit(hub.start()))
+
+
+def verifiable(data):
+    """A question and a confidence rating, each with eight verifiable ballots."""
+    with a_hub(data) as hub:
+        council, voters = Council(hub).sealed(), PRESENT[:8]
+        council.enrolled().opened().cast(people=voters).closed().counted().declared()
+        council.enrolled().opened(RATING).cast(["hc", "ll"], voters).closed().counted().declared()
+
+
+def anonymous(member):
+    member.uid, member.gid, member.uname, member.gname = 0, 0, "", ""
+    return member
+
+
+def freeze(target):
+    with tempfile.TemporaryDirectory() as folder, tarfile.open(target, "x:xz") as archive:
+        for write in (secret, verifiable, demo):
+            (data := Path(folder, write.__name__)).mkdir()
+            write(data)
+            verify = [sys.executable, "-m", "hub", "verify", "--json", "--data", data]
+            (data / "verified.json").write_bytes(subprocess.check_output(verify))
+            for file in data.glob("*.sqlite3"):
+                with closing(sqlite3.connect(file)) as database:
+                    database.execute("PRAGMA wal_checkpoint(TRUNCATE)")
+            for name in KEPT:
+                if (data / name).exists():
+                    archive.add(data / name, f"{data.name}/{name}", filter=anonymous)
+
+
+if __name__ == "__main__":
+    freeze(sys.argv[1])

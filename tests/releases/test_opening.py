@@ -1,0 +1,144 @@
+"""Today's code opens what each released version wrote. README.md says how the archives are made."""
+
+import json
+import sqlite3
+import tarfile
+from collections import Counter
+from contextlib import closing, contextmanager
+from datetime import datetime
+from pathlib import Path
+
+import pytest
+from lxml import html
+from starlette.testclient import TestClient
+
+from db.engine import write
+from hub.__main__ import main
+from hub.app.application import Application
+from hub.app.house import House
+from hub.auth import sessions
+from hub.auth.doors import SECOND, Door
+from hub.meeting.votes.vote_closing import CloseVote
+from hub.meeting.votes.vote_results import DeclareResult
+from hub.settings import Settings
+from tests.hub.forked import ForkedHub
+from tests.hub.meeting.sentences import CHAIR
+from tests.hub.served import a_hub, at
+from tests.office.publishing.council import portal_on
+
+FOLDERS = {"b858770": ("demo", "secret"), "80af6fd7": ("demo", "secret", "verifiable")}
+NOW = int(datetime.fromisoformat("2026-12-29T12:00+07:00").timestamp()) * SECOND  # just after both
+REWRITTEN = ("sqlite_", "search_fts", "live_version", "office_migration")  # hold no council data
+
+SESSION_PAGES = {
+    "/office/sessions/1": "Kỳ họp thứ 3 HĐND tỉnh Hương Giang khóa XIX",
+    "/office/sessions/1/people": "Tôn Nữ Hoàng Phương Uyên",
+    "/office/sessions/1/minutes": "Biểu quyết thông qua Ban kiểm phiếu",
+}
+OFFICE_PAGES = {
+    "/office/sessions/1/documents": "Về chủ trương đầu tư dự án Đường ven biển",
+    "/office/petitions": "KN-0033 · Đề nghị công khai danh sách hộ",
+    "/office/tasks": "NV-0001 · Bố trí bác sĩ làm việc thường xuyên",
+    "/office/feedback": "Tất cả 439",
+    "/office/letters/1": "Trương Công Quyền",  # the writer's name is stored encrypted
+    "/office/supervision": "Bảo vệ môi trường tại các cụm công nghiệp",
+    "/office/ledger": "Thiếu bác sĩ tại trạm y tế xã",
+    "/office/incoming/6": "Số đến 4215",
+    "/office/outgoing": "488/HĐND-ĐT",
+    "/office/opinions/2": "Nên họp Kỳ họp thứ 4 vào tuần nào?",
+    "/office/search?q=cau+treo": "thôn 5 mục ván",
+}
+PORTAL_PAGES = {
+    "/sessions/1": "Biểu quyết thông qua Ban kiểm phiếu",
+    "/resolutions/11-2024-nq-hdnd": "Sửa đổi chính sách thu hút bác sĩ",
+    "/promises/1-271": "Báo cáo danh sách các chủ đầu tư giải ngân dưới",
+    "/delegates": "85 đại biểu Hội đồng nhân dân",
+}
+
+
+def unpack(release, folder, into):
+    archive = Path(__file__).with_name(f"{release}.tar.xz")
+    with tarfile.open(archive) as packed:
+        packed.extraction_filter = lambda member, _: member  # our own, and keys keep their modes
+        packed.extractall(into, (it for it in packed if it.name.startswith(f"{folder}/")))
+    return into / folder
+
+
+@contextmanager
+def opened(data):
+    """Open and migrate a folder as a hub does, but start no timer or job that would change it."""
+    with closing(House(Settings(data_dir=data, tls=False, media="off"))) as house:
+        house.clock.set_to(NOW)
+        house.load()
+        house.site.office.connect().close()
+        yield house
+
+
+def columns_of(file):
+    query = """SELECT t.name, group_concat('[' || c.name || ']')
+        FROM sqlite_master t, pragma_table_info(t.name) c WHERE t.type = 'table' GROUP BY 1"""
+    with closing(sqlite3.connect(file)) as database:
+        return {name: it for name, it in database.execute(query) if not name.startswith(REWRITTEN)}
+
+
+def rows_of(file, columns):
+    with closing(sqlite3.connect(file)) as database:
+        return Counter(
+            (table, row)
+            for table, names in columns.items()
+            for row in database.execute(f"SELECT {names} FROM [{table}]")
+        )
+
+
+def assert_shown(client, pages):
+    for path, known in pages.items():
+        page = html.fromstring(client.get(path).raise_for_status().text)
+        assert known in " ".join(page.text_content().split()), path
+
+
+@pytest.mark.parametrize(
+    ("release", "folder"), [(release, it) for release in FOLDERS for it in FOLDERS[release]]
+)
+def test_every_row_survives_and_verifies_as_it_did_then(release, folder, tmp_path, capsys):
+    data = unpack(release, folder, tmp_path)
+    columns = {file: columns_of(file) for file in data.glob("*.sqlite3")}
+    before = {file: rows_of(file, columns[file]) for file in columns}
+    assert before[data / "live.sqlite3"]
+    with opened(data):
+        for file, rows in before.items():
+            lost = rows - rows_of(file, columns[file])
+            assert {table for table, _ in lost} == set()
+    assert main(["verify", "--json", "--data", str(data)]) == 0
+    assert json.loads(capsys.readouterr().out) == json.loads((data / "verified.json").read_bytes())
+
+
+@pytest.mark.parametrize(
+    ("release", "office_pages", "portal_pages"),
+    [("b858770", SESSION_PAGES, {}), ("80af6fd7", SESSION_PAGES | OFFICE_PAGES, PORTAL_PAGES)],
+    ids=FOLDERS,
+)
+def test_pages_show_what_was_stored(release, office_pages, portal_pages, tmp_path, bundled):
+    with opened(unpack(release, "demo", tmp_path)) as house:
+        settings = house.settings
+        with write(house.engine) as connection:
+            clerk = sessions.begin(
+                connection, settings, "VP01", Door.DESK, at("pc", Door.DESK), NOW
+            )
+        app, cookies = Application(house, stop=lambda: None), {"nt-desk": clerk.token}
+        with closing(TestClient(app, settings.public_origins[0], cookies=cookies)) as client:
+            assert_shown(client, office_pages)
+        with portal_on(house.site.office, settings, NOW) as citizen:
+            assert_shown(citizen, portal_pages)
+
+
+@pytest.mark.parametrize("release", FOLDERS)
+async def test_ballots_sealed_before_an_upgrade_are_counted_after_it(release, tmp_path, bundled):
+    with a_hub(unpack(release, "secret", tmp_path), ForkedHub) as hub:
+        async with hub.start().screen(CHAIR, "desk") as desk:
+            vote = desk.parts["vote"]["id"]
+            await desk.ask(CloseVote(vote=vote))
+            await desk.until(lambda parts: parts["vote"]["stage"] == "closed")
+            await desk.ask(DeclareResult(vote=vote))
+            await desk.until(lambda parts: parts["vote"]["stage"] == "declared")
+            tally = desk.parts["vote"]["tally"]
+    assert [tally[it] for it in ("in_favour", "against", "abstain", "not_voted")] == [4, 2, 1, 78]
