@@ -93,19 +93,23 @@ def anonymous(member):
     return member
 
 
+def pack(data, archive):
+    verify = [sys.executable, "-m", "hub", "verify", "--json", "--data", data]
+    (data / "verified.json").write_bytes(subprocess.check_output(verify))
+    for file in data.glob("*.sqlite3"):
+        with closing(sqlite3.connect(file)) as database:
+            database.execute("PRAGMA wal_checkpoint(TRUNCATE)")
+    for name in KEPT:
+        if (data / name).exists():
+            archive.add(data / name, f"{data.name}/{name}", filter=anonymous)
+
+
 def freeze(target):
     with tempfile.TemporaryDirectory() as folder, tarfile.open(target, "x:xz") as archive:
         for write in (secret, verifiable, demo):
             (data := Path(folder, write.__name__)).mkdir()
             write(data)
-            verify = [sys.executable, "-m", "hub", "verify", "--json", "--data", data]
-            (data / "verified.json").write_bytes(subprocess.check_output(verify))
-            for file in data.glob("*.sqlite3"):
-                with closing(sqlite3.connect(file)) as database:
-                    database.execute("PRAGMA wal_checkpoint(TRUNCATE)")
-            for name in KEPT:
-                if (data / name).exists():
-                    archive.add(data / name, f"{data.name}/{name}", filter=anonymous)
+            pack(data, archive)
 
 
 if __name__ == "__main__":
