@@ -15,6 +15,7 @@ class Todo(Struct, frozen=True, kw_only=True):
     detail: str = ""
     due: date | None = None  # none: as soon as may be
     hour: time | None = None
+    until: time | None = None  # an appointment is under way, not late, from `hour` until then
     urgent: bool = False  # people are held up by it just now: it comes before all else
     waiting: bool = False  # it is somebody else's turn
     running: bool = False  # the server is at it for the visitor

@@ -50,6 +50,8 @@ def when(language: str, now: datetime, todo: Todo) -> When:
         return When(weekday(language, todo.due, now.year), note, late > 0)
     if todo.hour is None:
         return When(text(language, "today.today"))
+    if todo.until and todo.hour <= now.time() < todo.until:
+        return When(hour, text(language, "today.under_way"))
     left = (todo.hour.hour - now.hour) * 60 + todo.hour.minute - now.minute
     return When(hour, _left(language, left), left < 0)
 

@@ -61,4 +61,5 @@ def _todo(ask: Ask, row: RowMapping, kind: str, path: str) -> Todo:
         act=say("reception.see_own" if kind == "own" else "reception.open_day"),
         due=row["day"],
         hour=time.fromisoformat(row["starts"]),
+        until=time.fromisoformat(row["ends"]),
     )

@@ -17,7 +17,8 @@ from office.petitions.rights import EVALUATE, GROUPS
 
 
 def to_judge(ask: Ask) -> int:
-    return sum(_piles(ask).values())
+    """Count the answers to evaluate, as the list does. Today lists second looks separately."""
+    return _piles(ask).get("new", 0)
 
 
 def to_confirm(ask: Ask) -> int:

@@ -10,7 +10,7 @@ from hub.auth.audit import Act
 from hub.meeting.base import HALL
 from office.kit.rendering import show
 from office.session.details.pages import may_correct_items
-from office.session.start.rules import Step, by_year, checklist, desk_step, next_step
+from office.session.start.rules import Step, by_year, checklist, desk_step, is_preparing, next_step
 from office.session.visiting import Held, held, held_as, may_enter
 
 if TYPE_CHECKING:
@@ -37,7 +37,7 @@ def front(ask: Ask) -> Response:
         allowed=allowed,
         at_hand=at_hand,
         steps=steps,
-        next=next_step(steps),
+        next=next_step(steps) if at_hand and is_preparing(at_hand.meeting) else None,
     )
 
 
@@ -54,7 +54,7 @@ def session(ask: Ask) -> Response:
         sought=ask.query.get("item"),
         with_items=may_correct_items(found),
         steps=steps,
-        next=next_step(steps),
+        next=next_step(steps) if is_preparing(found.meeting) else None,
     )
 
 

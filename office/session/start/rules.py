@@ -135,6 +135,13 @@ def day_and_hour(iso: str) -> tuple[date | None, time | None]:
     return moment.date(), moment.time() if len(iso) > 10 else None
 
 
+def is_preparing(meeting: Meeting) -> bool:
+    """Say whether there is a sitting to prepare for: one is to come, and none is under way."""
+    if meeting.session.stage in (Stage.PLANNED, Stage.CLOSED):
+        return meeting.session.stage is Stage.PLANNED
+    return {one.stage for one in meeting.sittings.values()} - {Stage.CLOSED} == {Stage.PLANNED}
+
+
 def needed_by(meeting: Meeting) -> str:
     """Return when the next sitting begins (ISO); nothing while one is under way."""
     ahead = [one for one in meeting.sittings.values() if one.stage is not Stage.CLOSED]

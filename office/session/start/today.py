@@ -16,7 +16,7 @@ from office.kit.roles import OFFICE, SET_UP
 from office.kit.today import Panel, Todo
 from office.kit.written import weekday
 from office.session.start.pages import steps_of
-from office.session.start.rules import Step, day_and_hour, needed_by, next_step
+from office.session.start.rules import Step, day_and_hour, is_preparing, needed_by, next_step
 from office.session.visiting import Held, current
 
 if TYPE_CHECKING:
@@ -33,7 +33,7 @@ def today(ask: Ask) -> Iterator[Todo | Panel]:
         yield Todo(title=title, detail=detail, path="/office/import", act=say("office.bring_in"))
     elif found.roles & OFFICE:
         over = found.meeting.session.stage is Stage.CLOSED
-        steps = () if over else steps_of(ask, found)
+        steps = steps_of(ask, found) if is_preparing(found.meeting) else ()
         yield _panel(ask, found, steps)
         yield from (_step(ask, found, step) for step in steps if _is_left(found, step))
         yield from () if over else _sittings(ask, found)

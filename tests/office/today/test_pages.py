@@ -39,7 +39,11 @@ def test_open_steps_are_due_before_the_opening_and_go_when_done(office: Secretar
 def test_what_holds_up_the_hall_comes_first(office: Secretariat) -> None:
     office.opens(None, *chosen()[:5])  # the clerk has entered a show of hands
     clerk, secretary, admin = map(office.visitor, ("C1", "S1", "admin"))
-    assert (gold(secretary), gold(clerk)) == (f"{ONE}/counts", f"{ONE}/seats")
+    assert gold(secretary) == f"{ONE}/counts"
+    clerk.open(ONE)  # the council sits, so no page urges preparation
+    assert re.findall(r'class="key gold" href="([^"]*)"', clerk.page) == ["/desk?session=1"]
+    clerk.open("/office")
+    assert not re.search("Review the settings|Print sign-in cards|Hall displays", clerk.text())
     assert re.search("Waiting for others.*Confirm the count of a vote Ban kiểm", clerk.text())
     admin.open("/sign-in/desk")  # now the house knows a device
     with office.hub.engine.begin() as connection:

@@ -16,6 +16,7 @@ from office.session.start.rules import (
     checklist,
     day_and_hour,
     desk_step,
+    is_preparing,
     needed_by,
     next_step,
 )
@@ -87,6 +88,19 @@ def test_groups_without_leader_or_secretary_are_named_and_hold_nothing_up() -> N
     items = {"1": replace(ITEM, kind=ItemKind.GROUP_DISCUSSION)}
     steps = checklist(replace(READY, items=items, rooms=rooms), "/s", {}, 1, True)
     assert [(one.name, one.done) for one in steps if one.how == "unled"] == [("Tổ 2", True)]
+
+
+def test_preparation_is_urged_only_before_and_between_sittings() -> None:
+    def urged(session, *stages):
+        sittings = {it: Sitting(id="", title="", starts="", ends="", stage=it) for it in stages}
+        return is_preparing(Meeting(session=Session(stage=session), sittings=sittings))
+
+    assert urged(Stage.PLANNED)
+    assert urged(Stage.OPEN, Stage.CLOSED, Stage.PLANNED)
+    assert not urged(Stage.OPEN, Stage.OPEN, Stage.PLANNED)
+    assert not urged(Stage.OPEN, Stage.SUSPENDED, Stage.PLANNED)
+    assert not urged(Stage.OPEN, Stage.CLOSED)
+    assert not urged(Stage.CLOSED, Stage.PLANNED)
 
 
 def test_steps_are_needed_by_the_next_sitting_or_at_once() -> None:
