@@ -17,6 +17,7 @@ MADE = (
     "portal/broadcast/static/bundle/licences.txt",
     "portal/mapping/static/bundle/licences.txt",
 )
+QUIET_NPM = ("--no-audit", "--no-fund", "--no-update-notifier", "--loglevel=error")
 SINGLE_SOURCES = (
     "package.json",
     "package-lock.json",
@@ -43,7 +44,7 @@ def bundle_when_stale(root: Path) -> bool:
     if not stale(root):
         return False
     if _date(root / "node_modules/.package-lock.json") < _date(root / "package-lock.json"):
-        _node(root, _npm(), "ci", "--no-audit", "--no-fund", "--ignore-scripts")
+        _node(root, _npm(), "ci", "--ignore-scripts", *QUIET_NPM)
     _node(root, "scripts/bundle.ts")
     return True
 

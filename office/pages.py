@@ -10,7 +10,7 @@ from starlette.routing import Mount, Route, WebSocketRoute
 from starlette.staticfiles import StaticFiles
 
 from hub.web.asking import posted, shown
-from hub.web.pages import PageTable, precedence
+from hub.web.pages import ANYBODY, PageTable, precedence
 from office.kit.registry import pages
 from office.kit.rendering import STATIC
 
@@ -25,9 +25,10 @@ if TYPE_CHECKING:
 
 
 @cache
-def page_table() -> PageTable:
-    """Return the guard's table with the office's pages in it."""
-    return PageTable((page.path, page.allowed, page.doors) for page in pages())
+def page_table(*public: str) -> PageTable:
+    """Return the guard's table with the office's pages, and `public` ones that need no role."""
+    own = ((page.path, page.allowed, page.doors) for page in pages())
+    return PageTable([*own, *((path, ANYBODY, ()) for path in public)])
 
 
 def upload_paths() -> tuple[str, ...]:

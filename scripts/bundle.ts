@@ -68,7 +68,7 @@ async function bundle(name: string, options: BuildOptions = {}): Promise<Screen>
   return { folder, meta: metafile, files: outputFiles };
 }
 
-/** The pages /verify and /check, and their worker. Both hold verify.mjs without its command line. */
+/** The pages /verify and /check, and their worker. Both hold verify.mjs without its command line. The demonstration's script shares their folder. */
 async function verifier(): Promise<Screen> {
   const source = "./hub/client/verifier";
   const define = { "globalThis.process": "false", "import.meta.url": '""' };
@@ -76,7 +76,7 @@ async function verifier(): Promise<Screen> {
   // The oldest Firefox runs no module as a worker.
   const worker = await bundle("hub", { ...withoutNode, entryPoints: [`${source}/worker.ts`], format: "iife", inject: [] });
   const WORKER = JSON.stringify(`/static/hub/${named(worker, ".js", "worker")}`);
-  const pages = await bundle("hub", { ...withoutNode, entryPoints: [`${source}/main.tsx`], define: { ...define, WORKER } });
+  const pages = await bundle("hub", { ...withoutNode, entryPoints: [`${source}/main.tsx`, "hub/client/demo/demo.ts"], define: { ...define, WORKER } });
   return { ...pages, files: [...pages.files, ...worker.files] };
 }
 

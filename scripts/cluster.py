@@ -106,7 +106,7 @@ class Cluster:
         self._postgres()
         self._redis()
         environment = self._environment()
-        self._hub(0, "demo", environment)
+        self._hub(0, "demo", environment, "--links")
         # One process passes on sound and picture for all hubs of a machine.
         apart = environment | {"NGHITRUONG_MEDIA": "apart", "NGHITRUONG_PORTAL": "off"}
         for number in range(1, HUBS):
@@ -175,11 +175,11 @@ class Cluster:
             "NGHITRUONG_MEDIA_HOSTS": "127.0.0.1",
         }
 
-    def _hub(self, number: int, command: str, environment: dict[str, str]) -> None:
+    def _hub(self, number: int, command: str, environment: dict[str, str], *flags: str) -> None:
         port, data = self.ports[number], self.folder / f"hub{number + 1}"
         serve = (
             *(ROOT / ".venv/bin/nghitruong", command, "--data", data),
-            *("--host", "127.0.0.1", "--port", port),
+            *("--host", "127.0.0.1", "--port", port, *flags),
         )
         hub = Part(f"hub {number + 1}", serve, signal.SIGTERM, env=environment)
         self._begin(hub, lambda: _answers(f"http://127.0.0.1:{port}/readyz"))

@@ -68,7 +68,8 @@ class Application:
         with self._house.watch.excusing():
             for _ in each_slice():
                 await asyncio.sleep(BETWEEN_SLICES)
-            self._house.site = replace(self._house.site, pages=office.pages.page_table())
+            table = office.pages.page_table(*{route.path for route in self._house.demo_routes})
+            self._house.site = replace(self._house.site, pages=table)
             self._app = self._with(_routes(self._house), office.pages.upload_paths())
 
     def _with(self, routes: list[BaseRoute], uploads: tuple[str, ...]) -> Starlette:
@@ -76,7 +77,9 @@ class Application:
         made = Starlette(
             routes=[*self._short, *routes],
             lifespan=self._open_house,
-            middleware=protection(house.site, uploads, self._short),
+            middleware=protection(
+                house.site, uploads, self._short, framing=bool(house.demo_routes)
+            ),
         )
         made.state.house, made.state.site = house, house.site
         return made
@@ -111,6 +114,7 @@ def _routes(house: House) -> list[BaseRoute]:
         *Metrics(house).routes(),
         *watch_routes(house),
         *doors_routes(),
+        *house.demo_routes,
     ]
 
 

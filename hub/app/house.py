@@ -51,6 +51,8 @@ from office.kit.rights.actors import posts_of
 if TYPE_CHECKING:
     from collections.abc import Awaitable, Callable, Sequence
 
+    from starlette.routing import Route
+
     from hub.app.opening import Opening
     from hub.meeting.base import Event
     from hub.meeting.people import Role
@@ -80,6 +82,7 @@ class House:
         self.pages = PagesSessions(self)
         self.enrolling = Enrolling(self.doors, self.clock)
         self.site = self._site()
+        self.demo_routes: Sequence[Route] = ()  # set by `nghitruong demo` alone
         self.visitors = Visitors(self.doors, self.clock)
         self.listing = Listing(self.engine)
         self.opened = Opened(self)

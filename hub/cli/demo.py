@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
+import os
 import subprocess
 import sys
-from contextlib import contextmanager
+from contextlib import contextmanager, nullcontext
 from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -16,7 +17,7 @@ from hub.addresses import lan_addresses
 from hub.app.house import House
 from hub.app.making import enrol, new_session
 from hub.app.portal_process import hold_any
-from hub.catalogue import text
+from hub.catalogue import LANGUAGES, text
 from hub.cli import Stopped, command_parser, spoken_language
 from hub.cli.clock import tell_clock
 from hub.cli.serve import add_address, look_at, serve, settings_of
@@ -24,7 +25,8 @@ from hub.clock import hall_time
 from hub.demo.axis import FOLDER as AXIS
 from hub.demo.axis import with_axis
 from hub.demo.story import Story, demonstration_plan, moved
-from hub.demo.ways import leading_to, orders, ways_in
+from hub.demo.ways import current_ways, orders, ways_in
+from hub.demo.web.pages import DemoPages, start_address
 from office.exchange.simulator.state import prepare
 from office.kit.registry import slices
 
@@ -39,10 +41,14 @@ if TYPE_CHECKING:
     from hub.settings import Settings
 
 END_SECONDS = 5.0
+LOG, STDERR = "demo.log", 2
 
 
 def add_parser(subparsers: Subparsers) -> None:
-    add_address(command_parser(subparsers, "demo", run, Path("demo-data")))
+    parser = command_parser(subparsers, "demo", run, Path("demo-data"))
+    add_address(parser)
+    about = text(spoken_language(), "demo.links_help")
+    parser.add_argument("--links", action="store_true", help=about)
 
 
 def run(arguments: Namespace) -> int:
@@ -59,6 +65,9 @@ def run(arguments: Namespace) -> int:
 
 
 def _run(chosen: Settings, portal: list[socket], arguments: Namespace) -> int:
+    brief = not (arguments.json or arguments.links)
+    if brief and sys.stdout.isatty():
+        print(text(spoken_language(), "demo.starting"), flush=True)
     house = open_demonstration(chosen)
     current = house.current()
     if current is None or not current.keeper.meeting.demonstration:
@@ -67,21 +76,40 @@ def _run(chosen: Settings, portal: list[socket], arguments: Namespace) -> int:
     meeting = current.keeper.meeting
     ways, ordered = ways_in(house, meeting), orders(house, meeting)
     house.clocks.on_change = partial(tell_clock, file=sys.stderr if arguments.json else None)
-    with simulation() as child:
+    house.demo_routes = DemoPages(ways).routes()
+    log = arguments.data / LOG
+
+    def announce() -> None:
+        if brief:
+            tell_start(start_address(house.doors), log)
+        else:
+            tell(current_ways(house.settings, ways), as_json=arguments.json)
+
+    with stderr_to(log) if brief else nullcontext(), simulation() as child:
 
         def ready() -> None:
-            tell(ways, as_json=arguments.json)
-            house.clocks.tell_anew()  # below the codes, where it is seen
+            announce()
+            house.clocks.tell_anew()  # last, where it is seen
             send(child, ordered)
 
-        def moved() -> None:
-            known = leading_to(house.settings.public_origins[0], ways)
-            portal = house.settings.portal_url
-            reporter = ways.reporter.replace(ways.portal, portal)
-            known = msgspec.structs.replace(known, portal=portal, reporter=reporter)
-            tell(known, as_json=arguments.json)
+        status = serve(house, ready, announce, portal)
+    if status and brief:
+        print(text(spoken_language(), "demo.failed", log=log), file=sys.stderr)
+    return status
 
-        return serve(house, ready, moved, portal)
+
+@contextmanager
+def stderr_to(log: Path) -> Iterator[None]:
+    """Append the log of this process, and of those it starts meanwhile, to a file."""
+    terminal = os.dup(STDERR)
+    try:
+        with log.open("ab") as file:
+            os.dup2(file.fileno(), STDERR)
+        yield
+    finally:
+        sys.stderr.flush()
+        os.dup2(terminal, STDERR)
+        os.close(terminal)
 
 
 def chosen_by(arguments: Namespace) -> Settings:
@@ -140,6 +168,15 @@ def send(child: subprocess.Popen[str], ordered: Orders) -> None:
     if child.stdin:
         child.stdin.write(msgspec.json.encode(ordered).decode() + "\n")
         child.stdin.flush()
+
+
+def tell_start(address: str, log: Path) -> None:
+    """Print the start page's address, with what to do in both languages."""
+    for language in LANGUAGES:
+        show(text(language, "demo.open"))
+    show(f"\n    {address}\n")
+    show(text(spoken_language(), "demo.stop", log=log))
+    sys.stdout.flush()
 
 
 def tell(ways: Ways, *, as_json: bool) -> None:

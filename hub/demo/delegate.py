@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any
 
 from hub.demo.box.voter import Voter
 from hub.demo.cast import FIGURES
+from hub.demo.orders import GUIDED_SECONDS
 from hub.demo.screen import Refusal, Unanswered
 from hub.meeting.kinds import Choice
 from hub.meeting.personnel.sheet_ballots import DropSheet
@@ -88,6 +89,8 @@ class SimulatedDelegate:
     def _ready(self, parts: Parts) -> Wish | None:
         vote = parts.get("vote", {})
         if vote.get("stage") != "prepared" or not parts["own"]["entitled"]:
+            return None
+        if vote.get("seconds") == GUIDED_SECONDS:  # it opens at once; this would delay the ballot
             return None
         return f"ready:{vote['id']}", self._chance.uniform(0.4, 5), ReadyToVote(vote=vote["id"])
 

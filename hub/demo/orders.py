@@ -6,6 +6,8 @@ from hub.demo.cast import Scene
 from hub.meeting.people import Party
 
 Cookies = dict[str, str]
+# The start page's vote is far longer than a real one, which is also how it is recognised.
+GUIDED_SECONDS = 600
 
 
 class Feed(Struct, frozen=True):

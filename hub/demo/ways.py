@@ -9,6 +9,7 @@ import msgspec
 from msgspec import Struct
 
 from db.engine import write
+from hub.addresses import EVERYWHERE
 from hub.auth import accounts, links, pairing, sessions
 from hub.auth.audit import By
 from hub.auth.doors import Door, Visit
@@ -30,6 +31,7 @@ if TYPE_CHECKING:
     from hub.app.house import House
     from hub.meeting.people import Person
     from hub.meeting.state.meeting import Meeting
+    from hub.settings import Settings
 
 OUR_OWN = By(HUB_ACTOR, "")
 SHOWN_DELEGATES = 3
@@ -115,10 +117,13 @@ def _wall(house: House, link: Callable[[str, Purpose], str]) -> Wall:
     return Wall(name=wall.name, url=link(wall.id, Purpose.WALL))
 
 
-def leading_to(origin: str, ways: Ways) -> Ways:
-    """Return the same links, built on another origin."""
+def current_ways(settings: Settings, ways: Ways) -> Ways:
+    """Return the same links, built on the address that the machine has now."""
+    origin, portal = settings.public_origins[0], settings.portal_url
     written = msgspec.json.encode(ways).replace(ways.url.encode(), origin.encode())
-    return msgspec.json.decode(written, type=Ways)
+    moved = msgspec.json.decode(written, type=Ways)
+    reporter = ways.reporter.replace(ways.portal, portal)
+    return msgspec.structs.replace(moved, portal=portal, reporter=reporter)
 
 
 def orders(house: House, meeting: Meeting) -> Orders:
@@ -128,7 +133,7 @@ def orders(house: House, meeting: Meeting) -> Orders:
     with write(house.engine) as connection:
         sign_in = partial(_sign_in, house, connection)
         return Orders(
-            url=f"ws://127.0.0.1:{house.settings.port}/live",
+            url=f"ws://{_own_host(house.settings.host)}:{house.settings.port}/live",
             origin=house.settings.public_origins[0],
             session=house.pages.current() or 1,
             actors=list(_actors(meeting, feeds, sign_in)),
@@ -137,6 +142,15 @@ def orders(house: House, meeting: Meeting) -> Orders:
             why_unrecorded=text(house.settings.language, "demo.why_unrecorded"),
             going_home=() if HOME in meeting.rooms else cast.AT_HOME,  # an earlier version's folder
         )
+
+
+def _own_host(bound: str) -> str:
+    """Return where this machine reaches a hub that may listen on a single address."""
+    if bound in (*EVERYWHERE, "localhost"):
+        return "127.0.0.1"
+    if bound == "::1":  # answered by name only
+        return "localhost"
+    return f"[{bound}]" if ":" in bound else bound
 
 
 def _actors(

@@ -29,16 +29,20 @@ from hub.web.visit import Here, Site, look, remember_wanted
 
 
 def protection(
-    site: Site, uploads: tuple[str, ...] = (), short: Sequence[Route | WebSocketRoute] = ()
+    site: Site,
+    uploads: tuple[str, ...] = (),
+    short: Sequence[Route | WebSocketRoute] = (),
+    *,
+    framing: bool = False,
 ) -> list[Middleware]:
     """Return what stands before all pages of the house, the outermost first.
 
     The `short` ways ask by themselves who comes, or need not know: all that holds for pages alone
-    is past them.
+    is past them. With `framing`, the hub's pages may show each other in frames.
     """
     settings = site.doors.settings
     return [
-        Middleware(StrictHeaders, settings=settings),
+        Middleware(StrictHeaders, settings=settings, framing=framing),
         Middleware(KnownOrigins, settings=settings),
         Middleware(ShortWays, ways=short),
         Middleware(BodyLimit, settings=settings, uploads=uploads),

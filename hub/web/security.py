@@ -20,6 +20,8 @@ POLICY = (
     "font-src 'self'; connect-src 'self' {socket}; media-src 'self' blob:; worker-src 'self'; "
     "manifest-src 'self'; frame-ancestors 'none'; base-uri 'none'; form-action 'self'"
 )
+# The demonstration shows several of the hub's own screens in one window.
+FRAMING_POLICY = POLICY.replace("ancestors 'none'", "ancestors 'self'; frame-src 'self'")
 HEADERS = {
     "x-content-type-options": "nosniff",
     # The path of a sign-in link must not reach a log by way of the next request, and with
@@ -39,8 +41,9 @@ YEAR = 31_536_000
 class StrictHeaders:
     """Adds to each answer what browsers must not do with it."""
 
-    def __init__(self, app: ASGIApp, settings: Settings) -> None:
+    def __init__(self, app: ASGIApp, settings: Settings, *, framing: bool = False) -> None:
         self._app = app
+        self._policy = FRAMING_POLICY if framing else POLICY
         self._secure = settings.secure
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
@@ -59,7 +62,8 @@ class StrictHeaders:
     def _add(self, headers: MutableHeaders, host: str) -> None:
         """Name the host only in an answer to a host known to be ours (see KnownOrigins)."""
         scheme = "wss" if self._secure else "ws"
-        headers.setdefault("content-security-policy", POLICY.format(socket=f"{scheme}://{host}"))
+        policy = self._policy.format(socket=f"{scheme}://{host}")
+        headers.setdefault("content-security-policy", policy)
         headers.setdefault("cache-control", "no-store")
         for name, value in HEADERS.items():
             headers.setdefault(name, value)

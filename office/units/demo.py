@@ -14,6 +14,7 @@ from office.units.appointments import DEPUTY, POST, appoint
 from office.units.pages import UNITS
 
 ADMINISTRATOR = By("QT01", "")
+DEPARTMENT = "Sở Y tế"
 OFFICIAL = accounts.NewAccount(person="syt.lam", name="Đặng Thị Thùy Lâm")
 ASSISTANT = accounts.NewAccount(person="syt.khoi", name="Hồ Nguyên Khôi")
 COMMITTEES = ("Ban Pháp chế", "Ban Kinh tế - Ngân sách", "Ban Văn hóa - Xã hội", "Ban Dân tộc")
@@ -47,7 +48,7 @@ def _units(meeting: Meeting) -> Iterator[tuple[str, str, dict[str, str]]]:
         yield "group", group.name, {head: "Tổ trưởng"} | dict.fromkeys(others, "Đại biểu")
     yield (
         "department",
-        "Sở Y tế",
+        DEPARTMENT,
         {OFFICIAL.person: "Phó Giám đốc", ASSISTANT.person: "Chuyên viên"},
     )
     yield from (("department", name, {}) for name in ("Sở Tài chính", "Sở Xây dựng"))

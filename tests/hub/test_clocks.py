@@ -209,7 +209,7 @@ def test_the_demonstration_says_so_too(tmp_path: Path) -> None:
     clock.set(-5 * 24 * HOUR)
     with running(*words, **clock.environment(), NGHITRUONG_LANGUAGE="vi") as served:
         said = iter(served.line, "")
-        assert any("Đang phục vụ" in line for line in said)
+        assert any("/demo" in line for line in said)
         assert any("chậm 5 ngày" in line for line in said)
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 from pathlib import Path
+from urllib.request import urlopen
 
 import pytest
 
@@ -88,7 +89,7 @@ def test_a_second_start_goes_on_where_the_first_was(tmp_path: Path) -> None:
 
 
 def test_people_are_told_with_links_and_pictures_of_them(tmp_path: Path) -> None:
-    with running(*demo(tmp_path / "data")) as served:
+    with running(*demo(tmp_path / "data", "--links")) as served:
         lines = [served.line()]
         while not lines[-1].startswith("Serving at "):
             assert lines[-1]
@@ -99,15 +100,21 @@ def test_people_are_told_with_links_and_pictures_of_them(tmp_path: Path) -> None
         assert served.stop() == (0, "")
 
 
-def test_only_this_machine_is_answered_unless_asked_otherwise(tmp_path: Path) -> None:
-    with running(*demo(tmp_path / "data", "--json")) as served:
-        url = served.told()["url"]
-        port = int(url.rpartition(":")[2])
+def test_it_prints_one_address_that_only_this_machine_reaches(tmp_path: Path) -> None:
+    with running(*(words := demo(tmp_path / "data"))) as served:
+        port, said = int(words[-1]), "".join(served.line() for _ in range(6))
+        [address] = [word for word in said.split() if "://" in word]
+        assert address == f"http://localhost:{port}/demo"
+        with urlopen(address, timeout=60) as page:
+            assert b"--host 0.0.0.0" in page.read()  # in place of QR codes
         with open("/proc/net/tcp", encoding="ascii") as table:
             listening = [line.split()[1] for line in table if line.split()[3] == "0A"]
         assert [one for one in listening if one.endswith(f":{port:04X}")] == [
             f"0100007F:{port:04X}"
         ]
+        served.process.terminate()
+        assert (served.line(), served.process.stderr.read()) == ("", "")
+        assert "the hub is open" in (tmp_path / "data/demo.log").read_text()
 
 
 @pytest.mark.long
