@@ -95,6 +95,7 @@ class GuidedVote:
         with suppress(Refused):  # the desk or the clock was quicker
             if vote.closes_at is None:  # the hub was restarted
                 self._send(ContinueVote(vote=vote.id))
+                self.advance()  # it continues with only a few seconds
             elif press := vote.ballots.get(self._delegate):
                 enough = len(vote.ballots) >= ENOUGH_BALLOTS * len(frozen_of(vote).roll)
                 if enough or now - press.at > WAIT_FOR_OTHERS:

@@ -39,8 +39,11 @@ def _petition(connection: Connection) -> str | None:
 
 
 def _resolution(connection: Connection) -> str | None:
+    """Wait for the last one submitted: the demonstration issues or returns the others itself."""
+    if "resolutions.demo" in preparation(connection)[0]:
+        return None
     unsigned = outgoing.c.subject.startswith("resolution:"), outgoing.c.state == PaperState.SIGNING
-    found = connection.scalar(select(outgoing.c.id).where(*unsigned).order_by(outgoing.c.id))
+    found = connection.scalar(select(outgoing.c.id).where(*unsigned).order_by(outgoing.c.id.desc()))
     return f"{SIGNING}/{found}" if found else None
 
 

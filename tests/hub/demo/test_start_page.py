@@ -10,6 +10,7 @@ from hub.demo.ways import Wall, Ways
 from hub.demo.web.pages import DemoPages, is_local
 from hub.settings import load
 from tests.browsing import faults_on
+from tests.chair_console.page import settled
 from tests.hub.cli.running import running
 from tests.hub.served import free_port
 
@@ -51,7 +52,7 @@ async def visitor(browser):
 
 
 def button(place, name):
-    return place.get_by_role("button", name=re.compile(name))
+    return place.locator("button:visible", has_text=name).first
 
 
 async def test_a_vote_in_three_clicks(demo, browser):
@@ -63,8 +64,9 @@ async def test_a_vote_in_three_clicks(demo, browser):
 
     await button(page, "Biểu quyết thử").click()
     await page.get_by_text("Bạn là đại biểu: bấm “Tán thành”").wait_for()
-    await button(tablet, "^Tán thành").click()
+    await button(tablet, "Tán thành").click()
     await page.get_by_text("Giờ bạn là chủ tọa").wait_for()
+    await settled(page.frame(url="**/desk"), "Công bố kết quả")
     await button(desk, "Công bố kết quả").click()
 
     await page.get_by_text("trong đó có phiếu của bạn").wait_for()
@@ -109,7 +111,7 @@ async def test_each_task_card_leads_to_a_task_that_can_be_finished(demo, browser
     await page.locator("#tablet.next").wait_for()
     assert await faults_on(page) == []
     await choose("Đọc tài liệu")
-    await page.get_by_role("region", name="ven biển").locator("img").first.wait_for()
+    await page.locator(".rd-pages[aria-label*='ven biển'] img").first.wait_for()
 
 
 def test_on_a_network_every_page_needs_the_token(demo, client):
