@@ -71,9 +71,7 @@ async def test_a_vote_in_three_clicks(demo, browser):
 
     await page.get_by_text("trong đó có phiếu của bạn").wait_for()
     for screen in (tablet, desk, display):
-        await (
-            screen.locator(".vd, .hvd").get_by_text(re.compile("thông qua", re.I)).first.wait_for()
-        )
+        await screen.locator(".vd, .w-said").get_by_text("THÔNG QUA").first.wait_for()
 
 
 async def test_each_task_card_leads_to_a_task_that_can_be_finished(demo, browser):
