@@ -8,11 +8,13 @@ import pytest
 
 from hub.demo.ways import Wall, Ways
 from hub.demo.web.pages import DemoPages, is_local
+from hub.meeting.votes.vote_opening import OpenVote, PrepareVote
+from hub.meeting.votes.vote_results import AnnulVote
 from hub.settings import load
 from tests.browsing import faults_on
 from tests.chair_console.page import settled
 from tests.hub.cli.running import running
-from tests.hub.served import free_port
+from tests.hub.served import PatientScreen, free_port
 
 pytestmark = pytest.mark.timeout(120)
 
@@ -186,3 +188,18 @@ def test_today_the_menu_and_the_list_count_the_same_petitions(demo, client):
     assert answered - {"KN-0019"} == {"KN-0013", "KN-0014", "KN-0015"}  # a card answers that one
     assert f"Đánh giá {len(answered)} trả lời" in today
     assert client.get("/office/counts").json()["/office/petitions/evaluation"] == len(answered)
+
+
+async def test_a_vote_that_cannot_open_says_what_to_do(demo, client):
+    form = form_of(client.get(demo.address))
+    for card in ("tasks/read", "roles/chair"):  # reading ends a guided vote that was left open
+        client.post(f"/demo/{card}", data=form)
+    socket = demo.origin.replace("http", "ws") + "/live?screen=desk"
+    async with PatientScreen(socket, dict(client.cookies), demo.origin) as desk:
+        await desk.ask(PrepareVote(title="Việc khác"))
+        await desk.until(lambda _: desk.parts.get("vote", {}).get("stage") == "prepared")
+        await desk.ask(OpenVote(vote=(vote := desk.parts["vote"]["id"])))
+        refused = client.post("/demo/vote", data=form)
+        await desk.ask(AnnulVote(vote=vote, reason="Thử"))
+    assert refused.status_code == 409
+    assert "ở bàn chủ tọa rồi thử lại" in refused.text
