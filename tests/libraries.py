@@ -3,18 +3,22 @@
 from __future__ import annotations
 
 import pytest
+from _pytest.assertion import rewrite
 from fontTools.subset import Subsetter
 from fontTools.ttLib import TTFont
 from fpdf.fonts import TTFFont
 from httpx import HTTPTransport
 from psycopg import Cursor
+from sqlalchemy import Inspector
 
 from tests.tracing import untraced
 
 SELF_CONTAINED = (
+    (rewrite, "_rewrite_test"),
     (TTFFont, "__init__"),
     (Subsetter, "subset"),
     (TTFont, "save"),
+    (Inspector, "_get_reflection_info"),
     (HTTPTransport, "handle_request"),
     (Cursor, "execute"),  # but for a notice, which the product only heeds at COMMIT
 )

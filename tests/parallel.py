@@ -45,7 +45,7 @@ def run_files(session, files, count):
 def group_by_file(items):
     """Return the tests' indexes, file by file, so that a module's fixtures are made only once.
 
-    Files with long time limits come first, or one of them would be left running alone at the end.
+    Files with long time limits come first: they are the ones with browsers and many processes.
     """
     files = {}
     for index, item in items.items():
@@ -69,7 +69,10 @@ def supervise(session, workers, files):
         worker = running[ready[0]]
         match worker.receive():
             case "next", _:
-                worker.connection.send(files.popleft() if files and not session.shouldfail else [])
+                # A third of the workers start at the heavy end. Such tests slow each other down,
+                # and none of them should be left running alone when all else is done.
+                take = files.pop if workers.index(worker) % 3 else files.popleft
+                worker.connection.send(take() if files and not session.shouldfail else [])
             case "started", test:
                 worker.test = test
             case "report", data:

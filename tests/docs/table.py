@@ -172,11 +172,12 @@ ENDS: dict[str, tuple[tuple[int, ...], str]] = {
 LEFT_OUT = {
     MAKEFILE: {
         "make test": "what every change is tried with",
+        "make test-all": "what every change is tried with",
         "make soak": "is what runs this",
         "make lock": "resolves all dependencies anew: what comes of it depends on the day",
     },
     "docs/reliability.md": {
-        "make test": "what every change is tried with",
+        "make test-all": "what every change is tried with",
         "make soak": "is what runs this",
         ".venv/bin/python -m tests.faults --faults 216 --seed 8": (
             "`make soak` plays these very faults in tests/faults, for up to an hour"

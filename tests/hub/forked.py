@@ -40,12 +40,14 @@ class ForkedProcess:
 
     def __init__(self, function, arguments, environment, streams=()) -> None:
         start_server()
+        # Errors go where ours go, so that pytest shows them with the test that failed.
+        descriptors = {2: 2} | {number: stream.fileno() for number, stream in enumerate(streams)}
         # multiprocessing passes a descriptor on only as a Connection.
-        passed = [Connection(os.dup(stream.fileno())) for stream in streams]
+        passed = {number: Connection(os.dup(one)) for number, one in descriptors.items()}
         told = (function, arguments, dict(environment), passed)
         self._process = _forking.Process(target=_run, args=told, daemon=True)
         self._process.start()
-        for one in passed:
+        for one in passed.values():
             one.close()
 
     @property
@@ -133,7 +135,7 @@ def _run(function, arguments, environment, streams) -> None:
     os.environ.clear()
     os.environ.update(environment)
     os.dup2(os.open(os.devnull, os.O_WRONLY), 1)
-    for number, stream in enumerate(streams):
+    for number, stream in streams.items():
         with stream:
             os.dup2(stream.fileno(), number)
     with open(0, closefd=False) as sys.stdin, measured():

@@ -9,7 +9,8 @@ from typing import TYPE_CHECKING
 import pytest
 
 from tests.hub.cli.running import running, status_of
-from tests.hub.cli.typed import stopped, typed
+from tests.hub.cli.typed import ENVIRONMENT, stopped, typed
+from tests.hub.forked import run_command
 from tests.hub.served import free_port
 
 if TYPE_CHECKING:
@@ -65,7 +66,7 @@ def test_behind_a_proxy_it_speaks_plain_http(tmp_path: Path) -> None:
 )
 def test_settings_that_cannot_be_used_are_named(tmp_path: Path, written: str, said: str) -> None:
     (tmp_path / "settings.toml").write_text(written, encoding="utf-8")
-    complaint = stopped(typed("serve", "--data", tmp_path))
+    complaint = stopped(run_command("serve", "--data", tmp_path, **ENVIRONMENT))
     assert complaint.startswith("The settings can't be used: ")
     assert said in complaint
 

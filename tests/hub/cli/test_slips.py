@@ -17,9 +17,11 @@ from db import journal
 from hub.service import AGAIN_SECONDS, STOPPED
 from tests.hub.cli.running import running
 from tests.hub.cli.typed import ENVIRONMENT, asked, command, stopped, typed
+from tests.hub.forked import run_command
 from tests.hub.served import closed_port, free_port
 from tests.machine import needs
-from tests.servers import AS_ROOT, Disk
+from tests.pace import PATIENCE
+from tests.servers import AS_ROOT, Disk, wait_until
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -173,7 +175,7 @@ def test_every_command_ends_with_a_sentence_where_the_record_is_none(
 ) -> None:
     (tmp_path / "live.sqlite3").write_text("x" * 5000)
     # A command may lower the priority of its process for good, so none runs in ours.
-    sentence(typed(*words.split(), "--data", tmp_path))
+    sentence(run_command(*words.split(), "--data", tmp_path, **ENVIRONMENT))
 
 
 @pytest.mark.parametrize("words", [("verify", "--data", ""), ("import", ""), ("copy", "", "x")])
@@ -247,6 +249,11 @@ def test_a_full_disk_is_called_one_by_every_command(tmp_path: Path) -> None:
         disk.close()
 
 
+def is_asleep(pid: int) -> bool:
+    with open(f"/proc/{pid}/status") as status:
+        return "State:\tS" in status.read()
+
+
 def test_asked_to_stop_it_stops_without_a_traceback(tmp_path: Path) -> None:
     os.mkfifo(tmp_path / "list")
     working = subprocess.Popen(
@@ -257,6 +264,8 @@ def test_asked_to_stop_it_stops_without_a_traceback(tmp_path: Path) -> None:
         text=True,
     )
     with open(tmp_path / "list", "w"):  # once somebody reads it
+        # Python would not notice a signal that comes just before it starts to wait.
+        wait_until(lambda: is_asleep(working.pid), PATIENCE)
         working.send_signal(signal.SIGINT)
         _, said = working.communicate(timeout=60)
     assert (working.returncode, said) == (130, "Stopped, as asked.\n")

@@ -16,7 +16,7 @@ from tests.chair_console.page import settled
 from tests.hub.cli.running import running
 from tests.hub.served import PatientScreen, free_port
 
-pytestmark = pytest.mark.timeout(120)
+pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(120)]
 
 PAGES = [
     (min(route.methods), route.path.format(role="chair", task="answer"))

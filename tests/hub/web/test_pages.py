@@ -1,5 +1,8 @@
 """Every page against every role: what the table does not give, nobody gets."""
 
+from collections import defaultdict
+from functools import cache
+
 import pytest
 from starlette.routing import Route
 
@@ -13,7 +16,7 @@ from hub.web import pages
 from hub.web.pages import ANYBODY, FILES
 from office.accounts.slice import SLICE as ACCOUNTS
 from tests.hub.auth.hall import HA
-from tests.hub.web.guests import PAGES, ROUTES, TABLE, House, every_path, with_x
+from tests.hub.web.guests import PAGES, PLAIN, ROUTES, TABLE, House, every_path, with_x
 from tests.office import access
 
 pytestmark = pytest.mark.no_cover  # slow when traced, and other tests pass the same lines
@@ -48,12 +51,26 @@ def let_in(house: House, role: Role | PostRole, door: Door) -> set[str]:
     house.roles[HA] = frozenset({role} if isinstance(role, Role) else ())
     house.posts[HA] = (Post(role, 1, HA),) if isinstance(role, PostRole) else ()
     guest = house.signed_in(HA, door)
-    post = {path for path in closed() if not answers_get(path)}
-    return {
-        path
-        for path in closed()
-        if _sees(guest.browser.request("POST" if path in post else "GET", path).status_code, path)
-    }
+    seen = set()
+    for paths in same_rule():
+        method = "GET" if answers_get(paths[0]) else "POST"
+        if _sees(guest.browser.request(method, paths[0]).status_code, paths[0]):
+            seen.update(paths)
+    return seen
+
+
+@cache
+def same_rule() -> list[list[str]]:
+    """Group the office's pages that name the same roles and doors, which is all the guard reads.
+
+    One request then answers for a group. tests/office/test_pages.py asks each of the real pages.
+    """
+    groups = defaultdict(list)
+    for path in closed():
+        rule = TABLE.rule_for(path)
+        is_stand_in = path.startswith("/office/") and rule.path in PLAIN
+        groups[(rule.allowed, rule.doors) if is_stand_in else path].append(path)
+    return list(groups.values())
 
 
 def _sees(status: int, path: str) -> bool:

@@ -8,7 +8,6 @@ from sqlalchemy import select
 
 from office.documents.filing import mark_paper_item
 from office.kit.jobs import enqueue
-from office.kit.jobs.worker import Worker
 from office.official.document import Paragraph, Style
 from office.outgoing.tables import outgoing
 from office.record.minutes import submitting as minutes
@@ -19,6 +18,7 @@ from office.record.resolutions import submitting as resolutions
 from office.record.resolutions.following import follow
 from office.record.resolutions.records import keep_text, row_of
 from office.record.resolutions.text.pieces import Piece
+from tests.office.documents.dossiers.sittings import work_off
 from tests.office.documents.papers import papers_in
 from tests.office.record.archive.sessions import Held
 from tests.office.signing.signed import signed_and_issued
@@ -46,9 +46,12 @@ def issue_all(data: Path) -> None:
             seen = mark_of_all(minutes_of(c.connection, account, "vi").entries)
             chosen = {"seen": seen, "recipients": "Lưu: VT", "signers": {}}
             enqueue(c.connection, minutes.SUBMIT, {"session": 1, **chosen}, owner="S1")
+        # One after the other: a submitted resolution changes the minutes.
+        work_off(papers, minutes.SUBMIT)
+        with papers.change() as c:
             chosen = {"items": ["nq"], "address": ""}
             enqueue(c.connection, resolutions.SUBMIT, {"session": 1, **chosen}, owner="S1")
-        Worker(office, settings, [minutes.SUBMIT, resolutions.SUBMIT]).run_due()
+        work_off(papers, resolutions.SUBMIT)
         with office.connect() as connection:
             *_, first, second = connection.scalars(select(outgoing.c.id).order_by(outgoing.c.id))
         signed_and_issued(office, settings, first)
