@@ -3,6 +3,7 @@
 import re
 from pathlib import Path
 
+import pytest
 from fontTools.subset import parse_unicodes
 
 from tests.house.sources import tracked
@@ -38,6 +39,7 @@ def test_every_style_asks_for_a_bundled_font_first():
     assert others == [INVISIBLE]
 
 
+@pytest.mark.slow
 def test_every_character_on_the_screens_is_in_a_bundled_range():
     ranges = ",".join(re.findall(r"unicode-range:([^;]+);", FONTS))
     covered = set(map(chr, parse_unicodes(ranges)))

@@ -30,6 +30,7 @@ def test_running(): pass
 """
 
 
+@pytest.mark.slow
 def test_skips_of_workers_are_listed_by_reason(tmp_path):
     (tmp_path / "test_sample.py").write_text(SAMPLE)
     command = [sys.executable, "-m", "pytest", "-p", "tests.machine", "-p", "xdist.plugin", "-n1"]

@@ -4,8 +4,12 @@ import os
 import subprocess
 import sys
 
+import pytest
+
 from tests.browsing import ROOT
 from tests.pace import PATIENCE
+
+pytestmark = pytest.mark.slow
 
 
 def run_pytest(folder, **files):

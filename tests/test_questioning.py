@@ -53,7 +53,7 @@ if TYPE_CHECKING:
     from hub.meeting.state.meeting import Meeting
     from tests.hub.served import Hub
 
-pytestmark = pytest.mark.timeout(120)
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
 
 ARTEFACTS = ROOT / "artefacts/questioning"
 ITEM, OTHER = "32", "M02"

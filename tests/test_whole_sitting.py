@@ -41,7 +41,7 @@ PRESENT = len(AT_TABLETS) + len(ON_SOCKETS)
 DESK, WALL = (1366, 768), (1920, 1080)
 CHOICES = ("for",) * 8 + ("against",) * 2 + ("abstain",) * 2
 
-pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(240)]
+pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(240)]
 
 
 def short_session() -> Plan:

@@ -37,6 +37,7 @@ if TYPE_CHECKING:
     Figures = dict[str, Any]
 
 pytestmark = [
+    pytest.mark.slow,
     *(pytest.mark.no_cover, pytest.mark.timeout(120)),
     pytest.mark.usefixtures("bundled"),
 ]

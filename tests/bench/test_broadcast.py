@@ -6,6 +6,8 @@ from bench import broadcast, office, rounds
 from bench.broadcast_players import watch
 from tests.hub.served import closed_port
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.long
 @pytest.mark.timeout(300)

@@ -8,6 +8,8 @@ from bench.hybrid_crowd import PLACES
 from bench.machine import ROOT
 from bench.media_sitting import BARS, BITS, limit
 
+pytestmark = pytest.mark.slow
+
 
 def test_it_sends_and_receives_as_much_as_the_pages() -> None:
     files = (*ROOT.glob("delegate_ui/src/*.ts"), *ROOT.glob("hub/client/media/*.ts"))

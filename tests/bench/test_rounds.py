@@ -13,6 +13,8 @@ from bench.rounds import Invalid, Round, as_figures, check, in_turn, middle, ste
 if TYPE_CHECKING:
     from collections.abc import Callable
 
+pytestmark = pytest.mark.slow
+
 
 def took(last: float, busy: float = 0.1) -> Round:
     return Round(last=last, from_press=last + 1, processor=last * 2, busy=busy)

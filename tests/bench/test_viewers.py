@@ -14,6 +14,8 @@ from bench.viewers import Known, Plan, Server, World, simulated, storming, told
 if TYPE_CHECKING:
     from pathlib import Path
 
+pytestmark = pytest.mark.slow
+
 KNOWN = Known(
     screen_us=10, join_us=1_000, probe_us=500, idle_us=10, screen_kb=30, join_bytes=12_000,
     event_bytes=300, redis_us=10,

@@ -24,7 +24,7 @@ if TYPE_CHECKING:
 
     from tests.chair_console.chamber import Chamber
 
-pytestmark = pytest.mark.timeout(120)
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
 
 PROGRAMME = {
     f"Thông qua dự thảo {RESOLUTION_TITLE}": ItemKind.VOTE,

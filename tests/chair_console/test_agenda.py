@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 
     from tests.chair_console.chamber import Chamber
 
-pytestmark = pytest.mark.timeout(60)
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(60)]
 REGISTERED = (CHAIR, OpenRegistration())
 
 

@@ -21,7 +21,7 @@ from tests.delegate_ui.sitting import CHAIR, SITTING, YEN
 if TYPE_CHECKING:
     from tests.chair_console.chamber import Chamber
 
-pytestmark = pytest.mark.timeout(120)
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
 SECRET = "Xem xét kỷ luật cán bộ"
 
 

@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 
     from tests.chair_console.chamber import Chamber
 
-pytestmark = pytest.mark.timeout(120)
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
 TALKING = (present(*PRESENT), OPENED, DISCUSSED, REGISTERED, *asks(PHONG, YEN))
 # Notes every arrangement that the keys of head and edge ever have.
 WATCH = """() => {

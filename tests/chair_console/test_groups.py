@@ -26,7 +26,7 @@ if TYPE_CHECKING:
     from hub.meeting.sitting.session import Plan
     from tests.chair_console.chamber import Chamber
 
-pytestmark = pytest.mark.timeout(90)
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(90)]
 LEADS, KEEPS, SPEAKS, OTHER = "D09", "D17", "D25", "D10"
 POINTS = ("Cân nhắc mức hỗ trợ cho các xã miền núi, biên giới", "Làm rõ nguồn vốn năm 2027")
 GROUP_1 = Room(

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+import pytest
+
 from hub.web.manual import files, rendered
 from tests.chair_console.chamber import DISCUSSED, OPENED, PRESENT, present
 from tests.chair_console.page import sound
@@ -13,6 +15,8 @@ if TYPE_CHECKING:
     from playwright.async_api import Page
 
     from tests.chair_console.chamber import Chamber
+
+pytestmark = pytest.mark.slow
 
 
 async def reads(page: Page, name: str, language: str = "vi") -> None:

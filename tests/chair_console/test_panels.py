@@ -20,7 +20,7 @@ from tests.delegate_ui.sitting import CHAIR, PHONG, SECRETARY, SITTING, YEN
 if TYPE_CHECKING:
     from tests.chair_console.chamber import Chamber
 
-pytestmark = pytest.mark.timeout(60)
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(60)]
 
 
 async def test_a_microphone_is_asked_for_approved_and_the_mode_is_changed(chamber: Chamber) -> None:

@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 
     from tests.chair_console.chamber import Chamber
 
-pytestmark = pytest.mark.timeout(120)
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
 BEGUN = (CHAIR, StartItem(item=RESOLUTION))
 POSTS = "Ủy viên Ủy ban nhân dân tỉnh, Giám đốc Sở Nông nghiệp và Môi trường"
 LIST = "\n".join(f"{name_of(n)}; {POSTS}" for n in range(30))

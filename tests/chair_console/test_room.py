@@ -26,7 +26,7 @@ if TYPE_CHECKING:
     from hub.meeting.sitting.session import Plan
     from tests.chair_console.chamber import Chamber
 
-pytestmark = pytest.mark.timeout(90)
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(90)]
 LONGEST_NAME = "Nguyễn Phương Thường Quỳnh"
 LONGEST_TITLE = (
     "Nghị quyết quy định nội dung, mức chi từ ngân sách nhà nước bảo đảm cho công tác cải cách "

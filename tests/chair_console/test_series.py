@@ -24,7 +24,7 @@ if TYPE_CHECKING:
 
     from tests.chair_console.chamber import Chamber
 
-pytestmark = pytest.mark.timeout(90)
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(90)]
 BEGUN = (CHAIR, StartItem(item=RESOLUTION))
 AMENDMENT = ProposeAmendment(
     item=RESOLUTION, text="Bỏ cụm từ “và tương đương”", place="khoản 2 Điều 3", person=YEN

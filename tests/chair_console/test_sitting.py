@@ -41,6 +41,7 @@ def asks(*people: str) -> tuple[tuple[str, AskToSpeak], ...]:
     return tuple((who, AskToSpeak()) for who in people)
 
 
+@pytest.mark.slow
 async def test_a_sitting_is_opened_by_holding_without_a_quorum_and_by_enter_with_one(
     chamber: Chamber,
 ) -> None:
@@ -83,6 +84,7 @@ async def test_the_gold_key_thanks_and_calls_and_undo_gives_the_floor_back(
     await sound(page, "speech")
 
 
+@pytest.mark.slow
 async def test_the_clock_goes_by_keyboard_and_the_microphone_is_cut_at_once(
     chamber: Chamber,
 ) -> None:
@@ -103,6 +105,7 @@ async def test_the_clock_goes_by_keyboard_and_the_microphone_is_cut_at_once(
     await page.get_by_text("Micro mở").wait_for()
 
 
+@pytest.mark.slow
 async def test_letters_can_be_switched_off_and_are_inert_in_a_field(chamber: Chamber) -> None:
     await chamber.open(present(*PRESENT), OPENED, DISCUSSED, REGISTERED, *asks(PHONG, YEN))
     page = await chamber.desk()
@@ -123,6 +126,7 @@ async def test_letters_can_be_switched_off_and_are_inert_in_a_field(chamber: Cha
     assert await page.get_by_text("Micro mở").count() == 1
 
 
+@pytest.mark.slow
 async def test_a_row_of_the_queue_is_moved_skipped_and_refused_with_a_reason(
     chamber: Chamber,
 ) -> None:
@@ -149,6 +153,7 @@ async def test_a_row_of_the_queue_is_moved_skipped_and_refused_with_a_reason(
     assert tablet.parts["own"]["request"]["reason"].startswith("Nội dung trùng")
 
 
+@pytest.mark.slow
 async def test_a_refusal_is_said_beside_the_gold_key_in_the_users_words(chamber: Chamber) -> None:
     await chamber.open(present(*PRESENT), OPENED, DISCUSSED, REGISTERED)
     page = await chamber.desk()
@@ -168,6 +173,7 @@ async def test_a_refusal_is_said_beside_the_gold_key_in_the_users_words(chamber:
     await page.get_by_text("Đang giải trình · lần 1").wait_for()
 
 
+@pytest.mark.slow
 async def test_somebody_is_found_without_marks_and_entered_by_the_clerk(chamber: Chamber) -> None:
     await chamber.open(present(*PRESENT[:60]), OPENED, DISCUSSED, REGISTERED)
     page = await chamber.desk(CLERK)
@@ -186,6 +192,7 @@ async def test_somebody_is_found_without_marks_and_entered_by_the_clerk(chamber:
     assert desk.parts["floor"]["waiting"] == 1
 
 
+@pytest.mark.slow
 async def test_a_card_reader_checks_in_whoever_shows_a_card(chamber: Chamber) -> None:
     await chamber.open(present(*PRESENT[:60]), OPENED)
     page = await chamber.desk(CLERK_2)
@@ -201,6 +208,7 @@ async def test_a_card_reader_checks_in_whoever_shows_a_card(chamber: Chamber) ->
     await sound(page, "attendance")
 
 
+@pytest.mark.slow
 async def test_a_call_from_a_tablet_rings_at_the_desk_and_is_answered(chamber: Chamber) -> None:
     await chamber.open(present(*PRESENT), OPENED)
     page = await chamber.desk(SECRETARY)
@@ -216,6 +224,7 @@ async def test_a_call_from_a_tablet_rings_at_the_desk_and_is_answered(chamber: C
     await sound(page, "notices")
 
 
+@pytest.mark.slow
 async def test_the_hall_is_shown_what_was_previewed_and_follows_again(chamber: Chamber) -> None:
     await chamber.open(present(*PRESENT), OPENED, DISCUSSED, demonstration=True)
     page = await chamber.desk(TECHNICIAN)
@@ -237,6 +246,7 @@ async def test_the_hall_is_shown_what_was_previewed_and_follows_again(chamber: C
     await page.get_by_text("Bản dùng thử").wait_for()
 
 
+@pytest.mark.slow
 async def test_a_break_is_announced_ended_and_the_sitting_closed_asked_once(
     chamber: Chamber,
 ) -> None:
@@ -274,6 +284,7 @@ def is_closed(now: bool, parts: dict[str, dict[str, Any]]) -> bool:
     return parts["session"]["sittings"]["B2"]["closed"] is now
 
 
+@pytest.mark.slow
 async def test_a_sitting_is_closed_to_the_public_and_opened_again_each_with_a_reason(
     chamber: Chamber,
 ) -> None:
@@ -287,6 +298,7 @@ async def test_a_sitting_is_closed_to_the_public_and_opened_again_each_with_a_re
         await page.locator(".top .tag").wait_for(state="visible" if closed else "detached")
 
 
+@pytest.mark.slow
 async def test_a_point_of_order_interrupts_and_gives_back(chamber: Chamber) -> None:
     await chamber.open(present(*PRESENT), OPENED, DISCUSSED, REGISTERED, *asks(PHONG))
     page = await chamber.desk()

@@ -30,7 +30,7 @@ if TYPE_CHECKING:
     from hub.meeting.state.meeting import Meeting
     from tests.chair_console.chamber import Chamber
 
-pytestmark = pytest.mark.timeout(120)
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
 ENTER = "Nhập kết quả kiểm phiếu"
 
 

@@ -105,6 +105,7 @@ async def take(chamber: Chamber, page: Page, vote: str) -> None:
     await sound(page, "vote-closed")
 
 
+@pytest.mark.slow
 async def test_below_the_quorum_a_vote_stays_locked_and_says_what_is_missing(
     chamber: Chamber,
 ) -> None:
@@ -171,6 +172,7 @@ async def test_a_hub_that_was_away_leaves_three_equal_keys_and_no_gold(chamber: 
     await page.locator(".stage .drum").wait_for()
 
 
+@pytest.mark.slow
 async def test_nothing_is_sent_from_a_desk_that_is_cut_off(chamber: Chamber) -> None:
     await chamber.open(present(*PRESENT), OPENED, BEGUN, prepared())
     page = await chamber.desk(theme="dark")
@@ -189,6 +191,7 @@ async def test_nothing_is_sent_from_a_desk_that_is_cut_off(chamber: Chamber) -> 
     assert await page.locator("dialog[open]").count() == 0
 
 
+@pytest.mark.slow
 async def test_an_annulled_vote_stays_on_record_and_is_repeated(chamber: Chamber) -> None:
     await chamber.open(present(*PRESENT), OPENED, BEGUN, prepared(seconds=600))
     vote = await vote_of(chamber, "prepared")
@@ -208,6 +211,7 @@ async def test_an_annulled_vote_stays_on_record_and_is_repeated(chamber: Chamber
     assert await vote_of(chamber, "prepared") != vote
 
 
+@pytest.mark.slow
 async def test_a_failed_devices_choice_counts_once_a_second_person_confirms(
     chamber: Chamber,
 ) -> None:
@@ -230,6 +234,7 @@ async def test_a_failed_devices_choice_counts_once_a_second_person_confirms(
     await desk.until(lambda parts: YEN in parts["vote"].get("corrected", ()))
 
 
+@pytest.mark.slow
 async def test_hands_are_entered_by_one_and_confirmed_by_another(chamber: Chamber) -> None:
     await chamber.open(present(*PRESENT), OPENED, BEGUN, prepared(form=Form.HANDS))
     vote = await vote_of(chamber, "prepared")
@@ -252,6 +257,7 @@ async def test_hands_are_entered_by_one_and_confirmed_by_another(chamber: Chambe
     assert vote == await vote_of(chamber, "declared")
 
 
+@pytest.mark.slow
 async def test_a_secret_vote_names_nobody_at_the_desk_and_who_has_not_only_to_the_clerk(
     chamber: Chamber,
 ) -> None:

@@ -76,6 +76,7 @@ def test_a_closed_vote_is_counted_and_its_key_destroyed(tmp_path: Path) -> None:
     assert closed.settled() == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "point",
     [

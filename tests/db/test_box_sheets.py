@@ -126,6 +126,7 @@ def rebuilt(lines: list[list[tuple[bytes, str]]]) -> list[str]:
     return ["".join(line[row][1] for line in lines) for row in range(len(DELEGATES))]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("attack", ATTACKS)
 def test_no_whole_ballot_can_be_put_together_again(
     attack: Callable[[Held], list[list[tuple[bytes, str]]]], held: Held
@@ -135,6 +136,7 @@ def test_no_whole_ballot_can_be_put_together_again(
     assert TRUTH.isdisjoint(found)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("attack", ATTACKS)
 def test_the_same_attack_finds_all_85_where_lines_keep_one_key(
     attack: Callable[[Held], list[list[tuple[bytes, str]]]], careless: Held
@@ -142,6 +144,7 @@ def test_the_same_attack_finds_all_85_where_lines_keep_one_key(
     assert set(rebuilt(attack(careless))) == TRUTH
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("attack", ATTACKS)
 def test_no_order_of_a_line_links_a_voter_to_a_mark(
     attack: Callable[[Held], list[list[tuple[bytes, str]]]], held: Held

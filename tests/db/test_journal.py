@@ -112,6 +112,7 @@ def test_rows_taken_back_leave_the_head_where_it_was() -> None:
     assert chain.head == start
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("rows", [1, journal.FEW, 200])
 def test_however_many_rows_postgresql_keeps_them_as_they_are(postgres: Postgres, rows: int) -> None:
     engine = live_engine(Path(), postgres.new_database(f"rows{rows}"))

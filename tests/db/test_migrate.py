@@ -6,6 +6,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from threading import Barrier
 
+import pytest
 from alembic import command
 from alembic.autogenerate import compare_metadata
 from alembic.migration import MigrationContext
@@ -35,6 +36,7 @@ def test_the_last_step_is_known_by_its_file(tmp_path: Path) -> None:
     assert steps.get_heads() == [newest("live")]
 
 
+@pytest.mark.slow
 def test_a_folder_that_is_up_to_date_is_left_alone(tmp_path: Path) -> None:
     engine = live_engine(tmp_path)
     upgrade(engine)
@@ -51,6 +53,7 @@ def test_upgrading_twice_changes_nothing(tmp_path: Path) -> None:
     assert inspect(engine).get_table_names() == before
 
 
+@pytest.mark.slow
 def test_two_starts_at_once_upgrade_once(tmp_path: Path) -> None:
     for number in range(20):
         folder = tmp_path / str(number)

@@ -13,7 +13,7 @@ from tests.delegate_ui.sitting import BEHALF, HA, INVITEE, OBSERVER, OPERATOR, R
 if TYPE_CHECKING:
     from tests.delegate_ui.conftest import Hall
 
-pytestmark = pytest.mark.timeout(60)
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(60)]
 
 
 async def attendance(hall: Hall, person: str, kind: str) -> None:

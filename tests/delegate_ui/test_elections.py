@@ -23,7 +23,7 @@ if TYPE_CHECKING:
     from hub.meeting.state.meeting import Meeting
     from tests.delegate_ui.conftest import Hall, Tablet
 
-pytestmark = pytest.mark.timeout(60)
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(60)]
 
 PERSONNEL = "46"
 MATTER = (

@@ -69,6 +69,7 @@ async def test_a_place_moves_up_while_somebody_ahead_is_absent(hall: Hall) -> No
         await tablet.page.locator(".ps.me .disc", has_text=str(place)).wait_for()
 
 
+@pytest.mark.slow
 async def test_who_is_called_sees_the_clock_and_who_is_cut_off_is_told(hall: Hall) -> None:
     await hall.open(*TALKING)
     tablet = await hall.tablet()
@@ -87,6 +88,7 @@ async def test_who_is_called_sees_the_clock_and_who_is_cut_off_is_told(hall: Hal
     await tablet.says("Chưa đăng ký phát biểu")
 
 
+@pytest.mark.slow
 async def test_a_speech_runs_into_its_last_seconds_and_over(hall: Hall) -> None:
     await hall.open(*TALKING, first_speech=30, warning=30)
     tablet = await hall.tablet()
@@ -96,6 +98,7 @@ async def test_a_speech_runs_into_its_last_seconds_and_over(hall: Hall) -> None:
     await tablet.page.locator(".sp.me .drum.over", has_text="+00:0").wait_for(timeout=40_000)
 
 
+@pytest.mark.slow
 async def test_what_the_chair_says_to_a_request_reaches_the_delegate(hall: Hall) -> None:
     await hall.open(*TALKING)
     tablet = await hall.tablet()
@@ -108,6 +111,7 @@ async def test_what_the_chair_says_to_a_request_reaches_the_delegate(hall: Hall)
     await tablet.says("Chủ tọa không chấp nhận đăng ký: đã giải trình ở mục 27")
 
 
+@pytest.mark.slow
 async def test_debate_and_points_of_order(hall: Hall) -> None:
     await hall.open(OPENED, present(*OTHERS, HA), DISCUSSED)
     await hall.ask(GiveFloorTo(person=SON, kind=RequestKind.DISCUSSION))
@@ -122,6 +126,7 @@ async def test_debate_and_points_of_order(hall: Hall) -> None:
     await tablet.page.get_by_text("Tạm dừng phát biểu").wait_for()
 
 
+@pytest.mark.slow
 async def test_a_refusal_is_told_in_words_and_changes_nothing(hall: Hall) -> None:
     await hall.open(OPENED, present(*OTHERS, HA), DISCUSSED)
     tablet = await hall.tablet()
@@ -134,6 +139,7 @@ async def test_a_refusal_is_told_in_words_and_changes_nothing(hall: Hall) -> Non
     await tablet.page.get_by_text("Nghị quyết số 103/2025/UBTVQH15").wait_for()
 
 
+@pytest.mark.slow
 async def test_a_guest_offers_an_explanation(hall: Hall) -> None:
     await hall.open(OPENED, present(*OTHERS, INVITEE), DISCUSSED)
     tablet = await hall.tablet(INVITEE)
@@ -143,6 +149,7 @@ async def test_a_guest_offers_an_explanation(hall: Hall) -> None:
     await tablet.says("Vị trí thứ 1")
 
 
+@pytest.mark.slow
 async def test_a_microphone_is_opened_by_the_room_s_mode(hall: Hall) -> None:
     await hall.open(OPENED, present(*OTHERS, HA), DISCUSSED)
     tablet = await hall.tablet()
@@ -156,6 +163,7 @@ async def test_a_microphone_is_opened_by_the_room_s_mode(hall: Hall) -> None:
     await tablet.key("Mở micro").wait_for()
 
 
+@pytest.mark.slow
 async def test_an_opinion_outlives_a_reload_another_item_and_a_vote(hall: Hall) -> None:
     await hall.open(*TALKING)
     tablet = await hall.tablet()
@@ -181,6 +189,7 @@ async def test_an_opinion_outlives_a_reload_another_item_and_a_vote(hall: Hall) 
     assert "draft" not in await tablet.page.evaluate("Object.keys(localStorage).join()")
 
 
+@pytest.mark.slow
 async def test_an_opinion_takes_the_place_of_a_waiting_request(hall: Hall) -> None:
     await hall.open(*TALKING)
     tablet = await hall.tablet()
@@ -194,6 +203,7 @@ async def test_an_opinion_takes_the_place_of_a_waiting_request(hall: Hall) -> No
     await desk.until(lambda parts: parts["floor"]["waiting"] == 0)
 
 
+@pytest.mark.slow
 async def test_calls_are_answered_and_messages_are_read(hall: Hall) -> None:
     await hall.open(OPENED, present(*OTHERS, HA), DISCUSSED)
     tablet = await hall.tablet()
@@ -212,6 +222,7 @@ async def test_calls_are_answered_and_messages_are_read(hall: Hall) -> None:
     await tablet.page.locator(".notes li.read", has_text="Mời họp tổ").wait_for()
 
 
+@pytest.mark.slow
 async def test_the_agenda_is_behind_a_tab_on_a_phone(hall: Hall) -> None:
     await hall.open(*TALKING)
     tablet = await hall.tablet(size=PHONE)

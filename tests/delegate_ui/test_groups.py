@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     from hub.meeting.sitting.session import Plan
     from tests.delegate_ui.conftest import Hall
 
-pytestmark = pytest.mark.timeout(90)
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(90)]
 LEADS = "D15"  # of the same delegate group as HA
 ROOM = Room(id="to7", name="Tổ thảo luận số 7", kind="group", presiding=LEADS, groups=("G7",))
 POINTS = (

@@ -35,7 +35,7 @@ from tests.pace import PATIENCE_MS
 if TYPE_CHECKING:
     from tests.delegate_ui.conftest import Hall, Tablet
 
-pytestmark = pytest.mark.timeout(120)
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
 
 SMALL = ((360, 640), PHONE, (844, 390), (768, 1024), (1024, 600), (1024, 768))
 # Back, and until the page has come forward again.

@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     from tests.delegate_ui.conftest import Hall, Tablet
     from tests.pace import Pace
 
-pytestmark = pytest.mark.timeout(60)
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(60)]
 
 VOTING = (OPENED, present(*OTHERS, HA), (CHAIR, StartItem(item=RESOLUTION)))
 

@@ -32,7 +32,7 @@ from tests.machine import needs
 if TYPE_CHECKING:
     from tests.delegate_ui.conftest import Hall, Tablet
 
-pytestmark = pytest.mark.timeout(120)
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
 
 ARTEFACTS = ROOT / "artefacts/tablet"
 SIZES = {"landscape": LANDSCAPE, "portrait": PORTRAIT, "phone": PHONE}

@@ -4,11 +4,15 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+import pytest
+
 from tests.chair_console.test_manual import reads
 from tests.delegate_ui.test_look import VOTING, dressed, looked_over
 
 if TYPE_CHECKING:
     from tests.delegate_ui.conftest import Hall
+
+pytestmark = pytest.mark.slow
 
 
 async def test_it_outlasts_a_failed_request_and_a_vote_comes_over_it(hall: Hall) -> None:

@@ -14,7 +14,7 @@ from tests.delegate_ui.test_look import dressed, looked_over
 if TYPE_CHECKING:
     from tests.delegate_ui.conftest import Hall
 
-pytestmark = pytest.mark.timeout(60)
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(60)]
 
 LOOKS = looks(
     ("phone", "dark", "en"),

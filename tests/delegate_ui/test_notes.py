@@ -41,7 +41,7 @@ if TYPE_CHECKING:
 
     from tests.delegate_ui.conftest import Hall, Tablet
 
-pytestmark = pytest.mark.timeout(120)
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
 
 TITLE = "Dự thảo nghị quyết"
 QUESTION = "Hỏi: hộ thuê đất không có hợp đồng giấy thì xã xác nhận bằng gì?"

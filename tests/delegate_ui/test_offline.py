@@ -37,7 +37,7 @@ if TYPE_CHECKING:
 
     from tests.delegate_ui.conftest import Hall, Tablet
 
-pytestmark = pytest.mark.timeout(180)
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(180)]
 
 WORKERS = "async () => (await navigator.serviceWorker.getRegistrations()).length"
 

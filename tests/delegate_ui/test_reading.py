@@ -33,7 +33,7 @@ if TYPE_CHECKING:
 
     from tests.delegate_ui.conftest import Hall, Tablet
 
-pytestmark = pytest.mark.timeout(120)
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
 
 SELECTED = """(layer) => { getSelection().selectAllChildren(layer);
   const text = getSelection().toString(); getSelection().removeAllRanges(); return text; }"""

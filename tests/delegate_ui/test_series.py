@@ -20,7 +20,7 @@ from tests.delegate_ui.test_look import looked_over
 if TYPE_CHECKING:
     from tests.delegate_ui.conftest import Hall
 
-pytestmark = pytest.mark.timeout(60)
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(60)]
 LIST = PrepareSeries(
     kind=SeriesKind.CONSENT,
     title="Các dự thảo nghị quyết không còn ý kiến khác nhau",

@@ -20,7 +20,7 @@ from tests.delegate_ui.sitting import HA, RESOLUTION, SON, name_of
 if TYPE_CHECKING:
     from tests.delegate_ui.conftest import Hall, Tablet
 
-pytestmark = pytest.mark.timeout(60)
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(60)]
 
 VOTING = (OPENED, present(*OTHERS, HA), (OPENED[0], StartItem(item=RESOLUTION)))
 TITLE = (

@@ -14,7 +14,7 @@ from tests.delegate_ui.test_look import looked_over
 from tests.delegate_ui.test_sheet import gold, kept, marked_by_keyboard
 from tests.hub.verifiable.council import MEMBERS
 
-pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(120)]
+pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(120)]
 
 VOTER, MEMBER = "A20", MEMBERS[0]
 KEYS = "Object.keys(localStorage).filter((name) => name.includes('.box.key.')).length"

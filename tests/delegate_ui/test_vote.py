@@ -52,6 +52,7 @@ async def pressed(tablet: Tablet) -> list[str | None]:
     ]
 
 
+@pytest.mark.slow
 async def test_ready_is_told_once_and_the_desk_sees_it(hall: Hall) -> None:
     await hall.open(*VOTING)
     await hall.vote(opened=False)
@@ -80,6 +81,7 @@ async def test_a_press_is_recorded_at_the_hub_s_time_and_can_be_changed(hall: Ha
     await tablet.closed()
 
 
+@pytest.mark.slow
 async def test_the_keyboard_votes_and_the_focus_starts_on_the_title(hall: Hall) -> None:
     await hall.open(*VOTING)
     vote = await hall.vote()
@@ -98,6 +100,7 @@ async def test_the_keyboard_votes_and_the_focus_starts_on_the_title(hall: Hall) 
     await choice_of(hall, HA, vote, Choice.FOR)
 
 
+@pytest.mark.slow
 async def test_nothing_moves_when_a_choice_is_pressed(hall: Hall) -> None:
     await hall.open(*VOTING)
     await hall.vote()
@@ -108,6 +111,7 @@ async def test_nothing_moves_when_a_choice_is_pressed(hall: Hall) -> None:
     assert await tablet.page.evaluate(PLACES) == before
 
 
+@pytest.mark.slow
 async def test_the_result_is_told_with_my_own_choice_until_the_next_item(hall: Hall) -> None:
     await hall.open(*VOTING)
     vote = await hall.vote()
@@ -142,6 +146,7 @@ async def explained(tablet: Tablet) -> None:
     await looked_over(tablet, "past-vote-why")
 
 
+@pytest.mark.slow
 async def test_a_vote_that_has_passed_says_by_which_rule(hall: Hall) -> None:
     await hall.open(*VOTING)
     vote = await hall.vote(form=Form.HANDS)
@@ -198,6 +203,7 @@ async def test_why_a_ballot_is_not_taken_is_told_inside_the_vote(
     await tablet.mine("Phiếu không được nhận")
 
 
+@pytest.mark.slow
 async def test_counts_stay_unseen_until_they_may_be_seen(hall: Hall) -> None:
     await hall.open(*VOTING)
     vote = await hall.vote(visibility=Visibility.WHEN_DECLARED)
@@ -225,6 +231,7 @@ async def test_a_secret_ballot_is_cast_once_and_its_choice_is_nowhere(hall: Hall
     assert "against" not in kept
 
 
+@pytest.mark.slow
 async def test_in_the_last_seconds_whoever_has_not_voted_is_called(hall: Hall) -> None:
     await hall.open(*VOTING)
     waiting = await hall.tablet()
@@ -238,6 +245,7 @@ async def test_in_the_last_seconds_whoever_has_not_voted_is_called(hall: Hall) -
     await waiting.closed()
 
 
+@pytest.mark.slow
 async def test_who_is_not_on_the_roll_is_told_why(hall: Hall) -> None:
     await hall.open(OPENED, present(*OTHERS), (CHAIR, StartItem(item=RESOLUTION)))
     await hall.vote()
@@ -250,6 +258,7 @@ async def test_who_is_not_on_the_roll_is_told_why(hall: Hall) -> None:
     assert await guest.page.locator(".cover").count() == 0
 
 
+@pytest.mark.slow
 async def test_a_show_of_hands_is_only_told(hall: Hall) -> None:
     await hall.open(*VOTING)
     await hall.vote(form=Form.HANDS)
@@ -258,6 +267,7 @@ async def test_a_show_of_hands_is_only_told(hall: Hall) -> None:
     assert await tablet.page.locator(".cover").count() == 0
 
 
+@pytest.mark.slow
 async def test_an_annulled_vote_says_so_and_its_repeat_starts_empty(hall: Hall) -> None:
     await hall.open(*VOTING)
     vote = await hall.vote()
@@ -273,6 +283,7 @@ async def test_an_annulled_vote_says_so_and_its_repeat_starts_empty(hall: Hall) 
     assert await pressed(tablet) == ["false"] * 3
 
 
+@pytest.mark.slow
 async def test_a_hub_that_was_away_lets_the_vote_stand_still_and_goes_on(hall: Hall) -> None:
     await hall.open(*VOTING)
     vote = await hall.vote()

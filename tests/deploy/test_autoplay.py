@@ -15,6 +15,8 @@ from tests.pace import PATIENCE
 if TYPE_CHECKING:
     from pathlib import Path
 
+pytestmark = pytest.mark.slow
+
 HUB, OTHER = "https://hoidong.example:8000", "https://other.example"
 FIREFOX = "etc/firefox/policies/policies.json"
 

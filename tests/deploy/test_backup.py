@@ -32,7 +32,7 @@ from tests.servers import Postgres, programmes
 if TYPE_CHECKING:
     from hub.demo.screen import SocketScreen
 
-pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(120)]
+pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(120)]
 
 DEPLOY = Path(__file__).parents[2] / "deploy"
 HEAD = re.compile(r"\b[0-9a-f]{64}\b")

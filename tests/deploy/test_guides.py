@@ -53,7 +53,7 @@ mount --bind "$1/ssl" /etc/ssl
 for own in /run /var/log/nginx /var/lib/nginx; do mount -t tmpfs none $own; done
 exec nginx -g 'daemon off;'"""
 
-pytestmark = pytest.mark.no_cover
+pytestmark = [pytest.mark.slow, pytest.mark.no_cover]
 
 
 class Through(httpx.HTTPTransport):

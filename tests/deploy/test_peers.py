@@ -12,6 +12,8 @@ from tests.machine import needs
 if TYPE_CHECKING:
     from pathlib import Path
 
+pytestmark = pytest.mark.slow
+
 
 @needs("root")
 @pytest.mark.parametrize(("mode", "peer"), [(0o755, "nobody"), (0o700, None)])

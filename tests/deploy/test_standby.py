@@ -38,7 +38,7 @@ if TYPE_CHECKING:
     from hub.demo.screen import SocketScreen
     from tests.hub.served import Hub
 
-pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(240)]
+pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(240)]
 
 NOTICED_SECONDS = 15.0
 WAITING = "FROM pg_stat_activity WHERE wait_event = 'SyncRep'"

@@ -14,6 +14,8 @@ from hub.service import STOPPED
 from tests.deploy.guides import DOCS
 from tests.machine import needs
 
+pytestmark = pytest.mark.slow
+
 DEPLOY = Path(__file__).parents[2] / "deploy"
 UNITS = sorted((DEPLOY / "systemd").iterdir())
 NOT_INSTALLED = re.compile(r"Command /opt/nghitruong/\S+ is not executable")

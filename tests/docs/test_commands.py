@@ -71,6 +71,7 @@ def test_the_table_names_no_command_that_is_gone() -> None:
     assert {*BEFORE, *THEN, *ENDS} - {one for rows in known.values() for one in rows} == set()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("page", PAGES)
 def test_no_command_hides_in_a_block_that_is_not_typed(page: str) -> None:
     text = (ROOT / page).read_text(encoding="utf-8")

@@ -12,6 +12,8 @@ from hub.__main__ import parser
 from tests.browsing import ROOT
 from tests.docs.pages import FENCE, MAKEFILE, PAGES, commands
 
+pytestmark = pytest.mark.slow
+
 PAGES_OF_WORDS = [
     page for page in (*PAGES, "CONTRIBUTING.md", "ARCHITECTURE.md") if page != MAKEFILE
 ]

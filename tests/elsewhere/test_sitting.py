@@ -41,7 +41,7 @@ if TYPE_CHECKING:
     from hub.demo.screen import SocketScreen
 
 LONGEST = 1800  # seconds
-pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(LONGEST)]
+pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(LONGEST)]
 
 CHAIR, SPEAKER, SPEAKERS_NUMBER, SPEAKERS_NAME = "HG001", "HG067", "67", "Hồ Văn Nhấp"
 OTHERS = sorted({f"HG{number:03d}" for number in range(1, 86)} - {SPEAKER})

@@ -12,7 +12,7 @@ from hatch_build import SCREENS
 if TYPE_CHECKING:
     from pathlib import Path
 
-pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(300)]
+pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(300)]
 
 
 def test_it_has_no_source_maps_and_names_none(wheel: Path) -> None:

@@ -20,6 +20,8 @@ if TYPE_CHECKING:
 
     from tests.pace import Pace
 
+pytestmark = pytest.mark.slow
+
 SHORT = (
     "hub killed",
     "database killed",

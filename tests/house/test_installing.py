@@ -14,7 +14,7 @@ ROOT = Path(__file__).resolve().parents[2]
 ABOUT = "Metadata-Version: 2.1\nName: {name}\nVersion: {version}\n{more}"
 TAGS = "Wheel-Version: 1.0\nGenerator: tests\nRoot-Is-Purelib: true\nTag: py3-none-any\n"
 
-pytestmark = pytest.mark.no_cover
+pytestmark = [pytest.mark.slow, pytest.mark.no_cover]
 
 
 def released(index: Path, name: str, version: str, more: str = "") -> str:

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+import pytest
+
 from tests.house import links, manual
 from tests.house.test_house import written
 
@@ -35,6 +37,7 @@ def test_a_link_needs_its_file_and_its_heading_and_a_page_its_link(tmp_path: Pat
     ]
 
 
+@pytest.mark.slow
 def test_the_manual_names_real_keys_alike_in_both_languages(tmp_path: Path) -> None:
     files = {
         "docs/manual/a.md": "# A\n1. Press **Undo**, then **Frobnicate**.",

@@ -79,6 +79,7 @@ def mark_secret(hub: Hub) -> None:
     engine.dispose()
 
 
+@pytest.mark.slow
 async def test_captions_are_not_journaled_and_end_with_a_secret(hub: Hub, model: Path) -> None:
     await asyncio.to_thread(hub.prepare, None, *SPEAKING)
     await asyncio.to_thread(captioning, hub, model)

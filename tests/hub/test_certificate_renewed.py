@@ -22,6 +22,7 @@ if TYPE_CHECKING:
     from pathlib import Path
 
 pytestmark = [
+    pytest.mark.slow,
     needs("libfaketime", "openssl"),
     pytest.mark.no_cover,
 ]

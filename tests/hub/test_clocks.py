@@ -34,7 +34,7 @@ if TYPE_CHECKING:
     from hub.demo.screen import SocketScreen
     from tests.hub.served import Launch, Process
 
-pytestmark = [needs("libfaketime"), pytest.mark.no_cover]
+pytestmark = [pytest.mark.slow, needs("libfaketime"), pytest.mark.no_cover]
 
 HOUR, YEAR = 3600, 365 * 86_400
 PRESENT = RecordAttendance(

@@ -124,6 +124,7 @@ def walk(seed: int, done: Counter[str]) -> Overheard:
     return house
 
 
+@pytest.mark.slow
 @pytest.mark.timeout(300)
 async def test_nothing_of_a_closed_time_is_told_at_any_later_moment() -> None:
     done: Counter[str] = Counter()

@@ -123,6 +123,7 @@ async def test_a_secret_vote_over_three_hubs_is_counted_once(
     assert len(counted) == 1
 
 
+@pytest.mark.slow
 async def test_a_clock_that_runs_out_ends_a_vote_once_though_its_hub_is_dead(
     hubs: list[Hub],
     pace: Pace,
@@ -142,6 +143,7 @@ async def test_a_clock_that_runs_out_ends_a_vote_once_though_its_hub_is_dead(
     assert len(closed) == 1
 
 
+@pytest.mark.slow
 async def test_a_hub_that_comes_in_while_others_serve_stops_no_clock(hubs: list[Hub]) -> None:
     prepare_vote(hubs[0])
     hubs[0].start()
@@ -152,6 +154,7 @@ async def test_a_hub_that_comes_in_while_others_serve_stops_no_clock(hubs: list[
         assert "interrupted_at" not in desk.parts["vote"]
 
 
+@pytest.mark.slow
 async def test_the_desk_sees_the_screens_before_every_hub(hubs: list[Hub]) -> None:
     hubs[0].prepare()
     for hub in hubs:
@@ -162,6 +165,7 @@ async def test_the_desk_sees_the_screens_before_every_hub(hubs: list[Hub]) -> No
         await desk.until(lambda _: people_before(desk) == {CHAIR})
 
 
+@pytest.mark.slow
 async def test_a_session_made_while_they_serve_is_one_at_all_hubs(hubs: list[Hub]) -> None:
     for hub in hubs:
         hub.start()
@@ -177,6 +181,7 @@ async def test_a_session_made_while_they_serve_is_one_at_all_hubs(hubs: list[Hub
             await all_see([hall], "scene", told["number"])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("bus", [True, False])
 async def test_a_session_that_ends_at_one_hub_ends_at_all(
     hubs: list[Hub], redis: RedisServer, bus: bool, pace: Pace
@@ -194,6 +199,7 @@ async def test_a_session_that_ends_at_one_hub_ends_at_all(
     assert tablet.gone == "revoked"
 
 
+@pytest.mark.slow
 async def test_a_journal_that_became_another_is_shown_anew(hubs: list[Hub]) -> None:
     """Its end is cut off, as by a standby that had not heard of it yet."""
     hubs[0].prepare()
@@ -210,6 +216,7 @@ async def test_a_journal_that_became_another_is_shown_anew(hubs: list[Hub]) -> N
         await hall.until(lambda parts: parts["scene"].get("text") == "mới")
 
 
+@pytest.mark.slow
 async def test_hubs_with_many_sessions_open_leave_postgresql_some_connections(
     hubs: list[Hub],
 ) -> None:
@@ -229,11 +236,13 @@ async def test_hubs_with_many_sessions_open_leave_postgresql_some_connections(
     assert HUBS * MOST < DEBIANS
 
 
+@pytest.mark.slow
 def test_a_database_that_may_lose_what_it_wrote_is_refused(tmp_path: Path) -> None:
     with running(Postgres(fsync="off")) as careless:
         assert "fsync" in refused_by(careless.address(), tmp_path)
 
 
+@pytest.mark.slow
 def test_a_database_that_cannot_write_every_letter_is_refused(
     postgres: Postgres, tmp_path: Path
 ) -> None:

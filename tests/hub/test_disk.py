@@ -35,6 +35,7 @@ if TYPE_CHECKING:
     from tests.pace import Pace
 
 pytestmark = [
+    pytest.mark.slow,
     pytest.mark.no_cover,
     pytest.mark.timeout(120),
     needs("mounts"),

@@ -246,6 +246,7 @@ def test_what_is_not_for_these_eyes_is_found_out() -> None:
     )
 
 
+@pytest.mark.slow
 @pytest.mark.timeout(600)  # in a worker of a measured run it takes three times as long as alone
 @pytest.mark.no_cover
 async def test_whatever_is_done_screens_journal_and_secrets_hold() -> None:

@@ -115,6 +115,7 @@ async def test_a_scraper_reads_what_the_hub_did(hub: Hub) -> None:
     assert "Thông báo" not in scrape
 
 
+@pytest.mark.slow
 async def test_fan_out_is_counted_after_the_commit_and_takes_no_time_backwards(hub: Hub) -> None:
     async with hub.screen(CHAIR, "desk") as desk, hub.screen("W1", "hall"):
         await desk.ask(OpenSitting(sitting="B1"))
@@ -139,6 +140,7 @@ async def test_screens_dropped_and_sockets_refused_are_counted_by_reason(hub: Hu
     assert of(found, "sockets_refused_total", reason="not_allowed") == 1
 
 
+@pytest.mark.slow
 async def test_who_reads_the_figures(hub: Hub) -> None:
     for person, status in ((TECHNICIAN, 200), (ADMIN, 200), (CLERK, 403), (CHAIR, 403), ("", 303)):
         for path in ("/metrics", "/watch", "/watch/now"):
@@ -161,6 +163,7 @@ async def test_without_a_token_in_the_settings_no_token_fits(tmp_path: Path) -> 
             assert answer.status_code == 401
 
 
+@pytest.mark.slow
 async def test_the_technician_sees_how_each_screen_fares(hub: Hub) -> None:
     async with hub.screen("A7") as a7, hub.screen("A8") as a8, hub.screen("W1", "hall"):
         await a7.send('{"say":"signal","trip":12,"battery":80,"charging":false}')
@@ -194,6 +197,7 @@ async def test_a_signal_that_makes_no_sense_ends_the_talk(hub: Hub) -> None:
             assert (await rude.end()).reason == "bad_frame", told
 
 
+@pytest.mark.slow
 async def test_an_act_is_no_sign_of_life(hub: Hub) -> None:
     """Who has just pressed a key must not be seen by whoever looks after the tablets."""
     async with hub.screen(CHAIR, "desk") as desk, hub.screen("A7") as a7:
@@ -207,6 +211,7 @@ async def test_an_act_is_no_sign_of_life(hub: Hub) -> None:
         await until(hub, lambda now: "heard" in one(now, "A7"))
 
 
+@pytest.mark.slow
 async def test_whoever_signed_out_is_not_lost(hub: Hub) -> None:
     async with hub.screen("A7") as a7, hub.screen("A8"):
         await until(hub, lambda now: one(now, "A7") and one(now, "A8"))
@@ -224,6 +229,7 @@ async def test_whoever_signed_out_is_not_lost(hub: Hub) -> None:
     assert one(now, "A7") == {}
 
 
+@pytest.mark.slow
 async def test_a_screen_that_does_not_read_is_shown_first_and_its_bytes_are_counted(
     tmp_path: Path,
 ) -> None:
@@ -278,6 +284,7 @@ async def test_every_figure_named_is_told(hub: Hub) -> None:
     assert set(kinds) == named
 
 
+@pytest.mark.slow
 async def test_a_tablet_that_does_not_return_after_a_restart_is_lost(hub: Hub) -> None:
     async with hub.screen("A7"), hub.screen("A8"):
         hub.kill()

@@ -77,6 +77,7 @@ CUT_OFF = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("what", CUT_OFF)
 async def test_what_cannot_be_read_ends_the_talk_and_nobody_elses(hub: Hub, what: str) -> None:
     data, code = CUT_OFF[what]

@@ -89,6 +89,7 @@ async def test_a_session_that_ends_closes_its_sockets_within_a_second(hub: Hub, 
         assert not neighbour.closed.is_set()
 
 
+@pytest.mark.slow
 async def test_whoever_never_reads_is_shown_out_as_well(hub: Hub) -> None:
     cookies = hub.cookies("A13")
     async with hub.screen(CHAIR, "desk") as desk:
@@ -143,6 +144,7 @@ SLOW = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.timeout(60)
 async def test_who_says_nothing_holds_no_door_open(hub: Hub) -> None:
     async def waits(request: bytes) -> float:

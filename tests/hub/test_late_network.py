@@ -26,7 +26,7 @@ if TYPE_CHECKING:
 FIRST, SECOND, MODERN = "10.77.0.2", "10.78.0.2", "fd77::2"
 TABLETS = "10.77.0.9", "10.78.0.9", "fd77::9"
 
-pytestmark = pytest.mark.no_cover
+pytestmark = [pytest.mark.slow, pytest.mark.no_cover]
 
 
 class Tablet:

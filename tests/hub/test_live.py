@@ -68,6 +68,7 @@ async def test_nobody_comes_in_without_a_session(hub: Hub) -> None:
     assert closed.value.rcvd.code == 4401
 
 
+@pytest.mark.slow
 async def test_a_killed_hub_goes_on_with_all_it_acknowledged(hub: Hub) -> None:
     async with hub.screen(CHAIR, "desk") as desk:
         told = await desk.ask(OpenSitting(sitting="B1"), command_id="c" * 32)

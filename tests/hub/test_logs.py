@@ -90,6 +90,7 @@ async def hostile(hub: Hub) -> None:
         await stranger.closed.wait()
 
 
+@pytest.mark.slow
 async def test_no_choice_no_secret_and_no_words_are_in_the_log(told: Told) -> None:
     cookies = told.hub.cookies(SECRETARY, Door.DESK)
     await vote(told.hub)
@@ -103,6 +104,7 @@ async def test_no_choice_no_secret_and_no_words_are_in_the_log(told: Told) -> No
         assert secret not in found, secret
 
 
+@pytest.mark.slow
 async def test_every_line_is_an_object_with_what_a_collector_needs(told: Told) -> None:
     await hostile(told.hub)
     assert told.hub.stop() == 0
@@ -179,6 +181,7 @@ def test_nobody_fills_the_disk_by_knocking() -> None:
     assert all(calm.filter(quiet) for _ in range(1000))
 
 
+@pytest.mark.slow
 def test_whoever_does_not_read_the_log_holds_up_nobody() -> None:
     reading, writing = os.pipe()
     with suppress(BrokenPipeError), os.fdopen(reading) as reader, os.fdopen(writing, "w") as stream:

@@ -24,6 +24,7 @@ def nghitruong(*arguments: str, language: str = "vi_VN.UTF-8") -> subprocess.Com
     )
 
 
+@pytest.mark.slow
 def test_help_names_every_command_in_both_languages() -> None:
     vietnamese, english = nghitruong("--help"), nghitruong("--help", language="en_GB")
     assert vietnamese.returncode == english.returncode == 0

@@ -152,6 +152,7 @@ async def test_whoever_opens_a_long_session_is_told_how_far_it_is(
             assert whole.number == journal.head(connection, 4).number
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("path", ["/office/sessions/5", "/desk?session=5"])
 async def test_a_page_shows_how_far_the_reading_is_and_then_the_session(
     hub: Hub, monkeypatch: pytest.MonkeyPatch, bundled: None, path: str

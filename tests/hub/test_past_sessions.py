@@ -24,6 +24,8 @@ from tests.hub.served import Hub, a_hub
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
+pytestmark = pytest.mark.slow
+
 HELD = 300
 OVERLAPPING = 2  # looks at the record that happen to meet take a thread and a connection each
 UNDER_WAY = CHAIR, OpenSitting(sitting="B1")

@@ -28,7 +28,7 @@ if TYPE_CHECKING:
 
     from hub.demo.screen import SocketScreen
 
-pytestmark = pytest.mark.timeout(60)
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(60)]
 ASKING = DELEGATES[1:]
 SCRIPT = (
     (CLERK, ListOfficeHolder(person=FARMING, office="Giám đốc", body="Sở Nông nghiệp")),

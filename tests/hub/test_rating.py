@@ -32,7 +32,7 @@ if TYPE_CHECKING:
 
     from hub.demo.screen import SocketScreen
 
-pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(120)]
+pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(120)]
 
 DELEGATES = council(85)
 _CHANCE = random.Random(30)

@@ -30,7 +30,7 @@ if TYPE_CHECKING:
     from tests.hub.served import Hub
     from tests.pace import Pace
 
-pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(120)]
+pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(120)]
 
 NOTICED_SECONDS = 5.0
 BACK_SECONDS = 5.0

@@ -81,6 +81,7 @@ async def test_what_can_not_be_cut_is_given_up_until_it_is_asked_for(
     assert not (recording.made / ASKED).exists()
 
 
+@pytest.mark.slow
 async def test_a_hub_that_ends_takes_the_cutting_with_it_and_the_next_one_goes_on(
     hub: Hub, recording: Recording
 ) -> None:

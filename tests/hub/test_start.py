@@ -8,6 +8,8 @@ from pathlib import Path
 
 import pytest
 
+pytestmark = pytest.mark.slow
+
 ROOT = Path(__file__).parents[2]
 LOADED = "import sys; from hub.__main__ import parser; parser('serve'); print(*sys.modules)"
 SLOW = {"alembic", "openpyxl", "fpdf", "fontTools", "PIL", "aiortc", "psycopg"}

@@ -11,6 +11,7 @@ import sys
 from contextlib import contextmanager
 from typing import TYPE_CHECKING
 
+import pytest
 from websockets.frames import Opcode
 
 from hub.auth.certificates import authority_file
@@ -22,6 +23,8 @@ from tests.servers import wait_until
 if TYPE_CHECKING:
     from collections.abc import Iterator
     from pathlib import Path
+
+pytestmark = pytest.mark.slow
 
 WELCOME = b'"parts":{'
 GOING = b"\x03\xe9"  # 1001, as a browser says whose page is left

@@ -28,7 +28,7 @@ if TYPE_CHECKING:
 
     from tests.hub.served import Hub
 
-pytestmark = pytest.mark.timeout(90)
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(90)]
 
 SECONDS = PATIENCE
 ARTEFACTS = ROOT / "artefacts/watch"

@@ -102,6 +102,7 @@ async def test_a_screen_lost_by_one_hub_and_living_on_another_is_not_lost(house:
     assert [one.state for one in house.watch.devices()] == ["fine"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("where", ["not back after a restart", "at another hub"])
 async def test_a_display_that_never_came_here_has_its_name(house: House, where: str) -> None:
     def names() -> list[str]:

@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 
     from tests.hub.served import Hub
 
-pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(120)]
+pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(120)]
 
 
 @pytest.fixture

@@ -3,6 +3,8 @@
 import asyncio
 from datetime import date, timedelta
 
+import pytest
+
 from hub.auth.doors import Door
 from office.feedback.demo_pictures import picture
 from office.feedback.tables import cases, photos
@@ -26,6 +28,7 @@ from tests.portal.phone.land import settled
 from tests.servers import wait_until
 
 
+@pytest.mark.slow
 async def test_petitions_one_is_typed_at_a_meeting_and_classified(backoffice, user):
     planning.add_communes(backoffice.office)
     planning.plan(backoffice.clerk)
@@ -75,6 +78,7 @@ async def test_letters_a_denunciation_is_registered_and_its_writer_hidden(backof
     assert backoffice.rows(writers, "protected") == [(True,)]
 
 
+@pytest.mark.slow
 async def test_feedback_a_report_is_taken_at_the_counter(backoffice, street, user):
     settled(street)
     await user.open(backoffice.clerk, "/office/feedback/counter")
@@ -171,6 +175,7 @@ async def test_centre_a_comment_is_checked_and_a_figure_leads_to_its_cases(stree
     assert await user.page.get_by_role("row", name="Ổ gà").count() == 2
 
 
+@pytest.mark.slow
 async def test_centre_the_wall_shows_a_new_urgent_report_by_itself(office, user):
     report_urgent(office.opens())
     await user.open(office.visitor("C1"), "/office/centre/wall")

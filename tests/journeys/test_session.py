@@ -1,5 +1,7 @@
 """The office's work before and after a session."""
 
+import pytest
+
 from hub.auth.doors import Door
 from office.documents.rules import Kind
 from office.documents.tables import documents
@@ -83,6 +85,7 @@ async def test_documents_an_uploaded_file_is_filed_under_its_item(intake, user):
     assert intake.rows(documents, "item", "title") == [("i2", FEES)]
 
 
+@pytest.mark.slow
 async def test_documents_one_is_issued_to_a_single_group(office, papers, user):
     version = papers.add(["Điều 1."], item="2", kind=Kind.REPORT, issued=False)
     await user.open(office.opens(council()).visitor("C1"), f"{ONE}/documents")

@@ -39,6 +39,7 @@ if TYPE_CHECKING:
     from playwright.async_api import Browser, Page
 
 pytestmark = [
+    pytest.mark.slow,
     pytest.mark.no_cover,
     pytest.mark.timeout(120),
     pytest.mark.usefixtures("bundled"),

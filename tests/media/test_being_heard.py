@@ -24,7 +24,12 @@ from tests.pace import PATIENCE
 if TYPE_CHECKING:
     from playwright.async_api import Page
 
-pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(300), pytest.mark.usefixtures("bundled")]
+pytestmark = [
+    pytest.mark.slow,
+    pytest.mark.no_cover,
+    pytest.mark.timeout(300),
+    pytest.mark.usefixtures("bundled"),
+]
 ARTEFACTS = Path(__file__).resolve().parents[2] / "artefacts/hearing"
 NO_SOUND, HEARD = "Màn hình hội trường chưa có tiếng", "Hội trường nghe rõ"
 

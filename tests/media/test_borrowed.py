@@ -49,6 +49,7 @@ def test_a_clock_is_told_as_it_was() -> None:
     assert list(borrowed.feedback(borrowed.limit(1, 3_000_000, [2]))) == [Limit(3_000_000 & ~15)]
 
 
+@pytest.mark.slow
 @given(st.sets(st.integers(0, 400), min_size=1), st.integers(0, 65535))
 def test_every_missing_packet_is_asked_for_over_the_end_of_the_numbers(
     missing: set[int], start: int

@@ -8,6 +8,7 @@ from math import sin
 from unittest.mock import AsyncMock, Mock
 
 import av
+import pytest
 
 from hub.meeting.media.gates import Gate, Track
 from hub.meeting.people import Party
@@ -48,6 +49,7 @@ def segments(count: int, *packets: Tapped):
     return [it for _ in range(count * STEPS) if (it := studio.step())]
 
 
+@pytest.mark.slow
 def test_voices_are_mixed_without_a_seam_at_the_cost_that_the_page_names():
     home = list(voice(HOME, 1000))
     home[90], home[91] = home[91], home[90]
@@ -62,6 +64,7 @@ def test_voices_are_mixed_without_a_seam_at_the_cost_that_the_page_names():
             assert 0.2 < abs(sum(turned)) / 480 < 0.3
 
 
+@pytest.mark.slow
 def test_the_hall_replaces_a_lost_speaker_and_each_segment_plays_alone():
     broken = Tapped(HOME, Track.VOICE, Kept(0, 0, 0, b"\xff\xff"), 0, 7)
     made = segments(4, broken, picture(HOME, 255, 0), picture(HALL, 120, 1.8))

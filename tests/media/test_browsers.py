@@ -29,6 +29,7 @@ if TYPE_CHECKING:
     from tests.pace import Pace
 
 pytestmark = [
+    pytest.mark.slow,
     pytest.mark.no_cover,
     pytest.mark.timeout(60),
     pytest.mark.asyncio(loop_scope="session"),

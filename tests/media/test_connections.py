@@ -27,6 +27,7 @@ pytestmark = pytest.mark.timeout(60)  # a busy machine takes its time to connect
 VOICE, THUMBNAIL = Track.VOICE, Track.THUMBNAIL
 
 
+@pytest.mark.slow
 async def test_whoever_comes_again_takes_the_place_of_the_device_before(either: World) -> None:
     before, listener = await either.speaker("A82", 440), await either.listener("A1")
     await either.order(("A82", VOICE), listening="A1")
@@ -106,6 +107,7 @@ async def test_all_addresses_share_one_port() -> None:
     doors.close()
 
 
+@pytest.mark.slow
 async def test_what_can_not_be_done_is_refused(either: World) -> None:
     speaker, listener = await either.speaker("A82"), await either.listener("A1")
     for connection, place, track, reason in (
@@ -136,6 +138,7 @@ class Covered(MediaStreamTrack):
         raise AssertionError
 
 
+@pytest.mark.slow
 async def test_of_whom_nothing_comes_for_seconds_is_told_and_that_they_are_back(
     either: World, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -26,6 +26,7 @@ if TYPE_CHECKING:
 
 __all__ = ["hall"]
 pytestmark = [
+    pytest.mark.slow,
     pytest.mark.no_cover,
     pytest.mark.timeout(180),
     pytest.mark.usefixtures("bundled"),

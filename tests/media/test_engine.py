@@ -29,6 +29,7 @@ def world(either: World) -> World:
     return either
 
 
+@pytest.mark.slow
 async def test_a_voice_and_a_picture_arrive(world: World) -> None:
     speaker = await world.speaker("A82", 440, grey=200)
     listener = await world.listener("A1", "audio", "video")
@@ -44,6 +45,7 @@ async def test_a_voice_and_a_picture_arrive(world: World) -> None:
     assert 0 < world.engine.levels(MEETING)[Party(person="A82")] < 40
 
 
+@pytest.mark.slow
 async def test_a_closed_gate_lets_nothing_pass_while_the_device_still_sends(world: World) -> None:
     speaker, listener = await world.speaker("A82"), await world.listener("A1")
     await world.show(listener, 0, "A82")
@@ -56,6 +58,7 @@ async def test_a_closed_gate_lets_nothing_pass_while_the_device_still_sends(worl
     assert world.engine.levels(MEETING) == {}
 
 
+@pytest.mark.slow
 async def test_after_a_cut_is_confirmed_not_one_packet_more_comes(world: World) -> None:
     speaker, listener = await world.speaker("A82"), await world.listener("A1")
     await world.order(("A82", VOICE), listening="A1")
@@ -81,6 +84,7 @@ async def test_an_outdated_order_changes_nothing(world: World) -> None:
     assert not world.incoming(speaker).rooms
 
 
+@pytest.mark.slow
 async def test_without_a_hub_everything_closes_and_is_said(world: World) -> None:
     speaker, listener = await world.speaker("A82"), await world.listener("A1")
     await world.order(("A82", VOICE), listening="A1")
@@ -95,6 +99,7 @@ async def test_without_a_hub_everything_closes_and_is_said(world: World) -> None
     assert world.told.count(Lapsed(MEETING)) == 1
 
 
+@pytest.mark.slow
 async def test_a_slot_changes_its_source_without_a_new_agreement(world: World) -> None:
     await world.speaker("A82", 440, grey=60)
     await world.speaker("A83", 880, grey=200)
@@ -108,6 +113,7 @@ async def test_a_slot_changes_its_source_without_a_new_agreement(world: World) -
         await listener.sees(grey, 1)
 
 
+@pytest.mark.slow
 async def test_who_does_not_belong_to_the_room_or_is_shut_out_hears_nothing(world: World) -> None:
     speaker = await world.speaker("A82")
     hall, group, out = (
@@ -130,6 +136,7 @@ async def test_who_does_not_belong_to_the_room_or_is_shut_out_hears_nothing(worl
     assert await out.received() == 0
 
 
+@pytest.mark.slow
 async def test_nobody_hears_themselves(world: World) -> None:
     speaker, own = await world.speaker("A82"), await world.listener("A82")
     other = await world.listener("A1")
@@ -141,6 +148,7 @@ async def test_nobody_hears_themselves(world: World) -> None:
     assert await own.received() == 0
 
 
+@pytest.mark.slow
 async def test_a_large_picture_passes_by_a_gate_of_its_own(world: World) -> None:
     tracks = {VOICE: Tone(440), THUMBNAIL: Grey(60), Track.FULL: Grey(200)}
     speaker = await world.device(Party(person="A82")).publish(world.engine, tracks)
@@ -154,6 +162,7 @@ async def test_a_large_picture_passes_by_a_gate_of_its_own(world: World) -> None
     await listener.sees(200, 1)
 
 
+@pytest.mark.slow
 async def test_both_ends_are_told_how_it_arrives(world: World) -> None:
     speaker, listener = await world.speaker("A82"), await world.listener("A1")
     await world.order(("A82", VOICE), listening="A1")
@@ -173,6 +182,7 @@ class Tape:
         self.taken.append((party, track, kept))
 
 
+@pytest.mark.slow
 async def test_what_is_recorded_is_what_has_passed_the_gate(world: World) -> None:
     speaker, tape = await world.speaker("A82", grey=90), Tape()
     await world.engine.record(MEETING, tape)
@@ -204,6 +214,7 @@ def loses(device: Device, every: int) -> Callable[[], int]:
     return lambda: seen[0] // every
 
 
+@pytest.mark.slow
 async def test_five_packets_of_a_hundred_lost_cost_no_picture(loopback: None) -> None:
     """Janus repeats nothing before reports have gone to and fro, which takes it seconds."""
     async with a_world() as world:

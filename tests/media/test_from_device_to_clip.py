@@ -42,6 +42,7 @@ def turns(at: list[int]) -> Plan:
     return Plan(meeting=1, sitting="B1", heard=(Span(at[0], at[-1]),), wanted=wanted)
 
 
+@pytest.mark.slow
 async def test_who_spoke_is_heard_for_their_turn(tape: Taped) -> None:
     devices = {who: await tape.world.speaker(who, tone) for who, tone in TONES.items()}
     moments = [time.monotonic()]

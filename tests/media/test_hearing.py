@@ -26,7 +26,12 @@ if TYPE_CHECKING:
 
     from tests.servers import Postgres, RedisServer
 
-pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(120), pytest.mark.usefixtures("bundled")]
+pytestmark = [
+    pytest.mark.slow,
+    pytest.mark.no_cover,
+    pytest.mark.timeout(120),
+    pytest.mark.usefixtures("bundled"),
+]
 INSIDE = (*BEGUN, (CHAIR, Admit(people=("A82",))))
 
 

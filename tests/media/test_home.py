@@ -42,6 +42,7 @@ if TYPE_CHECKING:
     from playwright.async_api import Page
 
 pytestmark = [
+    pytest.mark.slow,
     pytest.mark.no_cover,
     pytest.mark.timeout(240),
     pytest.mark.usefixtures("bundled", "loopback"),

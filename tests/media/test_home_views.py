@@ -42,6 +42,7 @@ if TYPE_CHECKING:
 
     from tests.media.through_hub import Hall, HybridScreen
 
+
 GREYS = {who: 60 + 25 * place for place, who in enumerate(NEIGHBOURS)}
 # Whether so many faces stand there, each with the grey that its owner sends.
 OWN_FACES = """([greys, count]) => [...document.querySelectorAll('.af-tile.face')].filter((one) => {

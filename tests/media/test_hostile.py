@@ -113,6 +113,7 @@ async def test_a_recording_played_from_elsewhere_opens_no_door(world: World) -> 
         await until(lambda: world.engine.udp.turned_away == turned_away + len(recording))
 
 
+@pytest.mark.slow
 async def test_a_flood_of_knocks_changes_nothing_for_the_others(world: World) -> None:
     speaker, listener = await world.speaker("A82"), await world.listener("A1")
     await world.order(("A82", VOICE), listening="A1")
@@ -199,6 +200,7 @@ async def test_who_asks_for_everything_again_is_soon_not_served(world: World) ->
     assert to.sent_again < AGAIN_AT_ONCE * 3 < 3000
 
 
+@pytest.mark.slow
 async def test_a_storm_of_wishes_for_pictures_is_not_handed_on(world: World) -> None:
     speaker = await world.speaker("A82", grey=90)
     listener = await world.listener("A1", "video")
@@ -265,6 +267,7 @@ async def test_a_giant_description_is_refused_before_it_is_read(world: World) ->
     assert not world.engine.udp._names
 
 
+@pytest.mark.slow
 async def test_somebody_elses_connection_can_not_be_taken_over(world: World) -> None:
     speaker, listener = await world.speaker("A82", 440), await world.listener("A1")
     await world.order(("A82", VOICE), listening="A1")

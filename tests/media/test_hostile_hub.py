@@ -75,6 +75,7 @@ async def heard(tmp_path: Path) -> AsyncIterator[Heard]:
         yield one
 
 
+@pytest.mark.slow
 async def test_who_sends_without_the_floor_is_heard_by_nobody(heard: Heard) -> None:
     intruder = await heard.hall.screen("A83")
     pictures = {Track.THUMBNAIL: Grey(60), Track.FULL: Grey(90)}
@@ -85,6 +86,7 @@ async def test_who_sends_without_the_floor_is_heard_by_nobody(heard: Heard) -> N
         await intruder.says("publish", tracks={"0": "voice"}, sdp="v=0", place=True)
 
 
+@pytest.mark.slow
 async def test_another_ones_connection_can_not_be_named_by_anybody_else(heard: Heard) -> None:
     thief = await heard.hall.screen("A83")
     thief.tab = heard.speaker.tab
@@ -99,6 +101,7 @@ async def test_another_ones_connection_can_not_be_named_by_anybody_else(heard: H
     await heard.goes_on()
 
 
+@pytest.mark.slow
 async def test_descriptions_too_long_or_too_many_are_turned_away(heard: Heard) -> None:
     flooding = await heard.hall.screen("A83")
     with pytest.raises(TurnedAway, match="bad_description"):
@@ -131,6 +134,7 @@ def publishing(sdp: str) -> dict[str, object]:
     return {"say": "publish", "tracks": {"0": "voice"}, "sdp": sdp, **fresh}
 
 
+@pytest.mark.slow
 async def test_a_flood_of_knocks_takes_no_memory(heard: Heard) -> None:
     process, address = media_process(heard.hall.hub.data), ("127.0.0.1", heard.hall.port)
     flood = [knock(f"{secrets.token_hex(4)}:x") for _ in range(500)] + [b"\0" * 600]
@@ -148,6 +152,7 @@ async def test_a_flood_of_knocks_takes_no_memory(heard: Heard) -> None:
     await heard.goes_on()
 
 
+@pytest.mark.slow
 async def test_nobody_takes_all_places_for_themselves(
     world: World, monkeypatch: pytest.MonkeyPatch
 ) -> None:

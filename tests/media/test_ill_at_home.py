@@ -44,7 +44,12 @@ if TYPE_CHECKING:
 
     from playwright.async_api import Page
 
-pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(300), pytest.mark.usefixtures("bundled")]
+pytestmark = [
+    pytest.mark.slow,
+    pytest.mark.no_cover,
+    pytest.mark.timeout(300),
+    pytest.mark.usefixtures("bundled"),
+]
 
 
 async def press(page: Page, name: str) -> None:

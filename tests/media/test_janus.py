@@ -47,6 +47,7 @@ async def heard(world: World, tone: int = 440) -> tuple[Device, Device]:
     return speaker, listener
 
 
+@pytest.mark.slow
 async def test_a_device_can_be_shown_the_door(world: World) -> None:
     speaker, _ = await heard(world)
     await world.engine.kick(speaker.connection)
@@ -65,6 +66,7 @@ async def test_what_a_device_leaves_behind_is_nothing(world: World) -> None:
     assert not world.engine._exchanges[MEETING].senders
 
 
+@pytest.mark.slow
 async def test_a_slot_goes_on_when_somebody_else_comes(world: World) -> None:
     speaker, listener = await heard(world)
     await speaker.close()
@@ -101,6 +103,7 @@ async def test_who_never_comes_or_does_not_answer_is_gone(
     await until(lambda: Gone(MEETING, "c0", "never_came") in world.told)
 
 
+@pytest.mark.slow
 async def test_a_device_of_which_nothing_comes_is_lost(
     world: World, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -110,6 +113,7 @@ async def test_a_device_of_which_nothing_comes_is_lost(
     await until(lambda: Gone(MEETING, speaker.connection, "lost") in world.told)
 
 
+@pytest.mark.slow
 async def test_a_track_may_come_later_but_not_in_anothers_place(world: World) -> None:
     speaker, listener = await heard(world)
     speaker.pc.addTransceiver(Grey(200), direction="sendonly")
@@ -168,6 +172,7 @@ def stands_still(process: int) -> bool:
     return set(states) == {"T"}
 
 
+@pytest.mark.slow
 async def test_a_cut_that_janus_does_not_confirm_is_not_called_one(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
@@ -202,6 +207,7 @@ async def test_without_us_janus_ends_everything_by_itself(
         assert await listener.received() <= received
 
 
+@pytest.mark.slow
 async def test_a_meeting_is_at_one_of_several_and_another_that_fails_cuts_nobody(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
@@ -228,6 +234,7 @@ def children(process: int) -> list[Path]:
     return [Path("/proc") / name for name in names.split()]
 
 
+@pytest.mark.slow
 @needs("janus")
 async def test_the_media_process_brings_its_own_janus_and_takes_it_along(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
@@ -251,6 +258,7 @@ async def test_the_media_process_brings_its_own_janus_and_takes_it_along(
         await asyncio.gather(speaker.close(), listener.close())
 
 
+@pytest.mark.slow
 async def test_a_janus_that_is_not_there_is_said(tmp_path: Path) -> None:
     settings = 'media_engine = "janus"\nmedia_janus = ["/usr/bin/no-janus"]\n'
     (tmp_path / "settings.toml").write_text(settings, encoding="utf-8")

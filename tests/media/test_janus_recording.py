@@ -16,7 +16,8 @@ from tests.media.test_recording_process import one_life
 if TYPE_CHECKING:
     from pathlib import Path
 
-pytestmark = pytest.mark.timeout(90)  # a busy machine takes its time to connect devices
+# a busy machine takes its time to connect devices
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(90)]
 
 
 @needs("janus")

@@ -23,7 +23,7 @@ from tests.places import places
 if TYPE_CHECKING:
     from pathlib import Path
 
-pytestmark = pytest.mark.timeout(60)
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(60)]
 FLAGS = re.MULTILINE
 ADDRESS, TABLET = "10.77.0.2", "10.77.0.9"
 ASKED = Subscribing(

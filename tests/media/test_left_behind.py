@@ -93,6 +93,7 @@ async def test_whoever_still_seals_keeps_the_keys() -> None:
     assert alive((Session,))["Session"] == before
 
 
+@pytest.mark.slow
 async def test_devices_that_have_left_are_free_at_once() -> None:
     async with Embedded(["127.0.0.1"], 0, lambda _: None) as engine:
         before = Counter[str]()

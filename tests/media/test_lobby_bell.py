@@ -26,7 +26,12 @@ from tests.media.through_hub import Hall, a_hall, reached
 if TYPE_CHECKING:
     from playwright.async_api import Page
 
-pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(240), pytest.mark.usefixtures("bundled")]
+pytestmark = [
+    pytest.mark.slow,
+    pytest.mark.no_cover,
+    pytest.mark.timeout(240),
+    pytest.mark.usefixtures("bundled"),
+]
 ARTEFACTS = Path(__file__).resolve().parents[2] / "artefacts/door"
 AT_HOME = DELEGATES[10:50]
 NO_BELL = "bấm để bật chuông"

@@ -23,6 +23,8 @@ if TYPE_CHECKING:
     from tests.media.through_hub import Hall
     from tests.servers import Postgres, RedisServer
 
+pytestmark = pytest.mark.slow
+
 KEY = Party(person=REMOTE).key
 
 

@@ -1,5 +1,6 @@
 """Nothing passes unless a hub says so, and not for longer than it says so."""
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -50,6 +51,7 @@ def test_hubs_that_disagree_open_only_what_both_open() -> None:
     assert orders.standing(1.6) == ONE
 
 
+@pytest.mark.slow
 @given(
     st.lists(st.tuples(st.integers(0, 5), st.sampled_from([ONE, OTHER, CLOSED]), st.floats(0, 3)))
 )

@@ -51,6 +51,7 @@ if TYPE_CHECKING:
     from tests.media.through_hub import HybridScreen
 
 pytestmark = [
+    pytest.mark.slow,
     pytest.mark.no_cover,
     pytest.mark.timeout(120),
     pytest.mark.usefixtures("bundled"),

@@ -22,7 +22,7 @@ from tests.pace import PATIENCE
 if TYPE_CHECKING:
     from pathlib import Path
 
-pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(90)]
+pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(90)]
 
 
 async def test_it_is_told_and_begins_once_the_port_is_free(tmp_path: Path) -> None:

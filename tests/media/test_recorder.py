@@ -50,6 +50,7 @@ def longest(files: list[Path]) -> Path:
     return max(files, key=lambda file: file.stat().st_size)
 
 
+@pytest.mark.slow
 async def test_each_voice_has_a_file_of_its_own(tape: Taped, pace: Pace) -> None:
     tones = {"A82": 440, "A83": 700, "A84": 1000}
     devices = [await tape.world.speaker(who, tone) for who, tone in tones.items()]
@@ -74,6 +75,7 @@ async def test_each_voice_has_a_file_of_its_own(tape: Taped, pace: Pace) -> None
     assert {"file", "kind", "party", "began"} == set(recorded.index(tape.folder())[0])
 
 
+@pytest.mark.slow
 async def test_it_is_told_while_nothing_comes_in_or_no_sound(tape: Taped) -> None:
     await tape.world.device(A82).publish(tape.world.engine, {VOICE: Tone(440), FULL: Grey(90)})
     tape.stage = (A82,)
@@ -87,6 +89,7 @@ async def test_it_is_told_while_nothing_comes_in_or_no_sound(tape: Taped) -> Non
     await until(lambda: tape.standing.trouble == "nothing")
 
 
+@pytest.mark.slow
 async def test_a_cut_ends_the_file_and_nothing_said_later_is_in_it(tape: Taped) -> None:
     speaker = await tape.world.speaker("A82", 440)
     await tape.order(("A82", VOICE))
@@ -108,6 +111,7 @@ async def test_a_cut_ends_the_file_and_nothing_said_later_is_in_it(tape: Taped) 
         assert recorded.sound(longest(list(files))).tone(440) > 0.9
 
 
+@pytest.mark.slow
 async def test_in_a_closed_sitting_nothing_is_kept_though_it_passes(tape: Taped) -> None:
     speaker = await tape.world.speaker("A82", 440)
     await tape.order(("A82", VOICE))
@@ -127,6 +131,7 @@ async def test_in_a_closed_sitting_nothing_is_kept_though_it_passes(tape: Taped)
     assert voices(tape, "A82", "B2")
 
 
+@pytest.mark.slow
 async def test_without_a_hub_it_pauses_and_what_is_outdated_changes_nothing(tape: Taped) -> None:
     speaker = await tape.world.speaker("A82", 440)
     await tape.order(("A82", VOICE), number=7)
@@ -182,6 +187,7 @@ async def test_second_t_of_a_file_is_the_moment_t_after_it_began(tape: Taped) ->
     assert max(map(abs, wrong)) < 0.02
 
 
+@pytest.mark.slow
 async def test_the_film_shows_who_stands_before_the_plenary(tape: Taped) -> None:
     for who, tone, grey in (("A82", 440, 200), ("A83", 700, 60)):
         tracks = {VOICE: Tone(tone), FULL: Grey(grey)}
@@ -216,6 +222,7 @@ async def test_a_disk_without_room_is_told_and_the_rest_goes_on(
         assert not tape.folder().exists()
 
 
+@pytest.mark.slow
 async def test_a_folder_that_can_not_be_written_is_told_and_tried_again(
     loopback: None, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -26,7 +26,8 @@ from tests.pace import PATIENCE
 if TYPE_CHECKING:
     from collections.abc import AsyncIterator
 
-pytestmark = pytest.mark.timeout(90)  # a busy machine takes its time to connect devices
+# a busy machine takes its time to connect devices
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(90)]
 __all__ = ["data"]
 GATES = frozenset(Gate(A82, track, HALL) for track in (Track.VOICE, Track.FULL))
 OPEN = Passing(GATES, frozenset(), Recorded("B1", (A82,)))

@@ -138,6 +138,7 @@ def behind(relay: int) -> dict[str, str]:
     }
 
 
+@pytest.mark.slow
 @pytest.mark.no_cover
 @pytest.mark.timeout(120)
 @pytest.mark.usefixtures("bundled")

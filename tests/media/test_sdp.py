@@ -130,6 +130,7 @@ WORDS = st.sampled_from(
 )
 
 
+@pytest.mark.slow
 @given(st.lists(st.one_of(WORDS, st.text(max_size=40)), max_size=60))
 def test_whatever_is_said_is_understood_or_refused(lines: list[str]) -> None:
     try:

@@ -53,6 +53,7 @@ PARCELS = st.builds(
 )
 
 
+@pytest.mark.slow
 @given(st.lists(PARCELS, max_size=8), st.integers(1, 3000))
 def test_parcels_are_found_however_the_bytes_come(parcels: list[Parcel], piece: int) -> None:
     sent, found = b"".join(parcel.written() for parcel in parcels), Parcels()

@@ -18,7 +18,12 @@ from tests.media.through_hub import TurnedAway, a_hall, reached
 if TYPE_CHECKING:
     from pathlib import Path
 
-pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(90), pytest.mark.usefixtures("bundled")]
+pytestmark = [
+    pytest.mark.slow,
+    pytest.mark.no_cover,
+    pytest.mark.timeout(90),
+    pytest.mark.usefixtures("bundled"),
+]
 
 
 async def test_neither_levels_nor_places_name_the_speaker(tmp_path: Path) -> None:

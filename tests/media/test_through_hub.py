@@ -87,6 +87,7 @@ async def test_from_the_lobby_to_the_stage_and_into_the_ears_of_others(hall: Hal
     await listening.hears(440, 1)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("hall", ENGINES, indirect=True)
 async def test_a_cut_the_desk_has_confirmed_lets_nothing_through(hall: Hall) -> None:
     desk = await hall.screen(CHAIR, "desk")
@@ -112,6 +113,7 @@ async def confirmed(desk: HybridScreen, command: Command) -> None:
     await desk.until(lambda parts: parts["link"]["in_force"] >= asked["number"])
 
 
+@pytest.mark.slow
 async def test_whoever_is_in_the_hall_sends_nothing_and_is_offered_no_voice(hall: Hall) -> None:
     desk = await hall.screen(SECRETARY, "desk")
     await reached(desk)
@@ -125,6 +127,7 @@ async def test_whoever_is_in_the_hall_sends_nothing_and_is_offered_no_voice(hall
     assert offer.count("m=video") == 3
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("hall", "home"), [("embedded", 0), ("several", 1)], indirect=["hall"])
 async def test_a_killed_media_process_is_started_again_and_the_desk_is_told(
     hall: Hall, home: int
@@ -148,6 +151,7 @@ async def test_a_killed_media_process_is_started_again_and_the_desk_is_told(
     await desk.until(lambda parts: parts["link"]["recording"] == "on")
 
 
+@pytest.mark.slow
 async def test_no_room_ever_gets_its_own_sound_back(tmp_path: Path) -> None:
     begun = [(CHAIR, OpenSitting(sitting="B1")), ("A82", CheckIn(sitting="B1"))]
     async with a_hall(tmp_path) as hall:
@@ -175,6 +179,7 @@ async def test_no_room_ever_gets_its_own_sound_back(tmp_path: Path) -> None:
         assert not technician.parts["staged"]["large"]
 
 
+@pytest.mark.slow
 async def test_a_screen_passes_with_the_floor_and_not_a_moment_longer(hall: Hall) -> None:
     desk = await hall.screen(CHAIR, "desk")
     await reached(desk)
@@ -195,6 +200,7 @@ async def test_a_screen_passes_with_the_floor_and_not_a_moment_longer(hall: Hall
     assert await seen.received(SCREEN) == passed
 
 
+@pytest.mark.slow
 async def test_of_whom_nothing_comes_the_desk_is_told(hall: Hall) -> None:
     desk = await hall.screen(CHAIR, "desk")
     await reached(desk)
@@ -208,6 +214,7 @@ async def test_of_whom_nothing_comes_the_desk_is_told(hall: Hall) -> None:
     await late.until(lambda parts: parts.get("link", {}).get("frozen") == ["person/A82"])
 
 
+@pytest.mark.slow
 async def test_a_disk_without_room_is_told_at_the_desk_and_no_screen_says_it_is_recorded(
     tmp_path: Path,
 ) -> None:
@@ -220,6 +227,7 @@ async def test_a_disk_without_room_is_told_at_the_desk_and_no_screen_says_it_is_
         assert not tablet.parts.get("recording", {}).get("on")
 
 
+@pytest.mark.slow
 async def test_whose_session_has_ended_is_cut_off_at_once(hall: Hall, pace: Pace) -> None:
     desk = await hall.screen(CHAIR, "desk")
     await reached(desk)
@@ -230,6 +238,7 @@ async def test_whose_session_has_ended_is_cut_off_at_once(hall: Hall, pace: Pace
     await desk.until(lambda parts: parts["link"]["connected"] == [], pace.within(5))
 
 
+@pytest.mark.slow
 async def test_a_screen_that_comes_back_finds_its_connection(hall: Hall) -> None:
     desk = await hall.screen(CHAIR, "desk")
     await reached(desk)
@@ -251,6 +260,7 @@ async def test_a_screen_that_comes_back_finds_its_connection(hall: Hall) -> None
     assert "parted" not in again.parts
 
 
+@pytest.mark.slow
 async def test_a_page_back_by_another_way_keeps_its_connection(hall: Hall) -> None:
     """A socket over a network that was left ends late: its page is back long since."""
     desk = await hall.screen(CHAIR, "desk")

@@ -35,6 +35,7 @@ if TYPE_CHECKING:
     from pathlib import Path
 
 pytestmark = [
+    pytest.mark.slow,
     pytest.mark.no_cover,
     pytest.mark.timeout(180),
     pytest.mark.usefixtures("bundled", "loopback"),

@@ -25,7 +25,12 @@ from tests.media.through_hub import a_hall, reached
 if TYPE_CHECKING:
     from pathlib import Path
 
-pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(240), pytest.mark.usefixtures("bundled")]
+pytestmark = [
+    pytest.mark.slow,
+    pytest.mark.no_cover,
+    pytest.mark.timeout(240),
+    pytest.mark.usefixtures("bundled"),
+]
 
 
 @pytest.mark.parametrize("who", [pytest.param(INVITEE, marks=pytest.mark.long), OBSERVER])

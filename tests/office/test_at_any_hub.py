@@ -60,6 +60,7 @@ def clerk(hubs: list[Hub]) -> Iterator[Callable[[int], Visitor]]:
         yield visitors.__getitem__
 
 
+@pytest.mark.slow
 def test_a_session_handed_in_at_one_hub_is_stored_at_the_next(
     clerk: Callable[[int], Visitor],
 ) -> None:
@@ -73,6 +74,7 @@ def test_a_session_handed_in_at_one_hub_is_stored_at_the_next(
     assert clerk(1).open(preview).status_code == 400
 
 
+@pytest.mark.slow
 def test_an_import_of_guests_sent_to_both_hubs_is_stored_once(
     clerk: Callable[[int], Visitor],
 ) -> None:
@@ -83,6 +85,7 @@ def test_an_import_of_guests_sent_to_both_hubs_is_stored_once(
     assert listed(clerk(1)) == ["Võ Thị Cúc", "Lê Thị Hòa"]
 
 
+@pytest.mark.slow
 def test_a_plan_of_seats_handed_in_at_one_hub_is_stored_at_the_next(
     clerk: Callable[[int], Visitor],
 ) -> None:
@@ -94,6 +97,7 @@ def test_a_plan_of_seats_handed_in_at_one_hub_is_stored_at_the_next(
     assert "Z9" in clerk(0).text()
 
 
+@pytest.mark.slow
 def test_what_was_changed_at_one_hub_stands_on_the_next_page_of_the_other(
     clerk: Callable[[int], Visitor], redis: RedisServer
 ) -> None:

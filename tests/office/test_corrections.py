@@ -90,6 +90,7 @@ def test_sittings_move_with_the_session_or_the_checklist_names_them(office: Secr
     assert "days: Chiều 01/01/2027" in clerk.text()
 
 
+@pytest.mark.slow
 def test_a_file_imported_again_asks_before_it_undoes_corrections(office: Secretariat) -> None:
     clerk = office.opens().visitor("C1")
 

@@ -38,7 +38,7 @@ if TYPE_CHECKING:
     from hub.meeting.state.meeting import Meeting
     from tests.office.secretariat import Secretariat
 
-pytestmark = pytest.mark.timeout(180)
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(180)]
 ARTEFACTS = Path(__file__).resolve().parents[2] / "artefacts/office"
 LOOKS = [("desktop", "light", "vi"), ("phone", "dark", "en")]
 GOLD = """() => [...document.querySelectorAll('.key.gold')]

@@ -29,6 +29,8 @@ ROLES = {
     "O1": ["observer"],
     "R1": ["room_operator"],
 }
+# tests/hub/web/test_pages.py puts every role before the guard, so two people do for a quick run.
+PEOPLE = [pytest.param(it, marks=() if it in ("C1", "A5") else pytest.mark.slow) for it in ROLES]
 
 
 def filled(path: str) -> str:
@@ -41,7 +43,7 @@ def test_every_page_says_beside_its_tests_who_reaches_it() -> None:
 
 @pytest.mark.timeout(60)
 @pytest.mark.no_cover
-@pytest.mark.parametrize("person", ROLES)
+@pytest.mark.parametrize("person", PEOPLE)
 def test_each_of_a_session_reaches_their_pages_and_no_other(
     office: Secretariat, person: str
 ) -> None:

@@ -11,7 +11,7 @@ from tests.office.test_in_browser import context, counting, signed_in
 from tests.pace import PATIENCE_MS
 
 __all__ = ["context"]
-pytestmark = pytest.mark.timeout(180)
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(180)]
 
 
 def test_the_shell_is_worked_by_keyboard(context: BrowserContext, office: Secretariat) -> None:

@@ -25,6 +25,7 @@ def test_every_route_is_listed_with_its_methods():
     }
 
 
+@pytest.mark.slow
 def test_anybody_gets_strict_answers_and_nothing_of_the_office(public):
     public.street.reported(said="riêng tư")
     browser = public.guest().browser

@@ -68,6 +68,7 @@ def test_a_hub_starts_it_again_and_takes_it_along(tmp_path):
         assert is_free(port)
 
 
+@pytest.mark.slow
 def test_it_outlives_a_killed_hub_until_the_next_one_or_its_time_is_over(tmp_path):
     port = free_port()
     with served(tmp_path, port, **LONG_ALONE) as hub:
@@ -104,6 +105,7 @@ def test_a_taken_port_stops_no_hub(tmp_path):
             assert hub.start().stop() == 0
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("way", ["socket", pytest.param("redis", marks=pytest.mark.long)])
 def test_apart_it_hears_the_hub(tmp_path, request, way):
     port, more = free_port(), {}

@@ -40,7 +40,7 @@ if TYPE_CHECKING:
 
     from tests.room_display.conftest import Chamber
 
-pytestmark = pytest.mark.timeout(120)
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
 
 # Every text but the running clock's, with its size, colour and place as shares of the wall's width.
 DRAWN = """(wall) => {

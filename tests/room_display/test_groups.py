@@ -19,7 +19,7 @@ from tests.room_display.council import SITTING, council
 if TYPE_CHECKING:
     from tests.room_display.conftest import Chamber
 
-pytestmark = pytest.mark.timeout(90)
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(90)]
 ARTEFACTS = ROOT / "artefacts/hall"
 LEADS = "D010"
 POINTS = (

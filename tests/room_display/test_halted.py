@@ -22,6 +22,7 @@ if TYPE_CHECKING:
 
     from tests.servers import Disk
 
+
 __all__ = ["disk", "pytestmark"]
 
 TWO_SECONDS = "() => new Promise((passed) => setTimeout(passed, 2000))"

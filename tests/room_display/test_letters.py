@@ -54,6 +54,7 @@ def test_the_longest_of_the_data_is_what_is_measured() -> None:
     assert len(LONGEST_NAME) == 20
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("size", "query"), looks((SMALL, ""), seldom=[(HD, ""), (HD, "?theme=light")])
 )
@@ -79,6 +80,7 @@ async def test_scenes_in_which_nothing_happens(
         await readable(wall, ".w-title")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("item", "size"),
     looks((SHORT, HD), (REPORT, HD), (LONGEST, HD), seldom=[(LONGEST, SMALL), (LONGEST, LARGE)]),
@@ -94,6 +96,7 @@ async def test_an_item_stands_there_whole(
     assert title.split() == meeting.items[item].title.split()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("size", [HD, pytest.param(LARGE, marks=pytest.mark.soak)])
 async def test_who_speaks_and_who_waits(chamber: Chamber, size: tuple[int, int]) -> None:
     await chamber.open(lambda past: past.opened(DISCUSSION))
@@ -131,6 +134,7 @@ def questioned(past: Past) -> None:
     past.did(CHAIR, GiveFloor(request=queue[0]))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("size", [SMALL, *looks(seldom=[(HD,), (LARGE,)])])
 async def test_who_asks_whom_about_what(chamber: Chamber, size: tuple[int, int]) -> None:
     await chamber.open(questioned, council(demonstration=True))
@@ -141,6 +145,7 @@ async def test_who_asks_whom_about_what(chamber: Chamber, size: tuple[int, int])
     assert await wall.locator(".layer:last-child .w-mark").is_visible()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("visibility", [Visibility.LIVE, Visibility.WHEN_DECLARED])
 @pytest.mark.parametrize("item", [SHORT, LONGEST])
 async def test_a_vote_shows_its_question_whole(
@@ -157,6 +162,7 @@ async def test_a_vote_shows_its_question_whole(
     assert title.split() == meeting.items[item].title.split()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("delegates", "against", "size"), [(85, 9, HD), (85, 40, HD), (125, 9, SMALL), (500, 120, HD)]
 )
@@ -177,6 +183,7 @@ async def test_a_result_in_each_of_its_styles(
         assert said >= {"Có mặt không bấm", "Vắng mặt", "tổng số đại biểu", "đại biểu có mặt"}
 
 
+@pytest.mark.slow
 async def test_a_break_counts_down_in_large_figures(chamber: Chamber) -> None:
     await chamber.open(lambda past: past.opened(DISCUSSION))
     wall = await chamber.wall()
@@ -186,6 +193,7 @@ async def test_a_break_counts_down_in_large_figures(chamber: Chamber) -> None:
     await readable(wall, ".k", ".n", ".s")
 
 
+@pytest.mark.slow
 async def test_a_new_item_is_measured_anew(chamber: Chamber) -> None:
     await chamber.open(lambda past: past.opened(LONGEST))
     wall = await chamber.wall()

@@ -73,6 +73,7 @@ async def test_the_wall_follows_a_sitting_from_item_to_break(chamber: Chamber) -
     await shows(wall, "item")
 
 
+@pytest.mark.slow
 async def test_whoever_speaks_on_a_vote_is_not_announced_as_one(chamber: Chamber) -> None:
     await chamber.open(lambda past: past.opened(SHORT))
     await chamber.ask(OpenRegistration())
@@ -84,6 +85,7 @@ async def test_whoever_speaks_on_a_vote_is_not_announced_as_one(chamber: Chamber
     assert await wall.locator(".w-kind").inner_text() == "Phát biểu"
 
 
+@pytest.mark.slow
 async def test_what_the_desk_has_fixed_stays_until_it_follows_again(chamber: Chamber) -> None:
     await chamber.open(lambda past: past.opened(DISCUSSION))
     wall = await chamber.wall()
@@ -134,6 +136,7 @@ async def tells_the_result(chamber: Chamber, wall: Page, vote: str) -> None:
     assert f"Mã nhật ký {digest[:4]} {digest[4:8]}" in shown
 
 
+@pytest.mark.slow
 async def test_counts_by_choice_are_provisional_where_they_may_be_seen(chamber: Chamber) -> None:
     meeting = await chamber.open(lambda past: past.opened(SHORT).prepared(SHORT, seconds=600))
     vote = meeting.rooms["hall"].vote or ""
@@ -148,6 +151,7 @@ async def test_counts_by_choice_are_provisional_where_they_may_be_seen(chamber: 
     assert "THÔNG QUA" not in shown
 
 
+@pytest.mark.slow
 async def test_hands_are_counted_by_people_and_have_no_clock(chamber: Chamber) -> None:
     meeting = await chamber.open(lambda past: past.opened(SHORT).prepared(SHORT, form=Form.HANDS))
     wall = await chamber.wall()
@@ -174,6 +178,7 @@ def secretly(past: Past) -> str:
     return vote
 
 
+@pytest.mark.slow
 async def test_a_secret_vote_shows_totals_and_no_seats(chamber: Chamber) -> None:
     await chamber.open(secretly, council(secret_electronic=True))
     await chamber.ask(FollowMeeting(style="seats"))
@@ -185,6 +190,7 @@ async def test_a_secret_vote_shows_totals_and_no_seats(chamber: Chamber) -> None
     assert await wall.locator(".w-seats").count() == 0
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("delegates", [85, 125, 500])
 async def test_every_seat_has_its_sign(chamber: Chamber, delegates: int) -> None:
     await chamber.open(lambda past: past.opened(SHORT).declared(SHORT), council(delegates))
@@ -203,6 +209,7 @@ async def test_every_seat_has_its_sign(chamber: Chamber, delegates: int) -> None
     assert await wall.locator(".w-sites li").count() == 2
 
 
+@pytest.mark.slow
 async def test_a_closed_sitting_leaves_no_word_of_it_on_the_wall(chamber: Chamber) -> None:
     await chamber.open(lambda past: past.opened(DISCUSSION))
     wall = await chamber.wall()
@@ -219,6 +226,7 @@ VOTED = {SceneKind.SEALING, SceneKind.VOTE, SceneKind.TRACKERS, SceneKind.RESULT
 OF_SOMETHING = VOTED | {SceneKind.SPEAKER, SceneKind.QUESTIONING, SceneKind.SUMMARY}
 
 
+@pytest.mark.slow
 async def test_every_scene_of_a_demonstration_says_so(chamber: Chamber) -> None:
     await chamber.open(lambda past: past.opened(DISCUSSION), council(demonstration=True))
     wall = await chamber.wall()
@@ -233,6 +241,7 @@ async def test_every_scene_of_a_demonstration_says_so(chamber: Chamber) -> None:
     assert await wall.locator(".layer:last-child .w-mark").is_visible()
 
 
+@pytest.mark.slow
 async def test_the_wall_speaks_the_language_its_address_says(chamber: Chamber) -> None:
     await chamber.open(lambda past: past.opened(DISCUSSION))
     wall = await chamber.wall(query="?lang=en")

@@ -35,7 +35,7 @@ if TYPE_CHECKING:
 
     from tests.room_display.conftest import Chamber, Past
 
-pytestmark = pytest.mark.timeout(90)
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(90)]
 ARTEFACTS = ROOT / "artefacts/hall"
 RATED = (
     "Lấy phiếu tín nhiệm đối với người giữ chức vụ do Hội đồng nhân dân tỉnh khóa XVIII, nhiệm "

@@ -25,7 +25,7 @@ if TYPE_CHECKING:
     from tests.pace import Pace
     from tests.room_display.conftest import Chamber
 
-pytestmark = pytest.mark.timeout(90)
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(90)]
 
 BACK_SECONDS = 3.0
 FIGURE = "document.querySelector('.drum .dt b').innerText"

@@ -18,7 +18,7 @@ from tests.chair_console.page import other, settled, sound
 from tests.hub.meeting.sentences import DELEGATES
 from tests.hub.verifiable.council import MEMBERS, QUESTION, TITLE
 
-pytestmark = pytest.mark.timeout(240)
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(240)]
 RATED = tuple(SheetLine(name=NAMES[who], posts="Giám đốc Sở") for who in DELEGATES[30:42])
 RATING = PrepareRating(
     title="Lấy phiếu tín nhiệm đối với người giữ chức vụ do Hội đồng nhân dân tỉnh bầu",

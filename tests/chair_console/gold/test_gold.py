@@ -29,6 +29,8 @@ if TYPE_CHECKING:
     from hub.meeting.state.vote_state import Vote
     from tests.chair_console.gold.key import GoldKey
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture(scope="module")
 def key() -> Iterator[GoldKey]:

@@ -1,5 +1,7 @@
 """Links let in by a button, once; the first administrator and recovery go the same way."""
 
+import pytest
+
 from hub.auth import accounts, links, pairing, sessions
 from hub.auth.audit import By
 from hub.auth.doors import Door, Doors
@@ -97,6 +99,7 @@ def test_sign_in_link_sets_no_password(hall: Hall) -> None:
     assert not accounts.find(hall.doors, CLERK).has_password
 
 
+@pytest.mark.slow
 def test_recovery_replaces_password_and_phone_and_ends_sessions(hall: Hall) -> None:
     hall.staff(CLERK)
     hall.later(60)

@@ -27,6 +27,7 @@ def put(hall: Hall, now: int) -> None:
     hall.now = now
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("wrong", [START - 26 * YEAR, START + 73 * YEAR, START + HOUR])
 def test_whoever_came_in_by_the_wrong_clock_stays_as_long_as_promised(
     hall: Hall, wrong: int
@@ -72,6 +73,7 @@ def test_a_hub_that_starts_with_a_wrong_clock_throws_nothing_away(hall: Hall, wr
     assert links.opened(hall.doors, link, hall.now).person == HA
 
 
+@pytest.mark.slow
 def test_a_code_taken_by_a_clock_that_was_ahead_bars_nobodys_way(hall: Hall) -> None:
     hall.staff(CLERK)
     hall.now = START + HOUR

@@ -2,6 +2,8 @@
 
 from concurrent.futures import ThreadPoolExecutor
 
+import pytest
+
 from hub.auth import accounts, devices, sessions, sign_in
 from hub.auth.audit import Act, By
 from hub.auth.doors import Door
@@ -119,6 +121,7 @@ def test_many_tries_at_once_gain_nothing(hall: Hall) -> None:
     assert reasons.count("doors.device_locked") >= 11
 
 
+@pytest.mark.slow
 def test_ever_new_devices_run_into_the_guard_but_own_tablet_does_not(hall: Hall) -> None:
     pin = hall.pin_of(HA)
     hall.enter(HA, pin, "own")
@@ -164,6 +167,7 @@ def test_closed_account_is_not_let_in(hall: Hall) -> None:
     assert hall.enter(HA, pin, "t1").session.person == HA
 
 
+@pytest.mark.slow
 def test_staff_need_password_and_code(hall: Hall) -> None:
     hall.staff(CLERK)
     hall.later(60)
@@ -176,6 +180,7 @@ def test_staff_need_password_and_code(hall: Hall) -> None:
     assert hall.log_in(CLERK, PASSWORD, hall.code()).session.door is Door.DESK
 
 
+@pytest.mark.slow
 def test_code_is_accepted_once(hall: Hall) -> None:
     hall.staff(CLERK)
     hall.later(60)
@@ -187,6 +192,7 @@ def test_code_is_accepted_once(hall: Hall) -> None:
     assert hall.log_in(CLERK, PASSWORD, hall.code(), "d2").session.person == CLERK
 
 
+@pytest.mark.slow
 def test_two_with_one_code_at_once_let_in_one(hall: Hall) -> None:
     hall.staff(CLERK)
     hall.later(60)
@@ -203,6 +209,7 @@ def test_two_with_one_code_at_once_let_in_one(hall: Hall) -> None:
     assert sorted(came) == ["doors.wrong_password"] * 3 + [CLERK]
 
 
+@pytest.mark.slow
 def test_code_is_mandatory_by_setting(hall: Hall) -> None:
     hall.set(totp_required=False)
     hall.staff(CLERK, totp=False)

@@ -65,6 +65,7 @@ def test_a_copy_of_a_served_record_is_all_of_it(hub: Hub, stick: Path) -> None:
     assert HEAD.findall(said) == HEAD.findall(done(asked("verify", "--data", copy)))
 
 
+@pytest.mark.slow
 def test_only_the_newest_are_kept(folder: Path, stick: Path) -> None:
     for _ in range(4):
         done(asked("backup", "--data", folder, "--keep", "2", stick))

@@ -30,6 +30,7 @@ def order(stick: Path) -> list[Path]:
     return [one.path for one in known(stick)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("first", "second"), [(0, -3650), (365, 0)])
 def test_the_last_is_restored_and_kept(folder: Path, stick: Path, first: int, second: int) -> None:
     copied(folder, stick, first)
@@ -74,6 +75,7 @@ def test_a_list_that_broke_off_goes_on(folder: Path, stick: Path) -> None:
     assert [first, copied(folder, stick, -9)] == order(stick)
 
 
+@pytest.mark.slow
 def test_a_replaced_record_is_named_once_in_the_halls_time(folder: Path, stick: Path) -> None:
     copied(folder, stick, 0)
     before = hour_now().replace(microsecond=0)

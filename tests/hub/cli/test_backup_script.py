@@ -14,7 +14,7 @@ from tests.pace import PATIENCE
 
 SCRIPT = Path(__file__).parents[3] / "deploy" / "backup"
 
-pytestmark = pytest.mark.no_cover
+pytestmark = [pytest.mark.slow, pytest.mark.no_cover]
 
 
 def script(data: Path, *arguments: str | Path) -> subprocess.CompletedProcess[str]:

@@ -18,7 +18,7 @@ if TYPE_CHECKING:
 
     from tests.servers import Postgres
 
-pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(120)]
+pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(120)]
 
 
 @pytest.fixture

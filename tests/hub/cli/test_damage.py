@@ -63,6 +63,7 @@ def serving(data: Path, port: int) -> tuple[str | Path, ...]:
     return ("serve", "--data", data, "--host", "127.0.0.1", "--port", str(port))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("cut", [False, True])
 def test_no_hub_starts_on_it_and_the_cure_works(folder: Path, stick: Path, cut: bool) -> None:
     done(asked("backup", "--data", folder, stick))
@@ -75,6 +76,7 @@ def test_no_hub_starts_on_it_and_the_cure_works(folder: Path, stick: Path, cut: 
     done(asked("verify", "--data", folder))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("place", [TIDIED, "never_read"])
 @pytest.mark.no_cover
 def test_a_large_one_is_found_out_while_it_is_served(folder: Path, place: str) -> None:

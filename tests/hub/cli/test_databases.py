@@ -36,6 +36,7 @@ def strict() -> Iterator[Postgres]:
         yield server
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("user", "name", "said"),
     [

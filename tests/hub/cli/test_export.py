@@ -8,6 +8,7 @@ from contextlib import closing
 from typing import TYPE_CHECKING
 
 import msgspec
+import pytest
 
 from hub.record.shapes import Export
 from tests.hub.cli.typed import asked, done, stopped, typed
@@ -31,6 +32,7 @@ def audited(folder: Path) -> list[tuple[str, dict[str, object]]]:
         return [(subject, json.loads(detail)) for subject, detail in connection.execute(query)]
 
 
+@pytest.mark.slow
 def test_the_file_is_written_whole_and_for_its_owner_alone(folder: Path, tmp_path: Path) -> None:
     file = tmp_path / "session.json"
     assert done(typed("export", "--data", folder, "--output", file)) == ""
@@ -50,6 +52,7 @@ def test_the_public_one_is_another_and_may_be_read_by_all(folder: Path, tmp_path
     assert len(file_of(everything())) > file.stat().st_size
 
 
+@pytest.mark.slow
 def test_without_a_file_it_goes_to_standard_output(folder: Path) -> None:
     assert read(done(typed("export", "--data", folder))).session.number == "31"
 

@@ -8,6 +8,8 @@ from contextlib import closing
 from importlib.resources import files
 from typing import TYPE_CHECKING
 
+import pytest
+
 from tests.hub.cli.typed import asked, done, stopped, typed
 
 if TYPE_CHECKING:
@@ -27,6 +29,7 @@ def events(data: Path) -> int:
         return int(connection.execute("SELECT count(*) FROM event").fetchone()[0])
 
 
+@pytest.mark.slow
 def test_the_number_of_the_session_is_printed(tmp_path: Path) -> None:
     data, file = tmp_path / "data", session_file(tmp_path)
     first = typed("import", "--data", data, file)

@@ -87,6 +87,7 @@ def test_what_happened_since_the_look_is_not_overwritten(hub: Hub) -> None:
         change_session(hub.engine, 1, BEGINNING, Asked(HUB_ACTOR, 1), PlanSession(plan=plan()))
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("bundled")
 def test_a_running_hub_follows_the_update(tmp_path: Path) -> None:
     with secretariat(tmp_path) as office:

@@ -27,6 +27,8 @@ from office.kit.rights.tables import unit
 from tests.hub.cli.typed import asked, done, stopped
 from tests.hub.served import closed_port
 
+pytestmark = pytest.mark.slow
+
 HOA = By("hoa", "127.0.0.1")
 SCAN = Random(1).randbytes(600_000)
 UNIT = {

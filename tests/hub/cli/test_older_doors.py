@@ -2,12 +2,15 @@
 
 from pathlib import Path
 
+import pytest
 from sqlalchemy import insert, select
 
 from db.accounts import device
 from db.engine import live_engine, write
 from db.migrate import upgrade
 from tests.hub.cli.typed import asked
+
+pytestmark = pytest.mark.slow
 
 
 def test_its_devices_stay_and_none_is_a_desk(tmp_path: Path) -> None:

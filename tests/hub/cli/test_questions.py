@@ -31,6 +31,7 @@ def folder(hub: Hub) -> Path:
     return hub.data
 
 
+@pytest.mark.slow
 def test_for_programs_it_is_json_and_on_record(folder: Path) -> None:
     told = json.loads(done(typed("questions", "--data", folder)))
     assert told["schema"] == "nghitruong-questions/1"

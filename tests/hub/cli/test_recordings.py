@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 
     from tests.media.clips.tones import Recording
 
-pytestmark = pytest.mark.timeout(120)
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
 LITTLE = 200_000  # bytes a file may have, where the disk is to be full
 
 

@@ -23,7 +23,7 @@ if TYPE_CHECKING:
     from tests.hub.cli.running import Running
     from tests.pace import Pace
 
-pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(150)]
+pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(150)]
 
 DELEGATES = 20
 STOPPED_SECONDS = 40  # proving the record and writing the page included

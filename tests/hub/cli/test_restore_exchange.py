@@ -23,6 +23,7 @@ def backed_up(data, stick, name="nghitruong-20261208T101500"):
     return (stick / made["copy"]).rename(stick / name)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "package",
     [

@@ -16,7 +16,7 @@ from tests.hub.served import free_port
 if TYPE_CHECKING:
     from pathlib import Path
 
-pytestmark = [pytest.mark.timeout(120), pytest.mark.no_cover]
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(120), pytest.mark.no_cover]
 
 
 def serve(data: Path, *more: str) -> list[str]:

@@ -98,6 +98,7 @@ SLIPS: dict[str, tuple[Callable[[Path], object], str]] = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("slip", SLIPS)
 def test_a_folder_that_cannot_be_served_says_why(data: Path, slip: str) -> None:
     spoil, said = SLIPS[slip]
@@ -105,6 +106,7 @@ def test_a_folder_that_cannot_be_served_says_why(data: Path, slip: str) -> None:
     assert said in serve(data)
 
 
+@pytest.mark.slow
 @needs("root")
 @pytest.mark.parametrize("place", [".", "live.sqlite3", "keys"])
 def test_what_belongs_to_somebody_else_is_named_with_its_owner(data: Path, place: str) -> None:
@@ -114,6 +116,7 @@ def test_what_belongs_to_somebody_else_is_named_with_its_owner(data: Path, place
     assert f"chown -R root {data}" in said
 
 
+@pytest.mark.slow
 def test_a_file_is_no_folder_and_a_closed_one_takes_none(tmp_path: Path) -> None:
     (tmp_path / "file").touch()
     for data in (tmp_path / "file", tmp_path / "file" / "data"):
@@ -122,6 +125,7 @@ def test_a_file_is_no_folder_and_a_closed_one_takes_none(tmp_path: Path) -> None
     assert "has no right to it" in serve(tmp_path / "closed" / "data")
 
 
+@pytest.mark.slow
 def test_an_address_that_cannot_be_listened_on_is_named_with_the_cure(data: Path) -> None:
     with socket.socket() as taken:
         taken.bind(("127.0.0.1", 0))
@@ -131,6 +135,7 @@ def test_an_address_that_cannot_be_listened_on_is_named_with_the_cure(data: Path
     assert "may not use ports below" in serve(data, "--port", "1")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("given", "said"),
     [
@@ -148,6 +153,7 @@ def test_an_address_or_a_key_of_another_kind_is_told_without_its_secret(
     assert "heim" not in told
 
 
+@pytest.mark.slow
 def test_a_database_that_is_not_there_is_told(tmp_path: Path) -> None:
     with closed_port() as port:
         said = serve(tmp_path, DATABASE_URL=f"postgresql://hub:geheim@127.0.0.1:{port}/db")
@@ -155,6 +161,7 @@ def test_a_database_that_is_not_there_is_told(tmp_path: Path) -> None:
     assert "geheim" not in said
 
 
+@pytest.mark.slow
 def test_keys_that_others_could_read_are_shut_and_told(data: Path) -> None:
     key = data / "keys" / "installation.key"
     key.chmod(0o644)
@@ -169,6 +176,7 @@ def test_keys_that_others_could_read_are_shut_and_told(data: Path) -> None:
 COMMANDS = ("verify", "export", "questions", "rules", "recordings make", "copies")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("words", COMMANDS)
 def test_every_command_ends_with_a_sentence_where_the_record_is_none(
     tmp_path: Path, words: str
@@ -183,6 +191,7 @@ def test_an_empty_argument_is_no_place(words: tuple[str, ...]) -> None:
     assert "is empty" in sentence(asked(*words))
 
 
+@pytest.mark.slow
 def test_a_record_that_somebody_holds_locked_is_told(data: Path, tmp_path: Path) -> None:
     with closing(sqlite3.connect(data / "live.sqlite3")) as other:
         other.execute("BEGIN IMMEDIATE")
@@ -195,18 +204,21 @@ def test_nothing_typed_and_something_unknown_say_what_to_do() -> None:
     assert "serve may be meant" in stopped(asked("sevre"))
 
 
+@pytest.mark.slow
 def test_it_says_which_version_it_is() -> None:
     answer = typed("--version")
     assert (answer.returncode, answer.stderr) == (0, "")
     assert answer.stdout.startswith("nghitruong 0.")
 
 
+@pytest.mark.slow
 def test_a_closed_pipe_ends_it_quietly() -> None:
     words = f"{' '.join(command('rules', '--json'))} | head -c 1"
     told = subprocess.run(words, shell=True, capture_output=True, text=True, check=False)
     assert (told.stdout, told.stderr) == ("{", "")
 
 
+@pytest.mark.slow
 def test_a_result_that_finds_no_room_is_told() -> None:
     with open("/dev/full", "w") as full:
         told = subprocess.run(
@@ -216,6 +228,7 @@ def test_a_result_that_finds_no_room_is_told() -> None:
     assert told.stderr.startswith(b"Not done: the disk is full")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("slip", "status"), [({}, os.EX_TEMPFAIL), ({"NGHITRUONG_PROT": "1"}, STOPPED)]
 )
@@ -239,6 +252,7 @@ def test_a_service_is_started_again_only_where_that_may_help(
     assert took > AGAIN_SECONDS if status == os.EX_TEMPFAIL else took <= pace.bar(AGAIN_SECONDS)
 
 
+@pytest.mark.slow
 def test_a_full_disk_is_called_one_by_every_command(tmp_path: Path) -> None:
     (tmp_path / "disk").mkdir()
     disk = Disk(tmp_path / "disk", 1)
@@ -254,6 +268,7 @@ def is_asleep(pid: int) -> bool:
         return "State:\tS" in status.read()
 
 
+@pytest.mark.slow
 def test_asked_to_stop_it_stops_without_a_traceback(tmp_path: Path) -> None:
     os.mkfifo(tmp_path / "list")
     working = subprocess.Popen(

@@ -51,6 +51,7 @@ def owned(folder: Path, user: pwd.struct_passwd) -> None:
         os.chown(path, user.pw_uid, user.pw_gid)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("table", "statement"),
     [
@@ -104,6 +105,7 @@ def test_a_server_that_is_away_says_nothing_against_the_record(tmp_path: Path) -
     assert "secret" not in told.stderr
 
 
+@pytest.mark.slow
 @pytest.mark.no_cover
 def test_a_database_that_is_no_record_or_shut(postgres: Postgres, tmp_path: Path) -> None:
     database = postgres.new_database("empty")
@@ -160,6 +162,7 @@ def test_who_may_not_read_is_told_whose_it_is_and_the_cure(within_reach: Path) -
     assert (told.returncode, str(folder) in told.stderr) == (5, True)
 
 
+@pytest.mark.slow
 @needs("root")
 @pytest.mark.parametrize("command", ["import", "restore"])
 def test_what_root_makes_belongs_to_whose_folder_it_is(
@@ -177,6 +180,7 @@ def test_what_root_makes_belongs_to_whose_folder_it_is(
     assert {path.stat().st_uid for path in data.rglob("*")} == {STRANGER.pw_uid}
 
 
+@pytest.mark.slow
 @needs("root")
 async def test_a_hub_that_root_has_started_leaves_nothing_shut_when_it_is_killed(hub: Hub) -> None:
     hub.prepare()

@@ -2,8 +2,12 @@
 
 import ssl
 
+import pytest
+
 from office.signing.keys.file import trial_key
 from tests.hub.cli.typed import asked, done
+
+pytestmark = pytest.mark.slow
 
 ROOT, OTHER = (trial_key(name).chain()[0] for name in ("CA Chuyên dùng", "Khác"))
 

@@ -60,6 +60,7 @@ def test_in_postgresql(tmp_path, postgres):
     carried(tmp_path, postgres.new_database)
 
 
+@pytest.mark.slow
 def test_a_box_that_lost_its_ballots_is_unfit_until_the_close_annuls_it(hub):
     council = Boxed(hub).sealed().enrolled().opened().cast(people=PRESENT[:8])
     assert "no public record" in stopped(

@@ -50,6 +50,7 @@ def everything_head(folder: Path) -> str:
         return str(connection.execute(query).fetchone()[0]).lower()
 
 
+@pytest.mark.slow
 def test_one_line_of_json_for_scripts(folder: Path) -> None:
     [session] = json.loads(done(typed("verify", "--data", folder, "--json")))["sessions"]
     assert session["session"] == 1
@@ -75,6 +76,7 @@ def test_a_copy_that_cannot_be_written_to_is_read(folder: Path, tmp_path: Path) 
         (copy / "keys").chmod(0o755)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("statement", "number", "what"),
     [
@@ -103,6 +105,7 @@ def test_the_first_event_that_does_not_fit_is_named(
     assert (told["event"], told["what"]) == (place, what)
 
 
+@pytest.mark.slow
 def test_what_is_altered_is_said_in_words(folder: Path) -> None:
     altered(folder, "UPDATE event SET at = at + 1 WHERE number = 40")
     said = stopped(typed("verify", "--data", folder))
@@ -111,6 +114,7 @@ def test_what_is_altered_is_said_in_words(folder: Path) -> None:
     assert said.startswith("Kỳ họp 1, sự kiện 40: ")
 
 
+@pytest.mark.slow
 def test_a_key_left_behind_is_found(folder: Path) -> None:
     [vote] = everything().boxes
     (folder / "keys").mkdir(exist_ok=True)

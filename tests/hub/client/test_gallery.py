@@ -15,6 +15,8 @@ if TYPE_CHECKING:
 
     from tests.hub.client.conftest import Wall
 
+pytestmark = pytest.mark.slow
+
 
 ARTEFACTS = ROOT / "artefacts/gallery"
 PLACES = looks(

@@ -19,6 +19,8 @@ if TYPE_CHECKING:
 
     from playwright.sync_api import Browser, Page
 
+pytestmark = pytest.mark.slow
+
 
 VOTE = {"id": "7", "form": "named", "stage": "open", "alarm_s": 10}
 OWN = {"person": "A1", "roles": ["delegate", "presiding"], "entitled": True}

@@ -40,7 +40,12 @@ if TYPE_CHECKING:
 
     from tests.media.machines import Machine
 
-pytestmark = [pytest.mark.timeout(240), pytest.mark.no_cover, pytest.mark.usefixtures("bundled")]
+pytestmark = [
+    pytest.mark.slow,
+    pytest.mark.timeout(240),
+    pytest.mark.no_cover,
+    pytest.mark.usefixtures("bundled"),
+]
 HOME, ROOM = f"person/{cast.FIGURE_AT_HOME}", f"room/{cast.FIGURES_ROOM}"
 ALL = {HOME, ROOM, "room/hall"}
 Links = dict[str, str]

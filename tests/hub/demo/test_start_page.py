@@ -57,6 +57,7 @@ def button(place, name):
     return place.locator("button:visible", has_text=name).first
 
 
+@pytest.mark.slow
 async def test_a_vote_in_three_clicks(demo, browser):
     page = await visitor(browser)
     tablet, desk, display = (
@@ -76,6 +77,7 @@ async def test_a_vote_in_three_clicks(demo, browser):
         await screen.locator(".vd, .w-said").get_by_text("THÔNG QUA").first.wait_for()
 
 
+@pytest.mark.slow
 async def test_each_task_card_leads_to_a_task_that_can_be_finished(demo, browser):
     page = await visitor(browser)
 
@@ -155,6 +157,7 @@ def test_serve_has_no_demo_pages_and_allows_no_frames(hub):
             assert "frame-src" not in policy
 
 
+@pytest.mark.slow
 def test_each_role_card_leads_to_its_screen(demo, client):
     start, landed = client.get(demo.address), {}
     for role in re.findall(r'formaction="/demo/roles/(\w+)"', start.text):
@@ -168,6 +171,7 @@ def test_each_role_card_leads_to_its_screen(demo, client):
     }
 
 
+@pytest.mark.slow
 def test_the_three_screens_come_back_after_another_card(demo, client):
     form = form_of(client.get(demo.address))
     screens = form_of(client.post("/demo/vote", data=form, follow_redirects=True))
@@ -179,6 +183,7 @@ def test_the_three_screens_come_back_after_another_card(demo, client):
     assert client.get("/desk").status_code == 200
 
 
+@pytest.mark.slow
 def test_today_the_menu_and_the_list_count_the_same_petitions(demo, client):
     form = form_of(client.get(demo.address))
     today = client.post("/demo/roles/clerk", data=form, follow_redirects=True).text
@@ -190,6 +195,7 @@ def test_today_the_menu_and_the_list_count_the_same_petitions(demo, client):
     assert client.get("/office/counts").json()["/office/petitions/evaluation"] == len(answered)
 
 
+@pytest.mark.slow
 async def test_a_vote_that_cannot_open_says_what_to_do(demo, client):
     form = form_of(client.get(demo.address))
     for card in ("tasks/read", "roles/chair"):  # reading ends a guided vote that was left open

@@ -54,6 +54,7 @@ def may(meeting: Meeting, who: str, command: Command) -> bool:
     return bool(decide(meeting, Asked(who, meeting.at), command)[1])
 
 
+@pytest.mark.slow
 def test_the_programme_was_adopted_and_changed_by_vote(told: Meeting) -> None:
     first, second = told.procedure.versions
     assert (first.voted, [one.kind for one in second.voted]) == ((), ["added", "added"])

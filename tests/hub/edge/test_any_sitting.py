@@ -19,6 +19,8 @@ if TYPE_CHECKING:
     from hub.feed import Place
     from hub.gallery import Gallery
 
+pytestmark = pytest.mark.slow
+
 RUNS = 2
 LOST, FRESH, AGAIN = 0.2, 0.05, 0.01  # of what is told; whole read in vain; a feeder begins anew
 

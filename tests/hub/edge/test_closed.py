@@ -24,7 +24,7 @@ if TYPE_CHECKING:
     from hub.demo.screen import SocketScreen
     from tests.hub.edge.conftest import Halls
 
-pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(180)]
+pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(180)]
 
 SECRET = "Xem xét kỷ luật cán bộ"
 

@@ -32,7 +32,7 @@ if TYPE_CHECKING:
     from tests.hub.edge.conftest import Halls
     from tests.pace import Pace
 
-pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(120)]
+pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(120)]
 
 TAKEN_OVER_SECONDS = 4.0
 BACK_SECONDS = 6.0

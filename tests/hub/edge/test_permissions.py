@@ -57,6 +57,7 @@ REFUSED: tuple[tuple[str, str, Door, dict[str, str], int, str], ...] = (
 )
 
 
+@pytest.mark.slow
 async def test_whoever_is_neither_public_nor_a_display_is_refused_with_the_reason(
     halls: Halls,
 ) -> None:
@@ -72,6 +73,7 @@ async def test_whoever_is_neither_public_nor_a_display_is_refused_with_the_reaso
     assert told == [(code, reason) for *_, code, reason in REFUSED]
 
 
+@pytest.mark.slow
 async def test_nobody_can_ask_anything_at_an_edge(halls: Halls) -> None:
     prepare_vote(halls.hubs[0])
     hub, edge = halls.hubs[0].start(), halls.edges[0].start()
@@ -89,11 +91,13 @@ async def test_nobody_can_ask_anything_at_an_edge(halls: Halls) -> None:
 PAGES = ("", "display", "desk", "tablet", "sign-in", "pair", "office", "watch", "set-up/x")
 
 
+@pytest.mark.slow
 async def test_an_edge_has_no_pages(halls: Halls) -> None:
     edge = halls.edges[0].start(ready=False)
     assert {edge.status(f"/{path}") for path in PAGES} == {404}
 
 
+@pytest.mark.slow
 async def test_an_edge_leaves_nothing_behind_and_is_not_ready_unfed(halls: Halls) -> None:
     edge = halls.edges[0].start(ready=False)
     assert edge.status("/readyz") == 503
@@ -103,6 +107,7 @@ async def test_an_edge_leaves_nothing_behind_and_is_not_ready_unfed(halls: Halls
     assert not edge.data.exists()
 
 
+@pytest.mark.slow
 def test_hubs_feed_nobody_unless_they_are_told_to(halls: Halls) -> None:
     hub, edge = halls.hubs[0], halls.edges[0]
     hub.environment["NGHITRUONG_EDGES"] = "false"
@@ -139,6 +144,7 @@ def test_an_edge_that_was_told_a_secret_does_not_begin(
     assert (status, word in capsys.readouterr().err, data.exists()) == (2, True, False)
 
 
+@pytest.mark.slow
 def test_the_user_of_an_edge_may_read_the_feed_and_nothing_else(halls: Halls) -> None:
     prefix = prefix_of(halls.hubs[0])
     names = Names(prefix)
@@ -159,6 +165,7 @@ def test_the_user_of_an_edge_may_read_the_feed_and_nothing_else(halls: Halls) ->
                 edge.execute_command(*forbidden)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("form", [Form.NAMED, Form.SECRET])
 async def test_nothing_but_what_public_and_hall_may_see_is_on_the_feed(
     halls: Halls, form: Form

@@ -69,6 +69,7 @@ def test_its_events_are_read_and_would_be_written_with_all_they_said(path: Path)
         assert missing(json.loads(body), msgspec.json.decode(encode_event(event))) == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("path", JOURNALS, ids=lambda path: path.stem)
 def test_whoever_looks_sees_what_was_seen_then(path: Path) -> None:
     meeting = replayed(lines_of(path))
@@ -88,6 +89,7 @@ def test_whoever_looks_sees_what_was_seen_then(path: Path) -> None:
         assert [one for one in faults if (path.stem, one.split(" ", 1)[1]) not in CORRECTED] == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("path", JOURNALS, ids=lambda path: path.stem)
 def test_its_closed_times_are_kept_like_new_ones(path: Path) -> None:
     confidences, meeting = Confidences(), Meeting()

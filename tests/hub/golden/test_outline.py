@@ -19,6 +19,8 @@ from tests.hub.golden.test_golden import JOURNALS
 if TYPE_CHECKING:
     from pathlib import Path
 
+pytestmark = pytest.mark.slow
+
 NAMES = frozenset(re.findall(r"\w+(?=')", TELLING))
 
 

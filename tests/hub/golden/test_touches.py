@@ -19,6 +19,8 @@ if TYPE_CHECKING:
     from hub.meeting.shape import Shape
     from hub.meeting.state.meeting import Meeting
 
+pytestmark = pytest.mark.slow
+
 SCREENS = ("tablet", "desk")
 
 

@@ -27,6 +27,8 @@ if TYPE_CHECKING:
 
     from hub.demo.screen import SocketScreen
 
+pytestmark = pytest.mark.slow
+
 WHO = "A7"
 OTHERS = tuple(one for one in DELEGATES if one != WHO)
 THERE = RecordAttendance(sitting="B1", people=OTHERS, kind=AttendanceKind.PRESENT)

@@ -86,6 +86,7 @@ async def first_parts(socket: ClientConnection) -> Any:
     return frames[1]["parts"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("door", terms.DOORS, ids=lambda door: door.screen)
 @pytest.mark.no_cover
 async def test_each_door_gives_its_cookie_for_as_long_as_said(
@@ -124,6 +125,7 @@ def test_pages_answer_with_the_status_that_says_what_to_do(programme: Programme)
     assert all('role="alert"' in answer.text for answer in wrong)
 
 
+@pytest.mark.slow
 def test_a_page_for_others_is_forbidden(programme: Programme) -> None:
     as_staff(programme)
     assert programme.get("/office/devices").status_code == 200
@@ -183,6 +185,7 @@ async def hear_out(socket: ClientConnection, said: list[Any]) -> None:
             said.append(json.loads(await asyncio.wait_for(socket.recv(), PATIENCE)))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("reason", WAYS_TO_GO)
 async def test_the_hub_says_why_it_closes_a_socket(programme: Programme, reason: str) -> None:
     as_delegate(programme)

@@ -38,6 +38,7 @@ def things(meeting: Meeting) -> Iterator[tuple[str, str]]:
                 yield from ((field, key) for key, one in held.items() if hasattr(one, "id"))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("path", JOURNALS, ids=lambda path: path.stem)
 def test_what_comes_about_is_called_after_its_event(path: Path) -> None:
     known: set[tuple[str, str]] = set()

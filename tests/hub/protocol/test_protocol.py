@@ -54,10 +54,12 @@ def found(document: Json, ref: str) -> object:
     return node
 
 
+@pytest.mark.slow
 def test_the_committed_files_are_current() -> None:
     assert command.stale(ROOT) == []
 
 
+@pytest.mark.slow
 def test_the_document_is_what_the_standard_asks_for(document: Json) -> None:
     schemas = ROOT / "node_modules" / "@asyncapi" / "specs" / "schemas"
     standard = json.loads((schemas / "3.0.0-without-$id.json").read_text("utf-8"))
@@ -65,6 +67,7 @@ def test_the_document_is_what_the_standard_asks_for(document: Json) -> None:
     assert [(list(error.path), error.message) for error in errors] == []
 
 
+@pytest.mark.slow
 @pytest.mark.no_cover
 def test_the_command_writes_what_it_checks(tmp_path: Path) -> None:
     def run(act: str) -> subprocess.CompletedProcess[str]:
@@ -99,6 +102,7 @@ def test_every_part_a_view_shows_has_its_shape_in_the_protocol() -> None:
     assert views.VIEWS.keys() <= terms.PARTS.keys()
 
 
+@pytest.mark.slow
 @pytest.mark.no_cover
 def test_every_command_part_and_reason_is_in_all_three_files() -> None:
     texts = {path: make() for path, make in protocol.FILES.items()}

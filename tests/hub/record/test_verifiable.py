@@ -56,6 +56,7 @@ def forged(held, name, field, change):
     return [*rows[: row.number - 1], *chain.rows]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "field", "change", "what"),
     [
@@ -136,6 +137,7 @@ def test_the_command_line_writes_the_public_record(held):
     assert f"{held.rating} (Lấy phiếu tín nhiệm)" in stopped(asked(*export, "1"))
 
 
+@pytest.mark.slow
 def test_a_missing_libsodium_is_named_and_other_sessions_need_none(held, monkeypatch, tmp_path):
     monkeypatch.setattr(group, "LIBRARIES", ())
     group.sodium.cache_clear()
@@ -146,6 +148,7 @@ def test_a_missing_libsodium_is_named_and_other_sessions_need_none(held, monkeyp
     assert prove(plain.rows, plain.boxes, thorough=True).declared
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("bundled")
 def test_an_archive_has_no_ballots_and_its_restored_session_says_so(held, tmp_path):
     out, data = tmp_path / "archive", tmp_path / "data"

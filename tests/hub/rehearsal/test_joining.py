@@ -64,6 +64,7 @@ def screen_of(hub: Hub, guest: Guest) -> SocketScreen:
     return hub.screen_with({"nt-seat": guest.cookie("nt-seat") or ""}, "tablet")
 
 
+@pytest.mark.slow
 async def test_every_tablet_gets_a_seat_and_keeps_it(hub: Hub, tablets: Tablets) -> None:
     link = opened(hub, Mark.REHEARSAL)
     first, second = tablets.came(link), tablets.came(link)
@@ -90,6 +91,7 @@ async def test_what_a_tablet_has_shown_is_recorded(hub: Hub, tablets: Tablets) -
         assert told["number"] > sent["number"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("mark", [None, Mark.DEMONSTRATION])
 def test_it_opens_nothing_where_nothing_is_rehearsed(
     hub: Hub, tablets: Tablets, mark: Mark | None

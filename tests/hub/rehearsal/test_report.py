@@ -44,6 +44,7 @@ def test_weak_tablets_are_listed_with_their_reasons_as_far_as_there_is_room() ->
     assert table.said == "và 22 máy yếu khác"
 
 
+@pytest.mark.slow
 def test_a_rehearsal_that_was_stopped_says_so_under_its_title() -> None:
     stopped = whole(sittings=[], strikes=(), ending=Ending.STOPPED)
     page = report(figures(stopped), "vi")
@@ -53,6 +54,7 @@ def test_a_rehearsal_that_was_stopped_says_so_under_its_title() -> None:
     assert "chưa hoàn tất" in read_pdf(as_pdf(page))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
 @pytest.mark.parametrize("notes", [BAD, whole(), whole(*tablet(1), *PHASES)])
 def test_it_fits_one_page_and_bears_its_mark(notes: list[object], language: str) -> None:

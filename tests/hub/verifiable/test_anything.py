@@ -22,6 +22,8 @@ from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.hub.test_everything import LOOKERS, Glass, House
 from tests.hub.verifiable.council import CHOICES, MEMBERS, PRESENT, Council
 
+pytestmark = pytest.mark.slow
+
 STEPS = 600
 
 

@@ -34,6 +34,7 @@ def tools(council, who):
     return election_in(manifest), council.voters[who].secret(manifest)
 
 
+@pytest.mark.slow
 def test_no_forgery_gets_in_and_the_forger_can_still_vote(voting):
     colleagues = b64decode(voting.drop("A5").ballot)
     for name, ballot in forgeries(*tools(voting, "A6"), colleagues).items():
@@ -60,6 +61,7 @@ def test_no_tracker_credential_or_ciphertext_is_in_the_box_twice(voting):
     assert voting.refused("A5", voting.drop("A6")) == "ballot_already_in_box"
 
 
+@pytest.mark.slow
 def test_each_box_takes_only_its_own_kind_of_ballot(voting):
     encrypted = voting.drop("A5")
     assert encrypted.ballot[:20] not in repr(encrypted)
@@ -70,6 +72,7 @@ def test_each_box_takes_only_its_own_kind_of_ballot(voting):
     assert voting.refused("A5", replace(encrypted, vote=voting.vote_id)) == "wrong_form"
 
 
+@pytest.mark.slow
 def test_a_ballot_goes_to_the_newest_tablet_of_each_who_had_one_at_the_opening(hub):
     council = Council(hub).sealed().enrolled(PRESENT[:78])
     lost, council.voters["A5"] = council.voters["A5"], Voter()
@@ -89,6 +92,7 @@ def test_a_credential_is_ones_own_and_for_those_present(hub):
     assert council.ask("A5", enrol).refused("A6", enrol) == "box_false_key"
 
 
+@pytest.mark.slow
 def test_a_checked_ballot_is_counted_and_names_nobody(voting):
     spoil, before = SpoilBallot(vote=voting.vote_id), voting.meeting.number
     voting.ask_all([("A5", spoil)] * MOST_CHALLENGES)
@@ -113,6 +117,7 @@ def test_the_files_forget_envelopes_and_whose_credential_is_whose(hub):
     assert kept(secrets) == []
 
 
+@pytest.mark.slow
 def test_a_ballot_whose_transaction_failed_is_not_in_the_sum(voting):
     trap = (
         "CREATE TRIGGER trap BEFORE INSERT ON encrypted_ballot BEGIN SELECT RAISE(ABORT, ''); END"
@@ -126,6 +131,7 @@ def test_a_ballot_whose_transaction_failed_is_not_in_the_sum(voting):
     assert voting.cast(["for"]).closed().counted().vote.tally.in_favour == 80
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("then", [Council.closed, Council.settled])
 def test_a_box_that_has_lost_a_ballot_is_annulled(voting, then):
     one = voting.cast().ballots[0]

@@ -121,6 +121,7 @@ FALSE_DEALINGS = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", FALSE_DEALINGS)
 def test_a_false_key_is_refused_though_it_was_pledged(hub, kind):
     council = Council(hub).begun()
@@ -137,6 +138,7 @@ def test_a_member_cannot_choose_another_key_after_seeing_the_others(hub):
     assert council.refused(LAST, Member(LAST, shown).deal(shown)) == "box_false_key"
 
 
+@pytest.mark.slow
 def test_keys_last_while_a_box_needs_them_and_end_with_the_discharge(hub):
     council = Council(hub).sealed().enrolled().opened().cast().closed()
     for command in (BeginSealing(), DischargeKeys()):
@@ -149,6 +151,7 @@ def test_keys_last_while_a_box_needs_them_and_end_with_the_discharge(hub):
     assert (council.part["sealing"]["stage"], council.part["enrolling"]) == ("discharged", False)
 
 
+@pytest.mark.slow
 def test_a_sealing_behind_closed_doors_is_told_once_a_public_vote_needs_it(hub):
     council, doors = Council(hub), DecidePrivacy(sitting="B1", closed=True, reason="Nhân sự")
 

@@ -36,6 +36,7 @@ async def sealed_between_kills(council):
             await getattr(room, step)(MEMBERS)
 
 
+@pytest.mark.slow
 @pytest.mark.no_cover
 async def test_a_hub_killed_after_each_step_loses_nothing(hub):
     council = Council(hub).prepared().enrolled().begun()
@@ -75,6 +76,7 @@ async def test_two_hubs_fill_one_box_and_the_survivor_counts(tmp_path, postgres,
             assert connection.execute(written).one() == (80, 1)
 
 
+@pytest.mark.slow
 async def test_the_demonstrations_tablets_seal_open_and_wipe_by_themselves(hub):
     council = Council(hub, planned=plan(mark=Mark.DEMONSTRATION)).prepared()
     hub.start()

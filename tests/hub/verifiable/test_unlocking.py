@@ -32,6 +32,7 @@ def closed(hub):
     return Council(hub).sealed().enrolled().opened().cast().closed()
 
 
+@pytest.mark.slow
 def test_one_key_opens_nothing_and_two_do(closed):
     shown = closed.counted([LAST]).part["vote"]
     assert (closed.vote.stage, shown["wait"], shown["missing"]) == ("counting", "keys", 1)
@@ -42,6 +43,7 @@ def test_one_key_opens_nothing_and_two_do(closed):
     assert closed.part["past"] == {closed.vote_id: shown["election"]}
 
 
+@pytest.mark.slow
 def test_any_three_of_five_keys_give_the_same_count_and_no_two_give_any(hub):
     council = Council(hub, members=DELEGATES[10:15]).sealed().enrolled().opened().cast().closed()
     shares, sums = [council.turn(who).share for who in council.members], sums_of(council.vote.box)
@@ -51,6 +53,7 @@ def test_any_three_of_five_keys_give_the_same_count_and_no_two_give_any(hub):
             combine(sums, some, 80)
 
 
+@pytest.mark.slow
 def test_a_dishonest_member_changes_no_count(closed):
     box, honest, member = closed.vote.box, closed.turn(LAST), closed.members[LAST]
     false = {
@@ -70,6 +73,7 @@ def test_a_dishonest_member_changes_no_count(closed):
     assert closed.counted([HEAD, SECOND]).vote.tally.in_favour == 60
 
 
+@pytest.mark.slow
 def test_with_two_keys_gone_the_vote_is_repeated_or_held_on_paper(closed):
     lost, turn = WipeKey(sealing=closed.meeting.sealing.id), closed.turn(LAST)
     assert closed.ask(HEAD, lost).part["vote"]["wait"] == "keys"
@@ -83,6 +87,7 @@ def test_with_two_keys_gone_the_vote_is_repeated_or_held_on_paper(closed):
     assert (again.form, again.verifiable, again.seconds) == (Form.PAPER, False, 0)
 
 
+@pytest.mark.slow
 def test_an_objection_outlasts_the_opening(closed):
     objection = ObjectToBox(vote=closed.vote_id, objection=Objection.OTHER_BOX)
     assert closed.ask(HEAD, objection).refused(HEAD, objection) == "box_done_already"
@@ -97,6 +102,7 @@ def test_four_ballots_stay_closed(hub):
     assert council.refused(HEAD, council.turn(HEAD)) == "box_few_ballots"
 
 
+@pytest.mark.slow
 def test_a_rating_is_counted_as_the_sealed_box_counts_it(hub):
     persons = (SheetLine(name="Lê Văn An"), SheetLine(name="Võ Thị Bình"))
     rating = PrepareRating(title="Tín nhiệm", form=Form.SECRET, verifiable=True, persons=persons)

@@ -54,6 +54,7 @@ def standing(get, record):
     return fields, served(get, record.replace("record", "ballots")), current
 
 
+@pytest.mark.slow
 async def test_the_record_grows_with_the_vote_and_tells_no_result_early(hub, get):
     council = Council(hub).sealed().enrolled().prepared()
     async with a_room(council, [*SOME, *MEMBERS[:2]], hub.start()) as room:
@@ -73,6 +74,7 @@ async def test_the_record_grows_with_the_vote_and_tells_no_result_early(hub, get
         assert standing(get, record) == (OPENING, set(), {"annulled"})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("private", [True, False], ids=["closed sitting", "ended session"])
 def test_only_those_who_took_part_get_a_record_that_is_not_public(hub, get, private):
     council = Council(hub).sealed().enrolled()

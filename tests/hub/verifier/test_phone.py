@@ -19,7 +19,7 @@ from tests.hub.verifiable.room import a_room
 from tests.hub.verifier.votes import RATING, SOME, an_election, drop, spoiled
 from tests.pace import PATIENCE
 
-pytestmark = [pytest.mark.no_cover, pytest.mark.asyncio(loop_scope="session")]
+pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.asyncio(loop_scope="session")]
 
 
 @pytest_asyncio.fixture(loop_scope="session")

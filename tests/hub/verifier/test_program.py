@@ -93,11 +93,13 @@ ALTERED = {
 }
 
 
+@pytest.mark.slow
 def test_an_altered_record_is_invalid_for_its_own_reason(vote):
     assert altered(vote.record, "manifest.title", lambda it: it) == vote.record
     assert_invalid(vote.record, ALTERED)
 
 
+@pytest.mark.slow
 def test_ballots_that_only_a_voter_could_make_are_refused(vote):
     def box(*ballots):
         return "ballots", [b64encode(it).decode() for it in ballots]
@@ -115,6 +117,7 @@ def test_ballots_that_only_a_voter_could_make_are_refused(vote):
     assert_invalid(vote.record, cases)
 
 
+@pytest.mark.slow
 def test_a_box_stuffed_with_fitting_codes_does_not_fit_the_shares(vote):
     _, tracker, ballot = votes.spoiled(vote.council, "100")
     trackers = sorted([*vote.record["trackers"], tracker.replace(" ", "")])
@@ -124,6 +127,7 @@ def test_a_box_stuffed_with_fitting_codes_does_not_fit_the_shares(vote):
     assert_invalid(record, {"stuffed": stuffed})
 
 
+@pytest.mark.slow
 def test_one_false_share_among_three_is_ignored(vote):
     three = altered(vote.record, "shares", lambda it: [*it, vote.third])
     reports = reports_on({n: altered(three, f"shares.{n}.factors.0", GENERATOR) for n in range(3)})
@@ -131,6 +135,7 @@ def test_one_false_share_among_three_is_ignored(vote):
     assert found == [("valid", [6, 1, 1], 1)] * 3
 
 
+@pytest.mark.slow
 def test_a_record_saved_by_another_program_is_valid(vote):
     saved = json.dumps(vote.record, indent=4, ensure_ascii=False, sort_keys=True)
     files = {
@@ -156,6 +161,7 @@ def test_a_damaged_file_is_not_called_a_forgery(vote):
     assert found == [("unreadable", why) for why in files]
 
 
+@pytest.mark.slow
 def test_it_prints_the_result_and_the_codes_of_the_wall(vote, run):
     part = vote.council.part
     box, fingerprint = grouped(part["vote"]["code"]), grouped(part["sealing"]["fingerprint"])
@@ -167,6 +173,7 @@ def test_it_prints_the_result_and_the_codes_of_the_wall(vote, run):
     assert {"Phiếu phát ra: 80", "Phiếu thu về: 8", text("vi", "words.unreviewed")} <= lines
 
 
+@pytest.mark.slow
 def test_each_verdict_has_its_words_and_its_exit_code(vote, run):
     verdicts = {
         (1, "THE RECORD IS INVALID"): (vote.record | {"counts": None},),
@@ -181,6 +188,7 @@ def test_each_verdict_has_its_words_and_its_exit_code(vote, run):
         assert text("en", "words.unreviewed") in ran.stdout
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("options", [("--tracker", "ABCD"), ("--traker", "A"), ("--lang", "fr")])
 def test_a_mistyped_command_gives_no_verdict(vote, run, options):
     ran = run(vote.record, *options)
@@ -194,6 +202,7 @@ def test_a_title_cannot_forge_output(vote, run):
     assert lines[-1].startswith("HỒ SƠ KHÔNG HỢP LỆ")
 
 
+@pytest.mark.slow
 def test_a_record_of_the_first_release_stays_valid():
     assert node(PROGRAM, Path(__file__).with_name("record.json")).returncode == 0
 
@@ -223,6 +232,7 @@ LOOSENED = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("kind", "scope"),
     [it if it in ALWAYS else pytest.param(*it, marks=pytest.mark.long) for it in SHEETS],

@@ -23,6 +23,8 @@ if TYPE_CHECKING:
 
     from tests.hub.web.guests import House
 
+pytestmark = pytest.mark.slow
+
 
 ARTEFACTS = ROOT / "artefacts/doors"
 SIZES = {"phone": (390, 844), "tablet": (1280, 800), "desktop": (1366, 768)}

@@ -37,6 +37,7 @@ def opens_issued(house: House, guest: Guest, act: str) -> None:
     guest.open(re.findall(r"(/(?:in|set-up)/[\w-]{43})<", administrator.page)[0])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("role", ROLES)
 def test_a_link_leads_to_work_or_to_the_password_that_work_needs(house: House, role: Role) -> None:
     house.roles[SON], guest = frozenset({role}), house.guest()
@@ -47,6 +48,7 @@ def test_a_link_leads_to_work_or_to_the_password_that_work_needs(house: House, r
     assert 200 not in {guest.open(page).status_code for page in ("/desk", "/office")}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("role", ROLES)
 def test_a_password_leads_to_work(house: House, role: Role) -> None:
     house.rebuilt(totp_required=False).roles[SON] = frozenset({role})

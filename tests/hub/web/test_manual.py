@@ -2,6 +2,8 @@
 
 import re
 
+import pytest
+
 from hub.catalogue import LANGUAGES
 from hub.web.manual import files
 from hub.web.markdown import as_html
@@ -12,6 +14,7 @@ from tests.hub.web.guests import House
 OURS = re.compile(r'(?:href|src)="(/(?:help|static/manual)[^"#]*)')
 
 
+@pytest.mark.slow
 def test_every_page_and_picture_is_reached_from_the_contents(house: House) -> None:
     browser = house.guest().browser
     for language in LANGUAGES:

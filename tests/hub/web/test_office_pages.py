@@ -2,6 +2,8 @@
 
 import re
 
+import pytest
+
 from hub.auth import accounts, devices, sessions
 from hub.auth.audit import Act
 from hub.auth.doors import Door
@@ -133,6 +135,7 @@ def test_unknown_act_does_nothing(house: House) -> None:
     assert answer.status_code == 400
 
 
+@pytest.mark.slow
 def test_clerk_unlocks_the_device_the_delegate_speaks_of(house: House) -> None:
     pin = house.pin_of(HA)
     for _ in range(5):
@@ -184,6 +187,7 @@ def test_nobody_ends_a_strangers_session_from_the_account(house: House) -> None:
     assert sessions.living(house.doors, house.now).all & {other.id} == {other.id}
 
 
+@pytest.mark.slow
 def test_audit_is_read_page_by_page_in_words(house: House) -> None:
     for _ in range(120):
         house.link_for(HA)

@@ -3,6 +3,7 @@
 import re
 
 import pyotp
+import pytest
 
 from hub.auth import accounts, devices, links, pairing, sessions
 from hub.auth.doors import Door
@@ -87,6 +88,7 @@ def test_bound_tablet_asks_its_own_delegate(house: House) -> None:
     assert "Nguyễn Minh Kim Hà" not in guest.text()
 
 
+@pytest.mark.slow
 def test_staff_come_in_by_password_and_code(house: House) -> None:
     house.staff(CLERK)
     house.later(60)
@@ -130,6 +132,7 @@ def test_link_is_opened_as_often_as_one_likes_and_pressed_once(house: House) -> 
     assert text("vi", "doors.link_ended") in preview.text()
 
 
+@pytest.mark.slow
 def test_first_administrator_sets_everything_up(house: House) -> None:
     token = links.first_administrator(house.doors, "Quản trị viên", house.now)
     guest = house.guest()

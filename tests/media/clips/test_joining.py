@@ -56,6 +56,7 @@ def seen(file: Path) -> list[tuple[int, int]]:
     return [next(run) for _, run in groupby(greys, key=lambda one: one[0])]
 
 
+@pytest.mark.slow
 def test_every_piece_is_seen_when_its_sound_is_heard_and_nothing_else(torn: Recording) -> None:
     progress = make(torn, plan(SPEECH))
     assert (progress.joined, progress.problems) == (("speech-10",), ())
@@ -69,6 +70,7 @@ def test_every_piece_is_seen_when_its_sound_is_heard_and_nothing_else(torn: Reco
     assert moments == pytest.approx([0, 3, 6, 10], abs=0.05)
 
 
+@pytest.mark.slow
 @pytest.mark.no_cover
 @needs("chromium")
 async def test_a_browser_plays_it_to_its_end_and_finds_any_moment(torn: Recording) -> None:
@@ -90,6 +92,7 @@ async def test_a_browser_plays_it_to_its_end_and_finds_any_moment(torn: Recordin
     assert [round(grey, -1) for grey in greys] == [100, 160, DARK, 60]
 
 
+@pytest.mark.slow
 def test_who_has_no_camera_is_heard_under_the_picture_of_the_hall(tmp_path: Path) -> None:
     recording = Recording(tmp_path / "B1")
     recording.film(0.0, [60, 80, 100, 120, 140, 160], room="hall")
@@ -108,6 +111,7 @@ def test_two_films_that_begin_in_one_moment_are_both_recorded(tmp_path: Path) ->
     assert films == [("room/hall", 1_000_000), ("person/A5", 1_000_001)]
 
 
+@pytest.mark.slow
 def test_it_is_joined_again_only_when_there_is_more_to_see(torn: Recording) -> None:
     make(torn, plan(SPEECH))
     film = torn.made / "speech-10.webm"

@@ -47,6 +47,7 @@ def of(recording: Recording, clip: str) -> Made:
     return msgspec.json.decode((recording.made / f"{clip}.json").read_bytes(), type=Made)
 
 
+@pytest.mark.slow
 def test_a_clip_holds_its_speakers_voice_for_its_time_and_nobody_elses(
     recording: Recording,
 ) -> None:
@@ -67,6 +68,7 @@ def test_a_clip_holds_its_speakers_voice_for_its_time_and_nobody_elses(
             assert stretch.ended == pytest.approx(length, abs=0.05), (clip, kind)
 
 
+@pytest.mark.slow
 def test_a_speech_of_several_spells_is_whole_with_silence_where_nothing_came(
     recording: Recording,
 ) -> None:
@@ -79,6 +81,7 @@ def test_a_speech_of_several_spells_is_whole_with_silence_where_nothing_came(
     assert ends == pytest.approx([1.0, 2.5, 4.5, 5.0], abs=0.05)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("level", [0.005, 0.05, 0.9])
 def test_faint_and_loud_voices_come_out_equally_loud(recording: Recording, level: float) -> None:
     recording.voice("p-A5", 0.0, tone(A, 3, level) + tone(B, 3, level / 3))
@@ -93,6 +96,7 @@ def test_the_meter_of_these_tests_reads_what_the_standard_says(tmp_path: Path) -
     assert loudness(recording.voice("p-A5", 0, tone(1000, 5, 0.1))) == pytest.approx(-23, abs=0.2)
 
 
+@pytest.mark.slow
 def test_who_what_and_when_stand_in_the_tags(recording: Recording) -> None:
     recording.voice("p-A5", 0.0, tone(A, 2))
     who, item = "Bà Nguyễn Thị Ánh", "Thảo luận về dự toán"
@@ -112,6 +116,7 @@ def test_who_what_and_when_stand_in_the_tags(recording: Recording) -> None:
         assert said["album"] == "Kỳ họp thứ 32 – Phiên sáng", kind
 
 
+@pytest.mark.slow
 def test_the_mix_holds_who_was_heard_and_nothing_of_a_closed_stretch(
     recording: Recording,
 ) -> None:
@@ -129,6 +134,7 @@ def test_the_mix_holds_who_was_heard_and_nothing_of_a_closed_stretch(
     assert ends == pytest.approx([1, 4, 6, 8, 10, 12, 20], abs=0.05)
 
 
+@pytest.mark.slow
 def test_who_had_no_turn_is_as_loud_in_the_mix_but_no_empty_room(recording: Recording) -> None:
     recording.voice("p-A1", 0.0, tone(A, 8, 0.03))
     make(recording, plan(heard=(0, 8)))
@@ -139,6 +145,7 @@ def test_who_had_no_turn_is_as_loud_in_the_mix_but_no_empty_room(recording: Reco
     assert loudness(recording.made / "floor.opus") < -45
 
 
+@pytest.mark.slow
 def test_a_votes_moment_is_cut_from_what_the_hall_heard(recording: Recording) -> None:
     recording.voice("r-hall", 0.0, tone(HALL, 10))
     vote = Wanted(subject=Subject.VOTE, of="20", spans=(span(4, 7),), title="Thông qua")
@@ -149,6 +156,7 @@ def test_a_votes_moment_is_cut_from_what_the_hall_heard(recording: Recording) ->
     assert loudness(recording.made / "vote-20.mp3") == pytest.approx(TARGET, abs=1)
 
 
+@pytest.mark.slow
 def test_a_voice_is_pictured_by_its_peaks(recording: Recording) -> None:
     recording.voice("p-A5", 0.0, tone(A, 2, 0.4) + tone(A, 2, 0.1))
     make(recording, plan(speech(10, "person/A5", (0.0, 6.0))))
@@ -192,6 +200,7 @@ def broken(recording: Recording) -> dict[str, str]:
     return unreadable | bad | {"gone.opus": "missing", "speech-12": "not_recorded"}
 
 
+@pytest.mark.slow
 def test_broken_files_are_named_and_stop_nothing_else(recording: Recording) -> None:
     recording.voice("p-A5", 0.0, tone(A, 4))
     problems = broken(recording)
@@ -210,6 +219,7 @@ def test_broken_files_are_named_and_stop_nothing_else(recording: Recording) -> N
     assert half[0].ended == pytest.approx(2.0, abs=0.4)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(6))
 @pytest.mark.no_cover
 def test_bytes_turned_over_anywhere_stop_nothing(recording: Recording, seed: int) -> None:
@@ -227,6 +237,7 @@ def test_bytes_turned_over_anywhere_stop_nothing(recording: Recording, seed: int
     assert whole.tone == A
 
 
+@pytest.mark.slow
 def test_silence_is_told_and_not_raised(recording: Recording) -> None:
     recording.voice("p-A5", 0.0, bytes(2 * 96_000))
     progress = make(recording, plan(speech(10, "person/A5", (0.0, 2.0))))
@@ -240,6 +251,7 @@ def test_without_a_recording_nothing_is_made_and_it_is_said(recording: Recording
     assert [one.why for one in progress.problems] == ["no_index", "not_recorded"]
 
 
+@pytest.mark.slow
 def test_what_is_there_is_not_made_again_unless_its_wish_has_changed(
     recording: Recording,
 ) -> None:
@@ -262,6 +274,7 @@ def test_what_is_there_is_not_made_again_unless_its_wish_has_changed(
     assert [one == other for one, other in zip(first, when(), strict=True)] == [True, False, True]
 
 
+@pytest.mark.slow
 def test_a_clip_the_maker_died_on_again_and_again_is_given_up_and_tried_when_asked(
     recording: Recording,
 ) -> None:
@@ -275,6 +288,7 @@ def test_a_clip_the_maker_died_on_again_and_again_is_given_up_and_tried_when_ask
     assert (recording.made / "speech-10.mp3").is_file()
 
 
+@pytest.mark.slow
 def test_a_clip_whose_file_was_lost_is_made_again(recording: Recording) -> None:
     recording.voice("p-A5", 0.0, tone(A, 2))
     wished = plan(speech(10, "person/A5", (0.0, 2.0)))

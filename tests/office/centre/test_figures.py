@@ -81,6 +81,7 @@ def agrees(street, work: Work, year: Period, expected: Count) -> None:
         assert page.count('<th scope="row">') == count
 
 
+@pytest.mark.slow
 def test_feedback(street, year):
     good, bare, late, extended, owed, stopped, spam = (street.routed() for _ in range(7))
     street.do(routing.reject, spam, Reason.SPAM, "")
@@ -147,6 +148,7 @@ def add_petitions(c, today: date) -> None:
         petitions.add(c, **{"text": "Nước", "received": today, "source": "file"} | fate, due=today)
 
 
+@pytest.mark.slow
 def test_tasks_and_petitions_beside_the_kpi_sheet(street, year):
     good, dropped, extended, owed = (street.give(days=5) for _ in range(4))
     street.give(days=90)
@@ -168,6 +170,7 @@ def test_tasks_and_petitions_beside_the_kpi_sheet(street, year):
     assert one.named("en").endswith(": grant more time?")
 
 
+@pytest.mark.slow
 def test_letters_keep_their_first_limit_and_their_secrets(street, year):
     def take(letter: int, *acts: Act) -> None:
         for act in acts:
@@ -192,6 +195,7 @@ def test_letters_keep_their_first_limit_and_their_secrets(street, year):
         assert not re.search("Xuyến|hối lộ", shown)
 
 
+@pytest.mark.slow
 def test_an_incoming_paper_keeps_its_first_deadline(street, year):
     def amend(paper: int, act=book.amend, *more, **values) -> None:
         with street.change() as c:
@@ -216,6 +220,7 @@ def test_an_incoming_paper_keeps_its_first_deadline(street, year):
         assert "Ngân sách" not in member.open(path).raise_for_status().text
 
 
+@pytest.mark.slow
 def test_documents_are_due_before_the_opening_and_show_no_title(street, year, tmp_path):
     house, opening = street.house, street.today + 10 * DAY
     papers = Papers(house.office, house.doors.settings)

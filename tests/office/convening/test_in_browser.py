@@ -8,7 +8,7 @@ from tests.days import day_ahead
 from tests.office.convening.test_pages import NOTICE, opened
 from tests.pace import PATIENCE_MS
 
-pytestmark = pytest.mark.timeout(120)
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
 
 
 def send_both(clerk):

@@ -108,6 +108,7 @@ def test_the_clerk_prepares_the_notice_with_the_councils_template(office):
     assert where(clerk.open(f"{NOTICE}/answers")) == NOTICE
 
 
+@pytest.mark.slow
 @pytest.mark.timeout(60)
 def test_a_delegate_comes_from_the_mail_and_answers(office, postbox):
     clerk = opened(office, **postbox.settings)
@@ -134,6 +135,7 @@ def test_a_delegate_comes_from_the_mail_and_answers(office, postbox):
     assert "Mặc lễ phục" in words_of(enclosed(postbox.take(1)["C1"], ".docx"))
 
 
+@pytest.mark.slow
 @pytest.mark.timeout(60)
 def test_once_the_session_has_begun_nobody_is_urged_and_nothing_is_overdue(office):
     present = RecordAttendance(sitting="B1", people=tuple(SIX), kind=AttendanceKind.PRESENT)

@@ -42,6 +42,7 @@ def assert_the_gold_key_leads_to_mending(council) -> None:
         assert f'class="key gold" href="{BODIES}"' in council.clerk.page
 
 
+@pytest.mark.slow
 def test_an_unknown_body_is_named_holds_up_nobody_and_gets_the_paper_once_it_is_mended(both):
     us, them = both
     us.know(name="Sở Y tế", code="H7")
@@ -68,6 +69,7 @@ def test_an_unknown_body_is_named_holds_up_nobody_and_gets_the_paper_once_it_is_
     assert "chưa gửi được" not in read(us.clerk, "/office")
 
 
+@pytest.mark.slow
 @on_sqlite
 def test_a_recall_reaches_the_others_when_a_body_has_left_the_axis(both, axis):
     us, them = both

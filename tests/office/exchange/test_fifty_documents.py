@@ -14,6 +14,8 @@ from tests.office.exchange.councils import OPAQUE, rounds, two_councils
 from tests.office.kit.register.stock import on_sqlite
 from tests.office.registers.desk import read
 
+pytestmark = pytest.mark.slow
+
 FAULTS = (
     Faults(lose_answers=True),
     Faults(duplicate=True, reorder=True),

@@ -144,6 +144,7 @@ def kill_the_worker(council, line: Line) -> None:
         line.shutdown()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("operation", "point"),
     [

@@ -99,6 +99,7 @@ def test_a_question_is_registered_makes_a_task_is_followed_to_its_end_and_answer
     assert all("01/NQ" in read(us.clerk, f"{PATH}?view={it}") for it in ("decided", "sent", "all"))
 
 
+@pytest.mark.slow
 @on_sqlite
 def test_a_refusal_needs_a_reason_and_the_paper_goes_again_under_its_number(both):
     us, them = both
@@ -121,6 +122,7 @@ def test_a_refusal_needs_a_reason_and_the_paper_goes_again_under_its_number(both
     assert us.rows(deliveries, "state") == [("received",)]
 
 
+@pytest.mark.slow
 @on_sqlite
 def test_a_recalled_paper_is_shown_neither_as_failed_nor_as_accepted(both):
     us, them = both
@@ -138,6 +140,7 @@ def test_a_recalled_paper_is_shown_neither_as_failed_nor_as_accepted(both):
     assert "gold" not in us.clerk.open(f"{PATH}/out/2").text
 
 
+@pytest.mark.slow
 @on_sqlite
 def test_recall_and_replacement_close_the_entry_and_its_task_unless_the_clerk_declines(both):
     us, them = both
@@ -162,6 +165,7 @@ def test_recall_and_replacement_close_the_entry_and_its_task_unless_the_clerk_de
     assert "Đã chi tiền" in read(us.clerk, f"{PATH}/out/2")
 
 
+@pytest.mark.slow
 @on_sqlite
 def test_doubles_strangers_updates_and_early_recalls_of_other_systems(both):
     us, revoking = both[0], Business(purpose=Purpose.REVOKE, about=LETTER.id, reason="Nhầm")
@@ -196,6 +200,7 @@ def test_one_press_reaches_a_group_and_statuses_run_only_forward(both):
     assert fill(us.clerk, "/office/organs/new", name="Sở", code="H1..2").status_code == 400
 
 
+@pytest.mark.slow
 @on_sqlite
 def test_what_is_erased_annulled_or_about_a_citizens_letter_does_not_leave(both):
     us, them = both
@@ -211,6 +216,7 @@ def test_what_is_erased_annulled_or_about_a_citizens_letter_does_not_leave(both)
     assert "an ninh" not in str(us.rows(outbox, "envelope"))
 
 
+@pytest.mark.slow
 @on_sqlite
 def test_a_secret_is_erased_with_its_package_whenever_it_is_found(both):
     us = both[0]
@@ -241,6 +247,7 @@ def test_a_package_that_cannot_be_read_is_kept_and_holds_up_no_other(both, tmp_p
     assert sorted(us.rows(inbox, "state")) == [("aside",), ("waiting",)]
 
 
+@pytest.mark.slow
 @on_sqlite
 def test_a_pdf_that_was_changed_after_signing_turns_the_gold_key_to_refusal(both):
     us, them = both

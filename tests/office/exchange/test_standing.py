@@ -1,5 +1,6 @@
 """The register and the exchange's page say the same of a sent paper."""
 
+import pytest
 from alembic.migration import MigrationContext
 from alembic.operations import Operations
 
@@ -30,6 +31,7 @@ def assert_withdrawn(us, words: str) -> None:
     assert CHORE not in read(us.clerk, "/office")
 
 
+@pytest.mark.slow
 def test_a_recall_stands_in_the_register_its_rows_and_its_history(both):
     us, them = both
     accepted_but_owed_to_one(us, them)
@@ -47,6 +49,7 @@ def test_a_recall_stands_in_the_register_its_rows_and_its_history(both):
     assert "Ký nhầm bản" not in read(us.clerk, ENTRY)
 
 
+@pytest.mark.slow
 @on_sqlite
 def test_a_replaced_paper_says_so_until_its_replacement_is_taken_back_unaccepted(both):
     us, them = both

@@ -12,6 +12,8 @@ from tests.office.exchange.test_post import both, in_ten_days
 from tests.office.kit.register.stock import on_sqlite
 from tests.office.registers.desk import OUT, attach, fill, read
 
+pytestmark = pytest.mark.slow
+
 __all__ = ["both"]
 SENT, UPDATE = f"{PATH}/out/1", f"{PATH}/out/1/update"
 

@@ -72,6 +72,7 @@ def test_a_clock_that_has_leapt_registers_nothing(backoffice):
     assert backoffice.rows(incoming, "id") == [(1,)]
 
 
+@pytest.mark.slow
 def test_the_chair_assigns_a_paper_and_its_assignee_reads_only_that(backoffice):
     (member,), clerk = backoffice.committee(SON), backoffice.clerk
     chair = backoffice.signed_in(HA, Door.DESK)
@@ -98,6 +99,7 @@ def test_the_chair_assigns_a_paper_and_its_assignee_reads_only_that(backoffice):
     assert done[3].endswith("Sơn, 30/11/2026")
 
 
+@pytest.mark.slow
 @on_sqlite
 def test_an_older_book_is_imported_continued_and_printed(backoffice):
     clerk = backoffice.clerk

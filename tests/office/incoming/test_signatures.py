@@ -1,5 +1,7 @@
 """The signatures of an attached PDF are checked by a job and told in plain words."""
 
+import pytest
+
 from hub.catalogue import text
 from hub.clock import machine_time
 from office.signing.keys.file import trial_key
@@ -9,6 +11,8 @@ from tests.office.kit.register.stock import on_sqlite
 from tests.office.registers.desk import IN, arrive, attach, read
 from tests.office.signing.papers import CHAIR, unsigned
 from tests.office.signing.test_checking import add_page, updated
+
+pytestmark = pytest.mark.slow
 
 TEST, CHANGED = (text("vi", f"signing.verdict_{it}") for it in ("test", "changed"))
 

@@ -48,6 +48,7 @@ def test_names_are_made_safe(name, safe):
     assert safe_name(name) == safe
 
 
+@pytest.mark.slow
 @pytest.mark.no_cover
 def test_a_hub_that_hands_out_paper_never_loads_what_makes_it(tmp_path, bundled):
     with a_hub(tmp_path) as hub:  # not forked: it has only what it loads itself

@@ -58,6 +58,7 @@ def test_nothing_closed_or_secret_is_copied_and_forms_stay_with_the_office(backo
     assert followed(backoffice) == [["Thiếu bác sĩ"], []]
 
 
+@pytest.mark.slow
 def test_links_are_proposed_with_a_reason_and_made_by_a_person(backoffice, held):
     office, clerk = backoffice.office, backoffice.clerk
     dyke = raised(office, "Đề nghị làm tiếp kè sông Trầm.")
@@ -101,6 +102,7 @@ def tie_and_untie_by_hand(backoffice, dyke, resolution):
     assert asked(backoffice, petition=other)[0].question is None
 
 
+@pytest.mark.slow
 def test_what_the_voters_deny_comes_first_and_is_given_back(backoffice):
     office, clerk = backoffice.office, backoffice.clerk
     with change(office, THE_HUB, 0) as c:

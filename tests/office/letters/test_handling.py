@@ -5,6 +5,7 @@ import re
 from datetime import date
 from html import unescape
 
+import pytest
 from openpyxl import load_workbook
 
 from office.letters.demo import add_demo_letters
@@ -15,6 +16,8 @@ from tests.office.letters.counter import PATH, did, do, receive
 from tests.office.registers import desk
 from tests.office.registers.desk import clerk_on, fill, read
 from tests.office.secretariat import read_pdf
+
+pytestmark = pytest.mark.slow
 
 SIGNED = {"signer": "Hồ Viết Lực"}
 

@@ -4,6 +4,7 @@ import logging
 import re
 from html import unescape
 
+import pytest
 from sqlalchemy import select
 
 from db.tables import office
@@ -42,6 +43,7 @@ def attach(clerk, name="Đơn Kiều Thị Xuyến.txt", content=SCAN):
     return clerk.hand_in(f"{PATH}/1/scans", name, content)
 
 
+@pytest.mark.slow
 def test_a_letter_that_becomes_a_denunciation_leaves_nothing_behind(backoffice, caplog):
     caplog.set_level(logging.DEBUG, "office")
     clerk = backoffice.clerk
@@ -74,6 +76,7 @@ def assert_no_page_tells(clerk):
     assert not tells(read_pdf(clerk.browser.get(f"{PATH}/1/papers/1/pdf").content))
 
 
+@pytest.mark.slow
 def test_one_field_is_shown_to_a_permit_for_a_reason_and_recorded(backoffice):
     clerk = backoffice.clerk
     receive(clerk, "denunciation")
@@ -111,6 +114,7 @@ def look_with_a_permit(backoffice, scan: str, paper: str):
     assert not tells(written(backoffice))
 
 
+@pytest.mark.slow
 @on_sqlite
 def test_a_form_shown_again_keeps_the_denouncer_without_showing_them(backoffice):
     clerk = backoffice.clerk
@@ -130,6 +134,7 @@ def test_a_form_shown_again_keeps_the_denouncer_without_showing_them(backoffice)
     assert WRITER["address"] in fill(clerk, LOOK, field="address", reason=WHY).text
 
 
+@pytest.mark.slow
 @on_sqlite
 def test_a_name_learnt_later_is_struck_and_only_a_permit_ends_the_protection(backoffice):
     clerk, nobody = backoffice.clerk, dict.fromkeys(WRITER, "")

@@ -53,6 +53,7 @@ def test_the_parts_stand_in_the_order_of_the_decree(pdf):
     assert third.startswith("3 STT Họ và tên")
 
 
+@pytest.mark.slow
 @needs("java", "pdfbox")
 @pytest.mark.timeout(240)
 def test_preflight_takes_it_as_pdf_a_1b(pdf, tmp_path):

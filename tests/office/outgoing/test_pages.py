@@ -59,6 +59,7 @@ def test_a_paper_is_numbered_at_issue_and_followed_to_its_recipients(backoffice)
     assert "Báo cáo hai" not in clerk.text()
 
 
+@pytest.mark.slow
 @on_sqlite
 @pytest.mark.parametrize(
     ("typed", "said"),
@@ -76,6 +77,7 @@ def test_a_sending_that_cannot_be_is_refused_with_its_cause(backoffice, typed, s
     assert backoffice.rows(deliveries, "state") == [("unsent",)]
 
 
+@pytest.mark.slow
 @on_sqlite
 def test_minutes_signed_in_ink_get_their_number_first_and_are_issued_with_their_scan(backoffice):
     clerk, scan = backoffice.clerk, pdf_of("Số: 01/BB-HĐND")
@@ -96,6 +98,7 @@ def test_minutes_signed_in_ink_get_their_number_first_and_are_issued_with_their_
     assert clerk.open(f"{OUT}/{paper}/secret").status_code == 400
 
 
+@pytest.mark.slow
 @on_sqlite
 def test_an_annulled_number_stays_with_its_reason_and_record(backoffice):
     clerk = backoffice.clerk
@@ -114,6 +117,7 @@ def test_an_annulled_number_stays_with_its_reason_and_record(backoffice):
         assert said in record
 
 
+@pytest.mark.slow
 def test_a_council_sets_its_code_and_the_numbers_to_go_on_from(backoffice):
     clerk, numbers = backoffice.clerk, f"{OUT}/numbers"
     for wrong in ("12/NQ", "VP"):
@@ -156,6 +160,7 @@ def test_a_year_far_ahead_is_opened_only_by_a_clerk(backoffice):
     assert "01/BC-HĐND" in read(clerk, f"{OUT}/year/2026")
 
 
+@pytest.mark.slow
 def test_only_the_number_is_shown_of_a_secret_item_and_of_a_strangers_session(backoffice):
     clerk = backoffice.clerk
     with on(backoffice.office, TODAY) as c:

@@ -4,6 +4,7 @@ import subprocess
 import sys
 from contextlib import ExitStack, contextmanager
 
+import pytest
 from sqlalchemy import func, select
 
 from office.kit.database.tables import changes
@@ -12,6 +13,8 @@ from office.outgoing.tables import deliveries, outgoing
 from tests.office.conftest import ROOT
 from tests.office.outgoing.papers import issued, on, row_of, submitted
 from tests.pace import PATIENCE
+
+pytestmark = pytest.mark.slow
 
 EACH = 10
 # It reads a number, waits to be told to go on as while a token seals, and then issues.

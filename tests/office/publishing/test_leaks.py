@@ -29,7 +29,7 @@ from tests.office.publishing.published import ASKED, PLANTED, PROMISED
 from tests.office.record.archive.issued import issue_all
 from tests.office.record.archive.sessions import RESOLUTION
 
-pytestmark = [pytest.mark.timeout(240), pytest.mark.no_cover]
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(240), pytest.mark.no_cover]
 EMBARGOED = "Báo cáo zzchuadengio"
 WORD = re.compile(rf"\b{PLANTED}[a-z_]{{3,}}\b".encode(), re.I)
 STREAMS = [it.path for it in pages() if it.streams]

@@ -11,7 +11,7 @@ from tests.office.publishing.council import OPEN_ITEMS, PAGE, WITHDRAW, Council,
 from tests.office.publishing.published import ASKED
 from tests.office.record.archive.issued import mark_secret
 
-pytestmark = pytest.mark.timeout(120)
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
 SESSION = "/sessions/1"
 
 

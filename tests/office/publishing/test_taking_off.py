@@ -18,7 +18,7 @@ from tests.office.publishing.crawling import crawl, guesses
 from tests.office.publishing.published import ASKED, PROMISED, Planted
 from tests.office.record.archive.sessions import RESOLUTION, SAID, stored
 
-pytestmark = pytest.mark.timeout(240)
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(240)]
 FIRST = "/sessions/1?version=1"
 
 

@@ -156,6 +156,7 @@ def golden_account(path: Path, part: Part) -> Account:
     return teller.account(1, Proven(step.after, head, frozenset()), part, ())  # type: ignore[arg-type]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("path", GOLDEN, ids=lambda path: path.stem)
 @pytest.mark.parametrize(("part", "language"), [(Part.OPEN, "vi"), (Part.WHOLE, "en")])
 def test_every_line_of_any_journal_has_one_key_and_its_events(

@@ -52,6 +52,7 @@ def archived(council, folder, part=Part.OPEN):
     return (folder / "journal.jsonl").read_text()
 
 
+@pytest.mark.slow
 def test_minutes_and_press_sheets_tell_all_but_the_records_address(hub):
     council = Boxed(hub).eventful()
     said, account = minutes(council), account_of(council)
@@ -96,6 +97,7 @@ def test_shares_of_a_vote_annulled_before_its_count_are_withheld(hub, tmp_path):
     assert f"Lý do: nhầm.\n{NOTICE}" in minutes(council)
 
 
+@pytest.mark.slow
 def test_a_closed_sitting_keeps_its_box_and_its_sealing(hub, tmp_path):
     council = Boxed(hub).ask(CHAIR, DecidePrivacy(sitting="B1", closed=True, reason="Nhân sự"))
     box = council.eventful().vote.box

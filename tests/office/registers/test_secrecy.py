@@ -26,6 +26,7 @@ def test_a_stamped_file_is_never_stored(backoffice, tmp_path):
     assert traces(tmp_path, secret) == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("book", [IN, OUT])
 def test_an_entry_found_secret_later_keeps_only_its_number(backoffice, tmp_path, book):
     clerk, words = backoffice.clerk, (b"phongthu", b"Phongthu")

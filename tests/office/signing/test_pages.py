@@ -33,6 +33,7 @@ def is_kept(folder, *secrets: bytes) -> bool:
     return any(one in kept for one in secrets)
 
 
+@pytest.mark.slow
 def test_signed_in_order_and_issued_without_keeping_a_key(bureau, authority, tmp_path, caplog):
     paper, files = bureau.submit(SECRETARY, CHAIR), {}
     path, only = f"/office/signing/{paper}", f"?paper={paper}"
@@ -56,6 +57,7 @@ def test_signed_in_order_and_issued_without_keeping_a_key(bureau, authority, tmp
     assert PASSWORD not in caplog.text
 
 
+@pytest.mark.slow
 @only_once
 def test_nobody_signs_for_another_or_what_they_were_not_shown(bureau, authority):
     paper, chair, secretary = bureau.submit(SECRETARY, CHAIR), bureau.chair, bureau.secretary
@@ -87,6 +89,7 @@ def test_no_key_is_taken_over_plain_http(bureau, authority):
     assert "HTTPS" in bureau.chair.refusal()
 
 
+@pytest.mark.slow
 @only_once
 def test_all_are_signed_with_one_password_until_one_cannot_be(bureau, authority):
     waiting = [bureau.submit(CHAIR), bureau.submit(CHAIR), bureau.submit(SECRETARY, CHAIR)]
@@ -99,6 +102,7 @@ def test_all_are_signed_with_one_password_until_one_cannot_be(bureau, authority)
     assert [bureau.row(one).state for one in waiting] == ["signed", "signed", "signing"]
 
 
+@pytest.mark.slow
 @only_once
 def test_a_number_taken_meanwhile_is_signed_again_with_the_next(bureau, authority):
     paper, rival = bureau.submit(), bureau.submit()
@@ -118,6 +122,7 @@ def test_a_number_taken_meanwhile_is_signed_again_with_the_next(bureau, authorit
     assert not any("01/BB" in read_pdf(file.read_bytes()) for file in kept)
 
 
+@pytest.mark.slow
 @only_once
 @pytest.mark.parametrize("pinned", [False, True])
 def test_a_remote_service_seals_with_one_code(bureau, authority, pinned):
@@ -172,6 +177,7 @@ def test_each_step_leads_to_the_next_and_leaves_no_unread_notice(bureau, authori
         assert not connection.execute(select(notice).filter_by(person=HA, read_at=None)).all()
 
 
+@pytest.mark.slow
 @only_once
 def test_an_issued_paper_asks_to_be_sent_and_an_annulled_one_is_not_called_valid(bureau, authority):
     paper, clerk = bureau.submit(recipients=("Chính phủ",)), bureau.clerk
@@ -203,6 +209,7 @@ def test_any_file_is_checked_on_the_page(bureau, once_signed):
     assert "không có chữ ký số" in clerk.text()
 
 
+@pytest.mark.slow
 @only_once
 def test_ones_picture_goes_into_the_signature_and_only_the_clerk_sets_the_seal(
     bureau, authority, drawing

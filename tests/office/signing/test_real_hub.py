@@ -62,6 +62,7 @@ def killed_at(stamp: int, office, authority, visitor, path: str, key: bytes) -> 
     office.hub.start()
 
 
+@pytest.mark.slow
 @pytest.mark.no_cover
 def test_a_hub_killed_while_signing_or_issuing_leaves_nothing_half_done(
     office, authority, trusting

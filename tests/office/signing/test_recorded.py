@@ -24,6 +24,7 @@ def decide(visitor, certificate: int, act: str):
     return visitor.send(PAGE, certificate=str(certificate), act=act)
 
 
+@pytest.mark.slow
 def test_another_certificate_in_ones_name_signs_once_the_clerk_has_confirmed_it(bureau, authority):
     chair, clerk = bureau.chair, bureau.clerk
     bureau.submit(CHAIR)
@@ -44,6 +45,7 @@ def test_another_certificate_in_ones_name_signs_once_the_clerk_has_confirmed_it(
     assert (bureau.row(paper).state, recorded(bureau)) == ("signed", [(CHAIR.person, True)])
 
 
+@pytest.mark.slow
 @only_once
 def test_a_namesake_does_not_sign_with_the_other_ones_certificate(bureau, authority):
     bureau.submit(CHAIR)

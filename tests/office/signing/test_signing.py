@@ -26,6 +26,7 @@ def refusal_of(key, settings, signer=CHAIR) -> str:
     return refused.value.reason.removeprefix("signing.")
 
 
+@pytest.mark.slow
 def test_an_issued_paper_is_valid_with_confirmed_times(issued, trusting, authority):
     report = check_pdf(issued, trusting)
     assert (report.verdict, report.long_term) == (Verdict.VALID, True)
@@ -55,6 +56,7 @@ def test_the_page_shows_names_number_and_date_in_the_decrees_colours(issued):
         assert [colour for _, colour in colours[-2:]] == [ink, (255, 255, 255)]
 
 
+@pytest.mark.slow
 @pytest.mark.timeout(240)
 def test_other_tools_accept_it(issued, authority, tmp_path):
     (file := tmp_path / "issued.pdf").write_bytes(issued)
@@ -83,6 +85,7 @@ def test_a_wrong_password_file_or_field_is_named(authority, trusting):
     assert PASSWORD not in repr(authority.key("chair"))
 
 
+@pytest.mark.slow
 def test_servers_are_asked_only_where_configured_and_then_must_agree(authority, trusting):
     by_person(unsigned(CHAIR), CHAIR, authority.key("revoked"), trusting)
     assert authority.asked == []
@@ -104,6 +107,7 @@ def test_a_test_certificate_is_refused_in_earnest_even_among_the_roots(trusting,
     assert refusal_of(key, replace(trusting, signing_roots_at=str(tmp_path))) == "test_refused"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("office_url", [""])
 def test_test_signatures_say_so_on_the_page_and_in_the_check(office_db, trusting, tmp_path):
     settings = replace(trusting, data_dir=tmp_path)

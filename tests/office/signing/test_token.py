@@ -21,6 +21,7 @@ def begin(visitor, path: str, chain: str):
     return step, lambda to, signature: post(to, data=form | {"signature": signature}).json()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("office_url", [""])
 def test_two_papers_are_issued_with_one_pin(bureau, authority, tmp_path):
     waiting, grant = [bureau.submit(), bureau.submit()], ""
@@ -41,6 +42,7 @@ def test_two_papers_are_issued_with_one_pin(bureau, authority, tmp_path):
     assert check_pdf(bureau.pdf(waiting[1]), bureau.settings).verdict == "valid"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("office_url", [""])
 def test_agent_and_hub_refuse_what_is_not_right(bureau, authority, tmp_path):
     paper, wish = bureau.submit(CHAIR), {"titles": [], "count": 1}

@@ -109,6 +109,7 @@ def follow_the_notice(shop: Workshop) -> None:
     assert "Đã hủy số: Sai ngày" in said(clerk, ONE)
 
 
+@pytest.mark.slow
 def test_a_conclusion_becomes_tasks_and_is_followed_until_closed(shop):
     clerk = shop.house.clerk
     plan(shop)
@@ -150,6 +151,7 @@ def follow_the_conclusion(shop: Workshop) -> None:
     assert "Đang soạn" in said(clerk, ONE)
 
 
+@pytest.mark.slow
 def test_mistakes_are_named_and_undone_and_others_only_read(shop):
     house, clerk = shop.house, shop.house.clerk
     assert "chưa có cuộc giám sát nào" in said(clerk, PATH)

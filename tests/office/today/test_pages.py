@@ -3,6 +3,7 @@
 import re
 from datetime import timedelta
 
+import pytest
 from sqlalchemy import update
 
 from db.accounts import device
@@ -36,6 +37,7 @@ def test_open_steps_are_due_before_the_opening_and_go_when_done(office: Secretar
     assert clerk.browser.get("/office/counts").json()["/office"] == before - 1
 
 
+@pytest.mark.slow
 def test_what_holds_up_the_hall_comes_first(office: Secretariat) -> None:
     office.opens(None, *chosen()[:5])  # the clerk has entered a show of hands
     clerk, secretary, admin = map(office.visitor, ("C1", "S1", "admin"))

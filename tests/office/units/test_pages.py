@@ -80,6 +80,7 @@ def test_rights_begin_and_end_at_midnight_in_viet_nam(backoffice, admin, far_wes
         assert (khoi(f"0{day} 23:59:59"), khoi(f"0{day + 1} 00:00")) == (["khoi", "lam"], left)
 
 
+@pytest.mark.slow
 @on_sqlite
 def test_an_outside_official_sees_their_own_while_the_post_lasts(backoffice, admin) -> None:
     send(admin, "/new", name="Sở Tài chính", kind="department")
@@ -101,6 +102,7 @@ def test_an_outside_official_sees_their_own_while_the_post_lasts(backoffice, adm
     assert "chức vụ" in lam.refusal()
 
 
+@pytest.mark.slow
 @on_sqlite
 def test_holder_and_head_name_a_colleague_who_cannot_pass_it_on(backoffice, admin) -> None:
     lam, khoi = (backoffice.signed_in(it, Door.DESK) for it in ("lam", "khoi"))
@@ -117,6 +119,7 @@ def test_holder_and_head_name_a_colleague_who_cannot_pass_it_on(backoffice, admi
     assert backoffice.rows(deputy, "post") == [(1,), (3,)]
 
 
+@pytest.mark.slow
 def test_removing_is_undone_whole_and_a_unit_in_use_stays(backoffice, admin) -> None:
     send(admin, "/posts/1/deputies/new", person="khoi", last_day="9/12/2026")
     admin.open(f"{UNITS}/posts/1")
@@ -166,6 +169,7 @@ def test_a_list_without_first_days_doubles_no_dated_unit(backoffice, admin) -> N
     assert backoffice.rows(unit, "kind") == [("department",), ("committee",), ("commune",)]
 
 
+@pytest.mark.slow
 async def test_a_post_shows_nothing_of_the_live_room(office: Secretariat) -> None:
     admin = office.opens(None, ("A1", OpenSitting(sitting="B1"))).visitor("admin")
     set_up_department(admin, lam="head")

@@ -12,6 +12,8 @@ from tests.browsing import KEPT, pictured_now
 if TYPE_CHECKING:
     from tests.hub.client.conftest import Wall
 
+pytestmark = pytest.mark.slow
+
 # What stands out of the box it belongs to; marks above and below letters may.
 CUT = """(all) => all.flatMap((scene) => {
   const outer = scene.getBoundingClientRect();

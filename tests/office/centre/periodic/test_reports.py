@@ -40,6 +40,7 @@ def run(street, kind, settings, day, hour: int = 8, **args) -> None:
     kind.run(Job(**blank, args=args, now=now, office=street.house.office, settings=settings))
 
 
+@pytest.mark.slow
 def test_a_report_stays_as_it_was_frozen(street):
     done, owed = street.routed(), street.routed()
     street.do(records.amend, owed, public=True)

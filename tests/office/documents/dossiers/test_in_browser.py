@@ -23,7 +23,7 @@ from tests.office.kit.register.test_in_browser import press
 from tests.office.secretariat import Secretariat
 from tests.office.test_in_browser import LOOKS, context, look_at, signed_in
 
-pytestmark = pytest.mark.timeout(300)
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(300)]
 __all__ = ["context"]
 
 

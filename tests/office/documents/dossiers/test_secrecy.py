@@ -1,5 +1,6 @@
 """A secret that was noticed late."""
 
+import pytest
 from sqlalchemy import select
 
 from hub.auth.audit import By
@@ -47,6 +48,7 @@ def test_every_version_is_erased_and_the_item_goes_on_paper(
     assert "Vị trí kho" not in clerk.page
 
 
+@pytest.mark.slow
 def test_no_word_of_it_stays_in_the_database_and_the_log_still_verifies(
     office: Secretariat, papers: Papers
 ) -> None:
@@ -71,6 +73,7 @@ def test_no_word_of_it_stays_in_the_database_and_the_log_still_verifies(
     assert ": 1, 2. " in office_line(after)  # the filing and the edit, not the other document
 
 
+@pytest.mark.slow
 def test_a_wrong_mark_is_taken_back(office: Secretariat, papers: Papers) -> None:
     harmless = papers.add(PAGE, item="2")
     clerk, delegate = office.opens(programme()).visitor("C1"), office.visitor("A5", Door.SEAT)

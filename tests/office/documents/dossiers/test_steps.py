@@ -53,6 +53,7 @@ def test_a_clerk_submits_the_chair_approves_and_the_log_names_each(
         assert deed in clerk.text()
 
 
+@pytest.mark.slow
 def test_a_returned_draft_says_why_and_can_be_submitted_again_or_deleted(
     office: Secretariat, papers: Papers
 ) -> None:
@@ -80,6 +81,7 @@ def test_a_returned_draft_says_why_and_can_be_submitted_again_or_deleted(
     assert clerk.open("/office/notices").text.count("was returned for correction") == 1
 
 
+@pytest.mark.slow
 def test_a_lone_clerk_issues_all_at_once_and_nothing_widens_by_a_slip(
     office: Secretariat, papers: Papers
 ) -> None:
@@ -97,6 +99,7 @@ def test_a_lone_clerk_issues_all_at_once_and_nothing_widens_by_a_slip(
     assert shelf(delegate)["documents"][0]["offline"] == "never"
 
 
+@pytest.mark.slow
 def test_the_recipients_become_a_group_and_a_guest(office: Secretariat, papers: Papers) -> None:
     plain = papers.add(PAGE)
     clerk, delegate = office.opens(programme()).visitor("C1"), office.visitor("A5", Door.SEAT)
@@ -113,6 +116,7 @@ def test_the_recipients_become_a_group_and_a_guest(office: Secretariat, papers: 
         assert clerk.open(f"{ISSUE}?versions={odd}").status_code == 400
 
 
+@pytest.mark.slow
 def test_a_withdrawal_tells_its_readers_why_and_a_deleted_draft_leaves_nothing(
     office: Secretariat, papers: Papers
 ) -> None:
@@ -135,6 +139,7 @@ def test_a_withdrawal_tells_its_readers_why_and_a_deleted_draft_leaves_nothing(
         assert len(connection.execute(select(files)).all()) == 2  # the other's file and picture
 
 
+@pytest.mark.slow
 def test_the_list_loses_no_document_and_says_what_is_missing(
     office: Secretariat, papers: Papers
 ) -> None:
@@ -158,6 +163,7 @@ def test_the_list_loses_no_document_and_says_what_is_missing(
     assert clerk.open(f"{LIST}/items/gone").status_code == 400
 
 
+@pytest.mark.slow
 def test_facts_and_item_are_corrected_and_the_history_shows_how(
     office: Secretariat, papers: Papers
 ) -> None:
@@ -186,6 +192,7 @@ def test_a_hundred_files_go_out_with_one_form(office: Secretariat, papers: Paper
     assert len(on_tablet(office.visitor("A5", Door.SEAT))) == 100
 
 
+@pytest.mark.slow
 def test_what_waits_is_counted_by_each_documents_newest_version(
     office: Secretariat, papers: Papers
 ) -> None:

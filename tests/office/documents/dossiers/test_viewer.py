@@ -1,5 +1,7 @@
 """Reading a version in the office."""
 
+import pytest
+
 from tests.hub.meeting.sentences import CHAIR
 from tests.office.documents.papers import Papers
 from tests.office.secretariat import Secretariat
@@ -20,6 +22,7 @@ def test_a_version_opens_where_the_sought_words_are(office: Secretariat, papers:
     assert clerk.open("/office/documents/versions/77").status_code == 400
 
 
+@pytest.mark.slow
 def test_whoever_had_a_withdrawn_version_is_told_why(office: Secretariat, papers: Papers) -> None:
     had, never = papers.add(), papers.add(to=["A5"])
     papers.withdraw(had)

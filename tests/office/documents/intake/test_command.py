@@ -48,6 +48,7 @@ def folder(tmp_path: Path) -> Path:
     return made
 
 
+@pytest.mark.slow
 def test_without_a_hub_it_files_issues_and_tells_of_failures(
     office: Secretariat, folder: Path
 ) -> None:
@@ -62,6 +63,7 @@ def test_without_a_hub_it_files_issues_and_tells_of_failures(
     assert "Read 3 of 3" in told
 
 
+@pytest.mark.slow
 def test_in_a_new_folder_files_are_found_at_once_and_join_the_first_session(
     tmp_path: Path, bundled: None, capsys: pytest.CaptureFixture[str]
 ) -> None:

@@ -12,6 +12,8 @@ from office.kit.jobs.tables import jobs
 from tests.office.documents.intake.conftest import ON_SQLITE, Intake
 from tests.office.documents.intake.files import until
 
+pytestmark = pytest.mark.slow
+
 
 def run_from(intake: Intake, first: int) -> None:
     """Make the demonstration's first job due, for this document."""

@@ -21,7 +21,7 @@ from tests.office.documents.pipeline.samples import docx_of, docx_of_gigabytes, 
 from tests.office.test_in_browser import look_at
 from tests.pace import PATIENCE_MS
 
-pytestmark = [ON_SQLITE, pytest.mark.timeout(400)]
+pytestmark = [pytest.mark.slow, ON_SQLITE, pytest.mark.timeout(400)]
 LONG_NAME = "Báo_cáo_của_Ban_".ljust(200, "x")
 ADVICE = {
     "khóa.pdf": ("Tệp có mật khẩu", "Nhập mật khẩu"),

@@ -35,6 +35,7 @@ def everything(intake: Intake) -> str:
         return str([connection.execute(select(table)).all() for table in tables])
 
 
+@pytest.mark.slow
 def test_a_sure_file_is_filed_once_and_its_revision_is_offered_as_such(intake: Intake) -> None:
     packed = {"NQ.pdf": draft("50.000"), "NQ sửa.pdf": draft("60.000"), "lại.pdf": draft("50.000")}
     assert "Thả tệp, thư mục" in intake.view()
@@ -51,6 +52,7 @@ def test_a_sure_file_is_filed_once_and_its_revision_is_offered_as_such(intake: I
     assert "Dự thảo nghị quyết · lần 2 · Bản nháp" in intake.view()
 
 
+@pytest.mark.slow
 def test_the_clerk_settles_a_doubtful_file_and_nothing_typed_is_lost(intake: Intake) -> None:
     intake.upload("mơ hồ.pdf", pdf(VAGUE, number="7/TTr-UBND"), path="Mục 3/mơ hồ.pdf")
     intake.work()
@@ -70,6 +72,7 @@ def test_the_clerk_settles_a_doubtful_file_and_nothing_typed_is_lost(intake: Int
     assert clerk.browser.get(f"{vague}/picture").status_code == 400
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("first", "act"), [(1, "aside"), (2, "accept")])
 def test_of_two_files_with_one_text_enter_keeps_one_whatever_was_done_first(
     intake: Intake, first: int, act: str
@@ -86,6 +89,7 @@ def test_of_two_files_with_one_text_enter_keeps_one_whatever_was_done_first(
     assert intake.rows(documents, "title") == [(VAGUE,)]
 
 
+@pytest.mark.slow
 def test_a_secret_in_a_zip_leaves_only_a_line_even_if_the_job_runs_again(intake: Intake) -> None:
     content = zipped({"Chiến dịch Zebra/Zebra.pdf": pdf("Kế hoạch Zebra", text="TỐI MẬT")})
     intake.upload("Zebra.zip", content, path="Zebra/Zebra.zip")
@@ -107,6 +111,7 @@ def test_a_secret_in_a_zip_leaves_only_a_line_even_if_the_job_runs_again(intake:
     assert "tài liệu giấy" in intake.announce("a.pdf", 9, "?item=i3").text
 
 
+@pytest.mark.slow
 @needs("bubblewrap", "libreoffice", "tesseract")
 def test_a_failed_file_says_why_and_a_password_opens_it(intake: Intake) -> None:
     intake.upload("khóa.pdf", locked("Ky hop 3"))

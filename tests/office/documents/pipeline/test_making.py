@@ -60,6 +60,7 @@ def test_a_file_that_cannot_be_read_says_why(mill: Mill, content, why):
     assert (made.state, said(made), made.pdf) == ("failed", [why], None)
 
 
+@pytest.mark.slow
 def test_a_password_opens_a_pdf_and_rests_nowhere(mill: Mill, caplog):
     made = mill.made(pdf_of(*LAW, password="chia-khoa"))
     assert said(made) == ["password"]
@@ -79,6 +80,7 @@ def test_a_password_opens_a_pdf_and_rests_nowhere(mill: Mill, caplog):
     assert "chia-khoa" not in caplog.text
 
 
+@pytest.mark.slow
 @needs("bubblewrap", "libreoffice")
 def test_without_debians_parts_pdfs_work_and_scans_are_read_later(mill: Mill, monkeypatch):
     with monkeypatch.context() as bare:
@@ -114,6 +116,7 @@ def test_the_clerk_is_told_which_sheets_of_a_scan_are_blurred(mill: Mill):
     ]
 
 
+@pytest.mark.slow
 def test_a_long_file_lets_others_go_first(mill: Mill, monkeypatch):
     monkeypatch.setattr(making, "TURN_SECONDS", 0)
     long, short = mill.start(pdf_of("1", "2", "3")), mill.start(pdf_of("một"))
@@ -156,6 +159,7 @@ def test_a_child_that_crashes_is_told_from_one_that_the_server_stops(how, why):
             child.ask(bool, "unlock", "")
 
 
+@pytest.mark.slow
 @pytest.mark.no_cover
 @pytest.mark.parametrize(
     "how", [signal.SIGKILL, pytest.param(signal.SIGTERM, marks=pytest.mark.long)]

@@ -36,6 +36,7 @@ def clamd() -> Iterator[str]:
                 daemon.kill()
 
 
+@pytest.mark.slow
 def test_an_infected_file_is_deleted_and_a_clean_one_passes(mill: Mill, clamd: str):
     mill.settings = replace(mill.settings, clamd_socket=clamd)
     infected = mill.made(pdf_of("một") + MARK)

@@ -34,7 +34,7 @@ if TYPE_CHECKING:
     from tests.office.documents.papers import Papers
     from tests.office.secretariat import Secretariat
 
-pytestmark = [pytest.mark.asyncio(loop_scope="session"), pytest.mark.timeout(120)]
+pytestmark = [pytest.mark.slow, pytest.mark.asyncio(loop_scope="session"), pytest.mark.timeout(120)]
 
 PICTURES = ROOT / "artefacts/presenting"
 SCREENS = {"desk": ("/desk", 1366, 768), "hall": ("/display", 1920, 1080)}

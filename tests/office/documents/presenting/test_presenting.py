@@ -117,6 +117,7 @@ def test_only_what_is_issued_to_all_is_presented_and_only_by_the_desk_or_the_spe
     assert (now.person, now.page, now.pages) == (SECRETARY, 3, 3)
 
 
+@pytest.mark.slow
 async def test_a_display_gets_the_presented_page_alone_until_it_is_withdrawn_or_doors_close(
     office: Secretariat, papers: Papers
 ) -> None:

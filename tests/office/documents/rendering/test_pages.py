@@ -136,6 +136,7 @@ def test_a_blank_page_is_no_scan():
     assert (page.scanned, page.paragraphs) == (False, [])
 
 
+@pytest.mark.slow
 def test_a_signed_scan_is_read_although_it_has_a_line_of_text():
     made = blank_pdf()
     made.add_page()

@@ -69,6 +69,7 @@ def test_ocr_may_mistake_the_accents():
     assert [_has_stamp(text, True) for text in ("| TÔI MẶT |", "MÂT", "MẤT")] == [True, True, False]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("text", "ink", "slant", "more"),
     [
@@ -88,6 +89,7 @@ def test_a_rubber_stamp_is_found(text, ink, slant, more):
     assert has_framed_stamp(stamped(scan(), text, ink, slant, **more))
 
 
+@pytest.mark.slow
 def test_other_rubber_stamps_are_left_alone():
     sheet = scan()
     for number, text in enumerate(("HỎA TỐC", "DỰ THẢO", "BẢO MẬT", "MẬT ĐỘ", "MẶT TRẬN")):
@@ -111,6 +113,7 @@ def test_a_picture_of_a_stamp_on_a_typed_page_is_found():
     assert _is_stamped(bytes(made.output()))
 
 
+@pytest.mark.slow
 def test_a_stamp_that_was_added_as_an_annotation_is_found():
     ink = saved(stamped(scan(), "MẬT").crop((130, 200, 330, 300)), "JPEG")
     drawing = b"100 0 0 50 0 0 cm /I Do"

@@ -1,5 +1,7 @@
 """What a tablet gets from a real hub, and what it does not."""
 
+import pytest
+
 from hub.auth.doors import Door
 from office.documents.rules import Kind
 from tests.office.documents.papers import TEXT, Papers
@@ -64,6 +66,7 @@ def test_the_first_version_that_was_issued_is_told_as_such(
     assert tablet.get(f"/shelf/versions/{third}").json()["document"]["first"] == 2
 
 
+@pytest.mark.slow
 def test_a_draft_another_groups_a_withdrawn_version_and_a_guess_all_look_like_nothing(
     office: Secretariat, papers: Papers
 ) -> None:

@@ -78,6 +78,7 @@ def test_zips_are_bounded():
     assert refusal(read, xml, limit=26_999)[0] == "zip_bomb"
 
 
+@pytest.mark.slow
 def test_a_zip_damaged_anywhere_is_refused_or_still_right(tmp_path):
     good = zipped({"u.txt": b"xin chao"})
     for place in range(4, len(good)):
@@ -113,6 +114,7 @@ def test_a_long_name_keeps_its_extension():
     assert len(name.encode()) <= 255
 
 
+@pytest.mark.slow
 def test_fifty_megabytes_pass_through_three(tmp_path):
     (large := tmp_path / "large").write_bytes(random.Random(1).randbytes(1 << 20) * 50)
     sent = replace(DOCUMENT, attachments=(Attachment(NAME, large, "application/pdf"),))

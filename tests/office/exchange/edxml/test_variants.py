@@ -80,6 +80,7 @@ FORGIVEN = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", VARIANTS)
 def test_a_variant_says_the_same(name):
     assert read(varied(*VARIANTS[name])) == DOCUMENT
@@ -157,6 +158,7 @@ def test_dtds_and_entities_are_refused(tmp_path, encoding):
         assert refusal(read, xml.decode().encode(encoding)) == ("dtd",)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("before", "piece", "count"),
     [

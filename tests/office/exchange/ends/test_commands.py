@@ -71,6 +71,7 @@ def test_a_mistyped_identifier_is_named_and_leaves_no_tray(typed, tmp_path, monk
     assert sorted(tray.parent.rglob("*")) == [tray, tray / "one.xml"]
 
 
+@pytest.mark.slow
 def test_a_running_simulator_goes_away_and_comes_back(typed, monkeypatch):
     command = [sys.executable, "-m", "hub", "exchange", "simulate", "--port", "0", "--json"]
     with subprocess.Popen(command, stdout=subprocess.PIPE) as child:

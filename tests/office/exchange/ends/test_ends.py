@@ -175,6 +175,7 @@ def test_a_body_keeps_only_its_own_units(axis):
     assert not theirs.waiting()
 
 
+@pytest.mark.slow
 def test_the_second_council_answers_with_statuses_and_a_letter(axis):
     send(axis[0], to=(SECOND_COUNCIL,), answers=())
     *steps, reply, last = taken(axis[0])

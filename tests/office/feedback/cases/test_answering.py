@@ -54,6 +54,7 @@ def test_a_lead_finds_its_case_and_answers_once_from_the_place(street):
     assert street.mark(1) == "handling"
 
 
+@pytest.mark.slow
 def test_the_centre_returns_an_answer_and_publishes_it_after_its_photos(street):
     street.routed()
     lead, clerk, house = street.official(), street.house.clerk, street.house
@@ -152,6 +153,7 @@ def test_the_centre_enters_an_answer_with_the_day_of_its_paper(street):
     assert (street.mark(1), street.case(1)["done_on"]) == ("declined", paper)
 
 
+@pytest.mark.slow
 def test_a_lead_asks_for_time_asks_the_reporter_and_hands_back(street):
     street.routed()
     lead, clerk, due = street.official(), street.house.clerk, street.case(1)["due"]

@@ -138,6 +138,7 @@ def test_only_the_slip_opens_the_question_and_replies(street, home):
     assert street.house.rows(reporters, "reply") == [("Ngõ 4",)]
 
 
+@pytest.mark.slow
 def test_the_slip_reopens_and_confirms_but_not_through_the_lead(street, home):
     house, centre = street.house, street.house.clerk
     visit = taken_down(own := house.signed_in(HA, Door.DESK))

@@ -2,6 +2,7 @@
 
 from datetime import date, timedelta
 
+import pytest
 from sqlalchemy import select
 
 from hub.auth.doors import DAY
@@ -136,6 +137,7 @@ def test_the_centre_steers_a_case(street):
     assert of(street, case, "due", "title", "public") == (until, "Mới", False)
 
 
+@pytest.mark.slow
 def test_a_reopened_case_gets_another_person_or_body(street):
     house, case = street.house, street.routed()
     street.answer(case)
@@ -155,6 +157,7 @@ def test_a_reopened_case_gets_another_person_or_body(street):
     assert of(street, case, "body", "unit") == street.health
 
 
+@pytest.mark.slow
 def test_the_list_agrees_with_the_marks(street):
     house, clerk = street.house, street.house.clerk
     junk, case, answered = street.reported(), street.routed(contact=HOA), street.routed()

@@ -24,6 +24,7 @@ from tests.hub.meeting.sentences import CLERK
 from tests.office.secretariat import ONE
 
 
+@pytest.mark.slow
 def test_the_migrations_of_all_packages_make_the_declared_tables(office_db):
     for file in ROOT.rglob("tables.py"):
         import_module(".".join(file.relative_to(ROOT.parent).with_suffix("").parts))
@@ -36,6 +37,7 @@ def test_the_migrations_of_all_packages_make_the_declared_tables(office_db):
     assert not declared().tables.keys() & live.tables.keys()  # they share one PostgreSQL schema
 
 
+@pytest.mark.slow
 def test_a_generated_migration_makes_what_was_missing(tmp_path):
     engine, file = office_engine(tmp_path), tmp_path / "v0001_all.py"
     with engine.connect() as connection:

@@ -12,6 +12,8 @@ from office.kit.database.tables import changed_rows, changes, strikes
 from office.kit.database.verify import verify_tables
 from office.kit.striking import strike
 
+pytestmark = pytest.mark.slow
+
 HOA = By("hoa", "127.0.0.1")
 
 

@@ -128,6 +128,7 @@ def test_damage_is_found_and_mended_by_the_same_file(backoffice, clerk):
     assert (clerk.open(FILE).content, backoffice.rows(attachments, "id")) == (PDF, [(1,)])
 
 
+@pytest.mark.slow
 def test_the_clean_up_takes_only_what_nothing_has_needed_for_long(backoffice, clerk, monkeypatch):
     def left_on(day):
         monkeypatch.setattr(queue, "queue_time", lambda _: backoffice.now + day * DAY)

@@ -8,7 +8,7 @@ from tests.browsing import faults
 from tests.office.kit.files.sending import GUEST, PDF, add_guest
 from tests.pace import PATIENCE_MS
 
-pytestmark = pytest.mark.timeout(180)
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(180)]
 
 
 @pytest.fixture

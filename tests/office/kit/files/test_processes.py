@@ -14,7 +14,7 @@ from tests.office.kit.files.sending import GUEST, PDF, add_guest, announce, patc
 from tests.office.secretariat import Visitor
 from tests.pace import PATIENCE
 
-pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(180)]
+pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(180)]
 
 
 def until(true):

@@ -47,6 +47,7 @@ def store(request, tmp_path, monkeypatch):
     server.stop()
 
 
+@pytest.mark.slow
 def test_a_store_keeps_lists_and_deletes(store):
     content = os.urandom(6 << 20)  # S3 gets it in two parts
     with tempfile.TemporaryFile() as file:

@@ -11,6 +11,8 @@ from hub.settings import Settings
 from office.kit.jobs import JobKind, enqueue, queue
 from office.kit.jobs.worker import Worker
 
+pytestmark = pytest.mark.slow
+
 WORKER = """
 import sys, threading
 from hub.__main__ import main

@@ -1,5 +1,6 @@
 """Reading one's notices, and saying where they are mailed."""
 
+import pytest
 from playwright.sync_api import Browser, expect
 
 from db.engine import write
@@ -49,6 +50,7 @@ def test_address_and_topics_are_kept_and_test_mails_are_bounded(backoffice: Back
         assert clerk.fill_in(SETTINGS, trial="1").status_code == status
 
 
+@pytest.mark.slow
 @on_sqlite
 def test_the_drawer_leaves_what_is_being_typed(backoffice: BackOffice, chromium: Browser) -> None:
     tell(backoffice, "100 tệp")

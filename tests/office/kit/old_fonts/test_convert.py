@@ -50,6 +50,7 @@ def test_unicode_is_left_alone(font: str, beside: dict[str, str]) -> None:
     assert column([*UNICODE, *beside], font)[: len(UNICODE)] == UNICODE
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("font", ["", ".VnTime", "VNI-Times"])
 def test_no_word_of_the_catalogue_is_changed(font: str) -> None:
     files = sorted((Path(catalogue.__file__).parent / "vi").glob("*.json"))

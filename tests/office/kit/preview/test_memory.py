@@ -14,6 +14,8 @@ from tests.hub.cli.typed import asked
 from tests.office.session.importing.lists import LIST
 from tests.servers import Postgres
 
+pytestmark = pytest.mark.slow
+
 NAMES, TITLES = Layout("people", {"A": "name"}), Layout("agenda", {"B": "title"})
 
 

@@ -70,6 +70,7 @@ def test_good_rows_go_in_once_and_a_bad_one_waits_until_it_is_mended(backoffice)
     ]
 
 
+@pytest.mark.slow
 @on_sqlite
 def test_a_row_added_since_the_preview_is_not_doubled_unless_the_clerk_says_so(backoffice):
     clerk = backoffice.clerk

@@ -15,7 +15,7 @@ from tests.office.kit.register.test_files import MESSY
 from tests.office.test_in_browser import LOOKS, look_at
 from tests.pace import PATIENCE_MS
 
-pytestmark = [pytest.mark.timeout(300), on_sqlite]
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(300), on_sqlite]
 
 
 def sign_in(page, backoffice, **more: str) -> None:

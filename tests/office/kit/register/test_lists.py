@@ -45,6 +45,7 @@ def test_order_search_and_filters_are_vietnamese_on_both_databases(backoffice):
     assert "Không có kết quả cho 2 điều kiện" in backoffice.clerk.text()
 
 
+@pytest.mark.slow
 @pytest.mark.no_cover
 def test_none_one_a_hundred_and_five_thousand_rows(backoffice):
     clerk, names = backoffice.clerk, numbered(5000)
@@ -79,6 +80,7 @@ def test_a_view_is_one_s_own_or_the_office_s(backoffice):
     assert "Sẽ dự 0 Riêng 1 Lưu cách xem này" in clerk.text()
 
 
+@pytest.mark.slow
 def test_an_act_on_all_pages_is_a_job_that_may_run_twice_and_is_undone(backoffice):
     stock(backoffice, *numbered(101), "An")
     clerk = backoffice.clerk

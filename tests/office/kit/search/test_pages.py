@@ -4,6 +4,8 @@ import re
 from html import unescape
 from urllib.parse import urlencode
 
+import pytest
+
 from hub.meeting.agenda.programme import ChangeItem
 from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.sitting.session import OpenSitting
@@ -72,6 +74,7 @@ def test_a_phone_number_is_found_however_it_is_written(backoffice) -> None:
     assert found(clerk, "0912 345 678") == found(clerk, "+84912345678") == [f"{LIST}/1"]
 
 
+@pytest.mark.slow
 def test_a_chair_without_a_post_searches_and_opens_every_link(office: Secretariat) -> None:
     chair = office.opens().visitor(CHAIR)
     assert f"{ONE}/transcripts" in found(chair, "transcripts")

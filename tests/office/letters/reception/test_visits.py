@@ -66,6 +66,7 @@ def hear(clerk: Visitor, visit: int, **typed: str) -> int:
     return fill(clerk, f"{VISITS}/{visit}/hearing", **typed)
 
 
+@pytest.mark.slow
 def test_numbers_are_called_and_each_visit_ends_in_the_register(backoffice, clerk):
     with change(backoffice.office, THE_HUB, backoffice.now) as c:
         petitions.add(
@@ -138,6 +139,7 @@ def shown(visitor: Visitor, path: str) -> str:
     return visitor.text()
 
 
+@pytest.mark.slow
 def test_a_correction_is_a_new_line_and_a_denouncer_is_masked_in_the_old_one(backoffice, clerk):
     arrive(clerk, **LUC | {"name": "Trương Đình Lộc"}, subject="Đơn của Trương Đình Lực")
     assert fill(clerk, f"{VISITS}/1/edit", name=LUC["name"]) == 303
@@ -209,6 +211,7 @@ def attach_and_open(backoffice: BackOffice, clerk: Visitor, files: str, token: s
     assert backoffice.rows(looks, "person", "field")[-1] == (CLERK, "scan")
 
 
+@pytest.mark.slow
 def test_a_long_recording_is_sealed_on_its_way_and_when_kept(backoffice, clerk):
     arrive(clerk, point="Trụ sở xã")
     turn(clerk, 1, "called")

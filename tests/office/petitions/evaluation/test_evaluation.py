@@ -128,6 +128,7 @@ def test_a_day_that_has_come_brings_a_petition_back(province):
     assert province.house.rows(answers, "verdict") == [("Quá hẹn.",)]
 
 
+@pytest.mark.slow
 def test_every_place_of_a_family_is_asked_and_one_denial_reopens_it(province):
     lead, member = province.petition(), province.visitor("ban")
     merged = {"state": "merged", "merged_into": lead}

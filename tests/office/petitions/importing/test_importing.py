@@ -5,6 +5,7 @@ from collections import Counter
 from datetime import date, timedelta
 from pathlib import Path
 
+import pytest
 from sqlalchemy import select
 
 from hub.__main__ import main
@@ -72,6 +73,7 @@ def test_the_shell_names_faulty_rows_and_files(tmp_path: Path, capsys) -> None:
         assert "kn.csv" in capsys.readouterr().err
 
 
+@pytest.mark.slow
 def test_the_published_totals_are_reproduced(tmp_path: Path, capsys) -> None:
     for counts in ((264, 0, 0), (0, 264, 0)):
         assert _import(real_path("petitions.csv"), tmp_path, "--json") == 0

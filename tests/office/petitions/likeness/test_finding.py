@@ -5,6 +5,7 @@ import json
 import re
 from datetime import date
 
+import pytest
 from sqlalchemy import select
 
 from office.kit.changes import change
@@ -80,6 +81,7 @@ def test_a_merged_petition_leaves_its_pairs_to_its_head(office_db):
     assert swept(office_db) == {(head, old)}
 
 
+@pytest.mark.slow
 def test_the_flagged_pairs_of_the_shared_set_are_found(office_db):
     wanted = set(map(frozenset, json.loads(real("petitions.expected.json"))["near_duplicates"]))
     with change(office_db, THE_HUB, 0) as c:

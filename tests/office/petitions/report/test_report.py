@@ -76,6 +76,7 @@ def test_rows_add_up_and_a_commune_takes_in_its_forerunners(province):
         assert {sum(it.total for it in figures.by(by)) for by in DIMENSIONS} == {6}
 
 
+@pytest.mark.slow
 def test_each_number_opens_a_list_of_as_many(province):
     clerk, links = province.house.clerk, set()
     assert "bằng 33,33" in clerk.open(clerk.follow(clerk.open(f"{REPORT}s"))).text
@@ -91,6 +92,7 @@ def test_each_number_opens_a_list_of_as_many(province):
     assert "Không có kiến nghị nào thuộc" in clerk.open(f"{REPORT}?round=9").text
 
 
+@pytest.mark.slow
 def test_the_paper_has_the_office_s_words_and_is_submitted_once(province):
     house, clerk = province.house, province.house.clerk
     clerk.open(wording := f"{REPORT}/wording?{QUERY}")
@@ -117,6 +119,7 @@ def test_the_paper_has_the_office_s_words_and_is_submitted_once(province):
     assert 'name="signer"' not in clerk.page
 
 
+@pytest.mark.slow
 def test_the_files_hold_the_figures_and_no_formula(province):
     member = province.visitor("ban")
     book = load_workbook(io.BytesIO(member.open(f"{REPORT}/file?kind=xlsx").content))

@@ -53,6 +53,7 @@ def test_a_letter_has_the_offices_words_and_the_ticked_petitions(desk) -> None:
     assert desk.read(first, "state") == ("classified",)
 
 
+@pytest.mark.slow
 def test_a_clerk_sends_by_a_letter_signed_in_ink(desk) -> None:
     clerk, house, first = desk.clerk, desk.house, desk.add("Thiếu bác sĩ.")
     paper, left = desk.submit(first), desk.add("Hết thuốc.")
@@ -104,6 +105,7 @@ def test_an_annulled_letter_frees_its_petitions(desk) -> None:
     assert house.rows(notice, "key")[-1] == ("answering.notice_annulled",)
 
 
+@pytest.mark.slow
 def test_a_letter_whose_petition_has_changed_is_not_issued(desk) -> None:
     clerk, first = desk.clerk, desk.add("Sửa cầu.", ROADS)
     paper = desk.submit(first, address="vt@sxd.example")

@@ -6,6 +6,7 @@ from collections import Counter
 from datetime import date
 from unicodedata import normalize
 
+import pytest
 from sqlalchemy import Engine
 
 from office.kit.changes import change
@@ -116,6 +117,7 @@ def body_of(line: dict[str, str]) -> str:
     return MERGED.get(line["co_quan_giai_quyet"], line["co_quan_giai_quyet"])
 
 
+@pytest.mark.slow
 def test_the_shared_petitions_are_guessed_from_words_and_from_practice(office_db: Engine) -> None:
     lines = list(csv.DictReader(io.StringIO(real("petitions.csv").decode("utf-8-sig"))))
     earlier, later = lines[:139], lines[139:]

@@ -3,6 +3,7 @@
 from datetime import date
 from io import BytesIO
 
+import pytest
 from sqlalchemy import select
 
 from hub.auth.doors import Door
@@ -120,6 +121,7 @@ def holders(backoffice, *words):
     return {name for name, rows in whole.items() if any(it in rows for it in words)}
 
 
+@pytest.mark.slow
 def test_a_denunciation_leaves_no_word_with_the_petitions(backoffice, tmp_path):
     said = "Bà Lý Thị Quyên tố cáo cán bộ địa chính vòi phong bì."
     clerk = given(backoffice, f"{BRIDGE} {said}", f"Lại chuyện phong bì: {said}")

@@ -30,6 +30,8 @@ from tests.office.signing.signed import row_of, signed_and_issued
 from tests.pace import PATIENCE
 from tests.servers import wait_until
 
+pytestmark = pytest.mark.slow
+
 PAGE = f"{ONE}/annexes"
 EXTRACTS = select(outgoing).filter_by(series=EXTRACT).order_by(outgoing.c.id)
 BY = By(CLERK, "")

@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 
     from playwright.sync_api import Browser, Page
 
-pytestmark = pytest.mark.timeout(180)
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(180)]
 ARTEFACTS = Path(__file__).resolve().parents[4] / "artefacts/archive"
 AXE_READS_STYLES = re.compile(r"Connecting to 'file:[^']*\.css' violates")
 SOON = {"timeout": PATIENCE_MS}

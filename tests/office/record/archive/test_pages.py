@@ -51,6 +51,7 @@ def gold_keys(visitor: Visitor) -> list[str]:
     return re.findall(r'class="key gold[^>]*>([^<]*)', visitor.open(PAGE).text)
 
 
+@pytest.mark.slow
 def test_a_zip_is_made_fetched_and_gone_once_an_item_is_secret(
     office: Secretariat, tmp_path: Path
 ) -> None:
@@ -95,6 +96,7 @@ def test_during_a_vote_the_page_says_why_not(office: Secretariat) -> None:
     assert "A vote is not declared yet" in clerk.page
 
 
+@pytest.mark.slow
 def test_today_asks_for_the_archive_until_it_is_made(tmp_path: Path, plain: Path) -> None:
     with secretariat(shutil.copytree(plain.parent / "data", tmp_path / "data")) as office:
         enrol(office.hub.doors, Held().meeting, office.hub.clock.now())

@@ -9,7 +9,7 @@ from tests.browsing import faults
 from tests.office.record.minutes.desk import MINUTES, MORNING, secretary_of, write
 from tests.pace import PATIENCE_MS
 
-pytestmark = pytest.mark.timeout(180)
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(180)]
 
 
 @contextmanager

@@ -45,7 +45,7 @@ from tests.office.record.minutes.desk import (
 from tests.office.secretariat import ONE, read_pdf
 from tests.office.signing.signed import signed_and_issued
 
-pytestmark = pytest.mark.timeout(240)
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(240)]
 
 
 def rows(papers, table):

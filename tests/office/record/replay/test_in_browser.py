@@ -28,7 +28,7 @@ if TYPE_CHECKING:
     from tests.office.secretariat import Secretariat
 
 __all__ = ["context"]
-pytestmark = pytest.mark.timeout(180)
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(180)]
 MINUTE = 60 * SECOND
 
 

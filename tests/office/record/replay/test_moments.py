@@ -137,6 +137,7 @@ def test_what_did_not_exist_then_is_said_to_be_missing(past: Past) -> None:
     assert past.moment(2, screen=Screen.TABLET, person="C1").picture.withheld == "no_tablet"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("path", JOURNALS, ids=lambda path: path.stem)
 def test_every_stored_journal_is_looked_back_at_with_few_checkpoints(
     path: Path, monkeypatch: pytest.MonkeyPatch

@@ -15,6 +15,8 @@ from office.record.resolutions.demo import MAKE
 from office.record.resolutions.records import HUB
 from office.record.resolutions.resolution import resolutions_of
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.timeout(240)
 def test_the_demonstration_has_resolutions_in_several_states(office, papers):

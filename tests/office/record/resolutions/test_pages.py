@@ -35,7 +35,7 @@ from tests.office.secretariat import ONE, read_pdf
 from tests.pace import PATIENCE
 from tests.servers import wait_until
 
-pytestmark = pytest.mark.timeout(240)
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(240)]
 READY, SIGNING = "Ready to submit", "Waits for certification"
 PAYING = "Ủy ban nhân dân cấp xã chi trả trong 15 ngày, với hộ nghèo trong 07 ngày."
 

@@ -74,6 +74,7 @@ def test_a_text_is_found_and_marked_until_it_is_confirmed(office: Secretariat) -
         assert page not in visitor.page
 
 
+@pytest.mark.slow
 def test_colleagues_lose_nothing_of_each_other(office: Secretariat) -> None:
     first, _ = written(office)
     office.hub.start()
@@ -93,6 +94,7 @@ def test_colleagues_lose_nothing_of_each_other(office: Secretariat) -> None:
     assert said(office) == {first: Said("Hộ thuê đất. Trưởng <thôn> ký.", confirmed=False)}
 
 
+@pytest.mark.slow
 def test_without_a_model_speeches_are_typed(office: Secretariat) -> None:
     first, second = written(office)
     office.hub.start()
@@ -111,6 +113,7 @@ def test_without_a_model_speeches_are_typed(office: Secretariat) -> None:
     assert first not in said(office)
 
 
+@pytest.mark.slow
 def test_a_secret_takes_its_words_with_it(office: Secretariat) -> None:
     _, second = written(office)
     office.hub.start()
@@ -134,6 +137,7 @@ def is_on_disk(office: Secretariat, word: bytes) -> bool:
     return any(word in one.read_bytes() for one in office.hub.data.glob(f"{OFFICE_FILE}*"))
 
 
+@pytest.mark.slow
 def test_a_broken_model_and_made_up_words_are_called_so(
     office: Secretariat, tmp_path: Path
 ) -> None:

@@ -59,6 +59,7 @@ def sitting(office: Secretariat, *script: tuple[str, Told]) -> list[str]:
     return [one.id for one in whole.export.speeches]
 
 
+@pytest.mark.slow
 def test_words_are_timed_and_a_bad_clip_stops_no_other(office: Secretariat, model: Path) -> None:
     damaged, heard, silent = ids = sitting(office, *SPEAKS * 3)
     for one, sound in zip(ids, (None, spoken(), bytes(96_000)), strict=True):
@@ -94,6 +95,7 @@ def test_closed_and_secret_speeches_are_passed_over(office: Secretariat, model: 
             assert secret in {one.speech for one in unwritten(c.connection, settings)}
 
 
+@pytest.mark.slow
 def test_a_child_that_takes_too_long_is_ended(tmp_path: Path, model: Path) -> None:
     os.mkfifo(tmp_path / "endless")
     with (
@@ -108,6 +110,7 @@ def test_what_is_lacking_is_named(tmp_path: Path, model: Path) -> None:
     assert [lack(Settings(speech_model=one)) for one in folders] == ["setting", "files", ""]
 
 
+@pytest.mark.slow
 def test_a_process_with_a_model_yields_to_others_and_opens_no_connection(model: Path) -> None:
     script = f"""
 import os, socket

@@ -79,6 +79,7 @@ def test_the_clerk_makes_groups_shares_out_and_appoints(office: Secretariat) -> 
     assert "Tổ thảo luận số 3" not in clerk.text()
 
 
+@pytest.mark.slow
 def test_what_cannot_be_is_refused_on_the_page_and_changes_nothing(office: Secretariat) -> None:
     office.opens(planned(), *discussed())
     clerk = clerk_of(office)

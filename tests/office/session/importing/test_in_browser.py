@@ -8,7 +8,7 @@ from tests.hub.meeting.sentences import plan
 from tests.office.secretariat import Secretariat
 from tests.office.test_in_browser import LOOKS, look_at, signed_in
 
-pytestmark = pytest.mark.timeout(180)
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(180)]
 
 
 def press(page: Page, key: str) -> None:

@@ -145,6 +145,7 @@ def test_plan_of_a_session_that_has_begun_is_not_replaced(office: Secretariat) -
     assert len(office.meeting().agenda) == 4
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("roles", [["administrator"], ["technician"]])
 def test_only_an_administrator_brings_in_more_rights(office: Secretariat, roles: list[str]) -> None:
     office.opens()
@@ -168,6 +169,7 @@ def damaged() -> bytes:
     return template_xlsx()[:-200]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("content", [lambda: b"", lambda: b"\x00\x01nonsense", damaged])
 def test_a_file_that_is_none_is_told_and_nothing_breaks(
     office: Secretariat, content: Callable[[], bytes]

@@ -1,5 +1,7 @@
 """The clerk answers and corrects in the preview; only what she has seen is stored."""
 
+import pytest
+
 from hub.meeting.sitting.session import OpenSitting
 from office.session.importing.work import MOST_FILES
 from tests.hub.meeting.sentences import CHAIR, plan
@@ -23,6 +25,7 @@ def test_a_changed_answer_is_shown_before_it_is_stored(office: Secretariat) -> N
     assert not guest.mandate
 
 
+@pytest.mark.slow
 def test_typing_outlasts_other_keys_and_stays_text(office: Secretariat) -> None:
     page = Preview(office.opens().visitor("C1"), PROGRAMME, LIST.replace("1981", "<i>19y1"))
     assert "<i>" not in page.clerk.page
@@ -38,6 +41,7 @@ def test_typing_outlasts_other_keys_and_stays_text(office: Secretariat) -> None:
     assert voters(office)[2] == "Kiều Đình Toàn"
 
 
+@pytest.mark.slow
 def test_an_unreadable_file_is_replaced_and_an_error_corrected_in_place(
     office: Secretariat,
 ) -> None:
@@ -50,6 +54,7 @@ def test_an_unreadable_file_is_replaced_and_an_error_corrected_in_place(
     assert list(office.meeting(2).sittings.values())[-1].starts.startswith("2027-07-10")
 
 
+@pytest.mark.slow
 def test_a_programme_alone_borrows_people_until_a_list_is_added(office: Secretariat) -> None:
     page = Preview(office.opens().visitor("C1"), PROGRAMME)
     assert "85 will vote" in page.clerk.text()
@@ -71,6 +76,7 @@ def test_a_list_alone_goes_into_the_session_that_is_chosen(office: Secretariat) 
     assert sum(one.mandate for one in after.people.values()) == 3
 
 
+@pytest.mark.slow
 def test_columns_are_remembered_until_they_are_forgotten(office: Secretariat) -> None:
     clerk = office.opens().visitor("C1")
     page = Preview(clerk, PROGRAMME, LIST)
@@ -87,6 +93,7 @@ def test_columns_are_remembered_until_they_are_forgotten(office: Secretariat) ->
     assert (page.press(), office.meeting(2).number) == (TWO, events)
 
 
+@pytest.mark.slow
 def test_what_a_colleague_stored_meanwhile_is_not_doubled_nor_replaced_unseen(
     office: Secretariat,
 ) -> None:

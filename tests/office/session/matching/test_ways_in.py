@@ -75,6 +75,7 @@ def test_a_doubt_ends_an_update_until_the_likely_answer_is_accepted(tmp_path: Pa
     assert "Trần Văn Cương → Trần Văn Cường" in asked(*words, "--accept").stderr
 
 
+@pytest.mark.slow
 @needs("terminal")
 def test_a_terminal_is_asked(tmp_path: Path) -> None:
     keys, terminal = pty.openpty()

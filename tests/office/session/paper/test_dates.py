@@ -51,6 +51,7 @@ def test_a_paper_printed_before_seven_is_of_today() -> None:
         assert "06:00:00 10/03/2027" in made.foot, made.key
 
 
+@pytest.mark.slow
 @pytest.mark.no_cover
 def test_files_say_when_they_were_made() -> None:
     made = papers()[0]

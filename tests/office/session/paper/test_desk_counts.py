@@ -58,6 +58,7 @@ def test_a_proof_is_for_one_entry_of_one_person_at_one_desk(office: Secretariat)
         assert 'href="/desk?session=1"' in chair.browser.get(page).text
 
 
+@pytest.mark.slow
 def test_nobody_else_gets_one_and_wrong_pins_leave_the_chair_signed_in(office: Secretariat) -> None:
     office.opens(None, *rated())
     chair, clerk = Desk(office, CHAIR), Desk(office, CLERK)

@@ -79,6 +79,7 @@ def test_roll_call_is_ticked_as_recorded_and_empty_where_it_is_not(office: Secre
     assert office.audited(Act.EXPORTED) == [("C1", "session-1"), ("C1", "session-1")]
 
 
+@pytest.mark.slow
 def test_named_sheet_lists_whoever_may_vote_and_shows_no_choice(office: Secretariat) -> None:
     office.opens(None, *sitting())
     said = printed(office, "S1", "named", "?item=3")
@@ -87,6 +88,7 @@ def test_named_sheet_lists_whoever_may_vote_and_shows_no_choice(office: Secretar
     assert "Biểu quyết" in said
 
 
+@pytest.mark.slow
 def test_ballots_are_as_many_as_present_and_name_nobody(office: Secretariat) -> None:
     office.opens(plan(demonstration=True), *sitting())
     said = printed(office, "C1", "ballots", "?item=3")
@@ -99,6 +101,7 @@ def test_ballots_are_as_many_as_present_and_name_nobody(office: Secretariat) -> 
     assert clerk.open(f"{PAPER}/nothing").status_code == 400
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("sheet", ["roll", "named", "minutes"])
 def test_every_page_of_a_demonstrations_paper_says_so(office: Secretariat, sheet: str) -> None:
     office.opens(plan(demonstration=True), *sitting())
@@ -148,6 +151,7 @@ def test_what_was_entered_anew_meanwhile_is_not_confirmed(office: Secretariat) -
     assert second.fill_in(f"{COUNTS}/{vote}/confirm").status_code == 303
 
 
+@pytest.mark.slow
 def test_minutes_hold_the_figures_but_no_verdict_before_it_is_declared(
     office: Secretariat,
 ) -> None:

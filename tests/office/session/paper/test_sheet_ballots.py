@@ -72,6 +72,7 @@ def test_where_names_are_struck_out_there_is_no_box() -> None:
     assert "Bình" in pages(made)[0]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("persons", "copies", "sheets"), [(3, 4, 2), (12, 2, 2), (30, 3, 3), (60, 2, 4)]
 )
@@ -96,6 +97,7 @@ def test_how_a_wrong_line_counts_is_said_as_the_council_has_settled() -> None:
     assert "cả phiếu không hợp lệ" in ballot(rated(1))[1].hint
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("title", "more"), [("Bầu cử", ""), ("Bầu lại", ". Bầu lại")])
 def test_a_second_round_names_its_round_and_the_seats_left(title: str, more: str) -> None:
     hall = Electing().planned(DEPUTY).named("pct", "Bình", "Chi", "Dũng").listed()

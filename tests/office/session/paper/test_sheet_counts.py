@@ -156,6 +156,7 @@ def words_of(content: bytes) -> str:
     return " ".join([*(line.text for line in file.paragraphs), *cells])
 
 
+@pytest.mark.slow
 def test_the_record_is_ready_to_sign_as_pdf_and_as_word_file(office: Secretariat) -> None:
     office.opens(None, *rated())
     vote = current(office.meeting())

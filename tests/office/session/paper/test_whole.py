@@ -35,6 +35,7 @@ def bare(text: str) -> str:
     return unicodedata.normalize("NFC", "".join(text.split()))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "block",
     [
@@ -63,6 +64,7 @@ def pictured(pdf: bytes) -> Image.Image:
     return Image.open(io.BytesIO(done.stdout))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("on_card", [False, True])
 def test_a_breve_stands_above_the_hat(on_card: bool) -> None:
     made = (as_line(one) if on_card else as_pdf(a_sheet(Text(one))) for one in ("E", "Ê", "Ê̆"))
@@ -89,6 +91,7 @@ def of_lines(kind: str, count: int) -> Block:
     return Text("\n".join(lines)) if kind == "text" else Facts(tuple(("A", one) for one in lines))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", ["text", "facts", "grid"])
 def test_signatures_stand_below_what_they_sign(kind: str) -> None:
     lengths = set()

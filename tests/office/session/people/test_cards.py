@@ -85,6 +85,7 @@ def test_the_pin_on_the_slip_lets_in_and_the_earlier_one_does_not(office: Secret
     assert office.audited(Act.CARD_ISSUED) == [("C1", "A5")]
 
 
+@pytest.mark.slow
 def test_those_not_chosen_keep_what_they_have(office: Secretariat) -> None:
     clerk = office.opens().visitor("C1")
     kept = pin_on(issue(clerk, "A6"))
@@ -104,6 +105,7 @@ def test_whoever_has_none_is_ticked_and_nobody_chosen_is_told(office: Secretaria
     assert clerk.fill_in(ISSUE, person="T1").status_code == 400
 
 
+@pytest.mark.slow
 @pytest.mark.no_cover
 def test_the_whole_council_is_printed_at_once_five_on_a_sheet(office: Secretariat) -> None:
     names = [one for one in people() if one.mandate]
@@ -163,6 +165,7 @@ def test_digits_of_a_card_stand_nowhere_in_words() -> None:
     assert printed().card not in read_pdf(cards_pdf([printed()], PRINTING))
 
 
+@pytest.mark.slow
 def test_a_refused_printing_leaves_the_earlier_cards_good(office: Secretariat) -> None:
     clerk = office.opens().visitor("C1")
     kept = pin_on(issue(clerk, "A5"))
@@ -174,6 +177,7 @@ def test_a_refused_printing_leaves_the_earlier_cards_good(office: Secretariat) -
         comes_in(office, "A5", "000000" if kept != "000000" else "000001")
 
 
+@pytest.mark.slow
 def test_a_second_press_ends_no_card_and_a_yes_is_good_once(office: Secretariat) -> None:
     clerk = office.opens().visitor("C1")
     form = clerk.open(PAGE).text
@@ -194,6 +198,7 @@ def test_of_two_prints_at_once_the_later_is_refused(office: Secretariat) -> None
     assert comes_in(office, "A5", first[0].pin)
 
 
+@pytest.mark.slow
 def test_a_guest_whose_post_is_given_as_guest_is_called_so_once(office: Secretariat) -> None:
     guests = (replace(one, title="Invitee") if one.id == "I1" else one for one in people())
     clerk = office.opens(plan(people=tuple(guests))).visitor("C1")

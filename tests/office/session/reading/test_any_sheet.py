@@ -12,7 +12,8 @@ from office.session.reading.commands import plan_of
 from office.session.reading.headings import SCHEMA
 from tests.office.session.reading.typed import LIST, PROGRAMME, TITLE, grid, read
 
-pytestmark = pytest.mark.no_cover  # slow when traced, and other tests pass the same lines
+# slow when traced, and other tests pass the same lines
+pytestmark = [pytest.mark.slow, pytest.mark.no_cover]
 
 CELLS = (
     "|||||<|^|1|1|2|3|2.1|I|a|-|nt|x|²|Lê Thị Diệu|Ông Ngô Bá Thiện|Hoa|Chủ tịch HĐND|"

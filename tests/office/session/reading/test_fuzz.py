@@ -51,6 +51,7 @@ def sound(reading: Reading) -> None:
             place_of(problem, language)
 
 
+@pytest.mark.slow
 @given(values | times)
 def test_any_value_is_understood_or_told(value: object) -> None:
     for understand in (cells.as_text, cells.as_whole, cells.as_date, cells.as_clock,
@@ -61,6 +62,7 @@ def test_any_value_is_understood_or_told(value: object) -> None:
     assert isinstance(cells.shown(value), str)
 
 
+@pytest.mark.slow
 @given(st.dictionaries(st.sampled_from(TABLES), values | st.lists(records, max_size=5)))
 @patient
 def test_any_json_is_read_to_the_end(tables: dict[str, Any]) -> None:
@@ -94,6 +96,7 @@ rows = st.lists(st.lists((scalars | times).map(writable), max_size=10), max_size
 headings = st.lists(st.sampled_from([*AGENDA, *DELEGATES]) | st.text(max_size=8).map(writable))
 
 
+@pytest.mark.slow
 @given(rows, rows, headings)
 @patient
 def test_any_cells_are_read_to_the_end(
@@ -106,12 +109,14 @@ def test_any_cells_are_read_to_the_end(
 GOOD = workbook()
 
 
+@pytest.mark.slow
 @given(st.integers(0, len(GOOD) - 1), st.binary(min_size=1, max_size=4))
 @patient
 def test_any_damage_to_the_package_is_survived(place: int, damage: bytes) -> None:
     sound(read_session(GOOD[:place] + damage + GOOD[place + len(damage) :]))
 
 
+@pytest.mark.slow
 @given(st.sampled_from(ZipFile(io.BytesIO(GOOD)).namelist()), st.data())
 @patient
 def test_any_damage_inside_the_package_is_survived(name: str, data: st.DataObject) -> None:

@@ -289,6 +289,7 @@ def test_what_does_not_matter_does_not_disturb() -> None:
     assert told(workbook(change=decorate)) == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("rows", [0, 1000, 1001])
 @pytest.mark.no_cover
 def test_tables_of_any_length(rows: int) -> None:

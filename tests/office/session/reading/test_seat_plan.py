@@ -120,6 +120,7 @@ def test_an_empty_council_has_an_empty_hall() -> None:
     assert generated_plan([]).seats == ()
 
 
+@pytest.mark.slow
 @given(st.integers(1, 140), st.integers(0, 40), st.sampled_from(["", "A{}", "{}", "Z{:03}"]))
 def test_everybody_sits_apart_and_within_the_plan(here: int, away: int, label: str) -> None:
     people = [*delegates(here, label=label), *delegates(away, room="HT")]

@@ -28,6 +28,7 @@ def gist(reading: Reading) -> tuple[object, ...]:
     return delegates, items, schedule(reading), plan.session.start, plan.session.end
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", SAME.split())
 def test_a_file_is_read_like_the_clean_one_without_a_question(name: str) -> None:
     reading = read(name)
@@ -40,6 +41,7 @@ def test_an_inserted_item_stays_in_its_row() -> None:
     assert [it.label for it in read("inserted-item-numbered-last").plan.agenda] == list("12384567")
 
 
+@pytest.mark.slow
 def test_the_limits_are_those_of_the_manual() -> None:
     delegates, other = (SCHEMA.tables[it].most for it in ("delegates", "agenda"))
     manual = (ROOT / "docs/session-file.md").read_text(encoding="utf-8")

@@ -27,7 +27,7 @@ if TYPE_CHECKING:
     from hub.meeting.sitting.session import Plan
     from tests.office.secretariat import Secretariat
 
-pytestmark = pytest.mark.timeout(120)
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
 ARTEFACTS = Path(__file__).resolve().parents[4] / "artefacts/office"
 LOOKS = [("desktop", "light", "vi"), ("tablet", "dark", "vi"), ("phone", "dark", "en")]
 LONG = "Nguyễn Hoàng Phương Thảo Nguyên Công Tằng Tôn Nữ Thị"

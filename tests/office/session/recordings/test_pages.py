@@ -65,6 +65,7 @@ def is_over(visitor: Visitor) -> bool:
     return bool(visitor.browser.get(f"{B1}/progress").json()["over"])
 
 
+@pytest.mark.slow
 def test_a_hub_cuts_what_was_recorded_and_the_page_plays_it(office: Secretariat) -> None:
     opened = held(office.hub)
     recording = recorded(office.hub, opened)
@@ -84,6 +85,7 @@ def test_a_hub_cuts_what_was_recorded_and_the_page_plays_it(office: Secretariat)
     assert "webm#t=1.0" in clerk.page
 
 
+@pytest.mark.slow
 def test_no_file_that_holds_a_secret_item_is_listed_or_served(office: Secretariat) -> None:
     recording = recorded(office.hub, held(office.hub))
     assert make(office).returncode == 0
@@ -106,6 +108,7 @@ def test_no_file_that_holds_a_secret_item_is_listed_or_served(office: Secretaria
                 c.delete(paper_items, mark)
 
 
+@pytest.mark.slow
 def test_any_part_of_a_file_is_served_and_only_what_is_kept_is_noted(
     office: Secretariat,
 ) -> None:
@@ -131,6 +134,7 @@ def test_any_part_of_a_file_is_served_and_only_what_is_kept_is_noted(
         assert clerk.browser.get(f"{B1}/{other}").status_code in (400, 404), other
 
 
+@pytest.mark.slow
 @pytest.mark.no_cover
 def test_who_only_listens_can_not_have_it_cut_again(office: Secretariat) -> None:
     recorded(office.hub, held(office.hub))
@@ -147,6 +151,7 @@ def test_who_only_listens_can_not_have_it_cut_again(office: Secretariat) -> None
     until(lambda: is_over(clerk))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("until_then", "said"), [(12, "not over"), (-5, "not been opened")])
 @pytest.mark.no_cover
 def test_a_sitting_that_is_not_over_is_told_as_such(

@@ -8,7 +8,7 @@ from tests.hub.meeting.sentences import CLERK, plan
 from tests.office.secretariat import ONE, Secretariat
 from tests.office.test_in_browser import signed_in
 
-pytestmark = pytest.mark.timeout(120)
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
 
 
 def test_a_phone_opens_the_hall_at_its_middle(chromium: Browser, office: Secretariat) -> None:

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+import pytest
+
 from hub.auth.audit import Act
 from hub.catalogue import LANGUAGES, catalogue
 from hub.meeting.rules.setting_table import TABLE
@@ -64,6 +66,7 @@ def test_only_what_was_changed_on_the_form_is_changed(office: Secretariat) -> No
     assert len(office.audited(Act.SETTINGS_CHANGED)) == 3
 
 
+@pytest.mark.slow
 def test_a_value_out_of_range_changes_nothing_and_is_told_beside_its_field(
     office: Secretariat,
 ) -> None:
@@ -105,6 +108,7 @@ def test_once_open_a_reason_is_needed_and_what_binds_is_the_chairs(office: Secre
     assert not office.meeting().settings.quorum_needed
 
 
+@pytest.mark.slow
 def test_a_rule_of_the_councils_own_is_added_and_dropped(office: Secretariat) -> None:
     clerk = office.opens().visitor("C1")
     clerk.open(PAGE)
@@ -124,6 +128,7 @@ def test_a_rule_that_takes_the_laws_place_keeps_its_name(office: Secretariat) ->
     assert found["majority_of_total"].citation == OWN_RULE["citation"]
 
 
+@pytest.mark.slow
 def test_a_rule_never_met_without_law_or_seen_before_another_change_is_refused(
     office: Secretariat,
 ) -> None:

@@ -82,6 +82,7 @@ def test_a_refused_plan_keeps_its_ticks_and_a_saved_one_is_undone(house):
     assert house.rows(visits, "id") == []
 
 
+@pytest.mark.slow
 def test_those_who_go_and_the_host_hear_of_each_change_once(house):
     clerk = house.clerk
     plan(clerk, [SON, "Khách Mời", HA], day="ngày mai")
@@ -103,6 +104,7 @@ def test_those_who_go_and_the_host_hear_of_each_change_once(house):
     assert clerk.open(f"{ONE}/edit").status_code == 400
 
 
+@pytest.mark.slow
 def test_each_sending_counts_once_and_a_late_copy_changes_nothing(house, monkeypatch):
     plan(house.clerk, [SON])
     phone = Phone(house)
@@ -170,6 +172,7 @@ def record_of(clerk):
         return paper.read("word/document.xml").decode(), len(photos)
 
 
+@pytest.mark.slow
 def test_a_closed_record_stays_as_it_is_and_keeps_what_comes_late(house):
     plan(clerk := house.clerk, [SON], gathering="Sân trụ sở")
     phone = Phone(house)

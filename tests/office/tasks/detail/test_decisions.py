@@ -2,6 +2,8 @@
 
 import re
 
+import pytest
+
 from hub.auth.doors import Door
 from office.tasks import extending
 from office.tasks.assigning import Origin
@@ -115,6 +117,7 @@ def test_a_slip_in_the_deadline_is_corrected_until_more_time_is_asked_for(shop):
     assert fill(clerk, "redate", due=f"{right + DAY:%d/%m/%Y}", remark="Che đi.") == 400
 
 
+@pytest.mark.slow
 def test_a_task_is_corrected_handed_over_ended_and_opened_again(shop):
     clerk, task = shop.house.clerk, shop.give(helping=(shop.roads,))
     shop.judge(shop.report(task, "partly_done"))
@@ -138,6 +141,7 @@ def test_a_task_is_corrected_handed_over_ended_and_opened_again(shop):
         assert shop.read(task, "status") == ("partly_done",)
 
 
+@pytest.mark.slow
 def test_only_whoever_gave_a_task_decides_and_only_about_its_own_reports(shop):
     clerk, task, other = shop.house.clerk, shop.give(days=-3), shop.give()
     clerk.open(ONE)

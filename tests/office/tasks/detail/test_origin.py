@@ -1,5 +1,7 @@
 """A task shows the thread through its source, and leads back into the hall."""
 
+import pytest
+
 from office.kit.changes import change
 from office.ledger.following import follow
 from office.ledger.linking import Link
@@ -39,6 +41,7 @@ def test_each_source_shows_the_other_steps_of_its_thread(shop):
         assert [it in house.clerk.text() for it in steps] == shown, subject
 
 
+@pytest.mark.slow
 def test_looking_back_leads_to_the_moment_or_says_that_there_is_none(office):
     plan, script = session()
     clerk = office.opens(plan, *script).visitor(CLERK)

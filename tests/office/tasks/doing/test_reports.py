@@ -2,6 +2,8 @@
 
 import re
 
+import pytest
+
 from hub.auth.doors import DAY as A_DAY
 from office.kit.derived_columns import blank
 from office.kit.registry import pages
@@ -151,6 +153,7 @@ def test_nor_is_typing_lost_to_a_withdrawal_or_a_change_of_helpers(shop):
     assert shop.house.rows(reports, "task", "state") == [(own, "sent"), (helped, "sent")]
 
 
+@pytest.mark.slow
 def test_an_outside_body_has_three_areas_and_finds_only_its_own(shop):
     shop.report(shop.give("Nạo vét kênh Zeta", lead=shop.roads), body=shop.roads, text="Zeta")
     for days in range(5):

@@ -95,6 +95,7 @@ def then_it_is_issued_and_annulled(shop, task, clerk, official):
     assert official.open(sent).status_code != 200
 
 
+@pytest.mark.slow
 def test_a_paper_is_withdrawn_and_papers_from_elsewhere_climb_to_the_council(shop):
     task, clerk = late(shop), shop.house.clerk
     with shop.change() as c:
@@ -133,6 +134,7 @@ def then_it_climbs(shop, task, clerk):
     assert clerk.open(f"{path_of(timely)}/steps/urge").status_code == 400
 
 
+@pytest.mark.slow
 def test_an_explanation_is_asked_given_refused_and_then_accepted_from_paper(shop):
     task, clerk, official = late(shop), shop.house.clerk, shop.official()
     front, explain = path_of(task), f"/office/work/{task}/explain"

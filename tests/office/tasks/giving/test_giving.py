@@ -4,6 +4,7 @@ import re
 from datetime import date
 from html import unescape
 
+import pytest
 from sqlalchemy import select
 
 from office.deadlines.counting import Deadlines
@@ -116,6 +117,7 @@ def the_held_ones_follow(shop, address):
     assert "đang giữ" not in clerk.text()
 
 
+@pytest.mark.slow
 def test_a_person_corrects_adds_and_leaves_out(shop):
     clerk = shop.house.clerk
     address, again = instruct(clerk, "Sở Y tế mua xe"), f"{NEW}?instruction=1"
@@ -152,6 +154,7 @@ def only_sound_lines_go(shop, address):
     assert shop.official().open(address).status_code == 403
 
 
+@pytest.mark.slow
 def test_articles_and_promises_reach_the_ledger_and_leave_with_a_secret(shop):
     house, clerk = shop.house, shop.house.clerk
     held, resolution = hall.hold(house.doors.engine), hall.issue(house.office, "q")
@@ -199,6 +202,7 @@ def two_papers(shop):
     return order
 
 
+@pytest.mark.slow
 def test_a_paper_with_tasks_is_no_second_todo(shop):
     house, clerk = shop.house, shop.house.clerk
     own = shop.found("Phòng Tổng hợp", CLERK, "office")

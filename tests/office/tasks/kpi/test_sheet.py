@@ -63,6 +63,7 @@ def counts(visitor, address: str) -> list[int]:
     return [int(count) for _, count in found]
 
 
+@pytest.mark.slow
 def test_an_extension_explains_and_each_count_opens_its_list(shop, clerk):
     # Extended of the missed, then part and whole: tasks, recommendations; then petitions.
     assert counts(clerk, f"{KPI}?period=2025-1") == [1, 2, 1, 3, 1, 1, 2, 3, 2, 2, 4]
@@ -76,6 +77,7 @@ def test_an_extension_explains_and_each_count_opens_its_list(shop, clerk):
         assert clerk.open(KPI + address).status_code == 400
 
 
+@pytest.mark.slow
 def test_the_files_hold_the_same_figures(clerk):
     from openpyxl import load_workbook
 

@@ -2,6 +2,8 @@
 
 from datetime import date
 
+import pytest
+
 from hub.auth.doors import Door
 from office.kit.rights.tables import deputy, post
 from office.kit.tables.cells import written
@@ -56,6 +58,7 @@ def test_the_deputy_is_told_and_the_giver_warned_until_it_is_removed(shop: Works
     assert "chưa có người làm thay" in warned(shop, SON, 5)
 
 
+@pytest.mark.slow
 def test_a_body_is_missed_without_its_head_or_all_its_people(shop: Workshop) -> None:
     employ(shop, HA)
     son, ha = shop.official(), shop.house.signed_in(HA, Door.DESK)

@@ -99,6 +99,7 @@ def test_a_view_is_saved_and_its_export_says_what_is_overdue(eight):
     assert (late[10].value, done[10].value) == ("Quá hạn", "Hoàn thành")
 
 
+@pytest.mark.slow
 def test_every_figure_of_the_board_and_of_a_body_opens_that_many_tasks(eight):
     clerk = eight.house.clerk
     assert listed(clerk, BOARD) == [1, 2, 3, 8]
@@ -149,6 +150,7 @@ def test_a_week_that_cannot_be_read_is_this_one(typed):
     assert monday_of(typed, date(2027, 7, 30)) == date(2027, 7, 26)
 
 
+@pytest.mark.slow
 def test_today_and_search_lead_whoever_assigned_and_their_deputy(eight):
     house, clerk = eight.house, eight.house.clerk
     eight.give(days=-1)

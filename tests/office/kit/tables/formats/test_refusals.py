@@ -89,6 +89,7 @@ def spoilt(data: bytes, chance: random.Random) -> bytes:
     return data[:at] + chance.randbytes(2) + data[at + 2 :]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "name", ["workbook.xlsx", "workbook.xls", "workbook.ods", "workbook.xml", "document.docx"]
 )
@@ -100,6 +101,7 @@ def test_a_spoilt_file_is_read_or_refused(name: str) -> None:
             msgspec.msgpack.encode(open_file(spoilt(saved(name), chance)))
 
 
+@pytest.mark.slow
 def test_no_letter_of_a_text_is_lost_however_it_is_punctuated() -> None:
     chance = random.Random(7)
     for _ in range(500):
