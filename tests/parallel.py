@@ -69,9 +69,9 @@ def supervise(session, workers, files):
         worker = running[ready[0]]
         match worker.receive():
             case "next", _:
-                # A third of the workers start at the heavy end. Such tests slow each other down,
+                # One worker in four starts at the heavy end. Such tests slow each other down,
                 # and none of them should be left running alone when all else is done.
-                take = files.pop if workers.index(worker) % 3 else files.popleft
+                take = files.pop if workers.index(worker) % 4 else files.popleft
                 worker.connection.send(take() if files and not session.shouldfail else [])
             case "started", test:
                 worker.test = test

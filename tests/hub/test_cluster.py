@@ -100,6 +100,7 @@ async def test_a_named_vote_over_three_hubs(hubs: list[Hub], redis: RedisServer,
         assert desk.parts["vote"]["tally"]["in_favour"] == 85
 
 
+@pytest.mark.slow
 async def test_a_secret_vote_over_three_hubs_is_counted_once(
     hubs: list[Hub],
 ) -> None:

@@ -12,7 +12,7 @@ from tests.hub.cli.running import children_of, gone, running, status_of
 from tests.hub.cli.typed import asked, done, stopped, typed
 from tests.hub.served import Hub, free_port
 
-pytestmark = [pytest.mark.timeout(120), pytest.mark.no_cover]
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(120), pytest.mark.no_cover]
 
 ROLES = [
     "administrator",
@@ -38,7 +38,6 @@ def demo(data: Path, *more: str) -> list[str]:
     return ["demo", "--data", str(data), "--port", str(free_port()), *more]
 
 
-@pytest.mark.slow
 def test_one_line_tells_a_script_every_way_in_and_each_is_open(tmp_path: Path) -> None:
     data = tmp_path / "data"
     with running(*demo(data, "--json")) as served:
@@ -63,7 +62,6 @@ def test_one_line_tells_a_script_every_way_in_and_each_is_open(tmp_path: Path) -
         assert gone(children)
 
 
-@pytest.mark.slow
 def test_a_killed_demonstration_leaves_no_simulation_behind(tmp_path: Path) -> None:
     with running(*demo(tmp_path / "data", "--json")) as served:
         served.told()
@@ -90,7 +88,6 @@ def test_a_second_start_goes_on_where_the_first_was(tmp_path: Path) -> None:
     assert [one["name"] for one in first["people"]] == [one["name"] for one in second["people"]]
 
 
-@pytest.mark.slow
 def test_people_are_told_with_links_and_pictures_of_them(tmp_path: Path) -> None:
     with running(*demo(tmp_path / "data", "--links")) as served:
         lines = [served.line()]
@@ -130,7 +127,6 @@ def test_a_folder_that_is_served_is_refused_to_another(tmp_path: Path) -> None:
             assert "Another process serves the folder" in stopped(answer)
 
 
-@pytest.mark.slow
 def test_a_real_session_is_no_demonstration(tmp_path: Path) -> None:
     hub = Hub(tmp_path / "data")
     hub.prepare()

@@ -63,6 +63,7 @@ def test_a_large_package_is_not_loaded(tmp_path):
     assert signature_of(file, Settings()) == Signature(Verdict.LARGE)
 
 
+@pytest.mark.slow
 @on_sqlite
 def test_the_clerk_reads_it_and_the_readers_warnings(both, tmp_path):
     us = both[0]

@@ -39,6 +39,7 @@ def test_an_entry_found_secret_later_keeps_only_its_number(backoffice, tmp_path,
     assert traces(tmp_path, *words) == []
 
 
+@pytest.mark.slow
 def test_a_pdf_that_is_cut_off_does_not_go_out_but_a_padded_one_does(backoffice):
     whole, page = pdf_of("Báo cáo"), f"{OUT}/{issue(backoffice.clerk, 'Báo cáo')}"
     attach(backoffice, page, whole[:-40])

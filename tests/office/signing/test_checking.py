@@ -77,6 +77,7 @@ def test_a_change_is_caught_and_named(tamper, since, once_signed, trusting):
     assert report.signatures[0].lines("vi")[0] != report.signatures[0].lines("en")[0]
 
 
+@pytest.mark.slow
 def test_a_later_signature_does_not_heal_a_change(authority, trusting):
     first = by_person(unsigned(SECRETARY, CHAIR), SECRETARY, authority.key("secretary"), trusting)
     both = by_person(updated(first, add_page), CHAIR, authority.key("chair"), trusting)

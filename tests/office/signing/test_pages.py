@@ -140,6 +140,7 @@ def test_a_remote_service_seals_with_one_code(bureau, authority, pinned):
     assert list(authority.grants.values()) == [0] * (3 if pinned else 1)
 
 
+@pytest.mark.slow
 @only_once
 def test_a_paper_is_returned_with_a_reason_by_whoever_has_it(bureau):
     paper, chair = bureau.submit(CHAIR), bureau.chair
@@ -164,6 +165,7 @@ def test_papers_of_other_sessions_and_state_secrets_stay_hidden(bureau):
     assert bureau.secretary.browser.get(f"/office/signing/{other}/pdf").status_code == 200
 
 
+@pytest.mark.slow
 @only_once
 def test_each_step_leads_to_the_next_and_leaves_no_unread_notice(bureau, authority):
     first, second, chair = bureau.submit(CHAIR), bureau.submit(CHAIR), bureau.chair
@@ -193,6 +195,7 @@ def test_an_issued_paper_asks_to_be_sent_and_an_annulled_one_is_not_called_valid
     assert "Chữ ký hợp lệ" not in clerk.text()
 
 
+@pytest.mark.slow
 @only_once
 def test_any_file_is_checked_on_the_page(bureau, once_signed):
     clerk, path = bureau.clerk, "/office/signing/check"

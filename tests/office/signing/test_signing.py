@@ -42,6 +42,7 @@ def test_an_issued_paper_is_valid_with_confirmed_times(issued, trusting, authori
     assert authority.asked == [], "a check asks no server"
 
 
+@pytest.mark.slow
 def test_the_page_shows_names_number_and_date_in_the_decrees_colours(issued):
     words = " ".join(read_pdf(issued).split())
     assert all(one in words for one in ("TRẦN THỊ THƯ", "07/BB-HĐND", "+07:00", " tháng "))

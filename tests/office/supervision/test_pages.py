@@ -188,6 +188,7 @@ def test_a_wrong_entry_is_undone_and_each_year_has_its_own_programme(shop):
         assert "Thuốc" not in clerk.text()
 
 
+@pytest.mark.slow
 def test_the_demonstration_has_a_supervision_at_each_stage(shop):
     add_demo_supervisions(shop.house.site)
     clerk = shop.house.clerk

@@ -158,6 +158,7 @@ def test_units_come_from_a_list_without_doubling(backoffice, admin) -> None:
     assert backoffice.rows(unit, "kind") == [("department",), ("commune",)]
 
 
+@pytest.mark.slow
 @on_sqlite
 def test_a_list_without_first_days_doubles_no_dated_unit(backoffice, admin) -> None:
     assert send(admin, "/new", name="Ban Dân tộc", kind="committee", first_day="30/4/2026") == 303

@@ -90,6 +90,7 @@ def test_nothing_is_found_that_may_not_be_read_or_is_replaced_or_gone(shelf: Pap
     assert found(shelf, "song tram") == []
 
 
+@pytest.mark.slow
 def test_a_search_says_when_there_may_be_more(papers: Papers) -> None:
     papers.add(["Đê"] * (MOST_PAGES + 1))
     with papers.office.connect() as connection:

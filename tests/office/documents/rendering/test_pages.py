@@ -105,6 +105,7 @@ def test_words_keep_their_places_on_a_turned_and_cropped_page(turn):
     assert (_texts(page), _is_inked(page)) == (["Điều 1. Phạm vi"], True)
 
 
+@pytest.mark.slow
 def test_an_old_font_that_the_pdf_lacks_is_drawn_in_vietnamese(bundled):
     made = blank_pdf()
     made.add_page()

@@ -104,6 +104,7 @@ def test_a_stamp_on_a_grey_scan_is_found(frame):
     assert _is_stamped(pdf_of(sheet))
 
 
+@pytest.mark.slow
 def test_a_picture_of_a_stamp_on_a_typed_page_is_found():
     made = blank_pdf()
     made.add_page()

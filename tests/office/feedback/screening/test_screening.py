@@ -97,6 +97,7 @@ def test_a_name_in_the_words_takes_a_recorded_look(street):
     assert street.house.rows(looks, "reason") == [("Gọi lại cho […]",)]
 
 
+@pytest.mark.slow
 def test_letters_and_secrets_leave_nothing_here(street):
     house, photo = street.house, street.photo()
     denounced = street.reported(said="Tôi tố cáo ông Ba.", contact=HOA, photos=(photo,))

@@ -152,6 +152,7 @@ def test_every_place_of_a_family_is_asked_and_one_denial_reopens_it(province):
     assert ("ban", "denied") in province.notices()
 
 
+@pytest.mark.slow
 def test_after_a_return_only_those_who_denied_are_asked_again(province):
     lead, member, there = province.petition(), province.visitor("ban"), province.visitor("khesen")
     other = province.petition("Khe Sến", state="merged", merged_into=lead)

@@ -126,6 +126,7 @@ def test_a_letter_whose_petition_has_changed_is_not_issued(desk) -> None:
     assert desk.house.rows(links, "paper", "address") == [(again, "vt@sxd.example")]
 
 
+@pytest.mark.slow
 def test_all_are_submitted_at_once_and_central_ones_go_to_the_delegation(desk) -> None:
     clerk, _ = desk.clerk, desk.add("Sửa cầu.", ROADS)
     desk.add("Hạ tuổi hưu.", "Bộ Nội vụ", level="central")

@@ -32,6 +32,8 @@ if TYPE_CHECKING:
 
     from tests.servers import Postgres
 
+pytestmark = pytest.mark.slow
+
 AKN = {"a": NAMESPACE}
 
 
@@ -168,7 +170,6 @@ def test_nothing_closed_or_secret_is_in_it(guarded: Path, schema: etree.XMLSchem
         schema.assertValid(etree.parse(file))
 
 
-@pytest.mark.slow
 def test_signed_papers_stay_out_once_their_item_is_secret(plain: Path, tmp_path: Path) -> None:
     data = shutil.copytree(plain.parent / "data", tmp_path / "data")
     mark_secret(data, "nq")
@@ -178,7 +179,6 @@ def test_signed_papers_stay_out_once_their_item_is_secret(plain: Path, tmp_path:
         assert (words in before, words in after) == (True, False), words
 
 
-@pytest.mark.slow
 def test_only_the_whole_record_of_it_is_restored(guarded: Path, tmp_path: Path) -> None:
     fresh, whole = tmp_path / "fresh", tmp_path / "whole"
     assert "--whole" in stopped(asked("restore", guarded, "--data", fresh))
@@ -196,7 +196,6 @@ def test_only_the_whole_record_of_it_is_restored(guarded: Path, tmp_path: Path) 
     assert made["head"] in done(asked("restore", whole, "--data", fresh))
 
 
-@pytest.mark.slow
 def test_restored_it_gives_the_same_archive(plain: Path, tmp_path: Path) -> None:
     fresh, again = tmp_path / "fresh", tmp_path / "again"
     head = facts_of(plain)["head"]["digest"]

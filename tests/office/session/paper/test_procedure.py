@@ -105,6 +105,7 @@ def test_the_minutes_of_the_vote_on_the_whole_list_its_issues() -> None:
     ]
 
 
+@pytest.mark.slow
 def test_the_programmes_versions_say_who_changed_what_by_which_vote() -> None:
     world = Agenda(agenda_change="reason")
     world.voted()

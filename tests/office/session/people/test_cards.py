@@ -156,6 +156,7 @@ def test_the_code_on_the_card_is_the_cards_digits() -> None:
     assert [[dark(across, down) for across in size] for down in size] == wanted
 
 
+@pytest.mark.slow
 def test_a_card_without_pin_and_a_pin_without_card_print_their_half_only() -> None:
     assert "055940" not in read_pdf(cards_pdf([printed(pin="")], PRINTING))
     assert "Số đại biểu" not in read_pdf(cards_pdf([printed(card="")], PRINTING))

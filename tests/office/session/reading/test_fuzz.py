@@ -70,6 +70,7 @@ def test_any_json_is_read_to_the_end(tables: dict[str, Any]) -> None:
     sound(read_session(json.dumps(document).encode("utf-8", "replace")))
 
 
+@pytest.mark.slow
 @given(st.sampled_from(TABLES[1:6]), st.data())
 @patient
 def test_one_strange_value_in_a_good_session(table: str, data: st.DataObject) -> None:

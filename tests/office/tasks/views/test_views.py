@@ -84,6 +84,7 @@ def test_a_link_lists_exactly_its_tasks(eight):
     assert listed(clerk, "/office/tasks?sort=-code") == [8, 7, 5, 4, 3, 2, 1]
 
 
+@pytest.mark.slow
 @on_sqlite
 def test_a_view_is_saved_and_its_export_says_what_is_overdue(eight):
     clerk = eight.house.clerk

@@ -73,6 +73,7 @@ def test_huge_merged_areas_are_refused(area: str) -> None:
     assert_names(limits.MERGED_LIMIT, with_rows(FIRST + LAST, merged(area)))
 
 
+@pytest.mark.slow
 def test_what_would_swell_is_refused_with_its_limit() -> None:
     assert_names(limits.FILE_LIMIT // limits.MB, b"a" * (limits.FILE_LIMIT + 1))
     assert_names(limits.CELLS_LIMIT, ods(REPEATED.format(10**6, 16_384, "<p>x</p>")))
