@@ -26,7 +26,7 @@ NOT_TYPED = ("ini", "jinja", "json", "nginx", "python", "text", "toml", "yaml")
 # One command: lines that end with a backslash go on, and a text is read up to its last word.
 COMMAND = re.compile(r"(?:.*<<-?'?(\w+)'?\n(?:.*\n)*?\1\n|(?:.*\\\n)*.*\n)")
 COMMENT = re.compile(r"(?:^|\s+)# .*$", re.MULTILINE)
-TARGET = re.compile(r'^(?P<name>\w+):.*?##[^;\n]*(?:; (?P<more>ARGS=".*?"))?', re.MULTILINE)
+TARGET = re.compile(r'^(?P<name>[\w-]+):.*?##[^;\n]*(?:; (?P<more>ARGS=".*?"))?', re.MULTILINE)
 
 
 class Typed(NamedTuple):
