@@ -37,3 +37,10 @@ def test_one_that_is_behind_does_not_bring_an_earlier_reign_back(tmp_path: Path)
     remembering(tmp_path, Reign(7, 2))
     behind.note(alone=True)
     assert remembered(tmp_path) == Reign(7, 2)
+
+
+def test_going_on_with_one_copy_is_remembered_until_there_are_two_again(tmp_path: Path) -> None:
+    succession = remembering(tmp_path, Reign(7, 1))
+    for alone in (True, False):
+        succession.note(alone=alone)
+        assert remembered(tmp_path) == Reign(7, 1, alone=alone)

@@ -137,3 +137,10 @@ def test_a_session_brought_forward_takes_its_deadline_along(office_db, send):
     with office_db.connect() as connection:
         summons = records.draft_of(connection, 1, MEETING, date(2026, 11, 20), "vi")
     assert summons.details.answer_by == date(2026, 12, 8)
+
+
+@on_sqlite
+def test_replies_are_due_a_week_before_the_opening(office_db):
+    with office_db.connect() as connection:
+        summons = records.draft_of(connection, 1, MEETING, date(2026, 11, 10), "vi")
+    assert summons.details.answer_by == date(2026, 12, 1)

@@ -69,7 +69,6 @@ def test_an_unknown_body_is_named_holds_up_nobody_and_gets_the_paper_once_it_is_
     assert "chưa gửi được" not in read(us.clerk, "/office")
 
 
-@pytest.mark.slow
 @on_sqlite
 def test_a_recall_reaches_the_others_when_a_body_has_left_the_axis(both, axis):
     us, them = both

@@ -84,7 +84,9 @@ def test_silence_is_no_confirmation_and_closed_without_proof_stands_apart(street
         street.answer(case, proof=case == shown)
         street.do(resolving.publish, case)
     street.do(resolving.confirm, confirmed)
-    street.pass_days(8)
+    street.pass_days(7)
+    assert street.mark(shown) == street.mark(bare) == Mark.WAITING
+    street.pass_days(1)
     marks = [street.mark(it) for it in (shown, bare, confirmed)]
     assert marks == [Mark.PROVEN, Mark.UNPROVEN, Mark.CONFIRMED]
 

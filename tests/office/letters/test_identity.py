@@ -76,7 +76,6 @@ def assert_no_page_tells(clerk):
     assert not tells(read_pdf(clerk.browser.get(f"{PATH}/1/papers/1/pdf").content))
 
 
-@pytest.mark.slow
 def test_one_field_is_shown_to_a_permit_for_a_reason_and_recorded(backoffice):
     clerk = backoffice.clerk
     receive(clerk, "denunciation")

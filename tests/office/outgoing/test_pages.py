@@ -135,6 +135,15 @@ def test_a_council_sets_its_code_and_the_numbers_to_go_on_from(backoffice):
 
 
 @on_sqlite
+def test_the_first_number_of_a_series_fixes_its_start(backoffice):
+    clerk = backoffice.clerk
+    issue(clerk, "V/v họp", "letter")
+    assert backoffice.rows(outgoing, "number") == [(1,)]
+    assert fill(clerk, f"{OUT}/numbers", type="letter", last="200").status_code == 400
+    assert "hổng số" in clerk.text()
+
+
+@on_sqlite
 def test_an_entry_is_corrected_but_keeps_its_series_once_numbered(backoffice):
     clerk = backoffice.clerk
     paper = enter(clerk, "sai", recipients="Sở Y tế")

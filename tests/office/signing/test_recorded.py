@@ -66,3 +66,6 @@ def test_the_first_certificate_of_a_name_that_another_has_waits(bureau, tmp_path
         with_file(bureau.chair, SIGN, issuer.file("chair"))
     assert "Có người khác cũng tên" in bureau.chair.refusal()
     assert recorded(bureau) == [(CHAIR.person, False)]
+    for act in ("confirm", "remove"):
+        assert decide(bureau.chair, 1, act).status_code >= 400
+        assert recorded(bureau) == [(CHAIR.person, False)]

@@ -127,6 +127,8 @@ def test_a_day_of_reception_is_its_hosts_alone_and_passes(reader):
     publish_all(street.house.clerk)
     assert "08:00–11:00 Phòng 2" in reader.read(ASKER)
     assert "Phòng 2" not in reader.read(f"/delegates/{delegate_key('A2')}")
+    street.house.now = int(datetime.combine(tomorrow, time(10), HALL_ZONE).timestamp()) * SECOND
+    assert "Phòng 2" in reader.read("/meetings?at=10")
     street.house.now = int(datetime.combine(tomorrow, time(11), HALL_ZONE).timestamp()) * SECOND
     assert "Phòng 2" not in reader.read("/meetings")
     street.pass_days(1)
