@@ -10,6 +10,7 @@ import msgspec
 from openpyxl import load_workbook
 
 from hub.meeting.questioning.promises import CapturePromise
+from hub.meeting.questioning.question_report import report
 from hub.meeting.questioning.questions import AskInWriting
 from hub.meeting.questioning.written_answers import DeferAnswer
 from hub.meeting.sitting.closed import DecidePrivacy
@@ -91,6 +92,7 @@ def test_what_is_late_is_told_as_of_a_day() -> None:
         (date(2027, 6, 30), 1, 0),
         (date(2027, 7, 1), 1, 1),
     ):
+        assert report(sitting.meeting, today).figures.promises_late == late
         made = told(sitting, today=today)
         assert (made.as_of, len(made.overdue), len(made.late)) == (
             today.isoformat(),
