@@ -92,6 +92,7 @@ async def test_exchange_a_paper_is_sent_and_enters_the_other_councils_register(c
     await user.follow("Gửi 1 nơi qua Trục")
     rounds(sender, receiver)
     await user.open(receiver.clerk, receiver.page_of("về đê điều"))
-    await user.follow("Tiếp nhận")
+    await user.press("Tiếp nhận, vào sổ")
+    await user.page.locator("a[href='/office/incoming/1']").last.wait_for()
     assert receiver.rows(inbox, "state") == [("accepted",)]
     assert receiver.rows(incoming, "serial", "notation") == [("1", "01/NQ-HĐND")]
