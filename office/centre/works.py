@@ -186,13 +186,24 @@ def _incoming(today: date) -> Shape:
     )
 
 
+# Built once: expressions that are cached elsewhere must all refer to the same subquery.
+_DOCUMENT_DATES = (
+    select(
+        versions.c.document,
+        func.min(versions.c.added_at).label("added"),
+        func.min(versions.c.issued_at).label("sent"),
+    )
+    .join(renditions)
+    .where(renditions.c.state != "erased")
+    .group_by(versions.c.document)
+    .having(func.count().filter(versions.c.state != VersionState.WITHDRAWN) > 0)
+    .subquery()
+)
+
+
 def _documents() -> Shape:
     """A document is done when it first goes out. Its title is its kind: a sitting may be closed."""
-    it, version = documents.c, versions.c
-    standing = func.count().filter(version.state != VersionState.WITHDRAWN) > 0
-    moments = func.min(version.added_at).label("added"), func.min(version.issued_at).label("sent")
-    kept = select(version.document, *moments).join(renditions).where(renditions.c.state != "erased")
-    own = kept.group_by(version.document).having(standing).subquery()
+    it, own = documents.c, _DOCUMENT_DATES
     subject = case((it.kind == Kind.VERIFICATION, VERIFICATIONS), else_=PAPERS)
     dated = (days.c.subject == subject) & (days.c.item == it.session)
     secret = exists().where(paper_items.c.session == it.session, paper_items.c.item == it.item)

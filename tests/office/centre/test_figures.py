@@ -252,3 +252,15 @@ def test_an_address_that_names_nothing_is_refused_in_words(backoffice):
     assert "Không có phạm vi này" in backoffice.clerk.open(f"{DESK}?scope=commune:9").text
     assert backoffice.clerk.open(f"{DESK}/file?kind=exe").status_code == 400
     assert "Không có việc nào" in read(backoffice.clerk, f"{LIST}?page=99&print=1&klass=late")
+
+
+def test_figures_are_right_after_other_days_were_looked_at(street):
+    """The cached counts outlive the cached shapes, and must still select from the same source."""
+    street.routed()
+    period = Period.around(street.today)
+    with street.house.office.connect() as connection:
+        before = Figures(connection, street.today).totals(period)
+        for days in range(1, 4):
+            for work in Work:
+                Figures(connection, street.today + days * DAY).backlog(work)
+        assert Figures(connection, street.today).totals(period) == before
