@@ -12,7 +12,7 @@ from office.exchange import signature
 from office.exchange.deciding import entry_for
 from office.exchange.overview import moment
 from office.incoming.book import double_of
-from office.signing.report import Report, Trust, Verdict
+from office.signing.report import Report, Since, Trust, Verdict
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
@@ -20,7 +20,12 @@ if TYPE_CHECKING:
     from sqlalchemy import Connection, Row
 
 GROUNDS = ("changed", "misaddressed", "broken", "double", "other")
-_AGAINST = {Verdict.CHANGED: "changed", Verdict.BROKEN: "broken", Verdict.ENCRYPTED: "broken"}
+_AGAINST = {
+    Verdict.CHANGED: "changed",
+    Verdict.DAMAGED: "changed",
+    Verdict.BROKEN: "broken",
+    Verdict.ENCRYPTED: "broken",
+}
 
 
 class Finding(NamedTuple):
@@ -73,7 +78,10 @@ def _signatures(file: Row[Any], language: str) -> Iterator[Finding]:
         yield Finding("late" if ground else "todo", headline, detail, ground)
         return
     last = report.signatures[-1]
-    signer = f"{last.called(language)}. {last.lines(language)[-1]}"
+    problems = {line: None for it in report.signatures for line in it.trust_problems(language)}
+    signer = " ".join([f"{last.called(language)}.", last.lines(language)[-1], *problems])
     yield Finding("done" if report.verdict is Verdict.VALID else "todo", headline, signer)
     pages = text(language, "exchange.file_pages", name=file.name, count=report.pages)
+    if any(it.since is Since.STAMPS for it in report.signatures):
+        pages = f"{pages} · {text(language, 'signing.since_stamps')}"
     yield Finding("done", text(language, "exchange.unchanged"), pages)

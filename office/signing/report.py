@@ -18,6 +18,7 @@ class Verdict(StrEnum):
     TEST = auto()  # unchanged, but a test certificate has signed
     UNTRUSTED = auto()  # unchanged, but nobody vouches for a signer
     CHANGED = auto()
+    DAMAGED = auto()  # a signature cannot be verified, so a change cannot be ruled out
     UNSIGNED = auto()
     ENCRYPTED = auto()
     BROKEN = auto()
@@ -41,10 +42,14 @@ class Since(StrEnum):
     PAGES = auto()
     OVERLAID = auto()
     OTHER = auto()
+    FORBIDDEN = auto()  # further signatures, which this one does not permit
     UNREADABLE = auto()
+    REWRITTEN = auto()  # the file was saved anew, so the signed bytes are gone
+    INVALID = auto()  # the digest matches, but the value does not fit the certificate
 
 
 HARMLESS = (Since.NOTHING, Since.SIGNATURES, Since.STAMPS)
+DAMAGE = (Since.UNREADABLE, Since.REWRITTEN, Since.INVALID)
 
 
 class Signature(Struct, frozen=True, kw_only=True):
@@ -57,6 +62,9 @@ class Signature(Struct, frozen=True, kw_only=True):
     pages: int = 0  # that it covers
     trust: Trust = Trust.UNKNOWN
     since: Since
+    missing_issuer: str = ""  # the authority whose certificate the operator has not listed
+    missing_issuer_url: str = ""  # as the file gives it, so it is never a link
+    weak_digest: bool = False
 
     @property
     def changed(self) -> bool:
@@ -65,7 +73,7 @@ class Signature(Struct, frozen=True, kw_only=True):
     def lines(self, language: str) -> list[str]:
         """Return what there is to say about it, the gravest first."""
         since = text(language, f"signing.since_{self.since}")
-        if self.since is Since.UNREADABLE:
+        if self.since in DAMAGE:
             return [since]
         clock = "stamped" if self.time_stamped else "claimed" if self.time else "unknown"
         time = f"{datetime.fromisoformat(self.time):%H:%M:%S %d/%m/%Y}" if self.time else ""
@@ -73,8 +81,18 @@ class Signature(Struct, frozen=True, kw_only=True):
             since,
             text(language, "signing.covers", pages=self.pages),
             text(language, f"signing.trust_{self.trust}", issuer=self.issuer),
+            *self.trust_problems(language),
             text(language, f"signing.time_{clock}", time=time),
         ]
+
+    def trust_problems(self, language: str) -> list[str]:
+        """Return the known reasons why the signer is not verified."""
+        found = [text(language, "signing.weak_digest")] if self.weak_digest else []
+        if self.missing_issuer:
+            found.append(text(language, "signing.missing_issuer", issuer=self.missing_issuer))
+        if self.missing_issuer_url:
+            found.append(text(language, "signing.missing_issuer_url", url=self.missing_issuer_url))
+        return found
 
     def called(self, language: str) -> str:
         """Return who signed, and as what if it is one of the organisation's three signatures."""
@@ -106,8 +124,8 @@ def verdict_on(signatures: tuple[Signature, ...]) -> Verdict:
     trust = {one.trust for one in signatures}
     if not signatures:
         return Verdict.UNSIGNED
-    if any(one.changed for one in signatures):
-        return Verdict.CHANGED
+    if faults := {one.since for one in signatures if one.changed}:
+        return Verdict.DAMAGED if faults.issubset(DAMAGE) else Verdict.CHANGED
     if Trust.TEST in trust:
         return Verdict.TEST
     return Verdict.VALID if trust == {Trust.TRUSTED} else Verdict.UNTRUSTED

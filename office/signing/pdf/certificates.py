@@ -15,6 +15,7 @@ from pyhanko_certvalidator.errors import PathError, RevokedError, ValidationErro
 from hub.meeting.base import Refused
 from hub.meeting.rules.day_count import HALL_ZONE
 from hub.meeting.sitting.names import fold
+from office.signing.pdf.algorithms import CertificatePolicy, SignatureValidator
 from office.signing.stamps import TEST_MARK, Presented
 
 if TYPE_CHECKING:
@@ -26,6 +27,7 @@ if TYPE_CHECKING:
 
 SIGNING_USES = {"digital_signature", "non_repudiation"}
 CLOCKS_DIFFER = timedelta(minutes=2)
+MAX_CHAIN = 10
 UNFIT = (PathError, ValidationError, ValueError)
 
 
@@ -60,7 +62,25 @@ def trust_of(settings: Settings, others: Iterable[x509.Certificate] = ()) -> dic
         "trust_roots": roots,
         "other_certs": [*listed, *others],
         "time_tolerance": CLOCKS_DIFFER,
+        "algorithm_usage_policy": CertificatePolicy(roots),
+        "signature_validator": SignatureValidator(),
     }
+
+
+def missing_issuer(
+    own: x509.Certificate, listed: Sequence[x509.Certificate], embedded: Iterable[x509.Certificate]
+) -> tuple[str, str]:
+    """Return the name and address of the authority that the folder lacks; "" where unknown."""
+    # A root counts only from the folder, whatever the file carries.
+    known = [*listed, *(one for one in embedded if not one.self_issued)]
+    for _ in range(MAX_CHAIN):
+        if own.self_issued:
+            break
+        issuer = next((one for one in known if _names_as_issuer(own, one)), None)
+        if issuer is None:
+            return name_in(own.issuer) or name_in(own.issuer, "organization_name"), _issuer_url(own)
+        own = issuer
+    return "", ""
 
 
 def require_fit(chain: Sequence[x509.Certificate], holder: Holder, settings: Settings) -> None:
@@ -112,6 +132,20 @@ async def path_of(certificate: x509.Certificate, context: ValidationContext) -> 
         if context.fetching_allowed:  # the way itself was found before
             raise Refused("signing.revocation_away") from None
         raise Refused("signing.untrusted", issuer=name_in(certificate.issuer)) from None
+
+
+def _names_as_issuer(own: x509.Certificate, other: x509.Certificate) -> bool:
+    """An authority may keep its name when it renews its key."""
+    keys = {own.authority_key_identifier, other.key_identifier} - {None}
+    return bool(own.issuer == other.subject) and len(keys) <= 1
+
+
+def _issuer_url(own: x509.Certificate) -> str:
+    for entry in own.authority_information_access_value or ():
+        method, url = entry["access_method"].native, str(entry["access_location"].native)
+        if method == "ca_issuers" and re.fullmatch(r"https?://[!-~]{1,200}", url):
+            return url
+    return ""
 
 
 def _certificates_in(file: Path) -> Iterator[x509.Certificate]:

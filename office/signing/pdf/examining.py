@@ -8,24 +8,29 @@ from typing import TYPE_CHECKING, Any
 
 from pyhanko.pdf_utils.reader import PdfFileReader
 from pyhanko.sign.ades.report import AdESFailure, AdESIndeterminate
-from pyhanko.sign.diff_analysis import DEFAULT_DIFF_POLICY, DiffResult, ModificationLevel
 from pyhanko.sign.fields import enumerate_sig_fields
 from pyhanko.sign.validation import (
     DocumentSecurityStore,
     EmbeddedPdfSignature,
-    SignatureCoverageLevel,
     async_validate_pdf_signature,
 )
 from pyhanko.sign.validation.generic_cms import extract_tst_data_iter
 from pyhanko.sign.validation.settings import KeyUsageConstraints
 from pyhanko_certvalidator import ValidationContext
+from pyhanko_certvalidator.policy_decl import DEFAULT_WEAK_HASH_ALGOS
 
 from hub.meeting.rules.day_count import HALL_ZONE
-from office.signing.pdf.certificates import SIGNING_USES, is_test, name_in, trust_of
-from office.signing.report import Report, Signature, Since, Trust, Verdict, verdict_on
+from office.signing.pdf.certificates import SIGNING_USES, is_test, missing_issuer, name_in, trust_of
+from office.signing.pdf.revisions import Revisions
+from office.signing.pdf.structure import (
+    fits_file,
+    has_unlisted_signature,
+    is_time_stamp,
+    page_count,
+)
+from office.signing.report import HARMLESS, Report, Signature, Since, Trust, Verdict, verdict_on
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
     from datetime import datetime
 
     from hub.settings import Settings
@@ -49,11 +54,15 @@ def examine(pdf: bytes, settings: Settings) -> Report:
         reader = PdfFileReader(BytesIO(pdf), strict=False)
         if reader.encrypted:
             return Report(Verdict.ENCRYPTED)
-        pages = _count(reader)
+        pages = page_count(reader)
         filled = {str(name): field for name, _, field in enumerate_sig_fields(reader, True)}
         if len(filled) > MOST_SIGNATURES:
             return Report(Verdict.BROKEN)
-        found = [one for name in filled if (one := _one(reader, pdf, name, filled, settings))]
+        revisions, trust = Revisions(reader, pdf), trust_of(settings)
+        checked = (_one(reader, pdf, name, it, revisions, trust) for name, it in filled.items())
+        found = [one for one in checked if one]
+        if not found and has_unlisted_signature(reader, pdf):
+            return Report(Verdict.DAMAGED, pages=pages)
     except Exception:  # a parser that is fed any file raises anything
         return Report(Verdict.BROKEN)
     signatures = tuple(one for _, one in sorted(found, key=lambda pair: pair[0]))
@@ -61,25 +70,36 @@ def examine(pdf: bytes, settings: Settings) -> Report:
 
 
 def _one(
-    reader: Any, pdf: bytes, name: str, filled: dict[str, Any], settings: Settings
+    reader: Any, pdf: bytes, name: str, field: Any, revisions: Revisions, trust: dict[str, Any]
 ) -> tuple[int, Signature] | None:
     """Return a signature and its revision; nothing for a time stamp, which nobody has signed."""
     try:
-        embedded = EmbeddedPdfSignature(reader, filled[name], name)
-        if embedded.sig_object_type == "/DocTimeStamp":
+        value = field.get_object()["/V"]
+        if not fits_file(value, pdf):
+            return reader.total_revisions, Signature(field=name, since=Since.REWRITTEN)
+        embedded = EmbeddedPdfSignature(reader, field, name)
+        if is_time_stamp(value):
             return None
-        status, stamped = _status(embedded, settings)
-        since = _since(embedded, pdf, filled) if status.intact and status.valid else Since.ALTERED
-        return embedded.signed_revision, _described(embedded, status, stamped, since)
+        status, stamped = _status(embedded, trust)
+        since = revisions.since(embedded) if status.intact else Since.ALTERED
+        if not status.valid and since in HARMLESS:
+            since = Since.INVALID
+        described = _described(embedded, status, stamped, since, trust["other_certs"])
+        return embedded.signed_revision, described
     except Exception:  # as above; one unreadable signature must not hide the others
         return reader.total_revisions, Signature(field=name, since=Since.UNREADABLE)
 
 
-def _described(embedded: Any, status: Any, stamped: datetime | None, since: Since) -> Signature:
+def _described(
+    embedded: Any, status: Any, stamped: datetime | None, since: Since, listed: list[Any]
+) -> Signature:
     own, when = embedded.signer_cert, stamped or status.signer_reported_dt
     trust = PROBLEMS.get(status.trust_problem_indic, Trust.UNKNOWN)
     if trust is Trust.TRUSTED and not status.trusted:
         trust = Trust.UNKNOWN
+    missing, url = "", ""
+    if trust is Trust.UNKNOWN and not is_test(own):
+        missing, url = missing_issuer(own, listed, embedded.other_embedded_certs)
     return Signature(
         field=embedded.field_name,
         name=name_in(own.subject),
@@ -87,86 +107,31 @@ def _described(embedded: Any, status: Any, stamped: datetime | None, since: Sinc
         issuer=name_in(own.issuer) or name_in(own.issuer, "organization_name"),
         time=when.astimezone(HALL_ZONE).isoformat(timespec="seconds") if when else "",
         time_stamped=stamped is not None,
-        pages=_count(embedded.reader.get_historical_resolver(embedded.signed_revision)),
+        pages=page_count(embedded.reader.get_historical_resolver(embedded.signed_revision)),
         trust=Trust.TEST if is_test(own) else trust,
         since=since,
+        missing_issuer=missing,
+        missing_issuer_url=url,
+        weak_digest=embedded.md_algorithm in DEFAULT_WEAK_HASH_ALGOS,
     )
 
 
-def _status(embedded: Any, settings: Settings) -> tuple[Any, datetime | None]:
+def _status(embedded: Any, trust: dict[str, Any]) -> tuple[Any, datetime | None]:
     """Judge the certificate as of a trusted time stamp, and else as of now."""
     token = next(iter(extract_tst_data_iter(embedded.signer_info, signed=False)), None)
     if token is not None:
         then = token["encap_content_info"]["content"].parsed["gen_time"].native
-        status = _validated(embedded, settings, then)
+        status = _validated(embedded, trust, then)
         if status.timestamp_validity and status.timestamp_validity.trusted:
             return status, then
-    return _validated(embedded, settings, None), None
+    return _validated(embedded, trust, None), None
 
 
-def _validated(embedded: Any, settings: Settings, moment: datetime | None) -> Any:
-    trust = trust_of(settings) | {"moment": moment, "retroactive_revinfo": True}
+def _validated(embedded: Any, trust: dict[str, Any], moment: datetime | None) -> Any:
+    trust = trust | {"moment": moment, "retroactive_revinfo": True}
     if "/DSS" in embedded.reader.root:
         context = DocumentSecurityStore.read_dss(embedded.reader).as_validation_context(trust)
     else:
         context = ValidationContext(**trust)
     check = async_validate_pdf_signature(embedded, context, key_usage_settings=USES, skip_diff=True)
     return asyncio.run(check)
-
-
-def _since(embedded: Any, pdf: bytes, filled: dict[str, Any]) -> Since:
-    reader, rest = embedded.reader, pdf[embedded.byte_range[2] + embedded.byte_range[3] :].strip()
-    if embedded.coverage < SignatureCoverageLevel.ENTIRE_REVISION:
-        return Since.OTHER
-    if not rest:
-        return Since.NOTHING
-    if embedded.signed_revision == reader.total_revisions - 1 or not rest.endswith(b"%%EOF"):
-        return Since.OTHER  # what was appended is no revision
-    then = reader.get_historical_resolver(embedded.signed_revision)
-    if _count(then) != _count(reader):
-        return Since.PAGES
-    difference = embedded.evaluate_modifications(DEFAULT_DIFF_POLICY)
-    # pyHanko lets any form field be filled or added; an unsigned one could be laid over the text.
-    if not isinstance(difference, DiffResult) or difference.changed_form_fields - filled.keys():
-        return Since.OVERLAID if _notes(reader) > _notes(then) else Since.OTHER
-    return _since_signing(difference, then, filled)
-
-
-def _since_signing(difference: DiffResult, then: Any, filled: dict[str, Any]) -> Since:
-    """Judge revisions that have added nothing but signatures and their proofs."""
-    if difference.modification_level <= ModificationLevel.LTA_UPDATES:
-        return Since.NOTHING
-    later = [filled[name].get_object() for name in difference.changed_form_fields]
-    if not later or any(_is_drawn_time_stamp(field) for field in later):
-        return Since.OVERLAID
-    kept = {name for name, _, _ in enumerate_sig_fields(then)}
-    new = (filled[name].get_object() for name in difference.changed_form_fields - kept)
-    return Since.STAMPS if any(map(_is_visible, new)) else Since.SIGNATURES
-
-
-def _is_drawn_time_stamp(field: Any) -> bool:
-    """Anybody can get a time stamp, so nobody answers for what one draws on the page."""
-    return field["/V"].get("/Type") == "/DocTimeStamp" and _is_visible(field)
-
-
-def _is_visible(field: Any) -> bool:
-    if "/Rect" not in field:
-        return True  # its widgets are elsewhere
-    left, bottom, right, top = field["/Rect"]
-    return bool(left != right and bottom != top)
-
-
-def _count(pdf: Any) -> int:
-    return sum(1 for _ in pages_in(pdf.root["/Pages"]))
-
-
-def _notes(pdf: Any) -> int:
-    return sum(len(page["/Annots"]) for page in pages_in(pdf.root["/Pages"]) if "/Annots" in page)
-
-
-def pages_in(node: Any) -> Iterator[Any]:
-    if "/Kids" not in node:
-        yield node
-        return
-    for kid in node["/Kids"]:
-        yield from pages_in(kid.get_object())

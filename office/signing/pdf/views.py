@@ -13,7 +13,7 @@ from pyhanko.sign.fields import enumerate_sig_fields
 
 from hub.meeting.base import Refused
 from office.signing.pdf.certificates import is_test
-from office.signing.pdf.examining import pages_in
+from office.signing.pdf.structure import pages_in
 from office.signing.viewing import Layout, Place
 
 SCALE = 2.4

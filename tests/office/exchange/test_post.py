@@ -32,6 +32,7 @@ from office.tasks.tables import tasks
 from tests.office.exchange.councils import OPAQUE, rounds, two_councils
 from tests.office.kit.register.stock import on_sqlite
 from tests.office.registers.desk import IN, OUT, attach, fill, pdf_of, read
+from tests.office.signing.government import saved_again
 from tests.office.signing.papers import CHAIR, unsigned
 from tests.office.signing.test_checking import add_page, updated
 
@@ -256,7 +257,11 @@ def test_a_pdf_that_was_changed_after_signing_turns_the_gold_key_to_refusal(both
     pdf = signed(unsigned(CHAIR), stamps, trial_key(CHAIR.name), occasion)
     us.send(us.issue("nguyên", pdf))
     us.send(us.issue("sửa", updated(pdf, add_page)))
+    us.send(us.issue("hỏng", saved_again(pdf)))
     rounds(us, them)
+    damaged = them.page_of("hỏng")
+    assert text("vi", "signing.verdict_damaged") in read(them.clerk, damaged)
+    assert f'class="key gold" href="{damaged}/refuse"' in them.clerk.page
     whole, changed = them.page_of("nguyên"), them.page_of("sửa")
     assert "Không bị sửa sau khi ký" in read(them.clerk, whole)
     assert f"{whole}/files/1?page=1" in them.clerk.page

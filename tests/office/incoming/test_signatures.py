@@ -9,6 +9,7 @@ from office.signing.signing import Occasion, signed
 from office.signing.stamps import Holder, Look, Stamp
 from tests.office.kit.register.stock import on_sqlite
 from tests.office.registers.desk import IN, arrive, attach, read
+from tests.office.signing.government import saved_again
 from tests.office.signing.papers import CHAIR, unsigned
 from tests.office.signing.test_checking import add_page, updated
 
@@ -29,6 +30,10 @@ def test_a_signed_pdf_names_its_signer_and_one_with_an_added_page_is_caught(back
     said = read(clerk, page)
     assert (TEST in said, CHAIR.name in said, CHANGED in said) == (True, True, False)
     assert f'class="key gold" href="{page}/assign"' in clerk.page
+    attach(backoffice, page, saved_again(pdf), "Lưu lại.pdf")
+    said = read(clerk, page)
+    assert (said.count(text("vi", "signing.verdict_damaged")), CHANGED in said) == (2, False)
+    assert f'class="key gold" href="{page}/return"' in clerk.page
     attach(backoffice, page, updated(pdf, add_page), "Thêm trang.pdf")
     assert CHANGED in read(clerk, page)
     assert f'class="key gold" href="{page}/return"' in clerk.page

@@ -68,7 +68,6 @@ def flipped(pdf):
         (lambda pdf: updated(pdf, add_field), Since.OVERLAID),
         (lambda pdf: updated(pdf, paint_over), Since.OTHER),
         (lambda pdf: pdf + b"more\n", Since.OTHER),
-        (lambda pdf: pdf.replace(b"/Contents <3082", b"/Contents <0082"), Since.UNREADABLE),
     ],
 )
 def test_a_change_is_caught_and_named(tamper, since, once_signed, trusting):

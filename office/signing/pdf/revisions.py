@@ -1,0 +1,182 @@
+"""Decides what the revisions after a signature have done to a PDF."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from pyhanko.pdf_utils.generic import IndirectObject
+from pyhanko.sign.diff_analysis import (
+    DEFAULT_DIFF_POLICY,
+    DiffResult,
+    FormUpdatingRule,
+    GenericFieldModificationRule,
+    ModificationLevel,
+    SigFieldCreationRule,
+    SigFieldModificationRule,
+    StandardDiffPolicy,
+    SuspiciousModification,
+)
+from pyhanko.sign.fields import MDPPerm, enumerate_sig_fields
+from pyhanko.sign.validation import SignatureCoverageLevel
+
+from office.signing.pdf.structure import (
+    annotations_of,
+    area_of,
+    fits_file,
+    is_time_stamp,
+    page_area,
+    page_count,
+    pages_in,
+    widgets_of,
+)
+from office.signing.report import Since
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable
+
+MAX_LATER_REVISIONS = 200
+MAX_PAGE_SHARE = 0.25  # a leader's signature or a seal takes about 0.05
+POLICY = StandardDiffPolicy(
+    global_rules=DEFAULT_DIFF_POLICY.global_rules,
+    form_rule=FormUpdatingRule(
+        field_rules=[
+            # Number, date and seal follow the certifying signature, each in a new field.
+            SigFieldCreationRule(allow_new_visible_after_certify=True),
+            SigFieldModificationRule(),
+            GenericFieldModificationRule(),
+        ]
+    ),
+    reject_object_freeing=False,  # `_misuses_object_numbers` decides
+)
+
+
+class Revisions:
+    """Compares each revision with the one before it once, however many signatures precede it."""
+
+    def __init__(self, reader: Any, pdf: bytes) -> None:
+        self._reader, self._pdf = reader, pdf
+        self._differences: dict[int, DiffResult | None] = {}
+
+    def since(self, embedded: Any) -> Since:
+        """Return what has happened after a signature whose digest matches."""
+        rest = self._pdf[embedded.byte_range[2] + embedded.byte_range[3] :].strip()
+        later = range(embedded.signed_revision + 1, self._reader.total_revisions)
+        if embedded.coverage < SignatureCoverageLevel.ENTIRE_REVISION:
+            return Since.OTHER
+        if not rest:
+            return Since.NOTHING
+        if not 0 < len(later) <= MAX_LATER_REVISIONS or not rest.endswith(b"%%EOF"):
+            return Since.OTHER
+        try:
+            return self._classify(embedded, later)
+        except Exception:  # a malformed update is a change, and no fault of the signature
+            return Since.OTHER
+
+    def _classify(self, embedded: Any, later: range) -> Since:
+        now = self._reader
+        then = now.get_historical_resolver(embedded.signed_revision)
+        if page_count(then) != page_count(now):
+            return Since.PAGES
+        difference, filled = self._combined(later), _fields(now, filled=True)
+        # pyHanko lets any form field be filled or added; an unsigned one could cover the text.
+        if difference is None or difference.changed_form_fields - filled.keys():
+            added = _annotation_count(now) > _annotation_count(then)
+            return Since.OVERLAID if added else Since.OTHER
+        prepared = _fields(then)
+        new = [field for name, field in _fields(now).items() if name not in prepared]
+        signed = [filled[name] for name in difference.changed_form_fields]
+        if any(map(self._is_overlay, new)) or any(map(self._draws_unsigned, signed)):
+            return Since.OVERLAID
+        if difference.modification_level <= ModificationLevel.LTA_UPDATES:
+            return Since.NOTHING
+        if not signed:
+            return Since.OVERLAID
+        if _forbids(embedded, difference.changed_form_fields):
+            return Since.FORBIDDEN
+        return Since.STAMPS if any(map(_drawn_area, new)) else Since.SIGNATURES
+
+    def _combined(self, revisions: range) -> DiffResult | None:
+        level, fields = ModificationLevel.NONE, set[str]()
+        for revision in revisions:
+            if revision not in self._differences:
+                self._differences[revision] = _difference(self._reader, revision)
+            if (difference := self._differences[revision]) is None:
+                return None
+            level = max(level, difference.modification_level)
+            fields |= difference.changed_form_fields
+        return DiffResult(level, fields)
+
+    def _is_overlay(self, field: Any) -> bool:
+        """Whether a new field does more than show a signature of a plausible size."""
+        widgets = widgets_of(field)
+        if self._draws_unsigned(field) or not all(map(_is_plain_widget, widgets)):
+            return True
+        own = {widget.container_ref for widget in widgets}
+        for page in pages_in(self._reader.root["/Pages"]):
+            here = (it for it in annotations_of(page) if it.container_ref in own)
+            covered = sum(area_of(it, "/Rect") for it in here)
+            if covered and covered > MAX_PAGE_SHARE * page_area(page):
+                return True
+        return False
+
+    def _draws_unsigned(self, field: Any) -> bool:
+        """Anybody can get a time stamp, so nobody answers for what one draws on the page."""
+        if not _drawn_area(field):
+            return False
+        if "/V" not in field or is_time_stamp(field["/V"]):
+            return True
+        return not fits_file(field["/V"], self._pdf)
+
+
+def _difference(reader: Any, revision: int) -> DiffResult | None:
+    """Return what a revision adds, or nothing if it does more than the policy allows."""
+    old, new = map(reader.get_historical_resolver, (revision - 1, revision))
+    try:
+        if _misuses_object_numbers(old, new) or _replaces_through_signature(old, new):
+            return None
+        return POLICY.apply(old, new)
+    except SuspiciousModification:
+        return None
+
+
+def _misuses_object_numbers(old: Any, new: Any) -> bool:
+    """iTextSharp frees a number that was never used. Freeing any other removes content."""
+    if not all(map(old.is_ref_unassignable, new.refs_freed_in_revision())):
+        return True
+    # pyHanko takes every number from /Size upwards for unused, but /Size may be too low.
+    fresh = {ref.idnum for ref in new.explicit_refs_in_revision() if old.is_ref_unassignable(ref)}
+    earlier = map(old.reader.xrefs.explicit_refs_in_revision, range(new.revision))
+    return any(ref.idnum in fresh for refs in earlier for ref in refs)
+
+
+def _replaces_through_signature(old: Any, new: Any) -> bool:
+    """pyHanko lets a new signature replace any object that it names as its /TransformParams."""
+    replaced = {ref for ref in new.explicit_refs_in_revision() if not old.is_ref_unassignable(ref)}
+    before = _fields(old, filled=True)
+    values = (it["/V"] for name, it in _fields(new, filled=True).items() if name not in before)
+    entries = (it.get_object() for one in values if "/Reference" in one for it in one["/Reference"])
+    named = (it.raw_get("/TransformParams") for it in entries if "/TransformParams" in it)
+    return any(isinstance(it, IndirectObject) and it.reference in replaced for it in named)
+
+
+def _forbids(embedded: Any, fields: Iterable[str]) -> bool:
+    if embedded.docmdp_level is MDPPerm.NO_CHANGES:
+        return True
+    return embedded.fieldmdp is not None and any(map(embedded.fieldmdp.is_locked, fields))
+
+
+def _fields(pdf: Any, *, filled: bool | None = None) -> dict[str, Any]:
+    return {str(name): field.get_object() for name, _, field in enumerate_sig_fields(pdf, filled)}
+
+
+def _is_plain_widget(widget: Any) -> bool:
+    """Other annotations may draw outside their rectangle, and actions may run scripts."""
+    return widget.get("/Subtype", "/Widget") == "/Widget" and not widget.keys() & {"/A", "/AA"}
+
+
+def _drawn_area(field: Any) -> float:
+    return sum(area_of(widget, "/Rect") for widget in widgets_of(field))
+
+
+def _annotation_count(pdf: Any) -> int:
+    return sum(len(annotations_of(page)) for page in pages_in(pdf.root["/Pages"]))

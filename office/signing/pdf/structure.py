@@ -1,0 +1,97 @@
+"""Finds pages, widgets and signature values among the objects of a PDF."""
+
+from __future__ import annotations
+
+import re
+from contextlib import suppress
+from itertools import islice
+from typing import TYPE_CHECKING, Any
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+MAX_OBJECTS = 50_000
+_HEX_STRING = re.compile(rb"<[^<>]*>")
+
+
+def pages_in(node: Any) -> Iterator[Any]:
+    if "/Kids" not in node:
+        yield node
+        return
+    for kid in node["/Kids"]:
+        yield from pages_in(kid.get_object())
+
+
+def page_count(pdf: Any) -> int:
+    return sum(1 for _ in pages_in(pdf.root["/Pages"]))
+
+
+def page_area(page: Any) -> float:
+    return area_of(page, "/MediaBox") or page_area(page["/Parent"])
+
+
+def area_of(owner: Any, key: str) -> float:
+    if key not in owner:
+        return 0
+    left, bottom, right, top = (float(it.get_object()) for it in owner[key])
+    return abs((right - left) * (top - bottom))
+
+
+def annotations_of(page: Any) -> list[Any]:
+    return _dictionaries(page, "/Annots")
+
+
+def widgets_of(field: Any) -> list[Any]:
+    return [field, *_dictionaries(field, "/Kids")]
+
+
+def is_time_stamp(value: Any) -> bool:
+    return "/Type" in value and bool(value["/Type"] == "/DocTimeStamp")
+
+
+def fits_file(value: Any, pdf: bytes) -> bool:
+    """Whether a signature still lies in the gap of its byte range. Saving anew moves it."""
+    match _entry(value, "/ByteRange"):
+        case [int(), int(gap), int(resume), int(length)]:
+            return resume + length <= len(pdf) and bool(_HEX_STRING.fullmatch(pdf, gap, resume))
+    return False
+
+
+def has_unlisted_signature(reader: Any, pdf: bytes) -> bool:
+    """Look for a signature outside the form, which tools that compress or merge files drop."""
+    with suppress(Exception):  # a malformed annotation is no sign of a signature
+        widgets = (it for page in pages_in(reader.root["/Pages"]) for it in annotations_of(page))
+        if any(_is_signed(it) or _is_signed(_entry(it, "/Parent")) for it in widgets):
+            return True
+    # These bytes alone prove nothing: they may belong to an attached file.
+    if b"/ByteRange" not in pdf:
+        return False
+    revisions = map(reader.get_historical_resolver, reversed(range(reader.total_revisions)))
+    objects = ((it, ref) for it in revisions for ref in it.explicit_refs_in_revision())
+    for revision, ref in islice(objects, MAX_OBJECTS):
+        with suppress(Exception):  # as above
+            if _is_signed(revision(ref)) or _is_signature(revision(ref)):
+                return True
+    return False
+
+
+def _is_signed(field: Any) -> bool:
+    return _is_signature(_entry(field, "/V"))
+
+
+def _is_signature(value: Any) -> bool:
+    if _entry(value, "/ByteRange") is None or is_time_stamp(value):
+        return False
+    # Acrobat signs the usage rights of a form that no person has signed.
+    return all(it.get("/TransformMethod") != "/UR3" for it in _dictionaries(value, "/Reference"))
+
+
+def _entry(owner: Any, key: str) -> Any:
+    """Unlike `get`, this follows a reference."""
+    return owner[key] if isinstance(owner, dict) and key in owner else None
+
+
+def _dictionaries(owner: Any, key: str) -> list[Any]:
+    array = _entry(owner, key)
+    items: list[Any] = [it.get_object() for it in array] if isinstance(array, list) else []
+    return [it for it in items if isinstance(it, dict)]
