@@ -1,4 +1,4 @@
-"""Takes a file in, or each file of a ZIP, exactly once. An archive itself is never kept."""
+"""Takes a file in, or each file of a ZIP or e-mail, exactly once. The container is never kept."""
 
 from __future__ import annotations
 

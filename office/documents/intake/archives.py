@@ -1,20 +1,21 @@
-"""Unpacks a ZIP one file at a time, and never under the names that it gives."""
+"""Unpacks a ZIP or an e-mail one file at a time, and never under the names that it gives."""
 
 from __future__ import annotations
 
 import re
 import shutil
 import zlib
-from contextlib import suppress
+from io import BytesIO
 from tempfile import TemporaryFile
 from typing import IO, TYPE_CHECKING, NamedTuple
 from zipfile import ZIP_DEFLATED, ZIP_STORED, BadZipFile, ZipFile, ZipInfo
 
 from hub.meeting.base import Refused
 from hub.web.download import safe_name
+from office.documents.intake.mail.reading import attached_documents, is_mail
+from office.documents.intake.names import decoded_name
 from office.kit.files.sniffing import type_of
 from office.kit.files.store import CHUNK, require_room
-from office.kit.old_fonts import Passage, Run, readable_words, to_unicode
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -70,8 +71,31 @@ class Unpacking:
             yield whole._replace(content=Refused("intake.other_archive", type=type.upper()))
         elif type == "zip":
             yield from self._unpacked(whole, whole.content, depth)
+        elif type in ("txt", "") and is_mail(whole.content, whole.name):
+            yield from self._attachments(whole, whole.content, depth)
         else:
             yield whole
+
+    def _attachments(self, whole: Piece, content: IO[bytes], depth: int) -> Iterator[Piece]:
+        try:
+            attached = attached_documents(content, whole.size)
+        except Refused as unreadable:
+            yield whole._replace(content=unreadable)
+            return
+        if refusal := self._archive_refusal(len(attached), depth):
+            yield whole._replace(content=refusal)
+            return
+        self._files -= len(attached)
+        folder = re.sub(r"\.\w+$", "", whole.path)
+        for number, (given, data, *_) in enumerate(attached):
+            # A slash belongs to a document's number here, as in "12/BC-UBND.pdf".
+            name = given.rpartition("\\")[2] or f"{folder.rpartition('/')[2]} ({number + 1})"
+            where = f"{whole.place}/{number}", f"{folder}/{safe_name(name)}"
+            if isinstance(data, Refused):
+                yield Piece(*where, 0, data)
+            else:
+                inner = size_refusal(self._settings, len(data)) or BytesIO(data)
+                yield from self.pieces(Piece(*where, len(data), inner), depth + 1)
 
     def _unpacked(self, whole: Piece, content: IO[bytes], depth: int) -> Iterator[Piece]:
         with ZipFile(content) as archive:
@@ -130,12 +154,3 @@ def _unicode_path(extra: bytes) -> str:
             return extra[9:end].decode(errors="replace")
         extra = extra[end:]
     return ""
-
-
-def decoded_name(raw: bytes) -> str:
-    """Return a name in UTF-8, in Windows' Vietnamese code page, or typed for an old font."""
-    with suppress(UnicodeDecodeError):
-        return raw.decode()
-    readings = (raw.decode(page, "replace") for page in ("cp1258", "cp1252", "cp437"))
-    passage = Passage((Run(max(readings, key=readable_words)),))
-    return to_unicode([passage])[passage].text

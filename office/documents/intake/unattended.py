@@ -18,7 +18,8 @@ from hub.meeting.base import Refused
 from office.documents.filing import issue
 from office.documents.intake.admitting import Delivery, take
 from office.documents.intake.agenda import left_agenda
-from office.documents.intake.archives import Piece, decoded_name, is_junk, size_refusal
+from office.documents.intake.archives import Piece, is_junk, size_refusal
+from office.documents.intake.names import decoded_name
 from office.documents.intake.pile import in_stage, piled, standing_versions, why_of
 from office.documents.intake.proposals import (
     FOR_PEOPLE,

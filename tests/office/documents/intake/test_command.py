@@ -18,6 +18,7 @@ from office.documents.rules import Kind
 from tests.machine import needs
 from tests.office.conftest import ROOT
 from tests.office.documents.intake.files import FEES, VAGUE, agenda, draft, pdf, zipped
+from tests.office.documents.intake.mails import mailed
 from tests.office.documents.papers import papers_in
 from tests.office.secretariat import Secretariat
 from tests.pace import PATIENCE
@@ -43,7 +44,7 @@ def imported(data: Path, *typed: object) -> tuple[int, dict[str, dict], str]:
 def folder(tmp_path: Path) -> Path:
     (made := tmp_path / "gửi").mkdir()
     (made / "1.pdf").write_bytes(draft("50.000"))
-    (made / "2.zip").write_bytes(zipped({"2.pdf": draft("60.000")}))
+    (made / "2.eml").write_bytes(mailed({"2.zip": zipped({"2.pdf": draft("60.000")})}))
     (made / "~$x.docx").write_bytes(b"lock")
     return made
 

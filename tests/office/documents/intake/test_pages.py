@@ -24,6 +24,7 @@ from tests.office.documents.intake.files import (
     pdf,
     zipped,
 )
+from tests.office.documents.intake.mails import mailed
 from tests.office.kit.files.sending import patch
 
 pytestmark = [ON_BOTH, pytest.mark.timeout(240)]
@@ -50,6 +51,16 @@ def test_a_sure_file_is_filed_once_and_its_revision_is_offered_as_such(intake: I
     made = [(1, 1, "draft", ""), (1, 2, "draft", "Tăng mức thu")]
     assert intake.rows(versions, "document", "number", "state", "reason") == made
     assert "Dự thảo nghị quyết · lần 2 · Bản nháp" in intake.view()
+
+
+@pytest.mark.slow
+def test_an_attachment_is_filed_and_a_mail_without_any_is_explained(intake: Intake) -> None:
+    intake.upload("thư.eml", mailed({"Nghị quyết.pdf": draft("50.000")}))
+    intake.upload("quên.eml", mailed({}))
+    intake.work()
+    assert intake.rows(documents, "item", "title") == [("i2", FEES)]
+    assert intake.rows(renditions, "name") == [("Nghị quyết.pdf",)]
+    assert "không có tài liệu đính kèm" in intake.view("?view=failed")
 
 
 @pytest.mark.slow

@@ -1,0 +1,1 @@
+"""Reads the attachments of saved e-mails."""

@@ -1,0 +1,66 @@
+"""Tells the documents among an e-mail's attachments from logos, cards and signatures."""
+
+from __future__ import annotations
+
+import re
+from io import BytesIO
+from typing import NamedTuple
+
+from hub.meeting.base import Refused
+from office.kit.files.sniffing import type_of
+
+MAX_PARTS = 2000
+MIN_PAGE_PIXELS = (500, 700)  # the short and the long side; A4 at 72 dpi is 595 by 842
+MAX_PAGE_RATIO = 2.4  # banners are wider
+_NO_DOCUMENT = re.compile(r"\.(vcf|ics|p7s)$|^(OpenPGP_\w+|signature)\.asc$", re.IGNORECASE)
+# The name that Outlook gives a picture of the body; forwarding may make it an attachment.
+_BODY_PICTURE = re.compile(r"image\d{3}\.|Outlook-|~WRD\d+\.")
+_BODY_TEXT = re.compile(r"ATT\d{5}\.(txt|html?)$")
+_TECHNICAL = re.compile(r"(-signature|/pgp-encrypted|/applefile|/rfc822-headers|/delivery-status)$")
+_TNEF = b"\x78\x9f\x3e\x22"
+
+
+class Attachment(NamedTuple):
+    name: str  # "" if the sender gave none
+    content: bytes | Refused
+    inline: bool = False  # shown in the message's text
+    media_type: str = ""
+
+
+def documents_among(attachments: list[Attachment]) -> list[Attachment]:
+    return [_unless_wrapped(one) for one in attachments if _is_document(one)]
+
+
+def _is_document(attachment: Attachment) -> bool:
+    name, content, inline, media_type = attachment
+    if _NO_DOCUMENT.search(name) or _BODY_TEXT.match(name) or _TECHNICAL.search(media_type):
+        return False
+    if isinstance(content, Refused) or not (inline or _BODY_PICTURE.match(name)):
+        return True
+    return not name.lower().endswith((".svg", ".emz", ".wmz")) and not _is_logo(content)
+
+
+def _is_logo(content: bytes) -> bool:
+    """Phones put photographed pages into the text too, so the size decides."""
+    from PIL import Image
+
+    if type_of(BytesIO(content)) == "gif":
+        return True
+    try:
+        with Image.open(BytesIO(content), formats=("PNG", "JPEG", "WEBP", "BMP")) as picture:
+            short, long = sorted(picture.size)  # from the header; no pixel is decoded
+    except (OSError, ValueError, Image.DecompressionBombError):
+        return False
+    small = short < MIN_PAGE_PIXELS[0] or long < MIN_PAGE_PIXELS[1]
+    return small or short == long or long > MAX_PAGE_RATIO * short
+
+
+def _unless_wrapped(attachment: Attachment) -> Attachment:
+    """Refuse S/MIME's and Outlook's own containers, which only a mail program opens."""
+    name, content = attachment.name, attachment.content
+    if isinstance(content, Refused):
+        return attachment
+    is_cms = name.lower() == "smime.p7m" and content.startswith(b"\x30")
+    if is_cms or content.startswith((_TNEF, b"-----BEGIN PGP MESSAGE")):
+        return Attachment(name, Refused("intake.wrapped_mail"))
+    return attachment

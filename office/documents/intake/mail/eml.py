@@ -1,0 +1,131 @@
+"""Reads the attachments of a MIME message (.eml), and of the messages forwarded in it."""
+
+from __future__ import annotations
+
+import codecs
+import re
+from base64 import b64decode
+from contextlib import suppress
+from email import message_from_bytes
+from email.errors import CloseBoundaryNotFoundDefect, HeaderParseError
+from email.header import decode_header
+from email.message import Message
+from email.policy import Compat32
+from itertools import count
+from typing import TYPE_CHECKING, Any
+from urllib.parse import unquote
+
+from hub.meeting.base import Refused
+from office.documents.intake.mail.attachments import MAX_PARTS, Attachment
+from office.documents.intake.names import decoded_name
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+MAX_LINES, MAX_HEADER = 2_000_000, 8192
+_HEADERS = re.compile(rb"(?:From .*\n)?(?:[!-9;-~]+:.*\n(?:[ \t].*\n)*)+")
+_ADDRESSED = re.compile(rb"(?im)^(from|to|received|return-path|subject):")
+_TECHNICAL = re.compile(rb"(?im)^(mime-version|message-id|content-type):")
+_MULTIPART = re.compile(rb"(?im)^content-type:\s*multipart/(mixed|signed)")
+_FORWARDED = ("message/rfc822", "message/global")
+
+
+class _RawHeaders(Compat32):
+    """Gives one character for each byte: the default policy loses names that break the standard."""
+
+    def header_fetch_parse(self, name: str, value: str) -> str:
+        raw = value[:MAX_HEADER].encode("ascii", "surrogateescape")
+        return re.sub(r"[\r\n]", "", raw.decode("latin-1")).strip(" \t")
+
+
+def is_eml(head: bytes, name: str) -> bool:
+    """A typed memo may begin with From and To as well, but has no technical header."""
+    found = _HEADERS.match(_trimmed(head))
+    headers = found[0] if found else b""
+    if _ADDRESSED.search(headers):
+        return bool(_TECHNICAL.search(headers)) or name.lower().endswith(".eml")
+    return bool(_MULTIPART.search(headers))
+
+
+def read_eml(content: bytes) -> list[Attachment]:
+    parts = list(_leaves(_parse(content)))
+    html = (_payload(it) for it, _ in parts if it.get_content_type() == "text/html")
+    links = (link for body in html for link in re.findall(rb"""cid:([^\s"'>)]+)""", body))
+    shown = {unquote(link.decode("latin-1")) for link in links}
+    found = []
+    for part, truncated in parts:
+        name, attached = _name_of(part), part.get_content_disposition() == "attachment"
+        is_body = part.get_content_maintype() == "text" and not (name or attached)
+        if truncated:
+            found.append(Attachment(name, Refused("intake.broken_mail")))
+        elif not is_body:
+            inline = _is_inline(part, shown)
+            found.append(Attachment(name, _payload(part), inline, part.get_content_type()))
+    return found
+
+
+def _trimmed(content: bytes) -> bytes:
+    return content.removeprefix(codecs.BOM_UTF8).lstrip()
+
+
+def _parse(content: bytes) -> Message:
+    made = count()
+
+    def new_part(**options: Any) -> Message:
+        if next(made) > MAX_PARTS:
+            raise Refused("intake.large_mail")
+        return Message(**options)
+
+    if max(content.count(b"\n"), content.count(b"\r")) > MAX_LINES:
+        raise Refused("intake.large_mail")
+    return message_from_bytes(_trimmed(content), new_part, policy=_RawHeaders())
+
+
+def _leaves(part: Any, truncated: bool = False) -> Iterator[tuple[Message, bool]]:
+    """Yield each part that has content, and whether the message ends in the middle of it."""
+    if not part.is_multipart() or _is_encoded_message(part):
+        yield part, truncated or part.get_content_maintype() == "multipart"
+    elif part.get_content_maintype() == "multipart":
+        unclosed = any(isinstance(it, CloseBoundaryNotFoundDefect) for it in part.defects)
+        children = part.get_payload()
+        for child in children:
+            yield from _leaves(child, unclosed and child is children[-1])
+    elif part.get_content_type() in _FORWARDED:
+        yield from _leaves(part.get_payload(0), truncated)
+
+
+def _is_encoded_message(part: Message) -> bool:
+    """Some programs forward a message in base64, which the parser takes for its text."""
+    encoding = part.get("Content-Transfer-Encoding", "").lower()
+    return part.get_content_type() in _FORWARDED and encoding == "base64"
+
+
+def _payload(part: Any) -> bytes:
+    if _is_encoded_message(part):
+        return b64decode(part.get_payload(0).get_payload())
+    return bytes(part.get_payload(decode=True))
+
+
+def _is_inline(part: Message, shown: set[str]) -> bool:
+    identifier, disposition = part.get("Content-ID", ""), part.get_content_disposition()
+    if identifier.strip("<>") in shown:
+        return True
+    return disposition == "inline" if disposition else bool(identifier)
+
+
+def _name_of(part: Message) -> str:
+    name = part.get_param("filename", "", "Content-Disposition") or part.get_param("name", "")
+    if isinstance(name, tuple):  # RFC 2231
+        return _decoded(name[2].encode("latin-1"), name[0])
+    try:
+        words = decode_header(name)
+    except HeaderParseError:
+        words = [(name, None)]
+    return "".join(_decoded(word, charset) for word, charset in words)
+
+
+def _decoded(word: bytes | str, charset: str | None) -> str:
+    raw = word if isinstance(word, bytes) else word.encode("latin-1")
+    with suppress(LookupError, ValueError):
+        return raw.decode(charset or "utf-8")
+    return decoded_name(raw)
