@@ -15,6 +15,7 @@ from portal.broadcast.player import shelf_of
 from portal.broadcast.seats import Seats
 from portal.broadcast.shelf import LISTED, MODES
 from portal.kit.page import Page
+from portal.live.showing import shown_to
 
 if TYPE_CHECKING:
     from portal.broadcast.shelf import Listing
@@ -48,7 +49,7 @@ def _state(visit: Visit, listing: Listing | None) -> dict[str, object]:
     if listing is None:
         return {"state": "lost"}
     if not listing.run:  # a state secret is not named as the cause
-        standing = visit.portal.heard.last.bulletin.sitting.standing
+        standing = shown_to(visit).sitting.standing
         return {"state": standing if standing in ("closed", "suspended") else "off"}
     lacks = {"unheard": listing.unheard, "unseen": listing.unseen}
     return {

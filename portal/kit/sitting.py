@@ -31,7 +31,7 @@ class Last(NamedTuple):
 
 
 class Heard:
-    """Only `sitting` is public as it stands. `changes` counts the bulletins that brought news."""
+    """Only the council's name is public. `changes` counts the bulletins that brought news."""
 
     def __init__(self, seconds: Callable[[], float]) -> None:
         self._seconds = seconds

@@ -83,13 +83,13 @@ def shown_to(visit: Visit) -> Shown:
     told = last.bulletin
     if last.age > FORGOTTEN_SECONDS:
         return Shown(Sitting(told.sitting.council), told.now, stale=True)
-    bare = Shown(told.sitting, told.now, last.stale)
-    if told.business is None:
-        return bare
     with visit.office.connect() as connection:
         session = public.session(connection, told.session, visit.now)
         secret = on_paper(connection, told.session)
-    if session is None:
+    if session is None:  # nobody has announced it, so it looks like no sitting at all
+        return Shown(Sitting(told.sitting.council, "none"), told.now, last.stale)
+    bare = Shown(told.sitting, told.now, last.stale)
+    if told.business is None:
         return bare
     business = _without(secret, told.business, session)
     if told.sitting.standing == "open":
@@ -100,6 +100,12 @@ def shown_to(visit: Visit) -> Shown:
     said = tuple(it for it in last.captions if it.speech == speech)
     captioned = told.captioned or bool(said)
     return replace(bare, session=session, business=business, captions=said, captioned=captioned)
+
+
+def public_sitting(visit: Visit) -> Sitting:
+    """Return the announced sitting. Its standing is empty while the hub is away."""
+    shown = shown_to(visit)
+    return Sitting(shown.sitting.council) if shown.stale else shown.sitting
 
 
 def _without(secret: set[str], told: Business, session: public.Session) -> Business:

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from hub.meeting.kinds import ItemStage, Stage
 from portal.council.paging import Paged
-from portal.live.showing import shown_to
+from portal.live.showing import public_sitting, shown_to
 from portal.sessions.questioning import issues
 from portal.sessions.showing import asked_session, published, required, show_session, show_worded
 from portal.sessions.timing import expected
@@ -52,7 +52,7 @@ def one(visit: Visit) -> Response:
 
 def _is_live(visit: Visit, session: Session) -> bool:
     """An edition is frozen, so only the feed knows whether the council sits just now."""
-    heard = visit.portal.heard.sitting
+    heard = public_sitting(visit)
     return session.stage is not Stage.CLOSED and heard.title.startswith(f"{session.name} · ")
 
 

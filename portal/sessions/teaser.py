@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from hub.clock import hall_time
 from hub.meeting.kinds import Stage
+from portal.live.showing import public_sitting
 from portal.sessions.showing import published
 from portal.sessions.wording import day_of, days
 
@@ -21,7 +22,8 @@ def teaser(visit: Visit) -> dict[str, object]:
     last = next((it for it in sessions if it is not coming and it.starts <= now), None)
     if not (coming or last):
         return {}
-    return {"next": coming, "day": day_of(starts), "hour": starts[11:16]} | _looking_back(last)
+    values = {"next": coming, "day": day_of(starts), "hour": starts[11:16]} | _looking_back(last)
+    return values | {"not_sitting": public_sitting(visit).standing == "none"}
 
 
 def _next_start(session: Session, now: str) -> str:

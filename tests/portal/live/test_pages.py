@@ -20,6 +20,7 @@ from office.publishing import editions
 from office.publishing.sessions import public
 from portal.live.showing import MINUTE, Shown
 from portal.sessions.timing import expected
+from tests.portal.live.conftest import PATHS
 
 DETAILS = ["Thảo luận", "Nguyễn Văn A5", "Thưa Chủ tọa", "85/85", "Mục 3"]
 WITHHELD = "Nội dung đang họp chưa được công bố"
@@ -28,7 +29,7 @@ CLOSE, REOPEN = (DecidePrivacy(sitting="B1", closed=it, reason="KÍN") for it in
 
 def test_details_show_from_the_published_hour_until_withdrawn(chamber, street):
     chamber.do(said="Thưa Chủ tọa")
-    assert chamber.shows("Kỳ họp thứ 31 · Sáng", *DETAILS) == ["Kỳ họp thứ 31 · Sáng"]
+    assert not chamber.shows(*DETAILS)
     chamber.publish(street.house.now + SECOND)
     assert not chamber.shows(*DETAILS)
     street.house.now += SECOND
@@ -38,6 +39,19 @@ def test_details_show_from_the_published_hour_until_withdrawn(chamber, street):
     with street.change() as c:
         editions.withdraw(c, "sessions", "1")
     assert not chamber.shows(*DETAILS)
+
+
+def test_an_unannounced_meeting_looks_like_none(chamber):
+    def pages() -> list[str]:
+        assert not chamber.shows("Kỳ họp thứ 31", "Đang họp")
+        return [chamber.guest.get(it).text for it in PATHS]
+
+    during = [pages()]
+    for command in (CLOSE, REOPEN, SuspendSitting(sitting="B1")):
+        chamber.do(command)
+        during.append(pages())
+    chamber.do(CloseSitting(sitting="B1"))
+    assert during == [pages()] * 4
 
 
 def test_a_result_shows_once_declared_then_moves_to_the_list(chamber):
